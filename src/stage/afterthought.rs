@@ -7,7 +7,7 @@ use crate::settings::is_embedded;
 use crate::state::Store;
 use scene::shape::Shape;
 use scene::tasks::Task;
-use scene::thought::afterthought;
+use scene::thinker::afterthought;
 use scene::{Layout, Point};
 
 /// Where it stands, and the dots that lead from there to the server.

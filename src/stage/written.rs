@@ -12,7 +12,7 @@ use crate::share::ShareDialog;
 use crate::write::{Buttons, Crowd, Desk, Heading, Mind, Mine, Outcome, Pieces};
 use model::ids::Endpoint;
 use scene::Point;
-use scene::thought::{dots, logs};
+use scene::thinker::{dots, logs};
 
 /// Where the code stands below the picture. The style sheets use the same query.
 const UPRIGHT: &str =

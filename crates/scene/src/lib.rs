@@ -49,6 +49,7 @@ pub mod svg;
 pub mod target;
 pub mod tasks;
 pub mod tempo;
+pub mod thinker;
 pub mod thought;
 pub mod track;
 pub mod what_if;
