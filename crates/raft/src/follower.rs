@@ -84,8 +84,11 @@ impl Node {
             return;
         }
         let upto = Index(prev.index.0 + entries.len() as u64);
-        self.append_new_entries(prev, entries, out);
-        self.learn_mark(mark, upto, out);
+        // Written code may accept entries that would leave a gap. The server then says yes, but cannot keep them.
+        if prev.index <= self.log.last().index {
+            self.append_new_entries(prev, entries, out);
+            self.learn_mark(mark, upto, out);
+        }
         let after = self.pending_write(upto);
         self.send(from, Body::AppendAnswer(AppendAnswer::Matched { upto }), after, out);
     }

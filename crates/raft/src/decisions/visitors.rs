@@ -84,9 +84,7 @@ impl Written for Fits {
 
     fn written(&self, code: Program) -> Option<bool> {
         let Fits(previous, me) = self;
-        let fits = flag(code, Decision::Fits, [previous.index, previous.term, me.last_index, me.term_there])?;
-        // A log has no gaps.
-        Some(fits && previous.index <= me.last_index)
+        flag(code, Decision::Fits, [previous.index, previous.term, me.last_index, me.term_there])
     }
 }
 
