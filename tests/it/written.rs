@@ -114,21 +114,26 @@ fn a_search_finds_what_written_decisions_do() {
         // Only known disasters show it.
         ("fn may_commit(entry, me) { true }", "done-is-kept"),
         ("fn grants_vote(candidate, me) { candidate.last_index >= me.last_index }", "done-is-kept"),
-        // Only with four servers, and with one sword.
+        ("fn fits(previous, me) { me.term_there == previous.term || me.term_there == -1 }", "done-is-kept"),
         ("fn is_majority(count, servers) { count >= (servers + 1) / 2 }", "one-leader-per-generation"),
+        // Only with one sword, and with a full queue.
         ("fn may_buy(customer, price, shop) { customer.money >= price }", "money-and-goods"),
+        (
+            r#"fn on_request(queue) { if queue.waiting < queue.limit { "wait" } else { "done" } }"#,
+            "done-is-kept",
+        ),
     ] {
         assert_eq!(found(code).promise.to_string(), promise, "{code}");
     }
 }
 
-/// The run that a search finds for this code.
+/// The run that a search finds for this code, before the page may give up.
 fn found(code: &str) -> Shrunk {
     let mut hunt = Hunt::of(&Start { seed: 1, rules: written(code).wrong(), ..Start::default() });
     loop {
         match hunt.step() {
             Progress::Done(found) => return found,
-            _ => assert!(hunt.runs() < 5_000, "{code}"),
+            _ => assert!(hunt.runs() < 3_000, "{code}"),
         }
     }
 }

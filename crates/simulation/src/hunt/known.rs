@@ -24,7 +24,7 @@ macro_rules! scripts {
 
 /// Each says at its end which rule it needs. If it names no promise, somebody waits longer.
 const SCRIPTS: &[&str] = scripts![
-    "deaf_leader" "first_day" "forgetful_disk" "hanging_disk" "hasty_leader" "hidden_generation"
+    "deaf_leader" "first_day" "forgetful_disk" "halves" "hanging_disk" "hasty_leader" "hidden_generation"
     "hopeless_candidate" "last_of_two" "late_copy" "late_snapshot" "long_way_back" "longest_log"
     "never_told" "one_at_a_time" "power_cut" "refused_for_ever" "restless" "rivals" "second_vote"
     "six_orders" "tie" "too_much_replaced" "two_majorities" "two_of_five" "unsynced" "vote_counted_twice"

@@ -182,12 +182,13 @@ fn options(seed: u32, usual: &Options) -> Options {
     }
 }
 
-/// Some answers that a visitor may write are wrong only for an even number of servers, or for the last
-/// sword. One world of each search is of either kind.
+/// Some answers that a visitor may write are wrong only for an even number of servers, for the last
+/// sword, or for a full queue. Each search has one world of each kind.
 fn give_more_to_decide(seed: u32, options: &mut Options) {
     match seed % WORLDS {
         0 => options.servers = 4,
         1 => options.stock = 1,
+        2 => options.queue_limit = 2,
         _ => {}
     }
 }

@@ -98,6 +98,8 @@ twins! {
         { count > (servers - 1) / 2 }
         { count == servers / 2 + 1 }
         { count > 2 }
+        { count >= min(3, servers / 2 + 1) }
+        { count > servers / 2 + 1 }
     }
     confirmed(log: { last_index: number, synced_index: number }) {
         { log.synced_index }
@@ -112,6 +114,7 @@ twins! {
         { if queue.waiting > queue.limit { "wait" } else { "busy" } }
         { "busy" }
         { if queue.waiting <= queue.limit { "wait" } else { "busy" } }
+        { if queue.waiting < queue.limit { "wait" } else { "done" } }
     }
     already_done(request: { number: number }, client: { done: list, last: number }) {
         { client.done.contains(request.number) }
@@ -127,6 +130,7 @@ twins! {
         { customer.money > price && shop.stock > 0 }
         { customer.money >= price || shop.stock > 0 }
         { shop.stock > 0 }
+        { customer.money >= price && shop.stock >= 0 }
     }
     election_timeout(shortest: number, random: number) {
         { shortest + random }
@@ -134,6 +138,7 @@ twins! {
         { shortest / 6 + random / 10 }
         { shortest + random / 100 }
         { random }
+        { 150 + random % 150 }
     }
     on_message(message: { term: number }, me: { term: number }) {
         {
@@ -147,6 +152,7 @@ twins! {
         { if message.term == me.term { "obey" } else { "refuse" } }
         { if message.term >= me.term { "obey" } else { "refuse" } }
         { if message.term < me.term { "join" } else { "obey" } }
+        { if message.term == me.term + 1 { "join" } else if message.term == me.term { "obey" } else { "refuse" } }
     }
     grants_vote(candidate: { id: number, last_term: number, last_index: number }, me: { voted_for: number, last_term: number, last_index: number }) {
         {
@@ -162,12 +168,15 @@ twins! {
         { me.voted_for == 0 || me.voted_for == candidate.id }
         { (me.voted_for == 0 || me.voted_for == candidate.id) && candidate.last_term >= me.last_term && candidate.last_index >= me.last_index }
         { (me.voted_for == 0 || me.voted_for == candidate.id) && candidate.last_term >= me.last_term }
+        { (me.voted_for == 0 || me.voted_for == candidate.id) && (candidate.last_term > me.last_term || candidate.last_index >= me.last_index) }
+        { (me.voted_for == 0 || me.voted_for == candidate.id) && candidate.last_term > me.last_term || candidate.last_term == me.last_term && candidate.last_index >= me.last_index }
     }
     fits(previous: { index: number, term: number }, me: { last_index: number, term_there: number }) {
         { me.term_there == previous.term }
         { true }
         { me.last_index >= previous.index }
         { me.last_index == previous.index }
+        { me.term_there == previous.term || me.term_there == -1 }
     }
     follower_commit(leader_commit: number, me: { last_index: number, same_upto: number }) {
         { min(leader_commit, me.same_upto) }
@@ -175,6 +184,7 @@ twins! {
         { min(leader_commit, me.last_index) }
         { me.same_upto }
         { max(leader_commit, me.same_upto) }
+        { min(leader_commit, me.same_upto - 1) }
     }
     committed(copies: list) {
         {
@@ -185,6 +195,7 @@ twins! {
         { copies.sorted()[0] }
         { copies.sorted()[copies.len() / 2] }
         { copies[(copies.len() - 1) / 2] }
+        { let sorted = copies.sorted(); (sorted[0] + sorted[copies.len() - 1]) / 2 }
     }
     may_commit(entry: { index: number, term: number }, me: { term: number }) {
         { entry.term == me.term }
