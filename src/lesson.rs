@@ -16,7 +16,6 @@ use super::write::own_line;
 use model::decisions::Decision;
 use model::frame::{Ending, Frame, Hint, Slider};
 use model::lesson::LessonId;
-use model::time::Span;
 use model::words::plain;
 use scene::caption::args;
 use scene::shelves::holders;
@@ -194,7 +193,7 @@ pub fn Moves(store: Store) -> impl IntoView {
             None => game.moves.iter().filter(|name| !is_touch(name)).cloned().collect(),
         };
         // A command from a server's menu can leave a game without moves and without an ending.
-        let is_stuck = game.moves.is_empty() && frame.at.since(game.last_command) > Span::from_ms(30_000);
+        let is_stuck = game.moves.is_empty() && game.is_overdue(frame.at);
         let has_ended = buttons.is_empty() && (game.ending.is_some() || is_stuck);
         // It takes a moment to see how long people wait in line.
         let is_busy = frame.load.is_some() && game.moves.is_empty() && !has_ended;

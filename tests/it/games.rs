@@ -63,6 +63,17 @@ fn every_ending_comes_with_nearly_every_seed_and_breaks_its_promise() {
     }
 }
 
+/// Otherwise the page takes the game for stuck, and offers to leave it a moment before its ending.
+#[test]
+fn no_ending_of_a_lesson_is_overdue() {
+    for lesson in Lesson::ALL {
+        for way in lesson.game.endings.iter().filter_map(|ending| ending.way) {
+            let frame = play(lesson.id, way, LessonId::SEED);
+            assert!(!frame.game.expect("a game").is_overdue(frame.at), "{} {way}", lesson.id);
+        }
+    }
+}
+
 #[test]
 fn the_curve_of_a_single_server_only_rises_and_ends_in_a_wall() {
     for seed in LessonId::SEED..LessonId::SEED + 20 {

@@ -24,7 +24,7 @@ use crate::promise::PromiseId;
 use crate::recording::Recorded;
 use crate::rules::{Rule, Rules};
 use crate::shop::Item;
-use crate::time::{StoryClock, Time};
+use crate::time::{Span, StoryClock, Time};
 use crate::words::Args;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -178,6 +178,15 @@ pub struct Game {
     pub percent: Option<u16>,
     /// The run has just come to a decision or to its end.
     pub pauses: bool,
+}
+
+impl Game {
+    /// Whether the visitor has waited for half a minute since the last command. A game that plays faster gets
+    /// further in that time.
+    pub fn is_overdue(&self, now: Time) -> bool {
+        let percent = u64::from(self.percent.unwrap_or(0).max(100));
+        now.since(self.last_command) > Span::from_ms(30_000 * percent / 100)
+    }
 }
 
 /// One of the endings of a game, found or not.
