@@ -62,6 +62,14 @@ test('the closer look at another server has that server’s buttons', async ({ p
   await expect(playground.servers().nth(2)).toHaveAccessibleName(/^Server C, down/);
 });
 
+test('a closer look opens where the panels are far below', async ({ page }) => {
+  const playground = await Playground.open(page, 'en/');
+  await playground.servers().first().press('Enter');
+  await page.getByRole('menuitem', { name: 'A closer look' }).press('Enter');
+  await expect(page.getByRole('group', { name: 'Server A', exact: true })).toBeFocused();
+  await expect(page.locator('.inspector .do').first()).toBeInViewport();
+});
+
 test('a paused page does nothing at all', async ({ page }) => {
   await page.addInitScript(() => {
     window.counts = { frames: 0, messages: 0, changes: 0 };

@@ -29,6 +29,10 @@ pub fn Inspector(store: Store) -> impl IntoView {
         })
     });
     let is_open = Memo::new(move |_| store.chosen.with(Option::is_some));
+    // Somebody has asked for it before the panels were loaded.
+    if is_open.get_untracked() {
+        focus_it();
+    }
     move || is_open.get().then(|| view! { <Opened store found/> })
 }
 
@@ -44,7 +48,8 @@ pub fn focus_it() {
         leptos::task::tick().await;
         let find = |selector| document().query_selector(selector).ok().flatten();
         let (Some(text), Some(buttons)) = (find(".inspector .scroll"), find(".inspector .do")) else {
-            return;
+            // The panels are loaded when they come into sight.
+            return find("#panels").iter().for_each(|panels| panels.scroll_into_view());
         };
         focus_in_place(&text);
         let options = ScrollIntoViewOptions::new();
