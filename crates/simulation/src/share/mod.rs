@@ -64,7 +64,9 @@ impl Shared {
     pub fn plays_alike(&self) -> bool {
         let has_machines =
             matches!(self.start.lesson, Some(LessonId::SingleServer | LessonId::StatelessWebServers));
-        self.engine == ENGINE || !has_machines && self.engine >= SAME_CLUSTERS_SINCE
+        let has_code = self.start.rules.iter().any(|rule| matches!(rule, Rule::Written(_)));
+        let since = if has_machines || has_code { ENGINE } else { SAME_CLUSTERS_SINCE };
+        (since..=ENGINE).contains(&self.engine)
     }
 }
 

@@ -55,7 +55,7 @@ pub use trace::{Cause, Detail, MessageInfo, TraceEvent};
 pub const ENGINE: u32 = 14;
 
 /// The oldest version in which runs of a cluster come out as in this one. Version 14 changed only the machines of
-/// lessons 1 and 2.
+/// lessons 1 and 2, and what written code can do.
 pub const SAME_CLUSTERS_SINCE: u32 = 13;
 
 /// The whole state of a simulated world at one moment. All of it goes into the state hash.
