@@ -248,10 +248,14 @@ fn Wait(store: Store) -> impl IntoView {
         let game = frame.game.as_ref().filter(|game| !game.waits)?;
         Some((game.lesson, game.commands + 1))
     });
-    let paused = Memo::new(move |_| live.get().flatten().filter(|_| !store.playing.get()));
+    // The button is new only if its name is. Otherwise it would wait for the finger to rest after each command.
+    let paused = Memo::new(move |_| {
+        let (lesson, step) = live.get().flatten().filter(|_| !store.playing.get())?;
+        Some(own(store, lesson, &format!("begin-{step}")))
+    });
     move || {
-        paused.get().map(|(lesson, step)| {
-            let (id, sign, name, click) = match own(store, lesson, &format!("begin-{step}")) {
+        paused.get().map(|name| {
+            let (id, sign, name, click) = match name {
                 Some(name) => ("begin", "", name, Click::Begin),
                 None => ("move-wait", "step", store.text("game.wait"), Click::Step),
             };
