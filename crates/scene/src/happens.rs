@@ -72,7 +72,9 @@ fn merges(last: &mut Step, next: &Step) -> bool {
         ("crash", "crash") | ("restart", "restart") | ("time-out", "time-out") if !same_servers => {
             last.servers.extend(&next.servers);
         }
-        ("buy", "buy") if last.client == next.client => last.count += 1,
+        ("buy" | "buy-in-turn", "buy") if last.client == next.client => {
+            (last.key, last.count) = ("buy-in-turn", last.count + next.count)
+        }
         ("add-server", "add-server") => last.count += 1,
         ("duplicate", "delay") => last.key = "late-copy",
         _ => return false,
@@ -118,7 +120,8 @@ fn step(timed: &Timed) -> Step {
         Command::Delay { .. } => ("delay", None, vec![], None),
         _ => ("other", None, vec![], None),
     };
-    Step { at: timed.at, key, client, servers, other, count: 1 }
+    let count = if let Command::Buy { count: Some(count), .. } = timed.command { count.max(1) } else { 1 };
+    Step { at: timed.at, key, client, servers, other, count }
 }
 
 fn sentence(step: &Step, words: &Words) -> String {
@@ -163,6 +166,7 @@ mod tests {
             (9, Command::Restart { server: a }),
             (9, buy.clone()),
             (9, buy),
+            (10, Command::Buy { client, item: Item::LegendarySword, count: Some(3), server: Some(a) }),
             (20, Command::Crash { server: b }),
             (20, Command::Damage { server: b, index: Some(0) }),
             (20, Command::Restart { server: b }),
@@ -181,6 +185,7 @@ mod tests {
             "A comes back.",
             "A restarts.",
             "Cheolsu orders 2 swords, one after the other.",
+            "Cheolsu buys 3 swords at A.",
             "B gets an empty disk.",
             "C can’t reach the others.",
             "Instead, A can’t reach the others.",
