@@ -183,8 +183,16 @@ impl Playhead {
                 then(Ok(&done));
             }
             FromWorker::Unreadable { reason } => then(Err(playhead.store.text(&format!("share.{reason}")))),
-            _ => panic!("Open is answered by Opened or Unreadable"),
+            FromWorker::Mistake(why) => then(Err(why)),
+            FromWorker::Misread(misread) => then(Err(playhead.about(&misread))),
+            _ => panic!("Open is answered by Opened, Unreadable, Mistake or Misread"),
         });
+    }
+
+    /// The sentence about a mistake in the code of a run.
+    fn about(&self, misread: &Misread) -> String {
+        let says = self.store.words.with_value(|words| puzzled(misread, words)).concat();
+        format!("{} {}:{}: {says}", self.store.text("share.misread"), misread.line, misread.column)
     }
 
     /// The parts of the page that depend on the lesson follow the run.
@@ -235,13 +243,11 @@ impl Playhead {
                 otherwise(then);
             }
             FromWorker::Mistake(why) => {
-                playhead.say_mistake("share.mistake", &why);
+                playhead.store.notice.set(Some(format!("{} {why}", playhead.store.text("share.mistake"))));
                 otherwise(then);
             }
             FromWorker::Misread(misread) => {
-                let says = playhead.store.words.with_value(|words| puzzled(&misread, words)).concat();
-                let Misread { line, column, .. } = misread;
-                playhead.say_mistake("share.misread", &format!("{line}:{column}: {says}"));
+                playhead.store.notice.set(Some(playhead.about(&misread)));
                 otherwise(then);
             }
             _ => panic!("Open is answered by Opened, Unreadable, Mistake or Misread"),
@@ -264,10 +270,6 @@ impl Playhead {
 
     fn say(&self, key: &str) {
         self.store.notice.set(Some(self.store.text(key)));
-    }
-
-    fn say_mistake(&self, key: &str, mistake: &str) {
-        self.store.notice.set(Some(format!("{} {mistake}", self.store.text(key))));
     }
 
     /// Sends a request that is answered by `Done`. Shows the frame in the answer, then calls
