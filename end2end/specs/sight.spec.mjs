@@ -10,9 +10,9 @@ const SIZES = [[390, 844], [390, 664], [360, 560], [664, 390], [844, 390], [1280
 function look() {
   scrollTo(0, 0); // Playwright scrolls when it presses a button
   const groups = {
-    headline: '#lesson :is(h1, .goal, .small, li, .kicker > *)', rule: '.rule p, .hint',
+    headline: '#lesson :is(h1, .goal, .small, li, .kicker > *), .headline .outcome h1', rule: '.rule p, .hint',
     person: '.picture:not([hidden]) .client :is(.face, .texts, .bag)', server: '.mine .server .body, .machine .body',
-    time: '.playback', button: '.dock :is(.big, .slide output, a)',
+    time: '.playback', code: '.mind', piece: '.pieces button', button: '.dock :is(.big, .slide output, a)',
   };
   const places = Object.entries(groups).flatMap(([group, selector]) => {
     const seen = [...document.querySelectorAll(`.screen :is(${selector})`)]
@@ -77,9 +77,9 @@ test('nothing moves while the page arrives over a slow connection', async ({ pag
 
 for (const lang of ['en', 'ko']) {
   test(`write it yourself (${lang})`, async ({ page }) => {
-    for (const task of ['confirmed', 'grants_vote', 'on_message', 'may_commit']) {
+    for (const task of ['#confirmed', '#grants_vote', '#on_message', '#may_commit', '?embed=1&task=grants-vote']) {
       await page.goto('about:blank');
-      await page.goto(`${lang}/write/#${task}`);
+      await page.goto(`${lang}/write/${task}`);
       await page.locator('html[data-ready]').waitFor();
       await lookOnEveryScreen(page, `${task}, at first`);
       await page.locator('#break').click();

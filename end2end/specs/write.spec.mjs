@@ -1,6 +1,7 @@
 // "Write it yourself": the first code of each task does harm, the right one holds, and all of it can be taken along.
 import { readFileSync } from 'node:fs';
 import { ANSWERS } from '../support/answers.mjs';
+import { Host } from '../support/host.mjs';
 import { HANDS, LESSONS, play } from '../support/lessons.mjs';
 import { Playground } from '../support/page.mjs';
 import { test, expect } from '../support/test.mjs';
@@ -24,6 +25,8 @@ test('all twelve tasks lead to a shop that runs on the visitor’s code', async 
     await expect(page.locator('.writes .head')).toHaveText(new RegExp(`^${name}\\(`));
     await search.click();
     await expect(harm, `the first code of ${name}`).toBeVisible();
+    const shown = await page.locator('.mind').innerText();
+    for (const [field] of answer.matchAll(/\.\w+\b(?!\()/g)) expect(shown, 'nobody has to guess a name').toContain(field);
     await code.fill(answer);
     await expect(headline).toHaveText('Cheolsu is fine now.');
     await search.click();
@@ -32,11 +35,16 @@ test('all twelve tasks lead to a shop that runs on the visitor’s code', async 
   }
   await expect(headline).toHaveText('This shop runs on your code.');
   await expect(page.getByRole('img', { name: /^My Raft survived [\d,]+ runs\.$/ })).toBeVisible();
+  await page.reload();
+  await expect(headline, 'after a reload').toHaveText('This shop runs on your code.');
   if (browserName === 'firefox') return; // Playwright hears of no download there
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save the code' }).click();
   const saved = readFileSync(await (await download).path(), 'utf8');
   for (const name of Object.keys(ANSWERS)) expect(saved).toContain(`fn ${name}(`);
+  await page.getByRole('link', { name: 'Yours?' }).click();
+  await expect(page.locator('.writes .head')).toHaveText(/^is_majority\(/);
+  await expect(code).toBeVisible();
 });
 
 test('the first task needs only the keyboard', async ({ page }) => {
@@ -115,16 +123,21 @@ test('a search that goes on finds what the first one has missed, even during the
 
 test('a link whose code has a mistake says which, in the language of the page', async ({ page }) => {
   // It decides by `fn is_majority(yes, all) { yes > al }`.
-  await page.goto('ko/heartbeat/?s=v4CAAAAAABB3dyaXR0ZW4lZm4gaXNfbWFqb3JpdHkoeWVzLCBhbGwpIHsgeWVzID4gYWwgfQAAAAAS');
+  const share = 'v4CAAAAAABB3dyaXR0ZW4lZm4gaXNfbWFqb3JpdHkoeWVzLCBhbGwpIHsgeWVzID4gYWwgfQAAAAAS';
+  const host = await Host.ready(page, 'en/sandbox/');
+  expect(JSON.stringify(await host.ask('load', { share })), 'also to a host page').toContain('1:34: al? You mean all?');
+  await page.goto(`ko/heartbeat/?s=${share}`);
   await expect(page.locator('.notice')).toContainText('1:34: al? 혹시 all?');
 });
 
 test('a mistake gets one sentence, and gold repairs it', async ({ page }) => {
   await page.goto('en/write/#grants_vote');
   const { headline, code } = desk(page);
+  await expect(page.locator('.mind .asks')).toContainText('wants my vote');
   await code.fill('candidate.last_trem > me.last_term');
   await expect(page.locator('.puzzled')).toHaveText('last_trem? You mean last_term?');
   await expect(headline).toHaveText('Your turn.');
+  await expect(page.locator('.mind .asks'), 'the question stays').toContainText('wants my vote');
   await page.locator('.puzzled').getByRole('button').click();
   await expect(code).toHaveValue('candidate.last_term > me.last_term');
   await expect(headline).toHaveText('Would you trust this line?');

@@ -10,13 +10,13 @@ use crate::controls::notice::Notice;
 use crate::settings::{is_embedded, window_is};
 use crate::share::ShareDialog;
 use crate::write::{Buttons, Crowd, Desk, Heading, Mind, Mine, Outcome, Pieces};
-use model::ids::Endpoint;
-use scene::Point;
-use scene::thinker::{dots, logs};
+use scene::thinker::thinker;
 
-/// Where the code stands below the picture. The style sheets use the same query.
-const UPRIGHT: &str =
-    "(max-width: 700px) and (orientation: portrait), (min-width: 560px) and (max-height: 480px)";
+/// Whether the code stands below the picture. The style sheets use the same queries.
+fn is_below() -> bool {
+    window_is("(max-width: 700px) and (orientation: portrait)")
+        || !is_embedded() && window_is("(min-width: 560px) and (max-height: 480px)")
+}
 
 #[component]
 pub fn Written(desk: Desk) -> impl IntoView {
@@ -32,20 +32,10 @@ pub fn Written(desk: Desk) -> impl IntoView {
     let is_mine = Memo::new(move |_| desk.outcome.with(|outcome| *outcome == Outcome::Mine));
     let harms = move || desk.outcome.with(|outcome| matches!(outcome, Outcome::Harmed(..)));
     let dots = Signal::derive(move || {
-        let Some(server) = thought.with(|thought| thought.as_ref().map(|thought| thought.server)) else {
-            return Vec::new();
-        };
+        let Some(thought) = thought.get() else { return Vec::new() };
+        let (is_below, did_harm) = (is_below(), harms());
         layout.with(|layout| {
-            let from = if window_is(UPRIGHT) {
-                Point::new(layout.width * 0.45, layout.height + 8.0)
-            } else {
-                // Above or below the customers, whichever is closer to the server.
-                let server = layout.at(Endpoint::Server(server)).unwrap_or_default();
-                Point::new(0.0, layout.height * if server.y > layout.middle.y { 0.99 } else { 0.06 })
-            };
-            let logs = thought.with(|thought| thought.as_ref().map(|thought| logs(thought, layout)));
-            let logs = logs.filter(|_| harms()).unwrap_or_default();
-            dots(layout, server, from, harms()).into_iter().chain(logs).collect()
+            store.words.with_value(|words| thinker(&thought, layout, is_below, did_harm, words))
         })
     });
     let press = move |event: leptos::ev::KeyboardEvent| match event.key().as_str() {

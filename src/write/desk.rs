@@ -149,9 +149,18 @@ impl Desk {
         }
         let desk = *self;
         window_event_listener_untyped("hashchange", move |_| {
-            let task = named_task().filter(|task| desk.task.get_untracked().decision != task.decision);
+            let is_shown = |task: &Task| {
+                desk.task.get_untracked().decision == task.decision
+                    && desk.outcome.get_untracked() != Outcome::Mine
+            };
+            let task = named_task().filter(|task| !is_shown(task));
             task.into_iter().for_each(|task| desk.turn_to(task, None));
         });
+    }
+
+    /// Lets the servers decide by the code. A visitor who has done all tasks comes back to the end.
+    pub fn begin(&self) {
+        if named_task().is_none() && self.next().is_none() { self.finish() } else { self.try_code() }
     }
 
     /// Shows the functions in a text that somebody has saved.
@@ -430,7 +439,7 @@ impl Desk {
         self.earlier.set(Vec::new());
         self.undone.set_value(Vec::new());
         self.outcome.set(Outcome::Running);
-        remember(task);
+        remember(task.name());
         if let Some(disaster) = disaster {
             return self.fail(disaster);
         }
@@ -449,6 +458,7 @@ impl Desk {
         let playhead = self.playhead.get_value();
         let start = Start { rules: vec![Rule::written(&code)], ..Start::home(playhead.start().seed) };
         let player = Rc::clone(&playhead);
+        remember("");
         playhead.begin_from(start, move |_| {
             let playing = Rc::clone(&player);
             player.decide(code.clone(), None, move |read| match read {
@@ -523,11 +533,11 @@ fn named_task() -> Option<&'static Task> {
     Decision::named(hash.trim_start_matches('#')).map(Task::of)
 }
 
-/// A reload returns to the same task.
-fn remember(task: &Task) {
+/// A reload returns to the task of this name; without a name, to the end.
+fn remember(name: &str) {
     if let Ok(history) = window().history() {
         // A frame without an origin has no history of its own.
-        let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&format!("#{}", task.name())));
+        let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&format!("#{name}")));
     }
 }
 

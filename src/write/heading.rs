@@ -10,6 +10,7 @@ use model::wire::{Harm, Hunted};
 use model::words::plain;
 use scene::caption::{args, grouped};
 use scene::happens;
+use scene::promises::as_seen;
 
 #[component]
 pub fn Heading(desk: Desk) -> impl IntoView {
@@ -36,7 +37,10 @@ pub fn Heading(desk: Desk) -> impl IntoView {
             text(&if is_first {
                 format!("write.cost.{}", task.name())
             } else {
-                format!("write.harmed.{promise}")
+                // The frame is that of the harm. The headline stays when the visitor rewinds.
+                let seen =
+                    store.frame.with_untracked(|frame| Some(as_seen(promise, &frame.as_ref()?.clients)));
+                format!("write.harmed.{}", seen.unwrap_or(promise))
             })
         }
         Outcome::Mended => text("write.mended"),

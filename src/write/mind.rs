@@ -18,7 +18,12 @@ use scene::thought::puzzled;
 #[component]
 pub fn Mind(desk: Desk, thought: Memo<Option<Thought>>) -> impl IntoView {
     let store = desk.store;
-    let question = Memo::new(move |_| thought.with(|thought| asks(desk, thought.as_ref())));
+    // While somebody types, nobody thinks. Then the last question of this task stays.
+    let asked = Memo::new(move |before: Option<&Option<Thought>>| {
+        let decision = desk.task.get().decision;
+        thought.get().or_else(|| before?.clone()).filter(|thought| thought.decision == decision)
+    });
+    let question = Memo::new(move |_| asked.with(|thought| asks(desk, thought.as_ref())));
     let answer = move || thought.with(|thought| thought.as_ref().map(|thought| thought.answer().to_string()));
     let told = move || {
         thought.with(|thought| {
@@ -50,9 +55,12 @@ pub fn Mind(desk: Desk, thought: Memo<Option<Thought>>) -> impl IntoView {
             <div class="writes">
                 <p class="head" translate="no">{head}</p>
                 <Paper desk thought/>
+                <Puzzled desk/>
             </div>
-            <Puzzled desk/>
-            <Shelf desk thought/>
+            // In the first task, the code itself has all that it knows.
+            <Show when=move || { desk.task.get().decision != Decision::IsMajority }>
+                <Shelf desk thought=asked/>
+            </Show>
         </section>
     }
 }

@@ -9,6 +9,7 @@ use crate::share::{address_of, files, pass_on, picture};
 use crate::stage::Painted;
 use model::words::plain;
 use scene::caption::{args, grouped};
+use scene::tasks::TASKS;
 use scene::{Form, Layout, own_card};
 
 #[component]
@@ -30,7 +31,7 @@ pub fn Mine(desk: Desk) -> impl IntoView {
                 <Painted class="my-code" shapes=shapes/>
             </svg>
             // It would lead out of the homework.
-            {(!desk.is_homework()).then(|| view! { <a class="gold" href="./">{store.text("write.yours")}</a> })}
+            {(!desk.is_homework()).then(|| view! { <a class="gold" href=format!("#{}", TASKS[0].name())>{store.text("write.yours")}</a> })}
         </div>
     }
 }

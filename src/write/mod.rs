@@ -49,6 +49,6 @@ pub fn show(store: Store, playhead: Rc<Playhead>) {
         leptos::task::tick().await;
         playhead.draw();
         ready(store, playhead);
-        desk.try_code();
+        desk.begin();
     });
 }

@@ -20,7 +20,7 @@ pub fn with_bold(text: &str) -> impl IntoView + use<> {
     text.split('*').enumerate().map(part).collect_view()
 }
 
-/// The question that a server asks itself.
+/// The question that a server asks itself. Before anybody has, it has no values.
 pub fn asks(desk: Desk, thought: Option<&Thought>) -> String {
     let name = desk.task.get().name();
     let knows = thought.into_iter().flat_map(|thought| &thought.knows);
@@ -32,6 +32,6 @@ pub fn asks(desk: Desk, thought: Option<&Thought>) -> String {
     args.extend(candidate.map(|candidate| ("candidate".to_string(), plain(candidate))));
     match thought {
         Some(_) => desk.store.fill(&format!("write.asks.{name}"), &args),
-        None => "…".to_string(),
+        None => desk.store.text(&format!("write.about.{name}")),
     }
 }

@@ -374,6 +374,11 @@ impl Layout {
         }
     }
 
+    /// Whether a circle lies on no server.
+    pub(crate) fn is_free(&self, at: Point, radius: f64) -> bool {
+        self.servers.iter().all(|(_, server)| server.distance(at) >= SERVER_RADIUS * self.scale + radius)
+    }
+
     pub fn seat(&self, id: ClientId) -> Option<Seat> {
         self.clients.iter().find(|(client, _)| *client == id).map(|(_, seat)| *seat)
     }

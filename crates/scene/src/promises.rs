@@ -1,6 +1,7 @@
 //! Selects the promises that the page shows.
 
-use model::frame::{Frame, Promise, Verdict};
+use model::frame::{Client, Frame, Promise, Verdict};
+use model::promise::PromiseId;
 
 /// The promises that mean something in this world, and all that are broken.
 pub fn shown(frame: &Frame) -> impl Iterator<Item = &Promise> {
@@ -16,11 +17,27 @@ pub fn worst(promises: &[Promise]) -> Option<&Promise> {
     broken.min_by_key(|promise| (promise.name.rank(), promise.broken_at))
 }
 
+/// The promise whose headline fits the customers in the picture. One who was sold fewer swords than he heard
+/// still has some, and one who reads an old copy is not seen waiting. Both were told something untrue.
+pub fn as_seen(broken: PromiseId, clients: &[Client]) -> PromiseId {
+    let has_goods = |client: &Client| client.purse.items.values().any(|count| *count > 0);
+    let mut harmed = clients.iter().filter(|client| client.purse.is_harmed).peekable();
+    let is_untrue = match broken {
+        PromiseId::DoneIsKept => harmed.peek().is_some() && harmed.all(has_goods),
+        PromiseId::WaitsLonger => clients.iter().any(|client| client.last_view.is_some()),
+        _ => false,
+    };
+    if is_untrue { PromiseId::LatestIsLatest } else { broken }
+}
+
 #[cfg(test)]
 mod tests {
     use super::super::tests;
     use super::*;
-    use model::promise::PromiseId::{self, DoneIsKept, LogsMatch, SameOrder};
+    use model::frame::View;
+    use model::ids::ServerId;
+    use model::promise::PromiseId::{DoneIsKept, LatestIsLatest, LogsMatch, SameOrder, WaitsLonger};
+    use model::shop::Item;
 
     fn names(mut frame: Frame, broken: Option<PromiseId>) -> Vec<PromiseId> {
         let promise = |name| Promise {
@@ -30,6 +47,19 @@ mod tests {
         };
         frame.promises = [LogsMatch, SameOrder, DoneIsKept].map(promise).into();
         shown(&frame).map(|promise| promise.name).collect()
+    }
+
+    #[test]
+    fn nobody_is_said_to_have_lost_his_sword_or_to_wait_who_is_not_seen_so() {
+        let mut clients = tests::frame().clients;
+        let both = |clients: &[Client]| [DoneIsKept, WaitsLonger].map(|broken| as_seen(broken, clients));
+        clients[0].purse.is_harmed = true;
+        clients[0].purse.items.clear();
+        assert_eq!(both(&clients), [DoneIsKept, WaitsLonger]);
+        clients[0].purse.items.insert(Item::LegendarySword, 9);
+        let items = clients[0].purse.items.clone();
+        clients[0].last_view = Some(View { server: ServerId::new(2), as_of: 1, money: 0, items });
+        assert_eq!(both(&clients), [LatestIsLatest; 2]);
     }
 
     #[test]

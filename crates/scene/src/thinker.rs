@@ -1,30 +1,97 @@
 //! A thought on the stage: the dots that lead to the server that has it, and what this server compares.
 
+use model::decisions::Decision;
 use model::frame::{Entry, Frame, Role, Thought};
 use model::ids::{Endpoint, ServerId};
+use model::words::Words;
 
-use super::Point;
 use super::goods::goods;
 use super::layout::{Form, Layout};
 use super::shape::{Shape, circle, generation_class, group, text, tile, translate, units};
+use super::{Point, Route};
 
-/// So many entries of a log have room in the middle of the ring.
+/// So many entries of a log, or orders of a queue, have room in the middle of the ring.
 const ENTRIES: usize = 7;
 
+/// Everything that a thought adds to the picture. The code stands on the left of the picture, or below it.
+pub fn thinker(
+    thought: &Thought,
+    layout: &Layout,
+    is_below: bool,
+    did_harm: bool,
+    words: &Words,
+) -> Vec<Shape> {
+    let Some(at) = layout.at(Endpoint::Server(thought.server)) else { return Vec::new() };
+    let places = places(layout, way(layout, at, is_below));
+    if !did_harm {
+        return places.map(dot).collect();
+    }
+    let compared: Vec<Shape> =
+        logs(thought, layout).into_iter().chain(unfinished(thought, layout, words)).collect();
+    let is_free = |(place, _): &(Point, f64)| compared.is_empty() || place.distance(centre(layout)) > 55.0;
+    let ring = tile("culprit", at, 52.0 * layout.scale, 32.0 * layout.scale);
+    let dots: Vec<Shape> = places.filter(is_free).map(dot).collect();
+    [dots, vec![ring], compared].concat()
+}
+
+/// The place for what a server compares. Unlike the middle of the ring, it is also free beside a single server.
+fn centre(layout: &Layout) -> Point {
+    Point::new(layout.middle.x, layout.height / 2.0)
+}
+
+/// From the code to a server. It passes above or below the customers, or between the two lowest servers.
+fn way(layout: &Layout, server: Point, is_below: bool) -> Route {
+    let Layout { middle, height, .. } = *layout;
+    let (start, control) = if is_below {
+        (Point::new(middle.x, height + 8.0), Point::new(middle.x, server.y.min(middle.y).midpoint(height)))
+    } else {
+        let y = height * if server.y > middle.y { 1.0 } else { 0.05 };
+        (Point::new(0.0, y), Point::new(server.x.min(middle.x) - 60.0, y))
+    };
+    Route { start, control, end: beside(layout, server, control) }
+}
+
+/// The place beside a server at which dots end.
+fn beside(layout: &Layout, server: Point, towards: Point) -> Point {
+    server.plus(server.direction_to(towards), 58.0 * layout.scale)
+}
+
+/// The middle and the radius of each dot. They get smaller on their way, and leave out the servers on it.
+fn places(layout: &Layout, way: Route) -> impl Iterator<Item = (Point, f64)> {
+    let steps = (way.start.distance(way.end) / 48.0).round().clamp(1.0, 7.0);
+    let place = move |nth: u8| {
+        let share = f64::from(nth) / steps;
+        (way.at(share), (13.0 - 9.0 * share) * layout.scale.max(0.7))
+    };
+    (0..=steps as u8).map(place).filter(|(at, radius)| layout.is_free(*at, *radius))
+}
+
+fn dot((at, radius): (Point, f64)) -> Shape {
+    circle("dot", radius).with("cx", units(at.x)).with("cy", units(at.y))
+}
+
+fn entry_size(layout: &Layout) -> f64 {
+    24.0 * layout.scale.max(0.6)
+}
+
+/// The square at a place of a row.
+fn square(class: &str, nth: usize, size: f64) -> Shape {
+    tile(class, Point::new(size * (nth as f64 + 0.5), 0.0), size * 0.44, size * 0.22)
+}
+
 /// The two logs that the thought compares, in the middle of the ring.
-pub fn logs(thought: &Thought, layout: &Layout) -> Vec<Shape> {
-    let size = 24.0 * layout.scale.max(0.6);
+fn logs(thought: &Thought, layout: &Layout) -> Vec<Shape> {
+    let size = entry_size(layout);
     let longest = thought.logs.iter().map(|(_, log)| log.len().min(ENTRIES)).max().unwrap_or(0);
     let left = layout.middle.x - size * longest as f64 / 2.0;
     let row = |(nth, (server, log)): (usize, &(ServerId, Vec<Entry>))| {
         let y = layout.middle.y + size * 1.2 * (nth as f64 - 0.5);
         let newest = &log[log.len().saturating_sub(ENTRIES)..];
         let entry = |(nth, entry): (usize, &Entry)| {
-            let place = translate(Point::new(size * (nth as f64 + 0.5), 0.0));
-            let square = tile("entry", Point::default(), size * 0.44, size * 0.22);
-            let bought = entry.item.map(|item| goods(item, Point::default(), size * 0.66));
-            let shapes = [square].into_iter().chain(bought).collect();
-            group(&generation_class(entry.generation), shapes).with("transform", place)
+            let place = Point::new(size * (nth as f64 + 0.5), 0.0);
+            let bought = entry.item.map(|item| goods(item, place, size * 0.66));
+            let shapes = [square("entry", nth, size)].into_iter().chain(bought).collect();
+            group(&generation_class(entry.generation), shapes)
         };
         let name = text("letter", size * 0.3, server.to_string()).with("x", units(-size * 0.6));
         let shapes = [name].into_iter().chain(newest.iter().enumerate().map(entry)).collect();
@@ -33,23 +100,24 @@ pub fn logs(thought: &Thought, layout: &Layout) -> Vec<Shape> {
     thought.logs.iter().enumerate().map(row).collect()
 }
 
-/// Dots from the edge of the picture to the server that thinks, which has a ring if its thought did harm.
-pub fn dots(layout: &Layout, server: ServerId, from: Point, did_harm: bool) -> Vec<Shape> {
-    let Some(at) = layout.at(Endpoint::Server(server)) else { return Vec::new() };
-    let ring = did_harm.then(|| tile("culprit", at, 52.0 * layout.scale, 32.0 * layout.scale));
-    // They end beside the server, not on it.
-    let end = at.plus(at.direction_to(from), 58.0 * layout.scale);
-    let far = from.distance(end);
-    let count = (far / 48.0).round().clamp(2.0, 7.0);
-    let dot = |nth: f64| {
-        let (share, size) = (nth / (count - 1.0), 14.0 - 10.0 * nth / (count - 1.0));
-        // A little above the straight line, as thoughts rise.
-        let bend = 0.12 * far * 4.0 * share * (1.0 - share);
-        let (x, y) = (from.x + share * (end.x - from.x), from.y + share * (end.y - from.y) - bend);
-        circle("dot", size * layout.scale.max(0.7)).with("cx", units(x)).with("cy", units(y))
+/// The queue with the new order at its end, or the log with the entries that are not on disk yet.
+fn unfinished(thought: &Thought, layout: &Layout, words: &Words) -> Option<Shape> {
+    let known = |name: &str| thought.knows.iter().find(|(known, _)| known == name)?.1.parse::<usize>().ok();
+    let (before, all, says) = match thought.decision {
+        Decision::OnRequest => (known("queue.waiting")?, known("queue.waiting")? + 1, "write.in-line"),
+        Decision::Confirmed => (known("log.synced_index")?, known("log.last_index")?, "write.not-on-disk"),
+        _ => return None,
     };
-    let dots = (0..count as usize).map(|nth| dot(nth as f64));
-    ring.into_iter().chain(dots).collect()
+    if before >= all {
+        return None;
+    }
+    let (size, first) = (1.3 * entry_size(layout), all.saturating_sub(ENTRIES));
+    let width = size * (all - first) as f64;
+    let class = |nth: usize| if nth < before { "entry" } else { "entry open" };
+    let squares = (first..all).map(|nth| square(class(nth), nth - first, size));
+    let label = text("letter", size * 0.5 + 18.0, words.text(says)).with("x", units(width / 2.0));
+    let place = centre(layout).plus(Point::new(-1.0, 0.0), width / 2.0);
+    Some(group("log", squares.chain([label]).collect()).with("transform", translate(place)))
 }
 
 /// After a lesson, the closest running server thinks "Now write it." Returns the middle of this thought, and the dots to
@@ -68,6 +136,33 @@ pub fn afterthought(frame: &Frame, layout: &Layout) -> Option<(Point, Vec<Shape>
     };
     let closest = running.map(|server| server.id).min_by(|a, b| distance(a).total_cmp(&distance(b)))?;
     // The dots begin above the words.
-    let edge = at.plus(at.direction_to(layout.at(Endpoint::Server(closest))?), 34.0);
-    Some((at, dots(layout, closest, edge, false)))
+    let server = layout.at(Endpoint::Server(closest))?;
+    let (start, end) = (at.plus(at.direction_to(server), 34.0), beside(layout, server, at));
+    Some((at, places(layout, Route { start, control: start.middle(end), end }).map(dot).collect()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use model::ids::ClientId;
+
+    #[test]
+    fn dots_reach_every_server_and_lie_on_nobody() {
+        let cheolsu = ClientId::of_customer(1);
+        for (servers, is_below) in (1..=5).flat_map(|servers| [(servers, false), (servers, true)]) {
+            let layout = Layout::new(Form::Beside, servers, &[cheolsu]);
+            let top = layout.seat(cheolsu).unwrap().corner.y;
+            let all: Vec<Point> =
+                ServerId::all(servers).flat_map(|id| layout.at(Endpoint::Server(id))).collect();
+            for server in &all {
+                let dots: Vec<(Point, f64)> = places(&layout, way(&layout, *server, is_below)).collect();
+                assert!(dots.last().unwrap().0.distance(*server) < 60.0, "{server:?} of {servers}");
+                for (at, radius) in dots {
+                    let is_on_him = at.x < 180.0 && at.y + radius > top && at.y - radius < top + 245.0;
+                    let is_on_a_server = all.iter().any(|server| server.distance(at) < 36.0 + radius);
+                    assert!(!is_on_him && !is_on_a_server, "{at:?} to {server:?} of {servers}");
+                }
+            }
+        }
+    }
 }
