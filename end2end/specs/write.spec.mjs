@@ -111,14 +111,14 @@ test('a search that goes on finds what the first one has missed, even during the
   test.slow();
   await page.goto('en/write/#already_done');
   const { headline, code, search, next, harm } = desk(page);
-  // Only the 13th request of a customer does harm. The first 20,000 runs have none that is sent twice.
-  await code.fill('client.done.contains(request.number) && request.number != 13');
+  // Only the 18th request of a customer does harm. The first 20,000 runs have none that is sent twice.
+  await code.fill('client.done.contains(request.number) && request.number != 18');
   await search.click();
   await expect(headline).toHaveText(/^[\d,]+ runs\. No Cheolsu was harmed\.$/);
   await page.getByRole('button', { name: 'Keep trying' }).click();
   await next.click();
   await expect(harm).toBeVisible({ timeout: 60_000 });
-  await expect(code).toHaveValue(/!= 13$/);
+  await expect(code).toHaveValue(/!= 18$/);
 });
 
 test('a link whose code has a mistake says which, in the language of the page', async ({ page }) => {
