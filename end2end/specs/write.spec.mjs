@@ -76,6 +76,17 @@ test('the first task needs only the keyboard', async ({ page }) => {
   await expect(next).toBeFocused();
 });
 
+test('a slide shows its task, even to a lecturer who has solved it', async ({ page }) => {
+  await page.addInitScript(answer => {
+    for (const part of ['', 'held.']) localStorage.setItem(`playground.write.${part}is_majority`, answer);
+  }, ANSWERS.is_majority);
+  await page.goto('en/write/?embed=1&task=is_majority');
+  const { search, next } = desk(page);
+  await expect(page.locator('.mind .asks')).toContainText(/^5 of 5/);
+  await search.click();
+  await expect(next).toBeVisible();
+});
+
 test('with a full storage, the code can be saved as a file', async ({ page }) => {
   await page.addInitScript(() => { Storage.prototype.setItem = () => { throw new DOMException('', 'QuotaExceededError'); }; });
   await page.goto('en/write/');

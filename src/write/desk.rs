@@ -14,7 +14,7 @@ use super::patient::Patient;
 use crate::controls::parts::seen;
 use crate::disaster::hunter::{Patience, Search};
 use crate::playhead::Playhead;
-use crate::settings::Settings;
+use crate::settings::{Settings, is_embedded};
 use crate::share::Shared;
 use crate::shared_run;
 use crate::state::Store;
@@ -158,9 +158,11 @@ impl Desk {
         });
     }
 
-    /// Lets the servers decide by the code. A visitor who has done all tasks comes back to the end.
+    /// Lets the servers decide by the code. A visitor who has done all tasks comes back to the end, but a slide
+    /// always shows its task.
     pub fn begin(&self) {
-        if named_task().is_none() && self.next().is_none() { self.finish() } else { self.try_code() }
+        let is_done = !is_embedded() && named_task().is_none() && self.next().is_none();
+        if is_done { self.finish() } else { self.try_code() }
     }
 
     /// Shows the functions in a text that somebody has saved.
