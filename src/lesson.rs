@@ -33,7 +33,7 @@ pub fn remember(store: Store) {
     Effect::new(move |_| {
         let Some((lesson, ending)) = ending.get().flatten() else { return };
         // Below a question, and as its answer, the run of a lecturer ends.
-        if matches!(store.step.get_untracked(), Some(Step::Question | Step::Answer)) {
+        if matches!(store.step.get_untracked(), Some(Step::Question | Step::Answer | Step::Fix)) {
             return;
         }
         // Another tab may have found more since.
@@ -265,7 +265,7 @@ fn Wait(store: Store) -> impl IntoView {
     }
 }
 
-pub fn is_incident(lesson: LessonId) -> bool {
+fn is_incident(lesson: LessonId) -> bool {
     LessonId::INCIDENTS.contains(&lesson)
 }
 

@@ -1,4 +1,5 @@
 //! A page that asks first (`?ask=1`): its question, then the game, then the run that shows who was right.
+//! The boss level ends with a fourth step, the same run under the right rule.
 //! A presenter's clicker leads through these steps, and from one question of a lecture to the next.
 
 use std::rc::Rc;
@@ -11,12 +12,15 @@ use wasm_bindgen::JsCast;
 use super::controls::parts::{Big, seen};
 use super::playhead::Playhead;
 use super::settings::{attribute, is_framed, set_attribute};
+use super::stage::WrongWorld;
 use super::state::{Click, Store};
-use super::{first_start, shared_run};
+use super::{first_start, mount, shared_run};
 use model::frame::Frame;
 use model::lesson::LessonId;
 use model::time::Time;
 use model::wire::ToWorker;
+use model::words::plain;
+use scene::caption::args;
 
 /// While the answer plays, each decision of the game is shown for so long.
 const BEAT: Duration = Duration::from_millis(1_500);
@@ -26,6 +30,7 @@ pub enum Step {
     Question,
     Game,
     Answer,
+    Fix,
 }
 
 impl Step {
@@ -34,6 +39,7 @@ impl Step {
         match attribute("data-step")?.as_str() {
             "question" => Some(Step::Question),
             "game" => Some(Step::Game),
+            "fix" if fix().is_some() => Some(Step::Fix),
             _ => Some(Step::Answer),
         }
     }
@@ -43,7 +49,13 @@ impl Step {
             Step::Question => "question",
             Step::Game => "game",
             Step::Answer => "answer",
+            Step::Fix => "fix",
         }
+    }
+
+    /// Whether this step plays a prepared run, in which the class has nothing to decide.
+    pub const fn is_replay(self) -> bool {
+        matches!(self, Step::Answer | Step::Fix)
     }
 }
 
@@ -52,16 +64,22 @@ fn answer() -> Option<String> {
     attribute("data-answer").filter(|_| shared_run().is_none())
 }
 
+/// The run of the answer with its wrong rule corrected, as a share string.
+fn fix() -> Option<String> {
+    answer().and(attribute("data-fix"))
+}
+
 /// Goes to a step. `then` is called with its first frame.
 pub fn show(playhead: &Rc<Playhead>, step: Step, then: impl FnOnce() + 'static) {
     playhead.pause();
     set_attribute("data-step", Some(step.name()));
     playhead.store().step.set(Some(step));
     let player = Rc::clone(playhead);
-    match (answer(), shared_run()) {
+    let prepared = if step == Step::Fix { fix() } else { answer() };
+    match (prepared, shared_run()) {
         // On paper, the question has the end of that run below it.
         (Some(run), _) if step == Step::Question => playhead.open(run, move |_| then()),
-        (Some(run), _) if step == Step::Answer => playhead.open(run, move |_| {
+        (Some(run), _) if step.is_replay() => playhead.open(run, move |_| {
             then();
             let playing = Rc::clone(&player);
             player.ask(ToWorker::Seek { at: Time::ZERO }, move |_| playing.play());
@@ -89,6 +107,7 @@ pub fn follow(store: Store) {
     if store.step.with_untracked(Option::is_none) {
         return;
     }
+    mount("question-note", move || view! { <WrongWorld store/> });
     window_event_listener(leptos::ev::keydown, move |event| {
         if let Some(is_forward) = direction(store, &event)
             && turn(store, is_forward)
@@ -106,7 +125,7 @@ pub fn follow(store: Store) {
     let is_held_up = |frame: &Frame| !is_over(frame) && frame.game.as_ref().is_some_and(|game| game.pauses);
     Effect::new(move |_| {
         let waits = store.frame.with(|frame| frame.as_ref().is_some_and(is_held_up));
-        if waits && store.step.get_untracked() == Some(Step::Answer) {
+        if waits && store.step.get_untracked().is_some_and(Step::is_replay) {
             set_timeout(move || store.click(Click::Play), BEAT);
         }
     });
@@ -145,7 +164,8 @@ fn go_on(store: Store) -> Callback<()> {
 }
 
 fn steps() -> Vec<Step> {
-    let steps = [Some(Step::Question), Some(Step::Game), answer().map(|_| Step::Answer)];
+    let steps =
+        [Some(Step::Question), Some(Step::Game), answer().map(|_| Step::Answer), fix().map(|_| Step::Fix)];
     steps.into_iter().flatten().collect()
 }
 
@@ -156,7 +176,8 @@ fn turn(store: Store, is_forward: bool) -> bool {
     match (beside(&steps, here, is_forward), neighbour(store, is_forward)) {
         (Some(step), _) => store.click(Click::Turn(step)),
         (None, Some(lesson)) => {
-            let address = address_of(lesson, if is_forward { Step::Question } else { Step::Answer });
+            // A page without a fix opens at its answer instead.
+            let address = address_of(lesson, if is_forward { Step::Question } else { Step::Fix });
             return address.is_some_and(|address| window().location().assign(&address).is_ok());
         }
         (None, None) => return false,
@@ -231,11 +252,33 @@ pub fn Right(store: Store) -> impl IntoView {
             std::iter::successors(right.previous_element_sibling(), Element::previous_element_sibling);
         (before.count() + 1, right.text_content().unwrap_or_default())
     });
-    let press = go_on(store);
     let right = StoredValue::new(right);
     let told = move || right.get_value().filter(|_| has_ended.get() == Some(true));
     view! {
         {move || told().map(|(number, text)| view! { <p class="right"><b>{number}</b> {text}</p> })}
-        {neighbour(store, true).map(|_| view! { <Big id="answer".to_string() sign="" name=store.text("slide.next") press/> })}
+        {match fix() {
+            Some(_) => view! { <Big id="answer".to_string() sign="" name=store.text("slide.fix") press=go_on(store)/> }.into_any(),
+            None => view! { <NextQuestion store/> }.into_any(),
+        }}
     }
+}
+
+/// Names the rule that has been corrected.
+#[component]
+pub fn Fix(store: Store) -> impl IntoView {
+    let text = move || {
+        let rule = store.text(&format!("{}.game.rule", store.lesson.get()?));
+        Some(store.fill("slide.fix-rule", &args([("rule", plain(rule))])))
+    };
+    view! {
+        <p class="right" prop:textContent=text></p>
+        <NextQuestion store/>
+    }
+}
+
+#[component]
+fn NextQuestion(store: Store) -> impl IntoView {
+    let press = go_on(store);
+    neighbour(store, true)
+        .map(|_| view! { <Big id="answer".to_string() sign="" name=store.text("slide.next") press/> })
 }

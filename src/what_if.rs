@@ -182,7 +182,7 @@ fn Golden(store: Store, word: Word) -> impl IntoView {
     }
 }
 
-/// The other words, in the place of the buttons. They stay until the golden word is pressed again, so that one
+/// The other words, in the place of the less important buttons. They stay until the golden word is pressed again, so that one
 /// can try them in turn.
 #[component]
 pub fn Choices(store: Store, word: Word) -> impl IntoView {

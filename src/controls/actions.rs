@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 
 use super::parts::{Big, seen};
-use crate::settings::{attribute, is_home};
+use crate::settings::{attribute, is_home, is_sandbox};
 use crate::state::{Click, Store};
 use model::command::Command;
 use model::frame::{Client, Frame, Request, Role};
@@ -157,10 +157,12 @@ pub fn BringBack(store: Store) -> impl IntoView {
     }
 }
 
-/// Another server joins the cluster.
+/// Another server joins the cluster. Only the sandbox has this button.
 #[component]
 pub fn AddServer(store: Store) -> impl IntoView {
-    view! { <Action store key="button.add-server" sign="new" press=|store| store.click(Click::Do(Command::AddServer))/> }
+    let has_cluster = seen(store, Frame::has_cluster);
+    let is_possible = Memo::new(move |_| is_sandbox() && has_cluster.get() != Some(false));
+    view! { <Action store key="button.add-server" sign="new" is_possible press=|store| store.click(Click::Do(Command::AddServer))/> }
 }
 
 fn first(frame: &Frame, is_meant: fn(Role) -> bool) -> Option<ServerId> {

@@ -3,6 +3,7 @@
 use leptos::prelude::*;
 
 use super::parts::Sign;
+use crate::later::reload_button;
 use crate::state::Store;
 
 /// The live region always exists, so that screen readers announce new text in it.
@@ -23,6 +24,7 @@ pub fn Notice(store: Store) -> impl IntoView {
     view! {
         <div class="notice" class:shown=move || store.notice.with(Option::is_some)>
             <p aria-live="polite" prop:textContent=store.notice></p>
+            {reload_button(store)}
             {move || store.notice.with(Option::is_some).then(close)}
         </div>
     }

@@ -3,11 +3,13 @@
 use leptos::prelude::*;
 
 use crate::controls::parts::seen;
+use crate::settings::is_embedded;
+use crate::slide::Step;
 use crate::state::Store;
-use model::frame::Verdict;
+use model::frame::{Frame, Verdict};
 use model::words::{plain, word};
 use scene::caption;
-use scene::rulebook::wrong_sentences;
+use scene::rulebook::{named_wrong_rule_note, wrong_rule_note};
 
 #[component]
 pub fn Banners(store: Store) -> impl IntoView {
@@ -21,16 +23,23 @@ pub fn Banners(store: Store) -> impl IntoView {
 
 /// Shown while a rule is wrong.
 #[component]
-fn WrongWorld(store: Store) -> impl IntoView {
-    let wrong = seen(store, |frame| (frame.rules.wrong(), frame.servers.len()));
-    move || {
-        let wrong = wrong.get().filter(|(rules, _)| !rules.is_empty());
-        wrong.map(|(rules, servers)| {
-            let sentences = store.words.with_value(|words| wrong_sentences(&rules, servers, words));
-            let text = store.fill("alert.wrong", &caption::args([("rules", plain(sentences))]));
-            view! { <p class="wrong" role="note" prop:textContent=text></p> }
-        })
-    }
+pub fn WrongWorld(store: Store) -> impl IntoView {
+    let text = seen(store, move |frame| {
+        let note = if names_rule(store, frame) { named_wrong_rule_note } else { wrong_rule_note };
+        store.words.with_value(|words| note(frame, words))
+    });
+    move || text.get().flatten().map(|text| view! { <p class="wrong" role="note" prop:textContent=text></p> })
+}
+
+/// Naming the wrong rule of a lesson would give away the solution, or suggest a wrong answer to its question.
+/// The lesson's page explains the rule after an ending. A slide has no such text, so there the note names it.
+fn names_rule(store: Store, frame: &Frame) -> bool {
+    let Some(game) = &frame.game else { return true };
+    let is_from_address = store.settings.with_value(|settings| !settings.rules.is_empty());
+    // A rule that is still wrong after the fix is a different one.
+    let is_fixed = game.switch.is_some_and(|rule| !rule.is_wrong() && frame.rules.has(rule));
+    let has_ended_on_slide = is_embedded() && game.ending.is_some();
+    store.step.get() != Some(Step::Question) && (is_from_address || is_fixed || has_ended_on_slide)
 }
 
 /// Names the first broken promise and its time. The live region always exists, so that screen

@@ -26,6 +26,9 @@ pub fn Headline(store: Store, #[prop(optional)] is_heading: bool) -> impl IntoVi
         match (store.step.get(), &game.ending) {
             // While the answer plays by itself, nobody has anything to do. So the question stays.
             (Some(Step::Answer), _) if !slide::is_over(frame) => Some([slide::question(), String::new()]),
+            (Some(Step::Fix), _) if !slide::is_over(frame) => {
+                Some([store.text("slide.fix-plays"), String::new()])
+            }
             // An ending with moves left says what to try next.
             (Some(Step::Answer), _) if !game.moves.is_empty() => {
                 card().map(|[says, _]| [says, String::new()])

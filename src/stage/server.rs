@@ -1,6 +1,5 @@
-//! A server or a machine on the stage: a button. While the game of a lesson goes on, it is an answer or
-//! nothing; otherwise it opens a menu. All of them share one tab stop. In the second picture of a
-//! comparison, it is only an image.
+//! A server or a machine on the stage: a button. It opens a menu, unless the lesson is asking for a
+//! server. All of them share one tab stop. In the second picture of a comparison, it is only an image.
 
 use leptos::prelude::*;
 use leptos::web_sys::{KeyboardEvent, PointerEvent};
@@ -9,11 +8,10 @@ use wasm_bindgen::JsCast;
 use super::painted::Painted;
 use crate::controls::keys::{focus_server, server_element};
 use crate::controls::parts::seen;
-use crate::lesson::is_incident;
 use crate::settings::is_home;
 use crate::state::{Click, Store};
 use model::command::Command;
-use model::frame::{Game, Role};
+use model::frame::Role;
 use model::ids::ServerId;
 use model::words::Words;
 use scene::target::{Target, neighbour};
@@ -40,9 +38,7 @@ pub fn Server(
         target.with(|target| target.as_ref().map(|target| store.words.with_value(|words| say(target, words))))
     };
     let game = seen(store, move |frame| {
-        let plays =
-            |game: &&Game| game.ending.is_none() && !is_incident(game.lesson) || !game.touch.is_empty();
-        let game = frame.game.as_ref().filter(plays)?;
+        let game = frame.game.as_ref().filter(|game| !game.touch.is_empty())?;
         let asked = game.touch.iter().find(|(server, _)| *server == id);
         Some(asked.map(|(_, name)| (game.lesson, name.clone())))
     });

@@ -7,6 +7,10 @@ use super::shape::Shape;
 /// The quiet zone that the standard requires, in modules.
 const MARGIN: i32 = 4;
 
+/// The width of the largest code in modules, without the quiet zone. The style sheets give each module 3 pixels
+/// or 0.4 mm, so a larger code would not fit in the share dialog of a phone or below a printed picture.
+const MAX_SIZE: i32 = 81;
+
 /// A QR code. It is always dark on light, even in the dark theme, so that cameras can read it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Code {
@@ -15,9 +19,9 @@ pub struct Code {
     pub path: String,
 }
 
-/// Encodes a text. `None` if it is longer than the 2,953 bytes that a QR code can hold.
+/// Encodes a text. `None` if the code would be too dense to scan.
 pub fn code(text: &str) -> Option<Code> {
-    let code = QrCode::encode_text(text, QrCodeEcc::Low).ok()?;
+    let code = QrCode::encode_text(text, QrCodeEcc::Low).ok().filter(|code| code.size() <= MAX_SIZE)?;
     let mut path = String::new();
     for y in 0..code.size() {
         for (x, length) in dark_runs(&code, y) {
@@ -73,7 +77,7 @@ mod tests {
     }
 
     fn read(code: &Code) -> String {
-        let (width, image) = pixels(code, 4);
+        let (width, image) = pixels(code, 3);
         let mut image =
             rqrr::PreparedImage::prepare_from_greyscale(width, width, |x, y| image[y * width + x]);
         image.detect_grids()[0].decode().expect("it can be read").1
@@ -82,7 +86,7 @@ mod tests {
     #[test]
     fn a_reader_finds_the_link_in_the_code() {
         let short = "https://example.org/en/heartbeat/#s=v1AB".to_string();
-        let long = format!("https://example.org/en/sandbox/#s=v1{}", "aB3_-".repeat(160));
+        let long = format!("https://example.org/en/sandbox/#s=v1{}", "aB3_-".repeat(110));
         for link in [short, long] {
             assert_eq!(read(&code(&link).unwrap()), link);
         }
@@ -90,6 +94,6 @@ mod tests {
 
     #[test]
     fn what_is_too_long_for_a_code_has_none() {
-        assert_eq!(code(&"x".repeat(3_000)), None);
+        assert_eq!([586, 587, 3_000].map(|length| code(&"x".repeat(length)).is_some()), [true, false, false]);
     }
 }

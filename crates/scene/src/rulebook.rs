@@ -1,6 +1,7 @@
 //! The rulebook: which words of its sentences can be changed, and what each change means.
 
 use model::decisions::{self, Decision};
+use model::frame::Frame;
 use model::rules::{
     Bug, CheckQuorum, Commit, Dedupe, DiskRule, Expiry, FirstChange, GenerationRule, LogCheck, LogRule, Mark,
     MemberRule, PreVote, Queue, Quorum, Reads, Rule, Rules, Votes, WRITTEN, Writes,
@@ -9,6 +10,7 @@ use model::wire::Start;
 use model::words::{Args, Words, particle_after, plain};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 
+use super::caption::args;
 use super::tasks::{Task, bodies, file};
 
 /// A place in a sentence, and the words that can stand there. The first one is right.
@@ -501,6 +503,18 @@ pub fn wrong_sentences(wrong: &[Rule], servers: usize, words: &Words) -> String 
         }
     }
     sentences.join(" ")
+}
+
+/// The note that a run has a wrong rule, without naming it. `None` if all rules are right.
+pub fn wrong_rule_note(frame: &Frame, words: &Words) -> Option<String> {
+    (!frame.rules.wrong().is_empty()).then(|| words.text("alert.wrong-unnamed").to_string())
+}
+
+/// The note that names the wrong rules of a run. `None` if all rules are right.
+pub fn named_wrong_rule_note(frame: &Frame, words: &Words) -> Option<String> {
+    let wrong = frame.rules.wrong();
+    let rules = (!wrong.is_empty()).then(|| wrong_sentences(&wrong, frame.servers.len(), words))?;
+    Some(words.fill("alert.wrong", &args([("rules", plain(rules))])))
 }
 
 #[cfg(test)]

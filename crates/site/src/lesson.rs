@@ -60,8 +60,9 @@ impl Text<'_> {
             let address = format!("{}{}", self.root, source_address(path));
             Html::element("li", &[], Html::element("a", &[("href", &address)], Html::text(path)))
         };
-        let decision =
-            |name: &&str| Html::element("pre", &[("translate", "no")], Html::text(right_answer(name)));
+        // With `tabindex`, long lines can be scrolled by keyboard.
+        let attributes = [("translate", "no"), ("tabindex", "0")];
+        let decision = |name: &&str| Html::element("pre", &attributes, Html::text(right_answer(name)));
         let files = Html::element("ul", &[], Html::all(source_files(self.lesson).map(file)));
         Html::all(self.lesson.decisions.iter().map(decision).chain([files]))
     }

@@ -226,6 +226,7 @@ impl Site<'_> {
         let first = picture::first(address.kind);
         attributes.extend(first.map(|first| ("data-first", STANDARD.encode(pack(&first)))));
         attributes.extend(self.asked(address.kind).map(|asked| ("data-answer", asked.answer.clone())));
+        attributes.extend(self.asked(address.kind).and_then(|asked| Some(("data-fix", asked.fix.clone()?))));
         if let Some(harm) = self.harm(address.kind) {
             attributes.push(("data-view", "run".to_string()));
             attributes.push(("data-word", harm.word.id.to_string()));

@@ -5,12 +5,14 @@ use model::lesson::LessonId;
 use model::time::Time;
 use model::wire::{First, FromWorker, Start, ToWorker};
 use model::words::Words;
+use scene::rulebook::wrong_rule_note;
 use scene::{Form, Layout, draw, svg};
 use simulation::driver::Driver;
 
 use super::Result;
 use super::html::Html;
 use super::pages::Kind;
+use super::slides;
 
 /// The seed of the still picture on pages whose live run has a fresh one.
 const SEED: u32 = 1;
@@ -50,7 +52,8 @@ pub fn still(kind: Kind, words: &Words) -> Result<Html> {
     let form = if kind.lesson().is_some() || kind == Kind::Home { Form::Home } else { Form::Wide };
     let frame = first_frame(start(kind))?;
     let place = |class: &str, form| Html::element("div", &[("class", class)], picture(&frame, form, words));
-    let inside = [place("pictures", form), place("pictures for-phones", Form::Narrow)];
+    let banner = slides::banner(wrong_rule_note(&frame, words));
+    let inside = [banner, place("pictures", form), place("pictures for-phones", Form::Narrow)];
     Ok(Html::element("div", &[("class", "stage")], Html::all(inside)))
 }
 

@@ -13,6 +13,7 @@ use scene::caption::args;
 use scene::customer::{Mood, face};
 use scene::headline::sentences;
 use scene::looks::{self, light};
+use scene::rulebook::{named_wrong_rule_note, wrong_rule_note};
 use scene::shape::{Shape, group, translate};
 use scene::{Form, Point, qr, svg};
 use simulation::driver::Driver;
@@ -50,6 +51,9 @@ pub struct Asked {
     pub answer: String,
     /// Its end.
     moment: Frame,
+    /// The same run under the right rule, as a share string. The answer of the boss level needs it: on its own,
+    /// it seems to show that Raft loses an acknowledged write.
+    pub fix: Option<String>,
 }
 
 impl Asked {
@@ -57,12 +61,13 @@ impl Asked {
         let asked = Lesson::asking().map(|(lesson, question)| {
             let mut run = Driver::play(lesson.id, question.way, LessonId::SEED);
             let moment = picture::frame(&mut run, ToWorker::State)?;
-            match run.receive(ToWorker::Share) {
-                FromWorker::Shared { share: Some(answer), .. } => {
-                    Ok(Asked { lesson, question, answer, moment })
-                }
+            let share = |mut run: Driver| match run.receive(ToWorker::Share) {
+                FromWorker::Shared { share: Some(share), .. } => Ok(share),
                 _ => Err(format!("the answer of {} is too long for a link", lesson.id)),
-            }
+            };
+            let fixed = (lesson.id == LessonId::Boss)
+                .then(|| Driver::play(lesson.id, &format!("switch {}", question.way), LessonId::SEED));
+            Ok(Asked { lesson, question, answer: share(run)?, moment, fix: fixed.map(share).transpose()? })
         });
         asked.collect()
     }
@@ -83,6 +88,7 @@ pub fn place(asked: Option<&Asked>, words: &Words, site: Option<&str>, path: &st
         "section",
         &[("id", "question"), ("aria-label", words.text("slide.question"))],
         Html::all([
+            Html::element("div", &[("id", "question-note"), ("class", "banners")], Html::default()),
             Html::element("h2", &[], question),
             Html::drawn(svg::text(&cheolsu)),
             Html::element("ol", &[], answers),
@@ -99,6 +105,13 @@ fn question(text: &str) -> Html {
         true => pages::apart(&sentences),
         false => Html::text(text),
     }
+}
+
+/// The static version of the note that the page shows above a run with a wrong rule.
+pub fn banner(note: Option<String>) -> Html {
+    let note =
+        note.map(|note| Html::element("p", &[("class", "wrong"), ("role", "note")], Html::text(&note)));
+    note.map(|note| Html::element("div", &[("class", "banners")], note)).unwrap_or_default()
 }
 
 fn cheolsu() -> Shape {
@@ -236,6 +249,7 @@ impl Slide<'_> {
         let choose =
             Html::all([Html::void("input", &[("type", "checkbox"), ("value", id.name())]), say("choose")]);
         let answer = Html::all([
+            banner(named_wrong_rule_note(&self.asked.moment, self.words)),
             picture::picture(&self.asked.moment, Form::Wide, self.words),
             Html::element("p", &[], self.says("slide.short")),
         ]);
@@ -258,6 +272,10 @@ impl Slide<'_> {
     fn picture(&self, way_back: Option<Shape>) -> String {
         let mut shapes =
             vec![Shape::new("rect").with("width", WIDTH).with("height", HEIGHT).with("fill", "#ffffff")];
+        let note = wrong_rule_note(&self.asked.moment, self.words);
+        shapes.extend(
+            note.map(|note| write(&note, Point::new(90.0, 58.0), 36.0).with("fill", light("--harm"))),
+        );
         let question = lines(&self.text("aloud"), 1740.0 / 92.0);
         for (nth, line) in question.iter().enumerate() {
             shapes.push(write(line, Point::new(90.0, 160.0 + 112.0 * nth as f64), 92.0));
@@ -383,6 +401,17 @@ mod tests {
         };
         let are_told = |site| places(site).map(|place| place.contains(">/en/single-server/<"));
         assert_eq!([None, Some("https://example.org/raft")].map(are_told), [[false; 3], [true; 3]]);
+    }
+
+    #[test]
+    fn picture_and_handout_say_whether_the_answer_has_a_wrong_rule() {
+        let (asked, words) = (Asked::all().unwrap(), &texts::load(&texts::folder()).unwrap()[0].words);
+        for (lesson, is_wrong) in [(LessonId::Boss, true), (LessonId::Heartbeat, false)] {
+            let slide = Slide { asked: asked.iter().find(|asked| asked.lesson.id == lesson).unwrap(), words };
+            for text in [slide.picture(None), slide.card(None).unwrap().to_string()] {
+                assert_eq!(text.contains("on purpose"), is_wrong, "{lesson}");
+            }
+        }
     }
 
     #[test]
