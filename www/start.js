@@ -227,14 +227,15 @@
     /**
      * Ends the programs and shows the card. `kind` is `missing`, `gone`, `unsupported` or `broken`.
      * A file is gone when this page came from a cache and the site has been published again since.
-     * Then a fresh page helps, unless this one is fresh already.
+     * Then a fresh page helps, unless this one is fresh already. If the visitor has already done something,
+     * `mayReload` is false, and the card lets them decide.
      */
-    const fail = (kind, text) => {
+    const fail = (kind, text, mayReload = true) => {
       if (hasFailed) return;
       hasFailed = true;
       for (const end of endings) end();
-      const isFirstVisit = performance.getEntriesByType('navigation')[0]?.type === 'navigate';
-      if (kind === 'gone' && isFirstVisit) return location.reload();
+      const isFirstVisit = ['navigate', 'back_forward'].includes(performance.getEntriesByType('navigation')[0]?.type);
+      if (kind === 'gone' && isFirstVisit && mayReload) return location.reload();
       const report = [`Consensus Playground, build ${html.dataset.build}`, `${kind}: ${text}`,
         ...violations.slice(-3), `${location.pathname}${location.search}`, navigator.userAgent];
       parsed.then(() => showCard(kind, report.join('\n'), still));
