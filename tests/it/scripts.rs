@@ -27,6 +27,7 @@ fn scripts() -> Vec<(String, String)> {
     let files = fs::read_dir(folder).expect("the folder of the scripts");
     let mut files: Vec<(String, String)> = files
         .map(|file| file.expect("a readable folder"))
+        .filter(|file| file.path().extension().is_some_and(|extension| extension == "txt"))
         .map(|file| (file.file_name(), fs::read_to_string(file.path()).expect("a script is text")))
         .map(|(name, text)| (name.to_string_lossy().into_owned(), text))
         .collect();

@@ -202,6 +202,10 @@ fn files_of_other_programs_open() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("passed_on");
     for file in fs::read_dir(folder).unwrap() {
         let path = file.unwrap().path();
+        // Finder adds `.DS_Store`, which has no extension.
+        if path.extension().is_none() {
+            continue;
+        }
         let text = String::from_utf8_lossy(&fs::read(&path).unwrap()).into_owned();
         let opened = share::open(&text).unwrap_or_else(|reason| panic!("{}: {reason}", path.display()));
         assert!(!opened.start.commands.is_empty());

@@ -150,6 +150,9 @@ mod tests {
         let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/scripts");
         for file in fs::read_dir(folder).expect("the folder of the scripts") {
             let path = file.expect("a readable folder").path();
+            if path.extension().is_none_or(|extension| extension != "txt") {
+                continue;
+            }
             let script = Script::read(&fs::read_to_string(&path).expect("a text")).expect("it makes sense");
             let player = Player::new(&script, &[], true).play();
             let missed: Vec<&str> = player.missed.iter().map(|(_, missed)| missed.as_str()).collect();
