@@ -80,6 +80,19 @@ jobs:
         run: cargo xtask dist --site "$SITE"
         env:
           SITE: ${{ steps.pages.outputs.base_url }}
+      # Open tabs and cached pages still load files of the build that is being replaced.
+      - name: Keep the files of the previous build
+        # The first deployment has none.
+        continue-on-error: true
+        run: |
+          curl --fail --silent --show-error --location "$SITE/build-files.txt" |
+            grep -E '^app-[0-9a-f]+/[A-Za-z0-9_][A-Za-z0-9_.-]*$' |
+            while read -r file; do
+              [ -e "dist/$file" ] || curl --fail --silent --show-error --location --retry 3 \
+                --remove-on-error --create-dirs --output "dist/$file" "$SITE/$file"
+            done
+        env:
+          SITE: ${{ steps.pages.outputs.base_url }}
       - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
         with:
           path: dist

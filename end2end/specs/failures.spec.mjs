@@ -51,19 +51,52 @@ test.describe('on a phone', () => {
   });
 });
 
-test('if the second part of the page does not arrive, the run goes on, and the next press tries again', async ({ page, allowed }) => {
+test('a part that fails to load is retried, and if it is gone, the page offers to reload', async ({ page, allowed }) => {
   allowed.push(/^console: Failed to load resource/);
-  let isMissing = true;
-  await page.route(/split_later\.wasm/, route => (isMissing ? route.abort() : route.continue()));
+  let answer = route => route.abort();
+  await page.route(/split_inside\.wasm/, route => answer(route));
   const playground = await Playground.open(page, 'en/');
-  const more = page.getByRole('button', { name: 'More', exact: true });
-  await more.click();
-  await expect(page.locator('.notice')).toContainText('could not be loaded');
+  const notice = page.locator('.notice');
+  const reload = notice.getByRole('button', { name: 'Reload' });
+  const panels = page.locator('#panels');
+  await panels.evaluate(element => element.scrollIntoView());
+  await expect(notice).toContainText('could not be loaded');
+  await expect(reload, 'without a connection, a reload would lose the page').toHaveCount(0);
   await expect(playground.servers('leader')).toHaveCount(1);
-  isMissing = false;
-  await more.click();
-  await more.click();
-  await expect(page.getByRole('button', { name: 'Start over' })).toBeVisible();
+
+  answer = route => route.fulfill({ status: 404 });
+  await Promise.all([page.waitForEvent('load'), reload.click()]);
+  await playground.ready();
+  await panels.evaluate(element => element.scrollIntoView());
+  await expect(reload).toBeVisible();
+
+  answer = route => route.continue();
+  await expect(panels.getByText('Look inside')).toBeVisible();
+  await expect(notice).toHaveText('');
+});
+
+test('a cached page whose scripts and styles are gone reloads itself, but only once', async ({ page, allowed }) => {
+  allowed.push(/^console: (Failed to load resource|Refused to)/);
+  let staleAnswers = 1;
+  await page.route(/\/heartbeat\/$/, async route => {
+    if (staleAnswers-- <= 0) return route.continue();
+    const response = await route.fetch();
+    await route.fulfill({ response, body: (await response.text()).replaceAll(/\/app-\w+\//g, '/app-0123/') });
+  });
+  await page.goto('en/heartbeat/', { waitUntil: 'commit' });
+  await new Playground(page).ready();
+
+  // The server itself still has the old page. A third request would get the new one.
+  staleAnswers = 2;
+  await page.goto('ko/heartbeat/', { waitUntil: 'commit' });
+  await page.getByRole('alert').getByRole('button', { name: '새로 고침' }).click();
+  await new Playground(page, 'ko').ready();
+});
+
+test('a simulation whose download fails once still starts', async ({ page, allowed }) => {
+  allowed.push(/^console: Failed to load resource/);
+  await page.route(/worker_bg\.wasm/, route => route.abort(), { times: 1 });
+  await Playground.open(page, 'en/sandbox/');
 });
 
 test('a missing program gives a card with the error', async ({ page, allowed }) => {

@@ -1,4 +1,4 @@
-//! Builds the site: compiles the two programs (`programs.rs`) and writes the pages around them.
+//! Builds the site: compiles the three wasm modules (`programs.rs`) and writes the pages around them.
 //!
 //! Every page is ordinary HTML with its text and a still picture, readable without scripts.
 
@@ -40,8 +40,8 @@ pub type Files = BTreeMap<String, Vec<u8>>;
 /// The root of the repository.
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
 
-/// Files of `www/` that other sites, browsers and hosts look for in the root of the site.
-const IN_ROOT: [&str; 4] = ["favicon.svg", "preview.png", "embed.js", "embed.d.ts"];
+/// Files of `www/` that other sites, browsers, hosts and cached pages look for in the root of the site.
+const IN_ROOT: [&str; 5] = ["favicon.svg", "preview.png", "embed.js", "embed.d.ts", "recover.js"];
 
 /// Older browsers get no styles, because half of them would be worse than plain text. `launch.js` tells
 /// their visitors.
@@ -91,9 +91,14 @@ pub fn write_site(folder: &Path, programs: Files, settings: &Settings) -> Result
     let html = [folder, Path::new(ROOT)].iter().find_map(|folder| read_text(&folder.join("index.html")).ok());
     let html = html.ok_or("there is no index.html")?;
     let template = Template::new(&with_origin(&html, address), app)?;
+    let mut app_files = String::new();
     for (name, content) in &template.app {
-        write(folder, &format!("{}/{name}", template.folder()), content)?;
+        let path = format!("{}/{name}", template.folder());
+        write(folder, &path, content)?;
+        app_files += &format!("{path}\n");
     }
+    // The next deployment downloads these files and keeps serving them (`.github/workflows/pages.yml`).
+    write(folder, "build-files.txt", app_files)?;
     let harms = Harm::of_all_words()?;
     let asked = Asked::all()?;
     let site = Site { template: &template, languages: &languages, address, harms: &harms, asked: &asked };

@@ -71,6 +71,9 @@ fn every_page_is_complete() {
         assert!(!page.contains("canonical"), "{name}: without an address there are no absolute links");
     }
     check_policy("404.html", &site.page("404.html"));
+    let build_files = site.page("build-files.txt");
+    assert!(build_files.contains("/start.js\n"), "{build_files}");
+    assert!(build_files.lines().all(|file| site.folder.join(file).is_file()), "{build_files}");
     assert!(site.page("index.html").contains("<template lang=\"ko\""), "the root page has both languages");
     let single = site.page("playground.html");
     assert_eq!(
@@ -143,6 +146,9 @@ fn a_site_with_an_address_can_be_found_and_embedded() {
 fn nested_rules_begin_with_a_sign() {
     for file in fs::read_dir(Path::new(ROOT).join("www/css")).unwrap() {
         let file = file.unwrap().path();
+        if file.extension().is_none_or(|extension| extension != "css") {
+            continue;
+        }
         let sheet = fs::read_to_string(&file).unwrap();
         let sheet: String =
             sheet.split("/*").map(|part| part.split_once("*/").map_or(part, |(_, rest)| rest)).collect();
