@@ -48,6 +48,8 @@ pub struct Settings {
     pub rules: Vec<Rule>,
     /// The options of the world to start with, as name and value.
     pub options: Vec<(String, u32)>,
+    /// The sandbox opens with [`Start::what_if`] instead of the default options.
+    pub running_shop: bool,
     /// The lessons of a lecture.
     pub deck: Vec<LessonId>,
     /// The decisions to write; empty: all of them.
@@ -115,7 +117,7 @@ impl Reader<'_> {
         self.one("controls", |value| ["full", "min", "none"].contains(&value).then_some(()));
         self.switch("present", false);
         self.switch("links", true);
-        self.switch("autosize", false);
+        let autosize = self.one("autosize", flag);
         self.switch("faces", true);
         self.switch("ctl", false);
         self.one("step", |value| ["question", "game", "answer"].contains(&value).then_some(()));
@@ -128,6 +130,19 @@ impl Reader<'_> {
         let is_incident = matches!(context.page, Page::Lesson(id) if LessonId::INCIDENTS.contains(&id));
         let plays_at_once = !waits && !is_incident && context.page != Page::Rulebook;
         let has_own_world = matches!(context.page, Page::Sandbox | Page::Rulebook);
+        let at = self.one("at", at);
+        let seed = self.one("seed", |value| value.parse().ok());
+        let servers = self.one("servers", servers).filter(|_| has_own_world);
+        let rules = self.all("rule", |rule| rule.parse().ok());
+        let options = if has_own_world { self.all("option", option) } else { Vec::new() };
+        // Released links with any of these parameters rely on the defaults in `docs/contract.md`.
+        let relies_on_defaults = embed
+            || autosize.is_some()
+            || at.is_some()
+            || seed.is_some()
+            || servers.is_some()
+            || !rules.is_empty()
+            || !options.is_empty();
         Settings {
             lang: context.lang.clone(),
             lesson: match context.page {
@@ -141,14 +156,15 @@ impl Reader<'_> {
             predict: self.switch("predict", true),
             find: self.switch("find", false),
             timeline: self.one("view", view).unwrap_or(false),
-            at: self.one("at", at).unwrap_or(match context.page {
+            at: at.unwrap_or(match context.page {
                 Page::Home => Start::HOME_AT,
                 _ => Time::ZERO,
             }),
-            seed: self.one("seed", |value| value.parse().ok()),
-            servers: self.one("servers", servers).filter(|_| has_own_world),
-            rules: self.all("rule", |rule| rule.parse().ok()),
-            options: if has_own_world { self.all("option", option) } else { Vec::new() },
+            seed,
+            servers,
+            rules,
+            options,
+            running_shop: context.page == Page::Sandbox && !relies_on_defaults,
             deck: self.list("deck", |name| name.parse().ok()),
             tasks: self.list("task", Decision::named),
             id: self.one("id", id).filter(|_| embed),
@@ -179,12 +195,7 @@ impl Reader<'_> {
     }
 
     fn switch(&mut self, name: &str, default: bool) -> bool {
-        let chosen = self.one(name, |value| match value {
-            "1" => Some(true),
-            "0" => Some(false),
-            _ => None,
-        });
-        chosen.unwrap_or(default)
+        self.one(name, flag).unwrap_or(default)
     }
 
     /// The first value of a parameter, if it is a good one.
@@ -204,6 +215,14 @@ impl Reader<'_> {
 
     fn values(&self, name: &str) -> impl Iterator<Item = &str> {
         self.query.iter().filter(move |(given, _)| given == name).map(|(_, value)| value.as_str())
+    }
+}
+
+fn flag(value: &str) -> Option<bool> {
+    match value {
+        "1" => Some(true),
+        "0" => Some(false),
+        _ => None,
     }
 }
 
@@ -290,6 +309,20 @@ mod tests {
         let shared = PageContext { shared: true, ..context(lesson, false) };
         assert!(!plays(&shared, ""));
         assert!(plays(&shared, "autoplay=1"));
+    }
+
+    #[test]
+    fn the_sandbox_opens_with_a_running_shop_unless_the_url_relies_on_the_defaults() {
+        let running_shop = |query| read_at(&context(Page::Sandbox, false), query).0.running_shop;
+        for query in ["", "theme=dark&autoplay=0", "fbclid=abc", "seed=invalid"] {
+            assert!(running_shop(query), "{query}");
+        }
+        let parameters =
+            "seed=7 option=latency-ms:500 rule=dedupe:off servers=5 at=0 autosize=1 embed=1 ask=Why";
+        for query in parameters.split(' ') {
+            assert!(!running_shop(query), "{query}");
+        }
+        assert!(!home("").0.running_shop);
     }
 
     #[test]
