@@ -15,7 +15,7 @@
   /** Attributes that are parameters of the frame's address under the same name. */
   const PARAMETERS = ['theme', 'autoplay', 'speed', 'controls', 'present', 'host', 'links', 'ctl',
     'motion', 'predict', 'at', 'servers', 'seed', 'faces', 'view', 'find', 'saboteur',
-    'ask', 'answers', 'right', 'step', 'deck'];
+    'ask', 'answers', 'right', 'step', 'deck', 'task', 'embed', 'autosize'];
 
   class Playground extends HTMLElement {
     static observedAttributes =
@@ -36,7 +36,8 @@
       }
       if (get('frame-id')) url.searchParams.set('id', get('frame-id'));
       for (const name of ['rule', 'option']) {
-        const values = (get(name) ?? '').split(/\s+/).filter(Boolean);
+        // Code contains spaces, so a `written` rule extends to the end of the attribute.
+        const values = get(name)?.match(/written:[^]*|\S+/g) ?? [];
         for (const value of values) url.searchParams.append(name, value);
       }
       if (get('share')) url.hash = `s=${get('share')}`;

@@ -1,5 +1,6 @@
 // The playground in a frame of another site, as docs/contract.md promises it. Which messages and
 // parameters there are is tested natively (crates/model/src/host); here they travel.
+import { readFileSync } from 'node:fs';
 import { HOSTS, SITE } from '../support/addresses.mjs';
 import { Host } from '../support/host.mjs';
 import { KNOWN_RUNS } from '../support/known.mjs';
@@ -172,6 +173,24 @@ test('embed.js makes the same frame as one by hand, and passes messages', async 
   await page.waitForFunction(() => heard.some(({ ev }) => ev === 'ready'));
   await element.evaluate(element => element.send('seek', { at: 1500 }));
   await page.waitForFunction(() => heard.some(({ ev, at }) => ev === 'state' && at === 1500));
+});
+
+test('the element passes on every parameter of the contract', async ({ page }) => {
+  const contract = readFileSync(new URL('../../docs/contract.md', import.meta.url), 'utf8');
+  const table = contract.split('| parameter |')[1].split('\n\n')[0];
+  const names = [...table.matchAll(/^\| `([\w-]+)` \|/gm)].map(([, name]) => name);
+  expect(names).toContain('task');
+  // `lang` becomes part of the path.
+  const expected = Object.fromEntries(names.filter(name => name !== 'lang').map(name => [name, `my-${name}`]));
+  expected.rule = 'written:fn is_majority(count, servers) { count > 0 }';
+  await page.goto(`${HOSTS}frame.html?src=about:blank`);
+  const passed = await page.evaluate(async ([script, parameters]) => {
+    await import(script);
+    const element = document.createElement('consensus-playground');
+    for (const [name, value] of Object.entries(parameters)) element.setAttribute(name === 'id' ? 'frame-id' : name, value);
+    return Object.fromEntries(new URL(element.src).searchParams);
+  }, [`${SITE}embed.js`, expected]);
+  expect(passed).toEqual(expected);
 });
 
 test('embed.js can be imported, and told where the site is', async ({ page }) => {
