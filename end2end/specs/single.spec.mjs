@@ -1,6 +1,7 @@
 // The site as one file, opened from the disk: no server, no network. It comes out of the npm package.
-import { execFileSync } from 'node:child_process';
+import { execSync } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
+import { relative } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { Playground } from '../support/page.mjs';
 import { test, expect } from '../support/test.mjs';
@@ -13,10 +14,11 @@ let file;
 test.beforeAll(() => {
   const cwd = test.info().outputPath('package');
   mkdirSync(cwd, { recursive: true });
-  const run = (program, ...options) => execFileSync(program, options, { cwd, encoding: 'utf8' }).trim();
-  const tarball = run('npm', 'pack', ROOT, '--silent', '--ignore-scripts'); // the site is built already
-  run('npm', 'install', '--prefix', '.', tarball);
-  file = pathToFileURL(run('node_modules/.bin/consensus-playground', '--no-open')).href;
+  // On Windows, npm is a batch file and needs a shell. A relative path needs no quoting in any shell.
+  const npm = command => execSync(`npm ${command}`, { cwd, encoding: 'utf8' }).trim();
+  const tarball = npm(`pack ${relative(cwd, ROOT)} --silent --ignore-scripts`); // the site is built already
+  npm(`install --prefix . ${tarball}`);
+  file = pathToFileURL(npm('exec --prefix . --offline --no -- consensus-playground --no-open')).href;
 });
 
 test('it runs, and its links lead to its other pages', async ({ page, allowed }) => {

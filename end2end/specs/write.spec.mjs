@@ -51,7 +51,7 @@ test('the first task needs only the keyboard', async ({ page }) => {
   await page.goto('en/write/');
   const { headline, code, search, next, harm } = desk(page);
   await code.focus();
-  await page.keyboard.press('Control+Enter');
+  await page.keyboard.press('ControlOrMeta+Enter');
   await expect(headline).toContainText('He wasn’t.');
   await page.locator('#stop').press('Enter');
   await expect(harm, 'the run that was found is not lost').toBeVisible();
@@ -60,12 +60,12 @@ test('the first task needs only the keyboard', async ({ page }) => {
     for (let press = 0; press < 12 && !await hasFocus(); press++) await page.keyboard.press('Tab');
   };
   await tabTo(code);
-  await page.keyboard.press('Control+A');
+  await page.keyboard.press('ControlOrMeta+A');
   await page.keyboard.type('count > servers / 2');
   await expect(headline).toHaveText('Cheolsu is fine now.');
-  await page.keyboard.press('Control+z');
+  await page.keyboard.press('ControlOrMeta+z');
   await expect(harm, 'undo').toBeVisible();
-  await page.keyboard.press('Control+Shift+z');
+  await page.keyboard.press('ControlOrMeta+Shift+z');
   await expect(headline).toHaveText('Cheolsu is fine now.');
   await page.keyboard.press('Escape');
   await expect(code).not.toBeFocused();

@@ -6,8 +6,9 @@ import { PORT, SITE } from './addresses.mjs';
 /** Starts the server, and returns a function that stops it. */
 export async function serve() {
   const here = fileURLToPath(new URL('..', import.meta.url));
-  const server = spawn('npx', ['sirv', '..', '--cors', '--quiet', '--host', '127.0.0.1', '--port', String(PORT)],
-    { cwd: here, stdio: 'ignore', detached: true });
+  const server = spawn(process.execPath,
+    ['node_modules/sirv-cli/bin.js', '..', '--cors', '--quiet', '--host', '127.0.0.1', '--port', String(PORT)],
+    { cwd: here, stdio: 'ignore' });
   while (!await fetch(SITE).catch(() => null)) await new Promise(done => setTimeout(done, 100));
-  return () => process.kill(-(server.pid ?? 0));
+  return () => server.kill();
 }
