@@ -91,7 +91,7 @@ impl Event {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// The server has just started. It knows what it found on its disk.
+    /// The server has just started. etcd reports this before it has loaded its term and vote from disk.
     Starts,
     /// Something happened that no message has caused, such as a timeout.
     Begins,

@@ -96,8 +96,11 @@ pub fn events(
         has_times: lines.iter().any(|line| line.time.is_some()),
         zone: lines.iter().find_map(|line| line.time).map_or(0, |time| time.zone),
     };
-    let lines = in_order(lines);
+    let mut lines = in_order(lines);
     let writers = Writers::new(files, &lines, log);
+    if log == LogKind::Hashicorp {
+        correct_lost_pre_votes(&mut lines, &writers);
+    }
     let mut filler =
         Filler { names, writers, log, known: BTreeMap::new(), troubles: BTreeMap::new(), events: Vec::new() };
     for (at, line) in &lines {
@@ -106,6 +109,19 @@ pub fn events(
     let mut events = filler.events;
     forget_unheard_votes(&mut events);
     Ok(Some((events, facts)))
+}
+
+/// Since version 1.7, HashiCorp's library logs "entering candidate state" with the next term before the pre-vote.
+/// If the pre-vote then fails, the server was only a pre-candidate and stays in its old term.
+fn correct_lost_pre_votes<'a>(lines: &mut [(i64, Line<'a>)], writers: &Writers<'a>) {
+    let mut next_roles = BTreeMap::new();
+    for (_, line) in lines.iter_mut().rev() {
+        let (Some(server), Some(role)) = (writers.of(line), line.said.role) else { continue };
+        if next_roles.insert(server, role) == Some(Role::PreCandidate) && role == Role::Candidate {
+            line.said.role = Some(Role::PreCandidate);
+            line.said.term = line.said.term.map(|term| term.saturating_sub(1));
+        }
+    }
 }
 
 fn most<T: Ord + Copy>(all: impl Iterator<Item = T>) -> Option<T> {

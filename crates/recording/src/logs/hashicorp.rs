@@ -39,6 +39,10 @@ fn sentence<'a>(line: &str, words: &[&'a str]) -> Option<Said<'a>> {
                 ..Said::default()
             })
         }
+        // The term in this line is that of a voter's answer, not the server's own.
+        ["pre-vote", "campaign", "failed", ..] => {
+            Some(Said { role: Some(Role::PreCandidate), ..Said::default() })
+        }
         ["election", "won", "term", term, ..] => Some(Said { term: number(term), ..Said::default() }),
         ["vote" | "Vote", "granted", "from", voter, ..] => {
             let (is_sent, kind, is_refused) = (false, MessageKind::VoteAnswer, false);

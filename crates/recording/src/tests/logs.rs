@@ -257,3 +257,30 @@ fn a_new_leader_has_a_reason_as_far_as_the_log_tells() {
     let new = etcd(&["", "", "", "", "B is starting a new election at term 2", after[0], after[1]]);
     assert_eq!(files(&[&old, &new]).turns()[0][1].told.text, "recording.turn.restarted");
 }
+
+#[test]
+fn a_consul_server_that_loses_the_pre_vote_stays_in_its_term() {
+    let log = |says: &[&str]| -> String {
+        let line =
+            |(second, says)| format!("2026-03-01T10:00:{second:02}.000Z [INFO]  agent.server.raft: {says}\n");
+        says.iter().enumerate().map(line).collect()
+    };
+    let winner = log(&[
+        r#"entering candidate state: node="Node at 10.0.0.1:8300 [Candidate]" term=4"#,
+        "pre-vote successful, starting election: term=4 tally=2 refused=0 votesNeeded=2",
+        r#"entering leader state: leader="Node at 10.0.0.1:8300 [Leader]""#,
+    ]);
+    let loser = log(&[
+        r#"entering candidate state: node="Node at 10.0.0.2:8300 [Candidate]" term=5"#,
+        "pre-vote campaign failed, waiting for election timeout: term=5 tally=1 refused=2 votesNeeded=2",
+        r#"entering follower state: follower="Node at 10.0.0.2:8300 [Follower]" leader-address=10.0.0.1:8300"#,
+    ]);
+    let recording = files(&[&winner, &loser]);
+    let states = |name: &str| -> Vec<(Role, u64)> {
+        let events = recording.run().events.iter();
+        let own = events.filter(|event| recording.log.names[usize::from(event.server)] == name);
+        own.map(|event| (event.role, event.term)).collect()
+    };
+    assert_eq!(states("10.0.0.1:8300"), [(Role::Candidate, 4), (Role::Leader, 4)]);
+    assert_eq!(states("10.0.0.2:8300"), [(Role::PreCandidate, 4), (Role::Follower, 4)]);
+}
