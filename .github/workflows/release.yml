@@ -51,7 +51,7 @@ jobs:
         run: cargo xtask release
       - name: Publish
         run: |
-          awk '/^## \[/ { nth++ } nth == 1' CHANGELOG.md > notes.md
+          awk -v version="[${GITHUB_REF_NAME#v}]" '/^## / { inside = $2 == version } inside' CHANGELOG.md > notes.md
           gh release create "$GITHUB_REF_NAME" dist-release/* --verify-tag \
             --title "$GITHUB_REF_NAME" --notes-file notes.md
         env:
