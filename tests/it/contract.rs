@@ -36,7 +36,8 @@ fn the_contract_is_up_to_date() {
     let usual = Options::default();
     let options = Options::table().map(|(name, range)| {
         let usual = usual.get(name).expect("an option of the table");
-        format!("| `{name}` | {} to {} | {} |", number(*range.start()), number(*range.end()), number(usual))
+        let usual = if range.contains(&usual) { number(usual) } else { "none".to_string() };
+        format!("| `{name}` | {} to {} | {usual} |", number(*range.start()), number(*range.end()))
     });
     let text = with_rows(CONTRACT, "| rule | meaning |", rules);
     let text = with_rows(&text, "| name | promise |", promises);
