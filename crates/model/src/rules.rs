@@ -216,7 +216,7 @@ rules! {
     pre_vote "pre-vote": PreVote {
         /// It campaigns only if a majority would vote for it (Raft dissertation, section 9.6).
         On,
-        /// It campaigns at once.
+        /// It campaigns at once, as in the Raft paper. This is safe.
         Off,
     }
     /// Whether a leader that reaches no majority steps down. If so, a follower that hears a leader
@@ -224,7 +224,7 @@ rules! {
     check_quorum "check-quorum": CheckQuorum {
         /// Raft dissertation, section 6.2.
         On,
-        /// The leader goes on believing that it leads.
+        /// The leader goes on believing that it leads, as in the Raft paper. This is safe.
         Off,
     }
     /// How many servers must have an entry on disk to commit it.
@@ -304,7 +304,8 @@ rules! {
     members "members": MemberRule {
         /// One. The next change waits until the last one is final (Raft dissertation, section 4.1).
         OneByOne,
-        /// Any number. The leader does not wait.
+        /// Any number. The leader does not wait, and does not use joint consensus (Raft paper, section 6),
+        /// which would make this safe.
         Several,
     }
     /// When a new leader may let servers join or leave.
@@ -321,7 +322,7 @@ rules! {
         /// Each in its own memory.
         InWebServers,
     }
-    /// A classical mistake of Raft implementations.
+    /// A common mistake in Raft implementations, or a design with a known weakness.
     bug "bug": Bug {
         /// None.
         None,
@@ -398,8 +399,7 @@ rules! {
         /// An expired session starts afresh, so its old requests count as new. Breaks
         /// `at-most-once`.
         ExpiredSessionReopens,
-        /// The leader answers a read on the strength of its last quorum check. Happened in etcd
-        /// (#20418).
+        /// The leader answers a read on the strength of its last quorum check.
         TrustsLastQuorumCheck,
         /// A leader whose disk hangs goes on leading. Its heartbeats need no disk, so nobody replaces
         /// it. Breaks `serves-again`. Happened in hashicorp/raft (#503).
@@ -408,8 +408,8 @@ rules! {
         /// `done-is-kept`. Happened in redpanda (#3003).
         SaysDoneOnStepDown,
         /// A server counts by a new list of members only once it has applied it. If the last message of
-        /// a server that leaves is lost, the other of two waits for it forever. Happened in etcd
-        /// (#10563) and nebula (#4472).
+        /// a server that leaves is lost, the other of two waits for it forever. This is etcd's
+        /// documented design, and that is its known weakness (etcd #10563, also nebula #4472).
         CountsMembersOnceApplied,
         /// A newcomer gets its vote before it has the log. As long as nobody hears from it, its silence
         /// counts against the others. Happened in redisraft (#125) and logcabin (#244).
