@@ -93,7 +93,8 @@ pub fn release(site: Option<&str>) -> Result<()> {
     let mut sums = String::new();
     for (name, content) in files {
         fs::write(out.join(&name), &content)?;
-        sums += &format!("{:x}  {name}\n", Sha256::digest(&content));
+        let sum: String = Sha256::digest(&content).iter().map(|byte| format!("{byte:02x}")).collect();
+        sums += &format!("{sum}  {name}\n");
     }
     fs::write(out.join("SHA256SUMS"), &sums)?;
     print!("\n{sums}");
