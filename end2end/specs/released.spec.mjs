@@ -10,11 +10,14 @@ const path = name => fileURLToPath(new URL(`../../tests/released/${name}`, impor
 const read = name => readFileSync(path(name), 'utf8');
 const lines = name => read(name).split('\n').filter(line => line && !line.startsWith('#'));
 
-const addresses = lines('addresses.txt')
+const addressesIn = name => lines(name)
   .flatMap(line => [...new Set(['en', 'ko'].map(lang => line.replace('{lang}', lang).slice(1)))]);
+const addresses = addressesIn('addresses.txt');
 
 test('every released page is there', async ({ request }) => {
-  for (const address of addresses.filter(address => !address.includes('?'))) {
+  // tests/it/released.rs checks the parameters of the second list.
+  const paths = [...addresses, ...addressesIn('e08a8f5/addresses.txt')].map(address => address.split(/[?#]/)[0]);
+  for (const address of new Set(paths)) {
     await expect(await request.get(address), address).toBeOK();
   }
 });
@@ -83,4 +86,53 @@ test('a visitor who comes back finds their endings and their run', async ({ page
   await page.reload();
   await expect(page.locator('[data-found="new-machines"]')).toHaveText('3 / 3');
   await expect(page.locator('[data-found="boss"]')).toHaveText(/^1 \//);
+});
+
+test('a sandbox link with an option starts a new cluster, not the running shop', async ({ page }) => {
+  const playground = await Playground.open(page, 'en/sandbox/', { option: 'latency-ms:500', autoplay: 0 });
+  await expect(playground.time).toHaveValue('0');
+  await expect(playground.servers('leader')).toHaveCount(0);
+});
+
+test('links and slides for "Write it yourself" show their task', async ({ page }) => {
+  test.slow();
+  const complaints = [];
+  page.on('console', message => { if (message.type() === 'info') complaints.push(message.text()); });
+  const expectTask = (where, name) => expect(where.locator('.writes .head')).toHaveText(new RegExp(`^${name}\\(`));
+  for (const address of addressesIn('e08a8f5/addresses.txt').filter(address => /write\/\W|page=/.test(address))) {
+    await page.goto('about:blank'); // a change of the fragment alone would not load the page
+    await page.goto(address);
+    await new Playground(page).ready();
+    if (address.includes('write/')) await expectTask(page, /(?:task=|#)(\w+)/.exec(address)?.[1] ?? 'is_majority');
+  }
+  const [, frame, element] = read('e08a8f5/slides.txt').replaceAll('{site}', SITE).split(/^===.*\n/m);
+  for (const [html, task] of [[frame, 'grants_vote'], [element, 'is_majority']]) {
+    await page.goto(`${HOSTS}frame.html?src=about:blank`);
+    await page.setContent(html);
+    await expectTask(page.frameLocator('iframe'), task);
+  }
+  expect(complaints).toEqual([]);
+});
+
+test('stored code and a saved file open in the editor', async ({ page }) => {
+  const code = page.getByRole('textbox', { name: 'Your code' });
+  const solved = 'count > servers / 2 // 과반수';
+  await page.goto('en/write/');
+  await new Playground(page).ready();
+  const dataTransfer = await page.evaluateHandle(text => {
+    const transfer = new DataTransfer();
+    transfer.items.add(new File([text], 'my-raft.txt'));
+    return transfer;
+  }, read('e08a8f5/my-raft.txt'));
+  await page.dispatchEvent('body', 'drop', { dataTransfer });
+  await expect(code).toHaveValue(solved);
+
+  await page.goto('robots.txt'); // same origin, but no editor that writes to the storage
+  await page.evaluate(stored => Object.assign(localStorage, stored), JSON.parse(read('e08a8f5/storage.json')));
+  await page.goto('en/write/');
+  await expect(code).toHaveValue('if queue.waiting < ');
+  await page.goto('en/write/?task=is_majority,confirmed');
+  await expect(page.locator('#hand-in')).toBeVisible();
+  await page.goto('en/write/#is_majority');
+  await expect(code).toHaveValue(solved);
 });

@@ -1,9 +1,23 @@
-//! Shared runs of earlier releases open as they did: `tests/released/`.
+//! Shared runs, saved files and URLs of earlier releases open as they did: `tests/released/`.
 
+use std::fs;
+
+use model::frame::Frame;
+use model::host::address::{self, Page, PageContext, names_run};
+use model::rules::Rule;
+use model::time::Time;
+use model::wire::{FromWorker, Start, ToWorker};
+use percent_encoding::percent_decode_str;
+use simulation::driver::Driver;
 use simulation::share;
+use simulation::sim::Options;
 use tests::World;
 
-const SHARES: [&str; 2] = [include_str!("../released/shares.txt"), include_str!("../released/shares-v1.txt")];
+const SHARES: [&str; 3] = [
+    include_str!("../released/shares.txt"),
+    include_str!("../released/shares-v1.txt"),
+    include_str!("../released/e08a8f5/shares.txt"),
+];
 
 #[test]
 fn released_share_strings_open_with_their_lesson_moment_and_rules() {
@@ -17,7 +31,11 @@ fn released_share_strings_open_with_their_lesson_moment_and_rules() {
         let start = world.open(text.to_string());
         let frame = world.frame();
         let or_none = |text: String| if text.is_empty() { "-".to_string() } else { text };
-        let wrong: Vec<String> = frame.rules.wrong().iter().map(ToString::to_string).collect();
+        let name_of = |rule: &Rule| match rule {
+            Rule::Written(_) => "written".to_string(),
+            rule => rule.to_string(),
+        };
+        let wrong: Vec<String> = frame.rules.wrong().iter().map(name_of).collect();
         let requests: usize = frame.clients.iter().map(|client| client.requests.len()).sum();
         let found = [
             or_none(start.lesson.map(|lesson| lesson.to_string()).unwrap_or_default()),
@@ -30,5 +48,74 @@ fn released_share_strings_open_with_their_lesson_moment_and_rules() {
         // state may be others, but all the rest stays.
         let fixed = if shared.plays_alike() { 5 } else { 3 };
         assert_eq!(found[..fixed], expected[..fixed], "{name}");
+    }
+}
+
+/// Opens a file the way the page does.
+fn open_file(name: &str) -> Frame {
+    let path = format!("{}/released/e08a8f5/{name}", env!("CARGO_MANIFEST_DIR"));
+    match Driver::new().receive(ToWorker::OpenFile { text: fs::read_to_string(path).expect(name) }) {
+        FromWorker::Opened { done, .. } => done.frame,
+        other => panic!("{name}: {other:?}"),
+    }
+}
+
+#[test]
+fn released_files_open_with_their_servers_and_code() {
+    for name in ["written.run.txt", "written.saved-script.txt"] {
+        assert_eq!(open_file(name).at.round_up_to_ms(), Time::from_ms(5_544), "{name}");
+    }
+    for (name, servers, has_code) in [
+        ("written.run.txt", 3, true),
+        ("written.saved-script.txt", 3, true),
+        ("written.script.txt", 3, true),
+        ("region.script.txt", 5, false),
+        ("until-sent.script.txt", 5, false),
+    ] {
+        let frame = open_file(name);
+        assert_eq!((frame.servers.len(), frame.rules.written.is_some()), (servers, has_code), "{name}");
+    }
+}
+
+#[test]
+fn every_parameter_of_a_released_url_takes_effect() {
+    for url in include_str!("../released/e08a8f5/addresses.txt").lines().filter(|line| line.contains('?')) {
+        let (path, query) = url.split_once('?').expect("a query");
+        if names_run(url) {
+            World::new(1).open(url.to_string());
+            continue;
+        }
+        let pairs = query.split('&').map(|pair| pair.split_once('=').expect("a name and a value"));
+        let decoded = |text| percent_decode_str(text).decode_utf8_lossy().into_owned();
+        let pairs: Vec<_> = pairs.map(|(name, value)| (name.to_string(), decoded(value))).collect();
+        let given = |name: &str| {
+            pairs.iter().filter(|pair| pair.0 == name).map(|pair| pair.1.clone()).collect::<Vec<_>>()
+        };
+        let page = match path.split('/').nth(2) {
+            Some("sandbox") => Page::Sandbox,
+            Some("rulebook") => Page::Rulebook,
+            Some("write") => Page::Write,
+            _ => Page::Home,
+        };
+        let context = PageContext {
+            lang: "en".to_string(),
+            page,
+            framed: false,
+            shared: false,
+            prefers_reduced_motion: false,
+        };
+        let (settings, warnings) = address::read(&pairs, &context);
+        assert_eq!(warnings, Vec::<String>::new(), "{url}");
+
+        let tasks: Vec<&str> = settings.tasks.iter().map(|task| task.signature().name).collect();
+        assert_eq!(tasks.join(","), given("task").concat(), "{url}");
+        assert_eq!(settings.options.len(), given("option").len(), "{url}");
+        for (name, value) in &settings.options {
+            assert!(Options::default().set(name, *value).is_ok(), "{url}");
+        }
+        let world =
+            World::start(Start { rules: settings.rules, options: settings.options, ..Start::default() });
+        let rules: Vec<String> = world.frame().rules.wrong().iter().map(Rule::to_string).collect();
+        assert_eq!(rules, given("rule"), "{url}");
     }
 }

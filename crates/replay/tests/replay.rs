@@ -14,11 +14,16 @@ use simulation::sim::ENGINE;
 use tests::World;
 
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
+const SAMPLES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/released/e08a8f5");
 
 /// Returns the exit code and everything that the program prints.
 fn replay(arguments: &[&str]) -> (Option<i32>, String) {
+    replay_in(ROOT, arguments)
+}
+
+fn replay_in(folder: &str, arguments: &[&str]) -> (Option<i32>, String) {
     let mut program = process::Command::new(env!("CARGO_BIN_EXE_replay"));
-    let output = program.args(arguments).current_dir(ROOT).output();
+    let output = program.args(arguments).current_dir(folder).output();
     let output = output.expect("cargo builds the program for its tests");
     (output.status.code(), String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned())
 }
@@ -157,15 +162,81 @@ fn the_run_of_a_game_is_printed_up_to_the_moment_of_the_link() {
 
 #[test]
 fn released_command_lines_work() {
-    let lines = include_str!("../../../tests/released/replay.txt").lines();
-    for line in lines.filter(|line| !line.is_empty() && !line.starts_with('#')) {
+    check_command_lines(ROOT, include_str!("../../../tests/released/replay.txt"));
+}
+
+#[test]
+fn released_command_lines_for_code_homework_and_logs_work() {
+    check_command_lines(SAMPLES, &sample("replay.txt"));
+}
+
+fn sample(name: &str) -> String {
+    fs::read_to_string(format!("{SAMPLES}/{name}")).expect(name)
+}
+
+/// Each line has the form `exit code | arguments | texts that the output contains`.
+fn check_command_lines(folder: &str, lines: &str) {
+    for line in lines.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
         let columns: Vec<&str> = line.split('|').map(str::trim).collect();
         let [code, arguments, parts] = columns[..] else { panic!("{line}") };
-        let (found, output) = replay(&arguments.split_whitespace().collect::<Vec<_>>());
+        let (found, output) = replay_in(folder, &arguments.split_whitespace().collect::<Vec<_>>());
         assert_eq!(found, code.parse().ok(), "{line}: {output}");
         for part in parts.split(';') {
             assert!(output.contains(part), "{line}: {output}");
         }
+    }
+}
+
+#[test]
+fn released_homework_gets_the_same_marks() {
+    let csv = format!("{}/released.csv", env!("CARGO_TARGET_TMPDIR"));
+    let (code, table) = replay_in(SAMPLES, &["judge", "homework", "--csv", &csv]);
+    assert_eq!(code, Some(1), "{table}");
+    // Only the first four columns are fixed: the name, the count and the marks for two functions.
+    let marks = |text: &str, separator: char| -> Vec<String> {
+        let rows = text.lines().take_while(|row| !row.is_empty());
+        let cells = |row: &str| row.split(separator).take(4).collect::<Vec<_>>().join(" ");
+        rows.map(cells).collect()
+    };
+    let unpadded = |text: &str| text.split(' ').filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ");
+    assert_eq!(marks(&unpadded(&table), ' '), marks(&unpadded(&sample("judge.txt")), ' '));
+    let (released, written) = (sample("judge.csv"), fs::read_to_string(csv).expect("the CSV file"));
+    assert_eq!(marks(&written, ','), marks(&released, ','));
+    assert_eq!(written.split_inclusive('\n').next(), released.split_inclusive('\n').next(), "the header");
+
+    let runs: Vec<&str> = released
+        .lines()
+        .filter_map(|row| row.rsplit(',').next())
+        .filter(|run| run.starts_with("v4"))
+        .collect();
+    assert_eq!(runs.len(), 3);
+    for run in runs {
+        let (code, output) = replay(&[run]);
+        assert!(matches!(code, Some(0 | 1)) && output.contains("\nfn "), "{output}");
+    }
+}
+
+#[test]
+fn a_released_submission_of_the_editor_passes() {
+    let class = format!("{}/released-class", env!("CARGO_TARGET_TMPDIR"));
+    fs::create_dir_all(&class).expect("a folder");
+    fs::write(format!("{class}/my-raft.txt"), sample("my-raft.txt")).expect("a file");
+    let (code, csv) = replay(&["judge", &class, "--csv", "-"]);
+    assert!(code == Some(0) && csv.contains("\"my-raft\",2,1,1,"), "{csv}");
+}
+
+#[test]
+fn the_contract_lists_every_command_and_flag() {
+    let (_, contract) =
+        include_str!("../../../docs/contract.md").split_once("\n## `replay`").expect("a section");
+    let (_, help) = replay(&["--help"]);
+    let commands =
+        help.lines().filter_map(|line| line.split(' ').nth(1)).filter(|word| !word.starts_with('<'));
+    let flags = help.split([' ', '[']).filter(|word| word.starts_with("--"));
+    for word in
+        commands.map(|command| format!("`replay {command}")).chain(flags.map(|flag| format!("`{flag} ")))
+    {
+        assert!(contract.contains(&word), "{word}");
     }
 }
 
