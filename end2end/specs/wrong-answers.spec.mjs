@@ -10,6 +10,7 @@ const SEEN = {
   'Your code cost Cheolsu his sword.': '.client.harmed .worthless',
   'Your code closed the shop for good.': '.client.shocked',
   'Your code keeps Cheolsu waiting.': '.client.waiting',
+  'A new order was dropped as a duplicate. Orders can overlap.': '.client',
   'Your code let Cheolsu pay twice.': '.client.harmed',
   'Your code lost count of money and goods.': '.client',
   'Your code told Cheolsu something untrue.': '.client',

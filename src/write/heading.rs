@@ -36,6 +36,8 @@ pub fn Heading(desk: Desk) -> impl IntoView {
             let is_first = desk.body.with(|body| *body == task.begins()) && promise == task.breaks;
             text(&if is_first {
                 format!("write.cost.{}", task.name())
+            } else if let Some(key) = task.specific_verdict(promise) {
+                key.to_string()
             } else {
                 // The frame is that of the harm. The headline stays when the visitor rewinds.
                 let seen =

@@ -74,6 +74,15 @@ fn each_hand_in_has_a_line_however_it_was_sent() {
 }
 
 #[test]
+fn an_order_dropped_as_a_duplicate_is_not_reported_as_slow() {
+    let class = folder("overlapping-orders");
+    let code = "fn already_done(request, client) { request.number <= client.last }";
+    fs::write(class.join("team-1.txt"), code).expect("a new file");
+    let (_, table) = judge(&[class.to_str().expect("text")]);
+    assert!(table.contains("already_done: A new order was dropped as a duplicate."), "{table}");
+}
+
+#[test]
 fn what_cannot_be_judged_is_refused_with_the_reason() {
     let empty = folder("empty");
     let empty = empty.to_str().expect("text");

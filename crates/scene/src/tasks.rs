@@ -57,6 +57,13 @@ impl Task {
         self.decision.signature().name
     }
 
+    /// The key of a text that replaces the general one for a broken promise, where that would mislead.
+    pub fn specific_verdict(&self, broken: PromiseId) -> Option<&'static str> {
+        // The checker only sees an order without an outcome. Here the order is not late but dropped.
+        let is_dropped = self.decision == Decision::AlreadyDone && broken == PromiseId::WaitsLonger;
+        is_dropped.then_some("write.order-dropped")
+    }
+
     /// The whole function.
     pub fn function(&self, body: &str) -> String {
         [&self.head(), body, "\n}"].concat()

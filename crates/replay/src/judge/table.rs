@@ -1,7 +1,8 @@
 //! The result, for the terminal and for a spreadsheet.
 
-use model::decisions::SIGNATURES;
+use model::decisions::{Decision, SIGNATURES};
 use model::words::Words;
+use scene::tasks::Task;
 
 use super::Verdict;
 
@@ -30,7 +31,9 @@ impl Line {
     fn harm(&self) -> Option<(&'static str, String, &str)> {
         SIGNATURES.iter().enumerate().find_map(|(nth, signature)| match self.function(nth)? {
             Verdict::Breaks { promise, run } => {
-                Some((signature.name, format!("disaster.{promise}"), &run[..]))
+                let specific = Task::of(Decision::ALL[nth]).specific_verdict(*promise);
+                let key = specific.map_or_else(|| format!("disaster.{promise}"), str::to_string);
+                Some((signature.name, key, &run[..]))
             }
             Verdict::Holds => None,
         })
