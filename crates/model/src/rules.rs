@@ -1,6 +1,6 @@
-//! Every pattern has a right rule and some wrong ones. A wrong rule exists so that people can watch
-//! it break a promise. The code of the pattern, in `crates/raft/src`, looks up the rule at the
-//! point where it decides.
+//! Each pattern has one correct rule and one or more deliberately wrong alternatives, so that users can
+//! see what goes wrong without it. The code in `crates/raft/src` looks up the rule where it makes the
+//! corresponding decision.
 
 use std::fmt;
 use std::hash::{Hash, Hasher};
@@ -13,8 +13,8 @@ use written::{Mistake, Program};
 use crate::decisions::SIGNATURES;
 use crate::plain::{Fields, Plain};
 
-/// The table of all rules. The first value of each pattern is the right one. In messages, addresses and
-/// texts, a value has its name in kebab-case.
+/// Defines all rules. The first value of each pattern is the correct one. Messages, URLs and texts
+/// refer to a value by its name in kebab-case.
 macro_rules! rules {
     ($(
         $(#[doc = $doc:literal])*
@@ -34,17 +34,17 @@ macro_rules! rules {
             }
         )*
 
-        /// One value of a pattern. Its text is `dedupe:off`.
+        /// One value of a pattern, written as `pattern:value`, for example `dedupe:off`.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
         #[serde(into = "Named", try_from = "Named")]
         pub enum Rule {
             $($(#[doc = $doc])* $type($type),)*
-            /// Decisions that a visitor has written himself. Their text is the value.
+            /// Decision functions written by the user. The value is their source code.
             Written(Option<Program>),
         }
 
         impl Rule {
-            /// All that have a name. Of each pattern, the right one comes first.
+            /// All named rules. The correct value of each pattern comes first.
             pub const ALL: &[Rule] =
                 &[$(Rule::$type($type::$right), $(Rule::$type($type::$wrong),)*)*];
 
@@ -63,7 +63,7 @@ macro_rules! rules {
                 }
             }
 
-            /// The right value of the same pattern.
+            /// Returns the correct value of the same pattern.
             pub const fn right(self) -> Rule {
                 match self {
                     $(Rule::$type(_) => Rule::$type($type::$right),)*
@@ -72,16 +72,17 @@ macro_rules! rules {
             }
         }
 
-        /// The rules in force: a value for each pattern.
+        /// The rules in force, with one value for each pattern.
         #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
         #[serde(into = "Vec<Rule>", from = "Vec<Rule>")]
         pub struct Rules {
             $($(#[doc = $doc])* pub $field: $type,)*
-            /// Decisions that a visitor has written himself. They count before all other rules.
+            /// Decision functions written by the user. They take precedence over all other rules.
             pub written: Option<Program>,
         }
 
-        /// Without written decisions, a run has the same hash as before there were any.
+        /// Hashes user code only if there is any, so that runs without it keep their hashes from
+        /// earlier releases.
         impl Hash for Rules {
             fn hash<H: Hasher>(&self, state: &mut H) {
                 $(self.$field.hash(state);)*
@@ -103,7 +104,7 @@ macro_rules! rules {
             }
         }
 
-        /// What each pattern is about, and what its values mean.
+        /// The name and description of each pattern, and the descriptions of its values.
         #[cfg(not(target_arch = "wasm32"))]
         pub const MEANINGS: &[(&str, &str, &[&str])] = &[$((
             $name,
@@ -113,10 +114,10 @@ macro_rules! rules {
     };
 }
 
-/// The pattern of decisions that a visitor has written.
+/// The pattern name for user code.
 pub const WRITTEN: &str = "written";
 
-/// There is no such pattern, or it has no such value.
+/// The error for an unknown pattern or value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct UnknownRule;
 
@@ -126,7 +127,8 @@ impl fmt::Display for UnknownRule {
     }
 }
 
-/// The numbers that the mistakes had in the first release, whose addresses and links still use them.
+/// Maps the bug IDs of the first release to the current names. URLs and share links from that release
+/// still use the IDs.
 pub const FIRST_BUGS: [(&str, &str); 27] = [
     ("m10", "leader-counts-unsynced"),
     ("m12", "no-entry-after-election"),
@@ -158,92 +160,92 @@ pub const FIRST_BUGS: [(&str, &str); 27] = [
 ];
 
 rules! {
-    /// How entries get to disk, and when they count as durable.
+    /// How entries are written to disk, and when they count as durable.
     log "log": LogRule {
-        /// Write-ahead log: an entry is synced before it counts, and applied after that.
+        /// Write-ahead log: an entry counts only after it is synced, and is applied after that.
         Ahead,
-        /// No log. The accounts are overwritten on disk, one record after the other.
+        /// There is no log. Accounts are overwritten on disk, one record at a time.
         InPlace,
-        /// An entry counts as durable as soon as it is handed to the disk.
+        /// An entry counts as durable as soon as the write is issued, before it is synced.
         AckBeforeSync,
-        /// Recovery applies the log again without knowing which client sent each request.
+        /// Recovery replays the log without knowing which client sent each request.
         ReplayAnonymous,
     }
-    /// The servers that accept writes.
+    /// Which servers accept writes.
     writes "writes": Writes {
-        /// Only the leader. The others say who that is.
+        /// Only the leader. Other servers redirect the client to it.
         LeaderOnly,
-        /// Each server appends what it is asked to its own log.
+        /// Every server appends the requests it receives to its own log.
         AnyServer,
     }
     /// How a client reads the latest value.
     reads "reads": Reads {
-        /// From the leader, after a round of heartbeats has confirmed that it still leads (Raft
+        /// From the leader, after a round of heartbeats confirms that it is still the leader (Raft
         /// dissertation, section 6.4).
         Confirmed,
-        /// From the leader, which does not check whether it still leads.
+        /// From the leader, without confirming that it is still the leader.
         Unconfirmed,
         /// From whichever server the client asks.
         AnyServer,
     }
-    /// The votes that a server may give.
+    /// How many votes a server may grant.
     votes "votes": Votes {
         /// One per generation, written to disk before it is sent.
         OneDurable,
-        /// One to every candidate that asks.
+        /// One for every candidate that requests it.
         Many,
         /// One per generation, but a crash erases the vote and the generation.
         ForgottenByCrash,
     }
-    /// The log that a candidate needs to get a vote.
+    /// What a candidate's log must satisfy to receive a vote.
     log_check "log-check": LogCheck {
-        /// At least as up to date as the voter's: the generation of the last entry decides, then
-        /// its index (Raft paper, section 5.4.1).
+        /// It must be at least as up to date as the voter's log, comparing the generation of the last
+        /// entry first and then its index (Raft paper, section 5.4.1).
         GenerationThenIndex,
-        /// At least as long as the voter's.
+        /// It must be at least as long as the voter's log.
         LengthOnly,
-        /// Anything.
+        /// The log is not checked.
         Off,
     }
-    /// The reaction to a message about the log from another generation.
+    /// How a server handles a log replication message from another generation.
     generation "generation": GenerationRule {
-        /// A server rejects a lower generation and adopts a higher one.
+        /// It rejects a lower generation and adopts a higher one.
         Checked,
-        /// A server obeys the message in any case, and a leader goes on leading.
+        /// It accepts the message regardless of the generation, and a leader does not step down.
         Ignored,
     }
-    /// Whether a server asks its peers before it campaigns.
+    /// Whether a server polls its peers before it starts an election.
     pre_vote "pre-vote": PreVote {
-        /// It campaigns only if a majority would vote for it (Raft dissertation, section 9.6).
+        /// It starts an election only if a majority would vote for it (Raft dissertation, section 9.6).
         On,
-        /// It campaigns at once, as in the Raft paper. This is safe.
+        /// It starts an election immediately, as in the Raft paper. This is safe.
         Off,
     }
-    /// Whether a leader that reaches no majority steps down. If so, a follower that hears a leader
-    /// refuses to vote for anybody else.
+    /// Whether a leader steps down when it cannot reach a majority. When this is on, a follower that is
+    /// in contact with a leader also refuses to vote for other servers.
     check_quorum "check-quorum": CheckQuorum {
-        /// Raft dissertation, section 6.2.
+        /// The leader steps down (Raft dissertation, section 6.2).
         On,
-        /// The leader goes on believing that it leads, as in the Raft paper. This is safe.
+        /// The leader continues to act as leader, as in the Raft paper. This is safe.
         Off,
     }
-    /// How many servers must have an entry on disk to commit it.
+    /// How many servers must have an entry on disk before it is committed.
     quorum "quorum": Quorum {
         /// More than half of all servers.
         Majority,
-        /// Any one server. That is usually the leader itself.
+        /// Any single server, usually the leader itself.
         One,
         /// All servers.
         All,
-        /// More than half of the servers that have answered recently. Elections use this rule too.
+        /// More than half of the servers that have responded recently. This also applies to elections.
         OfTheLiving,
     }
-    /// The entries that a leader may commit.
+    /// Which entries a leader may commit.
     commit "commit": Commit {
-        /// Entries of its own generation that a quorum has. They commit all entries before them
-        /// (Raft paper, section 5.4.2).
+        /// Entries from its own generation that are stored on a quorum. Committing one also commits all
+        /// earlier entries (Raft paper, section 5.4.2).
         OwnGeneration,
-        /// Any entry that a quorum has.
+        /// Any entry that is stored on a quorum.
         IndexOnly,
         /// The leader sorts the servers' last indexes in ascending order and takes element n / 2,
         /// which is wrong for an even n.
@@ -251,173 +253,183 @@ rules! {
     }
     /// How a follower learns the high-water mark from its leader.
     mark "mark": Mark {
-        /// It follows the leader's mark up to the last entry that the two logs are known to share.
+        /// It adopts the leader's mark, up to the last entry that is known to match the leader's log.
         Matched,
-        /// It follows the leader's mark up to its own last entry, matching or not.
+        /// It adopts the leader's mark, up to its own last entry, whether or not that entry matches.
         Blind,
-        /// Nobody waits for the mark: every server, the leader too, applies entries as soon as they
-        /// are appended.
+        /// The mark is ignored: every server, including the leader, applies entries as soon as they are
+        /// appended.
         ApplyOnAppend,
         /// The leader never sends its mark.
         NeverTold,
     }
     /// How the leader handles concurrent requests.
     queue "queue": Queue {
-        /// In order. All requests that have piled up are appended together.
+        /// In order. All waiting requests are appended as one batch.
         Batched,
-        /// In order, each one after the previous one is committed.
+        /// In order. Each request waits until the previous one is committed.
         OneAtATime,
-        /// In order, but the client hears "done" as soon as its request is in the queue.
+        /// In order, but the client receives "done" as soon as its request is queued.
         AnswerOnEnqueue,
         /// Without a queue. Each request has its own writer, which reads the accounts, decides, and
-        /// only then writes.
+        /// then writes in a separate step.
         ManyWriters,
     }
-    /// How a repeated request is recognized.
+    /// How duplicate requests are detected.
     dedupe "dedupe": Dedupe {
-        /// The answer is saved in the replicated state, and a repeated request gets it again.
+        /// The reply is saved in the replicated state and returned again for a duplicate.
         Replicated,
-        /// Not at all: it is applied again.
+        /// They are not detected, so a duplicate is applied again.
         Off,
-        /// Only the leader remembers it.
+        /// Only the leader remembers the requests, in memory.
         LeaderMemory,
-        /// Only when it arrives, and not when it is applied.
+        /// A request is checked only when it arrives, not when it is applied.
         AtPropose,
-        /// Each client has only its last five answers saved.
+        /// Only the last five replies are saved for each client.
         LastFive,
     }
-    /// The clock that decides when a session expires.
+    /// Which clock determines when a session expires.
     expiry "expiry": Expiry {
-        /// The time that the leader writes into the log, which is the same for all servers.
+        /// The timestamp that the leader writes into the log, which is the same on all servers.
         LoggedTime,
-        /// Each server's own clock at the moment when it applies an entry.
+        /// Each server's local clock at the time it applies an entry.
         LocalClock,
     }
-    /// The reaction of a server to an empty disk.
+    /// What a server does when it finds its disk empty.
     disk "disk": DiskRule {
-        /// It refuses to start, because it may have forgotten a vote or an entry.
+        /// It refuses to start, because it may have lost a vote or an entry.
         Identity,
-        /// It starts as if it were new.
+        /// It starts as if it were a new server.
         Amnesia,
     }
     /// How many servers may join or leave at once.
     members "members": MemberRule {
-        /// One. The next change waits until the last one is final (Raft dissertation, section 4.1).
+        /// One. The next change waits until the previous one is committed (Raft dissertation, section
+        /// 4.1).
         OneByOne,
-        /// Any number. The leader does not wait, and does not use joint consensus (Raft paper, section 6),
-        /// which would make this safe.
+        /// Any number. The leader neither waits for the previous change nor uses joint consensus, which
+        /// would make such a change safe (Raft paper, section 6).
         Several,
     }
-    /// When a new leader may let servers join or leave.
+    /// When a new leader may start a membership change.
     first_change "first-change": FirstChange {
-        /// Once an entry of its own generation is final.
+        /// After it has committed an entry from its own generation.
         AfterOwnEntry,
-        /// At once. So it said in the Raft dissertation, until its author put that right in 2015.
+        /// Immediately. The Raft dissertation allowed this until its author published a correction in
+        /// 2015.
         AtOnce,
     }
-    /// Where web servers keep the accounts.
+    /// Where web servers store the accounts.
     web_state "web-state": WebState {
-        /// Nowhere. They ask the database.
+        /// Nowhere. They query the database.
         None,
-        /// Each in its own memory.
+        /// Each web server stores them in its own memory.
         InWebServers,
     }
     /// A common mistake in Raft implementations, or a design with a known weakness.
     bug "bug": Bug {
-        /// None.
+        /// No bug.
         None,
-        /// The leader counts its own copy before it is on disk. Breaks `committed-stays`. Happened
-        /// in etcd (#14370).
+        /// The leader counts its own copy of an entry before it is on disk. Breaks `committed-stays`.
+        /// Occurred in etcd (#14370).
         LeaderCountsUnsynced,
-        /// A new leader writes no entry of its own generation, so older purchases never become
-        /// final.
+        /// A new leader does not append an entry from its own generation, so earlier purchases stay
+        /// uncommitted.
         NoEntryAfterElection,
-        /// Every append cuts the log after `prev`, so a late, shorter one removes entries that were
-        /// fine. Breaks `committed-stays`. Happened in async-raft (9540c904).
+        /// Every append truncates the log after `prev`, so a delayed, shorter append removes valid
+        /// entries. Breaks `committed-stays`. Occurred in async-raft (9540c904).
         AlwaysTruncates,
-        /// A late acknowledgement makes the leader forget what the follower has; entries are sent
-        /// again.
+        /// A delayed acknowledgement lowers the leader's record of a follower's progress, so entries
+        /// are sent again.
         ProgressGoesBackwards,
-        /// An acknowledgement also covers what was sent since.
+        /// The leader treats an acknowledgement as also covering the entries that it sent later.
         AckCoversEverything,
-        /// The leader does not sort the indexes before it picks the majority's. Happened in
-        /// openraft (#1802).
+        /// The leader does not sort the servers' indexes before it selects the one that a majority has
+        /// reached. Occurred in openraft (#1802).
         UnsortedIndexes,
-        /// A read is confirmed by one server too few. Happened in openraft (d60f1e85).
+        /// A read is confirmed by one server fewer than required. Occurred in openraft (d60f1e85).
         ReadQuorumTooSmall,
-        /// Where logs differ, the leader goes back one entry at a time. Happened in async-raft
+        /// When logs diverge, the leader backtracks one entry at a time. Occurred in async-raft
         /// (6d53aa12).
         BacksUpOneByOne,
-        /// A late sync marks an entry durable that has been replaced since.
+        /// A sync that completes late marks an entry as durable even though the entry was replaced in
+        /// the meantime.
         LateSyncVouches,
-        /// A server that hears the leader forgets its vote, and may vote again in the same generation.
-        /// Breaks `one-leader-per-generation`.
+        /// A server clears its vote when it hears from the leader, so it can vote again in the same
+        /// generation. Breaks `one-leader-per-generation`.
         VoteForgottenOnStepDown,
-        /// Refusing a vote or a pre-vote restarts the election timer, so a hopeless candidate keeps the
-        /// good ones waiting.
+        /// Refusing a vote or a pre-vote resets the election timer, so a candidate that cannot win
+        /// delays those that can.
         RefusalResetsTimer,
-        /// An append that does not fit the log does not count as a sign of the leader, so needless
-        /// elections follow.
+        /// An append that fails the consistency check does not count as contact with the leader, which
+        /// causes unnecessary elections.
         MismatchIsSilence,
-        /// A vote that arrives twice counts twice. Breaks `one-leader-per-generation`.
+        /// A vote that is delivered twice is counted twice. Breaks `one-leader-per-generation`.
         DuplicateVotesCount,
-        /// A candidate hears the winner of its own election and keeps campaigning.
+        /// A candidate continues to campaign after it hears from the winner of the same election.
         CandidateIgnoresLeader,
-        /// All election timeouts are equal, so all servers campaign at the same moment and split
-        /// the vote again and again.
+        /// All election timeouts are equal, so all servers start elections at the same time and
+        /// repeatedly split the vote.
         FixedElectionTimeout,
-        /// Answers to a pre-vote do not pass on a newer generation. Left clusters without a leader
+        /// Pre-vote responses do not propagate a newer generation. This left clusters without a leader
         /// in openraft (#1796), canonical/raft (#279) and rabbitmq/ra (#439).
         PreVoteHidesGeneration,
-        /// Asking for a pre-vote already raises the generation, so no answer fits.
+        /// A pre-vote request already increments the generation, so no response matches the request.
         PreVoteRaisesGeneration,
-        /// A leader whose heartbeats arrive, but which hears no answers, goes on: nobody can
-        /// replace it.
+        /// A leader that can send heartbeats but receives no responses does not step down, so no other
+        /// server can replace it.
         DeafLeaderStays,
-        /// A candidate whose timer fires does not campaign again. From the Students' Guide to Raft.
+        /// A candidate does not start a new election when its timer fires. Described in the Students'
+        /// Guide to Raft.
         CandidateCampaignsOnce,
-        /// A server answers a vote request of a newer generation before it adopts that generation.
-        /// From the Students' Guide to Raft.
+        /// A server responds to a vote request from a newer generation before it adopts that
+        /// generation. Described in the Students' Guide to Raft.
         AdoptsGenerationLate,
-        /// A heartbeat is answered "success" without the log check, and the leader takes the logs
-        /// for equal. Breaks `committed-stays`. From the Students' Guide to Raft.
+        /// A follower acknowledges a heartbeat without the consistency check, and the leader concludes
+        /// that their logs match. Breaks `committed-stays`. Described in the Students' Guide to Raft.
         HeartbeatVouchesForLog,
-        /// A late snapshot sets a server back to an earlier state. Breaks `committed-stays`.
+        /// A delayed snapshot reverts a server to an earlier state. Breaks `committed-stays`.
         OldSnapshotWins,
-        /// Installing a snapshot also drops the entries after it. Breaks `committed-stays`.
+        /// Installing a snapshot also discards the entries that follow it. Breaks `committed-stays`.
         SnapshotDropsLaterEntries,
-        /// The generation of a snapshot's last entry is lost, so nothing fits after it.
+        /// The generation of a snapshot's last entry is lost, so appends that follow it fail the
+        /// consistency check.
         SnapshotForgetsGeneration,
-        /// A snapshot keeps money and swords, but not the saved replies. Breaks `same-order`.
+        /// A snapshot includes money and swords but omits the saved replies. Breaks `same-order`.
         SnapshotWithoutSessions,
-        /// An append that starts before the snapshot counts as a conflict. Breaks `serves-again`.
+        /// An append that starts before the snapshot is treated as a conflict. Breaks `serves-again`.
         RefusesBeforeSnapshot,
-        /// A damaged record is cut off like a torn one, with everything after it, synced or not.
+        /// A corrupt record is treated as a torn write: it and all later records are discarded, even if
+        /// they were synced.
         DamageTakenForTorn,
-        /// A repeated request hears "bought", even if it was refused. Breaks `latest-is-latest`.
+        /// A duplicate request receives "bought" even if the original was refused. Breaks
+        /// `latest-is-latest`.
         RepeatsAlwaysSucceed,
-        /// An expired session starts afresh, so its old requests count as new. Breaks
-        /// `at-most-once`.
+        /// An expired session is reopened without its history, so its old requests are treated as new.
+        /// Breaks `at-most-once`.
         ExpiredSessionReopens,
-        /// The leader answers a read on the strength of its last quorum check.
+        /// The leader serves a read based on its last quorum check, without confirming that it is still
+        /// the leader.
         TrustsLastQuorumCheck,
-        /// A leader whose disk hangs goes on leading. Its heartbeats need no disk, so nobody replaces
-        /// it. Breaks `serves-again`. Happened in hashicorp/raft (#503).
+        /// A leader whose disk hangs does not step down. Its heartbeats do not need the disk, so no
+        /// other server replaces it. Breaks `serves-again`. Occurred in hashicorp/raft (#503).
         LeadsWithoutDisk,
-        /// A leader that steps down answers "done" to all clients that still wait. Breaks
-        /// `done-is-kept`. Happened in redpanda (#3003).
+        /// A leader that steps down replies "done" to all waiting clients. Breaks `done-is-kept`.
+        /// Occurred in redpanda (#3003).
         SaysDoneOnStepDown,
-        /// A server counts by a new list of members only once it has applied it. If the last message of
-        /// a server that leaves is lost, the other of two waits for it forever. This is etcd's
-        /// documented design, and that is its known weakness (etcd #10563, also nebula #4472).
+        /// A membership change takes effect on a server only when it is applied. If one of two servers
+        /// leaves and its last message is lost, the other waits for it forever. This is a known
+        /// weakness of etcd's documented design (etcd #10563; also nebula #4472).
         CountsMembersOnceApplied,
-        /// A newcomer gets its vote before it has the log. As long as nobody hears from it, its silence
-        /// counts against the others. Happened in redisraft (#125) and logcabin (#244).
+        /// A new server becomes a voter before it has caught up with the log. While it is unreachable,
+        /// it still counts toward the size of the majority. Occurred in redisraft (#125) and logcabin
+        /// (#244).
         NewcomerVotesAtOnce,
     }
 }
 
-/// A rule in share strings, in messages between the programs and in those of host pages.
+/// The serialized form of a rule, used in share strings, in messages between the wasm modules, and in
+/// host messages.
 #[derive(Serialize, Deserialize)]
 struct Named {
     pattern: String,
@@ -435,7 +447,7 @@ impl TryFrom<Named> for Rule {
 
     fn try_from(Named { pattern, value }: Named) -> Result<Rule, UnknownRule> {
         match pattern.as_str() {
-            // The sender has read it.
+            // The sender has already parsed the code.
             WRITTEN => Ok(Rule::written(&value)),
             _ => Rule::named(&pattern, &value),
         }
@@ -458,7 +470,7 @@ impl FromStr for Rule {
 }
 
 impl Rule {
-    /// Not for written decisions, which have no name.
+    /// Looks up a rule by pattern and value. User code has no name, so it cannot be looked up.
     pub fn named(pattern: &str, value: &str) -> Result<Rule, UnknownRule> {
         let renamed = FIRST_BUGS.iter().find(|(number, _)| *number == value);
         let value = renamed.map_or(value, |(_, name)| name);
@@ -466,15 +478,15 @@ impl Rule {
         found.copied().ok_or(UnknownRule)
     }
 
-    /// Decisions that the simulation will read, or has read.
+    /// Wraps user code without parsing it. The simulation parses it later, or has already done so.
     pub fn written(code: &str) -> Rule {
         Rule::Written(Some(Program::unread(code, &SIGNATURES)))
     }
 
-    /// The same, and it also reads written decisions.
+    /// Like [`Rule::named`], but also parses user code.
     ///
     /// # Errors
-    /// A message for the author.
+    /// Returns a message that explains what is wrong with the input.
     pub fn read_from(pattern: &str, value: &str) -> Result<Rule, String> {
         if pattern != WRITTEN {
             return Rule::named(pattern, value).map_err(|UnknownRule| Rule::why_not(pattern, value));
@@ -483,18 +495,18 @@ impl Rule {
     }
 
     /// # Errors
-    /// The first mistake in the code.
+    /// Returns the first error in the code.
     pub fn read_written(code: &str) -> Result<Rule, Mistake> {
-        // Whether a file ends with a new line makes no difference.
+        // Ignore trailing whitespace, so that a final newline does not change the rule.
         let text = code.trim_end();
         let program = (!text.is_empty()).then(|| Program::read(text, &SIGNATURES));
         program.transpose().map(Rule::Written)
     }
 
-    /// Reads the fields `pattern` and `value`.
+    /// Reads a rule from the fields `pattern` and `value`.
     ///
     /// # Errors
-    /// A message for their author.
+    /// Returns a message that explains what is wrong with the fields.
     pub fn read(fields: &Fields) -> Result<Rule, String> {
         let (pattern, value) = (fields.get::<String>("pattern")?, fields.get::<String>("value")?);
         Rule::named(&pattern, &value).map_err(|UnknownRule| Rule::why_not(&pattern, &value))
@@ -513,12 +525,13 @@ impl Rule {
         Rule::ALL.iter().copied().filter(|rule| rule.is_wrong())
     }
 
-    /// Whether it can change only at the start of a run. Mostly, the data on disk depends on it.
+    /// Whether the rule can only be changed at the start of a run, usually because the data on disk
+    /// depends on it.
     pub const fn needs_reset(self) -> bool {
         matches!(self, Rule::LogRule(_) | Rule::DiskRule(_) | Rule::WebState(_) | Rule::Written(_))
     }
 
-    /// Says why [`Rule::named`] finds nothing.
+    /// Explains why [`Rule::named`] found no rule.
     pub fn why_not(pattern: &str, value: &str) -> String {
         let values = Rule::ALL.iter().filter(|rule| rule.pattern() == pattern).map(|rule| rule.value());
         let values: Vec<&str> = values.collect();
@@ -531,7 +544,7 @@ impl Rule {
 }
 
 impl Rules {
-    /// The wrong rules in force.
+    /// Returns the wrong rules that are in force.
     pub fn wrong(&self) -> Vec<Rule> {
         self.in_force().filter(|rule| rule.is_wrong()).collect()
     }
@@ -548,7 +561,7 @@ impl Extend<Rule> for Rules {
 }
 
 impl FromIterator<Rule> for Rules {
-    /// All other patterns have their right value.
+    /// Patterns that are not listed keep their correct value.
     fn from_iter<Iter: IntoIterator<Item = Rule>>(rules: Iter) -> Rules {
         let mut all = Rules::default();
         all.extend(rules);
