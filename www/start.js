@@ -71,7 +71,7 @@
   function askFirst() {
     const step = query.get('step');
     html.classList.add('ask');
-    html.dataset.step = ['game', 'answer'].includes(step) ? step : 'question';
+    html.dataset.step = ['game', 'answer', 'fix'].includes(step) ? step : 'question';
     parsed.then(() => {
       const question = document.querySelector('#question h2');
       if (question && query.get('ask') !== '1') question.textContent = query.get('ask');
@@ -80,12 +80,24 @@
         delete html.dataset.step;
         return;
       }
+      new ResizeObserver(() => shrinkToFit(question.parentElement)).observe(question.parentElement);
       const answers = (query.get('answers') ?? '').split('|').filter(text => text.trim()).slice(0, 5);
       if (!answers.length && query.get('ask') === '1') return;
       const right = Number(query.get('right')) - 1;
       const item = (textContent, nth) => element('li', { textContent, className: nth === right ? 'right' : '' });
       document.querySelector('#question ol').replaceChildren(...answers.map(item));
     });
+  }
+
+  /**
+   * Reduces the type size of a question until nothing overflows its slide.
+   * @param {HTMLElement} slide
+   */
+  function shrinkToFit(slide) {
+    for (let percent = 100; percent >= 30; percent -= 5) {
+      slide.style.setProperty('--fit', String(percent / 100));
+      if (slide.scrollHeight <= slide.clientHeight + 1) return;
+    }
   }
 
   /** Those of the available languages that the address and the browser ask for, the most wanted first. */

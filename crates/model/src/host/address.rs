@@ -120,7 +120,7 @@ impl Reader<'_> {
         let autosize = self.one("autosize", flag);
         self.switch("faces", true);
         self.switch("ctl", false);
-        self.one("step", |value| ["question", "game", "answer"].contains(&value).then_some(()));
+        self.one("step", |value| ["question", "game", "answer", "fix"].contains(&value).then_some(()));
         let answers = self.values("answers").next().unwrap_or_default().split('|');
         let answers = answers.filter(|answer| !answer.trim().is_empty()).count().min(ANSWERS_MAX);
         self.one("right", |value| value.parse().ok().filter(|right| (1..=answers).contains(right)));
