@@ -127,7 +127,7 @@ test('stored code and a saved file open in the editor', async ({ page }) => {
   await page.dispatchEvent('body', 'drop', { dataTransfer });
   await expect(code).toHaveValue(solved);
 
-  await page.goto('robots.txt'); // same origin, but no editor that writes to the storage
+  await page.goto('en/glossary/'); // same origin, but no editor that writes to the storage
   await page.evaluate(stored => Object.assign(localStorage, stored), JSON.parse(read('e08a8f5/storage.json')));
   await page.goto('en/write/');
   await expect(code).toHaveValue('if queue.waiting < ');
