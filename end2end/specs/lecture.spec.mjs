@@ -42,7 +42,8 @@ test('a ready lecture is one file, and the clicker leads through it and back', a
   await (await saving).saveAs(file);
 
   await page.goto(pathToFileURL(file).href);
-  const course = questions.flatMap(({ lesson, asks }) => STEPS.map(step => ({ at: `${lesson} ${step}`, asks })));
+  const stepsOf = lesson => lesson === 'boss' ? [...STEPS, 'fix'] : STEPS;
+  const course = questions.flatMap(({ lesson, asks }) => stepsOf(lesson).map(step => ({ at: `${lesson} ${step}`, asks })));
   const follow = async (key, steps) => {
     for (const { at, asks } of steps) {
       await expect.poll(() => shown(page)).toBe(at);
@@ -69,6 +70,24 @@ test('an answer plays to its last ending before it says who was right', async ({
   await expect(says).toHaveText(/^50,000 buyers become 95,000/);
   await expect(page.locator('.dock .right')).toBeVisible();
   await expect(says).toHaveText(/in line at 95,000/);
+});
+
+test('the boss slide says that its rule is wrong, and ends with the fix', async ({ page }) => {
+  await page.goto('en/boss/?ask=1&speed=10');
+  const note = page.getByRole('note');
+  await page.locator('html[data-ready]').waitFor();
+  await expect(note).toHaveText('A rule has been changed on purpose.');
+  await page.keyboard.press('PageDown');
+  await expect.poll(() => shown(page)).toBe('boss game');
+  await expect(note).toHaveText('A rule has been changed on purpose.');
+  await page.keyboard.press('PageDown');
+  await expect(note).toHaveText(/^Changed on purpose: .*at any time/);
+  await expect(page.locator('.client.harmed')).toHaveCount(1);
+  await page.getByRole('button', { name: 'Show the fix' }).click();
+  await expect(page.locator('.dock')).toHaveText(/^The fix: \w/);
+  await expect(page.locator('.say')).toContainText('nobody lied');
+  await expect(page.locator('.client.harmed')).toHaveCount(0);
+  await expect(note).toHaveCount(0);
 });
 
 test('in a reveal.js deck, a question has the clicker from its first step to its last', async ({ page }) => {

@@ -39,6 +39,23 @@ test('a missing ending gives a hint, and a challenge leads back to its lesson', 
   await expect(hints).toHaveCount(4);
 });
 
+test('a server opens its menu, unless the lesson is asking for a server', async ({ page }) => {
+  const playground = await Playground.open(page, 'en/heartbeat/', { motion: 'reduce', speed: 10 });
+  await playground.servers().first().click();
+  await expect(page.getByRole('menuitem', { name: 'Crash', exact: true })).toBeFocused();
+  await page.keyboard.press('Escape');
+  await play(page, ['crash', { server: 'B' }], HANDS.mouse);
+  await expect(page.locator('.dots .found')).toHaveCount(1);
+  await expect(page.getByRole('menu')).toHaveCount(0);
+});
+
+test('a lesson says that a rule is wrong until the rule is fixed', async ({ page }) => {
+  await Playground.open(page, 'en/leader-and-followers/', { motion: 'reduce', speed: 10 });
+  await expect(page.getByRole('note')).toHaveText('A rule has been changed on purpose.');
+  await play(page, ['at-once', 'switch'], HANDS.mouse);
+  await expect(page.getByRole('note')).toHaveCount(0);
+});
+
 test('a bet on the line is answered, and the next try has its own', async ({ page }) => {
   await Playground.open(page, 'en/single-server/', { motion: 'reduce', speed: 10 });
   const [more, line] = [page.locator('#move-more'), page.getByRole('slider', { name: 'Where will the line end?' })];

@@ -12,7 +12,7 @@ function look() {
   const groups = {
     headline: '#lesson :is(h1, .goal, .small, li, .kicker > *), .headline .outcome h1', rule: '.rule p, .hint',
     person: '.picture:not([hidden]) .client :is(.face, .texts, .bag)', server: '.mine .server .body, .machine .body',
-    time: '.playback', code: '.mind', piece: '.pieces button', button: '.dock :is(.big, .slide output, a)',
+    note: '.banners p', time: '.playback', code: '.mind', piece: '.pieces button', button: '.dock :is(.big, .slide output, a)',
   };
   const places = Object.entries(groups).flatMap(([group, selector]) => {
     const seen = [...document.querySelectorAll(`.screen :is(${selector})`)]

@@ -21,3 +21,15 @@ for (const [width, height] of [[1280, 680], [390, 664]]) {
     await expect(page.locator('.gold.wrong')).toHaveText(['hanging', '70 ms away']);
   });
 }
+
+test('there is one choice of customer, whether or not "More" is open', async ({ page }) => {
+  await Playground.open(page, 'en/sandbox/', {});
+  const customer = page.getByRole('combobox', { name: 'Customer' });
+  await expect(customer).toBeVisible();
+  await page.getByRole('button', { name: 'More', exact: true }).click();
+  await expect(page.getByRole('combobox', { name: 'Speed' })).toBeVisible();
+  await expect(customer).toHaveCount(1);
+  await page.getByRole('button', { name: 'fine', exact: true }).press('Enter');
+  await expect(page.getByRole('button', { name: 'hanging', exact: true })).toBeVisible();
+  await expect(customer).toHaveCount(1);
+});

@@ -77,7 +77,7 @@ pub fn Server(
             aria-expanded=move || menu.filter(|_| game().is_none()).map(|menu| (menu.get() == Some(id)).to_string())
             aria-label=name
             on:focus=move |_| focused.set(Some(id))
-            on:click=move |event| press(event.unchecked_ref::<PointerEvent>().pointer_type() == "touch")
+            on:click=move |event| press(event.dyn_ref::<PointerEvent>().is_some_and(|event| event.pointer_type() == "touch"))
             on:keydown=move |event| if menu.is_some() { on_key(&event, id, ids, || press(false)) }
         >
             <title>{name}</title>

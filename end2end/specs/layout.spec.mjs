@@ -1,0 +1,157 @@
+// The layout holds in every state: the main buttons can be clicked, nothing covers a control, and no page
+// is wider than its window. With ALL=1, the random tests use more seeds and more clicks.
+import { readdirSync } from 'node:fs';
+import { Playground, overflow } from '../support/page.mjs';
+import { test, expect } from '../support/test.mjs';
+
+const [SEEDS, CLICKS] = process.env.ALL ? [[1, 2, 3], 60] : [[1], 15];
+const PHONE = { width: 390, height: 664 };
+const LAPTOP = { width: 1280, height: 680 };
+const SLIDE = { embed: 1, present: 1 };
+
+const SCREENS = [
+  { name: 'a small slide', path: 'en/sandbox/', params: SLIDE, viewport: { width: 960, height: 540 } },
+  { name: 'a slide', path: 'ko/sandbox/', params: { ...SLIDE, rule: 'quorum:one' }, viewport: { width: 1280, height: 720 } },
+  { name: 'a large slide', path: 'en/', params: SLIDE, viewport: { width: 1920, height: 1080 } },
+  { name: 'the sandbox on a laptop', path: 'en/sandbox/', viewport: LAPTOP },
+  { name: 'the sandbox on a phone', path: 'ko/sandbox/', viewport: PHONE },
+  { name: 'home on a phone', path: 'en/', viewport: PHONE },
+  // This challenge has more buttons than any other page.
+  { name: 'a challenge on a laptop', path: 'ko/idempotent-receiver/', isChallenge: true, viewport: LAPTOP },
+  { name: 'a challenge on a phone', path: 'en/idempotent-receiver/', isChallenge: true, viewport: PHONE },
+];
+
+/** Returns a function that gives the same integers below a limit for the same seed. */
+function randomIntegers(seed) {
+  let state = seed;
+  return limit => {
+    state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
+    return Math.floor(state / 2 ** 32 * limit);
+  };
+}
+
+/** Runs in the page. Lists the controls that are missing, cut off or covered. */
+function findProblems() {
+  scrollTo(0, 0);
+  const problems = [];
+  const [crash, retry] = ['#button-crash-leader', '#button-retry'].map(id => document.querySelector(id));
+  if (!crash && document.querySelector('.mine .server:not(.down)')) problems.push('Crash is missing');
+  // The first customer has bought something, so there is a request to retry while a server is down.
+  const isFirstCustomer = !document.querySelector('.dock select')?.selectedIndex;
+  if (!retry && isFirstCustomer && document.querySelector('.mine .server.down')) problems.push('Retry is missing');
+  // The hint on home shares its click area with the word above it, and does the same.
+  const others = document.querySelectorAll('.screen :is(button, select, input, a[href]):not(.hint)');
+  for (const control of [...others].filter(one => one.checkVisibility() || one === crash || one === retry)) {
+    const isMain = control === crash || control === retry;
+    const name = control.ariaLabel ?? control.textContent;
+    // The sandbox on a phone has its time slider below the window, and a long menu scrolls.
+    if (!isMain) control.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+    const { left, top, right, bottom, width, height } = control.getBoundingClientRect();
+    if (left < -1 || top < -1 || right > innerWidth + 1 || bottom > innerHeight + 1) problems.push(`${name} is cut off`);
+    if (control.matches('.big') && (control.scrollWidth > width + 1 || control.scrollHeight > height + 1)) {
+      problems.push(`${name} is too small for its text`);
+    }
+    for (const [x, y] of [[0.5, 0.5], [0.2, 0.2], [0.8, 0.2], [0.2, 0.8], [0.8, 0.8]]) {
+      const hit = document.elementFromPoint(left + x * width, top + y * height);
+      const isOverlay = hit?.closest('.menu, .popup, .notice');
+      if (!control.contains(hit) && (isMain || !isOverlay)) problems.push(`${name} is covered by ${hit?.outerHTML.slice(0, 60)}`);
+    }
+    scrollTo(0, 0);
+  }
+  if (document.documentElement.scrollWidth > innerWidth) problems.push('the page is wider than the window');
+  return [...new Set(problems)];
+}
+
+/** Advances the paused run, and waits until the page shows the result of everything so far. */
+async function advance(page, ms) {
+  await page.locator('.time input').evaluate(async (slider, ms) => {
+    const nextFrame = () => new Promise(requestAnimationFrame);
+    const before = slider.ariaValueText;
+    slider.value = Number(slider.value) + ms;
+    slider.dispatchEvent(new Event('input', { bubbles: true }));
+    while (slider.ariaValueText === before) await nextFrame();
+    await nextFrame();
+  }, ms);
+}
+
+for (const { name, path, params, isChallenge, viewport } of SCREENS) {
+  for (const seed of SEEDS) {
+    test(`random clicks: ${name}, seed ${seed}`, async ({ page }) => {
+      await page.setViewportSize(viewport);
+      const playground = await Playground.open(page, path, { seed: 7, autoplay: 0, ...params });
+      if (isChallenge) await page.locator('#take-challenge').click();
+      await page.locator('#button-crash-leader').waitFor();
+      const pause = playground.button('pause');
+      const clicked = [];
+      const click = async (control, ms) => {
+        clicked.push(await control.evaluate(one => one.ariaLabel ?? one.textContent));
+        // A button that has just appeared ignores the mouse for a second, but not this event.
+        await control.evaluate(one => one.dispatchEvent(new PointerEvent('click', { bubbles: true })));
+        await advance(page, ms);
+        if (await pause.count()) await pause.dispatchEvent('click');
+        expect(await page.evaluate(findProblems), clicked.join(' > ')).toEqual([]);
+      };
+      await advance(page, 6_000);
+      await click(page.locator('#button-buy'), 2_000);
+      await click(page.locator('#button-crash-leader'), 2_000);
+      await expect(playground.button('retry')).toBeVisible();
+
+      const random = randomIntegers(seed * 1_000 + SCREENS.findIndex(screen => screen.name === name));
+      const groups = ['.dock button', '.dock button', '.mine .server, .wishes button, .view > button'];
+      for (let count = 0; count < CLICKS; count++) {
+        const isMenuOpen = await page.getByRole('menu').count();
+        const selector = isMenuOpen ? '[role=menuitem]:not(:last-child)' : groups[random(groups.length)];
+        const controls = page.locator(selector).filter({ visible: true });
+        await click(controls.nth(random(await controls.count())), 100 * (1 + random(20)));
+      }
+    });
+  }
+}
+
+for (const lang of ['en', 'ko']) {
+  test(`no page is wider than a phone with all its sections open (${lang})`, async ({ browser, baseURL }) => {
+    // The sections are static HTML. Without scripts, all pages load in a few seconds.
+    const page = await browser.newPage({ baseURL, viewport: { width: 360, height: 664 }, javaScriptEnabled: false });
+    const folders = readdirSync(new URL(`../../dist/${lang}/`, import.meta.url), { withFileTypes: true });
+    const paths = folders.filter(entry => entry.isDirectory()).map(({ name }) => `${name}/`);
+    expect(paths).toContain('heartbeat/');
+    const tooWide = [];
+    for (const path of ['', ...paths]) {
+      await page.goto(`${lang}/${path}`);
+      await page.locator('details').evaluateAll(sections => sections.forEach(section => { section.open = true; }));
+      if (await overflow(page) > 0) tooWide.push(path);
+    }
+    await page.close();
+    expect(tooWide).toEqual([]);
+  });
+}
+
+test('no table of "Look inside" makes the page wider than a phone', async ({ page }) => {
+  await page.setViewportSize(PHONE);
+  for (const path of ['en/sandbox/', 'ko/write-ahead-log/', 'en/update-queue/']) {
+    await Playground.open(page, path);
+    await page.locator('#panels').scrollIntoViewIfNeeded();
+    await page.locator('.tabs button').first().waitFor();
+    for (const tab of await page.locator('.tabs button').all()) {
+      await tab.click();
+      await page.locator('details').evaluateAll(sections => sections.forEach(section => { section.open = true; }));
+      expect(await overflow(page), `${path}: ${await tab.textContent()}`).toBeLessThanOrEqual(0);
+    }
+  }
+});
+
+test('a lecturer’s own question fits its slide', async ({ page }) => {
+  const long = 'The leader has crashed while two followers are cut off from the others and a client is still waiting '
+    + 'for its reply. Who leads after the next election?';
+  const sentences = [...'ABCDE'].map(server => `Server ${server}, because its log is at least as new as the others`);
+  for (const [ask, answers] of [['Who leads after the leader has crashed?', [...'ABCD', 'Nobody']], [long, sentences]]) {
+    await page.goto(`en/sandbox/?${new URLSearchParams({ ask, answers: answers.join('|') })}`);
+    for (const viewport of [{ width: 960, height: 540 }, { width: 1920, height: 1080 }, LAPTOP, PHONE]) {
+      await page.setViewportSize(viewport);
+      await expect(page.locator('#question li')).toHaveCount(5);
+      for (const part of await page.locator('#question :is(h2, li, button)').all()) {
+        await expect(part).toBeInViewport({ ratio: 0.99 });
+      }
+    }
+  }
+});
