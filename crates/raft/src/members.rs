@@ -119,7 +119,7 @@ impl Node {
 
     /// A newcomer may not campaign. A server that is being removed may: until that is final, the others
     /// may need it to go on.
-    pub(super) fn may_campaign(&self) -> bool {
+    pub fn may_campaign(&self) -> bool {
         let id = self.config.id;
         let was_member = |change: Index| self.members_at(Index(change.0 - 1)).contains(id);
         self.members.contains(id) || self.open_change().is_some_and(was_member)

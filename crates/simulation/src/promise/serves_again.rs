@@ -1,41 +1,51 @@
-//! The cluster comes back into service once nothing disturbs it. This is the one liveness property;
-//! all other promises are about safety.
+//! The liveness property: the cluster returns to service once a majority can communicate. All other
+//! promises are safety properties.
 //!
 //! A cluster serves when it has a leader that has committed an entry of its own generation. Until
-//! then the promise is waiting. It breaks when a majority could have agreed for ten of the longest
-//! election timeouts, but elected no leader, or has one that committed none of the requests that
-//! wait in its queue or in its log. The limit is generous because elections depend on luck: even a
-//! correct cluster sometimes needs more than three of these timeouts.
+//! then the promise is waiting. It breaks when progress was possible for ten of the longest election
+//! timeouts, but no leader was elected, or the leader committed none of the requests in its queue or
+//! log. The limit is generous because elections are randomized: even a correct cluster sometimes needs
+//! more than three of these timeouts.
+//!
+//! Progress counts as possible while some server could win an election ([`could_lead`]). Faults
+//! elsewhere, such as an isolated minority or a server with an outdated member list, are no excuse.
+//! The checker gives no verdict under partial connectivity, heavy message loss, or an election timeout
+//! that is too short for the network and disks, because Raft does not guarantee progress there.
 
 use super::{Broken, Check, ensure};
-use crate::sim::{Cause, Detail, Server, Sim, TraceEvent};
+use crate::sim::{Cause, Detail, Sim, TraceEvent};
 use model::command::Command;
-use model::ids::{Endpoint, ServerId};
+use model::ids::{Endpoint, SERVERS_MAX, ServerId};
 use model::time::Time;
 use raft::decisions::is_majority;
-use raft::{Members, Node, Note, Role};
+use raft::{Change, Members, Node, Note, Role};
 
 /// How long the cluster may take, in units of the longest election timeout.
 const TIMEOUTS_MAX: u64 = 10;
 
+/// Up to this rate of message loss, most elections succeed even if they need the votes of five servers.
+const LOSS_PERCENT_MAX: u8 = 2;
+
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ServesAgain {
     serves: bool,
-    /// Since when the cluster makes no progress although nothing disturbs it.
+    /// The start of the current period in which progress was possible but none was made.
     stuck_since: Option<Time>,
 }
 
 impl Check for ServesAgain {
     fn after(&mut self, sim: &Sim, event: &TraceEvent) -> Result<(), Broken> {
         self.serves = serves(sim);
-        let makes_progress = self.serves && (nothing_waits(sim) || commits(event));
-        if makes_progress || is_disturbance(event) || is_disturbed(sim) {
+        let makes_progress = self.serves && (commits(event) || has_idle_leader_with_majority(sim));
+        if makes_progress || is_disturbance(event) || !can_make_progress(sim) {
             self.stuck_since = None;
             return Ok(());
         }
         let since = *self.stuck_since.get_or_insert(event.at);
         let longest = sim.options().election.doubled().us() * TIMEOUTS_MAX;
-        ensure(event.at.since(since).us() <= longest)
+        // A deadlocked cluster has no later event at which the limit could be checked.
+        let is_deadlocked = sim.next_due().is_none();
+        ensure(event.at.since(since).us() <= longest && !is_deadlocked)
     }
 
     fn is_waiting(&self) -> bool {
@@ -45,34 +55,45 @@ impl Check for ServesAgain {
 
 fn serves(sim: &Sim) -> bool {
     match sim.machines() {
-        Some(hosts) => hosts.serves(),
+        Some(machines) => machines.serves(),
         None => serving(sim).next().is_some(),
     }
 }
 
-/// The leaders that have committed an entry of their own generation.
+/// The running leaders that have committed an entry of their own generation.
 pub fn serving(sim: &Sim) -> impl Iterator<Item = (ServerId, &Node)> {
-    let serves =
-        |(id, node): &(ServerId, &Node)| !sim.server(*id).paused && node.has_committed_in_own_generation();
-    sim.leaders().filter(serves)
+    sim.leaders().filter(|(id, node)| !sim.server(*id).paused && node.has_committed_in_own_generation())
 }
 
-/// Whether a serving leader has committed all that it was asked for.
+/// Whether a serving leader has committed every request that it has received.
 pub fn nothing_waits(sim: &Sim) -> bool {
-    let is_done = |(_, node): (ServerId, &Node)| {
-        let Role::Leader(leader) = node.role() else { return false };
-        leader.queue().is_empty() && node.mark() == node.log().last().index
-    };
-    serving(sim).any(is_done)
+    serving(sim).any(|(_, node)| is_idle_leader(node))
+}
+
+fn is_idle_leader(node: &Node) -> bool {
+    let Role::Leader(leader) = node.role() else { return false };
+    leader.queue().is_empty() && node.mark() == node.log().last().index
+}
+
+/// Without check-quorum, a leader stays in office in a minority partition. It must not hide that the
+/// majority has no leader.
+fn has_idle_leader_with_majority(sim: &Sim) -> bool {
+    serving(sim).filter(|(_, node)| is_idle_leader(node)).any(|(id, node)| {
+        let members = node.members();
+        let unreachable =
+            faulty_server_links(sim).filter(|(from, to)| *from == id && members.contains(*to)).count();
+        is_majority(i64::from(members.count()) - unreachable as i64, members.count().into())
+    })
 }
 
 fn commits(event: &TraceEvent) -> bool {
-    let decides =
-        |detail: &Detail| matches!(detail, Detail::Noted { note: Note::MarkRises { decided: true, .. }, .. });
-    event.details.iter().any(decides)
+    event
+        .details
+        .iter()
+        .any(|detail| matches!(detail, Detail::Noted { note: Note::MarkRises { decided: true, .. }, .. }))
 }
 
-/// Whether a visitor has interfered with servers or links. What concerns only customers does not count.
+/// Whether the event is a command that affects servers or their links. Client commands do not count.
 fn is_disturbance(event: &TraceEvent) -> bool {
     use Command::{Bet, Burst, Buy, LoseAnswer, Retry, RetryAsNew, Sell, View};
     let Cause::Command(command) = &event.cause else { return false };
@@ -89,35 +110,85 @@ fn is_disturbance(event: &TraceEvent) -> bool {
     )
 }
 
-/// Whether anything may keep a majority from agreeing: too many servers down or too slow for the
-/// election timeout, faulty links, lost messages, or messages slower than the election timeout.
-fn is_disturbed(sim: &Sim) -> bool {
+/// Whether a correct Raft cluster would elect a leader and commit under the current faults.
+fn can_make_progress(sim: &Sim) -> bool {
+    // The machines of lessons 1 and 2 have no failover. They return only when the user restarts them.
+    if sim.machines().is_some() || sim.options().loss_percent > LOSS_PERCENT_MAX {
+        return false;
+    }
+    let links = Links::of(sim);
+    sim.nodes()
+        .any(|(id, node)| links.clean_partition_of(id).is_some_and(|group| could_lead(sim, node, group)))
+}
+
+/// Whether `candidate` could win an election with votes from `group`. It needs a majority of the member
+/// list in its own log, which may be outdated, and each voter's log must be no newer than its own.
+fn could_lead(sim: &Sim, candidate: &Node, group: Members) -> bool {
+    let members = candidate.members();
+    let voters = sim.nodes().filter(|(id, voter)| {
+        members.contains(*id)
+            && group.contains(*id)
+            && keeps_up(sim, *id)
+            && voter.log().last() <= candidate.log().last()
+    });
+    keeps_up(sim, candidate.config().id)
+        && candidate.may_campaign()
+        && is_majority(voters.count() as i64, members.count().into())
+        && !has_slow_message(sim, group)
+}
+
+/// Whether the server can complete an election, two syncs and two messages each way, within the timeout.
+fn keeps_up(sim: &Sim, id: ServerId) -> bool {
     let options = sim.options();
-    let can_take_part = |server: &Server| {
-        let sync = server.disk.sync_time(options.sync);
-        let round = sync.map(|sync| sync + options.sync_report + options.slowest_message());
-        let keeps_up = round.is_some_and(|round| options.election >= round.doubled().doubled());
-        server.node.is_some() && !server.paused && keeps_up
-    };
-    let between_servers =
-        |from: Endpoint, to: Endpoint| matches!((from, to), (Endpoint::Server(_), Endpoint::Server(_)));
-    let has_majority = |members: Members| {
-        let able = sim.servers().filter(|(id, server)| members.contains(*id) && can_take_part(server));
-        is_majority(able.count() as i64, members.count().into())
-    };
-    let members = sim.members();
-    // Until a member has heard of the newest list, it needs a majority of the one that it knows.
-    let mut lists = sim.nodes().filter(|(id, _)| members.contains(*id)).map(|(_, node)| node.members());
-    // Machines without a cluster only come back when the visitor restarts them.
-    sim.machines().is_some()
-        || !has_majority(members)
-        || !lists.all(has_majority)
-        || options.loss_percent > 0
-        || sim.network().faulty_links().any(|(from, to, _)| between_servers(from, to))
-        || sim.network().flights().any(|(_, flight)| {
-            // Sent before the network became faster. Later messages on the same link wait for it.
-            between_servers(flight.from, flight.to) && flight.due.since(flight.sent) > options.election
-        })
+    let sync = sim.server(id).disk.sync_time(options.sync);
+    let round = sync.map(|sync| sync + options.sync_report + options.slowest_message());
+    round.is_some_and(|round| options.election >= round.doubled().doubled())
+}
+
+/// A message that was delayed, or sent before the network became faster, holds up later ones on its link.
+fn has_slow_message(sim: &Sim, group: Members) -> bool {
+    let in_group = |endpoint| matches!(endpoint, Endpoint::Server(id) if group.contains(id));
+    sim.network().flights().any(|(_, flight)| {
+        in_group(flight.from) && in_group(flight.to) && flight.due.since(flight.sent) > sim.options().election
+    })
+}
+
+/// The links between servers that are cut or held, as sender and receiver.
+fn faulty_server_links(sim: &Sim) -> impl Iterator<Item = (ServerId, ServerId)> {
+    sim.network().faulty_links().filter_map(|link| match link {
+        (Endpoint::Server(from), Endpoint::Server(to), _) => Some((from, to)),
+        _ => None,
+    })
+}
+
+/// Connectivity between the servers that are up and not paused.
+struct Links {
+    running: Members,
+    /// For each server, the running servers that its messages reach, including itself.
+    reaches: [Members; SERVERS_MAX as usize],
+}
+
+impl Links {
+    fn of(sim: &Sim) -> Links {
+        let running: Members = sim.nodes().map(|(id, _)| id).filter(|id| !sim.server(*id).paused).collect();
+        let mut reaches = [running; SERVERS_MAX as usize];
+        for (from, to) in faulty_server_links(sim) {
+            let reached = &mut reaches[usize::from(from.place())];
+            *reached = reached.after(Change::Remove(to));
+        }
+        Links { running, reaches }
+    }
+
+    /// The group of `server`, if its servers all reach each other and exchange no messages with others.
+    fn clean_partition_of(&self, server: ServerId) -> Option<Members> {
+        let reached_by = |id: ServerId| self.reaches[usize::from(id.place())];
+        let group = reached_by(server);
+        let is_clean = self.running.iter().all(|id| match group.contains(id) {
+            true => reached_by(id) == group,
+            false => !reached_by(id).iter().any(|other| group.contains(other)),
+        });
+        (self.running.contains(server) && is_clean).then_some(group)
+    }
 }
 
 #[cfg(test)]
@@ -126,7 +197,7 @@ mod tests {
     use crate::promise::{Verdict, Watched};
     use crate::sim::Options;
     use model::ids::ClientId;
-    use model::rules::{Bug, Quorum, Rule, Rules};
+    use model::rules::{Bug, CheckQuorum, PreVote, Quorum, Rule, Rules};
     use model::shop::Item;
     use model::time::Span;
 
@@ -193,8 +264,8 @@ mod tests {
         assert_eq!(world.verdict(), Verdict::Kept, "new messages queue up behind the slow ones");
     }
 
-    /// A leader whose disk hangs keeps the others from electing another one. That is no excuse,
-    /// unless a second disk hangs.
+    /// A leader whose disk hangs keeps the others from electing a new one. That is excused only if a
+    /// second disk hangs.
     #[test]
     fn a_single_hanging_disk_is_no_excuse() {
         for (hanging, is_excused) in [(1, false), (2, true)] {
@@ -205,7 +276,7 @@ mod tests {
             for server in [leader].into_iter().chain(others).take(hanging) {
                 world.act(Command::SlowDisk { server, ms: None });
             }
-            // The others save the first purchase, and the next ones wait.
+            // The followers commit the first purchase. Later ones wait in the leader's queue.
             for _ in 0..5 {
                 world.act(buy());
                 world.run(Span::from_ms(20_000));
@@ -283,10 +354,13 @@ mod tests {
         assert!(matches!(broken, Verdict::Broken(_)));
     }
 
-    /// Each fault, and whether the promise is still waiting long after it.
+    /// Each row is a fault and whether it excuses the outage.
     #[test]
     fn it_waits_while_a_fault_may_keep_a_majority_from_agreeing() {
-        let [a, b] = [0, 1].map(ServerId::new);
+        let world = out_of_service(Options::default());
+        let up: Vec<ServerId> = world.sim.nodes().map(|(id, _)| id).collect();
+        let [a, b] = up[..] else { panic!("two are up") };
+        let down = ServerId::all(3).find(|id| !up.contains(id)).expect("the leader is down");
         let loss = |loss_percent| Command::Network {
             loss_percent: Some(loss_percent),
             latency_ms: None,
@@ -300,14 +374,15 @@ mod tests {
             reorder: None,
         };
         for (fault, waits) in [
-            (Command::CrashLeader, true),
+            (Command::Crash { server: a }, true),
             (Command::Cut { from: a, to: b, both: false }, true),
             (Command::Hold { from: a, to: b }, true),
-            (loss(1), true),
+            (loss(LOSS_PERCENT_MAX + 1), true),
             (latency(1_000), true),
             // These keep no server from agreeing.
             (Command::HealAll, false),
-            (loss(0), false),
+            (loss(LOSS_PERCENT_MAX), false),
+            (Command::Cut { from: a, to: down, both: true }, false),
         ] {
             let mut world = out_of_service(Options::default());
             world.run(Span::from_ms(10_000));
@@ -321,11 +396,12 @@ mod tests {
     fn an_election_timeout_of_four_rounds_is_enough() {
         // A round takes 20 + 100 + 630 ms, a quarter of the election timeout.
         for (jitter_ms, disturbed) in [(630, false), (631, true)] {
-            let world = World::new(
+            let mut world = World::new(
                 Options { jitter: Span::from_ms(jitter_ms), ..Options::default() },
                 Rules::default(),
             );
-            assert_eq!(is_disturbed(&world.sim), disturbed, "{jitter_ms} ms");
+            world.run(Span::from_ms(1));
+            assert_eq!(!can_make_progress(&world.sim), disturbed, "{jitter_ms} ms");
         }
     }
 
@@ -339,6 +415,65 @@ mod tests {
         }
         assert!(world.sim.network().faulty_links().next().is_some(), "only customers are cut off");
         world.run(LIMIT + LIMIT);
+        assert!(matches!(world.verdict(), Verdict::Broken(_)));
+    }
+
+    /// Under `quorum=all` the two connected servers elect nobody. Without check-quorum, the isolated
+    /// leader also stays in office.
+    #[test]
+    fn an_isolated_minority_is_no_excuse() {
+        for check_quorum in [CheckQuorum::On, CheckQuorum::Off] {
+            let rules = Rules { quorum: Quorum::All, check_quorum, ..Rules::default() };
+            let mut world = World::new(Options::default(), rules);
+            world.run(Span::from_ms(10_000));
+            let leader = world.sim.leader().expect("the cluster has a leader");
+            let others = ServerId::all(3).filter(|server| *server != leader).collect();
+            world.act(Command::Partition { groups: vec![others], customers: None });
+            world.run(LIMIT + LIMIT);
+            assert!(matches!(world.verdict(), Verdict::Broken(_)), "{check_quorum:?}");
+        }
+    }
+
+    /// A misses that D and E replace B and C, and returns with a list whose majority is gone. D and E are a
+    /// majority without it, but `quorum=all` keeps them from electing a leader.
+    #[test]
+    fn an_outdated_member_list_is_no_excuse() {
+        let [a, b, c] = [0, 1, 2].map(ServerId::new);
+        let mut world = World::new(Options::default(), Rules::default());
+        for command in [
+            Command::Crash { server: a },
+            Command::AddServer,
+            Command::AddServer,
+            Command::RemoveServer { server: c },
+            Command::RemoveServer { server: b },
+        ] {
+            world.run(Span::from_ms(20_000));
+            world.act(command);
+        }
+        world.run(Span::from_ms(20_000));
+        let leader = world.sim.leader().expect("D or E leads");
+        world.act(Command::Rule(Rule::Quorum(Quorum::All)));
+        world.act(Command::Crash { server: leader });
+        world.act(Command::Restart { server: leader });
+        world.act(Command::Restart { server: a });
+        world.act(Command::Partition {
+            groups: vec![vec![a], vec![ServerId::new(3), ServerId::new(4)]],
+            customers: None,
+        });
+        world.run(LIMIT + LIMIT);
+        assert_eq!(world.sim.node(a).map(Node::members), Some([a, b, c].into_iter().collect()));
+        assert!(matches!(world.verdict(), Verdict::Broken(_)));
+    }
+
+    /// All three time out at once and split the vote. The bug keeps them from trying again.
+    #[test]
+    fn a_deadlock_breaks_it_although_no_event_follows() {
+        let rules = Rules { bug: Bug::CandidateCampaignsOnce, pre_vote: PreVote::Off, ..Rules::default() };
+        let mut world = World::new(Options::default(), rules);
+        world.run(Span::from_ms(1));
+        ServerId::all(3).for_each(|server| world.act(Command::TimeOut { server }));
+        world.run(LIMIT + LIMIT);
+        assert_eq!(world.sim.next_due(), None);
         assert!(matches!(world.verdict(), Verdict::Broken(_)));
     }
 
