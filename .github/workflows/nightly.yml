@@ -24,9 +24,18 @@ jobs:
       matrix:
         part: [0, 1, 2, 3, 4, 5, 6, 7]
         include:
+          # Pre-vote and check-quorum can mask liveness bugs, so some parts run without them.
+          - part: 4
+            options: --rule pre-vote=off
+          - part: 5
+            options: --rule check-quorum=off
+          - part: 6
+            options: --rule pre-vote=off --rule check-quorum=off
+          - part: 7
+            options: --rule pre-vote=off --rule check-quorum=off
           # The same decisions, but written in the language of visitors.
           - part: 8
-            code: --code crates/written/tests/right.txt
+            options: --code crates/written/tests/right.txt
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
@@ -41,11 +50,11 @@ jobs:
         # Seeds have 32 bits, which is enough for 500 nights.
         run: |
           first=$(( (GITHUB_RUN_NUMBER % 500 * 8 + PART) * 1000000 ))
-          target/debug/replay hunt --seeds "$first..$((first + 1000000))" $CODE 2>&1 | tee "part-$PART.txt"
+          target/debug/replay hunt --seeds "$first..$((first + 1000000))" $OPTIONS 2>&1 | tee "part-$PART.txt"
         shell: bash
         env:
           PART: ${{ matrix.part }}
-          CODE: ${{ matrix.code }}
+          OPTIONS: ${{ matrix.options }}
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         if: always()
         with:
@@ -77,7 +86,7 @@ jobs:
             echo "Last night's random runs went wrong. Put the text after \`replay\` behind \`?s=\` in the"
             echo "address of the sandbox to see a run, or print it with \`cargo run -p replay -- <text>\`."
             echo "Where only a seed N is named, use \`cargo run -p replay -- hunt --seeds N..N+1\`."
-            echo "For part 8, add \`--code crates/written/tests/right.txt\`."
+            echo "Parts 4 to 8 also need their options from \`.github/workflows/nightly.yml\`."
             echo
             sed 's/^/    /' found.txt
           } > body.md

@@ -21,8 +21,18 @@ pub fn from_env(name: &str, default: u32) -> u32 {
 
 #[test]
 fn all_promises_are_kept_and_the_cluster_recovers() {
+    check_random_runs(Rules::default());
+}
+
+/// Both extensions mask liveness bugs, so Raft as the paper describes it gets its own runs.
+#[test]
+fn all_promises_are_kept_without_pre_vote_and_check_quorum() {
+    check_random_runs([rule("pre-vote:off"), rule("check-quorum:off")].into_iter().collect());
+}
+
+fn check_random_runs(rules: Rules) {
     let seeds = 0..from_env("HUNT_SEEDS", 1_000);
-    let batch = Batch { seeds, events: hunt::EVENTS, rules: Rules::default() };
+    let batch = Batch { seeds, events: hunt::EVENTS, rules };
     let begin = std::time::Instant::now();
     let report = batch.run();
     let seconds = begin.elapsed().as_secs_f64();

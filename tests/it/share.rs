@@ -13,7 +13,7 @@ use model::wire::{FromWorker, Part, Start, ToWorker};
 use simulation::driver::Driver;
 use simulation::hunt;
 use simulation::share::{self, Shared, TIME_MAX, Unreadable};
-use simulation::sim::{ENGINE, SAME_CLUSTERS_SINCE};
+use simulation::sim::ENGINE;
 use tests::{CHEOLSU, World, rule};
 
 /// A random run. Its options are random, too, and it has almost every kind of command.
@@ -298,12 +298,15 @@ fn an_unreadable_link_leaves_the_current_run_alone() {
 #[test]
 fn only_runs_of_versions_that_are_known_to_agree_play_alike() {
     let code = vec![Rule::written("fn fits(previous, me) { true }")];
+    let joins = vec![Timed { at: Time::ZERO, command: Command::AddServer }];
     for (engine, start, is_alike) in [
-        (SAME_CLUSTERS_SINCE, Start::home(1), true),
-        (SAME_CLUSTERS_SINCE - 1, Start::home(1), false),
+        (13, Start::home(1), true),
+        (12, Start::home(1), false),
         (ENGINE + 1, Start::home(1), false),
-        (ENGINE - 1, Start { lesson: Some(LessonId::SingleServer), ..Start::default() }, false),
-        (ENGINE - 1, Start { rules: code, ..Start::default() }, false),
+        (13, Start { lesson: Some(LessonId::SingleServer), ..Start::default() }, false),
+        (13, Start { rules: code.clone(), ..Start::default() }, false),
+        (14, Start { rules: code, ..Start::default() }, true),
+        (14, Start { commands: joins, ..Start::default() }, false),
     ] {
         assert_eq!(Shared { engine, start: start.clone() }.plays_alike(), is_alike, "{engine}: {start:?}");
     }

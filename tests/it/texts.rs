@@ -38,6 +38,7 @@ fn every_line_of_an_eventful_run_has_a_text() {
         Command::Option { name: "region-DE".to_string(), value: 70 },
         Command::Option { name: "region-DE".to_string(), value: 0 },
         Command::Rule(rule("pre-vote:off")),
+        Command::TransferLeadership { server: other },
         Command::CrashLeader,
         Command::Retry { client: CHEOLSU },
         Command::TimeOut { server: other },

@@ -216,6 +216,8 @@ commands! {
         RemoveServer "remove-server" { server: ServerId },
         /// The server leaves, and a new machine joins.
         ReplaceServer "replace-server" { server: ServerId },
+        /// The leader hands over to this server, after bringing its log up to date.
+        TransferLeadership "transfer-leadership" { server: ServerId },
     }
 }
 
@@ -275,6 +277,8 @@ pub enum Refusal {
     NoLetterLeft,
     /// Nobody would be left.
     LastServer,
+    /// The target of a leadership transfer already leads, or is not a voting member.
+    NotAFollower,
 }
 
 impl Refusal {

@@ -93,6 +93,10 @@ impl Node {
 
     /// Starts a new generation and asks everybody for their vote.
     fn campaign(&mut self, out: &mut Outbox) {
+        self.campaign_with(Body::Vote { last: self.log.last() }, out);
+    }
+
+    pub(super) fn campaign_with(&mut self, request: Body, out: &mut Outbox) {
         let generation = self.generation.next();
         out.note(Note::Campaigns { generation });
         self.store_vote(generation, Some(self.config.id), out);
@@ -103,7 +107,7 @@ impl Node {
             own_vote: self.last_write,
         });
         self.restart_election_timer(out);
-        self.send_to_all(&Body::Vote { last: self.log.last() }, out);
+        self.send_to_all(&request, out);
         // Under `votes=forgotten-by-crash` there is no write to wait for.
         if self.vote_write.is_none() {
             self.count_vote(self.config.id, out);

@@ -39,6 +39,8 @@ pub enum Event {
     DeclareFinal(Index),
     /// Somebody who runs the cluster wants a server to join or leave.
     Change(Change),
+    /// The operator asks the leader to hand over to this server.
+    TransferLeadership(ServerId),
 }
 
 /// A client's request. Its number makes it safe to send twice.
@@ -89,4 +91,6 @@ pub enum TimerKind {
     UpdateQueue,
     /// Leader: this follower has not answered for the shortest election timeout.
     FollowerSilent(ServerId),
+    /// Leader: a leadership transfer has taken an election timeout. Abort it.
+    Transfer,
 }

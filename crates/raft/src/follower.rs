@@ -34,7 +34,8 @@ impl Node {
             out.note(Note::StepsDown { why: StepDown::AnotherLeads(other) });
         }
         if let Role::Leader(old) = &self.role {
-            let own = [TimerKind::Heartbeat, TimerKind::CheckQuorum, TimerKind::UpdateQueue];
+            let own =
+                [TimerKind::Heartbeat, TimerKind::CheckQuorum, TimerKind::UpdateQueue, TimerKind::Transfer];
             let of_peers = old
                 .matched()
                 .flat_map(|(peer, _)| [TimerKind::Resend(peer), TimerKind::FollowerSilent(peer)]);

@@ -100,16 +100,17 @@ impl Node {
         let answer = match &message.body {
             Body::Append { .. } | Body::Snapshot { .. } => Body::AppendAnswer(AppendAnswer::OutOfDate),
             Body::Heartbeat { .. } => Body::HeartbeatAnswer { round: None },
-            Body::Vote { .. } => Body::VoteAnswer { granted: false },
+            Body::Vote { .. } | Body::TransferVote { .. } => Body::VoteAnswer { granted: false },
             Body::PreVote { .. } => Body::PreVoteAnswer { granted: false, asked: message.generation },
-            // Answers need no answer.
-            Body::AppendAnswer(_)
+            // These have no answer.
+            Body::TimeoutNow
+            | Body::AppendAnswer(_)
             | Body::HeartbeatAnswer { .. }
             | Body::VoteAnswer { .. }
             | Body::PreVoteAnswer { .. } => return,
         };
         out.note(match message.body {
-            Body::Vote { .. } | Body::PreVote { .. } => {
+            Body::Vote { .. } | Body::TransferVote { .. } | Body::PreVote { .. } => {
                 Note::RefusesVote { candidate: from, why: VoteRefusal::OldGeneration }
             }
             _ => Note::RejectsOldGeneration { from, theirs: message.generation, mine: self.generation },
@@ -128,7 +129,7 @@ impl Node {
         message: &Message,
         out: &mut Outbox,
     ) -> bool {
-        let Body::Vote { last } = message.body else { return false };
+        let (Body::Vote { last } | Body::TransferVote { last }) = message.body else { return false };
         let newer = message.generation > self.generation && self.should_adopt(&message.body);
         if newer {
             let granted = self.vote_refusal(from, last, self.voted_for).is_none();
@@ -147,8 +148,11 @@ fn is_replication(body: &Body) -> bool {
         | Body::Heartbeat { .. }
         | Body::HeartbeatAnswer { .. }
         | Body::Snapshot { .. } => true,
-        Body::PreVote { .. } | Body::PreVoteAnswer { .. } | Body::Vote { .. } | Body::VoteAnswer { .. } => {
-            false
-        }
+        Body::PreVote { .. }
+        | Body::PreVoteAnswer { .. }
+        | Body::Vote { .. }
+        | Body::VoteAnswer { .. }
+        | Body::TimeoutNow
+        | Body::TransferVote { .. } => false,
     }
 }

@@ -31,6 +31,7 @@ impl Node {
         self.send_heartbeats(out);
         let interval = self.config.heartbeat_interval;
         out.push(Effect::SetTimer { kind: TimerKind::Heartbeat, between: (interval, interval) });
+        self.send_timeout_now_if_ready(out);
     }
 
     pub(super) fn send_heartbeats(&mut self, out: &mut Outbox) {
@@ -64,7 +65,6 @@ impl Node {
             self.report_if_lost(from, matched, out);
         }
         self.send(from, Body::HeartbeatAnswer { round: Some(round) }, None, out);
-        self.succeed(from, out);
     }
 
     /// Follows the leader that has just sent a message, and gives it time until the next one.

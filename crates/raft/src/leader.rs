@@ -12,6 +12,7 @@ use model::time::Time;
 
 use super::effect::{Effect, Outbox, Reply};
 use super::event::{Request, TimerKind};
+use super::leadership_transfer::Transfer;
 use super::message::{AppendAnswer, Body};
 use super::note::{Note, StepDown};
 use super::reads::PendingViews;
@@ -40,6 +41,7 @@ pub struct Leader {
     pub(super) waiting: BTreeSet<(ClientId, RequestNumber)>,
     /// Replies that only this leader remembers (`dedupe=leader-memory` only).
     remembered: BTreeMap<(ClientId, RequestNumber), Outcome>,
+    pub(super) transfer: Transfer,
 }
 
 /// A leader's knowledge of a follower's log.
@@ -309,7 +311,7 @@ impl Node {
         out.push(Effect::SetTimer { kind: TimerKind::Resend(peer), between: (span, span) });
     }
 
-    fn progress_of(&self, peer: ServerId) -> Option<Progress> {
+    pub(super) fn progress_of(&self, peer: ServerId) -> Option<Progress> {
         let Role::Leader(leader) = &self.role else { return None };
         leader.progress.get(&peer).copied()
     }
@@ -381,7 +383,11 @@ impl Node {
         }
         if upto > before.matched {
             out.note(Note::Matched { follower: from, upto, holders: self.holders(upto) });
+            let is_target = self.transfer_target() == Some(from);
             self.commit(out);
+            if is_target {
+                self.send_timeout_now_if_ready(out);
+            }
         }
         self.admit_newcomers(out);
         self.send_appends(from, out);

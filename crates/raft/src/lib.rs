@@ -39,6 +39,7 @@
 //! 6. [`update_queue`]: append requests in batches, with a single worker.
 //! 7. [`idempotent_receiver`]: apply each request only once, however often it arrives.
 //! 8. [`members`]: let servers join and leave while all this goes on.
+//! 9. [`leadership_transfer`]: hand over to another server without waiting for a timeout.
 //!
 //! [`leader`] and [`follower`] copy the log from one to the other, and [`snapshot`] keeps it short.
 //! [`event`], [`effect`], [`message`] and [`note`] define what goes in and what comes out.
@@ -53,7 +54,6 @@
 //!
 //! # What is missing
 //!
-//! * Leadership transfer: no lesson needs it.
 //! * Lease-based reads: they rely on clocks that can be trusted.
 
 mod candidate;
@@ -69,6 +69,7 @@ mod high_water_mark;
 mod idempotent_receiver;
 mod in_place;
 mod leader;
+mod leadership_transfer;
 mod majority_quorum;
 mod members;
 mod message;
@@ -190,6 +191,7 @@ impl Node {
             Event::OpenSession { client } => self.open_session(client, out),
             Event::DeclareFinal(index) => self.declare_final(index, out),
             Event::Change(change) => self.receive_change(change, out),
+            Event::TransferLeadership(target) => self.transfer_leadership(target, out),
         }
     }
 
@@ -228,7 +230,9 @@ impl Node {
         let is_current = self.check_generation(from, &message, out);
         let counts = match message.body {
             // A server may refuse to adopt a candidate's newer generation, and still has to answer it.
-            Body::PreVote { .. } | Body::Vote { .. } => message.generation >= self.generation,
+            Body::PreVote { .. } | Body::Vote { .. } | Body::TransferVote { .. } => {
+                message.generation >= self.generation
+            }
             Body::PreVoteAnswer { .. } => true,
             _ => is_current,
         };
@@ -237,7 +241,9 @@ impl Node {
         }
         match message.body {
             Body::PreVote { last } => self.receive_pre_vote(from, message.generation, last, out),
-            Body::Vote { last } => self.receive_vote(from, message.generation, last, out),
+            Body::Vote { last } | Body::TransferVote { last } => {
+                self.receive_vote(from, message.generation, last, out)
+            }
             Body::PreVoteAnswer { granted, asked } => self.receive_pre_vote_answer(from, granted, asked, out),
             Body::VoteAnswer { granted } => self.receive_vote_answer(from, granted, out),
             Body::Append { prev, entries, mark } => self.receive_append(from, prev, entries, mark, out),
@@ -247,6 +253,7 @@ impl Node {
             }
             Body::HeartbeatAnswer { round } => self.receive_heartbeat_answer(from, round, out),
             Body::Snapshot { snapshot } => self.receive_snapshot(from, snapshot, out),
+            Body::TimeoutNow => self.receive_timeout_now(out),
         }
     }
 
@@ -259,6 +266,7 @@ impl Node {
             TimerKind::Resend(peer) => self.resend(peer, out),
             TimerKind::UpdateQueue => self.batch_is_ready(out),
             TimerKind::FollowerSilent(peer) => self.follower_is_silent(peer, out),
+            TimerKind::Transfer => self.abort_transfer(out),
         }
     }
 

@@ -16,8 +16,8 @@
 //!   beginnings of a change that others do not have. The dissertation lacked this rule; its author added it in 2015.
 //! * A newcomer gets the log first, and a vote only once it has caught up. Until then, it could not help to
 //!   decide anything, but its silence would count against the others.
-//! * A leader that has removed itself goes on until that is final, without counting itself. Then the first
-//!   server on the list takes over.
+//! * A leader that has removed itself stays in office until that is committed, without counting itself. Then
+//!   it hands over to a member ([`leadership_transfer`](super::leadership_transfer)).
 
 use std::collections::BTreeSet;
 
@@ -26,7 +26,7 @@ use model::rules::{Bug, FirstChange, MemberRule};
 
 use super::effect::{Effect, Outbox};
 use super::event::TimerKind;
-use super::note::{ChangeRefusal, Note, StepDown};
+use super::note::{ChangeRefusal, Note};
 use super::write_ahead_log::Payload;
 use super::{Node, Role};
 
@@ -177,7 +177,9 @@ impl Node {
 
     fn reason_to_wait(&self) -> Option<ChangeRefusal> {
         let rules = &self.config.rules;
-        if rules.members == MemberRule::OneByOne && self.is_changing() {
+        if self.transfer_target().is_some() {
+            Some(ChangeRefusal::Transfer)
+        } else if rules.members == MemberRule::OneByOne && self.is_changing() {
             Some(ChangeRefusal::AnotherChange)
         } else if rules.first_change == FirstChange::AfterOwnEntry && !self.has_committed_in_own_generation()
         {
@@ -230,21 +232,15 @@ impl Node {
         }
         left.into_iter().for_each(|peer| self.forget(peer, out));
         if leaves {
+            // Tells the members that the change is committed.
             self.send_heartbeats(out);
-            out.note(Note::StepsDown { why: StepDown::Left });
-            self.become_follower(None, out);
+            self.transfer_before_leaving(out);
         }
     }
 
-    /// By its last heartbeat, the leader has left. Nobody needs to wait for a timeout: the first server on
-    /// the list campaigns at once.
-    pub(super) fn succeed(&mut self, leader: ServerId, out: &mut Outbox) {
-        if !self.members.contains(leader) && !self.is_changing() {
-            self.leader_silent = true;
-            if self.members.iter().next() == Some(self.config.id) {
-                self.election_timeout(out);
-            }
-        }
+    /// Whether this server knows that its own removal is committed.
+    pub(super) fn has_left(&self) -> bool {
+        !self.members.contains(self.config.id) && !self.is_changing()
     }
 
     fn forget(&mut self, peer: ServerId, out: &mut Outbox) {

@@ -72,6 +72,15 @@ pub enum Body {
     /// section 7). The follower answers as if this were an append that ends where the snapshot
     /// ends.
     Snapshot { snapshot: Arc<Snapshot> },
+    /// "Start an election now." The leader sends this to the target of a leadership transfer (Raft
+    /// dissertation, section 3.10). It has no answer.
+    TimeoutNow,
+    /// A [`Body::Vote`] that was prompted by [`Body::TimeoutNow`]. Servers consider it even while they hear
+    /// from a leader (Raft dissertation, section 4.2.3).
+    TransferVote {
+        /// The last entry of the candidate's log.
+        last: EntryId,
+    },
 }
 
 /// A follower's answer to an append.

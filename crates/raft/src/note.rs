@@ -236,6 +236,14 @@ pub enum Note {
         client: ClientId,
         leader: Option<ServerId>,
     },
+    /// As leader, it tells the target of a leadership transfer to start an election.
+    SendsTimeoutNow {
+        target: ServerId,
+    },
+    /// As leader, it gives up a leadership transfer that has taken an election timeout.
+    AbortsTransfer {
+        target: ServerId,
+    },
 }
 
 /// Why a server does not begin a change of the members.
@@ -248,6 +256,8 @@ pub enum ChangeRefusal {
     NothingFinalYet,
     /// Nobody would be left.
     LastMember,
+    /// A leadership transfer is in progress.
+    Transfer,
 }
 
 /// Why a server must not start.

@@ -117,7 +117,7 @@ impl Node {
     fn worker_is_free(&self) -> bool {
         let Role::Leader(Leader { queue, .. }) = &self.role else { return false };
         let has_finished = queue.appended.is_none_or(|last| self.may_continue_after(last));
-        !queue.preparing && !queue.is_empty() && has_finished
+        !queue.preparing && !queue.is_empty() && has_finished && self.transfer_target().is_none()
     }
 
     /// Whether the worker may append more after the entry `last`. It waits for the leader's own
@@ -133,7 +133,12 @@ impl Node {
 
     /// Moves the waiting requests, in order, from the queue to the log.
     fn append_batch(&mut self, out: &mut Outbox) {
-        let most = if self.config.rules.queue == Queue::OneAtATime { 1 } else { BATCH_MAX };
+        let most = match self.config.rules.queue {
+            // The log must not grow while the target of a leadership transfer catches up.
+            _ if self.transfer_target().is_some() => 0,
+            Queue::OneAtATime => 1,
+            _ => BATCH_MAX,
+        };
         let Role::Leader(leader) = &mut self.role else { return };
         let size = leader.queue.len().min(most);
         let batch: Vec<(ClientId, Request)> = leader.queue.waiting.drain(..size).collect();

@@ -104,6 +104,7 @@ fn step(timed: &Timed) -> Step {
         Command::AddServer => ("add-server", None, vec![], None),
         Command::RemoveServer { server } => ("remove-server", None, one(server), None),
         Command::ReplaceServer { server } => ("replace-server", None, one(server), None),
+        Command::TransferLeadership { server } => ("transfer-leadership", None, one(server), None),
         Command::Damage { server, index: Some(0) } => ("wipe", None, one(server), None),
         Command::Damage { server, .. } => ("damage", None, one(server), None),
         Command::Partition { groups, .. } => match groups.iter().min_by_key(|group| group.len()) {

@@ -83,11 +83,11 @@ fn of_server(frame: &Frame, server: &Server) -> Vec<Item> {
 
 /// What whoever runs the cluster can do with a server.
 pub fn membership(frame: &Frame, id: ServerId) -> Vec<Item> {
-    if !frame.servers.iter().any(|server| server.id == id) {
-        return Vec::new();
-    }
+    let Some(server) = frame.servers.iter().find(|server| server.id == id) else { return Vec::new() };
+    let transfer = Item::new("button.transfer-leadership", Command::TransferLeadership { server: id });
     let last = (frame.servers.len() == 1).then(|| Refusal::LastServer.key());
     vec![
+        Item { impossible: no_transfer(frame, server).map(Refusal::key), ..transfer },
         Item::new("button.replace", Command::ReplaceServer { server: id }),
         Item { impossible: last, ..Item::new("button.take-out", Command::RemoveServer { server: id }) },
     ]
@@ -104,6 +104,15 @@ pub fn errands(server: ServerId, client: ClientId, item: shop::Item) -> Vec<Item
         Item::new("button.view-here", Command::View { client, server }),
         Item::new("button.buy-here", Command::Buy { client, item, count: None, server }),
     ]
+}
+
+fn no_transfer(frame: &Frame, target: &Server) -> Option<Refusal> {
+    match target.role {
+        Role::Down => Some(Refusal::AlreadyDown),
+        Role::Leader => Some(Refusal::NotAFollower),
+        _ if !frame.servers.iter().any(|server| server.role == Role::Leader) => Some(Refusal::NoLeader),
+        _ => None,
+    }
 }
 
 fn no_time_out(server: &Server) -> Option<String> {

@@ -29,6 +29,7 @@ pub fn message(shape: &PacketShape) -> Vec<Shape> {
             vec![tail(route), ballot(packet), drawn("mark", "M-5 4 H5")]
         }
         MessageKind::PreVoteAnswer | MessageKind::VoteAnswer => vec![ballot(packet), tick(packet.granted)],
+        MessageKind::TimeoutNow => vec![tail(route), circle("receipt", 12.0), drawn("mark", "M0 -6 V0 L4 3")],
         MessageKind::Request if packet.item.is_some() => vec![written("tile", packet.item, 12.0)],
         MessageKind::Request => vec![circle("pulse", 5.0)],
         MessageKind::Answer if packet.is_saved => receipt(),

@@ -20,6 +20,7 @@ use strum::{Display, IntoStaticStr, VariantNames};
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case", const_into_str)]
 pub enum EventKind {
+    AbortsTransfer,
     AddServer,
     AdoptsGeneration,
     AnswersFromCache,
@@ -93,6 +94,7 @@ pub enum EventKind {
     Sell,
     SendsAgain,
     SendsSnapshot,
+    SendsTimeoutNow,
     SessionExpires,
     Shows,
     SlowDisk,
@@ -105,6 +107,7 @@ pub enum EventKind {
     TakesSnapshot,
     TimeOut,
     Torn,
+    TransferLeadership,
     TriesAgain,
     Truncates,
     Users,

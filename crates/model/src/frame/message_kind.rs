@@ -28,6 +28,8 @@ pub enum MessageKind {
     Redirect,
     /// The result of a client's request.
     Answer,
+    /// The leader tells the target of a leadership transfer to start an election.
+    TimeoutNow,
 }
 
 impl MessageKind {

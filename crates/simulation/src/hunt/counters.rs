@@ -61,6 +61,7 @@ counters! {
     /// Generations with at least two candidates and no leader.
     split_votes "split votes" 100,
     steps_down "leaders that stepped down" 300,
+    timeouts_now "TimeoutNow messages" 100,
     truncations "truncations" 400,
     commits "commits" 10_000,
     snapshots "snapshots taken" 1_000,
@@ -108,6 +109,7 @@ impl Counters {
             Note::Leads { .. } => self.elections += 1,
             Note::Campaigns { .. } => self.campaigns += 1,
             Note::StepsDown { .. } => self.steps_down += 1,
+            Note::SendsTimeoutNow { .. } => self.timeouts_now += 1,
             Note::Truncates { .. } => self.truncations += 1,
             Note::MarkRises { decided: true, .. } => self.commits += 1,
             Note::TakesSnapshot { .. } => self.snapshots += 1,

@@ -36,16 +36,29 @@ pub struct Faults {
     has_cut_off: bool,
     /// Draws who joins and who leaves. `None`: the members stay the same.
     changes: Option<Chance>,
+    /// Draws leadership transfers. `None`: there are none.
+    transfers: Option<Chance>,
 }
 
 impl Faults {
     pub fn new(seed: u32, clients_percent: u64) -> Faults {
-        Faults { chance: Chance::new(seed, 2), clients_percent, has_cut_off: false, changes: None }
+        Faults {
+            chance: Chance::new(seed, 2),
+            clients_percent,
+            has_cut_off: false,
+            changes: None,
+            transfers: None,
+        }
     }
 
     /// Servers join and leave, too.
     pub fn with_changes(self, seed: u32) -> Faults {
         Faults { changes: Some(Chance::new(seed, 5)), ..self }
+    }
+
+    /// Also draws leadership transfers.
+    pub fn with_transfers(self, seed: u32) -> Faults {
+        Faults { transfers: Some(Chance::new(seed, 6)), ..self }
     }
 
     /// The pause after a leader was cut off. The other servers need it to elect a new leader. Until
@@ -64,6 +77,11 @@ impl Faults {
             && chance.below(10) == 0
         {
             return change(chance, world);
+        }
+        if let Some(chance) = &mut self.transfers
+            && chance.below(20) == 0
+        {
+            return vec![Command::TransferLeadership { server: chance.pick(&sim.server_ids()) }];
         }
         if self.chance.below(100) < self.clients_percent {
             return self.client_commands(sim);

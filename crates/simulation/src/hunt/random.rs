@@ -69,6 +69,9 @@ pub fn run(seed: u32, events: u64, rules: Rules) -> Run {
     if seed.is_multiple_of(2) {
         faults = faults.with_changes(seed);
     }
+    if seed.is_multiple_of(3) {
+        faults = faults.with_transfers(seed);
+    }
     while world.sim.happened() < events * 3 / 4 {
         let pause = Span::from_ms(1 + chance.below(pause_ms_max));
         let next = world.sim.now() + faults.calm(&world.sim).unwrap_or(pause);

@@ -156,6 +156,7 @@ pub(super) fn priority(detail: &Detail) -> u8 {
         Note::Campaigns { .. } => 2,
         Note::StartsPreVote | Note::CommitsAlone { .. } => 3,
         Note::CatchesUp { .. } | Note::ChangesMembers { .. } | Note::RefusesChange { .. } => 3,
+        Note::SendsTimeoutNow { .. } | Note::AbortsTransfer { .. } => 3,
         Note::MarkRises { decided: true, .. } => 4,
         Note::AnswersFromCache { .. } | Note::KnowsRequest { .. } | Note::Redirects { .. } => 5,
         Note::QueueFull { .. }
@@ -312,6 +313,7 @@ fn command_text(sim: &Sim, command: &Command, details: &[Detail]) -> EventText {
         Command::AddServer => EventText::new(EventKind::AddServer).key(),
         Command::RemoveServer { server } => EventText::at(EventKind::RemoveServer, *server).key(),
         Command::ReplaceServer { server } => EventText::at(EventKind::ReplaceServer, *server).key(),
+        Command::TransferLeadership { server } => EventText::at(EventKind::TransferLeadership, *server).key(),
         Command::Network { .. } => EventText::new(EventKind::Network),
         Command::Pace { .. } => EventText::new(EventKind::Pace),
     }
@@ -425,5 +427,6 @@ fn is_change(note: &Note) -> bool {
             | Note::StepsDown { .. }
             | Note::AdoptsGeneration { .. }
             | Note::RejectsOldGeneration { .. }
+            | Note::SendsTimeoutNow { .. }
     )
 }

@@ -49,6 +49,12 @@ pub(super) fn note_text(server: ServerId, note: &Note) -> EventText {
         Note::RefusesExpired { client, number } => {
             client_text(EventKind::RefusesExpired, server, *client).with("number", plain(number)).key()
         }
+        Note::SendsTimeoutNow { target } => {
+            EventText::at(EventKind::SendsTimeoutNow, server).with("target", plain(target))
+        }
+        Note::AbortsTransfer { target } => {
+            EventText::at(EventKind::AbortsTransfer, server).with("target", plain(target)).key()
+        }
         Note::CatchesUp { newcomer } => {
             EventText::at(EventKind::CatchesUp, server).with("newcomer", plain(newcomer)).key()
         }
@@ -65,6 +71,7 @@ pub(super) fn note_text(server: ServerId, note: &Note) -> EventText {
             ChangeRefusal::AnotherChange => ".another",
             ChangeRefusal::NothingFinalYet => ".nothing-final",
             ChangeRefusal::LastMember => ".last",
+            ChangeRefusal::Transfer => ".transfer",
         }),
         Note::SessionExpires { client } => client_text(EventKind::SessionExpires, server, *client),
         Note::Queues { client, number, waiting } => {

@@ -32,7 +32,7 @@ use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 use written::Mistake;
 
-use crate::sim::{ENGINE, Options, SAME_CLUSTERS_SINCE};
+use crate::sim::{ENGINE, Options};
 
 /// The maximum length of a share string in a link.
 pub const CHARACTERS_MAX: usize = 2_048;
@@ -62,10 +62,24 @@ pub struct Shared {
 impl Shared {
     /// Whether the run goes as it went when it was saved.
     pub fn plays_alike(&self) -> bool {
-        let has_machines =
-            matches!(self.start.lesson, Some(LessonId::SingleServer | LessonId::StatelessWebServers));
-        let has_code = self.start.rules.iter().any(|rule| matches!(rule, Rule::Written(_)));
-        let since = if has_machines || has_code { ENGINE } else { SAME_CLUSTERS_SINCE };
+        let Start { lesson, rules, commands, .. } = &self.start;
+        let changes_members = matches!(lesson, Some(LessonId::NewMachines | LessonId::Raft2015))
+            || commands.iter().any(|timed| {
+                matches!(
+                    timed.command,
+                    Command::AddServer | Command::RemoveServer { .. } | Command::ReplaceServer { .. }
+                )
+            });
+        let has_machines = matches!(lesson, Some(LessonId::SingleServer | LessonId::StatelessWebServers));
+        let has_code = rules.iter().any(|rule| matches!(rule, Rule::Written(_)));
+        // The last engine version that changed this kind of run.
+        let since = if changes_members {
+            15
+        } else if has_machines || has_code {
+            14
+        } else {
+            13
+        };
         (since..=ENGINE).contains(&self.engine)
     }
 }

@@ -99,6 +99,7 @@ impl Sim {
             Command::AddServer => self.add_server(details),
             Command::RemoveServer { server } => self.remove_server(*server, details),
             Command::ReplaceServer { server } => self.replace_server(*server, details),
+            Command::TransferLeadership { server } => self.transfer_leadership(*server, details),
             Command::SpeedUpDisk { server } => self.set_disk_speed(*server, DiskSpeed::Usual),
             Command::Retry { client } => self.retry(*client, details),
             Command::RetryAsNew { client } => self.retry_as_new(*client, details),
@@ -441,9 +442,10 @@ impl Sim {
             for kind in running {
                 let longest = match kind {
                     TimerKind::Election => self.options.election.doubled(),
-                    TimerKind::LeaderSilent | TimerKind::CheckQuorum | TimerKind::FollowerSilent(_) => {
-                        self.options.election
-                    }
+                    TimerKind::LeaderSilent
+                    | TimerKind::CheckQuorum
+                    | TimerKind::FollowerSilent(_)
+                    | TimerKind::Transfer => self.options.election,
                     TimerKind::UpdateQueue => self.options.queue_time,
                     TimerKind::Heartbeat | TimerKind::Resend(_) => self.options.heartbeat,
                 };

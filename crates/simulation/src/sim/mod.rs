@@ -52,11 +52,7 @@ pub use trace::{Cause, Detail, MessageInfo, TraceEvent};
 /// The version of the simulation. Raise it once after each release, when a known run comes out
 /// differently for the first time. Links carry it, so that visitors are warned if an older run may
 /// play differently.
-pub const ENGINE: u32 = 14;
-
-/// The oldest version in which runs of a cluster come out as in this one. Version 14 changed only the machines of
-/// lessons 1 and 2, and what written code can do.
-pub const SAME_CLUSTERS_SINCE: u32 = 13;
+pub const ENGINE: u32 = 15;
 
 /// The whole state of a simulated world at one moment. All of it goes into the state hash.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

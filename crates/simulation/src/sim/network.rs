@@ -53,7 +53,8 @@ impl Content {
             Content::Message(message) => match message.body {
                 Body::PreVote { .. } => MessageKind::PreVote,
                 Body::PreVoteAnswer { .. } => MessageKind::PreVoteAnswer,
-                Body::Vote { .. } => MessageKind::Vote,
+                Body::Vote { .. } | Body::TransferVote { .. } => MessageKind::Vote,
+                Body::TimeoutNow => MessageKind::TimeoutNow,
                 Body::VoteAnswer { .. } => MessageKind::VoteAnswer,
                 Body::Append { .. } => MessageKind::Append,
                 Body::AppendAnswer(_) => MessageKind::AppendAnswer,

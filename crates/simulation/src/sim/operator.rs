@@ -56,6 +56,21 @@ impl Sim {
         self.remove_server(id, details)
     }
 
+    /// Asks the current leader once. Unlike a membership change, a failed transfer is not retried.
+    pub(super) fn transfer_leadership(
+        &mut self,
+        target: ServerId,
+        details: &mut Vec<Detail>,
+    ) -> Result<(), Refusal> {
+        self.check(target)?;
+        let leader = self.leader().ok_or(Refusal::NoLeader)?;
+        if leader == target || self.node(leader).is_none_or(|node| !node.members().contains(target)) {
+            return Err(Refusal::NotAFollower);
+        }
+        self.tell(leader, Event::TransferLeadership(target), details);
+        Ok(())
+    }
+
     fn want(&mut self, change: Change, details: &mut Vec<Detail>) {
         let (Change::Add(server) | Change::Remove(server)) = change;
         self.wishes.retain(|wish| !matches!(wish, Change::Add(id) | Change::Remove(id) if *id == server));
@@ -76,7 +91,9 @@ impl Sim {
         let Some((id, leader)) = self.best_informed().filter(leads) else { return };
         let members = leader.members();
         let is_met = |wish: &Change| members.after(*wish) == members;
-        let is_final = leader.has_committed_in_own_generation() && !leader.is_changing();
+        // A leader that has removed itself must stay on until it has handed over.
+        let is_final =
+            leader.has_committed_in_own_generation() && !leader.is_changing() && members.contains(id);
         // A machine behind a cut cable can't be switched off.
         let is_in_reach = |wish: &Change| match wish {
             Change::Remove(server) if self.is_up(*server) => {

@@ -1,0 +1,108 @@
+//! Leadership transfer: the leader hands over to a chosen follower without waiting for an election
+//! timeout (Raft dissertation, section 3.10).
+//!
+//! The leader stops appending requests, brings the target's log up to date, and sends it
+//! [`Body::TimeoutNow`]. The target campaigns at once. It skips the pre-vote and asks with
+//! [`Body::TransferVote`], because the other servers still hear the leader and would refuse an ordinary
+//! request. The election follows the usual rules, so a transfer cannot affect safety.
+//!
+//! If the leader is still in office after an election timeout, it aborts the transfer and resumes. A
+//! leader that has removed itself from the cluster ([`members`](super::members)) steps down instead.
+
+use std::hash::{Hash, Hasher};
+
+use model::ids::ServerId;
+
+use super::effect::{Effect, Outbox};
+use super::event::TimerKind;
+use super::message::Body;
+use super::note::{Note, StepDown};
+use super::{Node, Role};
+
+/// The target of the leader's transfer, while one is in progress.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) struct Transfer(Option<ServerId>);
+
+/// Adds nothing to the state hash while idle. Released runs without a transfer keep their hashes, which
+/// lets the tests prove that they still play the same.
+impl Hash for Transfer {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        if let Some(target) = self.0 {
+            target.hash(state);
+        }
+    }
+}
+
+/// The leader's side.
+impl Node {
+    /// Starts a transfer, replacing any that is in progress. Does nothing unless this server leads and
+    /// `target` is another voting member.
+    pub(super) fn transfer_leadership(&mut self, target: ServerId, out: &mut Outbox) {
+        let is_peer = self.peers().any(|peer| peer == target);
+        if is_peer && let Role::Leader(leader) = &mut self.role {
+            leader.transfer = Transfer(Some(target));
+            let span = self.config.election_timeout;
+            out.push(Effect::SetTimer { kind: TimerKind::Transfer, between: (span, span) });
+            self.send_timeout_now_if_ready(out);
+        }
+    }
+
+    /// Hands over to the member with the most complete log, because this leader has left the cluster.
+    pub(super) fn transfer_before_leaving(&mut self, out: &mut Outbox) {
+        if self.transfer_target().is_some() {
+            return self.send_timeout_now_if_ready(out);
+        }
+        let best = self.known_copies().into_iter().rev().max_by_key(|(_, matched)| *matched);
+        if let Some((target, _)) = best {
+            self.transfer_leadership(target, out);
+        }
+    }
+
+    pub(super) fn transfer_target(&self) -> Option<ServerId> {
+        let Role::Leader(leader) = &self.role else { return None };
+        leader.transfer.0
+    }
+
+    /// Sends TimeoutNow once the target has the leader's whole log. The leader calls this again with each
+    /// heartbeat, in case the message was lost.
+    pub(super) fn send_timeout_now_if_ready(&mut self, out: &mut Outbox) {
+        let Some(target) = self.transfer_target() else { return };
+        if self.progress_of(target).is_none_or(|progress| progress.matched < self.log.last().index) {
+            return;
+        }
+        out.note(Note::SendsTimeoutNow { target });
+        self.send(target, Body::TimeoutNow, None, out);
+        // The new leader sends nothing to a server that has left, so there is no reason to wait for it.
+        if self.has_left() {
+            self.step_down_after_leaving(out);
+        }
+    }
+
+    /// The transfer has not succeeded within an election timeout.
+    pub(super) fn abort_transfer(&mut self, out: &mut Outbox) {
+        let Role::Leader(leader) = &mut self.role else { return };
+        let Some(target) = leader.transfer.0.take() else { return };
+        out.note(Note::AbortsTransfer { target });
+        if self.has_left() {
+            self.step_down_after_leaving(out);
+        } else {
+            self.admit_newcomers(out);
+            self.run_worker(out);
+        }
+    }
+
+    fn step_down_after_leaving(&mut self, out: &mut Outbox) {
+        out.note(Note::StepsDown { why: StepDown::Left });
+        self.become_follower(None, out);
+    }
+}
+
+/// The target's side.
+impl Node {
+    pub(super) fn receive_timeout_now(&mut self, out: &mut Outbox) {
+        if !self.is_leader() && self.may_campaign() {
+            self.leader_silent = true;
+            self.campaign_with(Body::TransferVote { last: self.log.last() }, out);
+        }
+    }
+}
