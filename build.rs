@@ -1,4 +1,5 @@
-//! To divide the page's program in two (`src/later.rs`), one must know who calls whom. The linker writes that down.
+//! Makes the linker keep relocations in wasm builds. The site builder needs them to work out the call
+//! graph when it splits the page's wasm module into lazily loaded parts (see `src/later.rs`).
 
 fn main() {
     println!("cargo::rerun-if-changed=build.rs");

@@ -1,5 +1,6 @@
-//! The visitor's card, which comes after the boss level: how many of the lessons they have broken.
-//! `crates/site/src/card.rs` draws it.
+//! The progress card shown after the final lesson, which counts the lessons in which the user broke a
+//! promise. `crates/site/src/card.rs` renders it, hidden, into the static page. This module fills it in
+//! from the saved endings, reveals it, and shares it as an image.
 
 use leptos::prelude::*;
 use wasm_bindgen::prelude::*;
@@ -16,13 +17,13 @@ fn card() -> Option<Element> {
     document().get_element_by_id("card")
 }
 
-/// Whether this is the page of the boss level, and the visitor has found its last ending: Cheolsu has
-/// asked again, and has his sword.
+/// Whether this is the final lesson's page and the user has reached its last ending, in which Cheolsu
+/// retries and gets his sword.
 pub fn is_earned(store: Store) -> bool {
     store.found.with(|found| found.contains("nobody-lied")) && card().is_some()
 }
 
-/// Shows the pictures of the lessons in which the visitor did harm, after the last ending.
+/// Reveals the card once it is earned, and highlights the lessons in which the user broke a promise.
 pub fn fill_in(store: Store) {
     let Some(card) = card().filter(|_| is_earned(store)) else { return };
     let Ok(pictures) = card.query_selector_all(".harm") else { return };
@@ -33,7 +34,7 @@ pub fn fill_in(store: Store) {
         let endings = said("data-lesson").parse().map(found).unwrap_or_default();
         let is_harmed = said("data-harm").split(' ').any(|ending| endings.contains(ending));
         count += u32::from(is_harmed);
-        // Setting an attribute that is allowed everywhere cannot fail.
+        // The attribute name is valid, so this cannot fail.
         let _ = picture.set_attribute("class", if is_harmed { "harm done" } else { "harm" });
     }
     if let Ok(Some(says)) = card.query_selector(".says") {
@@ -42,7 +43,7 @@ pub fn fill_in(store: Store) {
     let _ = card.remove_attribute("hidden");
 }
 
-/// Sends it as a picture, with a link to the home page.
+/// Makes the card's button share it as an image, with a link to the home page.
 pub fn send_when_pressed(store: Store) {
     let Some(button) = document().get_element_by_id("send-card") else { return };
     let clicked = Closure::<dyn FnMut()>::new(move || {

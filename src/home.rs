@@ -1,4 +1,5 @@
-//! The rule on the home page. Visitors change one word of it, see what comes of that, and pass it on.
+//! The editable rule on the home page. Pressing its highlighted word swaps in a wrong one and starts a
+//! hunt. The counterexample then plays beside the correct run, with a button to share it.
 
 use leptos::prelude::*;
 use wasm_bindgen_futures::spawn_local;
@@ -22,14 +23,14 @@ pub struct Changed {
 }
 
 impl Changed {
-    /// The word on the page that a friend has sent.
+    /// The wrong word preset by a shared page, such as `/one-of-five/`.
     pub fn of_page() -> Option<Changed> {
         let id = attribute("data-word")?;
         let word = WRONG_WORDS.iter().find(|word| word.id == id)?;
         Some(Changed { word, by_friend: true })
     }
 
-    /// The key of the headline, before and after the harm is done.
+    /// The text key of the headline, which depends on whether a promise has been broken yet.
     pub fn key(&self, has_harmed: bool) -> String {
         match (self.by_friend, has_harmed) {
             (true, _) => format!("{}.friend", self.word.id),
@@ -39,12 +40,13 @@ impl Changed {
     }
 }
 
-/// The word that comes after this one; `None` is the right one.
+/// The next word in the cycle. `None` stands for the correct word.
 fn next(word: Option<Changed>) -> Option<&'static WrongWord> {
     word.map_or(WRONG_WORDS.first(), |changed| changed.word.next())
 }
 
-/// "Sold, once saved by three of five servers." Until there is a purchase, it says what will happen.
+/// Shows the rule, "Sold, once saved by three of five servers." Until the first purchase completes, it
+/// shows an introduction instead.
 #[component]
 pub fn Rule(store: Store) -> impl IntoView {
     let search = store.hunter.with_value(|hunter| hunter.search);
@@ -54,7 +56,7 @@ pub fn Rule(store: Store) -> impl IntoView {
         }
     });
     window_event_listener_untyped("popstate", move |_| {
-        // A link to a place on this page is no way back.
+        // Following a link to an anchor also fires `popstate`, but must not leave the counterexample.
         if store.disaster.with_untracked(Option::is_some)
             && window().location().hash().unwrap_or_default().is_empty()
         {
@@ -65,7 +67,7 @@ pub fn Rule(store: Store) -> impl IntoView {
         let mut requests = frame.clients.iter().flat_map(|client| &client.requests);
         requests.any(|request| request.answer == Some(Answer::Done))
     });
-    // A link may have brought other rules.
+    // The URL may have set wrong rules, in which case the sentence would be false.
     let is_right = seen(store, |frame| frame.rules.wrong().is_empty());
     let is_alone = move || store.disaster.with(Option::is_none) && store.lesson.get().is_none();
     let has_room = Memo::new(move |_| is_alone() && is_right.get() == Some(true));
@@ -81,7 +83,7 @@ pub fn Rule(store: Store) -> impl IntoView {
 fn Sentence(store: Store) -> impl IntoView {
     let text = store.text("home.rule");
     let (before, after) = text.split_once("{word}").unwrap_or((&text, ""));
-    // A Korean ending stays with its word.
+    // Keep a Korean particle on the same line as the word that it follows.
     let (ending, after) = after.split_at(after.find(' ').unwrap_or(after.len()));
     let [before, ending, after] = [before, ending, after].map(str::to_string);
     let press = move |_| store.click(Click::Change(next(store.word.get_untracked())));
@@ -110,7 +112,7 @@ fn Sentence(store: Store) -> impl IntoView {
     }
 }
 
-/// The word, to be pressed.
+/// The button that shows the editable word.
 #[component]
 fn Word(
     store: Store,
@@ -132,7 +134,8 @@ fn Word(
     }
 }
 
-/// Names a world by its word. The right one leads back, and the wrong one to the next.
+/// Labels one side of the comparison with its word. Pressing the correct word leaves the comparison;
+/// pressing the wrong one tries the next word.
 #[component]
 pub fn WorldsWord(store: Store, is_wrong: bool) -> impl IntoView {
     let word = Signal::derive(move || store.word.get().filter(|_| is_wrong));
@@ -143,7 +146,7 @@ pub fn WorldsWord(store: Store, is_wrong: bool) -> impl IntoView {
     view! { <Word store word press=Callback::new(press)/> }
 }
 
-/// The buttons below the two worlds.
+/// The share button and the links below the comparison.
 #[component]
 pub fn PassOn(store: Store) -> impl IntoView {
     let press = Callback::new(move |()| {

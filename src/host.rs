@@ -1,5 +1,6 @@
-//! The connection to the page that embeds this one. Handles its commands, reports events, and
-//! returns the keyboard focus to it.
+//! The connection to a host page that embeds the playground in an iframe. It executes the host's
+//! commands through the player, reports events and state with `postMessage`, and returns the keyboard
+//! focus to slide decks. `docs/contract.md` specifies the messages.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -24,21 +25,20 @@ use model::lesson::LessonId;
 use model::plain::Fields;
 use model::wire::{Done, ToWorker, VERSION};
 
-/// A deck that speaks has said by then which slide is shown.
+/// How long to wait for a slide deck to report the current slide before assuming that it never will.
 const SILENCE: Duration = Duration::from_secs(1);
 
 struct Host {
     parent: Window,
     store: Store,
     playhead: Rc<Playhead>,
-    /// The host is a slide deck: the address says so, or the host has sent a message that only
-    /// decks send.
+    /// Whether the host is a slide deck, according to the URL or to a message that only decks send.
     slides: Cell<bool>,
-    /// The host has not said yet whether the run plays.
+    /// True until the host starts or stops playback with a slide signal, or sends a command that pauses.
     is_silent: Cell<bool>,
 }
 
-/// Call this when the page is ready: it tells the host so.
+/// Starts listening to the host and sends it the `ready` message. Call this once the page is ready.
 pub fn connect(store: Store, playhead: Rc<Playhead>, parent: Window) {
     let slides = store.settings.with_value(|settings| settings.slides);
     let host = Rc::new(Host {
@@ -70,7 +70,8 @@ impl Host {
         }
     }
 
-    /// Slidev and Marp never say which slide is shown, so there `autoplay` starts the run.
+    /// Starts playback if the host has sent no signal. Slidev and Marp never report the current slide,
+    /// so they rely on `autoplay`.
     fn start_in_silence(&self) {
         if self.is_silent.get() {
             self.playhead.play_unless_it_waits();
@@ -99,7 +100,8 @@ impl Host {
         }
     }
 
-    /// Ignores messages that cannot be written as JSON: they cannot be commands.
+    /// Handles an object message. Anything that cannot be serialized as JSON is not a command, and is
+    /// ignored.
     fn hear_object(self: &Rc<Self>, message: &JsValue) {
         let Some(json) = js_sys::JSON::stringify(message).ok().and_then(|json| json.as_string()) else {
             return;
@@ -145,7 +147,8 @@ impl Host {
         self.playhead.ask(to_worker, move |done| host.answer(reference, done));
     }
 
-    /// For commands that concern only the page. The host still gets the state as its reply.
+    /// Runs a command that affects only the page, and returns a request for the state, which the host
+    /// still gets as its reply.
     fn at_once(&self, act: impl FnOnce()) -> ToWorker {
         act();
         ToWorker::State
@@ -225,7 +228,8 @@ impl Host {
         Effect::new(move |told: Option<Option<GoalDone>>| {
             let lesson = store.lesson.get_untracked();
             let now = done.get();
-            // A run that opens solved is no news, and neither is the way back to that moment.
+            // Do not report a run that was already solved when it opened, or a goal that is reached
+            // again after rewinding.
             if let (Some(told), Some(now), Some(lesson)) = (told, now, lesson)
                 && told != Some(now)
             {
@@ -242,8 +246,8 @@ impl Host {
         let _ = self.parent.post_message(&value, "*");
     }
 
-    /// In a slide deck the arrow keys belong to the slides, so the deck gets the focus back after
-    /// each use of this frame by mouse, pen or touch.
+    /// In a slide deck the arrow keys must change slides, so return the focus to the deck after each
+    /// mouse, pen or touch interaction with this iframe.
     fn give_the_keyboard_back(self: &Rc<Self>) {
         let pointed = Rc::new(Cell::new(false));
         let (host, was_pointed) = (Rc::clone(self), Rc::clone(&pointed));
@@ -292,23 +296,23 @@ impl Host {
         }
     }
 
-    /// A presenter's clicker sends its keys to the focused frame. This passes them on as a message
-    /// that reveal.js understands. In other decks the next press works, because they have the focus
-    /// by then.
+    /// Forwards a key from a presenter's clicker, which goes to the focused iframe, as a message that
+    /// reveal.js understands. Other decks ignore the message, but they regain the focus, so the next
+    /// press works.
     fn turn(&self, method: &str) {
         self.let_go();
         let message = format!(r#"{{"method":"{method}"}}"#);
         let _ = self.parent.post_message(&message.into(), "*");
     }
 
-    /// An open menu, dialog or select needs the keyboard, and so does a text field. A page that asks
-    /// first needs the clicker.
+    /// Whether the page must keep the focus. An open menu, dialog or select needs the keyboard, and so
+    /// does a text field. A question slide needs the clicker.
     fn needs_keys(&self) -> bool {
         let open = "[role=menu], dialog[open], select:focus, input:not([type=range], [type=checkbox]):focus";
         document().query_selector(open).is_ok_and(|found| found.is_some()) || needs_clicker(self.store)
     }
 
-    /// Does nothing if the focus is elsewhere, such as in a speaker view.
+    /// Returns the focus to the host. Does nothing if the focus is elsewhere, such as in a speaker view.
     fn let_go(&self) {
         if !document().has_focus().unwrap_or_default() {
             return;
@@ -321,7 +325,8 @@ impl Host {
     }
 }
 
-/// Keyboards and screen readers trigger click events too. In older browsers, a click has no type.
+/// Whether a click came from a mouse, pen or touch, rather than from a keyboard or screen reader. Older
+/// browsers do not set `pointerType` on clicks.
 fn is_pointers(event: &PointerEvent) -> bool {
     let kind = js_sys::Reflect::get(event, &"pointerType".into()).ok().and_then(|kind| kind.as_string());
     event.detail() > 0 && kind.is_none_or(|kind| !kind.is_empty())

@@ -1,4 +1,7 @@
-//! The game of a lesson: buttons for the moves, and the endings that the visitor has found.
+//! The interactive part of a lesson: the buttons for its moves, the buttons after an ending, and the
+//! progress indicator. The simulation runs the game and describes it in each frame. This module also
+//! saves the endings that the user has found in `localStorage`, and shows that progress on the home
+//! page.
 
 use std::collections::BTreeSet;
 
@@ -20,7 +23,7 @@ use model::words::plain;
 use scene::caption::args;
 use scene::shelves::holders;
 
-/// Keeps the endings that the visitor finds in this browser.
+/// Saves each ending that the user reaches in `localStorage`, and keeps `Store::found` up to date.
 pub fn remember(store: Store) {
     let ending =
         seen(store, |frame| frame.game.as_ref().and_then(|game| Some((game.lesson, game.ending.clone()?))));
@@ -32,14 +35,14 @@ pub fn remember(store: Store) {
     });
     Effect::new(move |_| {
         let Some((lesson, ending)) = ending.get().flatten() else { return };
-        // Below a question, and as its answer, the run of a lecturer ends.
+        // The question and answer steps show a prepared run, so its ending is not the user's.
         if matches!(store.step.get_untracked(), Some(Step::Question | Step::Answer | Step::Fix)) {
             return;
         }
-        // Another tab may have found more since.
+        // Merge with the stored endings, because another tab may have added some.
         store.found.update(|known| known.extend(found(lesson).into_iter().chain([ending])));
         let all: Vec<String> = store.found.with_untracked(|found| found.iter().cloned().collect());
-        // A browser that keeps nothing forgets.
+        // If storage is unavailable, progress is simply not saved.
         let _ = storage().map(|storage| storage.set_item(&key(lesson), &all.join(" ")));
     });
     Effect::new(move |_| card::fill_in(store));
@@ -53,14 +56,14 @@ fn storage() -> Option<Storage> {
     window().local_storage().ok().flatten()
 }
 
-/// The endings that the visitor has found.
+/// Loads the names of the endings that the user has found in a lesson.
 pub fn found(lesson: LessonId) -> BTreeSet<String> {
     let kept = storage().and_then(|storage| storage.get_item(&key(lesson)).ok().flatten());
     kept.unwrap_or_default().split_whitespace().map(str::to_string).collect()
 }
 
-/// On the home page, each lesson says how many of its endings were found. The one after the last of them is
-/// the next to play.
+/// Shows how many endings were found for each lesson on the home page, and marks the lesson after the
+/// last one played as next.
 pub fn show_progress() {
     let Ok(places) = document().query_selector_all("[data-found]") else { return };
     let places = (0..places.length()).filter_map(|nth| places.get(nth)?.dyn_into::<Element>().ok());
@@ -80,7 +83,7 @@ pub fn show_progress() {
     }
 }
 
-/// The pictures of home carry what the visitor has written.
+/// Shows the user's own one-line solutions on the home page's lesson thumbnails.
 pub fn show_own_code() {
     let Ok(places) = document().query_selector_all("[data-own]") else { return };
     for place in (0..places.length()).filter_map(|nth| places.get(nth)?.dyn_into::<Element>().ok()) {
@@ -92,7 +95,7 @@ pub fn show_own_code() {
     }
 }
 
-/// How many of the endings that belong to this place were found, and how many there are.
+/// Returns how many of the endings listed on this element were found, and their total.
 fn count(place: &Element) -> (usize, usize) {
     let lesson = place.get_attribute("data-found").and_then(|name| name.parse().ok());
     let found = lesson.map(found).unwrap_or_default();
@@ -105,7 +108,8 @@ fn count(place: &Element) -> (usize, usize) {
 #[component]
 pub fn Kicker(store: Store) -> impl IntoView {
     let game = seen(store, |frame| frame.game.as_ref().map(|game| (game.lesson, game.endings.clone())));
-    // A lesson that begins with a wrong rule keeps it a secret.
+    // Flag a wrong rule only if the user switched it on. A lesson that starts with a wrong rule does not
+    // reveal it.
     let is_off = seen(store, |frame| {
         let switch = frame.game.as_ref().and_then(|game| game.switch);
         switch.is_some_and(|rule| rule.is_wrong() && frame.rules.has(rule))
@@ -137,7 +141,7 @@ pub fn Kicker(store: Store) -> impl IntoView {
     }
 }
 
-/// An ending. Until it is found, a press says how to find it.
+/// The dot for one ending. Until the ending is found, pressing the dot shows a hint.
 #[component]
 fn Dot(store: Store, lesson: LessonId, ending: Ending) -> impl IntoView {
     let Ending { name, hint } = ending;
@@ -162,7 +166,7 @@ fn Dot(store: Store, lesson: LessonId, ending: Ending) -> impl IntoView {
     }
 }
 
-/// Leads from the challenge of a lesson back to its game.
+/// Returns from a lesson's challenge to its game.
 #[component]
 fn Back(store: Store) -> impl IntoView {
     store.settings.with_value(|settings| settings.lesson).map(|lesson| {
@@ -171,10 +175,10 @@ fn Back(store: Store) -> impl IntoView {
     })
 }
 
-/// What stands below the picture of a game.
+/// The set of buttons shown below a lesson's picture.
 #[derive(Clone, PartialEq)]
 enum Shown {
-    /// The moves that are possible now, by name.
+    /// The names of the moves that are currently available.
     Moves(LessonId, Vec<String>),
     /// The buttons after the ending.
     Ended,
@@ -183,7 +187,8 @@ enum Shown {
 /// The buttons of the game.
 #[component]
 pub fn Moves(store: Store) -> impl IntoView {
-    // The timeline has no servers to touch.
+    // Some moves are made by tapping a server. The timeline shows no servers, so there they need
+    // buttons.
     let has_servers = Memo::new(move |_| store.history.with(Option::is_none));
     let now = seen(store, move |frame| {
         let game = frame.game.as_ref()?;
@@ -195,13 +200,13 @@ pub fn Moves(store: Store) -> impl IntoView {
         // A command from a server's menu can leave a game without moves and without an ending.
         let is_stuck = game.moves.is_empty() && game.is_overdue(frame.at);
         let has_ended = buttons.is_empty() && (game.ending.is_some() || is_stuck);
-        // It takes a moment to see how long people wait in line.
+        // In the load lessons, a move needs some simulated time before its effect on the queue shows.
         let is_busy = frame.load.is_some() && game.moves.is_empty() && !has_ended;
         let shown = if has_ended { Shown::Ended } else { Shown::Moves(game.lesson, buttons) };
         Some((shown, is_busy))
     });
     let is_busy = Signal::derive(move || now.with(|now| matches!(now, Some(Some((_, true))))));
-    // Until then the buttons keep their places.
+    // While a move is taking effect, keep the previous buttons so that the layout does not jump.
     let shown = Memo::new(move |before: Option<&Option<Shown>>| match now.get().flatten() {
         Some((_, true)) if matches!(before, Some(Some(_))) => before.cloned().flatten(),
         now => now.map(|(shown, _)| shown),
@@ -240,15 +245,17 @@ fn Move(store: Store, lesson: LessonId, name: String, is_busy: Signal<bool>) -> 
     view! { <Big id sign="" name=text press is_busy/> }
 }
 
-/// While a game goes on by itself, it can also be played step by step. The first step of an incident has a name, and
-/// sets off the rest.
+/// A button that advances a paused game that is not waiting for a move. It normally goes one step
+/// forward. If the lesson has a label for its next command, as at the start of an incident, it runs that
+/// command and resumes playback.
 #[component]
 fn Wait(store: Store) -> impl IntoView {
     let live = seen(store, |frame| {
         let game = frame.game.as_ref().filter(|game| !game.waits)?;
         Some((game.lesson, game.commands + 1))
     });
-    // The button is new only if its name is. Otherwise it would wait for the finger to rest after each command.
+    // Recreate the button only when its label changes. Otherwise its tap guard would restart after every
+    // command.
     let paused = Memo::new(move |_| {
         let (lesson, step) = live.get().flatten().filter(|_| !store.playing.get())?;
         Some(own(store, lesson, &format!("begin-{step}")))
@@ -269,18 +276,18 @@ fn is_incident(lesson: LessonId) -> bool {
     LessonId::INCIDENTS.contains(&lesson)
 }
 
-/// A text that only some lessons have.
+/// Looks up a text that only some lessons define.
 fn own(store: Store, lesson: LessonId, part: &str) -> Option<String> {
     let key = format!("{lesson}.game.{part}");
     Some(store.text(&key)).filter(|text| *text != key)
 }
 
-/// Whether the rule that the visitor can switch is in force.
+/// Whether the lesson's switchable rule is in effect, or `None` if it has no such rule.
 fn is_switched(frame: &Frame) -> Option<bool> {
     Some(frame.rules.has(frame.game.as_ref()?.switch?))
 }
 
-/// Most lessons let you turn their rule on. A few name something else.
+/// The label of the button that switches the rule. A lesson can override the default text.
 fn switch_name(store: Store, lesson: LessonId) -> String {
     let is_on = store.frame.with(|frame| frame.as_ref().and_then(is_switched));
     let part = if is_on == Some(true) { "switch-back" } else { "switch" };
@@ -296,7 +303,7 @@ fn Ended(store: Store) -> impl IntoView {
         let next = list.iter().find(|lesson| lesson.number() == here.number() + 1);
         Some((here, next.map_or_else(|| "happened".to_string(), LessonId::to_string)))
     });
-    // An incident would only end in the same way again.
+    // An incident always ends the same way, so do not offer to play it again.
     let is_over = seen(store, |frame| frame.game.as_ref().is_some_and(|game| is_incident(game.lesson)));
     let again = Callback::new(move |()| store.click(Click::Again));
     let switched = Callback::new(move |()| store.click(Click::Switch));
@@ -327,7 +334,7 @@ fn Ended(store: Store) -> impl IntoView {
     }
 }
 
-/// A slider, and the button that confirms its place.
+/// A slider, and a button that submits its value as a move.
 #[component]
 fn Slide(store: Store, lesson: LessonId, slider: Slider) -> impl IntoView {
     let Slider { name, places } = slider;

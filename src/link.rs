@@ -1,4 +1,6 @@
-//! The connection to the worker. Every request gets exactly one answer, in order.
+//! The page's connection to a worker, over a `MessagePort`. Every request gets exactly one response, in
+//! order, so a queue of callbacks is enough to match them up. The player and each hunt client have their
+//! own connection.
 
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
@@ -20,7 +22,7 @@ pub struct Link {
     awaited: RefCell<VecDeque<OnAnswer>>,
     engine: Cell<u32>,
     can: Cell<Abilities>,
-    /// The worker has said `Hello`.
+    /// Whether the worker's `Hello` has arrived.
     is_there: Cell<bool>,
 }
 
@@ -47,7 +49,7 @@ impl Link {
         self.port.post_message(&bytes).expect("bytes can be posted");
     }
 
-    /// Every request has been answered.
+    /// Whether every request has been answered.
     pub fn is_idle(&self) -> bool {
         self.awaited.borrow().is_empty()
     }
@@ -66,7 +68,8 @@ impl Link {
         self.is_there.get()
     }
 
-    /// Takes what the worker will say as said.
+    /// Applies a `Hello`. The page also calls this with a precomputed one while the worker is still
+    /// loading.
     pub fn greet(&self, hello: &FromWorker) {
         if let FromWorker::Hello { engine, can } = hello {
             self.engine.set(*engine);

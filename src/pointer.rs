@@ -1,5 +1,6 @@
-//! In presentation mode a soft ring follows the pointer, so that the last row of a lecture hall can
-//! see it. When the pointer rests, the ring goes, and so do the controls that only the lecturer needs.
+//! In presentation mode, draws a ring around the mouse pointer so that it is visible from the back of a
+//! lecture hall. When the pointer is idle the ring is hidden, and with it the controls that only the
+//! lecturer needs.
 
 use std::cell::Cell;
 use std::time::Duration;
@@ -10,10 +11,10 @@ use wasm_bindgen::JsCast;
 
 use super::settings::attribute;
 
-/// The pointer rests if it has not moved for so long.
+/// The ring is hidden after the pointer has been still for this long.
 const REST: Duration = Duration::from_millis(2_500);
 
-/// Listens only to pointer events, so a resting pointer costs nothing.
+/// Adds the ring to the page. It is driven by pointer events, so an idle pointer costs nothing.
 pub fn follow() {
     let Ok(ring) = document().create_element("div") else { return };
     ring.set_class_name("pointer-ring");

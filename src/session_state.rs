@@ -1,5 +1,6 @@
-//! Restores a frame that has an `id`. Slide decks unload the frames of distant slides, so the run
-//! is kept in session storage, which lasts as long as the tab.
+//! Saves and restores the run of an embedded page that has an `id` parameter. Slide decks unload the
+//! iframes of distant slides, so the player saves the run in `sessionStorage`, which lasts as long as
+//! the tab. It is restored at startup.
 
 use leptos::prelude::*;
 use serde::{Deserialize, Serialize};
@@ -9,17 +10,17 @@ use super::settings::Settings;
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct SessionState {
-    /// The run and its current moment, in the format of a saved file.
+    /// The run and its current time, in saved-file format.
     pub run: String,
     pub speed: Option<f64>,
 }
 
-/// The storage key of this frame; `None` if it has no `id`.
+/// The storage key of this iframe, or `None` if it has no `id`.
 fn place(settings: &Settings) -> Option<String> {
     settings.id.as_ref().map(|id| format!("playground {id}"))
 }
 
-/// A sandboxed frame may have no access to storage. Then nothing is kept.
+/// Returns `None` in a sandboxed iframe without storage access, in which case nothing is saved.
 fn storage() -> Option<Storage> {
     window().session_storage().ok().flatten()
 }

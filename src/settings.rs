@@ -1,4 +1,6 @@
-//! Collects the browser state that [`model::host::address`] needs.
+//! Tells the rest of the app which page it is on and how it is configured. Settings come from the URL
+//! and are parsed by [`model::host::address`]. The page type and display state are attributes of
+//! `<html>`, shared with the start script and the style sheets.
 
 use leptos::prelude::{document, window};
 use web_sys::UrlSearchParams;
@@ -8,12 +10,13 @@ use model::lesson::LessonId;
 
 pub use model::host::address::Settings;
 
-/// Reads the settings in the page's address, and reports bad values in the console.
+/// Parses the settings in the page's URL, and reports invalid values in the console.
 pub fn from_browser() -> Settings {
     let search = window().location().search().unwrap_or_default();
     let (mut settings, complaints) = read(&pairs(&search), &page_context());
     complaints.iter().for_each(|complaint| web_sys::console::info_1(&complaint.into()));
-    // A lecturer who edits the address wants to see the new run.
+    // Include the URL in the session key, so that editing the URL opens the new run rather than the
+    // saved one.
     let address = window().location().href().unwrap_or_default();
     settings.id = settings.id.map(|id| format!("{id} {address}"));
     settings
@@ -23,28 +26,28 @@ pub fn is_framed() -> bool {
     matches!(window().parent(), Ok(Some(parent)) if parent != window())
 }
 
-/// An embedded page shows only the stage, for example in a slide.
+/// Whether the page shows only the stage, for example in a slide.
 pub fn is_embedded() -> bool {
     document().document_element().is_some_and(|html| html.class_list().contains("embed"))
 }
 
-/// These pages tell the story in their heading, unless they are embedded.
+/// Whether the page's main heading shows the live headline. Embedded pages have no such heading.
 pub fn has_heading() -> bool {
     matches!(attribute("data-page").as_deref(), Some("home" | "lesson" | "sandbox")) && !is_embedded()
 }
 
-/// The sandbox, unless it is embedded. There visitors ask "what if?".
+/// Whether this is the full sandbox page, with its editable "what if" sentences. False when embedded.
 pub fn asks_what_if() -> bool {
     is_sandbox() && !is_embedded()
 }
 
-/// The home page, unless it is embedded. There visitors can change a word of the rules.
+/// Whether this is the full home page, with its editable rule. False when embedded.
 pub fn is_home() -> bool {
     attribute("data-page").as_deref() == Some("home") && !is_embedded()
 }
 
-/// The way from the home page, or from a page that shows the harm of its word, to the folder of the
-/// language.
+/// The relative path to the current language's folder, from the home page or from one of its wrong-word
+/// variants.
 pub fn way_home() -> String {
     let folder = attribute("data-choose").map(|lang| format!("{lang}/"));
     folder.unwrap_or_else(|| if attribute("data-word").is_some() { "../" } else { "" }.to_string())
@@ -58,12 +61,13 @@ pub fn is_rulebook() -> bool {
     attribute("data-page").as_deref() == Some("rulebook")
 }
 
-/// The page on which visitors write what the servers decide.
+/// Whether this is the editor page, "Write it yourself".
 pub fn is_writing() -> bool {
     attribute("data-page").as_deref() == Some("write")
 }
 
-/// The style sheets lay out a lesson in another way than other runs.
+/// Updates `data-page` when a run of another kind is loaded, because the style sheets lay out lessons
+/// differently.
 pub fn show_as(lesson: Option<LessonId>) {
     let page = match (attribute("data-page").as_deref(), lesson) {
         (Some("home"), Some(_)) => "lesson",
@@ -74,7 +78,7 @@ pub fn show_as(lesson: Option<LessonId>) {
     set_attribute("data-page", Some(page));
 }
 
-/// Switches between the stage and the rulebook.
+/// On the rulebook page, switches between the stage and the rules.
 pub fn show_run(shown: bool) {
     set_attribute("data-view", shown.then_some("run"));
     window().scroll_to_with_x_and_y(0.0, 0.0);

@@ -22,7 +22,7 @@ use model::wire::ToWorker;
 use model::words::plain;
 use scene::caption::args;
 
-/// While the answer plays, each decision of the game is shown for so long.
+/// While the answer plays, it pauses at each decision of the game for this long.
 const BEAT: Duration = Duration::from_millis(1_500);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,7 +34,8 @@ pub enum Step {
 }
 
 impl Step {
-    /// The step that the page shows. The start script reads the first one from the address.
+    /// The current step, or `None` if this is not a question slide. The start script sets the first step
+    /// from the URL.
     pub fn of_page() -> Option<Step> {
         match attribute("data-step")?.as_str() {
             "question" => Some(Step::Question),
@@ -59,7 +60,8 @@ impl Step {
     }
 }
 
-/// A run that the lecturer has brought along answers by itself.
+/// The prepared run that answers the question. `None` if the URL supplies the lecturer's own run, which
+/// serves as the answer instead.
 fn answer() -> Option<String> {
     attribute("data-answer").filter(|_| shared_run().is_none())
 }
@@ -77,7 +79,8 @@ pub fn show(playhead: &Rc<Playhead>, step: Step, then: impl FnOnce() + 'static) 
     let player = Rc::clone(playhead);
     let prepared = if step == Step::Fix { fix() } else { answer() };
     match (prepared, shared_run()) {
-        // On paper, the question has the end of that run below it.
+        // Open the answer run behind the question, so that a printout shows its final state below the
+        // question.
         (Some(run), _) if step == Step::Question => playhead.open(run, move |_| then()),
         (Some(run), _) if step.is_replay() => playhead.open(run, move |_| {
             then();
@@ -102,7 +105,7 @@ pub fn show(playhead: &Rc<Playhead>, step: Step, then: impl FnOnce() + 'static) 
     }
 }
 
-/// Follows the clicker and the buttons.
+/// On a question slide, installs the listeners for the clicker and the buttons.
 pub fn follow(store: Store) {
     if store.step.with_untracked(Option::is_none) {
         return;
@@ -121,7 +124,8 @@ pub fn follow(store: Store) {
             turn(store, true);
         }
     });
-    // The decisions of that run have been made already.
+    // The answer run already contains its moves, so resume automatically whenever the game pauses for
+    // one.
     let is_held_up = |frame: &Frame| !is_over(frame) && frame.game.as_ref().is_some_and(|game| game.pauses);
     Effect::new(move |_| {
         let waits = store.frame.with(|frame| frame.as_ref().is_some_and(is_held_up));
@@ -131,7 +135,8 @@ pub fn follow(store: Store) {
     });
 }
 
-/// Clickers send PageUp and PageDown. Before the game begins, other keys have nothing else to do.
+/// Maps a key to forward (`true`) or back (`false`). Clickers send PageUp and PageDown. During the
+/// question, the arrows, Space and Enter also navigate, since they have no other use yet.
 fn direction(store: Store, event: &KeyboardEvent) -> Option<bool> {
     let is_asked = store.step.get_untracked() == Some(Step::Question);
     let on_button =
@@ -146,12 +151,12 @@ fn direction(store: Store, event: &KeyboardEvent) -> Option<bool> {
     }
 }
 
-/// Whether the run that answers has come to its last ending. Some lessons have others on the way.
+/// Whether the answer run has reached its final ending. Some lessons pass through other endings first.
 pub fn is_over(frame: &Frame) -> bool {
     frame.at >= frame.end && frame.game.as_ref().is_some_and(|game| game.ending.is_some())
 }
 
-/// The question of the page, or the lecturer's own.
+/// The text of the question, which the lecturer may have replaced.
 pub fn question() -> String {
     let heading = document().query_selector("#question h2").ok().flatten();
     heading.and_then(|heading| heading.text_content()).unwrap_or_default().trim().to_string()
@@ -169,7 +174,8 @@ fn steps() -> Vec<Step> {
     steps.into_iter().flatten().collect()
 }
 
-/// Goes to the next or the previous step, also of another question. Returns false at both ends.
+/// Goes to the next or previous step, continuing into the adjacent question. Returns false at either end
+/// of the lecture.
 fn turn(store: Store, is_forward: bool) -> bool {
     let steps = steps();
     let here = steps.iter().position(|step| store.step.get_untracked() == Some(*step)).unwrap_or_default();
@@ -198,7 +204,8 @@ fn neighbour(store: Store, is_forward: bool) -> Option<LessonId> {
     })
 }
 
-/// The same address for another lesson. In the site as one file, a parameter names the page.
+/// The current URL, changed to another lesson and step. In the single-file build, the `page` parameter
+/// selects the lesson.
 fn address_of(lesson: LessonId, step: Step) -> Option<String> {
     let here = Url::new(&window().location().href().ok()?).ok()?;
     let there = match here.search_params().has("page") {
@@ -216,34 +223,36 @@ fn address_of(lesson: LessonId, step: Step) -> Option<String> {
     Some(there.href())
 }
 
-/// Slidev and Marp do not say which slide is shown. Our code for them contains `autoplay`, unlike that
-/// for reveal.js.
+/// Whether the host is a deck that never reports the current slide, such as Slidev or Marp. Our snippets
+/// for those decks include `autoplay`, unlike the one for reveal.js.
 pub fn is_silent_deck(store: Store) -> bool {
     store.settings.with_value(|settings| settings.slides == Some(true) && settings.autoplay)
 }
 
-/// In a slide deck, the clicker belongs to the frame while it has a step left. Silent decks do not
-/// understand that there is none left, so they get it back with the last one.
+/// Whether this iframe must keep the focus to receive the clicker's keys. A deck that reports its slides
+/// also accepts forwarded keys, so the iframe can keep the focus throughout. Other decks must get it
+/// back at the last step.
 pub fn needs_clicker(store: Store) -> bool {
     let is_last = |step| steps().last() == Some(&step);
     store.step.get_untracked().is_some_and(|step| !is_silent_deck(store) || !is_last(step))
 }
 
-/// The decks in a speaker view are frames themselves, and must not take the clicker.
+/// Takes the focus if the clicker is needed here. Does nothing in a speaker view, where the deck is
+/// itself in an iframe.
 pub fn take_clicker(store: Store) {
     if is_framed() && window().parent() == window().top() && needs_clicker(store) {
         let _ = window().focus();
     }
 }
 
-/// Below the game: the way to what really happens.
+/// The button below the game that goes to the answer.
 #[component]
 pub fn Onwards(store: Store) -> impl IntoView {
     let press = go_on(store);
     answer().map(|_| view! { <Big id="answer".to_string() sign="" name=store.text("slide.answer") press/> })
 }
 
-/// At the end of that run: who was right.
+/// Shows the correct answer once the answer run has ended, and a button for the next question.
 #[component]
 pub fn Right(store: Store) -> impl IntoView {
     let has_ended = seen(store, is_over);

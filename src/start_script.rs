@@ -1,5 +1,5 @@
-//! Functions of the start script (`www/start.js`), which runs before this program and survives its
-//! failure.
+//! Bindings to the start script, `www/start.js`. It runs before the wasm module loads and keeps working
+//! after a panic, so it is the one that buffers early host messages and shows fatal errors.
 
 use wasm_bindgen::prelude::*;
 

@@ -1,4 +1,7 @@
-//! The state of the page. Components change it only through a [`Click`].
+//! The state of the page, as a `Store` of signals that every component receives. Anything that affects
+//! the run is dispatched as a [`Click`] and handled by the player, which writes the worker's frames back
+//! to the store. Components write view state, such as the selection, the open panel or the notice,
+//! directly to its signals.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -26,7 +29,7 @@ use super::settings::Settings;
 use super::share::Shared;
 use super::slide::Step;
 
-/// An action of the visitor, by mouse, key or touch. The playhead handles it.
+/// A user action, from a click, key, touch or dropped file. The player handles it.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Click {
     Play,
@@ -44,113 +47,113 @@ pub enum Click {
     Seek(Time),
     /// Goes to the position right after this line of the event list.
     GoTo(u64),
-    /// The first log index to show; `None` follows the newest entries.
+    /// Sets the first log index to show. `None` follows the newest entries.
     Columns(Option<u64>),
-    /// Another run of a recording, counted from 0.
+    /// Switches to the run of a recording with this zero-based index.
     Recorded(u32),
-    /// The server whose disk the page shows, if any.
+    /// Selects the server whose disk contents frames should include, if any.
     Disk(Option<ServerId>),
-    /// Simulated seconds per second; `None` leaves the speed to the story.
+    /// Sets the speed in simulated seconds per real second. `None` selects automatic speed.
     Speed(Option<f64>),
-    /// Begins a new run from the same start.
+    /// Restarts the run from the beginning.
     StartOver,
-    /// Plays this run beside the same run under the right rules, until the harm is done.
+    /// Plays a counterexample beside the same run under the correct rules, up to the violation.
     Disaster(Disaster),
-    /// The same for several commands, which one undo takes back.
+    /// Runs several commands as a single undo step.
     Together(Vec<Command>),
     ShareDisaster(Disaster),
-    /// Makes a move of the lesson's game.
+    /// Makes the named move in the lesson's game.
     Choose(String),
-    /// Makes the first thing of an incident happen, and plays on.
+    /// Skips to the incident's next command and resumes playback.
     Begin,
-    /// Begins the game again, with another chance.
+    /// Restarts the lesson's game with a new seed.
     Again,
-    /// The same, under the other rule.
+    /// Restarts the lesson's game with its switchable rule toggled.
     Switch,
-    /// Begins the challenge of the lesson.
+    /// Starts the lesson's challenge.
     Challenge,
-    /// Puts another word into the rule at home, and looks for its harm. `None` is the right word, and
-    /// leads back to the visitor's own run.
+    /// Puts a wrong word into the home page's rule and hunts for a counterexample. `None` restores the
+    /// correct word and the user's own run.
     Change(Option<&'static WrongWord>),
-    /// Shows the timeline instead of the ring, or the ring again.
+    /// Shows the timeline (`true`) or the ring (`false`).
     Timeline(bool),
-    /// Goes to a step of a page that asks first.
+    /// Goes to a step of a question slide.
     Turn(Step),
     /// Pauses and opens the share dialog.
     Share,
-    /// Prepares the part of the page that only print shows.
+    /// Prepares the print-only footer.
     PreparePaper,
-    /// The content of a file; `None` if it cannot be a saved run.
+    /// Opens a saved run from a file's contents. `None` means that the file was unreadable or too large.
     OpenFile(Option<String>),
     Do(Command),
 }
 
-/// Everything on screen, in signals. It is cheap to copy, so components get it as a prop.
+/// The signals behind everything on screen. It is cheap to copy, so components get it as a prop.
 #[derive(Clone, Copy)]
 pub struct Store {
     pub words: StoredValue<Words>,
-    /// The settings in the page's address.
+    /// The settings from the page's URL.
     pub settings: StoredValue<Settings>,
     /// The actions that this run allows. Known before the stage is shown.
     pub can: StoredValue<Abilities>,
-    /// The lesson of the run. The address may name another one.
+    /// The lesson of the current run, which may differ from the one in the URL.
     pub lesson: RwSignal<Option<LessonId>>,
     /// `None` until the worker has sent the first frame.
     pub frame: RwSignal<Option<Frame>>,
     /// The event list, oldest first.
     pub lines: RwSignal<Vec<Line>>,
-    /// The same moment under the other rule, while two rules are compared.
+    /// During a comparison, the frame of the other run at the same time.
     pub comparison: RwSignal<Option<Frame>>,
     /// The history of the run while the timeline shows it.
     pub history: RwSignal<Option<Arc<History>>>,
     /// The marks on the slider, for the whole run.
     pub marks: RwSignal<Track>,
-    /// Also true while the run waits for the page to become visible.
+    /// Whether playback is on. It stays true while playback is suspended because the page is hidden.
     pub playing: RwSignal<bool>,
-    /// Simulated seconds per second; `None` leaves the speed to the story.
+    /// Simulated seconds per real second. `None` means automatic speed.
     pub speed: RwSignal<Option<f64>>,
     pub panel: RwSignal<Option<Panel>>,
     /// The customer that Buy and Retry act for.
     pub client: RwSignal<ClientId>,
     /// The item that Buy orders.
     pub item: RwSignal<Item>,
-    /// The subject of the inspector.
+    /// The object selected in the inspector.
     pub chosen: RwSignal<Option<Chosen>>,
-    /// The run that shows the harm of a changed word.
+    /// The counterexample that is being shown.
     pub disaster: RwSignal<Option<Disaster>>,
-    /// The wrong word in the rule at home.
+    /// The wrong word in the home page's rule, if any.
     pub word: RwSignal<Option<Changed>>,
-    /// The step of a page that asks first.
+    /// The current step of a question slide. `None` on other pages.
     pub step: RwSignal<Option<Step>>,
-    /// Looks for disasters.
+    /// The client that hunts for counterexamples.
     pub hunter: StoredValue<Rc<Hunter>, LocalStorage>,
     /// The content of the share dialog while it is open.
     pub shared: RwSignal<Option<Shared>>,
-    /// The run goes on when the dialog is closed.
+    /// Whether to resume playback when the share dialog closes.
     pub plays_after_share: RwSignal<bool>,
-    /// The content of the part that only print shows; `None` while the run plays.
+    /// The exported run for the print-only footer. `None` while the run plays.
     pub paper: RwSignal<Option<Shared>>,
-    /// The "···" menu is open.
+    /// Whether the overflow menu is open.
     pub view_open: RwSignal<bool>,
-    /// The names of the endings that the visitor has found.
+    /// The names of the endings that the user has found in the current lesson.
     pub found: RwSignal<BTreeSet<String>>,
-    /// The place at which the visitor expects the line of lesson 1 to end.
+    /// The queue length that the user has bet on in lesson 1.
     pub bet: RwSignal<Option<u32>>,
-    /// The word of the sandbox that is being changed.
+    /// The word of the sandbox's conditions whose choices are open.
     pub wish: RwSignal<Option<Word>>,
     pub named: RwSignal<Named>,
-    /// The number at which the slider of a lesson stands.
+    /// The value of the lesson's slider.
     pub place: RwSignal<u32>,
-    /// Single letters work as shortcuts.
+    /// Whether the single-letter shortcuts are enabled.
     pub letters: RwSignal<bool>,
-    /// A message to the visitor, for example why an action was refused.
+    /// A message to the user, for example why an action was refused.
     pub notice: RwSignal<Option<String>>,
-    /// Handles clicks; set once by [`super::playhead`].
+    /// The handler for user actions, set once by [`super::playhead`].
     pub(super) clicks: StoredValue<Option<Callback<Click>>>,
     /// Moves messages and timers on each animation frame while the run plays, and once after each
     /// new frame. Set by the stage.
     pub(super) motion: StoredValue<Option<Callback<Time>>>,
-    /// The same for the run under the other rule.
+    /// Like `motion`, for the second picture of a comparison.
     pub(super) comparison_motion: StoredValue<Option<Callback<Time>>>,
 }
 
@@ -213,8 +216,8 @@ impl Store {
         }
     }
 
-    /// The run under the other rule as a store of its own, so that the same components can show it.
-    /// It ignores clicks.
+    /// A store for the other run of a comparison, so that the same components can render it. It ignores
+    /// actions.
     pub fn compared(&self) -> Store {
         Store {
             frame: self.comparison,
@@ -225,7 +228,7 @@ impl Store {
         }
     }
 
-    /// Registers the callback that moves messages and timers to their positions at a given moment.
+    /// Registers the callback that moves messages and timers to their positions at a given time.
     pub fn on_motion(&self, mover: Callback<Time>) {
         self.motion.set_value(Some(mover));
     }

@@ -1,5 +1,6 @@
-//! Pauses the run while nobody can see the page: in a hidden tab, or with less than a tenth of it
-//! on screen, as in a frame that is scrolled away or on another slide.
+//! Suspends playback while the page cannot be seen: in a hidden tab, or with less than a tenth of it on
+//! screen, as in an iframe that is scrolled away or on another slide. It also detects when a section
+//! nears the viewport, so that the panels can load lazily.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -11,14 +12,15 @@ use web_sys::{IntersectionObserver, IntersectionObserverEntry, IntersectionObser
 use super::playhead::Playhead;
 use super::slide::{is_silent_deck, take_clicker};
 
-/// The page counts as visible if this share of its height is on screen. If the page is taller than
-/// the window, the window's height counts instead.
+/// The page counts as visible if this fraction of its width and height is on screen. If the page is
+/// taller than the window, the window's height is used instead.
 const SHARE_MIN: f64 = 0.1;
 
-/// The browser reports when the visible share of the page crosses one of these thresholds.
+/// The `IntersectionObserver` fires when the visible fraction of the page crosses one of these
+/// thresholds.
 const SHARES_TOLD: [f64; 8] = [0.0, 0.005, 0.01, 0.02, 0.04, 0.06, 0.08, 0.1];
 
-/// Tells the playhead, now and after every change.
+/// Reports the page's visibility to the player, now and after every change.
 pub fn watch(playhead: Rc<Playhead>) {
     let on_screen = Rc::new(Cell::new(true));
     let tell = {
@@ -56,7 +58,7 @@ fn watch_screen(playhead: Rc<Playhead>, on_screen: Rc<Cell<bool>>, tell: Rc<impl
     seen.forget();
 }
 
-/// Calls `then` when a part of the page is less than half a screen away.
+/// Calls `then` once, when the element with this ID comes within 40% of a screen of the viewport.
 pub fn when_near(id: &str, then: impl FnOnce() + 'static) {
     let mut then = Some(then);
     let told = move |entries: js_sys::Array, observer: IntersectionObserver| {
@@ -76,7 +78,8 @@ pub fn when_near(id: &str, then: impl FnOnce() + 'static) {
     told.forget();
 }
 
-/// A deck also loads the frames of its next slides, and browsers paint only the one that is shown.
+/// Whether the browser has painted this page. A deck preloads the iframes of upcoming slides, but only
+/// the visible one is painted.
 fn is_painted() -> bool {
     let paints = window().performance().map(|performance| performance.get_entries_by_type("paint"));
     paints.is_some_and(|paints| paints.length() > 0)

@@ -1,4 +1,6 @@
-//! The sandbox: "what if?" in three sentences, and what a purchase costs then.
+//! The views of the sandbox page. Three editable "what if" sentences set the conditions, and a chart
+//! shows the latency of the latest purchase and its cause. `scene::what_if` and `scene::price` compute
+//! the content.
 
 use leptos::prelude::*;
 use leptos::web_sys::{Element, KeyboardEvent};
@@ -15,7 +17,7 @@ use scene::customer::face;
 use scene::price::{self, Bar, Price};
 use scene::what_if::{Choice, Piece, Wishes, Word};
 
-/// A value of the newest frame, in words.
+/// Memoizes a localized value derived from the newest frame.
 fn told<T: Clone + PartialEq + Send + Sync + 'static>(
     store: Store,
     tell: fn(&Frame, &Words) -> Option<T>,
@@ -24,7 +26,8 @@ fn told<T: Clone + PartialEq + Send + Sync + 'static>(
     Memo::new(move |_| told.get().flatten())
 }
 
-/// What the purchase says, and why. On a phone, what has happened since.
+/// The result of the latest purchase and its explanation. On a phone, it also lists what has happened
+/// since.
 #[component]
 pub fn Heading(store: Store) -> impl IntoView {
     let news = told(store, price::headline);
@@ -42,7 +45,7 @@ pub fn Heading(store: Store) -> impl IntoView {
     }
 }
 
-/// What the newest purchase costs, and why.
+/// The latency of the latest purchase, with a breakdown by server.
 #[component]
 pub fn Cost(store: Store) -> impl IntoView {
     let price = told(store, price::price);
@@ -82,7 +85,8 @@ pub fn Cost(store: Store) -> impl IntoView {
     }
 }
 
-/// A bar for each copy. One of them sells.
+/// One bar per server, showing how long it took to store the entry. A marker shows when the quorum was
+/// reached.
 #[component]
 fn Copies(store: Store, price: Memo<Option<Price>>) -> impl IntoView {
     let bar = |(nth, Bar { server, took, is_stuck }): (usize, Bar), needed: usize| {
@@ -116,7 +120,7 @@ fn Copies(store: Store, price: Memo<Option<Price>>) -> impl IntoView {
     }
 }
 
-/// What the words say now.
+/// Calls `look` with the current conditions, if the frame has any.
 fn wishes<T>(store: Store, look: impl Fn(Wishes) -> T) -> Option<T> {
     let named = store.named.get();
     store
@@ -124,7 +128,7 @@ fn wishes<T>(store: Store, look: impl Fn(Wishes) -> T) -> Option<T> {
         .with(|frame| store.words.with_value(|words| Wishes::new(frame.as_ref()?, &named, words).map(&look)))
 }
 
-/// The sentences. A press on a golden word offers others.
+/// The sentences that describe the conditions. Pressing a highlighted word shows its alternatives.
 #[component]
 pub fn Sentences(store: Store) -> impl IntoView {
     let sentences = Memo::new(move |_| wishes(store, |wishes| wishes.sentences()));
@@ -144,7 +148,8 @@ fn focus_on(selector: &str) {
     document().query_selector(selector).ok().flatten().iter().for_each(focus);
 }
 
-/// Between a golden word and its choices, the arrows lead down and up, and Escape closes them.
+/// Down moves the focus from a highlighted word to its choices, and Up moves it back. Left and Right
+/// move between siblings, and Escape closes the choices.
 fn on_key(store: Store, event: &KeyboardEvent) {
     let here = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let beside =

@@ -1,4 +1,5 @@
-//! The buttons that act on the simulation. Keyboard shortcuts use the same actions.
+//! The buttons that send commands to the simulation: crash, restart, buy, retry and so on. `Controls`
+//! chooses which of them to show. The keyboard shortcuts call the same functions.
 
 use leptos::prelude::*;
 
@@ -11,15 +12,15 @@ use model::ids::ServerId;
 use model::words::plain;
 use scene::caption::args;
 
-/// The reason why an action is impossible, as a text for the visitor; `None` if it is possible.
+/// A localized explanation of why an action is unavailable, or `None` if it is available.
 type Reason = Option<String>;
 
-/// Without a leader, tells the visitor that there is none to crash.
+/// Crashes the leader, or shows a notice if there is none.
 pub fn crash_leader(store: Store) {
     do_or_say(store, no_crash_leader, |_| Command::CrashLeader);
 }
 
-/// Sends the chosen customer's last request again, with the same number.
+/// Resends the selected customer's last request with the same request number.
 pub fn retry(store: Store) {
     do_or_say(store, no_retry, |store| Command::Retry { client: store.client.get_untracked() });
 }
@@ -69,7 +70,8 @@ fn do_or_say(store: Store, why_not: fn(Store, &Frame) -> Reason, command: fn(Sto
     }
 }
 
-/// Before the first frame, every action is impossible.
+/// Evaluates `why_not` on the current frame. Before the first frame arrives, every action is
+/// unavailable.
 fn reason(store: Store, why_not: fn(Store, &Frame) -> Reason) -> Reason {
     store.frame.with(|frame| match frame {
         Some(frame) => why_not(store, frame),
@@ -95,11 +97,11 @@ fn chosen(store: Store, frame: &Frame) -> Option<&Client> {
     frame.clients.iter().find(|client| client.id == id)
 }
 
-/// A button that exists only while `is_possible`.
+/// A button that is rendered only while `is_possible` is true.
 #[component]
 fn Action(
     store: Store,
-    /// Both the text key and the id of the button.
+    /// The text key of the label. The element ID is derived from it.
     key: &'static str,
     sign: &'static str,
     #[prop(optional)] is_possible: Option<Memo<bool>>,
@@ -115,7 +117,7 @@ fn possible(store: Store, why_not: fn(Store, &Frame) -> Reason) -> Memo<bool> {
     Memo::new(move |_| reason(store, why_not).is_none())
 }
 
-/// Without a leader, the next victim is the first running server.
+/// Crashes the leader or, if there is none, the first running server.
 #[component]
 pub fn Crash(store: Store) -> impl IntoView {
     let is_led = possible(store, no_crash_leader);
@@ -135,7 +137,8 @@ pub fn Crash(store: Store) -> impl IntoView {
     }
 }
 
-/// Shown while a server is down. One that can start comes first.
+/// Restarts a crashed server, and is shown only while there is one. Servers that can restart take
+/// priority over those that must be replaced.
 #[component]
 pub fn BringBack(store: Store) -> impl IntoView {
     let down = seen(store, |frame| {
@@ -144,7 +147,7 @@ pub fn BringBack(store: Store) -> impl IntoView {
     });
     move || {
         down.get().flatten().map(|(server, stays_down)| {
-            // Nobody can bring a damaged disk back.
+            // A server with a damaged disk cannot restart, so offer to replace it.
             let (key, command) = match stays_down {
                 true => ("button.replace-server", Command::ReplaceServer { server }),
                 false => ("button.bring-back", Command::Restart { server }),
@@ -169,8 +172,8 @@ fn first(frame: &Frame, is_meant: fn(Role) -> bool) -> Option<ServerId> {
     frame.servers.iter().find(|server| is_meant(server.role)).map(|server| server.id)
 }
 
-/// Shown once there is something to retry: after a sale or a crash. At home it has its place from the first
-/// purchase on.
+/// Shown once a retry is interesting: the last request was committed or answered, or a server is down.
+/// The home page shows it from the first purchase on.
 #[component]
 pub fn Retry(store: Store) -> impl IntoView {
     let is_home = is_home();
@@ -187,7 +190,8 @@ pub fn Retry(store: Store) -> impl IntoView {
     view! { <Action store key="button.retry" sign="retry" is_possible press=retry/> }
 }
 
-/// On the home page the first purchase happens by itself, and the button appears only after it.
+/// The home page makes the first purchase automatically, and hides this button until that purchase is
+/// answered.
 #[component]
 pub fn Buy(store: Store) -> impl IntoView {
     let requests = seen(store, move |frame| {
@@ -212,7 +216,7 @@ pub fn ReadLatest(store: Store) -> impl IntoView {
     view! { <Action store key="button.view-latest" sign="look" press=read_latest/> }
 }
 
-/// All customers who have nothing yet send their requests at the same moment.
+/// Makes all customers who own nothing yet send a request at the same time.
 #[component]
 pub fn Burst(store: Store) -> impl IntoView {
     view! { <Action store key="button.burst" sign="burst" press=burst/> }
@@ -224,7 +228,7 @@ pub fn LoseAnswer(store: Store) -> impl IntoView {
     view! { <Action store key="button.lose-answer" sign="lose" is_possible press=lose_answer/> }
 }
 
-/// The classic mistake: retries the purchase under a new request number.
+/// Retries the purchase under a new request number. This classic client bug defeats deduplication.
 #[component]
 pub fn RetryAsNew(store: Store) -> impl IntoView {
     view! { <Action store key="button.retry-as-new" sign="new" is_possible=possible(store, no_retry) press=retry_as_new/> }

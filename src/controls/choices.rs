@@ -1,4 +1,5 @@
-//! The choices of customer, item and speed.
+//! Dropdowns for the customer, the item and the playback speed, and the generic `Choice` that they are
+//! built on. They appear below the stage and in the overflow menu.
 
 use leptos::prelude::*;
 
@@ -35,7 +36,7 @@ pub fn Choice(
     }
 }
 
-/// The buttons act for this customer.
+/// Selects the customer that the buttons act for.
 #[component]
 pub fn Customer(store: Store) -> impl IntoView {
     let names = seen(store, move |frame| {
@@ -69,7 +70,7 @@ pub fn ItemChoice(store: Store) -> impl IntoView {
     view! { <Choice store key="choice.item" options value choose/> }
 }
 
-/// The option that leaves the speed to the story.
+/// The value of the dropdown option that selects automatic speed.
 const STORY: &str = "story";
 
 #[component]

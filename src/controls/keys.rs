@@ -1,5 +1,5 @@
-//! Keyboard shortcuts for the stage and its controls. They work only while the focus is in one of
-//! the two.
+//! Keyboard shortcuts for the stage and its controls. Each stage passes its `keydown` events to
+//! `on_key`, so the shortcuts work only while the focus is inside it.
 
 use leptos::prelude::*;
 use leptos::web_sys::{Element, FocusOptions, HtmlElement, KeyboardEvent};
@@ -33,8 +33,8 @@ pub fn on_key(store: Store, event: &KeyboardEvent) {
     }
 }
 
-/// While a Korean input method is on, the key C may say "ㅊ", "Process" or "Unidentified". Then its
-/// place on the keyboard counts.
+/// Normalizes a key name. With a Korean input method active, the C key may report "ㅊ", "Process" or
+/// "Unidentified", so fall back to the physical key code.
 fn meant(key: String, code: &str) -> String {
     match code.strip_prefix("Key") {
         Some(letter) if key.len() != 1 => letter.to_lowercase(),
@@ -42,7 +42,8 @@ fn meant(key: String, code: &str) -> String {
     }
 }
 
-/// Fields and dialogs use every key; sliders and buttons use only those that move or press them.
+/// Whether the focused element needs this key. Form fields and dialogs need every key; sliders and
+/// buttons need only those that move or press them.
 fn is_taken(event: &KeyboardEvent) -> bool {
     const MOVE: [&str; 8] =
         ["ArrowLeft", "ArrowRight", "ArrowUp", "ArrowDown", "Home", "End", "PageUp", "PageDown"];
@@ -100,14 +101,15 @@ fn meaning(store: Store, key: &str) -> Act {
     }
 }
 
-/// Goes to the end of the run, as far as it has been simulated.
+/// Seeks to the furthest time that has been simulated.
 pub fn go_to_end(store: Store) {
     if let Some(end) = store.frame.with_untracked(|frame| frame.as_ref().map(|frame| frame.end)) {
         store.click(Click::Seek(end));
     }
 }
 
-/// Visitors can turn the letters off, because speech input types whole words.
+/// The single-letter shortcuts. Users can turn them off, because speech input types whole words and
+/// would trigger them.
 fn letter_key(store: Store, letter: &str) -> Act {
     match letter {
         "c" | "C" if has_cluster(store) => Some(Box::new(move || actions::crash_leader(store))),
@@ -118,7 +120,7 @@ fn letter_key(store: Store, letter: &str) -> Act {
     }
 }
 
-/// Without a cluster there is no leader to crash.
+/// Whether the run has a cluster, and therefore a leader that can be crashed.
 fn has_cluster(store: Store) -> bool {
     store.frame.with_untracked(|frame| frame.as_ref().is_none_or(Frame::has_cluster))
 }
@@ -127,7 +129,8 @@ pub fn toggled(store: Store) -> Click {
     if store.playing.get_untracked() { Click::Pause } else { Click::Play }
 }
 
-/// The next faster or slower speed on offer, or the last one. The story's speed counts as 1.
+/// The next faster or slower preset speed, or the current speed if there is none. Automatic speed counts
+/// as 1.
 fn next_speed(speed: Option<f64>, faster: bool) -> f64 {
     let speed = speed.unwrap_or(1.0);
     let found = match faster {
@@ -141,22 +144,22 @@ pub fn server_element(id: ServerId) -> String {
     format!("server-{id}")
 }
 
-/// Places count from 0. Does nothing if there are fewer servers or machines.
+/// Focuses the server or machine with this zero-based index, if there is one.
 fn focus_nth(store: Store, place: usize) {
     let ids = store.frame.with_untracked(|frame| frame.as_ref().map(target::ids).unwrap_or_default());
     ids.get(place).copied().into_iter().for_each(focus_server);
 }
 
-/// Does nothing if the server is not on the stage.
+/// Focuses a server. Does nothing if it is not on the stage.
 pub fn focus_server(id: ServerId) {
     let Some(element) = document().get_element_by_id(&server_element(id)) else { return };
-    // SVG elements have the same method.
+    // The element is SVG, but `focus()` works on it just as on an HTML element.
     focus_in_place(&element.unchecked_into::<HtmlElement>());
 }
 
-/// The keys work only while something on the stage has the focus.
+/// Focuses the stage if no element has the focus, so that the shortcuts keep working.
 pub fn focus_stage_if_lost() {
-    // In a slide deck, the deck may have the focus.
+    // When embedded in a slide deck, do not steal the focus from the deck.
     let is_lost = document().has_focus().unwrap_or_default()
         && document().active_element().is_none_or(|active| active.tag_name() == "BODY");
     if let Some(stage) = document().query_selector(".stage").ok().flatten().filter(|_| is_lost) {
@@ -164,7 +167,7 @@ pub fn focus_stage_if_lost() {
     }
 }
 
-/// Moves the focus, but not the window.
+/// Focuses an element without scrolling the window.
 pub fn focus_in_place(element: &Element) {
     let options = FocusOptions::new();
     options.set_prevent_scroll(true);

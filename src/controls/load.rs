@@ -1,4 +1,5 @@
-//! Controls for the load in a world without a cluster: users, web servers, queue limit and a burst.
+//! Controls for the load simulation: the number of users and web servers, the queue limit, and a burst
+//! of requests. They replace the crash button in runs that have no cluster, and are loaded lazily.
 
 use leptos::prelude::*;
 
@@ -30,7 +31,7 @@ pub fn LoadControls(store: Store) -> impl IntoView {
     }
 }
 
-/// From one user to a million, on a logarithmic scale.
+/// A logarithmic slider for the number of users, from one to a million.
 #[component]
 fn Users(store: Store) -> impl IntoView {
     let users = seen(store, |frame| frame.load.as_ref().map_or(0, |load| load.users));
@@ -73,7 +74,8 @@ fn WebServers(store: Store) -> impl IntoView {
     view! { <Choice store key="choice.web-servers" options value choose/> }
 }
 
-/// The number of requests that may wait at a machine. A limit beyond its memory is no limit at all.
+/// Selects how many requests may queue at a machine. The largest option exceeds the machine's memory, so
+/// it is labeled "no limit".
 #[component]
 fn QueueLimit(store: Store) -> impl IntoView {
     let limit = seen(store, |frame| frame.load.as_ref().map_or(0, |load| limit_of(load.queue_limit)));

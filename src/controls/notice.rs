@@ -1,4 +1,5 @@
-//! Shows a message until the visitor closes it. Screen readers announce it without interrupting.
+//! Shows the message in `Store::notice`, such as the reason why an action was refused, until the user
+//! dismisses it. Screen readers announce it without interrupting.
 
 use leptos::prelude::*;
 

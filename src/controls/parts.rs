@@ -1,4 +1,5 @@
-//! Small components that several parts of the page share.
+//! Small building blocks shared by all views: buttons, icons, and helpers that derive values from the
+//! current frame or close a popup.
 
 use leptos::ev::pointerdown;
 use leptos::prelude::*;
@@ -15,13 +16,14 @@ pub fn seen<T>(store: Store, look: impl Fn(&Frame) -> T + Send + Sync + 'static)
 where
     T: PartialEq + Send + Sync + 'static,
 {
-    // The rest is then compiled once for each `T`, and not for each closure.
+    // Box the closure so that the memo code is compiled once per `T` rather than once per closure, which
+    // keeps the wasm module small.
     let look: Box<dyn Fn(&Frame) -> T + Send + Sync> = Box::new(look);
     Memo::new(move |_| store.frame.with(|frame| frame.as_ref().map(&look)))
 }
 
-/// Closes a menu when the visitor presses outside it, and says what was pressed. The menu's own button is left out, because it
-/// opens and closes the menu itself.
+/// Calls `close` with the pressed element when the user presses outside a menu. Presses on the menu's
+/// own button are ignored, because that button already toggles the menu.
 pub fn close_from_outside(close: impl Fn(Option<Element>) + 'static) {
     let listener = window_event_listener(pointerdown, move |event| {
         let pressed = event.target().and_then(|target| target.dyn_into::<Element>().ok());
@@ -63,7 +65,7 @@ fn button_sign(name: &str) -> &'static str {
     }
 }
 
-/// Hidden from screen readers, because the button's text says the same.
+/// An icon. It is hidden from screen readers, because its button has a label.
 #[component]
 pub fn Sign(
     /// A name that `button_sign` knows.
@@ -82,11 +84,12 @@ pub fn Big(
     id: String,
     sign: &'static str,
     name: String,
-    /// Says more below the name, and is no part of it.
+    /// Secondary text below the label. Screen readers treat it as a description, not as part of the
+    /// name.
     #[prop(default = None)]
     note: Option<String>,
     press: Callback<()>,
-    /// The last press has yet to show what it does.
+    /// True while the previous press is still taking effect. Further presses are ignored.
     #[prop(default = Signal::stored(false))]
     is_busy: Signal<bool>,
 ) -> impl IntoView {

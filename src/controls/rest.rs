@@ -1,5 +1,6 @@
-//! A new button takes no press until the finger has rested. Otherwise, the next tap on the button that stood there would
-//! do what nobody has read yet.
+//! Ignores taps on a button that has just appeared. When one button replaces another, a second tap meant
+//! for the old one would otherwise trigger an action that the user has not read yet. `Big` and the link
+//! to the next lesson use this guard.
 
 use std::cell::Cell;
 use std::time::Duration;
@@ -8,11 +9,11 @@ use leptos::leptos_dom::helpers::TimeoutHandle;
 use leptos::prelude::*;
 use leptos::web_sys::MouseEvent;
 
-/// The finger has rested after so many milliseconds.
+/// A new button is enabled once this many milliseconds have passed without a press.
 const TO_READ: f64 = 1_000.0;
 
 thread_local! {
-    /// When mouse or finger went down last.
+    /// The time of the last `pointerdown` event anywhere on the page.
     static PRESSED: Cell<f64> = const { Cell::new(f64::NEG_INFINITY) };
 }
 
@@ -20,12 +21,12 @@ fn now() -> f64 {
     window().performance().map_or(0.0, |performance| performance.now())
 }
 
-/// Listens for mouse and finger.
+/// Starts recording the time of each press. Call this once at startup.
 pub fn follow() {
     window_event_listener_untyped("pointerdown", |_| PRESSED.set(now()));
 }
 
-/// The rest that one button waits for.
+/// Keeps one new button disabled until the user pauses between presses.
 #[derive(Clone, Copy)]
 pub struct Rest {
     is_over: RwSignal<bool>,
@@ -61,8 +62,8 @@ impl Rest {
         self.is_over.get()
     }
 
-    /// Whether a press counts. If not, the finger has to rest again. A key presses the button that has the focus, so it
-    /// is never meant for another one.
+    /// Whether to accept a click. A rejected click restarts the delay. Keyboard clicks are always
+    /// accepted, because they go to the focused button and cannot be meant for another one.
     pub fn allows(&self, event: &MouseEvent) -> bool {
         let counts = event.detail() == 0 || self.is_over.get_untracked();
         if !counts {

@@ -1,4 +1,6 @@
-//! The search for a disaster, in a simulation of its own, so that the page stays smooth.
+//! The client side of a hunt, the randomized search for a counterexample. The hunt runs in a separate
+//! worker so that playback stays smooth. `Hunter` requests one batch of runs after another and publishes
+//! the progress in a signal, which the home page, the rulebook and the editor watch.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -16,17 +18,18 @@ thread_local! {
     static START_ANOTHER: RefCell<Option<Function>> = const { RefCell::new(None) };
 }
 
-/// `start` starts another simulation and returns a promise of its port. The search needs it.
+/// Registers the JavaScript function that starts another simulation worker and returns a `Promise` of
+/// its port. Must be called before the first hunt.
 pub fn search_with(start: Function) {
     START_ANOTHER.set(Some(start));
 }
 
-/// When a search that has found nothing pauses.
+/// The limits at which a hunt that has found nothing pauses.
 #[derive(Clone, Copy, Debug)]
 pub struct Patience {
-    /// After so many runs.
+    /// The maximum number of runs.
     pub runs: u32,
-    /// After so many milliseconds, unless there were few runs.
+    /// The time limit in milliseconds. It applies only once `RUNS_AT_LEAST` runs are done.
     pub ms: f64,
 }
 
@@ -36,32 +39,32 @@ impl Default for Patience {
     }
 }
 
-/// A search that has little time plays so many runs nevertheless.
+/// A hunt completes at least this many runs, even if its time limit has passed.
 const RUNS_AT_LEAST: u32 = 3_000;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum Search {
     #[default]
     Idle,
-    /// Still searching, or making the run smaller.
+    /// Searching for a counterexample, or shrinking one.
     Running(Hunted),
-    /// The reader has stopped it, or looks at another page.
+    /// Stopped by the user, or suspended because the tab is hidden.
     Stopped(Hunted),
-    /// It has found a disaster, or nothing in many runs.
+    /// Found a counterexample, or used up the budget without finding one.
     Ended(Hunted),
 }
 
 pub struct Hunter {
     link: RefCell<Option<Rc<Link>>>,
     start: RefCell<Start>,
-    /// Counts the searches. An answer to an earlier one comes too late.
+    /// Incremented whenever a hunt starts, resumes or stops, so that stale responses can be ignored.
     current: Cell<u32>,
     pub search: RwSignal<Search>,
     patience: Cell<Patience>,
-    /// When the search pauses.
+    /// The run count and the wall-clock deadline (next field) at which the current hunt pauses.
     runs_at_most: Cell<u32>,
     ends_ms: Cell<f64>,
-    /// The search waits until somebody looks at the page again.
+    /// The hunt was suspended because the tab is hidden, and resumes when the tab is visible again.
     is_hidden: Cell<bool>,
 }
 
@@ -86,7 +89,7 @@ impl Hunter {
         hunter
     }
 
-    /// Searches from the beginning.
+    /// Starts a new hunt, replacing any current one.
     pub fn begin(self: &Rc<Self>, start: Start, patience: Patience) {
         self.patience.set(patience);
         self.have_patience(0);
@@ -95,11 +98,12 @@ impl Hunter {
         self.ask(ToWorker::Hunt(start));
     }
 
-    /// Goes on where the search has stopped.
+    /// Resumes a stopped or ended hunt with a fresh budget.
     pub fn go_on(self: &Rc<Self>) {
         if let Search::Stopped(hunted) | Search::Ended(hunted) = self.search.get_untracked() {
             self.have_patience(hunted.runs);
-            // It may have been stopped before the worker knew of it.
+            // If the hunt was stopped before the worker received it, it must be started rather than
+            // resumed.
             let is_known = hunted.runs > 0;
             self.search.set(Search::Running(hunted));
             self.ask(if is_known { ToWorker::HuntOn } else { ToWorker::Hunt(self.start.borrow().clone()) });
@@ -134,7 +138,7 @@ impl Hunter {
                 Some(link) => link,
                 None => {
                     let port = another_simulation().await;
-                    // An earlier press may have been waiting for one, too.
+                    // An earlier request may have opened a connection while this one was waiting.
                     Rc::clone(hunter.link.borrow_mut().get_or_insert_with(|| Link::open(port)))
                 }
             };
@@ -142,7 +146,8 @@ impl Hunter {
         });
     }
 
-    /// Sends one request after the other, as long as this search is wanted and somebody looks.
+    /// Sends a request, and keeps requesting batches until the hunt ends, is superseded, or the tab is
+    /// hidden.
     fn send(self: &Rc<Self>, link: &Rc<Link>, request: &ToWorker, current: u32) {
         if self.current.get() != current {
             return;

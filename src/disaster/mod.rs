@@ -1,5 +1,5 @@
-//! A run in which a changed word does harm, beside the same run under the right rules. Home and the
-//! rulebook show it in the same way.
+//! Presents a counterexample: a run in which a wrong rule breaks a promise, played beside the same run
+//! under the correct rules. The home page and the rulebook both use `Outcome` as its heading.
 
 pub mod hunter;
 
@@ -13,7 +13,7 @@ use scene::disaster::{has_shown, why};
 use scene::happens;
 use scene::promises::worst;
 
-/// Pauses the run once it has shown the harm. After that it can go on.
+/// Pauses playback once the violation has been shown. The user can resume it.
 fn stop_at_the_end(store: Store, now: Memo<Option<Time>>) {
     let is_over = Memo::new(move |_| {
         let Some(now) = now.get() else { return false };
@@ -31,7 +31,7 @@ fn stop_at_the_end(store: Store, now: Memo<Option<Time>>) {
     });
 }
 
-/// What came of the changed word, and the steps that led to it.
+/// The effect of the wrong rule, and the steps that led to it.
 #[component]
 pub fn Outcome(store: Store) -> impl IntoView {
     let now = seen(store, |frame| frame.at);
@@ -64,8 +64,8 @@ pub fn Outcome(store: Store) -> impl IntoView {
 
 const RUN: &str = "run";
 
-/// Lets the browser's Back button lead from a run to the rules. In a frame that button belongs to
-/// the host page.
+/// Pushes a history entry, so that the browser's Back button returns from a run to the rules. Does
+/// nothing in an iframe, where that button belongs to the host page.
 pub fn add_way_back() {
     if let Ok(history) = window().history()
         && !is_framed()
@@ -75,7 +75,8 @@ pub fn add_way_back() {
     }
 }
 
-/// Does the same as the browser's Back button. Where there is no way back, `leave` leads to the rules.
+/// Acts like the browser's Back button. If no history entry was pushed, calls `leave` to return to the
+/// rules instead.
 pub fn go_back(leave: impl Fn()) {
     match window().history() {
         Ok(history) if is_run() => history.back().unwrap_or_default(),
@@ -83,7 +84,7 @@ pub fn go_back(leave: impl Fn()) {
     }
 }
 
-/// Whether the browser's history is at an entry that [`add_way_back`] has added.
+/// Whether the current history entry was pushed by [`add_way_back`].
 fn is_run() -> bool {
     window().history().and_then(|history| history.state()).is_ok_and(|state| state == RUN)
 }

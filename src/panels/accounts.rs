@@ -1,4 +1,6 @@
-//! Money and goods as each server or machine records them: a row per server, a column per owner.
+//! The accounts panel of "Look inside". It shows money and items as each server or machine records them,
+//! with a row per server and a column per owner. Accounts that differ from the most up-to-date server
+//! are highlighted.
 
 use std::cmp::Reverse;
 
@@ -13,7 +15,8 @@ use scene::{self, caption};
 
 use super::logs::EntrySign;
 
-/// Each account has a flag that says if it differs from the newest state.
+/// One server's accounts. The flag in each cell is true if the account differs from the most up-to-date
+/// server.
 #[derive(Clone, PartialEq)]
 struct Row {
     server: ServerId,
@@ -21,11 +24,11 @@ struct Row {
     cells: Vec<Option<(Account, bool)>>,
 }
 
-/// In a crowd, only this many customers get a column.
+/// With more than `CROWD` customers, only this many get a column.
 const COLUMNS_OF_CROWD: usize = 2;
 
-/// The owners in column order. From a crowd, only customers who owe money, or else those whose
-/// requests were accepted last.
+/// The account owners in column order. If there are too many customers, prefers those in debt, then
+/// those whose requests were accepted most recently.
 fn owners(frame: &Frame) -> Vec<String> {
     let mut clients: Vec<&Client> = frame.clients.iter().collect();
     if clients.len() > CROWD {
@@ -60,7 +63,7 @@ fn rows(frame: &Frame) -> Vec<Row> {
     scene::keepers(frame).into_iter().map(row).collect()
 }
 
-/// `None` if that server has no such account.
+/// Whether `server` has the same money and items for this account, or `None` if it has no such account.
 fn same(account: &Account, frame: &Frame, server: ServerId) -> Option<bool> {
     let other = frame.accounts.iter().find(|other| other.server == server && other.owner == account.owner)?;
     Some((account.money, &account.items) == (other.money, &other.items))
@@ -122,7 +125,8 @@ fn AccountRow(
 #[component]
 fn AccountCell(
     store: Store,
-    /// `None` while the server is down. The flag says if the account differs from the newest state.
+    /// `None` while the server is down. The flag is true if the account differs from the most up-to-date
+    /// server.
     cell: Memo<Option<(Account, bool)>>,
 ) -> impl IntoView {
     let money = Memo::new(move |_| cell.with(|cell| cell.as_ref().map(|(account, _)| account.money)));

@@ -1,4 +1,5 @@
-//! The responses that servers store for retries: a row per request, a column per server.
+//! The reply cache panel of "Look inside". It shows the responses that each server has stored to answer
+//! retries, with a row per request and a column per server.
 
 use leptos::prelude::*;
 
@@ -16,7 +17,7 @@ const ROWS_SHOWN: usize = 3;
 /// A client and the number of its request.
 type Key = (ClientId, u64);
 
-/// Every request that some server has a stored response for, the newest last.
+/// The newest requests for which any server has a stored response, oldest first.
 fn requests(frame: &Frame) -> Vec<Key> {
     let keys: BTreeSet<(u64, ClientId)> =
         frame.answers.iter().map(|kept| (kept.number, kept.client)).collect();

@@ -1,5 +1,6 @@
-//! A server's disk, record by record. A record with a solid edge is durable. One with a dashed edge
-//! has been written but not synced, so a crash loses it. A torn record is cut through.
+//! The disk section of the inspector: a server's records, and buttons that inject disk faults. A record
+//! with a solid border is durable. One with a dashed border has been written but not synced, so a crash
+//! can lose it. A torn record is drawn cut through.
 
 use leptos::prelude::*;
 
@@ -15,7 +16,8 @@ use scene::shape;
 
 use super::inspector::Do;
 
-/// The worker sends a disk only while the page shows it.
+/// Tells the worker which server is being inspected. Frames include the disk contents of that server
+/// only.
 pub fn look_at_chosen(store: Store) {
     let wanted = Memo::new(move |_| chosen_server(store));
     let sent = seen(store, |frame| {
@@ -23,7 +25,7 @@ pub fn look_at_chosen(store: Store) {
         frame.servers.iter().find(has_disk).map(|server| server.id)
     });
     let there = seen(store, |frame| match frame.servers.as_slice() {
-        // A server that is alone always sends its disk.
+        // With a single server, frames always include its disk.
         [_] => Vec::new(),
         servers => servers.iter().map(|server| server.id).collect(),
     });
@@ -88,7 +90,6 @@ pub fn DiskTable(
 
 #[component]
 fn Record(
-    /// A record of the disk, ready to be shown.
     row: Row,
 ) -> impl IntoView {
     let class = match row.generation {

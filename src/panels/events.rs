@@ -1,4 +1,5 @@
-//! The event list. Each line is a button that jumps to its moment.
+//! The event list panel of "Look inside". It shows the lines that the player collects in `Store::lines`.
+//! Each line is a button that seeks to its event.
 
 use leptos::prelude::*;
 use leptos::web_sys::{Element, KeyboardEvent};
@@ -33,7 +34,7 @@ fn on_key(event: &KeyboardEvent) {
     }
 }
 
-/// Not a live region: screen readers announce the narration instead.
+/// The list is not a live region, because screen readers already announce the headline.
 #[component]
 pub fn Events(store: Store) -> impl IntoView {
     let newest = move || store.lines.with(|lines| lines[lines.len().saturating_sub(LINES_SHOWN)..].to_vec());
@@ -56,7 +57,8 @@ pub fn Events(store: Store) -> impl IntoView {
                 on:keydown=move |event| on_key(&event)
             >
                 <ol>
-                    // Another run counts its events from the beginning, too.
+                    // The event number alone is not a unique key, because a new run restarts the
+                    // numbering.
                     <For each=newest key=|line| (line.happened, line.at, line.server, line.text.clone()) children=move |line| view! { <Event store line/> }/>
                 </ol>
             </div>
@@ -67,7 +69,6 @@ pub fn Events(store: Store) -> impl IntoView {
 #[component]
 fn Event(
     store: Store,
-    /// An event with its time and text.
     line: Line,
 ) -> impl IntoView {
     let (time, class) = (

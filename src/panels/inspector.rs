@@ -1,5 +1,6 @@
-//! The inspector explains one thing on the stage: its state and the reason for it, the possible
-//! actions, and its latest events.
+//! The inspector shows details of the selected server, link, message or log index: its state with an
+//! explanation, the available actions, and its latest events. It appears above the open panel while
+//! `Store::chosen` is set. `scene::inspect` produces the content.
 
 use leptos::prelude::*;
 use leptos::web_sys::{KeyboardEvent, ScrollIntoViewOptions, ScrollLogicalPosition};
@@ -18,7 +19,7 @@ use super::disk::{DiskTable, Harm, chosen_server};
 /// The inspector lists only the latest events of a server.
 const LAST_SHOWN: usize = 4;
 
-/// Shows nothing while nothing is selected.
+/// Renders the inspector while something is selected.
 #[component]
 pub fn Inspector(store: Store) -> impl IntoView {
     let found = Memo::new(move |_| {
@@ -29,26 +30,27 @@ pub fn Inspector(store: Store) -> impl IntoView {
         })
     });
     let is_open = Memo::new(move |_| store.chosen.with(Option::is_some));
-    // Somebody has asked for it before the panels were loaded.
+    // The user may have selected something before the panels finished loading.
     if is_open.get_untracked() {
         focus_it();
     }
     move || is_open.get().then(|| view! { <Opened store found/> })
 }
 
-/// Embedded pages, large type and the rulebook hide the panels.
+/// Whether the panels are displayed. They are hidden on embedded pages, in presentation mode and in the
+/// rulebook.
 pub fn has_room() -> bool {
     document().get_element_by_id("panels").is_some_and(|panels| panels.client_width() > 0)
 }
 
-/// Moves the focus to the panel once it has been rendered. The window scrolls no further than to its
-/// first buttons, so that as much of the stage as possible stays in sight.
+/// Focuses the inspector once it has rendered. Scrolls only far enough to show its first buttons, so
+/// that as much of the stage as possible stays visible.
 pub fn focus_it() {
     leptos::task::spawn_local(async {
         leptos::task::tick().await;
         let find = |selector| document().query_selector(selector).ok().flatten();
         let (Some(text), Some(buttons)) = (find(".inspector .scroll"), find(".inspector .do")) else {
-            // The panels are loaded when they come into sight.
+            // The panels are not loaded yet. Scrolling them into view loads them.
             return find("#panels").iter().for_each(|panels| panels.scroll_into_view());
         };
         focus_in_place(&text);
@@ -67,7 +69,7 @@ fn close_on_escape(store: Store, event: &KeyboardEvent) {
     close(store);
 }
 
-/// Returns the focus to the inspected server.
+/// Closes the inspector and returns the focus to the inspected server.
 fn close(store: Store) {
     let looked_at = store.chosen.get_untracked();
     store.chosen.set(None);
@@ -79,7 +81,7 @@ fn close(store: Store) {
 #[component]
 fn Opened(
     store: Store,
-    /// The inner `None` means that the selected thing no longer exists.
+    /// The inner `None` means that the selected object no longer exists.
     found: Memo<Option<Option<Inspected>>>,
 ) -> impl IntoView {
     let of = move |look: fn(&Inspected) -> Vec<String>| {
@@ -153,7 +155,6 @@ fn Opened(
 fn Part(
     store: Store,
     key: &'static str,
-    /// False while the section has nothing to show.
     shown: Signal<bool>,
     children: Children,
 ) -> impl IntoView {
@@ -165,7 +166,8 @@ fn Part(
     }
 }
 
-/// The inspected server, if it has a disk. Machines have none to show.
+/// The inspected server, if it is a cluster member. The machines of the load simulation have no disk to
+/// show.
 fn looked_at(store: Store) -> Option<ServerId> {
     let id = chosen_server(store)?;
     let shows_disk = |frame: &Frame| frame.servers.iter().any(|server| server.id == id);
@@ -181,8 +183,8 @@ fn last_lines(store: Store) -> Vec<Line> {
     })
 }
 
-/// A button for an action. If the action is impossible, the button can still have the focus and
-/// says why.
+/// A button for an action. An unavailable action stays focusable, and explains why it is unavailable
+/// when pressed.
 #[component]
 pub fn Do(
     store: Store,
@@ -204,11 +206,10 @@ pub fn Do(
     }
 }
 
-/// A button that jumps to the moment of a recent event.
+/// A button that seeks to a recent event of the inspected server.
 #[component]
 fn Last(
     store: Store,
-    /// A recent event of the inspected server.
     line: Line,
 ) -> impl IntoView {
     let time = store.words.with_value(|words| caption::time(line.at, words));

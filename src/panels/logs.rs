@@ -1,8 +1,10 @@
-//! All logs side by side: a row per server, a column per index. The number and the colour of a cell
-//! are the entry's generation, the edge shows how certain the entry is, and a thick line marks the
-//! high-water mark. Below a follower's log is the leader's view of it: the last matching index and
-//! the next one to send. Long logs are seen through a window that follows the newest entries until
-//! the visitor moves it.
+//! The logs panel of "Look inside", with a row per server and a column per index. A cell's number and
+//! color show the entry's generation, its border shows how safely the entry is stored, and a thick line
+//! shows the high-water mark. Markers below a follower's log show the leader's match index and next
+//! index for it.
+//!
+//! Long logs are shown through a fixed-width window, which follows the newest entries until the user
+//! moves it.
 
 use leptos::prelude::*;
 use leptos::web_sys::KeyboardEvent;
@@ -20,7 +22,8 @@ fn newest_place(frame: &Frame) -> u64 {
     frame.servers.iter().map(|server| server.last_index).max().unwrap_or(0)
 }
 
-/// The first column of the window with the newest entries. Logs fill all columns before it moves.
+/// The first index of the window that shows the newest entries. It stays at 1 until a log fills all
+/// columns.
 fn newest_columns(frame: &Frame) -> u64 {
     (newest_place(frame) + 1).saturating_sub(COLUMNS).max(1)
 }
@@ -71,7 +74,7 @@ pub fn Logs(store: Store) -> impl IntoView {
     }
 }
 
-/// The buttons that scroll through a long log.
+/// The buttons that page through a long log.
 #[component]
 fn Window(
     store: Store,
@@ -83,7 +86,7 @@ fn Window(
     let earlier = Memo::new(move |_| (first.get() > 1).then(|| first.get().saturating_sub(COLUMNS).max(1)));
     let later = Memo::new(move |_| (first.get() < newest.get()).then(|| first.get() + COLUMNS));
     let is_needed = move || newest.get() > 1;
-    // A window that reaches the newest entries follows them again.
+    // Paging forward to the newest entries makes the window follow them again.
     let go = move |to: Option<u64>| {
         if to.is_some() {
             store.click(Click::Columns(to.filter(|to| *to < newest.get_untracked())));
@@ -145,8 +148,8 @@ fn follow_chosen(store: Store, first: Signal<u64>) {
     });
 }
 
-/// A column heading: a button that inspects this index in all logs. By keyboard, Left and Right in
-/// the table do the same.
+/// A column heading, which is a button that inspects this index in all logs. Keyboard users press Left
+/// and Right in the table instead.
 #[component]
 fn Heading(
     store: Store,
@@ -202,7 +205,7 @@ fn cell(store: Store, server: &Server, found: &Entry) -> Cell {
     }
 }
 
-/// The server's log as the leader of the highest generation knows it.
+/// The replication progress of this server, as tracked by the leader with the highest generation.
 fn known_of(frame: &Frame, id: ServerId) -> Option<Progress> {
     leader(frame)?.progress.iter().find(|progress| progress.server == id).cloned()
 }
@@ -270,7 +273,8 @@ fn LogCell(
     }
 }
 
-/// Hidden from screen readers, because the text beside it says the same.
+/// The icon of an entry or item. It is hidden from screen readers, because the adjacent text says the
+/// same.
 #[component]
 pub fn EntrySign(
     /// A name that [`icons::entry`] knows. The empty name draws nothing.

@@ -1,5 +1,6 @@
-//! The machines in a table, with buttons that crash or restart them, and the measured load as a
-//! chart with its own table.
+//! The machines panel of "Look inside", for runs without a cluster. A table shows each machine's
+//! utilization, with a button to crash or restart it. Below it, a chart shows the measured load, with
+//! the same data available as a table.
 
 use leptos::prelude::*;
 

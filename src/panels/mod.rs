@@ -1,4 +1,6 @@
-//! The panels of "Look inside", below the stage. Only one is open at a time.
+//! "Look inside", the tabbed panels below the stage that show the current frame in detail. One panel is
+//! open at a time, and the lesson determines the default. They are loaded lazily when the user scrolls
+//! near them.
 
 mod accounts;
 mod answers;
@@ -56,7 +58,7 @@ impl Panel {
         }
     }
 
-    /// The panel that shows what a lesson is about.
+    /// The panel that is most relevant to a lesson.
     pub fn of(lesson: Option<LessonId>) -> Panel {
         let panel = |sight: &Sight| match sight {
             Sight::Accounts => Some(Panel::Accounts),

@@ -1,4 +1,5 @@
-//! The promises that every run must keep, each with its current verdict.
+//! The promises panel of "Look inside". It lists the invariants that the simulation checks, each with
+//! its current verdict and, if it is broken, the time of the violation.
 
 use leptos::prelude::*;
 

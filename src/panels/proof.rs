@@ -1,5 +1,5 @@
-//! Below the logs: the last index that the leader knows to match on each server, the highest first,
-//! and the high-water mark that follows from them.
+//! Explains, below the logs panel, how the leader computes the high-water mark. It lists the match index
+//! of each server in descending order and highlights the one that completes the quorum.
 
 use leptos::prelude::*;
 

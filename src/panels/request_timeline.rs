@@ -1,4 +1,5 @@
-//! The request timeline: for each request a bar from acceptance to commit.
+//! The request timeline panel of "Look inside". It draws a bar for each request, from its acceptance by
+//! the leader to its commit. `scene::request_timeline` computes the rows.
 
 use leptos::prelude::*;
 
@@ -108,7 +109,8 @@ fn took(row: &Row, store: Store) -> String {
     store.fill("request-timeline.ms", &caption::args([("ms", ms)]))
 }
 
-/// The commit time. For an uncommitted request, says so, and says if its client believes otherwise.
+/// The commit time. For an uncommitted request, a text that says so, and whether the client was already
+/// told that it succeeded.
 fn committed(row: &Row, store: Store) -> String {
     match row.committed_at {
         Some(at) => moment(at, store),

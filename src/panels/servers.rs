@@ -1,4 +1,5 @@
-//! The servers in a table: the state that the stage draws, in words and numbers.
+//! The servers panel of "Look inside". It shows each server's Raft state as a table: role, generation,
+//! vote, and the last, durable, committed and applied indexes.
 
 use leptos::prelude::*;
 

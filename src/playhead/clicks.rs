@@ -1,4 +1,5 @@
-//! Handles the visitor's clicks.
+//! Handles each `Click` that a component dispatches through the store. Most become a request to the
+//! worker; the rest change playback or page state.
 
 use std::rc::Rc;
 
@@ -27,7 +28,8 @@ impl Playhead {
 
     fn click(self: &Rc<Self>, click: Click) {
         if !self.link.is_there() && matches!(click, Click::Do(_) | Click::Choose(_) | Click::Begin) {
-            // Nothing moves yet, so the same press again is an impatient one.
+            // The worker is still loading, so the user sees no effect yet. Drop repeats of an action
+            // that is already queued.
             if self.early.borrow().contains(&click) {
                 return;
             }
@@ -49,7 +51,8 @@ impl Playhead {
             Click::Recorded(run) => self.show_recorded(run),
             Click::Disk(of) => self.ask(ToWorker::Disk { of }, |_| ()),
             Click::Speed(speed) => self.set_speed(speed),
-            // The run of two worlds, and of written code, stays with its commands.
+            // A comparison, or a run in the editor, must keep its commands, so rewind it instead of
+            // reloading it.
             Click::StartOver if is_writing() || self.store.comparison.with_untracked(Option::is_some) => {
                 let playhead = Rc::clone(self);
                 self.ask(ToWorker::Seek { at: Time::ZERO }, move |_| playhead.play());
@@ -68,7 +71,7 @@ impl Playhead {
             Click::Switch => {
                 let switch = self.store.frame.with_untracked(|frame| frame.as_ref()?.game.as_ref()?.switch);
                 let Some(switch) = switch else { return };
-                // The address may have set other rules. They stay.
+                // Toggle only this rule, and keep any others that the URL has set.
                 self.begin(|start| match start.rules.iter().position(|rule| *rule == switch) {
                     Some(place) => drop(start.rules.remove(place)),
                     None => start.rules.push(switch),
@@ -96,7 +99,7 @@ impl Playhead {
         }
     }
 
-    /// Goes to the next command of an incident, and plays on.
+    /// Skips ahead until the incident's next command has run, then resumes playback.
     fn set_off(self: &Rc<Self>) {
         let commands = |frame: &Frame| frame.game.as_ref().map(|game| game.commands);
         let before = self.store.frame.with_untracked(|frame| frame.as_ref().and_then(commands));
@@ -107,7 +110,8 @@ impl Playhead {
         });
     }
 
-    /// The timeline starts over, at the moment that matters in that run.
+    /// Switches to another run of the recording. The timeline is rebuilt, so that it opens at that run's
+    /// most important event.
     fn show_recorded(self: &Rc<Self>, run: u32) {
         self.pause();
         self.store.history.set(None);
@@ -145,7 +149,7 @@ impl Playhead {
                 Some(text) => {
                     self.take_over(&ToWorker::OpenFile { text }, move |_| playhead.play(), |_| ());
                 }
-                // A friend has sent the other run.
+                // The page was opened from a shared link, so there is no earlier run to restore.
                 None => {
                     let seed = self.start.borrow().seed;
                     self.begin_from(Start::home(seed), move |_| playhead.play());
@@ -154,8 +158,8 @@ impl Playhead {
         }
     }
 
-    /// Prepares the part that only print shows. The same answer also updates the run that is kept
-    /// for a frame with an `id`.
+    /// Prepares the print-only footer. The same response also updates the saved session state of an
+    /// iframe with an `id`.
     fn prepare_paper(self: &Rc<Self>) {
         let (store, asked) = (self.store, self.newest.get());
         let playhead = Rc::clone(self);
@@ -172,7 +176,8 @@ impl Playhead {
         self.store.settings.with_value(|settings| session_state::write(settings, &state));
     }
 
-    /// A deck may unload the frame without notice, so the run is also kept while it plays.
+    /// Saves the session state during playback, because a slide deck may unload the iframe without
+    /// notice.
     pub(super) fn keep_on_the_way(self: &Rc<Self>) {
         if self.store.settings.with_value(|settings| settings.id.is_some()) {
             let playhead = Rc::clone(self);
@@ -188,12 +193,12 @@ impl Playhead {
         self.share(move |shared| store.shared.set(Some(shared)));
     }
 
-    /// Begins the lesson again after a change. Every try has its own chance.
+    /// Restarts the lesson with `change` applied to its start. Each attempt gets a different seed.
     fn begin(self: &Rc<Self>, change: impl FnOnce(&mut Start)) {
         self.pause();
         self.store.chosen.set(None);
         let mut start = self.start.borrow().clone();
-        // A run from a file may belong to no lesson.
+        // A run opened from a file may have no lesson, so fall back to the page's.
         if start.lesson.is_none() {
             let lesson = self.store.settings.with_value(|settings| settings.lesson);
             start = Start { lesson, seed: start.seed, ..Start::default() };
@@ -210,11 +215,11 @@ impl Playhead {
         });
     }
 
-    /// Time goes on after a move, unless the next decision is due. The move "go" lets it go on in
-    /// any case.
+    /// Makes a move, then resumes playback unless the game is waiting for another move. The move "go"
+    /// always resumes it.
     fn choose(self: &Rc<Self>, name: String) {
         let (playhead, goes_on) = (Rc::clone(self), name == "go");
-        // It may have been a hint.
+        // Dismiss any hint that is still showing.
         self.store.notice.set(None);
         self.ask(ToWorker::Choose { name }, move |_| match goes_on {
             true => playhead.play(),
@@ -229,8 +234,8 @@ impl Playhead {
 
     fn act(self: &Rc<Self>, request: ToWorker) {
         let store = self.store;
-        // An embedded page waits at its first frame, and so do shared runs and any page with reduced
-        // motion. After an action there or in a game, play, because the visitor wants to see its effect.
+        // Embedded pages, shared runs and pages with reduced motion start paused. Start playback after
+        // the first action there, and after any action in a game, so that the user sees its effect.
         let is_calm = store.settings.with_value(|settings| settings.reduced_motion);
         let is_game =
             store.frame.with_untracked(|frame| frame.as_ref().is_some_and(|frame| frame.game.is_some()));
@@ -246,7 +251,8 @@ impl Playhead {
         });
     }
 
-    /// A slider moves faster than a long run can be replayed, so only its latest position counts.
+    /// Seeks while the slider is dragged. The slider moves faster than a long run can be replayed, so
+    /// only one seek is in flight and intermediate positions are dropped.
     fn drag(self: &Rc<Self>, at: Time) {
         self.dragged.set(Some(at));
         if self.dragging.get() {

@@ -1,6 +1,9 @@
-//! The page's clock, and the handler of its clicks. On each animation frame it asks the worker to
-//! advance the run, and draws the latest known moment. While the run is paused or the page is
-//! hidden, there are no animation frames and no messages.
+//! The player, which owns the playback clock and the connection to the simulation worker. On each
+//! animation frame it asks the worker to advance the run, writes the resulting frame to the `Store`, and
+//! redraws the moving parts. It also loads and shares runs, and handles user actions.
+//!
+//! While the run is paused or the page is hidden, it requests no animation frames and does not poll the
+//! worker.
 
 mod clicks;
 
@@ -45,13 +48,13 @@ pub struct Playhead {
     store: Store,
     link: Rc<Link>,
     start: RefCell<Start>,
-    /// The visitor's own run, as a saved file, while the home page shows a disaster.
+    /// The user's own run in saved-file format, kept while the home page shows a counterexample.
     own: RefCell<Option<String>>,
-    /// The moment at which the run was opened.
+    /// The simulated time at which the run was opened.
     opened: Cell<Time>,
-    /// The run is known up to this moment.
+    /// The latest simulated time that the worker has reported.
     newest: Cell<Time>,
-    /// The moment that the page shows, or will show once the run is known that far.
+    /// The playback time. It runs slightly ahead of `newest` while the worker catches up.
     clock: Cell<Time>,
     /// The number of events up to the newest frame.
     happened: Cell<u64>,
@@ -60,14 +63,14 @@ pub struct Playhead {
     on_frame: RefCell<Option<OnFrame>>,
     requested: Cell<Option<i32>>,
     shown_ms: Cell<f64>,
-    /// The number of events and the real time at the last request for marks.
+    /// The event count and the real time (next field) at the last request for slider marks.
     marks_of: Cell<u64>,
     marks_ms: Cell<f64>,
-    /// The latest position of a dragged slider. It is sent once the previous one has been answered.
+    /// The latest position of a dragged slider. It is sent once the previous seek has been answered.
     dragged: Cell<Option<Time>>,
     dragging: Cell<bool>,
     on_lines: RefCell<Option<OnLines>>,
-    /// What the visitor did before the simulation was there.
+    /// The actions sent before the worker had loaded, kept to detect repeats.
     early: RefCell<Vec<Click>>,
 }
 
@@ -109,13 +112,13 @@ impl Playhead {
         self.start.borrow().clone()
     }
 
-    /// Begins a new run from the same start. `then` is called with its first frame.
+    /// Starts a new run from the same start. `then` is called with its first frame.
     pub fn load(self: &Rc<Self>, then: impl FnOnce(&Done) + 'static) {
         self.ask(ToWorker::Load(self.start()), then);
     }
 
-    /// The same, with a frame that the page has brought along. The simulation may still be loading. It gets every
-    /// request of the meantime.
+    /// Like `load`, but immediately shows a precomputed first frame from the static page. If the worker
+    /// is still loading, requests queue up in the port until it is ready.
     pub fn begin_with(self: &Rc<Self>, first: &First, then: impl FnOnce(&Done) + 'static) {
         self.link.greet(&first.hello);
         self.link.ask(&ToWorker::Load(self.start()), |_| ());
@@ -124,14 +127,14 @@ impl Playhead {
         then(&first.done);
     }
 
-    /// Opens the run in a link. If it cannot be read, says why and loads the page's own run
-    /// instead. `then` is called in both cases.
+    /// Opens the run in a share link. If it cannot be read, shows an error and loads the page's default
+    /// run instead. `then` is called in both cases.
     pub fn open(self: &Rc<Self>, share: String, then: impl FnOnce(&Done) + 'static) {
         let playhead = Rc::clone(self);
         self.take_over(&ToWorker::Open { share }, then, move |then| playhead.load(then));
     }
 
-    /// Shows the run beside the same run under the right rules.
+    /// Loads a counterexample and shows it beside the same run under the correct rules.
     pub fn show_disaster(self: &Rc<Self>, run: Start, then: impl FnOnce() + 'static) {
         self.adopt(Start { commands: Vec::new(), at: Time::ZERO, ..run.clone() });
         let playhead = Rc::clone(self);
@@ -143,8 +146,8 @@ impl Playhead {
         self.ask(ToWorker::CompareRight, move |_| then());
     }
 
-    /// Restores the run that this frame had when it was unloaded. If it cannot be read, loads the
-    /// page's own run.
+    /// Restores the run that this iframe had when it was unloaded. If it cannot be read, loads the
+    /// page's default run.
     pub fn come_back(self: &Rc<Self>, state: SessionState, then: impl FnOnce(&Done) + 'static) {
         self.set_speed(state.speed);
         let playhead = Rc::clone(self);
@@ -171,8 +174,8 @@ impl Playhead {
         }
     }
 
-    /// Opens a run for the host. If it cannot be read, the current run stays and `then` gets the
-    /// reason.
+    /// Opens a shared run at the host's request. If it cannot be read, the current run stays and `then`
+    /// gets the error message.
     pub fn open_instead(self: &Rc<Self>, share: String, then: impl FnOnce(Result<&Done, String>) + 'static) {
         let playhead = Rc::clone(self);
         self.link.ask(&ToWorker::Open { share }, move |answer| match answer {
@@ -189,13 +192,13 @@ impl Playhead {
         });
     }
 
-    /// The sentence about a mistake in the code of a run.
+    /// Formats an error in a shared run's user code, with its line and column.
     fn about(&self, misread: &Misread) -> String {
         let says = self.store.words.with_value(|words| puzzled(misread, words)).concat();
         format!("{} {}:{}: {says}", self.store.text("share.misread"), misread.line, misread.column)
     }
 
-    /// The parts of the page that depend on the lesson follow the run.
+    /// Records the start of a new run, and updates the parts of the page that depend on its lesson.
     fn adopt(&self, start: Start) {
         settings::show_as(start.lesson);
         self.store.lesson.set(start.lesson);
@@ -214,7 +217,8 @@ impl Playhead {
         self.load(then);
     }
 
-    /// Requests a run from a link or a file. `otherwise` is called if it cannot be read.
+    /// Opens a run from a link or a file. If it cannot be read, shows an error and passes `then` to
+    /// `otherwise`.
     fn take_over<T: FnOnce(&Done) + 'static>(
         self: &Rc<Self>,
         request: &ToWorker,
@@ -254,7 +258,7 @@ impl Playhead {
         });
     }
 
-    /// Requests the link to this moment and the file of the run.
+    /// Exports the run at its current time as a share string, a file and a script.
     pub fn share(&self, then: impl FnOnce(Shared) + 'static) {
         self.share_by(&ToWorker::Share, then);
     }
@@ -285,8 +289,9 @@ impl Playhead {
         });
     }
 
-    /// Lets the servers decide by this code: in the run in which it has done harm before, or in the current one.
-    /// `then` gets the harm that it does there, and the thought that has done it.
+    /// Makes the servers run this user code, either in the counterexample `before` or in the current
+    /// run. `then` gets the resulting violation, if any, with the evaluation that caused it, or else the
+    /// compile error.
     pub fn decide(
         self: &Rc<Self>,
         code: String,
@@ -329,14 +334,15 @@ impl Playhead {
         let was_shown = is_shown();
         self.link.ask(&ToWorker::History, move |answer| {
             let FromWorker::History(history) = answer else { panic!("History is answered by History") };
-            // The visitor may have gone back to the ring since.
+            // Drop the response if the user has switched views since the request.
             if is_shown() == was_shown {
                 store.history.set(Some(Arc::new(history)));
             }
         });
     }
 
-    /// Time advances only while the page is visible, and not before a class has answered.
+    /// Starts playback, except while a question slide is shown. Time advances only while the page is
+    /// visible.
     pub fn play(self: &Rc<Self>) {
         if self.store.step.get_untracked() == Some(Step::Question) {
             return;
@@ -345,7 +351,7 @@ impl Playhead {
         self.wake();
     }
 
-    /// In the game of a lesson, time stands still while a decision is due.
+    /// Starts playback, unless the lesson's game is waiting for a move or has ended.
     pub fn play_unless_it_waits(self: &Rc<Self>) {
         let waits =
             |frame: &Frame| frame.game.as_ref().is_some_and(|game| game.waits || game.ending.is_some());
@@ -354,7 +360,8 @@ impl Playhead {
         }
     }
 
-    /// For a deck that says late that its slide is shown: nobody has missed the beginning.
+    /// Rewinds to where the run was opened, and plays. Used when a deck reports its slide after autoplay
+    /// has started, so that the audience does not miss the beginning.
     pub fn play_from_opening(self: &Rc<Self>) {
         let playhead = Rc::clone(self);
         self.ask(ToWorker::Seek { at: self.opened.get() }, move |_| playhead.play_unless_it_waits());
@@ -369,7 +376,7 @@ impl Playhead {
         self.rest();
     }
 
-    /// Simulated seconds per second; `None` leaves the speed to the story.
+    /// Sets the speed in simulated seconds per real second. `None` selects automatic speed.
     pub fn set_speed(&self, speed: Option<f64>) {
         self.store.speed.set(speed);
     }
@@ -384,7 +391,7 @@ impl Playhead {
         self.on_lines.replace(Some(Box::new(hear)));
     }
 
-    /// Draws the latest known moment.
+    /// Draws the moving parts at the latest time that the worker has reported.
     pub fn draw(&self) {
         draw(self.store, self.newest.get());
     }
@@ -397,12 +404,13 @@ impl Playhead {
         self.link.engine()
     }
 
-    /// Shows the frame after an action or a jump, and sets the clock to its time.
+    /// Shows the frame that results from an action or a seek, and sets the clock to its time.
     fn arrive(self: &Rc<Self>, done: &Done, anew: bool) {
-        // After an action or a jump, the same number of events may belong to a different run.
+        // Force a refresh of the marks: after an action or a seek, the same event count may belong to a
+        // different run.
         self.marks_of.set(u64::MAX);
         if anew {
-            // The events that a new run starts with are not news.
+            // Do not report the events that a new run starts with to the host.
             self.happened.set(done.frame.happened);
             self.opened.set(done.frame.at);
             let here = self.store.client.get_untracked();
@@ -433,7 +441,8 @@ impl Playhead {
         }
     }
 
-    /// After a jump back in time, the frame repeats earlier lines. They are not reported again.
+    /// Passes new event lines to the listener. After a rewind, the frame repeats earlier lines, which
+    /// are not reported again.
     fn tell_lines(&self, frame: &Frame) {
         let known = self.happened.replace(frame.happened);
         if let Some(hear) = self.on_lines.borrow().as_ref() {
@@ -442,8 +451,8 @@ impl Playhead {
         }
     }
 
-    /// While the run is paused, one drawing is enough, once the stage has rendered the new frame.
-    /// Before the stage exists, there is nothing to draw.
+    /// Draws once, after the stage has rendered the new frame. That is enough while paused. Does nothing
+    /// before the stage is mounted.
     fn draw_soon(&self) {
         let (store, at) = (self.store, self.newest.get());
         if store.motion.with_value(Option::is_some) {
@@ -507,13 +516,14 @@ impl Playhead {
         }
     }
 
-    /// For the timeline the whole run is played again, so a long run gets it less often.
+    /// Building the timeline replays the whole run, so refresh it less often as the run gets longer.
     fn marks_interval_ms(&self) -> f64 {
         let shows_timeline = self.store.history.with_untracked(Option::is_some);
         if shows_timeline { MARKS_MS.max(self.newest.get().ms() as f64 / 100.0) } else { MARKS_MS }
     }
 
-    /// The clock waits for a slow simulation, so that it never has much to catch up on.
+    /// Advances the playback clock. It never gets far ahead of the worker, so a slow simulation slows
+    /// playback instead of building up a backlog.
     fn go_on(&self, now_ms: f64) {
         let wanted = self.store.speed.get_untracked();
         let by_story = |frame: &Frame| {
@@ -524,12 +534,12 @@ impl Playhead {
         };
         let speed = wanted
             .unwrap_or_else(|| self.store.frame.with_untracked(|frame| frame.as_ref().map_or(1.0, by_story)));
-        // Real messages are too quick for eyes.
+        // Slow down recordings so that messages are visible.
         let slowdown = self.of_recording(|recorded| recorded.slowdown).unwrap_or(1);
         let speed = speed / f64::from(slowdown);
         let step_us = self.pace.borrow_mut().step_us(now_ms, speed);
         let furthest_us = self.newest.get().us() + pace::us(pace::STEP_MS_MAX, speed);
-        // A recording leaps over silence, and leaves the clock behind.
+        // A recording skips idle periods, so the worker's time may be ahead of the clock.
         let clock = self.clock.get().max(self.newest.get());
         let clock_us = (clock.us() + step_us).min(furthest_us);
         self.clock.set(Time::from_us(clock_us));
@@ -541,7 +551,7 @@ impl Playhead {
             FromWorker::Frame(frame) => playhead.show(frame),
             FromWorker::Unchanged { at } => {
                 playhead.stand(at, now_ms);
-                // A simulation goes on for ever, a recording ends.
+                // Pause at the end of a recording. A simulation has no end.
                 if at < to && playhead.of_recording(|_| ()).is_some() {
                     playhead.pause();
                 }
@@ -550,7 +560,7 @@ impl Playhead {
         });
     }
 
-    /// `None` in a simulation.
+    /// Reads a value from the recording's metadata. Returns `None` for a simulated run.
     fn of_recording<T>(&self, look: fn(&Recorded) -> T) -> Option<T> {
         self.store.frame.with_untracked(|frame| frame.as_ref()?.recorded.as_ref().map(look))
     }
@@ -579,7 +589,7 @@ impl Playhead {
     }
 }
 
-/// Moves messages and timers on the stages to their positions at this moment.
+/// Moves the messages and timers of both pictures to their positions at this time.
 fn draw(store: Store, at: Time) {
     let is_compared = store.comparison.with_untracked(Option::is_some);
     let other = store.comparison_motion.get_value().filter(|_| is_compared);

@@ -1,5 +1,6 @@
-//! The rulebook: every important word of the rules can be changed, and a machine looks for what that
-//! breaks.
+//! The rulebook page, which states the protocol as sentences whose key words are dropdowns. The user
+//! changes a word, and a hunt searches for a run that breaks a promise as a result. `scene::rulebook`
+//! maps words to rules; this module renders the sentences and keeps the URL in sync with them.
 
 mod panel;
 mod saboteur;
@@ -26,7 +27,7 @@ use scene::rulebook::{Book, Change, Piece, SENTENCES, SLOTS, decision, line, sli
 #[component]
 pub fn Rulebook(
     store: Store,
-    /// The sentences begin with the rules and the world of this run.
+    /// Supplies the initial rules and options.
     start: Start,
 ) -> impl IntoView {
     let book = RwSignal::new(Book::of(&start));
@@ -34,7 +35,8 @@ pub fn Rulebook(
     Effect::new(move |before: Option<()>| {
         book.track();
         if before.is_some() {
-            // The game has its own rules.
+            // A rule change invalidates the hunt, except in the saboteur game, which hunts with its own
+            // rules.
             if game.with_untracked(Option::is_none) {
                 store.hunter.with_value(|hunter| hunter.forget());
             }
@@ -42,7 +44,7 @@ pub fn Rulebook(
         }
     });
     take_home(book);
-    // The browser may have kept the page as it was.
+    // The Back button may restore this page from the browser's cache without running the setup again.
     window_event_listener_untyped("pageshow", move |_| take_home(book));
     let sentence = move |number: usize| view! { <Sentence store book number/> };
     let rules = move || {
@@ -55,7 +57,7 @@ pub fn Rulebook(
     };
     let is_case = Memo::new(move |_| game.with(Option::is_some));
     let shown = move || match is_case.get() {
-        // The suspects are whole sentences, so nobody needs the rules.
+        // The game shows each suspect as a whole sentence, so the rules start collapsed.
         true => view! {
             <div class="rulebook case">
                 {move || game.get().map(|_| view! { <Saboteur store game/> })}
@@ -85,7 +87,7 @@ pub fn Rulebook(
     }
 }
 
-/// Above the two worlds: the way back, and what came of the changed words.
+/// The header above the comparison: a back button, and the effect of the changed words.
 #[component]
 fn Playing(store: Store, book: RwSignal<Book>) -> impl IntoView {
     let show_rules = move || {
@@ -96,7 +98,7 @@ fn Playing(store: Store, book: RwSignal<Book>) -> impl IntoView {
     let back = move |_| {
         go_back(|| {
             show_rules();
-            // The address of a shared run does not name its rules.
+            // The URL of a shared run does not list its rules, so write them now.
             remember(&book.get_untracked());
         });
     };
@@ -108,7 +110,8 @@ fn Playing(store: Store, book: RwSignal<Book>) -> impl IntoView {
     }
 }
 
-/// The address follows the book, so that it can be passed on. Other parameters stay.
+/// Writes the current rules and options into the URL, so that it can be shared. Unrelated parameters are
+/// kept.
 fn remember(book: &Book) {
     let (window, query) = (window(), book.query());
     let search = window.location().search().unwrap_or_default();
@@ -119,7 +122,7 @@ fn remember(book: &Book) {
     let path = window.location().pathname().unwrap_or_default();
     let address = if all.is_empty() { path } else { format!("{path}?{}", all.join("&")) };
     if let Ok(history) = window.history() {
-        // A frame without an origin has no history of its own.
+        // This fails in a sandboxed iframe without an origin.
         let _ = history.replace_state_with_url(&wasm_bindgen::JsValue::NULL, "", Some(&address));
     }
 }
@@ -127,7 +130,8 @@ fn remember(book: &Book) {
 #[component]
 fn Sentence(store: Store, book: RwSignal<Book>, number: usize) -> impl IntoView {
     let is_open = RwSignal::new(false);
-    // The pieces stay; only the words in them change. So a list keeps the focus.
+    // Build the structure from the default rules, so that changing a word does not recreate its dropdown
+    // and lose the focus.
     let pieces = Memo::new(move |_| {
         let mut plainest = Book::default();
         book.with(|book| plainest.world.clone_from(&book.world));
@@ -157,14 +161,14 @@ fn Sentence(store: Store, book: RwSignal<Book>, number: usize) -> impl IntoView 
     }
 }
 
-/// The value of "write your own…" in the list of a word.
+/// The value of the "write your own…" option in a word's dropdown.
 const WRITE: &str = "write";
 
-/// The value of the visitor's own line.
+/// The value of the option that selects the user's own code.
 const OWN: &str = "own";
 
-/// Goes to the page that writes a decision, as a link does. In the site as one file, `start.js` turns it into a
-/// parameter.
+/// Opens the editor for a decision, and notes the decision in the history entry for `take_home`. It
+/// navigates by clicking a link, so that `start.js` can rewrite the URL in the single-file build.
 fn go_and_write(decision: Decision) {
     let name = decision.signature().name;
     if let Ok(history) = window().history() {
@@ -179,7 +183,7 @@ fn go_and_write(decision: Decision) {
     }
 }
 
-/// Puts the line into the sentence when the visitor comes back from writing it.
+/// Puts the user's code into its sentence when they return from the editor.
 fn take_home(book: RwSignal<Book>) {
     let went_for = window().history().ok().and_then(|history| history.state().ok()?.as_string());
     let Some(decision) = went_for.and_then(|name| Decision::named(&name)) else { return };
@@ -188,13 +192,13 @@ fn take_home(book: RwSignal<Book>) {
     }
 }
 
-/// A word that can be changed, and the right one struck out beside it.
+/// The dropdown for one word. If the word is changed, the correct one is shown beside it, struck out.
 #[component]
 fn Word(
     store: Store,
     book: RwSignal<Book>,
     place: usize,
-    /// The number of the sentence, which names the list.
+    /// The number of the sentence, which serves as the dropdown's accessible label.
     number: usize,
     particle: String,
     tail: String,
@@ -206,7 +210,7 @@ fn Word(
     let said = move || book.with(|book| store.words.with_value(|words| book.chosen_word(slot, words)));
     let decision = decision(slot);
     let own = Memo::new(move |_| book.with(|book| book.own(slot)));
-    // It may be that of a link, or else that of this browser.
+    // Offer the code from the URL if there is any, and otherwise the code saved in this browser.
     let any_own = move || own.get().or_else(|| decision.and_then(|it| Some(line(it, &own_body(it)?))));
     let is_changed = move || !is_world && (own.get().is_some() || chosen.get() != slot.choices[0]);
     let put_back = move |_| book.update(|book| book.choose(slot, slot.choices[0].name));
@@ -245,7 +249,8 @@ fn Word(
                 aria-labelledby=format!("rule-{number}")
                 on:change:target=move |event| match (event.target().value().as_str(), decision) {
                     (WRITE, Some(decision)) => {
-                        // The old word is there again when the visitor comes back without a line.
+                        // Restore the previous selection, in case the user comes back without writing
+                        // any code.
                         let old = if own.get_untracked().is_some() { OWN } else { chosen.get_untracked().name };
                         event.target().set_value(old);
                         go_and_write(decision);
@@ -269,7 +274,7 @@ fn Word(
     }
 }
 
-/// "More ways to get it wrong": mistakes by name, one at a time.
+/// "More ways to get it wrong": a list of named bugs, of which at most one can be on.
 #[component]
 fn Slips(store: Store, book: RwSignal<Book>) -> impl IntoView {
     let slip = move |slip: Rule| {

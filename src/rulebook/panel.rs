@@ -1,4 +1,5 @@
-//! The panel beside the rules: it starts the search and shows its result.
+//! The panel beside the rulebook's sentences. It starts and stops the hunt, shows its progress, and
+//! presents the counterexample with buttons to play or share it.
 
 use leptos::prelude::*;
 
@@ -22,17 +23,17 @@ pub fn Panel(store: Store, book: RwSignal<Book>, game: RwSignal<Option<Game>>) -
     let hunter = store.hunter;
     let search = hunter.with_value(|hunter| hunter.search);
     let begin = Callback::new(move |()| {
-        // The same seed finds the same disaster.
+        // Use a fixed seed, so that the same rules always give the same counterexample.
         let seed = store.settings.with_value(|settings| settings.seed).unwrap_or(LessonId::SEED);
         let start = book.with_untracked(|book| book.start(seed));
         hunter.with_value(|hunter| hunter.begin(start, Patience::default()));
     });
-    // A bug's page links here with `find=1`: search at once, and play what is found.
+    // Pages about a bug link here with `find=1`, which starts the hunt immediately and plays the result.
     if store.settings.with_value(|settings| settings.find) {
-        // Only once: the panel returns after a game.
+        // Clear the flag, because this panel is mounted again after a saboteur game.
         store.settings.update_value(|settings| settings.find = false);
         begin.run(());
-        // A later search is not played by itself.
+        // Play only the result of this first hunt automatically.
         Effect::new(move |has_ended: Option<bool>| match search.get() {
             Search::Ended(hunted) if has_ended != Some(true) => {
                 if let Some(disaster) = hunted.disaster {
@@ -89,10 +90,11 @@ pub fn Panel(store: Store, book: RwSignal<Book>, game: RwSignal<Option<Game>>) -
     }
 }
 
-/// The changed words, in the order of the sentences, each with what it does to Cheolsu.
+/// The changed words in sentence order, followed by the named bugs, each with a description of its
+/// consequence.
 fn changed(store: Store, book: &Book) -> Vec<(String, String)> {
     store.words.with_value(|words| {
-        // A line of his own has no text that knows what it does.
+        // User code has no prepared description.
         let own = SLOTS.iter().filter_map(|slot| Some((book.own(slot)?, String::new())));
         let slots = SLOTS.iter().map(|slot| (slot, book.chosen(slot)));
         let changed = slots.filter(|(slot, choice)| *choice != slot.choices[0]);
@@ -102,7 +104,7 @@ fn changed(store: Store, book: &Book) -> Vec<(String, String)> {
             (harm != key).then(|| (book.word(slot, choice, words), harm.to_string()))
         });
         let mut told: Vec<(String, String)> = own.chain(changed).collect();
-        // Two words may ask the same function.
+        // Two words may map to the same function.
         told.dedup();
         let slips = slips().into_iter().filter(|slip| book.rules.has(*slip));
         told.extend(slips.map(|slip| {
@@ -150,7 +152,7 @@ fn Running(store: Store, hunted: Hunted) -> impl IntoView {
         ("losses", plain(grouped(hunted.losses as i64))),
     ]);
     view! {
-        // Screen readers announce the result, not the numbers that rise until then.
+        // Screen readers should announce the result, but not every update of the counters.
         <p class="huge" aria-live="off" translate="no">{grouped(hunted.runs.into())}</p>
         <p>{store.text("break.runs")}</p>
         <p aria-live="off" translate="no">{store.fill("break.struck", &struck)}</p>
@@ -183,12 +185,12 @@ fn Found(store: Store, book: RwSignal<Book>, runs: u32, disaster: Disaster) -> i
     }
 }
 
-/// The steps of a run, and what came of them.
+/// The steps of a counterexample, and the violation that they lead to.
 #[component]
 pub fn Happened(
     store: Store,
     disaster: Disaster,
-    /// The options that the reader has chosen. Harm may have been found only with others.
+    /// The options that the user chose. The hunt may have needed different ones to find a violation.
     #[prop(optional)]
     asked: Vec<(String, u32)>,
 ) -> impl IntoView {
@@ -196,7 +198,7 @@ pub fn Happened(
     let steps: Vec<_> = steps.into_iter().map(|(_, text)| view! { <li>{text}</li> }).collect();
     let nothing_to_do = steps.is_empty().then(|| view! { <p><b>{store.text("break.nothing-to-do")}</b></p> });
     let world = store.words.with_value(|words| happens::world(&disaster.world, &asked, words));
-    // A customer who waits is no disaster.
+    // Higher latency is not a safety violation, so present it less dramatically.
     let is_slower = disaster.promise == PromiseId::WaitsLonger;
     let mood = if is_slower { Mood::Waiting } else { Mood::Shocked };
     view! {

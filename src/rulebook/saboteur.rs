@@ -1,4 +1,5 @@
-//! "Spot the saboteur": one word was changed in secret, and only the disaster is shown.
+//! "Spot the saboteur", a quiz on the rulebook page. Each round secretly changes one word and hunts for
+//! a counterexample. The user sees only that failing run, and guesses which rule was changed.
 
 use leptos::prelude::*;
 use wasm_bindgen_futures::spawn_local;
@@ -19,7 +20,7 @@ use scene::rulebook::{Change, ROUNDS, Suspect, culprit, suspects, wrong_sentence
 pub struct Game {
     /// The same seed gives the same ten rounds.
     seed: u32,
-    /// Counted from 0.
+    /// Zero-based.
     round: usize,
     caught: usize,
 }
@@ -29,7 +30,7 @@ impl Game {
         Game { seed: fresh_case(), round: 0, caught: 0 }
     }
 
-    /// The game that a friend has sent.
+    /// The game named by the `saboteur` parameter of a shared URL.
     pub fn of_address() -> Option<Game> {
         let search = window().location().search().ok()?;
         let (_, seed) = search.split_once("saboteur=")?;
@@ -45,7 +46,8 @@ pub fn Saboteur(store: Store, game: RwSignal<Option<Game>>) -> impl IntoView {
     let now = game.get_untracked().unwrap_or_else(Game::new);
     let Game { seed, round, caught } = now;
     if round >= ROUNDS {
-        // Otherwise the rulebook would show the last round's disaster as its own.
+        // Otherwise the rulebook would show the last round's counterexample as the result of its own
+        // hunt.
         hunter.with_value(|hunter| hunter.forget());
         return view! { <Ended store game seed caught/> }.into_any();
     }
@@ -79,7 +81,7 @@ pub fn Saboteur(store: Store, game: RwSignal<Option<Game>>) -> impl IntoView {
                 view! { <p class="verdict">{store.text(key)}</p> }
             })}
             <div class="two-buttons">
-                // The run names the culprit, so it can be played only after the guess.
+                // Playing the run reveals the wrong rule, so offer it only after the guess.
                 {move || guess.get().map(|_| {
                     let play = play.clone();
                     view! {

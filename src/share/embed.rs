@@ -1,4 +1,6 @@
-//! Code that embeds this moment in another page or slide deck, with a preview.
+//! The embed tab of the share dialog. The user picks a target (a web page or a kind of slide deck), a
+//! size and a theme, and gets a snippet to copy and a live preview. `model::host::snippet` generates the
+//! snippet.
 
 use leptos::html;
 use leptos::prelude::*;
@@ -12,13 +14,12 @@ use model::host::snippet::{EmbedCode, Place, SIZE, SIZE_BELOW_HEADING};
 
 const SIZES: [(u32, u32); 4] = [SIZE, SIZE_BELOW_HEADING, (480, 270), (1280, 720)];
 
-/// Parameters of this page that the frame also needs if it starts from the beginning.
+/// URL parameters to copy into the snippet when it does not start from the shared run.
 const KEPT: [&str; 4] = ["servers", "seed", "rule", "option"];
 
 #[component]
 pub fn Embed(
     store: Store,
-    /// The link to the current moment, and the file of the run.
     shared: Shared,
 ) -> impl IntoView {
     let said = RwSignal::new(None);
@@ -28,7 +29,7 @@ pub fn Embed(
     let share = StoredValue::new(shared.share.clone());
     let wanted = move || {
         let share = share.get_value().filter(|_| at_moment.get());
-        // A document can load a file that lies beside it. Other programs need an address on the web.
+        // A document can load a local file from its own folder. Other targets need a public URL.
         let beside = if place.get().is_document() { Some(address_here()) } else { page_address() };
         EmbedCode {
             parameters: if share.is_some() { Vec::new() } else { kept() },
@@ -48,14 +49,15 @@ pub fn Embed(
     let preview = move || {
         let (width, height) = size.get();
         let ratio = format!("{width} / {height}");
-        // Inside a frame the preview would contain another preview, and so on. The site as one file
-        // allows no frames.
+        // Skip the preview inside an iframe, where previews could nest without end, and in the
+        // single-file build, which forbids iframes.
         (!is_framed() && attribute("data-path").is_none()).then(|| {
-            // Another address in the same frame would be another step of the Back button.
+            // Create a new iframe for each URL, because changing `src` would add a history entry.
             let frame = move |address: String| {
                 view! { <iframe class="preview" title=store.text("share.preview") src=address style:aspect-ratio=ratio.clone()></iframe> }
             };
-            // As in a page: in a deck it might start by itself, and would take the keyboard away.
+            // Always preview the plain HTML variant. The slide deck variants might autoplay and take the
+            // keyboard focus.
             view! { <For each=move || [wanted().address(Place::Html)] key=Clone::clone children=frame/> }
         })
     };

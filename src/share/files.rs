@@ -1,4 +1,5 @@
-//! Copies texts and pictures to the clipboard, downloads files, and reads saved runs.
+//! Wrappers around the browser's clipboard and file APIs. The share dialog, the timeline and the editor
+//! use them to copy text and images, download files, and read files that the user selects or drops.
 
 use std::time::Duration;
 
@@ -21,12 +22,12 @@ pub fn save(name: &str, blob: &Blob) -> Result<(), JsValue> {
     link.set_href(&address);
     link.set_download(name);
     link.click();
-    // Safari begins to read a little later.
+    // Revoke the URL after a delay, because Safari does not start reading it immediately.
     set_timeout(move || drop(Url::revoke_object_url(&address)), Duration::from_secs(10));
     Ok(())
 }
 
-/// The same content with a name.
+/// Wraps a blob in a `File` with this name.
 pub fn named(name: &str, blob: &Blob) -> Result<File, JsValue> {
     let options = FilePropertyBag::new();
     options.set_type(&blob.type_());
@@ -40,13 +41,13 @@ pub fn text_blob(text: &str, kind: &str) -> Result<Blob, JsValue> {
     Blob::new_with_str_sequence_and_options(&Array::of1(&text.into()), &options)
 }
 
-/// Browsers may forbid this in a frame.
+/// Copies text to the clipboard. Browsers may forbid this in an iframe.
 pub async fn copy_text(text: String) -> Result<(), JsValue> {
     JsFuture::from(clipboard()?.write_text(&text)).await.map(drop)
 }
 
-/// Safari allows this only during a click. So call it there: it begins at once, and the picture may
-/// be finished later. Not every browser supports it.
+/// Copies a PNG image to the clipboard. Call this directly from a click handler, as Safari requires; the
+/// image itself may finish rendering later. Not every browser supports it.
 pub fn copy_picture(png: impl Future<Output = Result<Blob, JsValue>> + 'static) -> Result<Promise, JsValue> {
     let content = Object::new();
     let png = future_to_promise(async { png.await.map(JsValue::from) });
@@ -55,7 +56,7 @@ pub fn copy_picture(png: impl Future<Output = Result<Blob, JsValue>> + 'static) 
     Ok(clipboard()?.write(&Array::of1(&item)))
 }
 
-/// Pages without HTTPS have none.
+/// Fails on pages served without HTTPS, which have no clipboard API.
 fn clipboard() -> Result<Clipboard, JsValue> {
     let clipboard = window().navigator().clipboard();
     if clipboard.is_undefined() { Err("there is no clipboard".into()) } else { Ok(clipboard) }
@@ -74,7 +75,7 @@ async fn read(file: &File) -> Option<String> {
     JsFuture::from(file.text()).await.ok()?.as_string()
 }
 
-/// Opens a file that is dropped anywhere on the page.
+/// Calls `open` with the contents of any file that is dropped onto the page.
 pub fn open_what_is_dropped(open: impl Fn(Option<String>) + Clone + 'static) {
     let has_files = |event: &DragEvent| {
         event.data_transfer().is_some_and(|data| data.types().includes(&"Files".into(), 0))

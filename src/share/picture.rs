@@ -1,5 +1,6 @@
-//! Exports the picture on screen without its dependence on the page's style sheets: as SVG, or as
-//! PNG at twice the resolution.
+//! Exports an on-screen picture as a standalone SVG, or as a PNG at twice the resolution. The live SVG
+//! depends on the page's style sheets, so the export inlines the computed styles as attributes. The
+//! share dialog, the timeline and the shareable cards use this.
 
 use leptos::prelude::*;
 use wasm_bindgen::prelude::*;
@@ -28,14 +29,14 @@ const INHERITED: [&str; 12] = [
 /// Properties that are not inherited, each with the default that need not be written.
 const OWN: [(&str, &str); 3] = [("opacity", "1"), ("transform", "none"), ("display", "inline")];
 
-/// Elements that only react to the pointer.
+/// Elements that exist only for pointer interaction, and are omitted from exports.
 const LEFT_OUT: &str = ".reach, .target, .canvas, .drawn-wall";
 
 /// Pixels of the PNG per unit of the picture.
 const FINE: f64 = 2.0;
 
-/// The poster: the picture with its caption, the link and a QR code. `selector` finds the picture. `None` if
-/// it is not in sight.
+/// Builds an SVG poster from the first displayed picture that matches `selector`, with a caption, the
+/// link and a QR code. Returns it with its size, or `None` if no such picture is displayed.
 pub fn poster(selector: &str, caption: Vec<String>, link: Option<&str>) -> Option<(String, (f64, f64))> {
     let all = document().query_selector_all(selector).ok()?;
     let live = (0..all.length())
@@ -60,7 +61,7 @@ pub fn poster(selector: &str, caption: Vec<String>, link: Option<&str>) -> Optio
     Some((poster.svg(), poster.extent()))
 }
 
-/// Another picture of the page, and its size.
+/// Exports an SVG element without a caption, and returns it with its size.
 pub fn alone(svg: &Element) -> Option<(String, (f64, f64))> {
     Some((standalone(svg)?, view_box(svg)?))
 }
@@ -71,13 +72,14 @@ fn view_box(svg: &Element) -> Option<(f64, f64)> {
     Some((numbers.next()?, numbers.next()?))
 }
 
-/// The picture as text, with all styles written into it. Only elements in the page have computed
-/// styles, so a copy is inserted, read, and removed again before the browser paints.
+/// Serializes a picture with its styles inlined. Only elements in the document have computed styles, so
+/// a copy is inserted, read, and removed again before the browser paints.
 fn standalone(live: &Element) -> Option<String> {
     let copy: Element = live.clone_node_with_deep(true).ok()?.unchecked_into();
     take_heads_along(live, &copy);
     each(&copy, LEFT_OUT, |element| element.remove());
-    // Pictures of the static page are hidden without its styles.
+    // Pictures in the static page have a `display` attribute that hides them unless a style sheet
+    // overrides it.
     copy.remove_attribute("display").ok()?;
     live.parent_element()?.append_child(&copy).ok()?;
     write_looks(&copy, &[]);
@@ -87,14 +89,15 @@ fn standalone(live: &Element) -> Option<String> {
     XmlSerializer::new().ok()?.serialize_to_string(&copy).ok()
 }
 
-/// The names of the timeline's lanes stand in a picture of their own, which does not scroll.
+/// Adds the timeline's lane labels to the copy. On screen they are in a separate SVG, so that they do
+/// not scroll.
 fn take_heads_along(live: &Element, copy: &Element) {
     let heads = live.parent_element().and_then(|run| run.query_selector(".heads > g").ok().flatten());
     let Some(heads) = heads.and_then(|heads| heads.clone_node_with_deep(true).ok()) else { return };
     let heads: Element = heads.unchecked_into();
     let corner = live.get_attribute("viewBox").unwrap_or_default();
     let corner = corner.split(' ').take(2).collect::<Vec<_>>().join(" ");
-    // Neither can fail: both elements have just been made.
+    // Neither call can fail, because both elements were just created.
     let _ = heads.set_attribute("transform", &format!("translate({corner})"));
     let _ = copy.append_child(&heads);
 }
@@ -129,7 +132,8 @@ fn write_looks(element: &Element, handed_down: &[String]) {
     }
 }
 
-/// `color-mix()` computes to `color(srgb 0.8 0.89 0.94)`, which drawing programs take for black.
+/// Converts a color to `rgb()` notation. `color-mix()` computes to `color(srgb 0.8 0.89 0.94)`, which
+/// drawing programs render as black.
 fn plain(value: String) -> String {
     let Some(channels) = value.strip_prefix("color(srgb ") else { return value };
     let channels = channels.split(' ').take(3).map(|share| 255.0 * js_sys::parse_float(share));
@@ -137,7 +141,7 @@ fn plain(value: String) -> String {
     format!("rgb({})", channels.join(", "))
 }
 
-/// Classes, names and tab stops mean nothing outside the page.
+/// Removes classes, IDs, ARIA attributes and the like, which have no meaning outside the page.
 fn forget_all_but_the_look(element: &Element) {
     for name in element.get_attribute_names().iter().filter_map(|name| name.as_string()) {
         let of_the_page = ["class", "role", "tabindex", "id", "focusable", "style"].contains(&name.as_str());
@@ -147,7 +151,7 @@ fn forget_all_but_the_look(element: &Element) {
     }
 }
 
-/// Renders the SVG poster as PNG.
+/// Renders an SVG document as a PNG.
 pub async fn png(svg: &str, (width, height): (f64, f64)) -> Result<Blob, JsValue> {
     let image = HtmlImageElement::new()?;
     image.set_src(&format!("data:image/svg+xml;charset=utf-8,{}", js_sys::encode_uri_component(svg)));

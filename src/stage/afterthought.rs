@@ -1,4 +1,5 @@
-//! At the end of a lesson, a server thinks: "Now write it."
+//! The "Now write it" link, shown as a server's thought bubble at the end of a lesson. It opens the
+//! editor at the function that the lesson is about. Embedded pages omit it.
 
 use leptos::prelude::*;
 
@@ -10,7 +11,7 @@ use scene::tasks::Task;
 use scene::thinker::afterthought;
 use scene::{Layout, Point};
 
-/// Where it stands, and the dots that lead from there to the server.
+/// The position of the link, and the dots that connect it to the server.
 pub type Thought = Memo<Option<(Point, Vec<Shape>)>>;
 
 pub fn thought(store: Store, layout: Memo<Layout>) -> Thought {
@@ -26,7 +27,7 @@ pub fn thought(store: Store, layout: Memo<Layout>) -> Thought {
     })
 }
 
-/// It leads to the page on which visitors write the rule of this lesson.
+/// Links to the editor task for this lesson's rule.
 #[component]
 pub fn Afterthought(store: Store, thought: Thought, layout: Memo<Layout>) -> impl IntoView {
     let task = move || Task::about(store.lesson.get()?);

@@ -1,4 +1,5 @@
-//! Warnings above the picture: wrong rules, and a broken promise.
+//! Warning banners above the picture. One lists the wrong rules that are in effect, and the other names
+//! the first broken promise.
 
 use leptos::prelude::*;
 

@@ -1,5 +1,6 @@
-//! What the visitor has touched in the picture: a message that stands still for as long, or a link. A small
-//! bubble at the finger says what it is and what can be done.
+//! Selecting a message or a network link by tapping the picture. The tap pauses the run and opens a
+//! small popup that describes the selection and offers actions on it. Closing the popup resumes
+//! playback.
 
 use std::time::Duration;
 
@@ -20,22 +21,23 @@ use scene::inspect::{self, Chosen};
 use scene::menu::Item;
 use scene::{Layout, Point};
 
-/// A finger is broad, and messages are fast.
+/// How far from a message a tap may land, in pixels. It is generous because fingers are imprecise and
+/// messages move fast.
 const REACH_PX: f64 = 32.0;
 
-/// Then the message flies on by itself.
+/// If the run was playing, the popup closes and playback resumes after this long.
 const PATIENCE: Duration = Duration::from_secs(3);
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Caught {
     what: Chosen,
-    /// The finger, relative to the width and height of the picture.
+    /// The position of the tap, as fractions of the picture's width and height.
     at: Point,
-    /// The run went on until then.
+    /// Whether the run was playing before the tap.
     has_played: bool,
 }
 
-/// The message that is closest to the finger, or else the link below it. An empty spot does nothing.
+/// Finds the message closest to a tap, or else the link under it. Returns `None` if there is neither.
 pub fn touched(store: Store, event: &MouseEvent, layout: &Layout, pool: &Pool) -> Option<Caught> {
     let target = event.target()?.dyn_into::<Element>().ok()?;
     let on_somebody = target.closest(".server, .machine, .client, .hand").ok()?;
@@ -51,7 +53,7 @@ pub fn touched(store: Store, event: &MouseEvent, layout: &Layout, pool: &Pool) -
     Some(Caught { what, at, has_played: store.playing.get_untracked() })
 }
 
-/// Elsewhere, the panel with all details would only distract.
+/// Whether to offer links and the inspector. They would distract outside the sandbox and recordings.
 fn has_details(store: Store) -> bool {
     is_sandbox() || !store.can().act
 }
@@ -77,7 +79,8 @@ fn Opened(store: Store, caught: RwSignal<Option<Caught>>, it: Caught) -> impl In
             }
         }
     };
-    // A press on Play lets it go, too.
+    // A press on the playback controls closes the popup without resuming, and leaves that to the
+    // control.
     close_from_outside(move |pressed| {
         match pressed.and_then(|pressed| pressed.closest(".playback").ok()?) {
             Some(_) => caught.set(None),

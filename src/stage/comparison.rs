@@ -1,5 +1,7 @@
-//! Two worlds: the same run under the right rules on the left, and under the wrong ones on the right. On
-//! a phone they share one place: it shows both customers, and the servers of the one who was touched last.
+//! Shows a run twice, side by side: under the correct rules on the left, and under the wrong rules on
+//! the right. The stage wraps its picture in `Comparison`, which adds the second picture while
+//! `Store::comparison` is set. On a phone the two share one area, which shows both customers but only
+//! the servers of the side that was tapped last.
 
 use leptos::html::Div;
 use leptos::prelude::*;
@@ -15,7 +17,7 @@ pub fn Comparison(
     store: Store,
     place: NodeRef<Div>,
     ratio_of_place: Signal<Option<f64>>,
-    /// The picture of the wrong world. The comparison adds the other one beside it.
+    /// The picture of the main run, which has the wrong rules during a comparison.
     children: Children,
 ) -> impl IntoView {
     let shown = Memo::new(move |_| store.comparison.with(Option::is_some));
@@ -23,7 +25,7 @@ pub fn Comparison(
     view! {
         <div class="pictures" class:two=shown class:shows-right=is_right node_ref=place>
             {move || shown.get().then(|| {
-                // The harm comes first.
+                // Show the failing side first.
                 is_right.set(false);
                 view! { <Right store is_right ratio_of_place/> }
             })}
@@ -35,7 +37,7 @@ pub fn Comparison(
     }
 }
 
-/// The world under the right rules.
+/// The picture of the run under the correct rules.
 #[component]
 fn Right(store: Store, is_right: RwSignal<bool>, ratio_of_place: Signal<Option<f64>>) -> impl IntoView {
     let right = store.compared();
@@ -61,7 +63,7 @@ fn Right(store: Store, is_right: RwSignal<bool>, ratio_of_place: Signal<Option<f
     }
 }
 
-/// Names a world by the words in which the two differ.
+/// Labels one side with its version of the words that differ.
 #[component]
 fn Name(store: Store, is_wrong: bool) -> impl IntoView {
     let changed = seen(store, move |frame| {

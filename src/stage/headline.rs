@@ -1,4 +1,6 @@
-//! The headline: the most important recent event. Screen readers announce it.
+//! The headline, a live description of the run that screen readers also announce. In order of priority,
+//! it shows the result of a bet, the lesson's prompt or result, a solved challenge, or the most
+//! important recent event. The wording comes from `scene`.
 
 use leptos::prelude::*;
 
@@ -13,8 +15,7 @@ use model::words::{Words, plain};
 use scene::caption::args;
 use scene::headline::{News, sentences};
 
-/// On the home page and in lessons, the page's heading tells the story. Elsewhere the story is a
-/// subtitle.
+/// With `is_heading`, the headline is the page's `<h1>`. Otherwise it is a subtitle below the picture.
 #[component]
 pub fn Headline(store: Store, #[prop(optional)] is_heading: bool) -> impl IntoView {
     let opened = store.settings.with_value(|settings| settings.at);
@@ -24,16 +25,17 @@ pub fn Headline(store: Store, #[prop(optional)] is_heading: bool) -> impl IntoVi
         let game = frame.game.as_ref()?;
         let card = || store.words.with_value(|words| scene::card::card(frame, words));
         match (store.step.get(), &game.ending) {
-            // While the answer plays by itself, nobody has anything to do. So the question stays.
+            // While the answer plays, the user has no moves to make, so keep showing the question.
             (Some(Step::Answer), _) if !slide::is_over(frame) => Some([slide::question(), String::new()]),
             (Some(Step::Fix), _) if !slide::is_over(frame) => {
                 Some([store.text("slide.fix-plays"), String::new()])
             }
-            // An ending with moves left says what to try next.
+            // An ending with moves left suggests what to try next. Omit that suggestion in the answer.
             (Some(Step::Answer), _) if !game.moves.is_empty() => {
                 card().map(|[says, _]| [says, String::new()])
             }
-            // A lecturer may want to ask aloud. Then the screen names only the lesson.
+            // With predictions turned off, show only the lesson's title, so that a lecturer can ask the
+            // question aloud.
             (_, None) if !predict => Some([store.text(&format!("{}.link", game.lesson)), String::new()]),
             _ => card(),
         }
@@ -78,7 +80,7 @@ pub fn Headline(store: Store, #[prop(optional)] is_heading: bool) -> impl IntoVi
         [of_bet.unwrap_or(sentence), below.unwrap_or(explained)]
     });
     let sentence = Memo::new(move |_| texts.with(|[sentence, _]| sentence.clone()));
-    // At home the rule stands there.
+    // On the home page, the editable rule takes the place of the explanation.
     let has_room = move || !is_heading || store.lesson.get().is_some();
     let explained = Memo::new(move |_| texts.with(|[_, explained]| explained.clone()));
     let explained = Signal::derive(move || if has_room() { explained.get() } else { String::new() });
@@ -99,8 +101,8 @@ pub fn Headline(store: Store, #[prop(optional)] is_heading: bool) -> impl IntoVi
     }
 }
 
-/// Each sentence in an element of its own, so that a short one stays whole. A new sentence gets a new
-/// element, because a browser that translates the page changes what is in the old one.
+/// Wraps each sentence in its own element, so that a short sentence is not split across lines. A changed
+/// sentence gets a new element, because browser translation rewrites the contents of the old one.
 #[component]
 fn Sentences(#[prop(into)] text: Signal<String>) -> impl IntoView {
     let each = move || {
@@ -109,8 +111,8 @@ fn Sentences(#[prop(into)] text: Signal<String>) -> impl IntoView {
     view! { <For each key=Clone::clone children=|(_, says)| view! { <span>{says}</span>" " }/> }
 }
 
-/// With its ending, a lesson names its pattern. Before that, it says that its rule has been switched. An incident
-/// does neither.
+/// The note below the headline. At the ending it names the lesson's pattern; before that, it says
+/// whether the rule has been switched. Incidents have neither text.
 fn about_the_rule(frame: &Frame, words: &Words) -> Option<String> {
     let game = frame.game.as_ref()?;
     let own = |part: &str| {
@@ -119,7 +121,7 @@ fn about_the_rule(frame: &Frame, words: &Words) -> Option<String> {
         (text != key).then(|| text.to_string())
     };
     if game.ending.is_some() {
-        // While there is something to do, this is not the last ending.
+        // If moves remain, this is not the final ending.
         return own("named").filter(|_| game.moves.is_empty());
     }
     let rule = game.switch.filter(|rule| frame.rules.has(*rule))?;
@@ -129,8 +131,8 @@ fn about_the_rule(frame: &Frame, words: &Words) -> Option<String> {
     Some(words.fill("game.rule-on", &args([("rule", plain(own("rule")?))])))
 }
 
-/// The task of a lesson's challenge. The boss level and the incidents have none, but old links lead to
-/// free play there, too.
+/// The task of a lesson's challenge. The final lesson and the incidents have none, but old links can
+/// still open them in free play.
 fn task(lesson: LessonId, words: &Words) -> Option<String> {
     let key = format!("{lesson}.game.task");
     let task = words.text(&key);

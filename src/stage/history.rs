@@ -1,4 +1,6 @@
-//! The timeline, the second view of a run: who did what when, and who could know of it.
+//! The timeline view, an alternative to the ring of servers. It draws a lane per server with the
+//! messages between them, and shows the causes and effects of a selected event. `scene::history`
+//! computes the shapes; this module handles scrolling, selection and export.
 
 use std::ops::Range;
 
@@ -20,7 +22,7 @@ use scene::export;
 use scene::history::{HEADS, Picture};
 use scene::shape::Shape;
 
-/// The timeline is drawn in parts of this length, and only those that are in sight.
+/// The timeline is rendered in chunks of this length, and only the chunks near the viewport are drawn.
 const PART: f64 = 600.0;
 
 /// The lists of causes and effects name at most this many events, the closest ones.
@@ -57,11 +59,11 @@ pub fn Views(store: Store) -> impl IntoView {
 #[component]
 pub fn Timeline(
     store: Store,
-    /// Time runs downwards.
+    /// Whether time runs downwards rather than to the right.
     is_upright: Signal<bool>,
 ) -> impl IntoView {
     let chosen = RwSignal::new(None);
-    // A new run has other events.
+    // Clear the selection when the history gets shorter, which means that the run was replaced.
     Effect::new(move |before: Option<usize>| {
         let count = store.history.with(|history| history.as_ref().map_or(0, |history| history.steps.len()));
         if before.is_some_and(|before| count < before) {
@@ -81,7 +83,7 @@ pub fn Timeline(
         Memo::new(move |_| with(Picture::breadth)),
     );
     let frame = NodeRef::<html::Div>::new();
-    // The part of the time axis that is in sight.
+    // The visible range of the time axis.
     let sight = RwSignal::new(0.0..1_200.0);
     let look = move || {
         if let Some(frame) = frame.get_untracked() {
@@ -102,8 +104,8 @@ pub fn Timeline(
     let resized = window_event_listener(leptos::ev::resize, move |_| look());
     on_cleanup(move || resized.remove());
     let now = seen(store, |frame| frame.at);
-    // Opens at the disaster if there is one. Then it follows the run, and a step that was chosen with
-    // the keyboard.
+    // Scrolls a position into view: initially the violation if there is one, and later the current time
+    // or the event selected with the keyboard.
     let show = move |along: f64| {
         let Range { start, end } = sight.get_untracked();
         if !(start + HEADS + 20.0..end - 40.0).contains(&along) {
@@ -119,7 +121,7 @@ pub fn Timeline(
                 Some(picture.ruler.at(disaster.or(now)?))
             });
             request_animation_frame(move || {
-                // The visitor may have left the timeline since.
+                // The timeline may have been unmounted before this callback runs.
                 if frame.try_get_untracked().flatten().is_some() {
                     look();
                     along.into_iter().for_each(show);
@@ -127,12 +129,12 @@ pub fn Timeline(
             });
         }
     });
-    // The parts that are drawn, and the stretch of the time axis that they cover. Between them,
-    // scrolling only moves the picture.
+    // The chunks to draw, and the range of the time axis that they cover. Scrolling within that range
+    // redraws nothing.
     let covered = Memo::new(move |_| {
         let (length, Range { start, end }) = (length.get(), sight.get());
         let last = (end.min(length) / PART) as usize;
-        // Messages reach into the next part.
+        // Include the previous chunk, because its messages can extend into this one.
         let parts = ((start / PART) as usize).saturating_sub(1)..last + 1;
         let stretch = PART * parts.start as f64..(PART * parts.end as f64).min(length);
         (parts, stretch)
@@ -237,7 +239,7 @@ pub fn Timeline(
     }
 }
 
-/// A part of the picture as shapes, drawn again whenever the picture changes.
+/// Derives a layer of shapes that is recomputed whenever the picture changes.
 fn drawn(
     picture: Memo<Option<Picture>>,
     draw: impl Fn(&Picture) -> Vec<Shape> + Send + Sync + 'static,
@@ -245,10 +247,10 @@ fn drawn(
     Signal::derive(move || picture.with(|picture| picture.as_ref().map(&draw).unwrap_or_default()))
 }
 
-/// The file of the diagram for Mermaid.
+/// The file name of the Mermaid export.
 const MERMAID: &str = "run.mmd";
 
-/// Saves the timeline for papers, slides and other tools.
+/// Buttons that export the timeline as an image, or for Mermaid or ShiViz.
 #[component]
 fn TakeAlong(store: Store) -> impl IntoView {
     let save = move |name: &'static str, write: fn(&History, &Words) -> String| {
@@ -261,11 +263,11 @@ fn TakeAlong(store: Store) -> impl IntoView {
         }
         let saved = text.and_then(|text| files::text_blob(&text, "text/plain").ok());
         if let Some(blob) = saved {
-            // Without permission to save, nothing happens.
+            // Ignore the error if the browser forbids downloads.
             let _ = files::save(name, &blob);
         }
     };
-    // A recording has no link, so there is nothing else to share.
+    // A recording has no share dialog, so download the image directly.
     let take_picture = move |_| match store.can().share {
         false => {
             let poster =
@@ -285,7 +287,7 @@ fn TakeAlong(store: Store) -> impl IntoView {
     }
 }
 
-/// The chosen step, with everything that it depends on and everything that depends on it.
+/// Describes the selected event, and lists its causes and effects.
 #[component]
 fn Told(store: Store, picture: Memo<Option<Picture>>, chosen: RwSignal<Option<usize>>) -> impl IntoView {
     let says = move |line: &Line| {

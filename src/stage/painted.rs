@@ -1,4 +1,5 @@
-//! Draws shapes as live elements. An update writes only the differences.
+//! Renders the `Shape` trees from the `scene` crate as SVG elements. Each update is compared with the
+//! previous shapes, and only the differences are written to the DOM.
 
 use leptos::prelude::*;
 use leptos::web_sys::{Element, Node};
@@ -41,7 +42,7 @@ pub fn Drawn(
     }
 }
 
-/// Creates an SVG element; `None` if the document refuses.
+/// Creates an SVG element, or returns `None` if that fails.
 pub fn element(tag: &str) -> Option<Element> {
     document().create_element_ns(Some(SVG), tag).ok()
 }

@@ -1,12 +1,12 @@
-//! The place that the page leaves for the picture.
+//! Measures the aspect ratio of the area available to the picture. The stage uses it to choose a layout
+//! that fits.
 
 use leptos::html::Div;
 use leptos::prelude::*;
 use wasm_bindgen::prelude::*;
 use web_sys::ResizeObserver;
 
-/// The width of this element relative to its height, now and after every change. `None` while it is
-/// hidden.
+/// Tracks an element's width divided by its height. The value is `None` while the element is hidden.
 pub fn ratio(place: NodeRef<Div>) -> Signal<Option<f64>> {
     let ratio = RwSignal::new(None);
     Effect::new(move |_| {

@@ -1,4 +1,5 @@
-//! Play, the time slider, and the buttons beside them.
+//! The playback bar: play and pause, the time slider with its event marks, the clock, and the buttons
+//! for sharing and the overflow menu. Simulated runs, recordings and the editor all use it.
 
 use leptos::prelude::*;
 use leptos::web_sys::KeyboardEvent;
@@ -27,10 +28,10 @@ pub fn Playback(store: Store) -> impl IntoView {
         <div class="playback" role="group" aria-label=store.text("controls.playback")>
             <PlayPause store/>
             <Slider store/>
-            // At home the clock is in the menu.
+            // On the home page, the clock is in the overflow menu.
             {(!is_home()).then(|| view! {
                 <Clock store/>
-                // Always there, so that the slider keeps its width.
+                // Always rendered, so that the slider keeps its width.
                 <span class="chip" class:off=move || !is_shown()>{store.text("time.slow")}</span>
             })}
             {store.can().share.then(|| view! { <ShareButton store/> })}
@@ -48,7 +49,7 @@ pub fn Press(
     key: Signal<&'static str>,
     #[prop(into)] sign: Signal<&'static str>,
     click: fn(Store) -> Click,
-    /// Without it, the button always does something.
+    /// Decides whether the button is enabled. If omitted, it always is.
     #[prop(optional)]
     possible: Option<fn(&Frame) -> bool>,
 ) -> impl IntoView {
@@ -79,7 +80,7 @@ fn PlayPause(store: Store) -> impl IntoView {
 #[component]
 fn Slider(store: Store) -> impl IntoView {
     let input = NodeRef::<leptos::html::Input>::new();
-    // A run that nobody can change is complete, and much may happen in a tenth of a second.
+    // A recording has a fixed length, and needs millisecond steps because much can happen within 100 ms.
     let is_complete = !store.can().act;
     let grain_ms = if is_complete { 1 } else { 100 };
     let grain = move |time: Time| time.ms().max(0) / grain_ms * grain_ms;
@@ -92,7 +93,7 @@ fn Slider(store: Store) -> impl IntoView {
     });
     Effect::new(move |_| {
         let (Some(input), Some(now)) = (input.get(), now.get()) else { return };
-        // Set the length first: the browser cuts off a value beyond it.
+        // Set the maximum first, because the browser clamps the value to it.
         input.set_max(&length.get().ms().to_string());
         input.set_value(&now.to_string());
     });
@@ -113,7 +114,7 @@ fn Slider(store: Store) -> impl IntoView {
             store.click(Click::Seek(Time::from_ms(ms)));
         }
     };
-    // The slider is longer than the run, so its own end is a moment that nobody has seen yet.
+    // The slider extends beyond the simulated part of the run, so make End go to the end of that part.
     let to_the_end = move |event: KeyboardEvent| {
         if event.key() == "End" {
             event.prevent_default();
@@ -142,7 +143,8 @@ fn Slider(store: Store) -> impl IntoView {
     }
 }
 
-/// Exact to the millisecond while paused: the lessons discuss events within a tenth of a second.
+/// Shows the simulated time. While paused it is exact to the millisecond, because lessons discuss events
+/// that are less than 100 ms apart.
 #[component]
 pub fn Clock(store: Store) -> impl IntoView {
     let now = seen(store, |frame| frame.at);

@@ -1,8 +1,8 @@
-//! The moving parts of the picture: messages and election timers, in elements that are created once
-//! and reused.
+//! Animates the moving parts of the picture, messages and election timers, using a fixed pool of
+//! reusable SVG elements.
 //!
-//! They are outside the reactive graph. While a message moves, only its `transform` is written, and
-//! the number of elements never changes.
+//! The player redraws them on every animation frame, so they are kept outside the reactive graph. Moving
+//! a message writes only its `transform`, and the number of elements never changes.
 
 use leptos::web_sys::{Element, Node};
 
@@ -15,20 +15,21 @@ use scene::motion::{place_still, timer_left};
 use scene::shape::{Shape, translate};
 use scene::{PacketShape, Placed, Point, Scene, ServerShape, caption, message, paint, place};
 
-/// People press where they saw a message, which has moved on since.
+/// Hit testing also checks where a message was this many microseconds ago, to allow for the user's
+/// reaction time.
 const BEFORE_US: i64 = 50_000;
 
 pub struct Pool {
     packets: Vec<PacketSlot>,
     timers: Vec<TimerSlot>,
-    /// The moment that is drawn.
+    /// The simulated time that is currently drawn.
     now: Time,
     /// With reduced motion, messages stay halfway and timers advance in a few steps.
     still: bool,
 }
 
 impl Pool {
-    /// Creates all elements in their layers; `None` if the document refuses.
+    /// Creates all elements in their layers. Returns `None` if a DOM call fails.
     pub fn new([timers, packets, list]: &[Element; 3], still: bool) -> Option<Pool> {
         let packets = (0..PACKETS_MAX).map(|_| PacketSlot::new(packets, list)).collect::<Option<_>>()?;
         let timers = (0..SERVERS_MAX).map(|_| TimerSlot::new(timers)).collect::<Option<_>>()?;
@@ -54,7 +55,7 @@ impl Pool {
         }
     }
 
-    /// The message closest to this point, if it is within reach now or was a moment ago.
+    /// The ID of the message closest to this point, if it is within `reach` now or was `BEFORE_US` ago.
     pub fn nearest(&self, at: Point, reach: f64) -> Option<u64> {
         let shown = self.packets.iter().filter_map(|slot| slot.shown.as_ref());
         let away = |shape: &PacketShape| {
@@ -70,7 +71,7 @@ impl Pool {
         if self.still { place_still(shape) } else { place(shape, now) }
     }
 
-    /// Moves everything to its position at this moment.
+    /// Moves all messages and timers to their positions at this time.
     pub fn place(&mut self, now: Time) {
         self.now = now;
         self.packets.iter_mut().for_each(|slot| slot.place(now, self.still));

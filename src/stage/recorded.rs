@@ -1,5 +1,6 @@
-//! A recording of somebody's own servers: what broke, the ring, the timeline, and the verdicts. Nobody can
-//! change what has happened, so there are no buttons for that.
+//! The stage for a recording of the user's own servers. It shows the main finding, the ring, the
+//! timeline and the verdict on each promise. A recording is read-only, so there are playback controls
+//! but no command buttons.
 
 use leptos::prelude::*;
 
@@ -33,7 +34,8 @@ pub fn Recorded(store: Store) -> impl IntoView {
             </div>
             <Verdicts store/>
             <ul class="unseen" aria-label=store.text("stage.messages") node_ref=list></ul>
-            // Its first look at the history decides where it opens.
+            // Mount the timeline only once the history has arrived, because it picks its scroll position
+            // on mount.
             <div class="history">
                 <Show when=move || has_history.get()><Timeline store is_upright/></Show>
             </div>
@@ -42,13 +44,13 @@ pub fn Recorded(store: Store) -> impl IntoView {
     }
 }
 
-/// What seldom changes while a recording plays.
+/// The recording's metadata, memoized because it rarely changes during playback.
 fn facts(store: Store) -> Memo<Option<Facts>> {
     let facts = seen(store, |frame| frame.recorded.clone());
     Memo::new(move |_| facts.get().flatten())
 }
 
-/// What is most worth knowing about the run that is shown.
+/// The localized headline of the current run, which states its main finding.
 pub fn headline(store: Store) -> String {
     let headline =
         store.frame.with_untracked(|frame| Some(frame.as_ref()?.recorded.as_ref()?.headline.clone()));
@@ -59,7 +61,7 @@ fn say(store: Store, told: &Told) -> String {
     store.fill(&told.text, &told.args)
 }
 
-/// The heading says what is wrong, and the line below it why.
+/// The main finding: what went wrong, why, and which lines of the files show it.
 #[component]
 fn Found(store: Store) -> impl IntoView {
     let facts = facts(store);
@@ -91,13 +93,13 @@ fn Found(store: Store) -> impl IntoView {
             <p>{page}</p>
             <Turns store/>
             <ul class="quiet">{remarks}</ul>
-            // The files are gone with this page, and so is everything about them.
+            // Reloading the page discards the files and everything derived from them.
             <p><a href="">{store.text("recording.another")}</a></p>
         </div>
     }
 }
 
-/// Every change of the leader. A press goes to its moment.
+/// Lists the leader changes. Pressing one seeks to it.
 #[component]
 fn Turns(store: Store) -> impl IntoView {
     let facts = facts(store);
@@ -107,7 +109,7 @@ fn Turns(store: Store) -> impl IntoView {
         view! { <li><button type="button" on:click=seek>{say(store, &turn.told)}</button></li> }
     };
     move || {
-        // The heading says the only one.
+        // If there is only one, the heading already describes it.
         let turns = turns.get().filter(|turns| turns.len() > 1)?;
         Some(view! {
             <ol class="turns" aria-label=store.text("recording.turns")>{turns.into_iter().map(turn).collect_view()}</ol>
@@ -115,7 +117,8 @@ fn Turns(store: Store) -> impl IntoView {
     }
 }
 
-/// Files of tests hold many runs. Says which of them broke, and shows another one.
+/// A dropdown for files that contain several runs, as test output often does. Each option shows that
+/// run's verdict.
 #[component]
 fn Runs(store: Store) -> impl IntoView {
     let facts = facts(store);
@@ -141,14 +144,14 @@ fn Runs(store: Store) -> impl IntoView {
     }
 }
 
-/// "Lines 21, 29 and 34 of raft.ndjson".
+/// Cites the evidence for a finding, such as "Lines 21, 29 and 34 of raft.ndjson".
 fn place(store: Store, finding: &Finding) -> String {
     let lines = finding.proof.iter().map(|proof| proof.number.to_string()).collect::<Vec<_>>().join(", ");
     let file = finding.proof.last().map(|proof| proof.file.clone()).unwrap_or_default();
     store.fill("recording.where", &args([("lines", plain(lines)), ("file", plain(file))]))
 }
 
-/// A press on a broken promise goes to its moment.
+/// Lists the verdict on each promise. Pressing a broken one seeks to the violation.
 #[component]
 fn Verdicts(store: Store) -> impl IntoView {
     let promises = seen(store, |frame| frame.promises.clone());

@@ -17,7 +17,7 @@ use model::words::Words;
 use scene::target::{Target, neighbour};
 use scene::{Scene, shape};
 
-/// The element stays while its appearance changes, so that it keeps the focus.
+/// The element is kept while its appearance changes, so that it does not lose the focus.
 #[component]
 pub fn Server(
     store: Store,
@@ -55,7 +55,7 @@ pub fn Server(
     };
     let press = move |by_finger: bool| match (untrack(game), menu) {
         (Some(answer), _) => answer.into_iter().for_each(|(_, name)| store.click(Click::Choose(name))),
-        // At home a finger does the first thing in the menu.
+        // On the home page, a touch skips the menu and crashes or restarts the server directly.
         (None, Some(_)) if by_finger && is_home() => store.click(Click::Do(match untrack(is_down) {
             true => Command::Restart { server: id },
             false => Command::Crash { server: id },

@@ -1,4 +1,6 @@
-//! The visitor draws a wall across the stage by mouse or touch. No message can cross it.
+//! Lets the user partition the network by dragging a line across the picture with a mouse or finger.
+//! This module tracks the drag and draws the line. On release, `scene::menu::wall` turns it into a
+//! command.
 
 use leptos::prelude::*;
 use leptos::web_sys::{Element, MouseEvent, PointerEvent};
@@ -7,13 +9,13 @@ use wasm_bindgen::JsCast;
 use crate::state::{Click, Store};
 use scene::{Layout, Point, menu};
 
-/// A line shorter than this, in units of the picture, is an accidental drag.
+/// A line shorter than this, in picture units, is treated as an accidental drag.
 const SHORTEST: f64 = 40.0;
 
-/// The ends of the line, relative to the width and height of the picture.
+/// The ends of the line, as fractions of the picture's width and height.
 pub type Drawn = Option<(Point, Point)>;
 
-/// The position of the pointer, relative to the width and height of the picture.
+/// The pointer's position, as fractions of the width and height of the element that handles the event.
 pub fn place(event: &MouseEvent) -> Option<Point> {
     let picture = event.current_target()?.dyn_into::<Element>().ok()?;
     let area = picture.get_bounding_client_rect();
@@ -24,12 +26,12 @@ pub fn place(event: &MouseEvent) -> Option<Point> {
     ))
 }
 
-/// A pointer that is pressed draws. The mouse also reports when it only passes.
+/// Whether the primary button is down. A mouse also sends move events while it only hovers.
 pub fn draws(event: &PointerEvent) -> bool {
     event.buttons() & 1 == 1
 }
 
-/// A drag that begins on a server, customer or message draws no line.
+/// Starts a line, unless the drag begins on a server, customer, message or lesson input.
 pub fn begin(drawn: RwSignal<Drawn>, event: &PointerEvent) {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let on_something = target.is_some_and(|element| {
@@ -46,7 +48,8 @@ pub fn go_on(drawn: RwSignal<Drawn>, event: &PointerEvent) {
     drawn.set(place(event).filter(|_| draws(event)).map(|at| (from, at)));
 }
 
-/// Builds the wall if the line is long enough and separates anybody. Returns whether there was such a line.
+/// Ends the drag, and partitions the network if the line is long enough and separates any nodes. Returns
+/// whether the line was long enough.
 pub fn end(store: Store, layout: Memo<Layout>, drawn: RwSignal<Drawn>, event: &PointerEvent) -> bool {
     let Some((from, _)) = drawn.get_untracked() else { return false };
     drawn.set(None);

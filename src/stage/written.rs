@@ -1,5 +1,6 @@
-//! A run that decides by the visitor's own code: his code on the left, and the shop on the right. On a phone,
-//! the shop comes first.
+//! The layout of the editor page: the user's code on the left, and the cluster that runs it on the
+//! right. On a phone, the cluster comes first. Both are replaced by the crowd of runs during and after a
+//! hunt that finds nothing, and by the completion card once every task has passed.
 
 use leptos::prelude::*;
 
@@ -12,7 +13,7 @@ use crate::share::ShareDialog;
 use crate::write::{Buttons, Crowd, Desk, Heading, Mind, Mine, Outcome, Pieces};
 use scene::thinker::thinker;
 
-/// Whether the code stands below the picture. The style sheets use the same queries.
+/// Whether the code is laid out below the picture. The style sheets use the same media queries.
 fn is_below() -> bool {
     window_is("(max-width: 700px) and (orientation: portrait)")
         || !is_embedded() && window_is("(min-width: 560px) and (max-height: 480px)")

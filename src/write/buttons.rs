@@ -1,4 +1,6 @@
-//! One button does it all: "Break it for me", and then the next task.
+//! The buttons below the editor. The main button depends on the `Outcome`: it starts a hunt ("Break it
+//! for me"), stops it, goes to the next task, or shares the finished code. Hints appear beside it after
+//! a failure.
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
@@ -20,7 +22,7 @@ pub fn Buttons(desk: Desk) -> impl IntoView {
         Outcome::Mine => 3,
         _ => 2,
     });
-    // The pressed button may be gone, and the focus with it.
+    // Changing the buttons may remove the focused one, so move the focus to the stage.
     Effect::new(move |before: Option<()>| {
         kind.track();
         if before.is_some() {
@@ -31,7 +33,7 @@ pub fn Buttons(desk: Desk) -> impl IntoView {
         }
     });
     let is_useless = move || {
-        // As long as this run does harm, a search would find the same.
+        // While the code still fails in this run, a hunt would find nothing new.
         desk.misread.with(Option::is_some)
             || desk.outcome.with(|outcome| matches!(outcome, Outcome::Harmed(..)))
     };
@@ -82,7 +84,7 @@ fn Next(desk: Desk) -> impl IntoView {
     }
 }
 
-/// A number of runs is no proof.
+/// Offers to keep hunting in the background, since passing a finite number of runs proves nothing.
 #[component]
 fn KeepTrying(desk: Desk) -> impl IntoView {
     let store = desk.store;
@@ -103,7 +105,8 @@ fn KeepTrying(desk: Desk) -> impl IntoView {
     }
 }
 
-/// A question that leads on. Whoever has failed a few times may see the answer.
+/// Offers a hint once the code has failed, and the answer after several failures. Homework never offers
+/// the answer.
 #[component]
 fn Hint(desk: Desk) -> impl IntoView {
     let store = desk.store;

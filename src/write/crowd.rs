@@ -1,4 +1,6 @@
-//! Everybody is one run. They stand in rows up to the horizon, the latest in front.
+//! Visualizes the editor's hunt by drawing one customer per simulated run. They stand in rows up to the
+//! horizon, with the latest in front. There can be thousands, so they are drawn on a canvas from two
+//! sprites.
 
 use leptos::html::{Canvas, Div};
 use leptos::prelude::*;
@@ -19,7 +21,7 @@ use scene::customer::{Mood, face};
 use scene::goods::goods;
 use scene::shape::Shape;
 
-/// A customer with what he has bought, 150 wide and 116 high.
+/// The shapes of a customer, with or without a sword, in a box of `SIZE`.
 fn person(mood: Mood, has_sword: bool) -> Vec<Shape> {
     let sword = has_sword.then(|| goods(Item::LegendarySword, Point::new(122.0, 66.0), 48.0));
     sword.into_iter().chain([face(ClientId::of_customer(1), mood, 1.0)]).collect()
@@ -37,7 +39,7 @@ pub fn Crowd(desk: Desk) -> impl IntoView {
         Search::Idle => Hunted::default(),
     });
     let held = move || desk.outcome.with(|outcome| matches!(outcome, Outcome::Held(_)));
-    // The crowd may be gone before its pictures are there.
+    // The component may be unmounted before the sprites have loaded, hence the `try_` calls.
     let draw = move || {
         let Some(canvas) = canvas.try_get_untracked().flatten() else { return };
         pictures
@@ -55,7 +57,8 @@ pub fn Crowd(desk: Desk) -> impl IntoView {
             draw();
         });
     });
-    // Drawing takes time away from the search, so it waits until the crowd has grown by a tenth.
+    // Drawing competes with the hunt for CPU time, so redraw only when the crowd has grown by a tenth or
+    // the hunt ends.
     Effect::new(move |drawn: Option<u32>| {
         let (fine, has_ended) = hunted.with(|hunted| (hunted.fine, hunted.disaster.is_some()));
         let drawn = drawn.unwrap_or(0);
@@ -70,7 +73,7 @@ pub fn Crowd(desk: Desk) -> impl IntoView {
         let mood = if is_caught() { Mood::Shocked } else { Mood::Happy };
         (is_caught() || held()).then(|| view! { <Drawn size=SIZE shapes=person(mood, !is_caught())/> })
     };
-    // The piece that was exchanged is gold.
+    // Show the code that passed, with the chosen snippet highlighted.
     let code = move || {
         held().then(|| {
             let body = desk.body.get();
@@ -86,7 +89,7 @@ pub fn Crowd(desk: Desk) -> impl IntoView {
                 <Drawn size=SIZE shapes=person(Mood::Happy, true)/>
                 <Drawn size=SIZE shapes=person(Mood::Calm, false)/>
             </div>
-            // For somebody who wants no motion, the headline has the number.
+            // With reduced motion, omit the crowd. The heading still shows the number of runs.
             {(!is_calm).then(|| view! { <canvas node_ref=canvas aria-hidden="true"></canvas> })}
             <div class="first">{first}</div>
             {code}
@@ -94,7 +97,7 @@ pub fn Crowd(desk: Desk) -> impl IntoView {
     }
 }
 
-/// A picture of the page for the canvas.
+/// Converts an SVG element into an image that can be drawn on the canvas.
 async fn drawn(svg: &Element) -> Option<HtmlImageElement> {
     let (text, _) = picture::alone(svg)?;
     let image = HtmlImageElement::new().ok()?;
@@ -112,7 +115,8 @@ fn draw(canvas: &HtmlCanvasElement, pictures: &[HtmlImageElement], hunted: &Hunt
     let Ok(Some(context)) = canvas.get_context("2d") else { return };
     let context: CanvasRenderingContext2d = context.unchecked_into();
     let _ = context.scale(fine, fine);
-    // Those in front come last and cover the others. One of them stands in front of all.
+    // Draw from back to front, so that nearer figures cover the others. The foremost figure is a
+    // separate element above the canvas.
     for (nth, place) in places(width, height, hunted.fine).into_iter().rev() {
         let run = hunted.fine - 1 - nth;
         let picture = if hunted.has_sword(run) { with_sword } else { without };

@@ -1,4 +1,8 @@
-//! The state of the page: the code, the task, and the outcome.
+//! The state and logic of the editor page: the current task, the user's code with its undo history, and
+//! the outcome of testing it. All editor components share one `Desk`.
+//!
+//! Each edit is saved and sent to the simulation. A hunt then either finds a counterexample, against
+//! which further edits are tested, or finds none, which passes the task.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -26,10 +30,11 @@ use model::wire::{Disaster, Harm, Hunted, Misread, Start};
 use scene::promises::worst;
 use scene::tasks::{TASKS, Task, bodies, file};
 
-/// Code counts after a pause of this length. So nobody hears of a mistake while typing a word.
+/// The debounce delay before typed code is compiled, so that errors do not appear in the middle of a
+/// word.
 const TYPING_PAUSE: Duration = Duration::from_millis(600);
 
-/// How long the harmed customer is shown before his run opens.
+/// How long the crowd shows the affected customer before the counterexample opens.
 const CUSTOMER_SHOWN: Duration = Duration::from_millis(1_200);
 
 const PATIENCE: Patience = Patience { runs: 20_000, ms: 6_000.0 };
@@ -38,16 +43,16 @@ pub const FAILURES_BEFORE_ANSWER: u32 = 3;
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Outcome {
-    /// The shop runs on the code, and nobody has tried to break it.
+    /// The cluster is running the code, and no violation has been found.
     Running,
     Searching,
-    /// In the run that is shown, the code does harm.
+    /// The code breaks a promise in the run that is shown.
     Harmed(Harm),
-    /// It did, before the last change.
+    /// The code was edited after a failure, and now passes that counterexample.
     Mended,
-    /// It has survived so many runs.
+    /// A hunt of this many runs found no violation.
     Held(u32),
-    /// So have all functions. The shop runs on them.
+    /// Every task has passed, and the cluster runs all of the user's functions together.
     Mine,
 }
 
@@ -56,47 +61,50 @@ pub struct Desk {
     pub store: Store,
     playhead: StoredValue<Rc<Playhead>, LocalStorage>,
     pub task: RwSignal<&'static Task>,
-    /// The body of the function that is being written.
+    /// The body of the function that is being edited.
     pub body: RwSignal<String>,
-    /// The body by which the servers decide. It is older while somebody types.
+    /// The body that the servers are running. It lags behind `body` while the user types.
     tried: RwSignal<String>,
-    /// The bodies of all functions that were changed.
+    /// The bodies of all functions that the user has edited.
     bodies: StoredValue<BTreeMap<Decision, String>>,
-    /// Those that have survived a search.
+    /// For each function, the last body that passed a hunt.
     held: StoredValue<BTreeMap<Decision, String>>,
-    /// The functions whose answers were looked up.
+    /// The functions whose answers the user has revealed.
     shown: StoredValue<BTreeSet<Decision>>,
-    /// The code is somebody else's, and never replaces the visitor's own.
+    /// The code came from a link or a file. It is never saved, so that it cannot overwrite the user's
+    /// own.
     pub is_guest: RwSignal<bool>,
-    /// The browser cannot keep the code, so the page offers to save it.
+    /// Saving to `localStorage` failed, so the page offers a download instead.
     pub is_unkept: RwSignal<bool>,
     pub misread: RwSignal<Option<Misread>>,
     pub outcome: RwSignal<Outcome>,
-    /// The run in which the code has failed. Every change is tried in it.
+    /// The counterexample for the current task. Every edit is tested against it.
     pub disaster: RwSignal<Option<Disaster>>,
-    /// The body that failed there.
+    /// The body that failed in the counterexample.
     failed: StoredValue<String>,
     pub failures: RwSignal<u32>,
     pub has_hint: RwSignal<bool>,
-    /// The bodies to which "Undo" leads back.
+    /// The undo stack of bodies.
     pub earlier: RwSignal<Vec<String>>,
-    /// Those that were undone.
+    /// The redo stack of bodies.
     undone: StoredValue<Vec<String>>,
-    /// Goes on with code that has held.
+    /// Keeps testing code that has passed.
     pub patient: Patient,
-    /// The text field with the code.
+    /// The text area that holds the code.
     pub area: NodeRef<Textarea>,
-    /// The card at the end.
+    /// The completion card.
     pub card: NodeRef<Div>,
-    /// Runs while somebody types.
+    /// The debounce timer, which is set while the user types.
     typing: StoredValue<Option<TimeoutHandle>>,
-    /// Rises with every change of the code and of the task. An answer to an earlier request comes too late.
+    /// Incremented on every change of the code or the task, so that stale worker responses can be
+    /// ignored.
     revision: StoredValue<u32>,
 }
 
 impl Desk {
     pub fn new(store: Store, playhead: Rc<Playhead>) -> Desk {
-        // If the link could not be read, the page has begun with the visitor's own code.
+        // If the link was unreadable, the page has fallen back to the user's own code, which must not be
+        // treated as imported.
         let rules = playhead.start().rules;
         let own = store.settings.with_value(|settings| first_start(settings, 0).rules);
         let guest = if shared_run().is_some() && rules != own { code_of(&rules) } else { BTreeMap::new() };
@@ -138,7 +146,8 @@ impl Desk {
         }
     }
 
-    /// Goes on with what the machine finds. Effects need a page that is shown.
+    /// Installs the effects and listeners that react to hunts, violations and URL changes. Call this
+    /// after the views are mounted.
     pub fn follow(&self) {
         self.follow_search();
         self.patient.follow(*self);
@@ -158,14 +167,14 @@ impl Desk {
         });
     }
 
-    /// Lets the servers decide by the code. A visitor who has done all tasks comes back to the end, but a slide
-    /// always shows its task.
+    /// Starts running the code. A user who has passed every task sees the completion card, unless the
+    /// URL names a task or the page is embedded.
     pub fn begin(&self) {
         let is_done = !is_embedded() && named_task().is_none() && self.next().is_none();
         if is_done { self.finish() } else { self.try_code() }
     }
 
-    /// Shows the functions in a text that somebody has saved.
+    /// Imports the functions from a saved file.
     pub fn open_text(&self, text: Option<String>) {
         let guest = BTreeMap::from_iter(bodies(&text.unwrap_or_default()));
         let Some(decision) = guest.keys().next().copied() else {
@@ -183,24 +192,24 @@ impl Desk {
         self.bodies.with_value(|bodies| bodies.get(&task.decision).cloned()).unwrap_or_else(|| task.begins())
     }
 
-    /// All functions of this page.
+    /// The source code of all tasks on this page.
     pub fn program(&self) -> String {
         let all = self.tasks().into_iter().map(|task| (task, self.body_of(task)));
         file(&all.collect::<Vec<_>>())
     }
 
-    /// The names of the functions whose answers were looked up.
+    /// The names of the functions whose answers the user has revealed.
     pub fn looked_up(&self) -> Vec<&'static str> {
         self.shown.with_value(|shown| shown.iter().map(|decision| decision.signature().name).collect())
     }
 
-    /// The whole function, as the servers get it.
+    /// The current function with its signature, as it is sent to the simulation.
     fn code(&self) -> String {
         self.body.with_untracked(|body| self.task.get_untracked().function(body))
     }
 
-    /// The thought to show: the newest one, or the one that has done the harm. `None` while the servers have not
-    /// seen the newest code.
+    /// The evaluation to show: the one that caused the violation, or else the newest. `None` until the
+    /// servers have run the latest code.
     pub fn thought(&self) -> Memo<Option<Thought>> {
         let (desk, newest) = (*self, seen(self.store, |frame| (frame.at, frame.thought.clone())));
         Memo::new(move |_| {
@@ -214,7 +223,8 @@ impl Desk {
         })
     }
 
-    /// From now on, the answers to all earlier requests come too late.
+    /// Cancels the debounce timer and the hunt, and returns a new revision, which makes all pending
+    /// responses stale.
     fn renew(&self) -> u32 {
         if let Some(timer) = self.typing.try_update_value(Option::take).flatten() {
             timer.clear();
@@ -236,7 +246,7 @@ impl Desk {
         self.body.set(body);
     }
 
-    /// Somebody types. It counts a moment later.
+    /// Saves the edit and recompiles after a debounce.
     pub fn type_in(&self, body: String) {
         if self.typing.with_value(Option::is_none) {
             self.undone.set_value(Vec::new());
@@ -247,7 +257,7 @@ impl Desk {
         self.typing.set_value(set_timeout_with_handle(move || desk.try_code(), TYPING_PAUSE).ok());
     }
 
-    /// Writes something into the code with one press. It counts at once.
+    /// Replaces the body and recompiles immediately. Used for edits made with a button.
     pub fn put(&self, body: String) {
         if self.body.with_untracked(|before| *before != body) {
             self.undone.set_value(Vec::new());
@@ -257,7 +267,7 @@ impl Desk {
         }
     }
 
-    /// Puts a name where the caret is.
+    /// Inserts a name at the caret.
     pub fn insert(&self, name: &str) {
         let Some(area) = self.area.get_untracked() else { return };
         let caret = area.selection_start().ok().flatten().unwrap_or(0);
@@ -268,7 +278,7 @@ impl Desk {
         }
     }
 
-    /// "Undo" leads back to this body.
+    /// Pushes the current body onto the undo stack.
     fn keep(&self) {
         self.earlier.update(|earlier| earlier.push(self.body.get_untracked()));
     }
@@ -289,7 +299,7 @@ impl Desk {
         }
     }
 
-    /// Back to the code with which the task begins. That can be undone, too.
+    /// Resets the body to the task's starter code. This can be undone.
     pub fn begin_again(&self) {
         self.put(self.task.get_untracked().begins());
     }
@@ -305,8 +315,8 @@ impl Desk {
         self.put(task.answer());
     }
 
-    /// Lets the servers decide by the code: in the run in which it has failed before, or in the one that is
-    /// shown.
+    /// Compiles the code and has the servers run it, in the counterexample if there is one and otherwise
+    /// in the current run.
     pub fn try_code(&self) {
         let (desk, revision) = (*self, self.renew());
         let (playhead, before) = (self.playhead.get_value(), self.disaster.get_untracked());
@@ -339,7 +349,7 @@ impl Desk {
         });
     }
 
-    /// Looks for a run in which the code does harm, if it can be read.
+    /// Starts a hunt for a counterexample, provided that the code compiles.
     pub fn search(&self) {
         let (desk, revision, code) = (*self, self.renew(), self.code());
         let playhead = self.playhead.get_value();
@@ -376,7 +386,8 @@ impl Desk {
         });
     }
 
-    /// Opens the run that was found. A press does this at once.
+    /// Opens the counterexample that the hunt found. Called after a short delay, or immediately on a
+    /// click.
     pub fn hurry(&self) {
         let search = self.store.hunter.with_value(|hunter| hunter.search);
         if let Search::Ended(Hunted { disaster: Some(disaster), .. }) = search.get_untracked() {
@@ -385,12 +396,12 @@ impl Desk {
         }
     }
 
-    /// Ends the search. A run that was found is not lost.
+    /// Stops the hunt, but keeps any counterexample that it has found.
     pub fn stop(&self) {
         let search = self.store.hunter.with_value(|hunter| hunter.search);
         match search.get_untracked() {
             Search::Ended(Hunted { disaster: Some(_), .. }) => self.hurry(),
-            // It is made smaller, and opens in a moment.
+            // The counterexample is being shrunk and will open shortly.
             Search::Running(Hunted { disaster: Some(_), .. }) => {}
             _ => self.try_code(),
         }
@@ -402,7 +413,7 @@ impl Desk {
         self.try_code();
     }
 
-    /// A harmful run that is played again ends where the harm can be seen.
+    /// Pauses a replayed counterexample when it reaches the violation.
     fn stop_at_the_harm(&self) {
         let (desk, now) = (*self, seen(self.store, |frame| frame.at));
         Effect::new(move |before: Option<Option<Time>>| {
@@ -417,7 +428,7 @@ impl Desk {
         });
     }
 
-    /// A run that plays on may still come to harm.
+    /// Reports a violation that occurs during ordinary playback, outside a hunt.
     fn notice_harm(&self) {
         let (desk, worst) = (*self, seen(self.store, |frame| Some((worst(&frame.promises)?.name, frame.at))));
         Effect::new(move |_| {
@@ -429,7 +440,8 @@ impl Desk {
         });
     }
 
-    /// Begins another task, or returns to one whose code has done harm after all.
+    /// Switches to a task. Pass a counterexample to reopen a task that had passed but failed in the
+    /// background hunt.
     pub fn turn_to(&self, task: &'static Task, disaster: Option<Disaster>) {
         let (desk, revision) = (*self, self.renew());
         self.task.set(task);
@@ -454,7 +466,7 @@ impl Desk {
         });
     }
 
-    /// The shop runs on all functions, and the machine goes on looking for harm.
+    /// Runs all functions together, starts a background hunt on them, and shows the completion card.
     pub fn finish(&self) {
         let (desk, revision, code) = (*self, self.renew(), self.program());
         let playhead = self.playhead.get_value();
@@ -475,7 +487,8 @@ impl Desk {
         });
     }
 
-    /// All functions together have done harm. Goes to the one that did it.
+    /// Replays a counterexample for the combined functions, and opens the task whose function caused the
+    /// violation.
     pub fn find_guilty(&self, disaster: Disaster) {
         let (desk, revision, run) = (*self, self.renew(), disaster.clone());
         self.playhead.get_value().decide(self.program(), Some(disaster), move |read| {
@@ -486,7 +499,7 @@ impl Desk {
         });
     }
 
-    /// The link to the run on this page, which contains its code.
+    /// Exports the current run, which includes the code.
     pub fn share(&self, then: impl FnOnce(Shared) + 'static) {
         self.playhead.with_value(|playhead| playhead.share(then));
     }
@@ -495,7 +508,8 @@ impl Desk {
         self.store.settings.with_value(chosen)
     }
 
-    /// The next task whose code has not held. `None` if all have.
+    /// The first task, starting from the current one, whose code has not passed. `None` if all have
+    /// passed.
     pub fn next(&self) -> Option<&'static Task> {
         let (all, here) = (self.tasks(), self.task.get_untracked().decision);
         let is_open = |task: &&&Task| {
@@ -505,19 +519,19 @@ impl Desk {
         all[place..].iter().chain(&all[..place]).find(is_open).copied()
     }
 
-    /// The number of the task, counted from 1, and how many there are.
+    /// The one-based number of the current task, and the number of tasks.
     pub fn place(&self) -> (usize, usize) {
         let (all, here) = (self.tasks(), self.task.get().decision);
         (all.iter().position(|task| task.decision == here).map_or(1, |place| place + 1), all.len())
     }
 
-    /// A lecturer has chosen the tasks. Nobody sees their answers.
+    /// Whether a lecturer has selected the tasks in the URL. Answers cannot be revealed then.
     pub fn is_homework(&self) -> bool {
         self.store.settings.with_value(|settings| !settings.tasks.is_empty())
     }
 }
 
-/// The code that a link has brought.
+/// Extracts the function bodies from a shared run's rules.
 fn code_of(rules: &[Rule]) -> BTreeMap<Decision, String> {
     let code = rules.iter().find(|rule| matches!(rule, Rule::Written(_)));
     code.map(|rule| bodies(rule.value())).into_iter().flatten().collect()
@@ -529,21 +543,22 @@ fn chosen(settings: &Settings) -> Vec<&'static Task> {
     TASKS.iter().filter(|task| chosen.is_empty() || chosen.contains(&task.decision)).collect()
 }
 
-/// The task that the fragment of the address names.
+/// The task named by the URL fragment.
 fn named_task() -> Option<&'static Task> {
     let hash = window().location().hash().ok()?;
     Decision::named(hash.trim_start_matches('#')).map(Task::of)
 }
 
-/// A reload returns to the task of this name; without a name, to the end.
+/// Writes the task's name into the URL fragment, so that a reload returns to it. An empty name returns
+/// to the completion card.
 fn remember(name: &str) {
     if let Ok(history) = window().history() {
-        // A frame without an origin has no history of its own.
+        // This fails in a sandboxed iframe without an origin.
         let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&format!("#{name}")));
     }
 }
 
-/// The one that the address names, or else the first one that is not done.
+/// The task named in the URL, or else the first one that has not passed.
 fn first_task(settings: &Settings) -> &'static Task {
     let all = chosen(settings);
     let named = named_task().filter(|named| all.iter().any(|task| task.decision == named.decision));
@@ -554,7 +569,7 @@ fn first_task(settings: &Settings) -> &'static Task {
     named.or_else(|| all.iter().find(is_open).or(all.first()).copied()).unwrap_or(&TASKS[0])
 }
 
-/// The function in which this byte of the program stands.
+/// The task whose function contains this byte offset of `code`.
 fn task_at(code: &str, at: usize) -> &'static Task {
     let begins = |task: &&Task| code.find(&task.decision.signature().head()).filter(|begin| *begin <= at);
     TASKS.iter().filter(|task| begins(task).is_some()).max_by_key(begins).unwrap_or(&TASKS[0])

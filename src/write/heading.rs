@@ -1,4 +1,5 @@
-//! The headline: what the code has done, and to whom.
+//! The heading of the editor page. It describes the current `Outcome`, such as the progress of a hunt or
+//! the promise that the code broke, with a goal or the failing steps below it.
 
 use leptos::prelude::*;
 
@@ -32,14 +33,15 @@ pub fn Heading(desk: Desk) -> impl IntoView {
         },
         Outcome::Harmed(Harm { promise, .. }) => {
             let task = desk.task.get();
-            // The first code of a task has a headline of its own.
+            // The expected failure of a task's starter code has its own headline.
             let is_first = desk.body.with(|body| *body == task.begins()) && promise == task.breaks;
             text(&if is_first {
                 format!("write.cost.{}", task.name())
             } else if let Some(key) = task.specific_verdict(promise) {
                 key.to_string()
             } else {
-                // The frame is that of the harm. The headline stays when the visitor rewinds.
+                // Read the frame untracked: it is at the violation now, and the headline must not change
+                // when the user rewinds.
                 let seen =
                     store.frame.with_untracked(|frame| Some(as_seen(promise, &frame.as_ref()?.clients)));
                 format!("write.harmed.{}", seen.unwrap_or(promise))
@@ -80,7 +82,7 @@ pub fn Heading(desk: Desk) -> impl IntoView {
     }
 }
 
-/// The steps of the run that did harm.
+/// The steps of the counterexample.
 #[component]
 fn Steps(desk: Desk) -> impl IntoView {
     let commands =

@@ -1,19 +1,20 @@
-//! Keeps the visitor's code in this browser: each function in a place of its own, so that two tabs
-//! do not overwrite each other's.
+//! Saves the user's code in `localStorage`. Each function has its own keys, so that two tabs working on
+//! different tasks do not overwrite each other. The rulebook and the home page also read the code from
+//! here.
 
 use leptos::prelude::window;
 use leptos::web_sys::Storage;
 
 use model::decisions::Decision;
 
-/// The texts that are kept of each function.
+/// The values that are stored for each function.
 #[derive(Clone, Copy)]
 pub enum Text {
-    /// Its body.
+    /// The current body.
     Body,
-    /// The body that has survived a search.
+    /// The last body that passed a hunt.
     Held,
-    /// Present if the visitor has looked up the answer.
+    /// Present if the user has revealed the answer.
     Shown,
 }
 
@@ -34,17 +35,18 @@ pub fn read(text: Text, decision: Decision) -> Option<String> {
     storage()?.get_item(&key(text, decision)).ok()?
 }
 
-/// Returns false if this browser keeps nothing, or nothing more.
+/// Returns false if storage is unavailable or full.
 pub fn write(text: Text, decision: Decision, value: &str) -> bool {
     storage().is_some_and(|storage| storage.set_item(&key(text, decision), value).is_ok())
 }
 
-/// What the visitor has written, finished or not.
+/// The user's saved body for this function, whether or not it has passed.
 pub fn own_body(decision: Decision) -> Option<String> {
     read(Text::Body, decision)
 }
 
-/// The line of a function that has held, if the visitor has found it alone and it is no longer than that.
+/// The user's body for this function, if it is a single line, has passed, and was written without
+/// revealing the answer.
 pub fn own_line(decision: Decision) -> Option<String> {
     let body = read(Text::Body, decision)?;
     let is_own = read(Text::Held, decision)? == body && read(Text::Shown, decision).is_none();

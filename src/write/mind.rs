@@ -1,4 +1,6 @@
-//! The black panel is a thought of a server: its question, the code that answers, and what the code knows.
+//! The editor's code panel, styled as a server's thought bubble. It shows the question that the server
+//! is deciding, the code that answers it, any compile error, and the variables with their current
+//! values.
 
 use std::time::Duration;
 
@@ -18,7 +20,7 @@ use scene::thought::puzzled;
 #[component]
 pub fn Mind(desk: Desk, thought: Memo<Option<Thought>>) -> impl IntoView {
     let store = desk.store;
-    // While somebody types, nobody thinks. Then the last question of this task stays.
+    // There is no current evaluation while the user types, so keep showing the last one for this task.
     let asked = Memo::new(move |before: Option<&Option<Thought>>| {
         let decision = desk.task.get().decision;
         thought.get().or_else(|| before?.clone()).filter(|thought| thought.decision == decision)
@@ -47,7 +49,7 @@ pub fn Mind(desk: Desk, thought: Memo<Option<Thought>>) -> impl IntoView {
         <section class="mind">
             <p class="asks">
                 <span prop:textContent=question></span>
-                // On a phone, there is no room beside the code.
+                // On a phone the result goes here, because there is no room beside the code.
                 <i class="answer" aria-hidden="true">{answer}</i>
             </p>
             <Undo desk/>
@@ -57,7 +59,7 @@ pub fn Mind(desk: Desk, thought: Memo<Option<Thought>>) -> impl IntoView {
                 <Paper desk thought/>
                 <Puzzled desk/>
             </div>
-            // In the first task, the code itself has all that it knows.
+            // The first task needs no variable list, because its code already uses every variable.
             <Show when=move || { desk.task.get().decision != Decision::IsMajority }>
                 <Shelf desk thought=asked/>
             </Show>
@@ -65,7 +67,7 @@ pub fn Mind(desk: Desk, thought: Memo<Option<Thought>>) -> impl IntoView {
     }
 }
 
-/// Holding it goes back to the beginning.
+/// Holding the undo button for this long resets the task to its starter code.
 const TO_HOLD: Duration = Duration::from_millis(700);
 
 #[component]
@@ -78,7 +80,7 @@ fn Undo(desk: Desk) -> impl IntoView {
             }
         })
     };
-    // After a long press, the browser sends a click nevertheless.
+    // The browser also sends a click after a long press, which must not trigger an undo.
     let has_held = StoredValue::new(false);
     let hold = move |_| {
         release();
@@ -109,7 +111,8 @@ fn Undo(desk: Desk) -> impl IntoView {
     }
 }
 
-/// One sentence about a mistake, said by the server that has to think this. Gold repairs it.
+/// The message for a compile error. If there is a suggested fix, it is a highlighted button that applies
+/// it.
 #[component]
 fn Puzzled(desk: Desk) -> impl IntoView {
     let sentence = move || {
@@ -129,14 +132,15 @@ fn Puzzled(desk: Desk) -> impl IntoView {
     view! { <p class="puzzled" aria-live="polite">{sentence}</p> }
 }
 
-/// The place of a repair, which may hold nothing.
+/// The range of the body that a fix replaces. Unlike with `within`, it can be empty, for an insertion.
 fn exactly(desk: Desk, body: &str, place: (u32, u32)) -> Option<std::ops::Range<usize>> {
     let range = within(desk, body, place)?;
     Some(if place.0 == place.1 { range.start..range.start } else { range })
 }
 
-/// The names that a function knows: each record with its fields, and below no record the others. Each also has
-/// the text that stands in the code. Last come the words that it may answer.
+/// The names available to a function, in groups with a heading: plain parameters, then the fields of
+/// each record, then the words that it may return. Only records have a nonempty heading. Each name is a
+/// label and the text to insert.
 fn groups(decision: Decision) -> Vec<(String, Vec<(String, String)>)> {
     let parameters = decision.signature().parameters;
     let alone = parameters.iter().filter(|(_, shape)| matches!(shape, Shape::Value(_)));
@@ -157,7 +161,7 @@ fn groups(decision: Decision) -> Vec<(String, Vec<(String, String)>)> {
     named.filter(|(_, names): &(String, Vec<(String, String)>)| !names.is_empty()).collect()
 }
 
-/// Everything that the function knows, with the values of the moment. A press puts a name into the code.
+/// Lists the function's variables with their current values. Pressing one inserts it into the code.
 #[component]
 fn Shelf(desk: Desk, thought: Memo<Option<Thought>>) -> impl IntoView {
     let knows =

@@ -1,4 +1,5 @@
-//! The end: all functions are the visitor's. They can be sent as a card, saved as a file, or handed in.
+//! The editor's completion screen, shown once every task has passed. It draws a card with the user's
+//! code, and has buttons to share the card, download the code, or submit it as homework.
 
 use leptos::prelude::*;
 use wasm_bindgen_futures::spawn_local;
@@ -30,19 +31,19 @@ pub fn Mine(desk: Desk) -> impl IntoView {
             <svg class="cluster still" viewBox=format!("0 0 {} {}", own_card::WIDTH, own_card::HEIGHT) role="img" aria-label=move || says(desk)>
                 <Painted class="my-code" shapes=shapes/>
             </svg>
-            // It would lead out of the homework.
+            // Omit this link in homework, because the first task may not be part of the assignment.
             {(!desk.is_homework()).then(|| view! { <a class="gold" href=format!("#{}", TASKS[0].name())>{store.text("write.yours")}</a> })}
         </div>
     }
 }
 
-/// The number is true, and grows as long as the page is open.
+/// The card's caption, with the live number of runs that the background hunt has completed.
 fn says(desk: Desk) -> String {
     let runs = desk.patient.survived(None).unwrap_or(0);
     desk.store.fill("write.survived", &args([("runs", plain(grouped(runs.into())))]))
 }
 
-/// Writes all functions into a file.
+/// Downloads all functions as a file.
 fn save(desk: Desk) {
     let saved =
         files::text_blob(&desk.program(), "text/plain").and_then(|blob| files::save("my-raft.txt", &blob));

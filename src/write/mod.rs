@@ -1,5 +1,6 @@
-//! "Write it yourself": the visitor writes what the servers decide, and the machine looks for the run that
-//! breaks it. `stage/written.rs` shows both side by side.
+//! The editor page, "Write it yourself". The user implements a server's decision functions one task at a
+//! time, and a hunt searches for a run that the code breaks. The code is compiled and run in the worker.
+//! `Desk` holds the state, and `Written` lays out the page.
 
 mod buttons;
 mod crowd;
@@ -33,7 +34,7 @@ pub use mind::Mind;
 pub use mine::Mine;
 pub use pieces::Pieces;
 
-/// Called with the first frame.
+/// Mounts the editor and installs its listeners. Called once the first frame is available.
 pub fn show(store: Store, playhead: Rc<Playhead>) {
     let desk = Desk::new(store, Rc::clone(&playhead));
     if !is_embedded() {

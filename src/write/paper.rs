@@ -1,4 +1,6 @@
-//! The code: a text field, and above it the same text again, invisible, which carries the marks.
+//! The code input of the editor. It is a plain `<textarea>` under three overlays, which repeat its text
+//! invisibly so that their annotations line up with it. They show the values of subexpressions, the
+//! location of an error, and a clickable operator.
 
 use std::ops::Range;
 
@@ -11,7 +13,7 @@ use scene::thought::{Mark, Place, marks};
 
 const INDENT: &str = "  ";
 
-/// Longer code, or more than one line, is written smaller.
+/// A single line of up to this many characters is shown in a large font.
 const LARGE: usize = 24;
 
 #[component]
@@ -29,7 +31,7 @@ pub fn Paper(desk: Desk, thought: Memo<Option<Thought>>) -> impl IntoView {
     let harms = move || desk.outcome.with(|outcome| matches!(outcome, Outcome::Harmed(..)));
     let size =
         move || desk.body.with(|body| body.lines().map(|line| line.chars().count()).max().unwrap_or(0));
-    // A single name has no parts with a value.
+    // A body without spaces is a single name, so it has no subexpression values to show.
     let is_bare = move || desk.body.with(|body| !body.contains(' '));
     view! {
         <div class="paper" class:large=is_large class:bare=is_bare class:harms=harms style=("--letters", move || size().to_string())>
@@ -53,7 +55,8 @@ pub fn Paper(desk: Desk, thought: Memo<Option<Thought>>) -> impl IntoView {
     }
 }
 
-/// The text with some places in it that look different.
+/// Renders the body with the given ranges replaced by views. The ranges must be sorted and must not
+/// overlap.
 fn text_with(desk: Desk, places: Vec<(Range<usize>, AnyView)>) -> AnyView {
     desk.body.with_untracked(|body| {
         let (mut parts, mut done) = (Vec::new(), 0);
@@ -67,7 +70,7 @@ fn text_with(desk: Desk, places: Vec<(Range<usize>, AnyView)>) -> AnyView {
     })
 }
 
-/// The values of the parts.
+/// The overlay that shows the values of subexpressions.
 fn values(desk: Desk, marks: &[Mark]) -> AnyView {
     let body = desk.body.get();
     let end_of_line = |at: usize| body[at..].find('\n').map_or(body.len(), |length| at + length);
@@ -76,7 +79,8 @@ fn values(desk: Desk, marks: &[Mark]) -> AnyView {
         let (begin, end) = (mark.begin, mark.end);
         match mark.place {
             Place::Below => (begin..end, {
-                // A list may be longer than its name. It must not leave the panel on the left.
+                // A value such as a list may be wider than its expression. Flag it so that it does not
+                // overflow the panel on the left.
                 let is_long = says.chars().count() > end - begin + 2;
                 view! { <span class="worth" class:long=is_long data-is=says>{body[begin..end].to_string()}</span> }
                         .into_any()
@@ -95,7 +99,7 @@ fn values(desk: Desk, marks: &[Mark]) -> AnyView {
     text_with(desk, places)
 }
 
-/// The place of a mistake.
+/// The overlay that marks the location of an error.
 fn odd(desk: Desk) -> AnyView {
     let place = desk.misread.with(|misread| misread.as_ref().map(|misread| misread.place));
     let body = desk.body.get();
@@ -104,7 +108,8 @@ fn odd(desk: Desk) -> AnyView {
     text_with(desk, vec![(place, view! { <span class="odd">{text}</span> }.into_any())])
 }
 
-/// A place of the function as one of its body. One letter is marked at least.
+/// Converts a byte range of the whole function into a range of its body. An empty range is widened to
+/// one character, except at the end of the body.
 pub fn within(desk: Desk, body: &str, (begin, end): (u32, u32)) -> Option<Range<usize>> {
     let head = desk.task.get_untracked().head().len();
     let inside = |at: u32| body.floor_char_boundary((at as usize).saturating_sub(head).min(body.len()));
@@ -113,7 +118,8 @@ pub fn within(desk: Desk, body: &str, (begin, end): (u32, u32)) -> Option<Range<
     (end >= begin).then(|| begin..end.max(next))
 }
 
-/// In the first task, one press changes the sign. So nobody needs a keyboard to succeed.
+/// The overlay for the first task, in which a press cycles through the operators, so that it can be
+/// solved without a keyboard.
 fn gold(desk: Desk) -> AnyView {
     let task = desk.task.get();
     let body = desk.body.get();
@@ -132,11 +138,12 @@ fn gold(desk: Desk) -> AnyView {
     text_with(desk, vec![(at..at + piece.len(), sign.into_any())])
 }
 
-/// Tab indents, until Escape leaves the text.
+/// Handles undo, redo and indentation. Tab indents, so Escape is the way to leave the text area.
 fn on_key(desk: Desk, area: &HtmlTextAreaElement, event: &KeyboardEvent) {
     let command = event.ctrl_key() || event.meta_key();
     match event.key().as_str() {
-        // The stage has shortcuts for the same keys.
+        // Keys belong to the input method while it is composing, and must not trigger the stage's
+        // shortcuts.
         _ if event.is_composing() => return event.stop_propagation(),
         "Enter" if command => return,
         "Escape" => drop(area.blur()),
@@ -152,7 +159,7 @@ fn on_key(desk: Desk, area: &HtmlTextAreaElement, event: &KeyboardEvent) {
 fn indent(desk: Desk, area: &HtmlTextAreaElement, is_back: bool) {
     let text = area.value();
     let caret = area.selection_start().ok().flatten().unwrap_or(0);
-    // The browser counts in UTF-16.
+    // Selection offsets are in UTF-16 code units.
     let before: Vec<u16> = text.encode_utf16().take(caret as usize).collect();
     let line = before.iter().rposition(|unit| *unit == u16::from(b'\n')).map_or(0, |end| end as u32 + 1);
     let rest = String::from_utf16_lossy(&text.encode_utf16().skip(line as usize).collect::<Vec<_>>());

@@ -1,4 +1,6 @@
-//! "That's no proof." A second search goes on with code that has held, while the visitor writes something else.
+//! A second, much longer hunt that keeps testing code after it has passed, while the user works on
+//! another task. It has its own worker, so it does not interfere with the editor's main hunt. If it
+//! finds a counterexample, the editor reopens the failing task.
 
 use std::rc::Rc;
 
@@ -12,13 +14,14 @@ use scene::tasks::Task;
 
 const UNTIL_A_MILLION: Patience = Patience { runs: 1_000_000, ms: f64::INFINITY };
 
-/// It has other worlds than the first search.
+/// Added to the seed, so that this hunt tries different runs from the first one.
 const OTHER_SEED: u32 = 1_000;
 
 #[derive(Clone, Copy)]
 pub struct Patient {
     hunter: StoredValue<Rc<Hunter>, LocalStorage>,
-    /// The function that is tried; all of them, if there is none. The code had survived so many runs before.
+    /// The task under test (`None` for all functions together), and the number of runs that its code had
+    /// already passed.
     tried: RwSignal<Option<(Option<&'static Task>, u32)>>,
 }
 
@@ -34,7 +37,8 @@ impl Patient {
         self.hunter.with_value(|hunter| hunter.begin(start, UNTIL_A_MILLION));
     }
 
-    /// How many runs this function has survived, or all of them together. `None` if something else is tried.
+    /// The total number of runs passed by this task, or by all functions together if `asked` is `None`.
+    /// Returns `None` if the hunt is testing something else.
     pub fn survived(&self, asked: Option<&'static Task>) -> Option<u32> {
         let (task, before) = self.tried.get()?;
         if task.map(Task::name) != asked.map(Task::name) {
@@ -48,7 +52,7 @@ impl Patient {
         }
     }
 
-    /// If it finds harm, that run opens, even in the middle of another task.
+    /// Opens any counterexample that this hunt finds, even in the middle of another task.
     pub fn follow(self, desk: Desk) {
         let search = self.hunter.with_value(|hunter| hunter.search);
         Effect::new(move |_| {

@@ -1,4 +1,5 @@
-//! On a phone, nobody has to type: what could stand at the golden place lies under the thumb.
+//! Buttons that fill the highlighted gap in the code with one of the task's snippets, so that phone
+//! users need not type.
 
 use leptos::prelude::*;
 
@@ -8,7 +9,7 @@ use super::{Desk, Outcome};
 pub fn Pieces(desk: Desk) -> impl IntoView {
     let pieces = move || {
         let task = desk.task.get();
-        // An empty piece is a missing line, so it is no choice.
+        // An empty snippet stands for a missing line, so it gets no button.
         let pieces = task.pieces.iter().filter(|piece| !piece.is_empty());
         let piece = move |piece: &&'static str| {
             let piece = *piece;
@@ -26,7 +27,7 @@ pub fn Pieces(desk: Desk) -> impl IntoView {
         };
         pieces.map(piece).collect_view()
     };
-    // Short pieces lie side by side, and signs are large.
+    // Short snippets are laid out side by side, and the shortest, such as operators, in a large font.
     let fit = move |letters: usize| desk.task.get().pieces.iter().all(|piece| piece.len() <= letters);
     let is_harmed = move || desk.outcome.with(|outcome| matches!(outcome, Outcome::Harmed(..)));
     view! {

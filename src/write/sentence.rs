@@ -1,4 +1,5 @@
-//! Texts with something special in their middle: a word in bold, or a button.
+//! Text helpers for the editor's heading and code panel: bold markup in translations, and the question
+//! that a decision function answers.
 
 use leptos::prelude::*;
 
@@ -7,7 +8,7 @@ use model::frame::Thought;
 use model::ids::ServerId;
 use model::words::{Args, grouped, plain};
 
-/// The text between two stars is bold.
+/// Renders a text in which the parts between `*` characters are bold.
 pub fn with_bold(text: &str) -> impl IntoView + use<> {
     let part = |(nth, part): (usize, &str)| {
         let part = part.to_string();
@@ -20,7 +21,8 @@ pub fn with_bold(text: &str) -> impl IntoView + use<> {
     text.split('*').enumerate().map(part).collect_view()
 }
 
-/// The question that a server asks itself. Before anybody has, it has no values.
+/// The question that the server is deciding, filled in with the evaluation's inputs. Without an
+/// evaluation, returns a generic description of the task.
 pub fn asks(desk: Desk, thought: Option<&Thought>) -> String {
     let name = desk.task.get().name();
     let knows = thought.into_iter().flat_map(|thought| &thought.knows);

@@ -1,4 +1,5 @@
-//! Release builds.
+//! `cargo xtask dist` and `cargo xtask release`. Both run the site builder in `crates/site`, and
+//! `release` also packages its output. `serve` and `test` build the site through this module too.
 
 use std::fs;
 use std::io::{Cursor, Write};
@@ -14,7 +15,7 @@ use zip::write::SimpleFileOptions;
 
 use crate::tools;
 
-/// Begins the zip file of a release.
+/// The `READ-ME.txt` in a release's zip file.
 const READ_ME: &str = "\
 Consensus Playground
 
@@ -31,15 +32,16 @@ and open http://localhost:8000/
 를 실행하고 http://localhost:8000/ 을 여세요.
 ";
 
-/// Writes the site into `dist/` and prints its sizes. `site` is the address at which it will be
+/// Writes the site into `dist/` and prints the file sizes. `site` is the URL at which it will be
 /// published.
 pub fn build(site: Option<&str>) -> Result<()> {
     write_site("dist", true, site.map(|site| ("SITE_URL", site)))?;
     print_sizes()
 }
 
-/// Replaces the folder when the new site is complete. A release build is smaller and faster, and takes
-/// longer. `crates/site/src/main.rs` lists the `variables`.
+/// Builds the site in a staging folder, and replaces `folder` only if that succeeds. A release build is
+/// smaller and faster, but takes longer to compile. `crates/site/src/main.rs` lists the environment
+/// `variables`.
 pub fn write_site<'a>(
     folder: &str,
     is_release: bool,
@@ -66,7 +68,7 @@ fn remove(folder: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Prints the size of each file, as it is and as servers send it.
+/// Prints the raw and gzipped size of each file.
 fn print_sizes() -> Result<()> {
     println!("\n{:>10} {:>10}", "bytes", "gzip");
     for file in files(Path::new("dist"))? {
@@ -78,8 +80,8 @@ fn print_sizes() -> Result<()> {
     Ok(())
 }
 
-/// Writes what a release consists of into `dist-release/`: the site as one file, the site as a zip
-/// file, and their checksums. Every text must be translated.
+/// Writes the release artifacts into `dist-release/`: the single-file build, a zip of the site, and
+/// their checksums. Fails if any text is untranslated.
 pub fn release(site: Option<&str>) -> Result<()> {
     write_site("dist", true, site.map(|site| ("SITE_URL", site)).into_iter().chain([("COMPLETE", "1")]))?;
     print_sizes()?;
@@ -101,7 +103,7 @@ pub fn release(site: Option<&str>) -> Result<()> {
     Ok(())
 }
 
-/// The site below one folder. The same site gives the same bytes.
+/// Zips the site under one top-level folder. The output is reproducible.
 fn zip_file(folder: &str) -> Result<Vec<u8>> {
     let options = SimpleFileOptions::default();
     let mut zip = ZipWriter::new(Cursor::new(Vec::new()));

@@ -1,4 +1,5 @@
-//! `cargo xtask serve`: the site on this machine.
+//! `cargo xtask serve`: builds the site and serves it locally. It uses Trunk if that is installed, which
+//! rebuilds on every change. Otherwise it builds once and starts a static file server.
 
 use std::net::TcpListener;
 

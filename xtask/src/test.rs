@@ -1,5 +1,5 @@
-//! `cargo xtask test`: every check, with the time that it took. `cargo xtask update`: what tests can
-//! write themselves.
+//! `cargo xtask test` runs every check, from formatting to browser tests, and prints the result and
+//! duration of each. `cargo xtask update` regenerates the golden files.
 
 use std::process::Command;
 use std::time::Instant;
@@ -50,7 +50,7 @@ pub fn run(all: bool) -> Result<()> {
                 ("HUNT_RUNS", "1000000"),
                 // See tests/it/recordings.rs.
                 ("RECORDED_RUNS", "1000"),
-                // The number of states of each small world, see tests/it/evidence.rs.
+                // The limit on states for each model-checked configuration, see tests/it/evidence.rs.
                 ("EXPLORE_STATES", "4000000"),
             ];
             tests.envs(more);
@@ -71,7 +71,7 @@ pub fn run(all: bool) -> Result<()> {
     Ok(())
 }
 
-/// Lets the tests that compare files with what they should say write them instead.
+/// Runs the golden-file tests in a mode that rewrites the files instead of comparing them.
 pub fn update() -> Result<()> {
     let tests = ["test", "--locked", "--package", "tests", "--test", "it", "up_to_date"];
     tools::run(Command::new("cargo").args(tests).env("UPDATE", "1"))
@@ -81,14 +81,14 @@ fn cargo(arguments: &[&str]) -> Result<()> {
     tools::run(Command::new("cargo").args(arguments))
 }
 
-/// JavaScript has a linter, and where it says its types, somebody who checks them.
+/// Lints the JavaScript with ESLint, and checks its type annotations with TypeScript.
 fn scripts() -> Result<()> {
     let node = |arguments: &[&str]| tools::run(Command::new("node").args(arguments));
     node(&["end2end/node_modules/eslint/bin/eslint.js", "--config", "end2end/eslint.config.mjs", "."])?;
     node(&["end2end/node_modules/typescript/bin/tsc", "--project", "end2end"])
 }
 
-/// Skipped where WebKitGTK cannot be installed.
+/// Runs the WebKit tests, or skips them if WebKitGTK cannot be installed.
 fn webkit() -> Result<()> {
     match tools::install_webkit() {
         Ok(()) => tools::run(Command::new("node").arg("end2end/webkit.mjs")),

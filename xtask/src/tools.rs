@@ -1,4 +1,5 @@
-//! The tools that the project needs beside Rust, and how they are installed.
+//! Finds, installs and runs the external tools that the other commands need: the wasm target, Trunk, npm
+//! packages and browsers.
 
 use std::env;
 use std::path::PathBuf;
@@ -6,12 +7,12 @@ use std::process::{Command, Stdio};
 
 use anyhow::{Context, Result, bail};
 
-/// Lets Cargo compile programs for browsers.
+/// Installs Rust's wasm target.
 pub fn install_wasm() -> Result<()> {
     run(Command::new("rustup").args(["target", "add", "wasm32-unknown-unknown"]))
 }
 
-/// Trunk, if there is one that understands our `Trunk.toml`.
+/// A command that runs Trunk, if the installed version is compatible with our `Trunk.toml`.
 pub fn trunk() -> Option<Command> {
     let version = Command::new("trunk").arg("--version").stderr(Stdio::null()).output().ok()?;
     let mut trunk = Command::new("trunk");
@@ -20,10 +21,11 @@ pub fn trunk() -> Option<Command> {
     version.stdout.starts_with(b"trunk 0.21.").then_some(trunk)
 }
 
-/// Playwright, and wasm-opt for release builds.
+/// Installs Playwright, and wasm-opt for release builds.
 pub fn install_npm_packages() -> Result<()> {
     let npm = if cfg!(windows) { "npm.cmd" } else { "npm" };
-    // An npm that installs our package for production hands that down to this one.
+    // Pass `--include=dev`, because a parent npm process that installs for production would pass that
+    // setting down.
     run(Command::new(npm).args(["install", "--no-save", "--include=dev"]).current_dir("end2end"))
         .context("release builds and browser tests need Node.js 22.13 or newer (https://nodejs.org)")
 }
@@ -34,8 +36,8 @@ pub fn playwright(arguments: &[&str]) -> Command {
     playwright
 }
 
-/// Returns the Chromium or Chrome that `CHROME` names or that is on the `PATH`; nothing if
-/// Playwright uses one of its own.
+/// Finds or installs a browser for the tests. Returns the Chromium or Chrome named by `CHROME` or found
+/// on the `PATH`, or `None` if Playwright uses its own.
 pub fn install_chromium() -> Result<Option<PathBuf>> {
     let find = || ["chromium", "google-chrome"].into_iter().find_map(program);
     if let Some(chrome) = env::var_os("CHROME").map(PathBuf::from).or_else(find) {
@@ -43,7 +45,7 @@ pub fn install_chromium() -> Result<Option<PathBuf>> {
     }
     println!("There is no Chromium or Chrome for the browser tests. Installing one.");
     if run(&mut playwright(&["install", "chromium"])).is_ok() {
-        // It needs libraries that a fresh Linux lacks.
+        // Chromium needs system libraries that a fresh Linux installation lacks.
         if run(&mut playwright(&["install-deps", "--dry-run", "chromium"])).is_err() {
             // If this fails, the browser tests name what is missing.
             let _ = run(&mut playwright(&["install-deps", "chromium"]));
@@ -55,8 +57,8 @@ pub fn install_chromium() -> Result<Option<PathBuf>> {
     Ok(find())
 }
 
-/// WebKitGTK has the engine of Safari. Distributions other than Debian leave out its driver, or place it
-/// elsewhere.
+/// Installs WebKitGTK, which has Safari's engine, and its WebDriver. Distributions other than Debian
+/// omit the driver or install it elsewhere.
 pub fn install_webkit() -> Result<()> {
     match ["WebKitWebDriver", "xvfb-run"].into_iter().all(|name| program(name).is_some()) {
         true => Ok(()),

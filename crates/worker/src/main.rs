@@ -1,4 +1,6 @@
-//! The web worker that runs the simulation. It passes messages between the page and the [`Driver`].
+//! The web worker that runs the simulation, off the page's main thread. It passes each request from the
+//! page to the [`Driver`] and posts the response back. `www/boot.js` loads it and supplies the message
+//! port.
 
 mod port;
 
@@ -17,8 +19,8 @@ pub fn start(port: MessagePort) {
     port::serve(port, &driver.hello(), move |request| answer(&mut driver, request));
 }
 
-/// How long a search may take before it reports. Where there are no workers, the page stands still
-/// meanwhile.
+/// How long a hunt runs before it reports progress, in milliseconds. Keep this short: where web workers
+/// are unavailable, the hunt runs on the main thread and blocks the page.
 const SEARCH_MS: f64 = 40.0;
 
 fn answer(driver: &mut Driver, request: ToWorker) -> FromWorker {

@@ -1,4 +1,6 @@
-//! The port to the page, which both programs of this crate serve in the same way.
+//! The worker's end of the message port to the page, shared by the simulation worker and the recording
+//! worker. It decodes requests, encodes responses, and forwards panics so that the page can show an
+//! error.
 
 use std::cell::RefCell;
 
@@ -12,7 +14,7 @@ thread_local! {
     static PORT: RefCell<Option<MessagePort>> = const { RefCell::new(None) };
 }
 
-/// Sends a greeting, then answers each request from the page, in order.
+/// Sends `hello`, then responds to each request from the page, in order.
 pub fn serve(
     port: MessagePort,
     hello: &FromWorker,
@@ -37,7 +39,8 @@ fn post(port: &MessagePort, message: &FromWorker) {
     port.post_message(&value).unwrap_or_else(|error| panic!("cannot be sent: {error:?}"));
 }
 
-/// Ignores errors, because a panic inside the hook would hide the original one.
+/// Sends a panic message to the page. Ignores errors, because a panic inside the hook would hide the
+/// original one.
 fn report_panic(text: &str) {
     let message = Object::new();
     let _ = Reflect::set(&message, &"panic".into(), &text.into());

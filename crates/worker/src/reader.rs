@@ -1,4 +1,6 @@
-//! The web worker that plays what somebody's own servers wrote. Only the page for that loads it.
+//! The web worker that plays back trace files and logs from the user's own Raft servers. It speaks the
+//! same protocol as the simulation worker, so the same views can show either. Only the recording page
+//! loads it.
 
 mod port;
 
@@ -12,11 +14,11 @@ use web_sys::MessagePort;
 /// Empty, because `www/boot.js` calls [`start`] instead.
 fn main() {}
 
-/// Reads files, each given as its name and its bytes. Without any, it plays an example. `words` are the
-/// texts of the page, as JSON.
+/// Parses `files`, an array of `[name, bytes]` pairs, and serves the recording on `port`. If there are
+/// no files, it serves a built-in example. `words` holds the page's translations as JSON.
 ///
 /// # Errors
-/// A sentence for the visitor, if the files cannot be played.
+/// Returns a localized message for the user if the files cannot be played.
 #[wasm_bindgen]
 pub fn start(port: MessagePort, files: Array, words: &str) -> Result<(), JsValue> {
     let files = files.iter().map(|file| {
@@ -30,7 +32,7 @@ pub fn start(port: MessagePort, files: Array, words: &str) -> Result<(), JsValue
         let words: Words = serde_json::from_str(words).unwrap_or_default();
         words.fill(&why.text, &why.args)
     })?;
-    // Nobody can change what has happened.
+    // A recording is read-only, so it has none of the simulation's abilities.
     let hello = FromWorker::Hello { engine: 0, can: Abilities::default() };
     port::serve(port, &hello, move |request| recording.receive(request));
     Ok(())
