@@ -1,8 +1,8 @@
-//! Everything that a visitor, a lesson or a host page can do to the world.
+//! Commands: everything that a user, a lesson or a host page can do to the simulated world. The page
+//! sends them to the worker, and share strings and scripts store them.
 //!
-//! A command takes effect at the current simulated moment, rounded up to a whole millisecond, and
-//! before the world's own events of that moment. So a run can be repeated from its list of
-//! commands.
+//! A command takes effect at the current simulated time, rounded up to a whole millisecond, and before
+//! any simulation event due at the same time. A run can therefore be replayed from its list of commands.
 
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
@@ -13,9 +13,9 @@ use crate::rules::Rule;
 use crate::shop::Item;
 use crate::time::Time;
 
-/// Generates [`Command`] and its plain form: the name of the action, with fields by their names, as
-/// in the messages of a host page (`{"action": "crash", "server": "A"}`) and in the lines of a script
-/// (`crash server=A`).
+/// Generates [`Command`] and its conversion to and from an action name with named fields. That form is
+/// used in host page messages (`{"action": "crash", "server": "A"}`) and in script lines (`crash
+/// server=A`).
 macro_rules! commands {
     (
         $(#[$doc:meta])*
@@ -44,8 +44,10 @@ macro_rules! commands {
                 }
             }
 
+            /// Parses an action from its name and fields. Unknown fields are ignored.
+            ///
             /// # Errors
-            /// A message for the author of the action. Fields that it does not have are ignored.
+            /// A message for the author of the script or host page.
             pub fn read(action: &str, fields: &Fields) -> Result<Command, String> {
                 match action {
                     $($name => {
@@ -57,7 +59,7 @@ macro_rules! commands {
                 }
             }
 
-            /// All fields of the action. An optional one that is absent has no value.
+            /// All fields of the action. An omitted optional field has the value `None`.
             pub fn fields(&self) -> Vec<(&'static str, Option<Plain>)> {
                 let mut fields = Vec::new();
                 match self {
@@ -94,17 +96,17 @@ commands! {
             to: ServerId,
             both: bool,
         },
-        /// Ends a cut.
+        /// Restores a link that was cut.
         Heal "heal" {
             from: ServerId,
             to: ServerId,
             both: bool,
         },
-        /// Messages from one server to the other wait; none is lost.
+        /// Messages from one server to the other are held until they are released; none is lost.
         Hold "hold" { from: ServerId, to: ServerId },
         /// Delivers the messages that were held, in order.
         Release "release" { from: ServerId, to: ServerId },
-        /// Only servers of the same group reach each other. A server in no group is alone.
+        /// Only servers in the same group can reach each other. A server in no group is isolated.
         Partition "partition" {
             groups: Vec<Vec<ServerId>>,
             /// Customers reach only the group of this server; by default, all servers.
@@ -112,7 +114,7 @@ commands! {
         },
         /// Ends every cut and partition, and releases every held link.
         HealAll "heal-all",
-        /// Loses a message in flight.
+        /// Drops a message in flight.
         Drop "drop" { message: u64 },
         /// Delivers a message in flight twice.
         Duplicate "duplicate" { message: u64 },
@@ -130,7 +132,7 @@ commands! {
             item: Item,
             /// One by default.
             count: Option<u32>,
-            /// The server to ask; by default, the one that the client takes for the leader.
+            /// The server to contact; by default, the one that the client believes is the leader.
             server: Option<ServerId>,
         },
         /// The client sends a new request to sell something back.
@@ -139,7 +141,7 @@ commands! {
             item: Item,
             /// One by default.
             count: Option<u32>,
-            /// The server to ask; by default, the one that the client takes for the leader.
+            /// The server to contact; by default, the one that the client believes is the leader.
             server: Option<ServerId>,
         },
         /// The client reads its account.
@@ -166,20 +168,20 @@ commands! {
             /// The last record by default; 0 erases the whole disk.
             index: Option<u64>,
         },
-        /// Puts another rule in force.
+        /// Switches to another rule.
         Rule "rule" (rule: Rule),
-        /// Changes the network. Whatever is left out stays as it is.
+        /// Changes the network settings. Omitted fields keep their values.
         Network "network" {
             /// 0 to 100.
             loss_percent: Option<u8>,
-            /// The shortest time one way.
+            /// The minimum one-way latency.
             latency_ms: Option<u32>,
-            /// The most that is added to it at random.
+            /// The maximum random delay added to that latency.
             jitter_ms: Option<u32>,
             /// Whether messages on one link may overtake each other.
             reorder: Option<bool>,
         },
-        /// Changes the servers' timers and disks. Whatever is left out stays as it is.
+        /// Changes the servers' timers and disk speed. Omitted fields keep their values.
         Pace "pace" {
             heartbeat_ms: Option<u32>,
             /// The shortest election timeout; the longest is twice as long.
@@ -189,28 +191,29 @@ commands! {
         },
         /// Changes an option of the simulation, such as `snapshot-every`.
         Option "option" { name: String, value: u32 },
-        /// Sets the number of web servers in front of the database, 1 to 8. A new one serves at
-        /// once; one that is removed hands its requests over.
+        /// Sets the number of web servers in front of the database, 1 to 8. A new server takes requests
+        /// immediately; a removed one hands its requests over to the others.
         WebServers "web-servers" { count: u8 },
         /// Sets the number of users, up to a million.
         Users "users" { count: u32 },
-        /// That many users, up to a million, press the button at this moment.
+        /// This many users, up to a million, each send a request at the same time.
         Burst "burst" { count: u32 },
-        /// The leader treats everything up to this entry as committed, whatever it knows of the others.
+        /// Forces the leader to commit everything up to this entry, whether or not it has been
+        /// replicated.
         DeclareFinal "declare-final" { server: ServerId, index: u64 },
-        /// The visitor bets that this server will be the next leader. That changes nothing.
+        /// Records the user's guess that this server will be the next leader. It has no effect on the
+        /// cluster.
         Bet "bet" { server: ServerId },
-        /// From now on, a sync of this server's disk takes this long. The disks of the others are as
-        /// fast as before.
+        /// Each later sync on this server takes `ms` milliseconds. Other servers are not affected.
         SlowDisk "slow-disk" {
             server: ServerId,
-            /// By default, the disk hangs: no sync ends.
+            /// By default the disk hangs, so no sync ever completes.
             ms: Option<u32>,
         },
-        /// The server's disk is as fast as the others again.
+        /// Restores the server's normal disk speed.
         SpeedUpDisk "speed-up-disk" { server: ServerId },
-        /// A new machine with an empty disk joins the cluster, under the next letter. It gets a vote once
-        /// it has caught up.
+        /// A new machine with an empty disk joins the cluster, named with the next unused letter. It
+        /// becomes a voter once it has caught up.
         AddServer "add-server",
         /// The server leaves the cluster. Then its machine is switched off.
         RemoveServer "remove-server" { server: ServerId },
@@ -222,7 +225,7 @@ commands! {
 }
 
 impl Command {
-    /// The client that does something, if this is about one.
+    /// The client that this command concerns, if any.
     pub const fn client(&self) -> Option<ClientId> {
         match self {
             Command::LoseAnswer { client }
@@ -236,7 +239,7 @@ impl Command {
     }
 }
 
-/// A command and the moment at which it took effect.
+/// A command and the time at which it took effect.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Timed {
     /// A whole millisecond.
@@ -251,7 +254,7 @@ pub struct Timed {
 pub enum Refusal {
     /// There is no leader to crash.
     NoLeader,
-    /// The server is down, or is paused already.
+    /// The server is already down or paused.
     AlreadyDown,
     /// The server is up, or is not paused.
     NotDown,
@@ -261,21 +264,21 @@ pub enum Refusal {
     NoSuchServer,
     /// No such message is in flight.
     NoSuchMessage,
-    /// Possible only at the start of a run.
+    /// This change is possible only at the start of a run.
     NeedsReset,
     /// The lesson does not allow it.
     NotInThisLesson,
-    /// The message makes no sense, or a value is out of bounds.
+    /// The message is malformed, or a value is out of range.
     BadMessage,
-    /// The run already holds as many actions as it may.
+    /// The run has reached its limit on the number of commands.
     TooMany,
-    /// Every customer either waits for an answer or has one.
+    /// Every customer is either waiting for a reply or has received one.
     EverybodyAsked,
-    /// More users than there can be.
+    /// The number of users exceeds the limit.
     TooLarge,
-    /// The run has had servers from A to I.
+    /// The run has used all server names, A to I.
     NoLetterLeft,
-    /// Nobody would be left.
+    /// The last server cannot be removed.
     LastServer,
     /// The target of a leadership transfer already leads, or is not a voting member.
     NotAFollower,

@@ -1,8 +1,10 @@
-//! The twelve decisions of a server as a visitor writes them: their names, what they get, and what they
-//! may answer. `docs/language.md` is the manual of the language, and `crates/raft/src/decisions/` says what
-//! each question means.
+//! The signatures of the twelve decision functions that user code can replace: names, parameters and
+//! return types. The compiler checks user code against them, and the editor displays them.
+//! `docs/language.md` describes the language, and `crates/raft/src/decisions/` has the reference
+//! implementations.
 //!
-//! Fields and answers may be added. What has a name here keeps it, because links contain such functions.
+//! Fields and return values may be added, but existing names must not change, because shared links
+//! contain user code.
 
 use serde::{Deserialize, Serialize};
 use written::Shape::{Record, Value};
@@ -11,7 +13,7 @@ use written::{Program, Signature};
 
 pub use written::{Shape, Type};
 
-/// In the order of the [`SIGNATURES`].
+/// Identifies a decision function. The variants are in the same order as [`SIGNATURES`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Decision {
     IsMajority,
@@ -102,7 +104,7 @@ impl Decision {
         Decision::MayCommit,
     ];
 
-    /// In addresses, people also write `grants-vote`.
+    /// Looks up a decision by name. Dashes are accepted too, because URLs often contain `grants-vote`.
     pub fn named(name: &str) -> Option<Decision> {
         let name = name.replace('-', "_");
         Decision::ALL.into_iter().find(|decision| decision.signature().name == name)
@@ -113,7 +115,8 @@ impl Decision {
     }
 }
 
-/// The names of the functions that this code has.
+/// The names of the decision functions defined in this code, separated by commas. It only scans the
+/// text, so that the page does not need the parser.
 pub fn names(code: Program) -> String {
     let words: Vec<&str> =
         code.text().split(|letter: char| !letter.is_alphanumeric() && letter != '_').collect();

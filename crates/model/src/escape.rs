@@ -1,4 +1,4 @@
-//! Escapes text for HTML and SVG.
+//! Escapes text for HTML and SVG, for all code that builds markup as strings.
 
 use std::fmt::{self, Display, Formatter, Write};
 

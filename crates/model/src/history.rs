@@ -1,5 +1,5 @@
-//! The history of a run, for the timeline: what happened at each server and each customer, and
-//! which messages connect it.
+//! The data behind the timeline: the events at each server and customer, and the messages that connect
+//! them. The page requests it with `ToWorker::History` and draws one lane per endpoint.
 
 use serde::{Deserialize, Serialize};
 
@@ -20,15 +20,15 @@ pub struct History {
     pub outside: Vec<Line>,
     /// Whether each promise was kept up to the end.
     pub promises: Vec<Promise>,
-    /// The latest moment that has been simulated.
+    /// How far the run has been simulated.
     pub end: Time,
-    /// In a recording: the steps that prove a broken promise.
+    /// Only in a recording: the indexes of the steps that prove a violation.
     pub proof: Vec<usize>,
-    /// In a recording: how many times slower it is drawn than a simulation, like its frames.
+    /// Only in a recording: the factor by which times are stretched, the same as in its frames.
     pub slowdown: Option<u32>,
 }
 
-/// Something that happened at one server or customer.
+/// An event at one server or customer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Step {
     pub at: Time,
@@ -38,7 +38,7 @@ pub struct Step {
     pub line: Option<Line>,
     /// A vector clock: how many steps of each lane could have influenced this one, itself included.
     pub knows: Vec<u32>,
-    /// A purchase that the server has just got on its disk.
+    /// The item of a purchase that has just become durable on this server.
     pub item: Option<Item>,
     /// The server's role and generation afterwards; absent for customers.
     pub state: Option<(Role, u64)>,
@@ -51,16 +51,16 @@ pub struct Message {
     pub from: usize,
     /// The lane that it was sent to.
     pub to: usize,
-    /// When it arrived or was lost, or will.
+    /// The actual or scheduled time of its arrival or loss.
     pub ends: Time,
-    /// The step that it caused; absent if it was lost or is still on its way.
+    /// The step that it caused; absent if it was lost or is still in flight.
     pub caused: Option<usize>,
     pub is_lost: bool,
 }
 
 impl History {
-    /// Whether the first step could have influenced the second one: if both are the same, or if
-    /// messages lead from the one to the other.
+    /// The happens-before relation: whether `cause` is `effect` itself, or a chain of local steps and
+    /// messages leads from `cause` to `effect`.
     pub fn could_influence(&self, cause: usize, effect: usize) -> bool {
         let (Some(cause), Some(effect)) = (self.steps.get(cause), self.steps.get(effect)) else {
             return false;

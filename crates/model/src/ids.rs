@@ -1,4 +1,5 @@
-//! The identifiers of servers, clients, requests and log entries.
+//! Identifiers for servers, clients, requests and log entries, shared by the Raft implementation, the
+//! simulation and the page. Each is its own type, so that an index cannot be mistaken for a generation.
 
 use std::fmt;
 use std::str::FromStr;
@@ -8,12 +9,12 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use crate::shop::Owner;
 
-/// A server of the cluster, `A` to `I`, or a machine of lessons 1 and 2: `server`, `database`, and
-/// `web-1` to `web-8`. The number inside counts them in this order.
+/// A cluster server, `A` to `I`, or a machine in lessons 1 and 2: `server`, `database`, or `web-1` to
+/// `web-8`. The inner value is the index in that order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ServerId(u8);
 
-/// How many servers a cluster can have.
+/// The maximum cluster size.
 pub const SERVERS_MAX: u8 = 9;
 
 pub const WEB_SERVERS_MAX: u8 = 8;
@@ -21,7 +22,7 @@ pub const WEB_SERVERS_MAX: u8 = 8;
 const FIRST_WEB: u8 = SERVERS_MAX + 2;
 
 impl ServerId {
-    /// A server of the cluster, counted from 0.
+    /// The cluster server with this zero-based index.
     pub const fn new(place: u8) -> ServerId {
         assert!(place < SERVERS_MAX, "a cluster has at most nine servers");
         ServerId(place)
@@ -54,8 +55,7 @@ impl ServerId {
         (0..servers).map(ServerId::new)
     }
 
-    /// The number of the server, counted from 0. The machines of lessons 1 and 2 follow after the
-    /// servers of the largest cluster.
+    /// The zero-based index. The machines of lessons 1 and 2 come after all possible cluster servers.
     pub const fn place(self) -> u8 {
         self.0
     }
@@ -98,7 +98,7 @@ impl FromStr for ServerId {
     }
 }
 
-/// A customer's program. The first one, `client-123`, is Cheolsu's.
+/// Identifies a customer's client. The first one, `client-123`, belongs to Cheolsu.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ClientId(u32);
 
@@ -136,8 +136,8 @@ impl FromStr for ClientId {
     }
 }
 
-/// Writes an id as its name in JSON, which people read, and as its number in postcard's format,
-/// which keeps links short.
+/// Serializes an ID as its name in human-readable formats such as JSON, and as a number in postcard,
+/// which keeps share links short.
 macro_rules! name_or_number {
     ($type:ident, $number:ty, $from_number:expr) => {
         impl Serialize for $type {
@@ -164,7 +164,7 @@ macro_rules! name_or_number {
 name_or_number!(ServerId, u8, ServerId::of_place);
 name_or_number!(ClientId, u32, ClientId::of_number);
 
-/// One end of a link. In messages it is written as its name, `A` or `client-123`.
+/// One end of a network link. It is serialized as its name, such as `A` or `client-123`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(into = "String", try_from = "String")]
 pub enum Endpoint {
@@ -210,7 +210,7 @@ macro_rules! number {
                 $name(self.0 + 1)
             }
 
-            /// The number before this one. There is none before zero, so zero gives zero.
+            /// The previous number, saturating at zero.
             pub const fn before(self) -> $name {
                 $name(self.0.saturating_sub(1))
             }
@@ -225,8 +225,8 @@ macro_rules! number {
 }
 
 number! {
-    /// The generation clock; the Raft paper calls it the term. Each election raises it. Zero means
-    /// that there was no election yet.
+    /// The generation clock, which the Raft paper calls the term. Each election increments it. Zero
+    /// means that there has been no election yet.
     Generation
 }
 number! {
@@ -243,7 +243,7 @@ number! {
     ViewNumber
 }
 number! {
-    /// A leader numbers its rounds of heartbeats. Each answer names its round.
+    /// A leader numbers its rounds of heartbeats, and each reply carries the number of its round.
     Round
 }
 number! {
@@ -251,12 +251,12 @@ number! {
     WriteId
 }
 
-/// A request of a client, by its number.
+/// Identifies one of a client's operations. Trades and reads are numbered separately.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Ask {
-    /// To buy or sell.
+    /// A purchase or a sale.
     Request(RequestNumber),
-    /// To read its account.
+    /// A read of the client's account.
     View(ViewNumber),
 }
 

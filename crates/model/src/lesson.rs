@@ -1,4 +1,5 @@
-//! The names of the ten lessons, of the two levels after them, and of the incidents that can be played.
+//! Identifies the ten lessons, the two extra levels and the playable incidents. The names appear in URLs
+//! and host messages. The lessons themselves are defined in `crates/simulation/src/lesson/`.
 
 use std::fmt;
 use std::str::FromStr;
@@ -7,8 +8,8 @@ use serde::{Deserialize, Serialize};
 
 macro_rules! lessons {
     ({ $($variant:ident $name:literal,)* } { $($incident:ident $its_name:literal $(or $misspelt:literal)?,)* }) => {
-        /// Each lesson teaches one pattern. The boss level asks for all of them. An incident shows
-        /// what happened to others.
+        /// Each lesson teaches one pattern, and the boss level combines all of them. An incident
+        /// reenacts a failure of a real system.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
         pub enum LessonId {
             $($variant,)*
@@ -21,7 +22,7 @@ macro_rules! lessons {
 
             pub const INCIDENTS: &'static [LessonId] = &[$(LessonId::$incident,)*];
 
-            /// The name in addresses and messages.
+            /// The name used in URLs and host messages.
             pub const fn name(self) -> &'static str {
                 match self {
                     $(LessonId::$variant => $name,)*
@@ -58,7 +59,8 @@ lessons! { {
     Boss "boss",
     NewMachines "new-machines",
 } {
-    // In messages, release 1.0.0 took only the second names.
+    // The names after `or` remain as aliases, because release 1.0.0 accepted only those in host
+    // messages.
     Cloudflare2020 "cloudflare-2020" or "cloudflare2020",
     GitHub2018 "github-2018" or "git-hub2018",
     Zeebe5356 "zeebe-5356" or "zeebe5356",
@@ -71,7 +73,7 @@ lessons! { {
 } }
 
 impl LessonId {
-    /// The seed with which every lesson opens. Its endings come out with any other one, too.
+    /// The default seed of every lesson. The endings can be reached with any other seed too.
     pub const SEED: u32 = 5;
 
     /// Counted from 1.
@@ -79,7 +81,7 @@ impl LessonId {
         self as u8 + 1
     }
 
-    /// What the page shows for it, beside what it always shows.
+    /// The extra views that the page shows for this lesson.
     pub const fn sights(self) -> &'static [Sight] {
         match self {
             LessonId::WriteAheadLog => &[Sight::Logs],
@@ -93,7 +95,7 @@ impl LessonId {
     }
 }
 
-/// Something that a lesson is about.
+/// A part of the system that a lesson focuses on, and for which the page shows an extra view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sight {
     /// The table of accounts, and a button that reads one.
@@ -102,9 +104,9 @@ pub enum Sight {
     Logs,
     /// The logs beside the servers.
     Shelves,
-    /// The leader's open orders, and a table of when each was served.
+    /// The leader's pending requests, and a table of when each was served.
     Orders,
-    /// The saved answers, in the picture and as a table.
+    /// The reply cache, on the stage and as a table.
     Answers,
 }
 

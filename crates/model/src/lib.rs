@@ -1,6 +1,9 @@
-//! The data that the simulation and the page exchange, and the messages that carry it.
+//! The types that the page and the simulation share: commands, rules, frames, and the messages that
+//! carry them.
 //!
-//! The simulation decides and the page draws. This crate does neither, so both can depend on it.
+//! The page and the simulation are separate wasm binaries that do not depend on each other. This crate
+//! contains neither simulation nor drawing code, so both can depend on it. `wire` defines their
+//! protocol, and `host` defines the interface to pages that embed the playground.
 
 pub mod command;
 pub mod decisions;

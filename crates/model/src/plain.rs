@@ -1,4 +1,5 @@
-//! Plain values with names. A message of a host page and a line of a script both consist of them.
+//! Dynamically typed, named fields. Host page messages and script lines are both parsed into `Fields`,
+//! so that one function, `Command::read`, can convert either into a command.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -15,17 +16,19 @@ pub enum Plain {
     Fraction(f64),
     Flag(bool),
     List(Vec<Plain>),
-    /// `null` or an object. No field has such a value.
+    /// `null` or an object. No field accepts these, so they are treated as missing.
     Other,
 }
 
-/// The values of an action or a message.
+/// The fields of an action or a message, by name.
 #[derive(Clone, Debug, Default)]
 pub struct Fields(pub BTreeMap<String, Plain>);
 
 impl Fields {
+    /// Reads a field as the type `T`.
+    ///
     /// # Errors
-    /// A message for the author of the value.
+    /// A message for the author of the script or host page.
     pub fn get<T: Field>(&self, name: &str) -> Result<T, String> {
         match self.0.get(name) {
             None | Some(Plain::Other) => T::absent().ok_or_else(|| format!("`{name}` is missing")),
@@ -34,13 +37,13 @@ impl Fields {
     }
 }
 
-/// A type that a field can have.
+/// A type that can be converted to and from a field value.
 pub trait Field: Sized {
     fn read(value: &Plain) -> Result<Self, String>;
 
     fn write(&self) -> Option<Plain>;
 
-    /// The value of a field that may be left out.
+    /// The value to use if the field is omitted, or `None` if the field is required.
     fn absent() -> Option<Self> {
         None
     }
@@ -121,7 +124,7 @@ macro_rules! whole_numbers {
 
 whole_numbers!(u8, u32, u64);
 
-/// Types with names.
+/// Implements `Field` for types that are represented by their name, using `FromStr` and `Display`.
 macro_rules! texts {
     ($($type:ty),*) => {$(
         impl Field for $type {

@@ -1,11 +1,14 @@
-//! The promises that the simulation checks, and what a broken one means to customers.
+//! Identifies the promises (checked invariants and liveness properties), and ranks their violations by
+//! how much they affect customers. The checkers are in `crates/simulation/src/promise` and, for
+//! recordings, in the `recording` crate.
 
 use serde::{Deserialize, Serialize};
 use strum::{Display, IntoStaticStr};
 
 use crate::time::Span;
 
-/// The key of its text is `promise.done-is-kept`. `crates/simulation/src/promise` explains and checks each.
+/// A promise. Its text key has the form `promise.done-is-kept`. `crates/simulation/src/promise` explains
+/// and checks each one.
 #[derive(
     Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, Display, IntoStaticStr,
 )]
@@ -23,28 +26,29 @@ pub enum PromiseId {
     SameAccounts,
     LatestIsLatest,
     ServesAgain,
-    /// No server votes twice in a generation. Only recordings check this: our own servers always keep it,
-    /// unless two leaders show it already.
+    /// No server votes twice in a generation. Checked only in recordings; in the simulation, a double
+    /// vote is detected when it leads to two leaders.
     OneVotePerGeneration,
-    /// A server's high-water mark never falls. Only recordings check this.
+    /// A server's high-water mark never decreases. Checked only in recordings.
     MarkNeverFalls,
-    /// Nobody takes entries from a leader of an earlier generation. Only recordings check this.
+    /// No server accepts entries from a leader of an earlier generation. Checked only in recordings.
     OldLeadersAreRefused,
-    /// After a restart, a server still has the entries that it had confirmed. Only recordings check this.
+    /// After a restart, a server still has the entries that it acknowledged. Checked only in recordings.
     RestartsForgetNothing,
-    /// Whatever is committed is on a majority. Only recordings check this.
+    /// Every committed entry is stored on a majority. Checked only in recordings.
     MajorityHasCommitted,
-    /// No customer waits much longer than under the right rules. Only the search for harm checks this,
-    /// because it takes a second run.
+    /// No customer waits much longer than under the right rules. Checked only in hunts, because it needs
+    /// a second run for comparison.
     WaitsLonger,
 }
 
 impl PromiseId {
-    /// If one of these breaks, it costs a customer money or a sword. The worst comes first.
+    /// The promises whose violation costs a customer money or an item, worst first.
     pub const COSTLY: [PromiseId; 3] =
         [PromiseId::DoneIsKept, PromiseId::AtMostOnce, PromiseId::MoneyAndGoods];
 
-    /// 0 is the worst for a customer. All that customers do not notice are equal.
+    /// The severity for customers, where 0 is worst. All violations that customers do not notice share
+    /// the last rank.
     pub const fn rank(self) -> u8 {
         match self {
             PromiseId::DoneIsKept => 0,
@@ -57,23 +61,24 @@ impl PromiseId {
         }
     }
 
-    /// It is about leaders, logs or replicas, and means nothing without a cluster.
+    /// Whether the promise is about leaders, logs or replicas, and so does not apply without a cluster.
     pub const fn needs_cluster(self) -> bool {
         self.rank() == 6 || matches!(self, PromiseId::SameAccounts)
     }
 
-    /// How long it takes until people see the harm. Two leaders or different balances may be gone a moment
-    /// later, and what a customer loses takes a moment to reach him.
+    /// How long after the violation its effect is best seen on screen. Two leaders or differing balances
+    /// may disappear quickly, whereas a lost purchase takes a while to reach the customer.
     pub const fn shows_after(self) -> Span {
         Span::from_ms(if self.needs_cluster() { 50 } else { 1_500 })
     }
 
-    /// A search does not show this harm before that many runs, because it may still find worse.
+    /// The minimum number of runs before a hunt reports this violation, because it may still find a
+    /// worse one.
     pub const fn patience(self) -> u32 {
         match self {
             PromiseId::DoneIsKept | PromiseId::AtMostOnce | PromiseId::MoneyAndGoods => 0,
             PromiseId::WaitsLonger => 2_000,
-            // As long as the accounts agree, nobody sees a difference.
+            // A different order is invisible to users as long as the accounts agree.
             PromiseId::SameOrder => 3_000,
             _ => 300,
         }

@@ -1,4 +1,6 @@
-//! What only a recording of somebody's own servers has. The crate `recording` reads it from their files.
+//! The parts of a frame that exist only for recordings, which replay trace or log files from real Raft
+//! servers. The `recording` crate derives them from those files, and the page shows them next to the
+//! stage.
 
 use serde::{Deserialize, Serialize};
 
@@ -7,7 +9,7 @@ use crate::promise::PromiseId;
 use crate::time::Time;
 use crate::words::Args;
 
-/// A text with its arguments.
+/// A text key and its arguments, to be localized by the page.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Told {
     /// The key of the text.
@@ -15,34 +17,35 @@ pub struct Told {
     pub args: Args,
 }
 
-/// The parts of a frame that a simulation lacks. Whoever watches a recording cannot change it.
+/// The recording-specific part of a frame. A recording is read-only, so it accepts no commands.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Recorded {
     /// The names of the servers in their files, A first.
     pub names: Vec<String>,
-    /// Messages of real servers are quicker than eyes, so time passes this many times slower.
+    /// The factor by which time is stretched, because real messages are too fast to see.
     pub slowdown: u32,
-    /// For each run in the file: what broke, or that nothing did, or that nobody can say.
+    /// A summary of each run in the files: which promise broke, that none did, or that there is too
+    /// little information.
     pub runs: Vec<Told>,
-    /// The run that is shown, as a place in this list.
+    /// The run being shown, as an index into `runs`.
     pub run: u32,
     /// The headline: what broke, or why the leader changed.
     pub headline: Told,
-    /// The worst promise that broke in it.
+    /// The worst violation in this run.
     pub finding: Option<Finding>,
-    /// Who led after whom in it, if these are ordinary logs.
+    /// The leader changes in this run, if the files are ordinary server logs.
     pub turns: Vec<Turn>,
-    /// What the reader had to leave out or to assume.
+    /// Notes on what the parser had to skip or assume.
     pub remarks: Vec<Told>,
 }
 
-/// Another server leads.
+/// A change of leader.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Turn {
     pub at: Time,
-    /// A sentence that also says why, as far as the files tell.
+    /// A sentence that describes the change, including its cause if the files show it.
     pub told: Told,
-    /// The lines that say so.
+    /// The source lines that show the change.
     pub proof: Vec<Proof>,
 }
 
@@ -51,15 +54,15 @@ pub struct Turn {
 pub struct Finding {
     pub promise: PromiseId,
     pub what: Told,
-    /// What the files show of the reason.
+    /// The cause, if the files show it.
     pub why: Option<Told>,
-    /// The lines that prove it, in their order. The last one broke the promise.
+    /// The source lines that prove the violation, in order. The last one broke the promise.
     pub proof: Vec<Proof>,
-    /// The name of the page about the mistake that often leads to it.
+    /// The name of the page that explains a bug that commonly causes this violation.
     pub page: Option<String>,
 }
 
-/// A line of a file, and what it shows.
+/// The position of a line in a file, and the event that it records.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Proof {
     pub file: String,

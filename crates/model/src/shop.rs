@@ -1,4 +1,5 @@
-//! The items of the shop, their prices and their owners.
+//! The vocabulary of the example application, a game's item shop: items, prices and account owners. The
+//! state machine that uses them is in `crates/raft/src/shop.rs`.
 
 use std::fmt;
 use std::str::FromStr;
@@ -10,9 +11,9 @@ use strum::IntoStaticStr;
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case", const_into_str)]
 pub enum Item {
-    /// 전설의 검.
+    /// 전설의 검 in Korean.
     LegendarySword,
-    /// 마법의 방패.
+    /// 마법의 방패 in Korean.
     MagicShield,
 }
 
@@ -20,7 +21,7 @@ impl Item {
     /// In the order in which the page offers them.
     pub const ALL: [Item; 2] = [Item::LegendarySword, Item::MagicShield];
 
-    /// The name in addresses, in messages and in the keys of texts.
+    /// The name used in URLs, host messages and text keys.
     pub const fn name(self) -> &'static str {
         self.into_str()
     }
@@ -74,7 +75,7 @@ pub enum Owner {
 }
 
 impl Owner {
-    /// The name in messages: `Cheolsu`, `Yeonghui`, `customer-3`, …, `shop`.
+    /// The name used in host messages: `Cheolsu`, `Yeonghui`, `customer-3`, …, `shop`.
     pub fn name(self) -> String {
         match self {
             Owner::Customer(1) => "Cheolsu".to_string(),

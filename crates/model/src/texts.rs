@@ -1,7 +1,8 @@
-//! Reads the texts of all languages from `words/`. A text that is not translated yet is in English.
+//! Loads the translations from the TOML files in `words/`, for the site generator and other native code.
+//! Texts that are not translated yet fall back to English.
 //!
-//! To add a language, copy the folder of the default language, translate its files, and add its
-//! code to `LANGUAGES` in `www/embed.js`.
+//! To add a language, copy the folder of the default language, translate its files, and add its code to
+//! `LANGUAGES` in `www/embed.js`.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -10,7 +11,7 @@ use std::path::{Path, PathBuf};
 use crate::lesson::LessonId;
 use crate::words::{self, CODE, Words};
 
-/// An error is a sentence for the person who builds the site.
+/// An error is a message for the person building the site.
 pub type Result<T> = std::result::Result<T, String>;
 
 const DEFAULT: &str = "en";
@@ -30,7 +31,7 @@ const FILES: [&str; 11] = [
     "write.toml",
 ];
 
-/// Those files, and one for each lesson and each incident.
+/// All file names: `FILES`, plus one for each lesson and each incident.
 fn files() -> impl Iterator<Item = String> {
     let lessons = LessonId::ALL.iter().chain(LessonId::INCIDENTS).map(|lesson| format!("{lesson}.toml"));
     FILES.into_iter().map(str::to_string).chain(lessons)
@@ -41,28 +42,28 @@ fn is_live(file: &str, key: &str) -> bool {
         "page.toml" | "events.toml" | "rulebook.toml" | "written.toml" => true,
         "bugs.toml" | "evidence.toml" | "path.toml" | "your-raft.toml" | "write.toml" => false,
         "site.toml" => SHARED.iter().any(|start| key.starts_with(start)),
-        // The title of a lesson, and its game.
+        // From a lesson's file, the browser needs only the title and the game texts.
         _ => key.contains(".game.") || key.ends_with(".link"),
     }
 }
 
-/// The start of those keys in `site.toml` that scripts need too.
+/// The prefixes of the keys in `site.toml` that are also needed at runtime.
 const SHARED: [&str; 3] = ["card.", "host.", "lesson.write"];
 
 pub struct Language {
     /// The name of its folder, such as `ko`.
     pub lang: &'static str,
     pub words: Words,
-    /// The texts that the program in the browser needs. All others appear only in static pages.
+    /// The texts that the app needs at runtime. All others appear only in static pages.
     pub live: BTreeMap<String, String>,
-    /// The file and key of each text that is in English, because there is no translation or because it
-    /// has other placeholders.
+    /// The file and key of each text that fell back to English, because its translation is missing or
+    /// has different placeholders.
     pub untranslated: Vec<String>,
 }
 
 type Texts = BTreeMap<String, String>;
 
-/// The folder with the texts of this project.
+/// The path of the `words/` folder.
 pub fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../words")
 }
@@ -80,8 +81,8 @@ pub fn load(folder: &Path) -> Result<Vec<Language>> {
     Ok(languages)
 }
 
-/// A language that nobody speaks: its words are long, and those after numbers have four forms. It
-/// shows what a new language would break. It counts as in Polish, so it has that code.
+/// A pseudo-locale with long words and four plural forms, which reveals what a new language would break.
+/// It uses Polish plural rules, and therefore the code `pl`.
 pub fn pseudo(default: &Language) -> Result<Language> {
     let stretched = |(key, text): (&str, &str)| (key.to_string(), stretch(text));
     let texts: Texts = default.words.iter().filter(|(key, _)| *key != CODE).map(stretched).collect();
@@ -150,7 +151,8 @@ fn read_file(path: &Path) -> Result<Texts> {
     Ok(texts)
 }
 
-/// In TOML, `crash-leader` in the table `[button]` has the key `button.crash-leader`.
+/// Flattens nested TOML tables into dotted keys: `crash-leader` in `[button]` becomes
+/// `button.crash-leader`.
 fn flatten(prefix: &str, table: toml::Table, texts: &mut Texts) -> Result<()> {
     for (name, value) in table {
         let key = if prefix.is_empty() { name } else { format!("{prefix}.{name}") };
@@ -163,8 +165,8 @@ fn flatten(prefix: &str, table: toml::Table, texts: &mut Texts) -> Result<()> {
     Ok(())
 }
 
-/// The texts of the default language, each in its translation if there is one. Also returns the file and
-/// key of all others.
+/// Overlays the translations on the default language, skipping any whose placeholders differ. Also
+/// returns the file and key of each text that remains untranslated.
 fn complete(
     translated: BTreeMap<String, Texts>,
     default: &BTreeMap<String, Texts>,

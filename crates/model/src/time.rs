@@ -1,12 +1,13 @@
-//! Simulated time. The simulation never reads a real clock, so a run can be repeated exactly.
+//! Simulated time: instants and durations in microseconds. The simulation never reads a real clock, so a
+//! run can be replayed exactly.
 
 use std::fmt;
 use std::ops::{Add, AddAssign, Sub};
 
 use serde::{Deserialize, Serialize};
 
-/// A moment of simulated time, in microseconds. The page shows a run from zero on; the prelude of a
-/// lesson happens before that.
+/// An instant of simulated time, in microseconds. The page shows a run from zero on; a lesson's prelude
+/// runs at negative times.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Time(i64);
@@ -16,23 +17,24 @@ pub struct Time(i64);
 #[serde(transparent)]
 pub struct Span(u64);
 
-/// The clock of a lesson's story. The story takes minutes, and the page shows it in seconds.
+/// Maps simulated time to the fictional time of day in a lesson's story, in which minutes pass within
+/// seconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct StoryClock {
     /// The time of day at the start of the run, in minutes since midnight.
     pub opens: u32,
-    /// How long a minute of the story takes. Must not be zero.
+    /// The simulated duration of one story minute. Must not be zero.
     pub minute: Span,
 }
 
 impl StoryClock {
-    /// The time of day at this moment, such as `10:03`.
+    /// Formats the time of day at `now`, such as `10:03`.
     pub fn read(self, now: Time) -> String {
         let minutes = i64::from(self.opens) + now.0.div_euclid(self.minute.0 as i64);
         format!("{:02}:{:02}", minutes.div_euclid(60).rem_euclid(24), minutes.rem_euclid(60))
     }
 
-    /// The moment at which that many minutes of the story have passed.
+    /// The simulated time at which this many story minutes have passed.
     pub const fn after(self, minutes: u32) -> Time {
         Time(minutes as i64 * self.minute.0 as i64)
     }
@@ -63,7 +65,7 @@ impl Time {
         Time((self.0 + 999).div_euclid(1_000) * 1_000)
     }
 
-    /// The time since `earlier`, or zero if that is later than this moment.
+    /// The time since `earlier`, or zero if `earlier` is in the future.
     pub fn since(self, earlier: Time) -> Span {
         Span(u64::try_from(self.0 - earlier.0).unwrap_or(0))
     }

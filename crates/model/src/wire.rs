@@ -1,12 +1,12 @@
-//! The messages between the page and the worker that runs the simulation.
+//! The protocol between the page and the web worker that runs the simulation.
 //!
-//! They travel as bytes in postcard's format. Page and worker always come from the same build, so
-//! the format needs neither field names nor a version. Sent as JavaScript objects, the messages
-//! made the two programs 99 KB larger (gzip).
+//! Messages are serialized with postcard. The page and the worker always come from the same build, so
+//! the format needs neither field names nor a version. Sending JavaScript objects instead would make the
+//! two wasm modules 99 KB larger (gzip).
 //!
-//! The worker speaks first, with [`FromWorker::Hello`]. After that it answers each [`ToWorker`]
-//! with exactly one [`FromWorker`], in order. The page never sends a second [`ToWorker::Advance`]
-//! before the answer to the first.
+//! The worker sends the first message, [`FromWorker::Hello`]. After that it answers each [`ToWorker`]
+//! with exactly one [`FromWorker`], in order. The page never sends a second [`ToWorker::Advance`] before
+//! the first has been answered.
 
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -29,7 +29,7 @@ pub fn pack(message: &impl Serialize) -> Vec<u8> {
 }
 
 /// # Errors
-/// If the sender comes from another build.
+/// If the bytes cannot be decoded, which means that the sender comes from another build.
 pub fn unpack<Message: DeserializeOwned>(bytes: &[u8]) -> Result<Message, postcard::Error> {
     postcard::from_bytes(bytes)
 }
@@ -40,26 +40,25 @@ pub fn unpack<Message: DeserializeOwned>(bytes: &[u8]) -> Result<Message, postca
 pub enum ToWorker {
     /// Starts a new run.
     Load(Start),
-    /// Opens the run in a link. Answered by `Opened`, or by `Unreadable`, and then nothing has
-    /// changed.
+    /// Opens the run encoded in a share string. Answered by `Opened`, or by `Unreadable`, in which case
+    /// nothing has changed.
     Open {
         share: String,
     },
-    /// Opens a run that was saved as a file, or a script. It may be longer than one in a link. Answered
-    /// like `Open`.
+    /// Opens a saved run or a script from a file, which may be longer than a link allows. Answered like
+    /// `Open`.
     OpenFile {
         text: String,
     },
-    /// Simulates up to this moment. Answered by `Frame`, or by `Unchanged` if nothing visible
-    /// happened.
+    /// Simulates up to this time. Answered by `Frame`, or by `Unchanged` if nothing visible happened.
     Advance {
         to: Time,
     },
-    /// Executes a command now. After a jump back, this replaces the future of the run.
+    /// Executes a command now. After rewinding, this discards the rest of the run.
     Do(Command),
-    /// The same for several commands, which one undo takes back.
+    /// Executes several commands as a single undo step.
     Together(Vec<Command>),
-    /// Makes a move of the lesson's game: one command, or several that follow each other.
+    /// Makes a move in the lesson's game, which is one command or a sequence of commands.
     Choose {
         name: String,
     },
@@ -78,8 +77,8 @@ pub enum ToWorker {
     /// Goes to the next key event, such as a crash, an election, a commit or an answer.
     NextKey,
     PreviousKey,
-    /// Takes back the last command and returns to its moment. The future that the command replaced
-    /// comes back.
+    /// Undoes the last command and returns to its time. Restores the part of the run that the command
+    /// discarded.
     Undo,
     Redo,
     /// Compares the run with the same run under the right rules.
@@ -98,70 +97,71 @@ pub enum ToWorker {
     Disk {
         of: Option<ServerId>,
     },
-    /// Asks for the run up to this moment as a string. Answered by `Shared`.
+    /// Asks for the run so far, encoded for sharing. Answered by `Shared`.
     Share,
-    /// The same answer for a run that the search has found.
+    /// Asks for a counterexample from a hunt, encoded for sharing. Answered by `Shared`.
     ShareDisaster(Disaster),
     /// Asks for the marks on the time slider. Answered by `Marks`.
     Marks,
-    /// Asks for the history of the run, as far as it has been simulated. Answered by `History`.
+    /// Asks for the timeline of the run, as far as it has been simulated. Answered by `History`.
     History,
-    /// Lets the servers decide by this code, in a run in which other code has done harm, or in the current
-    /// one. Answered by `Decided`, or by `Misread`, and then nothing has changed.
+    /// Compiles user code and runs the servers with it, either on the counterexample `before`, which was
+    /// found for earlier code, or on the current run. Answered by `Decided`, or by `Misread`, in which
+    /// case nothing has changed.
     Decide {
         code: String,
         before: Option<Disaster>,
     },
-    /// Searches for a run in which these rules do harm, in this world. It takes the seed, the size,
-    /// the rules and the options of the start. Answered by `Hunted`.
+    /// Starts a hunt for a run that breaks a promise. It uses the seed, cluster size, rules and options
+    /// of the `Start`. Answered by `Hunted`.
     Hunt(Start),
-    /// Goes on with the search for a few milliseconds. Answered by `Hunted`.
+    /// Continues the hunt for a few milliseconds. Answered by `Hunted`.
     HuntOn,
 }
 
-/// How far a search for a disaster has got.
+/// The progress of a hunt, and its counterexample if it has found one.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Hunted {
-    /// How many runs were played, and what happened in them.
+    /// The number of runs so far. `crashes`, `cuts` and `losses` count the faults injected in them.
     pub runs: u32,
     pub crashes: u64,
     pub cuts: u64,
     pub losses: u64,
-    /// How many of them have done no harm.
+    /// The number of runs that broke no promise.
     pub fine: u32,
-    /// In which of the first of these Cheolsu has got a sword: a bit for each.
+    /// A bitmap over the first of the passing runs. A bit is set if Cheolsu got a sword in that run.
     pub swords: Vec<u8>,
     pub disaster: Option<Disaster>,
 }
 
 impl Hunted {
-    /// Whether Cheolsu has got a sword in this harmless run, counted from 0.
+    /// Whether Cheolsu got a sword in the passing run with this zero-based index.
     pub fn has_sword(&self, run: u32) -> bool {
         self.swords.get(run as usize / 8).is_some_and(|runs| runs & (1 << (run % 8)) != 0)
     }
 
-    /// It has found a disaster, and cannot make it smaller.
+    /// Whether the hunt has found a counterexample and has finished shrinking it.
     pub fn is_over(&self) -> bool {
         self.disaster.as_ref().is_some_and(|disaster| disaster.is_smallest)
     }
 }
 
-/// A run in which a promise breaks.
+/// A counterexample: a run in which a promise breaks.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Disaster {
-    /// The run, at the moment before its first step.
+    /// The run, positioned just before its first step.
     pub start: Start,
     pub promise: PromiseId,
-    /// When the harm is done.
+    /// When the promise breaks.
     pub at: Time,
-    /// The options that differ from the usual ones.
+    /// The simulation options that differ from the defaults.
     pub world: Vec<(String, u32)>,
-    /// Nothing more can be taken away.
+    /// Shrinking has finished: nothing more can be removed.
     pub is_smallest: bool,
-    /// It is too rare for chance, but we know it.
+    /// The run comes from a prepared script, because random search would rarely find it.
     pub is_known: bool,
-    /// Other wrong rules under which the same commands break the same promise. Known only of the
-    /// smallest run.
+    /// Other wrong rules under which the same commands break the same promise. Computed only after
+    /// shrinking has finished.
     pub also_guilty: Vec<Rule>,
 }
 
@@ -172,58 +172,59 @@ impl Disaster {
     }
 }
 
-/// Everything that determines a run. The same start gives the same run in every browser, as long as
-/// the version of the simulation is the same.
+/// Everything that determines a run. The same `Start` gives the same run in every browser, as long as
+/// the simulation version is the same.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Start {
     /// Absent on the home page and in the sandbox.
     pub lesson: Option<LessonId>,
-    /// Only a lesson has more than one.
+    /// Which part of the lesson to load. Outside lessons, this is always the default.
     pub part: Part,
     /// The source of all randomness.
     pub seed: u32,
-    /// 1 to 9; absent: the lesson's number, or five.
+    /// 1 to 9. If absent, the lesson's cluster size, or five.
     pub servers: Option<u8>,
     /// Rules that differ from those of the lesson.
     pub rules: Vec<Rule>,
     /// Options that differ from those of the lesson, by name. `servers` is not among them.
     pub options: Vec<(String, u32)>,
-    /// In the order of their moments. Without any, a lesson's game begins with its opening.
+    /// Sorted by time. If empty, a lesson's game begins with its opening commands.
     pub commands: Vec<Timed>,
-    /// The moment to go to.
+    /// The time to seek to after loading.
     pub at: Time,
 }
 
-/// The worlds of a lesson. Share strings hold their numbers, so new ones go to the end.
+/// The separately configured parts of a lesson. Share strings store the variant index, so add new
+/// variants at the end.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Part {
-    /// The decisions with which it opens.
+    /// The guided game with which the lesson opens.
     #[default]
     Game,
-    /// The task in free play.
+    /// The challenge in free play.
     Challenge,
-    /// Free play in the world that the lesson had in an earlier release. Links from that time open in
-    /// it.
+    /// Free play with the lesson's configuration from the first release, so that old links still open.
     FirstRelease,
 }
 
-/// A page brings it along, to be used before the simulation is there.
+/// The worker's first replies, precomputed and embedded in the HTML so that the page can draw before the
+/// worker has loaded.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct First {
     pub start: Start,
-    /// What the simulation will say.
+    /// `hello` and `done` are the messages that the worker will send.
     pub hello: FromWorker,
     pub done: Done,
 }
 
 impl Start {
-    /// Everybody meets the same run on the home page, until somebody starts over.
+    /// The seed of the home page, so that all users see the same run until they start over.
     pub const HOME_SEED: u32 = 1;
 
-    /// The moment at which the home page opens. A leads, and Cheolsu's first request is on its way.
+    /// The time at which the home page opens. A is the leader, and Cheolsu's first request is in flight.
     pub const HOME_AT: Time = Time::from_ms(2_020);
 
-    /// The run of the home page. A leads from the start, and the first purchase comes by itself.
+    /// The home page's run. A is elected at the start, and the first purchase is scripted.
     pub fn home(seed: u32) -> Start {
         let buy = Command::Buy {
             client: ClientId::of_customer(1),
@@ -243,7 +244,7 @@ impl Start {
         }
     }
 
-    /// The run of the sandbox, at the pace of real servers. C leads, and the first purchase is done.
+    /// The sandbox's run, with realistic timings. C is the leader, and the first purchase has completed.
     pub fn what_if(seed: u32) -> Start {
         let buy = Command::Buy {
             client: ClientId::of_customer(1),
@@ -276,14 +277,14 @@ impl Start {
     }
 }
 
-/// What visitors can do with the run behind the port.
+/// The features that a worker supports. They differ between a simulation and a recording.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Abilities {
-    /// Change what happens, and take that back.
+    /// Issue commands and undo them.
     pub act: bool,
-    /// Pass on any moment as a link.
+    /// Share any point of the run as a link.
     pub share: bool,
-    /// Look at customers and their accounts.
+    /// Inspect customers and their accounts.
     pub customers: bool,
 }
 
@@ -293,41 +294,42 @@ pub struct Abilities {
 pub enum FromWorker {
     /// The worker is ready.
     Hello {
-        /// The version of the simulation. It rises whenever a known run comes out differently.
+        /// The simulation version. It is incremented whenever the same commands lead to different
+        /// events.
         engine: u32,
         can: Abilities,
     },
-    /// The state at the moment that the page asked for.
+    /// The state at the requested time.
     Frame(Frame),
-    /// Nothing visible has happened up to this moment.
+    /// Nothing visible has happened up to this time.
     Unchanged {
         at: Time,
     },
     Done(Done),
-    /// A shared run is open, at its moment.
+    /// A shared run has been opened at its saved time.
     Opened {
         /// Its start, without the commands.
         start: Start,
-        /// False if another version of the simulation has saved it, in which it may have come out differently.
+        /// False if the run was saved by another simulation version and may now play differently.
         plays_alike: bool,
         done: Done,
     },
-    /// The run up to this moment, to pass on.
+    /// The run so far, in each format for sharing.
     Shared {
         /// The share string for a link; absent if the run is too long for one.
         share: Option<String>,
-        /// The content of a file, which may be longer.
+        /// The contents of a file, which can hold a longer run.
         file: String,
         /// A script that plays the run.
         script: String,
     },
     /// This release cannot read the share string.
     Unreadable {
-        /// The end of the key of the text that explains why.
+        /// The last segment of the text key that explains why.
         reason: String,
     },
-    /// The file is a script with a mistake, or has written decisions with one. This sentence explains it
-    /// to the author. Nothing has changed.
+    /// The file contains an error in a script or in user code. The string explains it to the author.
+    /// Nothing has changed.
     Mistake(String),
     Marks(Track),
     History(History),
@@ -336,30 +338,30 @@ pub enum FromWorker {
         harm: Option<Harm>,
         done: Done,
     },
-    /// The decisions have a mistake.
+    /// The user code does not compile.
     Misread(Misread),
 }
 
-/// The harm that written decisions have done.
+/// A promise violation caused by user code.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Harm {
     pub promise: PromiseId,
-    /// When people see it.
+    /// When its effect becomes visible on screen.
     pub at: Time,
-    /// The thought that has done it.
+    /// The call to user code that is to blame.
     pub thought: Option<Thought>,
 }
 
-/// A mistake in code. Its places are bytes of the text.
+/// A compile error in user code. Ranges are byte offsets into the source.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Misread {
     pub place: (u32, u32),
     pub line: u32,
     pub column: u32,
-    /// The key of the sentence about it, and its arguments.
+    /// The text key of the error message. `args` holds its arguments.
     pub key: String,
     pub args: Vec<(String, String)>,
-    /// The text to put in a place.
+    /// A suggested fix: a range and its replacement text.
     pub repair: Option<((u32, u32), String)>,
 }
 

@@ -1,12 +1,12 @@
-//! The texts of one language. A text is a template whose arguments stand in braces, such as
-//! `{server} voted for {candidate}`.
+//! The texts of one language, and the template syntax that they use. Arguments are written in braces,
+//! such as `{server} voted for {candidate}`.
 //!
-//! The form of a Korean particle depends on the last sound of the word before it. So a template
-//! names a particle after the argument, in the form that follows a consonant: `{item:을}` becomes
-//! 검을 or 방패를.
+//! The form of a Korean particle depends on the last sound of the preceding word. A template therefore
+//! names the particle after the argument, in the form that follows a consonant: `{item:을}` becomes 검을 or
+//! 방패를.
 //!
-//! Words after a number have a form for each of the cases that the language distinguishes, by their
-//! names in Unicode's CLDR: `{count} {count|one=server|other=servers}`.
+//! Plurals list one form for each category that the language distinguishes, using the category names
+//! from Unicode CLDR: `{count} {count|one=server|other=servers}`.
 
 use intl_pluralrules::{PluralCategory, PluralRuleType, PluralRules};
 use serde::{Deserialize, Serialize};
@@ -44,8 +44,8 @@ impl Words {
         self.0.iter().map(|(key, text)| (key.as_str(), text.as_str()))
     }
 
-    /// The texts for a recording of somebody else's servers, where people say some things differently:
-    /// `recording.instead.table.generation` replaces `table.generation`.
+    /// Applies the overrides for recordings of real servers, whose users expect different terminology.
+    /// For example, `recording.instead.table.generation` replaces `table.generation`.
     pub fn of_recordings(mut self) -> Words {
         let instead: Vec<(String, String)> = self
             .iter()
@@ -57,12 +57,12 @@ impl Words {
         self
     }
 
-    /// The template itself, or the key if there is none. A test makes sure that none is missing.
+    /// The raw template, or the key itself if it is unknown. A test checks that no key is missing.
     pub fn text<'a>(&'a self, key: &'a str) -> &'a str {
         self.0.get(key).map_or(key, String::as_str)
     }
 
-    /// The text with its arguments.
+    /// The text with its placeholders replaced by the arguments.
     pub fn fill(&self, key: &str, args: &Args) -> String {
         let mut filled = String::new();
         let mut rest = self.text(key);
@@ -76,8 +76,8 @@ impl Words {
         filled
     }
 
-    /// The name of an owner such as `Cheolsu`, `customer-3` or `shop`. From the third on, customers
-    /// have a number instead of a name.
+    /// The display name of an owner such as `Cheolsu`, `customer-3` or `shop`. Customers after the
+    /// second have a number instead of a name.
     pub fn name(&self, owner: &str) -> String {
         match owner.strip_prefix("customer-") {
             Some(number) => self.text("name.customer").replace("{number}", number),
@@ -85,8 +85,8 @@ impl Words {
         }
     }
 
-    /// Appends the argument for a placeholder, `name` or `name:particle`, or a word that depends on
-    /// it, `name|one=…|other=…`.
+    /// Appends the expansion of one placeholder: `name`, `name:particle`, or the plural
+    /// `name|one=…|other=…`.
     fn push_argument(&self, filled: &mut String, placeholder: &str, args: &Args) {
         if let Some((name, forms)) = placeholder.split_once('|') {
             return filled.push_str(self.form(args.get(name), forms));
@@ -107,7 +107,8 @@ impl Words {
 }
 
 impl Words {
-    /// The form that fits a number. Without a number, or without a form for it, the last one.
+    /// Selects the plural form for a number. A missing number counts as `other`, and a missing category
+    /// falls back to the last form.
     fn form<'a>(&self, number: Option<&Arg>, forms: &'a str) -> &'a str {
         let case = match number {
             Some(Arg::Plain(number)) => self.plural_case(&number.replace(',', "")),
@@ -176,8 +177,8 @@ pub fn particle_after<'a>(text: &str, particle: &'a str) -> &'a str {
 
 const HANGUL: std::ops::RangeInclusive<char> = '가'..='힣';
 
-/// A syllable ends with its final consonant, if it has one. Digits and letters count as they are
-/// read out in Korean.
+/// Classifies the final sound of a character. For a Hangul syllable that is its final consonant, if any.
+/// Digits and Latin letters are classified by their Korean pronunciation.
 fn ending_of(last: char) -> Ending {
     match last {
         syllable if HANGUL.contains(&syllable) => match (syllable as u32 - *HANGUL.start() as u32) % 28 {

@@ -20,15 +20,15 @@ use super::{Node, Role};
 pub struct PreCandidate {
     /// The servers that would vote for this one, itself included.
     pub willing: BTreeSet<ServerId>,
-    /// The peers that have answered, whatever they said (`quorum=of-the-living` only).
+    /// The peers that have replied, with yes or no (`quorum=of-the-living` only).
     pub answered: BTreeSet<ServerId>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Candidate {
-    /// The servers that have voted for this one. In a set, a vote that arrives twice counts once.
+    /// The servers that have voted for this one. It is a set, so that a duplicated vote counts once.
     pub votes: BTreeSet<ServerId>,
-    /// The peers that have answered, whatever they said (`quorum=of-the-living` only).
+    /// The peers that have replied, with yes or no (`quorum=of-the-living` only).
     pub answered: BTreeSet<ServerId>,
     /// Votes that were counted a second time ([`Bug::DuplicateVotesCount`] only).
     pub counted_again: u8,
@@ -37,7 +37,8 @@ pub struct Candidate {
 }
 
 impl Node {
-    /// The election timeout has passed without a leader, or without a winner.
+    /// Handles the election timeout, which fires if no leader was heard from or an election had no
+    /// winner.
     pub(super) fn election_timeout(&mut self, out: &mut Outbox) {
         let gives_up = matches!(self.role, Role::Candidate(_)) && self.has(Bug::CandidateCampaignsOnce);
         if self.is_leader() || gives_up || !self.may_campaign() {
@@ -91,7 +92,7 @@ impl Node {
         }
     }
 
-    /// Starts a new generation and asks everybody for their vote.
+    /// Starts a new generation and requests votes from all peers.
     fn campaign(&mut self, out: &mut Outbox) {
         self.campaign_with(Body::Vote { last: self.log.last() }, out);
     }
@@ -150,8 +151,8 @@ impl Node {
         }
     }
 
-    /// The wrong rule `quorum=of-the-living`: peers that have not answered by now are taken for
-    /// dead, and a majority of the others is enough. Returns whether this server has one.
+    /// The wrong rule `quorum=of-the-living`: peers that have not replied by now are presumed dead, and
+    /// a majority of the rest is enough. Returns whether this server has such a majority.
     fn wins_among_the_living(&mut self, out: &mut Outbox) -> bool {
         match &self.role {
             Role::PreCandidate(candidate)

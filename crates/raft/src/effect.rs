@@ -1,5 +1,6 @@
-//! Effects: everything that a server can ask for. Whoever runs the server carries them out in order,
-//! before anything else happens.
+//! Effects: the output of a server, such as disk writes, messages and timers. A server performs no I/O
+//! itself. The caller of `Node::handle` must carry out its effects in order, before passing in the next
+//! event.
 
 use std::sync::Arc;
 
@@ -14,7 +15,7 @@ use super::snapshot::Snapshot;
 use super::write_ahead_log::Record;
 use crate::shop::{Account, Outcome};
 
-/// Something that a server wants done.
+/// An action that a server asks its environment to perform.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Effect {
     /// Write to the disk. [`Event::Durable`](super::Event::Durable) with this id or a later one
@@ -28,8 +29,7 @@ pub enum Effect {
         to: ServerId,
         message: Message,
     },
-    /// Start a timer, or restart it. It fires after a random time between the shortest and the
-    /// longest span.
+    /// Start or restart a timer. It fires after a random duration within the range `between`.
     SetTimer {
         kind: TimerKind,
         between: (Span, Span),
@@ -44,12 +44,12 @@ pub enum Effect {
     },
     /// Tell observers what was decided, and why. This changes nothing.
     Note(Note),
-    /// End this process: it must not start with the disk that it found.
+    /// Stop this process, because it is not safe to start from its disk.
     Halt,
 }
 
-/// A change to the disk. It happens completely or not at all; only in the middle of `Records` may a
-/// crash leave some records, and tear the last one in half.
+/// A change to the disk. All variants are atomic except `Records`: a crash in the middle of that may
+/// persist only some of the records, and leave the last one torn.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Write {
     /// Mark the disk as this server's.
@@ -62,10 +62,10 @@ pub enum Write {
         truncate_from: Option<Index>,
         records: Vec<Record>,
     },
-    /// Replace the beginning of the log by the state that it led to.
+    /// Replace a prefix of the log with a snapshot.
     Snapshot {
         snapshot: Arc<Snapshot>,
-        /// Keep the records after the snapshot. Otherwise the whole log goes.
+        /// Keep the records after the snapshot. Otherwise the whole log is discarded.
         keep_rest: bool,
     },
     /// Overwrite these accounts (`log=in-place` only).
@@ -86,7 +86,7 @@ pub enum Reply {
     Accepted,
     /// The leader's queue is full, and this copy of the request was not accepted.
     Busy,
-    /// This server does not lead. It names the leader if it knows one.
+    /// This server is not the leader. It names the leader if it knows one.
     NotLeader { leader: Option<ServerId> },
 }
 
@@ -110,7 +110,7 @@ impl Outbox {
         Outbox::default()
     }
 
-    /// Takes out all effects, in order.
+    /// Removes and returns all effects, in order.
     pub fn drain(&mut self) -> impl Iterator<Item = Effect> {
         self.effects.drain(..)
     }

@@ -1,11 +1,11 @@
-//! Leader election: who gets a server's vote.
+//! Leader election: how a server decides whom to vote for.
 //!
-//! Each server has one vote per generation, and writes it to disk before it replies. It votes for
-//! the first candidate whose log is at least as up to date as its own.
+//! Each server has one vote per generation, and writes it to disk before it replies. It votes for the
+//! first candidate whose log is at least as up to date as its own.
 //!
-//! This is why an election never loses a committed entry. A majority of the servers have the entry,
-//! and a candidate needs the votes of a majority. So at least one voter has the entry, and it votes
-//! only for candidates that have it, too.
+//! This is why an election never loses a committed entry. A majority of the servers have the entry, and
+//! a candidate needs the votes of a majority. So at least one voter has the entry, and it votes only for
+//! candidates that have it, too.
 
 use model::ids::{EntryId, Generation, ServerId};
 use model::rules::Bug;
@@ -18,9 +18,8 @@ use super::note::{Note, VoteRefusal};
 use super::{Node, Role};
 
 impl Node {
-    /// A peer asks whether this server would vote for it. The answer is yes, unless a leader is
-    /// alive or the peer's log is not up to date. A yes is no promise: this server may still vote
-    /// for another.
+    /// Handles a pre-vote request. It is granted unless a leader is alive or the peer's log is not up to
+    /// date. Granting it is not binding: this server may still vote for another candidate.
     pub(super) fn receive_pre_vote(
         &mut self,
         from: ServerId,
@@ -51,8 +50,8 @@ impl Node {
         last: EntryId,
         out: &mut Outbox,
     ) {
-        // The candidate is ahead only if this server has not adopted its generation: a leader is
-        // alive.
+        // The candidate's generation is still higher only if this server declined to adopt it, because a
+        // leader is alive.
         let refusal = if generation > self.generation {
             Some(VoteRefusal::LeaderAlive)
         } else {
@@ -65,8 +64,8 @@ impl Node {
         self.send(from, Body::VoteAnswer { granted: refusal.is_none() }, None, out);
     }
 
-    /// The election timer goes on. Otherwise a candidate that cannot win would keep this server from
-    /// campaigning.
+    /// Refuses a vote without restarting the election timer. Otherwise a candidate that cannot win would
+    /// keep this server from campaigning.
     fn refuse(&self, candidate: ServerId, why: VoteRefusal, out: &mut Outbox) {
         out.note(Note::RefusesVote { candidate, why });
         if self.has(Bug::RefusalResetsTimer) && !self.is_leader() {
@@ -109,7 +108,7 @@ impl Node {
         };
         match voted_for {
             _ if grants(theirs) => None,
-            // It would refuse a log like its own, too.
+            // Blame the earlier vote if a candidate with this server's own log would be refused too.
             Some(other) if !grants(mine) => Some(VoteRefusal::VotedFor(other)),
             _ => Some(VoteRefusal::LogBehind { mine, theirs }),
         }

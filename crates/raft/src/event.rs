@@ -1,4 +1,5 @@
-//! Events: everything that can happen to a server.
+//! Events: the input of a server, such as messages, timers and completed disk writes. The simulation
+//! passes them to `Node::handle` one at a time.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -17,13 +18,13 @@ use crate::shop::{Account, Trade};
 pub enum Event {
     /// A message from another server arrives.
     Receive { from: ServerId, message: Message },
-    /// A timer fires that this server set with [`Effect::SetTimer`](super::Effect::SetTimer).
+    /// A timer that this server set with [`Effect::SetTimer`](super::Effect::SetTimer) fires.
     Timer(TimerKind),
     /// This write has reached the disk, and so have all writes before it.
     Durable(WriteId),
     /// A client wants to buy or sell something.
     Request { client: ClientId, request: Request },
-    /// A client asks what its account holds.
+    /// A client reads its account.
     View {
         client: ClientId,
         /// The client numbers its reads. A retry keeps the number.
@@ -35,9 +36,9 @@ pub enum Event {
     Restart(Recovered),
     /// A client opens a session in advance. Otherwise its first request opens one.
     OpenSession { client: ClientId },
-    /// A visitor takes the leader's decision: everything up to this entry is final.
+    /// The user forces the leader to commit everything up to this entry.
     DeclareFinal(Index),
-    /// Somebody who runs the cluster wants a server to join or leave.
+    /// An operator asks for a server to be added or removed.
     Change(Change),
     /// The operator asks the leader to hand over to this server.
     TransferLeadership(ServerId),
@@ -75,10 +76,11 @@ pub struct Recovered {
 /// A server's timers. Setting a timer that is already running restarts it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum TimerKind {
-    /// The election timeout: no leader was heard, or an election has not ended. Try to become
+    /// The election timeout: no leader was heard from, or an election had no winner. Try to become
     /// leader.
     Election,
-    /// No leader was heard for the shortest election timeout, so this server may vote for others.
+    /// No leader was heard from within the shortest election timeout, so this server may vote for
+    /// others.
     LeaderSilent,
     /// Leader: send the next heartbeat.
     Heartbeat,

@@ -1,9 +1,9 @@
-//! Followers: they copy the leader's log.
+//! Followers: how a server copies the leader's log.
 //!
-//! Each append names the entry that comes right before the new ones. If the follower does not have
-//! that entry, it refuses the append, and the leader goes back until it finds an entry that both
-//! logs contain. From there on the follower replaces its own entries by the leader's (Raft paper,
-//! section 5.3).
+//! Each append names the entry that comes right before the new ones. If the follower does not have that
+//! entry, it refuses the append, and the leader goes back until it finds an entry that both logs
+//! contain. From there on the follower replaces its own entries with the leader's (Raft paper, section
+//! 5.3).
 
 use model::ids::{Ask, EntryId, Index, ServerId};
 use model::rules::{Bug, GenerationRule, Writes};
@@ -24,8 +24,8 @@ pub struct Follower {
 }
 
 impl Node {
-    /// Makes this server a follower, whatever it was. A leader stops its timers and tells
-    /// the clients that wait in its memory that it no longer leads.
+    /// Makes this server a follower, from any role. A former leader stops its timers and redirects the
+    /// clients whose requests are still queued or whose reads are pending.
     pub(super) fn become_follower(&mut self, leader: Option<ServerId>, out: &mut Outbox) {
         let was_leader = self.is_leader();
         if matches!(self.role, Role::Candidate(_) | Role::Leader(_))
@@ -85,7 +85,8 @@ impl Node {
             return;
         }
         let upto = Index(prev.index.0 + entries.len() as u64);
-        // Written code may accept entries that would leave a gap. The server then says yes, but cannot keep them.
+        // User code may accept entries that would leave a gap in the log. The server then acknowledges
+        // them, but cannot store them.
         if prev.index <= self.log.last().index {
             self.append_new_entries(prev, entries, out);
             self.learn_mark(mark, upto, out);
@@ -94,8 +95,8 @@ impl Node {
         self.send(from, Body::AppendAnswer(AppendAnswer::Matched { upto }), after, out);
     }
 
-    /// The leader relies on this server for the entry `matched`. If it is gone, the leader must send
-    /// it again. An entry that a snapshot has replaced is not gone.
+    /// Tells the leader if the acknowledged entry `matched` is missing from this log, so that the leader
+    /// sends it again. An entry that a snapshot has replaced does not count as missing.
     pub(super) fn report_if_lost(&mut self, leader: ServerId, matched: EntryId, out: &mut Outbox) {
         let is_lost = matched.index > self.log.start().index && !self.log.holds(matched);
         if is_lost && !self.has(Bug::HeartbeatVouchesForLog) {
@@ -117,7 +118,8 @@ impl Node {
     }
 
     /// Appends the entries that are not in the log yet. Existing entries are removed only if they
-    /// contradict the leader's: this append may be a late one, and the log may have grown since.
+    /// conflict with the leader's, because this append may have been delayed and the log may have grown
+    /// since.
     fn append_new_entries(&mut self, prev: EntryId, mut entries: Vec<Entry>, out: &mut Outbox) {
         let start = self.log.start().index;
         if self.has(Bug::AlwaysTruncates) && (start..self.log.last().index).contains(&prev.index) {
@@ -135,8 +137,8 @@ impl Node {
 
 /// Under the right rules, both functions return true.
 impl Node {
-    /// Whether this server obeys a leader of its generation. Under `generation=ignored` there may
-    /// be several leaders, and each of them goes on leading.
+    /// Whether this server follows a leader of its generation. Under `generation=ignored` there may be
+    /// several leaders, and none of them steps down.
     pub(super) fn accepts_leader(&mut self, from: ServerId, out: &mut Outbox) -> bool {
         if self.is_leader() && self.config.rules.generation == GenerationRule::Ignored {
             out.note(Note::IgnoresRival { from });
@@ -146,8 +148,8 @@ impl Node {
         !(is_candidate && self.has(Bug::CandidateIgnoresLeader))
     }
 
-    /// Whether an append is a sign that its sender leads, even if it does not fit this log. Under
-    /// `writes=any-server` every server sends appends, and the leader goes on leading.
+    /// Whether an append counts as contact with the leader, even if it does not match this log. Under
+    /// `writes=any-server` every server sends appends, so the leader must not step down for them.
     fn append_shows_leader(&self, fits: bool) -> bool {
         let from_anybody = self.is_leader() && self.config.rules.writes == Writes::AnyServer;
         let missed = !fits && self.has(Bug::MismatchIsSilence);

@@ -1,13 +1,13 @@
 //! Generation clock: each election starts a new generation, and the newest generation wins.
 //!
-//! Every message carries its sender's generation (the Raft paper calls it the *term*). A server
-//! rejects messages from older generations and replies with its own, newer one. When it sees a
-//! newer generation, it adopts it, and steps down if it was leader or candidate. So a leader that
-//! was cut off can do no harm when it comes back: nobody obeys it, and the first reply makes it
-//! step down (Raft paper, section 5.1).
+//! Every message carries its sender's generation (the Raft paper calls it the *term*). A server rejects
+//! messages from older generations and replies with its own, newer one. When it sees a newer generation,
+//! it adopts it, and steps down if it was leader or candidate. So a leader that was cut off is harmless
+//! when it comes back: its messages are rejected, and the first reply makes it step down (Raft paper,
+//! section 5.1).
 //!
-//! A server writes its generation to disk before it sends any message in it. Otherwise a crash
-//! could take it back to an older generation, where it might vote a second time.
+//! A server writes its generation to disk before it sends any message in it. Otherwise a crash could
+//! take it back to an older generation, where it might vote a second time.
 
 use model::ids::{Generation, ServerId};
 use model::rules::{Bug, CheckQuorum, Votes};
@@ -36,14 +36,15 @@ impl Node {
             "join" if message.generation > self.generation => {
                 self.adopt_generation(message.generation, from, out);
             }
-            // Only written code says so. It joins its own generation again, and forgets its vote.
+            // Only user code returns "join" for a generation that is not newer. The server then rejoins
+            // its own generation, which erases its vote.
             "join" => self.store_vote(self.generation, None, out),
             _ => {}
         }
         true
     }
 
-    /// This server and its generation, as the decisions see them.
+    /// This server's generation and role, as input to a decision function.
     pub(super) fn in_its_term(&self) -> Server {
         Server { term: self.generation.0 as i64, leads: self.is_leader() }
     }
@@ -77,10 +78,10 @@ impl Node {
         out.push(Effect::Persist { id, write: Write::Vote { generation, voted_for } });
     }
 
-    /// Whether a message makes this server join the sender's newer generation.
+    /// Whether a message makes this server adopt the sender's newer generation.
     ///
-    /// A vote request must not depose a healthy leader. Otherwise a server that was cut off, and
-    /// has campaigned in vain, would do just that when it comes back.
+    /// A vote request must not depose a healthy leader. Otherwise a server that campaigned
+    /// unsuccessfully while it was cut off would disrupt the cluster when it comes back.
     fn should_adopt(&self, body: &Body) -> bool {
         match body {
             Body::PreVote { .. } => false,
@@ -120,9 +121,9 @@ impl Node {
 }
 
 impl Node {
-    /// [`Bug::AdoptsGenerationLate`]: the server decides by the vote that it gave in the old
-    /// generation, and answers in that generation, where nobody listens any more. Returns whether
-    /// the message was such a vote request.
+    /// [`Bug::AdoptsGenerationLate`]: the server decides based on its vote in the old generation, and
+    /// replies in that generation, so the candidate ignores the reply. Returns whether the message was a
+    /// vote request from a newer generation.
     pub(super) fn answer_before_adopting(
         &mut self,
         from: ServerId,

@@ -1,14 +1,13 @@
 //! Heartbeat: the leader tells its followers at regular intervals that it is alive. A follower that
-//! hears nothing for too long starts an election.
+//! receives nothing within its election timeout starts an election.
 //!
-//! How long is too long? That is the election timeout, which is another one every time. Its timer
-//! restarts when the server hears from the leader, grants a vote, or starts an election itself.
-//! Refusing a vote does not restart it: a candidate that cannot win must not keep the others from
-//! trying.
+//! The election timeout is randomized each time the timer restarts. That happens when the server hears
+//! from the leader, grants a vote, or starts an election itself. Refusing a vote does not restart it: a
+//! candidate that cannot win must not keep the others from trying.
 //!
-//! Heartbeats also carry the high-water mark and the last entry that the follower has acknowledged.
-//! That way followers learn what is committed even while no new requests arrive, and the leader
-//! learns if a follower has lost something.
+//! Heartbeats also carry the high-water mark and the last entry that the follower has acknowledged. That
+//! way followers learn what is committed even while no new requests arrive, and the leader learns if a
+//! follower has lost entries.
 
 use model::ids::{EntryId, Index, Round, ServerId};
 use model::time::Span;
@@ -67,7 +66,7 @@ impl Node {
         self.send(from, Body::HeartbeatAnswer { round: Some(round) }, None, out);
     }
 
-    /// Follows the leader that has just sent a message, and gives it time until the next one.
+    /// Follows the leader that has just sent a message, and restarts the timers that detect its failure.
     pub(super) fn follow(&mut self, leader: ServerId, out: &mut Outbox) {
         self.become_follower(Some(leader), out);
         self.leader_silent = false;
@@ -76,9 +75,10 @@ impl Node {
         self.restart_election_timer(out);
     }
 
-    /// Begins a new election timeout. Its random part is drawn by whoever runs the timer. So a server says
-    /// only between which times it is. Mostly those are with the least and with the most of it, but written
-    /// code may calculate `random % 100`.
+    /// Restarts the election timer. The server has no randomness, so it passes a range and the
+    /// simulation picks the timeout. The range is found by evaluating the decision at eight values of
+    /// `random`. The two extremes would not be enough, because user code may compute something like
+    /// `random % 100`.
     pub(super) fn restart_election_timer(&self, out: &mut Outbox) {
         let shortest = self.config.election_timeout.ms() as i64;
         let with = |sevenths| self.ask(ElectionTimeout { shortest, random: shortest * sevenths / 7 });

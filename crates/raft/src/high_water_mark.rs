@@ -38,7 +38,7 @@ impl Node {
         self.answer_confirmed_views(out);
     }
 
-    /// Raises the mark although the leader would still wait. Only a visitor decides so.
+    /// Forces the mark up without waiting for a quorum. Only a user command triggers this.
     pub(super) fn declare_final(&mut self, index: Index, out: &mut Outbox) {
         if self.is_leader() {
             self.raise_mark(index.min(self.log.last().index), true, out);
@@ -50,14 +50,14 @@ impl Node {
     pub fn held_by_a_quorum(&self) -> Option<Index> {
         let Role::Leader(leader) = &self.role else { return None };
         let mut copies: Vec<i64> = self.known_copies().into_iter().map(|(_, index)| index.0 as i64).collect();
-        // Under a wrong rule, the leader may know nothing about a member.
+        // Under a wrong rule, the leader may have no progress record for a member.
         copies.resize(self.members.count().into(), 0);
         let living = i64::from(self.count(&leader.living)) + 1;
         Some(Index(self.ask(Committed { copies: List(copies), living }) as u64))
     }
 
-    /// Up to which entry each member has the log on disk, as far as this leader knows. Empty if
-    /// this server does not lead.
+    /// The last index that each member has on disk, as far as this leader knows. Empty if this server is
+    /// not the leader.
     pub fn known_copies(&self) -> Vec<(ServerId, Index)> {
         let Role::Leader(leader) = &self.role else { return Vec::new() };
         let copies = leader.matched().chain([(self.config.id, self.confirmed(true))]);
@@ -86,8 +86,8 @@ impl Node {
         self.raise_mark(Index(mark as u64), false, out);
     }
 
-    /// Raises the mark and applies what is committed now. `decided`: this server has decided so
-    /// itself.
+    /// Raises the mark and applies the newly committed entries. `decided` is true if this server made
+    /// the decision itself, rather than learning it from the leader.
     pub(super) fn raise_mark(&mut self, mark: Index, decided: bool, out: &mut Outbox) {
         if mark <= self.mark {
             return;
@@ -122,8 +122,8 @@ impl Node {
                 out.note(Note::Applies { entry, outcome: None, duplicate: false });
             }
             Payload::Request { client, number, trade, first_outstanding, dedupe, decided } => {
-                // Under `log=replay-anonymous` nobody knows whose request this was, so a retry
-                // looks like a new one.
+                // Under `log=replay-anonymous` the replayed request has lost its client identity, so a
+                // retry looks like a new request.
                 let anonymous = entry.id.index <= self.anonymous_upto;
                 let dedupe = if anonymous { Dedupe::Off } else { dedupe };
                 let request = Request { number, first_outstanding, trade };
@@ -139,7 +139,8 @@ impl Node {
         }
     }
 
-    /// Answers the client, if it waits for this request here. Only the leader has waiting clients.
+    /// Replies to the client if it is waiting for this request on this server. Only the leader has
+    /// waiting clients.
     pub(super) fn reply_if_waiting(
         &mut self,
         client: ClientId,

@@ -1,19 +1,18 @@
 //! Idempotent receiver: a request that arrives twice is applied once and answered twice.
 //!
-//! Clients number their requests, and a retry keeps the number. The servers save each reply under
-//! the client and the number. The saved replies are part of the replicated state, so the next
-//! leader has them, too. The check that counts happens when an entry is *applied*. A check when the
-//! request arrives is not enough, because the log may already contain two copies of it (Raft
-//! dissertation, section 6.3).
+//! Clients number their requests, and a retry keeps the number. The servers cache each reply by client
+//! and number. The cache is part of the replicated state, so the next leader has it, too. The decisive
+//! check happens when an entry is *applied*. A check when the request arrives is not enough, because the
+//! log may already contain two copies of it (Raft dissertation, section 6.3).
 //!
-//! Servers cannot keep all replies for ever. There are two ways to forget them safely:
+//! Servers cannot keep all replies forever. There are two ways to discard them safely:
 //!
-//! * Each request says which replies the client still waits for. Earlier replies are dropped, and
+//! * Each request says which replies the client is still waiting for. Earlier replies are dropped, and
 //!   an earlier request that arrives late is never applied.
-//! * Each client has a session, which expires if the client is silent for too long. The leader
-//!   writes the time into each entry, and only that time counts, so the session expires at the same
-//!   entry on every server. The client can come back with a new session, but its old requests are
-//!   refused for good. If one of them were taken for a new one, it would be applied a second time.
+//! * Each client has a session, which expires if the client is inactive for too long. The leader writes
+//!   the time into each entry, and only that time counts, so the session expires at the same entry on
+//!   every server. The client can come back with a new session, but its old requests are refused
+//!   permanently. If one of them were mistaken for a new request, it would be applied a second time.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -34,17 +33,17 @@ const LAST_FIVE: usize = 5;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Sessions {
     open: BTreeMap<ClientId, Session>,
-    /// When each of them was last used, the longest silence first: only those in front can expire.
+    /// The open sessions ordered by last use, oldest first, so that expiry only has to check the front.
     last_used: BTreeSet<(Time, ClientId)>,
     /// The clients whose sessions have expired, each with the first request that a new session may
-    /// apply. Nobody remembers the replies to earlier ones.
+    /// apply. The replies to earlier requests have been discarded.
     expired: BTreeMap<ClientId, RequestNumber>,
 }
 
-/// The servers' memory of a client.
+/// The reply cache of one client.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Session {
-    /// The time in the last entry of this client.
+    /// The timestamp of this client's last entry.
     last_used: Time,
     /// The client does not wait for the reply to any earlier request.
     first_outstanding: RequestNumber,
@@ -79,7 +78,8 @@ impl Sessions {
         shop: &mut Shop,
     ) -> Applied {
         let Some(session) = self.open.get_mut(&client) else {
-            // The client hears that this request will never be applied. So no later session may.
+            // The client is told that this request will never be applied, so a later session must refuse
+            // it too.
             if let Some(first) = self.expired.get_mut(&client) {
                 *first = request.number.next().max(*first);
             }
@@ -94,7 +94,7 @@ impl Sessions {
             return Applied { outcome: session.replies.get(&request.number).copied(), duplicate: true };
         }
         if rules.dedupe == Dedupe::Replicated {
-            // The reply may be forgotten by now, so nobody can tell whether this request is new.
+            // The reply may have been discarded, so there is no way to tell whether this request is new.
             if request.number < session.first_outstanding {
                 return Applied::REFUSED;
             }
@@ -160,13 +160,13 @@ impl Sessions {
 }
 
 impl Session {
-    /// The first request after all those that this session may have applied.
+    /// The lowest request number above all those that this session may have applied.
     fn end(&self) -> RequestNumber {
         let applied = self.replies.last_key_value().map(|(last, _)| last.next());
         applied.unwrap_or_default().max(self.first_outstanding)
     }
 
-    /// The client has the replies to all earlier requests, or has given up on them.
+    /// Drops the replies to earlier requests, which the client has received or given up on.
     fn forget_before(&mut self, first_outstanding: RequestNumber) {
         let first = self.first_outstanding.max(first_outstanding);
         self.first_outstanding = first;
@@ -193,8 +193,8 @@ fn already_done(
     AlreadyDone(known::Request { number: number.0 as i64, is_in_log }, known::Client { done })
 }
 
-/// The leader also checks a request when it arrives. That saves an entry, but proves nothing:
-/// another copy may be on its way.
+/// The leader also checks for duplicates when a request arrives. That avoids a log entry, but is only an
+/// optimization: another copy may still be in flight.
 impl Node {
     /// The saved reply, if this request has been applied before.
     pub(super) fn saved_reply(&self, client: ClientId, number: RequestNumber) -> Option<Outcome> {
@@ -246,7 +246,7 @@ impl Node {
     pub(super) fn expire_sessions(&mut self, now: Time) -> Vec<ClientId> {
         let silent = self.sessions.expire(now, self.config.session_timeout);
         if self.has(Bug::ExpiredSessionReopens) {
-            // The mistake: the next session will take old requests for new ones.
+            // The bug: the next session will treat old requests as new.
             self.sessions.expired.clear();
         }
         silent

@@ -1,9 +1,9 @@
-//! In place: what goes wrong without a write-ahead log. Under the wrong rule `log=in-place` the
-//! server overwrites the accounts directly on disk, one write after the other.
+//! In place: what goes wrong without a write-ahead log. Under the wrong rule `log=in-place` the server
+//! overwrites the accounts directly on disk, one write after the other.
 //!
-//! A purchase takes two writes: first the customer's money, then everything else. If the server
-//! crashes in between, the money is gone, the goods never arrive, and there is no log to tell what
-//! was meant to happen.
+//! A purchase takes two writes: first the customer's money, then everything else. If the server crashes
+//! in between, the money is gone, the goods never arrive, and there is no log from which to finish the
+//! purchase.
 
 use std::collections::{BTreeMap, VecDeque};
 

@@ -26,7 +26,8 @@ pub struct Leader {
     progress: BTreeMap<ServerId, Progress>,
     /// The followers that have answered since the last quorum check.
     heard: BTreeSet<ServerId>,
-    /// The write that the disk was busy with at that check.
+    /// The write that was pending at the last quorum check. If it is still pending at the next one, the
+    /// disk hangs.
     writing: Option<WriteId>,
     /// The followers that have answered within the shortest election timeout. Only
     /// `quorum=of-the-living` depends on them.
@@ -60,12 +61,12 @@ pub struct Progress {
     /// The leader has sent an append twice without an answer. It waits until the follower answers a
     /// heartbeat.
     pub silent: bool,
-    /// It is catching up, and has no vote yet.
+    /// The follower is still catching up, and has no vote yet.
     pub joins: bool,
 }
 
 impl Leader {
-    /// Up to where each follower is known to have the leader's log.
+    /// The last index that each follower is known to share with the leader.
     pub fn matched(&self) -> impl Iterator<Item = (ServerId, Index)> {
         self.progress.iter().map(|(peer, progress)| (*peer, progress.matched))
     }
@@ -78,12 +79,12 @@ impl Leader {
         &self.queue
     }
 
-    /// Whether this server gets the log, but has no vote yet.
+    /// Whether this peer receives the log but has no vote yet.
     pub(super) fn is_newcomer(&self, peer: ServerId) -> bool {
         self.progress.get(&peer).is_some_and(|progress| progress.joins)
     }
 
-    /// A newcomer that has the log up to an entry.
+    /// A joining server that has the log up to `upto`, if there is one.
     pub(super) fn newcomer_with(&self, upto: Index) -> Option<ServerId> {
         self.progress().find(|(_, progress)| progress.joins && progress.matched >= upto).map(|(id, _)| id)
     }
@@ -98,7 +99,7 @@ impl Leader {
     }
 }
 
-/// Gaining and keeping the lead.
+/// Becoming leader and staying leader.
 impl Node {
     pub(super) fn become_leader(&mut self, votes: u8, out: &mut Outbox) {
         let new = self.new_progress();
@@ -110,7 +111,7 @@ impl Node {
         out.push(Effect::StopTimer(TimerKind::LeaderSilent));
         self.restart_quorum_check(out);
         self.heartbeat(out);
-        // The leader cannot commit older entries before one of its own generation.
+        // The leader cannot commit older entries until it commits one from its own generation.
         if !self.has(Bug::NoEntryAfterElection) {
             self.append_payloads(&[Payload::Empty], out);
         }
@@ -125,14 +126,14 @@ impl Node {
         Progress { matched, next, probing: true, unacknowledged: false, silent: false, joins: false }
     }
 
-    /// Steps down if no majority has answered since the last check. The others may have elected a
-    /// new leader by now, and clients should not wait for this one.
+    /// Steps down if no majority has answered since the last check. The others may have elected a new
+    /// leader by now, and clients should not wait for this one.
     ///
-    /// A leader also steps down if its disk hangs. It could not write new requests, but its heartbeats
-    /// need no disk, so nobody would ever replace it. It could also go on and let the others save the
-    /// entries: that is safe (Raft dissertation, section 10.2.1). But then one more failure might stop
-    /// the shop, and whatever the disk does not take piles up in memory. So it makes way for a healthy
-    /// server, provided that the others are a majority without it. Otherwise nobody could take over.
+    /// A leader also steps down if its disk hangs. It cannot persist new requests, but its heartbeats
+    /// need no disk, so it would never be replaced. It would be safe to continue and let the followers
+    /// persist the entries (Raft dissertation, section 10.2.1). But then one more failure might stop the
+    /// cluster, and unwritten entries would pile up in memory. So it makes way for a healthy server,
+    /// provided that the others form a majority without it. Otherwise no server could take over.
     pub(super) fn check_quorum(&mut self, out: &mut Outbox) {
         let writing = self.pending_write(self.log.durable().next());
         let Role::Leader(leader) = &mut self.role else { return };
@@ -140,8 +141,8 @@ impl Node {
         leader.writing = writing;
         let mut heard = std::mem::take(&mut leader.heard);
         heard.retain(|peer| self.members.contains(*peer));
-        // The timers that watch `living` run only under the rule that needs it. This keeps it right
-        // for the moment when a lesson switches to that rule.
+        // The timers that maintain `living` run only under `quorum=of-the-living`. Update it here too,
+        // so that it is accurate when a lesson switches to that rule.
         leader.living.retain(|peer| heard.contains(peer));
         let others = heard.len() as u8;
         let stays = self.config.rules.check_quorum == CheckQuorum::Off || self.has(Bug::DeafLeaderStays);
@@ -203,8 +204,8 @@ impl Node {
         }
     }
 
-    /// Turns payloads into the next entries of the log. Their time never goes back, even if this
-    /// leader's clock is behind the clock of the one before.
+    /// Turns payloads into the next entries of the log. Their timestamps never decrease, even if this
+    /// leader's clock is behind the previous leader's.
     pub(super) fn new_entries(&self, payloads: &[Payload], out: &Outbox) -> Vec<Entry> {
         let stamp = self.log.last_stamp().map_or(out.now(), |last| last.max(out.now()));
         let mut index = self.log.last().index;
@@ -217,7 +218,7 @@ impl Node {
         entries
     }
 
-    /// Begins to bring the log of a newcomer in line. It has no vote yet.
+    /// Starts replicating the log to a joining server, which has no vote yet.
     pub(super) fn send_log_to(&mut self, newcomer: ServerId, out: &mut Outbox) {
         // The last entry is a good probe.
         let probe = Progress { next: self.log.last().index, joins: true, ..self.new_progress() };
@@ -290,9 +291,9 @@ impl Node {
         out.push(Effect::StopTimer(TimerKind::Resend(peer)));
     }
 
-    /// Assumes that everything unacknowledged was lost, and starts again after the last entry that
-    /// the follower is known to have. While the leader is still probing, that might be the whole
-    /// log. So then it only repeats the last probe.
+    /// Assumes that everything unacknowledged was lost, and starts again after the last entry that the
+    /// follower is known to have. While the leader is still probing, that could mean resending the whole
+    /// log, so it only repeats the last probe.
     fn start_over(&mut self, peer: ServerId) {
         let last = self.log.last().index;
         self.update_progress(peer, |progress| {
@@ -325,7 +326,7 @@ impl Node {
     }
 }
 
-/// Hearing from followers.
+/// Handling replies from followers.
 impl Node {
     pub(super) fn receive_heartbeat_answer(
         &mut self,
@@ -342,7 +343,7 @@ impl Node {
             self.start_over(from);
             self.send_appends(from, out);
         }
-        // The mistake: a heartbeat does not check the follower's log, but the leader takes it for a
+        // The bug: a heartbeat does not check the follower's log, but the leader treats the reply as a
         // match.
         if self.has(Bug::HeartbeatVouchesForLog)
             && let Some(progress) = self.progress_of(from)
@@ -401,8 +402,8 @@ impl Node {
     /// The follower did not have the entry at `prev` when the append arrived.
     fn follower_differs(&mut self, from: ServerId, prev: Index, hint: EntryId, out: &mut Outbox) {
         let Some(progress) = self.progress_of(from) else { return };
-        // This refusal is about an earlier append. The leader has moved on since. Even if it is about
-        // an entry that the follower has acknowledged, it proves no loss: it may be older than the
+        // Ignore a refusal of an earlier append, since the leader has moved on. A refusal of an
+        // acknowledged entry does not prove that the entry was lost: it may be older than the
         // acknowledgement, and must not undo it.
         let out_of_date = prev <= progress.matched
             || prev >= progress.next
@@ -412,13 +413,13 @@ impl Node {
         }
     }
 
-    /// The follower has lost the entry at `matched`, which it had acknowledged. So the leader forgets
-    /// all that it knows about that log, and sends what is missing.
+    /// The follower has lost the entry at `matched`, which it had acknowledged. The leader resets its
+    /// progress for that follower and sends what is missing.
     ///
-    /// No late message can undo progress in this way. A heartbeat names only an entry that the
-    /// follower has already acknowledged, and under the right rules it keeps such an entry for as
-    /// long as this leader leads, so it never sends this answer. Under a wrong rule, a late copy costs
-    /// at most sending some entries twice.
+    /// A delayed message cannot undo progress this way. A heartbeat names only an entry that the
+    /// follower has already acknowledged. Under the right rules the follower keeps such an entry while
+    /// this leader is in office, so it never sends this reply. Under a wrong rule, a delayed copy at
+    /// worst causes some entries to be sent twice.
     fn follower_has_lost(&mut self, from: ServerId, matched: Index, hint: EntryId, out: &mut Outbox) {
         if self.progress_of(from).is_some_and(|progress| progress.matched == matched) {
             self.update_progress(from, |progress| progress.matched = Index(0));
@@ -444,7 +445,7 @@ impl Node {
     }
 }
 
-/// Taking requests.
+/// Handling client requests.
 impl Node {
     /// Puts a new request into the update queue. If the request is a retry, the client gets the
     /// saved reply, or waits for the first copy.
@@ -470,8 +471,8 @@ impl Node {
         }
     }
 
-    /// Takes the client off the list of those that wait for an outcome. Returns whether it was on
-    /// it.
+    /// Removes the request from the set of those waiting for an outcome. Returns whether it was in the
+    /// set.
     pub(super) fn take_waiting(&mut self, client: ClientId, number: RequestNumber) -> bool {
         match &mut self.role {
             Role::Leader(leader) => leader.waiting.remove(&(client, number)),
@@ -486,8 +487,8 @@ impl Node {
         }
     }
 
-    /// Whether the client needs no new session for a request that is written now. It may have one
-    /// that lasts, or get one when the log is applied.
+    /// Whether the client has a session for a request that is appended now: either an unexpired one, or
+    /// one that an unapplied entry will open.
     pub(super) fn has_session(&self, client: ClientId, now: Time) -> bool {
         let opens = |entry: &Entry| entry.payload == Payload::Open { client };
         self.sessions.lasts(client, now, self.config.session_timeout)

@@ -130,11 +130,11 @@ pub struct Node {
     shop: Shop,
     sessions: Sessions,
     role: Role,
-    /// No leader was heard for the shortest election timeout.
+    /// No leader was heard from within the shortest election timeout.
     leader_silent: bool,
     last_write: WriteId,
-    /// Only under `log=replay-anonymous`: the log was found at a restart up to here, and nobody
-    /// knows any more whose requests those are.
+    /// Only under `log=replay-anonymous`: entries up to here were recovered after a restart, and are
+    /// applied as if their clients were unknown.
     anonymous_upto: Index,
     /// Only under `log=in-place`.
     in_place: InPlace,
@@ -143,7 +143,7 @@ pub struct Node {
 /// The role of a server, with the state that only this role needs.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Role {
-    /// Obeys the leader, or waits for one.
+    /// Follows the leader, or waits for one.
     Follower(Follower),
     /// Asks its peers whether they would vote for it.
     PreCandidate(PreCandidate),
@@ -204,7 +204,7 @@ impl Node {
         self.config = config;
     }
 
-    /// Whether a lesson has switched this mistake on.
+    /// Whether this deliberate bug is switched on.
     fn has(&self, bug: Bug) -> bool {
         self.config.rules.bug == bug
     }
@@ -286,7 +286,7 @@ impl Node {
         self.commit(out);
     }
 
-    /// Sends a message as soon as the write `after` is durable, and this server's generation, too.
+    /// Sends a message once both the write `after` and this server's generation and vote are durable.
     fn send(&mut self, to: ServerId, body: Body, after: Option<WriteId>, out: &mut Outbox) {
         let message = Message { generation: self.generation, body };
         match after.max(self.vote_write) {

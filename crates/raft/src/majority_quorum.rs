@@ -1,10 +1,10 @@
 //! Majority quorum: a decision counts once more than half of all servers have it.
 //!
-//! Any two majorities have at least one server in common. So two majorities cannot make
-//! contradictory decisions, and the majority that elects the next leader always includes a server
-//! that knows of each decision. Half of the servers is not enough, because two halves may have no
-//! server in common. Nor is a majority of the servers that seem to be alive: if the network splits,
-//! each side takes the other for dead, and both decide.
+//! Any two majorities have at least one server in common. So two majorities cannot make contradictory
+//! decisions, and the majority that elects the next leader always includes a server that knows of each
+//! decision. Half of the servers is not enough, because two halves may have no server in common. Nor is
+//! a majority of the servers that seem to be alive: if the network splits, each side presumes the other
+//! dead, and both decide.
 
 use std::collections::BTreeSet;
 
@@ -15,7 +15,7 @@ use super::decisions::known::List;
 use super::decisions::{Committed, IsMajority, ask, unheard};
 use super::{Node, Role};
 
-/// How many of these servers must say yes. `living` is the number of those that answer.
+/// The number of votes needed among `servers`, of which `living` are responding.
 pub fn votes_needed(servers: u8, living: u8, rules: &Rules) -> u8 {
     let [all, living] = [servers, living].map(i64::from);
     fewest(servers, |count| ask(rules, IsMajority { count, servers: all, living }))
@@ -41,18 +41,18 @@ impl Node {
         copies_needed(servers, living, &self.config.rules)
     }
 
-    /// How many votes win an election while some servers may still answer.
+    /// The number of votes needed to win an election, assuming that all members are alive.
     pub(super) fn majority(&self) -> u8 {
         let servers = self.members.count();
         votes_needed(servers, servers, &self.config.rules)
     }
 
-    /// Whether so many votes win an election while some servers may still answer.
+    /// Whether this many votes win an election, assuming that all members are alive.
     pub(super) fn wins_with(&self, votes: u8) -> bool {
         self.are_enough(votes, self.members.count())
     }
 
-    /// Whether so many servers are enough. `answered` are the peers that have answered this one.
+    /// Whether `count` servers form a quorum. The peers in `answered`, plus this server, count as alive.
     pub(super) fn are_enough_of(&self, count: u8, answered: &BTreeSet<ServerId>) -> bool {
         self.are_enough(count, self.count(answered) + 1)
     }
@@ -62,8 +62,8 @@ impl Node {
         count > 0 && self.ask(IsMajority { count: count.into(), servers, living })
     }
 
-    /// Whether a leader may answer a read if so many servers, itself included, have answered a round of its
-    /// heartbeats.
+    /// Whether a leader may answer a read after `count` servers, including itself, have acknowledged a
+    /// round of heartbeats.
     pub(super) fn may_answer_reads(&self, count: u8, living: &BTreeSet<ServerId>) -> bool {
         match self.config.rules.bug {
             _ if self.trusts_its_lead() => count > 0,

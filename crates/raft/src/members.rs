@@ -1,15 +1,15 @@
-//! Members: servers join and leave while the cluster runs (Raft dissertation, chapter 4).
+//! Membership changes: servers join and leave while the cluster runs (Raft dissertation, chapter 4).
 //!
-//! This is hard because two majorities share a server only if both count the same cluster, and the news of
-//! a change does not reach everybody at once. Suppose that two servers join a cluster of three. The old
-//! three may still count three heads, and two of them decide. The new five count five, and the other three
-//! decide something else.
+//! This is hard because two majorities are sure to overlap only if they are majorities of the same
+//! cluster, and servers learn of a change at different times. Suppose that two servers join a cluster of
+//! three. Two of the old servers may still use the old membership, in which they are a majority. The
+//! other three are a majority of the new five, and can decide something else.
 //!
-//! So the members change by one server at a time. Then any majority before the change and any majority
-//! after it have a server in common, and it does not matter who has heard of it.
+//! So the membership changes by one server at a time. Then any majority before the change overlaps any
+//! majority after it, no matter which servers know of the change.
 //!
-//! The list of members is an entry of the log, and a server counts by the newest list that it has, final or
-//! not. These rules keep that safe:
+//! The list of members is a log entry, and a server uses the newest list in its log, committed or not.
+//! These rules keep that safe:
 //!
 //! * The next change begins only when the last one is final. Otherwise two would act like one large one.
 //! * A new leader changes nothing before an entry of its own generation is final. Its log may end with the
@@ -33,7 +33,7 @@ use super::{Node, Role};
 /// The servers that have a vote.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Members(
-    /// A bit for each server, A first.
+    /// One bit per server. A is the lowest bit.
     u16,
 );
 
@@ -74,7 +74,7 @@ impl FromIterator<ServerId> for Members {
     }
 }
 
-/// Who belongs to the cluster.
+/// Membership queries.
 impl Node {
     /// The members according to this server's whole log.
     pub fn members(&self) -> Members {
@@ -92,7 +92,7 @@ impl Node {
         servers.iter().filter(|server| self.members.contains(**server)).count() as u8
     }
 
-    /// 1 if this server has a vote.
+    /// 1 if this server is a voting member, otherwise 0.
     pub(super) fn own_vote(&self) -> u8 {
         u8::from(self.members.contains(self.config.id))
     }
@@ -111,33 +111,33 @@ impl Node {
         lists.into_iter().next().unwrap_or_else(at_start)
     }
 
-    /// The log has changed, and perhaps the list of members in it.
+    /// Recomputes the membership after the log has changed.
     pub(super) fn read_members(&mut self) {
         let upto = if self.has(Bug::CountsMembersOnceApplied) { self.applied } else { self.log.last().index };
         self.members = self.members_at(upto);
     }
 
-    /// A newcomer may not campaign. A server that is being removed may: until that is final, the others
-    /// may need it to go on.
+    /// A joining server may not campaign. A server that is being removed may, because the others may
+    /// need it to make progress until its removal is committed.
     pub fn may_campaign(&self) -> bool {
         let id = self.config.id;
         let was_member = |change: Index| self.members_at(Index(change.0 - 1)).contains(id);
         self.members.contains(id) || self.open_change().is_some_and(was_member)
     }
 
-    /// Whether the newest list of members can still be undone.
+    /// Whether a membership change is in the log but not yet known to be committed.
     pub fn is_changing(&self) -> bool {
         self.open_change().is_some()
     }
 
-    /// The newest list of members, if this server does not know that it is final.
+    /// The index of the newest membership entry, unless this server knows that it is committed.
     fn open_change(&self) -> Option<Index> {
         let mut open = self.log.entries_from(self.mark.next()).iter().rev();
         open.find(|entry| matches!(entry.payload, Payload::Members(_))).map(|entry| entry.id.index)
     }
 }
 
-/// The leader changes the members.
+/// Membership changes on the leader.
 impl Node {
     pub(super) fn receive_change(&mut self, change: Change, out: &mut Outbox) {
         if let Some(why) = self.change_refusal(change) {
@@ -150,7 +150,7 @@ impl Node {
         }
     }
 
-    /// Whether the log says so already, or the newcomer is catching up.
+    /// Whether the change is already under way: it is in the log, or the joining server is catching up.
     pub fn works_on(&self, change: Change) -> bool {
         let catches_up =
             |newcomer| matches!(&self.role, Role::Leader(leader) if leader.is_newcomer(newcomer));
@@ -160,7 +160,8 @@ impl Node {
         }
     }
 
-    /// Why this server does not do that now. A newcomer may always catch up, or give up.
+    /// Why this server would refuse the change now. The leader can always start or cancel the catch-up
+    /// of a joining server.
     pub fn change_refusal(&self, change: Change) -> Option<ChangeRefusal> {
         match (&self.role, change) {
             (Role::Leader(_), Change::Remove(server)) if self.members.contains(server) => {
@@ -199,7 +200,8 @@ impl Node {
         }
     }
 
-    /// A newcomer that has all that is final gets its vote.
+    /// Gives a vote to each joining server that has all committed entries, as soon as a change is
+    /// allowed.
     pub(super) fn admit_newcomers(&mut self, out: &mut Outbox) {
         while let Role::Leader(leader) = &self.role
             && let Some(newcomer) = leader.newcomer_with(self.mark)
@@ -218,8 +220,8 @@ impl Node {
         self.append_payloads(&[Payload::Members(members)], out);
     }
 
-    /// Called when entries become final. Stops sending to servers that have left. A leader that has left
-    /// steps down.
+    /// Called when entries are committed. Stops replicating to removed servers, and steps down if the
+    /// leader itself was removed.
     pub(super) fn finish_change(&mut self, out: &mut Outbox) {
         let members = self.members;
         let Role::Leader(leader) = &self.role else { return };
@@ -257,7 +259,7 @@ mod tests {
     use super::*;
     use crate::decisions::is_majority;
 
-    /// For every cluster, and every server that joins or leaves it.
+    /// Checks clusters of one to six servers, with every possible single addition or removal.
     #[test]
     fn majorities_before_and_after_one_change_share_a_server() {
         let groups = |members: Members| {
@@ -277,7 +279,8 @@ mod tests {
                 }
             }
         }
-        // Two at once: the old three, and the new five.
+        // If two servers join at once, a majority of the old three and one of the new five can be
+        // disjoint.
         let [three, five]: [Members; 2] = [3, 5].map(|count| ServerId::all(count).collect());
         assert!(groups(three).any(|one| groups(five).any(|other| one.0 & other.0 == 0)));
     }

@@ -1,4 +1,5 @@
-//! Messages between servers. Each one carries its sender's generation.
+//! The messages that servers exchange for elections, replication and heartbeats. Each carries its
+//! sender's generation. A server sends them with `Effect::Send` and receives them as `Event::Receive`.
 
 use std::sync::Arc;
 
@@ -10,8 +11,8 @@ use super::write_ahead_log::Entry;
 /// A message from one server to another.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Message {
-    /// The sender's generation when it wrote the message. If the receiver is in a newer one, the
-    /// message is outdated; if the receiver is in an older one, the receiver is.
+    /// The sender's generation when it created the message. A receiver in a newer generation rejects the
+    /// message, and one in an older generation learns that it is out of date.
     pub generation: Generation,
     pub body: Body,
 }
@@ -24,12 +25,12 @@ pub enum Body {
         /// The last entry of the sender's log.
         last: EntryId,
     },
-    /// Answers [`Body::PreVote`]. A yes is no promise: the sender may still vote for another
+    /// Answers [`Body::PreVote`]. Granting it is not binding: the sender may still vote for another
     /// server.
     PreVoteAnswer {
         granted: bool,
-        /// The generation of the question. The answer counts only while the receiver is still in
-        /// it.
+        /// The generation of the request. The reply counts only while the receiver is still in that
+        /// generation.
         asked: Generation,
     },
     /// "Vote for me in this generation" (Raft paper, section 5.2).
@@ -37,7 +38,7 @@ pub enum Body {
         /// The last entry of the candidate's log.
         last: EntryId,
     },
-    /// Answers [`Body::Vote`]. A yes leaves only after the vote is durable.
+    /// Answers [`Body::Vote`]. A granted vote is sent only after it is durable.
     VoteAnswer { granted: bool },
     /// "Append these entries to your log" (Raft paper, section 5.3).
     Append {
@@ -68,9 +69,8 @@ pub enum Body {
         /// whose rounds have nothing to do with the current leader's.
         round: Option<Round>,
     },
-    /// "You lack entries that I no longer have. Take the state that they led to" (Raft paper,
-    /// section 7). The follower answers as if this were an append that ends where the snapshot
-    /// ends.
+    /// "Install this snapshot, because you lack entries that I no longer have" (Raft paper, section 7).
+    /// The follower answers as if this were an append that ends where the snapshot ends.
     Snapshot { snapshot: Arc<Snapshot> },
     /// "Start an election now." The leader sends this to the target of a leadership transfer (Raft
     /// dissertation, section 3.10). It has no answer.

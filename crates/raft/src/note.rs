@@ -1,5 +1,5 @@
-//! Notes: what a server decided, and why. They change nothing. The event list, the promises that
-//! are checked during a run, and the test scripts read them.
+//! Notes: reports of what a server decided, and why. They have no effect on the protocol. The event
+//! list, the promise checkers and the test scripts read them.
 
 use model::ids::{ClientId, EntryId, Generation, Index, RequestNumber, ServerId, ViewNumber};
 
@@ -7,11 +7,11 @@ use super::members::Change;
 use super::write_ahead_log::Entry;
 use crate::shop::Outcome;
 
-/// A decision of one server.
+/// A decision of one server. In the comments below, "it" is that server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Note {
-    /// Its election timeout passed without a word from a leader. It asks its peers whether they
-    /// would vote for it.
+    /// Its election timeout passed without a message from a leader. It asks its peers whether they would
+    /// vote for it.
     StartsPreVote,
     /// It starts a new generation and asks for votes.
     Campaigns {
@@ -64,13 +64,13 @@ pub enum Note {
         first: Index,
         last: Index,
     },
-    /// It removes entries from the end of its log, because the leader's log has others there.
+    /// It removes entries from the end of its log, because they conflict with the leader's.
     Truncates {
         /// The first removed entry, by index and generation: another entry will take its place.
         from: EntryId,
         /// The last removed entry.
         to: Index,
-        /// The generation of the leader whose log has others there.
+        /// The generation of the leader whose entries replace them.
         generation: Generation,
     },
     /// It lacks the entry that an append should follow.
@@ -100,14 +100,14 @@ pub enum Note {
         /// How many servers are known to have the entry at `mark` on disk. Only a leader knows.
         holders: u8,
     },
-    /// It treats its own entry as committed without asking anybody (`writes=any-server` only).
+    /// It treats its own entry as committed without replicating it first (`writes=any-server` only).
     CommitsAlone {
         upto: Index,
     },
     /// It applies an entry.
     Applies {
         entry: Entry,
-        /// `None` if the entry holds no request, or the client may not make it any more.
+        /// `None` if the entry holds no request, or if the request has expired or was abandoned.
         outcome: Option<Outcome>,
         /// The request had been applied before. It gets the saved reply, and nothing changes.
         duplicate: bool,
@@ -122,7 +122,7 @@ pub enum Note {
         client: ClientId,
         number: RequestNumber,
     },
-    /// It turns a request away, because too many are waiting.
+    /// It rejects a request, because the queue is full.
     QueueFull {
         client: ClientId,
         number: RequestNumber,
@@ -140,12 +140,12 @@ pub enum Note {
         number: RequestNumber,
         outcome: Outcome,
     },
-    /// It turns a request away for good, because the client's session has expired.
+    /// It rejects a request permanently, because the client's session has expired.
     RefusesExpired {
         client: ClientId,
         number: RequestNumber,
     },
-    /// It turns a request away, because the client has its answer already or has given up on it.
+    /// It rejects a request, because the client has already received the reply or given up on it.
     RefusesGivenUp {
         client: ClientId,
         number: RequestNumber,
@@ -174,7 +174,7 @@ pub enum Note {
         /// The last entry of the log.
         last: Index,
     },
-    /// It drops a record that the crash tore in half.
+    /// It drops a record that was torn by the crash.
     CutsTornRecord {
         index: Index,
     },
@@ -182,7 +182,7 @@ pub enum Note {
     RefusesToStart {
         why: StartRefusal,
     },
-    /// It replaces the beginning of its log by a snapshot.
+    /// It replaces a prefix of its log with a snapshot.
     TakesSnapshot {
         /// The last entry that the snapshot covers.
         upto: EntryId,
@@ -195,7 +195,7 @@ pub enum Note {
         follower: ServerId,
         upto: Index,
     },
-    /// It replaces its own state by the leader's snapshot.
+    /// It replaces its own state with the leader's snapshot.
     InstallsSnapshot {
         /// The last entry that the snapshot covers.
         upto: EntryId,
@@ -206,7 +206,7 @@ pub enum Note {
     IgnoresSnapshot {
         upto: EntryId,
     },
-    /// It goes on leading, although it has heard from another leader (`generation=ignored` only).
+    /// It stays leader although it has heard from another leader (`generation=ignored` only).
     IgnoresRival {
         from: ServerId,
     },
@@ -221,17 +221,17 @@ pub enum Note {
     CatchesUp {
         newcomer: ServerId,
     },
-    /// As leader, it writes down that a server joins or leaves.
+    /// As leader, it appends a membership change.
     ChangesMembers {
         change: Change,
-        /// How many there are then.
+        /// The number of members after the change.
         members: u8,
     },
-    /// It does not begin a change of the members.
+    /// It refuses a membership change.
     RefusesChange {
         why: ChangeRefusal,
     },
-    /// It does not lead, and sends the client to the leader, if it knows one.
+    /// It is not the leader, and redirects the client to the leader if it knows one.
     Redirects {
         client: ClientId,
         leader: Option<ServerId>,
@@ -246,15 +246,15 @@ pub enum Note {
     },
 }
 
-/// Why a server does not begin a change of the members.
+/// Why a server refuses a membership change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ChangeRefusal {
     NoLeader,
-    /// The last change is not final yet.
+    /// The previous change is not committed yet.
     AnotherChange,
-    /// No entry of this leader's own generation is final yet.
+    /// No entry of this leader's own generation is committed yet.
     NothingFinalYet,
-    /// Nobody would be left.
+    /// The last member cannot be removed.
     LastMember,
     /// A leadership transfer is in progress.
     Transfer,

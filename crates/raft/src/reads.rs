@@ -1,16 +1,16 @@
 //! Reads: the leader returns the latest value only when it is sure that it still leads.
 //!
-//! A leader may have been replaced without noticing, and then its accounts are out of date. So
-//! before it answers a read, it sends a round of heartbeats and waits until a majority has
-//! answered. Now it knows that no other leader had been elected when the read arrived, so nobody
-//! else can have committed anything newer. It answers from its current accounts, which include
-//! everything that was committed when the read arrived (Raft dissertation, section 6.4).
+//! A leader may have been replaced without noticing, and then its accounts are out of date. So before it
+//! answers a read, it sends a round of heartbeats and waits until a majority has answered. That proves
+//! that no other leader had been elected when the read arrived, so nothing newer can have been committed
+//! elsewhere. It answers from its current accounts, which include everything that was committed when the
+//! read arrived (Raft dissertation, section 6.4).
 //!
-//! A new leader also has to wait until an entry of its own generation is committed. Only then does
-//! it know everything that earlier leaders have committed.
+//! A new leader also has to wait until an entry of its own generation is committed. Only then does it
+//! know everything that earlier leaders have committed.
 //!
-//! A client that can live with an old value may ask any server. The reply names the last entry that
-//! it takes into account.
+//! A client that accepts stale values may ask any server. The reply names the last entry that it
+//! reflects.
 
 use std::collections::BTreeMap;
 
@@ -21,7 +21,7 @@ use super::effect::{Effect, Outbox, Reply, View};
 use super::note::Note;
 use super::{Node, Role};
 
-/// Reads that wait for this confirmation.
+/// Reads that are waiting for the leader to confirm its leadership.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct PendingViews {
     /// Each read waits for a majority to answer this round of heartbeats, or a later one.
@@ -31,7 +31,7 @@ pub struct PendingViews {
 }
 
 impl Node {
-    /// A client asks what its account holds.
+    /// Handles a client's read of its account.
     pub(super) fn receive_view(
         &mut self,
         client: ClientId,
@@ -69,8 +69,9 @@ impl Node {
         self.send_heartbeats(out);
     }
 
-    /// Wrong rules: the leader takes it for granted that nobody has replaced it. Its last quorum
-    /// check found a majority, but that may have elected another leader since.
+    /// Under these wrong rules, the leader skips the confirmation and assumes that it has not been
+    /// replaced. Its last quorum check found a majority, but that majority may have elected another
+    /// leader since.
     pub(super) fn trusts_its_lead(&self) -> bool {
         self.config.rules.reads == Reads::Unconfirmed || self.has(Bug::TrustsLastQuorumCheck)
     }

@@ -1,10 +1,10 @@
-//! The item shop of an online game. It is the replicated state machine: each server has its own
-//! copy. [`Shop::apply`] is deterministic, so servers that apply the same requests in the same
-//! order have the same accounts.
+//! The item shop of an online game. It is the replicated state machine: each server has its own copy.
+//! [`Shop::apply`] is deterministic, so servers that apply the same requests in the same order have the
+//! same accounts.
 //!
-//! The shop has an account like everybody else. Money and goods only move from one account to
-//! another, so their totals never change. No account may fall below zero, but the amounts are
-//! signed all the same: under a wrong rule it can happen, and then it must show.
+//! The shop has an account, just like each customer. Money and goods only move between accounts, so
+//! their totals never change. No balance may fall below zero, but amounts are signed so that an
+//! overdraft under a wrong rule is visible.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -21,7 +21,7 @@ use super::decisions::{MayBuy, ask};
 pub struct Account {
     /// In won.
     pub money: i64,
-    /// The number of pieces of each item. An item that this owner never had is missing.
+    /// The quantity of each item. Items that this owner has never had are missing.
     pub items: BTreeMap<Item, i64>,
 }
 
@@ -30,7 +30,7 @@ impl Account {
         self.items.get(&item).copied().unwrap_or(0)
     }
 
-    /// The number of pieces of each item, zeros included.
+    /// The quantity of each item, zeros included.
     pub fn counts(&self) -> BTreeMap<Item, i64> {
         Item::ALL.map(|item| (item, self.count(item))).into()
     }
@@ -55,7 +55,7 @@ impl Trade {
     }
 }
 
-/// One or more pieces of an item.
+/// An item and a quantity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Goods {
     pub item: Item,
@@ -69,7 +69,7 @@ pub struct Goods {
 pub enum Outcome {
     Done,
     NotEnoughMoney,
-    /// The shop has too few pieces of the item.
+    /// The shop has too few of the item in stock.
     SoldOut,
     /// The customer wants to sell something that they do not own.
     NotYours,
@@ -83,8 +83,8 @@ pub struct Shop {
 }
 
 impl Shop {
-    /// The shop at the start. Each of the `customers` has `money` won, and the shop has `stock`
-    /// pieces of each item.
+    /// The initial state. Each of the `customers` has `money` won, and the shop has `stock` of each
+    /// item.
     pub fn open(customers: u8, money: u64, stock: u64) -> Shop {
         let (money, stock) = (money as i64, stock as i64);
         let mut accounts: BTreeMap<Owner, Account> = (1..=customers)
@@ -125,7 +125,7 @@ impl Shop {
         outcome
     }
 
-    /// The outcome that a trade would have. When a customer sells, the shop is the one who buys.
+    /// The outcome that a trade would have. When a customer sells, the shop is the buyer.
     pub fn check(&self, customer: Owner, trade: Trade, rules: &Rules) -> Outcome {
         let (seller, buyer, goods) = trade.sides(customer);
         let account = |owner| self.accounts.get(&owner);

@@ -1,15 +1,14 @@
-//! Snapshot: a log that only grows would fill any disk. So from time to time a server replaces the
-//! beginning of its log by the state that it led to.
+//! Snapshot: a log that only grows would fill any disk. So from time to time a server replaces a prefix
+//! of its log with the state that results from applying it.
 //!
-//! That state includes everything that applying entries has changed: the accounts, but also the
-//! sessions with their saved replies (Raft paper, section 7; dissertation, section 6.3), and the
-//! list of members. Without
-//! the sessions, a retry would be applied a second time. The snapshot also keeps the index and the
-//! generation of its last entry, because the next append refers to them.
+//! That state includes everything that applying entries has changed: the accounts, the list of members,
+//! and the sessions with their cached replies (Raft paper, section 7; dissertation, section 6.3).
+//! Without the sessions, a retry would be applied a second time. The snapshot also keeps the index and
+//! the generation of its last entry, because the next append refers to them.
 //!
-//! If a follower needs entries that the leader no longer has, the leader sends its snapshot
-//! instead. The follower replaces only what the snapshot covers: later entries stay if they fit,
-//! and a snapshot that is older than the follower's own state changes nothing.
+//! If a follower needs entries that the leader no longer has, the leader sends its snapshot instead. The
+//! follower replaces only what the snapshot covers: later entries stay if its log contains the
+//! snapshot's last entry, and a snapshot that is older than the follower's own state changes nothing.
 
 use std::sync::Arc;
 
@@ -31,7 +30,7 @@ use crate::stable_hash::stable_hash;
 pub struct Snapshot {
     /// The last entry that the snapshot covers.
     pub last: EntryId,
-    /// The time that the leader has written into that entry.
+    /// The timestamp of that entry.
     pub stamp: Time,
     pub shop: Shop,
     pub sessions: Sessions,
@@ -55,8 +54,8 @@ impl Node {
         self.store_snapshot(Arc::new(snapshot), true, out);
     }
 
-    /// Replaces the beginning of the log by a snapshot, in memory and on disk. `keep_rest`: the
-    /// entries after the snapshot stay.
+    /// Replaces a prefix of the log with a snapshot, in memory and on disk. If `keep_rest` is true, the
+    /// entries after the snapshot are kept.
     fn store_snapshot(&mut self, snapshot: Arc<Snapshot>, keep_rest: bool, out: &mut Outbox) {
         let id = self.next_write_id();
         self.log.start_after(id, Arc::clone(&snapshot), keep_rest);

@@ -1,23 +1,23 @@
-//! Singular update queue: all requests go through one queue, and a single worker appends them to
-//! the log in order.
+//! Singular update queue: all requests go through one queue, and a single worker appends them to the log
+//! in order.
 //!
-//! The leader accepts requests while its disk is still busy with the last batch. When the disk is
-//! done, everything that has piled up goes into the log as the next batch. That costs one sync and
-//! one message per follower, instead of one per request.
+//! The leader accepts requests while its disk is still busy with the last batch. When the disk is done,
+//! everything that has piled up goes into the log as the next batch. That costs one sync and one message
+//! per follower, instead of one per request.
 //!
 //! The queue is bounded. When it is full, the leader answers that it is busy. That is better than a
 //! queue so long that clients give up before it is their turn. If the leader steps down, it tells the
 //! clients in its queue that it no longer leads.
 //!
-//! Accepted does not mean committed: the queue is in memory, and a crash of the leader loses it. So
-//! the client hears at most that its request was accepted, and gets the outcome once the entry is
-//! applied. The wrong rule `answer-on-enqueue` says "done" right away, too early by two hundred
-//! milliseconds and a crash.
+//! Accepted does not mean committed: the queue is in memory, and is lost if the leader crashes. So the
+//! client is told at most that its request was accepted, and gets the outcome once the entry is applied.
+//! The wrong rule `answer-on-enqueue` replies "done" right away, so a crash before the commit loses a
+//! confirmed purchase.
 //!
-//! Nor does the queue check whether the customer has enough money. That is decided when the entry
-//! is applied, after all entries before it. Under the wrong rule `many-writers` each request gets a
-//! writer of its own, which reads the accounts, decides, and only then appends an entry. It cannot
-//! see what the others have decided but not applied yet, so two of them can spend the same money.
+//! Nor does the queue check whether the customer has enough money. That is decided when the entry is
+//! applied, after all entries before it. Under the wrong rule `many-writers` each request gets a writer
+//! of its own, which reads the accounts, decides, and only then appends an entry. It cannot see what the
+//! others have decided but not applied yet, so two of them can spend the same money.
 
 use std::collections::VecDeque;
 
@@ -34,10 +34,10 @@ use super::write_ahead_log::Payload;
 use super::{Node, Role};
 use crate::shop::Outcome;
 
-/// The most requests in one batch.
+/// The maximum number of requests in one batch.
 const BATCH_MAX: usize = 64;
 
-/// The leader's queue of requests, and what its worker does.
+/// The leader's queue of requests, and the state of its worker.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct UpdateQueue {
     waiting: VecDeque<(ClientId, Request)>,
@@ -84,8 +84,8 @@ impl Node {
         self.run_worker(out);
     }
 
-    /// From now on the client waits for the outcome, which it gets when the entry is applied. If
-    /// `tells_accepted` is set, it also hears at once that its request was accepted.
+    /// Registers the client as waiting for the outcome, which it gets when the entry is applied. If
+    /// `tells_accepted` is set, also replies at once that the request was accepted.
     fn accept_request(&mut self, client: ClientId, number: RequestNumber, out: &mut Outbox) {
         let Role::Leader(leader) = &mut self.role else { return };
         leader.waiting.insert((client, number));
@@ -125,7 +125,7 @@ impl Node {
     /// flight.
     fn may_continue_after(&self, last: Index) -> bool {
         match self.config.rules.queue {
-            // Another wrong rule may have removed the entry. Nobody will commit it any more.
+            // Another wrong rule may have removed the entry, in which case it will never be committed.
             Queue::OneAtATime => last.min(self.log.last().index) <= self.mark,
             _ => self.pending_write(last).is_none(),
         }
@@ -179,8 +179,8 @@ impl Node {
         }
     }
 
-    /// The wrong rule `queue=many-writers`: decides the request by the accounts as they are now,
-    /// and appends it together with that decision.
+    /// The wrong rule `queue=many-writers`: decides the request based on the current accounts, and
+    /// appends it together with that decision.
     fn decide_and_append(&mut self, client: ClientId, request: Request, out: &mut Outbox) {
         let (number, outcome) =
             (request.number, self.shop.check(client.owner(), request.trade, &self.config.rules));

@@ -1,21 +1,21 @@
-//! Write-ahead log: a server writes down what it is about to do before it does it. It relies on an
-//! entry only once the entry is on disk.
+//! Write-ahead log: a server writes down what it is about to do before it does it. It relies on an entry
+//! only once the entry is on disk.
 //!
-//! A crash loses entries that were appended but not synced. So a follower acknowledges entries, and
-//! a leader counts its own copy, only up to [`Log::durable`].
+//! A crash loses entries that were appended but not synced. So a follower acknowledges entries, and a
+//! leader counts its own copy, only up to [`Log::durable`].
 //!
-//! On disk each entry is a [`Record`] with a checksum. When a server finds a bad record after a
-//! restart, its position tells what happened:
+//! On disk each entry is a [`Record`] with a checksum. When a server finds a bad record after a restart,
+//! its position tells what happened:
 //!
-//! * After the last sync, the crash has torn a write in half. Nobody was promised that entry, so
+//! * If it is after the last sync, the crash interrupted a write. That entry was never acknowledged, so
 //!   the server drops it.
-//! * Before that, the disk is damaged. The server may have acknowledged the entry that it has lost,
-//!   so it must not start.
+//! * Otherwise the disk is damaged. The server may have acknowledged the entry that it has lost, so it
+//!   must not start.
 //!
-//! To recover, a server loads its snapshot, or starts with the initial shop, and applies the
-//! entries after that again as its high-water mark rises. Nothing is applied twice, because the
-//! snapshot does not include these entries. And since each entry names the client and the number of
-//! its request, the server still recognizes retries.
+//! To recover, a server loads its snapshot, or starts with the initial shop, and reapplies the later
+//! entries as its high-water mark rises. Nothing is applied twice, because the snapshot does not include
+//! these entries. And since each entry names its client and request number, the server still recognizes
+//! retries.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -36,7 +36,7 @@ use crate::stable_hash::stable_hash;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Entry {
-    /// Its place in the log, and the generation of the leader that wrote it.
+    /// Its index, and the generation of the leader that wrote it.
     pub id: EntryId,
     /// The time when the leader wrote it, never before that of the previous entry. It decides when
     /// sessions expire.
@@ -67,7 +67,7 @@ pub enum Payload {
         /// Otherwise it is decided when the entry is applied.
         decided: Option<Outcome>,
     },
-    /// From here on, these servers are the cluster.
+    /// A membership change: from this entry on, these servers form the cluster.
     Members(Members),
 }
 
@@ -113,9 +113,9 @@ pub struct Log {
     entries: Vec<Entry>,
     /// All entries up to here are on disk.
     durable: Index,
-    /// Writes on their way to the disk, oldest first, each with the last entry that it makes
-    /// durable. If that entry is removed in the meantime, the index is lowered. Otherwise a late
-    /// sync would vouch for the entry that took its place.
+    /// Pending writes, oldest first, each with the last index that it makes durable. If that entry is
+    /// removed in the meantime, the index is lowered. Otherwise a late sync would mark its replacement
+    /// as durable.
     unsynced: VecDeque<(WriteId, Index)>,
 }
 
@@ -131,8 +131,8 @@ impl Log {
         self.snapshot.as_ref()
     }
 
-    /// The last entry that the snapshot covers. Without a snapshot: index 0 of generation 0, a
-    /// start that all logs share.
+    /// The last entry that the snapshot covers. Without a snapshot this is index 0 of generation 0,
+    /// which all logs share.
     pub fn start(&self) -> EntryId {
         self.snapshot.as_ref().map_or(EntryId::default(), |snapshot| snapshot.last)
     }
@@ -142,7 +142,7 @@ impl Log {
         self.entries.last().map_or(self.start(), |entry| entry.id)
     }
 
-    /// The time in the last entry.
+    /// The timestamp of the last entry.
     pub fn last_stamp(&self) -> Option<Time> {
         let of_snapshot = || self.snapshot.as_ref().map(|snapshot| snapshot.stamp);
         self.entries.last().map(|entry| entry.stamp).or_else(of_snapshot)
@@ -189,7 +189,7 @@ impl Log {
             return EntryId::default();
         };
         let candidates = &self.entries[..upto as usize];
-        // Generations never go back along a log, so a binary search finds the place.
+        // Generations never decrease along a log, so a binary search works.
         let end = candidates.partition_point(|entry| entry.id.generation <= generation);
         let at_start = if start.generation <= generation { start } else { EntryId::default() };
         candidates[..end].last().map_or(at_start, |entry| entry.id)
@@ -218,13 +218,14 @@ impl Log {
         self.forget_durable_after(last_kept);
     }
 
-    /// Replaces the entries that a snapshot covers. `keep_rest`: the entries after it stay.
+    /// Replaces the entries that a snapshot covers. If `keep_rest` is true, the entries after it are
+    /// kept.
     pub(super) fn start_after(&mut self, write: WriteId, snapshot: Arc<Snapshot>, keep_rest: bool) {
         let rest =
             if keep_rest { self.entries_from(snapshot.last.index.next()).to_vec() } else { Vec::new() };
         if !keep_rest {
-            // The old entries may contradict the snapshot. Having them on disk proves nothing about
-            // it.
+            // The old entries may conflict with the snapshot, so their being durable does not make the
+            // snapshot's indexes durable.
             self.forget_durable_after(self.start().index);
         }
         self.unsynced.push_back((write, snapshot.last.index));
@@ -260,7 +261,7 @@ impl Node {
             let before = self.log.unsynced.clone();
             self.log.truncate_from(first);
             if self.has(Bug::LateSyncVouches) {
-                // The mistake: pending writes still vouch for the indexes of the removed entries.
+                // The bug: pending writes still cover the indexes of the removed entries.
                 self.log.unsynced = before;
             }
         }
@@ -293,20 +294,19 @@ impl Node {
         }
     }
 
-    /// The write that must be durable before this server may say that it has the log up to `index`.
-    /// `None` if it may say so now.
+    /// The write that must be durable before this server may acknowledge the log up to `index`. `None`
+    /// if it may do so now.
     pub(super) fn pending_write(&self, index: Index) -> Option<WriteId> {
         if index <= self.confirmed(false) { None } else { self.log.write_covering(index) }
     }
 
-    /// Up to which entry this server may say that it has the log, or count its own copy as a
-    /// leader.
+    /// The last index that this server may acknowledge, or count as its own copy if it is the leader.
     pub(super) fn confirmed(&self, is_leaders: bool) -> Index {
         let (last_index, synced_index) = (self.log.last().index.0 as i64, self.log.durable().0 as i64);
         Index(self.ask(Confirmed(known::Log { last_index, synced_index, is_leaders })) as u64)
     }
 
-    /// Names a new write to the disk.
+    /// Allocates the ID of a new disk write.
     pub(super) fn next_write_id(&mut self) -> WriteId {
         self.last_write = self.last_write.next();
         self.last_write
@@ -333,8 +333,8 @@ impl Node {
         self.shop.overwrite(recovered.in_place);
         self.log = Log::recovered(recovered.snapshot, entries, recovered.synced);
         self.read_members();
-        // Under `votes=forgotten-by-crash` no generation is on disk. The log still names those that
-        // this server has seen.
+        // Under `votes=forgotten-by-crash` no generation is on disk, but the log entries still record
+        // theirs.
         self.generation = recovered.generation.max(self.log.last().generation);
         self.voted_for = recovered.voted_for.filter(|_| self.generation == recovered.generation);
         if self.config.rules.log == LogRule::ReplayAnonymous {
@@ -361,8 +361,9 @@ impl Node {
         Ok(())
     }
 
-    /// Syncs the entries that were written after the last sync and survived the crash. The next
-    /// crash may take them, so they do not count before. A torn record is removed from the disk.
+    /// Syncs the entries that were written after the last sync and survived the crash. They do not count
+    /// as durable until then, because another crash could lose them. Also removes a torn record from the
+    /// disk.
     fn sync_recovered_log(&mut self, torn: Option<Index>, out: &mut Outbox) {
         let id = self.next_write_id();
         self.log.unsynced.push_back((id, self.log.last().index));
@@ -379,7 +380,7 @@ fn check_records(
 ) -> Result<(Vec<Entry>, Option<Index>), StartRefusal> {
     let mut entries = Vec::with_capacity(records.len());
     for (record, index) in records.iter().zip((start.0 + 1..).map(Index)) {
-        // A bad record may contain a wrong index, so only its place on disk counts.
+        // A bad record may contain a wrong index, so use its position on disk instead.
         if !record.is_intact() || record.entry.id.index != index {
             return if index > synced {
                 Ok((entries, Some(index)))

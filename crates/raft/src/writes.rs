@@ -1,9 +1,9 @@
-//! Writes: only the leader accepts them. So one server decides the order of all requests, and the
-//! others copy its log.
+//! Writes: only the leader accepts them. So one server decides the order of all requests, and the others
+//! copy its log.
 //!
-//! Any other server just tells the client who the leader is. If every server wrote down the
-//! requests of its own clients, two of them would put different entries at the same position in the
-//! log, and each would be right by its own accounts.
+//! Any other server just tells the client who the leader is. If every server appended the requests of
+//! its own clients, two of them would put different entries at the same index, and their accounts would
+//! diverge.
 
 use model::ids::{Ask, ClientId};
 use model::rules::Writes;
@@ -27,16 +27,16 @@ impl Node {
         }
     }
 
-    /// Sends the client to the leader, if this server knows one.
+    /// Redirects the client to the leader, if this server knows one.
     pub(super) fn redirect(&mut self, client: ClientId, ask: Ask, out: &mut Outbox) {
         let leader = self.leader();
         out.note(Note::Redirects { client, leader });
         out.push(Effect::Reply { client, ask, reply: Reply::NotLeader { leader } });
     }
 
-    /// The wrong rule `writes=any-server`: this server appends the request to its own log, applies
-    /// it and answers, all without asking anybody. Then it tells the others, which may have put
-    /// another entry at that place.
+    /// The wrong rule `writes=any-server`: this server appends the request to its own log, applies it
+    /// and replies, all without replicating it first. Then it sends the entry to the others, which may
+    /// already have another entry at that index.
     fn write_without_leading(&mut self, client: ClientId, request: Request, out: &mut Outbox) {
         let Request { number, first_outstanding, trade } = request;
         let dedupe = self.config.rules.dedupe;

@@ -1,4 +1,5 @@
-//! Measures how long a server thinks. Run it with `cargo bench -p written`.
+//! Benchmarks calls to compiled decision functions. Their speed matters because a hunt calls them in
+//! every run. Run with `cargo bench -p written`.
 
 // Benchmarks run natively only.
 #[cfg(target_arch = "wasm32")]

@@ -1,5 +1,5 @@
-//! Names, types and steps of one function. The parser reports what it reads, in its order, and hears
-//! whether that has a meaning.
+//! Name resolution, type checking and code generation for one function. There is no syntax tree: the
+//! parser calls the checker as it reads, and the checker either emits bytecode or returns a diagnostic.
 
 use crate::code::{Cell, Code, Step};
 use crate::guess::nearest;
@@ -7,7 +7,7 @@ use crate::mistake::{Mistake, Place, Read};
 use crate::program::Known;
 use crate::signature::{Shape, Signature, Type};
 
-/// An expression that has been read. Its value will be in the cell.
+/// A compiled expression. At runtime its value is in `cell`.
 #[derive(Clone, Copy)]
 pub(crate) struct Value {
     pub cell: Cell,
@@ -15,7 +15,7 @@ pub(crate) struct Value {
     pub place: Place,
 }
 
-/// What a name stands for. The fields of a record have consecutive cells.
+/// What a name is bound to. The fields of a record occupy consecutive cells.
 #[derive(Clone, Copy)]
 pub(crate) enum Meaning {
     Value(Type, Cell),
@@ -24,14 +24,14 @@ pub(crate) enum Meaning {
 
 pub(crate) struct Checker<'a> {
     pub signature: &'static Signature,
-    /// The newest last. It hides older ones.
+    /// The names in scope. Later entries shadow earlier ones.
     pub names: Vec<(&'a str, Meaning)>,
     pub code: Code,
     pub parts: Vec<Known>,
 }
 
 impl<'a> Checker<'a> {
-    /// Nothing but the parameters, by the names that the source gives them.
+    /// Starts a function with only its parameters in scope, under the names that the source gives them.
     pub fn new(signature: &'static Signature, names: &[&'a str]) -> Checker<'a> {
         let mut checker = Checker { signature, names: Vec::new(), code: Code::default(), parts: Vec::new() };
         for (name, (_, shape)) in names.iter().zip(signature.parameters) {
@@ -50,7 +50,7 @@ impl<'a> Checker<'a> {
         self.names.iter().rev().find(|(known, _)| *known == name).map(|(_, meaning)| *meaning)
     }
 
-    /// The number of the next step.
+    /// The index of the next instruction.
     pub fn here(&self) -> u16 {
         self.code.steps.len() as u16
     }
@@ -60,13 +60,13 @@ impl<'a> Checker<'a> {
         (self.code.cells() - 1) as Cell
     }
 
-    /// An expression whose value is in a cell already.
+    /// Records an expression whose value is already in a cell, so that no instruction is needed.
     pub fn known(&mut self, cell: Cell, kind: Type, place: Place) -> Value {
         self.parts.push(Known { place, cell, kind, step: self.here() });
         Value { cell, kind, place }
     }
 
-    /// An expression that needs a step.
+    /// Emits an instruction and records the expression that it computes.
     pub fn computed(&mut self, step: Step, kind: Type, place: Place) -> Value {
         let cell = self.code.cells() as Cell;
         let value = self.known(cell, kind, place);
@@ -74,20 +74,22 @@ impl<'a> Checker<'a> {
         value
     }
 
-    /// The condition decides whether the steps from here on are taken. Returns the cell of the whole.
+    /// Emits a conditional jump, whose target `otherwise` sets later. Returns the cell that will hold
+    /// the value of the whole `if`.
     pub fn branch(&mut self, condition: Value) -> Read<Cell> {
         wants(condition, Type::Flag)?;
         Ok(self.step(Step::Branch { condition: condition.cell, otherwise: 0 }))
     }
 
-    /// Ends a branch. Without a value, the cell keeps what it has. Returns the step, for `join`.
+    /// Emits the jump at the end of a branch, which copies `value`, if any, to the cell `to`. Returns
+    /// the index of the instruction, for `join`.
     pub fn leave(&mut self, value: Option<Value>, to: Cell) -> usize {
         let value = value.map_or(to, |value| value.cell);
         self.step(Step::Leave { value, to, next: 0 });
         self.code.steps.len() - 1
     }
 
-    /// From here on, the other branch is taken.
+    /// Patches a conditional jump so that its `else` branch starts at the next instruction.
     pub fn otherwise(&mut self, branch: Cell) {
         let here = self.here();
         let step = usize::from(branch) - self.code.arguments;
@@ -96,7 +98,7 @@ impl<'a> Checker<'a> {
         }
     }
 
-    /// Here the branches that were left come together again.
+    /// Patches the jumps at the ends of both branches to continue at the next instruction.
     pub fn join(&mut self, left: [usize; 2]) {
         let here = self.here();
         for step in left {
@@ -112,7 +114,8 @@ impl<'a> Checker<'a> {
         Ok(())
     }
 
-    /// A name that is neither a parameter nor a variable.
+    /// The diagnostic for an unbound name. Suggests a quoted word, a record field or a similar name if
+    /// one fits.
     pub fn unknown(&self, name: &str, place: Place, functions: &[&'static str]) -> Box<Mistake> {
         let mut known: Vec<&str> = self.names.iter().map(|(name, _)| *name).collect();
         if let Type::Word(words) = self.signature.answer
@@ -131,7 +134,7 @@ impl<'a> Checker<'a> {
         }
     }
 
-    /// The only record with such a field.
+    /// The record that has this field, if there is exactly one.
     fn owner_of(&self, field: &str) -> Option<&'a str> {
         let has = |meaning: &Meaning| match meaning {
             Meaning::Record(fields, _) => fields.iter().any(|(name, _)| *name == field),
@@ -143,12 +146,13 @@ impl<'a> Checker<'a> {
     }
 }
 
-/// A name instead of which the visitor probably meant another text.
+/// The diagnostic for an unknown name, with `meant` as the suggested fix.
 pub(crate) fn guessed(name: &str, place: Place, meant: &str) -> Box<Mistake> {
     Mistake::new("written.unknown", place).with("name", name).repaired(place, meant)
 }
 
-/// A name that must be one of these.
+/// The diagnostic for a name that is not in `known`. Suggests the closest match, or else lists all valid
+/// names.
 pub(crate) fn unknown(name: &str, place: Place, known: &[&str]) -> Box<Mistake> {
     match nearest(name, known) {
         Some(other) => guessed(name, place, other),

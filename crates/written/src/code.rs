@@ -1,21 +1,23 @@
-//! What a function has become: a row of steps. Each step computes one value and keeps it in a cell of
-//! its own, so after a call the cells say what each part of the function was worth.
+//! The bytecode and its interpreter. Each instruction (`Step`) computes one value and stores it in a
+//! cell of its own, so after a call the cells hold the value of every subexpression, which the editor
+//! displays.
 //!
-//! Steps only ever jump forwards. So a call takes at most as many steps as there are.
+//! Jumps only go forward, so a call executes each instruction at most once and always terminates.
 
-/// Functions see only this many items of a list.
+/// The maximum list length. Functions do not see any items beyond it.
 pub const LIST_MAX: usize = 1_000;
 
-/// An argument. Of a record, each field is one.
+/// An argument value. A record is passed as one argument per field.
 #[derive(Clone, Copy, Debug)]
 pub enum Slot<'a> {
-    /// Also `true` (1) and `false` (0).
+    /// Also used for `true` (1) and `false` (0).
     Number(i64),
     List(&'a [i64]),
 }
 
-/// The arguments have the first cells, the steps have the others. `true` is 1, a word is its place in
-/// the list of words, and a list is its place among the arguments, plus `SORTED`.
+/// The index of a cell. The arguments occupy the first cells, followed by one per instruction. Every
+/// cell holds an `i64`: `true` is 1, a word is its index in the signature's word list, and a list is its
+/// argument index, with the `SORTED` bit set if it is sorted.
 pub(crate) type Cell = u16;
 
 const SORTED: i64 = 1 << 32;
@@ -41,12 +43,12 @@ pub(crate) enum Step {
     Len(Cell),
     Contains(Cell, Cell),
     Item(Cell, Cell),
-    /// Goes on at the step `otherwise` if the condition is false.
+    /// Jumps to the instruction `otherwise` if the condition is false.
     Branch {
         condition: Cell,
         otherwise: u16,
     },
-    /// The end of a branch: hands its value to the cell of the whole `if`.
+    /// Ends a branch: copies `value` to `to`, the cell of the whole `if`, and jumps to `next`.
     Leave {
         value: Cell,
         to: Cell,
@@ -66,7 +68,8 @@ impl Code {
         self.arguments + self.steps.len()
     }
 
-    /// `cells` are as many as there are, and all 0.
+    /// Executes the function and returns its result. `cells` must be zeroed and have at least
+    /// `self.cells()` elements.
     pub fn run(&self, given: &[Slot], cells: &mut [i64]) -> i64 {
         for nth in 0..self.arguments.min(given.len()) {
             cells[nth] = if let Slot::Number(number) = given[nth] { number } else { nth as i64 };
@@ -111,7 +114,7 @@ impl Code {
         0
     }
 
-    /// Which steps a call has reached, if it left these cells.
+    /// Which instructions a call executed, reconstructed from the cells that it left behind.
     pub fn reached(&self, cells: &[i64]) -> Vec<bool> {
         let (mut reached, mut at) = (vec![false; self.steps.len()], 0);
         while let Some(step) = self.steps.get(at) {
@@ -140,7 +143,7 @@ fn items<'a>(given: &[Slot<'a>], list: i64) -> &'a [i64] {
     }
 }
 
-/// 0 if there is none at this place.
+/// The list item at an index, or 0 if the index is out of range.
 fn item(given: &[Slot], list: i64, nth: i64) -> i64 {
     let items = items(given, list);
     match usize::try_from(nth) {
@@ -151,13 +154,13 @@ fn item(given: &[Slot], list: i64, nth: i64) -> i64 {
     }
 }
 
-/// The item that would be at this place if the list were sorted. Nothing is moved or copied: it halves
-/// the range of numbers in which the item can be until one number is left.
+/// The item that would be at this index if the list were sorted. Uses a binary search over the range of
+/// values, to avoid copying the list.
 fn nth_smallest(items: &[i64], nth: usize) -> i64 {
     let mut least = items.iter().copied().min().unwrap_or(0);
     let mut most = items.iter().copied().max().unwrap_or(0);
     while least < most {
-        // The middle, rounded down. A sum could overflow.
+        // The midpoint, rounded down, computed without overflow.
         let middle = (least & most) + ((least ^ most) >> 1);
         if items.iter().filter(|item| **item <= middle).count() > nth {
             most = middle;
@@ -168,7 +171,7 @@ fn nth_smallest(items: &[i64], nth: usize) -> i64 {
     least
 }
 
-/// All items, for an explanation.
+/// The items of a list for display, sorted if its `SORTED` bit is set.
 pub(crate) fn shown_items(given: &[Slot], list: i64) -> Vec<i64> {
     let mut shown = items(given, list).to_vec();
     if list & SORTED != 0 {

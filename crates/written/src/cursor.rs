@@ -1,4 +1,5 @@
-//! The place in the text up to which the parser has read, and what is wrong if it cannot go on there.
+//! The parser's position in the token stream. It provides helpers to peek at and consume tokens, and
+//! builds the diagnostics for missing or unexpected ones.
 
 use crate::checker::guessed;
 use crate::lexer::{Kind, Token};
@@ -6,7 +7,7 @@ use crate::mistake::{Mistake, Place, Read};
 
 pub(crate) struct Cursor<'a> {
     pub source: &'a str,
-    /// The last one is the end.
+    /// Always ends with a `Kind::End` token.
     pub tokens: &'a [Token<'a>],
     pub next: usize,
 }
@@ -22,7 +23,7 @@ impl<'a> Cursor<'a> {
         token
     }
 
-    /// The place of the token before.
+    /// The range of the previous token.
     pub fn last(&self) -> Place {
         self.tokens[self.next.saturating_sub(1)].place
     }
@@ -49,7 +50,7 @@ impl<'a> Cursor<'a> {
         }
     }
 
-    /// Returns the place of the sign, which must be next.
+    /// Consumes the required symbol and returns its range.
     pub fn expect(&mut self, sign: &'static str) -> Read<Place> {
         if self.takes(sign) {
             return Ok(self.last());
@@ -62,7 +63,7 @@ impl<'a> Cursor<'a> {
         Err(Mistake::new("written.missing-sign", gap).repaired(gap, &[space, sign].concat()))
     }
 
-    /// Takes the partner of a bracket.
+    /// Consumes the closing bracket that matches the one at `open`.
     pub fn close(&mut self, open: Place, sign: &'static str) -> Read<()> {
         if self.takes(sign) {
             return Ok(());
@@ -80,7 +81,7 @@ impl<'a> Cursor<'a> {
         Err(mistake.repaired(self.last().after(), sign))
     }
 
-    /// The mistake to report if the next token fits nowhere.
+    /// The diagnostic for a next token that the grammar does not allow here.
     pub fn unexpected(&self) -> Box<Mistake> {
         let Token { kind, text, place, .. } = self.token();
         let about = |key| Mistake::new(key, place).with("sign", text);
@@ -99,12 +100,13 @@ impl<'a> Cursor<'a> {
         }
     }
 
-    /// Something must stand before the next token, and does not.
+    /// The diagnostic for something missing before the next token.
     pub fn gap(&self) -> Box<Mistake> {
         Mistake::new("written.missing", self.last().after())
     }
 
-    /// A statement ends with a semicolon, its line, or its block.
+    /// Checks that a statement ends here: at a semicolon, a line break, an `else` or the end of the
+    /// block.
     pub fn end_statement(&mut self) -> Read<()> {
         let is_over = self.takes(";") || self.is("}") || self.is("else") || self.token().begins_line;
         if is_over { Ok(()) } else { Err(self.unexpected()) }

@@ -1,4 +1,5 @@
-//! The grammar of expressions.
+//! Parses expressions by precedence climbing. These methods extend the `Parser` from `parser.rs`, and
+//! emit bytecode through the checker as they go.
 
 use crate::checker::{Meaning, Value, guessed, unknown, wants};
 use crate::code::{Cell, Step};
@@ -9,7 +10,7 @@ use crate::signature::Type;
 
 type Make = fn(Cell, Cell) -> Step;
 
-/// With its strength: `a + b * c` multiplies first.
+/// The binary operators and their precedence. Higher numbers bind more tightly.
 const OPERATORS: [(&str, u8, Make); 13] = [
     ("||", 1, Step::Or),
     ("&&", 2, Step::And),
@@ -28,12 +29,12 @@ const OPERATORS: [(&str, u8, Make); 13] = [
 
 const COMPARES: u8 = 3;
 
-/// `a.min(b)` and `min(a, b)` are the same.
+/// A built-in function. It can also be called as a method: `a.min(b)` is the same as `min(a, b)`.
 struct Builtin {
     name: &'static str,
     takes: &'static [Type],
     gives: Type,
-    /// With one argument, it hears it twice.
+    /// Builds the instruction. A function with one argument receives the same cell twice.
     step: Make,
 }
 
@@ -63,17 +64,17 @@ fn builtin(name: &str) -> Option<&'static Builtin> {
 impl<'a> Parser<'a, '_> {
     pub fn value(&mut self) -> Read<Value> {
         let value = self.operation(0)?;
-        // No value is followed by one of these. They mean `==`, `&&` and `||`.
+        // These cannot follow an expression, so they are probably typos for `==`, `&&` and `||`.
         if ["=", "&", "|"].iter().any(|sign| self.cursor.is(sign)) {
             return Err(self.cursor.unexpected());
         }
         if self.cursor.takes("?") { self.choice(value.place, value, true) } else { Ok(value) }
     }
 
-    /// Reads on as long as operators are stronger than `least`.
+    /// Parses a chain of binary operators whose precedence is higher than `least`.
     fn operation(&mut self, least: u8) -> Read<Value> {
         let mut left = self.prefixed()?;
-        // The right side of the comparison that was read last.
+        // The right operand of the previous comparison, kept to detect chains such as `a < b < c`.
         let mut compared: Option<Value> = None;
         loop {
             let token = self.cursor.token();
@@ -107,7 +108,7 @@ impl<'a> Parser<'a, '_> {
         Ok(self.checker.computed(make(left.cell, right.cell), gives, left.place.to(right.place)))
     }
 
-    /// A value with `!` or `-` before it.
+    /// Parses an operand with optional prefix operators, such as `!` or `-`.
     fn prefixed(&mut self) -> Read<Value> {
         self.nest()?;
         let sign = self.cursor.token();
@@ -123,7 +124,7 @@ impl<'a> Parser<'a, '_> {
             let place = sign.place.to(value.place);
             self.checker.computed(Step::Minus(zero, value.cell), Type::Number, place)
         } else if self.cursor.takes("&") {
-            // A reference, as in `done.contains(&number)`.
+            // Accept and ignore Rust references, as in `done.contains(&number)`.
             self.prefixed()?
         } else {
             self.with_rest()?
@@ -132,7 +133,7 @@ impl<'a> Parser<'a, '_> {
         Ok(value)
     }
 
-    /// A value and what follows it: `.len()` or `[0]`.
+    /// Parses an operand with optional postfix operations, such as `.len()` or `[0]`.
     fn with_rest(&mut self) -> Read<Value> {
         let mut value = self.simple()?;
         loop {
@@ -148,7 +149,8 @@ impl<'a> Parser<'a, '_> {
                 let name = self.cursor.name()?;
                 value = self.call(name, Some(value))?;
             } else if self.cursor.token().text == "as" {
-                // Rust has many kinds of numbers, as in `copies.len() as i64`.
+                // Accept and ignore Rust casts, as in `copies.len() as i64`. There is only one number
+                // type.
                 self.cursor.take();
                 self.cursor.name()?;
             } else {
@@ -199,11 +201,11 @@ impl<'a> Parser<'a, '_> {
         digits.parse().map_err(|_| Mistake::new("written.too-large", token.place))
     }
 
-    /// The place of an answer among the possible ones.
+    /// Resolves a quoted word to its index among the function's allowed return values.
     fn word(&mut self, token: Token) -> Read<i64> {
         let answer = self.checker.signature.answer;
         let Type::Word(words) = answer else {
-            // No type is more wrong here than a word.
+            // This function does not return a word, so report a type mismatch.
             let value = Value { cell: 0, kind: Type::Word(&[]), place: token.place };
             return wants(value, answer).map(|()| 0);
         };
@@ -219,7 +221,8 @@ impl<'a> Parser<'a, '_> {
         }
     }
 
-    /// `if a { b } else { c }` as a value, or `a ? b : c`. The condition has been read.
+    /// Parses the rest of `if a { b } else { c }` or `a ? b : c` as an expression. The condition has
+    /// already been parsed.
     fn choice(&mut self, begin: Place, condition: Value, is_short: bool) -> Read<Value> {
         self.nest()?;
         let branch = self.checker.branch(condition)?;
@@ -277,14 +280,14 @@ impl<'a> Parser<'a, '_> {
         }
     }
 
-    /// A function of the language. `first` is what stood before the dot.
+    /// Parses a call to a built-in function. `first` is the receiver, if it is called as a method.
     fn call(&mut self, name: Token, first: Option<Value>) -> Read<Value> {
         let Some(builtin) = builtin(name.text) else {
             return Err(unknown(name.text, name.place, &BUILTIN_NAMES));
         };
         let begin = first.map_or(name.place, |value| value.place);
         let mut given: Vec<Value> = first.into_iter().collect();
-        // `copies.length` needs no brackets.
+        // Parentheses are optional if there are no further arguments, as in `copies.length`.
         let open = match given.len() == builtin.takes.len() && !self.cursor.is("(") {
             true => None,
             false => Some(self.cursor.expect("(")?),

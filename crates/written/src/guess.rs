@@ -1,7 +1,7 @@
-//! Which name did the visitor mean?
+//! Finds the name that the user probably meant, for the "did you mean" suggestion in diagnostics.
 
-/// A known name that differs in at most every third letter, or in that its end is missing. Case and `_`
-/// don't count.
+/// The closest known name, provided that it differs in at most a third of its characters, or starts with
+/// `name`. Case and underscores are ignored.
 pub(crate) fn nearest<'a>(name: &str, known: &[&'a str]) -> Option<&'a str> {
     let name = plain(name);
     let mut best = None;
@@ -17,12 +17,12 @@ pub(crate) fn nearest<'a>(name: &str, known: &[&'a str]) -> Option<&'a str> {
     best.map(|(_, other)| other)
 }
 
-/// `lastTerm` and `last_term` are the same name to most people.
+/// Lowercases a name and removes underscores, so that `lastTerm` matches `last_term`.
 fn plain(name: &str) -> Vec<u8> {
     name.bytes().filter(|byte| *byte != b'_').map(|byte| byte.to_ascii_lowercase()).collect()
 }
 
-/// How many letters must be added, left out or changed (Levenshtein).
+/// The Levenshtein distance: how many bytes must be inserted, deleted or replaced.
 fn distance(one: &[u8], other: &[u8]) -> usize {
     let mut row: Vec<usize> = (0..=other.len()).collect();
     for (done, letter) in one.iter().enumerate() {

@@ -1,19 +1,19 @@
-//! Cuts a text into tokens. What people type out of habit becomes what Rust has for it here, so the
-//! parser never sees it.
+//! Splits source code into tokens. Spellings from other languages, such as `===`, `and` or `def`, and
+//! typographic characters are normalized to their Rust equivalents here, so the parser never sees them.
 
 use crate::mistake::Place;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Kind {
-    /// A sign such as `&&`, or a word that belongs to the language, such as `if`.
+    /// An operator or punctuation such as `&&`, or a keyword such as `if`.
     Sign,
     Name,
     Number,
-    /// A word between quotation marks. The text is without them.
+    /// A quoted word. The token's text excludes the quotation marks.
     Quoted,
-    /// It begins with a quotation mark that has no partner.
+    /// A quoted word whose closing quotation mark is missing.
     Unquoted,
-    /// Letters that are not English.
+    /// A sequence of non-ASCII characters.
     Strange,
     End,
 }
@@ -23,14 +23,14 @@ pub(crate) struct Token<'a> {
     pub kind: Kind,
     pub text: &'a str,
     pub place: Place,
-    /// Nothing but space stands before it on its line.
+    /// Whether this is the first token on its line.
     pub begins_line: bool,
 }
 
-/// The source as it would have been typed on an English keyboard.
+/// The source with typographic and full-width characters replaced by their ASCII equivalents.
 pub(crate) struct Plain {
     text: String,
-    /// Where each byte of the text was in the source.
+    /// For each byte of `text`, its offset in the original source.
     origin: Vec<u32>,
 }
 
@@ -73,7 +73,7 @@ impl Plain {
     }
 }
 
-/// Full-width signs, typographic quotation marks, and all kinds of space.
+/// Maps full-width characters, typographic quotes and dashes, and all kinds of whitespace to ASCII.
 fn usual_letter(letter: char) -> char {
     match letter {
         '\n' => '\n',
@@ -86,13 +86,13 @@ fn usual_letter(letter: char) -> char {
     }
 }
 
-/// Longer signs come before those that they begin with.
+/// Operators and punctuation. The first match wins, so each must come before its own prefixes.
 const SIGNS: [&str; 35] = [
     "===", "!==", "&&", "||", "==", "!=", "<=", ">=", "=<", "=>", "+=", "-=", "->", "(", ")", "{", "}", "[",
     "]", ",", ";", ".", ":", "?", "<", ">", "=", "+", "-", "*", "/", "%", "!", "&", "|",
 ];
 
-/// The words of the language, as `usual_word` spells them.
+/// The keywords, as normalized by `usual_word`.
 const WORDS: [&str; 15] = [
     "fn", "let", "if", "else", "elif", "return", "true", "false", "&&", "||", "not", "for", "while", "loop",
     "match",
@@ -116,7 +116,7 @@ fn usual_word(text: &str) -> &str {
     }
 }
 
-/// The kind and the length of the first token of a text. Space and comments have no kind.
+/// The kind and length of the first token in `text`. Whitespace and comments have no kind.
 fn next(text: &str, first: char) -> (Option<Kind>, usize) {
     let until = |end: fn(char) -> bool| text.find(end).unwrap_or(text.len());
     match first {
@@ -129,7 +129,7 @@ fn next(text: &str, first: char) -> (Option<Kind>, usize) {
         _ if first.is_ascii_alphabetic() || first == '_' => {
             let length = until(|letter| !letter.is_ascii_alphanumeric() && letter != '_');
             match &text[..length] {
-                // They change nothing here.
+                // These Rust keywords have no meaning here, so skip them.
                 "pub" | "mut" => (None, length),
                 word if WORDS.contains(&usual_word(word)) => (Some(Kind::Sign), length),
                 _ => (Some(Kind::Name), length),
@@ -143,7 +143,7 @@ fn next(text: &str, first: char) -> (Option<Kind>, usize) {
     }
 }
 
-/// A word with quotation marks around it. If the second one is missing, it ends with its last letter.
+/// Scans a quoted word. If the closing quotation mark is missing, the token ends where the word ends.
 fn quoted(text: &str) -> (Option<Kind>, usize) {
     let inside = &text[1..];
     match inside.find(['"', '\n']) {

@@ -1,8 +1,8 @@
-//! The language in which visitors write the decisions of a server, each in a few lines that read as
-//! Rust. `docs/language.md` is its manual.
+//! A small Rust-like language in which users write a server's decision functions. `docs/language.md` is
+//! its manual. The crate knows nothing about Raft.
 //!
-//! A host has a list of questions, the signatures. It reads a text with some functions that answer
-//! them, and asks:
+//! The caller supplies a list of signatures, compiles source code that implements some of them, and then
+//! calls the functions by index:
 //!
 //! ```
 //! use written::{Program, Shape, Signature, Slot, Type};
@@ -18,11 +18,11 @@
 //! assert_eq!(program.call(0, &[Slot::Number(2), Slot::Number(4)]), Some(0));
 //! ```
 //!
-//! The way of a text: `lexer` cuts it into tokens, `parser` and `expression` know the grammar and ask
-//! `checker` whether names and types fit. That writes the `code`, which runs.
+//! Compilation takes a single pass. `lexer` produces tokens, `parser` and `expression` implement the
+//! grammar, and `checker` checks names and types and emits bytecode, which `code` interprets.
 //!
-//! There are no loops, and no operation can fail. So each function ends, after at most as many steps
-//! as it has, and always with an answer.
+//! There are no loops, and no operation can fail. Every call therefore returns a value, after executing
+//! each instruction at most once.
 
 mod checker;
 mod code;

@@ -1,9 +1,10 @@
-//! A mistake in a text: its place, its sentence and its repair.
+//! Diagnostics: a source range, a message and an optional suggested fix. Compilation stops at the first
+//! error. Messages are stored as text keys with arguments, so that the page can translate them.
 
 use std::fmt;
 use std::ops::Range;
 
-/// Bytes of the source.
+/// A byte range in the source.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Place {
     pub begin: u32,
@@ -28,21 +29,22 @@ impl Place {
     }
 }
 
-/// The sentence for it is a text in `words/*/written.toml`.
+/// A compile error. Its message is a template in `words/*/written.toml`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Mistake {
     pub place: Place,
-    /// Line and column of the place, in letters. Both begin at 1.
+    /// `line` and `column` give the start of the range. Both count from 1, and columns count characters,
+    /// not bytes.
     pub line: u32,
     pub column: u32,
-    /// The key of the sentence, such as `written.unknown`.
+    /// The text key of the message, such as `written.unknown`.
     pub key: &'static str,
-    /// The arguments of the sentence. It has one more, `{repair}`, if there is a repair.
+    /// The arguments of the message. If there is a fix, the template can also use `{repair}`.
     pub args: Vec<(&'static str, String)>,
     pub repair: Option<Repair>,
 }
 
-/// Replaces the text at a place. An empty text takes out what is there.
+/// A suggested fix, which replaces a range of the source. An empty `text` deletes the range.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Repair {
     pub place: Place,
@@ -56,7 +58,7 @@ impl Repair {
     }
 }
 
-/// In a box, because almost every function of the parser hands it on.
+/// The error is boxed to keep the result small, because almost every parser function returns it.
 pub(crate) type Read<T> = Result<T, Box<Mistake>>;
 
 impl Mistake {
@@ -81,7 +83,7 @@ impl Mistake {
     }
 }
 
-/// The English texts, for terminals. A page takes them from `model::words`.
+/// The English messages, for terminal output. The page gets its messages from `model::words`.
 const ENGLISH: &str = include_str!("../../../words/en/written.toml");
 
 fn english(key: &str) -> &'static str {
@@ -89,7 +91,7 @@ fn english(key: &str) -> &'static str {
     ENGLISH.lines().find_map(text).unwrap_or_default()
 }
 
-/// Such as `2:15: last_trem? You mean last_term?`.
+/// Formats the diagnostic in English as `line:column: message`.
 impl fmt::Display for Mistake {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut text = english(self.key.trim_start_matches("written.")).to_string();

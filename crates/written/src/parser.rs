@@ -1,4 +1,5 @@
-//! The grammar of functions and statements. `expression.rs` has the rest.
+//! A recursive descent parser for functions and statements; `expression.rs` parses expressions. It calls
+//! the checker as it goes, so parsing a function also compiles it.
 
 use crate::checker::{Checker, Meaning, unknown};
 use crate::cursor::Cursor;
@@ -7,11 +8,11 @@ use crate::mistake::{Mistake, Place, Read};
 use crate::program::Function;
 use crate::signature::Signature;
 
-/// The longest text, in bytes.
+/// The maximum length of the source, in bytes.
 pub const SOURCE_MAX: usize = 10_000;
-/// The most steps that a function can have.
+/// The maximum number of instructions in a function.
 pub const STEPS_MAX: usize = 500;
-/// How deeply brackets and branches can be nested.
+/// The maximum nesting depth of expressions and statements.
 pub const DEPTH_MAX: u32 = 40;
 
 pub(crate) struct Parser<'a, 'b> {
@@ -20,7 +21,8 @@ pub(crate) struct Parser<'a, 'b> {
     depth: u32,
 }
 
-/// Returns the functions in the order of their signatures.
+/// Compiles the source. Returns one element per signature, which is `None` if that function is not
+/// defined.
 pub(crate) fn read(source: &str, signatures: &'static [Signature]) -> Read<Vec<Option<Function>>> {
     if source.len() > SOURCE_MAX {
         let begin = source.floor_char_boundary(SOURCE_MAX) as u32;
@@ -52,7 +54,7 @@ fn begin_function(cursor: &mut Cursor) -> Read<Place> {
     let place = cursor.token().place;
     Err(match cursor.token().kind {
         Kind::Strange | Kind::Unquoted => cursor.unexpected(),
-        // The bracket before has ended the function too early.
+        // A stray `}` before this token has closed the function too early.
         _ if cursor.next > 0 && !cursor.is("}") => {
             Mistake::new("written.extra", cursor.last()).with("sign", "}").repaired(cursor.last(), "")
         }
@@ -104,7 +106,7 @@ fn parameters<'a>(cursor: &mut Cursor<'a>, signature: &Signature) -> Read<Vec<&'
     Err(Mistake::new("written.parameters", place).repaired(place, &signature.usual_parameters()))
 }
 
-/// The host knows all types. But people paste functions that name them.
+/// Skips a type annotation. Types come from the signature, but pasted code often includes them.
 fn skip_type(cursor: &mut Cursor) {
     let is_part = |token: Token| match token.kind {
         Kind::Name => true,
@@ -117,7 +119,7 @@ fn skip_type(cursor: &mut Cursor) {
 }
 
 impl<'a> Parser<'a, '_> {
-    /// Counts how deeply the text is nested. The caller ends it with `unnest`.
+    /// Increases the nesting depth and enforces its limit. The caller must call `unnest` afterwards.
     pub fn nest(&mut self) -> Read<()> {
         self.depth += 1;
         match self.depth > DEPTH_MAX {
@@ -130,7 +132,7 @@ impl<'a> Parser<'a, '_> {
         self.depth -= 1;
     }
 
-    /// Returns whether every way through it ends with an answer.
+    /// Parses a block. Returns whether every path through it returns a value.
     fn block(&mut self) -> Read<bool> {
         let open = self.cursor.expect("{")?;
         let (names, mut is_answered) = (self.checker.names.len(), false);
@@ -146,7 +148,8 @@ impl<'a> Parser<'a, '_> {
         Ok(is_answered)
     }
 
-    /// Returns whether it always answers. One that stands alone is a branch without brackets.
+    /// Parses a statement, and returns whether it always returns a value. `is_alone` is true for the
+    /// body of a branch without braces.
     fn statement(&mut self, is_alone: bool) -> Read<bool> {
         self.nest()?;
         let is_answered = if self.cursor.takes("let") {
@@ -185,12 +188,13 @@ impl<'a> Parser<'a, '_> {
         Ok(yes && no)
     }
 
-    /// `if a { … }`, but also `if (a) return b;`. After `else`, this can be the next `if`.
+    /// Parses the body of an `if` or `else`: a block, or a single statement as in `if (a) return b;`.
+    /// This also covers `else if`.
     fn one_branch(&mut self) -> Read<bool> {
         if self.cursor.is("{") { self.block() } else { self.statement(true) }
     }
 
-    /// `return value;`, or a value at the end of a block.
+    /// Parses `return value;`, or a trailing expression at the end of a block.
     fn answer(&mut self, is_alone: bool) -> Read<()> {
         let is_said = self.cursor.takes("return");
         if !is_said {
@@ -209,7 +213,7 @@ impl<'a> Parser<'a, '_> {
         self.checker.answer(value)
     }
 
-    /// `x = 5` gives nobody a name, and a name never changes.
+    /// Rejects assignments such as `x = 5`. Variables are declared with `let` and are immutable.
     fn refuse_assignment(&self) -> Read<()> {
         let [name, sign, ..] = &self.cursor.tokens[self.cursor.next..] else { return Ok(()) };
         if name.kind != Kind::Name || !matches!(sign.text, "=" | "+=" | "-=") {
@@ -220,7 +224,8 @@ impl<'a> Parser<'a, '_> {
             None if sign.text == "=" => Err(Mistake::new("written.new", name.place)
                 .with("name", name.text)
                 .repaired(name.place.before(), "let ")),
-            // `count = 3` with a parameter means a comparison.
+            // For a parameter, `count = 3` is probably a comparison. The expression parser will suggest
+            // `==`.
             Some(nth) if sign.text == "=" && nth < self.checker.signature.parameters.len() => Ok(()),
             _ => Err(Mistake::new("written.fixed", name.place).with("name", name.text)),
         }

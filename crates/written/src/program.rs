@@ -1,4 +1,5 @@
-//! A text with functions, ready to be asked.
+//! `Program`, the crate's entry point. It holds source code, compiles it on first use, and calls its
+//! functions, optionally reporting the value of every subexpression.
 
 use std::cmp::Ordering;
 use std::fmt;
@@ -10,31 +11,33 @@ use crate::mistake::{Mistake, Place};
 use crate::parser;
 use crate::signature::{Signature, Type};
 
-/// The same text is the same program: it is compared, ordered and hashed by its text.
+/// Interned source code and its compiled functions. Programs are compared, ordered and hashed by their
+/// text.
 ///
-/// A program is only a reference. What it refers to is kept for ever, once for each text, which is a few
-/// kilobytes. So the rules of a run can contain a program and be copied as before.
+/// Each distinct text is leaked once, which costs a few kilobytes. In return, `Program` is `Copy`, and
+/// so are the rules that contain it.
 #[derive(Clone, Copy)]
 pub struct Program(&'static Kept);
 
 struct Kept {
     text: String,
     signatures: &'static [Signature],
-    /// In the order of the signatures.
+    /// Compiled on first use, with one element per signature.
     functions: OnceLock<Result<Vec<Option<Function>>, Mistake>>,
 }
 
 #[derive(Debug)]
 pub(crate) struct Function {
-    /// From `fn` to the last bracket.
+    /// From `fn` to the closing brace.
     pub place: Place,
-    /// Between its brackets.
+    /// The range between the braces.
     pub body: Place,
     pub code: Code,
     pub parts: Vec<Known>,
 }
 
-/// A part of the source whose value is in a cell, once `step` is reached.
+/// Debug information for one expression: its value is in `cell` once execution reaches the instruction
+/// `step`.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Known {
     pub place: Place,
@@ -43,25 +46,27 @@ pub(crate) struct Known {
     pub step: u16,
 }
 
-/// An expression and what it was worth, as the language writes it: `3`, `true`, `"join"` or `[1, 2]`.
+/// An expression and its value, formatted in the language's syntax: `3`, `true`, `"join"` or `[1, 2]`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Part {
     pub place: Place,
     pub value: String,
 }
 
-/// Most functions have fewer cells. Then a call allocates nothing.
+/// Calls keep up to this many cells on the stack. That is enough for most functions, so they do not
+/// allocate.
 const FEW: usize = 32;
 
 impl Program {
-    /// Returns the first mistake if there is one. Functions may be missing.
+    /// Compiles the source, or returns the first error. The source need not define every function.
     pub fn read(text: &str, signatures: &'static [Signature]) -> Result<Program, Mistake> {
         let program = Program::unread(text, signatures);
         program.functions().as_ref().map(|_| program).map_err(Mistake::clone)
     }
 
-    /// For a text that has been read before, somewhere else. If it has a mistake after all, no function is in
-    /// it. A program that only passes such texts on contains no parser.
+    /// Interns source code that was checked elsewhere, without compiling it yet. If it turns out to be
+    /// invalid, the program has no functions. A binary that only forwards source code, such as the page,
+    /// can use this to avoid linking the parser.
     pub fn unread(text: &str, signatures: &'static [Signature]) -> Program {
         static KEPT: Mutex<Vec<&'static Kept>> = Mutex::new(Vec::new());
         let mut kept = KEPT.lock().unwrap_or_else(PoisonError::into_inner);
@@ -87,18 +92,19 @@ impl Program {
         self.functions().as_ref().ok()?.get(nth)?.as_ref()
     }
 
-    /// The text of one function.
+    /// The source of the function for the signature at this index.
     pub fn source(self, nth: usize) -> Option<&'static str> {
         Some(&self.0.text[self.function(nth)?.place.range()])
     }
 
-    /// The body of one function, without its brackets.
+    /// The body of the function for the signature at this index, without its braces.
     pub fn body(self, nth: usize) -> Option<&'static str> {
         Some(&self.0.text[self.function(nth)?.body.range()])
     }
 
-    /// Asks the function of the nth signature. Each parameter gives a slot, or one for each field, in the
-    /// order of the signature. The answer is a number, 1 for `true`, or the place of a word in its list.
+    /// Calls the function for the signature at this index, or returns `None` if it is not defined. Pass
+    /// one argument per parameter or record field, in signature order. The result is a number, 1 or 0
+    /// for a boolean, or a word's index in the signature's list.
     pub fn call(self, nth: usize, given: &[Slot]) -> Option<i64> {
         let code = &self.function(nth)?.code;
         let (mut few, mut many) = ([0; FEW], Vec::new());
@@ -111,7 +117,8 @@ impl Program {
         Some(code.run(given, cells))
     }
 
-    /// The value of each expression that such a call reaches, in their order. The last one is the answer.
+    /// Calls the function and returns the value of each expression that it evaluated, in order. The last
+    /// one is the return value.
     pub fn explain(self, nth: usize, given: &[Slot]) -> Option<Vec<Part>> {
         let Function { code, parts, .. } = self.function(nth)?;
         let mut cells = vec![0; code.cells()];

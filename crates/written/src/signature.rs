@@ -1,9 +1,10 @@
-//! What the host asks: the names, parameters and answers of the functions.
+//! Function signatures: names, parameter types and return types. The caller of this crate supplies them,
+//! so user code needs no type annotations.
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Signature {
     pub name: &'static str,
-    /// A program may give its parameters other names. Their order counts.
+    /// Parameters are matched by position, so a program may rename them.
     pub parameters: &'static [(&'static str, Shape)],
     pub answer: Type,
 }
@@ -32,8 +33,8 @@ pub enum Type {
     Number,
     /// `true` or `false`.
     Flag,
-    /// A list of numbers. Only parameters have this type, no answer.
+    /// A list of numbers. Allowed for parameters, but not as a return type.
     List,
-    /// One of these words, such as `"join"`. Only answers have this type, no parameter.
+    /// One of these words, such as `"join"`. Allowed as a return type, but not for parameters.
     Word(&'static [&'static str]),
 }

@@ -1,4 +1,5 @@
-//! The content of a server's disk. A crash loses whatever is not durable yet.
+//! The contents of a server's disk, as part of a frame. Each item is marked as durable or not, so that
+//! the page can show what a crash would lose.
 
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
@@ -11,12 +12,12 @@ use std::collections::BTreeMap;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Disk {
-    /// The disk records which server it belongs to. A new, empty one does not.
+    /// Whether the disk records which server it belongs to. False for a new, empty disk.
     pub has_identity: bool,
     pub generation: u64,
     /// The vote in that generation.
     pub voted_for: Option<ServerId>,
-    /// Generation and vote are synced.
+    /// Whether the generation and the vote have been synced.
     pub vote_durable: bool,
     /// The snapshot replaces the log up to this entry. 0: there is no snapshot.
     pub snapshot: u64,
@@ -24,7 +25,7 @@ pub struct Disk {
     pub synced: u64,
     /// The newest [`LOG_COLUMNS`](super::LOG_COLUMNS) records of the log, in order.
     pub records: Vec<Record>,
-    /// How many records precede those.
+    /// The number of older records that `records` omits.
     pub earlier: u64,
     /// The accounts that are overwritten in place (`log=in-place`); empty until the first purchase.
     pub accounts: Vec<InPlace>,
@@ -33,11 +34,11 @@ pub struct Disk {
 /// How long a sync of a server's disk takes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum DiskSpeed {
-    /// As long as on the other servers.
+    /// The same as on the other servers.
     #[default]
     Usual,
     Slow(Span),
-    /// No sync ends.
+    /// No sync ever completes.
     Hangs,
 }
 
@@ -64,14 +65,14 @@ pub enum RecordState {
 }
 
 impl RecordState {
-    /// The name in CSS classes and in the keys of texts.
+    /// The name used in CSS classes and text keys.
     pub const fn name(self) -> &'static str {
         self.into_str()
     }
 }
 
-/// An account that is overwritten in place (`log=in-place`). Money and items are two records, so a
-/// crash between the two writes leaves a half-done purchase.
+/// An account that is overwritten in place (`log=in-place`). Money and items are separate records, so a
+/// crash between the two writes leaves a half-finished purchase.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct InPlace {
     /// The owner's name, as in [`super::Account`].

@@ -1,3 +1,6 @@
+//! The kinds of lines in the event list. Their names are public: host pages receive them in `event`
+//! messages.
+
 use serde::{Deserialize, Serialize};
 use strum::{Display, IntoStaticStr, VariantNames};
 
@@ -119,7 +122,7 @@ pub enum EventKind {
 }
 
 impl EventKind {
-    /// The name in messages and in the keys of texts.
+    /// The name used in host messages and text keys.
     pub const fn name(self) -> &'static str {
         self.into_str()
     }

@@ -1,10 +1,12 @@
-//! The machines of lessons 1 and 2, which have a load instead of a consensus cluster.
+//! Machines and load measurements, as part of a frame. Lessons 1 and 2 simulate web servers and a
+//! database under load instead of a Raft cluster, and the page draws their gauges and charts from these
+//! types.
 
 use serde::{Deserialize, Serialize};
 
 use super::ServerId;
 
-/// Rates and utilizations are those of the last two seconds.
+/// One machine. Rates and utilizations cover the last two seconds.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Host {
     /// `server`, `database`, `web-1`, …
@@ -13,12 +15,12 @@ pub struct Host {
     pub up: bool,
     /// How many users are connected to it.
     pub users: u32,
-    /// Utilization in percent, like the next three.
+    /// Utilization in percent, as are `memory`, `disk` and `network`.
     pub cpu: u8,
     pub memory: u8,
     pub disk: u8,
     pub network: u8,
-    /// Requests that wait to be admitted.
+    /// The number of requests waiting to be admitted.
     pub queue: u32,
     /// Requests per second.
     pub arrived: u32,
@@ -50,22 +52,22 @@ pub struct Service {
 }
 
 impl Service {
-    /// The mean latency that queueing theory predicts for that many users: in an M/M/1 queue with service
-    /// time S and utilization ρ, it is S / (1 − ρ). From a utilization of 1 on there is no mean, because the
-    /// queue grows without bound.
+    /// The mean latency that queueing theory predicts for this many users: in an M/M/1 queue with
+    /// service time S and utilization ρ, it is S / (1 − ρ). Returns `None` if the utilization is 1 or
+    /// more, because the queue then grows without bound.
     pub fn expected_latency_us(&self, users: u32) -> Option<u64> {
         let busy = u64::from(users) * self.service_time_us;
         let idle = self.think_time_us.checked_sub(busy).filter(|idle| *idle > 0)?;
         Some(self.service_time_us * self.think_time_us / idle)
     }
 
-    /// How many users keep it busy all the time.
+    /// The number of users at which utilization reaches 100%.
     pub fn users_max(&self) -> u32 {
         (self.think_time_us / self.service_time_us.max(1)) as u32
     }
 }
 
-/// The load on all machines together. Rates and latencies are those of the last two seconds.
+/// The total load on all machines. Rates and latencies cover the last two seconds.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Load {
     pub users: u32,
@@ -84,9 +86,9 @@ pub struct Load {
     /// The median latency in microseconds; absent when nothing was answered.
     pub p50_us: Option<u64>,
     pub p99_us: Option<u64>,
-    /// Requests without an answer yet.
+    /// The number of requests that have not been answered yet.
     pub waiting: u32,
-    /// The measurements so far, oldest first. Each covers a time in which neither the load nor the
+    /// The completed measurements, oldest first. Each covers a period in which neither the load nor the
     /// number of machines changed.
     pub points: Vec<Point>,
     /// The measurement in progress; absent while it is too short to mean anything.
@@ -97,7 +99,7 @@ pub struct Load {
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Point {
     pub users: u32,
-    /// How many web servers ran.
+    /// How many web servers were running.
     pub web_servers: u8,
     /// How long the measurement lasted.
     pub ms: u64,
@@ -105,7 +107,7 @@ pub struct Point {
     pub arrived: u32,
     /// Requests per second.
     pub answered: u32,
-    /// How many requests failed or were refused in all.
+    /// The total number of requests that failed or were refused.
     pub failed: u64,
     /// The mean latency in microseconds.
     pub mean_us: u64,

@@ -1,4 +1,5 @@
-//! The marks on the time slider: who led when, and key events of the whole run.
+//! The marks on the time slider: periods of leadership and key events of the whole run. They are not
+//! part of every frame; the page requests them with `ToWorker::Marks`.
 
 use serde::{Deserialize, Serialize};
 
@@ -7,14 +8,15 @@ use crate::time::Time;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Mark {
-    /// The number of the event in the run. A click on the mark goes to the state right after it.
+    /// The event's sequence number in the run. Clicking the mark seeks to the state right after that
+    /// event.
     pub happened: u64,
     pub at: Time,
     pub kind: MarkKind,
 }
 
-/// At one moment, marks are sorted by kind. `Ends` precedes `Leads` because a leader of an old
-/// generation stops leading when the next one takes over.
+/// Marks with the same time are sorted by kind. `Ends` precedes `Leads` because the old leader's period
+/// ends when the next one begins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum MarkKind {
@@ -23,7 +25,7 @@ pub enum MarkKind {
     Ends {
         server: ServerId,
     },
-    /// The server starts to lead.
+    /// The server becomes leader.
     Leads {
         server: ServerId,
         generation: u64,
@@ -40,28 +42,29 @@ pub enum MarkKind {
 pub struct Track {
     /// The marks of the whole run, as far as it has been simulated.
     pub run: Vec<Mark>,
-    /// The future that the last action replaced. Undo restores it.
+    /// The part of the run that the last command discarded. Undo restores it.
     pub replaced: Option<Branch>,
-    /// While two rules are compared: the moment at which the two runs diverge.
+    /// While two rules are compared: the time at which the two runs diverge.
     pub diverges_at: Option<Time>,
 }
 
 impl Track {
-    /// The last moment to show, for a run that has been simulated up to `end`.
+    /// The end of the slider, for a run that has been simulated up to `end`. It includes the discarded
+    /// branch.
     pub fn end(&self, end: Time) -> Time {
         self.replaced.as_ref().map_or(end, |branch| branch.end.max(end))
     }
 }
 
-/// A future that an action has replaced.
+/// The part of a run that was discarded because the user rewound and then issued a command.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Branch {
-    /// The moment of the action.
+    /// The time of that command.
     pub from: Time,
-    /// How far this future had been simulated.
+    /// How far this branch had been simulated.
     pub end: Time,
     pub marks: Vec<Mark>,
 }
 
-/// The most marks that are sent to the page.
+/// The maximum number of marks sent to the page.
 pub const MARKS_MAX: usize = 400;

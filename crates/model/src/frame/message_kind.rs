@@ -1,3 +1,6 @@
+//! The kinds of network messages, as shown on the stage and the timeline. Their names are public: host
+//! pages receive them in `state` messages.
+
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
@@ -8,11 +11,11 @@ use strum::IntoStaticStr;
 pub enum MessageKind {
     /// The leader tells a follower that it is alive, and where its high-water mark is.
     Heartbeat,
-    /// The follower has heard the leader.
+    /// The follower acknowledges a heartbeat.
     HeartbeatAnswer,
     /// The leader asks a follower to append entries.
     Append,
-    /// The entries are on the follower's disk, or they do not fit its log.
+    /// The follower reports that the entries are on its disk, or that they do not match its log.
     AppendAnswer,
     /// A server asks whether its peers would vote for it, before it campaigns.
     PreVote,
@@ -20,11 +23,11 @@ pub enum MessageKind {
     /// A candidate asks for a vote.
     Vote,
     VoteAnswer,
-    /// The leader sends its state instead of entries that it no longer has.
+    /// The leader sends a snapshot in place of entries that it no longer has.
     Snapshot,
     /// A client's request, either to trade or to read its account.
     Request,
-    /// The server does not lead. It names the leader if it knows one.
+    /// The server is not the leader. It names the leader if it knows one.
     Redirect,
     /// The result of a client's request.
     Answer,
@@ -33,7 +36,7 @@ pub enum MessageKind {
 }
 
 impl MessageKind {
-    /// The name in messages and in the keys of texts.
+    /// The name used in host messages and text keys.
     pub const fn name(self) -> &'static str {
         self.into_str()
     }

@@ -1,8 +1,8 @@
-//! The state of the simulation as the page sees it. The driver builds a [`Frame`] after each request
-//! of the page, and the page knows nothing else about the simulation.
+//! The state of the simulation as the page sees it. The driver builds a [`Frame`] for each request from
+//! the page, and the `scene` crate turns it into shapes. The page has no other access to the simulation.
 //!
-//! A frame holds only what fits on the screen: the last [`LOG_COLUMNS`] entries of each log, at
-//! most [`PACKETS_MAX`] messages in flight, and the new lines of the event list.
+//! A frame holds only what fits on the screen: the last [`LOG_COLUMNS`] entries of each log, at most
+//! [`PACKETS_MAX`] messages in flight, and the new lines of the event list.
 
 mod disk;
 mod event_kind;
@@ -42,30 +42,30 @@ pub use what_if::{Condition, Purchase, Region, WhatIf};
 /// How many entries of each log a frame holds, counted from the end.
 pub const LOG_COLUMNS: usize = 24;
 
-/// How many requests of each client a frame holds, and how many of its saved answers on each
-/// server. Older ones are left out.
+/// How many requests a frame holds per client, and how many cached replies per client and server. Older
+/// ones are left out.
 pub const REQUESTS_MAX: usize = 10;
 
 /// How many of each client's newest requests have a [`RequestTimeline`].
 pub const TIMELINES_MAX: usize = 3;
 
-/// With more clients than this, a frame holds only [`TIMELINES_MAX`] requests of each, and the
-/// picture leaves out details.
+/// With more clients than this, a frame holds only [`TIMELINES_MAX`] requests per client, and the stage
+/// omits details.
 pub const CROWD: usize = 5;
 
-/// The largest frame of a busy cluster of five, in bytes.
+/// The size budget for a frame of a busy five-server cluster, in bytes.
 pub const FRAME_BYTES_MAX: usize = 16 * 1024;
 
 /// How many messages in flight a frame holds. Older ones are left out.
 pub const PACKETS_MAX: usize = 64;
 
-/// The simulation at one moment.
+/// The state of the simulation at one point in time.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Frame {
     pub at: Time,
-    /// How far this run has been simulated. `at` is earlier after a jump back.
+    /// How far this run has been simulated. After rewinding, `at` is earlier than this.
     pub end: Time,
-    /// The number of events so far. It tells apart two states at the same moment.
+    /// The number of events so far. It distinguishes two states with the same time.
     pub happened: u64,
     /// The servers of the cluster, A first; empty in lessons 1 and 2.
     pub servers: Vec<Server>,
@@ -76,7 +76,7 @@ pub struct Frame {
     pub columns: Option<u64>,
     /// The machines of lessons 1 and 2, web servers before the database; empty with a cluster.
     pub hosts: Vec<Host>,
-    /// Absent with a cluster.
+    /// Present only in lessons 1 and 2.
     pub load: Option<Load>,
     /// Messages in flight, oldest first; at most [`PACKETS_MAX`].
     pub packets: Vec<Packet>,
@@ -85,32 +85,32 @@ pub struct Frame {
     pub clients: Vec<Client>,
     /// Every account on every running server.
     pub accounts: Vec<Account>,
-    /// Every saved answer on every running server.
+    /// Every cached reply on every running server.
     pub answers: Vec<SavedAnswer>,
     pub promises: Vec<Promise>,
     pub rules: Rules,
-    /// The clock of the lesson's story, if it has one.
+    /// The fictional time of day, if the lesson shows one.
     pub story: Option<StoryClock>,
-    /// The most important thing that has happened lately, and when.
+    /// The most important recent event, and its time.
     pub headline: Option<(Moment, Time)>,
     pub score: Score,
     /// The new lines of the event list, oldest first.
     pub lines: Vec<Line>,
-    /// The page must drop its old lines first, because the run went back or took another course.
+    /// The page must clear its event list first, because the run was rewound or has changed.
     pub lines_reset: bool,
-    /// Absent outside the game of a lesson.
+    /// Present only during a lesson's game.
     pub game: Option<Game>,
-    /// Present once the challenge of the lesson is solved.
+    /// Present once the lesson's challenge is solved.
     pub goal: Option<GoalDone>,
-    /// What the challenge asks for; empty outside a challenge, and once it is solved.
+    /// The tasks of the challenge; empty outside a challenge, and once it is solved.
     pub tasks: Vec<Task>,
-    /// While two rules are compared: the same moment of the same run under the other rule.
+    /// While two rules are compared: the frame for the same time and commands under the other rule.
     pub other: Option<Box<Frame>>,
     /// Present only in a recording.
     pub recorded: Option<Recorded>,
-    /// Absent in lessons.
+    /// Latency figures and fault conditions for the sandbox; absent in lessons.
     pub what_if: Option<WhatIf>,
-    /// The newest answer of a visitor's own code.
+    /// The most recent call to user code.
     pub thought: Option<Thought>,
     /// Why "Crash leader" is impossible now; absent when it is possible.
     pub no_crash_leader: Option<Refusal>,
@@ -119,12 +119,12 @@ pub struct Frame {
 }
 
 impl Frame {
-    /// How many servers have a vote.
+    /// The number of voting members.
     pub fn voters(&self) -> u8 {
         self.servers.iter().filter(|server| server.has_vote).count() as u8
     }
 
-    /// Whether the game is about this.
+    /// Whether the current lesson's game focuses on this part of the system.
     pub fn shows(&self, sight: Sight) -> bool {
         self.game.as_ref().is_some_and(|game| game.lesson.sights().contains(&sight))
     }
@@ -138,65 +138,66 @@ impl Frame {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GoalDone {
     pub at: Time,
-    /// How many actions the visitor needed.
+    /// How many actions the user needed.
     pub actions: u32,
-    /// The number of actions in our own solution.
+    /// The number of actions in the reference solution.
     pub par: u32,
 }
 
-/// A part of a challenge. Its text is `<lesson>.game.task-<name>`.
+/// One part of a challenge. Its text key is `<lesson>.game.task-<name>`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Task {
     pub name: Cow<'static, str>,
     pub is_done: bool,
-    /// A measurement for the text, if it has a place for one.
+    /// The current measured value, for texts that have a placeholder for it.
     pub now: u32,
 }
 
-/// The visitor's possible moves in the game of a lesson, and its ending.
+/// The state of a lesson's game: the available moves and the endings.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Game {
     pub lesson: LessonId,
     pub endings: Vec<Ending>,
-    /// A rule that the visitor may put in force after the first ending.
+    /// A rule that the user may switch on after reaching the first ending.
     pub switch: Option<Rule>,
     /// The moves that are possible now, by name.
     pub moves: Vec<String>,
-    /// Those of them that are made by a touch on a server.
+    /// The moves that are made by tapping a server.
     pub touch: Vec<(ServerId, String)>,
-    /// Present while the visitor can choose a number. It stands in place of buttons.
+    /// Present while the user can choose a number. The slider is shown instead of buttons.
     pub slider: Option<Slider>,
-    /// How many commands there have been. An incident tells each of them.
+    /// The number of commands so far. Incidents use it to pick the text for the current step.
     pub commands: usize,
-    /// The moment of the last one.
+    /// The time of the last command.
     pub last_command: Time,
-    /// Time stands still until the visitor has decided.
+    /// The simulation is stopped until the user makes a move.
     pub waits: bool,
-    /// The name of the ending that has come.
+    /// The name of the ending that was reached.
     pub ending: Option<String>,
-    /// How fast to play: simulated time in percent of real time. Absent when the story decides.
+    /// The playback speed: simulated time as a percentage of real time. Absent if the speed is chosen
+    /// automatically.
     pub percent: Option<u16>,
-    /// The run has just come to a decision or to its end.
+    /// The run has just reached a choice or an ending, so playback should pause.
     pub pauses: bool,
 }
 
 impl Game {
-    /// Whether the visitor has waited for half a minute since the last command. A game that plays faster gets
-    /// further in that time.
+    /// Whether about 30 seconds of real time have passed since the last command. If the game plays
+    /// faster than real time, that corresponds to more simulated time.
     pub fn is_overdue(&self, now: Time) -> bool {
         let percent = u64::from(self.percent.unwrap_or(0).max(100));
         now.since(self.last_command) > Span::from_ms(30_000 * percent / 100)
     }
 }
 
-/// One of the endings of a game, found or not.
+/// One of a game's possible endings, whether or not the user has found it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Ending {
     pub name: String,
     pub hint: Hint,
 }
 
-/// How to find an ending. Its text is `hint.<name>`.
+/// A hint on how to reach an ending. Its text key is `hint.<name>`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Hint {
@@ -216,11 +217,12 @@ pub enum Hint {
     Between,
 }
 
-/// Moves that differ only in a number. The one with 50,000 buyers is called `buyers-50000`.
+/// A family of moves that differ only in a number. For example, the move with 50,000 buyers is named
+/// `buyers-50000`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Slider {
     pub name: String,
-    /// The numbers, in ascending order.
+    /// The selectable numbers, in ascending order.
     pub places: Vec<u32>,
 }
 
@@ -235,29 +237,29 @@ pub enum Role {
     Leader,
     /// Crashed.
     Down,
-    /// Only in recordings: no line tells its role yet.
+    /// Only in recordings: the files have not revealed the server's role yet.
     Unknown,
 }
 
 impl Role {
-    /// The name in messages and in the keys of texts.
+    /// The name used in host messages and text keys.
     pub const fn name(self) -> &'static str {
         self.into_str()
     }
 }
 
-/// A server of the cluster. A server that is down shows what is on its disk.
+/// A server of the cluster. For a server that is down, the fields describe its disk.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Server {
     pub id: ServerId,
     pub role: Role,
-    /// It belongs to the cluster. A newcomer has no vote before it has caught up.
+    /// Whether it is a voting member. A joining server has no vote until it has caught up.
     pub has_vote: bool,
     /// The process is suspended.
     pub paused: bool,
     /// It is down and would refuse to start, because its disk is damaged.
     pub stays_down: bool,
-    /// The highest generation that it has heard of.
+    /// The highest generation that it has seen.
     pub generation: u64,
     /// Its vote in that generation.
     pub voted_for: Option<ServerId>,
@@ -275,18 +277,18 @@ pub struct Server {
     pub applied: u64,
     /// A snapshot replaces the log up to this entry. 0: there is no snapshot.
     pub snapshot: u64,
-    /// The requests in the update queue of a leader.
+    /// The number of requests in a leader's update queue.
     pub queue: u32,
-    /// The messages and timers that wait until a paused server resumes.
+    /// The number of messages and timers waiting for a paused server to resume.
     pub inbox: u32,
     /// The servers that its messages reach now.
     pub sends_to: Vec<ServerId>,
-    /// The election timer, if it runs.
+    /// The election timer, if it is running.
     pub timer: Option<Timer>,
     /// The servers that have voted for a candidate, or would vote for a pre-candidate. Its own vote
     /// is among them.
     pub votes: Vec<ServerId>,
-    /// A leader's knowledge of each follower's log; empty for all others.
+    /// A leader's replication progress for each follower; empty for other roles.
     pub progress: Vec<Progress>,
     /// The last [`LOG_COLUMNS`] entries of its log.
     pub log: Vec<Entry>,
@@ -328,9 +330,9 @@ pub struct Entry {
     /// The generation of the leader that appended it.
     pub generation: u64,
     pub kind: EntryKind,
-    /// The client that it serves; absent if it is empty.
+    /// The client that the entry belongs to, if any.
     pub client: Option<ClientId>,
-    /// The client's number for the request; absent unless this is a trade, like the next two.
+    /// The client's request number. This, `item` and `count` are present only for trades.
     pub number: Option<u64>,
     pub item: Option<Item>,
     pub count: Option<u32>,
@@ -348,14 +350,14 @@ pub enum EntryKind {
     Buy,
     /// A sale back to the shop.
     Sell,
-    /// The list of those who belong to the cluster.
+    /// A membership change: the new list of members.
     Members,
-    /// A recording does not show what an entry holds.
+    /// Only in recordings, which do not include the contents of entries.
     Unknown,
 }
 
 impl EntryKind {
-    /// The name in messages and in the keys of texts.
+    /// The name used in host messages and text keys.
     pub const fn name(self) -> &'static str {
         self.into_str()
     }
@@ -374,9 +376,9 @@ pub struct Packet {
     pub sent: Time,
     /// When it arrives. A held message arrives later than that.
     pub due: Time,
-    /// It waits because its link is held.
+    /// It is waiting because its link is held.
     pub held: bool,
-    /// It will not arrive: its link is cut, or a visitor or chance has decided so.
+    /// It will not arrive: its link is cut, or it was dropped by the user or by random packet loss.
     pub cut: bool,
     /// Whether a vote was granted, or entries were appended; absent for all other messages.
     pub granted: Option<bool>,
@@ -384,11 +386,11 @@ pub struct Packet {
     pub entries: u32,
     /// The item that a request is about, or the newest trade that an `Append` carries.
     pub item: Option<Item>,
-    /// The client's number for its request, on the request and on its answer.
+    /// The client's request number, set on both the request and its reply.
     pub number: Option<u64>,
     /// The answer that a reply carries.
     pub answer: Option<Answer>,
-    /// The answer was saved, and is now repeated.
+    /// The reply comes from the reply cache.
     pub is_saved: bool,
 }
 
@@ -399,21 +401,21 @@ pub struct Link {
     pub to: Endpoint,
     /// New messages are lost.
     pub cut: bool,
-    /// Messages wait.
+    /// Messages are held until the link is released.
     pub held: bool,
 }
 
-/// A customer's program.
+/// The client that sends one customer's requests.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Client {
     pub id: ClientId,
-    /// The customer's name in messages, such as `Cheolsu`. The key of its text is `name.Cheolsu`.
+    /// The customer's name in host messages, such as `Cheolsu`. Its text key is `name.Cheolsu`.
     pub name: String,
-    /// The server that the client takes for the leader.
+    /// The server that the client believes is the leader.
     pub asks: ServerId,
     /// Newest first.
     pub requests: Vec<Request>,
-    /// The account as the client saw it last.
+    /// The result of the client's most recent read.
     pub last_view: Option<View>,
     pub purse: Purse,
     /// The next answer to this client will be lost.
@@ -422,7 +424,7 @@ pub struct Client {
     pub no_retry: Option<Refusal>,
 }
 
-/// An account as a server showed it to a client.
+/// The result of a read: an account as one server reported it to a client.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct View {
     pub server: ServerId,
@@ -434,7 +436,7 @@ pub struct View {
     pub items: BTreeMap<Item, i64>,
 }
 
-/// Counts the visitor's disasters and the harm that they did.
+/// Counts of the faults that the user injected and of the violations that followed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Score {
     pub leaders_crashed: u32,
@@ -443,14 +445,14 @@ pub struct Score {
     pub paid_twice: u32,
 }
 
-/// The account as a customer's game shows it: as it was at the last answer.
+/// An account from the customer's point of view, as of the last reply that the client received.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Purse {
     /// In won.
     pub money: i64,
     /// How many of each item, zeros included.
     pub items: BTreeMap<Item, i64>,
-    /// The shop has charged this customer twice, or has forgotten a sale.
+    /// The shop has charged this customer twice, or has lost a confirmed purchase.
     pub is_harmed: bool,
 }
 
@@ -465,7 +467,7 @@ pub struct Request {
     pub count: u32,
     /// The client is waiting for an answer.
     pub waiting: bool,
-    /// How often the client has sent it, not counting the visitor's retries.
+    /// How many times the client has sent it, not counting retries triggered by the user.
     pub tries: u32,
     /// The last answer that the client received.
     pub answer: Option<Answer>,
@@ -473,15 +475,15 @@ pub struct Request {
     pub timeline: RequestTimeline,
 }
 
-/// When each of these things happened to a request for the first time.
+/// The time at which a request first reached each processing step.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RequestTimeline {
     /// A leader put it into its update queue.
     pub accepted_at: Option<Time>,
     /// The leader committed and applied it.
     pub committed_at: Option<Time>,
-    /// The client was told the result before any server had applied the request. Only wrong rules
-    /// let that happen.
+    /// The client received the result before any server had applied the request. This happens only under
+    /// wrong rules.
     pub told_early: bool,
 }
 
@@ -499,30 +501,30 @@ pub enum Answer {
     SoldOut,
     /// The customer does not own what it wants to sell.
     NotYours,
-    /// The server does not lead.
+    /// The server is not the leader.
     NotLeader,
     /// The leader's queue is full. It did not accept this copy of the request.
     Busy,
-    /// The session is gone, or the client had given the request up. It was never accepted and never
-    /// will be.
+    /// The session has expired, or the client had abandoned the request. The request was never accepted
+    /// and never will be.
     Expired,
-    /// Nobody can say whether the request was accepted: no answer came, or the session that knew an
-    /// earlier try is gone.
+    /// It is unknown whether the request was accepted: either no reply arrived, or the session that
+    /// recorded an earlier attempt has expired.
     Unknown,
 }
 
 impl Answer {
-    /// The name in messages and in the keys of texts.
+    /// The name used in host messages and text keys.
     pub const fn name(self) -> &'static str {
         self.into_str()
     }
 }
 
-/// An account as one server has it.
+/// One server's copy of an account.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Account {
     pub server: ServerId,
-    /// `Cheolsu`, `Yeonghui`, `customer-3`, …, `shop`. The key of its text starts with `name.`.
+    /// `Cheolsu`, `Yeonghui`, `customer-3`, …, `shop`. Its text key starts with `name.`.
     pub owner: String,
     /// In won.
     pub money: i64,
@@ -530,12 +532,12 @@ pub struct Account {
     pub items: BTreeMap<Item, i64>,
 }
 
-/// An answer that a server has saved, so that it can repeat it when the client retries.
+/// An entry of a server's reply cache. The server sends it again when the client retries.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SavedAnswer {
     pub server: ServerId,
     pub client: ClientId,
-    /// The client's number for the request.
+    /// The client's request number.
     pub number: u64,
     pub answer: Answer,
 }
@@ -544,10 +546,10 @@ pub struct SavedAnswer {
 #[serde(rename_all = "kebab-case")]
 pub enum Verdict {
     Kept,
-    /// Not decided yet. Only a liveness promise can wait.
+    /// Not decided yet. This applies only to liveness promises.
     Waiting,
     Broken,
-    /// The files of a recording do not show it.
+    /// The recording lacks the information needed to check the promise.
     NotVisible,
 }
 
@@ -562,16 +564,16 @@ pub struct Promise {
 /// A line of the event list: an event and its most important consequence.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Line {
-    /// The number of the event in the run.
+    /// The event's sequence number in the run.
     pub happened: u64,
     pub at: Time,
     pub kind: EventKind,
-    /// Where it happened; absent if that was not on one server.
+    /// The server on which it happened; absent if it does not concern a single server.
     pub server: Option<ServerId>,
     /// The key of the text.
     pub text: String,
     /// The arguments of the text.
     pub args: Args,
-    /// A key event, such as a crash, an election, a commit or an answer.
+    /// Whether this is a key event, such as a crash, an election, a commit or a reply.
     pub key: bool,
 }

@@ -1,4 +1,5 @@
-//! The thoughts of servers that decide by a visitor's own code.
+//! A traced call to user code, as part of a frame. The editor uses it to show which server called which
+//! function, and to annotate each subexpression with its value.
 
 use serde::{Deserialize, Serialize};
 
@@ -7,7 +8,7 @@ use crate::decisions::Decision;
 use crate::ids::ServerId;
 use crate::time::Time;
 
-/// One answer of a written function, and how it has come about.
+/// One call to a user-defined decision function, with its arguments and intermediate values.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Thought {
     pub at: Time,
@@ -15,19 +16,19 @@ pub struct Thought {
     pub decision: Decision,
     /// The arguments by name, such as `servers` or `me.term`, each with its value.
     pub knows: Vec<(String, String)>,
-    /// The parts of the code that it reached, in their order. The last one is the answer.
+    /// The subexpressions that were evaluated, in order. The last one is the return value.
     pub parts: Vec<Worth>,
-    /// The logs that the function compares, that of the other server first.
+    /// The logs that the function compares, the other server's first.
     pub logs: Vec<(ServerId, Vec<Entry>)>,
 }
 
-/// A part of the code, and its value.
+/// A subexpression and its value.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Worth {
-    /// Bytes of the code.
+    /// `begin..end` is the byte range in the source code.
     pub begin: u32,
     pub end: u32,
-    /// As the language writes it: `3`, `true`, `"join"` or `[1, 2]`.
+    /// Formatted in the language's syntax: `3`, `true`, `"join"` or `[1, 2]`.
     pub value: String,
 }
 

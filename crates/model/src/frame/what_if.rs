@@ -1,3 +1,6 @@
+//! The sandbox's part of a frame: how long the latest purchase took, and which faults delayed it. The
+//! page shows this next to the editable "what if" conditions.
+
 use serde::{Deserialize, Serialize};
 
 use super::DiskSpeed;
@@ -5,21 +8,21 @@ use crate::command::Command;
 use crate::ids::{ClientId, ServerId};
 use crate::time::{Span, Time};
 
-/// What the newest purchase has cost, and under which conditions.
+/// The latency of the latest purchase, and the current conditions.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WhatIf {
-    /// Absent before the first one.
+    /// The latest purchase; absent before the first one.
     pub purchase: Option<Purchase>,
-    /// How long the customer waited for the purchase before it.
+    /// The latency of the previous purchase.
     pub before: Option<Span>,
-    /// The conditions without which the newest purchase would have been much faster.
+    /// The conditions without which the latest purchase would have been much faster.
     pub costly: Vec<Condition>,
     /// How many leaders have been elected after the first one.
     pub elections: u32,
-    /// How long nobody could buy anything.
+    /// The total time for which the shop was unavailable.
     pub closed: Span,
     pub is_closed: bool,
-    /// Servers that are far from all others.
+    /// Groups of servers that are far from all others.
     pub regions: Vec<Region>,
     pub loss_percent: u8,
     pub heartbeat: Span,
@@ -31,18 +34,19 @@ pub struct WhatIf {
 pub struct Purchase {
     pub client: ClientId,
     pub asked: Time,
-    /// When the client got the answer of the shop; absent while it waits.
+    /// When the client received the reply; absent while it is waiting.
     pub told: Option<Time>,
-    /// The leader that was the last to look after it.
+    /// The last leader that handled the request.
     pub leader: Option<ServerId>,
-    /// How long it took until a leader knew of the copy on each server, the fastest first.
+    /// For each server, how long it took until a leader knew that the server had the entry, fastest
+    /// first.
     pub copies: Vec<(ServerId, Span)>,
-    /// How many copies sell it.
+    /// The number of copies needed to commit it.
     pub needed: u8,
 }
 
 impl Purchase {
-    /// How long the client has waited until now.
+    /// The latency of the purchase, or the time so far if the client is still waiting.
     pub fn waited(&self, now: Time) -> Span {
         self.told.unwrap_or(now).since(self.asked)
     }
@@ -51,11 +55,11 @@ impl Purchase {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Region {
     pub servers: Vec<ServerId>,
-    /// How long a ping to any other server takes, in milliseconds.
+    /// The round-trip time to any server outside the region, in milliseconds.
     pub ping_ms: u32,
 }
 
-/// What visitors of the sandbox can wish to be otherwise.
+/// A kind of fault that users can configure in the sandbox.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Condition {
     Disk,
@@ -66,7 +70,7 @@ pub enum Condition {
 impl Condition {
     pub const ALL: [Condition; 3] = [Condition::Disk, Condition::Distance, Condition::Loss];
 
-    /// Whether this command has to do with the condition.
+    /// Whether this command changes the condition.
     pub fn is_set_by(self, command: &Command) -> bool {
         match (self, command) {
             (Condition::Disk, Command::SlowDisk { .. } | Command::SpeedUpDisk { .. }) => true,
@@ -75,7 +79,7 @@ impl Condition {
         }
     }
 
-    /// Whether this option of a world has to do with the condition.
+    /// Whether this simulation option controls the condition.
     pub fn is_option(self, name: &str) -> bool {
         match self {
             Condition::Disk => name == "slow-disk-ms",
@@ -86,7 +90,7 @@ impl Condition {
 }
 
 impl WhatIf {
-    /// Whether a condition is unusual now.
+    /// Whether this fault is currently active.
     pub fn has(&self, condition: Condition, mut disks: impl Iterator<Item = DiskSpeed>) -> bool {
         match condition {
             Condition::Disk => disks.any(|speed| speed != DiskSpeed::Usual),

@@ -1,5 +1,6 @@
-//! The parameters of a page's address, such as `?embed=1&speed=0.5`. An unknown parameter is
-//! ignored. For a bad value the default counts, and the console shows a warning.
+//! Parses the page's URL parameters, such as `?embed=1&speed=0.5`, into the settings that it starts
+//! with. Unknown parameters are ignored. An invalid value falls back to the default and produces a
+//! warning for the console.
 
 use super::incoming::Theme;
 use crate::decisions::Decision;
@@ -9,16 +10,16 @@ use crate::rules::Rule;
 use crate::time::Time;
 use crate::wire::Start;
 
-/// The speeds on offer, in simulated seconds per second.
+/// The available playback speeds, in simulated seconds per second.
 pub const SPEEDS: [f64; 7] = [0.1, 0.25, 0.5, 1.0, 2.0, 4.0, 10.0];
 
-/// The latest moment that an address or a host page may ask for, one simulated hour.
+/// The latest time that a URL or a host page may request: one simulated hour.
 pub const AT_MS_MAX: u32 = 3_600_000;
 
-/// A question of a lecturer's own has at most so many answers.
+/// The maximum number of answers to a lecturer's custom question.
 const ANSWERS_MAX: usize = 5;
 
-/// The parameters of an address, checked, with defaults for those that are absent.
+/// The validated URL parameters, with defaults for those that are absent.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Settings {
     /// Such as `ko` or `en`.
@@ -27,34 +28,35 @@ pub struct Settings {
     pub lesson: Option<LessonId>,
     /// Play as soon as the page is visible.
     pub autoplay: bool,
-    /// One of [`SPEEDS`]. None: as the story wants it, slow when something decisive happens.
+    /// One of [`SPEEDS`]. `None` selects the speed automatically, slowing down for important events.
     pub speed: Option<f64>,
-    /// Whether the host page is a slide deck. None: it is one if it sends a deck's signals.
+    /// Whether the host page is a slide deck. `None` detects this from the slide signals that decks
+    /// send.
     pub slides: Option<bool>,
     pub reduced_motion: bool,
-    /// Ask the question of a lesson on the screen. Otherwise the lecturer asks it aloud.
+    /// Show the lesson's prediction question on screen. Otherwise the lecturer asks it aloud.
     pub predict: bool,
-    /// Only in the rulebook: look for a disaster at once.
+    /// Only in the rulebook: start a hunt immediately.
     pub find: bool,
     /// Show the timeline instead of the ring.
     pub timeline: bool,
-    /// The moment to open at.
+    /// The simulated time to open at.
     pub at: Time,
-    /// None: the lesson's seed, or a random one.
+    /// `None` uses the lesson's seed, or a random one.
     pub seed: Option<u32>,
-    /// None: five servers, or the lesson's number.
+    /// `None` uses the lesson's cluster size, or five servers.
     pub servers: Option<u8>,
     /// The rules to start with.
     pub rules: Vec<Rule>,
-    /// The options of the world to start with, as name and value.
+    /// The simulation options to start with, as name and value.
     pub options: Vec<(String, u32)>,
     /// The sandbox opens with [`Start::what_if`] instead of the default options.
     pub running_shop: bool,
     /// The lessons of a lecture.
     pub deck: Vec<LessonId>,
-    /// The decisions to write; empty: all of them.
+    /// The decision functions that the editor offers as tasks. Empty means all of them.
     pub tasks: Vec<Decision>,
-    /// The name under which the tab remembers the state of this frame.
+    /// The key under which the browser tab stores the state of this embedded page.
     pub id: Option<String>,
 }
 
@@ -67,28 +69,30 @@ pub enum Page {
     Lesson(LessonId),
 }
 
-/// The defaults depend on this as well as on the address.
+/// The inputs, other than the URL parameters, that the defaults depend on.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PageContext {
     /// Such as `ko` or `en`.
     pub lang: String,
     pub page: Page,
-    /// The page is in a frame of another page.
+    /// The page is embedded in an iframe.
     pub framed: bool,
-    /// The address contains a run. The visitor can look at its moment before it goes on.
+    /// The URL contains a shared run. It starts paused, so that the user can look at the shared state
+    /// first.
     pub shared: bool,
     pub prefers_reduced_motion: bool,
 }
 
-/// Reads the decoded parameters, as pairs of name and value. Also returns a warning per bad value.
+/// Parses decoded query parameters, given as pairs of name and value. Also returns one warning per
+/// invalid value.
 pub fn read(query: &[(String, String)], context: &PageContext) -> (Settings, Vec<String>) {
     let mut reader = Reader { query, warnings: Vec::new() };
     let settings = reader.settings(context);
     (settings, reader.warnings)
 }
 
-/// Whether an address, or its query or fragment, names a shared run. On their way, some programs write
-/// `=` as `%3D`, and `s` as `S`.
+/// Whether a URL, or just its query or fragment, contains a shared run. Also accepts `%3D` for `=` and
+/// `S` for `s`, because some apps rewrite links that way.
 pub fn names_run(address: &str) -> bool {
     let plain = address.to_ascii_lowercase().replace("%3d", "=");
     plain.split(['?', '&', '#']).skip(1).any(|part| part.starts_with("s="))
@@ -99,7 +103,7 @@ struct Reader<'a> {
     warnings: Vec<String>,
 }
 
-/// True for the timeline.
+/// Parses the `view` parameter. Returns `Some(true)` for the timeline.
 fn view(value: &str) -> Option<bool> {
     match value {
         "ring" => Some(false),
@@ -112,7 +116,8 @@ impl Reader<'_> {
     fn settings(&mut self, context: &PageContext) -> Settings {
         let asks = self.values("ask").next().is_some_and(|ask| !["", "0"].contains(&ask));
         let embed = self.switch("embed", false) || asks;
-        // The start script handles these. Here they only cause a warning if their value is bad.
+        // The start script applies these parameters. They are read here only to warn about invalid
+        // values.
         self.one("theme", Theme::of);
         self.one("controls", |value| ["full", "min", "none"].contains(&value).then_some(()));
         self.switch("present", false);
@@ -126,7 +131,7 @@ impl Reader<'_> {
         self.one("right", |value| value.parse().ok().filter(|right| (1..=answers).contains(right)));
         let reduced_motion = self.reduced_motion(context.prefers_reduced_motion);
         let waits = embed || context.framed || context.shared || reduced_motion;
-        // An incident waits for the press that sets it off.
+        // An incident does not play until the user triggers it.
         let is_incident = matches!(context.page, Page::Lesson(id) if LessonId::INCIDENTS.contains(&id));
         let plays_at_once = !waits && !is_incident && context.page != Page::Rulebook;
         let has_own_world = matches!(context.page, Page::Sandbox | Page::Rulebook);
@@ -181,13 +186,14 @@ impl Reader<'_> {
         chosen.unwrap_or(preferred)
     }
 
-    /// The good values of a parameter that may be repeated.
+    /// All valid values of a parameter that may be repeated.
     fn all<T>(&mut self, name: &str, parse: impl Fn(&str) -> Option<T>) -> Vec<T> {
         let given: Vec<String> = self.values(name).map(str::to_string).collect();
         given.iter().filter_map(|value| self.checked(name, value, &parse)).collect()
     }
 
-    /// Names, separated by commas. What only a later release has is left out.
+    /// Parses a comma-separated list. Unknown names are skipped, since they may come from a later
+    /// release.
     fn list<T>(&mut self, name: &str, parse: impl Fn(&str) -> Option<T>) -> Vec<T> {
         let values = self.values(name).next().unwrap_or_default().to_string();
         let values = values.split(',').filter(|value| !value.is_empty());
@@ -198,7 +204,7 @@ impl Reader<'_> {
         self.one(name, flag).unwrap_or(default)
     }
 
-    /// The first value of a parameter, if it is a good one.
+    /// The first value of a parameter, if it is valid.
     fn one<T>(&mut self, name: &str, parse: impl Fn(&str) -> Option<T>) -> Option<T> {
         let value = self.values(name).next()?.to_string();
         self.checked(name, &value, parse)
@@ -231,7 +237,7 @@ pub fn speed(value: &str) -> Option<f64> {
     value.parse().ok().filter(|speed| SPEEDS.contains(speed))
 }
 
-/// `auto` is a good value that decides nothing, so it is not `None` but `Some(None)`.
+/// Parses the `host` parameter. `auto` is valid but leaves the choice open, so it yields `Some(None)`.
 fn slides(value: &str) -> Option<Option<bool>> {
     match value {
         "auto" => Some(None),
@@ -255,7 +261,7 @@ fn servers(value: &str) -> Option<u8> {
     value.parse().ok().filter(|count| (1..=SERVERS_MAX).contains(count))
 }
 
-/// Checks only the form. The simulation knows which options exist.
+/// Parses `name:value`. Only the syntax is checked here; the simulation validates the name.
 fn option(value: &str) -> Option<(String, u32)> {
     let (name, value) = value.split_once(':')?;
     Some((name.to_string(), value.parse().ok()?))

@@ -1,5 +1,5 @@
-//! Messages from a host page to the frame. Any page may send them, so a message that makes no sense
-//! gets an error back and changes nothing.
+//! Parses the messages that a host page posts to the embedded playground. Any page may send them, so
+//! they are untrusted: an invalid message gets an error reply and changes nothing.
 
 use strum::IntoStaticStr;
 
@@ -9,15 +9,15 @@ use crate::lesson::LessonId;
 use crate::plain::{Fields, Plain};
 use crate::time::Time;
 
-/// The longest message, as JSON.
+/// The maximum size of a message, as JSON.
 pub const BYTES_MAX: usize = 8 * 1024;
 
-/// A partition nests the deepest: an object with a list of groups.
+/// The maximum nesting depth. The deepest valid message is a partition: an object with a list of lists.
 const DEPTH_MAX: usize = 3;
 
 const REF_CHARS_MAX: usize = 32;
 
-/// The strings that reveal.js sends to the frames of a slide.
+/// The signals that reveal.js posts to the iframes on a slide.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Slide {
     Start,
@@ -37,7 +37,7 @@ impl Slide {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
 #[strum(serialize_all = "kebab-case", const_into_str)]
 pub enum Theme {
-    /// Light or dark, as the visitor's system asks.
+    /// Light or dark, following the system preference.
     Auto,
     Light,
     Dark,
@@ -53,13 +53,13 @@ impl Theme {
         Theme::ALL.into_iter().find(|theme| theme.name() == name)
     }
 
-    /// The name in addresses, messages and stylesheets.
+    /// The name used in URLs, host messages and stylesheets.
     pub const fn name(self) -> &'static str {
         self.into_str()
     }
 }
 
-/// A command from the host page. The answer is the state or an error.
+/// A command from the host page. The reply is a `state` or an `error` message.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Request {
     Play,
@@ -70,7 +70,7 @@ pub enum Request {
     Back,
     /// Starts the run again from its beginning, without its actions.
     Reset,
-    /// Changes nothing; the answer is the state.
+    /// Changes nothing; only requests the state.
     State,
     /// Goes to the state after everything due at `at`.
     Seek {
@@ -83,7 +83,7 @@ pub enum Request {
     Theme {
         value: Theme,
     },
-    /// Loads a lesson or a shared run into the same frame. A share string names its lesson itself.
+    /// Loads a lesson or a shared run into the same iframe. A share string already includes its lesson.
     Load {
         lesson: Option<LessonId>,
         share: Option<String>,
@@ -99,7 +99,7 @@ pub struct Rejection {
     pub text: String,
 }
 
-/// Checks the size of a message before anything else reads it.
+/// Checks the size and nesting depth of a message before it is parsed.
 pub fn admit(json: &str) -> Result<(), Rejection> {
     if json.len() > BYTES_MAX {
         return Err(bad(format!("a message has at most {BYTES_MAX} bytes")));
@@ -115,7 +115,7 @@ pub fn is_ours(message: &Fields) -> bool {
     message.0.get("playground") == Some(&Plain::Number(1))
 }
 
-/// The `ref` to repeat in the answer. A `ref` that is not a short string is ignored.
+/// The `ref` to echo in the reply. A `ref` that is not a short string is ignored.
 pub fn reference(message: &Fields) -> Option<String> {
     message.get::<String>("ref").ok().filter(|found| found.chars().count() <= REF_CHARS_MAX)
 }
@@ -154,7 +154,7 @@ fn request(message: &Fields) -> Result<Request, String> {
     })
 }
 
-/// An unknown server or client has a code of its own.
+/// Converts a parse error into a rejection. Unknown servers and clients get a separate error code.
 fn rejection(error: String) -> Rejection {
     let no_such = error.starts_with("no server is named") || error.starts_with("no client is named");
     let code = if no_such { Refusal::NoSuchServer } else { Refusal::BadMessage };
@@ -165,7 +165,7 @@ fn bad(text: String) -> Rejection {
     Rejection { code: Refusal::BadMessage, text }
 }
 
-/// How deep a JSON text nests. Brackets inside strings do not count.
+/// The nesting depth of a JSON text. Brackets inside strings do not count.
 fn depth(json: &str) -> usize {
     let (mut now, mut deepest, mut quoted, mut escaped) = (0_usize, 0, false, false);
     for byte in json.bytes() {

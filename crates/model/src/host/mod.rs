@@ -1,7 +1,7 @@
-//! The interface to other people's pages, as promised in `docs/contract.md`: the parameters of an
-//! address, the messages between a frame and its host page, and the code that embeds a frame.
+//! The embedding interface specified in `docs/contract.md`: URL parameters, the messages between the
+//! embedded playground and its host page, and embed code.
 //!
-//! Nothing here touches a browser, so native tests can hold the contract in place.
+//! Nothing here uses browser APIs, so the contract can be tested natively.
 
 pub mod address;
 pub mod incoming;

@@ -1,5 +1,6 @@
-//! Messages from the frame to its host page. `docs/contract.md` promises their names and the order
-//! of their fields. All times are whole milliseconds of simulated time.
+//! The JSON messages that the embedded playground sends to its host page. `docs/contract.md` fixes their
+//! field names and order, so these types copy the fields of a frame instead of exposing it directly. All
+//! times are whole milliseconds of simulated time.
 
 use serde::Serialize;
 
@@ -15,10 +16,10 @@ use crate::rules::Rule;
 use crate::words::{Arg, Args, Words, plain, word};
 use std::collections::BTreeMap;
 
-/// The version of these messages, which each of them carries.
+/// The protocol version, included in every message.
 const PLAYGROUND: u8 = 1;
 
-/// Sent once, after the first picture. From now on the page answers commands.
+/// Sent once, after the first frame is drawn. From then on the page accepts commands.
 #[derive(Debug, Serialize)]
 pub struct Ready {
     playground: u8,
@@ -56,7 +57,7 @@ impl Event {
     }
 }
 
-/// Sent when the visitor has solved the challenge of a lesson.
+/// Sent when the user has solved a lesson's challenge.
 #[derive(Debug, Serialize)]
 pub struct Goal {
     playground: u8,
@@ -78,7 +79,7 @@ impl Goal {
     }
 }
 
-/// The answer to a command that was refused.
+/// The reply to a refused command.
 #[derive(Debug, Serialize)]
 pub struct Error {
     playground: u8,
@@ -94,7 +95,7 @@ impl Error {
     }
 }
 
-/// The part of the state that is not in the frame.
+/// The parts of the `state` message that do not come from the frame.
 #[derive(Clone, Copy, Debug)]
 pub struct Facts<'a> {
     pub version: &'static str,
@@ -104,7 +105,7 @@ pub struct Facts<'a> {
     pub lang: &'a str,
     /// None on the home page and in the sandbox.
     pub lesson: Option<&'static str>,
-    /// Time runs, or will run as soon as the page is visible.
+    /// The simulation is playing, or will start as soon as the page is visible.
     pub playing: bool,
     /// In simulated seconds per second.
     pub speed: Option<f64>,
@@ -112,7 +113,7 @@ pub struct Facts<'a> {
     pub hash: &'a str,
 }
 
-/// The answer to a command that was accepted.
+/// The reply to an accepted command.
 #[derive(Debug, Serialize)]
 pub struct State {
     playground: u8,
@@ -127,7 +128,7 @@ pub struct State {
     playing: bool,
     speed: Option<f64>,
     hash: String,
-    /// By pattern.
+    /// The current value of each pattern.
     rules: BTreeMap<&'static str, &'static str>,
     wrong: Vec<String>,
     servers: Vec<Server>,
@@ -162,8 +163,8 @@ struct Entry {
     text: String,
 }
 
-/// A machine of lesson 1 or 2. Latencies are rounded up, so 0 means that nothing was answered
-/// lately.
+/// A machine in lesson 1 or 2. Latencies are rounded up, so 0 means that no request was answered
+/// recently.
 #[derive(Debug, Serialize)]
 struct Host {
     id: ServerId,
@@ -222,7 +223,7 @@ impl State {
             engine: facts.engine,
             lang: facts.lang.to_string(),
             lesson: facts.lesson,
-            // Rounded up, so that a `seek` to this moment includes its latest event.
+            // Round up, so that a `seek` to this time includes the latest event.
             at: frame.at.round_up_to_ms().ms(),
             end: frame.end.round_up_to_ms().ms(),
             playing: facts.playing,
@@ -271,7 +272,7 @@ impl Entry {
     }
 }
 
-/// Everything that the text of an entry may mention.
+/// The arguments for the text that describes a log entry.
 fn arguments(entry: &frame::Entry) -> Args {
     let named = [
         ("generation", Some(plain(entry.generation))),

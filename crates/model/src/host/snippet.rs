@@ -1,4 +1,5 @@
-//! The code that embeds the playground in a page, a deck or a notebook.
+//! Generates the code that embeds the playground in a web page, a slide deck or a notebook. Each tool
+//! needs slightly different markup and URL parameters.
 
 use strum::IntoStaticStr;
 
@@ -15,7 +16,7 @@ pub enum Place {
     Slidev,
     Marp,
     Jupyter,
-    /// Notion, Moodle, Canvas and others that take an address.
+    /// Notion, Moodle, Canvas and other tools that embed a plain URL.
     Address,
     /// PowerPoint, Google Slides and Keynote, which can only link to a page.
     Office,
@@ -34,62 +35,62 @@ impl Place {
         Place::Office,
     ];
 
-    /// The end of the keys of its texts.
+    /// The last segment of its text keys.
     pub const fn name(self) -> &'static str {
         self.into_str()
     }
 
-    /// It can load a page from its own folder. The others need an address on the web.
+    /// Whether the document can load a page from its own folder. The others need a public URL.
     pub const fn is_document(self) -> bool {
         !matches!(self, Place::Address | Place::Office)
     }
 
-    /// A slide deck needs the keyboard back after each click in the frame.
+    /// Whether this is a slide deck, which needs keyboard focus returned after each click in the iframe.
     const fn is_deck(self) -> bool {
         matches!(self, Place::Reveal | Place::Quarto | Place::Slidev | Place::Marp)
     }
 
-    /// Unlike reveal.js, these decks do not tell a frame that its slide has come.
+    /// Unlike reveal.js, these decks do not notify an iframe when its slide is shown.
     const fn is_silent_deck(self) -> bool {
         matches!(self, Place::Slidev | Place::Marp)
     }
 }
 
-/// Appends parameters to an address that may have some already.
+/// Appends query parameters to a URL that may already have some.
 pub fn with_parameters(address: &str, parameters: &str) -> String {
     let sign = if address.contains('?') { '&' } else { '?' };
     format!("{address}{sign}{parameters}")
 }
 
-/// A frame to embed.
+/// The settings of an iframe to embed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EmbedCode {
-    /// The address of the page, without parameters and fragment.
+    /// The page's URL, without query and fragment.
     pub page: String,
     pub title: String,
-    /// The share string of the moment to open at. None: the beginning.
+    /// The share string of the run to open. `None` starts from the beginning.
     pub share: Option<String>,
-    /// None: the visitor's own theme.
+    /// `None` uses the viewer's own theme.
     pub theme: Option<&'static str>,
-    /// Further parameters of the address, such as `servers`.
+    /// Additional URL parameters, such as `servers`.
     pub parameters: Vec<(String, String)>,
     /// Width and height in pixels.
     pub size: (u32, u32),
 }
 
-/// The default width and height of a frame, in pixels.
+/// The default width and height of the iframe, in pixels.
 pub const SIZE: (u32, u32) = (960, 540);
 
-/// Fits below the heading of a slide. A larger frame would reach under Slidev's own buttons.
+/// A size that fits below a slide's heading. A larger iframe would overlap Slidev's own buttons.
 pub const SIZE_BELOW_HEADING: (u32, u32) = (720, 405);
 
 impl EmbedCode {
-    /// A frame that opens the page at its beginning, with all defaults.
+    /// An iframe that opens the page at the beginning, with default settings.
     pub fn new(page: String, title: String) -> EmbedCode {
         EmbedCode { page, title, share: None, theme: None, parameters: Vec::new(), size: SIZE }
     }
 
-    /// The address of the frame.
+    /// The iframe's URL.
     pub fn address(&self, place: Place) -> String {
         let mut parameters = vec!["embed=1".to_string()];
         parameters.extend(self.parameters.iter().map(|(name, value)| format!("{name}={value}")));
@@ -104,8 +105,8 @@ impl EmbedCode {
         with_parameters(&self.page, &parameters.join("&"))
     }
 
-    /// The code to copy into a document. For [`Place::Address`] and [`Place::Office`] that is only
-    /// the address.
+    /// The code to paste into a document. For [`Place::Address`] and [`Place::Office`] it is just the
+    /// URL.
     pub fn snippet(&self, place: Place) -> String {
         let (width, height) = self.size;
         let address = self.address(place);
@@ -127,8 +128,8 @@ impl EmbedCode {
         }
     }
 
-    /// The code of a slide that the frame fills. Places without slides get the same as from
-    /// [`EmbedCode::snippet`].
+    /// The code for a slide that the iframe fills completely. Targets without slides get the same code
+    /// as from [`EmbedCode::snippet`].
     pub fn slide(&self, place: Place) -> String {
         let address = self.address(place);
         let (escaped, title) = (Escaped(&address), Escaped(&self.title));
@@ -141,14 +142,15 @@ impl EmbedCode {
                 "<section aria-label=\"{title}\" data-background-iframe=\"{escaped}\" \
                  data-background-interactive data-preload></section>"
             ),
-            // Quarto makes such a section of a heading without text.
+            // Quarto turns a heading without text into the same kind of `<section>`.
             Place::Quarto => format!(
                 "## {{aria-label=\"{title}\" background-iframe=\"{escaped}\" \
                  background-interactive=\"true\" data-preload=\"true\"}}"
             ),
-            // Neither the view of the presenter nor the overview may take the clicker.
+            // Render only on the slide itself, so that copies in the presenter view and the overview do
+            // not capture the clicker.
             Place::Slidev => format!("<RenderWhen context=\"slide\">\n{frame}\n</RenderWhen>"),
-            // Without this option, Marp shows the code.
+            // Without this option, Marp displays the HTML as text.
             Place::Marp => format!("<!-- marp --html -->\n{frame}"),
             _ => self.snippet(place),
         }

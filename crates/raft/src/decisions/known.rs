@@ -1,10 +1,12 @@
-//! What a server knows when it decides, in plain numbers and lists.
+//! The inputs to the decision functions. They consist only of numbers, flags and lists, so that the
+//! reference implementations look the same as user code. Fields marked with a wrong rule are used only
+//! by that rule, and are not visible to user code.
 
 use std::ops;
 
 use model::ids::{EntryId, ServerId};
 
-/// The number of a server, from 1 on. 0 is nobody.
+/// A server's ID as a number, counted from 1. `None` becomes 0.
 pub fn number(server: Option<ServerId>) -> i64 {
     server.map_or(0, |id| i64::from(id.place()) + 1)
 }
@@ -18,7 +20,7 @@ pub struct Candidate {
 
 #[derive(Clone, Copy)]
 pub struct Voter {
-    /// The candidate that has this server's vote in this term.
+    /// The candidate that this server has voted for in this term, or 0.
     pub voted_for: i64,
     pub last_term: i64,
     pub last_index: i64,
@@ -26,17 +28,17 @@ pub struct Voter {
 
 pub struct Message {
     pub term: i64,
-    /// It is about the log, and not about an election (`generation=ignored` only).
+    /// Whether the message is for replication rather than an election (`generation=ignored` only).
     pub is_about_log: bool,
 }
 
 pub struct Server {
     pub term: i64,
-    /// (`generation=ignored` only)
+    /// Whether this server is the leader (`generation=ignored` only).
     pub leads: bool,
 }
 
-/// The place of an entry in the log, and the term of the leader that wrote it.
+/// The index of a log entry, and the term of the leader that wrote it.
 #[derive(Default)]
 pub struct Entry {
     pub index: i64,
@@ -51,7 +53,7 @@ impl From<EntryId> for Entry {
 
 pub struct Follower {
     pub last_index: i64,
-    /// The term of its own entry at the index in question. -1: it has none.
+    /// The term of the follower's own entry at the index being checked, or -1 if it has none.
     pub term_there: i64,
     /// A snapshot has replaced that entry (`bug=refuses-before-snapshot` only).
     pub is_in_snapshot: bool,
@@ -59,27 +61,27 @@ pub struct Follower {
 
 pub struct Replica {
     pub last_index: i64,
-    /// Up to here the log is known to be the same as the leader's.
+    /// The last index up to which this log is known to match the leader's.
     pub same_upto: i64,
 }
 
 pub struct Log {
     pub last_index: i64,
-    /// Up to here the log survives a crash.
+    /// The last index that is durable on disk.
     pub synced_index: i64,
-    /// A leader counts its own copy (`bug=leader-counts-unsynced` only).
+    /// Whether a leader is counting its own copy (`bug=leader-counts-unsynced` only).
     pub is_leaders: bool,
 }
 
 pub struct Request {
     pub number: i64,
-    /// It is in the log, and about to be applied. Otherwise it has just arrived.
+    /// True if the request is about to be applied from the log, false if it has just arrived.
     pub is_in_log: bool,
 }
 
 pub struct Client {
-    /// The numbers of its requests that were applied. Those that it needs no reply to may be
-    /// missing.
+    /// The numbers of the client's requests that have been applied. Those whose replies it no longer
+    /// needs may be missing.
     pub done: List,
 }
 
@@ -93,11 +95,11 @@ pub struct Customer {
 }
 
 pub struct Stock {
-    /// How many times the shop can sell what the customer wants.
+    /// How many times the seller could supply the requested quantity.
     pub stock: i64,
 }
 
-/// Numbers. Their places count from 0.
+/// A list of numbers, indexed from 0, with the same methods as lists in user code.
 pub struct List(pub Vec<i64>);
 
 #[expect(clippy::len_without_is_empty, reason = "no decision asks that")]
@@ -117,7 +119,7 @@ impl List {
     }
 }
 
-/// 0 where the list has no number: a wrong rule may look there.
+/// An index out of range yields 0 instead of panicking, because wrong rules may compute one.
 impl ops::Index<i64> for List {
     type Output = i64;
 

@@ -1,26 +1,28 @@
-//! The twelve decisions of a server.
+//! Twelve key decisions that a server makes, each written as a small pure function:
 //!
-//! Everything that can be right or wrong in a server is the answer to one of these questions:
+//! 1. [`grants_vote`]: Should this candidate get the server's vote?
+//! 2. [`on_message`]: How should the server react to the term in a message?
+//! 3. [`election_timeout`]: How long should it wait for a leader before it campaigns?
+//! 4. [`is_majority`]: Are these votes or replies enough?
+//! 5. [`fits`]: Do the leader's new entries continue the follower's log?
+//! 6. [`confirmed`]: Up to which index may the server acknowledge its log?
+//! 7. [`committed`]: Up to which index does a majority have the log?
+//! 8. [`may_commit`]: May the leader commit an entry that a majority has?
+//! 9. [`follower_commit`]: Up to which index may a follower apply its log?
+//! 10. [`on_request`]: What does the leader tell a client whose request has just arrived?
+//! 11. [`already_done`]: Has this request been applied before?
+//! 12. [`may_buy`]: May this customer make the purchase?
 //!
-//! 1. [`grants_vote`]: May this candidate have my vote?
-//! 2. [`on_message`]: A message names the term of its sender. What now?
-//! 3. [`election_timeout`]: How long do I wait for a leader before I campaign?
-//! 4. [`is_majority`]: So many servers vote for me, or answer me. Is that enough?
-//! 5. [`fits`]: The leader's new entries come after this one. May I append them?
-//! 6. [`confirmed`]: Up to which entry may I say that I have the log?
-//! 7. [`committed`]: The servers have so much of the log. Up to where is it committed?
-//! 8. [`may_commit`]: A majority has this entry. May I, the leader, commit it?
-//! 9. [`follower_commit`]: The leader has committed up to here. Up to where may I apply the log?
-//! 10. [`on_request`]: A request joins the leader's queue. What does the customer hear?
-//! 11. [`already_done`]: Was this request applied before?
-//! 12. [`may_buy`]: May this customer buy it?
+//! Each function takes plain inputs ([`known`]) and is the correct implementation; the lesson pages show
+//! it with its comment. The `answer` method below it adds the variations for wrong rules, which
+//! `crates/model/src/rules.rs` explains. Users can also replace each function with their own code
+//! ([`visitors`]).
 //!
-//! Each is a function of what the server knows ([`known`]). First comes the right answer. Below it, `answer`
-//! adds those of the wrong rules that lessons let you choose (`crates/model/src/rules.rs` explains them).
-//! Visitors can write each function themselves, and then the servers do what it says ([`visitors`]).
-//! The other files of this crate say *when* a server asks, and what it does then.
+//! The other modules decide *when* to call these functions and how to act on the results. They also
+//! implement the wrong rules that are not a variation of one decision, which includes most `bug:` rules.
 //!
-//! The functions speak as the Raft paper does: a *term* is what our other code calls a generation.
+//! This module uses the Raft paper's vocabulary: a *term* is what the rest of the code calls a
+//! generation.
 
 pub mod known;
 mod visitors;
@@ -39,11 +41,12 @@ use visitors::Written;
 pub use witness::{Heard, listen, unheard};
 
 pub trait Question: Written {
-    /// The answer under these rules. If none of them is wrong, it is the right one.
+    /// The built-in result under these rules. It differs from the correct one only under a wrong rule.
     fn answer(&self, rules: &Rules) -> Self::Answer;
 }
 
-/// The only way to an answer, for servers and for whoever works out what they would say.
+/// Makes a decision, using user code if it defines the function and the built-in rules otherwise.
+/// Servers and observers must both call this, so that they get the same results.
 pub fn ask<Q: Question>(rules: &Rules, question: Q) -> Q::Answer {
     let Some(written) = rules.written.and_then(|code| question.written(code)) else {
         return question.answer(rules);
@@ -58,8 +61,9 @@ impl Node {
     }
 }
 
-/// May this candidate have my vote? Only the first one that asks, and only if its log is at least as up to
-/// date as mine (Raft paper, section 5.4.1).
+/// Decides whether this candidate gets the server's vote. A server votes for only one candidate per
+/// term, and only if that candidate's log is at least as up to date as its own (Raft paper, section
+/// 5.4.1).
 pub fn grants_vote(candidate: &Candidate, me: &Voter) -> bool {
     if me.voted_for != 0 && me.voted_for != candidate.id {
         return false;
@@ -85,8 +89,9 @@ impl Question for GrantsVote {
     }
 }
 
-/// A message names the term of its sender. What now? Only those of my own term count. If I am behind, I join
-/// the newer term first; if the sender is, it must hear so (Raft paper, section 5.1).
+/// Decides how to react to the term in a message. If it is newer, the server joins that term before it
+/// handles the message. If it is older, the server refuses the message, which tells the sender that it
+/// is out of date (Raft paper, section 5.1).
 pub fn on_message(message: &Message, me: &Server) -> &'static str {
     if message.term > me.term {
         return "join";
@@ -115,9 +120,10 @@ impl Question for OnMessage {
     }
 }
 
-/// How many milliseconds without a heartbeat until I campaign? `shortest` is long enough for some heartbeats,
-/// and for an election with slow messages and disks. `random`, from 0 to `shortest`, is drawn anew each time, so
-/// that two servers rarely campaign at the same moment (Raft paper, section 5.2).
+/// Returns how many milliseconds to wait for a heartbeat before campaigning. `shortest` is long enough
+/// for several heartbeats, and for an election with slow messages and disks. `random` is drawn again
+/// each time, from 0 to `shortest`, so that two servers rarely campaign at once (Raft paper, section
+/// 5.2).
 pub fn election_timeout(shortest: i64, random: i64) -> i64 {
     shortest + random
 }
@@ -136,7 +142,8 @@ impl Question for ElectionTimeout {
     }
 }
 
-/// So many servers vote for me, or answer me. Is that enough? Two groups that are enough must share a server.
+/// So many servers must vote or reply that any two such groups share a server. That takes more than half
+/// of them.
 pub fn is_majority(count: i64, servers: i64) -> bool {
     count > servers / 2
 }
@@ -144,7 +151,7 @@ pub fn is_majority(count: i64, servers: i64) -> bool {
 pub struct IsMajority {
     pub count: i64,
     pub servers: i64,
-    /// How many of them have answered recently (`quorum=of-the-living` only).
+    /// How many servers have replied recently (`quorum=of-the-living` only).
     pub living: i64,
 }
 
@@ -152,14 +159,14 @@ impl Question for IsMajority {
     fn answer(&self, rules: &Rules) -> bool {
         match rules.quorum {
             Quorum::OfTheLiving => is_majority(self.count, self.living),
-            // The other wrong quorums are about entries, not about votes.
+            // The other wrong quorum rules affect only commits, not votes.
             _ => is_majority(self.count, self.servers),
         }
     }
 }
 
-/// The leader's new entries come after `previous`. May I append them? If I have that entry, our logs are the
-/// same up to there (Raft paper, section 5.3).
+/// Decides whether a follower may append the leader's new entries, which come after `previous`. If the
+/// follower has that entry, the two logs are identical up to it (Raft paper, section 5.3).
 pub fn fits(previous: &Entry, me: &Follower) -> bool {
     me.term_there == previous.term
 }
@@ -176,7 +183,8 @@ impl Question for Fits {
     }
 }
 
-/// Up to which entry may I say that I have the log? A crash takes whatever is not on disk.
+/// Returns the last index that the server may acknowledge. Entries that are not synced to disk can be
+/// lost in a crash.
 pub fn confirmed(log: &Log) -> i64 {
     log.synced_index
 }
@@ -194,8 +202,8 @@ impl Question for Confirmed {
     }
 }
 
-/// `copies` says up to where each server has the log. Up to where is it committed? Of 2, 4, 5, 7 and 7 the
-/// answer is 5: three of five servers have that entry.
+/// Returns the last index that a majority has. `copies` holds the last index that each server has. For
+/// 2, 4, 5, 7 and 7 the result is 5, because three of the five servers have that entry.
 pub fn committed(copies: &List) -> i64 {
     let sorted = copies.sorted();
     sorted[(copies.len() - 1) / 2]
@@ -223,8 +231,9 @@ impl Question for Committed {
     }
 }
 
-/// A majority has this entry. May I, the leader, commit it? One of an earlier term could still be replaced. It
-/// is committed together with the first entry of my own term (Raft paper, section 5.4.2 and figure 8).
+/// Decides whether the leader may commit an entry that a majority has. An entry from an earlier term
+/// could still be replaced, so it is committed only together with the first entry of the leader's own
+/// term (Raft paper, section 5.4.2 and figure 8).
 pub fn may_commit(entry: &Entry, me: &Server) -> bool {
     entry.term == me.term
 }
@@ -241,8 +250,8 @@ impl Question for MayCommit {
     }
 }
 
-/// The leader has committed up to `leader_commit`. Up to where may I apply the log? What comes after
-/// `same_upto` may still be replaced.
+/// Returns the last index that a follower may apply. The leader has committed up to `leader_commit`, but
+/// the follower's entries after `same_upto` may differ from the leader's and still be replaced.
 pub fn follower_commit(leader_commit: i64, me: &Replica) -> i64 {
     min(leader_commit, me.same_upto)
 }
@@ -259,7 +268,8 @@ impl Question for FollowerCommit {
     }
 }
 
-/// A request joins the leader's queue. What does the customer hear? Nothing is done before it is committed.
+/// Decides what the leader tells a client whose request has just arrived: wait, or busy if the queue is
+/// full. It must not say "done" before the request is committed.
 pub fn on_request(queue: &QueueLength) -> &'static str {
     if queue.waiting < queue.limit { "wait" } else { "busy" }
 }
@@ -276,7 +286,8 @@ impl Question for OnRequest {
     }
 }
 
-/// Was this request applied before? Then the customer gets the saved reply, and nothing else happens.
+/// Decides whether this request has been applied before. If so, the client gets the cached reply and
+/// nothing else happens.
 pub fn already_done(request: &Request, client: &Client) -> bool {
     client.done.contains(request.number)
 }
@@ -288,14 +299,15 @@ impl Question for AlreadyDone {
         let AlreadyDone(request, client) = self;
         match rules.dedupe {
             Dedupe::Off => false,
-            // These ask only when the request arrives.
+            // These rules check for duplicates only when the request arrives.
             Dedupe::LeaderMemory | Dedupe::AtPropose if request.is_in_log => false,
             _ => already_done(request, client),
         }
     }
 }
 
-/// May this customer buy it?
+/// Decides whether a purchase succeeds: the customer must have enough money, and the item must be in
+/// stock.
 pub fn may_buy(customer: &Customer, price: i64, shop: &Stock) -> bool {
     customer.money >= price && shop.stock > 0
 }
@@ -328,8 +340,8 @@ mod tests {
         }
     }
 
-    /// Counts the holders of each index, for every possible list of one to nine servers with small
-    /// indexes, and compares.
+    /// Compares `committed` with directly counting the servers that have each index, for all clusters of
+    /// one to nine servers with small indexes.
     #[test]
     fn what_is_committed_agrees_with_counting() {
         for servers in 1..=9 {

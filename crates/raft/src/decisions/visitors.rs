@@ -1,8 +1,9 @@
-//! The answers that visitors write themselves (`docs/language.md`).
+//! Calls user code (`docs/language.md`) in place of the built-in decisions. Each implementation flattens
+//! a decision's inputs into arguments and converts the result back.
 //!
-//! They can be anything, and the servers act on them. Only what no server could do is replaced by the
-//! nearest thing that it can: it cannot apply or confirm an entry that does not exist, nor campaign again
-//! at once.
+//! Servers act on whatever the code returns, right or wrong. Only impossible results are clamped: a
+//! server cannot apply or acknowledge an entry that does not exist, and its election timeout must stay
+//! within bounds.
 
 use std::fmt::Debug;
 
@@ -12,13 +13,14 @@ use written::{Program, Slot, Type};
 use super::known::*;
 use super::*;
 
-/// The longest election timeout that somebody can choose, in milliseconds. To a cluster, it is an eternity.
+/// The longest election timeout that user code can choose, in milliseconds. In a run, this is
+/// effectively forever.
 const TIMEOUT_MAX: i64 = 60_000;
 
 pub trait Written {
     type Answer: PartialEq + Debug;
 
-    /// `None` if the visitor has not written this decision.
+    /// Runs the user's function. Returns `None` if the code does not define it.
     fn written(&self, code: Program) -> Option<Self::Answer>;
 }
 
@@ -65,7 +67,8 @@ impl Written for ElectionTimeout {
 
     fn written(&self, code: Program) -> Option<i64> {
         let answer = number(code, Decision::ElectionTimeout, [self.shortest, self.random])?;
-        // Vote requests would fill the network, and the run would take for ever.
+        // With a shorter timeout, vote requests would flood the network and the run would take too long
+        // to simulate.
         let least = (self.shortest / 10).clamp(10, TIMEOUT_MAX);
         Some(answer.clamp(least, TIMEOUT_MAX))
     }

@@ -1,5 +1,6 @@
-//! Lets an observer hear what written decisions are asked, and what would have been right. For servers it
-//! makes no difference.
+//! Records calls to user code, with their arguments and the result that the built-in code would have
+//! given. The simulation uses the trace to show evaluations in the editor and to find the call that
+//! caused a violation. Tracing does not affect how servers behave.
 
 use std::cell::RefCell;
 use std::fmt::Debug;
@@ -7,12 +8,12 @@ use std::fmt::Debug;
 use model::decisions::Decision;
 use written::{Part, Program, Shape, Slot};
 
-/// A question to written code.
+/// One recorded call to user code.
 #[derive(Clone, Debug)]
 pub struct Heard {
     pub decision: Decision,
     given: Vec<Given>,
-    /// The right answer, if the code gave another one.
+    /// The built-in result, if user code returned something else.
     pub right: Option<String>,
 }
 
@@ -48,7 +49,7 @@ impl Heard {
         names.zip(self.given.iter().map(Given::text)).collect()
     }
 
-    /// The value of each part of the function. The last one is its answer.
+    /// Repeats the call and returns the value of each subexpression. The last one is the return value.
     pub fn explain(&self, code: Program) -> Vec<Part> {
         let given: Vec<Slot> = self.given.iter().map(Given::slot).collect();
         code.explain(self.decision as usize, &given).unwrap_or_default()
@@ -56,18 +57,18 @@ impl Heard {
 }
 
 thread_local! {
-    /// `None` as long as nobody listens.
+    /// The calls recorded so far. `None` while tracing is off.
     static HEARD: RefCell<Option<Vec<Heard>>> = const { RefCell::new(None) };
 }
 
-/// Does something, and returns what written code was asked meanwhile.
+/// Runs `work`, and returns its result together with the calls that it made to user code.
 pub fn listen<T>(work: impl FnOnce() -> T) -> (T, Vec<Heard>) {
     HEARD.set(Some(Vec::new()));
     let done = work();
     (done, HEARD.take().unwrap_or_default())
 }
 
-/// Does something that asks "What if?". Nobody decides by the answers, so they are not heard.
+/// Runs `work` with tracing suspended. This is for hypothetical calls, whose results no server acts on.
 pub fn unheard<T>(work: impl FnOnce() -> T) -> T {
     let heard = HEARD.take();
     let done = work();

@@ -1,4 +1,5 @@
-//! Numbers that look random, and are the same every time.
+//! A seeded random number generator, and random arguments for calls. The fixed seeds make the randomized
+//! tests reproducible.
 
 use written::{Shape, Signature, Slot, Type};
 
@@ -21,7 +22,7 @@ impl Chance {
         all[self.below(all.len())]
     }
 
-    /// Small numbers, so that two are often the same.
+    /// A short list of small numbers, so that duplicates are common.
     pub fn list(&mut self) -> Vec<i64> {
         (0..=self.below(6)).map(|_| self.small()).collect()
     }
@@ -30,7 +31,7 @@ impl Chance {
         self.below(9) as i64 - 1
     }
 
-    /// Arguments for a call. All lists are this one.
+    /// Random arguments for a call. Every list parameter gets `list`.
     pub fn slots<'a>(&mut self, signature: &Signature, list: &'a [i64]) -> Vec<Slot<'a>> {
         let parameters = signature.parameters.iter().flat_map(|(_, shape)| match shape {
             Shape::Value(kind) => vec![*kind],

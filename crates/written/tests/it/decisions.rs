@@ -1,4 +1,5 @@
-//! Right and wrong answers alike mean what they mean in Rust.
+//! Checks that every right and wrong sample solution gives the same results in the interpreter as when
+//! it is compiled as Rust.
 
 use written::Program;
 
@@ -6,7 +7,7 @@ use crate::chance::Chance;
 use crate::signatures::{SIGNATURES, nth};
 use crate::twins::{Given, twins};
 
-/// The name and the text of each function in `right.txt` and `decisions.toml`.
+/// The name and source of each function in `right.txt` and `decisions.toml`.
 pub fn codes() -> Vec<(String, String)> {
     let right = Program::read(include_str!("../right.txt"), &SIGNATURES).expect("a right program");
     let right = SIGNATURES.iter().enumerate().map(|(nth, signature)| {

@@ -1,11 +1,12 @@
-//! What people write out of habit, and what it means.
+//! Checks that syntax from other languages, and typographic characters, are accepted and behave like
+//! their Rust equivalents.
 
 use written::Program;
 
 use crate::chance::Chance;
 use crate::signatures::{SIGNATURES, around, nth};
 
-/// A function, a body that nobody has to correct, and the same in plain Rust.
+/// Each case is a function name, a body that must compile as it is, and the equivalent in plain Rust.
 const HABITS: &[(&str, &str, &str)] = &[
     // JavaScript
     ("is_majority", "return count === servers", "count == servers"),
@@ -34,10 +35,10 @@ const HABITS: &[(&str, &str, &str)] = &[
     ("is_majority", "let half: i64 = servers / 2; return count > half;", "count > servers / 2"),
     ("is_majority", "let mut half = servers; let half = half / 2; count > half", "count > servers / 2"),
     ("follower_commit", "leader_commit.min(me.same_upto)", "min(leader_commit, me.same_upto)"),
-    // An answer without `return`, and a semicolon too many or too few.
+    // An omitted `return`, and extra or missing semicolons.
     ("is_majority", "let half = servers / 2\ncount > half;", "count > servers / 2"),
     ("is_majority", "if count > servers { true }\nfalse", "count > servers"),
-    // Keyboards
+    // Full-width and typographic characters, and unusual whitespace
     ("is_majority", "count\u{a0}＞＝\u{3000}（servers）；", "count >= servers"),
     ("on_message", "“join”", r#""join""#),
     ("on_message", "‘join’", r#""join""#),
@@ -45,7 +46,7 @@ const HABITS: &[(&str, &str, &str)] = &[
     ("is_majority", "\r\n\tcount > servers // 과반수?\r\n", "count > servers"),
 ];
 
-/// Whole functions, all of which mean `count > servers`.
+/// Complete functions, all equivalent to `count > servers`.
 const HEADS: &[&str] = &[
     "\u{feff}fn is_majority(count, servers) { count > servers }",
     "pub fn is_majority(count: i64, servers: i64) -> bool { count > servers }",

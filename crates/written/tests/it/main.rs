@@ -1,4 +1,5 @@
-//! The language as its users see it: right code, habits, mistakes, and nonsense.
+//! Integration tests of the language through its public API: evaluation, foreign syntax, diagnostics and
+//! fuzzing.
 
 mod chance;
 mod decisions;

@@ -1,13 +1,15 @@
-//! One sentence for each mistake, and the repair if it can be guessed.
+//! Checks the message and position of diagnostics, and that applying a suggested fix yields code that
+//! compiles.
 
 use written::Program;
 
 use crate::signatures::{SIGNATURES, around};
 
-/// Without a repair.
+/// Marks a case that has no suggested fix.
 const NONE: &str = "";
 
-/// A function and its body, the sentence, and the body after the repair, which is right.
+/// Each case is a function name, an invalid body, the expected message, and the body after applying the
+/// fix.
 const BODIES: &[(&str, &str, &str, &str)] = &[
     // Names
     ("is_majority", "count > servrs / 2", "servrs? You mean servers?", "count > servers / 2"),
@@ -82,7 +84,7 @@ const BODIES: &[(&str, &str, &str, &str)] = &[
     ("is_majority", "count > 1 : 2", ":? Not here.", NONE),
     ("is_majority", "if count > 1: return true", ":? Not here.", NONE),
     ("is_majority", "count > 1 @", "@? Not here.", NONE),
-    // Kinds
+    // Types
     ("is_majority", "count", "Yes or no? This is a number.", NONE),
     ("is_majority", "!count", "Yes or no? This is a number.", NONE),
     ("is_majority", r#""yes""#, "Yes or no? This is neither.", NONE),
@@ -93,13 +95,14 @@ const BODIES: &[(&str, &str, &str, &str)] = &[
     ("is_majority", "if count > 1 { return true; }", "And then? I have no answer yet.", NONE),
     ("is_majority", "", "And then? I have no answer yet.", NONE),
     ("is_majority", "return", "Something is missing here.", NONE),
-    // Numbers and letters
+    // Numbers and non-ASCII characters
     ("is_majority", "count > servers * 0.5", "I only count in whole numbers.", NONE),
     ("is_majority", "count > 99999999999999999999", "I can’t count that far.", NONE),
     ("is_majority", "ㄱㄷ셔구 count", "ㄱㄷ셔구? I only read English letters.", NONE),
 ];
 
-/// Whole texts.
+/// Cases with complete sources: the invalid source, the expected message, and the source after applying
+/// the fix.
 const TEXTS: &[(&str, &str, &str)] = &[
     ("fn is_majority(count servers) { true }", "Missing here: ,", "fn is_majority(count, servers) { true }"),
     (
@@ -137,7 +140,7 @@ const TEXTS: &[(&str, &str, &str)] = &[
     ("fn confirmed(log) { 1 } fn confirmed(log) { 2 }", "confirmed is here twice. Which one counts?", NONE),
 ];
 
-/// What a source gets: the sentence, and the text after the repair.
+/// Compiles the source, and returns the error message and the source with the suggested fix applied.
 fn told(source: &str) -> (String, String) {
     let Err(mistake) = Program::read(source, &SIGNATURES) else { return Default::default() };
     let said = mistake.to_string().split_once(": ").map(|(_, said)| said.to_string());

@@ -1,4 +1,5 @@
-//! Whatever somebody types: the language stays calm.
+//! Fuzz tests: no input may make the compiler or the interpreter panic, suggested fixes must not loop,
+//! and the size limits must hold.
 
 use written::{DEPTH_MAX, LIST_MAX, Program, SOURCE_MAX, STEPS_MAX, Slot};
 
@@ -72,7 +73,8 @@ const PIECES: &[&str] = &[
     "0.5",
 ];
 
-/// Reads, asks and repairs. Returns whether the repairs lead to a right program.
+/// Applies suggested fixes until the source compiles, and then calls its functions. Returns false if it
+/// reaches an error without a fix.
 fn survives(mut source: String, chance: &mut Chance) -> bool {
     let mut repaired = Vec::new();
     loop {
@@ -86,7 +88,8 @@ fn survives(mut source: String, chance: &mut Chance) -> bool {
         assert!(source.get(mistake.place.range()).is_some(), "{source:?} {mistake:?}");
         assert!(!mistake.to_string().ends_with(": "), "{mistake:?} has no text");
         let Some(repair) = mistake.repair else { return false };
-        // Repairs only change what stands before the rest, so this names a mistake.
+        // A fix never changes the text after the error, so the distance from the end identifies an error
+        // across fixes.
         let rest = source.len() - mistake.place.end as usize;
         source = repair.apply(&source);
         let mistake = (rest, mistake.key, repair.text);
@@ -118,7 +121,7 @@ fn random_texts_are_read() {
     }
 }
 
-/// Many edits destroy a name so that nobody could guess it. Half of all are repaired.
+/// Many edits mangle a name beyond recognition, so only about half of the edited sources can be fixed.
 #[test]
 fn random_edits_are_read() {
     let (mut chance, codes, mut right) = (Chance(4), codes(), 0);

@@ -1,4 +1,4 @@
-//! What servers ask.
+//! Helpers for using the real decision signatures in tests and benchmarks.
 
 pub use model::decisions::SIGNATURES;
 
@@ -6,7 +6,7 @@ pub fn nth(name: &str) -> usize {
     SIGNATURES.iter().position(|signature| signature.name == name).expect(name)
 }
 
-/// The whole function around a body.
+/// Wraps a body in the header and braces of the named function.
 pub fn around(name: &str, body: &str) -> String {
     format!("{} {{ {body} }}", SIGNATURES[nth(name)].head())
 }

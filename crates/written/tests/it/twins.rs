@@ -1,4 +1,5 @@
-//! All codes in `right.txt` and `decisions.toml` once more, compiled as Rust.
+//! The functions in `right.txt` and `decisions.toml`, compiled as Rust. `decisions.rs` uses them as the
+//! reference for the interpreter's results.
 
 #![allow(unused_variables, clippy::redundant_closure_call, clippy::let_and_return)]
 
@@ -7,7 +8,7 @@ use std::ops::Index;
 
 use written::Slot;
 
-/// The arguments of a call, one after the other.
+/// An iterator over the arguments of a call.
 pub struct Given<'a>(std::slice::Iter<'a, Slot<'a>>);
 
 impl<'a> Given<'a> {
@@ -26,7 +27,7 @@ impl<'a> Given<'a> {
     }
 }
 
-/// A list that can do what lists can do in the language.
+/// A list with the same methods as lists in the language.
 struct List(Vec<i64>);
 
 impl List {
@@ -67,7 +68,8 @@ macro_rules! take {
     }};
 }
 
-/// The text of a function between its brackets, and what it answers, as the language writes values.
+/// A function's body as text, and its compiled version, which formats its result in the language's
+/// syntax.
 pub type Twin = (&'static str, fn(Given) -> String);
 
 macro_rules! twin {

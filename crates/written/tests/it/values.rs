@@ -1,4 +1,5 @@
-//! What expressions are worth, and how programs compare.
+//! Tests of evaluation: arithmetic edge cases, lists and subexpression values. Also checks that programs
+//! compare by their text.
 
 use std::collections::BTreeSet;
 
@@ -10,7 +11,7 @@ fn program(name: &str, body: &str) -> Program {
     Program::read(&around(name, body), &SIGNATURES).unwrap_or_else(|mistake| panic!("{body}\n{mistake}"))
 }
 
-/// Numbers stay between the smallest and the largest, and what does not exist is 0.
+/// Arithmetic saturates instead of overflowing, and division by zero yields 0.
 #[test]
 fn every_operation_has_a_result() {
     let (most, least) = (i64::MAX, i64::MIN);
@@ -66,7 +67,7 @@ fn lists_can_be_read_but_not_changed() {
     );
 }
 
-/// The host may give too little. Then the rest is 0, or an empty list.
+/// If the caller passes too few arguments, the rest default to 0 or an empty list.
 #[test]
 fn missing_arguments_do_no_harm() {
     assert_eq!(
@@ -122,7 +123,7 @@ fn each_part_that_was_reached_has_a_value() {
             "sorted[(1 + 1) / 2] = 2",
         ]
     );
-    // A name that nobody uses is no reason to think that its branch was taken.
+    // An unused variable must not make a skipped branch appear to have been evaluated.
     assert_eq!(
         explained(
             "election_timeout",
