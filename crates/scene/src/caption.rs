@@ -1,4 +1,5 @@
-//! Text for the picture: names, labels, and descriptions for screen readers.
+//! Localized labels and screen reader descriptions for servers, messages, requests, log entries, times
+//! and money. The stage and the panels share them, so that both use the same wording.
 
 use model::frame::{Answer, Entry, EntryKind, Packet, Request, Role, Server};
 use model::ids::{Endpoint, ServerId};
@@ -9,7 +10,7 @@ pub use model::words::grouped;
 
 use super::{ServerShape, ViewShape};
 
-/// "Server A, leader, generation 3, 5 entries, 4 committed".
+/// The screen reader description of a server: "Server A, leader, generation 3, 5 entries, 4 committed".
 pub fn server(server: &ServerShape, words: &Words) -> String {
     let args = args([
         ("server", plain(server.id)),
@@ -27,7 +28,7 @@ pub fn server(server: &ServerShape, words: &Words) -> String {
     name
 }
 
-/// "leader", or "leader, paused".
+/// The label of a role: "leader", or "leader, paused".
 pub fn role(role: Role, paused: bool, words: &Words) -> String {
     let name = words.text(&format!("role.{}", role.name())).to_string();
     if paused && role != Role::Down { format!("{name}, {}", words.text("role.paused")) } else { name }
@@ -41,13 +42,13 @@ pub fn title(id: ServerId, words: &Words) -> String {
     }
 }
 
-/// The name of a menu: "Server A: actions", "Web server 1: actions".
+/// The accessible name of a server's menu: "Server A: actions", "Web server 1: actions".
 pub fn menu(id: ServerId, words: &Words) -> String {
     let key = if id.is_in_a_cluster() { "server.menu" } else { "server.machine-menu" };
     words.fill(key, &args([("server", plain(title(id, words)))]))
 }
 
-/// A server's letter, or a customer's name.
+/// The display name of an endpoint: a server's letter, a machine's name or a customer's name.
 pub fn place(place: Endpoint, words: &Words) -> String {
     match place {
         Endpoint::Server(id) if id.is_in_a_cluster() => id.to_string(),
@@ -66,7 +67,7 @@ pub fn packet(packet: &Packet, words: &Words) -> String {
     }
 }
 
-/// "append, generation 2, from A to B".
+/// Describes a message without its held or cut state: "append, generation 2, from A to B".
 pub fn packet_name(packet: &Packet, words: &Words) -> String {
     let key = if packet.generation.is_some() { "message.between-servers" } else { "message.with-client" };
     fill_packet(key, packet, words)
@@ -110,7 +111,7 @@ pub fn fate(request: &Request, words: &Words) -> String {
     }
 }
 
-/// The balance that a customer last saw, if others disagree, and who says so: "E says 90,000 won".
+/// The warning for a stale read, with the server that answered and its balance: "E says 90,000 won".
 pub fn shown(view: &ViewShape, words: &Words) -> String {
     let server = place(Endpoint::Server(view.server), words);
     words.fill(
@@ -119,7 +120,8 @@ pub fn shown(view: &ViewShape, words: &Words) -> String {
     )
 }
 
-/// The source of that balance: "as of entry 4, at E". Machines have no entries: "at web server 2".
+/// The source of the balance that a customer has read: "as of entry 4, at E". Machines have no log, so
+/// their text is "at web server 2".
 pub fn as_of(view: &ViewShape, words: &Words) -> String {
     let key = if view.server.is_in_a_cluster() { "client.as-of" } else { "client.at-machine" };
     let server = place(Endpoint::Server(view.server), words);
@@ -162,12 +164,12 @@ pub fn entry_sign(entry: &Entry) -> &'static str {
     }
 }
 
-/// "12.345 s".
+/// Formats a time with millisecond precision: "12.345 s".
 pub fn time(time: Time, words: &Words) -> String {
     seconds(time, 3, words)
 }
 
-/// "12.3 s", for times that change while the visitor watches.
+/// Formats a time with one decimal, for values that change while the user watches: "12.3 s".
 pub fn time_short(time: Time, words: &Words) -> String {
     seconds(time, 1, words)
 }
@@ -177,12 +179,12 @@ fn seconds(time: Time, decimals: usize, words: &Words) -> String {
     words.fill("time.seconds", &args([("seconds", plain(format!("{seconds:.decimals$}")))]))
 }
 
-/// "95 %".
+/// Formats a percentage: "95 %".
 pub fn percent(percent: u8, words: &Words) -> String {
     words.fill("gauge.percent", &args([("percent", plain(percent))]))
 }
 
-/// "90,000 won".
+/// Formats an amount of money: "90,000 won".
 pub fn money(won: i64, words: &Words) -> String {
     words.fill("money.won", &args([("amount", plain(grouped(won)))]))
 }
@@ -190,7 +192,7 @@ pub fn money(won: i64, words: &Words) -> String {
 /// Builds the arguments of a text template.
 pub fn args<const N: usize>(args: [(&str, model::words::Arg); N]) -> Args {
     let mut all = Args::new();
-    // `collect` would bring a sort of its own for each `N`.
+    // `collect` sorts its input, which would add a copy of the sorting code to the binary for each `N`.
     for (name, value) in args {
         all.insert(name.to_string(), value);
     }

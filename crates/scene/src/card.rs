@@ -1,4 +1,5 @@
-//! The card of a lesson: what there is to decide, or how the game has ended.
+//! The texts of a lesson's card: the current prompt or the ending of the game, and the progress of the
+//! challenge. The page shows the prompt in place of the ordinary headline.
 
 use model::frame::{Frame, GoalDone, Moment, Task};
 use model::lesson::LessonId;
@@ -12,8 +13,8 @@ use super::shopfront::people;
 /// The shortest time that a sentence stays on the card.
 const TO_READ: Span = Span::from_ms(2_000);
 
-/// A sentence and its explanation. `None` while the story speaks for itself: after a decision, most
-/// lessons have nothing to add.
+/// The card's sentence and its explanation. `None` if the ordinary headline should show instead, which
+/// in most lessons is the case after the user has made a decision.
 pub fn card(frame: &Frame, words: &Words) -> Option<[String; 2]> {
     let game = frame.game.as_ref()?;
     let leader = leader(frame).map(|leader| leader.id.to_string()).unwrap_or_default();
@@ -31,7 +32,8 @@ pub fn card(frame: &Frame, words: &Words) -> Option<[String; 2]> {
     };
     let Some(first) = game.moves.first() else {
         let told = if game.commands == 0 { own("opening") } else { own(&format!("step-{}", game.commands)) };
-        // Once the sentence has been read, harm is more important, and so is what leads to it.
+        // Once there has been time to read the sentence, it gives way to a headline about a violation or
+        // its cause.
         let is_read = frame.at >= game.last_command + TO_READ;
         let is_trouble = |moment: Moment| {
             use Moment::{NoAnswer, OldLeader, PaidTwice, SaleLost};
@@ -42,14 +44,14 @@ pub fn card(frame: &Frame, words: &Words) -> Option<[String; 2]> {
             .is_some_and(|(moment, at)| is_read && is_trouble(moment) && at >= game.last_command);
         return told.filter(|_| !is_told).or_else(|| own("meanwhile")).map(|text| [text, String::new()]);
     };
-    // A later decision may have a question of its own.
+    // A later decision may have its own prompt, keyed by the first available move.
     if let Some(question) = own(&format!("ask-{first}")) {
         return Some([question, own(&format!("ask-{first}-more")).unwrap_or_default()]);
     }
     Some([text("opening".to_string()), own("opening-more").unwrap_or_default()])
 }
 
-/// What the challenge consists of: each part, and whether it is done.
+/// The text of each task in the challenge, and whether the task is done.
 pub fn tasks(frame: &Frame, lesson: LessonId, words: &Words) -> Vec<(String, bool)> {
     let text = |task: &Task| {
         words.fill(&format!("{lesson}.game.task-{}", task.name), &args([("now", plain(task.now))]))
@@ -57,7 +59,7 @@ pub fn tasks(frame: &Frame, lesson: LessonId, words: &Words) -> Vec<(String, boo
     frame.tasks.iter().map(|task| (text(task), task.is_done)).collect()
 }
 
-/// The solved challenge: "Solved in 6 actions. It can be done in 4."
+/// The message for a solved challenge: "Solved in 6 actions. It can be done in 4."
 pub fn solved(goal: GoalDone, words: &Words) -> String {
     let key = if goal.actions > goal.par { "goal.done" } else { "goal.done-briefly" };
     words.fill(key, &args([("actions", plain(goal.actions)), ("par", plain(goal.par))]))

@@ -1,8 +1,7 @@
-//! Line and scatter charts with linear or logarithmic axes. The same numbers are available as a
-//! table.
+//! Draws line and scatter charts with linear or logarithmic axes as SVG shapes. The load panel of
+//! lessons 1 and 2 uses them.
 //!
-//! Series differ in the shape of their marks and the dashes of their lines, so that nobody has to
-//! tell them apart by colour.
+//! Series differ in marker shape and dash pattern, so that they can be told apart without colour.
 
 use super::shape::Shape;
 
@@ -118,7 +117,7 @@ impl Ruler {
     }
 }
 
-/// The next of 1, 2, 5, 10, 20, 50, … that is not below `step`.
+/// The smallest of 1, 2, 5, 10, 20, 50, … (at any power of ten) that is not below `step`.
 fn round_step(step: f64) -> f64 {
     let power = 10f64.powf(step.log10().floor());
     [1.0, 2.0, 5.0, 10.0]
@@ -195,7 +194,7 @@ fn drawn(nth: usize, series: &Series, across: &Ruler, up: &Ruler) -> Shape {
     Shape::new("g").class(format!("series s{nth}")).holding(line.into_iter().chain(marks).collect())
 }
 
-/// Series take turns with three shapes: disc, square and diamond.
+/// Draws a marker. Series cycle through three shapes: disc, square and diamond.
 fn mark(nth: usize, (x, y): (f64, f64)) -> Shape {
     let size = MARK;
     let form = match nth % 3 {

@@ -1,4 +1,5 @@
-//! The places of a crowd that stands in rows up to the horizon.
+//! Lays out a crowd in rows that recede to the horizon. The editor draws one figure per simulated run at
+//! these positions.
 
 use super::Point;
 
@@ -9,16 +10,16 @@ pub struct Place {
     pub scale: f64,
 }
 
-/// The size of somebody in the first row, relative to the height of the picture. He is 116 high and stands
-/// 90 from his neighbour.
+/// The height of a figure in the front row, relative to the height of the picture. Unscaled, a figure is
+/// `HIGH` units tall and stands `APART` units from its neighbour.
 const FIRST: f64 = 0.3;
 const HIGH: f64 = 116.0;
 const APART: f64 = 90.0;
 
-/// Each row is so much farther away than the one before, in distances of the first.
+/// The distance between rows, as a fraction of the viewer's distance from the front row.
 const DEEPER: f64 = 0.16;
 
-/// The places of so many people, the nearest first, each with its number.
+/// The index and position of each of `count` figures, nearest first.
 pub fn places(width: f64, height: f64, count: u32) -> Vec<(u32, Place)> {
     let (first, horizon) = (height * FIRST / HIGH, height * 0.04);
     let mut places = Vec::with_capacity(count as usize);
@@ -31,10 +32,10 @@ pub fn places(width: f64, height: f64, count: u32) -> Vec<(u32, Place)> {
             if places.len() == count as usize {
                 return places;
             }
-            // From the middle to both sides; every other row stands in the gaps.
+            // Fill each row from the centre outwards. Odd rows are offset by half a step.
             let side = if nth % 2 == 0 { 1.0 } else { -1.0 };
             let steps = f64::from(nth.div_ceil(2)) * side + if row % 2 == 0 { 0.0 } else { 0.5 };
-            // Nobody stands exactly in line.
+            // Add deterministic jitter, so that the rows do not look like a grid.
             let aside = f64::from((row * 31 + nth * 17) % 23) - 11.0;
             let x = width / 2.0 + (steps * APART + aside - 52.0) * scale;
             places.push((places.len() as u32, Place { at: Point::new(x, feet - HIGH * scale), scale }));

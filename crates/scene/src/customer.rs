@@ -1,4 +1,5 @@
-//! Customers: a face, money and what they own. Harm shows here first.
+//! Draws the customers on the stage: face, balance, items and speech bubble. A customer's mood is the
+//! first visible sign of a broken promise. The timeline and the site's thumbnails reuse the faces.
 
 use model::frame::{Answer, Client, EntryKind, Frame, Purse, Request};
 use model::ids::{ClientId, Endpoint};
@@ -25,14 +26,14 @@ pub struct ClientShape {
     /// Newest first.
     pub requests: Vec<Request>,
     pub loses_next_answer: bool,
-    /// The account as a server has shown it, if the customer has only asked for that.
+    /// The result of the customer's last read of the account, if any.
     pub view: Option<ViewShape>,
     pub says: Option<Speech>,
-    /// Under load, this matters more than money.
+    /// Set in the lessons with load, where it is shown in place of the balance.
     pub wait: Option<Wait>,
 }
 
-/// Nobody smiles who waits longer than this for a purchase, in microseconds.
+/// Customers look impatient when the median response time exceeds this many microseconds.
 const WAITS_GLADLY_US: u64 = 500_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -49,7 +50,7 @@ impl Mood {
         let is_closed = frame.hosts.last().is_some_and(|host| !host.up)
             || worst(&frame.promises).is_some_and(|promise| promise.name == PromiseId::ServesAgain);
         let is_slow = frame.load.as_ref().is_some_and(|load| load.p50_us > Some(WAITS_GLADLY_US));
-        // Also an earlier order may be the one that he waits for.
+        // The customer may be waiting for any request, not only the newest.
         let is_open = |request: &Request| request.waiting || request.answer == Some(Answer::Unknown);
         match client.requests.first() {
             _ if client.purse.is_harmed || client.purse.money < 0 || is_closed => Mood::Shocked,
@@ -84,7 +85,7 @@ pub fn shape(frame: &Frame, client: &Client, layout: &Layout) -> Option<ClientSh
     })
 }
 
-/// What has come of it, instead of all that he owns.
+/// The customer's account, with the items reduced to those of the newest order if it has succeeded.
 fn newest_order(client: &Client) -> Purse {
     let served = client.requests.first().filter(|request| request.answer == Some(Answer::Done));
     let items = served.map(|request| (request.item, request.count.into())).into_iter().collect();
@@ -104,13 +105,14 @@ fn customer(client: &ClientShape, words: &Words) -> Shape {
     };
     shapes.extend(client.says.as_ref().map(|speech| saying(speech, &client.seat, words)));
     let place = format!("{} scale({})", translate(client.seat.corner), client.seat.scale);
-    // Customers without an order may be shocked, too, but have lost nothing.
+    // A customer without requests can be shocked too, but has lost nothing and so is not marked as a
+    // victim.
     let harmed = if client.mood == Mood::Shocked && !client.requests.is_empty() { " harmed" } else { "" };
     group(&format!("client {size} {}{harmed}", client.mood.name()), shapes).with("transform", place)
 }
 
 fn large(client: &ClientShape, words: &Words) -> Vec<Shape> {
-    // Beside the face, or below it.
+    // The texts go beside the face or below it.
     let (x, y) = if client.seat.style == Style::Large { (122.0, 4.0) } else { (0.0, 120.0) };
     let place = translate(Point::new(x, y));
     let texts = vec![
@@ -122,13 +124,13 @@ fn large(client: &ClientShape, words: &Words) -> Vec<Shape> {
     vec![face(client.id, client.mood, 1.0), group("texts", texts).with("transform", place)]
 }
 
-/// The end of a row, measured from its customer.
+/// The right edge of the `Style::Row` layout, relative to the customer's corner.
 const END_OF_ROW: f64 = 378.0;
 
 fn in_a_row(client: &ClientShape, words: &Words) -> Vec<Shape> {
     let things = client.purse.items.values().sum::<i64>().clamp(1, DRAWN_MAX) as f64;
     let size = f64::min(50.0, 108.0 / things);
-    // The number beside many items needs some room, and so does a receipt.
+    // Leave room for the receipt, or for the count that follows a large number of items.
     let width = if has_only_a_receipt(client) { 84.0 } else { 1.1 * size * things };
     let left = END_OF_ROW - width - if things < DRAWN_MAX as f64 { 0.0 } else { 30.0 };
     let texts = vec![
@@ -154,8 +156,8 @@ fn small(client: &ClientShape, words: &Words) -> Vec<Shape> {
     vec![face(client.id, client.mood, 0.52), group("texts", texts).with("transform", place)]
 }
 
-/// A speech bubble at the upper right of the face, where it hides neither money nor goods. It is as large
-/// beside every customer.
+/// A speech bubble at the upper right of the face, where it covers neither the balance nor the items. It
+/// undoes the seat's scale, so that all bubbles have the same size.
 fn saying(speech: &Speech, seat: &Seat, words: &Words) -> Shape {
     let text = speech.text(words);
     let (half, at) = (half_bubble(&text), beside_face(seat.style));
@@ -164,7 +166,7 @@ fn saying(speech: &Speech, seat: &Seat, words: &Words) -> Shape {
         .with("transform", format!("{place} scale({:.2})", 1.0 / seat.scale))
 }
 
-/// The middle of the left edge of a speech bubble.
+/// The midpoint of the speech bubble's left edge, relative to the customer's corner.
 const fn beside_face(style: Style) -> Point {
     match style {
         Style::Large => Point::new(118.0, -16.0),
@@ -182,7 +184,7 @@ fn name(client: &ClientShape, words: &Words) -> String {
     client.wait.map_or_else(|| words.name(&client.name), |wait| wait.says(&client.name, words)[0].clone())
 }
 
-/// "90,000 won", the number larger than its unit.
+/// The balance or the waiting time, with the number larger than its unit: "90,000 won".
 fn money(client: &ClientShape, y: f64, words: &Words) -> Shape {
     let money = || [caption::grouped(client.purse.money), words.text("money.unit").to_string()];
     let [amount, unit] = client.wait.map_or_else(money, |wait| {
@@ -224,7 +226,7 @@ fn bag(client: &ClientShape, at: Point, size: f64, words: &Words) -> Shape {
     group("bag", shapes)
 }
 
-/// The shop has told the customer "bought", and has forgotten it since.
+/// True if the shop confirmed a purchase but has since lost it, leaving the customer with no items.
 fn has_only_a_receipt(client: &ClientShape) -> bool {
     let was_told = |request: &Request| request.kind == EntryKind::Buy && request.answer == Some(Answer::Done);
     client.purse.is_harmed
@@ -232,7 +234,7 @@ fn has_only_a_receipt(client: &ClientShape) -> bool {
         && client.requests.iter().any(was_told)
 }
 
-/// A slip of paper that says "Bought!", in the place of what was bought.
+/// A receipt that says "Bought!", drawn in place of the lost item.
 fn receipt(at: Point, size: f64, words: &Words) -> Shape {
     let says = words.text("say.answer-done");
     let (half, scale) = (half_bubble(says), (size / 34.0).clamp(0.8, 1.1));
@@ -245,7 +247,7 @@ fn receipt(at: Point, size: f64, words: &Words) -> Shape {
     group("bag", vec![group("worthless", vec![paper, text]).with("transform", place)])
 }
 
-/// A line below the money: the source of the value, or a warning.
+/// The line below the balance: where the value was read, or a warning.
 fn note(client: &ClientShape, y: f64, words: &Words) -> Shape {
     match &client.view {
         _ if client.loses_next_answer => line("warning", 0.0, y, words.text("client.loses-next-answer")),
@@ -255,7 +257,7 @@ fn note(client: &ClientShape, y: f64, words: &Words) -> Shape {
     }
 }
 
-/// A customer who is 104 wide and 112 high.
+/// Draws a customer's head and shoulders, 104 units wide and 112 high before scaling.
 pub fn face(id: ClientId, mood: Mood, scale: f64) -> Shape {
     let shirt = drawn("shirt", "M8 112 c0 -24 18 -32 44 -32 s44 8 44 32 Z");
     let collar = drawn("collar", "M40 82 q12 12 24 0");
@@ -263,7 +265,7 @@ pub fn face(id: ClientId, mood: Mood, scale: f64) -> Shape {
     group("face", shapes).with("transform", format!("scale({scale})"))
 }
 
-/// Every second customer has long hair. The middle is at 52, 48.
+/// Draws a head centred at (52, 48). Even-numbered customers have long hair.
 pub fn head(id: ClientId, mood: Mood) -> Vec<Shape> {
     let eye = |x: f64, radius: f64, look: f64, pupil: f64| {
         let white = circle("white", radius).with("cx", x).with("cy", 46);
@@ -294,7 +296,8 @@ pub fn head(id: ClientId, mood: Mood) -> Vec<Shape> {
     shapes
 }
 
-/// A customer of a crowd: its number, below it a sign for each request, and the rest in a title.
+/// Draws a customer in a crowd: a numbered disc, a status symbol for each request, and a tooltip with
+/// the details.
 fn one_of_many(client: &ClientShape, words: &Words) -> Vec<Shape> {
     let Owner::Customer(number) = client.id.owner() else { return Vec::new() };
     let says = |request| [caption::request(request, words), caption::fate(request, words)].join(", ");
@@ -309,12 +312,12 @@ fn one_of_many(client: &ClientShape, words: &Words) -> Vec<Shape> {
     ]
 }
 
-/// The state of a request as one sign.
+/// The status of a request as a single symbol.
 fn fate_sign(request: &Request) -> &'static str {
     match request.answer {
         Some(Answer::Done) => "✓",
         Some(Answer::Accepted) => "…",
-        // Perhaps sold, perhaps not: this is no refusal.
+        // The outcome is unknown, so it must not look like a refusal.
         Some(Answer::Unknown) | None => "?",
         Some(_) => "✕",
     }

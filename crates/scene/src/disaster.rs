@@ -1,4 +1,5 @@
-//! How a run is shown in which a changed word does harm.
+//! Playback of a counterexample, a failing run that the hunt has found. This module tells the player how
+//! fast to play it and when the violation has become visible, and explains the cause.
 
 use model::frame::{Answer, Entry, EntryKind, Frame, Request, Role, Server};
 use model::ids::ClientId;
@@ -12,8 +13,9 @@ use super::caption::args;
 use super::promises::worst;
 use super::tempo::{GAME, tempo};
 
-/// Whether the run has shown what came of a broken promise. Under the right rules, customers may still wait for
-/// what they should get.
+/// True once playback has gone far enough to show the effect of the broken promise. `right` is the frame
+/// of the comparison run under the correct rules. Unless the promise is only about the cluster's
+/// internal state, playback also continues until that run has answered all requests.
 pub fn has_shown(disaster: &Disaster, now: Time, right: Option<&Frame>) -> bool {
     let mut requests = right.into_iter().flat_map(|frame| &frame.clients).flat_map(|client| &client.requests);
     let is_soon_over = disaster.promise.needs_cluster();
@@ -21,8 +23,8 @@ pub fn has_shown(disaster: &Disaster, now: Time, right: Option<&Frame>) -> bool 
         && (is_soon_over || !requests.any(|request| request.waiting))
 }
 
-/// Why it has come to this: who knew of a sale that is gone, or for whom everybody waits. Other harm speaks for
-/// itself.
+/// Names the cause of the violation: the only server that had a lost sale, or the one crashed server
+/// that blocks a quorum of all five. `None` for other violations, which need no explanation.
 pub fn why(frame: &Frame, words: &Words) -> Option<String> {
     let say = |key: &str, server: &Server| words.fill(key, &args([("server", plain(server.id))]));
     match worst(&frame.promises)?.name {
@@ -52,11 +54,11 @@ pub fn why(frame: &Frame, words: &Words) -> Option<String> {
     }
 }
 
-/// Between two steps that are far apart, time goes faster: from this long after the first one ...
+/// Long gaps between steps are fast-forwarded, starting this long after the previous step.
 const CALM: Span = Span::from_ms(2_000);
-/// ... until this long before the next one ...
+/// Fast-forwarding ends this long before the next step.
 const ALERT: Span = Span::from_ms(500);
-/// ... so that it takes about this long, in seconds.
+/// The longest that a fast-forwarded gap should take to play, in real seconds.
 const PATIENCE: f64 = 3.0;
 const RUSH: f64 = 10.0;
 

@@ -1,4 +1,5 @@
-//! The view of a server's disk: a summary, the records, and the faults that a visitor can cause.
+//! The view model of the disk panel: a summary of one server's disk, its records, and the disk faults
+//! that the user can inject.
 
 use model::command::{Command, Refusal};
 use model::frame::{Disk, DiskSpeed, Frame, InPlace, RecordState, Role, Server};
@@ -49,7 +50,7 @@ pub fn shown(frame: &Frame, id: ServerId, words: &Words) -> Option<Shown> {
     })
 }
 
-/// Says so if the disk is slower than those of the other servers.
+/// A sentence about a slow or hanging disk. `None` at normal speed.
 fn speed(server: &Server, words: &Words) -> Option<String> {
     match server.disk_speed {
         DiskSpeed::Usual => None,
@@ -131,7 +132,7 @@ fn state_key(state: RecordState) -> String {
     format!("record.{}", state.name())
 }
 
-/// How long a write takes on a disk that the visitor has made slow.
+/// The sync time, in milliseconds, of a disk that the user has slowed down.
 const SLOW_MS: u32 = 1_000;
 
 /// The actions on a server's disk.

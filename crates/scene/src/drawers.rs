@@ -1,5 +1,6 @@
-//! The disk of a server that is alone. Without a log, an account has two drawers, and each is saved
-//! by itself.
+//! Draws the disk beside a lone server on the stage, for the lesson on the write-ahead log. With a log,
+//! it shows the newest purchases. Without one, it shows an account's balance and items as two records
+//! that are synced separately.
 
 use model::frame::{Disk, EntryKind, Frame, RecordState};
 use model::rules::LogRule;
@@ -21,7 +22,7 @@ pub struct Drawers {
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Drawer {
-    /// The end of the text key of its label.
+    /// The suffix of the label's text key.
     pub name: &'static str,
     pub holds: Holds,
     pub state: RecordState,
@@ -35,7 +36,7 @@ pub enum Holds {
 
 const HEIGHT: f64 = 66.0;
 
-/// The log shows its newest purchases.
+/// The maximum number of log records shown. The newest purchases are kept.
 const RECORDS: usize = 4;
 
 pub fn drawers(frame: &Frame) -> Option<Vec<Drawer>> {

@@ -1,5 +1,5 @@
-//! The history of a run as text for other tools: a Mermaid sequence diagram, and a log with vector
-//! clocks for ShiViz.
+//! Exports the timeline of a run as text for other tools: a Mermaid sequence diagram, or a log with
+//! vector clocks for ShiViz. Both the page and `replay` offer these formats.
 
 use model::frame::EventKind;
 use model::history::{History, Step};
@@ -11,12 +11,12 @@ use super::history::is_told;
 /// Mermaid refuses longer texts, and a diagram cannot raise the limit itself.
 pub const MERMAID_MAX: usize = 50_000;
 
-/// A sequence diagram in the language of Mermaid.
+/// The timeline as a Mermaid sequence diagram.
 pub fn mermaid(history: &History, words: &Words) -> String {
     let lanes = history.lanes.iter().enumerate();
     let actors = lanes
         .map(|(lane, place)| format!("  participant P{lane} as {}\n", plain(&caption::place(*place, words))));
-    // Each message stands before what it caused.
+    // The sort key puts each message before the step that it caused.
     let messages = history.messages.iter().filter(|message| is_told(history, message)).map(|message| {
         let arrow = if message.is_lost { "-x" } else { "->>" };
         let kind = format!("kind.{}", message.kind.name());
@@ -25,7 +25,7 @@ pub fn mermaid(history: &History, words: &Words) -> String {
         let line = format!("  P{from}{arrow}P{}: {ends} {says}\n", message.to);
         ((message.ends, message.caused.unwrap_or(usize::MAX), 0), line)
     });
-    // The arrow says already that a message arrives.
+    // Arrivals get no note, because the arrow already shows them.
     let is_news = |step: &Step| step.line.as_ref().is_some_and(|line| line.kind != EventKind::Arrives);
     let steps = told(history).filter(|(_, step, _)| is_news(step)).map(|(index, step, says)| {
         ((step.at, index, 1), format!("  Note over P{}: {}\n", step.lane, plain(&says(words))))
@@ -36,7 +36,7 @@ pub fn mermaid(history: &History, words: &Words) -> String {
     ["sequenceDiagram\n".to_string()].into_iter().chain(actors).chain(lines).collect()
 }
 
-/// In Mermaid a semicolon ends a line, and `#` begins the code of a letter.
+/// Escapes text for Mermaid, where `;` ends a line and `#` starts a character code.
 fn plain(text: &str) -> String {
     let code = |letter: char| match letter {
         '#' | ';' => format!("#{};", u32::from(letter)),
@@ -45,8 +45,8 @@ fn plain(text: &str) -> String {
     text.chars().map(code).collect()
 }
 
-/// A log for ShiViz. The first line is the expression that reads the two lines of each event, and the
-/// second one would separate several runs.
+/// The timeline as a ShiViz log. The first line is the regular expression that parses the two lines of
+/// each event. The second is the delimiter between executions, which is empty here.
 pub fn shiviz(history: &History, words: &Words) -> String {
     // Only events with a text are exported, so the clocks count only those.
     let mut counted: Vec<Vec<u32>> = vec![vec![0]; history.lanes.len()];
@@ -65,7 +65,8 @@ pub fn shiviz(history: &History, words: &Words) -> String {
     std::iter::once(expression).chain(events).collect()
 }
 
-/// The steps with a text that begins with the time. It may need other words.
+/// The steps that have an event list line, each with its index and a function that formats its time and
+/// text.
 fn told(history: &History) -> impl Iterator<Item = (usize, &Step, impl Fn(&Words) -> String)> {
     let steps = history.steps.iter().enumerate();
     steps.filter_map(|(index, step)| {

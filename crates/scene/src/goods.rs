@@ -1,4 +1,5 @@
-//! Drawings of the items that the shop sells.
+//! Draws the items that the shop sells: the sword and the shield. They appear beside customers, on log
+//! entries and in messages.
 
 use model::shop::Item;
 

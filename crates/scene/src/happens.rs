@@ -1,4 +1,5 @@
-//! Tells the commands of a run as sentences, such as "A and B crash."
+//! Describes the commands of a run in sentences, such as "A and B crash." The page and the site use them
+//! to list the steps of a counterexample.
 
 use model::command::{Command, Timed};
 use model::ids::{ClientId, ServerId};
@@ -7,10 +8,10 @@ use model::words::{Words, plain, word};
 
 use crate::caption::{self, args};
 
-/// One sentence. Commands of the same moment that belong together share one.
+/// The data for one sentence. Related commands with the same time are merged into one step.
 struct Step {
     at: Time,
-    /// The end of its text key.
+    /// The suffix of the sentence's text key.
     key: &'static str,
     client: Option<ClientId>,
     servers: Vec<ServerId>,
@@ -18,7 +19,7 @@ struct Step {
     count: u32,
 }
 
-/// The sentences for some commands, in their order, each with its moment.
+/// Describes the commands in order, and returns each sentence with its time.
 pub fn told(commands: &[Timed], words: &Words) -> Vec<(Time, String)> {
     let mut steps: Vec<Step> = Vec::new();
     for timed in commands {
@@ -34,15 +35,15 @@ pub fn told(commands: &[Timed], words: &Words) -> Vec<(Time, String)> {
     steps.iter().map(|step| (step.at, sentence(step, words))).collect()
 }
 
-/// Whether the network has fallen apart and not been mended. The next partition then takes the place of
-/// this one.
+/// True if these steps leave the network partitioned. A further partition then replaces the current one.
 fn is_split(steps: &[Step]) -> bool {
     let mut keys = steps.iter().rev().map(|step| step.key);
     keys.find(|key| key.starts_with("partition") || *key == "heal").is_some_and(|key| key != "heal")
 }
 
-/// Describes the unusual options of a run in a sentence; `None` if there are none. If `asked` wanted
-/// other values, the sentence also says that nothing was found with those.
+/// Describes the non-default options of a run in a sentence, or returns `None` if there are none. If
+/// `asked` has other values for these options, the sentence adds that the search found nothing with
+/// those.
 pub fn world(options: &[(String, u32)], asked: &[(String, u32)], words: &Words) -> Option<String> {
     let is_other = |(name, _): &&(String, u32)| options.iter().any(|(other, _)| other == name);
     let missed = list(asked.iter().filter(is_other), words);
@@ -54,7 +55,7 @@ pub fn world(options: &[(String, u32)], asked: &[(String, u32)], words: &Words) 
 
 fn list<'a>(options: impl Iterator<Item = &'a (String, u32)>, words: &Words) -> String {
     let told = options.map(|(name, value)| {
-        // Without that trouble, the world has another name.
+        // A value can have its own text, such as the one that switches a fault off.
         let usual = format!("world.{name}-{value}");
         let key = if words.text(&usual) != usual { usual } else { format!("world.{name}") };
         words.fill(&key, &caption::args([("value", plain(caption::grouped((*value).into())))]))
@@ -62,7 +63,7 @@ fn list<'a>(options: impl Iterator<Item = &'a (String, u32)>, words: &Words) -> 
     told.collect::<Vec<_>>().join(", ")
 }
 
-/// Adds a command to the sentence before it, if it belongs there.
+/// Merges `next` into `last` if one sentence can describe both. Returns whether it did.
 fn merges(last: &mut Step, next: &Step) -> bool {
     let same_servers = last.servers == next.servers;
     match (last.key, next.key) {

@@ -1,5 +1,5 @@
-//! The headline: one sentence about the most important thing that has just happened, and one that
-//! explains it.
+//! The text of the headline above the stage: one sentence about the most important recent event, and one
+//! that explains it. The simulation picks the event, and this module picks the wording.
 
 use model::frame::{Answer, Frame, Moment, Score, Stuck};
 use model::ids::ClientId;
@@ -9,24 +9,25 @@ use model::words::{Arg, Words, plain, word};
 
 use super::caption::args;
 
-/// What the headline tells.
+/// The headline's event, and the context that affects its wording.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct News {
     moment: Moment,
-    /// The shop has had a customer.
+    /// True once any request has been answered.
     has_sold: bool,
-    /// The only customer, if he has the sword that he has just bought.
+    /// Set if there is only one customer and that customer has just received a sword.
     served: Option<ClientId>,
 }
 
 impl News {
-    /// A moment by itself.
+    /// The headline for an event, without context from a frame.
     pub fn about(moment: Moment) -> News {
         News { moment, has_sold: true, served: None }
     }
 
-    /// The latest news since the page was opened. The first purchase on the home page is part of its
-    /// opening, so it is no news.
+    /// The frame's headline, unless it is older than `opened`, the simulated time at which the page
+    /// opened. Replication of the home page's first purchase is part of the intro, so it gets no
+    /// headline.
     pub fn of(frame: &Frame, opened: Time) -> Option<News> {
         let (moment, _) = frame.headline.filter(|(_, at)| *at >= opened)?;
         let requests = || frame.clients.iter().flat_map(|client| &client.requests);
@@ -56,7 +57,8 @@ impl News {
     }
 }
 
-/// The sentences of a text. Each of them rather begins a new line than breaks.
+/// Splits a text into sentences, so that the page can break lines between sentences instead of within
+/// them.
 pub fn sentences(text: &str) -> Vec<&str> {
     let is_end = |at: &usize| text[..*at].ends_with(['.', '?', '!']);
     let spaces = text.match_indices(' ').map(|(at, _)| at).filter(is_end);
@@ -65,7 +67,7 @@ pub fn sentences(text: &str) -> Vec<&str> {
     all.filter(|sentence| !sentence.is_empty()).collect()
 }
 
-/// `has_sold`: the shop has had a customer.
+/// The sentence and explanation for an event. `has_sold` is true once any request has been answered.
 fn headline(moment: Moment, has_sold: bool, words: &Words) -> [String; 2] {
     let number = |count: u8| word(format!("number.{count}"));
     let number_first = |count: u8| word(format!("number-first.{count}"));

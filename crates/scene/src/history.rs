@@ -1,5 +1,6 @@
-//! Draws the history of a run: a lane for each customer and server, and messages as slanted lines.
-//! Time runs to the right, on a phone downwards. Silence is folded.
+//! Draws the timeline of a run as a lane diagram: one lane per customer and server, with messages as
+//! slanted lines. Time runs to the right, or downwards on a phone, and idle periods are collapsed into
+//! folds. The page shows it interactively, and `replay` exports it as SVG.
 
 use model::frame::{EventKind, Line, Role};
 use model::history::{History, Message, Step};
@@ -17,26 +18,25 @@ use super::promises::worst;
 use super::shape::{Shape, circle, drawn, generation_class, group, line, text, tile, translate, units};
 use super::{Looks, Point};
 
-/// The length of a simulated millisecond. A message takes about 100 to 200 of them.
+/// The length of a simulated millisecond, in view box units. A message takes about 100 to 200 ms.
 const MS: f64 = 0.6;
 
-/// Nothing happens for so many milliseconds: such a silence is folded.
+/// An idle period longer than this is collapsed into a fold.
 const SILENCE_MS: i64 = 700;
 
-/// The length of a folded silence.
+/// The length of a fold, in view box units.
 const FOLD: f64 = 96.0;
 
-/// Before the first event. After the last one there is twice as much, for its label.
+/// The margin before the first event. The one after the last event is twice as long, to fit a label.
 const MARGIN: f64 = 24.0;
 
-/// Converts moments to places along the time axis.
+/// Maps times to positions on the time axis.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Ruler {
-    /// Stretches in which something happens, each with the place where it begins. Between them
-    /// there is silence.
+    /// The periods of activity, each with its start position. A fold lies between each two.
     stretches: Vec<(Range<Time>, f64)>,
     pub length: f64,
-    /// The length of a microsecond.
+    /// The length of a simulated microsecond, in view box units.
     scale: f64,
 }
 
@@ -67,7 +67,7 @@ impl Ruler {
         Ruler { stretches, length: length + 2.0 * MARGIN, scale }
     }
 
-    /// The place of a moment. A moment within a silence stands in its fold.
+    /// The position of a time. A time within an idle period is interpolated across the fold.
     pub fn at(&self, moment: Time) -> f64 {
         let after = self.stretches.partition_point(|(stretch, _)| stretch.start <= moment);
         let Some((stretch, begins)) = after.checked_sub(1).map(|nth| &self.stretches[nth]) else {
@@ -83,7 +83,7 @@ impl Ruler {
         })
     }
 
-    /// The silences, each with the place of its middle and its duration.
+    /// The centre position and the duration of each fold.
     fn folds(&self) -> impl Iterator<Item = (f64, Time)> {
         self.stretches.windows(2).map(|two| {
             let [(before, _), (after, begins)] = two else { unreachable!("windows of two") };
@@ -92,7 +92,7 @@ impl Ruler {
     }
 }
 
-/// Heartbeats are drawn only if something came of them.
+/// True if the timeline shows this message. A heartbeat is shown only if it caused a listed event.
 pub fn is_told(history: &History, message: &Message) -> bool {
     let has_line = message.caused.is_some_and(|caused| history.steps[caused].line.is_some());
     has_line || !message.kind.is_heartbeat()
@@ -102,26 +102,27 @@ pub fn is_told(history: &History, message: &Message) -> bool {
 const LANE: f64 = 44.0;
 const NARROW_LANE: f64 = 46.0;
 
-/// The space that the names of the lanes take.
+/// The length of the lane headers along the time axis.
 pub const HEADS: f64 = 78.0;
 
-/// The picture of a history. Building it looks at the whole run; drawing a part is quick.
+/// The laid-out timeline. Construction scans the whole run once, so that drawing a part of it is cheap.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Picture {
     history: Arc<History>,
     pub ruler: Ruler,
-    /// Time runs downwards.
+    /// True if time runs downwards.
     pub is_upright: bool,
-    /// A step, as an index into the history.
+    /// The index of the selected step.
     chosen: Option<usize>,
-    /// For each step, whether it could have influenced the chosen one, or the other way round.
+    /// For each step, whether it is a possible cause or effect of the selected step. Unrelated steps are
+    /// dimmed.
     is_related: Vec<bool>,
     bands: Vec<Band>,
-    /// Short texts at the most important steps.
+    /// Labels for the most important steps, each with its step index.
     labels: Vec<(usize, String)>,
 }
 
-/// A part of a lane that looks the same.
+/// A segment of a lane in which the role, the generation and the dimming do not change.
 #[derive(Clone, Debug, PartialEq)]
 struct Band {
     lane: usize,
@@ -152,12 +153,13 @@ impl Picture {
 
     /// The width of all lanes together.
     pub fn breadth(&self) -> f64 {
-        // Below the lanes there is room for the name of a disaster.
+        // The horizontal layout needs room below the lanes for the violation's label.
         let (lane, rest) = if self.is_upright { (NARROW_LANE, 12.0) } else { (LANE, 40.0) };
         lane * self.history.lanes.len() as f64 + rest
     }
 
-    /// A stretch of a lane is related to the chosen step if it leads to it, or comes from it.
+    /// Splits a lane into bands. A band is related to the selected step if it is in that step's causal
+    /// past or future.
     fn bands_of(&self, lane: usize) -> Vec<Band> {
         let steps = self.history.steps.iter().enumerate().filter(|(_, step)| step.lane == lane);
         let steps: Vec<(usize, &Step)> = steps.collect();
@@ -177,13 +179,13 @@ impl Picture {
         bands
     }
 
-    /// A recording opens with the steps that prove what broke, and nothing else. A press on one of them
-    /// shows the rest.
+    /// True if only the steps that prove a violation are drawn. A recording opens this way, and
+    /// selecting a step reveals the rest.
     fn shows_only_proof(&self) -> bool {
         self.chosen.is_none() && !self.history.proof.is_empty()
     }
 
-    /// The labels that fit beside each other.
+    /// The step labels, except those that would overlap an earlier label in the same lane.
     fn readable_labels(&self, words: &Words) -> Vec<(usize, String)> {
         let mut free = vec![f64::MIN; self.history.lanes.len()];
         let mut labels = Vec::new();
@@ -203,32 +205,32 @@ impl Picture {
         labels
     }
 
-    /// The lanes, and the silences between their events.
+    /// Draws the background: the lanes, the folds and the violation marker.
     pub fn lanes(&self, words: &Words) -> Vec<Shape> {
         let bands = self.bands.iter().map(|band| self.band(band));
         let folds = self.ruler.folds().map(|(at, lasts)| self.fold(at, lasts, words));
         bands.chain(folds).chain(self.disaster(words)).collect()
     }
 
-    /// When the promise broke that customers notice most.
+    /// The time at which the most noticeable broken promise broke.
     pub fn broken_at(&self) -> Option<Time> {
         worst(&self.history.promises)?.broken_at
     }
 
-    /// A line across all lanes at the moment of the disaster, with its name.
+    /// Draws a labelled line across all lanes at the time of the violation.
     fn disaster(&self, words: &Words) -> Option<Shape> {
         let promise = worst(&self.history.promises)?;
         let at = promise.broken_at?;
         let says = format!("▲ {}", words.text(&format!("disaster.{}", promise.name)));
         let along = self.ruler.at(at);
-        // At the end of the run there is no room to the right.
+        // Keep the label inside the diagram if the violation is at the end of the run.
         let along = if self.is_upright { along } else { along.min(self.ruler.length - width(&says) / 2.0) };
         let below = translate(self.turned(along, self.breadth() - 8.0));
         let [halo, says] = legible("says", if self.is_upright { 18.0 } else { 0.0 }, &says, &below);
         Some(group("disaster", vec![drawn("way", &self.now(at)), halo, says]))
     }
 
-    /// Everything that begins in this part of the time axis.
+    /// Draws the messages, steps and labels that start within this range of the time axis.
     pub fn part(&self, span: &Range<f64>) -> Vec<Shape> {
         let begins_here = |step: usize| span.contains(&self.ruler.at(self.history.steps[step].at));
         let messages = self.history.messages.iter().filter(|message| is_told(&self.history, message));
@@ -243,7 +245,8 @@ impl Picture {
         shapes
     }
 
-    /// It leads from a step that proves what broke to the server of a later one.
+    /// True if the message leads from a step of the violation's proof to the lane of a later step of
+    /// that proof.
     fn is_proof(&self, message: &Message) -> bool {
         let proof = &self.history.proof;
         let leads_to = |step: &usize| *step > message.from && self.history.steps[*step].lane == message.to;
@@ -262,7 +265,7 @@ impl Picture {
         if is_next { others.find(|other| *other > step) } else { others.rfind(|other| *other < step) }
     }
 
-    /// The closest step of the next lane that has any, above this one (-1) or below it (1).
+    /// The step closest in time in the nearest non-empty lane above (`direction` is -1) or below (1).
     pub fn across_from(&self, step: usize, direction: isize) -> Option<usize> {
         let here = self.history.steps.get(step)?;
         let further = |other: &Step| (other.lane as isize - here.lane as isize) * direction;
@@ -271,7 +274,7 @@ impl Picture {
         others.min_by_key(|(_, other)| distance(other)).map(|(index, _)| index)
     }
 
-    /// The possible causes and the possible effects of the chosen step.
+    /// The possible causes and the possible effects of the selected step.
     pub fn causes_and_effects(&self) -> [Vec<(usize, &Line)>; 2] {
         let others = |leads: &dyn Fn(usize, usize) -> bool| {
             let others = self.told().filter(|(index, _)| {
@@ -285,12 +288,13 @@ impl Picture {
         ]
     }
 
-    /// The message that brought the news to the chosen step.
+    /// The message that triggered the selected step.
     fn messenger(&self) -> Option<&Message> {
         self.history.messages.iter().find(|message| message.caused.is_some() && message.caused == self.chosen)
     }
 
-    /// "B heard it from A."
+    /// Names the receiver and sender of the message that triggered the selected step: "B heard it from
+    /// A."
     pub fn heard(&self, words: &Words) -> Option<String> {
         let message = self.messenger()?;
         let [from, to] = [self.history.steps[message.from].lane, message.to]
@@ -298,12 +302,12 @@ impl Picture {
         Some(words.fill("history.heard", &caption::args([("from", from), ("to", to)])))
     }
 
-    /// The line of the chosen step in the event list.
+    /// The event list line of the selected step.
     pub fn chosen(&self) -> Option<&Line> {
         self.history.steps.get(self.chosen?)?.line.as_ref()
     }
 
-    /// The last step up to a moment, or the first one after it.
+    /// The last listed step at or before `now`, or the first listed step if there is none.
     pub fn latest(&self, now: Time) -> Option<usize> {
         let latest = self.told().rfind(|(_, step)| step.at <= now).or_else(|| self.told().next());
         latest.map(|(index, _)| index)
@@ -324,7 +328,7 @@ impl Picture {
         drawn(&class, &line(&[band.time.start, band.time.end].map(|at| self.place(at, band.lane))))
     }
 
-    /// A silence, between two jagged edges.
+    /// Draws a fold: the duration of the idle period between two jagged edges.
     fn fold(&self, at: f64, lasts: Time, words: &Words) -> Shape {
         let half = FOLD / 2.0 - 16.0;
         let edge = |along: f64| -> Vec<Point> {
@@ -348,11 +352,11 @@ impl Picture {
         group("fold", shapes)
     }
 
-    /// A message, with an arrow or a cross at its end.
+    /// Draws a message, ending in an arrowhead or, if it was lost, a cross.
     fn message(&self, message: &Message) -> Shape {
         let sender = &self.history.steps[message.from];
         let (from, to) = (self.place_of(sender), self.place(message.ends, message.to));
-        // It leads to the chosen step, or was sent after that.
+        // A message is related if it is in the causal past or future of the selected step.
         let is_related = self.chosen.is_none_or(|chosen| {
             let leads_there =
                 message.caused.is_some_and(|caused| self.history.could_influence(caused, chosen));
@@ -365,7 +369,7 @@ impl Picture {
         let (end, sign) = match (message.caused, message.is_lost) {
             (Some(_), _) => (apart - 14.0, "M0 -5 L10 0 L0 5 Z"),
             (None, true) => (0.8 * apart, "M-6 -6 L6 6 M6 -6 L-6 6"),
-            // Still on its way.
+            // Still in flight.
             (None, false) => (0.5 * apart, "M0 -4 L8 0 L0 4 Z"),
         };
         let end = point(end.max(0.0));
@@ -412,7 +416,7 @@ impl Picture {
         legible(&format!("{class}{dim}"), 0.0, says, &translate(at))
     }
 
-    /// The names of the lanes: faces, as on the stage.
+    /// Draws the lane headers, with the same faces as on the stage.
     pub fn heads(&self, words: &Words) -> Vec<Shape> {
         let head = |(lane, place): (usize, &Endpoint)| {
             let at = match self.is_upright {
@@ -438,13 +442,13 @@ impl Picture {
         self.history.lanes.iter().enumerate().map(head).collect()
     }
 
-    /// A line across all lanes.
+    /// The path data of a line across all lanes at the given time.
     pub fn now(&self, moment: Time) -> String {
         let at = self.ruler.at(moment);
         line(&[self.turned(at, 0.0), self.turned(at, self.breadth())])
     }
 
-    /// The place of a lane across the time axis.
+    /// The position of a lane, perpendicular to the time axis.
     fn across(&self, lane: usize) -> f64 {
         let (lane_width, margin) = if self.is_upright { (NARROW_LANE, 6.0) } else { (LANE, 14.0) };
         lane_width * (lane as f64 + 0.5) + margin
@@ -463,20 +467,20 @@ impl Picture {
     }
 }
 
-/// A text that can be read where lines cross it: a halo, and the text itself. CSS can do that with one
-/// element, but then some programs that read our pictures show only the halo.
+/// Draws text over a halo, so that it stays readable where lines cross it. CSS can do this with one
+/// element, but some SVG viewers then show only the halo.
 fn legible(class: &str, y: f64, says: &str, transform: &str) -> [Shape; 2] {
     let classes = [format!("{class} halo"), class.to_string()];
     classes.map(|class| text(&class, y, says).with("transform", transform))
 }
 
-/// The text for a kind of event, if it is important enough to have one.
+/// The short label of an event. Only important kinds of events have one.
 fn label(line: &Line, words: &Words) -> Option<String> {
     let key = format!("history.label.{}", line.kind);
     (words.text(&key) != key).then(|| words.fill(&key, &line.args))
 }
 
-/// The width of a label, roughly. Korean letters are wider.
+/// Estimates the width of a label. Korean characters are wider than ASCII ones.
 fn width(says: &str) -> f64 {
     says.chars().map(|letter| if letter.is_ascii() { 8.0 } else { 15.0 }).sum()
 }

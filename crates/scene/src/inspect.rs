@@ -1,5 +1,6 @@
-//! Details and actions for the element that the visitor has selected: a server, a message, a link
-//! or a log entry.
+//! The view model of the inspector panel. It describes the selected server, message, link or log entry,
+//! and lists the available actions. The stage shows a short version when the user taps a message or a
+//! link.
 
 use model::command::{Command, Refusal};
 use model::frame::{Entry, Frame, Host, HostKind, Packet, Role, Server};
@@ -44,7 +45,7 @@ pub fn inspect(frame: &Frame, chosen: Chosen, words: &Words) -> Option<Inspected
     Some(found)
 }
 
-/// The selected element in one sentence, and the first that can be done with it.
+/// A one-line description of the selected element and its main actions, for display on the stage.
 pub fn in_short(frame: &Frame, chosen: Chosen, words: &Words) -> Option<(String, Vec<Item>)> {
     let Inspected { title, actions, .. } = inspect(frame, chosen, words)?;
     let Chosen::Message(id) = chosen else { return Some((title, actions.into_iter().take(1).collect())) };
@@ -132,7 +133,7 @@ fn machine(frame: &Frame, host: &Host, words: &Words) -> Inspected {
     }
 }
 
-/// The server's role, and the reason for it.
+/// A sentence about the server's role, such as which leader it follows or which votes it has.
 fn standing(frame: &Frame, server: &Server, words: &Words) -> String {
     let votes = match server.votes.iter().map(ServerId::to_string).collect::<Vec<_>>().join(", ") {
         none if none.is_empty() => words.text("table.nothing").to_string(),
@@ -170,7 +171,7 @@ fn log(server: &Server, words: &Words) -> String {
     words.fill(key, &args)
 }
 
-/// The entries that each follower has, as far as the leader knows.
+/// The match index of each follower, as a sentence. `None` unless the server is a leader with followers.
 fn progress(server: &Server, words: &Words) -> Option<String> {
     if server.role != Role::Leader || server.progress.is_empty() {
         return None;
@@ -193,7 +194,7 @@ fn pause(server: &Server) -> Item {
     Item { key, command, impossible: down.then(|| Refusal::AlreadyDown.key()) }
 }
 
-/// The links of a server, and the messages that it has sent or will receive.
+/// The links of a server, and the messages in flight from or to it.
 fn around(frame: &Frame, id: ServerId, words: &Words) -> Vec<(Chosen, String)> {
     let others = frame.servers.iter().map(|server| server.id).filter(|other| *other != id);
     let links = others.map(|other| {

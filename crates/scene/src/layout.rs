@@ -1,7 +1,8 @@
-//! The positions of servers, customers and the routes between them. Servers form a ring, with the
-//! customers outside it.
+//! Computes where servers, machines and customers go on the stage, and the routes of messages between
+//! them. Servers form a ring, with the customers outside it. `draw` combines a `Layout` with a frame to
+//! build the scene.
 //!
-//! Lengths are in units of the view box. One unit is about one CSS pixel on an ordinary screen.
+//! Lengths are in view box units. One unit is about one CSS pixel on an ordinary screen.
 
 use model::frame::{CROWD, Frame};
 use model::ids::{ClientId, Endpoint, ServerId};
@@ -53,21 +54,23 @@ impl Point {
 /// The arrangement of the picture, which depends on the page and the shape of the window.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Form {
-    /// The corner above the customers is free for the headline.
+    /// Leaves the corner above the customers free for the headline.
     Home,
     /// Customers on the left.
     #[default]
     Wide,
     /// For a phone held upright: customers below.
     Narrow,
-    /// One of two worlds that stand side by side. Its name stands in the corner above the customers.
+    /// One of two compared runs, side by side. The run's name goes in the corner above the customers.
     Beside,
-    /// The same on a phone, where they share one place. Each has its customers on its own half below.
+    /// One of two compared runs on a phone. They share the space for the ring, and each has its
+    /// customers in its own half below.
     Stacked,
 }
 
 impl Form {
-    /// Two worlds are shown so that people compare them. Words and numbers would get in the way.
+    /// True for a comparison of two runs. It omits most text and numbers, which would distract from the
+    /// difference.
     pub fn is_one_of_two(self) -> bool {
         matches!(self, Form::Beside | Form::Stacked)
     }
@@ -76,14 +79,15 @@ impl Form {
 /// The size and arrangement of a customer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Style {
-    /// The texts stand beside the face.
+    /// Text beside the face.
     Large,
-    /// The same in a low row as wide as a phone, with what the customer owns at its end.
+    /// Text beside the face, in a low row as wide as a phone, with the customer's items at the right
+    /// end.
     Row,
-    /// The texts stand below the face.
+    /// Text below the face.
     Tall,
     Small,
-    /// Only a number and a sign.
+    /// Only a number and status symbols, for crowds.
     OneOfMany,
 }
 
@@ -91,7 +95,7 @@ pub enum Style {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Seat {
     pub style: Style,
-    /// 1 is the usual size.
+    /// The scale factor, where 1 is the default size.
     pub scale: f64,
     /// The upper left corner of the drawing. For [`Style::OneOfMany`], the centre of the disc.
     pub corner: Point,
@@ -108,9 +112,9 @@ pub struct Layout {
     pub height: f64,
     /// The centre of the ring.
     pub middle: Point,
-    /// The size of a server, relative to the usual one.
+    /// The scale factor of the servers, where 1 is the default size.
     pub scale: f64,
-    /// The middle of the way between two regions, and its length.
+    /// The midpoint and width of the gap between two regions.
     pub gap: Option<(Point, f64)>,
     servers: Vec<(ServerId, Point)>,
     machines: Vec<Machine>,
@@ -122,21 +126,21 @@ pub struct Layout {
     bends: Vec<((Endpoint, Endpoint), f64)>,
 }
 
-/// The place of a machine.
+/// The position of a machine in lessons 1 and 2.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Machine {
     pub id: ServerId,
     pub at: Point,
-    /// 1 is the usual size of a server.
+    /// The scale factor, where 1 is the default size of a server.
     pub scale: f64,
-    /// The direction in which its customers stand.
+    /// The direction in which the machine's queue of customers extends.
     pub line: Point,
 }
 
-/// The places of the logs, when they are shown beside the servers.
+/// The positions of the logs, when they are shown beside the servers.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Shelves {
-    /// The middle of the first entry of each log.
+    /// The centre of the first entry of each log.
     pub places: Vec<Point>,
     /// The distance between two entries.
     pub step: f64,
@@ -175,25 +179,26 @@ const CROWD_ROW: usize = 10;
 const BEND: f64 = 20.0;
 const BENDS_MAX: i32 = 16;
 
-/// The ellipse on which the servers stand, and the size of the picture around it.
+/// The ellipse on which the servers are placed, and the size of the picture around it.
 struct Ring {
     form: Form,
     width: f64,
-    /// Without the customers below.
+    /// Excludes any rows of customers below the ring.
     height: f64,
     middle: Point,
     radius_x: f64,
     radius_y: f64,
-    /// The size of the servers.
+    /// The scale factor of the servers.
     scale: f64,
 }
 
 impl Ring {
-    /// `ratio`: the width of the place for the picture, relative to its height. The ring fills it.
+    /// `ratio` is the width of the available space divided by its height. The ring adjusts its height to
+    /// fill that space.
     fn new(form: Form, servers: u8, clients: usize, ratio: Option<f64>) -> Ring {
         let (width, usual, middle, radius_x) = match form {
             Form::Home => (1200.0, 470.0, 828.0, 285.0),
-            // Nobody stands on the left.
+            // Without customers, no space is needed on the left.
             Form::Wide if clients == 0 => (690.0, 400.0, 345.0, 280.0),
             Form::Wide => (960.0, 400.0, 592.0, 280.0),
             Form::Narrow | Form::Stacked => (400.0, 320.0, 200.0, 140.0),
@@ -210,7 +215,7 @@ impl Ring {
         Ring { form, width, height, middle, radius_x, radius_y, scale }
     }
 
-    /// The part of the picture that customers and headline leave free.
+    /// The area not taken by the customers and the headline.
     fn room(&self) -> Room {
         let (left, top, right) = match self.form {
             Form::Home => (490.0, 16.0, 10.0),
@@ -222,11 +227,11 @@ impl Ring {
     }
 }
 
-/// How much lower and higher than usual a ring may be.
+/// The limits of the ring's height, relative to its default height.
 const LEAST: f64 = 0.55;
 const MOST: f64 = 1.5;
 
-/// The room that a server needs above its middle, for a crown, and below it, for its purchases.
+/// The space that a server needs above its centre for the crown, and below it for its purchases.
 const ABOVE: f64 = 66.0;
 const BELOW: f64 = 62.0;
 
@@ -237,7 +242,8 @@ impl Layout {
         Layout::of_cluster(&Ring::new(form, servers, clients.len(), None), &ids, &[], clients, false)
     }
 
-    /// `far`: the servers of another region, which stand on the left.
+    /// Arranges the servers on the ring. `far` lists the servers of a remote region, which go on the
+    /// left.
     fn of_cluster(
         ring: &Ring,
         ids: &[ServerId],
@@ -281,7 +287,7 @@ impl Layout {
             }),
             ..Layout::without_servers(ring, clients)
         };
-        // Messages pass the servers in between on the left, where no log is.
+        // Bend routes to the left, so that they pass the servers in between without crossing the logs.
         let pairs = (0..servers).flat_map(|a| (a + 1..servers).map(move |b| (a, b)));
         let bend = |(a, b): (u8, u8)| {
             let ends = [a, b].map(|place| Endpoint::Server(ids[usize::from(place)]));
@@ -297,12 +303,12 @@ impl Layout {
         Layout { machines: shopfront::place_machines(view, layout.room, layout.is_upright(), ids), ..layout }
     }
 
-    /// Customers stand below the servers.
+    /// True if the customers are below the servers, as on a phone.
     pub fn is_upright(&self) -> bool {
         matches!(self.form, Form::Narrow | Form::Stacked)
     }
 
-    /// The place of the disk beside a server that is alone: the upper left corner and the width.
+    /// The upper left corner and the width of the disk beside a lone server.
     pub fn disk(&self) -> (Point, f64) {
         (self.room.at(0.31, 0.34), 0.67 * self.room.width)
     }
@@ -336,7 +342,8 @@ impl Layout {
         Layout::fitting(frame, &clients, form, None)
     }
 
-    /// The same for a place whose width is `ratio` times its height, with some of the customers.
+    /// Like `of`, but only with the given customers, and fitted to a space whose width is `ratio` times
+    /// its height.
     pub fn fitting(frame: &Frame, clients: &[ClientId], form: Form, ratio: Option<f64>) -> Layout {
         let far = far(frame).map(|far| far.servers.as_slice()).unwrap_or_default();
         let machines: Vec<ServerId> = frame.hosts.iter().map(|host| host.id).collect();
@@ -353,7 +360,7 @@ impl Layout {
         self.machines.iter().find(|machine| machine.id == id).copied()
     }
 
-    /// The ring has no room for sentences.
+    /// True if the ring is too small to hold sentences.
     pub fn is_narrow(&self) -> bool {
         self.form == Form::Narrow || self.form.is_one_of_two()
     }
@@ -374,7 +381,7 @@ impl Layout {
         }
     }
 
-    /// Whether a circle lies on no server.
+    /// True if the circle overlaps no server.
     pub(crate) fn is_free(&self, at: Point, radius: f64) -> bool {
         self.servers.iter().all(|(_, server)| server.distance(at) >= SERVER_RADIUS * self.scale + radius)
     }
@@ -417,8 +424,8 @@ impl Layout {
         Some((start.plus(ahead, inside(from)), end.plus(ahead, -inside(to))))
     }
 
-    /// The smallest bend that keeps enough distance from everything else. If there is none, the
-    /// bend with the largest distance.
+    /// The smallest bend that gives the route enough clearance, or else the bend with the most
+    /// clearance.
     fn bend_between(&self, from: Endpoint, to: Endpoint) -> f64 {
         let Some((start, end)) = self.ends(from, to) else { return 0.0 };
         let right = start.direction_to(end).turned();
@@ -459,7 +466,7 @@ impl Layout {
             .places()
             .filter(|place| *place != from && *place != to)
             .filter_map(|place| Some((self.at(place)?, self.radius(place))))
-            // Customers' messages pass around the number in the middle.
+            // Messages to and from customers also avoid the text in the centre of the ring.
             .chain(is_with_customer(from, to).then_some((self.middle, 75.0 * self.scale)))
             .collect();
         let beside = |at: Point| {
@@ -474,7 +481,7 @@ fn is_with_customer(from: Endpoint, to: Endpoint) -> bool {
     matches!(from, Endpoint::Client(_)) || matches!(to, Endpoint::Client(_))
 }
 
-/// A part of the picture.
+/// A rectangle within the picture.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Room {
     pub left: f64,
@@ -490,7 +497,7 @@ impl Room {
     }
 }
 
-/// The height of the rows in which customers stand below the ring.
+/// The height of the rows of customers below the ring.
 fn people_below(form: Form, clients: usize) -> f64 {
     match (form, clients) {
         (Form::Narrow, 1) => 92.0,
@@ -501,10 +508,10 @@ fn people_below(form: Form, clients: usize) -> f64 {
     }
 }
 
-/// The height of the word that names one of two worlds on a phone.
+/// The height of the label that names each of two compared runs on a phone.
 pub const NAME_OF_WORLD: f64 = 44.0;
 
-/// The size of the servers. The more of them share the ring, the smaller they are.
+/// The scale factor of the servers, which shrink as the cluster grows.
 fn scale(form: Form, servers: u8) -> f64 {
     match (form, servers) {
         (Form::Home, 0..=6) | (Form::Wide, 0..=5) => 1.0,
@@ -518,9 +525,9 @@ fn scale(form: Form, servers: u8) -> f64 {
     }
 }
 
-/// The angle at which a server stands on the ring, in clockwise order. With an odd number of servers, A is at
-/// the top. With an even number, the top stays free, which makes the ring less high. Two stand at a
-/// slant, or one of them would be too close to the customers.
+/// The angle of a server on the ring, in radians clockwise from the top. With an odd number of servers,
+/// A is at the top. With an even number, the top stays free, which makes the ring lower. Two servers are
+/// placed diagonally, because one would otherwise be too close to the customers.
 fn turn(place: u8, servers: u8) -> f64 {
     let first = match servers {
         2 => -0.25,
@@ -535,15 +542,15 @@ fn on_ring(ring: &Ring, place: u8, servers: u8) -> Point {
     Point::new(ring.middle.x + ring.radius_x * turn.sin(), ring.middle.y - ring.radius_y * turn.cos())
 }
 
-/// Moves the servers of another region to the left end of the ring, and the others to the right. Returns
-/// the middle of the way between them, and its length.
+/// Moves the servers of a remote region to the left end of the ring, and the others to the right.
+/// Returns the midpoint and width of the gap between them, or `None` if there is only one region.
 fn apart(ring: &Ring, servers: &mut [(ServerId, Point)], far: &[ServerId]) -> Option<(Point, f64)> {
     let is_far = |id: ServerId| far.contains(&id);
     let count = servers.iter().filter(|(id, _)| is_far(*id)).count();
     if count == 0 || count == servers.len() {
         return None;
     }
-    // Two that stand at the same height need room beside each other.
+    // A region needs more width if it has more than two servers, or two at about the same height.
     let widths = [true, false].map(|side| {
         let heights: Vec<f64> =
             servers.iter().filter(|(id, _)| is_far(*id) == side).map(|(_, at)| at.y).collect();
@@ -577,7 +584,7 @@ fn seat(ring: &Ring, nth: usize, of: usize) -> Seat {
     let (form, bottom) = (ring.form, ring.height);
     match form {
         Form::Home if of == 1 => seat(Style::Large, 0.0, bottom - 170.0, (290.0, 30.0)),
-        // Two have more room, but the longest headline ends above them.
+        // Two customers are drawn larger, but must stay below the longest headline.
         Form::Home if of == 2 => {
             Seat { scale: 1.1, ..seat(Style::Small, 0.0, bottom - 196.0 + 98.0 * row, (220.0, 26.0)) }
         }
@@ -611,7 +618,7 @@ fn seat(ring: &Ring, nth: usize, of: usize) -> Seat {
             let scale = f64::min(1.0, step / 76.0);
             Seat { scale, ..seat(Style::Small, 12.0, 70.0 + step * row, (170.0 * scale, 20.0)) }
         }
-        // Messages come from between the two halves.
+        // Messages start between the two runs' halves.
         Form::Stacked => {
             let (top, step) = (bottom + NAME_OF_WORLD, 84.0 * of.min(2) as f64 / of as f64);
             let seat = seat(Style::Small, 10.0, top + 10.0 + step * row, (0.0, 0.0));
@@ -674,7 +681,8 @@ mod tests {
         (1..=number).map(ClientId::of_customer).collect()
     }
 
-    /// For the usual place, a high one and a low one.
+    /// Layouts for every form and several cluster and crowd sizes, each at the default, a taller and a
+    /// wider aspect ratio.
     fn layouts() -> impl Iterator<Item = Layout> {
         let customers = [1, 2, 5, 20];
         let forms = FORMS.into_iter().flat_map(move |form| customers.map(|number| (form, number)));
@@ -691,7 +699,7 @@ mod tests {
         })
     }
 
-    /// The last servers are in another region.
+    /// Layouts in which the last servers are in a remote region.
     fn with_regions() -> impl Iterator<Item = Layout> {
         let sizes = (2..=6).flat_map(|servers| (1..servers.min(4)).map(move |far| (servers, far)));
         sizes.flat_map(|(servers, far)| {
@@ -765,10 +773,10 @@ mod tests {
         }
     }
 
-    /// A message there would hide the number in the middle of the ring.
+    /// Such a message would cover the text in the centre of the ring.
     #[test]
     fn no_message_between_five_servers_crosses_the_middle() {
-        // Of two worlds, none has a number.
+        // Comparisons show no text in the centre.
         for form in FORMS.into_iter().filter(|form| !form.is_one_of_two()) {
             let layout = Layout::new(form, 5, &clients(1));
             let servers = || ServerId::all(5).map(Endpoint::Server);

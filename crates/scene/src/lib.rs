@@ -1,12 +1,14 @@
-//! Turns a frame into a picture: a value that says what to draw and where, without a browser.
+//! Turns a frame into a scene: a view model that says what to draw and where. The page renders scenes as
+//! live SVG elements, and the site generator renders them as still pictures. The other modules provide
+//! the view models and texts of the panels, the timeline, the rulebook and the editor.
 //!
 //! ```text
-//! Frame ──draw(frame, layout)──▶ Scene ──paint──▶ Shapes ──svg──▶ text of a still picture
+//! Frame ──draw(frame, layout)──▶ Scene ──paint──▶ Shapes ──svg──▶ SVG text of a still picture
 //!                                  │                └──page/stage──▶ live elements
-//!                                  └── packets ──place(packet, now)──▶ where each one is now
+//!                                  └── packets ──place(packet, now)──▶ current positions
 //! ```
 //!
-//! The crate knows neither the browser nor the clock, and it decides nothing about the world.
+//! The crate uses neither the browser nor a clock, and contains no simulation logic.
 
 pub mod caption;
 pub mod card;
@@ -78,17 +80,17 @@ use shopfront::Shopfront;
 /// A server shows its newest purchases as a pile of at most this many.
 const PILE_MAX: usize = 3;
 
-/// Generations take turns with this many colours.
+/// The number of colours that generations cycle through.
 pub const GENERATION_COLOURS: u64 = 6;
 
-/// The picture of one moment.
+/// The view model of the stage for one frame.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Scene {
     pub at: Time,
     /// The size of the view box.
     pub width: f64,
     pub height: f64,
-    /// One for each region. Empty without a cluster, and below a single server.
+    /// One per region. Empty unless the cluster has at least two servers.
     pub floors: Vec<Floor>,
     pub middle: Option<Middle>,
     /// In alphabetical order.
@@ -97,25 +99,25 @@ pub struct Scene {
     pub machines: Vec<MachineShape>,
     pub load: Option<Load>,
     pub shopfront: Option<Shopfront>,
-    /// The logs, if there is room for them.
+    /// The logs beside the servers. Empty unless the layout shows them.
     pub shelves: Vec<Shelf>,
-    /// The disk of a server that is alone.
+    /// The disk of a lone server.
     pub drawers: Option<Drawers>,
     pub clients: Vec<ClientShape>,
     pub links: Vec<LinkShape>,
     pub packets: Vec<PacketShape>,
 }
 
-/// The floor below the cluster. It is lit in the colour of the generation that can commit.
+/// The background shape under the cluster, coloured by the generation that can commit.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Floor {
     pub corners: Vec<Point>,
-    /// The generation whose leader decides. When nobody can decide, the floor is dark.
+    /// The leader's generation. `None` if nothing can be committed, which makes the floor dark.
     pub generation: Option<u64>,
     pub scale: f64,
 }
 
-/// The text in the middle of the ring.
+/// The text in the centre of the ring.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Middle {
     pub at: Point,
@@ -130,7 +132,7 @@ pub enum Says {
         of: u8,
         needed: u8,
     },
-    /// The votes of the strongest candidate.
+    /// The votes of the candidate that has the most.
     Votes {
         candidate: ServerId,
         have: u8,
@@ -139,7 +141,7 @@ pub enum Says {
     },
     Leads(ServerId),
     NobodyLeads,
-    /// The ping between two regions in milliseconds, on a line of this length.
+    /// The ping between two regions, and the length of the line drawn between them.
     Away {
         ping_ms: u32,
         length: f64,
@@ -150,7 +152,7 @@ pub enum Says {
 pub struct ServerShape {
     pub id: ServerId,
     pub at: Point,
-    /// 1 is the usual size.
+    /// The scale factor, where 1 is the default size.
     pub scale: f64,
     pub role: Role,
     pub has_vote: bool,
@@ -160,13 +162,13 @@ pub struct ServerShape {
     pub shown_generation: Option<u64>,
     pub looks: Looks,
     pub says: Option<Speech>,
-    /// No other server hears it, and it hears no other.
+    /// True if the server is cut off from all others in both directions.
     pub is_alone: bool,
     pub timer: Option<Timer>,
     /// The number of requests in a leader's update queue.
     pub queue: u32,
     pub orders: Orders,
-    /// It has saved an answer. Shown in the lesson about that.
+    /// True if the server has a cached reply. Only set in the lesson that shows the reply cache.
     pub has_receipt: bool,
     /// The number of messages and timers that wait because the process is paused.
     pub inbox: u32,
@@ -174,36 +176,36 @@ pub struct ServerShape {
     pub pile: Vec<Written>,
     pub entries_total: u64,
     pub committed: u64,
-    /// Its disk saves nothing.
+    /// True if the server's disk hangs.
     pub hangs: bool,
 }
 
 impl ServerShape {
-    /// For pictures without words and numbers.
+    /// Removes the speech bubble and the number badges, for pictures without text.
     pub fn silent(self) -> ServerShape {
         ServerShape { says: None, shown_generation: None, queue: 0, inbox: 0, ..self }
     }
 }
 
-/// What a server or a customer says, in a speech bubble.
+/// The content of a server's or a customer's speech bubble.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Speech {
     /// A candidate asks for votes. Holds the key of the text.
     Campaign(&'static str),
     /// The customer's balance in won, if another server has a different one.
     Balance(i64),
-    /// A message between a customer and a server, while it is on its way.
+    /// A message between a customer and a server, while it is in flight.
     Message(frame::Packet),
 }
 
-/// The direction in which a server looks.
+/// How a server's eyes are drawn.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Looks {
     /// A unit vector, or zero to look straight ahead.
     Towards(Point),
     Asleep,
     Dead,
-    /// Nobody knows anything of it.
+    /// The server's state is unknown, so it has no eyes.
     Unknown,
 }
 
@@ -213,7 +215,7 @@ pub struct Written {
     pub durable: bool,
 }
 
-/// The account as a server has shown it to a customer.
+/// The result of a customer's read of the account.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ViewShape {
     /// The server that answered.
@@ -242,7 +244,7 @@ pub enum LinkKind {
     Asks,
     /// Messages in this direction are lost. A wall marks the link.
     Cut,
-    /// No link, but a wall between the two parts of the network.
+    /// Not a link, but the single wall between the two sides of a partition.
     Wall,
     /// Messages in this direction are delayed until the link is released. A gate marks the link.
     Held,
@@ -255,8 +257,8 @@ pub struct PacketShape {
     pub route: Route,
 }
 
-/// The colour number of a generation: 0 before the first election, then 1 to [`GENERATION_COLOURS`]
-/// in turn.
+/// The colour number of a generation: 0 before the first election, then cycling from 1 to
+/// [`GENERATION_COLOURS`].
 pub fn colour_of(generation: u64) -> u64 {
     match generation {
         0 => 0,
@@ -264,11 +266,12 @@ pub fn colour_of(generation: u64) -> u64 {
     }
 }
 
-/// Draws a frame.
+/// Builds the scene for a frame.
 pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
     let servers: Vec<ServerShape> =
         frame.servers.iter().filter_map(|server| server_shape(frame, server, layout)).collect();
-    // Balances that differ matter more than the number of copies, and stand in the same place.
+    // A narrow layout cannot fit both conflicting balances and the centre text, and the balances matter
+    // more.
     let is_disputed = servers.iter().any(|server| matches!(server.says, Some(Speech::Balance(_))));
     Scene {
         at: frame.at,
@@ -291,7 +294,8 @@ pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
     }
 }
 
-/// Under the wrong rule `writes=any-server` all servers are equal, and nobody wears a crown.
+/// True under the wrong rule `writes=any-server`. Every server then accepts writes, so none is drawn as
+/// the leader.
 fn all_sell(frame: &Frame) -> bool {
     frame.rules.writes == Writes::AnyServer
 }
@@ -316,7 +320,7 @@ fn floors(frame: &Frame, layout: &Layout) -> Vec<Floor> {
 }
 
 fn middle(frame: &Frame, layout: &Layout) -> Option<Middle> {
-    // Where the network has fallen in two, the wall stands in the middle.
+    // During a two-way partition, the wall occupies the centre.
     let is_split = split::wall(frame, layout).is_some();
     if let Some((at, length)) = layout.gap.filter(|_| !is_split) {
         let ping_ms = what_if::far(frame)?.ping_ms;
@@ -355,18 +359,20 @@ fn copies(quorum: &frame::Quorum, leader: &frame::Server) -> Option<u8> {
     let newest = leader.log.iter().rev().find(|entry| entry.item.is_some())?;
     let known = &quorum.commit.as_ref()?.known;
     let have = known.iter().filter(|(_, upto)| *upto >= newest.index).count() as u8;
-    // A new leader has yet to hear which copies exist of what was sold before.
+    // A new leader does not yet know the followers' match indexes, so its count would be too low for an
+    // entry that is already committed.
     let is_sold = newest.index <= leader.high_water_mark;
     (have >= quorum.copies || !is_sold).then_some(have)
 }
 
-/// The picture of a message. `None` if the layout does not contain both of its endpoints.
+/// Adds the route to a message. `None` if the layout does not contain both of its endpoints.
 pub fn packet_shape(packet: &frame::Packet, layout: &Layout) -> Option<PacketShape> {
     let route = layout.route(packet.from, packet.to, lane_of(packet.kind))?;
     Some(PacketShape { packet: packet.clone(), route })
 }
 
-/// What a customer is saying to a server, or a server to a customer.
+/// The speech bubble for the last client request or reply that `speaker` has in flight, if the layout
+/// has room for it.
 fn message_of(frame: &Frame, speaker: Endpoint, layout: &Layout) -> Option<Speech> {
     let has_room = !layout.has_crowd() && !layout.form.is_one_of_two() && layout.shelves.is_none();
     let is_said = |kind| matches!(kind, MessageKind::Request | MessageKind::Redirect | MessageKind::Answer);
@@ -384,7 +390,8 @@ fn server_shape(frame: &Frame, server: &frame::Server, layout: &Layout) -> Optio
     let newest = running.map(|server| server.generation).max();
     let is_behind = is_running(server) && newest != Some(server.generation);
     let leaders = frame.servers.iter().filter(|server| server.role == Role::Leader).count();
-    // Of two leaders, the one with the higher number is right. Without the rule nobody looks at it.
+    // With several leaders, the generation shows which one is current. It is hidden under the wrong rule
+    // that ignores generations.
     let is_rival = server.role == Role::Leader && leaders > 1;
     let counts = frame.rules.generation != GenerationRule::Ignored;
     let sold = server.log.iter().rev().filter(|entry| !is_refused(frame, server, entry));
@@ -405,7 +412,7 @@ fn server_shape(frame: &Frame, server: &frame::Server, layout: &Layout) -> Optio
         says: match (server.role, message_of(frame, Endpoint::Server(server.id), layout)) {
             (Role::Down | Role::Unknown, _) => None,
             (_, Some(message)) => Some(message),
-            // In a narrow picture, a long text would hide the number in the middle.
+            // In a narrow layout, a long text would cover the text in the centre.
             (Role::PreCandidate | Role::Candidate, _) if layout.is_narrow() => None,
             (Role::PreCandidate, _) => Some(Speech::Campaign("say.anyone")),
             (Role::Candidate, _) => Some(Speech::Campaign("say.vote")),
@@ -425,9 +432,10 @@ fn server_shape(frame: &Frame, server: &frame::Server, layout: &Layout) -> Optio
     })
 }
 
-/// The customer's balance on this server, if another server has a different one, and not only because
-/// one of them is behind. With several customers, there is no room to say whose balance it is.
-/// Of two worlds, the customers already show the harm.
+/// The customer's balance on this server, if another server has a different one for a reason other than
+/// replication lag. `None` with several customers, because there is no room to say whose balance it is.
+/// Also `None` if `is_seen_in_purse` is set and the customer's own account shows the violation, as in a
+/// comparison.
 fn disputed_balance(frame: &Frame, server: &frame::Server, is_seen_in_purse: bool) -> Option<i64> {
     let [client] = frame.clients.as_slice() else { return None };
     if is_seen_in_purse && client.purse.is_harmed {
@@ -445,8 +453,8 @@ fn disputed_balance(frame: &Frame, server: &frame::Server, is_seen_in_purse: boo
     equals.any(|other| balance(other.id).is_some_and(|there| there != here)).then_some(here)
 }
 
-/// True if the server knows that the shop has refused this request. If it has not applied the entry
-/// yet, any other server may know it.
+/// True if the server's reply cache shows that this entry's request was refused. If the server has not
+/// applied the entry yet, the caches of all servers are checked.
 fn is_refused(frame: &Frame, server: &frame::Server, entry: &frame::Entry) -> bool {
     frame.answers.iter().any(|saved| {
         let counts = saved.server == server.id || server.applied < entry.index;
@@ -455,7 +463,7 @@ fn is_refused(frame: &Frame, server: &frame::Server, entry: &frame::Entry) -> bo
     })
 }
 
-/// A follower looks at its leader. A leader looks at the customers, who stand on the left or below.
+/// A follower looks at its leader. A leader looks down and to the left, towards the customers.
 fn looks(server: &frame::Server, layout: &Layout) -> Looks {
     let at = |id: ServerId| layout.at(Endpoint::Server(id));
     let followed = server.leader.filter(|leader| *leader != server.id).and_then(at);
@@ -510,14 +518,14 @@ fn view_shape(frame: &Frame, client: &frame::Client) -> Option<ViewShape> {
     Some(ViewShape { server: view.server, as_of: view.as_of, money: view.money, is_old })
 }
 
-/// Cut and held links come last, so that their walls and gates are drawn on top.
+/// The links to draw. Cut and held links come last, so that their walls and gates are drawn on top.
 fn links(frame: &Frame, layout: &Layout) -> Vec<LinkShape> {
-    // Beside the logs there is no room for walls.
+    // The layout with logs has no room for walls.
     if layout.shelves.is_some() {
         return Vec::new();
     }
-    // In a narrow picture the customers' lines would cross the number in the middle, and those of a
-    // crowd would hide everything.
+    // Omit the customers' links in a narrow layout, where they would cross the centre text, and for a
+    // crowd, where they would cover everything.
     let has_room = !layout.is_narrow() && !layout.has_crowd();
     let is_talking = |client: &&frame::Client| {
         let client = Endpoint::Client(client.id);
@@ -528,7 +536,8 @@ fn links(frame: &Frame, layout: &Layout) -> Vec<LinkShape> {
         let route = layout.line(Endpoint::Client(client.id), Endpoint::Server(client.asks))?;
         Some(LinkShape { kind: LinkKind::Asks, route, between: None })
     });
-    // A server that is alone needs no wall on each of its links, and one that is down needs none.
+    // An isolated server gets one outline instead of a wall on each link, and a crashed server needs no
+    // walls.
     let needs_wall = |id| !is_alone(frame, id) && !is_down(frame, id);
     let wall = split::wall(frame, layout);
     let is_shown = |link: &&frame::Link| match (link.from, link.to, &wall) {

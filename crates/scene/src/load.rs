@@ -11,8 +11,8 @@ use super::caption::{args, grouped};
 use super::chart::{Axis, Chart, Look, Scale, Series};
 use super::machines::duration;
 
-/// The queue limits that a visitor can choose. The last one is never reached, because the machine
-/// runs out of memory first.
+/// The queue limits that the user can choose. The last one is never reached, because the machine runs
+/// out of memory first.
 pub const LIMITS: [u32; 4] = [100, 1_000, 10_000, 1_000_000];
 
 /// The smallest choice that is not below `queue_limit`.
@@ -93,8 +93,7 @@ fn in_ms(us: u64) -> f64 {
     us as f64 / 1_000.0
 }
 
-/// A column of the table: the end of the text key of its heading, and a function that formats its
-/// cells.
+/// A table column: the suffix of its heading's text key, and a function that formats its cells.
 type Column = (&'static str, fn(&Load, &Point, &Words) -> String);
 
 const USERS: Column = ("users", |_, point, _| grouped(point.users.into()));

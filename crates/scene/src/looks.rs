@@ -1,15 +1,17 @@
-//! Pictures outside the page. Other programs don't understand the page's style sheets, so each shape gets
-//! plain attributes: those of the page in light colours.
+//! Converts CSS classes to SVG presentation attributes, with the colours of the light theme. Exported
+//! timelines, slides and link previews need this, because they are shown without the page's style
+//! sheets.
 
 use std::collections::BTreeMap;
 
 use super::shape::{Inside, Shape};
 
-/// The colours of the page.
+/// The style sheet that defines the page's colours and other design tokens.
 const TOKENS: &str = include_str!("../../../www/css/tokens.css");
 
-/// The declarations of `stage.css` and `history.css`. The first class is
-/// the shape's own; the others may be those of a group around it. Later looks override earlier ones.
+/// A copy of the relevant rules of `stage.css` and `history.css`, as pairs of classes and declarations.
+/// The first class must be on the shape itself, and the others may be on an ancestor. Later rules
+/// override earlier ones.
 const LOOKS: [(&str, &str); 45] = [
     ("cluster", "fill: var(--ink); font-family: var(--font); text-anchor: middle"),
     ("band", "fill: none; stroke: var(--gen); stroke-width: 6"),
@@ -35,7 +37,7 @@ const LOOKS: [(&str, &str); 45] = [
     ("grip on-disk", "stroke: var(--page)"),
     ("label", "font-size: 15px; font-weight: 700"),
     ("halo", "stroke: var(--page); stroke-width: 5; stroke-linejoin: round"),
-    // The same tint as on the page, because the ground is white.
+    // On a white background, this opacity gives the same tint as on the page.
     ("body", "fill: var(--gen); fill-opacity: 0.2; stroke: var(--ink); stroke-width: var(--stroke)"),
     ("body leader", "fill: var(--gen); fill-opacity: 1"),
     ("body down", "fill: var(--soft); fill-opacity: 1; stroke: var(--edge); stroke-dasharray: 7 5"),
@@ -62,19 +64,20 @@ const LOOKS: [(&str, &str); 45] = [
     ("line", "fill: none; stroke: var(--hair); stroke-width: 3.2; stroke-linecap: round"),
 ];
 
-/// The shape with attributes instead of classes.
+/// Replaces the classes of a shape and its descendants with presentation attributes.
 pub fn plain(shape: &Shape) -> Shape {
     plain_in(shape, "")
 }
 
-/// `around` has the classes of the groups around the shape.
+/// `around` holds the classes of the shape's ancestors.
 fn plain_in(shape: &Shape, around: &str) -> Shape {
     let classes = format!("{} {around}", class(shape));
     let kept = shape.attributes.iter().filter(|(name, _)| !["class", "data-step"].contains(name)).cloned();
     let look = look(class(shape), &classes).into_iter().map(|(name, value)| (name, by_day(value, &classes)));
     let inside = match &shape.inside {
         Inside::Shapes(shapes) => {
-            // A target only reacts to the pointer, and only a leader wears the crown.
+            // Drop shapes that the page's CSS makes invisible: pointer targets, and the crown of a
+            // server that is not the leader.
             let has_crown = !classes.contains("server") || classes.contains("leader");
             let drawn = shapes.iter().filter(|shape| match class(shape) {
                 "target" => false,
@@ -92,7 +95,8 @@ fn class(shape: &Shape) -> &str {
     shape.attributes.iter().find(|(name, _)| *name == "class").map_or("", |(_, class)| class)
 }
 
-/// Attributes with the values that the style sheets give them.
+/// The declarations that apply to a shape. `own` holds its own classes, and `classes` also those of its
+/// ancestors.
 fn look(own: &str, classes: &str) -> BTreeMap<&'static str, &'static str> {
     let has = |classes: &str, class| classes.split(' ').any(|one| one == class);
     let looks = LOOKS.iter().filter(|(wanted, _)| {
@@ -102,7 +106,8 @@ fn look(own: &str, classes: &str) -> BTreeMap<&'static str, &'static str> {
     looks.flat_map(|(_, look)| look.split("; ")).filter_map(|says| says.split_once(": ")).collect()
 }
 
-/// In light colours, `var(--ink)` is `#12161d`.
+/// Resolves a CSS variable for the light theme, such as `var(--ink)` to `#12161d`. Other values are
+/// returned unchanged.
 fn by_day(value: &str, classes: &str) -> String {
     let Some(token) = value.strip_prefix("var(").and_then(|rest| rest.strip_suffix(')')) else {
         return value.to_string();
@@ -111,7 +116,7 @@ fn by_day(value: &str, classes: &str) -> String {
     light(&if token == "--gen" { format!("--{generation}") } else { token.to_string() })
 }
 
-/// The value of a token such as `--ink`.
+/// The light theme's value of a token such as `--ink`.
 pub fn light(token: &str) -> String {
     let (_, rest) = TOKENS.split_once(&format!(" {token}: ")).expect("tokens.css has every token");
     let value = rest.split(';').next().unwrap_or_default();

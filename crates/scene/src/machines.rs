@@ -1,4 +1,6 @@
-//! Draws the machines of lessons 1 and 2: faces like those of the servers of a cluster. They fill like glasses.
+//! Draws the machines of lessons 1 and 2, which have no cluster, and formats their response times. A
+//! machine has the same face as a Raft server, and its body fills from the bottom to show its
+//! utilization.
 
 use model::frame::{Frame, Host, HostKind};
 use model::words::{Words, plain, word};
@@ -37,7 +39,7 @@ pub fn class(host: &Host) -> &'static str {
     }
 }
 
-/// How busy the busiest part of a machine is, in percent.
+/// The higher of CPU and disk utilization, in percent.
 fn busy(host: &Host) -> u8 {
     host.cpu.max(host.disk)
 }
@@ -56,13 +58,13 @@ pub fn machine(machine: &MachineShape) -> Vec<Shape> {
     vec![group("sized", head).with("transform", format!("scale({})", place.scale))]
 }
 
-/// The name of the database. Web servers have numbers.
+/// Draws the database's label. Web servers need none, because they show their numbers.
 pub fn titles(scene: &Scene, words: &Words) -> Vec<Shape> {
     let database = scene.machines.iter().filter(|machine| machine.host.kind == HostKind::Database);
     let title = |MachineShape { host, place }: &MachineShape| {
         let (Point { x, y }, half) = (place.at, HALF * place.scale);
         let (class, x, y) = match place.line.y > 0.0 {
-            // Its customers stand below it.
+            // The queue is below the database, so the label goes beside it.
             true => ("title beside", x + half + 20.0, y + 5.0),
             false => ("title", x, y + half + 30.0),
         };
@@ -100,7 +102,7 @@ pub fn wires(scene: &Scene) -> Vec<Shape> {
     webs.map(wire).collect()
 }
 
-/// "half within 2.6 ms, 99 % within 8 ms".
+/// Formats the median and the 99th percentile: "half within 2.6 ms, 99 % within 8 ms".
 pub fn latency(p50_us: Option<u64>, p99_us: Option<u64>, words: &Words) -> String {
     let (Some(p50), Some(p99)) = (p50_us, p99_us) else { return words.text("load.no-latency").to_string() };
     words.fill(
@@ -109,7 +111,7 @@ pub fn latency(p50_us: Option<u64>, p99_us: Option<u64>, words: &Words) -> Strin
     )
 }
 
-/// "1.5 ms", "230 ms", "1.2 s", "12 s".
+/// Formats a duration given in microseconds: "1.5 ms", "230 ms", "1.2 s", "12 s".
 pub fn duration(us: u64, words: &Words) -> String {
     let (key, number) = match us {
         0..10_000 => ("load.ms", format!("{}.{}", us / 1_000, us % 1_000 / 100)),

@@ -1,5 +1,5 @@
-//! The actions that a visitor can take on a server. An action that is impossible now comes with the
-//! reason.
+//! The actions that the user can take on a server or a machine, each with the command that it sends. The
+//! server menu and the inspector show them. An action that is currently unavailable carries the reason.
 
 use model::command::{Command, Refusal};
 use model::frame::{Frame, Role, Server};
@@ -25,7 +25,7 @@ impl Item {
         Item { key, command, impossible: None }
     }
 
-    /// The label. That of a one-way action on a link names the direction.
+    /// The localized label. For an action on one direction of a link, it names both ends.
     pub fn label(&self, words: &Words) -> String {
         let args = match &self.command {
             Command::Cut { from, to, .. }
@@ -69,7 +69,8 @@ fn of_server(frame: &Frame, server: &Server) -> Vec<Item> {
     let item = |key, command, impossible| Item { key, command, impossible };
     let alone = group_of(frame, id).len() == 1 && frame.servers.len() > 1;
     let back = reconnect(frame, id);
-    // A server of the largest partition would only return to it.
+    // Reconnecting has no effect if it would produce the current partition, as for a server on the
+    // largest side.
     let mut present = groups(frame);
     present.retain(|group| group.len() > 1);
     let present = Command::Partition { groups: present, customers: None };
@@ -81,7 +82,7 @@ fn of_server(frame: &Frame, server: &Server) -> Vec<Item> {
     ]
 }
 
-/// What whoever runs the cluster can do with a server.
+/// The membership changes for a server: replace it, or remove it from the cluster.
 pub fn membership(frame: &Frame, id: ServerId) -> Vec<Item> {
     let Some(server) = frame.servers.iter().find(|server| server.id == id) else { return Vec::new() };
     let transfer = Item::new("button.transfer-leadership", Command::TransferLeadership { server: id });
@@ -151,8 +152,8 @@ fn group_of(frame: &Frame, id: ServerId) -> Vec<ServerId> {
     group
 }
 
-/// The partition that results when the visitor draws a wall across the stage. `None` if all servers
-/// are on the same side of it.
+/// The partition that results when the user draws a wall across the stage. `None` if all servers are on
+/// the same side of it.
 pub fn wall(layout: &Layout, servers: &[ServerId], from: Point, to: Point) -> Option<Command> {
     let is_left = |id: &&ServerId| {
         let at = layout.at(Endpoint::Server(**id)).unwrap_or_default();

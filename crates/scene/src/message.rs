@@ -1,5 +1,6 @@
-//! Messages in flight: a purchase, a tick, a ballot or a small pulse. What customers and servers say to
-//! each other also stands in a bubble beside the speaker.
+//! Draws messages in flight: a tile for entries and purchases, a check mark for replies, a ballot for
+//! votes and a dot for heartbeats. Also provides the text and shape of the speech bubbles that show
+//! client requests and replies.
 
 use model::frame::{Answer, MessageKind, Packet};
 use model::shop::Item;
@@ -16,7 +17,7 @@ pub fn class(packet: &Packet) -> String {
     format!("packet {} {colour}{held}", packet.kind.name())
 }
 
-/// A message around the origin.
+/// Draws a message centred on the origin.
 pub fn message(shape: &PacketShape) -> Vec<Shape> {
     let PacketShape { packet, route } = shape;
     let mut shapes = match packet.kind {
@@ -44,7 +45,7 @@ pub fn message(shape: &PacketShape) -> Vec<Shape> {
     shapes
 }
 
-/// Something to write down: what is bought, or an empty page.
+/// Draws a log entry as a tile with the purchased item, or with two lines if it has no item.
 pub fn written(class: &str, item: Option<Item>, half: f64) -> Shape {
     let paper = tile("paper", Point::default(), half, 0.56 * half);
     let sign = match item {
@@ -54,7 +55,7 @@ pub fn written(class: &str, item: Option<Item>, half: f64) -> Shape {
     group(class, vec![paper, sign])
 }
 
-/// Fades towards the place that the message comes from.
+/// Draws a trail that tapers towards the sender.
 fn tail(route: &Route) -> Shape {
     let (from, to) = (route.start, route.end);
     let turned = (to.y - from.y).atan2(to.x - from.x).to_degrees();
@@ -83,7 +84,7 @@ impl Speech {
     }
 }
 
-/// "A → C: “Save one sword.”"
+/// Describes a message as a line of dialogue: "A → C: “Save one sword.”"
 pub fn spoken(packet: &Packet, words: &Words) -> String {
     let says = match (packet.kind, packet.item, packet.granted) {
         (MessageKind::Request | MessageKind::Redirect | MessageKind::Answer, ..) => said(packet, words),
@@ -116,13 +117,14 @@ fn said(packet: &Packet, words: &Words) -> String {
     }
 }
 
-/// A saved answer looks like the paper that it was kept on.
+/// Draws a cached reply as a paper receipt.
 pub fn receipt() -> Vec<Shape> {
     let paper = drawn("saved", "M-10 -14 H10 V12 l-4 -4 -3 4 -3 -4 -3 4 -3 -4 -4 4 Z");
     vec![paper, drawn("mark", "M-5 -5 L-1 -1 L6 -9")]
 }
 
-/// A speech bubble around the origin. Its point is `aside` from the middle, towards the speaker.
+/// Draws a speech bubble centred on the origin. `aside` shifts its tail horizontally, towards the
+/// speaker.
 pub fn bubble(text: &str, aside: f64) -> Vec<Shape> {
     let half = half_bubble(text);
     let case = Shape::new("rect")

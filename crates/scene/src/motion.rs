@@ -1,5 +1,6 @@
-//! The positions of messages at a given time. Messages move at a constant speed from `sent` to
-//! `due`, so the animation shows the actual network delay.
+//! Computes message positions and election timer progress at a given time, so that the stage can animate
+//! between frames. Messages move at a constant speed from `sent` to `due`, so the animation shows the
+//! actual network delay.
 
 use model::frame::Packet;
 use model::time::Time;
@@ -27,8 +28,8 @@ pub fn place(shape: &PacketShape, now: Time) -> Placed {
     placed(shape, passed(shape.packet.sent, shape.packet.due, now))
 }
 
-/// The position of heartbeats and their responses in a still picture. It keeps them apart from
-/// other messages, which are drawn half way.
+/// The fraction of the route at which heartbeats and their responses are drawn when animations are off.
+/// This keeps them apart from other messages, which are drawn halfway.
 const BEAT_STILL: f64 = 0.26;
 
 /// The position of a message when animations are off: half way, or at the wall that stops it.

@@ -1,4 +1,5 @@
-//! The orders that the leader is working on, for the lesson about them: in one line, or all at once.
+//! Draws the requests that the leader has accepted but not committed, for the lesson on the update
+//! queue. They form a queue, or a column if the leader processes them concurrently.
 
 use model::frame::{Frame, Request, Server};
 use model::lesson::Sight;
@@ -14,13 +15,14 @@ const STEP: f64 = 44.0;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Orders {
-    /// The item and the customer's number of each, the oldest first.
+    /// The item and the request number of each order, grouped by customer and oldest first.
     pub open: Vec<(Item, u64)>,
-    /// The leader serves all of them at the same time.
+    /// True if the leader processes the orders concurrently.
     pub at_once: bool,
 }
 
-/// The orders that the leader has accepted and not carried out yet.
+/// The orders that this server has accepted but not committed. Empty unless it is the leader and the
+/// lesson shows the queue.
 pub fn orders(frame: &Frame, server: &Server) -> Orders {
     if !frame.shows(Sight::Orders) || super::leader(frame).is_none_or(|leader| leader.id != server.id) {
         return Orders::default();
@@ -33,7 +35,7 @@ pub fn orders(frame: &Frame, server: &Server) -> Orders {
     Orders { open, at_once: frame.rules.queue == Queue::ManyWriters }
 }
 
-/// On the left of the leader, whose centre is the origin.
+/// Draws the orders to the left of the leader, whose centre is the origin.
 pub fn paint(orders: &Orders) -> Vec<Shape> {
     let last = orders.open.len().saturating_sub(1) as f64;
     let order = |(nth, (item, number)): (usize, &(Item, u64))| {

@@ -1,5 +1,6 @@
-//! The visitor's card: five servers above the code that they live by. Each bar is a word of it, so no two cards
-//! are alike.
+//! Draws the shareable card that the editor shows when all tasks have passed: the servers above a
+//! miniature of the user's code. Each word of the code becomes a bar, so different solutions give
+//! different cards.
 
 use model::words::Words;
 
@@ -10,11 +11,12 @@ use super::{Point, ServerShape};
 pub const WIDTH: f64 = 640.0;
 pub const HEIGHT: f64 = 420.0;
 
-/// The black panel, and the columns of code in it.
+/// The upper left corner, width and height of the dark code panel.
 const PANEL: (Point, f64, f64) = (Point::new(30.0, 150.0), 580.0, 240.0);
 const COLUMNS: usize = 3;
 
-/// `shown` are the functions whose answers the visitor has looked up. Their lines are grey.
+/// Draws the card. `shown` names the functions whose solutions the user has revealed, which are drawn in
+/// grey.
 pub fn card(code: &str, shown: &[&str], servers: &[ServerShape], says: &str, words: &Words) -> Vec<Shape> {
     let (corner, width, height) = PANEL;
     let rect = |class: &str, at: Point, width: f64, height: f64, round: f64| {
@@ -36,13 +38,13 @@ pub fn card(code: &str, shown: &[&str], servers: &[ServerShape], says: &str, wor
     shapes
 }
 
-/// The words of the code: their kinds, places and lengths.
+/// The CSS class, position and length of the bar for each word of the code.
 fn bars(code: &str, shown: &[&str]) -> Vec<(&'static str, Point, f64)> {
     let (corner, width, height) = PANEL;
     let lines: Vec<&str> = code.lines().filter(|line| !line.trim().is_empty()).collect();
     let in_column = lines.len().div_ceil(COLUMNS).max(1);
     let leading = ((height - 66.0) / in_column as f64).min(12.0);
-    // The longest line of 60 letters still fits.
+    // The width of a character, chosen so that 60 fit in a column. Longer lines are truncated.
     let letter = (width / COLUMNS as f64 - 24.0) / 60.0;
     let (mut bars, mut is_shown) = (Vec::new(), false);
     for (nth, line) in lines.iter().enumerate() {

@@ -1,7 +1,7 @@
-//! Computes how far the run advances per animation frame. Pure: the browser's clock comes in as a
-//! number.
+//! The playback clock: computes how much simulated time passes in each animation frame, and smooths
+//! changes of speed. The player passes in the browser's time, so this module needs no clock of its own.
 
-/// One animation frame makes up for at most this much real time, in milliseconds.
+/// The most real time that one animation frame can account for, in milliseconds.
 pub const STEP_MS_MAX: f64 = 100.0;
 
 /// After a gap this long, in milliseconds, the page was probably hidden. The run continues as if no
@@ -19,12 +19,13 @@ pub struct Pace {
 }
 
 impl Pace {
-    /// The run was paused: the next animation frame only restarts the clock.
+    /// Resets the clock after a pause, so that the next animation frame advances by zero.
     pub fn rest(&mut self) {
         *self = Pace::default();
     }
 
-    /// The simulated microseconds by which the run advances in the animation frame at `now_ms`.
+    /// The simulated microseconds by which the run advances in the animation frame at `now_ms`. The
+    /// speed eases towards `wanted`.
     pub fn step_us(&mut self, now_ms: f64, wanted: f64) -> i64 {
         let gap_ms = self.last_ms.map_or(0.0, |last_ms| now_ms - last_ms);
         self.last_ms = Some(now_ms);

@@ -1,4 +1,6 @@
-//! Draws the cluster: the servers, the floor below them, and the number in the middle.
+//! Turns a scene into SVG shapes: servers, timers, links, the floor and the text in the centre of the
+//! ring. The live stage calls the function for each layer separately, and `picture` combines all layers
+//! into a still picture.
 
 use model::frame::{Entry, Role, Server};
 use model::words::{Words, plain};
@@ -40,7 +42,7 @@ pub fn server(server: &ServerShape, words: &Words) -> Vec<Shape> {
             if server.role == Role::Leader { Point::new(-46.0, 38.0) } else { Point::new(-36.0, 28.0) };
         shapes.push(group("receipt-kept", receipt()).with("transform", translate(corner)));
     }
-    // Numbers stay legible on a small server.
+    // Enlarge the badges of a small server, so that they stay legible.
     let larger = (0.95 / server.scale).clamp(1.0, 1.4);
     let at_corner = |corner| format!("{} scale({})", translate(corner), units(larger));
     if let Some(generation) = server.shown_generation {
@@ -56,7 +58,7 @@ pub fn server(server: &ServerShape, words: &Words) -> Vec<Shape> {
     if let Some(speech) = &server.says {
         let text = speech.text(words);
         let class = if matches!(speech, Speech::Message(_)) { "saying" } else { "speech" };
-        // There is nothing but the page's menu above a server at the top.
+        // A server at the top has no room above it, so its bubble goes to the right.
         let is_at_the_top = server.at.y < 100.0 * server.scale;
         let place = match is_at_the_top {
             true => Point::new(62.0 + larger * half_bubble(&text), -30.0),
@@ -90,14 +92,14 @@ pub fn eyes(looks: Looks) -> Vec<Shape> {
         .collect()
 }
 
-/// In the place of what the disk would save.
+/// Draws the hourglass that replaces the pile of purchases while the disk hangs.
 fn hourglass() -> Shape {
     let sign = "M-6 -8 H6 M-6 8 H6 M-5 -8 C-5 -2 5 2 5 8 M5 -8 C5 -2 -5 2 -5 8";
     let shapes = vec![circle("badge", 17.0), drawn("sign", sign)];
     group("hangs", shapes).with("transform", translate(Point::new(38.0, 36.0)))
 }
 
-/// The newest purchase in the log, and what lies below it.
+/// Draws the newest purchase in the server's log, on top of a pile of older ones.
 fn pile(server: &ServerShape) -> Option<Shape> {
     let newest = server.pile.first()?;
     let older = server.pile.iter().skip(1).enumerate().map(|(nth, _)| {
@@ -106,13 +108,13 @@ fn pile(server: &ServerShape) -> Option<Shape> {
     });
     let class = if newest.durable { "tile on-disk" } else { "tile" };
     let shapes = older.rev().chain([written(class, Some(newest.item), 15.0)]).collect();
-    // At the lower right corner. A leader is larger.
+    // The lower right corner is farther out for a leader, which is drawn larger.
     let corner = if server.role == Role::Leader { Point::new(44.0, 42.0) } else { Point::new(34.0, 32.0) };
     Some(group("pile", shapes).with("transform", translate(corner)))
 }
 
-/// The ring around a server that shows how much of its election timeout is left. Its length counts
-/// as 100.
+/// The ring around a server that shows how much of its election timeout is left. Its `pathLength` is
+/// 100, so dash offsets are percentages.
 pub fn timer_ring(class: &str) -> Shape {
     tile(class, Point::default(), 44.0, 32.0).with("pathLength", 100)
 }
@@ -124,7 +126,7 @@ fn timer(server: &ServerShape, left: f64) -> Shape {
         .with("stroke-dashoffset", units(100.0 * (1.0 - left)))
 }
 
-/// The last quarter of a timer looks urgent.
+/// The CSS class of a timer ring. The last quarter of the timeout is highlighted.
 pub fn timer_class(left: f64) -> &'static str {
     if left < 0.25 { "timer soon" } else { "timer" }
 }
@@ -133,7 +135,7 @@ pub fn floors(scene: &Scene, _: &Words) -> Vec<Shape> {
     scene.floors.iter().map(floor).collect()
 }
 
-/// The light of the shop: the colour of the leader's generation, or grey when nobody decides.
+/// Draws a floor in the colour of the leader's generation, or in grey if nothing can be committed.
 fn floor(floor: &Floor) -> Shape {
     let corners: Vec<String> =
         floor.corners.iter().map(|at| format!("{},{}", units(at.x), units(at.y))).collect();
@@ -151,7 +153,7 @@ pub fn middles(scene: &Scene, words: &Words) -> Vec<Shape> {
     scene.middle.iter().map(|shape| middle(shape, words)).collect()
 }
 
-/// The number in the middle of the ring.
+/// Draws the text in the centre of the ring.
 fn middle(middle: &Middle, words: &Words) -> Shape {
     let shapes = match &middle.says {
         Says::Copies { have, of, needed } => {
@@ -174,7 +176,7 @@ fn middle(middle: &Middle, words: &Words) -> Shape {
     group("middle", shapes).with("transform", translate(middle.at))
 }
 
-/// Distance is time.
+/// Draws the line between two regions, labelled with their ping.
 fn away(ping_ms: u32, length: f64, words: &Words) -> Vec<Shape> {
     let label = words.fill("load.ms", &args([("number", plain(ping_ms))]));
     let half = half_bubble(&label) + 6.0;
@@ -184,7 +186,7 @@ fn away(ping_ms: u32, length: f64, words: &Words) -> Vec<Shape> {
     vec![drawn("way", &way), frame, text("fact", 6.0, label)]
 }
 
-/// "3 of 5", with a slot for each server and a line behind the last one that is needed.
+/// Draws a count such as "3 of 5", with a slot for each server and a line that marks the quorum.
 fn tally(have: u8, of: u8, needed: u8, what: &str, words: &Words) -> Vec<Shape> {
     const STEP: f64 = 27.0;
     let left = -(STEP * f64::from(of) - 5.0) / 2.0 - 2.0;
@@ -204,13 +206,14 @@ fn tally(have: u8, of: u8, needed: u8, what: &str, words: &Words) -> Vec<Shape> 
         text("of", 2.0, words.fill("middle.of", &args([("of", plain(of))]))).with("x", 5),
     ];
     shapes.extend((0..of).map(slot));
-    // When all are needed, nothing comes after the line.
+    // Omit the line if the quorum is all servers, because no slot would follow it.
     shapes.extend((needed < of).then(|| drawn("needed", &format!("M{} 9 V33", units(line)))));
     shapes.push(text("detail", 54.0, what));
     shapes
 }
 
-/// Everything that is neither a server nor a message: wires, logs, a disk, the people in a shop.
+/// Draws the parts that only some lessons have: wires between machines, logs, a lone server's disk and
+/// the queue of customers.
 pub fn props(scene: &Scene, words: &Words) -> Vec<Shape> {
     let disk = scene.drawers.iter().map(|shown| drawers::paint(shown, words));
     let shop = shopfront::paint(scene, words);
@@ -277,7 +280,8 @@ pub fn picture(scene: &Scene, words: &Words) -> Vec<Shape> {
     ]
 }
 
-/// The CSS classes of a log entry, as this server sees it.
+/// The CSS classes of a log entry: its generation, and whether it is committed and durable on this
+/// server.
 pub fn entry_class(server: &Server, entry: &Entry) -> String {
     let certainty = if entry.index <= server.high_water_mark { "committed" } else { "uncommitted" };
     let durable = if entry.index <= server.durable_index { "" } else { " not-durable" };

@@ -1,5 +1,5 @@
-//! A poster of one moment, for sharing outside the page: the picture, a caption, and a link back to
-//! the run as text and as a QR code.
+//! Composes the SVG document that the user can download or share as an image. It holds the current
+//! picture, a caption, and a link back to the run as text and as a QR code.
 
 use std::fmt::Write;
 
@@ -30,7 +30,7 @@ pub struct Poster<'a> {
     pub size: (f64, f64),
     /// The lines of the caption.
     pub caption: Vec<String>,
-    /// The link to this moment. `None` if the run is too long to fit in a link.
+    /// The link to this point in the run. `None` if the run is too long to fit in a link.
     pub link: Option<&'a str>,
     /// The link as a QR code.
     pub code: Option<&'a Code>,
@@ -48,7 +48,7 @@ impl Poster<'_> {
         (self.width() + 2.0 * AROUND, self.size.1 + text.max(self.code_width()) + 3.0 * AROUND)
     }
 
-    /// A narrow picture still leaves room for 30 characters of the link beside the code.
+    /// The width without margins. It is at least enough for the QR code and 30 characters of the link.
     fn width(&self) -> f64 {
         self.size.0.max(self.code_width() + AROUND + 30.0 * LINK_CHARACTER)
     }

@@ -1,4 +1,6 @@
-//! What the newest purchase has cost, and why: the answer to "what if?".
+//! The results shown in the sandbox: the latency of the newest purchase, the time that each replica
+//! took, and a headline that names the cause of any delay. The user sets the conditions through the
+//! sentences in `what_if.rs`.
 
 use model::frame::{Condition, DiskSpeed, Frame, Moment, Purchase, Role, Server, WhatIf};
 use model::ids::{ClientId, ServerId};
@@ -9,7 +11,8 @@ use super::customer::Mood;
 use super::headline::News;
 use super::what_if::far;
 
-/// What the purchase says, and why. `None` while the next one is under way.
+/// The sandbox's headline and its explanation. `None` outside the sandbox, and while a purchase is in
+/// progress.
 pub fn headline(frame: &Frame, words: &Words) -> Option<[String; 2]> {
     let now = frame.what_if.as_ref()?;
     let told = |moment| News::about(moment).told(words);
@@ -30,7 +33,7 @@ pub fn headline(frame: &Frame, words: &Words) -> Option<[String; 2]> {
     {
         return Some(told(news));
     }
-    // A day with a dead server is not quiet.
+    // Do not report "A quiet day" while a server is down or its disk hangs.
     let usual = if frame.servers.iter().all(works) { None } else { moment.map(told) };
     Some(cost(frame, now, purchase, words).or(usual).unwrap_or_else(|| quiet(words)))
 }
@@ -39,7 +42,8 @@ fn quiet(words: &Words) -> [String; 2] {
     ["what-if.quiet", "what-if.quiet-more"].map(|key| words.text(key).to_string())
 }
 
-/// `None` if nothing has made the purchase unusual.
+/// Explains how distance, packet loss or a slow disk affected the purchase. `None` if none of them
+/// applies.
 fn cost(frame: &Frame, now: &WhatIf, purchase: &Purchase, words: &Words) -> Option<[String; 2]> {
     let number = |count: usize| word(format!("number.{count}"));
     let fill = |key: &str, args: &Args| capital(&words.fill(&format!("what-if.{key}"), args));
@@ -61,7 +65,7 @@ fn cost(frame: &Frame, now: &WhatIf, purchase: &Purchase, words: &Words) -> Opti
         (Some((third, _)), _) if !is_beside_leader(third) => {
             let leader = purchase.leader.map(|leader| leader.to_string()).unwrap_or_default();
             let args = args([("needed", number(needed)), ("near", number(near)), ("leader", plain(leader))]);
-            // Another leader would not help.
+            // With an even split, neither region has a quorum, so a different leader would not help.
             let key = if near * 2 == working.len() { "long-more" } else { "long-side" };
             [fill("long", &args), fill(key, &args)]
         }
@@ -80,13 +84,13 @@ fn works(server: &Server) -> bool {
     server.disk_speed != DiskSpeed::Hangs && server.role != Role::Down
 }
 
-/// A sentence may begin with a number.
+/// Capitalizes the first character, because a sentence may begin with a number word.
 fn capital(text: &str) -> String {
     let mut letters = text.chars();
     letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
 }
 
-/// What has happened since the shop has opened.
+/// The totals since the start of the run: elections, downtime and lost sales.
 pub fn since(frame: &Frame, words: &Words) -> Option<[String; 3]> {
     let now = frame.what_if.as_ref()?;
     let count = |key: &str, count: u32| match count {
@@ -104,7 +108,7 @@ pub fn since(frame: &Frame, words: &Words) -> Option<[String; 3]> {
     Some([count("election", now.elections), closed, count("sale-lost", frame.score.sales_lost)])
 }
 
-/// How long the customer has waited: the number and its unit.
+/// The latency of the newest purchase, formatted for display, with a bar for each replica.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Price {
     pub client: ClientId,
@@ -112,20 +116,21 @@ pub struct Price {
     pub number: String,
     pub unit: String,
     pub is_costly: bool,
-    /// What the purchase before it took, if that was another time.
+    /// The latency of the previous purchase, if it was different.
     pub before: Option<String>,
     pub bars: Vec<Bar>,
-    /// How many copies sell it.
+    /// The number of copies needed to commit.
     pub needed: usize,
-    /// When it was sold, in percent of the longest bar.
+    /// The time at which the quorum was reached, in percent of the longest duration.
     pub sold: Option<u32>,
 }
 
-/// A copy on one server.
+/// The replication time of the purchase on one server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Bar {
     pub server: ServerId,
-    /// How long it took, in percent of the longest bar, and in words. `None` if nobody knows of it.
+    /// The time until the leader knew of this copy, in percent of the longest duration and as text.
+    /// `None` if the copy is not acknowledged.
     pub took: Option<(u32, String)>,
     /// The server is down, or its disk hangs.
     pub is_stuck: bool,
@@ -194,7 +199,7 @@ pub(crate) mod tests {
         letter.parse().expect("a server")
     }
 
-    /// A leads, and has sold something with the copies of these servers.
+    /// A sandbox frame in which leader A has committed a purchase with copies on `servers`.
     pub fn sold_by(servers: [&str; 3], far: &[&str], costly: &[Condition]) -> Frame {
         let purchase = Purchase {
             client: ClientId::of_customer(1),

@@ -1,9 +1,11 @@
-//! Selects the promises that the page shows.
+//! Selects the promises that the page shows: the list in the promises panel, and the one broken promise
+//! that a headline reports.
 
 use model::frame::{Client, Frame, Promise, Verdict};
 use model::promise::PromiseId;
 
-/// The promises that mean something in this world, and all that are broken.
+/// The promises that apply to this run, plus any that are broken. Promises about logs and leaders apply
+/// only to a cluster.
 pub fn shown(frame: &Frame) -> impl Iterator<Item = &Promise> {
     let has_cluster = frame.has_cluster();
     frame.promises.iter().filter(move |promise| {
@@ -17,8 +19,9 @@ pub fn worst(promises: &[Promise]) -> Option<&Promise> {
     broken.min_by_key(|promise| (promise.name.rank(), promise.broken_at))
 }
 
-/// The promise whose headline fits the customers in the picture. One who was sold fewer swords than he heard
-/// still has some, and one who reads an old copy is not seen waiting. Both were told something untrue.
+/// The promise whose headline matches what the stage shows. "His sword is gone" is confusing if the
+/// customer still has other swords, and a customer who has read stale data is not visibly waiting. Both
+/// cases are reported as `LatestIsLatest`, because the customer got an untrue answer.
 pub fn as_seen(broken: PromiseId, clients: &[Client]) -> PromiseId {
     let has_goods = |client: &Client| client.purse.items.values().any(|count| *count > 0);
     let mut harmed = clients.iter().filter(|client| client.purse.is_harmed).peekable();

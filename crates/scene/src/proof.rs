@@ -1,11 +1,13 @@
-//! Explains how the leader derives its high-water mark from the followers' logs.
+//! The sentence in the high-water mark panel that explains how the leader derives the mark from the
+//! servers' match indexes.
 
 use model::frame::Frame;
 use model::words::{Words, plain};
 
 use super::caption;
 
-/// "Needed: 3 of 5. Number 3 in this list is 5: high-water mark 5."
+/// Explains the current high-water mark: "Needed: 3 of 5. Number 3 in this list is 5: high-water mark
+/// 5." `None` without a leader.
 pub fn sentence(frame: &Frame, words: &Words) -> Option<String> {
     let quorum = frame.quorum.as_ref()?;
     let commit = quorum.commit.as_ref()?;

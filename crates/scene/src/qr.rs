@@ -1,4 +1,5 @@
-//! Links as QR codes, for slides and printed pages.
+//! Encodes links as QR codes and draws them as SVG shapes, for the share dialog, posters, slides and
+//! printed pages.
 
 use qrcodegen::{QrCode, QrCodeEcc};
 

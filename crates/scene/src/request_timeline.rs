@@ -1,7 +1,6 @@
-//! The timeline of each request, as a bar from the time it was accepted to the time it was
-//! committed.
-//!
-//! The bar of an uncommitted request is dashed and extends to the current time.
+//! The view model of the request timeline panel. Each request is a bar from the time it was accepted to
+//! the time it was committed. The bar of an uncommitted request is dashed and extends to the current
+//! time.
 
 use model::frame::{Frame, Request, RequestTimeline};
 use model::ids::ClientId;

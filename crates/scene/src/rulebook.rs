@@ -1,4 +1,7 @@
-//! The rulebook: which words of its sentences can be changed, and what each change means.
+//! The model of the rulebook, which states the protocol in sentences with editable words. Each editable
+//! position is a slot, and each choice for a slot selects a rule or a simulation option. `Book` holds
+//! the user's choices and converts them to text, a URL query or the start of a run. This module also
+//! picks the hidden wrong rules for the saboteur game.
 
 use model::decisions::{self, Decision};
 use model::frame::Frame;
@@ -13,7 +16,8 @@ use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use super::caption::args;
 use super::tasks::{Task, bodies, file};
 
-/// A place in a sentence, and the words that can stand there. The first one is right.
+/// An editable position in a sentence, and its choices. The first choice is the correct rule or the
+/// default option.
 pub struct Slot {
     pub name: &'static str,
     pub choices: &'static [Choice],
@@ -21,7 +25,7 @@ pub struct Slot {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Choice {
-    /// The end of the key of its text.
+    /// The suffix of the choice's text key.
     pub name: &'static str,
     pub change: Change,
 }
@@ -29,7 +33,8 @@ pub struct Choice {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Change {
     Rule(Rule),
-    /// Another world, which is not wrong: an option and its value.
+    /// A simulation option and its value. It changes the environment, and does not make the protocol
+    /// wrong.
     World(&'static str, u32),
 }
 
@@ -45,7 +50,7 @@ const fn slot(name: &'static str, choices: &'static [Choice]) -> Slot {
     Slot { name, choices }
 }
 
-/// All places, in the order of the sentences. A pattern may appear in several of them.
+/// All slots, in the order of the sentences. Several slots may set the same kind of rule.
 pub const SLOTS: [Slot; 23] = [
     slot(
         "servers",
@@ -161,7 +166,7 @@ pub const SLOTS: [Slot; 23] = [
     slot("disks", &[world("quick", "sync-ms", 20), world("slow", "sync-ms", 500)]),
 ];
 
-/// The decision that a visitor can write instead of choosing a word for this place.
+/// The decision function that the user can write instead of picking a choice for this slot.
 pub fn decision(slot: &Slot) -> Option<Decision> {
     Some(match slot.name {
         "votes" => Decision::IsMajority,
@@ -177,7 +182,8 @@ pub fn decision(slot: &Slot) -> Option<Decision> {
     })
 }
 
-/// A function as it stands in a sentence, where there is room for a single line.
+/// User code as it appears within a sentence: the body if it is a single line, otherwise the function's
+/// name.
 pub fn line(decision: Decision, body: &str) -> String {
     match body.contains('\n') {
         true => format!("{}(…)", decision.signature().name),
@@ -185,19 +191,19 @@ pub fn line(decision: Decision, body: &str) -> String {
     }
 }
 
-/// How many sentences there are.
+/// The number of sentences in the rulebook.
 pub const SENTENCES: usize = 13;
 
-/// The rules and the world that a reader has put together.
+/// The rules and simulation options that the user has chosen.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Book {
     pub rules: Rules,
-    /// The options that the reader has changed.
+    /// The options that differ from their defaults.
     pub world: Vec<(String, u32)>,
 }
 
 impl Book {
-    /// The words that describe the start of a run. What no word can say is left out.
+    /// The book for the start of a run. Options that no slot offers are dropped.
     pub fn of(start: &Start) -> Book {
         let mut book = Book::default();
         book.rules.extend(start.rules.iter().copied());
@@ -221,7 +227,7 @@ impl Book {
         Start { seed, servers, rules: self.rules.wrong(), options, ..Start::default() }
     }
 
-    /// All changed words as parameters of an address.
+    /// All non-default choices as a URL query string.
     pub fn query(&self) -> String {
         let rules = self.rules.wrong().into_iter().map(|rule| match rule {
             Rule::Written(_) => {
@@ -243,7 +249,7 @@ impl Book {
         }
     }
 
-    /// The sentence of this book that would be another one without the rule.
+    /// The first sentence that `rule` changes, with the wording that it has in this book.
     fn sentence_with(&self, rule: Rule, words: &Words) -> Option<String> {
         let (changed, right) = (Book { rules: rule.into(), ..Book::default() }, Book::default());
         (1..=SENTENCES).find_map(|number| {
@@ -255,20 +261,21 @@ impl Book {
         })
     }
 
-    /// The word that stands in a place.
+    /// The current choice of a slot.
     pub fn chosen(&self, slot: &Slot) -> Choice {
         let changed = slot.choices[1..].iter().find(|choice| self.holds(choice));
         *changed.unwrap_or(&slot.choices[0])
     }
 
-    /// The visitor's own line, if it stands in a place instead of a word.
+    /// The text of the user's code, if code replaces this slot's choice.
     pub fn own(&self, slot: &Slot) -> Option<String> {
         let decision = decision(slot)?;
         let functions = bodies(self.rules.written?.text());
         functions.into_iter().find(|function| function.0 == decision).map(|(_, body)| line(decision, &body))
     }
 
-    /// Lets the servers decide by the visitor's own code, or by the words again.
+    /// Sets the user's code for a decision. `None` removes the code, so that the slot's choice applies
+    /// again.
     pub fn write(&mut self, decision: Decision, body: Option<&str>) {
         let mut functions = self.rules.written.map(|code| bodies(code.text())).unwrap_or_default();
         functions.retain(|(other, _)| *other != decision);
@@ -283,7 +290,7 @@ impl Book {
         });
     }
 
-    /// Puts another word into a place. The other words of that place lose their effect.
+    /// Selects a choice by name, and undoes the slot's previous choice or user code.
     pub fn choose(&mut self, slot: &Slot, name: &str) {
         if let Some(decision) = decision(slot).filter(|_| self.own(slot).is_some()) {
             self.write(decision, None);
@@ -305,7 +312,7 @@ impl Book {
         self.world.iter().find(|(name, _)| name == "servers").map_or(5, |(_, value)| *value)
     }
 
-    /// Numbers that follow from the number of servers, as words.
+    /// The template arguments that depend on the cluster size, spelled out as words.
     fn numbers(&self, words: &Words) -> Args {
         let number = |kind: &str| {
             let key = format!("{kind}.{}", self.servers());
@@ -314,26 +321,26 @@ impl Book {
         ["all", "majority", "spare"].map(number).into()
     }
 
-    /// The text of a word.
+    /// The localized text of a choice.
     pub fn word(&self, slot: &Slot, choice: Choice, words: &Words) -> String {
-        // "One of one" would say nothing.
+        // A lone server has its own wording, because "one of one" would be meaningless.
         if slot.name == "copies" && self.servers() == 1 {
             return words.text("word.copies.alone").to_string();
         }
         words.fill(&format!("word.{}.{}", slot.name, choice.name), &self.numbers(words))
     }
 
-    /// What stands in a place.
+    /// The text that a slot currently shows: the user's code, or else the current choice.
     pub fn chosen_word(&self, slot: &Slot, words: &Words) -> String {
         self.own(slot).unwrap_or_else(|| self.word(slot, self.chosen(slot), words))
     }
 
-    /// The form of a particle that fits the word that stands in a place.
+    /// The form of a Korean particle that agrees with the slot's current text.
     pub fn particle(&self, slot: usize, particle: &str, words: &Words) -> String {
         particle_after(&self.chosen_word(&SLOTS[slot], words), particle).to_string()
     }
 
-    /// A sentence, in pieces.
+    /// Splits a sentence into fixed text and slots. Sentences are numbered from 1.
     pub fn sentence(&self, number: usize, words: &Words) -> Vec<Piece> {
         let numbers = self.numbers(words);
         let template = words.text(&format!("book.{number}")).to_string();
@@ -379,16 +386,16 @@ impl Book {
 pub enum Piece {
     Text(String),
     Slot {
-        /// The index of the place in [`SLOTS`].
+        /// The index of the slot in [`SLOTS`].
         slot: usize,
-        /// A Korean particle behind the word in that place, or nothing.
+        /// The Korean particle that follows the slot, or an empty string.
         particle: String,
         /// Punctuation after the word.
         tail: String,
     },
 }
 
-/// The mistakes that have a name instead of a word in a sentence.
+/// The wrong rules that no slot offers. The rulebook lists them by name instead.
 pub fn slips() -> Vec<Rule> {
     let bugs = Rule::all_wrong().filter(|rule| matches!(rule, Rule::Bug(_)));
     let choices = || SLOTS.iter().flat_map(|slot| slot.choices);
@@ -396,8 +403,9 @@ pub fn slips() -> Vec<Rule> {
     bugs.filter(|rule| !is_word(rule)).chain([Rule::Commit(Commit::NthAscending)]).collect()
 }
 
-/// The words that the saboteur changes, by place: each does harm that a customer notices soon. With them
-/// stands how many steps the harm takes, which `docs/searches.md` measures.
+/// The choices that the saboteur can make, as slot name, choice name and number of steps. Each soon
+/// causes a violation that a customer notices. The number is the length of its counterexample, as
+/// measured in `docs/searches.md`.
 const SABOTAGE: [(&str, &str, u32); 12] = [
     ("reply", "off", 2),
     ("copies", "one", 2),
@@ -413,14 +421,14 @@ const SABOTAGE: [(&str, &str, u32); 12] = [
     ("writers", "any-server", 2),
 ];
 
-/// How many rounds a game has.
+/// The number of rounds in a saboteur game.
 pub const ROUNDS: usize = 10;
 
-/// A changed word: its place and its choice.
+/// A wrong choice that the saboteur may have made, with its slot.
 pub type Suspect = (&'static Slot, Choice);
 
-/// The word that is changed in a round. The same seed gives the same game, and it begins with the
-/// shortest runs.
+/// The saboteur's choice in a round. The seed determines the whole game, and rounds with shorter
+/// counterexamples come first.
 pub fn culprit(seed: u32, round: usize) -> Suspect {
     let mut culprits = shuffled(all_suspects(), seed);
     culprits.truncate(ROUNDS);
@@ -434,7 +442,8 @@ pub fn culprit(seed: u32, round: usize) -> Suspect {
     culprits[round % ROUNDS]
 }
 
-/// The culprit and three innocent words, in any order.
+/// The culprit and three decoys, shuffled. Rules in `also_guilty` would explain the failure too, so they
+/// are never decoys.
 pub fn suspects(seed: u32, round: usize, also_guilty: &[Rule]) -> Vec<Suspect> {
     let culprit = culprit(seed, round);
     let is_innocent = |(_, choice): &Suspect| match choice.change {
@@ -454,7 +463,7 @@ fn all_suspects() -> Vec<Suspect> {
     SABOTAGE.into_iter().filter_map(find).collect()
 }
 
-/// Fisher and Yates, with a small random number generator.
+/// A Fisher-Yates shuffle, driven by a linear congruential generator.
 fn shuffled(mut items: Vec<Suspect>, seed: u32) -> Vec<Suspect> {
     let mut chance = u64::from(seed).wrapping_mul(0x9e37_79b9_7f4a_7c15) | 1;
     for last in (1..items.len()).rev() {
@@ -464,8 +473,8 @@ fn shuffled(mut items: Vec<Suspect>, seed: u32) -> Vec<Suspect> {
     items
 }
 
-/// The words of the rules that are not the right ones, each after the right one. A mistake that is no
-/// word has a name instead.
+/// The correct and the current wording for each wrong rule. Rules without a slot, and user code, are
+/// given by name.
 pub fn changed_words(wrong: &[Rule], servers: usize, words: &Words) -> Vec<[String; 2]> {
     let book = book_of(wrong, servers);
     let changed = SLOTS.iter().map(|slot| (slot, book.chosen(slot), slot.choices[0]));
@@ -478,19 +487,21 @@ pub fn changed_words(wrong: &[Rule], servers: usize, words: &Words) -> Vec<[Stri
     changed.chain(mistakes.map(|name| [words.text("comparison.right").to_string(), name])).collect()
 }
 
-/// A visitor's own decisions have no sentence. The names of his functions say what he has changed.
+/// The names of the functions in a user code rule, which has no sentence of its own. `None` for other
+/// rules.
 fn written_names(rule: Rule) -> Option<String> {
     if let Rule::Written(Some(code)) = rule { Some(decisions::names(code)) } else { None }
 }
 
-/// The book of a run with these wrong rules. Lessons 1 and 2 have no cluster, so their book counts no
-/// servers.
+/// The book for a run with these wrong rules. `servers` is 0 in lessons 1 and 2, which have no cluster,
+/// and the default size is then used.
 fn book_of(wrong: &[Rule], servers: usize) -> Book {
     let world = (servers > 0).then(|| ("servers".to_string(), servers as u32));
     Book { world: world.into_iter().collect(), rules: wrong.iter().copied().collect() }
 }
 
-/// The sentences that contain these wrong rules. For a mistake that is in no sentence, its description.
+/// The rulebook sentences that state these wrong rules. A rule without a sentence contributes its
+/// description, and user code its function names.
 pub fn wrong_sentences(wrong: &[Rule], servers: usize, words: &Words) -> String {
     let book = book_of(wrong, servers);
     let mut sentences: Vec<String> = Vec::new();
@@ -524,7 +535,7 @@ mod tests {
     use model::host::address::{Page, PageContext, Settings, read};
     use std::collections::BTreeSet;
 
-    /// All wrong rules, except that of web servers, which no cluster has.
+    /// All wrong rules except the one for web servers, which does not apply to a cluster.
     fn wrong_rules() -> impl Iterator<Item = Rule> {
         Rule::all_wrong().filter(|rule| !matches!(rule, Rule::WebState(_)))
     }

@@ -1,5 +1,6 @@
-//! SVG elements as values. The live page turns them into DOM elements and the still pictures into
-//! text, so that both look the same. The style sheets have a rule for each class.
+//! SVG elements as plain values, and helpers to build them. The live page turns them into DOM elements
+//! and still pictures serialize them as text, so that both look the same. Shapes get their colours from
+//! CSS classes.
 
 use super::{Point, Route, colour_of};
 

@@ -1,5 +1,5 @@
-//! The logs of all servers, one below the other, from the first purchase on. A mark shows how much
-//! each server treats as committed.
+//! Draws each server's log as a row beside it on the stage, starting at the first purchase. A line under
+//! each row shows the server's high-water mark. Only lessons that focus on the logs use this layout.
 
 use model::frame::{EntryKind, Frame, Server};
 use model::ids::ClientId;
@@ -11,14 +11,14 @@ use super::message::written;
 use super::shape::{Shape, circle, drawn, generation_class, group, text, translate, units};
 use super::{Point, Scene};
 
-/// How many entries there is room for.
+/// The maximum number of entries shown per log.
 pub const COLUMNS: usize = 6;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Shelf {
-    /// The middle of the first place.
+    /// The centre of the first entry.
     pub at: Point,
-    /// The distance between two places.
+    /// The distance between two entries.
     pub step: f64,
     pub entries: Vec<ShelfEntry>,
     /// How many of these entries the server treats as committed.
@@ -31,11 +31,11 @@ pub struct ShelfEntry {
     pub item: Option<Item>,
     pub generation: u64,
     pub durable: bool,
-    /// Who has bought it, if there are several customers.
+    /// The buyer, if there are several customers.
     pub owner: Option<ClientId>,
 }
 
-/// Empty unless the layout has room for logs.
+/// The log of each server. Empty unless the layout shows logs.
 pub fn shelves(frame: &Frame, layout: &Layout) -> Vec<Shelf> {
     let Some(shelves) = &layout.shelves else { return Vec::new() };
     let purchases = frame.servers.iter().flat_map(|server| &server.log);
@@ -57,14 +57,14 @@ pub fn shelves(frame: &Frame, layout: &Layout) -> Vec<Shelf> {
     frame.servers.iter().zip(&shelves.places).map(shelf).collect()
 }
 
-/// How many servers have the first `count` purchases.
+/// The number of servers whose log has at least `count` purchases.
 pub fn holders(frame: &Frame, count: usize) -> usize {
     let has = |server: &&Server| server.log.iter().filter(|entry| entry.item.is_some()).count() >= count;
     frame.servers.iter().filter(has).count()
 }
 
 pub fn paint(scene: &Scene) -> Vec<Shape> {
-    // One generation needs no number.
+    // Show generation numbers only if the entries have different ones.
     let generations = || scene.shelves.iter().flat_map(|shelf| &shelf.entries).map(|entry| entry.generation);
     let has_several = generations().min() != generations().max();
     scene.shelves.iter().map(|shelf| self::shelf(shelf, has_several)).collect()

@@ -1,5 +1,6 @@
-//! The shop of lessons 1 and 2: the machines, everybody who stands in line before them, and a curve of how long
-//! people wait.
+//! The stage of lessons 1 and 2, which show machines under load instead of a cluster. This module
+//! positions the machines and draws the queue of customers. Its submodules add the latency curve and the
+//! user's bet on the queue length.
 
 use model::frame::{Frame, HostKind, Load, Point as Measured};
 use model::ids::{ClientId, ServerId};
@@ -18,24 +19,24 @@ mod curve;
 pub use bet::{answer, bets, ground, has_bets, nearest, takes_bets};
 use curve::{Plot, curve, plot};
 
-/// Where the line stands, and how far away we do.
+/// The arrangement of the stage, which depends on how long the queue is and where it forms.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum View {
-    /// Nobody waits, so there is room for a large face.
+    /// A close-up with one large customer, for a load so light that no queue forms.
     Close,
     Line,
-    /// A line that reaches to the horizon.
+    /// A queue that reaches to the horizon.
     Endless,
-    /// Before the web servers.
+    /// The queue is in front of the web servers.
     Outside,
-    /// Between the web servers and the database.
+    /// The queue is between the web servers and the database.
     Inside,
 }
 
-/// Up to this number, buyers hardly ever have to wait.
+/// Up to this many users, requests hardly ever queue.
 const FEW: u32 = 10_000;
 
-/// More cannot be told apart.
+/// A longer queue is drawn as a crowd, because the individual figures would be too small.
 const COUNTED: u32 = 200;
 
 impl View {
@@ -55,35 +56,36 @@ impl View {
     }
 }
 
-/// The last machine is the database, or the only one. Without it nobody can buy.
+/// True if the last machine, which is the database or the only server, is down. No purchase can succeed
+/// then.
 fn is_closed(frame: &Frame) -> bool {
     frame.hosts.last().is_some_and(|host| !host.up)
 }
 
-/// Whether the server can keep up, so that the line has a mean length.
+/// True if the server can keep up with the load, so that the queue has a steady-state length.
 fn has_balance(load: &Load) -> bool {
     load.service.as_ref().is_none_or(|service| load.users < service.users_max())
 }
 
-/// The measurement that is new enough to show.
+/// The measurement in progress, or else the last completed one.
 fn measured(load: &Load) -> Option<&Measured> {
     load.point.as_ref().or(load.points.last())
 }
 
-/// How many people are in the shop on average (Little's law).
+/// The mean number of customers in the system, by Little's law. At least 1.
 pub fn people(load: &Load) -> u32 {
     let mean = |point: &Measured| (u64::from(point.answered) * point.mean_us + 500_000) / 1_000_000;
     measured(load).map_or(1, |point| mean(point).max(1) as u32)
 }
 
-/// What matters to a customer.
+/// The measure of waiting that is shown beside a customer in place of the balance.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Wait {
-    /// In microseconds.
+    /// The response time, in microseconds.
     Time(u64),
-    /// The people before him.
+    /// The number of people ahead in the queue.
     Line(u32),
-    /// Nobody is served.
+    /// The shop is down.
     Forever,
 }
 
@@ -99,7 +101,7 @@ impl Wait {
         })
     }
 
-    /// What the number is, the number, and its unit.
+    /// The label, the number and the unit to display.
     pub fn says(self, client: &str, words: &Words) -> [String; 3] {
         let (key, number) = match self {
             Wait::Time(us) => ("client.waits", duration(us, words)),
@@ -113,28 +115,28 @@ impl Wait {
     }
 }
 
-/// Somebody in line.
+/// A figure in the queue.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Person {
     pub id: ClientId,
-    /// The middle of the face.
+    /// The centre of the face.
     pub at: Point,
     pub scale: f64,
     pub mood: Mood,
 }
 
-/// The picture of the shop without its machines.
+/// The view model of the queue and the latency plot. The machines are separate.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Shopfront {
     pub view: View,
     pub room: Room,
     pub people: Vec<Person>,
-    /// The farthest row comes first, so that the others hide it.
+    /// Farthest row first, so that nearer rows are drawn on top.
     pub crowd: Vec<CrowdRow>,
     pub plot: Option<Plot>,
 }
 
-/// The places of the machines, in their order in the frame: the database is the last.
+/// Positions the machines. `ids` is in frame order, with the database last.
 pub fn place_machines(view: View, room: Room, is_upright: bool, ids: &[ServerId]) -> Vec<Machine> {
     let webs = ids.len() - 1;
     let place = |(nth, id): (usize, &ServerId)| {
@@ -187,17 +189,18 @@ pub fn shopfront(frame: &Frame, layout: &Layout) -> Option<Shopfront> {
     Some(Shopfront { view, room, people, crowd, plot })
 }
 
-/// A part of the picture in which people stand in rows.
+/// A grid of positions for the figures in a queue.
 struct Rows {
     corner: Point,
     columns: u32,
-    /// The distance to the next person, and to the next row.
+    /// The distance between neighbours in a row. `deep` is the distance between rows.
     step: f64,
     deep: f64,
 }
 
 impl Rows {
-    /// As large as possible, so that at least so many fit.
+    /// The grid with the largest cells, and at least six columns, that fits `count` figures. `depth` is
+    /// a cell's height relative to its width.
     fn holding(count: u32, corner: Point, width: f64, height: f64, depth: f64) -> Rows {
         let rows = |columns: u32| Rows {
             corner,
@@ -214,7 +217,7 @@ impl Rows {
         Point::new(self.corner.x + self.step * middle(column), self.corner.y + self.deep * middle(row))
     }
 
-    /// The line turns at the end of each row.
+    /// The position of the `nth` figure. The queue reverses direction at the end of each row.
     fn place(&self, nth: u32) -> Point {
         let (row, column) = (nth / self.columns, nth % self.columns);
         self.at(row, if row.is_multiple_of(2) { column } else { self.columns - 1 - column })
@@ -225,12 +228,12 @@ impl Rows {
     }
 }
 
-/// Hair follows no pattern.
+/// A customer id for the `nth` figure, chosen so that the two hairstyles alternate irregularly.
 fn somebody(nth: u32) -> ClientId {
     ClientId::of_customer(1 + (nth * 7 % 5 % 2) as u8)
 }
 
-/// A line of this length has room for every bet.
+/// The minimum number of positions in the queue, and the highest possible bet.
 pub const PLACES: u32 = 24;
 
 fn rows(layout: &Layout, count: u32) -> Rows {
@@ -258,32 +261,32 @@ fn line(layout: &Layout, count: u32) -> Vec<Person> {
     (0..count).map(|nth| rows.person(nth, rows.place(nth), mood)).collect()
 }
 
-/// Before web servers each face stands for so many.
+/// With web servers, each figure represents this many waiting users.
 const STANDS_FOR: u32 = 250;
 
-/// More would be too small.
+/// The maximum number of figures with web servers. More would be too small.
 const FACES: u32 = 60;
 
 /// A row of a crowd that reaches to the horizon.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct CrowdRow {
-    /// The middle of its first face.
+    /// The centre of the row's first face.
     pub at: Point,
     pub scale: f64,
-    /// The line is so long already.
+    /// True if the queue is long enough to reach this row.
     pub is_there: bool,
 }
 
-/// The last row stands at the horizon.
+/// The number of rows up to the horizon.
 const CROWD_ROWS: i32 = 12;
 
-/// The number of people who wait for each row of the crowd.
+/// The number of waiting users that each row of the crowd represents.
 const ROW_OF: u32 = 18_000;
 
-/// Each row looks so much smaller than the one before it.
+/// The size of each row relative to the one in front of it.
 const FARTHER: f64 = 0.8;
 
-/// The rows of so many people, the farthest first.
+/// The rows of the crowd for this many waiting users, farthest first.
 fn crowd(room: Room, plot: &Plot, waiting: u32) -> Vec<CrowdRow> {
     let horizon = room.top + 0.15 * room.height;
     let first = (plot.top - horizon) * (1.0 - FARTHER) / (1.0 - FARTHER.powi(CROWD_ROWS));
@@ -291,7 +294,7 @@ fn crowd(room: Room, plot: &Plot, waiting: u32) -> Vec<CrowdRow> {
         let deep = first * FARTHER.powi(nth);
         let nearer = (first - deep * FARTHER) / (1.0 - FARTHER) - first;
         let scale = deep / 64.0;
-        // Every other row stands in the gaps.
+        // Odd rows are offset by half a step.
         let aside = if nth % 2 == 0 { 0.0 } else { 35.0 * scale };
         CrowdRow {
             at: Point::new(room.left - aside, plot.top - 0.35 * first - nearer),
@@ -320,7 +323,7 @@ fn block(view: View, layout: &Layout, waiting: u32, is_down: bool) -> Vec<Person
     let one = |nth: u32| {
         let at = match layout.is_upright() {
             true => rows.place(nth),
-            // The machine that they wait for is on the right.
+            // Fill columns from the right, next to the machine that the queue leads to.
             false => rows.at(nth % deep, rows.columns - 1 - nth / deep),
         };
         rows.person(nth, at, mood)
@@ -334,10 +337,10 @@ fn person(person: &Person) -> Shape {
     group("person", vec![face(id, mood, scale)]).with("transform", translate(corner))
 }
 
-/// Below this size nobody has eyes.
+/// Below this scale, a row is drawn as a line of dots instead of faces.
 const FAR: f64 = 0.26;
 
-/// A row of people from one edge of the picture to the other.
+/// Draws a row of the crowd across the whole area.
 fn row(row: &CrowdRow, room: Room) -> Shape {
     let CrowdRow { at, scale, is_there } = *row;
     let step = 70.0 * scale;
@@ -377,7 +380,7 @@ pub fn paint(scene: &Scene, words: &Words) -> Vec<Shape> {
             corner.with("width", units(width)).with("height", units(height))
         };
         shapes.push(placed(Shape::new("rect").class("trouble").with("rx", 18)));
-        // The edge of an inner picture cuts the crowd off.
+        // A nested `<svg>` clips the crowd to the area.
         let part = [left, top, width, height].map(units).join(" ");
         let rows = shop.crowd.iter().map(|crowd| row(crowd, shop.room)).collect();
         shapes.push(placed(Shape::new("svg").with("viewBox", part)).holding(rows));
@@ -400,7 +403,7 @@ mod tests {
     use model::lesson::LessonId;
     use model::time::Time;
 
-    /// 950 purchases a second, each of which takes 20 ms.
+    /// A server near saturation: 950 purchases per second, with a mean response time of 20 ms.
     fn nearly_full() -> Frame {
         let mut frame = one_machine();
         let point = Measured {
@@ -468,7 +471,7 @@ mod tests {
                 let shop = draw(frame, &layout).shopfront.expect("a shop");
                 let people = shop.people;
                 assert!(people.len() >= 19 || shop.crowd.iter().filter(|row| row.is_there).count() == 7);
-                // Of those at the edge, one sees half a face.
+                // Only the centre must be inside, because a face at the edge may be half cut off.
                 let is_seen =
                     |at: Point| (0.0..=layout.width).contains(&at.x) && (0.0..=layout.height).contains(&at.y);
                 assert!(people.iter().all(|person| is_seen(person.at)), "{form:?}");

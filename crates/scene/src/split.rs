@@ -1,5 +1,5 @@
-//! A network that has fallen into two parts. One wall between them is easier to see than one on each
-//! link.
+//! Detects a network partition with two sides and positions a single wall between them. On the stage,
+//! one wall is easier to read than a wall on every cut link.
 
 use model::frame::Frame;
 use model::ids::{Endpoint, ServerId};
@@ -22,8 +22,8 @@ impl Wall {
     }
 }
 
-/// The wall between two parts that do not reach each other. `None` if there are no such parts, if one of
-/// them is a single server, or if its servers do not stand side by side.
+/// The wall between two groups of servers that cannot reach each other. `None` if there are no such
+/// groups, if one of them is a single server, or if a group's servers are not adjacent on the ring.
 pub fn wall(frame: &Frame, layout: &Layout) -> Option<Wall> {
     let ids: Vec<ServerId> = frame.servers.iter().map(|server| server.id).collect();
     let count = ids.len();
@@ -34,7 +34,7 @@ pub fn wall(frame: &Frame, layout: &Layout) -> Option<Wall> {
                 .flat_map(|a| part.iter().map(move |b| (*a, *b)))
                 .all(|(a, b)| is_cut(frame, a, b) && is_cut(frame, b, a))
     };
-    // The other part has the first server.
+    // Try only ranges that exclude the first server, so that none has to wrap around the ring.
     let mut parts = (1..count).flat_map(|first| (first + 2..=count).map(move |last| (first, last)));
     let (first, last) = parts.find(is_apart)?;
     let at = |nth: usize| layout.at(Endpoint::Server(ids[nth % count]));

@@ -1,4 +1,5 @@
-//! Renders the picture as SVG text, for printing and for pages on which no script has run yet.
+//! Serializes shapes and scenes as SVG text. The site generator uses it for the still pictures that
+//! pages show before any script has run, and `replay` for exported timelines.
 
 use std::fmt::Write;
 
@@ -21,7 +22,8 @@ pub fn svg(scene: &Scene, words: &Words) -> String {
     text(&picture)
 }
 
-/// A picture in a page. It is black without the page's styles, so only they show it.
+/// An `<svg>` element for a still picture. Without the page's styles it would be all black, so it has
+/// `display="none"`, which the style sheet overrides.
 pub fn still(class: &str) -> Shape {
     Shape::new("svg").class(class).with("display", "none")
 }

@@ -1,5 +1,5 @@
-//! The elements of the stage that have a menu: the servers of a cluster, or the machines of lessons
-//! 1 and 2.
+//! A common interface to the stage elements that take focus and have a menu: the servers of a cluster,
+//! and the machines of lessons 1 and 2. It lets the page render and navigate both with the same code.
 
 use model::frame::Frame;
 use model::ids::ServerId;
@@ -22,7 +22,7 @@ pub fn ids(frame: &Frame) -> Vec<ServerId> {
     servers.map(|server| server.id).chain(hosts.map(|host| host.id)).collect()
 }
 
-/// The server that is `places` further on, wrapping around at the end. `None` if `ids` does not
+/// The id that is `places` positions after `id`, wrapping around at both ends. `None` if `ids` does not
 /// contain `id`.
 pub fn neighbour(ids: &[ServerId], id: ServerId, places: isize) -> Option<ServerId> {
     let here = ids.iter().position(|other| *other == id)? as isize;

@@ -1,5 +1,6 @@
-//! The twelve tasks of "Write it yourself": for each decision of a server, code that looks right and is not.
-//! Their texts are in `words/*/write.toml`.
+//! The twelve tasks of the editor ("Write it yourself"), one for each decision function. Each task
+//! starts with plausible but wrong code and offers snippets to fix it. This module also converts between
+//! function bodies and a source file. The tasks' texts are in `words/*/write.toml`.
 
 use model::decisions::Decision;
 use model::lesson::LessonId;
@@ -7,17 +8,18 @@ use model::promise::PromiseId;
 
 pub struct Task {
     pub decision: Decision,
-    /// The promise that the first code breaks.
+    /// The promise that the starter code breaks.
     pub breaks: PromiseId,
-    /// With this seed, the search finds a run with few steps.
+    /// A seed with which the hunt finds a short counterexample.
     pub seed: u32,
-    /// It teaches the pattern.
+    /// The lesson that teaches this task's pattern.
     pub lesson: LessonId,
-    /// The code before and after the piece that can be exchanged.
+    /// The fixed code before and after the replaceable snippet.
     around: [&'static str; 2],
-    /// The pieces to choose from. The task begins with the first. An empty one means that a line is missing.
+    /// The snippets to choose from. The starter code uses the first. An empty snippet stands for a
+    /// missing line.
     pub pieces: &'static [&'static str],
-    /// The place of the right one.
+    /// The index of the correct snippet.
     right: usize,
 }
 
@@ -31,7 +33,7 @@ impl Task {
         TASKS.iter().find(|task| task.decision == decision).expect("each decision has a task")
     }
 
-    /// The body of the function with one of the pieces.
+    /// The function body with the given snippet inserted.
     pub fn with(&self, piece: &str) -> String {
         let [before, after] = self.around;
         [before, piece, after].concat()
@@ -45,8 +47,8 @@ impl Task {
         self.with(self.pieces[self.right])
     }
 
-    /// The exchangeable piece in a body, and the bytes before it. `None` if the visitor has written something
-    /// else.
+    /// The snippet in a body, and its byte offset. `None` if the body is not the task's code with one of
+    /// its snippets.
     pub fn piece<'a>(&self, body: &'a str) -> Option<(&'a str, usize)> {
         let [before, after] = self.around;
         let piece = body.strip_prefix(before)?.strip_suffix(after)?;
@@ -64,12 +66,12 @@ impl Task {
         is_dropped.then_some("write.order-dropped")
     }
 
-    /// The whole function.
+    /// The source of the whole function, with the given body.
     pub fn function(&self, body: &str) -> String {
         [&self.head(), body, "\n}"].concat()
     }
 
-    /// The line before the body.
+    /// The signature line, including the opening brace and the newline.
     pub fn head(&self) -> String {
         [&self.decision.signature().head(), " {\n"].concat()
     }
@@ -82,7 +84,7 @@ fn without_indent(body: &str) -> String {
     body.lines().map(|line| line.get(least..).unwrap_or_default()).collect::<Vec<_>>().join("\n")
 }
 
-/// The functions as a file: easier to read, and `bodies` returns the same.
+/// Formats functions as a source file, with indented bodies. `bodies` is the inverse.
 pub fn file(functions: &[(&Task, String)]) -> String {
     let function = |(task, body): &(&Task, String)| {
         let lines =
@@ -92,7 +94,7 @@ pub fn file(functions: &[(&Task, String)]) -> String {
     functions.iter().map(function).collect::<Vec<_>>().join("\n")
 }
 
-/// The functions in a text that somebody has saved or sent, each with its body.
+/// Extracts the body of each decision function from a saved or shared source file.
 pub fn bodies(text: &str) -> Vec<(Decision, String)> {
     let body = |decision: Decision| {
         let begins = |name: &str| text.split_once(&format!("fn {name}"));
@@ -109,7 +111,8 @@ pub fn bodies(text: &str) -> Vec<(Decision, String)> {
     Decision::ALL.into_iter().filter_map(body).collect()
 }
 
-/// Authors may name the parameters as they like. On the page they have our names.
+/// Renames the parameters in a body to their standard names. A file may use any names, but the editor
+/// always shows the standard signature.
 fn with_our_names(body: &str, head: &str, decision: Decision) -> String {
     let theirs = head.trim().trim_start_matches('(').split([',', ')']);
     let theirs = theirs.map(|name| name.split(':').next().unwrap_or_default().trim());
@@ -131,7 +134,7 @@ fn with_our_names(body: &str, head: &str, decision: Decision) -> String {
     renamed
 }
 
-/// In their order: first one sign, then one name, one word … and at the end the boss.
+/// All tasks in order of difficulty, from changing one operator to the boss level.
 pub static TASKS: [Task; 12] = [
     Task {
         decision: Decision::IsMajority,

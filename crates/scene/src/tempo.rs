@@ -1,5 +1,5 @@
-//! The playback speed: slow while an important message is in flight, fast while the cluster has no
-//! leader and nothing happens.
+//! Picks the playback speed when the user has not chosen one. The player runs slowly while an important
+//! message is in flight, and fast while the cluster is idle without a leader.
 
 use model::frame::{DiskSpeed, Frame, Role, Server, WhatIf};
 use model::time::Span;
@@ -14,23 +14,24 @@ pub fn tempo(frame: &Frame) -> f64 {
     if let Some(percent) = frame.game.as_ref().and_then(|game| game.percent) {
         return f64::from(percent) / 100.0;
     }
-    // It plays as it was, only slower.
+    // Recordings are already slowed down by a constant factor, and keep their relative timing.
     if frame.recorded.is_some() {
         return USUAL;
     }
-    // At the pace of real servers, a heartbeat still takes a second, and an election a few.
+    // The sandbox can use realistic timeouts. Slow it down, so that a heartbeat interval still takes a
+    // second and an election timeout three.
     let slower = |usual_ms: f64, span: fn(&WhatIf) -> Span| {
         frame.what_if.as_ref().map_or(1.0, |now| (span(now).ms() as f64 / usual_ms).min(1.0))
     };
     let (heartbeat, election) = (slower(1_000.0, |now| now.heartbeat), slower(3_000.0, |now| now.election));
     let is_closed = frame.what_if.as_ref().is_some_and(|now| now.is_closed);
     let is_decisive = frame.packets.iter().any(|packet| !packet.held && !packet.kind.is_heartbeat());
-    // A leader whose disk hangs will make way.
+    // A leader whose disk hangs is about to be replaced, so it does not count.
     let leads = |server: &Server| server.role == Role::Leader && server.disk_speed != DiskSpeed::Hangs;
     let is_led = frame.servers.iter().any(leads);
     match (frame.has_cluster(), is_decisive, frame.game.is_some()) {
         (false, ..) => USUAL,
-        // After a decision, visitors wait for the ending.
+        // Lesson games play faster, because the user is waiting for the outcome of a decision.
         (true, true, true) => GAME,
         (true, false, true) => 1.5 * FAST,
         (true, true, false) => SLOW * if is_closed { election } else { heartbeat },

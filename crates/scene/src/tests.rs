@@ -1,4 +1,4 @@
-//! Hand-made frames for the tests of this crate, and tests of the whole picture.
+//! Hand-made frames that the unit tests of this crate share, and tests of `draw` as a whole.
 
 use super::*;
 use model::frame::{
@@ -246,7 +246,7 @@ pub(crate) fn packet(sent_ms: i64, due_ms: i64) -> PacketShape {
     shape_of(MessageKind::Heartbeat, Endpoint::Server(id(0)), 1, sent_ms, due_ms)
 }
 
-/// A request from Cheolsu to the server at this place.
+/// A request from Cheolsu to the server with this index.
 pub(crate) fn request_to(place: u8, sent_ms: i64, due_ms: i64) -> PacketShape {
     shape_of(MessageKind::Request, Endpoint::Client(ClientId::of_customer(1)), place, sent_ms, due_ms)
 }
@@ -421,8 +421,8 @@ fn neighbouring_generations_differ_in_colour_and_zero_has_its_own() {
     }
 }
 
-/// With a single sign, the refusal of a later request could be mistaken for that of an earlier one,
-/// which succeeded.
+/// With only one symbol per customer, the refusal of a later request would look as if an earlier,
+/// successful one had failed.
 #[test]
 fn below_a_customer_of_a_crowd_stands_a_sign_for_each_request() {
     let mut frame = frame();

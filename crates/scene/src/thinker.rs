@@ -1,4 +1,6 @@
-//! A thought on the stage: the dots that lead to the server that has it, and what this server compares.
+//! Draws the thought bubble that links the editor's code to the server that has just evaluated it. If
+//! the evaluation caused a violation, it also highlights the server and shows the logs or the queue that
+//! the code examined. The editor link after a lesson uses the same trail of dots.
 
 use model::decisions::Decision;
 use model::frame::{Entry, Frame, Role, Thought};
@@ -10,10 +12,11 @@ use super::layout::{Form, Layout};
 use super::shape::{Shape, circle, generation_class, group, text, tile, translate, units};
 use super::{Point, Route};
 
-/// So many entries of a log, or orders of a queue, have room in the middle of the ring.
+/// The maximum number of log entries or queued requests that fit in the centre of the ring.
 const ENTRIES: usize = 7;
 
-/// Everything that a thought adds to the picture. The code stands on the left of the picture, or below it.
+/// The shapes that an evaluation adds to the stage. The code panel is below the stage if `is_below` is
+/// set, and otherwise on its left.
 pub fn thinker(
     thought: &Thought,
     layout: &Layout,
@@ -34,12 +37,14 @@ pub fn thinker(
     [dots, vec![ring], compared].concat()
 }
 
-/// The place for what a server compares. Unlike the middle of the ring, it is also free beside a single server.
+/// The position of the examined data. Unlike the centre of the ring, it is also free when there is only
+/// one server.
 fn centre(layout: &Layout) -> Point {
     Point::new(layout.middle.x, layout.height / 2.0)
 }
 
-/// From the code to a server. It passes above or below the customers, or between the two lowest servers.
+/// The route from the code panel to a server. It passes above or below the customers, or between the two
+/// lowest servers.
 fn way(layout: &Layout, server: Point, is_below: bool) -> Route {
     let Layout { middle, height, .. } = *layout;
     let (start, control) = if is_below {
@@ -51,12 +56,13 @@ fn way(layout: &Layout, server: Point, is_below: bool) -> Route {
     Route { start, control, end: beside(layout, server, control) }
 }
 
-/// The place beside a server at which dots end.
+/// The point next to a server at which the trail of dots ends.
 fn beside(layout: &Layout, server: Point, towards: Point) -> Point {
     server.plus(server.direction_to(towards), 58.0 * layout.scale)
 }
 
-/// The middle and the radius of each dot. They get smaller on their way, and leave out the servers on it.
+/// The centre and radius of each dot. Dots shrink along the route, and those that would overlap a server
+/// are skipped.
 fn places(layout: &Layout, way: Route) -> impl Iterator<Item = (Point, f64)> {
     let steps = (way.start.distance(way.end) / 48.0).round().clamp(1.0, 7.0);
     let place = move |nth: u8| {
@@ -74,12 +80,12 @@ fn entry_size(layout: &Layout) -> f64 {
     24.0 * layout.scale.max(0.6)
 }
 
-/// The square at a place of a row.
+/// Draws the `nth` square of a row.
 fn square(class: &str, nth: usize, size: f64) -> Shape {
     tile(class, Point::new(size * (nth as f64 + 0.5), 0.0), size * 0.44, size * 0.22)
 }
 
-/// The two logs that the thought compares, in the middle of the ring.
+/// Draws the two logs that the evaluation compares, in the centre of the ring.
 fn logs(thought: &Thought, layout: &Layout) -> Vec<Shape> {
     let size = entry_size(layout);
     let longest = thought.logs.iter().map(|(_, log)| log.len().min(ENTRIES)).max().unwrap_or(0);
@@ -100,7 +106,8 @@ fn logs(thought: &Thought, layout: &Layout) -> Vec<Shape> {
     thought.logs.iter().enumerate().map(row).collect()
 }
 
-/// The queue with the new order at its end, or the log with the entries that are not on disk yet.
+/// Draws the queue with the new request at its end, or the log with its unsynced entries. `None` for
+/// other decisions, or if nothing is pending.
 fn unfinished(thought: &Thought, layout: &Layout, words: &Words) -> Option<Shape> {
     let known = |name: &str| thought.knows.iter().find(|(known, _)| known == name)?.1.parse::<usize>().ok();
     let (before, all, says) = match thought.decision {
@@ -120,8 +127,9 @@ fn unfinished(thought: &Thought, layout: &Layout, words: &Words) -> Option<Shape
     Some(group("log", squares.chain([label]).collect()).with("transform", translate(place)))
 }
 
-/// After a lesson, the closest running server thinks "Now write it." Returns the middle of this thought, and the dots to
-/// the server. `None` if the picture has no room for it.
+/// Positions the "Now write it" link that appears after a lesson, as a thought bubble of the closest
+/// running server. Returns the link's centre and the dots that lead to the server, or `None` if the
+/// layout has no room.
 pub fn afterthought(frame: &Frame, layout: &Layout) -> Option<(Point, Vec<Shape>)> {
     let at = match layout.form {
         Form::Home => Point::new(392.0, layout.height - 48.0),
@@ -129,13 +137,13 @@ pub fn afterthought(frame: &Frame, layout: &Layout) -> Option<(Point, Vec<Shape>
         _ => return None,
     };
     let running = frame.servers.iter().filter(|server| server.role != Role::Down);
-    // Thoughts rise, so a server above is closer than one beside it.
+    // Vertical distance counts less, so that a server above the link is preferred to one beside it.
     let distance = |id: &ServerId| {
         let server = layout.at(Endpoint::Server(*id)).unwrap_or_default();
         (server.x - at.x).abs() + 0.3 * (server.y - at.y).abs()
     };
     let closest = running.map(|server| server.id).min_by(|a, b| distance(a).total_cmp(&distance(b)))?;
-    // The dots begin above the words.
+    // The dots start just outside the link's text.
     let server = layout.at(Endpoint::Server(closest))?;
     let (start, end) = (at.plus(at.direction_to(server), 34.0), beside(layout, server, at));
     Some((at, places(layout, Route { start, control: start.middle(end), end }).map(dot).collect()))

@@ -1,13 +1,14 @@
-//! A server's thought: the code with the value of each part, or the sentence about a mistake in it.
+//! Annotations for the editor's code panel: the values of subexpressions in the latest evaluation, and
+//! the error message for code that does not compile.
 
 use model::frame::Thought;
 use model::wire::Misread;
 use model::words::{Words, plain};
 
-/// A value that stands beside the code. It moves no letter.
+/// A value that is overlaid on the code without shifting any characters.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mark {
-    /// The bytes of the body that it belongs to.
+    /// The byte range of the expression within the function body.
     pub begin: usize,
     pub end: usize,
     pub says: String,
@@ -16,15 +17,16 @@ pub struct Mark {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Place {
-    /// Below the part.
+    /// Below the expression.
     Below,
-    /// At the end of its line: what a condition has said.
+    /// At the end of the line, for the value of an `if` condition.
     Beside,
-    /// The same for the answer.
+    /// At the end of the line, for the function's result.
     Answer,
 }
 
-/// The marks on the body of a function, in their order. Before the body stand `head` bytes.
+/// The annotations for a function body, in source order. `head` is the byte offset of the body within
+/// the evaluated source.
 pub fn marks(body: &str, head: usize, thought: &Thought) -> Vec<Mark> {
     let inside = |part: &model::frame::Worth| {
         let (begin, end) = ((part.begin as usize).checked_sub(head)?, (part.end as usize).checked_sub(head)?);
@@ -35,7 +37,8 @@ pub fn marks(body: &str, head: usize, thought: &Thought) -> Vec<Mark> {
     let parts: Vec<Mark> = thought.parts.iter().filter_map(inside).collect();
     let text = |mark: &Mark| &body[mark.begin..mark.end];
     let is_short = |mark: &&Mark| !text(mark).contains('\n');
-    // The answer of a branch is also that of the whole `if`.
+    // A branch has the same value as its whole `if`, so take the last single-line expression that has
+    // the result's value.
     let Some(answer) = parts.iter().rev().filter(|part| part.says == thought.answer()).find(is_short) else {
         return Vec::new();
     };
@@ -44,7 +47,8 @@ pub fn marks(body: &str, head: usize, thought: &Thought) -> Vec<Mark> {
     };
     let within =
         |inner: &Mark, outer: &Mark| inner.begin >= outer.begin && inner.end <= outer.end && inner != outer;
-    // Two numbers say more than the `true` of their comparison.
+    // Show the operands of a comparison, which say more than its boolean value. Literals need no
+    // annotation.
     let is_number = |part: &&Mark| !["true", "false", text(part)].contains(&part.says.as_str());
     let is_worth_saying = |part: &&Mark| within(part, answer) && is_number(part) && is_free_below(body, part);
     let inner: Vec<&Mark> = parts.iter().filter(is_worth_saying).collect();
@@ -57,14 +61,15 @@ pub fn marks(body: &str, head: usize, thought: &Thought) -> Vec<Mark> {
     marks
 }
 
-/// Whether the next line leaves room for a value.
+/// True if the next line is short enough to leave room for a value below this expression.
 fn is_free_below(body: &str, part: &Mark) -> bool {
     let column = body[..part.begin].chars().rev().take_while(|letter| *letter != '\n').count();
     let next = body[part.end..].split('\n').nth(1).unwrap_or_default();
     next.chars().count() <= column
 }
 
-/// The sentence about a mistake. Its middle is what a press on it would write.
+/// The error message in three parts: the text before the suggested fix, the fix, and the text after it.
+/// The editor shows the fix as a button that applies it.
 pub fn puzzled(Misread { key, args, repair, .. }: &Misread, words: &Words) -> [String; 3] {
     const HERE: char = '\0';
     let repaired = repair.as_ref().map(|(_, text)| match text.trim() {

@@ -11,19 +11,18 @@ use model::time::Time;
 
 use super::shape::{Shape, generation_class};
 
-/// The height of the track in pixels: icons at the top, then the bands, then the future that was
-/// replaced.
+/// The height of the track in pixels. Icons are at the top, then the bands, then the discarded future.
 pub const HEIGHT: u32 = 28;
 
 /// The vertical position and height of the bands.
 const BANDS_Y: u32 = 12;
 const BAND_HEIGHT: u32 = 10;
 
-/// The vertical position and height of the replaced future.
+/// The vertical position and height of the discarded future.
 const BRANCH_Y: u32 = 24;
 const BRANCH_HEIGHT: u32 = 4;
 
-/// The shortest slider.
+/// The minimum length of the slider, in seconds.
 const SHORTEST_S: i64 = 10;
 
 /// The length of the slider for a run that ends at `end`: a tenth longer than the run, in whole
@@ -85,17 +84,18 @@ pub fn draw(track: &Track, end: Time, length: Time) -> Vec<Shape> {
     std::iter::once(rail()).chain(replaced).chain(bands.iter().map(band)).chain(signs).chain(parts).collect()
 }
 
-/// The fork at which the run under the other rule diverges from this one.
+/// Draws a fork at the time when the comparison run diverges from this one.
 fn parting(at: Time, length: Time) -> Shape {
     let place = Shape::new("svg").class("moment parts").with("x", format!("{}%", percent(at, length)));
     let fork = Shape::new("path").with("d", "M0 28 V14 L-4 2 M0 14 L4 2");
     place.with("overflow", "visible").holding(vec![fork])
 }
 
-/// The future that the last command has replaced. The branch starts at the time of that command.
+/// Draws the future that was discarded when the user rewound and gave a new command. It starts at the
+/// time of that command.
 fn replaced(run: &[Mark], branch: &Branch, length: Time) -> Shape {
-    // The new command's marks have the time of the branch, and do not belong to the old future. A
-    // lesson's first leader is marked at zero.
+    // Marks at the branch time come from the new command, so they are not part of the old future. Marks
+    // at zero are always shared, because a lesson's first leader is marked there.
     let shared = run.iter().filter(|mark| mark.at < branch.from || mark.at == Time::ZERO);
     let marks: Vec<Mark> = shared.chain(&branch.marks).cloned().collect();
     let from = percent(branch.from, length);

@@ -1,4 +1,6 @@
-//! The question "what if?": sentences whose words can be changed. [`super::price`] has the answer.
+//! The editable "what if" sentences of the sandbox, which set disk speed, distance between regions and
+//! packet loss. Each choice carries the commands that apply it. [`super::price`] shows the resulting
+//! latency.
 
 use model::command::Command;
 use model::frame::{Condition, DiskSpeed, Frame, Region, WhatIf};
@@ -10,7 +12,7 @@ use model::words::{Words, plain};
 use super::caption::args;
 use super::leader;
 
-/// A word that can be changed. Its name stands in braces in the sentences.
+/// An editable word. The sentence templates contain its name in braces.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Word {
     Server,
@@ -39,11 +41,13 @@ pub struct Choice {
     pub says: String,
     pub is_now: bool,
     pub named: Named,
-    /// The last one is a purchase, which shows what the change costs.
+    /// The commands that apply this choice, if it needs any. The last is a purchase, which shows the
+    /// effect on latency.
     pub commands: Vec<Command>,
 }
 
-/// What the visitor has named. While nothing is wrong there, the simulation does not know of it.
+/// The server and the region that the user has selected. The page must remember them, because the
+/// simulation has no record of either until a fault is applied to it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Named {
     pub server: Option<ServerId>,
@@ -51,34 +55,35 @@ pub struct Named {
 }
 
 impl Named {
-    /// The newest name of each counts.
+    /// Fills the unset fields from an earlier selection.
     pub fn or(self, before: Named) -> Named {
         Named { server: self.server.or(before.server), region: self.region.or(before.region) }
     }
 }
 
-/// How slow a slow disk is, in milliseconds. Others need 5.
+/// The sync time of a slow disk, in milliseconds. A normal disk in the sandbox takes 5.
 const SLOW_MS: u32 = 100;
 
-/// The pings to another region on offer, in milliseconds.
+/// The choices for the ping to the remote region, in milliseconds.
 const PINGS_MS: [u32; 3] = [0, 70, 200];
 
 const LOSSES_PERCENT: [u8; 3] = [0, 1, 10];
 
-/// What the words say at one moment.
+/// The current conditions of the sandbox, from which the sentences and their choices are derived.
 pub struct Wishes<'a> {
     frame: &'a Frame,
     now: &'a WhatIf,
     words: &'a Words,
-    /// The first sentence is about the disk of this server.
+    /// The server whose disk the first sentence is about.
     server: ServerId,
     region: Vec<ServerId>,
     ping_ms: u32,
 }
 
 impl<'a> Wishes<'a> {
-    /// Until the visitor names a server, the first sentence is about the leader, unless another disk is in
-    /// trouble.
+    /// Reads the conditions from a frame, or returns `None` outside the sandbox. The first sentence is
+    /// about a server with a slow or hanging disk if there is one, otherwise the selected server,
+    /// otherwise the leader.
     pub fn new(frame: &'a Frame, named: &Named, words: &'a Words) -> Option<Wishes<'a>> {
         let now = frame.what_if.as_ref()?;
         let first = frame.servers.first()?;
@@ -101,7 +106,7 @@ impl<'a> Wishes<'a> {
         })
     }
 
-    /// The sentences, in pieces.
+    /// The three sentences, split into fixed text and editable words.
     pub fn sentences(&self) -> [Vec<Piece>; 3] {
         let distance = if self.region.len() == 1 { "what-if.distance-one" } else { "what-if.distance" };
         ["what-if.disk", distance, "what-if.loss"].map(|key| {
@@ -112,7 +117,7 @@ impl<'a> Wishes<'a> {
         })
     }
 
-    /// Whether it costs the customer something.
+    /// True if this word's condition adds to the latency of a purchase.
     pub fn is_costly(&self, word: Word) -> bool {
         let condition = match word {
             Word::Disk => Condition::Disk,
@@ -128,7 +133,8 @@ impl<'a> Wishes<'a> {
         now.map_or_else(|| self.unusual(word), |choice| choice.says)
     }
 
-    /// Values that no word here offers, set by a host page, a script or a link.
+    /// The text for a value that is not among the choices, such as one set by a host page, a script or a
+    /// link.
     fn unusual(&self, word: Word) -> String {
         match word {
             Word::Server => self.server.to_string(),
@@ -226,7 +232,7 @@ impl<'a> Wishes<'a> {
         self.words.fill("what-if.percent", &args([("number", plain(percent))]))
     }
 
-    /// "C, D and E".
+    /// Lists servers in prose: "C, D and E".
     fn list(&self, servers: &[ServerId]) -> String {
         let names: Vec<String> = servers.iter().map(ServerId::to_string).collect();
         match names.split_last() {
@@ -244,7 +250,7 @@ pub fn far(frame: &Frame) -> Option<&Region> {
     frame.what_if.as_ref()?.regions.iter().max_by_key(|region| region.ping_ms)
 }
 
-/// So many servers, from the end of the alphabet.
+/// The last `count` servers in alphabetical order.
 fn last(frame: &Frame, count: usize) -> Vec<ServerId> {
     frame.servers.iter().skip(frame.servers.len() - count).map(|server| server.id).collect()
 }

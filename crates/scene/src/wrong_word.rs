@@ -1,34 +1,35 @@
-//! The rule on the home page: "Sold, once saved by three of five servers." Visitors can change one
-//! word of it.
+//! The editable rule on the home page: "Sold, once saved by three of five servers." The user can replace
+//! the quorum with a wrong one, and the page then plays a counterexample. The site generator also writes
+//! a shareable page for each wrong choice.
 
 use model::wire::Start;
 use model::words::Words;
 
 use super::rulebook::{Book, SLOTS, Slot};
 
-/// A word that does harm in the place of the right one.
+/// A wrong choice of quorum for the home page's rule.
 #[derive(Debug, PartialEq, Eq)]
 pub struct WrongWord {
-    /// The address of the page that shows its harm to others, and the start of the keys of its texts.
+    /// The URL path segment of this choice's shareable page, and the prefix of its text keys.
     pub id: &'static str,
     /// The name of the choice in the rulebook.
     choice: &'static str,
-    /// With this seed, the search finds a run that is easy to follow.
+    /// A seed with which the hunt finds a run that is easy to follow.
     seed: u32,
 }
 
-/// In the order in which visitors come to them.
+/// The wrong choices, in the order in which the user cycles through them.
 pub const WRONG_WORDS: [WrongWord; 2] = [
     WrongWord { id: "one-of-five", choice: "one", seed: 757 },
     WrongWord { id: "all-five", choice: "all", seed: 594 },
 ];
 
-/// The place of the word in the rulebook.
+/// The rulebook slot that the home page's rule edits.
 fn slot() -> &'static Slot {
     SLOTS.iter().find(|slot| slot.name == "copies").expect("the rulebook has this place")
 }
 
-/// The word as it stands in the rule: the right one, or a wrong one.
+/// The text of a wrong choice, or of the correct one for `None`.
 pub fn text(word: Option<&WrongWord>, words: &Words) -> String {
     let slot = slot();
     let choice = slot.choices.iter().find(|choice| Some(choice.name) == word.map(|word| word.choice));
@@ -36,14 +37,14 @@ pub fn text(word: Option<&WrongWord>, words: &Words) -> String {
 }
 
 impl WrongWord {
-    /// Where the search for its harm begins.
+    /// The start configuration of the hunt for this choice's counterexample.
     pub fn start(&self) -> Start {
         let mut book = Book::default();
         book.choose(slot(), self.choice);
         book.start(self.seed)
     }
 
-    /// The next one to try; `None` if this was the last one.
+    /// The next wrong choice, or `None` after the last.
     pub fn next(&self) -> Option<&'static WrongWord> {
         let here = WRONG_WORDS.iter().position(|word| word == self)?;
         WRONG_WORDS.get(here + 1)

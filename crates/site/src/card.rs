@@ -1,5 +1,6 @@
-//! The visitor's card, below the boss level. It has the comic's picture of each lesson, and the program
-//! shows those of the lessons in which the visitor did harm (`src/card.rs`).
+//! Generates the shareable progress card on the boss lesson's page. The card contains every lesson's
+//! thumbnail and is hidden at first. In the browser, `src/card.rs` reveals the thumbnails of the lessons
+//! in which the user has broken a promise.
 
 use model::lesson::LessonId;
 use model::words::Words;

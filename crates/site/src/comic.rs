@@ -1,5 +1,6 @@
-//! The lessons as a comic: for each a small picture without words. Its figures come from the lesson's own
-//! run, each as it is at a telling moment.
+//! Draws a small thumbnail for each lesson, for the lesson list, the progress card and the lecturers'
+//! page. Each thumbnail plays the lesson's real simulation to a characteristic state and takes its
+//! figures from that frame.
 
 use model::frame::{Entry, Frame, Role};
 use model::ids::ServerId;
@@ -21,14 +22,14 @@ use super::html::Html;
 const WIDTH: u32 = 210;
 const HEIGHT: u32 = 126;
 
-/// A part of the run: moves of the game, and then the moment for some figures.
+/// One stage of a thumbnail's script: play `moves`, advance until `moment` holds, then draw `figures`.
 struct Shot {
     moves: &'static [&'static str],
     moment: fn(&Frame) -> bool,
     figures: &'static [Figure],
 }
 
-/// Who or what, where, and how large.
+/// The subject of a figure, its x and y position, and its scale.
 type Figure = (Who, f64, f64, f64);
 
 #[derive(Clone, Copy)]
@@ -36,16 +37,16 @@ enum Who {
     Server(u8),
     /// A machine of lessons 1 and 2.
     Machine(ServerId),
-    /// At most so many of those who wait for that machine.
+    /// The queue in front of a machine, with at most this many heads.
     Line(ServerId, u32),
     Cheolsu,
-    /// What he has ordered and not got yet.
+    /// Cheolsu's pending orders.
     Orders,
-    /// His question while he waits.
+    /// A question mark while Cheolsu waits for a reply.
     Question,
-    /// How many copies there are, and how many are needed.
+    /// The number of copies of the newest purchase, and the quorum.
     Copies,
-    /// The purchases in the leader's log, and the line behind the last final one.
+    /// The purchases in the leader's log, with a line at the high-water mark.
     Log,
 }
 
@@ -53,7 +54,7 @@ use Who::{Cheolsu, Copies, Line, Log, Machine, Orders, Question, Server};
 
 const WEB: [ServerId; 3] = [ServerId::web(1), ServerId::web(2), ServerId::web(3)];
 
-/// In the order of the lessons.
+/// The script of each thumbnail, in lesson order.
 const COMIC: [&[Shot]; LessonId::ALL.len()] = [
     &[Shot {
         moves: &["more", "more", "more", "more", "few", "million"],
@@ -74,7 +75,7 @@ const COMIC: [&[Shot]; LessonId::ALL.len()] = [
             (Machine(ServerId::DATABASE), 164.0, 62.0, 0.98),
         ],
     }],
-    // The money is on disk, and the sword is not.
+    // The crash comes when the payment is on disk but the sword is not.
     &[
         Shot { moves: &[], moment: |frame| frame.at >= Time::from_ms(1_500), figures: &[] },
         Shot {
@@ -149,7 +150,7 @@ fn has_ended(frame: &Frame) -> bool {
     frame.game.as_ref().is_some_and(|game| game.ending.is_some())
 }
 
-/// The picture of a lesson.
+/// A lesson's thumbnail as an inline `<svg>` element.
 pub fn picture(lesson: LessonId) -> Result<Html> {
     let picture = svg::still("cluster still comic")
         .with("viewBox", format!("0 0 {WIDTH} {HEIGHT}"))
@@ -191,7 +192,7 @@ impl Run {
         Ok(done.frame)
     }
 
-    /// Lets time pass until a moment has come.
+    /// Advances the simulation until the condition holds. Fails after 60 simulated seconds.
     fn go_on(&mut self, frame: &mut Frame, has_come: impl Fn(&Frame) -> bool) -> Result<()> {
         let last = self.now + Span::from_ms(60_000);
         while !has_come(frame) {
@@ -208,7 +209,8 @@ impl Run {
 fn draw_one(frame: &Frame, (who, x, y, scale): &Figure) -> Option<Shape> {
     let words = Words::default();
     let clients: Vec<_> = frame.clients.iter().map(|client| client.id).collect();
-    // Logs beside the servers would take the place of the purchases on them.
+    // Always use the ring layout for a cluster, because the layout with logs omits the servers' piles of
+    // purchases.
     let layout = match frame.hosts.is_empty() {
         true => Layout::new(Form::Narrow, frame.servers.len() as u8, &clients),
         false => Layout::of(frame, Form::Narrow),
@@ -263,7 +265,7 @@ fn draw_one(frame: &Frame, (who, x, y, scale): &Figure) -> Option<Shape> {
     Some(group(&class, shapes).with("transform", place))
 }
 
-/// The purchases in the leader's log, and a line behind the last one that is final.
+/// Draws the purchases in the leader's log, with a line after the last committed one.
 fn log(frame: &Frame) -> Vec<Shape> {
     let Some(leader) = scene::leader(frame) else { return Vec::new() };
     let sold = leader.log.iter().filter(|entry| entry.item.is_some());

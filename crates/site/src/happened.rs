@@ -1,5 +1,6 @@
-//! "It really happened": incidents that can be played, and a page for each mistake that many people
-//! make when they build Raft themselves.
+//! Generates the "It really happened" page, which lists playable real-world incidents and common Raft
+//! implementation bugs. Each bug also gets its own page, which links to a run in the rulebook that
+//! reproduces it.
 
 use model::lesson::LessonId;
 use model::promise::PromiseId;
@@ -11,14 +12,15 @@ use super::Result;
 use super::html::Html;
 use super::picture;
 
-/// A mistake that people look for by its symptom.
+/// A common implementation bug. Its page is named after the symptom, because that is what people search
+/// for.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Bug {
-    /// In the address, and in the keys of its texts.
+    /// The URL path segment of the bug's page, and the prefix of its text keys.
     pub id: &'static str,
-    /// The wrong rule with which our servers make the same mistake.
+    /// The wrong rule that injects this bug into the simulated servers.
     pub rule: Rule,
-    /// With this seed, the rulebook finds a run that shows the symptom.
+    /// A seed with which the rulebook's hunt finds a run that shows the symptom.
     pub seed: u32,
     pub breaks: PromiseId,
 }
@@ -85,29 +87,29 @@ pub const BUGS: &[Bug] = &[
     ),
 ];
 
-/// The incidents, each with the moment of its run that tells most about it, in milliseconds.
+/// Each incident, with the simulated time of its still picture in milliseconds.
 const INCIDENTS: [(LessonId, i64); LessonId::INCIDENTS.len()] = [
     // A has stepped down, and Cheolsu finds no leader.
     (LessonId::Cloudflare2020, 18_200),
-    // Each coast has its leader, and has sold the same sword.
+    // Each coast has its own leader, and both have sold the same sword.
     (LessonId::GitHub2018, 17_000),
-    // A leads, and cannot write down what Yeonghui has ordered.
+    // A is the leader, but cannot write Yeonghui's order to disk.
     (LessonId::RobustIrc2022, 12_000),
-    // Two leaders of one election.
+    // Two servers have won the same election.
     (LessonId::Zeebe5356, 13_000),
     // The new leader has no entry for a purchase that A and C still have.
     (LessonId::KafkaKip101, 21_000),
-    // The leader is down, between two writes.
+    // The leader has crashed between two writes.
     (LessonId::Etcd35, 4_000),
-    // B is back without the purchase, and asks C for its vote.
+    // B has restarted without the purchase, and asks C for its vote.
     (LessonId::NuRaft185, 15_000),
-    // Only the old leader, which is cut off, knows of the purchase.
+    // Only the old leader, which is cut off, has the purchase.
     (LessonId::MongoDbW1, 6_000),
-    // Two leaders, each with a majority of its own list.
+    // Two leaders, each with a majority of its own configuration.
     (LessonId::Raft2015, 19_500),
 ];
 
-/// The cards of all incidents, and the symptoms of all mistakes.
+/// The page's content: a card for each incident, and a link for each bug.
 pub fn cards(words: &Words) -> Result<Html> {
     let cards = INCIDENTS.iter().map(|(id, _)| card(*id, words));
     let cards = cards.collect::<Result<Vec<Html>>>()?;
@@ -124,7 +126,7 @@ pub fn cards(words: &Words) -> Result<Html> {
     ]))
 }
 
-/// An incident at its telling moment.
+/// The still picture of an incident.
 pub fn picture(id: LessonId, words: &Words) -> Result<Html> {
     let moment = INCIDENTS.iter().find(|(one, _)| *one == id).map(|(_, moment)| Time::from_ms(*moment));
     picture::of_incident(id, moment.ok_or(format!("{id} has no telling moment"))?, words)
@@ -164,7 +166,7 @@ pub fn bug_page(bug: &Bug, words: &Words) -> Html {
     ])
 }
 
-/// A paragraph in which text between backticks is code.
+/// A paragraph in which text between backticks becomes `<code>`.
 fn with_code(text: &str) -> Html {
     let pieces = text.split('`').enumerate().map(|(nth, piece)| match nth % 2 {
         1 => Html::element("code", &[], Html::text(piece)),
@@ -181,7 +183,7 @@ mod tests {
     use simulation::driver::Driver;
     use simulation::hunt::Hunt;
 
-    /// The recording that our servers would have made of a run.
+    /// Exports a counterexample as a trace file and opens it as a recording.
     fn written(found: &Disaster) -> Recording {
         let mut driver = Driver::new();
         driver.receive(ToWorker::Load(Start { at: found.at, ..found.start.clone() }));
@@ -189,8 +191,8 @@ mod tests {
         Recording::open(&[file]).expect("a run that was just written")
     }
 
-    /// The page finds the same runs, because it has the same seed. The files of some of these runs name the
-    /// mistake, too.
+    /// The page uses the same seeds, so it finds the same runs. For some of the bugs, the analysis of
+    /// the run's trace file also links to the bug's page.
     #[test]
     fn each_mistake_breaks_the_promise_that_its_page_is_about() {
         let mut named = Vec::new();

@@ -1,5 +1,6 @@
-//! What a wrong word in the rule on the home page does. Each wrong word has a page that plays its harm,
-//! for friends, and a picture for previews of the link.
+//! Generates the content of the shareable pages for the wrong choices of the home page's rule, such as
+//! `/one-of-five/`. The hunt runs at build time, and each page plays the counterexample beside the
+//! correct run. Each page also gets a PNG image for link previews.
 
 use model::frame::Frame;
 use model::ids::ClientId;
@@ -24,7 +25,7 @@ use super::html::Html;
 use super::pages::without_script;
 use super::preview::PICTURE_SIZE;
 
-/// A wrong word, and the run that the search finds for it.
+/// A wrong choice for the home page's rule, and the counterexample that the hunt finds for it.
 pub struct Harm {
     pub word: &'static WrongWord,
     pub disaster: Disaster,
@@ -42,7 +43,7 @@ impl Harm {
         found.collect()
     }
 
-    /// The run beside the same one under the right rules.
+    /// Loads the counterexample together with a comparison run under the correct rules.
     fn open(&self) -> Driver {
         let mut driver = Driver::new();
         driver.receive(ToWorker::Load(self.disaster.start.clone()));
@@ -50,7 +51,7 @@ impl Harm {
         driver
     }
 
-    /// The heading and the steps of the run, as the program shows them.
+    /// The heading and the counterexample's steps, as the app renders them.
     pub fn told(&self, words: &Words) -> Html {
         let says = Html::text(words.text(&format!("{}.friend", self.word.id)));
         let steps = happens::told(self.disaster.steps(), words).into_iter();
@@ -63,7 +64,7 @@ impl Harm {
         Html::element("div", &[("class", "outcome")], Html::all(inside))
     }
 
-    /// The two worlds when the run opens, as the program draws them.
+    /// Still pictures of both runs at their start, as the app renders them.
     pub fn still(&self, words: &Words) -> Result<Html> {
         let [right, wrong] = worlds(&mut self.open(), ToWorker::State)?;
         let world = |class: &str, frame: &Frame, name: &str, word: Option<&WrongWord>| {
@@ -81,7 +82,8 @@ impl Harm {
         Ok(Html::element("div", &[("class", "stage")], both))
     }
 
-    /// The same man twice, when all is over: a picture without words, for all languages.
+    /// The PNG for link previews, with the outcome of both runs side by side. It needs no translation,
+    /// so all languages share it.
     pub fn picture(&self) -> Result<Vec<u8>> {
         let mut driver = self.open();
         let mut at = self.disaster.at;
@@ -108,7 +110,8 @@ impl Harm {
     }
 }
 
-/// Under the right rules, and under the wrong ones.
+/// Sends a request, and returns the frames under the correct rules and under the wrong ones, in that
+/// order.
 fn worlds(driver: &mut Driver, request: ToWorker) -> Result<[Frame; 2]> {
     let FromWorker::Done(mut done) = driver.receive(request) else {
         return Err("the simulation did not answer with a frame".to_string());
@@ -117,7 +120,8 @@ fn worlds(driver: &mut Driver, request: ToWorker) -> Result<[Frame; 2]> {
     Ok([*right, done.frame])
 }
 
-/// The servers above, Cheolsu and what he owns below.
+/// Draws one half of the preview image: the servers above, and Cheolsu with his sword or an empty slot
+/// below.
 fn half(frame: &Frame, ground: &str) -> Vec<Shape> {
     let scene = draw(frame, &Layout::of(frame, Form::Narrow));
     let words = Words::default();

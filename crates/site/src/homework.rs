@@ -1,11 +1,12 @@
-//! Homework, on the page for lecturers: what they send, and what they get. `lecturers.js` copies the link.
+//! Generates the homework section of the lecturers' page: a checkbox for each function to assign, and
+//! sample output of `replay judge`. In the browser, `lecturers.js` copies the link to the assignment.
 
 use model::decisions::Decision;
 use model::words::Words;
 
 use super::html::Html;
 
-/// A good first homework.
+/// The functions that are checked by default, which make a good first assignment.
 const CHOSEN: [Decision; 5] = [
     Decision::IsMajority,
     Decision::Confirmed,
@@ -14,7 +15,8 @@ const CHOSEN: [Decision; 5] = [
     Decision::GrantsVote,
 ];
 
-/// An example of the table: for each hand-in, the function that does harm, and the promise that it breaks.
+/// Sample results. For each submission that fails: the index of the failing function in `CHOSEN`, and
+/// the promise that it breaks.
 const EXAMPLE: [Option<(usize, &str)>; 8] = [
     None,
     Some((4, "done-is-kept")),
@@ -59,7 +61,7 @@ pub fn section(words: &Words) -> Html {
     Html::element("section", &[("class", "homework"), ("aria-labelledby", "homework")], inside)
 }
 
-/// As `replay judge` prints it.
+/// Formats the sample results as `replay judge` prints them.
 fn table(words: &Words) -> String {
     let line = |(nth, harm): (usize, &Option<(usize, &str)>)| {
         let holds = |place: usize| harm.is_none_or(|(broken, _)| broken != place);

@@ -1,4 +1,5 @@
-//! HTML as a type of its own, so that no text gets onto a page unescaped.
+//! A minimal HTML builder for the generated pages. `Html` holds markup that is already escaped, so plain
+//! text cannot reach a page unescaped by accident.
 
 use std::fmt::{self, Display};
 
@@ -12,7 +13,7 @@ impl Html {
         Html(escaped(text))
     }
 
-    /// Markup that is already escaped, such as a picture.
+    /// Wraps trusted markup, such as rendered SVG, without escaping it.
     pub fn drawn(markup: String) -> Html {
         Html(markup)
     }
@@ -30,7 +31,8 @@ impl Html {
         Html(format!("<{name}{}>\n", Attributes(attributes)))
     }
 
-    /// A block of data for scripts. No text in it can end the block.
+    /// A `<script>` element with JSON data. Every `<` is escaped, so that the data cannot close the
+    /// element.
     pub fn data(id: &str, json: &str) -> Html {
         let harmless = json.replace('<', "\\u003c");
         Html(format!("<script type=\"application/json\" id=\"{}\">{harmless}</script>", escaped(id)))
@@ -51,7 +53,7 @@ impl Display for Attributes<'_> {
     }
 }
 
-/// Text that is safe inside an element and inside a quoted attribute.
+/// Escapes text for use inside an element or a double-quoted attribute.
 pub fn escaped(text: &str) -> String {
     Escaped(text).to_string()
 }

@@ -1,4 +1,6 @@
-//! The text below the stage of a lesson: why it is so, the challenge, the code, and where to read on.
+//! Generates the article below a lesson's stage: the challenge and hints, the link to the next lesson,
+//! the explanation, source code and further reading. An incident gets a shorter article with facts and
+//! sources.
 
 use model::lesson::LessonId;
 use model::words::Words;
@@ -9,13 +11,13 @@ use super::html::Html;
 
 const HINTS: usize = 3;
 
-/// The questions that servers ask themselves, with the answers.
+/// The source of the decision functions, from which lessons quote.
 const DECISIONS: &str = include_str!("../../raft/src/decisions/mod.rs");
 
 pub struct Text<'a> {
     pub words: &'a Words,
     pub lesson: &'static Lesson,
-    /// The way to the root of the site.
+    /// The relative URL of the site's root.
     pub root: &'a str,
 }
 
@@ -83,7 +85,7 @@ impl Text<'_> {
         Html::element("p", &[("class", "onward")], link)
     }
 
-    /// The link to the task about this rule.
+    /// The link to the editor task for this lesson, if there is one.
     fn write(&self) -> Html {
         let Some(task) = Task::about(self.lesson.id) else { return Html::default() };
         let link = [("class", "now-write"), ("href", &*format!("../write/#{}", task.name()))];
@@ -95,7 +97,8 @@ impl Text<'_> {
         Html::element("section", &[("id", id)], Html::all([heading, inside]))
     }
 
-    /// Closed at first: it gives the answer away, so visitors should play first.
+    /// The explanation, code and further reading. They are collapsed at first, because they give away
+    /// the answer to the game.
     fn more(&self) -> Html {
         let heading = Html::element("h2", &[], self.common("more"));
         let inside = [
@@ -107,7 +110,7 @@ impl Text<'_> {
         Html::element("details", &[("id", "more")], Html::all(inside))
     }
 
-    /// Struck out, so that nobody learns it.
+    /// A common misconception, struck out so that it is not mistaken for a fact.
     fn myth(&self) -> Html {
         let label = Html::element("strong", &[], self.common("myth"));
         let myth = Html::element("s", &[], self.say("myth"));
@@ -127,13 +130,14 @@ impl Text<'_> {
     }
 }
 
-/// The files that a lesson links to. The first one has the wrong answers, too.
+/// The source files that a lesson links to. If the lesson has decision functions, their file comes
+/// first, which also contains the wrong variants.
 pub fn source_files(lesson: &Lesson) -> impl Iterator<Item = &'static str> {
     let answers = (!lesson.decisions.is_empty()).then_some("raft/decisions/mod.rs");
     answers.into_iter().chain(lesson.code.iter().copied())
 }
 
-/// The function that answers a question, with the comment above it.
+/// The source of a decision function's correct implementation, including its doc comment.
 fn right_answer(decision: &str) -> &'static str {
     let declaration = format!("\npub fn {decision}(");
     let found = DECISIONS.split_inclusive("\n}\n").find(|item| item.contains(&declaration));
@@ -144,7 +148,8 @@ fn link(address: &str, text: &str) -> Html {
     Html::element("a", &[("href", address), ("rel", "external")], Html::text(text))
 }
 
-/// The path of a source file on the site. Browsers show a `.txt` file instead of downloading it.
+/// The path of a source file on the site. The `.txt` suffix makes browsers display it instead of
+/// downloading it.
 pub fn source_address(path: &str) -> String {
     format!("source/{path}.txt")
 }

@@ -1,6 +1,7 @@
 //! Builds the site: compiles the three wasm modules (`programs.rs`) and writes the pages around them.
 //!
-//! Every page is ordinary HTML with its text and a still picture, readable without scripts.
+//! Every page is ordinary HTML that is readable without scripts. Pages with a simulation show a still
+//! picture until the app has loaded.
 
 mod card;
 mod comic;
@@ -34,7 +35,7 @@ use template::{Page, Template};
 
 pub type Result<T> = std::result::Result<T, String>;
 
-/// Files by their names.
+/// File contents by file name.
 pub type Files = BTreeMap<String, Vec<u8>>;
 
 /// The root of the repository.
@@ -43,8 +44,8 @@ const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
 /// Files of `www/` that other sites, browsers, hosts and cached pages look for in the root of the site.
 const IN_ROOT: [&str; 5] = ["favicon.svg", "preview.png", "embed.js", "embed.d.ts", "recover.js"];
 
-/// Older browsers get no styles, because half of them would be worse than plain text. `launch.js` tells
-/// their visitors.
+/// The `@supports` condition around all styles. Older browsers get no styles, because partial styling
+/// would be worse than plain text. `launch.js` shows their users a notice.
 const STYLES_NEED: &str = "selector(&) and selector(:has(a)) and (grid-template-rows: subgrid)";
 
 /// Scripts of `www/` that only our own pages load.
@@ -52,16 +53,16 @@ const SCRIPTS: [&str; 5] = ["start.js", "launch.js", "boot.js", "lecturers.js", 
 
 #[derive(Default)]
 pub struct Settings {
-    /// Where the site will be published. Without it, pages have no absolute links.
+    /// The URL at which the site will be published. Without it, pages have no absolute links.
     pub address: Option<String>,
-    /// Adds a language that shows what breaks when somebody adds one.
+    /// Adds a pseudo-language, which reveals what a new translation would break.
     pub pseudo: bool,
-    /// Refuses texts that are not translated. Otherwise they are in English.
+    /// Makes a missing translation an error. Otherwise the English text is used.
     pub complete: bool,
 }
 
-/// Writes the site into a folder, which may have its own `index.html`, the template of every page:
-/// `trunk serve` adds a script to it.
+/// Writes the site into `folder`. If the folder already has an `index.html`, that is the page template
+/// instead of the repository's, because `trunk serve` adds its reload script there.
 pub fn write_site(folder: &Path, programs: Files, settings: &Settings) -> Result<()> {
     let address = settings.address.as_deref().map(checked_address).transpose()?;
     let mut languages = texts::load(&texts::folder())?;
@@ -124,7 +125,7 @@ pub fn write_site(folder: &Path, programs: Files, settings: &Settings) -> Result
     }
 }
 
-/// One style sheet of those that `style.css` imports, so that browsers ask only once.
+/// Concatenates the style sheets that `style.css` imports, so that browsers need only one request.
 fn styles(folder: &Path) -> Result<String> {
     let list = read_text(&folder.join("style.css"))?;
     let names = list.lines().filter_map(|line| line.strip_prefix("@import \"")?.strip_suffix("\";"));
@@ -136,7 +137,7 @@ fn styles(folder: &Path) -> Result<String> {
     ))
 }
 
-/// For browsers without `light-dark()`: the first colour of each pair.
+/// Replaces each `light-dark()` with its light colour, for browsers that lack the function.
 fn only_light(sheet: &str) -> String {
     let mut parts = sheet.split("light-dark(");
     let before = parts.next().unwrap_or_default().to_string();
@@ -147,15 +148,15 @@ fn only_light(sheet: &str) -> String {
     })
 }
 
-/// Strict frames have no origin, and Safari then takes `'self'` for nothing. So the policy also names the
-/// origin of the site.
+/// Adds the site's origin to every `'self'` in a content security policy. A strictly sandboxed iframe
+/// has an opaque origin, and in Safari `'self'` then matches nothing.
 fn with_origin(policy: &str, address: Option<&str>) -> String {
     let Some(address) = address else { return policy.to_string() };
     let origin = address.split('/').take(3).collect::<Vec<_>>().join("/");
     policy.replace("'self'", &format!("'self' {origin}"))
 }
 
-/// The address without a slash at its end; paths are appended to it.
+/// Validates the site's URL and removes any trailing slash, so that paths can be appended.
 fn checked_address(address: &str) -> Result<&str> {
     match address.split_once("://") {
         Some(("http" | "https", host)) if !host.is_empty() && !host.contains(['?', '#']) => {
@@ -165,7 +166,7 @@ fn checked_address(address: &str) -> Result<&str> {
     }
 }
 
-/// The source files that lessons show.
+/// Copies the source files that lessons link to into the site.
 fn write_sources(folder: &Path) -> Result<()> {
     for path in Lesson::ALL.iter().flat_map(lesson::source_files) {
         let (package, file) = path.strip_prefix("raft/").map_or(("simulation", path), |file| ("raft", file));
@@ -199,7 +200,7 @@ fn read_text(path: &Path) -> Result<String> {
     fs::read_to_string(path).map_err(|error| format!("{}: {error}", path.display()))
 }
 
-/// Writes a file of the site, and the folders on the way to it.
+/// Writes a file of the site, creating its parent folders.
 fn write(folder: &Path, name: &str, content: impl AsRef<[u8]>) -> Result<()> {
     let path = folder.join(name);
     fs::create_dir_all(path.parent().unwrap_or(folder))

@@ -1,13 +1,11 @@
-//! Builds the site into an empty folder. Trunk runs this program after each change (`Trunk.toml`),
-//! and `cargo xtask` without Trunk. Both set these variables:
+//! Builds the site into an empty folder. Trunk runs this binary after each change (see `Trunk.toml`),
+//! and `cargo xtask` runs it without Trunk. It reads these environment variables:
 //!
-//! - `TRUNK_STAGING_DIR`: the folder
-//! - `TRUNK_PROFILE`: `release` makes programs that are smaller and faster
-//! - `SITE_URL`: the address at which the site will be published. Without it, pages have no absolute
-//!   links
-//! - `COMPLETE`: with any value, a text that is not translated is an error
-//! - `PSEUDO`: with any value, there is one more language, which shows what breaks when somebody adds
-//!   one
+//! - `TRUNK_STAGING_DIR`: the output folder
+//! - `TRUNK_PROFILE`: `release` builds smaller and faster wasm modules
+//! - `SITE_URL`: the URL at which the site will be published. Without it, pages have no absolute links
+//! - `COMPLETE`: if set, a missing translation is an error
+//! - `PSEUDO`: if set, adds a pseudo-language, which reveals what a new translation would break
 
 use std::env;
 use std::path::Path;

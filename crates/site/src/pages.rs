@@ -1,5 +1,6 @@
-//! The pages of each language, the root page, which holds home in all languages, and the page for
-//! addresses that do not exist.
+//! Assembles every page from its header, content and footer: the pages of each language, the root page
+//! and the 404 page. `write_site` calls `Site` and writes the results. The content of specific pages
+//! comes from the other modules.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -34,29 +35,29 @@ pub enum Kind {
     Home,
     Sandbox,
     Rulebook,
-    /// Home, where a friend has changed a word of the rule.
+    /// The home page with a wrong choice in its rule, as opened from a shared link.
     Broken(&'static WrongWord),
     /// A lesson or an incident.
     Lesson(LessonId),
-    /// Failures that really happened, and mistakes that many people make.
+    /// The list of real-world incidents and common implementation bugs.
     Happened,
-    /// One of those mistakes.
+    /// The page of one common implementation bug.
     Bug(&'static Bug),
-    /// Plans for a lecture, questions to print, how to embed and cite.
+    /// Questions for slides and handouts, homework, and how to embed and cite the site.
     Lecturers,
     /// Examples of embedded frames.
     Gallery,
     Glossary,
-    /// "How do we know?"
+    /// "How do we know?": the checks that the simulation has passed.
     Evidence,
-    /// Plays what somebody's own servers wrote.
+    /// Plays back trace files and logs from the user's own servers.
     YourRaft,
-    /// Visitors write what the servers decide.
+    /// The editor, where the user writes the servers' decision functions.
     Write,
 }
 
 impl Kind {
-    /// All of them, the lessons in their order.
+    /// All kinds of pages, with the lessons in order.
     pub fn all() -> impl Iterator<Item = Kind> {
         let lessons = Lesson::ALL.iter().chain(Lesson::INCIDENTS).map(|lesson| Kind::Lesson(lesson.id));
         let first = [Kind::Home, Kind::Rulebook, Kind::Write, Kind::Happened, Kind::YourRaft, Kind::Sandbox];
@@ -78,7 +79,8 @@ impl Kind {
         }
     }
 
-    /// The key below which `words/` has the texts of the page.
+    /// The prefix of the page's text keys in `words/`. Except for the home page, it is also the URL path
+    /// segment.
     pub fn name(self) -> &'static str {
         match self {
             Kind::Home => "home",
@@ -101,7 +103,7 @@ impl Kind {
         self.data_page().is_some()
     }
 
-    /// The path below the folder of the language.
+    /// The path relative to the language's folder.
     fn path(self) -> String {
         match self {
             Kind::Home => String::new(),
@@ -124,7 +126,7 @@ pub struct Address {
 }
 
 impl Address {
-    /// From the root of the site, with a slash at its end.
+    /// The path relative to the site's root, with a trailing slash.
     pub fn path(self) -> String {
         format!("{}/{}", self.lang, self.kind.path())
     }
@@ -138,11 +140,11 @@ pub struct Site<'a> {
     pub template: &'a Template,
     /// All languages, the default one first.
     pub languages: &'a [Language],
-    /// Where the site will be published, without a slash at its end.
+    /// The URL at which the site will be published, without a trailing slash.
     pub address: Option<&'a str>,
-    /// What the wrong words of the home page do.
+    /// The counterexample for each wrong choice of the home page's rule.
     pub harms: &'a [Harm],
-    /// The questions for a class.
+    /// The classroom questions.
     pub asked: &'a [Asked],
 }
 
@@ -173,8 +175,8 @@ impl Site<'_> {
         })
     }
 
-    /// The root page: home in the default language. It holds the other languages as templates, from
-    /// which `start.js` takes the visitor's.
+    /// The root page, which is the home page in the default language. It holds the other languages in
+    /// `<template>` elements, from which `start.js` picks the user's language.
     pub fn root(&self) -> Result<String> {
         let (first, others) = self.languages.split_first().ok_or("there is no language")?;
         let root = "./".to_string();
@@ -192,8 +194,7 @@ impl Site<'_> {
         Ok(self.template.fill(&Page { attributes, root, title, head, body: Html::all(body) }))
     }
 
-    /// The page for an address that does not exist. Servers show it at any depth, so its links
-    /// start at the root of the host.
+    /// The 404 page. Web servers serve it at any path depth, so its links start at the root of the host.
     pub fn not_found(&self) -> String {
         let root = self.address.map_or("/".to_string(), |address| format!("{}/", path_of(address)));
         let first = &self.languages[0];
@@ -243,7 +244,8 @@ impl Site<'_> {
         self.harms.iter().find(|harm| kind == Kind::Broken(harm.word))
     }
 
-    /// Absolute links, for search engines and for previews of links.
+    /// The `<head>` elements that need absolute URLs: canonical and alternate links, and link preview
+    /// metadata. Empty if the site's URL is unknown.
     fn absolute(&self, address: Address, path: &str) -> Html {
         let Some(site) = self.address else { return Html::default() };
         let kind = address.kind;
@@ -270,7 +272,8 @@ impl Site<'_> {
         )
     }
 
-    /// Pages of text have no preview.
+    /// The link preview of a page. `None` for pages without a simulation, or if the site's URL is
+    /// unknown.
     pub fn preview<'a>(&'a self, address: Address, path: &'a str) -> Option<Preview<'a>> {
         let site = self.address.filter(|_| address.kind.has_simulation())?;
         let words = &self.language(address.lang).words;
@@ -321,7 +324,7 @@ impl Site<'_> {
             Some(harm) => harm.told(words),
             None => heading(words, kind),
         };
-        // Nobody can ask before the rulebook and what a friend has sent.
+        // The rulebook, the editor and shared counterexamples cannot open with a classroom question.
         let question = match kind {
             Kind::Rulebook | Kind::Broken(_) | Kind::Write => Html::default(),
             _ => {
@@ -340,7 +343,8 @@ impl Site<'_> {
         ]))
     }
 
-    /// The script that only this page needs. The site as one file has all scripts in its own head.
+    /// The `<script>` element of a page that has its own script. The single-file build inlines these
+    /// scripts in its own head instead.
     fn script(&self, kind: Kind, root: &str) -> Html {
         let name = match kind {
             Kind::Lecturers => "lecturers.js",
@@ -413,10 +417,10 @@ fn nav_link(address: &str, name: &str, current: bool) -> Html {
     Html::element("a", if current { &attributes } else { &attributes[..1] }, Html::text(name))
 }
 
-/// On a phone it opens the links to the other pages.
+/// The menu button that opens the navigation on a phone.
 fn pages_button(words: &Words) -> Html {
     let lines = Html::element("path", &[("d", "M4 7h16M4 12h16M4 17h16")], Html::default());
-    // Its size without styles, too.
+    // Set the size in attributes, so that it also applies without styles.
     let size = [("viewBox", "0 0 24 24"), ("width", "24"), ("height", "24")];
     let sign =
         Html::element("svg", &[&[("class", "sign"), ("aria-hidden", "true")], &size[..]].concat(), lines);
@@ -443,13 +447,15 @@ fn text(words: &Words, kind: Kind, heading: Html) -> Html {
     Html::element("section", &attributes, Html::all([heading, rules]))
 }
 
-/// Each sentence in an element of its own, so that a short one stays whole.
+/// Wraps each sentence in a `<span>`, so that lines break between short sentences instead of within
+/// them.
 pub fn apart(sentences: &[&str]) -> Html {
     let span = |says: &&str| Html::all([Html::element("span", &[], Html::text(says)), Html::text(" ")]);
     Html::all(sentences.iter().map(span))
 }
 
-/// Heading and goal. A lesson has its task as the heading, below its title, as in the program.
+/// The page's heading and goal. A lesson shows its title and then its opening prompt as the heading, as
+/// the app does.
 pub fn heading(words: &Words, kind: Kind) -> Html {
     let name = if kind == Kind::Sandbox { "what-if" } else { kind.name() };
     let say = |part: &str| Html::text(words.text(&format!("{name}.{part}")));
@@ -477,7 +483,8 @@ pub fn heading(words: &Words, kind: Kind) -> Html {
     ])
 }
 
-/// Without scripts, one can at least read what a server decides. Links lead to each question.
+/// The editor's `<noscript>` fallback: a list of the decision functions. Each item has an id, so that
+/// links to a task still have a target.
 fn questions(words: &Words) -> Html {
     let question = |decision: Decision| {
         let name = decision.signature().name;
@@ -492,7 +499,7 @@ pub fn without_script(words: &Words) -> Html {
     Html::element("noscript", &[], note)
 }
 
-/// A heading and a list of the texts `1`, `2`, … below the key `name`.
+/// A heading and an ordered list of the page's numbered texts under the key `name`.
 fn part(words: &Words, kind: Kind, name: &str) -> Html {
     let prefix = format!("{}.{name}.", kind.name());
     let items = words
@@ -503,7 +510,7 @@ fn part(words: &Words, kind: Kind, name: &str) -> Html {
     Html::all([heading, Html::element("ol", &[("class", name)], Html::all(items))])
 }
 
-/// The rules as plain text, until the program makes their words changeable.
+/// The rulebook as plain text, shown until the app replaces it with the editable version.
 fn rules(words: &Words) -> Html {
     let book = Book::default();
     let rule = |number| Html::element("li", &[], Html::text(&book.plain(number, words)));
@@ -550,7 +557,7 @@ fn lost_in(language: &Language, root: &str) -> Html {
     )
 }
 
-/// The path of an address such as `https://example.org/playground`, without a slash at its end.
+/// The path of a URL such as `https://example.org/playground`, without a trailing slash.
 fn path_of(site: &str) -> &str {
     let behind_scheme = site.find("://").map_or(0, |at| at + 3);
     site[behind_scheme..].find('/').map_or("", |at| &site[behind_scheme + at..])
@@ -563,7 +570,7 @@ mod tests {
     #[test]
     fn the_contract_names_every_page() {
         let contract = include_str!("../../../docs/contract.md");
-        // Of failures and bugs it gives examples.
+        // The contract gives only examples of incident and bug pages.
         let is_named = |kind: &Kind| match kind {
             Kind::Bug(_) => false,
             Kind::Lesson(id) => !LessonId::INCIDENTS.contains(id),

@@ -1,4 +1,5 @@
-//! The way through the lessons on the home page, and the principles that they teach.
+//! Generates two sections of the home page: the list of lessons with their thumbnails, and the
+//! principles that the lessons teach.
 
 use model::lesson::LessonId;
 use model::words::Words;
@@ -9,7 +10,7 @@ use simulation::lesson::Lesson;
 use super::html::Html;
 use super::{Result, comic};
 
-/// The text key of each principle, a pattern that follows it, and the promise that it keeps.
+/// Each principle's text key, the lesson whose pattern applies it, and the promise that it keeps.
 const PRINCIPLES: [(&str, LessonId, &str); 8] = [
     ("durability", LessonId::WriteAheadLog, "done-is-kept"),
     ("one-source", LessonId::LeaderAndFollowers, "same-order"),
@@ -21,7 +22,7 @@ const PRINCIPLES: [(&str, LessonId, &str); 8] = [
     ("idempotence", LessonId::IdempotentReceiver, "at-most-once"),
 ];
 
-/// The lessons in their order, and the way inside for those who want to see more.
+/// The ordered list of lessons, under a heading with a link to the "Look inside" panels.
 pub fn path(words: &Words, home: &str) -> Result<Html> {
     let path = Path { words, home };
     let stations = LessonId::ALL.iter().map(|lesson| path.station(*lesson)).collect::<Result<Vec<Html>>>()?;
@@ -41,7 +42,7 @@ pub fn principles(words: &Words, home: &str) -> Html {
 
 struct Path<'a> {
     words: &'a Words,
-    /// The way to the home page of the language.
+    /// The relative URL of the home page in this language.
     home: &'a str,
 }
 
@@ -54,7 +55,7 @@ impl Path<'_> {
         Html::element("h2", &[], self.say(key))
     }
 
-    /// The program marks the lessons that are done, and the next one.
+    /// One item of the lesson list. In the browser, the app marks completed lessons and the next one.
     fn station(&self, lesson: LessonId) -> Result<Html> {
         let address = format!("{}{lesson}/", self.home);
         let says = Html::element("span", &[], self.say(&format!("path.{lesson}")));

@@ -1,4 +1,6 @@
-//! Still pictures: moments of simulated runs, drawn by the same code as the live ones.
+//! Runs the simulation at build time to produce the still pictures and the precomputed first frame that
+//! pages embed. The stills use the same drawing code as the live stage, and show until the app has
+//! loaded.
 
 use model::frame::Frame;
 use model::lesson::LessonId;
@@ -14,10 +16,10 @@ use super::html::Html;
 use super::pages::Kind;
 use super::slides;
 
-/// The seed of the still picture on pages whose live run has a fresh one.
+/// The seed of the still picture on pages whose live run gets a random seed.
 const SEED: u32 = 1;
 
-/// An incident at a moment of its run, under the wrong rule.
+/// The still picture of an incident at the given time, under its wrong rule.
 pub fn of_incident(id: LessonId, at: Time, words: &Words) -> Result<Html> {
     let frame = first_frame(Start { lesson: Some(id), seed: LessonId::SEED, at, ..Start::default() })?;
     Ok(picture(&frame, Form::Wide, words))
@@ -34,7 +36,8 @@ fn start(kind: Kind) -> Start {
     }
 }
 
-/// The beginning of the page's run, if that is the same on every visit.
+/// The simulation's first responses, precomputed so that the app can draw before the worker has loaded.
+/// Only the home page and the lessons have them, because their runs start the same way on every visit.
 pub fn first(kind: Kind) -> Option<First> {
     if kind.lesson().is_none() && kind != Kind::Home {
         return None;
@@ -47,7 +50,7 @@ pub fn first(kind: Kind) -> Option<First> {
     }
 }
 
-/// The first frame of a page, in its place on the stage: once for wide windows, and once for phones.
+/// The stage with the page's first frame, drawn once for wide windows and once for phones.
 pub fn still(kind: Kind, words: &Words) -> Result<Html> {
     let form = if kind.lesson().is_some() || kind == Kind::Home { Form::Home } else { Form::Wide };
     let frame = first_frame(start(kind))?;

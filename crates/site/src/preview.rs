@@ -1,5 +1,5 @@
-//! How other sites show a page: the preview of a link (Open Graph, Twitter cards), and the frame
-//! that notes and wikis make of an address (oEmbed).
+//! Generates the metadata with which other sites show a page: link previews (Open Graph and Twitter
+//! cards), and the oEmbed response that note-taking apps and wikis use to turn a URL into an iframe.
 
 use model::host::snippet::{EmbedCode, Place, SIZE};
 use model::words::Words;
@@ -9,24 +9,25 @@ use serde_json::json;
 use super::html::Html;
 use super::pages::Kind;
 
-/// `www/preview.png`, in the root of the site.
+/// The default preview image, copied from `www/` to the root of the site.
 const PICTURE: &str = "preview.png";
 
 pub const PICTURE_SIZE: (u32, u32) = (1200, 630);
 
-/// The name of the picture of what a wrong word does, in the root of the site.
+/// The file name of the preview image for a wrong choice of the home page's rule, in the root of the
+/// site.
 pub fn picture_of(word: &WrongWord) -> String {
     format!("{}.png", word.id)
 }
 
-/// The name of the file beside a page that says how to embed it.
+/// The name of the oEmbed response file in each page's folder.
 pub const OEMBED: &str = "oembed.json";
 
 pub struct Preview<'a> {
     pub words: &'a Words,
     pub lang: &'a str,
     pub kind: Kind,
-    /// The address of the site, without a slash at its end.
+    /// The URL of the site, without a trailing slash.
     pub site: &'a str,
     pub path: &'a str,
 }
@@ -58,7 +59,7 @@ impl Preview<'_> {
         ])
     }
 
-    /// The same frame as in the page's own dialog for sharing.
+    /// The oEmbed response. It contains the same iframe as the page's share dialog.
     pub fn oembed(&self) -> String {
         let (width, height) = SIZE;
         let html = EmbedCode::new(self.here(""), self.title()).snippet(Place::Html);

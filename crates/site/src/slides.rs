@@ -1,5 +1,6 @@
-//! Questions for a class. Each stands before the game of its lesson (`?ask=1`), on the shelf for
-//! lecturers, on a handout, and on a picture for programs that cannot show pages.
+//! Generates the classroom questions in four forms: a slide before the lesson's game (`?ask=1`), a card
+//! on the lecturers' page, a printed handout, and an image for presentation software that cannot embed
+//! web pages.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -22,7 +23,7 @@ use simulation::lesson::{Lesson, Question};
 use super::html::Html;
 use super::{Result, comic, happened, pages, picture};
 
-/// The programs for slides.
+/// The presentation software on offer, each with its embedding format.
 const PROGRAMS: [(&str, Place); 7] = [
     ("PowerPoint", Place::Office),
     ("Google Slides", Place::Office),
@@ -33,7 +34,7 @@ const PROGRAMS: [(&str, Place); 7] = [
     ("Marp", Place::Marp),
 ];
 
-/// The lessons of a lecture of 45 minutes. All questions together take 90.
+/// The lessons of a 45-minute lecture. All questions together take 90 minutes.
 const SHORT: [LessonId; 6] = [
     LessonId::WriteAheadLog,
     LessonId::LeaderAndFollowers,
@@ -49,7 +50,7 @@ pub struct Asked {
     question: &'static Question,
     /// The run as a share string.
     pub answer: String,
-    /// Its end.
+    /// The last frame of the run.
     moment: Frame,
     /// The same run under the right rule, as a share string. The answer of the boss level needs it: on its own,
     /// it seems to show that Raft loses an acknowledged write.
@@ -73,8 +74,9 @@ impl Asked {
     }
 }
 
-/// The place of the question on a page with a simulation. If the page has none of its own, an address can
-/// bring one. `site` is where the class finds the page that lies there at `path`.
+/// The question section of a page with a simulation. If the page has no question of its own, the section
+/// is left empty for one given in the URL. `site` and `path` form the page's public URL, which is shown
+/// to the class.
 pub fn place(asked: Option<&Asked>, words: &Words, site: Option<&str>, path: &str) -> Html {
     let slide = asked.map(|asked| Slide { asked, words });
     let (question, answers) =
@@ -98,7 +100,7 @@ pub fn place(asked: Option<&Asked>, words: &Words, site: Option<&str>, path: &st
     )
 }
 
-/// Each sentence begins on a line of its own, if it needs no more than that.
+/// Marks up a question with line breaks between sentences, provided that each sentence fits on one line.
 fn question(text: &str) -> Html {
     let sentences = sentences(text);
     match sentences.iter().all(|sentence| width(sentence) <= 21.0) {
@@ -118,7 +120,8 @@ fn cheolsu() -> Shape {
     face(ClientId::of_customer(1), Mood::Waiting, 1.0)
 }
 
-/// The page for lecturers: all questions, and what can be done with them.
+/// The main part of the lecturers' page: a card for each question, and the controls to assemble a
+/// lecture.
 pub fn shelf(asked: &[Asked], words: &Words, lang: &str, site: Option<&str>) -> Result<Html> {
     let cards = asked
         .iter()
@@ -132,7 +135,8 @@ pub fn shelf(asked: &[Asked], words: &Words, lang: &str, site: Option<&str>) -> 
     ]))
 }
 
-/// "Copy a question. Paste it into PowerPoint."
+/// The heading, with a drop-down list of presentation software: "Copy a question. Paste it into
+/// PowerPoint."
 fn heading(words: &Words) -> Html {
     let text = words.text("lecturers.heading");
     let (before, after) = text.split_once("{program}").unwrap_or((text, ""));
@@ -141,13 +145,14 @@ fn heading(words: &Words) -> Html {
     let options = PROGRAMS.into_iter().chain([(words.text("lecturers.anything"), Place::Address)]);
     let program = [("id", "program"), ("class", "gold"), ("aria-label", words.text("lecturers.program"))];
     let program = Html::element("select", &program, Html::all(options.map(option)));
-    // A Korean ending stays with its word.
+    // Keep a Korean particle on the same line as the drop-down list that it follows.
     let (ending, after) = after.split_at(after.find(' ').unwrap_or(after.len()));
     let program = Html::element("span", &[("class", "one")], Html::all([program, Html::text(ending)]));
     Html::element("h1", &[("id", "heading")], Html::all([Html::text(before), program, Html::text(after)]))
 }
 
-/// The code for each program. `lecturers.js` puts in the address of the page and the question.
+/// The embed code for each format, as JSON. `lecturers.js` replaces the placeholders with the page's URL
+/// and the question.
 fn snippets() -> String {
     let code = EmbedCode {
         parameters: vec![("ask".to_string(), "1".to_string())],
@@ -157,7 +162,7 @@ fn snippets() -> String {
     serde_json::Value::Object(codes.into_iter().collect()).to_string()
 }
 
-/// Puts questions together to a lecture.
+/// The controls that assemble questions into a lecture, and play, save or print it.
 fn lecture(words: &Words) -> Html {
     let say = |key: &str| Html::text(words.text(&format!("lecturers.{key}")));
     let ready = |is_wanted: &dyn Fn(LessonId) -> bool| {
@@ -216,7 +221,7 @@ impl Slide<'_> {
         Html::all((1..).zip(self.answer_texts()).map(answer))
     }
 
-    /// On the screen a card, on paper a handout of one page.
+    /// The question's card on the lecturers' page, which prints as a one-page handout.
     fn card(&self, way_back: Option<Shape>) -> Result<Html> {
         let id = self.asked.lesson.id;
         let say = |key: &str| Html::text(self.words.text(&format!("lecturers.{key}")));
@@ -268,7 +273,7 @@ impl Slide<'_> {
         Ok(Html::element("li", &attributes, inside))
     }
 
-    /// The question as a picture that needs no styles.
+    /// The question as a standalone SVG image.
     fn picture(&self, way_back: Option<Shape>) -> String {
         let mut shapes =
             vec![Shape::new("rect").with("width", WIDTH).with("height", HEIGHT).with("fill", "#ffffff")];
@@ -322,7 +327,7 @@ fn write(says: &str, at: Point, size: f64) -> Shape {
     Shape::new("text").with("transform", translate(at)).with("font-size", size).saying(says)
 }
 
-/// The width of a text in a bold font, as a multiple of its size. An estimate, a little too large.
+/// Estimates the width of bold text in ems, erring on the wide side.
 fn width(text: &str) -> f64 {
     let width = |letter: char| match letter {
         ' ' => 0.3,
@@ -333,7 +338,7 @@ fn width(text: &str) -> f64 {
     text.chars().map(width).sum()
 }
 
-/// Breaks a text between words, into few lines of similar width.
+/// Wraps a text into as few lines as possible, and then balances their widths.
 fn lines(text: &str, widest: f64) -> Vec<String> {
     let count = broken(text, widest).len();
     let narrower = (1..).map(|step| broken(text, widest * (1.0 - 0.05 * f64::from(step))));
@@ -353,20 +358,20 @@ fn broken(text: &str, widest: f64) -> Vec<String> {
     lines
 }
 
-/// Where a class finds the game: its address, and beside it the same for cameras. `None` if nobody knows where the
-/// site is published.
+/// Draws the page's URL and its QR code, so that the class can open the game. `None` if the site's URL
+/// is unknown.
 fn way_back(site: Option<&str>, path: &str) -> Option<Shape> {
     let link = format!("{}/{path}", site?);
     let code = qr::code(&link)?;
     let scale = 100.0 / f64::from(code.size);
-    // Short lines can be large.
+    // Split the URL into short lines, which allows a larger font.
     let (_, address) = site?.split_once("://")?;
     let (host, folder) = address.split_at(address.find('/').unwrap_or(address.len()));
     let path = format!("/{path}");
     let lines: Vec<&str> = [host, folder, &path].into_iter().filter(|line| !line.is_empty()).collect();
     let widest = lines.iter().map(|line| width(line)).fold(0.0, f64::max);
     let size = (190.0 / widest).min(17.0);
-    // The last line stands where the code ends, which has a white margin.
+    // Align the last line with the bottom of the QR code, excluding its quiet zone.
     let lines = lines.iter().rev().enumerate().map(|(nth, line)| {
         let at = Point::new(194.0, 87.0 - 1.3 * size * nth as f64);
         write(line, at, size).with("text-anchor", "end")

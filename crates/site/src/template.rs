@@ -1,4 +1,5 @@
-//! The template of every page, and the folder with the programs, scripts and styles of this build.
+//! Fills the `index.html` template with the parts of each page. It also hashes the build's wasm modules,
+//! scripts and styles to name the folder that they are served from.
 
 use std::borrow::Cow;
 use std::hash::Hasher;
@@ -12,7 +13,7 @@ use super::{Files, Result};
 pub struct Page {
     /// Attributes of `<html>`.
     pub attributes: Vec<(&'static str, String)>,
-    /// The way from the page to the root of the site, such as `../`.
+    /// The relative URL of the site's root, such as `../`.
     pub root: String,
     pub title: String,
     /// The rest of `<head>`.
@@ -22,9 +23,9 @@ pub struct Page {
 
 pub struct Template {
     html: String,
-    /// A hash of all files in `app`. It also names the build in error reports.
+    /// A hash of all files in `app`. It also identifies the build in error reports.
     pub build: String,
-    /// The programs, scripts and styles of this build.
+    /// The wasm modules, scripts, styles and translations of this build.
     pub app: Files,
 }
 
@@ -47,8 +48,8 @@ impl Template {
         Ok(template)
     }
 
-    /// The folder of the files in `app`. Its name changes with them, so a page from a browser's cache
-    /// never loads the programs of another build.
+    /// The folder of the files in `app`. Its name contains their hash, so a cached page never loads
+    /// files from another build.
     pub fn folder(&self) -> String {
         format!("app-{}", self.build)
     }
@@ -63,20 +64,20 @@ impl Template {
             .replacen(BODY, &page.body.to_string(), 1)
     }
 
-    /// A script, or the styles.
+    /// The contents of a text file in `app`, such as a script or the style sheet.
     pub fn text(&self, name: &str) -> Cow<'_, str> {
         String::from_utf8_lossy(&self.app[name])
     }
 }
 
-/// Removes the line that only Trunk needs. `trunk serve` adds a script that reloads the page after
-/// each build. Our content security policy forbids inline scripts, so this one becomes a file.
+/// Removes the line that only Trunk needs. Also moves the live reload script that `trunk serve` adds
+/// into a file, because the content security policy forbids inline scripts.
 fn without_trunk(html: &str, app: &mut Files) -> Result<String> {
     let lines = html.split_inclusive('\n').filter(|line| !line.contains("data-trunk"));
     let html: String = lines.collect();
     let Some((before, rest)) = html.split_once("<script>") else { return Ok(html) };
     let (script, after) = rest.split_once("</script>").ok_or("index.html has a script without an end")?;
-    // Trunk's server fills in these two, but only in HTML.
+    // Trunk's server replaces these two placeholders only in HTML files.
     let script =
         script.replace("'{{__TRUNK_ADDRESS__}}'", "location.host").replace("{{__TRUNK_WS_BASE__}}", "/");
     app.insert("reload.js".to_string(), script.into_bytes());

@@ -1,4 +1,5 @@
-//! The pages without a simulation of their own, such as the one for lecturers.
+//! Generates the main content of the pages without a simulation: the gallery, the glossary, the evidence
+//! page and the lecturers' page. The incident and bug pages are delegated to `happened.rs`.
 
 use std::collections::BTreeMap;
 
@@ -12,10 +13,10 @@ use super::pages::{Address, Kind, heading};
 use super::slides::{self, Asked};
 use super::{Result, happened, homework};
 
-/// Stands in examples when the address of the site is not known.
+/// The placeholder in examples when the site's URL is unknown.
 const SOMEWHERE: &str = "https://example.org/playground";
 
-/// The checks on the page "How do we know?": their text key, and the command that repeats them.
+/// The checks on the page "How do we know?": the text key of each, and the command that reproduces it.
 const CHECKS: [(&str, &str); 6] = [
     ("orders", "cargo run -p replay -- evidence"),
     ("notices", "cargo run -p replay -- evidence"),
@@ -27,7 +28,7 @@ const CHECKS: [(&str, &str); 6] = [
 
 type Parameters = &'static [(&'static str, &'static str)];
 
-/// The frames of the gallery: their text key, their page, and the parameters of its address.
+/// The gallery's iframes: the text key, the page and the URL parameters of each.
 const EXAMPLES: [(&str, Kind, Parameters); 4] = [
     ("plain", Kind::Lesson(model::lesson::LessonId::Heartbeat), &[]),
     ("dark", Kind::Lesson(model::lesson::LessonId::MajorityQuorum), &[("theme", "dark"), ("speed", "0.25")]),
@@ -38,15 +39,15 @@ const EXAMPLES: [(&str, Kind, Parameters); 4] = [
 pub struct Text<'a> {
     pub words: &'a Words,
     pub lang: &'static str,
-    /// The way to the root of the site.
+    /// The relative URL of the site's root.
     pub root: &'a str,
-    /// The address of the site.
+    /// The URL at which the site will be published.
     pub site: Option<&'a str>,
-    /// The questions for a class.
+    /// The classroom questions.
     pub asked: &'a [Asked],
 }
 
-/// The name of a term and its meaning, from a text such as `Quorum: the number of …`.
+/// Splits a glossary text such as `Quorum: the number of …` into the term and its definition.
 pub fn term(text: &str) -> (String, String) {
     let (name, meaning) = text.split_once(": ").unwrap_or((text, ""));
     (name.to_string(), meaning.to_string())
@@ -62,7 +63,7 @@ impl Text<'_> {
             Kind::Evidence => self.evidence()?,
             _ => self.lecturers()?,
         };
-        // That heading is a part of the page's work.
+        // The lecturers' page renders its own heading, which contains a drop-down list.
         let heading = if kind == Kind::Lecturers { Html::default() } else { heading(self.words, kind) };
         let is_wide = matches!(kind, Kind::Happened | Kind::Lecturers);
         let class = if is_wide { "text wide" } else { "text" };
@@ -85,7 +86,7 @@ impl Text<'_> {
         Html::element("p", &[], self.say(key))
     }
 
-    /// The texts `1`, `2`, … below a key.
+    /// An ordered list of the numbered texts under a key.
     fn list(&self, key: &str) -> Html {
         let prefix = format!("{key}.");
         let items = self.words.iter().filter(|(key, _)| key.starts_with(&prefix));

@@ -1,4 +1,5 @@
-//! The texts that the program shows.
+//! Packages the translations that the app needs at run time as JSON. Most go into one cacheable file per
+//! language, and the rest are embedded in the pages.
 
 use std::collections::BTreeMap;
 
@@ -9,8 +10,8 @@ use super::Result;
 use super::html::Html;
 use super::pages::Kind;
 
-/// The program gets most texts from a file (`shared`). These stand in the page, because they are needed without
-/// that file, or only there.
+/// The texts to embed in a page. They are needed either on this page only, or before the file from
+/// `shared` has loaded.
 pub fn own(language: &Language, kind: Kind) -> Result<Html> {
     let own = match kind {
         Kind::Write => "write.",
@@ -27,7 +28,8 @@ pub fn own(language: &Language, kind: Kind) -> Result<Html> {
     Ok(Html::data("words", &texts))
 }
 
-/// The texts that the program needs on most pages, as a file for each language. Browsers load it once.
+/// The name and contents of a language's file of common texts. All pages share it, so browsers load it
+/// only once.
 pub fn shared(language: &Language) -> Result<(String, Vec<u8>)> {
     let texts = serde_json::to_vec(&language.live).map_err(|error| error.to_string())?;
     Ok((format!("{}.json", language.lang), texts))

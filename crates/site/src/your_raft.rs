@@ -1,5 +1,5 @@
-//! "Play your own Raft": a place to drop files, and the lines that write them. `your-raft.js` takes the
-//! files, and then the program replaces all of this.
+//! Generates the start screen of "Play your own Raft": a drop zone for trace files, and code snippets
+//! that write such files. `your-raft.js` accepts the files, and the app then replaces this screen.
 
 use model::wire::{FromWorker, ToWorker};
 use model::words::Words;
@@ -11,7 +11,7 @@ use super::html::Html;
 use super::pages::without_script;
 use super::picture;
 
-/// The lines to copy, by their language.
+/// The tracing snippet for each programming language.
 const LINES: [(&str, &str); 4] = [
     ("Go", include_str!("../../../docs/your-raft/watch.go")),
     ("Python", include_str!("../../../docs/your-raft/watch.py")),
@@ -39,7 +39,7 @@ fn say(words: &Words, name: &str) -> Html {
     Html::text(words.text(&format!("your-raft.{name}")))
 }
 
-/// It shows what will come: the example at the moment at which it breaks.
+/// The drop zone. As a preview, it shows the example recording at the time of its violation.
 fn drop_zone(words: &Words) -> Result<Html> {
     let FromWorker::Done(mut done) = Recording::example().receive(ToWorker::State) else {
         return Err("the example does not answer with a frame".to_string());

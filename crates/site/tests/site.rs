@@ -1,4 +1,5 @@
-//! Writes the site around stand-ins for the programs, and looks at the pages.
+//! Integration tests of the site generator. They write the site with placeholder wasm modules, and check
+//! its pages, links, styles and content security policy.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -15,7 +16,7 @@ struct Site {
 }
 
 impl Site {
-    /// Each test has a folder of its own.
+    /// Writes the site into a temporary folder. Each test must use a different `name`.
     fn write(name: &str, address: Option<&str>) -> site::Result<Site> {
         let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
         let _ = fs::remove_dir_all(&folder);
@@ -31,7 +32,7 @@ impl Site {
         fs::read_to_string(self.folder.join(name)).unwrap_or_else(|_| panic!("{name} is missing"))
     }
 
-    /// Every `index.html`.
+    /// The path of every `index.html`.
     fn pages(&self) -> Vec<String> {
         let mut pages = vec!["index.html".to_string()];
         for lang in languages() {
@@ -44,13 +45,13 @@ impl Site {
     }
 }
 
-/// Those of `words/`, and the pseudo-language.
+/// The languages in `words/`, and the pseudo-language.
 fn languages() -> Vec<&'static str> {
     let real = texts::load(&texts::folder()).unwrap().into_iter().map(|language| language.lang);
     real.chain(["pl"]).collect()
 }
 
-/// The values of an attribute, wherever it stands.
+/// All values of an attribute in a page.
 fn values<'a>(page: &'a str, attribute: &str) -> Vec<&'a str> {
     page.split(&format!(" {attribute}=\"")).skip(1).filter_map(|rest| rest.split('"').next()).collect()
 }
@@ -83,7 +84,8 @@ fn every_page_is_complete() {
     );
 }
 
-/// Relative links lead to a file, those with a `#` to a place, and shared runs can be opened.
+/// Checks that relative links point to existing files, that fragments match an element id, and that
+/// share strings decode.
 fn check_links(site: &Site, name: &str, page: &str) {
     let folder = site.folder.join(name).parent().unwrap().to_path_buf();
     for link in [values(page, "href"), values(page, "src")].concat() {
@@ -105,7 +107,7 @@ fn check_links(site: &Site, name: &str, page: &str) {
     }
 }
 
-/// The content security policy forbids inline scripts and styles.
+/// Checks that the page has no inline scripts or styles, which the content security policy forbids.
 fn check_policy(name: &str, page: &str) {
     assert!(page.contains("Content-Security-Policy"), "{name}");
     for script in page.split("<script").skip(1) {
@@ -141,7 +143,8 @@ fn a_site_with_an_address_can_be_found_and_embedded() {
     }
 }
 
-/// Chrome 117 and Safari 16.5 skip a nested rule that begins with the name of an element: `& p`, not `p`.
+/// Chrome 117 and Safari 16.5 ignore a nested rule that begins with an element name. Write `& p` instead
+/// of `p`.
 #[test]
 fn nested_rules_begin_with_a_sign() {
     for file in fs::read_dir(Path::new(ROOT).join("www/css")).unwrap() {
@@ -166,7 +169,7 @@ fn nested_rules_begin_with_a_sign() {
     }
 }
 
-/// Styles need modern browsers. Those that lack only `light-dark()` get the light colours.
+/// The styles need a modern browser. One that lacks only `light-dark()` gets the light colours.
 #[test]
 fn old_browsers_get_plain_text_or_light_colours() {
     let site = Site::write("styles", None).unwrap();
@@ -184,7 +187,7 @@ fn old_browsers_get_plain_text_or_light_colours() {
     );
 }
 
-/// The script for other people's pages cannot look into the folder of the words.
+/// `embed.js` runs on other sites and cannot read `words/`, so it has its own list of languages.
 #[test]
 fn a_page_can_be_embedded_in_every_language() {
     let script = fs::read_to_string(Path::new(ROOT).join("www/embed.js")).unwrap();

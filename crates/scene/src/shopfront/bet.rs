@@ -1,4 +1,5 @@
-//! The visitor's bet: where will the line end?
+//! The bet in lesson 1, where the user guesses how long the queue will get. This module maps a tap to a
+//! queue position, draws the empty positions and the flag, and words the result.
 
 use model::frame::Frame;
 use model::words::{Words, plain};
@@ -9,7 +10,7 @@ use crate::caption::args;
 use crate::layout::{Layout, Room};
 use crate::shape::{Shape, circle, drawn, group, text, translate, units};
 
-/// The part of the picture in which the line stands.
+/// The area that the queue occupies, in which the user can place a bet.
 pub fn ground(layout: &Layout) -> Room {
     let (room, rows) = (layout.room, rows(layout, PLACES));
     let deep = f64::from(PLACES.div_ceil(rows.columns)) * rows.deep;
@@ -21,25 +22,25 @@ pub fn ground(layout: &Layout) -> Room {
     }
 }
 
-/// The place in line that is next to this point, counted from 1.
+/// The queue position closest to a point, counted from 1.
 pub fn nearest(layout: &Layout, at: Point) -> Option<u32> {
     let rows = rows(layout, PLACES);
     let away = |nth: &u32| rows.place(nth - 1).distance(at);
     (1..=PLACES).min_by(|one, other| away(one).total_cmp(&away(other)))
 }
 
-/// Whether there is a line on which one can bet, or could.
+/// True in the part of the lesson that has a bet, even after betting has closed.
 pub fn has_bets(frame: &Frame) -> bool {
     frame.game.is_some()
         && frame.load.as_ref().is_some_and(|load| load.web_servers == 0 && load.users >= 50_000)
 }
 
-/// Whether the visitor may bet now.
+/// True if the user can place a bet now.
 pub fn takes_bets(frame: &Frame) -> bool {
     has_bets(frame) && frame.game.as_ref().is_some_and(|game| game.ending.as_deref() == Some("fine"))
 }
 
-/// The empty places where the line may end, and the flag.
+/// Draws the empty queue positions that the user can bet on, and a flag at the current bet.
 pub fn bets(frame: &Frame, layout: &Layout, bet: Option<u32>, words: &Words) -> Vec<Shape> {
     let Some(load) = frame.load.as_ref().filter(|_| View::of(frame) == Some(View::Line)) else {
         return Vec::new();
@@ -52,7 +53,7 @@ pub fn bets(frame: &Frame, layout: &Layout, bet: Option<u32>, words: &Words) -> 
     };
     let flag = |bet: u32| {
         let Point { x, y } = rows.place(bet - 1);
-        // It flies to the side that has room.
+        // Point the flag to the left near the right edge of the picture.
         let side = if x > layout.width - 76.0 { -1.0 } else { 1.0 };
         let cloth =
             format!("M0 -31 h{} l{} 11 l{} 11 h{} Z", 68.0 * side, -7.0 * side, 7.0 * side, -68.0 * side);
@@ -63,10 +64,10 @@ pub fn bets(frame: &Frame, layout: &Layout, bet: Option<u32>, words: &Words) -> 
     empty.map(place).chain(bet.map(flag)).collect()
 }
 
-/// A bet may be off by this many places and still wins.
+/// A bet wins if it is off by at most this many positions.
 const NEAR: u32 = 2;
 
-/// The headline and the line below it, where a bet changes them.
+/// Replacements for the headline and its explanation after a bet. `None` keeps the lesson's own text.
 pub fn answer(bet: u32, frame: &Frame, words: &Words) -> [Option<String>; 2] {
     match frame.game.as_ref().and_then(|game| game.ending.as_deref()) {
         Some("fine") => [None, Some(words.text("bet.placed").to_string())],

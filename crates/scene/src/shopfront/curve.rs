@@ -1,4 +1,5 @@
-//! How long people wait, for each number of buyers.
+//! Draws the curve of mean response time against the number of users, below the queue of a single
+//! server. It gains a point for each load that the user tries.
 
 use model::frame::{Load, Point as Measured};
 use model::words::{Words, plain};
@@ -9,7 +10,7 @@ use crate::layout::Layout;
 use crate::machines::duration;
 use crate::shape::{self, Shape, circle, drawn, text, units};
 
-/// The place of the curve: from nobody to 100,000 buyers, and from no wait up to [`MS_MAX`].
+/// The plot area. It covers 0 to 100,000 users, and response times from 0 to [`MS_MAX`].
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Plot {
     pub left: f64,
@@ -29,7 +30,8 @@ pub fn plot(layout: &Layout) -> Plot {
 }
 
 impl Plot {
-    /// A longer wait leaves the plot at the top, and more buyers stay at its edge.
+    /// The position of a measurement. Response times above the range extend past the top of the plot,
+    /// and user counts are clamped to its right edge.
     fn at(&self, buyers: u32, ms: f64) -> Point {
         let along = (f64::from(buyers) / BUYERS_MAX).min(1.0);
         let up = ms / MS_MAX;
@@ -37,11 +39,11 @@ impl Plot {
     }
 }
 
-/// The curve draws itself, one dot for each number of buyers.
+/// Draws the axes and the curve, with one dot for each measured number of users.
 pub fn curve(plot: &Plot, load: &Load, words: &Words) -> Vec<Shape> {
     let Plot { left, top, width, height } = *plot;
     let bottom = top + height;
-    // The newest first, because only one measurement for each number of buyers stays.
+    // Newest first, so that deduplication keeps the newest measurement for each number of users.
     let mut points: Vec<&Measured> = load.point.iter().chain(load.points.iter().rev()).collect();
     points.sort_by_key(|point| point.users);
     points.dedup_by_key(|point| point.users);
