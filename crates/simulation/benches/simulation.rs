@@ -48,7 +48,7 @@ mod minute {
         sim.advance_to(to);
     }
 
-    /// Nothing but heartbeats.
+    /// An idle cluster that only exchanges heartbeats.
     #[divan::bench]
     fn idle(bencher: Bencher) {
         bencher.with_inputs(world).bench_values(|mut world| {
@@ -113,19 +113,20 @@ mod load {
             });
     }
 
-    /// The single server.
+    /// One machine handles all requests.
     #[divan::bench]
     fn a_million_users(bencher: Bencher) {
         a_second(bencher, 0, 1_000_000);
     }
 
-    /// Eight web servers and a database. They get as many requests and serve three times as many.
+    /// Eight web servers and a database. They receive the same load and serve three times as many
+    /// requests.
     #[divan::bench]
     fn eight_web_servers(bencher: Bencher) {
         a_second(bencher, 8, 1_000_000);
     }
 
-    /// Clones a world in which 45,000 requests wait. That is the cost of a checkpoint.
+    /// Measures the cost of a checkpoint by cloning a simulation with 45,000 queued requests.
     #[divan::bench]
     fn checkpoint(bencher: Bencher) {
         bencher.with_inputs(|| world(0, 1_000_000)).bench_refs(|(sim, _)| sim.clone());

@@ -1,5 +1,5 @@
-//! Who has campaigned in each generation, and whether somebody won. No single note reports a split
-//! vote: we need all candidates.
+//! Tracks the candidates of each generation and whether one of them won. The headline and the hunt's
+//! counters use this to detect split votes, which no single server can report.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -36,7 +36,7 @@ impl Elections {
         self.0.iter().filter(move |(_, election)| is_split(election)).map(|(generation, _)| *generation)
     }
 
-    /// The newest generation with candidates, and who they are.
+    /// The latest generation that had candidates, and those candidates.
     pub fn newest(&self) -> Option<(Generation, &BTreeSet<ServerId>)> {
         self.0.last_key_value().map(|(generation, election)| (*generation, &election.candidates))
     }
@@ -60,7 +60,7 @@ mod tests {
     fn a_vote_is_split_when_two_campaign_and_none_wins() {
         let mut elections = Elections::default();
         let campaigns = |generation| Note::Campaigns { generation: Generation(generation) };
-        // Generation 1 has one candidate, twice. Generations 2 and 3 have two.
+        // In generation 1, one candidate campaigns twice. Generations 2 and 3 each have two candidates.
         for (place, generation) in [(0, 1), (0, 1), (0, 2), (1, 2), (1, 3), (2, 3)] {
             see(&mut elections, place, campaigns(generation));
         }

@@ -1,20 +1,21 @@
-//! The simulated world around a cluster of [`raft`] servers, and checks that they keep their promises.
+//! A deterministic simulator for a cluster of [`raft`] servers, with checkers for their promises
+//! (invariants).
 //!
-//! Everything here is deterministic. There is no clock, no randomness except from the seed, no
-//! browser and no text for visitors.
+//! Nothing here uses a wall clock or a browser, and all randomness comes from the seed. Text for the
+//! page is referenced by key and translated elsewhere.
 //!
 //! - [`sim`]: the cluster with its network, disks and clients, in one thread.
-//! - [`load`]: machines without a cluster, under the load of a million users.
-//! - [`promise`]: what must hold, whatever happens.
-//! - `orders`, `elections`: what has happened to each order, and in each election.
+//! - [`load`]: machines without a cluster, under the load of up to a million users.
+//! - [`promise`]: the invariants, checked after every event.
+//! - `orders`, `elections`: track the progress of each request and each election.
 //! - [`story`]: the headline, the score and the customers' accounts.
-//! - [`what_if`]: what a purchase costs, and why.
-//! - [`observe`]: describes all this for the page.
-//! - [`driver`]: plays a run for the page, forwards and back.
+//! - [`what_if`]: purchase latency and downtime for the sandbox.
+//! - [`observe`]: converts the simulation state to frames for the page.
+//! - [`driver`]: plays a run for the page, with seeking and undo.
 //! - [`lesson`]: the lessons and incidents.
-//! - [`script`], [`share`]: runs as text, for people and for links.
-//! - [`hunt`]: looks for runs that break a promise, and shrinks them.
-//! - [`evidence`]: a second opinion on the promises.
+//! - [`script`], [`share`]: runs as readable scripts and as compact share strings.
+//! - [`hunt`]: searches for runs that break a promise, and shrinks them.
+//! - [`evidence`]: a model checker and a linearizability checker, independent of the promise checkers.
 
 pub mod driver;
 mod elections;

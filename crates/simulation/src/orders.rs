@@ -1,8 +1,8 @@
-//! What has happened to each request so far. The headline, the score, the customers' accounts and the
-//! timelines of the requests all go by this.
+//! Tracks the progress of each client request. The headline, the score, the customers' accounts and the
+//! request timelines are all derived from this.
 //!
-//! People easily take two moments for one: the leader accepts a request, and commits it. Under wrong
-//! rules the client may be told the result even before the request is committed.
+//! Accepting a request and committing it are easily confused, so both times are recorded. Under wrong
+//! rules, the client may receive the result before the request is committed.
 
 use std::collections::BTreeMap;
 
@@ -12,7 +12,7 @@ use raft::Note;
 
 use crate::sim::{Answer, Detail, TraceEvent};
 
-/// A request, by its client and number.
+/// Identifies a request by its client and request number.
 pub type OrderId = (ClientId, RequestNumber);
 
 pub type Orders = BTreeMap<OrderId, Order>;
@@ -20,11 +20,11 @@ pub type Orders = BTreeMap<OrderId, Order>;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Order {
     pub timeline: RequestTimeline,
-    /// A server has applied it, and the client has bought something.
+    /// Set once a server has applied the request as a successful purchase.
     pub sale: Option<Sale>,
-    /// The client was told that it has bought this.
+    /// Whether the client was told that the purchase succeeded.
     pub is_told: bool,
-    /// The client was told, but a later leader knows nothing of it.
+    /// Whether the purchase was acknowledged but a later leader does not have it.
     pub is_lost: bool,
     pub is_paid_twice: bool,
 }
@@ -34,15 +34,16 @@ pub struct Sale {
     pub entry: EntryId,
     /// The generation of the leader that applied it.
     pub generation: Generation,
-    /// How many servers were known to have it.
+    /// How many servers were known to hold the entry when it was applied.
     pub confirmed: u8,
-    /// The client asked again, and the server found the saved reply.
+    /// Whether the client retried and the server answered from its reply cache.
     pub is_repeated: bool,
-    /// The payment is in the account on disk. Noted only without a log (`log=in-place`).
+    /// Whether the payment has reached the account on disk. Tracked only without a log (`log=in-place`).
     pub is_charged: bool,
 }
 
-/// Notes when each thing happened to a request for the first time.
+/// Records when each request was first accepted and first committed, and whether it was answered before
+/// its commit.
 pub fn note_times(orders: &mut Orders, event: &TraceEvent) {
     for detail in &event.details {
         match detail {

@@ -1,8 +1,9 @@
-//! Story: the most important thing that has just happened, for the headline of the page.
+//! Picks the page's headline, the most important recent event, and keeps the score and the account that
+//! each customer sees.
 //!
-//! The story is told from outside, like the promises. It says "sold" when the leader commits, not
-//! when some number of servers has the entry on disk, and it says that nothing was lost only after
-//! it has looked for every purchase that a client was told of.
+//! Like the promise checkers, it observes the cluster from outside. It reports a sale when the leader
+//! commits it, not when some number of servers has it on disk. It reports that nothing was lost only
+//! after checking every acknowledged purchase.
 
 use std::collections::BTreeMap;
 
@@ -20,19 +21,20 @@ use crate::sim::{self, Answer, Cause, Detail, Sim, TraceEvent};
 use raft::shop::{Goods, Outcome, Shop, Trade};
 use raft::{Entry, Note, Payload, TimerKind};
 
-/// How long a headline keeps less important news waiting.
+/// How long a headline is protected from being replaced by a less important one.
 const STAYS: Span = Span::from_ms(500);
 
-/// The same for harm, which the next success should not hide.
+/// How long a headline about a lost or double-charged purchase is protected, so that the next success
+/// does not hide it.
 const HARM_STAYS: Span = Span::from_ms(6_000);
 
-/// Sees every event and remembers what a headline needs.
+/// Observes every event and tracks the state needed for headlines and the score.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Story {
     headline: Option<(Moment, Time)>,
     orders: Orders,
     elections: Elections,
-    /// The accounts as the customers' games show them.
+    /// Each account as displayed to its customer.
     purses: BTreeMap<ClientId, Purse>,
     leaders_crashed: u32,
     requests_repeated: u32,
@@ -45,7 +47,8 @@ impl Story {
         self.headline
     }
 
-    /// The accounts as the customers' games show them, once they have heard from the shop.
+    /// Each account as displayed to its customer. A customer appears only after the first update from
+    /// the shop.
     pub fn purses(&self) -> &BTreeMap<ClientId, Purse> {
         &self.purses
     }
@@ -61,17 +64,17 @@ impl Story {
         }
     }
 
-    /// Whether a client has asked again for a purchase and the shop found the saved reply.
+    /// Whether a client retried this purchase and the server answered from its reply cache.
     pub fn is_repeated(&self, client: ClientId, number: RequestNumber) -> bool {
         self.sale((client, number)).is_some_and(|sale| sale.is_repeated)
     }
 
-    /// When things happened to a request. Empty if no leader has accepted it.
+    /// When a request was accepted and committed. Empty if no leader has accepted it.
     pub fn timeline(&self, client: ClientId, number: RequestNumber) -> RequestTimeline {
         self.orders.get(&(client, number)).map(|order| order.timeline).unwrap_or_default()
     }
 
-    /// How many servers were known to have a client's newest purchase when it was sold.
+    /// How many servers were known to hold a client's latest purchase when it was applied.
     pub fn confirmed(&self, client: ClientId) -> Option<u8> {
         self.newest_sale(client)?.sale.as_ref().map(|sale| sale.confirmed)
     }
@@ -93,7 +96,7 @@ impl Story {
         of.map(|(_, order)| order)
     }
 
-    /// Whether the client was told that it has bought something, and no server has sold it.
+    /// Whether the client has an acknowledged purchase that no server has applied.
     pub fn waits_for_nothing(&self, client: ClientId) -> bool {
         self.orders_of(client).any(|order| order.is_told && order.sale.is_none())
     }
@@ -136,9 +139,9 @@ impl Story {
         self.look_into_accounts(sim, event, has_harmed);
     }
 
-    /// A game shows the account again whenever it hears from the shop, or when a new leader knows
-    /// something else. While a client waits for an answer, its game shows what it showed before, unless
-    /// the shop has harmed it.
+    /// Refreshes the displayed accounts after a reply, an applied entry or a lost purchase. A client
+    /// that is waiting for a reply keeps its previous display, unless it has lost a purchase or paid
+    /// twice.
     fn look_into_accounts(&mut self, sim: &Sim, event: &TraceEvent, has_harmed: bool) {
         let may_change = |detail: &Detail| {
             matches!(detail, Detail::Learned { .. } | Detail::Noted { note: Note::Applies { .. }, .. })
@@ -146,7 +149,8 @@ impl Story {
         if !has_harmed && !event.details.iter().any(may_change) {
             return;
         }
-        // The new leader's log lacks what a customer has just lost, whatever it will apply later.
+        // After a loss, use the new leader's state even if it has not caught up yet. Its log lacks the
+        // lost purchase, whatever it applies later.
         let of_leader = || sim.leader().filter(|_| has_harmed).and_then(|leader| sim.node(leader));
         let Some(shop) = newest_shop(sim).or_else(|| Some(of_leader()?.shop())) else { return };
         for client in sim.clients().iter().take(CROWD) {
@@ -222,7 +226,7 @@ impl Story {
         }
     }
 
-    /// A client is told that it has bought something.
+    /// Handles a client receiving the acknowledgment of a purchase.
     fn on_told(&mut self, sim: &Sim, id: OrderId, goods: Goods) -> Option<Moment> {
         let (client, _) = id;
         let was_told = std::mem::replace(&mut self.orders.entry(id).or_default().is_told, true);
@@ -239,7 +243,8 @@ impl Story {
         (is_repeated && !order.is_paid_twice).then_some(Moment::ChargedOnce { client })
     }
 
-    /// While no leader can tell what is in the account, the customer's game goes by the answer.
+    /// Updates the displayed account from the reply alone, for when no leader has an authoritative
+    /// state.
     fn trust(&mut self, sim: &Sim, client: ClientId, goods: Goods) {
         let purse = self.purses.entry(client).or_insert_with(|| observe::opening_purse(sim, client));
         purse.money -= sim.options().prices.of(goods.item) * i64::from(goods.count);
@@ -290,11 +295,12 @@ impl Story {
         }
     }
 
-    /// A server has applied a purchase. The leader is usually the first to do so.
+    /// Handles a server applying a purchase. The leader is usually the first to do so.
     fn on_applied(&mut self, sim: &Sim, server: ServerId, entry: &Entry, duplicate: bool) -> Option<Moment> {
         let order = purchase_of(entry)?;
         let node = sim.node(server)?;
-        // If this server lacks the entry that we know, that sale was lost, and this one is new.
+        // If this server lacks the recorded entry, the earlier sale was lost and this counts as a new
+        // one.
         let Some(known) = self.sale_mut(order).filter(|known| keeps(sim, server, known.entry)) else {
             let have = node.holders(entry.id.index).max(1);
             self.orders.entry(order).or_default().sale = Some(Sale {
@@ -304,8 +310,8 @@ impl Story {
                 is_repeated: false,
                 is_charged: false,
             });
-            // Rarely a follower or a newly elected leader is the first to apply the entry. It
-            // cannot say how many servers have it.
+            // Occasionally a follower or a newly elected leader is the first to apply the entry. It does
+            // not know how many servers hold it, so there is no headline.
             let leads =
                 sim.leaders().any(|(leader, _)| leader == server) && node.has_committed_in_own_generation();
             return leads.then_some(Moment::Sold { have, of: node.members().count() });
@@ -321,7 +327,7 @@ impl Story {
         sales.any(|sale| sale.generation > generation)
     }
 
-    /// Notes what clients were told and a new leader does not know. Returns one of these clients.
+    /// Marks the acknowledged purchases that a new leader lacks as lost. Returns one affected client.
     fn note_losses(&mut self, sim: &Sim, leader: ServerId) -> Option<ClientId> {
         let told = self.orders.iter().filter(|(_, order)| order.is_told).map(|(id, _)| *id);
         let lost: Vec<OrderId> = told.filter(|id| self.is_lost(sim, leader, *id)).collect();
@@ -331,7 +337,7 @@ impl Story {
         lost.first().map(|(client, _)| *client)
     }
 
-    /// Whether a leader lacks a purchase that an earlier one has sold.
+    /// Whether a leader lacks a purchase that an earlier leader applied or acknowledged.
     fn is_lost(&self, sim: &Sim, leader: ServerId, order: OrderId) -> bool {
         match self.sale(order) {
             Some(sale) => {
@@ -358,9 +364,9 @@ impl Story {
     }
 }
 
-/// The accounts as the newest leader knows them; in lessons 1 and 2, as a machine has them. `None`
-/// if every server sells, if two servers won the same election, or until the leader has applied an
-/// entry of its own generation: before that, it may still lack sales of the old leader.
+/// The authoritative accounts: those of the newest leader or, in lessons 1 and 2, of a machine. `None`
+/// if any server may accept writes, if two servers won the same election, or if the leader has not yet
+/// applied an entry of its own generation and so may still be missing its predecessor's sales.
 pub(crate) fn newest_shop(sim: &Sim) -> Option<&Shop> {
     if sim.rules().writes == Writes::AnyServer {
         return None;
@@ -377,7 +383,7 @@ pub(crate) fn newest_shop(sim: &Sim) -> Option<&Shop> {
     (applied.generation == node.generation()).then(|| node.shop())
 }
 
-/// The request of an entry that buys something.
+/// The request ID of an entry, if the entry is a purchase.
 fn purchase_of(entry: &Entry) -> Option<OrderId> {
     match entry.payload {
         Payload::Request { client, number, trade: Trade::Buy(_), .. } => Some((client, number)),
@@ -385,7 +391,7 @@ fn purchase_of(entry: &Entry) -> Option<OrderId> {
     }
 }
 
-/// A server that is alone has nobody to tell or to ask.
+/// Whether a headline only makes sense with more than one server.
 fn is_about_others(moment: &Moment) -> bool {
     matches!(
         moment,
@@ -402,7 +408,8 @@ fn importance(moment: &Moment) -> u8 {
         Moment::PaidTwice { .. } | Moment::SaleLost { .. } => 7,
         Moment::Stuck(_) => 6,
         Moment::Back { .. } => 5,
-        // Visitors must see the effect of their clicks at once.
+        // These have equal priority and replace each other immediately, so that users see the effect of
+        // each action.
         Moment::Silence { .. }
         | Moment::Sold { .. }
         | Moment::ReplyLost { .. }

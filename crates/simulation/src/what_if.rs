@@ -1,4 +1,6 @@
-//! What a purchase costs, and why: the answer to "what if?" in the sandbox.
+//! Measures the effect of the sandbox's "what if" conditions: the latency of the latest purchase, when
+//! each server replicated it, the number of elections, and the total downtime. The driver adds these
+//! figures to the frame.
 
 use model::command::Command;
 use model::frame::{self, DiskSpeed, Region};
@@ -10,7 +12,7 @@ use crate::orders::OrderId;
 use crate::promise::serving;
 use crate::sim::{self, Answer, Cause, Detail, Sim, TraceEvent};
 
-/// Sees every event, and follows the newest purchase.
+/// Observes every event and tracks the latest purchase and the cluster's downtime.
 #[derive(Clone, Debug, Default)]
 pub struct WhatIf {
     newest: Option<(OrderId, frame::Purchase)>,
@@ -64,7 +66,6 @@ impl WhatIf {
         self.newest = Some(((id, request.number), purchase));
     }
 
-    /// The newest purchase.
     pub fn purchase(&self) -> Option<&frame::Purchase> {
         self.newest.as_ref().map(|(_, purchase)| purchase)
     }
@@ -111,9 +112,9 @@ impl WhatIf {
     }
 }
 
-/// Whether a leader can sell something to whoever asks now.
+/// Whether a leader could serve a new purchase now.
 fn is_open(sim: &Sim) -> bool {
-    // The next order waits until the disk has saved the one before it.
+    // If the leader's disk hangs, queued requests are stuck behind the unfinished write.
     let goes_on = |(id, node): (ServerId, &Node)| {
         let Role::Leader(leader) = node.role() else { return false };
         leader.queue().is_empty() || sim.server(id).disk.speed != DiskSpeed::Hangs

@@ -1,4 +1,5 @@
-//! Commands, undo and redo. A new command replaces the future of the run; undo restores it.
+//! Executes the user's commands and keeps the undo and redo stacks. A new command discards everything
+//! after the current time, so the driver first saves the old version of the run for undo.
 
 use crate::observe;
 use model::command::{Command, Refusal, Timed};
@@ -15,12 +16,13 @@ const UNDO_MAX: usize = 50;
 /// A version of the run that undo or redo can restore.
 pub(super) struct Version {
     commands: Vec<Timed>,
-    /// The moment of the page. Several events may share a moment, so both numbers are needed.
+    /// The playback position, as an event count and a time. Both are needed because several events may
+    /// share a timestamp.
     happened: u64,
     at: Time,
     /// How far this version had been simulated.
     end: Time,
-    /// Its marks after the moment of the page: the slider shows them as the replaced future.
+    /// The marks after the playback position. The slider shows them as the discarded branch.
     marks: Vec<Mark>,
 }
 
@@ -37,7 +39,7 @@ impl Driver {
         }
     }
 
-    /// The marks on the slider: those of this run, and those of the future that undo would restore.
+    /// The slider marks of this run and of the discarded branch that undo would restore.
     pub(super) fn track(&self) -> Track {
         let replaced = self.undo.last().filter(|version| version.end > version.at).map(|version| Branch {
             from: version.at,
@@ -63,8 +65,7 @@ impl Driver {
         }
     }
 
-    /// Simulates a version again, as far as it had been simulated before, and returns to the moment
-    /// at which the page was.
+    /// Replays a version as far as it had been simulated, then returns to its playback position.
     fn restore(&mut self, version: Version) {
         self.replace(version.commands);
         self.end = version.end;
@@ -74,8 +75,8 @@ impl Driver {
         self.run.sim.advance_to(version.at);
     }
 
-    /// Replaces the commands of the run. Keeps everything up to the first difference, and leaves
-    /// the run at a checkpoint before it.
+    /// Replaces the run's commands. Checkpoints, lines and marks before the first differing command are
+    /// kept, and the run rewinds to the last remaining checkpoint.
     pub(super) fn replace(&mut self, commands: Vec<Timed>) {
         let same = self.commands.iter().zip(&commands).take_while(|(one, other)| one == other).count();
         let differing = [&self.commands, &commands].into_iter().filter_map(|commands| commands.get(same));
@@ -88,19 +89,19 @@ impl Driver {
         self.go_back(|_| true);
     }
 
-    /// Executes a command at the current moment, rounded up to a whole millisecond.
+    /// Executes a command at the current time, rounded up to a whole millisecond.
     ///
-    /// When the run is replayed, a command comes before all events of its moment. So if some of
-    /// them have happened already, we go back and execute the command before them. That fails if
-    /// the command depends on them: it may drop a message that was sent just now. Then it is
-    /// executed a millisecond later.
+    /// On replay, a command precedes all events with the same timestamp. If some of those events have
+    /// already happened, we therefore rewind and execute the command before them. That fails if the
+    /// command depends on them, for example if it drops a message that was just sent. In that case it is
+    /// executed one millisecond later.
     pub(super) fn act(&mut self, command: Command) -> Result<(), Refusal> {
         if let Some(mut joined) = self.joined_by(&command) {
             joined.act(command)?;
             *self = joined;
             return Ok(());
         }
-        // An incident plays by itself, and a command would replace the rest of it.
+        // An incident has no moves and plays automatically. A command would discard the rest of it.
         if self.game().is_some_and(|game| game.moves.is_empty()) {
             return Err(Refusal::NotInThisLesson);
         }
@@ -124,9 +125,10 @@ impl Driver {
         done
     }
 
-    /// Home and most lessons have only one customer, but a host page may name others. Then this is
-    /// the same run with them in it from the beginning. They change nothing before they act, because
-    /// each link has random numbers of its own.
+    /// If the command names a customer who is not in this run, returns the same run with that customer
+    /// present from the start. The home page and most lessons have one customer, but a host page may
+    /// name others. Extra customers change nothing until they act, because each network link has its own
+    /// random stream.
     fn joined_by(&self, command: &Command) -> Option<Driver> {
         let Owner::Customer(number) = command.client()?.owner() else { return None };
         let mut options = self.run.sim.options().clone();
@@ -141,8 +143,8 @@ impl Driver {
         Some(joined)
     }
 
-    /// Plays `run` up to `at` and executes the command there. Unless the command is refused, this
-    /// becomes the current run.
+    /// Advances `run` to `at` and executes the command there. If the command is accepted, `run` becomes
+    /// the current run.
     fn act_at(&mut self, mut run: Run, at: Time, command: Command) -> Result<(), Refusal> {
         let base = run.sim.happened();
         let done_before = &self.commands[..self.run.commands_done];
@@ -172,11 +174,11 @@ impl Driver {
         self.undo.drain(..surplus);
     }
 
-    /// Drops everything after event `base` and goes on from `run`. `shown` has the lines and marks
-    /// of the events since then.
+    /// Discards everything after event number `base` and continues from `run`. `shown` holds the lines
+    /// and marks of the events in `run` after `base`.
     pub(super) fn fork(&mut self, run: Run, base: u64, shown: Vec<Shown>) {
         self.lines_reset |= self.seen > base;
-        // A checkpoint at the moment of the new command, or after it, lacks that command.
+        // A checkpoint at or after the time of the new command would be missing that command.
         let is_before = |at: &Run| at.sim.happened() <= base && at.sim.now() < run.sim.now();
         self.checkpoints.retain(is_before);
         self.lines.retain(|line| line.happened <= base);

@@ -1,4 +1,5 @@
-//! The game of a lesson: its opening, its moves, and the ending that has come.
+//! Runs a lesson's game on top of the driver. It resolves the scripted opening, offers and executes the
+//! player's moves, pauses at decision points, and reports which ending was reached.
 
 use crate::lesson::{Game, Lesson, Move, Resolved, Situation, resolve};
 use model::command::Refusal;
@@ -21,7 +22,7 @@ impl Driver {
 
     pub(super) fn possible(&self) -> impl Iterator<Item = &'static Move> {
         let now = self.situation();
-        // A move replaces what was to come, so it must not cut off the opening.
+        // A move discards all later commands, so none is offered until the opening has finished.
         let game = self.game().filter(|_| now.sim.now() >= self.opens);
         let moves = game.map(|game| game.moves).unwrap_or_default();
         moves.iter().filter(move |chosen| (chosen.is_possible)(&now))
@@ -43,13 +44,13 @@ impl Driver {
         endings.iter().any(|one| Some(one.name) == ending && one.breaks.is_some())
     }
 
-    /// Whether time should stand still, and the ending that has come.
+    /// Returns whether playback should pause for a move, and the ending reached so far, if any.
     fn decision(&self) -> (bool, Option<&'static str>) {
         (self.possible().any(|chosen| !chosen.is_live), self.ending())
     }
 
-    /// Plays up to `to`, but not beyond the next decision or ending. Returns whether it has come to
-    /// one.
+    /// Advances to `to`, stopping early at the next decision point or ending. Returns whether it stopped
+    /// at one.
     pub(super) fn play_to(&mut self, to: Time) -> bool {
         if self.game().is_none() {
             self.run_to(to);
@@ -103,7 +104,8 @@ impl Driver {
         })
     }
 
-    /// Makes a move. Its commands replace the future of the run, and one undo takes them all back.
+    /// Makes the named move. Its commands replace all later commands of the run, and a single undo
+    /// reverts all of them.
     pub(super) fn choose(&mut self, name: &str) -> Result<(), Refusal> {
         let chosen = self.possible().find_map(|chosen| {
             let choice = chosen.choices().into_iter().find(|(known, _)| known == name);
@@ -125,7 +127,7 @@ fn game_of(start: &Start) -> Option<&'static Game> {
     start.lesson.filter(|_| start.part == Part::Game).map(|lesson| &Lesson::of(lesson).game)
 }
 
-/// The opening of the game, if this run begins with it.
+/// Resolves the game's scripted opening. `None` if the run is not a game or already has commands.
 pub(super) fn opening(start: &Start, run: &Run) -> Option<Resolved> {
     let game = game_of(start).filter(|_| start.commands.is_empty())?;
     Some(resolve(run.sim.clone(), (game.opening)()))

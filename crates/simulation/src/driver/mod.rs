@@ -1,9 +1,9 @@
-//! Plays a run for the page: takes its requests and answers with frames. The driver knows nothing
-//! about browsers, so tests use it just as the page does.
+//! Plays a run for the page: handles its requests and responds with frames. The web worker wraps a
+//! `Driver`, but the driver has no browser dependency, so tests use it exactly as the page does.
 //!
-//! The start of a run and its timed commands determine everything else. To go back in time, the
-//! driver restores the nearest earlier checkpoint and simulates forward from there. A command in
-//! the past replaces the future of the run, and undo brings that future back.
+//! A run is fully determined by its start and its timed commands. To go back in time, the driver
+//! restores the nearest earlier checkpoint and simulates forward from there. A command issued in the
+//! past discards the rest of the run, and undo restores it.
 
 mod branches;
 mod game;
@@ -32,44 +32,47 @@ pub(crate) use run::Run;
 use what_if::Judged;
 use writing::misread;
 
-/// After a jump in time the page gets its event list anew, but no more lines than this.
+/// The maximum number of event list lines that are resent to the page after a jump in time.
 const LINES_AFTER_JUMP: usize = 80;
 
-/// A run has no more commands than this.
+/// The maximum number of commands in a run.
 const COMMANDS_MAX: usize = 2_000;
 
-/// If no line comes within this time, a step ends without one.
+/// How much simulated time a single step searches for the next event list line.
 const STEP_MAX: Span = Span::from_ms(10_000);
 
-/// The same for a jump to the next key event.
+/// How much simulated time a jump searches for the next key event.
 const KEY_MAX: Span = Span::from_ms(60_000);
 
 pub struct Driver {
-    /// The start of the run. Its commands and its moment are left out: see `commands` and `run`.
+    /// The run's initial configuration. Its commands and time are cleared, because `commands` and `run`
+    /// hold them.
     start: Start,
     story_clock: Option<StoryClock>,
     commands: Vec<Timed>,
-    /// The run at the current moment.
+    /// The state of the run at the playback position.
     run: Run,
     checkpoints: Vec<Run>,
     /// The lines of the event list and the marks on the slider, up to `end`.
     lines: Vec<Line>,
     marks: Vec<Mark>,
-    /// When the page opens, unless it asks for a later moment.
+    /// The earliest time at which a loaded run is shown, which is after the game's opening if it has
+    /// one.
     opens: Time,
     /// How far the run has been simulated.
     end: Time,
     undo: Vec<Version>,
     redo: Vec<Version>,
-    /// While two rules are compared: the same run under the other rule.
+    /// In comparison mode, the same run under the correct rules.
     other: Option<Box<Driver>>,
-    /// The search for a disaster, which has nothing to do with the run.
+    /// The search for a counterexample. It is independent of the current run.
     hunt: Option<Hunt>,
     focus: Focus,
     judged: Option<Judged>,
-    /// The last event that the page knows.
+    /// The number of the last event sent to the page.
     seen: u64,
-    /// The page must drop its lines, because they belong to a future that is gone or lies ahead.
+    /// Whether the page must clear its event list, because the run was rewound or its later events were
+    /// discarded.
     lines_reset: bool,
 }
 
@@ -80,7 +83,7 @@ impl Default for Driver {
 }
 
 impl Driver {
-    /// Starts with the world of the home page. The page then loads what it needs.
+    /// Creates a driver with the home page's default run. The page then loads the run it needs.
     pub fn new() -> Driver {
         Driver::of(&Start::default())
     }
@@ -114,12 +117,12 @@ impl Driver {
         }
     }
 
-    /// The first message to the page.
+    /// The handshake message, which tells the page the engine version and capabilities.
     pub fn hello(&self) -> FromWorker {
         FromWorker::Hello { engine: ENGINE, can: Abilities { act: true, share: true, customers: true } }
     }
 
-    /// All commands of the run, including those after the current moment.
+    /// All commands of the run, including those after the playback position.
     pub fn commands(&self) -> &[Timed] {
         &self.commands
     }
@@ -167,10 +170,10 @@ impl Driver {
         FromWorker::Done(self.done(refused))
     }
 
-    /// The run up to the current moment, as a link, as a file and as a script.
+    /// Exports the run up to the playback position as a link, a file and a script.
     fn share(&self) -> FromWorker {
-        // While the opening of a game or a move is under way, share its remaining commands, too. After
-        // a jump back to a decision, leave them out.
+        // While a game's opening or a move is still playing, include its pending commands. If the user
+        // has rewound to a decision point, leave them out.
         let is_newest = self.run.sim.now() >= self.end;
         let goes_on = self.game().is_some() && (is_newest || self.possible().next().is_none());
         let count = if goes_on { self.commands.len() } else { self.run.commands_done };
@@ -179,7 +182,8 @@ impl Driver {
         shared(start, self.run.sim.now())
     }
 
-    /// Opens a shared run at its moment. If the string was unreadable, the current run goes on.
+    /// Opens a shared run at its saved time. If it could not be decoded, the current run is left
+    /// unchanged.
     fn open(&mut self, read: Result<Shared, Unreadable>) -> FromWorker {
         let shared = match read {
             Ok(shared) => shared,
@@ -207,7 +211,7 @@ impl Driver {
         }
     }
 
-    /// Plays the whole run again, this time with a record of who could know what.
+    /// Replays the whole run and records the causal history for the timeline diagram.
     fn history(&self) -> History {
         let mut run = Run::new(&Setup::of(&self.start), &self.start);
         let joins =
@@ -220,7 +224,7 @@ impl Driver {
         recorder.map(|recorder| recorder.finish(&run.sim, &run.promises)).unwrap_or_default()
     }
 
-    /// The run as its servers would write it down, in the format of `docs/your-raft.md`.
+    /// Replays the run and exports it as a trace file in the format of `docs/your-raft.md`.
     pub fn written(&self) -> String {
         let mut run = Run::new(&Setup::of(&self.start), &self.start);
         run.writer = Some(Writer::new(&run.sim));
@@ -236,8 +240,8 @@ impl Driver {
         FromWorker::Hunted(self.hunt.as_mut().map(Hunt::go_on).unwrap_or_default())
     }
 
-    /// Lets time pass, but not beyond the next decision of a lesson. If nothing has happened, no
-    /// frame is sent: the page asks many times a second.
+    /// Advances to `to`, stopping early at a lesson's next decision point. The page polls many times a
+    /// second, so no frame is sent if nothing has happened.
     fn advance(&mut self, to: Time) -> FromWorker {
         let before = self.run.sim.happened();
         let pauses = self.play_to(to);
@@ -252,13 +256,13 @@ impl Driver {
         FromWorker::Frame(frame)
     }
 
-    /// The same run with the same commands under other rules, from the beginning.
+    /// Creates a driver at time zero with the same start and commands but different rules.
     fn under(&self, rules: Vec<Rule>) -> Driver {
         let commands = self.commands.clone();
         Driver::of(&Start { rules, commands, ..self.start.clone() })
     }
 
-    /// Takes over the commands of the run that this one is compared with, and goes to its moment.
+    /// Syncs a comparison run with the main run by adopting its commands and seeking to its time.
     fn follow(&mut self, commands: &[Timed], now: Time) {
         if self.commands != commands {
             self.replace(commands.to_vec());
@@ -266,8 +270,7 @@ impl Driver {
         self.seek(now);
     }
 
-    /// Brings the run under the other rule to the current moment. Returns whether nothing has
-    /// happened in it.
+    /// Brings the comparison run to the current time. Returns true if no event happened in it.
     fn advance_other(&mut self) -> bool {
         let Some(other) = &mut self.other else { return true };
         let before = other.run.sim.happened();
@@ -275,7 +278,8 @@ impl Driver {
         other.run.sim.happened() == before
     }
 
-    /// When the event lists of the two compared runs began to differ, if that was before now.
+    /// The time at which the event lists of the two compared runs first differ, or `None` if they match
+    /// so far.
     fn diverges_at(&self) -> Option<Time> {
         let (other, now) = (self.other.as_ref()?, self.run.sim.now());
         let up_to_now = |lines: &'_ [Line]| lines.partition_point(|line| line.at <= now);
@@ -319,7 +323,7 @@ impl Driver {
         frame
     }
 
-    /// The solved challenge of the lesson.
+    /// The result of the lesson's challenge, once it has been solved.
     fn goal(&self) -> Option<GoalDone> {
         let at = self.run.goal.as_ref()?.done_at()?;
         let done = &self.commands[..self.run.commands_done];
@@ -328,7 +332,8 @@ impl Driver {
         Some(GoalDone { at, actions, par })
     }
 
-    /// The current moment under the other rule, without lines: the page shows only one event list.
+    /// The comparison run's frame at the current time. It has no lines, because the page shows only one
+    /// event list.
     fn other_frame(&mut self) -> Option<Box<Frame>> {
         self.advance_other();
         let frame = self.other.as_mut()?.frame();
@@ -336,7 +341,7 @@ impl Driver {
     }
 }
 
-/// The link, the file and the script of a run. The script plays it up to `end`.
+/// Encodes a run as a link, a file and a script. The script plays up to `end`.
 fn shared(start: Start, end: Time) -> FromWorker {
     let shared = Shared { engine: ENGINE, start };
     let (share, file) = (share::encode(&shared), share::save(&shared));

@@ -1,4 +1,6 @@
-//! A run at one moment.
+//! A simulation together with its observers, such as the promise checkers and the headline. The driver
+//! and the script player advance a `Run` one event at a time and collect the event list lines and slider
+//! marks that it produces.
 
 use crate::lesson::{Goal, Lesson, Setup};
 use crate::observe;
@@ -13,7 +15,7 @@ use model::time::{Span, Time};
 use model::wire::{Part, Start};
 use raft::decisions::{Heard, listen};
 
-/// The simulation together with everything that watches it. A clone is a checkpoint.
+/// The state of a run at one point in time. A clone serves as a checkpoint.
 #[derive(Clone)]
 pub(crate) struct Run {
     pub(crate) sim: Sim,
@@ -22,24 +24,23 @@ pub(crate) struct Run {
     pub(super) what_if: WhatIf,
     /// How many of the run's commands have been executed.
     pub(super) commands_done: usize,
-    /// Compared before and after each event, to find the marks of the slider.
+    /// Compared before and after each event to derive the slider marks.
     pub(super) status: Status,
-    /// The challenge of the lesson.
+    /// Tracks progress in the lesson's challenge, if one is being played.
     pub(super) goal: Option<Goal>,
-    /// Only while the history is being recorded, because that takes much memory.
+    /// Set only while the timeline is being recorded, because recording uses a lot of memory.
     pub(super) recorder: Option<Recorder>,
-    /// Only while the run is written down for other programs.
+    /// Set only while the run is being exported as a trace file.
     pub(super) writer: Option<Writer>,
-    /// The last event in which a visitor's own code decided, and the last question in it.
+    /// The most recent call to user code, with the event that triggered it and the relevant logs at that
+    /// time.
     heard: Option<(TraceEvent, Heard, Logs)>,
 }
 
-/// The traces that an event leaves on the page. A command that was refused leaves none.
+/// The event list line and slider marks produced by one event. A refused command produces neither.
 #[derive(Default)]
 pub(crate) struct Shown {
-    /// In the event list.
     pub(crate) line: Option<Line>,
-    /// On the slider.
     pub(super) marks: Vec<Mark>,
 }
 
@@ -47,11 +48,12 @@ impl Run {
     pub(crate) fn new(setup: &Setup, start: &Start) -> Run {
         let mut options = setup.options.clone();
         for (name, value) in &start.options {
-            // A forged link must not turn a lesson about machines into a cluster, or the reverse.
+            // A hand-crafted link must not turn a lesson about machines under load into a cluster, or
+            // vice versa.
             if name == "servers" || (name == "web-servers" && options.web_servers == 0) {
                 continue;
             }
-            // An option that does not exist or is out of range stays as the lesson has it.
+            // Ignore unknown or out-of-range options and keep the lesson's value.
             let _ = options.set(name, *value);
         }
         let servers = start.servers.filter(|servers| (1..=9).contains(servers) && options.servers > 0);
@@ -80,7 +82,7 @@ impl Run {
         }
     }
 
-    /// Goes on to the next command or event. `None` if nothing is left up to `limit`.
+    /// Executes the next command or event. Returns `None` if nothing is due by `limit`.
     pub(super) fn next(&mut self, commands: &[Timed], limit: Time) -> Option<Shown> {
         let mut left = &commands[self.commands_done..];
         let (event, heard) = match self.sim.rules().written {
@@ -101,7 +103,7 @@ impl Run {
         observe::thought(self.sim.rules().written?, event, heard, logs.clone())
     }
 
-    /// Lets everything that watches the simulation see an event.
+    /// Passes an event to every observer and returns its line and marks.
     pub(crate) fn see(&mut self, event: &TraceEvent) -> Shown {
         self.promises.see(&self.sim, event);
         self.story.see(&self.sim, event);
@@ -120,8 +122,8 @@ impl Run {
         Shown { line, marks: observe::marks(event, &before, &self.status) }
     }
 
-    /// Plays everything before `moment`, a whole millisecond. A command can then still be executed
-    /// at `moment`, ahead of the events that are due at it.
+    /// Plays everything strictly before `moment`, which must be a whole millisecond. A command can then
+    /// still be executed at `moment`, ahead of the events due at that time.
     pub(super) fn advance_before(&mut self, commands: &[Timed], moment: Time) -> Vec<Shown> {
         let last = moment - Span::from_us(1);
         let shown = std::iter::from_fn(|| self.next(commands, last)).collect();

@@ -1,5 +1,5 @@
-//! Moves a run through time. Forward, it is simulated event by event. Backward, it returns to the
-//! nearest earlier checkpoint and goes forward from there.
+//! Seeking and checkpoints for the driver. Moving forward simulates one event at a time. Moving backward
+//! restores the nearest earlier checkpoint and simulates forward from there.
 
 use crate::lesson::Setup;
 use model::frame::Line;
@@ -11,17 +11,18 @@ use super::run::{Run, Shown};
 /// Simulated time between two checkpoints.
 const CHECKPOINT_EVERY: Span = Span::from_ms(2_000);
 
-/// With more checkpoints than this, we drop every second one, so old ones grow sparse. A checkpoint
-/// of a cluster holds every server's log. After thousands of purchases, those are megabytes.
+/// Above this many checkpoints, every second one is dropped, so older ones become sparse. The limit is
+/// low because a cluster checkpoint holds every server's log, which takes megabytes after thousands of
+/// purchases.
 const CLUSTER_CHECKPOINTS_MAX: usize = 24;
 
-/// Machines keep no logs, so their checkpoints are small. And the requests of a million users take
-/// long to simulate again.
+/// The checkpoint limit without a cluster. It is higher because machines have no logs, so their
+/// checkpoints are small, and because replaying the requests of a million users is slow.
 const MACHINE_CHECKPOINTS_MAX: usize = 200;
 
 impl Driver {
-    /// Executes the next command or simulates the next event, up to `limit`. Returns its line, if
-    /// it has one.
+    /// Executes the next command or event and returns its event list line, if it has one. The outer
+    /// `None` means that nothing is due by `limit`.
     pub(super) fn next(&mut self, limit: Time) -> Option<Option<Line>> {
         let shown = self.run.next(&self.commands, limit)?;
         let line = shown.line.clone();
@@ -30,8 +31,8 @@ impl Driver {
         Some(line)
     }
 
-    /// Keeps the line and the marks of an event. After a jump back, the events up to `end` happen
-    /// again; their lines and marks are there already.
+    /// Stores an event's line and marks unless they are already stored. They are when events up to `end`
+    /// are replayed after a rewind.
     pub(super) fn keep(&mut self, shown: Shown) {
         let known = self.lines.last().map_or(0, |line| line.happened);
         self.lines.extend(shown.line.filter(|line| line.happened > known));
@@ -56,7 +57,7 @@ impl Driver {
         }
     }
 
-    /// Goes forward to a moment. Does nothing if that has passed.
+    /// Advances to `to`. Does nothing if `to` is in the past.
     pub(super) fn run_to(&mut self, to: Time) {
         if to < self.run.sim.now() {
             return;
@@ -82,19 +83,19 @@ impl Driver {
         while self.run.sim.happened() < happened && self.next(end).is_some() {}
     }
 
-    /// Returns to the last checkpoint that fits, or to the start of the run.
+    /// Rewinds to the latest checkpoint that satisfies `fits`, or to the start of the run.
     pub(super) fn go_back(&mut self, fits: impl Fn(&Run) -> bool) {
         self.run = self.checkpoint(fits);
         self.lines_reset = true;
     }
 
-    /// A copy of the last checkpoint that fits, or a new run.
+    /// Clones the latest checkpoint that satisfies `fits`, or creates a fresh run if there is none.
     pub(super) fn checkpoint(&self, fits: impl Fn(&Run) -> bool) -> Run {
         let checkpoint = self.checkpoints.iter().rev().find(|run| fits(run)).cloned();
         checkpoint.unwrap_or_else(|| Run::new(&Setup::of(&self.start), &self.start))
     }
 
-    /// Goes to the next line that fits, or forward by `most` if there is none within that time.
+    /// Advances to the next line that satisfies `fits`, but by no more than `most`.
     pub(super) fn next_line(&mut self, most: Span, fits: impl Fn(&Line) -> bool) {
         let limit = self.run.sim.now() + most;
         while let Some(line) = self.next(limit) {
@@ -106,7 +107,7 @@ impl Driver {
         self.run_to(limit);
     }
 
-    /// Goes to the last line before this moment that fits, or to the start of the run.
+    /// Rewinds to the previous line that satisfies `fits`, or to the start of the run.
     pub(super) fn previous_line(&mut self, fits: impl Fn(&Line) -> bool) {
         let now = self.run.sim.happened();
         match self.lines.iter().rev().find(|line| line.happened < now && fits(line)) {

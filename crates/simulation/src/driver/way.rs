@@ -1,4 +1,5 @@
-//! Plays a lesson without a visitor, in a way that the lesson describes.
+//! Plays a lesson unattended by following a walkthrough: a list of moves and pauses that leads to one of
+//! its endings. This lets tests and tools reach each ending without a user.
 
 use crate::lesson::Lesson;
 use model::lesson::LessonId;
@@ -7,11 +8,12 @@ use model::wire::{Start, ToWorker};
 
 use super::Driver;
 
-/// If no ending has come by then, the game stops without one.
+/// How much simulated time to wait for a move to become possible or for an ending to be reached.
 const PATIENCE: Span = Span::from_ms(60_000);
 
 impl Driver {
-    /// A lesson that was played in this way, up to its ending. See [`crate::lesson::Ending::way`].
+    /// Plays a lesson to its ending by following a walkthrough. See [`crate::lesson::Ending::way`] for
+    /// the format.
     pub fn play(lesson: LessonId, way: &str, seed: u32) -> Driver {
         let switched = way.strip_prefix("switch");
         let rules = Lesson::of(lesson).game.switch.filter(|_| switched.is_some());
@@ -27,7 +29,8 @@ impl Driver {
         driver
     }
 
-    /// Makes the moves, each as soon as it is possible, and waits for the milliseconds between them.
+    /// Follows a walkthrough. A number waits that many milliseconds, and a move name makes that move as
+    /// soon as it is possible.
     pub fn follow_way(&mut self, way: &str) {
         for word in way.split_whitespace() {
             match word.parse() {
@@ -35,7 +38,7 @@ impl Driver {
                     let to = self.run.sim.now() + Span::from_ms(ms);
                     self.play_until(to, |_| false);
                 }
-                // If the move never becomes possible, the ending tells.
+                // If the move never becomes possible, it is skipped, which shows up as the wrong ending.
                 Err(_) => {
                     self.play_until(self.run.sim.now() + PATIENCE, |driver| driver.knows(word));
                     let _ = self.choose(word);
@@ -48,7 +51,7 @@ impl Driver {
         self.play_until(self.run.sim.now() + PATIENCE, |driver| driver.ending().is_some());
     }
 
-    /// Decisions do not hold it up.
+    /// Advances until `to` or until `is_over` holds, without pausing at decision points.
     fn play_until(&mut self, to: Time, is_over: impl Fn(&Driver) -> bool) {
         while self.run.sim.now() < to && !is_over(self) {
             self.play_to(to);

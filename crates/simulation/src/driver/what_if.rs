@@ -1,5 +1,6 @@
-//! Finds the conditions that cost a customer something: it plays the run again without one of them, and
-//! looks whether the newest purchase is faster.
+//! Finds the sandbox conditions, such as a slow disk or a distant region, that delayed the latest
+//! purchase. For each condition, the driver replays the run without it and checks whether the purchase
+//! completes sooner.
 
 use crate::lesson::Setup;
 use model::command::Timed;
@@ -9,7 +10,7 @@ use model::time::Time;
 use super::Driver;
 use super::run::Run;
 
-/// The conditions that have cost the customer something in the purchase of this moment.
+/// A cached result: the start time of a purchase, and the conditions that delayed it.
 pub(super) type Judged = (Time, Vec<Condition>);
 
 impl Driver {
@@ -24,14 +25,14 @@ impl Driver {
             let costly = Condition::ALL.into_iter().filter(|condition| self.costs(*condition, purchase));
             self.judged = Some((purchase.asked, costly.collect()));
         }
-        // While the next purchase is under way, the last one counts.
+        // While a new purchase is pending, keep showing the result for the previous one.
         let (_, mut costly) = self.judged.clone().unwrap_or_default();
         costly.retain(|condition| shown.has(*condition, sim.servers().map(|(_, server)| server.disk.speed)));
         Some(WhatIf { costly, ..shown })
     }
 
-    /// Whether the purchase would have been much faster if nobody had ever set this condition. What is
-    /// less than a quarter may be chance.
+    /// Whether the purchase would have been significantly faster if this condition had never been set.
+    /// An improvement of a quarter or less may be random noise.
     fn costs(&self, condition: Condition, purchase: &Purchase) -> bool {
         let Some(told) = purchase.told else { return false };
         let (set, commands): (Vec<Timed>, Vec<Timed>) = self

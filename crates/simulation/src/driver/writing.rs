@@ -1,4 +1,6 @@
-//! Plays the run with the decisions that a visitor is writing.
+//! Handles the editor's `Decide` request: compiles the user's code and replays the run with it. If the
+//! request carries an earlier counterexample, that run is replayed instead, to check whether the new
+//! code still breaks a promise.
 
 use written::{Mistake, Place, Program, Repair};
 
@@ -24,7 +26,7 @@ impl Driver {
             return FromWorker::Decided { harm: None, done: self.done(None) };
         };
         *self = Driver::of(&Start { rules, ..start });
-        // With other code, the same harm may come a little later.
+        // With different code, the same violation may occur slightly later.
         let at = at + promise.shows_after();
         let harm = self.harm(promise, at).map(|run| Harm {
             promise: run.promise,
@@ -35,7 +37,8 @@ impl Driver {
         FromWorker::Decided { harm, done: self.done(None) }
     }
 
-    /// The harm that the run does up to the moment at which it has broken a promise before.
+    /// Replays the run up to `until` and returns its worst violation, considering `promise` and the
+    /// promises that cost a customer money or items.
     fn harm(&self, promise: PromiseId, until: Time) -> Option<Shrunk> {
         let plan = Plan::of(&Start { commands: self.commands.clone(), ..self.start.clone() });
         let worst = PromiseId::COSTLY.into_iter().filter(|costly| *costly != promise);

@@ -1,12 +1,12 @@
-//! Visits every state of a small world, whatever the order of events.
+//! An explicit-state model checker that explores every ordering of events in a small cluster.
 //!
-//! Three or four servers run the same code as in the page. From each state, everything that could happen
-//! next does: a message arrives, an election begins, a write becomes durable, a server crashes or
-//! starts again, joins or leaves. Messages stay in the network for ever, so each of them may be lost, late, doubled
-//! or overtaken by others. [`Limits`] keep the number of states finite.
+//! Three or four servers run the same code as on the page. From each state, the search takes every
+//! possible step: a message arrives, an election starts, a write becomes durable, or a server crashes,
+//! restarts, joins or leaves. Messages stay in the network forever, which models loss, delay,
+//! duplication and reordering. [`Limits`] keeps the state space finite.
 //!
-//! A server's reaction depends only on its own state and the event. So [`Explorer`] computes each
-//! reaction once and reuses it.
+//! A server's reaction depends only on its own state and the event, so [`Explorer`] computes each
+//! reaction once and caches it.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::hash::Hash;
@@ -22,36 +22,38 @@ use raft::shop::{Goods, Shop, Trade};
 use raft::stable_hash::stable_hash;
 use raft::{Change, Config, Effect, Entry, Event, Message, Node, Outbox, Reply, Request, Role, TimerKind};
 
-/// The most machines in a world. Those that are not needed stay off.
+/// The maximum number of servers. Unused ones are never started.
 const MACHINES: usize = 4;
 const CUSTOMER: ClientId = ClientId::of_customer(1);
 
-/// Limits on what happens in a run. Each run starts with A as the leader.
+/// Bounds on how often each kind of step may occur in a run. Every run starts with A as the leader.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Limits {
-    /// The members when a run begins. With three of them, the fourth machine can join.
+    /// The initial number of members. With three, the fourth server can join.
     pub servers: u8,
     pub joins: u8,
     pub leaves: u8,
     pub elections: u8,
     pub crashes: u8,
-    /// How often a leader is asked for a sword or a shield. Asking for the same item again is a retry.
+    /// The number of purchase requests sent to a leader. Requesting the same item again counts as a
+    /// retry.
     pub requests: u8,
-    /// How often the other timers of leaders fire.
+    /// The number of times that a timer other than the election timer may fire.
     pub heartbeats: u8,
-    /// Writes take time, and a crash may lose them.
+    /// Whether syncs are separate steps, so that a crash can lose unsynced writes.
     pub slow_disks: bool,
-    /// Answers between servers may be late or lost, like all other messages. Otherwise they arrive at
-    /// once. That leaves fewer states, and so room for more elections.
+    /// Whether responses between servers can be delayed or lost like other messages. Otherwise they
+    /// arrive immediately, which shrinks the state space enough to allow more elections.
     pub slow_answers: bool,
-    /// The most entries that one message carries.
+    /// The maximum number of entries per append message.
     pub entries_per_append: u16,
 }
 
-/// Something that can happen to a server.
+/// A state transition at one server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Step {
-    /// This message arrives. Messages are numbered in the order in which they were first sent.
+    /// The message with this ID arrives. IDs are assigned in the order in which messages were first
+    /// sent.
     Receive(usize),
     TimeOut(TimerKind),
     /// The oldest write becomes durable.
@@ -64,15 +66,15 @@ pub enum Step {
 
 #[derive(Clone, Debug)]
 pub struct Explored {
-    /// The number of different states.
+    /// The number of distinct states found.
     pub states: usize,
-    /// Whether these were all.
+    /// Whether the whole state space was explored.
     pub is_complete: bool,
-    /// A broken promise, and the shortest way there.
+    /// A broken promise and the shortest sequence of steps that breaks it.
     pub disaster: Option<(&'static str, Vec<(ServerId, Step)>)>,
 }
 
-/// Visits all states, the closest ones first, or the first `most` of them.
+/// Explores the state space breadth-first, stopping at the first violation or after `most` states.
 pub fn explore(limits: Limits, rules: Rules, most: usize) -> Explored {
     let mut explorer = Explorer { rules, limits, ..Explorer::default() };
     let mut states = vec![Visited { state: explorer.opening(), from: None }];
@@ -106,11 +108,11 @@ pub fn explore(limits: Limits, rules: Rules, most: usize) -> Explored {
 
 struct Visited {
     state: State,
-    /// The state before, and the step that led here.
+    /// The index of the parent state, and the step that led from it to this one.
     from: Option<(usize, ServerId, Step)>,
 }
 
-/// The state of the world. Servers, messages and logs are numbers that [`Explorer`] knows.
+/// The global state. Servers, messages and logs are stored as IDs interned by [`Explorer`].
 #[derive(Clone, PartialEq, Eq, Hash)]
 struct State {
     servers: [usize; MACHINES],
@@ -119,13 +121,14 @@ struct State {
     left: Limits,
     /// The leader of each generation.
     leaders: BTreeMap<u64, ServerId>,
-    /// The entries that a server has called committed. They must never change.
+    /// The ID of the longest log prefix that any server has considered committed. These entries must
+    /// never change.
     committed: usize,
 }
 
 #[derive(Clone, Hash)]
 struct Server {
-    /// Absent while the server is down.
+    /// `None` while the server is down.
     node: Option<Node>,
     disk: Disk,
     /// The writes that are not durable yet, oldest first.
@@ -149,15 +152,15 @@ struct Sent {
 /// The effect of a step on a server.
 #[derive(Default)]
 struct Reaction {
-    /// Its state afterwards.
+    /// The ID of the server's resulting state.
     server: usize,
     sent: Vec<usize>,
-    /// The requests whose outcome it has told.
+    /// The requests whose outcome the server sent to the client.
     told: Vec<RequestNumber>,
     refuses_to_start: bool,
 }
 
-/// Gives each distinct value a number. States that hold numbers are small and quick to compare.
+/// Interns values: each distinct value gets an integer ID, which keeps states small and fast to compare.
 struct Numbered<T> {
     all: Vec<T>,
     numbers: BTreeMap<u64, usize>,
@@ -189,7 +192,7 @@ struct Explorer {
 }
 
 impl Explorer {
-    /// A leads, and nothing is on its way.
+    /// Builds the initial state, in which A is the leader and no messages are in flight.
     fn opening(&mut self) -> State {
         let limits = self.limits;
         let server = |id| Server::down(Disk::new(id));
@@ -216,7 +219,7 @@ impl Explorer {
         State { left: limits, ..state }
     }
 
-    /// The members, and the server that may join.
+    /// The initial members, plus the server that may join.
     fn machines(&self) -> impl Iterator<Item = ServerId> + use<> {
         ServerId::all(self.limits.servers + self.limits.joins)
     }
@@ -247,14 +250,15 @@ impl Explorer {
         steps
     }
 
-    /// The changes that a leader can be asked for.
+    /// The membership changes that can still be requested from this leader.
     fn changes(&self, leader: &Node, left: &Limits) -> impl Iterator<Item = Change> {
         let newcomer = (left.joins > 0).then_some(Change::Add(ServerId::new(self.limits.servers)));
         let leaves = left.leaves > 0;
         newcomer.into_iter().chain(leader.members().iter().filter(move |_| leaves).map(Change::Remove))
     }
 
-    /// The state after a step, or the promise that it breaks. `None` if the step changes nothing.
+    /// Returns the state after a step, or `None` if the step changes nothing. The error describes a
+    /// broken promise.
     fn after(&mut self, state: &State, id: ServerId, step: Step) -> Result<Option<State>, &'static str> {
         let mut next = self.take(state.clone(), id, step)?;
         if let Step::Receive(message) = step
@@ -272,7 +276,7 @@ impl Explorer {
         Ok((next != *state).then_some(next))
     }
 
-    /// Lets a server take a step.
+    /// Applies one step to a server, charges it against the limits and checks the promises.
     fn take(&mut self, mut state: State, id: ServerId, step: Step) -> Result<State, &'static str> {
         let place = usize::from(id.place());
         let key = (state.servers[place], step, state.left.slow_disks);
@@ -309,7 +313,7 @@ impl Explorer {
         Ok(state)
     }
 
-    /// Checks the promises that this server could have broken just now.
+    /// Checks the promises that this server's last step could have broken.
     fn check(&mut self, state: &mut State, id: ServerId) -> Result<(), &'static str> {
         let server = &self.servers.all[state.servers[usize::from(id.place())]];
         let Some(node) = &server.node else { return Ok(()) };
@@ -321,7 +325,8 @@ impl Explorer {
             if *state.leaders.entry(generation.0).or_insert(id) != id {
                 return Err("two leaders in one generation");
             }
-            // Votes may be so late that the next leader has committed something in the meantime.
+            // Only the newest leader must hold all committed entries. Late votes can elect a stale
+            // leader after its successor has already committed more.
             if is_newest && !known.iter().all(|entry| log.contains(entry)) {
                 return Err("a committed entry was lost");
             }
@@ -399,7 +404,8 @@ impl Explorer {
                 Effect::Send { to, message } => {
                     reaction.sent.push(self.messages.number(Sent { from: id, to, message }));
                 }
-                // A server may vote whenever it is asked. That is the worst case.
+                // Fire this timer immediately, so that a server never refuses a vote because it recently
+                // heard from a leader. That is the worst case.
                 Effect::SetTimer { kind: TimerKind::LeaderSilent, .. } => {
                     node.handle(Time::ZERO, Event::Timer(TimerKind::LeaderSilent), &mut Outbox::new());
                 }

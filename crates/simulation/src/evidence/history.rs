@@ -1,9 +1,9 @@
-//! A second opinion: are the answers that clients got possible in a shop with a single server?
+//! A black-box linearizability checker (Herlihy and Wing 1990): could a single-server shop have given
+//! the responses that the clients received?
 //!
-//! This looks only at what clients asked and heard, never at a log. It searches for an order of all
-//! purchases, sales and reads of the latest value in which each answer is right, and in which
-//! nothing comes before something that had ended when it began. So the history is linearizable
-//! (Herlihy and Wing 1990). The search goes back to Wing and Gong (1993).
+//! It looks only at client requests and responses, never at a log. It searches for an order of all
+//! purchases, sales and latest-value reads in which every response is correct and no operation precedes
+//! one that completed before it began. The algorithm is that of Wing and Gong (1993).
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,23 +16,23 @@ use crate::sim::{Answer, Detail, Options, TraceEvent};
 use raft::shop::{Account, Outcome, Shop, Trade};
 use raft::stable_hash::stable_hash;
 
-/// The search gives up on a history after this many trials.
+/// The search gives up on a history after visiting this many states.
 const TRIALS_MAX: u32 = 5_000;
 
 struct Operation {
     client: ClientId,
-    /// `None` to read the account.
+    /// `None` for a read of the account.
     trade: Option<Trade>,
-    /// The number of the event in which it was sent first.
+    /// The number of the event in which the request was first sent.
     begins: u64,
-    /// The number of the event in which the client learned the answer. Without an answer it may
-    /// have happened at any later time, or never.
+    /// The number of the event in which the client received the response. An operation without a
+    /// response may take effect at any later time, or never.
     ends: Option<u64>,
     outcome: Option<Outcome>,
     account: Option<Account>,
 }
 
-/// Everything that clients asked and heard in a run.
+/// Replays a run and collects its client operations.
 fn history(plan: &Plan, end: Time) -> Vec<Operation> {
     let mut operations: BTreeMap<(ClientId, Ask), Operation> = BTreeMap::new();
     let mut see = |event: &TraceEvent| {
@@ -66,7 +66,7 @@ fn history(plan: &Plan, end: Time) -> Vec<Operation> {
                     operation.ends = operation.ends.or(Some(event.number));
                     operation.account.get_or_insert_with(|| view.account.clone());
                 }
-                // It was not accepted, and never will be.
+                // The request was not accepted and never will be.
                 Detail::Learned { client, number, answer: Answer::Expired, .. } => {
                     operations.remove(&(*client, Ask::Request(*number)));
                 }
@@ -78,7 +78,7 @@ fn history(plan: &Plan, end: Time) -> Vec<Operation> {
         see(event);
         None::<()>
     });
-    // A read without an answer tells nothing.
+    // A read without a response constrains nothing.
     operations
         .into_values()
         .filter(|operation| operation.trade.is_some() || operation.ends.is_some())
@@ -87,13 +87,15 @@ fn history(plan: &Plan, end: Time) -> Vec<Operation> {
 
 struct Search<'a> {
     history: &'a [Operation],
-    /// Sets of operations with the shop that they led to, from which there was no way on.
+    /// Hashes of the search states already visited, each a set of completed operations and the resulting
+    /// shop. None of them led to a valid order.
     hopeless: BTreeSet<u64>,
     trials: u32,
 }
 
 impl Search<'_> {
-    /// Whether the rest can follow after the `done` operations. `None` if it takes too long.
+    /// Whether the remaining operations can be linearized after those in `done`. `None` if the search
+    /// gives up.
     fn goes_on(&mut self, done: &mut BTreeSet<usize>, shop: &Shop) -> Option<bool> {
         let rest = || (0..self.history.len()).filter(|nth| !done.contains(nth));
         let Some(first_end) = rest().filter_map(|nth| self.history[nth].ends).min() else {
@@ -107,7 +109,8 @@ impl Search<'_> {
             return None;
         }
         let mut next: Vec<usize> = rest().filter(|nth| self.history[*nth].begins < first_end).collect();
-        // The most urgent ones first. Of equal ones, the first will do.
+        // Try the operations that completed earliest first. Of several identical operations, only the
+        // first needs to be tried.
         next.sort_by_key(|nth| self.history[*nth].ends.unwrap_or(u64::MAX));
         let mut tried = BTreeSet::new();
         next.retain(|nth| {
@@ -126,7 +129,8 @@ impl Search<'_> {
     }
 }
 
-/// The shop after an operation, if its answer is right.
+/// Applies an operation to the shop. Returns `None` if the result differs from the response that the
+/// client received.
 fn after(operation: &Operation, shop: &Shop) -> Option<Shop> {
     let (owner, mut shop) = (operation.client.owner(), shop.clone());
     let is_right = match operation.trade {
@@ -139,15 +143,15 @@ fn after(operation: &Operation, shop: &Shop) -> Option<Shop> {
     is_right.then_some(shop)
 }
 
-/// Whether the answers in the run of this seed are possible. `None` if the search gives up.
+/// Whether the client history of this seed's random run is linearizable. `None` if the search gives up.
 pub fn is_linearizable(seed: u32, rules: Rules) -> Option<bool> {
     let run = hunt::run(seed, 400, rules);
     let mut by_client: BTreeMap<ClientId, Vec<Operation>> = BTreeMap::new();
     for operation in history(&run.plan, run.end) {
         by_client.entry(operation.client).or_default().push(operation);
     }
-    // Each client trades with its own money. So it is enough to look at one client at a time, as
-    // long as the shop has enough of everything.
+    // Each client trades with its own money, so with unlimited stock the clients are independent and can
+    // be checked separately.
     let shop = Options { stock: u64::MAX / 2, ..run.plan.options.clone() }.shop();
     let histories = by_client.into_values().map(|history| {
         Search { history: &history, hopeless: BTreeSet::new(), trials: 0 }

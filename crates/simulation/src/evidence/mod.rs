@@ -1,5 +1,7 @@
-//! Checks that are independent of [`crate::promise`]: every order of events in small worlds, and
-//! the answers that clients got in random runs. Nothing here runs in the page.
+//! Verification that is independent of [`crate::promise`]: a model checker for small clusters and a
+//! linearizability checker for random runs. This file lists the configurations to model-check and the
+//! violations that the checker must find. `replay evidence` and the tests run these checks; the page
+//! does not.
 
 mod explore;
 mod history;
@@ -12,7 +14,7 @@ use model::rules::{
 pub use explore::{Explored, Limits, explore};
 pub use history::is_linearizable;
 
-/// One election, one purchase, and answers between servers that arrive at once.
+/// The baseline configuration: one election, one purchase, and immediate responses between servers.
 const CALM: Limits = Limits {
     servers: 3,
     joins: 0,
@@ -26,10 +28,10 @@ const CALM: Limits = Limits {
     entries_per_append: 1,
 };
 
-/// Worlds in which the right rules must keep all promises, whatever the order of events.
+/// Configurations in which the correct rules must keep all promises under every ordering of events.
 ///
-/// Only the first one has pre-votes. Without them, a server may campaign at any time. So more can
-/// go wrong, and in fewer steps.
+/// Only the first one uses pre-vote. Without pre-vote a server can campaign at any time, so more can go
+/// wrong in fewer steps.
 pub fn worlds() -> [(Limits, Rules); 7] {
     let late = Limits { slow_answers: true, entries_per_append: 64, ..CALM };
     let bold = without_pre_votes(None);
@@ -37,7 +39,7 @@ pub fn worlds() -> [(Limits, Rules); 7] {
         (late, Rules::default()),
         (Limits { crashes: 1, ..late }, bold),
         (Limits { crashes: 1, slow_disks: true, ..late }, bold),
-        // Votes that arrive in a later election.
+        // Covers votes that arrive during a later election.
         (Limits { elections: 3, requests: 0, ..late }, bold),
         (Limits { elections: 2, requests: 2, ..CALM }, bold),
         (Limits { elections: 2, crashes: 1, heartbeats: 1, ..CALM }, bold),
@@ -45,7 +47,8 @@ pub fn worlds() -> [(Limits, Rules); 7] {
     ]
 }
 
-/// A wrong rule that must be found, in the smallest world that shows its harm.
+/// A wrong rule that the model checker must catch, with the smallest limits that expose it and the
+/// expected violation.
 pub struct Danger {
     pub rule: Rule,
     pub limits: Limits,
@@ -86,7 +89,7 @@ pub fn dangers() -> Vec<Danger> {
         danger(Rule::Dedupe(Dedupe::AtPropose), Limits { requests: 2, ..CALM }, twice),
         danger(Rule::Bug(Bug::AlwaysTruncates), Limits { slow_answers: true, ..CALM }, lost),
         danger(Rule::MemberRule(MemberRule::Several), Limits { leaves: 2, requests: 0, ..CALM }, lost),
-        // Two of four are to leave, and then two pairs can each be a majority.
+        // Removing two of four servers concurrently lets two disjoint pairs each form a majority.
         danger(
             Rule::FirstChange(FirstChange::AtOnce),
             Limits { servers: 4, leaves: 2, elections: 2, requests: 0, ..CALM },
@@ -96,7 +99,7 @@ pub fn dangers() -> Vec<Danger> {
     ]
 }
 
-/// Figure 8 of the Raft paper. It takes three elections, and so more states than all others.
+/// Figure 8 of the Raft paper. It needs three elections, so it has more states than any other case.
 pub const FIGURE_8: Danger = Danger {
     rule: Rule::Commit(Commit::IndexOnly),
     limits: Limits { elections: 3, ..CALM },

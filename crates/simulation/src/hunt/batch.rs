@@ -1,4 +1,5 @@
-//! Plays many seeds on all cores and reports what went wrong.
+//! Plays the random runs of many seeds on all cores and summarizes broken promises, stuck clusters and
+//! coverage. This is the core of `replay hunt`. It uses threads, so it is not built for wasm.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -14,23 +15,23 @@ use super::counters::{Counters, Row};
 use super::shrink::{Shrunk, shrink};
 use super::{Run, run};
 
-/// The runs of a range of seeds.
+/// One random run for each seed in a range.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Batch {
     pub seeds: Range<u32>,
-    /// How many trace events each run has, more or less.
+    /// The approximate number of trace events per run.
     pub events: u64,
     pub rules: Rules,
 }
 
-/// Writes the command line that repeats the batch.
+/// Formats the command line that reproduces the batch.
 impl fmt::Display for Batch {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Batch { seeds, events, rules } = self;
         write!(f, "replay hunt --seeds {}..{} --events {events}", seeds.start, seeds.end)?;
         for rule in rules.wrong() {
             match rule {
-                // In quotation marks, as shells want it.
+                // Quote the user code for the shell.
                 Rule::Written(_) => write!(f, " --rule 'written={}'", rule.value().replace('\'', r"'\''"))?,
                 _ => write!(f, " --rule {}={}", rule.pattern(), rule.value())?,
             }
@@ -44,7 +45,7 @@ impl Batch {
         self.run_and_tell(|_| ())
     }
 
-    /// Calls `tell` after each run, with what has come out so far.
+    /// Runs the batch and calls `tell` with the partial report after each run.
     pub fn run_and_tell(&self, tell: impl Fn(&Report) + Sync) -> Report {
         let report = Mutex::new(Report::new(self.events));
         for_each(self.seeds.clone(), |seed| {
@@ -59,7 +60,7 @@ impl Batch {
     }
 }
 
-/// If an assertion fails during a run, prints the command line that repeats this run.
+/// A drop guard that prints the command line to reproduce a run if that run panics.
 struct NameOnPanic<'a> {
     batch: &'a Batch,
     seed: u32,
@@ -89,12 +90,12 @@ pub fn for_each(numbers: Range<u32>, work: impl Fn(u32) + Sync) {
     });
 }
 
-/// Runs in which the same thing went wrong.
+/// A group of runs that failed in the same way.
 pub struct Case {
     pub runs: u32,
-    /// The run in which it went wrong earliest. Among equals, the one with the lowest seed.
+    /// The run that failed at the earliest simulated time. Ties go to the lowest seed.
     pub earliest: Run,
-    /// When it went wrong in that run.
+    /// The time at which that run failed.
     pub at: Time,
 }
 
@@ -129,18 +130,19 @@ impl Report {
         self.counters.table(self.runs, self.events)
     }
 
-    /// Events that were so rare that the batch proves little.
+    /// The counters that missed their minimum, meaning that the batch did not exercise those cases
+    /// enough.
     pub fn too_rare(&self) -> Vec<Row> {
         self.table().into_iter().filter(|row| row.seen < row.minimum).collect()
     }
 
-    /// Whether all promises were kept, all clusters recovered, and enough happened.
+    /// Whether all promises were kept, all clusters recovered, and every counter reached its minimum.
     pub fn passed(&self) -> bool {
         self.broken.is_empty() && self.stuck.is_none() && self.too_rare().is_empty()
     }
 
-    /// Lists what happened and what went wrong. For each broken promise this shrinks a run, which
-    /// may take seconds.
+    /// Formats the counters and failures. This shrinks one run for each broken promise, which may take
+    /// seconds.
     pub fn summary(&self) -> String {
         let mut lines: Vec<String> = self.table().iter().map(Row::to_string).collect();
         lines.extend(self.too_rare().iter().map(|row| format!("too rare: {}", row.name)));
@@ -188,7 +190,7 @@ fn add_to(case: &mut Option<Case>, run: &Run, at: Time) {
         return;
     };
     case.runs += 1;
-    // Threads finish in any order. The report must not depend on it.
+    // Threads finish in any order, so break ties by seed to keep the report deterministic.
     if (at, run.plan.seed) < (case.at, case.earliest.plan.seed) {
         (case.earliest, case.at) = (run.clone(), at);
     }

@@ -1,10 +1,10 @@
-//! A small random number generator (Marsaglia's xorshift64). The one of the simulation would do as
-//! well, but with other numbers the seeds that we have published would give other runs.
+//! The random number generator (Marsaglia's xorshift64) with which hunts pick options and faults. The
+//! simulator's own generator would work too, but switching would change the runs of published seeds.
 
 pub struct Chance(u64);
 
 impl Chance {
-    /// Each purpose of a seed gets its own sequence of numbers.
+    /// Creates a generator. Each `purpose` gives a separate sequence for the same seed.
     pub fn new(seed: u32, purpose: u64) -> Chance {
         let mut chance = Chance(((u64::from(seed) << 8) | purpose).wrapping_mul(0x9e37_79b9_7f4a_7c15) | 1);
         for _ in 0..8 {

@@ -1,5 +1,5 @@
-//! Counts what happens in a hunt. Runs in which nothing happens keep every promise and prove
-//! nothing, so a large batch must see enough of everything.
+//! Coverage counters for hunts: elections, crashes, truncations and so on. A run in which nothing
+//! happens keeps every promise trivially, so a large batch must reach a minimum for each counter.
 
 use std::fmt;
 
@@ -13,7 +13,7 @@ macro_rules! counters {
     ($($(#[$doc:meta])* $field:ident $name:literal $minimum:literal,)*) => {
         #[derive(Clone, Debug, Default, PartialEq, Eq)]
         pub struct Counters {
-            /// All trace events.
+            /// The total number of trace events.
             pub events: u64,
             $($(#[$doc])* pub $field: u64,)*
         }
@@ -24,8 +24,8 @@ macro_rules! counters {
                 $(self.$field += other.$field;)*
             }
 
-            /// All counters, with the minimum for that many runs of that many events under the
-            /// right rules.
+            /// Lists each counter with the minimum expected, under the correct rules, from `runs` runs
+            /// of `events` events each.
             pub fn table(&self, runs: u32, events: u64) -> Vec<Row> {
                 vec![$(Row { name: $name, seen: self.$field, minimum: minimum($minimum, runs, events) },)*]
             }
@@ -46,15 +46,15 @@ impl fmt::Display for Row {
     }
 }
 
-/// The minimum grows with the number of runs. A few runs, or short ones, may miss rare things, so
-/// they have no minimum.
+/// Scales a minimum with the number of runs. Small batches and short runs may miss rare events, so they
+/// have no minimum.
 fn minimum(in_a_thousand: u64, runs: u32, events: u64) -> u64 {
     let enough = runs >= 1_000 && events >= EVENTS;
     if enough { in_a_thousand * u64::from(runs) / 1_000 } else { 0 }
 }
 
-// The last column is the minimum for a thousand runs of the usual length. It is well below the
-// lowest count in the first twelve batches of a thousand runs.
+// The last column is the minimum per thousand runs of the default length. Each is well below the lowest
+// count seen in the first twelve batches of a thousand runs.
 counters! {
     elections "elections" 2_500,
     campaigns "candidates" 3_000,
@@ -66,24 +66,25 @@ counters! {
     commits "commits" 10_000,
     snapshots "snapshots taken" 1_000,
     installs "snapshots installed" 30,
-    /// Requests that a server answered with a saved reply, or found done when it applied them.
+    /// Retries that a server answered from its reply cache or recognized as duplicates when applying
+    /// them.
     duplicates "duplicates suppressed" 300,
     torn "torn records cut off" 15,
     /// Servers that refused to start, because their disk was damaged.
     refused "starts refused" 20,
     expired "sessions expired" 30,
-    /// Requests that a full queue turned away.
+    /// Requests rejected because the queue was full.
     busy "requests turned away" 3,
     /// Reads of the latest value that were answered.
     views "latest values shown" 200,
     crashes "crashes" 3_000,
-    /// Commands that cut a link, or the network in half.
+    /// Commands that cut a link or partitioned the network.
     cuts "links cut" 1_000,
-    /// Commands that made a disk slow, or let it hang.
+    /// Commands that made a disk slow or hang.
     slow_disks "disks slowed down" 100,
-    /// Messages that the network lost. Those to a server that was down do not count.
+    /// Messages lost by the network, excluding those sent to a server that was down.
     losses "messages lost" 10_000,
-    /// Requests whose client gave up, so that it does not know the outcome.
+    /// Requests on which the client gave up without learning the outcome.
     unknown "outcomes unknown" 100,
 }
 

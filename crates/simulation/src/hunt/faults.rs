@@ -1,7 +1,8 @@
-//! Draws the commands of a run: requests of clients, and everything that can go wrong.
+//! Generates the random commands of a hunt: client requests and server, network and disk faults.
 //!
-//! A fault does most harm right after a server has voted, written or promised something, and to
-//! that very server. So half of the faults strike the server that was the last to decide something.
+//! A fault is most likely to expose a bug if it hits a server right after that server has voted, written
+//! or acknowledged something. Half of all faults therefore target the server that most recently made a
+//! decision.
 
 use crate::sim::Sim;
 use model::command::Command;
@@ -19,9 +20,9 @@ pub fn slow_disk(sim: &Sim) -> Option<ServerId> {
     slow.next().map(|(id, _)| id)
 }
 
-/// How many disks the cluster can do without. While somebody joins or leaves, it is not clear who can do
-/// without whom. Those who know of the last change may be down, but the machines of members that have left
-/// are switched off.
+/// How many disks the cluster can lose and still have a majority. This is zero during a membership
+/// change, because the majority is ambiguous then. Switched-off servers are excluded, since `members`
+/// can be out of date while the servers that know of the latest change are down.
 pub fn spare(sim: &Sim) -> usize {
     let members = sim.members();
     let there = sim.server_ids().into_iter().filter(|id| members.contains(*id)).count();
@@ -30,11 +31,11 @@ pub fn spare(sim: &Sim) -> usize {
 
 pub struct Faults {
     chance: Chance,
-    /// The share of commands that are requests of clients.
+    /// The percentage of draws that are client requests rather than faults.
     clients_percent: u64,
-    /// The last draw has cut off a leader.
+    /// Whether the last draw isolated the leader.
     has_cut_off: bool,
-    /// Draws who joins and who leaves. `None`: the members stay the same.
+    /// The generator for membership changes. `None` keeps the membership fixed.
     changes: Option<Chance>,
     /// Draws leadership transfers. `None`: there are none.
     transfers: Option<Chance>,
@@ -51,7 +52,7 @@ impl Faults {
         }
     }
 
-    /// Servers join and leave, too.
+    /// Enables random membership changes.
     pub fn with_changes(self, seed: u32) -> Faults {
         Faults { changes: Some(Chance::new(seed, 5)), ..self }
     }
@@ -61,15 +62,14 @@ impl Faults {
         Faults { transfers: Some(Chance::new(seed, 6)), ..self }
     }
 
-    /// The pause after a leader was cut off. The other servers need it to elect a new leader. Until
-    /// then, no logs differ.
+    /// Returns how long to pause if the last draw isolated the leader. Logs cannot diverge until the
+    /// other servers have had time to elect a new one.
     pub fn calm(&mut self, sim: &Sim) -> Option<Span> {
         let calm = Span::from_ms(sim.options().election.ms() * 4);
         std::mem::take(&mut self.has_cut_off).then_some(calm)
     }
 
-    /// Draws what happens next: one command, or several at once. Some may turn out to be
-    /// impossible.
+    /// Draws the next command, or several simultaneous ones. The simulator may refuse some of them.
     pub fn draw(&mut self, world: &World) -> Vec<Command> {
         let sim = &world.sim;
         if let Some(chance) = &mut self.changes
@@ -111,7 +111,7 @@ impl Faults {
         let buy = Command::Buy { client, item, count, server };
         match self.chance.below(24) {
             0..=9 => vec![buy],
-            // The customer clicks six times.
+            // A burst of six purchases.
             10 => vec![buy; 6],
             11 | 12 => vec![Command::Sell { client, item, count, server }],
             13..=16 => vec![Command::Retry { client }],
@@ -137,15 +137,15 @@ impl Faults {
         }
     }
 
-    /// Crashes some servers at the same moment, or all of them.
+    /// Crashes some or all servers simultaneously.
     fn power_cut(&mut self, sim: &Sim) -> Vec<Command> {
         let spared = self.chance.below(3);
         let hit = sim.server_ids().into_iter().filter(|_| spared == 0 || self.chance.below(3) > 0);
         hit.map(|server| Command::Crash { server }).collect()
     }
 
-    /// Starts one server that is down, or all of them. A server with a damaged disk refuses every
-    /// restart. Seeing that once in a while is enough.
+    /// Restarts one or all of the servers that are down. Servers with a damaged disk always refuse to
+    /// start, so they are included only occasionally.
     fn restarts(&mut self, world: &World) -> Vec<Command> {
         let sim = &world.sim;
         let is_down = |server: &ServerId| sim.node(*server).is_none();
@@ -175,7 +175,7 @@ impl Faults {
             5 => vec![Command::Drop { message }],
             6 => vec![Command::Duplicate { message }],
             7 => vec![late],
-            // One copy arrives in time, the other one late.
+            // One copy arrives on time and the other late.
             8 | 9 => vec![Command::Duplicate { message }, late],
             10 | 11 => vec![self.partition(sim, from)],
             12..=17 => self.cut_off_leader_with_customers(world, from),
@@ -183,19 +183,19 @@ impl Faults {
         }
     }
 
-    /// Cuts off a server, alone or together with others.
+    /// Partitions a server from the rest, alone or together with some others.
     fn partition(&mut self, sim: &Sim, server: ServerId) -> Command {
         let friends = self.chance.pick(&[0, 0, 3, 5]);
         let stays = |other: &ServerId| *other == server || self.chance.below(10) < friends;
         let (few, many): (Vec<ServerId>, Vec<ServerId>) = sim.server_ids().into_iter().partition(stays);
         let customers = self.chance.pick(&[None, Some(server), many.first().copied()]);
-        // An empty group means the same as none.
+        // Omit empty groups, which have no effect.
         let groups = [few, many].into_iter().filter(|group| !group.is_empty()).collect();
         Command::Partition { groups, customers }
     }
 
-    /// Cuts off the leader together with the customers, who keep sending it requests. Starts all
-    /// other servers, so that they can elect a new leader.
+    /// Isolates the leader together with the customers, who keep sending it requests. Restarts the other
+    /// servers so that they can elect a new leader.
     fn cut_off_leader_with_customers(&mut self, world: &World, server: ServerId) -> Vec<Command> {
         let sim = &world.sim;
         self.has_cut_off = true;
@@ -215,8 +215,8 @@ impl Faults {
         commands
     }
 
-    /// Slows down a disk, or lets it hang. Only one disk at a time is slow: the others must be able to
-    /// do without it.
+    /// Makes a disk slow or hang, or restores the disk that is already slow. At most one disk is slow at
+    /// a time, so that the other servers can still make progress.
     fn slow_disk(&mut self, sim: &Sim, server: ServerId) -> Command {
         match slow_disk(sim) {
             Some(server) => Command::SpeedUpDisk { server },
@@ -224,7 +224,8 @@ impl Faults {
         }
     }
 
-    /// Damages the disks of at most a minority, or the cluster could never recover.
+    /// Damages a disk. At most a minority of disks is ever damaged, because otherwise the cluster could
+    /// not recover.
     fn disk_fault(&mut self, world: &World, server: ServerId) -> Vec<Command> {
         if world.lost_disks.len() >= spare(&world.sim) && !world.lost_disks.contains(&server) {
             return vec![Command::Tear { server, index: None }];
@@ -237,8 +238,9 @@ impl Faults {
     }
 }
 
-/// Lets a server join or leave. One with a lost disk is replaced first: if healthy ones left instead, the
-/// cluster could never recover. Of two servers none can fail, so three stay.
+/// Draws a membership change. A server with a damaged disk is replaced first, because removing healthy
+/// servers instead could leave the cluster unable to recover. At least three servers remain, since a
+/// cluster of two tolerates no failure.
 fn change(chance: &mut Chance, world: &World) -> Vec<Command> {
     let sim = &world.sim;
     let servers = sim.server_ids();
@@ -248,7 +250,7 @@ fn change(chance: &mut Chance, world: &World) -> Vec<Command> {
     let server = chance.pick(&servers);
     match chance.below(4) {
         0 => vec![Command::AddServer],
-        // Two at once.
+        // Two concurrent changes.
         1 => vec![Command::AddServer; 2],
         2 if servers.len() > 3 => vec![Command::RemoveServer { server }],
         _ => vec![Command::ReplaceServer { server }],

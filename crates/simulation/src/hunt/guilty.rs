@@ -1,4 +1,5 @@
-//! Finds the one written decision that did the harm in a run.
+//! Finds the call to user code that is to blame for a broken promise, so that the editor can show it. It
+//! replays the failing run with the correct decisions substituted at different points.
 
 use std::ops::Range;
 
@@ -12,19 +13,20 @@ use model::rules::Rules;
 
 use super::shrink::Shrunk;
 
-/// A wrong answer of written code.
+/// A call in which user code returned the wrong answer.
 pub struct Guilty {
     pub thought: Thought,
-    /// The right answer.
+    /// The correct answer.
     pub right: String,
 }
 
-/// Plays the run again and again, and lets the servers decide as they should at certain moments.
+/// Returns the wrong answer that caused the violation.
 ///
-/// Mostly the harm is done at one moment: it is the last one from which on right answers still prevent it.
-/// Earlier, a server may have given the same wrong answer without harm, and it may repeat it later. But if
-/// the shop stays closed, that would be the end of all patience. Then it is the first wrong answer without
-/// which the shop opens again. If there is none, it is the first of all.
+/// Usually this is the last wrong answer from which switching to the correct decisions still prevents
+/// the violation. The same wrong answer may appear harmlessly earlier and be repeated later. For
+/// liveness promises, that rule would only find the last call before the deadline, so we pick the first
+/// wrong answer whose correction alone restores service. If no correction helps, the first wrong answer
+/// is returned.
 pub fn guilty(run: &Shrunk) -> Option<Guilty> {
     let mut wrong = wrong_answers(run);
     let stays_closed = matches!(run.promise, PromiseId::ServesAgain | PromiseId::WaitsLonger);
@@ -50,7 +52,8 @@ fn wrong_answers(run: &Shrunk) -> Vec<(u64, Guilty)> {
     }
 }
 
-/// Whether the promise holds if written code decides nothing in these events.
+/// Whether the promise holds if the correct decisions replace the user code during this range of event
+/// numbers.
 fn is_saved(run: &Shrunk, right: Range<u64>) -> bool {
     let (mut sim, mut commands, mut promises) = (run.plan.sim(), &run.plan.commands[..], Promises::default());
     loop {

@@ -1,5 +1,6 @@
-//! Disasters that chance hardly ever finds. Each is a run that breaks a promise, told as a script
-//! in `known/`. Like a run that was found by chance, it is shrunk before anybody sees it.
+//! Hand-written counterexamples for wrong rules that the random search almost never exposes. They are
+//! scripts in `known/`, except for figure 8 of the Raft paper, which is built here. A hunt falls back on
+//! them and shrinks them like any other failing run.
 
 use crate::lesson::{A, B, CHEOLSU, Step, beats, buy, last_is_durable, learned, resolve, sword};
 use crate::script::Script;
@@ -22,7 +23,8 @@ macro_rules! scripts {
     };
 }
 
-/// Each says at its end which rule it needs. If it names no promise, somebody waits longer.
+/// Each script ends with an `under` line that names its wrong rule. If that line names no promise, the
+/// violation is `WaitsLonger`.
 const SCRIPTS: &[&str] = scripts![
     "deaf_leader" "first_day" "forgetful_disk" "halves" "hanging_disk" "hasty_leader" "hidden_generation"
     "hopeless_candidate" "last_of_two" "late_copy" "late_snapshot" "long_way_back" "longest_log"
@@ -30,7 +32,8 @@ const SCRIPTS: &[&str] = scripts![
     "six_orders" "tie" "too_much_replaced" "two_majorities" "two_of_five" "unsynced" "vote_counted_twice"
 ];
 
-/// The known disaster of a wrong rule, if it also happens in the world that was asked for.
+/// Returns the known counterexample for a single wrong rule, provided that it still fails with the
+/// requested options.
 pub fn known(rules: &Rules, asked: &Asked) -> Option<Broken> {
     let [rule] = rules.wrong()[..] else { return None };
     let (promise, plan) = match rule {
@@ -41,7 +44,7 @@ pub fn known(rules: &Rules, asked: &Asked) -> Option<Broken> {
         }
     };
     let end = plan.commands.last()?.at;
-    // Whether a customer waits longer depends on when we ask.
+    // Whether a customer waits longer depends on when we check, so try a series of deadlines.
     let mut moments = (1..=80).map(|s| end + Span::from_ms(s * 1_000));
     let (promise, at) = moments.find_map(|last| plan.breaks(&[promise], last))?;
     Some(Broken { plan, promise, at })
@@ -52,20 +55,22 @@ fn disaster(rule: Rule) -> Option<Script> {
     scripts.find(|script| script.breaks(rule).is_some())
 }
 
-/// The rule without which figure 8 of the Raft paper happens.
+/// The wrong rule that allows the scenario in figure 8 of the Raft paper.
 const FIGURE_8: Rule = Rule::Commit(Commit::IndexOnly);
 
-/// Figure 8 of the Raft paper, in a cluster of any size from three on. A alone writes down a sword and
-/// crashes. B leads for a moment, and writes an entry that only B has. Back again, A brings the old
-/// entry to the others, and tells Cheolsu that it is final. Then B's newer log wins.
+/// Builds figure 8 of the Raft paper for any cluster of three or more servers. A appends a sword
+/// purchase only to its own log and crashes. B leads briefly and appends an entry that only B has. A
+/// restarts, replicates its old entry and tells Cheolsu that it is committed. Then B wins with its newer
+/// log and overwrites the entry.
 ///
-/// It is no script, because a script cannot say "all other servers".
+/// This is not a script because scripts cannot express "all other servers".
 fn figure_8(asked: &Asked) -> Plan {
     let time_out = |server| Step::Do(Command::TimeOut { server });
     let steps = vec![
         Step::Do(OPENING),
         Step::After(|sim, _| sim.leader() == Some(A)),
-        // The shop refuses, but from now on it knows Cheolsu. So the sword will be one entry.
+        // This sale is refused, but it opens Cheolsu's session, so the purchase below takes only one
+        // entry.
         Step::Do(Command::Sell { client: CHEOLSU, item: Item::LegendarySword, count: None, server: Some(A) }),
         Step::After(learned),
         Step::After(beats),
@@ -74,7 +79,7 @@ fn figure_8(asked: &Asked) -> Plan {
         Step::Do(buy(Item::LegendarySword, Some(A))),
         Step::Later(500),
         Step::Do(Command::Crash { server: A }),
-        // From now on the others may vote, and no timer but B's has run out.
+        // After this delay the others are willing to vote, and B's is the only election timer to fire.
         Step::Later(2_260),
         time_out(B),
         Step::After(|sim, _| sim.leader() == Some(B) && last_is_durable(sim, B)),
@@ -82,11 +87,11 @@ fn figure_8(asked: &Asked) -> Plan {
         Step::Choose(|sim| cut_off(B, sim)),
         Step::Do(Command::Restart { server: A }),
         time_out(A),
-        // The others know a newer generation. The second try succeeds.
+        // The first attempt fails because the others are in a newer generation. The second succeeds.
         Step::After(|sim, _| sim.node(A).is_some_and(|node| node.generation().0 > 1)),
         time_out(A),
         Step::After(|sim, _| sim.leader() == Some(A)),
-        // The crash made A forget that Cheolsu is waiting.
+        // A lost the pending request in the crash, so Cheolsu must retry to get a reply.
         Step::Do(Command::Retry { client: CHEOLSU }),
         Step::After(|sim, _| sword_has_majority(sim)),
         Step::Choose(|sim| cut_off(A, sim)),
@@ -109,7 +114,7 @@ fn cut_off(server: ServerId, sim: &Sim) -> Option<Command> {
     Some(Command::Partition { groups: vec![vec![server], others], customers: None })
 }
 
-/// Whether A knows that a majority has the sword.
+/// Whether A knows that a majority holds the purchase entry.
 fn sword_has_majority(sim: &Sim) -> bool {
     let Some((node, sword)) = sim.node(A).zip(sword(sim, A)) else { return false };
     node.holders(sword) > sim.options().servers / 2

@@ -1,17 +1,16 @@
-//! Two ways to look for runs that break a promise, and a way to shrink them.
+//! Randomized searches for runs that break a promise, and a shrinker for the runs they find.
 //!
-//! - [`Hunt`] searches for the harm that wrong rules do (`search.rs`). The rulebook uses it, so it
-//!   works in small steps and can be stopped at any time. For harm that chance hardly ever finds, it
-//!   falls back on known runs (`known.rs`). Nobody knows what is wrong with decisions that a visitor has
-//!   written, so it tries all of these.
-//! - [`Batch`] plays long random runs (`random.rs`) on all cores, mostly under the right rules, to show that they
-//!   keep every promise. A seed determines the cluster, the network and the clients ([`options`]).
-//!   At the end of each [`run`] the faults stop, and the cluster must recover.
+//! - [`Hunt`] looks for a counterexample to wrong rules or user code (`search.rs`). The page runs it, so
+//!   it works in small steps and can be stopped at any time. For violations that random search rarely
+//!   finds, it falls back on known counterexamples (`known.rs`). The bug in user code is not known in
+//!   advance, so user code is tried against all of them.
+//! - [`Batch`] plays long random runs (`random.rs`) on all cores, mostly under the correct rules, to
+//!   show that they keep every promise. A seed determines the cluster, the network and the clients
+//!   ([`options`]). At the end of each [`run`] the faults stop and the cluster must recover.
 //!
-//! Both draw their faults from `faults.rs`, and check all promises after every event. [`Shrinker`]
-//! then takes commands away, as long as the rest still breaks the promise. Often two or three
-//! remain. They fit into a link, which shows the run in the page. If a visitor has written a decision, [`guilty`]
-//! says which answer has done the harm.
+//! Both draw their faults from `faults.rs` and check all promises after every event. [`Shrinker`] then
+//! removes commands for as long as the run still breaks the promise. Often only two or three remain,
+//! which fit in a share link. For user code, [`guilty`] identifies the call that caused the violation.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod batch;
@@ -45,45 +44,45 @@ pub use plan::{Plan, play};
 pub use random::{Run, options, run};
 pub use shrink::{Shrinker, Shrunk, shrink};
 
-/// The usual number of trace events in a run: enough for everything that [`Counters`] counts.
+/// The default number of trace events per run, which is enough to exercise everything in [`Counters`].
 pub const EVENTS: u64 = 2_000;
 
-/// The world in which somebody wants to see harm.
+/// The options under which the user wants a counterexample.
 #[derive(Clone, Debug)]
 struct Asked {
     options: Options,
-    /// The options that were chosen. The search tries other values of all others.
+    /// The options that the user set explicitly. The search may vary all others.
     chosen: Vec<(String, u32)>,
 }
 
 impl Asked {
-    /// Puts the chosen options back into a world.
+    /// Overrides `options` with the explicitly chosen values.
     fn keep(&self, mut options: Options) -> Options {
         for (name, value) in &self.chosen {
-            // An option that does not exist or is out of range has no effect.
+            // Ignore unknown or out-of-range options.
             let _ = options.set(name, *value);
         }
         options
     }
 }
 
-/// A search for a run in which wrong rules do harm, and then for the smallest such run.
+/// An incremental search for a run in which wrong rules break a promise, followed by shrinking that run.
 pub struct Hunt {
     asked: Asked,
     rules: Rules,
     /// The seed of the next search.
     seed: u32,
     search: Search,
-    /// How many runs have been played, in all worlds.
+    /// The total number of runs played.
     runs: u32,
     counters: Counters,
-    /// See [`Hunted`].
+    /// The number of runs that broke no promise. See [`Hunted`].
     fine: u32,
     swords: Vec<u8>,
     found: Option<Shrinker>,
-    /// The run that has done the most harm so far, and whether it is a known one.
+    /// The most severe failing run so far, and whether it is a known counterexample.
     best: Option<(Broken, bool)>,
-    /// The run that is being shrunk comes from `known.rs`, because chance has taken too long.
+    /// Whether the run being shrunk came from `known.rs` rather than from the random search.
     is_known: bool,
 }
 
@@ -97,29 +96,30 @@ pub enum Progress {
     Done(Shrunk),
 }
 
-/// After this many runs, a known disaster will do.
+/// After this many runs, the hunt falls back on a known counterexample.
 const RUNS_BEFORE_KNOWN: u32 = 500;
 
-/// After this many runs, written decisions are tried in all known disasters, one a run. So this is over
-/// before the search shows harm that costs nobody anything.
+/// After this many runs, user code is tried against all known counterexamples, one per step. This is
+/// early enough to finish before the hunt reports a violation that costs customers nothing.
 const RUNS_BEFORE_ALL_KNOWN: u32 = 200;
 
-/// After this many runs, the search moves on to other worlds.
+/// After this many runs, the search restarts with new seeds and options.
 const RUNS_PER_SEARCH: u32 = 1_000;
 
-/// After this many runs, harm in any other world is worth showing, too. Its difference from the world
-/// that was asked for is then part of the answer.
+/// After this many runs, the search may also vary the options that the user chose. The result then lists
+/// the options that differ from the requested ones.
 const RUNS_BEFORE_ELSEWHERE: u32 = 10_000;
 
-/// A crowd has no more people than there are bits in so many bytes.
+/// The maximum size in bytes of the `swords` bitset, which has one bit per run for the editor's crowd of
+/// figures.
 const SWORDS_MAX: usize = 2_500;
 
-/// How many runs a search plays at once.
+/// The number of runs played per progress report.
 const RUNS_AT_ONCE: u32 = 10;
 
 impl Hunt {
-    /// A search in the world of a start, which has its seed, size, rules and options. The same start
-    /// always leads to the same run.
+    /// Creates a hunt with the seed, cluster size, rules and options of `start`. The same start always
+    /// leads to the same result.
     pub fn of(start: &Start) -> Hunt {
         let mut chosen = start.options.clone();
         chosen.extend(start.servers.map(|servers| ("servers".to_string(), servers.into())));
@@ -141,7 +141,7 @@ impl Hunt {
         }
     }
 
-    /// Plays some runs, which takes some milliseconds, and reports the progress.
+    /// Plays a few runs, which takes a few milliseconds, and reports the progress.
     pub fn go_on(&mut self) -> Hunted {
         let mut progress = Progress::Searching;
         for _ in 0..RUNS_AT_ONCE {
@@ -156,7 +156,7 @@ impl Hunt {
             Progress::Done(smallest) => {
                 let disaster = self.disaster(&smallest, true);
                 if disaster.is_none() {
-                    // It is too long for a link. The search goes on.
+                    // The shrunk run does not fit in a link, so resume the search.
                     self.found = None;
                 }
                 disaster
@@ -174,7 +174,8 @@ impl Hunt {
         }
     }
 
-    /// `None` if the run is still too long for a link.
+    /// Converts a shrunk run to a counterexample for the page. `None` if it is still too long for a
+    /// link.
     fn disaster(&self, run: &Shrunk, is_smallest: bool) -> Option<Disaster> {
         let first = run.plan.commands.get(1).map_or(Time::ZERO, |timed| timed.at);
         let start = run.plan.start(Time::from_ms((first.ms() - 500).max(0)));
@@ -190,8 +191,8 @@ impl Hunt {
         })
     }
 
-    /// Plays one more run, which takes less than a millisecond. Once a promise was broken, this is
-    /// a smaller version of the run that broke it.
+    /// Plays one more run, which takes less than a millisecond. Once a violation has been found, each
+    /// step tries a smaller version of the failing run instead.
     pub fn step(&mut self) -> Progress {
         if let Some(shrinker) = &mut self.found {
             let goes_on = shrinker.step();
@@ -241,7 +242,8 @@ impl Hunt {
         }
     }
 
-    /// What written decisions do in the known disaster of the next wrong rule, if it has one.
+    /// Runs the user code against the known counterexample of the next wrong rule, if that rule has one,
+    /// and returns any violation.
     fn next_known_for_written(&self) -> Option<Broken> {
         self.rules.written?;
         let nth = self.runs.checked_sub(RUNS_BEFORE_ALL_KNOWN)?;
@@ -260,19 +262,19 @@ impl Hunt {
         Progress::Shrinking(smallest)
     }
 
-    /// How many runs it took to break a promise, or how many have kept them all so far.
+    /// The number of runs it took to break a promise, or the number played so far.
     pub fn runs(&self) -> u32 {
         self.runs
     }
 
-    /// Whether the run is a known one, because chance has taken too long.
+    /// Whether the result is a known counterexample rather than one found by the random search.
     pub fn is_known(&self) -> bool {
         self.is_known
     }
 }
 
-/// How many runs a search plays before it shows this harm. Whoever has written a decision wants to see what
-/// it does to customers, so the search looks a little longer for that.
+/// The number of runs to play before reporting a violation of this promise, in case a worse one turns
+/// up. For user code, the search spends longer looking for a violation that directly affects a customer.
 fn patience(promise: PromiseId, rules: &Rules) -> u32 {
     let is_untold = rules.written.is_some() && promise.needs_cluster();
     promise.patience().max(if is_untold { RUNS_PER_SEARCH } else { 0 })

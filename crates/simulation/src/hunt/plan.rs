@@ -1,4 +1,6 @@
-//! The plan of a run: everything that is needed to repeat it.
+//! A `Plan` holds everything needed to reproduce a run: seed, options, rules and commands. The search
+//! records plans, and the shrinker edits and replays them. This file also detects when a wrong rule only
+//! delays a customer without breaking another promise.
 
 use crate::promise::Promises;
 use crate::sim::{Answer, Options, Request, Sim, TraceEvent};
@@ -8,15 +10,15 @@ use model::rules::Rules;
 use model::time::{Span, Time};
 use model::wire::{Part, Start};
 
-/// Its commands are given at whole milliseconds, so a share string can hold it and the sandbox can
-/// play it.
+/// A reproducible run. Commands are timed in whole milliseconds, so that a share string can store them
+/// and the sandbox can replay them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Plan {
     /// The source of all randomness.
     pub seed: u32,
     pub options: Options,
     pub rules: Rules,
-    /// In the order of their moments.
+    /// Sorted by time.
     pub commands: Vec<Timed>,
 }
 
@@ -26,11 +28,11 @@ impl Plan {
         Sim::new(self.options.clone(), self.rules, self.seed, Time::ZERO)
     }
 
-    /// A run of the sandbox.
+    /// Creates the plan for a sandbox run.
     pub fn of(start: &Start) -> Plan {
         let mut options = Options::default();
         for (name, value) in &start.options {
-            // An option that does not exist or is out of range has no effect.
+            // Ignore unknown or out-of-range options.
             let _ = options.set(name, *value);
         }
         options.servers = start.servers.unwrap_or(options.servers);
@@ -38,7 +40,7 @@ impl Plan {
         Plan { seed: start.seed, options, rules, commands: start.commands.clone() }
     }
 
-    /// The same run for the sandbox, opened at a moment.
+    /// Converts the plan to a sandbox run that opens at time `at`.
     pub fn start(&self, at: Time) -> Start {
         let default = Options::default();
         let options = self.options.non_default().into_iter().filter(|(name, _)| *name != "servers");
@@ -54,13 +56,13 @@ impl Plan {
         }
     }
 
-    /// The number of commands up to a moment, inclusive.
+    /// The number of commands at or before `moment`.
     pub fn actions_up_to(&self, moment: Time) -> usize {
         self.commands.partition_point(|timed| timed.at <= moment)
     }
 
-    /// Plays the plan up to a moment, inclusive. Returns the first promise in this list that it
-    /// breaks, and when.
+    /// Replays the plan through `until`. Returns the first promise in `promises` that it breaks, and
+    /// when.
     pub fn breaks(&self, promises: &[PromiseId], until: Time) -> Option<(PromiseId, Time)> {
         let mut seen = Promises::default();
         play(&mut self.sim(), &self.commands, until, |sim, event| {
@@ -73,12 +75,12 @@ impl Plan {
     }
 }
 
-/// Under some wrong rules no promise breaks, but a customer waits for an answer that he would have had
-/// this much earlier under the right ones. That counts as harm.
+/// Some wrong rules only cause delays. It counts as a violation if a customer gets a response at least
+/// this much later than under the correct rules.
 pub const LONGER: Span = Span::from_ms(1_500);
 
-/// How many other seeds must confirm that a customer waits longer. With a single seed, it may be
-/// chance: some elections take longer than others.
+/// How many additional seeds must confirm a delay. With a single seed the delay may be random, because
+/// some elections take longer than others.
 const WITNESSES: u32 = 7;
 
 impl Plan {
@@ -97,8 +99,9 @@ impl Plan {
     }
 }
 
-/// Whether a customer still waits for an answer that he already has under the right rules. If he
-/// reads from any copy: whether he sees an older balance than there.
+/// Whether a customer in `now` is still waiting for a response that has already arrived in `right`, the
+/// run under the correct rules. For a customer who reads from any replica, it also counts if the balance
+/// is staler than in `right`.
 fn waits_longer(now: &Sim, right: &Sim) -> bool {
     let is_decided = |request: &Request| matches!(request.answer, Some(Answer::Outcome(_)));
     let pairs = now.clients().iter().zip(right.clients());
@@ -113,7 +116,8 @@ fn waits_longer(now: &Sim, right: &Sim) -> bool {
     })
 }
 
-/// Whether a customer waits longer in a run than in the same run under the right rules.
+/// Whether a customer in `run` lags behind `right`, the same run under the correct rules, and still does
+/// after `LONGER`.
 pub fn is_slower(run: &Sim, right: &Sim) -> bool {
     waits_longer(run, right) && {
         let mut later = run.clone();
@@ -122,8 +126,8 @@ pub fn is_slower(run: &Sim, right: &Sim) -> bool {
     }
 }
 
-/// Plays commands at their moments, and all events up to `until`, inclusive. Calls `see` after each
-/// event. Ends early when that returns something, and returns it.
+/// Plays the commands and all events through `until`, calling `see` after each event. Stops early and
+/// returns the value if `see` returns `Some`.
 pub fn play<T>(
     sim: &mut Sim,
     mut commands: &[Timed],
@@ -138,7 +142,7 @@ pub fn play<T>(
     None
 }
 
-/// Like [`play`], without a look at the events.
+/// Like [`play`], but ignores the events.
 pub fn follow(sim: &mut Sim, commands: &[Timed], until: Time) {
     play(sim, commands, until, |_, _| None::<()>);
 }

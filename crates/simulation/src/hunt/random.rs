@@ -1,4 +1,6 @@
-//! Long random runs. At the end of each, the faults stop, and the cluster must recover.
+//! Generates one long random run from a seed, as used by batches and the linearizability checker. The
+//! seed determines the options and the faults. Near the end all faults stop, and the cluster must
+//! recover and converge.
 
 use crate::sim::{Options, Sim};
 use model::command::Command;
@@ -17,20 +19,20 @@ use super::world::World;
 /// The result of a run.
 #[derive(Clone, Debug)]
 pub struct Run {
-    /// Repeats the run.
+    /// The plan that reproduces the run.
     pub plan: Plan,
     pub counters: Counters,
-    /// The broken promises and when they broke, the first one first.
+    /// The broken promises and when they broke, earliest first.
     pub broken: Vec<(PromiseId, Time)>,
     /// Why the cluster did not recover from the faults. `None` if it did.
     pub stuck: Option<String>,
-    /// When the run ended, in whole milliseconds. Everything due at that moment has happened.
+    /// The end time, a whole millisecond. All events due at that time have happened.
     pub end: Time,
     /// The hash of the state at the end.
     pub hash: u64,
 }
 
-/// Draws the options of a seed.
+/// Generates random options from a seed.
 pub fn options(seed: u32) -> Options {
     let mut chance = Chance::new(seed, 1);
     let mut options =
@@ -49,8 +51,8 @@ pub fn options(seed: u32) -> Options {
     options.queue_time = ms(chance.pick(&[0, 0, 10]));
     options.session = ms(chance.pick(&[8_000, 86_400_000, 86_400_000]));
     options.sync_report = ms(chance.pick(&[0, 0, 0, 30]));
-    // An election takes two syncs and two messages each way. With a shorter timeout, the next
-    // election would begin before anybody could win this one.
+    // An election takes two syncs and two messages each way. With a shorter timeout, the next election
+    // would start before any candidate could win this one.
     let round = options.sync + options.sync_report + options.latency + options.jitter;
     let shortest = options.heartbeat.ms() * (2 + chance.below(3));
     options.election = ms(shortest.max(round.ms() * 4));
@@ -59,7 +61,7 @@ pub fn options(seed: u32) -> Options {
     options
 }
 
-/// Plays the run of a seed, for about that many trace events. The last quarter has no faults.
+/// Plays the random run for a seed, for about `events` trace events. The last quarter has no faults.
 pub fn run(seed: u32, events: u64, rules: Rules) -> Run {
     let mut world = World::new(Plan { seed, options: options(seed), rules, commands: Vec::new() });
     // Some runs are busier than others.
@@ -80,7 +82,7 @@ pub fn run(seed: u32, events: u64, rules: Rules) -> Run {
         commands.into_iter().for_each(|command| world.act(command));
     }
     let stuck = recover(&mut world, events);
-    // The end of the run is a whole millisecond. What is due then has happened, too.
+    // The run ends on a whole millisecond. Play the events due at exactly that time too.
     let end = world.sim.now();
     while world.step(end).is_some() {}
     world.counters.split_votes = world.elections.split().count() as u64;
@@ -89,9 +91,8 @@ pub fn run(seed: u32, events: u64, rules: Rules) -> Run {
     Run { plan: world.plan, counters: world.counters, broken, stuck, end, hash: world.sim.hash() }
 }
 
-/// Ends all faults and gives the cluster time to recover. Returns the reason if it does not.
-/// Servers with a damaged disk stay down. If a disk is slow, it stays slow, as long as a majority can
-/// do without it.
+/// Stops all faults and gives the cluster time to recover. Returns the reason if it does not. Servers
+/// with a damaged disk stay down, and a slow disk stays slow if a majority remains without it.
 fn recover(world: &mut World, events: u64) -> Option<String> {
     world.act(Command::HealAll);
     world.act(Command::Network { loss_percent: Some(0), latency_ms: None, jitter_ms: None, reorder: None });
@@ -110,7 +111,7 @@ fn recover(world: &mut World, events: u64) -> Option<String> {
     let election = world.sim.options().election.doubled().ms();
     let calm = world.sim.now() + Span::from_ms(election * 20);
     world.advance_before(calm);
-    // If all disks are lost, nothing happens any more.
+    // If every disk is damaged, the event queue runs empty.
     while world.sim.happened() < events && world.sim.next_due().is_some() {
         let next = world.sim.now() + world.sim.options().heartbeat;
         world.advance_before(next);
@@ -118,8 +119,8 @@ fn recover(world: &mut World, events: u64) -> Option<String> {
     settle(world, election)
 }
 
-/// Clients may still be retrying, and each request makes the servers differ for a moment. So we
-/// look several times, until the last client must have given up.
+/// Checks repeatedly whether the servers have converged, until every client must have given up. A single
+/// check is not enough, because each retry makes the servers differ briefly.
 fn settle(world: &mut World, election: u64) -> Option<String> {
     let patience = world.sim.options().patience.ms() * u64::from(world.sim.options().tries);
     let end = world.sim.now() + Span::from_ms(patience + election * 10);
@@ -133,11 +134,12 @@ fn settle(world: &mut World, election: u64) -> Option<String> {
     }
 }
 
-/// Compares the log and the state of all running members with those of the leader. A server with a
-/// slow disk may lag behind. Nobody should still wait to join or to leave.
+/// Describes why the cluster has not converged, or returns `None` if it has. All running members must
+/// have the leader's log and state, except one with a slow disk, and no membership change may be
+/// pending.
 fn disagreement(sim: &Sim) -> Option<String> {
     let Some(leader) = sim.leader() else { return Some("there is no leader".into()) };
-    // A newcomer whose disk is lost or hangs can't catch up.
+    // A new server that is down or has a slow disk may be unable to catch up.
     let is_excused = |id: ServerId| sim.node(id).is_none() || slow_disk(sim) == Some(id);
     let can_be_done = |wish: &&Change| !matches!(wish, Change::Add(id) if is_excused(*id));
     if let Some(wish) = sim.wishes().iter().find(can_be_done) {

@@ -1,14 +1,14 @@
-//! Looks for a run in which wrong rules do harm.
+//! The guided search behind `Hunt`, which looks for a run in which wrong rules break a promise.
 //!
-//! Random disasters seldom strike at the one moment that matters. So the search is selective:
+//! Purely random faults rarely hit the one instant that matters, so the search works like a
+//! coverage-guided fuzzer:
 //!
-//! * It plays each run twice: under the wrong rules and, with the same commands, under the right
-//!   ones. As soon as the two differ, the wrong rule has had an effect. That is where harm begins,
-//!   so most of the time the search goes on from such a run.
-//! * Some wrong rules do harm only in a certain world, such as one with slow disks. So the search
-//!   plays in a few worlds by turns.
-//! * It never starts from scratch. It keeps each run that has led to something new, and continues
-//!   one of them with a few more faults.
+//! * It plays each run twice with the same commands, under the wrong rules and under the correct ones.
+//!   Once the two diverge, the wrong rule has had an effect, so the search mostly extends such runs.
+//! * Some wrong rules fail only under certain options, such as slow disks, so it alternates between
+//!   several configurations.
+//! * It never starts from scratch. It saves each run that reaches a new state and extends one of the
+//!   saved runs with a few more faults.
 
 use std::collections::BTreeSet;
 
@@ -31,46 +31,46 @@ use super::faults::Faults;
 use super::plan::{LONGER, Plan, follow, is_slower};
 use super::world::World;
 
-/// A leads from the beginning, as on the home page.
+/// The first command of every run. It makes A the leader, as on the home page.
 pub const OPENING: Command = Command::TimeOut { server: ServerId::new(0) };
 
-/// The share of commands that are requests of clients.
+/// The percentage of draws that are client requests rather than faults.
 const CLIENTS_PERCENT: u64 = 30;
 
-/// A run that does harm, and when.
+/// A failing run, with the promise that it breaks and when.
 pub struct Broken {
     pub plan: Plan,
     pub promise: PromiseId,
     pub at: Time,
 }
 
-/// A run that is worth going on from.
+/// A saved run that the search can extend.
 #[derive(Clone)]
 struct Start {
     world: World,
-    /// The same run under the right rules.
+    /// The same run under the correct rules.
     right: Sim,
-    /// Something has come out differently there.
+    /// Whether the two runs have diverged.
     differs: bool,
 }
 
-/// The search in a few worlds, which have different options and networks.
+/// A search across several configurations, each with its own seed and options.
 pub struct Search {
-    /// The runs to go on from, for each world.
+    /// The saved runs of each configuration.
     worlds: Vec<Vec<Start>>,
-    /// The situations that these runs have led to.
+    /// Fingerprints of the states reached so far.
     situations: BTreeSet<u64>,
     faults: Faults,
     chance: Chance,
-    /// In the last run, Cheolsu has got a sword.
+    /// Whether Cheolsu completed a trade in the last run.
     pub has_sold: bool,
 }
 
-/// How many worlds a search begins with.
+/// The number of configurations per search.
 pub const WORLDS: u32 = 5;
 
 impl Search {
-    /// The seeds of the worlds are `seed` and the numbers after it.
+    /// The configurations use consecutive seeds starting at `seed`.
     pub fn new(seed: u32, asked: &Asked, rules: Rules) -> Search {
         Search {
             worlds: (0..WORLDS).map(|nth| vec![opening(seed.wrapping_add(nth), asked, rules)]).collect(),
@@ -79,7 +79,7 @@ impl Search {
                 && rules.first_change == FirstChange::AfterOwnEntry
             {
                 true => Faults::new(seed, CLIENTS_PERCENT),
-                // Otherwise these rules would have nothing to do.
+                // Wrong membership rules have no effect unless the membership changes.
                 false => Faults::new(seed, CLIENTS_PERCENT).with_changes(seed),
             },
             chance: Chance::new(seed, 3),
@@ -87,7 +87,8 @@ impl Search {
         }
     }
 
-    /// Continues one of these runs. Counts what happens in it.
+    /// Extends one saved run with a few faults and adds its events to `counters`. Returns the violation,
+    /// if any.
     pub fn step(&mut self, counters: &mut Counters) -> Option<Broken> {
         let nth = self.chance.below(u64::from(WORLDS)) as usize;
         let Start { mut world, mut right, mut differs } = self.choose(nth);
@@ -119,8 +120,8 @@ impl Search {
         found
     }
 
-    /// Most of the time, this is a run in which the wrong rules have had an effect. New runs are more
-    /// likely than old ones, because they go on from those.
+    /// Picks a saved run to extend. Diverged runs are preferred, and so are newer runs, because they
+    /// build on older ones.
     fn choose(&mut self, world: usize) -> Start {
         let starts = &self.worlds[world];
         let mut runs: Vec<&Start> = starts.iter().filter(|start| start.differs).collect();
@@ -131,7 +132,8 @@ impl Search {
         runs[one.max(other) as usize].clone()
     }
 
-    /// Lets the servers decide a few things, or waits until the shop is open again, if ever.
+    /// Advances until the servers have made a few decisions or, occasionally, until service resumes or a
+    /// long timeout passes.
     fn go_on(&mut self, world: &mut World) {
         if self.chance.below(10) == 0 {
             let end = world.sim.now() + Span::from_ms(70_000);
@@ -147,7 +149,7 @@ impl Search {
     }
 }
 
-/// A run in which A has been elected, and Cheolsu buys a sword.
+/// The initial run of a configuration: A is elected and Cheolsu requests a sword.
 fn opening(seed: u32, asked: &Asked, rules: Rules) -> Start {
     let mut options = options(seed, &asked.options);
     if rules.written.is_some() {
@@ -164,12 +166,13 @@ fn opening(seed: u32, asked: &Asked, rules: Rules) -> Start {
     Start { world, right, differs: false }
 }
 
-/// Draws the options of a world. Most are as usual; the others give certain rules more to do.
+/// Generates the options of a configuration. Most keep their value from `usual`, and the rest are varied
+/// to exercise particular rules.
 fn options(seed: u32, usual: &Options) -> Options {
     let mut chance = Chance::new(seed, 4);
     let ms = Span::from_ms;
     Options {
-        // In a small cluster, everything is quicker.
+        // Small clusters are faster to search.
         servers: usual.servers.min(chance.pick(&[9, 3, 3, 3])),
         customers: chance.pick(&[1, 2]),
         money: chance.pick(&[usual.money, usual.money, 10_000]),
@@ -182,8 +185,8 @@ fn options(seed: u32, usual: &Options) -> Options {
     }
 }
 
-/// Some answers that a visitor may write are wrong only for an even number of servers, for the last
-/// sword, or for a full queue. Each search has one world of each kind.
+/// Adds an edge case for user code. Some code is wrong only with an even number of servers, the last
+/// item in stock, or a full queue, so each search has one configuration for each case.
 fn give_more_to_decide(seed: u32, options: &mut Options) {
     match seed % WORLDS {
         0 => options.servers = 4,
@@ -194,7 +197,7 @@ fn give_more_to_decide(seed: u32, options: &mut Options) {
 }
 
 impl Plan {
-    /// The harm that this run does up to a moment.
+    /// Replays the plan through `until` and returns its worst violation, if any.
     pub fn harm(&self, until: Time) -> Option<Broken> {
         let mut world = World::new(Plan { commands: Vec::new(), ..self.clone() });
         for timed in &self.commands {
@@ -206,17 +209,18 @@ impl Plan {
     }
 }
 
-/// The promise that a run has broken. If there are several, the one that a customer notices.
+/// Returns the run's violation, if any. Of several, it picks the one that is worst for a customer.
 fn broken(world: &mut World) -> Option<Broken> {
     world.promises.broken().next()?;
-    // A hidden mistake often costs a customer something a moment later.
+    // An internal violation often affects a customer shortly afterwards, so play a little longer.
     let end = world.sim.now() + Span::from_ms(5_000);
     while world.step(end).is_some() {}
     let (promise, at) = world.promises.broken().min_by_key(|(promise, at)| (promise.rank(), *at))?;
     Some(Broken { plan: world.plan.clone(), promise, at })
 }
 
-/// A hash of the leader, the logs and the clients' answers. Timers and messages do not count.
+/// A fingerprint of the servers' roles, votes and logs and the clients' responses. Timers and messages
+/// in flight are excluded.
 fn situation(sim: &Sim) -> u64 {
     let servers = sim.servers().map(|(_, server)| {
         let node = server.node.as_ref()?;

@@ -1,15 +1,15 @@
-//! Shrinks a run that breaks a promise to a minimal one that breaks the same promise. The fewer
-//! steps, the plainer the reason.
+//! Shrinks a failing run to a minimal one that breaks the same promise, so that the cause is easy to
+//! see.
 //!
-//! This is delta debugging (Zeller and Hildebrandt 2002): take something away, play the rest from
-//! the beginning, and keep it if it still breaks the promise, no later than the original run. We
-//! try to do without unusual options first. Then come the commands: half of them at a time, then a
-//! quarter, and so on down to single ones. Now and then, a smaller run does more harm than the
-//! original. A [`Hunt`](super::Hunt) prefers it.
+//! This is delta debugging (Zeller and Hildebrandt 2002): remove something, replay the run, and keep the
+//! result if it still breaks the promise no later than the original did. We first try resetting
+//! non-default options. Then we remove commands, half of them at a time, then a quarter, and so on down
+//! to single commands. A smaller run sometimes breaks a worse promise than the original, and a
+//! [`Hunt`](super::Hunt) prefers such a run.
 //!
-//! Many commands seem necessary only because they happen to bring about the right random numbers.
-//! So we try the smaller runs with other seeds, too. Under `quorum=one` that shrinks a run from 39
-//! commands to 2.
+//! Many commands seem necessary only because they happen to shift the random numbers favorably, so we
+//! also try the smaller runs with other seeds. Under `quorum=one`, that shrinks a run from 39 commands
+//! to 2.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -27,13 +27,13 @@ use super::Run;
 use super::plan::Plan;
 use super::search::{Broken, OPENING};
 
-/// After this many trials, the smallest run so far is good enough.
+/// The trial budget. When it is spent, the smallest run so far is the result.
 const TRIALS_MAX: u32 = 800;
 
-/// This many of them are kept for the end. See [`Shrinker::polishing`].
+/// The part of the trial budget reserved for the final round. See [`Shrinker::polishing`].
 const TRIALS_FOR_POLISHING: u32 = 150;
 
-/// A run with no more commands than this is small enough to stop looking for better seeds.
+/// A run with at most this many commands is small enough to stop trying other seeds.
 const FEW: usize = 4;
 
 /// How many other seeds we try in a round.
@@ -44,20 +44,20 @@ const SEEDS_AT_ONCE: u32 = 20;
 pub struct Shrunk {
     pub plan: Plan,
     pub promise: PromiseId,
-    /// When it breaks.
+    /// When the promise breaks.
     pub at: Time,
     /// How many smaller runs we have tried.
     pub trials: u32,
 }
 
 impl Shrunk {
-    /// The share string for a link. It opens the run at the moment when the promise breaks. `None`
-    /// if the run is too long for a link.
+    /// The share string for a link that opens the run at the time of the violation. `None` if the run is
+    /// too long for a link.
     pub fn link(&self) -> Option<String> {
         share::encode(&self.shared())
     }
 
-    /// The same as the content of a file, for runs that are too long for a link.
+    /// The share string for a file, which has no length limit.
     pub fn file(&self) -> String {
         share::save(&self.shared())
     }
@@ -67,7 +67,7 @@ impl Shrunk {
     }
 }
 
-/// Shrinks a run until nothing more can be taken away. `None` if it did not break the promise.
+/// Shrinks a run as far as possible. `None` if the run did not break `promise`.
 pub fn shrink(run: &Run, promise: PromiseId) -> Option<Shrunk> {
     let (_, at) = *run.broken.iter().find(|(name, _)| *name == promise)?;
     let broken = Broken { plan: run.plan.clone(), promise, at };
@@ -80,15 +80,15 @@ pub fn shrink(run: &Run, promise: PromiseId) -> Option<Shrunk> {
 #[derive(Clone, Debug)]
 pub struct Shrinker {
     smallest: Shrunk,
-    /// A smaller run may break one of these promises instead. The worst comes first.
+    /// Promises that a smaller run may break instead of the original one, worst first.
     worse: &'static [PromiseId],
-    /// The options that the run should have in the end.
+    /// The baseline options, to which the shrinker tries to reset each option.
     usual: Options,
     /// When the original run broke the promise. Smaller runs must break it by then.
     until: Time,
-    /// The other seeds of this round. The first round has none.
+    /// The alternative seeds to try in this round. Empty in the first round.
     seeds: Range<u32>,
-    /// The last round. It also closes the gaps between commands.
+    /// Whether this is the final round, which also shortens the gaps between commands.
     polishing: bool,
     /// The number of the next trial in this round.
     next: usize,
@@ -98,17 +98,17 @@ pub struct Shrinker {
 
 /// One way to make a run smaller.
 enum Simpler {
-    /// Sets an option to its usual value.
+    /// Resets an option to its baseline value.
     Usual(String),
     /// Removes some commands.
     Without(Range<usize>),
-    /// Replaces a command by one that is easier to understand.
+    /// Replaces the command at this index with one that is easier to understand.
     Plainer(usize, Command),
     /// Moves a command, and all commands after it, to an earlier time.
     Sooner(usize, Span),
 }
 
-/// Puts the servers that are in no group of a partition into the largest one.
+/// Adds the servers that a partition command does not mention to its largest group.
 fn add_to_the_majority(command: &mut Command, servers: u8) {
     let Command::Partition { groups, .. } = command else { return };
     let new: Vec<ServerId> = ServerId::all(servers)
@@ -135,7 +135,7 @@ fn let_the_first_customer_do(command: &mut Command) {
     }
 }
 
-/// Commands that might do the same harm as this one, the plainest first.
+/// Simpler commands that might cause the same violation as this one, simplest first.
 fn plainer(command: &Command) -> Vec<Command> {
     let sword = |client, server| Command::Buy { client, item: Item::LegendarySword, count: None, server };
     let plainer = match *command {
@@ -151,7 +151,7 @@ fn plainer(command: &Command) -> Vec<Command> {
         Command::Partition { .. } => vec![Command::HealAll],
         _ => Vec::new(),
     };
-    // Each command may only be replaced by plainer ones than itself, or this would never end.
+    // Only offer strictly simpler replacements, so that shrinking terminates.
     plainer.into_iter().take_while(|other| other != command).collect()
 }
 
@@ -170,7 +170,7 @@ impl Shrinker {
         self.smallest.clone()
     }
 
-    /// Tries one smaller run. Returns false when nothing more can be taken away.
+    /// Tries one smaller run. Returns false when shrinking is finished.
     pub fn step(&mut self) -> bool {
         let ways = self.ways();
         let seeds = 1 + self.seeds.len();
@@ -184,7 +184,7 @@ impl Shrinker {
         }
         self.smallest.trials += 1;
         let must_be_sooner = matches!(ways[way], Simpler::Sooner(..));
-        // How long a customer waits is judged at one moment, which moves with the commands.
+        // `WaitsLonger` is evaluated at a single deadline, which must move with the commands.
         let until = match ways[way] {
             _ if self.smallest.promise != PromiseId::WaitsLonger => self.until,
             Simpler::Sooner(_, by) => self.smallest.at - by,
@@ -212,8 +212,8 @@ impl Shrinker {
         (TRIALS_MAX - reserved).saturating_sub(self.smallest.trials)
     }
 
-    /// Nothing more can be taken away with these seeds. Tries the next ones, then polishes, then
-    /// stops.
+    /// Starts the next round, with new seeds or as the final polishing round. Returns false after the
+    /// final round.
     fn next_round(&mut self) -> bool {
         if self.polishing {
             return false;
@@ -226,7 +226,7 @@ impl Shrinker {
         true
     }
 
-    /// Removes the commands after the moment when the promise breaks.
+    /// Removes the commands that come after the violation.
     fn drop_the_rest(&mut self) {
         let actions = self.smallest.plan.actions_up_to(self.smallest.at);
         self.smallest.plan.commands.truncate(actions);
@@ -235,7 +235,8 @@ impl Shrinker {
     fn ways(&self) -> Vec<Simpler> {
         let Plan { options, commands, .. } = &self.smallest.plan;
         let unusual = options.differences(&self.usual).into_iter();
-        // Nobody understands what somebody has lost who has bought several things.
+        // Do not merge several buyers into one, or turn a buyer's sale into another purchase. If a
+        // customer buys several things, it is hard to see which one was lost.
         let buyers: BTreeSet<ClientId> = commands.iter().filter_map(buyer).collect();
         let unusual = unusual.filter(|(name, _)| *name != "customers" || buyers.len() < 2);
         let buys_another =
@@ -259,7 +260,8 @@ impl Shrinker {
         ways
     }
 
-    /// How many commands belong to the world and stay.
+    /// The number of leading commands that are setup and must be kept: 1 if the run starts with
+    /// `OPENING`, otherwise 0.
     fn opening(&self) -> usize {
         let first = self.smallest.plan.commands.first();
         usize::from(first.is_some_and(|timed| timed.at == Time::ZERO && timed.command == OPENING))

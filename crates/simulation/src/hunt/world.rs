@@ -1,4 +1,5 @@
-//! A run in progress: the simulation, everything that watches it, and the plan that repeats it.
+//! A run that a hunt is generating. It wraps the simulation with the promise checkers and counters, and
+//! records each accepted command in a `Plan` so that the run can be reproduced.
 
 use std::collections::BTreeSet;
 
@@ -20,7 +21,7 @@ pub struct World {
     pub counters: Counters,
     pub elections: Elections,
     pub plan: Plan,
-    /// The last server that voted, wrote or promised something.
+    /// The server that most recently voted, wrote or acknowledged something. Faults often target it.
     pub decider: Option<ServerId>,
     /// Servers with a damaged disk. They refuse to start.
     pub lost_disks: BTreeSet<ServerId>,
@@ -58,14 +59,14 @@ impl World {
         Some(decider(&event).is_some())
     }
 
-    /// Goes to a moment, but leaves the events that are due at it for later. When the run is
-    /// replayed, commands come first.
+    /// Advances to `moment` without playing the events due at exactly that time, because on replay
+    /// commands precede them.
     pub fn advance_before(&mut self, moment: Time) {
         while self.step(moment - Span::from_us(1)).is_some() {}
         self.sim.advance_to(moment);
     }
 
-    /// Executes a command. Impossible ones do not get into the plan.
+    /// Executes a command and adds it to the plan, unless it is refused.
     pub fn act(&mut self, command: Command) {
         let at = self.sim.now();
         assert_eq!(at, at.round_up_to_ms(), "share strings store whole milliseconds");

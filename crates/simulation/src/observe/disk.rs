@@ -1,4 +1,5 @@
-//! The records on a server's disk: those that are durable, and those that a crash may still lose.
+//! Describes a server's simulated disk for the frame. Each record is marked as synced, written but
+//! unsynced, torn or damaged, so that the page can show what a crash would lose.
 
 use crate::sim;
 use model::shop::Owner;

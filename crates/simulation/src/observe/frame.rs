@@ -1,5 +1,6 @@
-//! Builds a [`Frame`] from the simulation. [`super::machines`] adds the machines of lessons 1 and
-//! 2, [`super::disk`] the disks.
+//! Builds a [`Frame`], the snapshot of servers, messages, clients and promises that the driver sends to
+//! the page. [`super::machines`] adds the machines of lessons 1 and 2, and [`super::disk`] adds the
+//! disks.
 
 use crate::promise::{Promises, Verdict as PromiseVerdict};
 use crate::sim::{
@@ -25,16 +26,17 @@ use model::frame::{
     TIMELINES_MAX, Timer, Verdict, View,
 };
 
-/// What the page looks at.
+/// The optional details that the page has asked to see.
 #[derive(Clone, Copy, Default)]
 pub struct Focus {
-    /// The first log index that it shows; `None` for the newest entries.
+    /// The first log index to show, or `None` for the newest entries.
     pub columns: Option<u64>,
-    /// The server whose disk it shows. A cluster of one always shows its disk.
+    /// The server whose disk to show. A single-server cluster always shows its disk.
     pub disk_of: Option<ServerId>,
 }
 
-/// All that the simulation knows. The driver adds the rest.
+/// Builds the parts of a frame that come from the simulation. The driver adds the rest, such as the
+/// event list and the game state.
 pub fn frame(sim: &Sim, promises: &Promises, story: &Story, focus: Focus) -> Frame {
     let flights = sim.network().flights();
     let older = flights.len().saturating_sub(PACKETS_MAX);
@@ -154,7 +156,8 @@ fn crashed_server(sim: &Sim, id: ServerId, server: &SimServer, columns: Option<u
     }
 }
 
-/// Only a server can judge its disk, so we start one that nobody hears.
+/// Whether the server would refuse to restart from its disk. That logic lives in `Node`, so we start a
+/// throwaway node and inspect its effects.
 fn refuses_to_start(sim: &Sim, id: ServerId, server: &SimServer) -> bool {
     let options = sim.options();
     let mut node = Node::new(options.config(id, *sim.rules()), options.shop());
@@ -293,7 +296,7 @@ fn purse_of(sim: &Sim, promises: &Promises, story: &Story, client: ClientId) -> 
     Purse { is_harmed: purse.is_harmed || is_cheated, ..purse }
 }
 
-/// The account of a customer at the start.
+/// A customer's initial account.
 pub fn opening_purse(sim: &Sim, client: ClientId) -> Purse {
     let shop = sim.options().shop();
     shop.accounts().get(&client.owner()).map(|account| purse(account, false)).unwrap_or_default()

@@ -1,4 +1,5 @@
-//! Records the history of a run, with a vector clock at each step.
+//! Records the causal history of a run for the timeline diagram and its exports. Each server and client
+//! has a lane of steps, each step carries a vector clock, and messages connect the lanes.
 
 use crate::promise::Promises;
 use crate::sim::{Cause, Detail, MessageId, Sim, TraceEvent};
@@ -17,13 +18,13 @@ use super::frame::{role, verdicts};
 #[derive(Clone, Debug, Default)]
 pub struct Recorder {
     history: History,
-    /// The messages on their way, with their places in the history.
+    /// Maps each message in flight to its index in `history.messages`.
     on_their_way: BTreeMap<MessageId, usize>,
 }
 
 impl Recorder {
-    /// Each lane begins with a step that stands for everything before. `joining`: so many servers join
-    /// later.
+    /// Creates one lane per client and server, each with an initial step that represents everything
+    /// before the recording. `joining` is the number of extra lanes for servers that join later.
     pub fn new(sim: &Sim, joining: u8) -> Recorder {
         let clients = sim.clients().iter().map(|client| Endpoint::Client(client.id));
         let count = (sim.options().servers + joining).min(SERVERS_MAX);
@@ -39,7 +40,7 @@ impl Recorder {
     }
 
     pub fn finish(mut self, sim: &Sim, promises: &Promises) -> History {
-        // A message may have been delayed since it was sent, or may wait on a held link.
+        // Update the arrival times, because a message may have been delayed or held since it was sent.
         for (id, nth) in &self.on_their_way {
             if let Some(flight) = sim.network().flight(*id) {
                 self.history.messages[*nth].ends = flight.due.max(sim.now());
@@ -67,7 +68,7 @@ impl Recorder {
                 let heard = &self.history.steps[message.from].knows;
                 knows.iter_mut().zip(heard).for_each(|(known, heard)| *known = (*known).max(*heard));
             }
-            // The event has one line, even if it concerns several customers.
+            // Only the first lane gets the line, even if the event involves several customers.
             self.add_step(sim, event.at, lane, line.take(), knows);
             if let Some(step) = self.history.steps.last_mut() {
                 step.item = event.details.iter().find_map(|detail| saved(detail, self.history.lanes[lane]));
@@ -77,7 +78,8 @@ impl Recorder {
         self.add_messages(sim, copied);
     }
 
-    /// Notes the end of a message that arrived or was lost. Returns its place in the history.
+    /// Records the end of the message that this event delivered or lost, if any. Returns its index in
+    /// the history if it was delivered.
     fn end_message(&mut self, sim: &Sim, event: &TraceEvent) -> Option<usize> {
         let gone = self.on_their_way.keys().copied().find(|id| sim.network().flight(*id).is_none())?;
         let nth = self.on_their_way.remove(&gone)?;
@@ -87,8 +89,8 @@ impl Recorder {
         (!message.is_lost).then_some(nth)
     }
 
-    /// Adds the messages that have just been sent. Each comes from the latest step of its sender,
-    /// unless it is a copy of an earlier message.
+    /// Records newly sent messages. Each originates at its sender's latest step, except that a duplicate
+    /// shares the origin of the message at index `copied`.
     fn add_messages(&mut self, sim: &Sim, copied: Option<usize>) {
         let flights = sim.network().flights().rev();
         let new: Vec<_> = flights.take_while(|(id, _)| !self.on_their_way.contains_key(id)).collect();
@@ -116,13 +118,13 @@ impl Recorder {
         self.history.lanes.iter().position(|lane| *lane == endpoint)
     }
 
-    /// The latest step of a lane.
+    /// The index of a lane's latest step.
     fn latest(&self, lane: usize) -> usize {
         self.history.steps.iter().rposition(|step| step.lane == lane).expect("each lane begins with a step")
     }
 }
 
-/// A purchase that is now on the disk of this server.
+/// The purchased item, if this detail says that a purchase became durable at `endpoint`.
 fn saved(detail: &Detail, endpoint: Endpoint) -> Option<Item> {
     match detail {
         Detail::Durable { server, entry } if Endpoint::Server(*server) == endpoint => match entry.payload {

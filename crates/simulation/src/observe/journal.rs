@@ -1,11 +1,11 @@
-//! The event list of a single server. It reads like the journal of a database:
+//! Event list lines for a single-server cluster, formatted like a database journal:
 //!
 //! - `START` when the record of a purchase is durable,
 //! - `COMPLETE` or `FAILED` when the purchase is applied or refused,
 //! - `RECOVER` when the server reads its disk after a restart.
 //!
-//! In a larger cluster each server does this once for every entry. There the event list is about
-//! logs and majorities instead.
+//! In a larger cluster every server would repeat these lines for every entry, so the event list
+//! describes logs and majorities instead.
 
 use crate::sim::{Cause, Detail, Sim, TraceEvent};
 use model::command::Command;
@@ -20,15 +20,14 @@ use raft::{Note, Payload};
 use super::frame::shop_answer;
 use super::lines::{EventText, name, priority};
 
-/// A line names at most this many records, the newest ones.
+/// The maximum number of records per line. The newest ones are shown.
 const RECORDS_MAX: usize = 3;
 
-/// Details with a lower [`priority`] than this, such as an election, are more important than the
-/// journal.
+/// Details with a [`priority`] value below this, such as an election, take precedence over the journal
+/// line.
 const PRIORITY: u8 = 4;
 
-/// The journal's line for an event. `None` if the event concerns no record, or if it has a more
-/// important detail.
+/// The journal line for an event. `None` if the event involves no record or has a more important detail.
 pub(super) fn text(sim: &Sim, event: &TraceEvent) -> Option<EventText> {
     if let Cause::Command(command) = &event.cause {
         return matches!(command, Command::Restart { .. }).then(|| recovered(&event.details)).flatten();
@@ -42,8 +41,8 @@ pub(super) fn text(sim: &Sim, event: &TraceEvent) -> Option<EventText> {
     }
 }
 
-/// An event may add several records. The line is of the most important kind among them: `COMPLETE`,
-/// then `FAILED`, then `START`.
+/// Combines all records of an event into one line. The line takes the most important kind among them:
+/// `COMPLETE`, then `FAILED`, then `START`.
 fn journal(details: &[Detail], prices: Prices) -> Option<EventText> {
     let found: Vec<(ServerId, EventKind, String)> =
         details.iter().filter_map(|detail| record(detail, prices)).collect();
@@ -125,7 +124,8 @@ fn recovered(details: &[Detail]) -> Option<EventText> {
     })
 }
 
-/// Without a log, accounts change in memory first. The disk has no record of that.
+/// The line for a purchase under `log=in-place`, where accounts change in memory first and no log record
+/// is written.
 fn in_memory(details: &[Detail]) -> Option<EventText> {
     details.iter().rev().find_map(|detail| match detail {
         Detail::Noted {

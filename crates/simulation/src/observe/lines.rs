@@ -1,8 +1,8 @@
-//! The event list. Each event becomes one line, or none if it is not worth a line.
+//! Builds the event list. Each trace event becomes at most one line.
 //!
-//! A line holds the key of a text and its arguments, so that the page can show it in any language.
-//! If an event has several consequences, the line is about the most important one. Heartbeats get a
-//! line only if they change a high-water mark, a role or a generation.
+//! A line holds a text key and its arguments, so that the page can show it in any language. If an event
+//! has several consequences, the line describes the most important one. Heartbeats get a line only if
+//! they change a high-water mark, a role or a generation.
 
 use crate::sim::{Answer, Cause, Detail, Loss, MessageInfo, Sim, TraceEvent, regions};
 use model::command::Command;
@@ -17,8 +17,8 @@ use super::notes::{disk_text, note_text};
 use model::frame::EventKind;
 use model::frame::Line;
 
-/// The line for an event, if it gets one. Of `sim` we read only what never changes during a run, so
-/// the line does not depend on when it is made.
+/// The line for an event, if it has one. This reads only the parts of `sim` that are constant during a
+/// run, so the result does not depend on when it is called.
 pub fn line(sim: &Sim, event: &TraceEvent) -> Option<Line> {
     let is_alone = sim.options().servers == 1;
     let journal = is_alone.then(|| journal::text(sim, event)).flatten();
@@ -36,10 +36,10 @@ pub fn line(sim: &Sim, event: &TraceEvent) -> Option<Line> {
 
 pub(super) struct EventText {
     kind: EventKind,
-    /// The end of the text's key, such as `.quorum`. Empty if the kind has only one text.
+    /// The suffix of the text key, such as `.quorum`. Empty if the kind has only one text.
     variant: &'static str,
     server: Option<ServerId>,
-    /// A key event, where "next key event" stops.
+    /// Whether this is a key event, at which "next key event" stops.
     key: bool,
     args: Args,
 }
@@ -319,8 +319,8 @@ fn command_text(sim: &Sim, command: &Command, details: &[Detail]) -> EventText {
     }
 }
 
-/// In a cluster the named customers send the requests of a burst, and we count them. In a world of
-/// machines the unnamed users do.
+/// The text for a burst of requests. In a cluster, named customers send them, so we count the requests
+/// actually sent. Without a cluster, `count` anonymous users send them.
 fn burst_text(sim: &Sim, count: u32, details: &[Detail]) -> EventText {
     let text = |one, several, count: i64| match count {
         1 => EventText::new(EventKind::Burst).variant(one).key(),
@@ -343,7 +343,7 @@ fn burst_text(sim: &Sim, count: u32, details: &[Detail]) -> EventText {
     full.map_or_else(|| text(".user", ".users", i64::from(count)), too_many)
 }
 
-/// A crash. If a machine had requests, the text says what became of them.
+/// The text for a crash. If a machine had pending requests, it says whether they were moved or lost.
 fn crash_text(server: ServerId, details: &[Detail]) -> EventText {
     let text = EventText::at(EventKind::Crash, server);
     let requests = details.iter().find_map(|detail| match detail {
@@ -357,13 +357,13 @@ fn crash_text(server: ServerId, details: &[Detail]) -> EventText {
     }
 }
 
-/// A restart. Web servers have another text, because they have no disk to recover from.
+/// The text for a restart. Web servers use a different text, because they have no disk to recover from.
 fn restart_text(server: ServerId) -> EventText {
     let text = EventText::at(EventKind::Restart, server);
     if server.web_number().is_some() { text.variant("-web") } else { text }
 }
 
-/// The server itself refused to start.
+/// The text for a restart that the server refused, if it did.
 fn refused_start(details: &[Detail]) -> Option<EventText> {
     details.iter().find_map(|detail| match detail {
         Detail::Noted { server, note: note @ Note::RefusesToStart { .. } } => disk_text(*server, note),
@@ -397,7 +397,7 @@ fn link_text(kind: EventKind, from: ServerId, to: ServerId) -> EventText {
     EventText::new(kind).with("from", plain(from)).with("to", plain(to))
 }
 
-/// Such as `AB | CDE`.
+/// Formats the groups of a partition, such as `AB | CDE`.
 fn groups_string(groups: &[Vec<ServerId>]) -> String {
     let letters = |group: &Vec<ServerId>| group.iter().map(|server| server.letter()).collect::<String>();
     groups.iter().map(letters).collect::<Vec<_>>().join(" | ")

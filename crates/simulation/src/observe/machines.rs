@@ -1,4 +1,5 @@
-//! The part of a frame about the machines of lessons 1 and 2, which have no cluster.
+//! Builds the parts of a frame for lessons 1 and 2, which have machines under load instead of a cluster:
+//! resource usage, latency percentiles, accounts and cached replies.
 
 use crate::load::{Kind, Ledger, MEMORY_KB, Machine, Machines, Reading, THINK_TIME};
 use crate::sim::Sim;
@@ -23,12 +24,12 @@ fn ledgers(sim: &Sim) -> impl Iterator<Item = (ServerId, &Ledger)> {
     up.filter_map(|machine| Some((machine.id, machine.ledger.as_ref()?)))
 }
 
-/// The shop as each of those machines has it.
+/// The shop state of each running machine that has a ledger.
 pub fn shops(sim: &Sim) -> impl Iterator<Item = (ServerId, &Shop)> {
     ledgers(sim).map(|(id, ledger)| (id, ledger.shop()))
 }
 
-/// The newest saved answers for each client.
+/// The newest cached replies for each client.
 pub fn saved_answers(sim: &Sim) -> impl Iterator<Item = SavedAnswer> {
     ledgers(sim).flat_map(|(server, ledger)| {
         let saved: Vec<SavedAnswer> = ledger
@@ -78,7 +79,8 @@ fn host(sim: &Sim, machines: &Machines, host: &Machine) -> Host {
     let work = host.kind.work();
     let percent = |percent: u64| if host.up { percent.min(100) as u8 } else { 0 };
     let busy = |part: Span| percent(u64::from(reading.busy) * part.us() / work.slowest().us());
-    // 2.5 KB take 20 µs at 1 Gbit/s. That is so short that messages are counted, but do not wait for each other.
+    // A 2.5 KB message takes 20 µs at 1 Gbit/s. That is short enough to count toward utilization without
+    // modeling a network queue.
     let network = percent(u64::from(reading.arrived + reading.answered) * 20 / 10_000);
     let (p50_us, p99_us) = percentiles(&reading);
     Host {

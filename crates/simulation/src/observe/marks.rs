@@ -1,4 +1,6 @@
-//! The marks on the slider: who led when, and key events of the whole run.
+//! Derives the marks on the playback slider from trace events: leader changes, crashes, commits,
+//! responses and broken promises. The driver collects the marks and thins them out before sending them
+//! to the page.
 
 use crate::promise::Promises;
 use crate::sim::{Answer, Detail, Sim, TraceEvent};
@@ -8,11 +10,12 @@ use model::time::Time;
 use raft::Note;
 use std::collections::BTreeSet;
 
-/// Some marks show a change of this part of the state. We compare it before and after each event.
+/// The state from which leader and broken-promise marks are derived, by comparing it before and after
+/// each event.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Status {
-    /// The leaders and their generations. There may be two at once: a leader that is cut off has
-    /// not heard of its successor, and wrong rules may elect two.
+    /// The leaders and their generations. There may be several at once, because an isolated leader has
+    /// not heard of its successor, and because wrong rules may elect two.
     leaders: Vec<(ServerId, u64)>,
     /// The number of broken promises.
     broken: usize,
@@ -47,8 +50,8 @@ pub fn marks(event: &TraceEvent, before: &Status, after: &Status) -> Vec<Mark> {
     kinds.into_iter().map(|kind| Mark { happened: event.number, at: event.at, kind }).collect()
 }
 
-/// Leaves out marks that would overlap on the slider. Of several commits close together, only the
-/// first one stays, and the same goes for answers.
+/// Drops marks that would overlap on the slider. Of several commit marks close together, only the first
+/// is kept, and likewise for response marks. At most the newest `MARKS_MAX` marks are returned.
 pub fn thinned(marks: &[Mark], end: Time) -> Vec<Mark> {
     let apart = (end.us() / 200).max(1);
     let mut last = [None::<i64>; 2];

@@ -1,5 +1,6 @@
-//! Turns the simulation into data for the page: frames, the lines of the event list, and the marks
-//! on the slider.
+//! Converts simulation state and trace events into data for the page: frames, event list lines, slider
+//! marks and the timeline diagram. It also exports runs as trace files. Nothing here changes the
+//! simulation.
 
 mod disk;
 mod frame;

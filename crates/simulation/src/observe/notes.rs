@@ -1,4 +1,5 @@
-//! The lines of the event list in which a server explains a decision ([`Note`]).
+//! Event list lines for the notes ([`Note`]) in which a Raft server explains its decisions. Each note
+//! maps to a text key and its arguments.
 
 use model::frame::EventKind;
 use model::ids::{ClientId, Index, ServerId};

@@ -1,4 +1,5 @@
-//! Describes the decisions of a visitor's own code.
+//! Converts a traced call to user code into an evaluation for the editor: which server called which
+//! function, with what inputs, and the value of each subexpression.
 
 use raft::decisions::Heard;
 use written::Program;
@@ -9,7 +10,8 @@ use model::decisions::Decision;
 use model::frame::{Entry, Thought, Worth};
 use model::ids::{Endpoint, Index, ServerId};
 
-/// A question that the code was asked during an event, and its answer.
+/// Describes one call to user code during an event. `None` if the event cannot be attributed to a
+/// server.
 pub fn thought(code: Program, event: &TraceEvent, heard: &Heard, logs: Logs) -> Option<Thought> {
     let parts = heard.explain(code).into_iter();
     let worth =
@@ -24,11 +26,11 @@ pub fn thought(code: Program, event: &TraceEvent, heard: &Heard, logs: Logs) -> 
     })
 }
 
-/// The newest entries of some servers.
+/// The newest log entries of the servers involved in a call.
 pub type Logs = Vec<(ServerId, Vec<Entry>)>;
 
-/// The logs of the candidate and of the voter, or of the leader and of the follower. Call this right after the
-/// event: later they are other ones.
+/// For decisions that compare logs, captures the logs of the candidate and voter, or of the leader and
+/// follower. Call this right after the event, before the logs change.
 pub fn logs(sim: &Sim, event: &TraceEvent, heard: &Heard) -> Logs {
     let Cause::Arrived(message) = &event.cause else { return Vec::new() };
     let compares = matches!(heard.decision, Decision::GrantsVote | Decision::FollowerCommit);
@@ -42,7 +44,7 @@ pub fn logs(sim: &Sim, event: &TraceEvent, heard: &Heard) -> Logs {
     ends.filter_map(log).collect()
 }
 
-/// The server to which something happened.
+/// The server that handled the event.
 fn decider(event: &TraceEvent) -> Option<ServerId> {
     match &event.cause {
         Cause::Arrived(message) => match message.to {

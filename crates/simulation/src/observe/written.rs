@@ -1,5 +1,6 @@
-//! Writes a run down as its servers would, if they were somebody else's: in the format of
-//! `docs/your-raft.md`. The crate `recording` reads it, and must come to the same verdicts.
+//! Exports a simulated run as a trace file in the format of `docs/your-raft.md`, as a third-party Raft
+//! implementation would log it. The `recording` crate reads that format and must reach the same verdicts
+//! as the simulation.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -11,7 +12,7 @@ use raft::{AppendAnswer, Body, Members, Note, Role};
 
 use crate::sim::{Cause, Content, Detail, Flight, MessageId, Server, Sim, TraceEvent};
 
-/// What a server says of itself in each line.
+/// The server state included in every trace line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct State {
     role: &'static str,
@@ -38,7 +39,7 @@ impl State {
                 Role::Leader(_) => "Leader",
             },
             term: node.generation().0,
-            // Before it is on disk, a vote is no vote yet.
+            // A vote counts only once it is durable.
             vote: disk.voted_for.filter(|_| disk.generation == node.generation()),
             commit: node.mark().0,
             last: node.log().last().index.0,
@@ -47,12 +48,12 @@ impl State {
     }
 }
 
-/// Shows a run to it event by event.
+/// Builds a trace file from the events of a run, which must be passed in order.
 #[derive(Clone, Debug, Default)]
 pub struct Writer {
     text: String,
     shown: BTreeMap<ServerId, State>,
-    /// The messages between servers that are on their way, as the lines describe them.
+    /// The server-to-server messages in flight, each with its receiver and its JSON form.
     on_their_way: BTreeMap<MessageId, (ServerId, String)>,
     last_sent: Option<MessageId>,
 }
@@ -89,7 +90,8 @@ impl Writer {
                 "Follower" if starts => "InitState",
                 _ => "State",
             };
-            // A new leader appends an entry at once. Its log before that shows what it was elected with.
+            // A new leader appends an entry immediately. Report the log as it was before that, since
+            // that is the log it was elected with.
             if state.role == "Leader" && before.is_none_or(|before| before.role != "Leader") {
                 let last = first_appended(event, id).map_or(state.last, |first| first.before().0);
                 self.line(event.at, "BecomeLeader", id, State { last, ..state }, None);
@@ -100,7 +102,8 @@ impl Writer {
         self.send(sim);
     }
 
-    /// A message has arrived. Its receiver is still as it was.
+    /// Writes a `Receive` line if the event delivered a message. The line shows the receiver's state
+    /// before it handled the message.
     fn receive(&mut self, sim: &Sim, event: &TraceEvent) {
         let gone = self.on_their_way.keys().copied().find(|id| sim.network().flight(*id).is_none());
         let Some((to, message)) = gone.and_then(|id| self.on_their_way.remove(&id)) else { return };
@@ -129,7 +132,7 @@ impl Writer {
         let voters = voters.join(",");
         let vote = vote.map(|vote| vote.to_string()).unwrap_or_default();
         let message = message.map(|message| format!(",\"msg\":{message}")).unwrap_or_default();
-        // Nobody's clock begins at zero.
+        // Offset the simulated time so that it looks like a real Unix timestamp.
         let us = 1_700_000_000_000_000 + at.us();
         writeln!(
             self.text,

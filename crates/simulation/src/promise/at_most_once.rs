@@ -1,9 +1,9 @@
-//! Each request takes effect at most once.
+//! Checks that each request takes effect at most once.
 //!
-//! Each server must apply a request from one entry only, and between two restarts no server may
-//! apply an entry twice. A snapshot counts, too: it contains what others have applied. Whether all
-//! servers apply the same entries is another promise. Machines without a common log (lessons 1 and
-//! 2) share the work: there only one machine may apply a request.
+//! Each server must apply a request from only one entry, and must not apply an entry twice between
+//! restarts. Installing a snapshot counts as applying the entries that it covers. Whether all servers
+//! apply the same entries is checked by `same-order`. Machines without a shared log (lessons 1 and 2)
+//! split the work, so there only one machine may apply a request.
 
 use super::{Broken, Check, ensure};
 use crate::sim::{Detail, Sim};
@@ -18,7 +18,7 @@ pub struct AtMostOnce {
     applied_from: BTreeMap<(ClientId, RequestNumber), BTreeMap<ServerId, Entry>>,
     /// The last index that each server has applied since it started.
     applied_upto: BTreeMap<ServerId, Index>,
-    /// Requests that are paid in the accounts on a server's disk. Noted only without a log
+    /// Requests whose payment has reached the accounts on a server's disk. Tracked only without a log
     /// (`log=in-place`).
     paid: BTreeSet<(ServerId, ClientId, RequestNumber)>,
 }
@@ -59,8 +59,8 @@ impl Check for AtMostOnce {
 }
 
 impl AtMostOnce {
-    /// After a restart, a server has only the state on its disk. It applies the rest of its log again,
-    /// unless that was lost or is replaced.
+    /// Forgets the requests whose effects a restart has erased. The server keeps only the state on its
+    /// disk and reapplies the rest of its log, which may have been lost or replaced in the meantime.
     fn forget_what_it_lost(&mut self, server: ServerId, snapshot: Index) {
         if !server.is_in_a_cluster() {
             return;
@@ -98,7 +98,7 @@ mod tests {
         let his_second = vec![applies(ServerId::new(0), entry(4, request(CHEOLSU, FIRST.next())))];
         for (now, verdict) in [
             (his(0, 4), Err(Broken)),
-            // Every server applies it.
+            // Other servers may apply the same request.
             (his(1, 3), Ok(())),
             (his(1, 4), Ok(())),
             (hers, Ok(())),

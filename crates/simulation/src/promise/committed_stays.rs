@@ -1,20 +1,20 @@
-//! A committed entry is never lost (Raft paper, figure 3: Leader Completeness).
+//! Checks that a committed entry is never lost (Raft paper, figure 3: Leader Completeness).
 //!
-//! When a leader commits an entry, we record the entry and the generation (Raft: term) of that
-//! leader. From then on no other entry may be committed at that index, every leader of a later
-//! generation must hold it, and no server that holds it may truncate it for such a leader.
+//! When a leader commits an entry, we record the entry and that leader's generation (Raft: term). From
+//! then on, no other entry may be committed at that index, every leader of a later generation must hold
+//! it, and no server that holds it may truncate it for such a leader.
 //!
 //! A leader of an earlier generation need not hold it, even if its last votes or its messages arrive
-//! after the commit. We must record the generation to know: a well-known specification derived
-//! "committed by then" from the logs, and was false for correct runs.
+//! after the commit. That is why the generation must be recorded at commit time. A well-known
+//! specification derived it from the logs instead, and its invariant failed on correct runs.
 //!
-//! When a server truncates its log, it is enough to check the first entry that goes. As long as
-//! logs match (`logs-match`), a server that holds a committed entry holds all entries before it,
-//! and these are committed, too. So if any truncated entry was committed, the first one was. A
-//! different entry at the same index may go: it was never committed.
+//! When a server truncates its log, it is enough to check the first removed entry. As long as logs match
+//! (`logs-match`), a server that holds a committed entry holds all entries before it, and those are
+//! committed too. So if any truncated entry was committed, the first one was. A different entry at the
+//! same index may be removed, since it was never committed.
 //!
-//! With `mark=apply-on-append` servers apply entries without any decision to commit them, so there
-//! is nothing to record. `same-order` and `done-is-kept` notice what is lost then.
+//! With `mark=apply-on-append`, servers apply entries without ever deciding to commit them, so there is
+//! nothing to record. `same-order` and `done-is-kept` detect the losses in that case.
 
 use super::{Broken, Check, ensure, holds};
 use crate::sim::{Detail, Sim, TraceEvent};
@@ -62,7 +62,7 @@ impl CommittedStays {
         ensure(*first == entry)
     }
 
-    /// Whether a leader of this generation knows that the entry is committed.
+    /// Whether the entry was committed in `generation` or earlier.
     fn is_committed(&self, id: EntryId, generation: Generation) -> bool {
         let committed = self.committed.get(&id.index);
         committed.is_some_and(|(entry, committed_in)| entry.id == id && *committed_in <= generation)
@@ -106,9 +106,9 @@ mod tests {
         for (now, verdict) in [
             (commits(example.follower, another), Err(Broken)),
             (commits(example.follower, purchase), Ok(())),
-            // A follower decides on no commits. `same-order` checks what it applies.
+            // A follower does not decide commits. `same-order` checks the entries that it applies.
             (vec![applies(example.follower, another)], Ok(())),
-            // The leader has decided in the last event, not in this one.
+            // The leader raised its high-water mark in the previous event, not in this one.
             (vec![applies(example.leader, another)], Ok(())),
         ] {
             assert_eq!(judge_after_purchase(&example, now.clone()), verdict, "{now:?}");
@@ -151,7 +151,8 @@ mod tests {
         for (from, generation, verdict) in [
             (committed, this, Err(Broken)),
             (committed, later, Err(Broken)),
-            // A server that was paused still obeys an older leader, who could not know.
+            // A server that was paused still follows an older leader, which could not know about the
+            // commit.
             (committed, Generation(this.0 - 1), Ok(())),
             // At the same index, but not the committed entry.
             (of_another_generation, later, Ok(())),

@@ -1,16 +1,17 @@
-//! An acknowledged request is never lost: every later leader has its entry, or at least the same request in
-//! another entry, which it will apply. (That the entry itself stays is another promise, `committed-stays`.)
+//! Checks that an acknowledged request is never lost. Every later leader must hold its entry, or at
+//! least the same request in another entry that it will apply. (`committed-stays` checks that the entry
+//! itself survives.)
 //!
-//! "Later" means of a later generation. Votes may arrive so late that a server begins to lead a
-//! generation that is already over; it need not hold what was committed since. A later leader may
-//! also be leading already when the client receives the reply.
+//! "Later" means of a later generation. Votes may arrive so late that a server starts leading a
+//! generation that is already over, and that server need not hold what has been committed since. A later
+//! leader may also already be in office when the client receives the reply.
 //!
-//! Under some wrong rules a server replies before any server has applied the request, so there is
-//! no entry yet. Then every later leader must at least have the request in its log, and the request
-//! must end as the client was told.
+//! Under some wrong rules, a server replies before any server has applied the request, so there is no
+//! entry yet. Every later leader must then at least have the request in its log, and the eventual
+//! outcome must match the reply.
 //!
-//! Servers without a log (`log=in-place`) hold no entries after a crash. There `money-and-goods`
-//! checks the accounts instead.
+//! Servers without a log (`log=in-place`) hold no entries after a crash, so `money-and-goods` checks
+//! their accounts instead.
 
 use super::{Broken, Check, ensure, holds};
 use crate::orders::OrderId;
@@ -23,12 +24,13 @@ use std::collections::BTreeMap;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DoneIsKept {
-    /// The entry from which each server applied a request, and the server's generation at that
-    /// time: the entry was committed by then.
+    /// The entry from which each server applied a request, and the server's generation at that time. The
+    /// entry was committed in that generation or earlier.
     applied: BTreeMap<(ClientId, RequestNumber), BTreeMap<ServerId, (EntryId, Generation)>>,
-    /// Entries whose outcome a client knows, with the same generation, and their requests.
+    /// Entries whose outcome a client has received, each with the generation by which it was committed
+    /// and its request.
     acknowledged: BTreeMap<EntryId, (Generation, OrderId)>,
-    /// Requests whose client was told an outcome before any server had applied them: that outcome,
+    /// Requests that were answered before any server had applied them, each with the reported outcome
     /// and the generation of the server that replied.
     told_early: BTreeMap<(ClientId, RequestNumber), (Outcome, Generation)>,
     /// The generation in which a server queued a request. With `queue=answer-on-enqueue` it replies
@@ -78,8 +80,8 @@ impl Check for DoneIsKept {
 }
 
 impl DoneIsKept {
-    /// A server applies a request; `outcome` is none if its session had expired by then. If the
-    /// client was told an outcome early, it must have been this one.
+    /// Handles a server applying a request. `outcome` is `None` if the session had expired. If the
+    /// client received an early reply, that reply must match `outcome`.
     fn on_applied(
         &mut self,
         sim: &Sim,
@@ -100,7 +102,8 @@ impl DoneIsKept {
         }
     }
 
-    /// A client learns the outcome of an entry. Leaders of later generations must already hold it.
+    /// Handles a client receiving the outcome of an entry. Leaders of later generations must already
+    /// hold the entry.
     fn on_reply(
         &mut self,
         sim: &Sim,
@@ -108,14 +111,14 @@ impl DoneIsKept {
         committed_by: Generation,
         request: OrderId,
     ) -> Result<(), Broken> {
-        // A later leader may have repeated the reply.
+        // A later leader may have repeated the reply, so keep the earliest generation.
         let (first, _) = self.acknowledged.entry(entry).or_insert((committed_by, request));
         *first = committed_by.min(*first);
         ensure(leaders_after(sim, committed_by).all(|leader| has(sim, leader, entry, request)))
     }
 
-    /// A client learns an outcome before any server has applied the request. Leaders of later
-    /// generations must already know the request.
+    /// Handles a client receiving an outcome before any server has applied the request. Leaders of later
+    /// generations must already have the request.
     fn on_early_reply(
         &mut self,
         sim: &Sim,
@@ -129,8 +132,8 @@ impl DoneIsKept {
         ensure(leaders_after(sim, told_by).all(|leader| knows(sim, leader, request)))
     }
 
-    /// The entry whose outcome the server replied with. A server that got the outcome with a
-    /// snapshot has not applied the entry itself, but another server has.
+    /// The entry behind a server's reply. If the server got the outcome from a snapshot, it never
+    /// applied the entry, so another server's record is used.
     fn entry_of_reply(
         &self,
         client: ClientId,
@@ -151,18 +154,18 @@ pub fn has(sim: &Sim, server: ServerId, entry: EntryId, request: OrderId) -> boo
     keeps(sim, server, entry) || logs(sim, server, request)
 }
 
-/// Whether a server holds an entry. Without a log there are none to hold.
+/// Whether a server holds an entry. Always true under `log=in-place`, where there is no log.
 pub fn keeps(sim: &Sim, server: ServerId, entry: EntryId) -> bool {
     sim.rules().log == LogRule::InPlace || holds(sim, server, entry)
 }
 
-/// The generation of a server; if it is down, the one on its disk.
+/// A server's generation, read from its disk if it is down.
 fn generation_of(sim: &Sim, server: ServerId) -> Generation {
     let server = sim.server(server);
     server.node.as_ref().map_or(server.disk.stored().generation, |node| node.generation())
 }
 
-/// Whether a running server has a request in its log, or its saved reply.
+/// Whether a running server has a request in its log or its reply cache.
 pub fn knows(sim: &Sim, server: ServerId, request: OrderId) -> bool {
     let (client, number) = request;
     let node = sim.node(server);
@@ -188,13 +191,14 @@ mod tests {
     use model::rules::{Queue, Rules};
     use raft::StartRefusal;
 
-    /// Cheolsu learns from this server that this request of his is done.
+    /// Cheolsu receives a success reply to this request from this server.
     fn learned_of(number: RequestNumber, from: ServerId) -> Detail {
         let answer = Answer::Outcome(Outcome::Done);
         Detail::Learned { client: CHEOLSU, number, trade: BUY, answer, from: Some(from) }
     }
 
-    /// The leader applies Cheolsu's purchase, he receives a reply, and then something happens.
+    /// Checks three events in order: the leader applies Cheolsu's purchase, he receives `reply`, and
+    /// `now` happens.
     fn judge_after_reply(example: &Example, reply: Vec<Detail>, now: Detail) -> Result<(), Broken> {
         let applied = vec![applies(example.leader, example.entry(PURCHASE))];
         judge::<DoneIsKept>(&example.sim, &[applied, reply, vec![now]])
@@ -262,7 +266,7 @@ mod tests {
         let mut check = DoneIsKept::default();
         let queued = noted(leader, Note::Queues { client, number, waiting: 1 });
         assert_eq!(check.see(&sim, &queued), Ok(()));
-        // Another server leads before the reply arrives, and knows nothing of the request.
+        // Before the reply arrives, another server that does not have the request becomes leader.
         act(&mut sim, Command::Crash { server: leader });
         let later = until_served(&mut sim);
         act(&mut sim, Command::Restart { server: leader });

@@ -1,4 +1,5 @@
-//! A small real cluster and made-up events, to test the checks one at a time.
+//! Test fixture for the promise checkers. It provides a small simulated cluster and constructors for
+//! synthetic events, so that each checker can be tested in isolation.
 
 use super::{Broken, Check};
 use crate::sim::{Answer, Cause, Detail, Options, Sim, TraceEvent};
@@ -26,17 +27,17 @@ pub struct Example {
     pub lagging: ServerId,
 }
 
-/// Cheolsu has bought a sword.
+/// A cluster in which Cheolsu has bought a sword.
 pub fn example() -> Example {
     Example::under(Rules::default())
 }
 
-/// The same, but a snapshot has replaced the log.
+/// A cluster in which Cheolsu has bought a sword and a snapshot has replaced the log.
 pub fn example_with_snapshot() -> Example {
     Example::new(Options { snapshot_every: 3, ..Options::default() }, Rules::default(), 1)
 }
 
-/// Servers that overwrite their accounts in place, and nothing has happened yet.
+/// A fresh cluster whose servers overwrite their accounts in place instead of keeping a log.
 pub fn without_log(servers: u8) -> Sim {
     let rules = Rules { log: LogRule::InPlace, ..Rules::default() };
     Sim::new(Options { servers, ..Options::default() }, rules, 1, Time::ZERO)
@@ -68,7 +69,7 @@ impl Example {
         *log.get(Index(index)).expect("the log reaches this far")
     }
 
-    /// The generation that the leader leads, and the one after it.
+    /// The leader's generation and the next one.
     pub fn generations(&self) -> (Generation, Generation) {
         let this = self.sim.server(self.leader).node.as_ref().expect("it leads").generation();
         (this, this.next())
@@ -142,7 +143,7 @@ pub fn noted(server: ServerId, note: Note) -> Detail {
     Detail::Noted { server, note }
 }
 
-/// The server applies an entry. A trade succeeds.
+/// The detail for a server applying an entry. If the entry is a trade, it succeeds.
 pub fn applies(server: ServerId, entry: Entry) -> Detail {
     let outcome = matches!(entry.payload, Payload::Request { .. }).then_some(Outcome::Done);
     noted(server, Note::Applies { entry, outcome, duplicate: false })

@@ -1,15 +1,16 @@
-//! Responses are linearizable: consistent with one total order of requests that respects real time.
+//! Checks that responses are linearizable: consistent with one total order of requests that respects
+//! real time.
 //!
-//! The log is that order. We check two things. If one request was answered before another was sent,
-//! the second reply must reflect the first request. And every reply must say what comes out when a
-//! shop of our own, which trusts no server, applies the log in order. If a client is told an
-//! outcome before any server has applied the request, later replies must reflect that, too.
+//! The log provides that order, and we check two things. First, if one request was answered before
+//! another was sent, the second reply must reflect the first request. This includes a request that was
+//! answered before any server had applied it. Second, every reply must match the result of applying the
+//! log to the checker's own reference shop.
 //!
-//! If the only server has no log (`log=in-place`), a restart leaves nothing but its accounts. So this
-//! check starts over, too, with these accounts.
+//! If the only server has no log (`log=in-place`), only its accounts survive a restart, so the check
+//! restarts from those accounts.
 //!
-//! Without the log as a witness we would have to search for an order that fits, and it takes
-//! exponential time to show that there is none.
+//! Without the log we would have to search for a valid order, and proving that none exists takes
+//! exponential time.
 
 use super::{Broken, Check, ensure};
 use crate::sim::{Answer, Detail, Sim};
@@ -22,16 +23,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LatestIsLatest {
-    /// Everything that clients have learned so far.
+    /// All effects that clients have observed so far.
     known: Known,
-    /// `known` when a client first sent each request. The reply must reflect all of it.
+    /// The value of `known` when each request was first sent. The reply must reflect all of it.
     floors: BTreeMap<(ClientId, Ask), Known>,
     /// The index at which each request was first applied, and its true outcome there.
     applied: BTreeMap<(ClientId, RequestNumber), (Index, Outcome)>,
     witness: Witness,
 }
 
-/// The effects that clients know of: everything up to an index, and the requests in `early`, which
+/// The effects that clients have observed: the log up to `upto`, plus the requests in `early`, which
 /// were answered before any server had applied them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Known {
@@ -39,7 +40,7 @@ struct Known {
     early: BTreeSet<(ClientId, RequestNumber)>,
 }
 
-/// A shop that applies the log in order and keeps the history of every account.
+/// A reference shop that applies the log in order and keeps the history of every account.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Witness {
     applied: Index,
@@ -61,7 +62,7 @@ impl Check for LatestIsLatest {
                 self.witness.shop = sim.shop(*server).cloned();
             }
             Detail::Noted { note: Note::Applies { entry, outcome, duplicate }, .. } => {
-                // A duplicate changes nothing, but the witness must not miss an index.
+                // A duplicate changes nothing, but the reference shop must not skip an index.
                 self.apply(sim, *entry, outcome.filter(|_| !duplicate));
             }
             Detail::Learned { client, number, answer: Answer::Outcome(outcome), .. } => {
@@ -95,7 +96,7 @@ impl LatestIsLatest {
         told: Outcome,
     ) -> Result<(), Broken> {
         let Some((index, outcome)) = self.applied.get(&request).copied() else {
-            // It may have been applied before this check started over.
+            // Without a log, the request may have been applied before this check was reset.
             if !sim.keeps_only_accounts() {
                 self.known.early.insert(request);
             }
@@ -113,7 +114,8 @@ impl LatestIsLatest {
         ensure(self.reflects_floor(client, ask, view.as_of) && fits)
     }
 
-    /// Whether the log up to this index includes all that was known when the request was sent.
+    /// Whether the log up to `upto` includes every effect that clients had observed when the request was
+    /// sent.
     fn reflects_floor(&self, client: ClientId, ask: Ask, upto: Index) -> bool {
         let Some(floor) = self.floors.get(&(client, ask)) else { return true };
         let is_included = |request| self.applied.get(request).is_some_and(|(index, _)| *index <= upto);
@@ -122,12 +124,12 @@ impl LatestIsLatest {
 }
 
 impl Witness {
-    /// Applies the next entry of the log and returns its true outcome. Entries that another server
-    /// has applied before are skipped.
+    /// Applies the next log entry and returns its true outcome. Entries that have already been applied
+    /// are skipped.
     ///
-    /// `outcome` is what the server made of the request. We only look at whether there is one, with
-    /// a single exception: if the server decided before it wrote to the log (`queue=many-writers`),
-    /// its decision changes the accounts, but the true outcome is still ours.
+    /// `outcome` is the server's result for the request, and normally only its presence matters. The
+    /// exception is a server that decided before writing to the log (`queue=many-writers`). Its decision
+    /// then changes the accounts, but the returned outcome is still the reference shop's.
     fn apply(
         &mut self,
         entry: Entry,
@@ -152,7 +154,7 @@ impl Witness {
         Some(ours)
     }
 
-    /// An account as it was after this entry; none if nothing had changed it by then.
+    /// The account as of this index, or `None` if no entry had changed it by then.
     fn account(&self, owner: Owner, as_of: Index) -> Option<&Account> {
         let ((whose, _), account) = self.history.range(..=(owner, as_of)).next_back()?;
         (*whose == owner).then_some(account)

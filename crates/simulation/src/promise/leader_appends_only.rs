@@ -1,4 +1,5 @@
-//! A leader never truncates or overwrites its own log (Raft paper, figure 3: Leader Append-Only).
+//! Checks that a leader never truncates or overwrites its own log (Raft paper, figure 3: Leader
+//! Append-Only).
 
 use super::{Broken, Check, ensure};
 use crate::sim::{Detail, Sim};

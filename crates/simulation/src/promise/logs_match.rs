@@ -1,8 +1,9 @@
-//! Logs that share an entry are the same up to that entry (Raft paper, figure 3: Log Matching).
+//! Checks that logs that share an entry are identical up to that entry (Raft paper, figure 3: Log
+//! Matching).
 //!
-//! We compare each appended entry with the first one that had the same generation and index: both
-//! must have the same content and follow the same entry. By induction this proves the whole
-//! property, at the cost of one lookup per entry.
+//! We compare each appended entry with the first one that had the same generation and index: both must
+//! have the same content and follow the same entry. By induction this proves the whole property, at the
+//! cost of one lookup per entry.
 
 use super::{Broken, Check, ensure};
 use crate::sim::{Detail, Sim};
@@ -27,7 +28,8 @@ impl Check for LogsMatch {
 impl LogsMatch {
     fn compare(&mut self, sim: &Sim, server: ServerId, index: Index) -> Result<(), Broken> {
         let Some(log) = sim.server(server).node.as_ref().map(|node| node.log()) else { return Ok(()) };
-        // Within the same event a snapshot may have covered it. `same-order` compares snapshots.
+        // A snapshot may already have replaced the entry within the same event. `same-order` compares
+        // snapshots.
         let (Some(entry), Some(before)) = (log.get(index), log.id_at(index.before())) else { return Ok(()) };
         let this = (before, stable_hash(entry));
         ensure(*self.appended.entry(entry.id).or_insert(this) == this)

@@ -1,10 +1,11 @@
-//! Promises: the invariants of the whole system, checked from outside after every event.
+//! Promises: the invariants of the whole system, checked from outside the servers after every event.
 //!
-//! A check sees each event ([`TraceEvent`]) and the state of the servers, not how the servers
-//! decide. A broken promise stays broken, with the time at which it first broke.
+//! A checker sees each event ([`TraceEvent`]) and the state of the servers, but not their decision
+//! logic. Once broken, a promise stays broken and keeps the time of its first violation.
 //!
-//! Each check records facts when they happen (who led, what was committed). It never derives them
-//! from the logs later: a wrong log is exactly the kind of bug that it is looking for.
+//! Each checker records facts as they happen, such as which server led and which entries were committed.
+//! It never derives them from the logs later, because a wrong log is exactly the kind of bug that it is
+//! looking for.
 
 mod at_most_once;
 mod committed_stays;
@@ -53,7 +54,7 @@ fn holds(sim: &Sim, server: ServerId, entry: EntryId) -> bool {
     log.is_some_and(|log| entry.index <= log.start().index || log.holds(entry))
 }
 
-/// Checks one promise. Both methods fail if what they see breaks it.
+/// Checks one promise. `see` and `after` return an error if the promise is broken.
 trait Check {
     /// Called for each detail of an event, in order.
     fn see(&mut self, _sim: &Sim, _detail: &Detail) -> Result<(), Broken> {
@@ -65,7 +66,7 @@ trait Check {
         Ok(())
     }
 
-    /// Whether the promise is about something that has yet to happen.
+    /// Whether a liveness promise is currently pending, neither fulfilled nor broken.
     fn is_waiting(&self) -> bool {
         false
     }
@@ -74,9 +75,9 @@ trait Check {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict {
     Kept,
-    /// The promise is about something that has yet to happen, such as a cluster that has no leader.
+    /// A liveness promise is pending, for example while the cluster has no leader.
     Waiting,
-    /// When the promise first broke. It stays broken.
+    /// The promise first broke at this time. It stays broken.
     Broken(Time),
 }
 

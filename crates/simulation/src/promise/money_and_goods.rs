@@ -1,5 +1,5 @@
-//! Money and goods are conserved: on every server the totals stay what they were at the start, and
-//! no account is overdrawn.
+//! Checks that money and goods are conserved. On every server, the totals must equal their initial
+//! values and no account may be overdrawn.
 
 use super::{Broken, Check, ensure};
 use crate::sim::{Detail, Options, Sim};

@@ -1,4 +1,5 @@
-//! Each generation (Raft: term) has at most one leader (Raft paper, figure 3: Election Safety).
+//! Checks that each generation (Raft: term) has at most one leader (Raft paper, figure 3: Election
+//! Safety).
 
 use super::{Broken, Check, ensure};
 use crate::sim::{Detail, Sim};

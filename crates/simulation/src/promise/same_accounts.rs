@@ -1,8 +1,8 @@
-//! Servers that have applied the same number of entries have the same accounts, so that customers
-//! hear the same story from each of them.
+//! Checks that servers that have applied the same number of entries have the same accounts, so that a
+//! customer would get the same balance from each.
 //!
-//! `same-order` notices sooner that servers apply different entries. But these may change nothing,
-//! like the empty entries of two leaders.
+//! `same-order` detects divergent entries earlier, but those may be invisible to customers, like the
+//! empty entries of two different leaders.
 
 use std::collections::BTreeMap;
 
@@ -27,7 +27,7 @@ impl Check for SameAccounts {
     }
 }
 
-/// Everybody's money and items.
+/// The money and items of every account.
 fn accounts(node: &Node) -> impl Iterator<Item = (i64, BTreeMap<Item, i64>)> {
     node.shop().accounts().values().map(|account| (account.money, account.counts()))
 }

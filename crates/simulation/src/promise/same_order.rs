@@ -1,7 +1,7 @@
-//! All servers apply the same entries in the same order, with the same outcomes (Raft paper, figure
-//! 3: State Machine Safety).
+//! Checks that all servers apply the same entries in the same order, with the same outcomes (Raft paper,
+//! figure 3: State Machine Safety).
 //!
-//! Snapshots are compared as well: at the same entry all servers must have the same state.
+//! Snapshots are compared as well: at the same entry, all servers must have the same state.
 
 use super::{Broken, Check, ensure};
 use crate::sim::{Detail, Sim};

@@ -1,4 +1,5 @@
-//! The actions of `docs/contract.md`, written as `buy client=Cheolsu item=legendary-sword`.
+//! Parses and formats the commands in a script. They are the actions of `docs/contract.md`, written as
+//! `buy client=Cheolsu item=legendary-sword`.
 
 use model::command::Command;
 use model::ids::ClientId;
@@ -27,12 +28,12 @@ fn plain(name: &str, value: &str) -> Plain {
     }
 }
 
-/// The client of a customer, by the customer's name.
+/// Looks up a client ID by customer name.
 pub fn client(name: &str) -> Option<ClientId> {
     (1..=20).map(ClientId::of_customer).find(|client| client.owner().name() == name)
 }
 
-/// Reads an action. Unlike a host page, a script may not name fields that the action does not have.
+/// Parses an action. Unknown fields are an error in a script, unlike in a message from a host page.
 pub fn command(action: &str, fields: &Fields) -> Result<Command> {
     let command = Command::read(action, fields)?;
     let known: Vec<&str> = command.fields().iter().map(|(name, _)| *name).collect();
@@ -43,8 +44,8 @@ pub fn command(action: &str, fields: &Fields) -> Result<Command> {
     }
 }
 
-/// Writes a command. `None` if it could not be read again: a link from a stranger may have an
-/// impossible one, which has no effect.
+/// Formats a command as a script line. Returns `None` if the line would not parse back to the same
+/// command. That can happen for an invalid command from an untrusted link, which has no effect anyway.
 pub fn write(command: &Command) -> Option<String> {
     let fields = command.fields().into_iter().filter_map(|(name, value)| Some((name, value?)));
     let text = fields

@@ -1,14 +1,15 @@
-//! The expectations of a script: a subject, followed by `key=value` pairs.
+//! Parses and evaluates the conditions of `expect` and `until` lines. A condition is a subject followed
+//! by `key=value` pairs. The keys depend on the subject:
 //!
-//! - Without a subject: `leader` (a server or `none`), or a promise (`kept`, `waiting`, `broken`).
+//! - No subject: `leader` (a server or `none`), or a promise (`kept`, `waiting`, `broken`).
 //! - `events`: a kind of event. The value is the number of its lines in the event list.
-//! - A server: `role`, `generation`, `voted`, `leader`, `log` (the generation of each entry),
-//!   `start` (the last entry in the snapshot), `last`, `durable`, `mark` and `applied`.
+//! - A server: `role`, `generation`, `voted`, `leader`, `log` (the generation of each entry), `start`
+//!   (the last entry in the snapshot), `last`, `durable`, `mark`, `applied` and `members`.
 //! - A server and an owner: `money`, or an item.
-//! - A customer: the number of a request, with its outcome as the value; or `saw`, the balance that
-//!   the customer was shown and the entry up to which it is true, such as `90000@4`.
+//! - A customer: the number of a request, with its outcome as the value; or `saw`, the balance that the
+//!   customer was shown and the log index that it reflects, such as `90000@4`.
 //!
-//! Values are compared as text, but `3+` means at least three and `3-` at most three.
+//! Values are compared as text, except that `3+` means at least three and `3-` at most three.
 
 use crate::promise::{Promises, Verdict};
 use crate::sim::{Answer, Client, Sim};
@@ -21,7 +22,7 @@ use raft::{Node, Role, View as Seen};
 
 use super::{Line, Result, action};
 
-/// Everything that an expectation can look at.
+/// The state that expectations are evaluated against.
 pub struct View<'a> {
     pub sim: &'a Sim,
     pub promises: &'a Promises,
@@ -60,7 +61,7 @@ const OF_A_SERVER: [&str; 11] = [
 const ROLES: [&str; 5] = ["follower", "pre-candidate", "candidate", "leader", "down"];
 
 impl Expectation {
-    /// Reads `subject… key=value…`. Each pair is an expectation of its own.
+    /// Parses `subject… key=value…` into one expectation per pair.
     pub fn read(line: &Line) -> Result<Vec<Expectation>> {
         let subject = Subject::read(&line.subject().collect::<Vec<_>>())?;
         let expectation = |(key, value): (&str, &str)| {
@@ -103,7 +104,7 @@ impl Subject {
         }
     }
 
-    /// Finds out whether the subject can have a value of this name.
+    /// Checks that `key` is valid for this subject.
     fn check(self, key: &str) -> Result<()> {
         let (name, known) = match self {
             Subject::World => ("the world", ["leader"].into_iter().chain(promises()).collect()),
@@ -124,7 +125,7 @@ impl Subject {
         }
     }
 
-    /// A misspelt word would never come true.
+    /// Checks the value of a key that takes a fixed set of words. A misspelled word would never match.
     fn check_word(self, key: &str, value: &str) -> Result<()> {
         let known: &[&str] = match (self, key) {
             (Subject::Server(_), "role") => &ROLES,
@@ -146,7 +147,7 @@ impl Subject {
         }
     }
 
-    /// `None` if there is no such thing now, as in a server that is down.
+    /// The current value for `key`. `None` if there is none, for example because the server is down.
     fn value(self, view: &View, key: &str) -> Option<String> {
         match self {
             Subject::World => world_value(view, key),

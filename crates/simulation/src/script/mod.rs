@@ -1,8 +1,8 @@
-//! Scripts: runs as text for people, who can write and change them. `docs/scripts.md` explains the
-//! language, and `tests/scripts/` is written in it.
+//! Scripts: a human-readable and editable text format for runs. `docs/scripts.md` describes the
+//! language, and the golden tests in `tests/scripts/` are written in it.
 //!
-//! [`Script::play`] prints the event list below each block of commands, so a printed script is a
-//! test: it must print the same text when it is played again. [`Script::run`] turns a script into an
+//! [`Script::play`] prints the event list below each block of commands. The output is itself a script,
+//! which must print the same text when it is played again. [`Script::run`] converts a script to an
 //! ordinary run, and [`write`] does the reverse.
 
 mod action;
@@ -27,22 +27,22 @@ use text::Line;
 
 pub use write::write;
 
-/// An error is a sentence for the author of the script, which names the line.
+/// Errors are messages for the script's author and include the line number.
 pub type Result<T> = std::result::Result<T, String>;
 
-/// The names that the parts of a lesson have in scripts.
+/// The script names of a lesson's parts.
 const PARTS: [(&str, Part); 3] =
     [("game", Part::Game), ("challenge", Part::Challenge), ("first-release", Part::FirstRelease)];
 
 pub struct Script {
-    /// The world, without commands.
+    /// The initial configuration from the `world` line, without commands.
     start: Start,
     blocks: Vec<Block>,
 }
 
-/// Some commands. The event list stands below them.
+/// A group of script lines. Their events are printed below the group.
 struct Block {
-    /// As written, with comments and blank lines.
+    /// The original text, including comments and blank lines.
     source: String,
     lines: Vec<(Line, Step)>,
 }
@@ -56,8 +56,11 @@ pub struct Played {
 }
 
 impl Script {
+    /// Parses a script.
+    ///
     /// # Errors
-    /// If a line makes no sense.
+    ///
+    /// If the script is empty or a line is invalid.
     pub fn read(script: &str) -> Result<Script> {
         let mut start: Option<Start> = None;
         let mut read = |line: &Line| match &mut start {
@@ -79,7 +82,8 @@ impl Script {
         Ok(Script { start: start.ok_or("the script is empty")?, blocks })
     }
 
-    /// The time that passes at least. It may also wait for events.
+    /// The total duration of the `pass` lines. This is a lower bound, because the script may also wait
+    /// for events.
     pub fn passes(&self) -> Span {
         self.steps().fold(Span::ZERO, |sum, step| if let Step::Pass(span) = step { sum + *span } else { sum })
     }
@@ -88,12 +92,13 @@ impl Script {
         self.blocks.iter().flat_map(|block| &block.lines).map(|(_, step)| step)
     }
 
-    /// `words` has the texts of the event list.
+    /// Plays the script and prints its events, using `words` for the event list texts.
     pub fn play(&self, words: &Words) -> Played {
         print::print(self, words)
     }
 
-    /// The promise that breaks under a rule, according to the script.
+    /// The promise that the script's `under` line expects this wrong rule to break. `None` if there is
+    /// no such line.
     pub fn breaks(&self, wrong: Rule) -> Option<PromiseId> {
         self.steps().find_map(|step| match step {
             Step::Under { rule, breaks } if *rule == wrong => Some(breaks.unwrap_or(PromiseId::WaitsLonger)),
@@ -101,7 +106,7 @@ impl Script {
         })
     }
 
-    /// The same script under other rules, in a world with some other options.
+    /// Replaces the script's rules and overrides some of its options.
     pub fn with(mut self, rules: &Rules, options: &[(String, u32)]) -> Script {
         self.start.rules = rules.wrong();
         self.start.options.extend_from_slice(options);
@@ -110,24 +115,24 @@ impl Script {
         self
     }
 
-    /// The same run for the page, for links and for pictures, opened at its end.
+    /// Converts the script to a run that opens at its end, for the page, links and images.
     ///
-    /// A script may wait for an event and act at the same moment. In a run, commands come before the
-    /// events of their moment, so such a command comes a millisecond later.
+    /// A script may wait for an event and act at the same timestamp. In a run, commands precede the
+    /// events of their timestamp, so such a command is moved one millisecond later.
     pub fn run(&self) -> Start {
         let player = Player::new(self, &[], true).play();
         Start { at: player.run.sim.now(), commands: player.commands, ..self.start.clone() }
     }
 }
 
-/// Whether a text is a script. Its first line, apart from comments, is then `world`, followed by
-/// nothing but `name=value`.
+/// Whether a text is a script, meaning that its first non-comment line is `world` followed only by
+/// `name=value` pairs.
 pub fn is_script(text: &str) -> bool {
     let first = text::blocks(text).into_iter().flat_map(|(_, lines)| lines).next();
     first.is_some_and(|line| line.name() == "world" && line.subject().next().is_none())
 }
 
-/// Reads the name of a value.
+/// Parses an enum variant from its serde name, and rewords the error for script authors.
 fn named<T: DeserializeOwned>(name: &str) -> Result<T> {
     let named = T::deserialize(StrDeserializer::<serde::de::value::Error>::new(name));
     named.map_err(|error| {
@@ -144,7 +149,8 @@ mod tests {
     use crate::lesson::Setup;
     use std::fs;
 
-    /// Some commands come a millisecond later there. That must not matter.
+    /// Converting a script to a run delays some commands by a millisecond. Its expectations must still
+    /// hold.
     #[test]
     fn the_run_of_a_script_fulfils_its_expectations_and_can_be_repeated() {
         let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/scripts");

@@ -1,4 +1,5 @@
-//! Plays a script.
+//! Executes the steps of a script against a simulation. It collects the event list, the accepted
+//! commands and the failed expectations, which are used to print the script or to convert it to a run.
 
 use crate::driver::Run;
 use crate::lesson::Setup;
@@ -12,12 +13,12 @@ use super::expectation::{Expectation, View};
 use super::step::{Step, Wanted};
 use super::{Line, Script};
 
-/// How long a script waits for something.
+/// How much simulated time a script waits for a condition or a message.
 const PATIENCE: Span = Span::from_ms(60_000);
 
 pub struct Player<'a> {
     script: &'a Script,
-    /// Commands come before the events of their moment, as in a run.
+    /// Whether commands must precede the events of their timestamp, as they do when a run is replayed.
     in_runs_order: bool,
     pub run: Run,
     /// The event list.
@@ -29,7 +30,7 @@ pub struct Player<'a> {
 }
 
 impl<'a> Player<'a> {
-    /// Plays under the rules of the script and some others.
+    /// Creates a player that applies `rules` on top of the script's own rules.
     pub fn new(script: &'a Script, rules: &[Rule], in_runs_order: bool) -> Player<'a> {
         let mut start = script.start.clone();
         start.rules.extend_from_slice(rules);
@@ -46,9 +47,11 @@ impl<'a> Player<'a> {
         self
     }
 
-    /// Plays one line. `under` does nothing here: it plays the script again.
+    /// Plays one line. `under` is a no-op here, because the printer handles it by replaying the whole
+    /// script.
     ///
     /// # Errors
+    ///
     /// If a command is refused.
     pub fn step(&mut self, line: &'a Line, step: &Step) -> Result<(), Refusal> {
         match step {
@@ -79,7 +82,7 @@ impl<'a> Player<'a> {
         self.lines.extend(self.run.see(event).line);
     }
 
-    /// Plays all events before this moment.
+    /// Plays all events strictly before `moment`.
     fn run_to(&mut self, moment: Time) {
         while let Some(event) = self.run.sim.step_before(moment) {
             self.see(&event);
@@ -87,7 +90,7 @@ impl<'a> Player<'a> {
         self.run.sim.advance_to(moment);
     }
 
-    /// Plays events until the condition holds, or for as long as [`PATIENCE`] says.
+    /// Plays events until the condition holds or [`PATIENCE`] has elapsed.
     fn run_until(&mut self, condition: impl Fn(&Player) -> bool) {
         let end = self.run.sim.now() + PATIENCE;
         while !condition(self) {
@@ -107,12 +110,13 @@ impl<'a> Player<'a> {
         self.missed.extend(actual.map(|actual| (line, format!("{line}: got {actual}"))));
     }
 
-    /// When a command can take effect next: at a whole millisecond, and in a run before its events.
+    /// The earliest time for the next command. This is a whole millisecond and, with `in_runs_order`,
+    /// one at which no event has happened yet.
     fn next_moment(&self) -> Time {
         if self.in_runs_order { self.run.sim.next_moment() } else { self.run.sim.now().round_up_to_ms() }
     }
 
-    /// Does what a visitor could do.
+    /// Advances to `at` and executes a command, as a user would.
     fn act(&mut self, at: Time, command: Command) -> Result<(), Refusal> {
         self.run_to(at);
         let event = self.run.sim.execute(&command)?;
@@ -121,7 +125,7 @@ impl<'a> Player<'a> {
         Ok(())
     }
 
-    /// Waits for a message and acts on it.
+    /// Waits for a matching message, then drops, duplicates or delays it.
     fn act_on(&mut self, wanted: &Wanted, mut command: Command) -> Result<(), Refusal> {
         self.run_until(|player| player.find(wanted).is_some());
         let (MessageId(id), arrives) = self.find(wanted).ok_or(Refusal::NoSuchMessage)?;
@@ -131,14 +135,15 @@ impl<'a> Player<'a> {
             *message = id;
         }
         let mut at = self.next_moment();
-        // A millisecond later it would be there. But it was sent before the events of this moment.
+        // The message would already have arrived at `at`, so act one millisecond earlier. That is safe
+        // because it was sent before the events of that timestamp.
         if arrives.is_some_and(|arrives| arrives < at) {
             at = at - Span::from_ms(1);
         }
         self.act(at, command)
     }
 
-    /// The message in flight, and when it arrives unless it is held.
+    /// Finds a matching message in flight. Returns its ID and, unless it is held, its arrival time.
     fn find(&self, wanted: &Wanted) -> Option<(MessageId, Option<Time>)> {
         let moment = self.run.sim.now().round_up_to_ms();
         let flights = self.run.sim.network().flights().filter(|(_, flight)| wanted.fits(&flight.info()));
@@ -147,7 +152,7 @@ impl<'a> Player<'a> {
         flights.nth(wanted.nth.saturating_sub(1))
     }
 
-    /// The broken promises, the first one first.
+    /// Describes the broken promises, earliest first.
     pub fn broken(&self) -> Vec<String> {
         let mut broken: Vec<_> = self.run.promises.broken().collect();
         broken.sort_by_key(|(_, at)| *at);

@@ -1,4 +1,5 @@
-//! Prints a script with what happened below each block.
+//! Plays a script and prints it with the resulting events below each block, which is the format of the
+//! golden files. It also handles `under` lines by replaying the script under a wrong rule.
 
 use model::promise::PromiseId;
 use model::rules::Rule;
@@ -24,7 +25,7 @@ pub fn print(script: &Script, words: &Words) -> Played {
     Played { text: texts.join("\n"), failures: missed.chain(player.broken()).collect() }
 }
 
-/// Plays one line and returns what the event list has to say.
+/// Plays one line and returns its printed output.
 fn happened<'a>(
     script: &Script,
     player: &mut Player<'a>,
@@ -39,12 +40,13 @@ fn happened<'a>(
     let refused = player.step(line, step).err();
     let new = player.lines[known..].iter().filter(|_| !line.is_silent);
     let new = new.map(|line| format!("{} {}\n", line.at, words.fill(&line.text, &line.args)));
-    // Parentheses do not hide that a command had no effect.
+    // A refused command is reported even if its line is in parentheses.
     let refused = refused.map(|why| format!("{} {line}: {}\n", player.run.sim.now(), words.text(&why.key())));
     new.chain(refused).collect()
 }
 
-/// Plays the whole script under another rule.
+/// Replays the whole script under a wrong rule and describes the effects. Records a failure if the rule
+/// makes no difference or the expected promise holds.
 fn under<'a>(
     script: &Script,
     player: &mut Player<'a>,

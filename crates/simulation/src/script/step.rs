@@ -1,4 +1,5 @@
-//! The steps of a script: parses its lines.
+//! Parses each script line into a `Step` for the script player. The first line, `world`, is parsed into
+//! the run's initial configuration instead.
 
 use crate::lesson::Setup;
 use crate::sim::{MessageInfo, Options};
@@ -15,14 +16,14 @@ use super::expectation::{Expectation, promise};
 use super::{Line, PARTS, Result, action};
 
 pub enum Step {
-    /// The first line, `world`, or the decisions that belong to it.
+    /// The `world` line or a `written` block of user code. Both only configure the run.
     Begin,
     Pass(Span),
     Until(Vec<Expectation>),
     UntilSent(Wanted),
     Expect(Vec<Expectation>),
     Under {
-        /// A wrong one.
+        /// The wrong rule under which to replay the script.
         rule: Rule,
         /// The promise that must break.
         breaks: Option<PromiseId>,
@@ -32,12 +33,12 @@ pub enum Step {
     ActOn(Wanted, Command),
 }
 
-/// A message to wait for. Whatever is left out may be anything.
+/// A pattern for messages in flight. Omitted fields match anything.
 pub struct Wanted {
     kind: Option<MessageKind>,
     from: Option<Endpoint>,
     to: Option<Endpoint>,
-    /// Among all such messages in flight, counted from 1.
+    /// Which of the matching messages to pick, counting from 1.
     pub nth: usize,
 }
 
@@ -68,7 +69,7 @@ impl Wanted {
 }
 
 impl Step {
-    /// Reads any line but the first.
+    /// Parses any line except the first.
     pub fn read(line: &Line) -> Result<Step> {
         match line.name() {
             "world" => Err("there is a world already; a script has only one".to_string()),
@@ -115,7 +116,7 @@ fn act(line: &Line) -> Result<Step> {
     Ok(Step::ActOn(wanted, action::command(line.name(), &fields)?))
 }
 
-/// Reads the first line. Without a lesson, there is no jitter unless the script sets it.
+/// Parses the `world` line. Without a lesson, jitter defaults to zero.
 pub fn world(line: &Line) -> Result<Start> {
     if line.name() != "world" || line.subject().next().is_some() {
         return Err("a script begins with its world, such as: world seed=7 servers=3".to_string());
@@ -139,7 +140,7 @@ pub fn world(line: &Line) -> Result<Start> {
     if start.lesson.is_none() && !start.options.iter().any(|(name, _)| name == "jitter-ms") {
         start.options.push(("jitter-ms".to_string(), 0));
     }
-    // A start has only the options that differ, and the number of servers in a field of its own.
+    // `Start` stores only non-default options, and keeps the number of servers in a separate field.
     let usual = Setup::of(&start).options;
     start.options.retain(|(name, value)| usual.get(name) != Some(*value));
     let servers = start.options.iter().find(|(name, _)| name == "servers");

@@ -1,23 +1,24 @@
-//! Splits a script into blocks and lines.
+//! The lexical layer of scripts. It splits the text into blocks and lines, strips comments and previous
+//! output, and splits each line into a name and arguments.
 
 use model::rules::{Rule, WRITTEN};
 
 /// A command with its arguments.
 pub struct Line {
     number: usize,
-    /// Without its parentheses and without a comment.
+    /// The line without its parentheses and comment.
     text: String,
-    /// In parentheses: the event list leaves out what happens.
+    /// Whether the line is in parentheses, which suppresses its events in the output.
     pub is_silent: bool,
-    /// The indented lines that follow, if it is `written`.
+    /// For a `written` line, the indented user code that follows it.
     below: Vec<String>,
 }
 
-/// How far they are indented.
+/// The indentation of user code below a `written` line.
 const INDENT: &str = "    ";
 
-/// Splits a script into blocks, each with its text and its commands. `---` ends a block. After it, up
-/// to the next blank line, stands what happened when the script was last played. That is left out.
+/// Splits a script into blocks, each with its source text and its lines. `---` ends a block. The text
+/// from there to the next blank line is the output of a previous run and is skipped.
 pub fn blocks(script: &str) -> Vec<(String, Vec<Line>)> {
     let (mut blocks, mut in_output) = (vec![(String::new(), Vec::<Line>::new())], false);
     for (nth, text) in script.lines().enumerate() {
@@ -65,29 +66,30 @@ impl Line {
         self.arguments().filter(|word| !word.contains('='))
     }
 
-    /// The arguments that are `name=value`. The value may stand in quotation marks.
+    /// The `name=value` arguments. Quotation marks around a value are removed.
     pub fn pairs(&self) -> Vec<(&str, &str)> {
         let pairs = self.arguments().filter_map(|word| word.split_once('='));
         pairs.map(|(name, value)| (name, value.trim_matches('"'))).collect()
     }
 
-    /// Reads the decisions below the line `written`.
+    /// Compiles the user code below a `written` line.
     pub fn code(&self) -> Result<Rule, String> {
         let lines = self.below.iter().map(|line| line.strip_prefix(INDENT).unwrap_or(line));
         let text = lines.collect::<Vec<_>>().join("\n");
-        // A mistake has its place in the script.
+        // On failure, compile again with the original line offset and indentation, so that the error
+        // position refers to the script.
         let in_script = || "\n".repeat(self.number) + &self.below.join("\n");
         Rule::read_from(WRITTEN, &text)
             .or_else(|_| Rule::read_from(WRITTEN, &in_script()).map_err(|why| format!("line {why}")))
     }
 
-    /// Says in which line something is wrong.
+    /// Prefixes an error message with the line number.
     pub fn mistake(&self, why: &str) -> String {
         format!("line {}: {why}", self.number)
     }
 }
 
-/// Writes decisions as they stand in a script.
+/// Formats user code as a `written` block.
 pub fn written(code: &str) -> String {
     let line = |line: &str| if line.is_empty() { "\n".to_string() } else { format!("{INDENT}{line}\n") };
     "written\n".to_string() + &code.lines().map(line).collect::<String>()

@@ -1,4 +1,5 @@
-//! Writes runs as scripts.
+//! Converts a run to a script, so that a shared run can be read and edited as text. This is the inverse
+//! of `Script::run`.
 
 use crate::share::Shared;
 use crate::sim::Options;
@@ -8,7 +9,7 @@ use model::wire::Part;
 
 use super::{PARTS, action, text};
 
-/// Writes a run. Whoever plays the script gets the same commands at the same moments.
+/// Formats a run as a script that issues the same commands at the same times.
 pub fn write(Shared { engine, start }: &Shared) -> String {
     let mut world = format!("world seed={}", start.seed);
     let mut add = |name: &str, value: &str| world += &format!(" {name}={value}");
@@ -17,7 +18,7 @@ pub fn write(Shared { engine, start }: &Shared) -> String {
         let part = PARTS.iter().find(|(_, part)| *part == start.part && *part != Part::Game);
         part.iter().for_each(|(name, _)| add("part", name));
     } else if !start.options.iter().any(|(name, _)| name == "jitter-ms") {
-        // Scripts have none unless they set it.
+        // Scripts default to zero jitter, so state the run's default explicitly.
         add("jitter-ms", &Options::default().jitter.ms().to_string());
     }
     start.servers.iter().for_each(|servers| add("servers", &servers.to_string()));
@@ -41,7 +42,8 @@ pub fn write(Shared { engine, start }: &Shared) -> String {
             text += &format!("{line}\n");
         }
     }
-    // `pass` ends before the events of its last moment, but this run was opened after them.
+    // `pass` stops before the events at its end time, but the run includes the events at `start.at`. Add
+    // a millisecond to cover them.
     pass(&mut text, Time::from_ms(start.at.ms() + 1));
     text
 }

@@ -1,5 +1,6 @@
-//! Reads the share strings of the first release, which begin with `v1`. Nothing writes them any
-//! more. They have a number wherever `v4` has a name, so the tables below never change.
+//! Decodes the share strings of the first release, which begin with `v1`, so that old links keep
+//! working. Nothing writes this format any more. It uses numbers where `v4` uses names, so the tables
+//! below must never change.
 
 use model::command::Command;
 use model::ids::{ClientId, ServerId};
@@ -12,7 +13,7 @@ use serde::Deserialize;
 
 use super::Link;
 
-/// Later versions of the simulation have always written another format.
+/// The last engine version that wrote this format.
 const ENGINE_MAX: u32 = 7;
 
 const PATTERNS: [(&str, &str); 16] = [
@@ -38,11 +39,12 @@ const OPTIONS: &str = "servers heartbeat-ms election-ms sync-ms latency-ms jitte
     entries-per-append queue-limit snapshot-every queue-ms session-ms sync-report-ms duplicate-percent \
     patience-ms tries customers money stock tells-accepted web-servers users";
 
-/// The number of fields of each action. Three actions have fields of other kinds: 10, 23 and 26.
+/// The number of integer fields of each action. Actions 10, 23 and 26 have fields of other types and are
+/// decoded separately.
 const FIELDS: [usize; 32] =
     [1, 1, 0, 1, 1, 1, 3, 3, 2, 2, 0, 0, 1, 1, 2, 1, 4, 4, 2, 1, 1, 2, 2, 0, 4, 3, 0, 1, 1, 1, 1, 2];
 
-/// Reads a run, and returns it with the bytes after it. `None` if it makes no sense.
+/// Decodes a run and returns it with the remaining bytes. `None` if the bytes are invalid.
 pub(super) fn read(bytes: &[u8]) -> Option<(Link, &[u8])> {
     type Head = (u32, u8, u32, u32, Vec<(u8, u8)>, Vec<(u8, u32)>, u32);
     let mut rest = Rest(bytes);
@@ -61,7 +63,8 @@ pub(super) fn read(bytes: &[u8]) -> Option<(Link, &[u8])> {
     let (mut commands, mut waited) = (Vec::new(), 0_u32);
     for _ in 0..count {
         waited = waited.checked_add(rest.take()?)?;
-        // Two actions are gone. The time before them still passes.
+        // Two actions no longer exist. They are skipped, and their delay carries over to the next
+        // command.
         if let Some(command) = rest.command()? {
             commands.push((std::mem::take(&mut waited), command));
         }
@@ -97,15 +100,15 @@ fn option(row: u8) -> Option<String> {
 struct Rest<'a>(&'a [u8]);
 
 impl<'a> Rest<'a> {
-    /// Numbers have the same form as in postcard's format.
+    /// Reads the next value. The format encodes numbers exactly as postcard does.
     fn take<T: Deserialize<'a>>(&mut self) -> Option<T> {
         let (value, rest) = postcard::take_from_bytes(self.0).ok()?;
         self.0 = rest;
         Some(value)
     }
 
-    /// The fields of an action. The upper two bits of its first byte say how many zeros at their end
-    /// were left out.
+    /// Reads the fields of an action. `left_out`, the top two bits of the action's first byte, is the
+    /// number of trailing zero fields that were omitted.
     fn fields(&mut self, action: usize, left_out: u8) -> Option<[u64; 4]> {
         let mut fields = [0; 4];
         for field in &mut fields[..FIELDS[action].checked_sub(left_out.into())?] {
@@ -114,7 +117,8 @@ impl<'a> Rest<'a> {
         Some(fields)
     }
 
-    /// The next action. The inner `None` stands for one that no longer exists.
+    /// Reads the next action. The outer `None` means invalid input, and the inner `None` an action that
+    /// no longer exists.
     fn command(&mut self) -> Option<Option<Command>> {
         let first: u8 = self.take()?;
         let action = usize::from(first & 0b11_1111);
@@ -204,7 +208,7 @@ fn item(place: u64) -> Option<Item> {
     Item::ALL.get(number::<usize>(place)?).copied()
 }
 
-/// A field that may be absent: 0, or one more than its value.
+/// Decodes an optional field, which is 0 if absent and otherwise its value plus one.
 fn maybe<T>(field: u64, read: impl FnOnce(u64) -> Option<T>) -> Option<Option<T>> {
     field.checked_sub(1).map_or(Some(None), |value| read(value).map(Some))
 }

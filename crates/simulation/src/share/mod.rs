@@ -1,17 +1,17 @@
-//! Share strings: runs as text, for links and files.
+//! Encodes and decodes share strings, the compact form of a run used in links and files.
 //!
-//! The start of a run and its commands determine everything else, so a share string needs nothing
-//! more. It consists of `v4` and, in base64url, the run in postcard's format and a checksum.
-//! Old links must open in every later release. So new commands go to the end of [`Command`], and a
-//! change to [`Link`] needs a new version beside this one. `v1` is still read, too.
+//! A run is fully determined by its start and its commands, so a share string holds nothing else. It
+//! consists of `v4` followed by the postcard-encoded run and a checksum, both in base64url. Old links
+//! must open in every later release, so new commands go at the end of [`Command`], and a change to
+//! [`Link`] needs a new format version alongside this one. `v1` is still decoded too.
 //!
-//! People pass runs on through programs that change them: a mail program breaks the line, a PDF
-//! encodes the address, a chat takes the full stop for a part of the link. So there is one reader
-//! for every text that may hold a run, and it takes the run out of whatever surrounds it.
+//! Links get mangled in transit: email clients wrap lines, PDFs percent-encode the URL, and chat apps
+//! include a trailing period. A single lenient decoder therefore extracts the run from any surrounding
+//! text.
 //!
-//! Links come from strangers. Reading one never panics. If this release does not know a rule, an
-//! option or a command in it, it refuses the whole string. Impossible commands are allowed: the run
-//! skips them.
+//! Links are untrusted input, and decoding never panics. If a link contains a rule, option or command
+//! that this release does not know, the whole string is rejected. Commands that cannot be executed are
+//! allowed, and the run skips them.
 
 mod first_version;
 
@@ -37,30 +37,30 @@ use crate::sim::{ENGINE, Options};
 /// The maximum length of a share string in a link.
 pub const CHARACTERS_MAX: usize = 2_048;
 
-/// The latest moment in a link: one simulated hour. Opening a link simulates everything up to its
-/// moment, which must not take too long.
+/// The latest time that a link may contain: one simulated hour. Opening a link simulates everything up
+/// to its time, which must not take too long.
 pub const TIME_MAX: Time = Time::from_ms(AT_MS_MAX as i64);
 
 const VERSION: &str = "v4";
 
-/// A run may be followed by more letters, whose bits are then left over at its end.
+/// Allows trailing bits, because unrelated characters may follow the share string.
 const LETTERS: GeneralPurpose = GeneralPurpose::new(&URL_SAFE, NO_PAD.with_decode_allow_trailing_bits(true));
 
 const CHECK: Crc<u16> = Crc::<u16>::new(&CRC_16_IBM_SDLC);
 
-/// At most this many places in a text are tried, so that any file is refused at once. Few texts hold
-/// `v4` by chance.
+/// The maximum number of candidate positions tried in a text, so that an unrelated file is rejected
+/// quickly. Few texts contain `v4` by accident.
 const PLACES_MAX: usize = 100;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Shared {
-    /// The version of the simulation. In another version the run may play differently.
+    /// The engine version that saved the run. Other versions may play it differently.
     pub engine: u32,
     pub start: Start,
 }
 
 impl Shared {
-    /// Whether the run goes as it went when it was saved.
+    /// Whether the current engine plays the run exactly as the engine that saved it did.
     pub fn plays_alike(&self) -> bool {
         let Start { lesson, rules, commands, .. } = &self.start;
         let changes_members = matches!(lesson, Some(LessonId::NewMachines | LessonId::Raft2015))
@@ -84,8 +84,8 @@ impl Shared {
     }
 }
 
-/// The content of a share string. Each command comes with the milliseconds since the one before,
-/// which take fewer bytes than its time.
+/// The serialized form of a run. Each command is stored with the milliseconds since the previous one,
+/// which takes fewer bytes than an absolute time.
 #[derive(Serialize, Deserialize)]
 struct Link {
     engine: u32,
@@ -99,13 +99,14 @@ struct Link {
     at: Time,
 }
 
-/// Writes a run for a link. `None` if it is too long for one. Any run can be saved as a file.
+/// Encodes a run for a link. `None` if it exceeds the length or time limit, in which case it can still
+/// be saved as a file.
 pub fn encode(shared: &Shared) -> Option<String> {
     let text = save(shared);
     (text.len() <= CHARACTERS_MAX && last_moment(&shared.start) <= TIME_MAX).then_some(text)
 }
 
-/// Reads the run in a link, which is shorter than one in a file may be.
+/// Decodes a run from a link, enforcing the length and time limits.
 pub fn decode(text: &str) -> Result<Shared, Unreadable> {
     let (shared, length) = find(text)?;
     if length > CHARACTERS_MAX {
@@ -114,7 +115,7 @@ pub fn decode(text: &str) -> Result<Shared, Unreadable> {
     if last_moment(&shared.start) > TIME_MAX { Err(Unreadable::TooLate) } else { Ok(shared) }
 }
 
-/// Reads the run in a file.
+/// Decodes a run from a file, without the limits of a link.
 pub fn open(text: &str) -> Result<Shared, Unreadable> {
     find(text).map(|(shared, _)| shared)
 }
@@ -123,7 +124,7 @@ fn last_moment(start: &Start) -> Time {
     start.commands.last().map_or(start.at, |timed| timed.at.max(start.at))
 }
 
-/// Writes a run for a file. The format is the same as in a link, without the limits.
+/// Encodes a run for a file. The format is the same as for a link, without the limits.
 pub fn save(Shared { engine, start }: &Shared) -> String {
     let mut before = Time::ZERO;
     let commands = start.commands.iter().map(|timed| {
@@ -148,11 +149,10 @@ pub fn save(Shared { engine, start }: &Shared) -> String {
     format!("{VERSION}{}", LETTERS.encode(&bytes))
 }
 
-/// Finds the run in a text. Returns it with the length of its share string.
+/// Finds and decodes a run anywhere in a text. Returns it with the length of its share string.
 ///
-/// It drops all characters that cannot belong to a share string, wherever they stand. The rest may
-/// have letters before the run and after it, because a run knows its own length, and its checksum
-/// follows.
+/// All characters outside the base64url alphabet are dropped first. Other text may remain before and
+/// after the run, because the encoding is self-delimiting and is followed by a checksum.
 fn find(text: &str) -> Result<(Shared, usize), Unreadable> {
     let letters = letters(text);
     let marks =
@@ -173,10 +173,10 @@ fn find(text: &str) -> Result<(Shared, usize), Unreadable> {
     Err(reason)
 }
 
-/// The letters of a text that share strings consist of.
+/// Percent-decodes a text and keeps only its base64url characters.
 fn letters(text: &str) -> Vec<u8> {
     let mut bytes = text.as_bytes().to_vec();
-    // Each program on the way may have encoded the address once more.
+    // The URL may have been percent-encoded several times in transit.
     for _ in 0..3 {
         bytes = percent_decode(&bytes).collect();
     }
@@ -184,16 +184,16 @@ fn letters(text: &str) -> Vec<u8> {
     bytes
 }
 
-/// Takes a run from the start of some bytes, and returns it with the bytes after it.
+/// Parses a run from the start of a byte slice and returns it with the remaining bytes.
 type Parse = fn(&[u8]) -> Option<(Link, &[u8])>;
 
 fn parse(bytes: &[u8]) -> Option<(Link, &[u8])> {
     postcard::take_from_bytes(bytes).ok()
 }
 
-/// Reads the run with which these letters begin. Returns it with the number of its letters.
+/// Decodes the run at the start of `letters`. Returns it with the number of characters that it occupies.
 fn read(letters: &[u8], parse: Parse) -> Result<(Shared, usize), Unreadable> {
-    // No text in base64 has one letter more than a multiple of four.
+    // A base64 string is never one character longer than a multiple of four, so drop that character.
     let usable = letters.len() - usize::from(letters.len() % 4 == 1);
     let bytes = LETTERS.decode(&letters[..usable]).expect("all of them are letters of the alphabet");
     let Some((link, rest)) = parse(&bytes) else {
@@ -215,11 +215,12 @@ fn is_checked(run: &[u8], check: &[u8; CHECK_BYTES]) -> bool {
 }
 
 impl Link {
-    /// An error if this release does not know everything in it.
+    /// Validates the decoded link. Fails if it contains anything that this release does not know.
     fn shared(self) -> Result<Shared, Unreadable> {
         let Link { engine, lesson, part, seed, servers, rules, options, commands, at } = self;
         let lesson = lesson.map(|name| name.parse()).transpose().map_err(|_| Unreadable::Unknown)?;
-        // Since then, this incident has had another world, and another story.
+        // This incident's setup and story changed after engine 10, so older links use the original
+        // version.
         let is_old = engine <= 10 && lesson == Some(LessonId::Cloudflare2020);
         let part = if is_old { Part::FirstRelease } else { part };
         let rules = rules.iter().map(|(pattern, value)| match pattern.as_str() {
@@ -242,14 +243,14 @@ impl Link {
     }
 }
 
-/// Why a text cannot be opened. If several places in it look like a run, the last reason of these
-/// says the most.
+/// Why a text could not be opened as a run. Variants are ordered from least to most informative. If
+/// several positions in the text look like a run, the most informative error is reported.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, IntoStaticStr)]
 #[strum(serialize_all = "kebab-case", const_into_str)]
 pub enum Unreadable {
-    /// It holds no share string.
+    /// The text contains no share string.
     NoShare,
-    /// Another release wrote it.
+    /// The share string has an unsupported format version.
     OtherVersion,
     /// A link may have at most [`CHARACTERS_MAX`] characters.
     TooLong,
@@ -259,13 +260,13 @@ pub enum Unreadable {
     Unknown,
     /// The run is longer than [`TIME_MAX`].
     TooLate,
-    /// A visitor has written decisions for it, and they have a mistake.
+    /// The run contains user code that does not compile.
     #[strum(serialize = "unknown")]
     Mistake(Mistake),
 }
 
 impl Unreadable {
-    /// The end of the key of its text.
+    /// The suffix of the text key for this error.
     pub const fn name(&self) -> &'static str {
         self.into_str()
     }

@@ -1,5 +1,6 @@
-//! Everything that will happen by itself, ordered by time. Items of the same moment stay in the
-//! order in which they were added, so that a run is deterministic.
+//! The simulator's event queue: message deliveries, timers, disk syncs and other scheduled events,
+//! ordered by time. Events with the same time keep their insertion order, so that runs are
+//! deterministic.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +10,7 @@ use raft::TimerKind;
 
 use super::network::MessageId;
 
-/// Something that will happen by itself.
+/// A scheduled event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Scheduled {
     Deliver(MessageId),
@@ -20,15 +21,15 @@ pub enum Scheduled {
     SyncReport(ServerId, WriteId),
     /// A resumed process handles the oldest event of its backlog.
     CatchUp(ServerId),
-    /// A client has waited too long for the answer to this request.
+    /// A client's request times out.
     ClientTimeout(ClientId, Ask),
-    /// One of the many unnamed users sends a request to the machines.
+    /// An anonymous user sends a request to the machines.
     UserRequest,
     /// A resource of a machine finishes its current job.
     Served(ServerId),
 }
 
-/// Identifies an item on the agenda, for cancelling it.
+/// A handle to a scheduled event, used to cancel it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Slot {
     pub due: Time,
@@ -42,7 +43,7 @@ pub struct Agenda {
 }
 
 impl Agenda {
-    /// Adds an item, after those that are due at the same moment.
+    /// Schedules an event after any others that are due at the same time.
     pub fn add(&mut self, due: Time, event: Scheduled) -> Slot {
         self.last_number += 1;
         let slot = Slot { due, number: self.last_number };
@@ -50,17 +51,18 @@ impl Agenda {
         slot
     }
 
-    /// Removes an item. Does nothing if it is not on the agenda any more.
+    /// Cancels an event. Does nothing if it is no longer queued.
     pub fn cancel(&mut self, slot: Slot) {
         self.entries.remove(&slot);
     }
 
-    /// Removes the end of a server's running sync.
+    /// Cancels the completion of a server's running sync.
     pub fn cancel_sync(&mut self, server: ServerId) {
         self.entries.retain(|_, event| !matches!(event, Scheduled::SyncDone(id, _) if *id == server));
     }
 
-    /// Removes the report of a server's last sync. The process that waited for it is gone.
+    /// Cancels a server's pending sync reports, because the process that was waiting for them has
+    /// stopped.
     pub fn cancel_sync_report(&mut self, server: ServerId) {
         self.entries.retain(|_, event| !matches!(event, Scheduled::SyncReport(id, _) if *id == server));
     }

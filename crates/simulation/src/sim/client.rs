@@ -1,6 +1,6 @@
-//! A customer's client program. It sends each request to the server that it believes is the leader,
-//! and follows redirects. If no answer comes in time it retries at the next server, with the same
-//! request number, and gives up after `options.tries` tries.
+//! A customer's simulated client. It sends each request to the server that it believes is the leader,
+//! and follows redirects. On a timeout it retries at the next server with the same request number, and
+//! it gives up after `options.tries` attempts.
 
 use model::ids::{Ask, ClientId, Endpoint, RequestNumber, ServerId, ViewNumber};
 use raft::shop::{Outcome, Trade};
@@ -14,48 +14,49 @@ use super::trace::Detail;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Client {
     pub id: ClientId,
-    /// The server that gets the next request: as far as the client knows, the leader.
+    /// The presumed leader, which receives the next request.
     pub asks: ServerId,
     /// Oldest first.
     pub requests: Vec<Request>,
     pub next_number: RequestNumber,
-    /// The newest question about the account.
+    /// The most recent read of the account.
     pub viewing: Option<Viewing>,
     /// The account as it was last shown, and the server that showed it.
     pub last_view: Option<(ServerId, View)>,
-    /// The next answer to this client gets lost. A visitor has ordered that.
+    /// Whether the user has asked for the next reply to this client to be dropped.
     pub loses_next_answer: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Request {
-    /// The same for every try, so that servers recognize a retry.
+    /// The same for every attempt, so that servers can recognize a retry.
     pub number: RequestNumber,
     pub trade: Trade,
-    /// Does not count redirects and retries by the visitor.
+    /// The number of attempts, excluding redirects and manual retries by the user.
     pub tries: u32,
     /// The last answer that the client got.
     pub answer: Option<Answer>,
-    /// An earlier try got no final answer, so a server may have accepted it.
+    /// Whether an earlier attempt got no final answer, so that a server may have accepted it.
     pub maybe_accepted: bool,
-    /// `None` when the client does not wait for an answer.
+    /// `None` if the client is not waiting for a reply.
     pub waiting: Option<Waiting>,
 }
 
-/// The question "what is in my account?".
+/// A read of the client's account.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Viewing {
     pub number: ViewNumber,
-    /// Only the latest value will do. Otherwise the server may answer from its own copy.
+    /// Whether the read must return the latest value. Otherwise the server may answer from its possibly
+    /// stale local copy.
     pub latest: bool,
     pub tries: u32,
-    /// `None` when the client does not wait for an answer.
+    /// `None` if the client is not waiting for a reply.
     pub waiting: Option<Waiting>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Waiting {
-    /// The server that got the last try.
+    /// The server that received the last attempt.
     pub asked: ServerId,
     pub(super) slot: Slot,
 }
@@ -63,7 +64,7 @@ pub struct Waiting {
 /// The outcome of a request, as far as the client knows it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Answer {
-    /// The shop has decided.
+    /// The shop's final result for the request.
     Outcome(Outcome),
     /// The request is in the leader's update queue. The outcome will follow.
     Accepted,
@@ -72,7 +73,7 @@ pub enum Answer {
     Expired,
     /// The leader's queue was full, so it did not accept this copy of the request.
     Busy,
-    /// The client gave up waiting. The request may have been applied or not.
+    /// The client gave up waiting. The request may or may not have been applied.
     Unknown,
 }
 
@@ -116,15 +117,15 @@ impl Client {
         number
     }
 
-    /// Replaces the question about the account by a new one.
+    /// Starts a new read of the account, replacing the previous one.
     pub fn new_view(&mut self, latest: bool) -> ViewNumber {
         let number = self.viewing.map_or(ViewNumber(1), |viewing| viewing.number.next());
         self.viewing = Some(Viewing { number, latest, tries: 0, waiting: None });
         number
     }
 
-    /// The oldest request that still needs an answer, at the moment when `number` is sent. The
-    /// servers may forget their replies to all earlier ones.
+    /// The oldest request that still needs a reply at the time when `number` is sent. Servers may
+    /// discard their cached replies to all earlier requests.
     fn first_outstanding(&self, number: RequestNumber) -> RequestNumber {
         let waits = |request: &&Request| request.waiting.is_some();
         self.requests
@@ -159,15 +160,15 @@ impl Client {
         }
     }
 
-    /// The server for the next try after `asked` did not answer.
+    /// The server to try next after `asked` did not reply.
     pub fn next_server(asked: ServerId, all: &[ServerId]) -> ServerId {
         all.iter().copied().find(|server| *server > asked).or(all.first().copied()).unwrap_or(asked)
     }
 }
 
 impl Sim {
-    /// Sends a request or question to a server and starts a new timeout. `counts` is false for a
-    /// retry by the visitor, which does not use up one of the client's tries.
+    /// Sends a request or read to a server and restarts its timeout. `counts` is false for a manual
+    /// retry by the user, which does not use up one of the client's attempts.
     pub(super) fn ask(
         &mut self,
         id: ClientId,
@@ -215,13 +216,13 @@ impl Sim {
         if answer == Answer::Busy && request.maybe_accepted {
             return;
         }
-        // When the session expired, the saved replies were lost with it. If an earlier copy may
-        // have been accepted, nobody can find out any more whether it was applied.
+        // An expired session loses its cached replies. If an earlier copy may have been accepted, there
+        // is no longer any way to find out whether it was applied.
         let answer = match answer {
             Answer::Expired if request.maybe_accepted => Answer::Unknown,
             known => known,
         };
-        // A delayed copy may be refused long after the client has got its answer.
+        // A delayed copy may be refused long after the client has received its reply.
         let is_late = request.waiting.is_none() && matches!(answer, Answer::Expired | Answer::Unknown);
         let has_outcome = matches!(request.answer, Some(Answer::Outcome(_)));
         self.stop_waiting(id, ask);
@@ -230,8 +231,8 @@ impl Sim {
         }
     }
 
-    /// Notes that the request is in the queue, and keeps waiting for the outcome. If the client
-    /// already knows more, this reply is late or a duplicate and is ignored.
+    /// Records that the request is in the leader's queue, and keeps waiting for the outcome. If the
+    /// client already has a more definite answer, this reply is late or a duplicate and is ignored.
     fn accepted(&mut self, id: ClientId, ask: Ask, server: ServerId, details: &mut Vec<Detail>) {
         let Ask::Request(number) = ask else { return };
         let Some(request) = self.client_mut(id).and_then(|client| client.request(number)) else { return };
@@ -240,8 +241,8 @@ impl Sim {
         }
     }
 
-    /// Sends the request on to the leader that `from` has named, unless the client has moved on to
-    /// another server in the meantime. The timeout keeps running.
+    /// Resends the request to the leader named by `from`, unless the client has since moved on to
+    /// another server. The timeout keeps running.
     fn follow_redirect(&mut self, id: ClientId, from: ServerId, ask: Ask, leader: Option<ServerId>) {
         let Some(leader) = leader.filter(|leader| *leader != from) else { return };
         let Some(client) = self.client_mut(id) else { return };
@@ -264,7 +265,7 @@ impl Sim {
         view: View,
         details: &mut Vec<Detail>,
     ) {
-        // This answers an older question, or answers this one a second time.
+        // Ignore a reply to an older read, or a duplicate reply to this one.
         if self.stop_waiting(id, ask).is_none() {
             return;
         }
@@ -288,8 +289,8 @@ impl Sim {
         }
     }
 
-    /// Retries at the next server. After the last try the answer is "unknown": the client cannot
-    /// tell whether its request was applied.
+    /// Retries at the next server. After the last attempt the answer is "unknown", because the client
+    /// cannot tell whether its request was applied.
     pub(super) fn client_timed_out(&mut self, id: ClientId, ask: Ask, details: &mut Vec<Detail>) {
         let (tries, servers) = (self.options.tries, self.server_ids());
         let Some(waiting) = self.stop_waiting(id, ask) else { return };
@@ -298,7 +299,7 @@ impl Sim {
             false => Client::next_server(waiting.asked, &servers),
         };
         let Some(client) = self.client_mut(id) else { return };
-        // A question about the copy of one server cannot be answered by another server.
+        // A read of one server's local copy must be retried at that same server.
         let (tried, next, answer) = match ask {
             Ask::Request(number) => {
                 let Some(request) = client.request(number) else { return };
@@ -321,7 +322,7 @@ impl Sim {
 }
 
 impl Client {
-    /// Counts a try and returns the record of it.
+    /// Counts an attempt and returns its trace detail.
     fn record_try(&mut self, ask: Ask, server: ServerId, counts: bool) -> Option<Detail> {
         let client = self.id;
         match ask {
@@ -330,7 +331,7 @@ impl Client {
                 let request = self.request(number)?;
                 let inconclusive = request.answer.is_none_or(Answer::is_inconclusive);
                 request.maybe_accepted |= request.tries > 0 && inconclusive;
-                // The new try may get in where the last one was refused.
+                // Clear a "busy" answer, because the new attempt may be accepted.
                 request.answer = request.answer.filter(|answer| *answer != Answer::Busy);
                 request.tries += u32::from(counts);
                 let (trade, attempt) = (request.trade, if counts { request.tries } else { 0 });

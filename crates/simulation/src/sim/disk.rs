@@ -1,14 +1,14 @@
-//! A simulated disk. A write is durable only after a sync, which takes time. A crash loses the
-//! writes that were not synced.
+//! A simulated disk. A write is durable only after a sync, which takes time. A crash loses the writes
+//! that were not synced.
 //!
-//! One sync runs at a time. It covers everything that was written before it began; later writes
-//! wait for the next one. A disk may be slower than the others, or hang, and then no sync ends.
-//! Reading always works.
+//! One sync runs at a time. It covers everything that was written before it began, and later writes wait
+//! for the next one. A disk may be slower than the others, or it may hang, in which case no sync
+//! completes. Reads always work.
 //!
-//! A crash may also interrupt a write. Then the last record on the disk is torn: only half of it is
-//! there. When the server starts again it must tell a torn record from a damaged one. It can drop
-//! the torn one, because nobody was told that it is durable, but it must not drop the damaged one.
-//! So each record has a checksum, and each sync also stores how far the log reaches.
+//! A crash may also interrupt a write and leave the last record torn, that is, partially written. On
+//! restart, the server must distinguish a torn record from a damaged one. It can drop a torn record,
+//! which was never acknowledged as durable, but it must not drop a damaged one. Each record therefore
+//! has a checksum, and each sync also stores the last synced index.
 
 use std::sync::Arc;
 
@@ -37,7 +37,7 @@ impl Disk {
         &self.stored
     }
 
-    /// The last durable entry.
+    /// The index of the last durable entry.
     pub fn synced(&self) -> Index {
         self.stored.synced
     }
@@ -82,8 +82,7 @@ impl Disk {
         self.syncing
     }
 
-    /// Ends a sync: everything up to `upto` is durable. Returns the entries that were not durable
-    /// before.
+    /// Completes a sync, making all writes up to `upto` durable. Returns the newly durable entries.
     pub fn end_sync(&mut self, upto: WriteId) -> Vec<Entry> {
         self.syncing = None;
         let covered = self.unsynced.iter().take_while(|(id, _)| *id <= upto).count();

@@ -1,4 +1,5 @@
-//! Commands: everything that a visitor can do to the world. A refused command changes nothing.
+//! Validates and executes commands, the external inputs to a simulation: client requests, injected
+//! faults, and changes to options and rules. A refused command changes nothing.
 
 use model::command::{Command, Refusal};
 use model::frame::DiskSpeed;
@@ -18,12 +19,12 @@ use super::network::MessageId;
 use super::options::{MS_MAX, NEEDS_RESET, PACE_MS_MIN};
 use super::trace::{Cause, Detail, TraceEvent};
 
-/// The most items that one request may ask for. No shop has more in stock, and the price of so many
-/// does not overflow.
+/// The maximum number of items in one request. No shop has more in stock, and the total price cannot
+/// overflow.
 const COUNT_MAX: u32 = 1_000_000;
 
 impl Sim {
-    /// Executes a command at the current moment.
+    /// Executes a command at the current time.
     pub fn execute(&mut self, command: &Command) -> Result<TraceEvent, Refusal> {
         let mut details = Vec::new();
         self.dispatch(command, &mut details)?;
@@ -113,7 +114,8 @@ impl Sim {
         }
     }
 
-    /// Records that a visitor interferes with a message. Fails if it is no longer in flight.
+    /// Records that the user dropped, duplicated or delayed a message. Fails if it is no longer in
+    /// flight.
     fn intercept(&self, message: u64, details: &mut Vec<Detail>) -> Result<(), Refusal> {
         let flight = self.network.flight(MessageId(message)).ok_or(Refusal::NoSuchMessage)?;
         details.push(Detail::Intercepted(flight.info()));
@@ -156,7 +158,7 @@ impl Sim {
             self.check_machine(server)?;
             return self.restart_machine(server, details);
         }
-        // Somebody may switch a server on that has left.
+        // Skip `check` here, because a server that has left the cluster may be switched on again.
         let found = self.servers.get(usize::from(server.place())).ok_or(Refusal::NoSuchServer)?;
         if found.node.is_some() {
             return Err(Refusal::NotDown);
@@ -218,8 +220,8 @@ impl Sim {
         if let Some(before) = before {
             self.stop_waiting(id, before);
         }
-        // A visitor who names a server of a cluster wants to see the copy of that server, however
-        // old it is. Web servers have no copies: they all ask the database for the latest value.
+        // A read that names a cluster server asks for that server's local copy, however stale. Web
+        // servers have no local copy and always get the latest value from the database.
         let latest = server.is_none() || self.machines.is_some();
         let client = self.client_mut(id).ok_or(Refusal::NoSuchServer)?;
         let number = client.new_view(latest);
@@ -282,9 +284,8 @@ impl Sim {
         Ok(())
     }
 
-    /// Cuts every link between servers that are not in the same group, and heals all others. A
-    /// server in no group is alone. With `customers`, only that server and its group can reach the
-    /// customers.
+    /// Cuts every link between servers in different groups and heals all others. A server that is in no
+    /// group is isolated. If `customers` is set, customers can reach only that server's group.
     fn partition(&mut self, groups: &[Vec<ServerId>], customers: Option<ServerId>) -> Result<(), Refusal> {
         let named: BTreeSet<ServerId> = groups.iter().flatten().copied().collect();
         let mentioned = groups.iter().map(Vec::len).sum();
@@ -335,7 +336,7 @@ impl Sim {
         Ok(())
     }
 
-    /// Lets `count` users send a request at once. In a cluster these are the named customers.
+    /// Makes `count` users send a request at the same time. In a cluster, these are the named customers.
     fn burst(&mut self, count: u32, details: &mut Vec<Detail>) -> Result<(), Refusal> {
         check_users(count)?;
         match count {
@@ -348,9 +349,9 @@ impl Sim {
         }
     }
 
-    /// Lets up to `count` customers buy a sword at once. Customers who have not bought anything yet
-    /// send a new request. Those whose last request was refused as "busy" or got no answer retry
-    /// it. All others already wait or have what they wanted.
+    /// Makes up to `count` customers buy a sword at the same time. Customers with no requests yet send a
+    /// new one. Those whose last request was refused as "busy" or got no reply retry it. All others are
+    /// skipped, because they are still waiting or already have an outcome.
     fn customers_buy(&mut self, count: u32, details: &mut Vec<Detail>) -> Result<(), Refusal> {
         let sword = Trade::Buy(Goods { item: Item::LegendarySword, count: 1 });
         let buyer = |client: &Client| match client.requests.last() {
@@ -429,13 +430,13 @@ impl Sim {
         Ok(())
     }
 
-    /// The disks have another speed now.
+    /// Restarts all running syncs after the sync time has changed.
     fn restart_syncs(&mut self) {
         self.server_ids().into_iter().for_each(|id| self.restart_sync(id));
     }
 
-    /// Lets running timers fire early enough for the new pace. Otherwise a server would first sit
-    /// out a timeout of the old pace.
+    /// Shortens running timers to fit the current timing options. Otherwise a server would first have to
+    /// wait out a timeout of the old length.
     fn shorten_timers(&mut self) {
         for id in self.server_ids() {
             let running: Vec<TimerKind> = self.server(id).timers.keys().copied().collect();
@@ -454,14 +455,14 @@ impl Sim {
         }
     }
 
-    /// From now on, the servers decide by other rules. No visitor can do this in the middle of a run: some
-    /// rules must be the same from its start.
+    /// Replaces all rules in the middle of a run. This is not available as a command, because some rules
+    /// must stay fixed from the start.
     pub fn decide_by(&mut self, rules: Rules) {
         self.rules = rules;
         self.configure_servers();
     }
 
-    /// Gives the current rules and pace to every running server.
+    /// Applies the current rules and options to every running server.
     fn configure_servers(&mut self) {
         for (id, server) in ServerId::all(self.servers.len() as u8).zip(&mut self.servers) {
             if let Some(node) = &mut server.node {

@@ -13,8 +13,8 @@ use super::trace::Detail;
 use crate::load::{Context, CustomerReply, CustomerRequest, Machines};
 
 impl Sim {
-    /// Lets the machines do something and sends the replies that result. Does nothing in a world
-    /// with a cluster.
+    /// Calls `act` on the machines and sends the resulting replies. Does nothing if the simulation has a
+    /// cluster instead.
     pub(super) fn with_machines(
         &mut self,
         details: &mut Vec<Detail>,
@@ -34,18 +34,18 @@ impl Sim {
         self.node(id).is_some() || self.machines().is_some_and(|machines| machines.is_up(id))
     }
 
-    /// The server for a request that does not name one: the server that the client believes is the
-    /// leader, or the next web server in turn.
+    /// Picks the server for a request that does not name one: the client's presumed leader or, without a
+    /// cluster, the next web server in round-robin order.
     pub(super) fn server_to_ask(&mut self, believed: ServerId) -> ServerId {
         if let Some(machines) = &mut self.machines {
             return machines.round_robin();
         }
-        // Customers hear when a server has left.
+        // Clients are assumed to know when a server has left the cluster.
         let has_left = self.check(believed).is_err();
         if has_left { Client::next_server(believed, &self.server_ids()) } else { believed }
     }
 
-    /// Hands a machine the request of a client.
+    /// Delivers a client's request to a machine.
     pub(super) fn tell_machine(&mut self, id: ServerId, event: Event, details: &mut Vec<Detail>) {
         let (client, request) = match event {
             Event::Request { client, request } => (client, CustomerRequest::Trade(request)),
@@ -78,7 +78,6 @@ impl Sim {
         if exists { Ok(()) } else { Err(Refusal::NoSuchServer) }
     }
 
-    /// Changes the number of users.
     pub(super) fn set_users(&mut self, count: u32, details: &mut Vec<Detail>) -> Result<(), Refusal> {
         if self.machines.is_none() {
             return Err(Refusal::NotInThisLesson);

@@ -1,18 +1,18 @@
 //! The simulator: a whole cluster, with its disks, its network and its clients, in one thread.
 //!
 //! A run is a pure function of the engine version, the options, the rules, the seed and the timed
-//! commands. There is no other input, no clock and no other randomness. That is why a run can be
+//! commands. There is no other input, no wall clock and no other randomness. That is why a run can be
 //! rewound, shared as a link and replayed in a test.
 //!
-//! It is a discrete-event simulation. Everything that will happen by itself (a message arrives, a
-//! timer fires, a sync ends) is on the [`agenda`]. [`Sim::step`] takes the next item, moves the
-//! clock to it, and lets the server or client concerned react. Reactions take no time. Nothing
-//! changes between two items, so the clock can jump. [`Sim::execute`] runs a command of a visitor
-//! in the same way. Both return a [`TraceEvent`], the record of what happened.
+//! It is a discrete-event simulation. Future events, such as a message arriving, a timer firing or a
+//! sync completing, wait in the event queue ([`agenda`]). [`Sim::step`] pops the next event, advances
+//! the clock to it, and lets the affected server or client react. Reactions take no simulated time and
+//! nothing changes between events, so the clock can jump. [`Sim::execute`] runs a user's command in the
+//! same way. Both return a [`TraceEvent`] that records what happened.
 //!
-//! The protocol itself is in [`raft`], and the simulator makes no decisions for it. It does
-//! what the servers ask: it delays or loses their messages, makes a write durable when its sync
-//! ends, and fires their timers. Servers learn about each other only through the [`network`].
+//! The protocol itself is in [`raft`], and the simulator makes no decisions for it. It only performs the
+//! servers' effects: it delivers, delays or loses their messages, makes writes durable when a sync
+//! completes, and fires their timers. Servers communicate only through the [`network`].
 
 pub(crate) mod agenda;
 mod client;
@@ -49,17 +49,16 @@ pub use quorum::{quorum, stuck};
 pub use server::Server;
 pub use trace::{Cause, Detail, MessageInfo, TraceEvent};
 
-/// The version of the simulation. Raise it once after each release, when a known run comes out
-/// differently for the first time. Links carry it, so that visitors are warned if an older run may
-/// play differently.
+/// The version of the simulation. Increment it the first time after a release that a known run changes.
+/// Links include it, so that users can be warned that an older run may play differently.
 pub const ENGINE: u32 = 15;
 
-/// The whole state of a simulated world at one moment. All of it goes into the state hash.
+/// The complete simulation state at one point in time. All of it goes into the state hash.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Sim {
     now: Time,
     happened: u64,
-    /// When the last item of the agenda came due. Commands do not count.
+    /// The time of the last scheduled event. Commands do not count.
     last_event: Option<Time>,
     options: Options,
     rules: Rules,
@@ -67,15 +66,15 @@ pub struct Sim {
     servers: Vec<Server>,
     network: Network,
     clients: Vec<Client>,
-    /// The changes of the members that somebody wants, oldest first.
+    /// The requested membership changes that are still pending, oldest first.
     wishes: Vec<Change>,
-    /// `Some` only in a world without a cluster (lessons 1 and 2).
+    /// `Some` only if there is no cluster (lessons 1 and 2).
     machines: Option<Machines>,
 }
 
 impl Sim {
-    /// Starts all servers at `start`, from empty disks. With `options.servers` 0 there is no
-    /// cluster but machines under load.
+    /// Starts all servers at time `start` with empty disks. If `options.servers` is 0, this simulates
+    /// machines under load instead of a cluster.
     pub fn new(options: Options, rules: Rules, seed: u32, start: Time) -> Sim {
         assert!(
             options.servers <= model::ids::SERVERS_MAX && options.web_servers <= WEB_SERVERS_MAX,
@@ -119,12 +118,12 @@ impl Sim {
         self.happened
     }
 
-    /// When the last item of the agenda came due. Commands do not count.
+    /// The time of the last scheduled event. Commands do not count.
     pub fn last_event(&self) -> Option<Time> {
         self.last_event
     }
 
-    /// When [`Sim::step`] will do something next, unless a command changes that.
+    /// The time of the event that [`Sim::step`] will process next, unless a command intervenes.
     pub fn next_due(&self) -> Option<Time> {
         self.agenda.next_due()
     }
@@ -162,19 +161,18 @@ impl Sim {
         self.servers.get(usize::from(id.place()))?.node.as_ref()
     }
 
-    /// The machines of a world without a cluster.
+    /// The machines, if this simulation has no cluster.
     pub fn machines(&self) -> Option<&Machines> {
         self.machines.as_ref()
     }
 
-    /// Whether a restart leaves only the accounts on disk, and entries are numbered from 1 again: the
-    /// only server has no log.
+    /// Whether this is a single server without a log. A restart then preserves only the accounts on
+    /// disk, and entries are numbered from 1 again.
     pub fn keeps_only_accounts(&self) -> bool {
         self.rules().log == LogRule::InPlace && self.options().servers == 1
     }
 
-    /// The accounts as a running server sees them, or those in the ledger of a machine, if it has
-    /// one.
+    /// The shop state of a running server, or of a machine that has a ledger.
     pub fn shop(&self, id: ServerId) -> Option<&Shop> {
         let ledger = || self.machines()?.get(id)?.ledger.as_ref();
         self.node(id).map(Node::shop).or_else(|| ledger().map(|ledger| ledger.shop()))
@@ -209,8 +207,8 @@ impl Sim {
         self.network.set_delay(from, to, delay);
     }
 
-    /// Lets the leader open a session for a client that has not sent a request yet. Lessons use it
-    /// before the run begins, so that the first request does not need two entries.
+    /// Makes the leader open a session for a client that has not sent a request yet. Lessons do this
+    /// before the run begins, so that the first request takes only one log entry.
     pub fn open_session(&mut self, client: ClientId) -> Option<TraceEvent> {
         let leader = self.leader()?;
         let mut details = Vec::new();
@@ -218,14 +216,13 @@ impl Sim {
         Some(self.record(Cause::SessionOpened { client }, details))
     }
 
-    /// Moves the clock to `moment`. Panics if something is due before that.
+    /// Advances the clock to `moment`. Panics if an event is due before that.
     pub fn advance_to(&mut self, moment: Time) {
         assert!(self.next_due().is_none_or(|due| due >= moment), "an item of the agenda would be skipped");
         self.now = self.now.max(moment);
     }
 
-    /// Takes the next item from the agenda and does all that follows from it. `None` if there is
-    /// none.
+    /// Processes the next scheduled event. Returns `None` if the event queue is empty.
     pub fn step(&mut self) -> Option<TraceEvent> {
         let (at, scheduled) = self.agenda.pop()?;
         self.now = at;
@@ -236,22 +233,20 @@ impl Sim {
         Some(self.record(cause, details))
     }
 
-    /// Like [`Sim::step`], but leaves everything that is due after `limit`. `None` if nothing is
-    /// due up to there.
+    /// Like [`Sim::step`], but returns `None` if no event is due by `limit`.
     pub fn step_until(&mut self, limit: Time) -> Option<TraceEvent> {
         self.next_due().filter(|due| *due <= limit)?;
         self.step()
     }
 
-    /// Like [`Sim::step_until`], but leaves what is due at `moment` itself, because a command at
-    /// that moment comes first.
+    /// Like [`Sim::step_until`], but excludes events due at exactly `moment`, because a command at that
+    /// time comes first.
     pub fn step_before(&mut self, moment: Time) -> Option<TraceEvent> {
         self.step_until(moment - Span::from_us(1))
     }
 
-    /// Executes the next of these commands or simulates the next event, whichever comes first, and
-    /// takes the command off the list. At the same moment, the command comes first. `None` if
-    /// nothing is left up to `limit`.
+    /// Executes the next command or the next scheduled event, whichever is earlier. A command wins a tie
+    /// and is removed from `commands`. Returns `None` if nothing is due by `limit`.
     pub fn play(&mut self, commands: &mut &[Timed], limit: Time) -> Option<TraceEvent> {
         while let [next, rest @ ..] = *commands
             && next.at <= limit
@@ -261,8 +256,8 @@ impl Sim {
             }
             *commands = rest;
             self.advance_to(next.at);
-            // Skip an impossible command. It may come from a link of an older engine, or from a run
-            // under other rules.
+            // Skip a refused command. It may come from a link made by an older engine, or from a run
+            // under different rules.
             if let Ok(event) = self.execute(&next.command) {
                 return Some(event);
             }
@@ -270,8 +265,8 @@ impl Sim {
         self.step_until(limit)
     }
 
-    /// When a command can take effect now: at a whole millisecond, and before the events of that
-    /// moment. Otherwise [`Sim::play`] could not repeat the run.
+    /// The earliest time at which a command can be executed: a whole millisecond at which no event has
+    /// happened yet. Otherwise [`Sim::play`] could not reproduce the run.
     pub fn next_moment(&self) -> Time {
         let at = self.now.round_up_to_ms();
         if self.last_event == Some(at) { at + Span::from_ms(1) } else { at }
@@ -324,7 +319,7 @@ impl Sim {
 
 /// Servers: their processes, timers and disks.
 impl Sim {
-    /// Starts a server's process. It recovers from what is on its disk.
+    /// Starts a server's process, which recovers its state from disk.
     fn start_server(&mut self, id: ServerId, details: &mut Vec<Detail>) {
         let options = &self.options;
         let node = Node::new(options.config(id, self.rules), options.shop());
@@ -353,8 +348,8 @@ impl Sim {
         self.agenda.cancel_sync_report(id);
     }
 
-    /// Hands an event to a server. If its process is paused, the event waits in the backlog, after
-    /// earlier ones. If the server is down, the event is lost.
+    /// Delivers an event to a server. If its process is paused or still catching up, the event is
+    /// appended to the backlog. If the server is down, the event is lost.
     fn tell(&mut self, id: ServerId, event: Event, details: &mut Vec<Detail>) {
         if !id.is_in_a_cluster() {
             return self.tell_machine(id, event, details);
@@ -452,7 +447,7 @@ impl Sim {
         }
     }
 
-    /// Starts the running sync over, because the speed of this disk has changed.
+    /// Restarts the running sync after the disk's speed has changed.
     fn restart_sync(&mut self, id: ServerId) {
         if let Some(upto) = self.server(id).disk.syncing() {
             self.agenda.cancel_sync(id);
@@ -482,7 +477,7 @@ impl Sim {
     }
 }
 
-/// Messages on their way.
+/// Message delivery.
 impl Sim {
     fn deliver(&mut self, id: MessageId, details: &mut Vec<Detail>) -> Cause {
         let Some(flight) = self.network.arrive(id) else { return self.held(id) };
@@ -518,7 +513,7 @@ impl Sim {
         match flight.to {
             Endpoint::Server(id) => (!self.is_up(id)).then_some(Loss::Down),
             Endpoint::Client(id) => {
-                // "Accepted" does not count: the client still does not know the outcome.
+                // An "accepted" reply is not dropped, because it does not carry the outcome.
                 let is_answer = flight.content.kind() == model::frame::MessageKind::Answer
                     && !matches!(flight.content, Content::Reply { reply: Reply::Accepted, .. });
                 let client = self.client_mut(id)?;

@@ -1,10 +1,10 @@
-//! The simulated network. Between any two endpoints there are two links, one for each direction. A
-//! link delays its messages and may lose them.
+//! The simulated network. Any two endpoints are connected by two links, one for each direction. A link
+//! delays its messages and may lose or duplicate them.
 //!
 //! * Messages on a link stay in order, unless the option `reorder` is on.
-//! * A *cut* link loses the messages that are sent over it, and earlier ones that arrive during the
-//!   cut.
-//! * A *held* link lets them wait at its end. When it is released they arrive at once, in order.
+//! * A *cut* link loses the messages that are sent over it, and earlier ones that arrive during the cut.
+//! * A *held* link queues messages at the receiving end. When it is released, they arrive immediately
+//!   and in order.
 
 use std::collections::VecDeque;
 
@@ -19,8 +19,8 @@ use super::options::Options;
 use super::rng::Stream;
 use super::trace::MessageInfo;
 
-/// How many messages fit on a link. It loses the ones that are sent while it is full, like a router
-/// with a full buffer.
+/// The capacity of a link. Messages sent while it is full are dropped, as by a router with a full
+/// buffer.
 const IN_FLIGHT_MAX: u32 = 1_000;
 
 /// Identifies a message in flight. Later messages have higher ids.
@@ -33,15 +33,16 @@ pub enum Content {
     Message(Message),
     /// From a client to a server: buy or sell something.
     Request(Request),
-    /// From a client to a server: what is in my account?
+    /// From a client to a server: read the client's account.
     View {
         number: ViewNumber,
-        /// Only the latest value will do. Otherwise the server may answer from its own copy.
+        /// Whether the read must return the latest value. Otherwise the server may answer from its
+        /// possibly stale local copy.
         latest: bool,
     },
     /// From a server to a client.
     Reply {
-        /// The request or question that this answers.
+        /// The request or read that this replies to.
         ask: Ask,
         reply: Reply,
     },
@@ -68,7 +69,7 @@ impl Content {
         }
     }
 
-    /// Whether an answer to an append or to a vote request is a yes. `None` for all other messages.
+    /// Whether a response to an append or a vote request is positive. `None` for all other messages.
     pub fn granted(&self) -> Option<bool> {
         let Content::Message(message) = self else { return None };
         match message.body {
@@ -89,7 +90,7 @@ pub struct Flight {
     pub due: Time,
     /// Set if the message will be lost at `due` instead of arriving.
     pub loss: Option<Loss>,
-    /// Its place on the agenda. `None` while it waits at the end of a held link.
+    /// The scheduled delivery in the event queue. `None` while the message waits on a held link.
     slot: Option<Slot>,
 }
 
@@ -103,7 +104,7 @@ impl Flight {
         }
     }
 
-    /// Whether it waits at the end of a held link.
+    /// Whether the message is waiting on a held link.
     pub fn is_held(&self) -> bool {
         self.slot.is_none()
     }
@@ -112,26 +113,26 @@ impl Flight {
 /// The reason why a message was lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Loss {
-    /// Bad luck, as set by the option `loss-percent`.
+    /// Random loss, controlled by the option `loss-percent`.
     Chance,
     Cut,
     /// The receiver was down.
     Down,
-    /// A visitor had ordered that the next answer to this client gets lost.
+    /// The user asked for the next reply to this client to be dropped.
     AnswerLost,
     Full,
 }
 
-/// The connection from one endpoint to another. The way back is a link of its own.
+/// A one-way connection between two endpoints. The reverse direction is a separate link.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Link {
-    /// Messages on it are lost.
+    /// Whether the link drops all messages.
     pub cut: bool,
-    /// Messages wait at its end.
+    /// Whether messages are queued at the receiving end instead of being delivered.
     pub held: bool,
-    /// Replaces the random delay.
+    /// A fixed delay that overrides the random one.
     delay: Option<Span>,
-    /// The number of messages on it, including those that wait at its end.
+    /// The number of messages on the link, including held ones.
     in_flight: u32,
     waiting: VecDeque<MessageId>,
     last_due: Time,
@@ -176,7 +177,7 @@ impl Network {
         self.links.get(&(from, to)).is_none_or(|link| !link.cut)
     }
 
-    /// Sends a message. Its delay, and whether it is lost or doubled, are drawn now.
+    /// Sends a message. Its delay, and whether it is lost or duplicated, are decided now.
     pub fn send(
         &mut self,
         now: Time,
@@ -214,7 +215,8 @@ impl Network {
         self.flights.insert(self.last_id, flight);
     }
 
-    /// Takes a message that is due off the network. `None` if it waits at the end of a held link.
+    /// Removes a message that is due and returns it. Returns `None` if the link is held, in which case
+    /// the message is queued.
     pub fn arrive(&mut self, id: MessageId) -> Option<Flight> {
         let flight = self.flights.get_mut(&id)?;
         if let Some(link) = self.links.get_mut(&(flight.from, flight.to)) {
@@ -240,13 +242,13 @@ impl Network {
         self.link(from, to).cut = cut;
     }
 
-    /// From now on, messages wait at the end of this link.
+    /// Holds a link, so that messages are queued at the receiving end until it is released.
     pub fn hold(&mut self, from: Endpoint, to: Endpoint) {
         self.link(from, to).held = true;
     }
 
-    /// Lets the waiting messages arrive now, in order. Messages on the same link that are due right
-    /// now arrive after them.
+    /// Releases a held link and delivers its queued messages now, in order. Other messages on the link
+    /// that are due right now arrive after them.
     pub fn release(&mut self, now: Time, from: Endpoint, to: Endpoint, agenda: &mut Agenda) {
         let link = self.link(from, to);
         if !std::mem::take(&mut link.held) {
@@ -285,7 +287,7 @@ impl Network {
         Some(flight)
     }
 
-    /// Lets a message arrive twice. The copy comes right after the original.
+    /// Duplicates a message. The copy arrives right after the original.
     pub fn duplicate(&mut self, now: Time, id: MessageId, agenda: &mut Agenda) {
         if let Some(mut copy) = self.flights.get(&id).cloned() {
             copy.due = copy.due.max(now);
@@ -293,7 +295,6 @@ impl Network {
         }
     }
 
-    /// Delays a message by `by`.
     pub fn delay(&mut self, now: Time, id: MessageId, by: Span, agenda: &mut Agenda) {
         if let Some(mut flight) = self.take(id, agenda) {
             flight.due = flight.due.max(now) + by;

@@ -1,5 +1,5 @@
-//! Whoever runs the cluster: lets servers join and leave. The operator asks the leader, and asks the next
-//! one if the first is replaced, until the change is final.
+//! The simulated cluster operator, which adds and removes servers. It submits each membership change to
+//! the leader, and resubmits it to any new leader until the change is committed.
 
 use model::command::Refusal;
 use model::ids::{Endpoint, SERVERS_MAX, ServerId};
@@ -11,23 +11,23 @@ use super::server::Server;
 use super::trace::Detail;
 
 impl Sim {
-    /// The members, according to the newest log.
+    /// The cluster members according to the most up-to-date log.
     pub fn members(&self) -> Members {
         let all = || self.servers().map(|(id, _)| id).collect();
         self.best_informed().map_or_else(all, |(_, node)| node.members())
     }
 
-    /// Whoever has the newest log. Several may have it, and the leader is one of them, unless nobody leads.
+    /// The running server with the most up-to-date log. Ties go to a leader.
     fn best_informed(&self) -> Option<(ServerId, &Node)> {
         self.nodes().max_by_key(|(_, node)| (node.log().last(), matches!(node.role(), Role::Leader(_))))
     }
 
-    /// The changes that somebody wants and that are not final yet, oldest first.
+    /// The requested membership changes that are not committed yet, oldest first.
     pub fn wishes(&self) -> &[Change] {
         &self.wishes
     }
 
-    /// Starts a new machine with an empty disk, and wants it to join.
+    /// Starts a new server with an empty disk and requests that it join the cluster.
     pub(super) fn add_server(&mut self, details: &mut Vec<Detail>) -> Result<(), Refusal> {
         let place = self.servers.len() as u8;
         if place == SERVERS_MAX {
@@ -49,7 +49,8 @@ impl Sim {
         Ok(())
     }
 
-    /// The old server goes first. If it is dead, it could not help to let the new one in.
+    /// Replaces a server with a new one. The old server leaves first, because if it is dead, it cannot
+    /// help to commit the addition of the new one.
     pub(super) fn replace_server(&mut self, id: ServerId, details: &mut Vec<Detail>) -> Result<(), Refusal> {
         self.check(id)?;
         self.add_server(details)?;
@@ -75,18 +76,20 @@ impl Sim {
         let (Change::Add(server) | Change::Remove(server)) = change;
         self.wishes.retain(|wish| !matches!(wish, Change::Add(id) | Change::Remove(id) if *id == server));
         self.wishes.push(change);
-        // The first answer may be a no.
+        // Submit the change right away, even though the leader may refuse it at first.
         if let Some(leader) = self.leader() {
             self.tell(leader, Event::Change(change), details);
         }
     }
 
-    /// Repeats what is not done yet, and switches off the machines of servers that have left.
+    /// Runs after every event. Resubmits pending changes and switches off servers whose removal has been
+    /// committed.
     pub(super) fn operate(&mut self, details: &mut Vec<Detail>) {
         if self.wishes.is_empty() {
             return;
         }
-        // An old leader that was cut off may believe that a change is done because it never heard of the server.
+        // Trust only a leader with the most up-to-date log. An isolated old leader may consider a
+        // removal complete simply because it never heard of the server.
         let leads = |(_, node): &(_, &Node)| matches!(node.role(), Role::Leader(_));
         let Some((id, leader)) = self.best_informed().filter(leads) else { return };
         let members = leader.members();
@@ -94,7 +97,7 @@ impl Sim {
         // A leader that has removed itself must stay on until it has handed over.
         let is_final =
             leader.has_committed_in_own_generation() && !leader.is_changing() && members.contains(id);
-        // A machine behind a cut cable can't be switched off.
+        // A running server cannot be switched off while the leader's link to it is cut.
         let is_in_reach = |wish: &Change| match wish {
             Change::Remove(server) if self.is_up(*server) => {
                 self.network.is_open(Endpoint::Server(id), Endpoint::Server(*server))

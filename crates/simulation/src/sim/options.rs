@@ -1,4 +1,5 @@
-//! The options of a simulated world: its size, its pace and its network.
+//! Simulation options: cluster size, timing, network behavior and client settings. A table gives each
+//! option a name and a valid range, so that links, scripts and commands can set it by name.
 
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
@@ -13,24 +14,24 @@ use raft::{Config, Members};
 
 use super::regions::{self, Regions};
 
-/// The options of a simulated world. The defaults are slow enough to watch.
+/// The options of a simulation. The default timings are slow enough to watch.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Options {
-    /// The size of the cluster, 1 to 9. With 0 there is no cluster but machines under load (lessons
-    /// 1 and 2).
+    /// The size of the cluster, 1 to 9. With 0, machines under load are simulated instead of a cluster
+    /// (lessons 1 and 2).
     pub servers: u8,
     /// Without a cluster: the number of web servers in front of the database, 1 to 8. With 0 one
     /// machine does everything.
     pub web_servers: u8,
     /// Without a cluster: the number of users. Each sends a request every 100 s on average.
     pub users: u32,
-    /// The number of named customers. Each has one client program.
+    /// The number of named customers. Each has one client.
     pub customers: u8,
-    /// Won that each customer owns at the start.
+    /// Each customer's initial balance, in won.
     pub money: u64,
-    /// Pieces of each item that the shop owns at the start.
+    /// The shop's initial stock of each item.
     pub stock: u64,
-    /// Only a lesson can change the prices, so they are not in the table below.
+    /// Only a lesson can change the prices, so they are not in `TABLE`.
     pub prices: Prices,
     /// The time between two heartbeats.
     pub heartbeat: Span,
@@ -38,9 +39,9 @@ pub struct Options {
     pub election: Span,
     /// How long a sync of a disk takes.
     pub sync: Span,
-    /// How long a sync of server A's disk takes at the start. 0: as long as on the others.
+    /// The initial sync time of server A's disk. Zero means the same as the other disks.
     pub slow_disk: Span,
-    /// The shortest time that a message takes.
+    /// The minimum message delay.
     pub latency: Span,
     /// A random delay of up to this much is added to `latency`.
     pub jitter: Span,
@@ -62,7 +63,7 @@ pub struct Options {
     pub session: Span,
     /// The delay between the end of a sync and the moment at which the server learns about it.
     pub sync_report: Span,
-    /// How long a client waits for an answer before it retries at the next server.
+    /// How long a client waits for a reply before it retries at the next server.
     pub patience: Span,
     /// How many times a client tries before it gives up.
     pub tries: u32,
@@ -105,7 +106,7 @@ impl Default for Options {
 }
 
 impl Options {
-    /// The settings of one server.
+    /// The Raft configuration for one server.
     pub fn config(&self, id: ServerId, rules: Rules) -> Config {
         Config {
             id,
@@ -141,7 +142,7 @@ impl Options {
         Ok(())
     }
 
-    /// Says why [`Options::set`] refuses a value.
+    /// The error message for an option name or value that [`Options::set`] rejects.
     pub fn why_not(name: &str) -> String {
         let is_region = regions::servers(name).is_some();
         let range = Options::table().find(|(known, _)| *known == name).map(|(_, range)| range);
@@ -162,7 +163,7 @@ impl Options {
         self.differences(&Options::default())
     }
 
-    /// The names and values of the options that differ from others.
+    /// The names and values of the options that differ from those in `others`.
     pub fn differences(&self, others: &Options) -> Vec<(String, u32)> {
         let changed = TABLE.iter().filter(|row| (row.get)(self) != (row.get)(others));
         let changed = changed.map(|row| (row.name.to_string(), (row.get)(self)));
@@ -181,7 +182,7 @@ impl Options {
             .collect()
     }
 
-    /// The names of all but the regions, each with its smallest and its largest value.
+    /// The name and valid range of every option except the regions.
     pub fn table() -> impl Iterator<Item = (&'static str, RangeInclusive<u32>)> {
         TABLE.iter().map(|row| (row.name, row.min..=row.max))
     }
@@ -192,28 +193,29 @@ impl Options {
         ping.or_else(|| TABLE.iter().find(|row| row.name == name).map(|row| (row.get)(self)))
     }
 
-    /// The longest time that a message between two servers takes, unless others delay it.
+    /// The maximum delay of a message between two servers, not counting time spent behind earlier
+    /// messages.
     pub fn slowest_message(&self) -> Span {
         self.latency + self.jitter + self.regions.longest_way()
     }
 }
 
-/// Options that cannot change while a world runs. `slow-disk-ms`, `users` and `web-servers` have
-/// commands of their own.
+/// Options that cannot be changed during a run. `slow-disk-ms`, `users` and `web-servers` have their own
+/// commands instead.
 pub const NEEDS_RESET: [&str; 8] =
     ["servers", "customers", "money", "stock", "session-ms", "slow-disk-ms", "users", "web-servers"];
 
-/// The longest time that can be set, except for sessions, in milliseconds. To a cluster a minute is
-/// an eternity.
+/// The maximum for every duration except the session timeout, in milliseconds. A minute is far longer
+/// than any cluster timing needs to be.
 pub const MS_MAX: u32 = 60_000;
 
 pub const USERS_MAX: u32 = 1_000_000;
 
-/// The highest queue limit. It is as good as no limit, because a machine runs out of memory first.
+/// The highest queue limit. It is effectively unlimited, because a machine runs out of memory first.
 pub const QUEUE_LIMIT_MAX: u32 = 1_000_000;
 
-/// The shortest heartbeat interval and election timeout, in milliseconds. Below it, heartbeats
-/// would only fill the network.
+/// The minimum heartbeat interval and election timeout, in milliseconds. Shorter intervals would only
+/// flood the network with heartbeats.
 pub const PACE_MS_MIN: u32 = 10;
 
 struct Row {

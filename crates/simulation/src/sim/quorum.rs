@@ -1,4 +1,6 @@
-//! Computes how many servers must agree under the rules in force, and whether enough of them can.
+//! Computes the quorum sizes under the current rules, and diagnoses why a cluster cannot make progress.
+//! The results go into the frame and the headline. They use a global view that no server has, and do not
+//! affect the protocol.
 
 use std::cmp::Reverse;
 
@@ -25,15 +27,15 @@ pub fn quorum(sim: &Sim) -> Option<Quorum> {
     })
 }
 
-/// Why the cluster can decide nothing until somebody brings back a server or repairs a link.
+/// Why the cluster cannot make progress until a server, link or disk is repaired.
 ///
-/// `None` does not promise a leader: votes may be split, messages may be late or lost, and wrong
-/// rules have their own ways to prevent an election.
+/// `None` does not guarantee a leader: votes may be split, messages may be late or lost, and wrong rules
+/// can prevent an election in other ways.
 pub fn stuck(sim: &Sim) -> Option<Stuck> {
     let (of, rules) = (sim.members().count(), sim.rules());
     let circles = circles(sim);
-    // A leader has been elected already, so it needs only copies. Where every server sells, none
-    // needs the others.
+    // An existing leader needs only a replication quorum, not votes. If any server may accept writes, no
+    // quorum is needed.
     let can_sell = |circle: &Circle| {
         let is_leader = matches!(circle.node.role(), Role::Leader(_));
         sim.rules().writes == Writes::AnyServer || is_leader && circle.size() >= circle.node.copies_needed()
@@ -53,7 +55,8 @@ pub fn stuck(sim: &Sim) -> Option<Stuck> {
     if !is_enough(together) {
         return Some(Stuck::NoMajority { together });
     }
-    // A vote must be on disk before it is sent, and so must a copy.
+    // Votes and entries must be durable before they are acknowledged, so servers with a hanging disk do
+    // not count.
     if !is_enough(circles.iter().map(Circle::size).max().unwrap_or(0)) {
         return Some(Stuck::DisksHang);
     }
@@ -67,15 +70,15 @@ pub fn stuck(sim: &Sim) -> Option<Stuck> {
     Some(Stuck::LogBehind { only: candidates.next().is_none().then_some(first) })
 }
 
-/// A running server, and the servers that it can count on.
+/// A running server and the servers that it can reach.
 struct Circle<'a> {
     id: ServerId,
     node: &'a Node,
-    /// Its disk does not hang.
+    /// Whether its own disk works, that is, does not hang.
     saves: bool,
-    /// The number of running servers that it can talk to, itself included.
+    /// The number of running servers that it can reach, including itself.
     reaches: u8,
-    /// Those of them whose disks do not hang.
+    /// The reachable servers whose disks do not hang.
     members: Vec<&'a Node>,
 }
 
@@ -84,7 +87,7 @@ impl Circle<'_> {
         self.members.len() as u8
     }
 
-    /// How many of them would vote for the server, judging by its log.
+    /// How many of `members` would vote for this server, based on its log.
     fn willing(&self) -> u8 {
         let last = self.node.log().last();
         self.members.iter().filter(|voter| voter.vote_refusal(self.id, last, None).is_none()).count() as u8
@@ -94,7 +97,7 @@ impl Circle<'_> {
 fn circles(sim: &Sim) -> Vec<Circle<'_>> {
     let faulty: Vec<(Endpoint, Endpoint)> =
         sim.network().faulty_links().map(|(from, to, _)| (from, to)).collect();
-    // Every question needs its answer, so both directions must work.
+    // A request needs a response, so both directions must work.
     let can_talk = |one: ServerId, other: ServerId| {
         let (one, other) = (Endpoint::Server(one), Endpoint::Server(other));
         !faulty.contains(&(one, other)) && !faulty.contains(&(other, one))
@@ -109,7 +112,7 @@ fn circles(sim: &Sim) -> Vec<Circle<'_>> {
 }
 
 fn running(sim: &Sim) -> impl Iterator<Item = (ServerId, &Node)> {
-    // A newcomer has no vote yet.
+    // A server that is still joining has no vote yet.
     sim.nodes().filter(|(id, node)| !sim.server(*id).paused && node.members().contains(*id))
 }
 

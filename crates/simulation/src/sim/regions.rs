@@ -1,8 +1,8 @@
-//! Regions: servers that are far away from all others.
+//! Regions: groups of servers that are far away from the rest, which adds network latency.
 //!
-//! The option `region-DE` says how long a ping from D or E to any other server takes, there and back.
-//! It is added to the usual time of a message. D and E are next to each other, and customers are near
-//! everybody. Where several regions lie between two servers, the most distant one counts.
+//! The option `region-DE` sets the round-trip time between D or E and any other server. Half of it is
+//! added to each message's normal delay. Messages within a region and messages to or from customers are
+//! not affected. If several regions separate two servers, the largest round-trip time applies.
 
 use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
@@ -11,11 +11,11 @@ use model::ids::{Endpoint, ServerId};
 use model::time::Span;
 use raft::Members;
 
-/// The ping of each region.
+/// The round-trip time of each region.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Regions(BTreeMap<Members, Span>);
 
-/// What the names of these options begin with.
+/// The prefix of region option names.
 const PREFIX: &str = "region-";
 
 /// The name of the option for a region of these servers.
@@ -24,7 +24,7 @@ pub fn name(servers: impl IntoIterator<Item = ServerId>) -> String {
     servers.iter().fold(PREFIX.to_string(), |name, server| name + &server.to_string())
 }
 
-/// The servers in the name of an option. `None` if it is the name of something else.
+/// Parses the servers from a region option's name. `None` if the name is not a region option.
 pub fn servers(name: &str) -> Option<Members> {
     let letters = name.strip_prefix(PREFIX).filter(|letters| !letters.is_empty())?;
     let letters = letters.char_indices().map(|(at, letter)| &letters[at..at + letter.len_utf8()]);
@@ -32,7 +32,7 @@ pub fn servers(name: &str) -> Option<Members> {
 }
 
 impl Regions {
-    /// The regions with their pings.
+    /// The regions with their round-trip times.
     pub fn iter(&self) -> impl Iterator<Item = (Members, Span)> {
         self.0.iter().map(|(servers, ping)| (*servers, *ping))
     }
@@ -41,7 +41,7 @@ impl Regions {
         self.0.get(&servers).copied().unwrap_or_default()
     }
 
-    /// Without a ping, these servers are no region of their own any more.
+    /// Sets a region's round-trip time. Zero removes the region.
     pub fn set(&mut self, servers: Members, ping: Span) {
         match ping {
             Span::ZERO => self.0.remove(&servers),
@@ -49,20 +49,21 @@ impl Regions {
         };
     }
 
-    /// How much longer than usual a message takes from one end to the other.
+    /// The extra one-way delay between two endpoints.
     pub fn way(&self, from: Endpoint, to: Endpoint) -> Span {
         let (Endpoint::Server(from), Endpoint::Server(to)) = (from, to) else { return Span::ZERO };
         let between = self.iter().filter(|(servers, _)| servers.contains(from) != servers.contains(to));
         between.map(|(_, ping)| ping.halved()).max().unwrap_or_default()
     }
 
-    /// The longest way between any two servers.
+    /// The largest extra one-way delay between any two servers.
     pub fn longest_way(&self) -> Span {
         self.iter().map(|(_, ping)| ping.halved()).max().unwrap_or_default()
     }
 }
 
-/// A world without regions has the same hash as before there were any.
+/// Hashes the entries without a length prefix, so that an empty set of regions does not affect the state
+/// hash and recorded hashes stay valid.
 impl Hash for Regions {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.iter().for_each(|region| region.hash(state));

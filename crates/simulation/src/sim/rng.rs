@@ -1,13 +1,12 @@
 //! Deterministic random numbers from a seed: SplitMix64 (Steele, Lea and Flood, "Fast Splittable
 //! Pseudorandom Number Generators", 2014).
 //!
-//! Each link, each election timer and each machine has a random stream of its own. So the n-th
-//! message on a link always gets the same delay, whatever else has happened. That keeps a world
-//! with a wrong rule comparable to the right one with the same seed: they differ only in what the
-//! rule changes.
+//! Each link, election timer and machine has its own random stream, so the n-th message on a link always
+//! gets the same delay regardless of other events. That keeps a run under a wrong rule comparable to a
+//! correct run with the same seed: they differ only in what the rule changes.
 //!
-//! Users arrive, and work takes, exponentially distributed times. Their logarithm comes from a
-//! table of integers, because floating-point logarithms may differ from one machine to the next.
+//! User arrival times and service times are exponentially distributed. The required logarithm comes from
+//! an integer table, because floating-point logarithms may differ between platforms.
 
 use model::ids::{Endpoint, ServerId};
 use model::time::Span;
@@ -22,22 +21,22 @@ pub struct Stream {
 const GOLDEN: u64 = 0x9e37_79b9_7f4a_7c15;
 
 impl Stream {
-    /// For the delays and losses on one link.
+    /// The stream for the delays and losses on one link.
     pub fn of_link(seed: u32, from: Endpoint, to: Endpoint) -> Stream {
         Stream::named(seed, 1, endpoint_number(from) << 16 | endpoint_number(to))
     }
 
-    /// For the timeouts of one server.
+    /// The stream for one server's timeouts.
     pub fn of_election_timer(seed: u32, server: ServerId) -> Stream {
         Stream::named(seed, 2, u64::from(server.place()))
     }
 
-    /// For the times between the users' requests.
+    /// The stream for the intervals between user requests.
     pub fn of_users(seed: u32) -> Stream {
         Stream::named(seed, 3, 0)
     }
 
-    /// For the time that a machine needs for a request.
+    /// The stream for one machine's service times.
     pub fn of_work(seed: u32, machine: ServerId) -> Stream {
         Stream::named(seed, 4, u64::from(machine.place()))
     }
@@ -52,8 +51,8 @@ impl Stream {
         mix(self.state)
     }
 
-    /// Uses one number of this stream to start another stream. What one message needs then never
-    /// shifts the numbers for the next message.
+    /// Derives a new stream from one draw of this stream. However many numbers a message takes from its
+    /// fork, the next message's numbers are unaffected.
     pub fn fork(&mut self) -> Stream {
         Stream { state: self.draw() }
     }
@@ -69,7 +68,7 @@ impl Stream {
         Span::from_us(((u128::from(mean.us()) * times + (1 << 31)) >> 32) as u64)
     }
 
-    /// A uniformly distributed time between the two, both included.
+    /// A uniformly distributed time from `shortest` to `longest`, inclusive.
     pub fn between(&mut self, shortest: Span, longest: Span) -> Span {
         let range = longest.us().saturating_sub(shortest.us());
         Span::from_us(shortest.us() + self.up_to(range))
@@ -218,7 +217,8 @@ mod tests {
         }
     }
 
-    /// Compares the mean, the variance and the shares above one and three means with theory.
+    /// Compares the mean, the variance and the fractions above one and three times the mean with their
+    /// theoretical values.
     #[test]
     fn times_are_exponentially_distributed() {
         let mut stream = Stream::of_users(1);

@@ -1,4 +1,5 @@
-//! A simulated server: its process, which may be down or paused, its disk and its timers.
+//! The simulator's state for one server: its Raft process, which may be down or paused, its disk and its
+//! timers. `Sim` delivers events to the process and performs its effects.
 
 use std::collections::VecDeque;
 
@@ -17,21 +18,21 @@ pub struct Server {
     pub node: Option<Node>,
     /// The disk survives a crash of the process.
     pub disk: Disk,
-    /// The process is stopped but has lost nothing, as in a long garbage collection.
+    /// Whether the process is frozen with its state intact, as during a long garbage collection pause.
     pub paused: bool,
     /// Events that arrived while the process was paused. It handles them when it resumes.
     pub(super) backlog: VecDeque<Event>,
     pub(super) timers: BTreeMap<TimerKind, RunningTimer>,
-    /// It has left the cluster, and its machine has been switched off.
+    /// Whether the server has been removed from the cluster and switched off.
     pub(super) has_left: bool,
-    /// Draws the election timeouts.
+    /// The random stream for election timeouts.
     pub(super) rng: Stream,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct RunningTimer {
     pub set: Time,
-    /// The item on the agenda at which it fires.
+    /// The timer's entry in the event queue.
     pub slot: Slot,
 }
 

@@ -1,8 +1,8 @@
-//! The record of a run. The promises, the event list, the steps of a lesson and the golden scripts
-//! are all based on it.
+//! The trace events that the simulator emits. The promise checkers, the event list, lesson steps and
+//! golden scripts are all based on them.
 //!
-//! A [`TraceEvent`] has one cause (a command, a message that arrives, a timer that fires) and the
-//! details: everything that followed from it at the same moment.
+//! A [`TraceEvent`] has one cause, such as a command, an arriving message or a timer, and a list of
+//! details that describe its immediate consequences.
 
 use model::command::Command;
 use model::frame::MessageKind;
@@ -16,17 +16,17 @@ use super::network::Loss;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct TraceEvent {
-    /// Counts the events of a run, from 1.
+    /// The event's sequence number in the run, starting at 1.
     pub number: u64,
     pub at: Time,
     pub cause: Cause,
-    /// Everything that followed, in order.
+    /// The consequences, in order.
     pub details: Vec<Detail>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Cause {
-    /// A visitor, a lesson or the page around an embedded playground gave a command.
+    /// A command from the user, a lesson or a host page.
     Command(Command),
     Arrived(MessageInfo),
     Lost {
@@ -47,7 +47,7 @@ pub enum Cause {
     /// A disk has finished a sync.
     Synced {
         server: ServerId,
-        /// The last durable entry, if the sync has changed that.
+        /// The index of the last durable entry, if the sync changed it.
         upto: Option<Index>,
     },
     /// A client got no answer in time.
@@ -60,30 +60,30 @@ pub enum Cause {
     SessionOpened {
         client: ClientId,
     },
-    /// A server learned that a sync has ended. This is an event of its own only if the option
-    /// `sync-report-ms` delays the report.
+    /// A server was notified that a sync has completed. This is a separate event only if the option
+    /// `sync-report-ms` delays the notification.
     SyncReported {
         server: ServerId,
     },
-    /// One of the many unnamed users sent a request to the machines.
+    /// An anonymous user sent a request to the machines.
     UserRequest,
-    /// A machine was done with a request.
+    /// A machine finished processing a request.
     Served {
         server: ServerId,
     },
 }
 
-/// The facts about a message that the record keeps.
+/// The summary of a message that the trace keeps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct MessageInfo {
     pub kind: MessageKind,
     pub from: Endpoint,
     pub to: Endpoint,
-    /// The message is an answer that says no.
+    /// Whether the message is a rejection of a vote request or an append.
     pub refused: bool,
 }
 
-/// Something that followed from the cause of a [`TraceEvent`].
+/// One consequence of the cause of a [`TraceEvent`].
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Detail {
     /// A server explains a decision.
@@ -107,7 +107,7 @@ pub enum Detail {
     OutOfMemory {
         server: ServerId,
     },
-    /// The fate of the requests that were at a machine when it crashed.
+    /// The number of pending requests that were moved or lost when a machine crashed.
     Requests {
         server: ServerId,
         /// Handed to another web server.
@@ -119,7 +119,7 @@ pub enum Detail {
         server: ServerId,
         index: Index,
     },
-    /// A visitor dropped, duplicated or delayed this message.
+    /// The user dropped, duplicated or delayed this message.
     Intercepted(MessageInfo),
     /// A client sent a request to a server.
     Asked {
@@ -127,7 +127,7 @@ pub enum Detail {
         number: RequestNumber,
         trade: Trade,
         server: ServerId,
-        /// Counts the tries from 1. A retry by the visitor is 0.
+        /// The attempt number, starting at 1. It is 0 for a manual retry by the user.
         attempt: u32,
     },
     /// A client got an answer to a request, or gave up waiting for one.
@@ -139,17 +139,18 @@ pub enum Detail {
         /// `None` if the client gave up.
         from: Option<ServerId>,
     },
-    /// A client asked a server what is in its account.
+    /// A client asked a server to read its account.
     AskedView {
         client: ClientId,
         number: ViewNumber,
         server: ServerId,
-        /// Only the latest value will do. Otherwise the server may answer from its own copy.
+        /// Whether the read must return the latest value. Otherwise the server may answer from its
+        /// possibly stale local copy.
         latest: bool,
-        /// Counts the tries from 1.
+        /// The attempt number, starting at 1.
         attempt: u32,
     },
-    /// A client was shown its account.
+    /// A client received the result of a read.
     Saw {
         client: ClientId,
         number: ViewNumber,
@@ -158,7 +159,7 @@ pub enum Detail {
         latest: bool,
         view: View,
     },
-    /// A client asked what is in its account, and gave up waiting for the answer.
+    /// A client gave up waiting for the result of a read.
     GaveUpView {
         client: ClientId,
         number: ViewNumber,
