@@ -1,4 +1,5 @@
-//! Runs the simulation for tests, the way the page does: through the driver.
+//! Helpers for the integration tests. `World` runs the simulation through the driver, as the page does,
+//! and collects its frames and event list.
 
 use model::command::{Command, Refusal, Timed};
 use model::frame::{Account, Frame, Line, Mark, MessageKind, Track};
@@ -16,7 +17,7 @@ pub const CHEOLSU: ClientId = ClientId::of_customer(1);
 pub struct World {
     driver: Driver,
     newest: Option<Frame>,
-    /// The event list, collected from the frames as the page does it.
+    /// The event list, accumulated from the frames as on the page.
     pub lines: Vec<Line>,
 }
 
@@ -31,14 +32,14 @@ impl World {
         world
     }
 
-    /// A run as somebody has left it.
+    /// Wraps an existing driver in its current state.
     pub fn of(driver: Driver) -> World {
         let mut world = World { driver, newest: None, lines: Vec::new() };
         world.ask(ToWorker::State);
         world
     }
 
-    /// Plays on without the page.
+    /// Runs `play` directly on the driver, then fetches a new frame.
     pub fn play(&mut self, play: impl FnOnce(&mut Driver)) {
         play(&mut self.driver);
         self.ask(ToWorker::State);
@@ -76,7 +77,7 @@ impl World {
         history
     }
 
-    /// Lets time pass until this moment, in milliseconds.
+    /// Advances to this time, in milliseconds.
     pub fn advance(&mut self, to_ms: i64) {
         match self.driver.receive(ToWorker::Advance { to: Time::from_ms(to_ms) }) {
             FromWorker::Frame(frame) => self.take(frame),
@@ -97,7 +98,7 @@ impl World {
         self.newest.clone().expect("a run is loaded")
     }
 
-    /// The share string for a link to this moment.
+    /// Returns the share string for the run up to the current time.
     pub fn share(&mut self) -> String {
         let FromWorker::Shared { share, .. } = self.driver.receive(ToWorker::Share) else {
             panic!("the driver must answer with Shared")
@@ -187,7 +188,7 @@ pub fn cheolsu(frame: &Frame) -> Vec<&Account> {
     frame.accounts.iter().filter(|account| account.owner == "Cheolsu").collect()
 }
 
-/// Such as `dedupe:off`.
+/// Parses a rule such as `dedupe:off`.
 pub fn rule(text: &str) -> Rule {
     text.parse().expect(text)
 }
@@ -197,7 +198,7 @@ pub fn words(lang: &str) -> Words {
     languages.into_iter().find(|language| language.lang == lang).expect("a folder for each language").words
 }
 
-/// Commands with their times in milliseconds.
+/// Builds timed commands from times in milliseconds.
 pub fn timed(commands: &[(i64, Command)]) -> Vec<Timed> {
     commands.iter().map(|(ms, command)| Timed { at: Time::from_ms(*ms), command: command.clone() }).collect()
 }

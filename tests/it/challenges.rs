@@ -1,5 +1,5 @@
-//! The challenges of the lessons: each can be solved in as many actions as it says, and every
-//! action counts.
+//! Tests the lessons' challenges: each reference solution works and needs its last action, and failed
+//! attempts get the right explanation.
 
 use model::command::Command;
 use model::frame::Frame;
@@ -11,7 +11,7 @@ use simulation::lesson::{Challenge, Lesson, Resolved, Step, resolve};
 
 use tests::{CHEOLSU, World, rule};
 
-/// The end of an attempt at the challenge.
+/// Plays an attempt at a challenge and returns the last frame.
 fn attempt(lesson: LessonId, challenge: &Challenge, steps: Vec<Step>) -> Frame {
     let (setup, seed) = ((challenge.setup)(), LessonId::SEED);
     let sim = setup.world(setup.options.clone(), setup.rules, seed, |_, _| ());
@@ -20,7 +20,7 @@ fn attempt(lesson: LessonId, challenge: &Challenge, steps: Vec<Step>) -> Frame {
     World::start(Start { lesson, part, seed, commands, at: opens, ..Start::default() }).frame()
 }
 
-/// The number of actions that solved the challenge, and the number in our own solution.
+/// If the steps solve the challenge, returns their number of actions and that of the reference solution.
 fn solved(lesson: LessonId, challenge: &Challenge, steps: Vec<Step>) -> Option<(u32, u32)> {
     attempt(lesson, challenge, steps).goal.map(|goal| (goal.actions, goal.par))
 }

@@ -1,4 +1,5 @@
-//! What happens to a client's requests when they overtake each other, or when the leader changes.
+//! Tests how client requests are handled when they are reordered or retried, when the leader changes,
+//! and when a session expires.
 
 use std::collections::HashSet;
 
@@ -37,7 +38,8 @@ fn a_new_leader_replies_to_a_retry_of_a_request_that_it_has_in_its_log() {
     server.win_election();
     server.receive_request(1);
     step_down(&mut server);
-    // The request is still in the log, but the new leader does not know that a client waits for it.
+    // The request is still in the log, but the reelected leader does not know that a client is waiting
+    // for it.
     server.win_election();
     server.receive_request(1);
     assert_eq!(server.take_replies(), []);
@@ -54,7 +56,7 @@ fn a_leader_that_steps_down_redirects_the_clients_in_its_update_queue() {
         leader.receive_request(number);
     }
     assert_eq!(leader.take_replies(), []);
-    // A retry does not wait beside its first copy.
+    // A retry of a queued request is not queued a second time.
     leader.receive_request(3);
     assert!(matches!(leader.node.role(), Role::Leader(role) if role.queue().len() == 2));
     step_down(&mut leader);
@@ -63,8 +65,7 @@ fn a_leader_that_steps_down_redirects_the_clients_in_its_update_queue() {
     assert!(replies.iter().all(|reply| matches!(reply, Reply::NotLeader { .. })), "{replies:?}");
 }
 
-/// Cheolsu buys a sword. Returns the number of his request, and the first request that he still
-/// waits for, as he tells the server.
+/// Cheolsu buys a sword. Returns the request's number and its `first_outstanding` field.
 fn buy(sim: &mut Sim) -> (u64, u64) {
     let item = Item::LegendarySword;
     let command = Command::Buy { client: CHEOLSU, item, count: None, server: None };
@@ -90,7 +91,7 @@ fn run(sim: &mut Sim, ms: u64) {
     sim.advance_to(end);
 }
 
-/// Each customer's answer, and the number of tries that it took.
+/// Returns each customer's latest reply, and the number of tries that it took.
 fn answers(sim: &Sim) -> Vec<(Option<Answer>, u32)> {
     let newest = sim.clients().iter().filter_map(|client| client.requests.last());
     newest.map(|request| (request.answer, request.tries)).collect()
@@ -124,8 +125,8 @@ fn silence_does_not_undo_an_answer() {
     assert_eq!(answers(&sim)[0].0, Some(Answer::Outcome(Outcome::Done)));
 }
 
-/// Cheolsu's first request is late. When it arrives, his session has expired, and nobody remembers
-/// whether it has been applied.
+/// Cheolsu's first request is delayed until his session has expired, so the servers cannot tell whether
+/// it was already applied.
 #[test]
 fn a_client_whose_session_has_expired_can_buy_again_but_repeat_nothing() {
     let second = Span::from_ms(1_000);
@@ -138,7 +139,7 @@ fn a_client_whose_session_has_expired_can_buy_again_but_repeat_nothing() {
     sim.execute(&Command::Delay { message, ms: Some(20_000) }).expect("it is in flight");
     buy(&mut sim);
     run(&mut sim, 5_000);
-    // The clock of sessions goes on with the log.
+    // Session time advances only with new log entries, so append one.
     let (item, client) = (Item::LegendarySword, ClientId::of_customer(2));
     sim.execute(&Command::Buy { client, item, count: None, server: None }).expect("Yeonghui can buy");
     run(&mut sim, 20_000);

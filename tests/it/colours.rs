@@ -1,8 +1,9 @@
-//! Colours that everybody can tell apart and read: the tokens of the style sheet, computed.
+//! Checks that the colors in the style sheets have enough contrast, and stay distinct under color
+//! blindness, in every theme.
 //!
-//! How a colour looks to the colour-blind: Machado, Oliveira, Fernandes, "A Physiologically-based
-//! Model for Simulation of Color Vision Deficiency" (2009), severity 1.0, on linear RGB. How far
-//! two colours are apart: CIE 1976. Contrast: WCAG 2.2.
+//! Color blindness is simulated as in Machado, Oliveira and Fernandes, "A Physiologically-based Model
+//! for Simulation of Color Vision Deficiency" (2009), with severity 1.0 on linear RGB. Color distance
+//! follows CIE 1976, and contrast follows WCAG 2.2.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -17,7 +18,7 @@ const DEUTERANOPIA: [Rgb; 3] =
 const TRITANOPIA: [Rgb; 3] =
     [[1.255528, -0.076749, -0.178779], [-0.078411, 0.930809, 0.147602], [0.004733, 0.691367, 0.303900]];
 
-/// The tokens of one look: what `:root` says, overridden by the look's own rule.
+/// Returns a theme's CSS variables: those of `:root`, overridden by the theme's own rule.
 fn tokens(theme: Option<&str>, dark: bool) -> BTreeMap<String, String> {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../www/css/tokens.css");
     let sheet = fs::read_to_string(path).expect("the tokens");
@@ -45,7 +46,7 @@ fn tokens(theme: Option<&str>, dark: bool) -> BTreeMap<String, String> {
     tokens
 }
 
-/// `light-dark(a, b)` is one of the two.
+/// Resolves `light-dark(a, b)`.
 fn one_of_two(value: &str, dark: bool) -> String {
     let pair = value.strip_prefix("light-dark(").and_then(|rest| rest.strip_suffix(')'));
     let chosen =
@@ -90,7 +91,7 @@ fn contrast(one: &str, other: &str) -> f64 {
     (one.max(other) + 0.05) / (one.min(other) + 0.05)
 }
 
-/// Every look: its name, and its tokens by day and by night where the two differ.
+/// Returns each theme's name and variables, for both light and dark mode where they differ.
 fn looks() -> Vec<(String, BTreeMap<String, String>)> {
     let looks = [
         (None, false),

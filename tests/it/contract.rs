@@ -1,4 +1,5 @@
-//! Some tables of `docs/contract.md` come from the code.
+//! Keeps `docs/contract.md` in sync with the code. Its tables of rules, promises and options are
+//! generated here, and its table of events is checked for completeness.
 
 use model::frame::EventKind;
 use model::rules::{MEANINGS, Rule};
@@ -12,7 +13,7 @@ use crate::golden::{IF_ON_PURPOSE, difference};
 
 const CONTRACT: &str = include_str!("../../docs/contract.md");
 
-/// Replaces the rows of the table with this head.
+/// Replaces the rows of the Markdown table with this header.
 fn with_rows(text: &str, head: &str, rows: impl IntoIterator<Item = String>) -> String {
     let (before, table) = text.split_once(head).expect("the contract has this table");
     let line = table.lines().nth(1).expect("a line follows the head");

@@ -1,5 +1,5 @@
-//! Frames show the records on a server's disk, and which are durable, written, torn or damaged.
-//! Frames contain a disk only while somebody looks at it.
+//! Tests how frames report the records on a server's disk as written, synced, torn or damaged, and what
+//! a crash does to them. In a cluster, a frame contains only the disk that the page has requested.
 
 use model::command::Command;
 use model::frame::{Disk, DiskSpeed, FRAME_BYTES_MAX, Frame, InPlace, RecordState, Role, Verdict};
@@ -12,7 +12,7 @@ use model::wire::{Part, Start, ToWorker, pack};
 use crate::frames::busy;
 use tests::{World, rule};
 
-/// The world of lesson 3: one server. `log` selects a wrong rule for its log.
+/// Starts lesson 3, which has one server. `log` selects a wrong rule for its log.
 fn single_server(log: Option<&str>) -> World {
     let rules = log.into_iter().map(|value| rule(&format!("log:{value}"))).collect();
     let lesson = LessonId::WriteAheadLog;
@@ -31,8 +31,8 @@ fn states(frame: &Frame) -> Vec<(u64, RecordState)> {
     disk(frame).records.iter().map(|record| (record.entry.index, record.state)).collect()
 }
 
-/// Buys a sword and lets `ms` milliseconds pass. The request takes 100 ms to arrive, and a sync 100
-/// ms.
+/// Buys a sword and lets `ms` milliseconds pass. The request takes 100 ms to arrive, and a sync takes
+/// another 100 ms.
 fn buy_and_wait(world: &mut World, ms: i64) -> Frame {
     world.buy();
     let now = world.frame().at.ms();
@@ -83,7 +83,7 @@ fn a_torn_record_is_cut_off_but_a_damaged_one_keeps_the_server_down() {
     assert_eq!(last(&world.frame()), (3, RecordState::Torn));
     world.act(Command::Restart { server: a() });
     assert_eq!(last(&world.frame()), (2, RecordState::Synced), "nobody was told that entry 3 is durable");
-    // The disk needs a sync to cut it off.
+    // Removing the torn record takes a sync.
     let now = world.frame().at.ms();
     world.advance(now + 150);
     world.act(Command::Crash { server: a() });
@@ -148,8 +148,8 @@ fn the_second_write_makes_a_purchase_in_place_complete() {
     assert_eq!(frame.clients[0].requests[0].answer.map(|answer| answer.name()), Some("done"));
 }
 
-/// Commands come at whole milliseconds, and messages arrive between them. A visitor who steps to a
-/// line of the event list and then crashes the server must still hit it right after that event.
+/// Commands run at whole milliseconds, and messages arrive in between. If a user steps to a line of the
+/// event list and crashes the server, the crash must still directly follow that event.
 #[test]
 fn a_crash_after_a_step_comes_right_after_the_event_of_that_step() {
     let step_to = |world: &mut World, text: &str| {

@@ -1,7 +1,8 @@
-//! All orders of events in small worlds, and the answers that clients got in random runs.
+//! Runs the model checker on small configurations, and the linearizability checker on random runs. Both
+//! must pass under the right rules and detect wrong ones.
 //!
-//! `EXPLORE_STATES` sets how many states of each world are visited; `cargo xtask test --all` asks
-//! for four million.
+//! `EXPLORE_STATES` sets the number of states to visit per configuration; `cargo xtask test --all` uses
+//! four million.
 
 use std::sync::atomic::{AtomicU32, Ordering};
 use tests::rule;
@@ -23,7 +24,7 @@ fn the_right_rules_keep_all_promises_in_every_order() {
     }
 }
 
-/// Shows that the exploration would notice.
+/// Confirms that the model checker can detect violations.
 #[test]
 fn dangerous_rules_are_found_in_small_worlds() {
     for danger in dangers() {

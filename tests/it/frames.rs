@@ -1,4 +1,5 @@
-//! Frames on their way to the page: nothing gets lost, and they stay small.
+//! Tests that frames survive serialization on their way to the page, contain what the page requested,
+//! and stay within the size limit.
 
 use model::command::Command;
 use model::frame::{Answer, FRAME_BYTES_MAX, Frame};
@@ -9,7 +10,7 @@ use model::wire::{Part, Start, ToWorker, pack, unpack};
 
 use tests::World;
 
-/// Thirty purchases in quick succession on a slow network fill the logs and the links.
+/// Fills the logs and the network with thirty quick purchases over slow links.
 pub fn busy() -> World {
     let mut world = World::new(7);
     world.until_led();
@@ -41,7 +42,7 @@ fn the_page_reads_the_frame_that_was_sent() {
     }
 }
 
-/// Buys once in lesson 2. Returns the machines that have saved the answer.
+/// Makes one purchase in lesson 2. Returns the run and the machines that cached the reply.
 fn after_a_purchase(web_state: WebState) -> (World, Vec<ServerId>) {
     let lesson = LessonId::StatelessWebServers;
     let rules = vec![Rule::WebState(web_state)];
@@ -114,7 +115,7 @@ fn a_busy_frame_stays_small() {
     let now = world.frame().at.ms();
     world.advance(now + 33);
     let (mut largest, mut messages, mut entries) = (0, 0, 0);
-    // A page that draws 60 frames per second at double speed asks for steps of 33 ms.
+    // At 60 frames per second and double speed, the page advances in steps of 33 ms.
     for _ in 0..400 {
         let frame = world.frame();
         largest = largest.max(pack(&frame).len());

@@ -1,5 +1,5 @@
-//! The games of the lessons: the simulation writes every ending that the texts promise, with nearly
-//! every seed, and with the right rule nobody can do any harm.
+//! Tests the lessons' games. Each ending must be reachable by its walkthrough with nearly every seed,
+//! and under the right rule no sequence of moves may break a promise.
 
 use model::command::{Command, Refusal};
 use model::frame::{Frame, Hint, Role, Server, Verdict};
@@ -55,7 +55,8 @@ fn every_ending_comes_with_nearly_every_seed_and_breaks_its_promise() {
                 ending(&frame) == Some(name) && keeps_all && breaks
             };
             assert!(comes(LessonId::SEED), "{} {name}", lesson.id);
-            // The machines of the first two lessons simulate hundreds of thousands of requests.
+            // Use fewer seeds for games without a rule switch: lessons 1 and 2 simulate hundreds of
+            // thousands of requests.
             let seeds = if lesson.game.switch.is_none() { 20 } else { 100 };
             let often = (0..seeds).filter(|seed| comes(*seed)).count() as u32;
             assert!(often * 100 >= seeds * 95, "{} {name}: {often} of {seeds}", lesson.id);
@@ -63,7 +64,7 @@ fn every_ending_comes_with_nearly_every_seed_and_breaks_its_promise() {
     }
 }
 
-/// Otherwise the page takes the game for stuck, and offers to leave it a moment before its ending.
+/// Otherwise the page would consider the game stuck, and offer to leave it just before the ending.
 #[test]
 fn no_ending_of_a_lesson_is_overdue() {
     for lesson in Lesson::ALL {
@@ -111,7 +112,7 @@ fn each_question_for_a_class_is_answered_by_an_ending() {
         let frame = play(lesson.id, question.way, LessonId::SEED);
         assert!((1..=3).contains(&question.right) && ending(&frame).is_some(), "{}", lesson.id);
     }
-    // A class that expects the next in line has to lose its bet.
+    // A class that expects the next server in order to win must lose its bet.
     assert_eq!(ending(&play(LessonId::Heartbeat, "crash 2000 b", LessonId::SEED)), Some("missed"));
 }
 
@@ -124,7 +125,7 @@ fn a_split_vote_stays_the_ending_when_a_later_election_has_a_winner() {
 #[test]
 fn only_a_good_guess_is_praised() {
     let mut winners = BTreeSet::new();
-    // With seed 84, three servers campaign at once. Then the vote is really split.
+    // Stop before seed 84, where three servers campaign at once and the vote splits.
     for seed in 0..80 {
         let bets = ["b", "c", "d", "e"];
         let guessed = |bet: &&str| {
@@ -142,7 +143,8 @@ fn only_a_good_guess_is_praised() {
     assert!(winners.len() >= 3, "there is no next in line");
 }
 
-/// Whether to switch the rule of the lesson, so that all are right. Not each lesson has such a side.
+/// Returns whether the lesson's rule must be switched to make all rules right, or `None` if neither
+/// setting does.
 fn right_side(lesson: &Lesson) -> Option<bool> {
     let switch = lesson.game.switch?;
     let mut rules = (lesson.game.setup)().rules;

@@ -1,12 +1,13 @@
-//! Files that the tests can write themselves. `cargo xtask update` renews them.
+//! A helper for golden files, which tests compare with their current output. `cargo xtask update`
+//! regenerates them.
 
 use std::path::Path;
 use std::{env, fs};
 
 pub const IF_ON_PURPOSE: &str = "If this is on purpose, run `cargo xtask update` and read the diff.";
 
-/// Compares a file of this repository with what it should say now, and returns the first difference.
-/// `cargo xtask update` writes that into the file instead.
+/// Compares a file in this repository with the current output `now`, and describes the first difference.
+/// Under `cargo xtask update`, it overwrites the file instead.
 pub fn difference(path: &str, now: &str) -> Option<String> {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(path);
     if env::var_os("UPDATE").is_some() {

@@ -1,4 +1,5 @@
-//! Known runs must end with their known hashes, here and in a browser (`end2end/specs/frame.spec.mjs`).
+//! Checks determinism: the runs in `tests/hashes.json` must end with their recorded state hashes.
+//! `end2end/specs/frame.spec.mjs` checks the same runs in a browser.
 
 use model::lesson::LessonId;
 use model::time::Time;
@@ -18,7 +19,7 @@ struct Known {
     name: String,
     /// `cargo run -p replay -- <share>` prints the run.
     share: String,
-    /// Of the state at its end.
+    /// The hash of the final state.
     hash: String,
 }
 
@@ -32,8 +33,8 @@ fn known() -> Vec<Known> {
     serde_json::from_str(include_str!("../hashes.json")).expect("hashes.json has known runs")
 }
 
-/// The last known run is what the machine finds in the rulebook. `end2end/specs/rulebook.spec.mjs`
-/// looks for it, too.
+/// The last run is the counterexample that the rulebook's hunt finds. `end2end/specs/rulebook.spec.mjs`
+/// expects the same run.
 #[test]
 fn the_known_runs_are_up_to_date() {
     let mut runs = known();
@@ -67,7 +68,7 @@ fn known_runs_differ_and_none_of_their_commands_is_refused() {
     }
 }
 
-/// Searches as the rulebook does when "another sword" is chosen.
+/// Runs the same hunt as the rulebook when "another sword" is chosen.
 fn found_without_saved_replies() -> String {
     let rules = vec![rule("dedupe:off")];
     let mut driver = Driver::new();

@@ -1,4 +1,4 @@
-//! The headline says the most important thing at the right moment, and never what is not so.
+//! Tests that the headline reports the most important fact at the right time, and is never false.
 
 use model::command::Command;
 use model::frame::{Moment, Stuck};
@@ -14,7 +14,7 @@ use simulation::sim::{Answer, Cause, Detail, Options, Sim, TraceEvent};
 use simulation::story::Story;
 use tests::{CHEOLSU, World, leader, rule};
 
-/// Five servers, led for some seconds.
+/// Returns a cluster of five that has had a leader for two seconds.
 fn led(rules: &[&str]) -> World {
     let rules = rules.iter().map(|text| rule(text)).collect();
     let mut world = World::start(Start { seed: 7, rules, ..Start::default() });
@@ -23,7 +23,7 @@ fn led(rules: &[&str]) -> World {
     world
 }
 
-/// The headlines from now on, each once, in their order.
+/// Advances by `ms` and returns the new headlines in order, without consecutive repeats.
 fn headlines(world: &mut World, ms: i64) -> Vec<Moment> {
     let from = world.frame().at;
     let mut said = Vec::new();
@@ -209,7 +209,7 @@ fn a_sale_that_only_the_leader_had_is_lost_with_it() {
     }
 }
 
-/// Plays a random run again and holds each headline against the servers.
+/// Replays a random run and checks each headline against the servers' state.
 fn check(plan: &Plan, end: Time) {
     let mut sim: Sim = plan.sim();
     let mut story = Story::default();
@@ -262,7 +262,7 @@ fn check(plan: &Plan, end: Time) {
 #[test]
 fn headlines_of_random_runs_are_true() {
     let seeds = std::env::var("HUNT_SEEDS").map_or(300, |seeds| seeds.parse().expect("a number"));
-    // In run 1014, late votes elect a server after a newer leader has sold something.
+    // With seed 1014, delayed votes elect a server after a newer leader has committed a sale.
     for seed in (0..seeds).chain([1_014]) {
         let run = hunt::run(seed, 1_500, Rules::default());
         check(&run.plan, run.end);

@@ -1,4 +1,5 @@
-//! The history of a run: who could have known what.
+//! Tests the timeline of a run: its happened-before relation, its agreement with the event list, and its
+//! export to ShiViz.
 
 use model::command::Command;
 use model::frame::{Line, Role};
@@ -11,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use tests::{CHEOLSU, World, words};
 
-/// A run on a bad network. Servers crash and come back, and Cheolsu buys.
+/// Plays a purchase on a lossy network, with crashes, restarts and retries.
 fn random_run(seed: u32) -> (History, Vec<Line>) {
     let options =
         [("loss-percent", 5), ("duplicate-percent", 5), ("election-ms", 300), ("heartbeat-ms", 100)];
@@ -21,7 +22,7 @@ fn random_run(seed: u32) -> (History, Vec<Line>) {
     for turn in 1..=6 {
         world.advance(400 * i64::from(turn));
         let server = ServerId::new((seed.wrapping_mul(7) + turn) as u8 % 5);
-        // A server that is down already cannot crash.
+        // Ignore refusals, such as crashing a server that is already down.
         let _ = match turn % 3 {
             0 => world.try_act(Command::Crash { server }),
             1 => world.try_act(Command::Restart { server }),
@@ -31,7 +32,7 @@ fn random_run(seed: u32) -> (History, Vec<Line>) {
     (world.history(), world.lines)
 }
 
-/// Everything from which a way leads to this step, over messages and along the lanes.
+/// Returns all steps from which this step is reachable along lanes and messages.
 fn led_to(history: &History, step: usize) -> BTreeSet<usize> {
     let (mut found, mut open) = (BTreeSet::new(), vec![step]);
     while let Some(step) = open.pop() {
@@ -83,7 +84,7 @@ fn the_history_has_every_line_of_the_event_list() {
     }
 }
 
-/// ShiViz reads two lines for each event, and each host counts its own events without a gap.
+/// ShiViz expects two lines per event, and each host's own clock must increase by one each time.
 #[test]
 fn shiviz_can_read_the_log() {
     for seed in 0..20 {

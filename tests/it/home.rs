@@ -1,4 +1,5 @@
-//! The home page opens on a living leader, and the first purchase comes by itself.
+//! Tests the home page's run. It starts with a leader already elected and makes the first purchase
+//! automatically.
 
 use model::command::{Command, Refusal};
 use model::frame::{Role, Verdict};
@@ -9,7 +10,7 @@ use model::time::Span;
 use model::wire::{Start, ToWorker};
 use tests::{CHEOLSU, World, leader, rule};
 
-/// Money and swords, as Cheolsu's game shows them.
+/// Returns the money and the number of swords that Cheolsu's client shows.
 fn purse(world: &World) -> (i64, i64) {
     let purse = &world.frame().clients[0].purse;
     (purse.money, purse.items[&Item::LegendarySword])
@@ -48,7 +49,7 @@ fn after_a_crash_the_purse_never_shows_less_than_was_sold() {
     assert!(world.frame().servers.iter().any(|server| server.role == Role::Leader));
 }
 
-/// The difference that a person sees who looks at nothing but Cheolsu.
+/// The wrong rule must be visible to a user who watches only Cheolsu.
 #[test]
 fn a_lost_reply_and_a_retry_cost_nothing_or_another_sword() {
     for (wrong, shown) in [(None, (90_000, 1)), (Some(rule("dedupe:off")), (80_000, 2))] {
@@ -62,7 +63,7 @@ fn a_lost_reply_and_a_retry_cost_nothing_or_another_sword() {
     }
 }
 
-/// A host page may name more customers than a world opens with.
+/// A host page may name more customers than the run starts with.
 #[test]
 fn a_customer_joins_when_an_action_names_them() {
     let (client, item) = (ClientId::of_customer(3), Item::MagicShield);

@@ -1,4 +1,4 @@
-//! The messages to a host page have the form that `docs/contract.md` promises.
+//! Tests that the JSON messages to a host page match the format in `docs/contract.md`.
 
 use std::collections::BTreeMap;
 

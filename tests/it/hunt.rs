@@ -1,7 +1,8 @@
-//! Random runs: with the right rules nothing goes wrong, and with many wrong rules something does.
+//! Tests with random runs: the right rules never break a promise, and the hunt finds violations under
+//! wrong rules.
 //!
-//! The environment variables `HUNT_SEEDS`, `HUNT_COMBINATIONS` and `HUNT_RUNS` set the number of
-//! runs; `cargo xtask test --all` asks for many more.
+//! The environment variables `HUNT_SEEDS`, `HUNT_COMBINATIONS` and `HUNT_RUNS` set the number of runs;
+//! `cargo xtask test --all` uses many more.
 
 use model::command::{Command, Timed};
 use model::promise::PromiseId;
@@ -14,7 +15,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 
 use tests::{World, rule};
 
-/// A number from the environment.
+/// Reads a number from an environment variable.
 pub fn from_env(name: &str, default: u32) -> u32 {
     std::env::var(name).map_or(default, |value| value.parse().expect("a number"))
 }
@@ -42,8 +43,8 @@ fn check_random_runs(rules: Rules) {
     assert_eq!(report.runs, batch.seeds.end);
 }
 
-/// A leader believes a follower that says it has lost something, however late it hears of that. So no
-/// follower may say so under the right rules.
+/// A leader trusts a follower's report of a lost entry, however late the report arrives. Under the right
+/// rules, no follower may therefore make one.
 #[test]
 fn no_follower_loses_what_it_has_acknowledged() {
     for_each(0..200, |seed| {
@@ -64,7 +65,7 @@ fn a_seed_always_gives_the_same_run() {
     assert_eq!((one.plan, one.counters, one.hash), (other.plan, other.counters, other.hash));
 }
 
-/// So you can open a failed run in the sandbox.
+/// This ensures that a failing run can be opened in the sandbox.
 #[test]
 fn the_sandbox_can_replay_a_random_run() {
     for seed in 0..50 {
@@ -74,7 +75,7 @@ fn the_sandbox_can_replay_a_random_run() {
     }
 }
 
-/// A random value for every rule.
+/// Picks a pseudorandom value for every rule.
 fn any_rules(number: u32) -> Rules {
     let mut rules = Rules::default();
     let mut chance = u64::from(number).wrapping_mul(0x9e37_79b9_7f4a_7c15);
@@ -90,7 +91,7 @@ fn each_wrong_rule() -> Vec<Rules> {
     Rule::all_wrong().map(Rules::from).collect()
 }
 
-/// Wrong rules may break promises, but no assertion.
+/// Wrong rules may break promises, but must not cause a panic.
 #[test]
 fn no_rule_and_no_combination_of_rules_makes_an_assertion_fail() {
     let combinations = from_env("HUNT_COMBINATIONS", 60);
@@ -143,8 +144,8 @@ fn a_hunt_notices_wrong_rules() {
     }
 }
 
-/// The search plays thousands of runs with the right rules, too, and must find nothing.
-/// `HUNT_RUNS` sets their number; a million take some minutes.
+/// The search must report no false positives. `HUNT_RUNS` sets the number of runs; a million take a few
+/// minutes.
 #[test]
 fn the_search_finds_nothing_under_the_right_rules() {
     let searches = from_env("HUNT_RUNS", 20_000) / 1_000;
@@ -156,7 +157,7 @@ fn the_search_finds_nothing_under_the_right_rules() {
     });
 }
 
-/// The search answers the question that was asked: every option keeps its value.
+/// The search must not change an option that the user has set.
 #[test]
 fn a_found_run_has_the_options_that_were_asked_for() {
     let asked = Options::table().filter(|(name, _)| !["users", "web-servers"].contains(name));
@@ -177,7 +178,7 @@ fn a_found_run_has_the_options_that_were_asked_for() {
     });
 }
 
-/// A value that is not the usual one, and lets a cluster work.
+/// Returns a non-default value with which a cluster still works.
 fn unusual(name: &str) -> u32 {
     match name {
         "servers" => 7,
@@ -193,7 +194,7 @@ fn unusual(name: &str) -> u32 {
     }
 }
 
-/// Without snapshots, nothing can be missing from them.
+/// A snapshot bug cannot occur with snapshots turned off, so the search eventually turns them on.
 #[test]
 fn harm_that_needs_another_world_is_shown_there() {
     let rules = vec![rule("bug:snapshot-without-sessions")];
@@ -223,7 +224,7 @@ fn known_disasters_are_found_in_clusters_of_any_size() {
     }
 }
 
-/// The link to a found run must break the same promise in the page, at the same moment.
+/// The link to a counterexample must break the same promise on the page, at the same time.
 #[test]
 fn what_is_found_under_two_wrong_rules_breaks_its_promise_in_the_page() {
     let each: Vec<Rule> = Rule::all_wrong().collect();
@@ -254,7 +255,7 @@ fn what_is_found_under_two_wrong_rules_breaks_its_promise_in_the_page() {
     assert!(found > 50, "only {found} pairs did harm");
 }
 
-/// Visitors change rules while messages of the old ones are in flight.
+/// Users can change rules while messages sent under the old ones are in flight.
 #[test]
 fn rules_that_change_in_a_run_make_no_assertion_fail() {
     let all: Vec<Rule> = Rule::ALL.iter().copied().filter(|rule| !rule.needs_reset()).collect();

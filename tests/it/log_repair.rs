@@ -1,5 +1,5 @@
-//! The leader brings a follower's log in line with its own, whatever the follower's log looks like
-//! (Raft paper, section 5.3).
+//! Tests that the leader makes any follower's log match its own (Raft paper, section 5.3), and how many
+//! refused appends that takes.
 
 use std::collections::{BTreeSet, VecDeque};
 
@@ -22,9 +22,8 @@ const FIGURE_7: [(&str, &[u64], usize); 6] = [
     ("f: only the beginning agrees", &[1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3], 1),
 ];
 
-/// Server A wins the election after `generation`, and brings the log of its follower B in line. All
-/// their messages arrive, until they have nothing more to say. Returns both servers, and how many
-/// appends B has refused.
+/// Server A wins the election after `generation` and repairs the log of its follower B. All messages
+/// between them are delivered. Returns both servers and the number of appends that B refused.
 fn bring_in_line(
     leaders: &[u64],
     followers: &[u64],
@@ -35,8 +34,8 @@ fn bring_in_line(
     let mut leader = Server::start_with(config('A'), Disk { generation, log: leaders, ..Disk::default() });
     let mut follower =
         Server::start_with(config('B'), Disk { generation, log: followers, ..Disk::default() });
-    // Server C votes for A, and is down after that. B might refuse its vote, because its log may be
-    // more up to date.
+    // C votes for A and is down afterwards. B might refuse its vote, because its log may be more up to
+    // date.
     leader.win_election();
     let refusals = exchange_messages(&mut leader, &mut follower);
     // The next heartbeat tells the follower what is committed.
@@ -45,7 +44,7 @@ fn bring_in_line(
     (leader, follower, refusals)
 }
 
-/// Returns how many appends the follower has refused.
+/// Delivers messages until none are left. Returns the number of appends that the follower refused.
 fn exchange_messages(leader: &mut Server, follower: &mut Server) -> usize {
     let (a, b) = (id('A'), id('B'));
     let mut refusals = 0;
@@ -106,7 +105,7 @@ fn a_repair_takes_at_most_one_refusal_for_each_differing_generation() {
     assert_eq!((logs.len(), pairs), (35, 919));
 }
 
-/// All logs with up to four entries from three generations. Generations never go back along a log.
+/// All logs with up to four entries from three generations. Generations never decrease within a log.
 fn small_logs() -> Vec<Vec<u64>> {
     let mut logs = vec![Vec::new()];
     let mut done = 0;

@@ -48,7 +48,7 @@ impl World {
         World { sim, promises: Promises::default(), events: Vec::new() }
     }
 
-    /// Lets time pass. Drops trace events without details, or there would be one for every job.
+    /// Lets time pass. Trace events without details are dropped, because every request produces some.
     fn pass(&mut self, ms: u64) {
         let until = self.sim.now() + Span::from_ms(ms);
         while let Some(event) = self.sim.step_until(until) {
@@ -201,7 +201,7 @@ fn a_queue_limit_keeps_the_server_alive() {
     assert!(matches!(learned[..], [Answer::Busy | Answer::Outcome(_)]), "refused, or lucky: {learned:?}");
 }
 
-/// The highest limit is as good as none: the machine still runs out of memory.
+/// The highest limit is effectively none: the machine still runs out of memory.
 #[test]
 fn a_new_queue_limit_starts_a_new_measurement() {
     let mut world = World::new(one_server(1_000), 1);
@@ -224,8 +224,8 @@ fn learned(world: &World) -> Vec<Answer> {
     learned.into_iter().map(|(_, answer)| answer).collect()
 }
 
-/// Requests answered per second with `count` web servers, and the queues at the web servers and at
-/// the database.
+/// Returns the requests answered per second with `count` web servers, and the queue lengths at the web
+/// servers and at the database.
 fn throughput(count: u8) -> (u64, usize, usize) {
     let mut world = World::new(web_servers(count, 400_000), 1);
     world.pass(2_000);
@@ -235,8 +235,8 @@ fn throughput(count: u8) -> (u64, usize, usize) {
     (took.count() / 3, at_web, world.machine(ServerId::DATABASE).queue())
 }
 
-/// 4,000 requests a second come in. One web server serves 2,000. With two or more, the database
-/// becomes the bottleneck: it serves 3,000, however many web servers there are.
+/// 4,000 requests arrive per second, and one web server can serve 2,000. With two or more, the database
+/// is the bottleneck at 3,000.
 #[test]
 fn more_web_servers_do_not_help_beyond_the_limit_of_the_database() {
     for (count, expected, database_is_the_bottleneck) in
@@ -257,7 +257,7 @@ fn a_crash_of_web_servers_loses_no_request() {
         let mut world = World::new(web_servers(5, 150_000), seed);
         world.pass(1_000);
         world.act(Command::Buy { client: CHEOLSU, item: Item::LegendarySword, count: None, server: None });
-        // By now the request is still in the network, at one of the web servers or at the database.
+        // Depending on the seed, the request is now in the network, at a web server or at the database.
         world.pass(u64::from(4 + seed));
         for number in 1..=4 {
             world.act(Command::Crash { server: ServerId::web(number) });
@@ -296,7 +296,7 @@ fn without_the_database_every_request_fails_but_no_data_is_lost() {
     assert_eq!(world.broken(), Vec::<&str>::new());
 }
 
-/// Cheolsu buys a sword at one web server. Then he looks at his account there and at another one.
+/// Cheolsu buys a sword from one web server, then views his account on that one and on another.
 fn buy_at_one_web_server_and_look_at_two(rules: Rules) -> World {
     let mut world = World::with_rules(web_servers(5, 100_000), 1, rules);
     let (client, item) = (CHEOLSU, Item::LegendarySword);
@@ -334,12 +334,12 @@ fn web_servers_that_keep_state_disagree() {
     assert_eq!(seen(&world), [90_000, 100_000]);
     assert_eq!(world.broken(), ["latest-is-latest"]);
     assert_eq!(world.machine(ServerId::DATABASE).requests(), 0, "nobody asks the database");
-    // Each web server has a first purchase of its own: Cheolsu's here, Yeonghui's there.
+    // Each web server has a different first purchase: Cheolsu's on one, Yeonghui's on the other.
     let (client, item) = (YEONGHUI, Item::MagicShield);
     world.act(Command::Buy { client, item, count: None, server: Some(ServerId::web(2)) });
     world.pass(500);
     assert!(world.broken().contains(&"same-order"));
-    // Cheolsu was told that he has his sword, but only this web server knew, and only in memory.
+    // Cheolsu's purchase was confirmed, but it exists only in this web server's memory.
     world.act(Command::Crash { server: ServerId::web(1) });
     world.act(Command::Restart { server: ServerId::web(1) });
     assert!(world.broken().contains(&"done-is-kept"));
@@ -379,8 +379,8 @@ fn adding_and_removing_web_servers_loses_no_request() {
     assert_eq!((totals.failed, totals.arrived), (0, totals.answered));
 }
 
-/// Random commands from a generator of their own, so that they do not depend on the simulator's
-/// random numbers.
+/// Returns a pseudorandom command. It uses its own generator, so that it does not depend on the
+/// simulator's.
 fn random_command(turn: u64) -> Command {
     let dice = turn.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407) >> 33;
     let web = ServerId::web(1 + (dice / 7 % 4) as u8);
@@ -396,8 +396,8 @@ fn random_command(turn: u64) -> Command {
     }
 }
 
-/// Whatever happens, each request is answered, has failed, or is still at a machine. In the end
-/// none is left at a machine. All promises hold throughout.
+/// At all times, each request is answered, failed or still at a machine, and in the end none is left at
+/// a machine. All promises hold throughout.
 #[test]
 fn no_request_disappears_in_random_runs() {
     for seed in 0..40 {
@@ -437,8 +437,8 @@ fn the_seed_determines_the_run() {
     assert_ne!(hash(1), hash(2));
 }
 
-/// In a cluster the named customers send the requests of a burst. In a world of machines the
-/// unnamed users do.
+/// In a cluster, a burst comes from the named customers. With machines under load, it comes from
+/// anonymous users.
 #[test]
 fn a_burst_comes_from_customers_in_a_cluster_and_from_users_elsewhere() {
     let burst = |mut sim: Sim, count| {

@@ -1,4 +1,5 @@
-//! Tests of the whole simulation, mostly through the driver, as the page uses it.
+//! The integration tests, built as one binary. Most use the simulation through the driver, as the page
+//! does; those based on `server.rs` test a single Raft server in isolation.
 
 mod challenges;
 mod clients;

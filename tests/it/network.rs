@@ -1,5 +1,6 @@
-//! Servers and clients learn everything through the network. To prove it, these tests remove one
-//! message of each kind and check that the outcome changes.
+//! Tests the simulated network: ordering, duplication, held links and limits. To show that servers and
+//! clients communicate only through it, the first tests drop one message of each kind and check that the
+//! outcome changes.
 
 use model::command::Command;
 use model::frame::{Frame, MessageKind, Packet, Role};
@@ -162,7 +163,7 @@ fn a_link_keeps_its_order_when_it_is_released() {
     assert_eq!(arrived, sent[..3]);
 }
 
-/// Cheolsu wants many swords at the same moment.
+/// Cheolsu orders many swords at the same time, in separate requests.
 fn rush(options: Options, swords: usize) -> Sim {
     let mut sim = Sim::new(options, Rules::default(), 7, Time::ZERO);
     let buy = Command::Buy { client: CHEOLSU, item: Item::LegendarySword, count: None, server: None };

@@ -1,17 +1,17 @@
-//! Sections 5.1 to 5.4 of the Raft paper, sentence by sentence, tested on one server.
+//! Tests sections 5.1 to 5.4 of the Raft paper, sentence by sentence, on a single server.
 //!
 //! Votes are tested in `votes.rs`, figure 7 in `log_repair.rs`, and the randomness of timeouts in
-//! `crates/simulation/src/sim/rng.rs`. This implementation differs from the paper on purpose:
+//! `crates/simulation/src/sim/rng.rs`. This implementation deliberately differs from the paper:
 //!
-//! * A server first asks whether it would win (pre-vote). It starts a new generation only if a
-//!   majority would vote for it.
-//! * Its own vote and its own copy of an entry count once they are durable.
-//! * A candidate that a majority has refused stays a candidate until its timeout passes, unless it
-//!   hears of a leader or of a newer generation before.
+//! * A server first asks whether it would win (pre-vote). It starts a new generation only if a majority
+//!   would vote for it.
+//! * A server's own vote and its own copy of an entry count only once they are durable.
+//! * A candidate that a majority has refused stays a candidate until its timeout expires, unless it
+//!   first learns of a leader or a newer generation.
 //! * A new leader appends an empty entry, so its first request gets a higher index.
-//! * Heartbeats are messages of their own. They carry no entries, and name the last entry that the
+//! * Heartbeats are a separate message type. They carry no entries, and name the last entry that the
 //!   leader and the receiver are known to share.
-//! * The first request of a client brings a second entry, which opens the session.
+//! * A client's first request appends an extra entry, which opens the session.
 
 use model::ids::{EntryId, Generation, Index, Round};
 use model::time::{Span, Time};
@@ -178,7 +178,7 @@ fn a_leader_sends_heartbeats_at_once_and_then_regularly() {
     assert_eq!(leader.take_timers(TimerKind::Heartbeat), [(HEARTBEAT, HEARTBEAT)]);
 }
 
-/// So a follower applies only entries that it is known to share with the leader.
+/// This ensures that a follower applies only entries that it is known to share with the leader.
 #[test]
 fn a_heartbeat_names_the_last_entry_that_the_follower_has_acknowledged() {
     let mut leader = Server::start('A', 3, Disk { generation: 1, log: &[1, 1], ..Disk::default() });
@@ -212,7 +212,7 @@ fn a_server_without_a_leader_starts_a_pre_vote_and_then_campaigns() {
     }
 }
 
-/// It stays in its generation, so it does not disturb the others when they hear from it again.
+/// The server stays in its generation, so it does not disrupt the others when it reconnects.
 #[test]
 fn a_server_that_cannot_win_does_not_campaign() {
     let mut server = Server::new(5);
@@ -227,7 +227,7 @@ fn a_server_that_cannot_win_does_not_campaign() {
     }
 }
 
-/// "I would vote for you" was about the generation after 1, and says nothing about the one after 2.
+/// A pre-vote granted in generation 1 applies to the next election, not to the one after generation 2.
 #[test]
 fn an_answer_to_an_earlier_pre_vote_does_not_count() {
     let [_, _, mut server, _] = in_each_role();
@@ -238,8 +238,8 @@ fn an_answer_to_an_earlier_pre_vote_does_not_count() {
     }
 }
 
-/// From section 6.2 of the dissertation, not from the paper. Without this, a leader that hears
-/// nobody would lead for ever.
+/// From section 6.2 of the dissertation, not from the paper. Without this check, a leader that receives
+/// no replies would lead forever.
 #[test]
 fn a_leader_that_reaches_no_majority_steps_down() {
     for (heard, role) in [("", "follower"), ("B", "follower"), ("BB", "follower"), ("BC", "leader")] {
@@ -255,8 +255,8 @@ fn a_leader_that_reaches_no_majority_steps_down() {
     }
 }
 
-/// The size of the cluster, the servers that vote for the candidate, those that refuse, and its
-/// role after that.
+/// Each case: the cluster size, the servers that grant their vote, those that refuse, and the
+/// candidate's resulting role.
 const ELECTIONS: [(u8, &str, &str, &str); 20] = [
     (1, "", "", "leader"),
     (2, "", "", "candidate"),
@@ -304,7 +304,7 @@ fn a_candidates_own_vote_counts_once_it_is_durable() {
     assert_eq!(candidate.role(), "leader");
 }
 
-/// The disk is slow, and still has older writes to finish.
+/// The disk is slow and still has older writes to finish.
 #[test]
 fn a_vote_is_not_durable_before_the_writes_that_came_first() {
     let mut candidate = Server::new(3);
@@ -336,7 +336,7 @@ fn a_candidate_follows_the_leader_of_its_generation() {
     }
 }
 
-/// An append that does not fit is a sign of life from the leader, too.
+/// Even an append that is refused shows that the leader is alive.
 #[test]
 fn every_message_from_the_leader_restarts_the_election_timer() {
     for body in [append(START, &[], 0), append(entry_id(1, 5), &[], 0), heartbeat(0, START)] {
@@ -393,8 +393,8 @@ fn a_committed_entry_is_applied_and_answered_and_followers_learn_of_it() {
     }
 }
 
-/// The size of the cluster, the followers that have acknowledged an entry, whether the leader has
-/// it on its own disk, and whether it is committed.
+/// Each case: the cluster size, the followers that have acknowledged an entry, whether it is on the
+/// leader's disk, and whether it is committed.
 const ACKNOWLEDGEMENTS: [(u8, &str, bool, bool); 20] = [
     (1, "", false, false),
     (1, "", true, true),
@@ -469,8 +469,8 @@ fn committing_an_entry_commits_all_entries_before_it() {
     }
 }
 
-/// The follower's log; the entry (generation, index) before those that the leader sends; the
-/// generations that it sends, and its mark; the follower's mark after that.
+/// The follower's log; the previous entry (generation, index) of the append; the generations of its
+/// entries; the leader's high-water mark; the follower's resulting mark.
 type MarkCase = (&'static [u64], (u64, u64), &'static [u64], u64, u64);
 
 const MARKS: [MarkCase; 9] = [
@@ -480,11 +480,11 @@ const MARKS: [MarkCase; 9] = [
     (&[], (0, 0), &[1, 1], 2, 2),
     // The leader has committed more than it has sent.
     (&[], (0, 0), &[1, 1], 9, 2),
-    // Entry 3 may not be the leader's.
+    // Entry 3 may differ from the leader's.
     (&[1, 1, 1], (1, 1), &[1], 3, 2),
     (&[1, 1, 1], (1, 2), &[], 3, 2),
     (&[1, 1, 1], (0, 0), &[], 3, 0),
-    // The append does not fit, so the follower learns nothing.
+    // The append is refused, so the follower's mark stays.
     (&[1], (1, 2), &[1], 3, 0),
 ];
 
@@ -499,8 +499,8 @@ fn a_follower_applies_committed_entries_that_it_shares_with_the_leader() {
     }
 }
 
-/// The same for heartbeats: the follower's log, the last entry that it shares with the leader, the
-/// leader's mark, and the follower's mark after that.
+/// Each case: the follower's log, the last entry that it shares with the leader, the leader's high-water
+/// mark, and the follower's resulting mark.
 #[test]
 fn a_heartbeat_raises_the_mark_up_to_the_last_shared_entry() {
     for (log, shared, leaders_mark, mark) in [
@@ -524,11 +524,12 @@ fn a_follower_refuses_an_append_if_it_lacks_the_entry_before() {
         (START, matched(0)),
         (entry_id(1, 1), matched(1)),
         (entry_id(2, 2), matched(2)),
-        // It has another entry there. The hint is the last entry that both logs may contain.
+        // The follower has a different entry there. The hint is the last entry that both logs may
+        // contain.
         (entry_id(1, 2), refused(2, entry_id(1, 1))),
         (entry_id(3, 2), refused(2, entry_id(2, 2))),
         (entry_id(2, 1), refused(1, entry_id(1, 1))),
-        // It has no entry there.
+        // The follower has no entry there.
         (entry_id(3, 3), refused(3, entry_id(2, 2))),
         (entry_id(1, 3), refused(3, entry_id(1, 1))),
         (entry_id(3, 9), refused(9, entry_id(2, 2))),
@@ -541,9 +542,8 @@ fn a_follower_refuses_an_append_if_it_lacks_the_entry_before() {
     }
 }
 
-/// The entry (generation, index) before those that are sent; the generations that are sent; the
-/// follower's log after that; the last entry that it acknowledges; the first one that it has
-/// removed.
+/// The previous entry (generation, index) of the append; the generations of its entries; the follower's
+/// resulting log; the last index that it acknowledges; the first index that it truncates.
 type AppendCase = ((u64, u64), &'static [u64], &'static [u64], u64, Option<u64>);
 
 const APPENDS: [AppendCase; 9] = [
@@ -615,7 +615,7 @@ fn a_leader_commits_only_entries_of_its_own_generation_by_counting() {
     }
 }
 
-/// An entry that was written after the last sync may survive one crash and get lost in the next.
+/// An entry that was written after the last sync may survive one crash and be lost in the next.
 #[test]
 fn after_a_restart_a_follower_acknowledges_an_unsynced_entry_only_after_a_sync() {
     let disk = Disk { generation: 1, log: &[1, 1], unsynced: 1, slow: true, ..Disk::default() };

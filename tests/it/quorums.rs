@@ -1,4 +1,5 @@
-//! Checks what a frame says about quorums against what the cluster really does.
+//! Checks the quorum sizes in frames, and the diagnosis of why a cluster is stuck, against the cluster's
+//! actual behavior.
 
 use std::collections::BTreeSet;
 
@@ -36,7 +37,7 @@ fn fewest_that_sell(mut world: World, servers: u8) -> u8 {
         let frame = world.frame();
         let stuck = quorum(&frame).stuck;
         world.buy();
-        // Not longer: a leader without a majority soon steps down.
+        // Wait no longer, because a leader without a majority soon steps down.
         world.advance(frame.at.ms() + 1_000);
         let after = world.frame();
         let sold = after.clients[0].requests[0].answer.is_some();
@@ -146,8 +147,8 @@ fn leaderless() -> Sim {
     sim
 }
 
-/// Lets the election timer of each server fire, and concludes from the answers why nobody wins.
-/// `None` if somebody does.
+/// Fires each server's election timer in turn, and infers from the replies why no server wins. Returns
+/// `None` if one does.
 fn tried(sim: &Sim) -> Option<Stuck> {
     let running: Vec<ServerId> =
         sim.servers().filter(|(_, it)| it.node.is_some() && !it.paused).map(|(id, _)| id).collect();
@@ -155,7 +156,7 @@ fn tried(sim: &Sim) -> Option<Stuck> {
     for candidate in running.iter().copied() {
         let mut sim = sim.clone();
         let mut answered = BTreeSet::from([Endpoint::Server(candidate)]);
-        // Under `quorum=of-the-living`, a server counts only at its next timeout who has answered.
+        // Under `quorum=of-the-living`, a server counts the replies only at its next timeout.
         for _ in 0..3 {
             act(&mut sim, Command::TimeOut { server: candidate });
             let end = sim.now() + Span::from_ms(20);
@@ -183,7 +184,7 @@ fn tried(sim: &Sim) -> Option<Stuck> {
     })
 }
 
-/// Five servers have ten links. Each is whole, or cut both ways.
+/// Tries all subsets of the ten links between five servers, cut in both directions.
 #[test]
 fn whatever_links_are_cut_it_knows_why_nobody_can_win() {
     let sim = leaderless();
@@ -199,11 +200,12 @@ fn whatever_links_are_cut_it_knows_why_nobody_can_win() {
         assert_eq!(stuck, tried(&sim), "cut: {:?}", cut.collect::<Vec<_>>());
         reasons.insert(format!("{stuck:?}"));
     }
-    // Somebody wins; A, B or both reach a majority in vain; the largest group has one or two.
+    // The six results: a server wins; A, B or both reach a majority but have stale logs; the largest
+    // group has one or two servers.
     assert_eq!(reasons.len(), 6, "{reasons:?}");
 }
 
-/// Every set of hanging disks, with one server cut off from the others, or none.
+/// Tries every set of hanging disks, with no server or one server isolated.
 #[test]
 fn whatever_disks_hang_it_knows_whether_somebody_can_win() {
     let sim = leaderless();
@@ -224,7 +226,7 @@ fn whatever_disks_hang_it_knows_whether_somebody_can_win() {
     }
 }
 
-/// Links that are cut one way or held, servers that are down or paused, and other rules.
+/// Tries random mixes of one-way cuts, held links, crashed or paused servers, and rules.
 #[test]
 fn whatever_else_is_wrong_it_says_nothing_false() {
     let sim = leaderless();
@@ -241,7 +243,7 @@ fn whatever_else_is_wrong_it_says_nothing_false() {
         let mut sim = sim.clone();
         let wrong = rules[world as usize % rules.len()];
         act(&mut sim, Command::Rule(rule(wrong)));
-        // Different worlds have different bits.
+        // Seed a small generator from the case number.
         let mut bits = (world + 1).wrapping_mul(0x9E37_79B9_7F4A_7C15);
         let mut is = |one_in: u64| {
             bits = bits.rotate_left(11).wrapping_mul(0xD134_2543_DE82_EF95).wrapping_add(1);

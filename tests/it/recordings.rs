@@ -1,5 +1,5 @@
-//! Our own runs, written down as somebody else's servers would do it. The verdicts on such files must equal
-//! those of the simulation, wherever both can judge.
+//! Tests the `recording` crate against the simulation. Random runs are exported as traces and vendor
+//! logs, and the verdicts on those files must match the simulation's wherever both can check a promise.
 
 use std::collections::BTreeSet;
 
@@ -13,7 +13,7 @@ use simulation::observe::Writer;
 use crate::hunt::from_env;
 use crate::sentences::{LOGS, files};
 
-/// What the servers of a random run would have written, if they were somebody else's.
+/// Exports a run as a trace.
 fn written(run: &hunt::Run) -> String {
     let mut sim = run.plan.sim();
     let mut writer = Writer::new(&sim);
@@ -29,20 +29,20 @@ fn found(files: &[File]) -> BTreeSet<PromiseId> {
     recording.findings().iter().flatten().map(|finding| finding.promise).collect()
 }
 
-/// Plays a random run. Returns what broke in the simulation, what its file shows, and what the file would show
+/// Plays a random run. Returns the broken promises according to the simulation, the trace, and the trace
 /// without messages.
 fn judge(seed: u32, rules: Rules) -> [BTreeSet<PromiseId>; 3] {
     let run = hunt::run(seed, 1_000, rules);
     let found = |text: String| found(&[File { name: "raft.ndjson".to_string(), bytes: text.into_bytes() }]);
     let text = written(&run);
     let states = text.split_inclusive('\n').filter(|line| !line.contains("\"msg\"")).collect();
-    // After a pause, our servers handle all messages at once. The file lacks the states in between.
+    // A resumed server handles all queued messages at once, so the trace lacks the intermediate states.
     let pauses = run.plan.commands.iter().any(|timed| matches!(timed.command, Command::PauseServer { .. }));
     let found = |text| found(text).into_iter().filter(|promise| !pauses || *promise != SameOrder).collect();
     [run.broken.into_iter().map(|(promise, _)| promise).collect(), found(text), found(states)]
 }
 
-/// `RECORDED_RUNS` sets the number of runs; `cargo xtask test --all` asks for more.
+/// `RECORDED_RUNS` sets the number of runs; `cargo xtask test --all` uses more.
 #[test]
 fn a_recording_of_a_right_run_raises_no_alarm() {
     for_each(0..from_env("RECORDED_RUNS", 100), |seed| {
@@ -51,7 +51,7 @@ fn a_recording_of_a_right_run_raises_no_alarm() {
     });
 }
 
-/// The same in the sentences of other programs.
+/// Correct runs must produce no findings in any vendor's log format.
 #[test]
 fn an_ordinary_log_of_a_right_run_raises_no_alarm() {
     for_each(0..from_env("RECORDED_RUNS", 20), |seed| {
@@ -63,7 +63,7 @@ fn an_ordinary_log_of_a_right_run_raises_no_alarm() {
     });
 }
 
-/// Two leaders in one term show in every log.
+/// Two leaders in one term are detected in every vendor's log format.
 #[test]
 fn an_ordinary_log_names_two_leaders() {
     let rules = Rules::from(Rule::Votes(Votes::Many));
@@ -81,7 +81,8 @@ fn an_ordinary_log_names_two_leaders() {
     assert!(broken > 0);
 }
 
-/// It may miss what happens between two lines. But it never accuses anybody whom the simulation acquits.
+/// The checker may miss a violation that falls between two lines, but it must never report one that the
+/// simulation does not.
 #[test]
 fn a_recording_names_what_the_simulation_names() {
     let mut named = BTreeSet::new();
@@ -90,7 +91,7 @@ fn a_recording_names_what_the_simulation_names() {
             let [broken, found, _] = judge(seed, Rules::from(rule));
             let has_two = [&broken, &found].map(|promises| promises.contains(&OneLeaderPerGeneration));
             assert_eq!(has_two[0], has_two[1], "{rule}, seed {seed}: two leaders");
-            // Under these rules, nobody decides what is committed, or the entries are numbered anew.
+            // Under these rules, entries are applied without being committed, or are renumbered.
             let is_odd = matches!(rule, Rule::Mark(Mark::ApplyOnAppend) | Rule::LogRule(LogRule::InPlace));
             let judged = if is_odd { &[][..] } else { &[LeaderAppendsOnly, CommittedStays, SameOrder] };
             for promise in judged.iter().filter(|promise| found.contains(promise)) {

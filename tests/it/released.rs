@@ -44,8 +44,8 @@ fn released_share_strings_open_with_their_lesson_moment_and_rules() {
             requests.to_string(),
             world.hash(),
         ];
-        // Another version of the simulation may play the run differently. Then its requests and its
-        // state may be others, but all the rest stays.
+        // Another engine version may play the run differently. Then the requests and the hash may
+        // change, but the lesson, time and rules must not.
         let fixed = if shared.plays_alike() { 5 } else { 3 };
         assert_eq!(found[..fixed], expected[..fixed], "{name}");
     }

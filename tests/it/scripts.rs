@@ -1,10 +1,10 @@
-//! Golden scripts: each file in `tests/scripts` plays one situation. Below each block of commands
-//! it has the event list, as the page shows it. `docs/scripts.md` explains the language.
+//! Golden scripts: each file in `tests/scripts` plays one scenario. Each block of commands is followed
+//! by its event list, as the page shows it. `docs/scripts.md` explains the language.
 //!
-//! `cargo xtask update` writes the event lists. The `expect` lines must hold even then.
+//! `cargo xtask update` regenerates the event lists, but the `expect` lines must still hold.
 //!
-//! An `under` line plays the same script again with one wrong rule and shows what goes wrong.
-//! Together the scripts must cover every wrong rule.
+//! An `under` line replays the script with one wrong rule and shows what goes wrong. Together, the
+//! scripts must cover every wrong rule.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -67,7 +67,7 @@ fn a_run_that_is_written_as_a_script_can_be_read_again() {
         let start = played.plan.start(played.end);
         let text = script::write(&Shared { engine: ENGINE, start: start.clone() });
         let opened = Script::read(&text).expect("it was just written").run();
-        // The script ends after everything that was due at the last moment of the run.
+        // The script ends 1 ms later, to include all events that are due at the end of the run.
         let end = played.end + Span::from_ms(1);
         assert_eq!(opened, Start { at: end, ..start }, "seed {seed}");
     }

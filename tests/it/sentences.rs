@@ -1,5 +1,5 @@
-//! Our own runs, told in the sentences of other programs' logs. So the reader of those logs can be tried on thousands of
-//! elections.
+//! Rewrites the trace of a simulated run as etcd, Kafka, HashiCorp or MongoDB logs. `recordings.rs` uses
+//! this to test the vendor log parsers on thousands of elections.
 
 use std::collections::BTreeMap;
 
@@ -16,7 +16,7 @@ pub enum Log {
 
 pub const LOGS: [Log; 4] = [Log::Etcd, Log::Kafka, Log::Hashicorp, Log::MongoDb];
 
-/// One file for each server. `states` is what the simulation has written in the format of `docs/your-raft.md`.
+/// Returns one log file per server. `states` is a trace in the format of `docs/your-raft.md`.
 pub fn files(log: Log, states: &str) -> Vec<File> {
     let mut texts: BTreeMap<String, String> = BTreeMap::new();
     let mut before: BTreeMap<String, (String, u64, String)> = BTreeMap::new();
@@ -57,7 +57,7 @@ struct Teller<'a> {
 }
 
 impl Teller<'_> {
-    /// The name of a server, as this program writes it.
+    /// Returns a server's name in this vendor's format.
     fn name(&self, server: &str) -> String {
         let number = u32::from(server.as_bytes()[0] - b'A') + 1;
         match self.log {
@@ -134,7 +134,7 @@ impl Teller<'_> {
                         self.name(self.vote)
                     ),
                 };
-                // It says so before its vote is on disk, and again after that.
+                // Kafka logs the transition once before the vote is on disk, and again afterwards.
                 let is_saved = role != "Candidate" || !self.vote.is_empty();
                 let step = if is_saved { "Completed" } else { "Attempting durable" };
                 vec![format!(
@@ -168,7 +168,7 @@ impl Teller<'_> {
         }
     }
 
-    /// Only votes are in these logs.
+    /// Returns the log lines for a message. Vendor logs contain only votes.
     fn message(&self, message: &Value) -> Vec<String> {
         let text = |name: &str| message[name].as_str().expect("a text");
         let (kind, term, refused) =

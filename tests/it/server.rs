@@ -1,7 +1,7 @@
-//! One server without a simulation around it. A test plays the rest of its cluster: it hands over
-//! events, and looks at what the server does about them.
+//! A harness for testing one Raft server without the simulation. The test acts as the rest of the
+//! cluster: it passes in events and inspects the resulting effects.
 //!
-//! Whatever the server writes is durable at once, unless the test sets `slow_disk`.
+//! Writes become durable immediately, unless the test sets `slow_disk`.
 
 use std::collections::VecDeque;
 
@@ -30,19 +30,19 @@ pub struct Disk<'a> {
     pub voted_for: Option<ServerId>,
     /// The generation of each entry, in order.
     pub log: &'a [u64],
-    /// How many of the last entries no sync has covered.
+    /// The number of entries at the end of the log that are not synced.
     pub unsynced: u64,
     /// Sets `slow_disk` from the start.
     pub slow: bool,
 }
 
-/// A server, and everything it has done that the test has not looked at yet. The `take_…` methods
-/// return that and forget it.
+/// A server and the effects that the test has not inspected yet. The `take_…` methods return and clear
+/// them.
 pub struct Server {
     pub node: Node,
     /// Nothing becomes durable before the test calls [`Server::sync`].
     pub slow_disk: bool,
-    /// Writes on their way to the disk, oldest first.
+    /// Pending writes, oldest first.
     unsynced: VecDeque<WriteId>,
     sent: Vec<(ServerId, Message)>,
     notes: Vec<Note>,
@@ -154,7 +154,7 @@ impl Server {
         self.handle(Event::Timer(timer));
     }
 
-    /// Lets its election timeout pass, and all peers answer the pre-vote with yes.
+    /// Fires the election timeout and grants all pre-votes.
     pub fn campaign(&mut self) {
         self.fire(TimerKind::Election);
         let generation = self.node.generation();
@@ -166,7 +166,7 @@ impl Server {
         assert!(matches!(self.node.role(), Role::Candidate(_) | Role::Leader(_)), "it campaigns");
     }
 
-    /// Lets it campaign, and all peers vote for it.
+    /// Starts a campaign and grants all votes.
     pub fn win_election(&mut self) {
         self.campaign();
         for peer in self.peers() {
@@ -177,20 +177,20 @@ impl Server {
         assert!(matches!(self.node.role(), Role::Leader(_)), "it leads");
     }
 
-    /// A follower acknowledges the log up to an entry.
+    /// Delivers a follower's acknowledgment of the log up to `upto`.
     pub fn receive_ack(&mut self, from: char, upto: u64) {
         let body = Body::AppendAnswer(AppendAnswer::Matched { upto: Index(upto) });
         self.receive(from, self.node.generation().0, body);
     }
 
-    /// The customer wants to buy a sword.
+    /// Delivers a request to buy a sword.
     pub fn receive_request(&mut self, number: u64) {
         let trade = Trade::Buy(Goods { item: Item::LegendarySword, count: 1 });
         let request = Request { number: RequestNumber(number), first_outstanding: RequestNumber(1), trade };
         self.handle(Event::Request { client: CUSTOMER, request });
     }
 
-    /// The customer asks for the latest value of the account.
+    /// Delivers a read request for the latest account value.
     pub fn receive_view(&mut self) {
         self.handle(Event::View { client: CUSTOMER, number: ViewNumber(1), latest: true });
     }
@@ -203,12 +203,12 @@ impl Server {
         std::mem::take(&mut self.sent)
     }
 
-    /// The messages that it has sent, each with the letter of the receiver.
+    /// Takes the sent messages, each with its receiver's letter.
     pub fn take_sent(&mut self) -> Vec<(char, Body)> {
         self.take_messages().into_iter().map(|(to, message)| (to.letter(), message.body)).collect()
     }
 
-    /// The only message that it has sent: the receiver, the generation, and the body.
+    /// Takes the only sent message, as receiver, generation and body.
     pub fn take_only_message(&mut self) -> (char, u64, Body) {
         let mut sent = self.take_messages();
         assert_eq!(sent.len(), 1, "one message: {sent:?}");
@@ -220,7 +220,7 @@ impl Server {
         std::mem::take(&mut self.notes)
     }
 
-    /// The entries that it has applied. This takes all notes.
+    /// Returns the applied entries. This clears all notes.
     pub fn take_applied(&mut self) -> Vec<EntryId> {
         let applied = |note| if let Note::Applies { entry, .. } = note { Some(entry.id) } else { None };
         self.take_notes().into_iter().filter_map(applied).collect()
@@ -230,7 +230,8 @@ impl Server {
         std::mem::take(&mut self.writes)
     }
 
-    /// The spans of the timers of one kind that it has set. This takes the timers of all kinds.
+    /// Returns the duration ranges of the timers of one kind that were set. This clears the timers of
+    /// all kinds.
     pub fn take_timers(&mut self, wanted: TimerKind) -> Vec<(Span, Span)> {
         let timers = std::mem::take(&mut self.timers);
         timers.into_iter().filter(|(kind, _)| *kind == wanted).map(|(_, between)| between).collect()
@@ -240,7 +241,7 @@ impl Server {
         std::mem::take(&mut self.replies)
     }
 
-    /// The generation of each entry in its log.
+    /// The generation of each log entry.
     pub fn log(&self) -> Vec<u64> {
         self.node.log().entries_from(Index(1)).iter().map(|entry| entry.id.generation.0).collect()
     }
@@ -277,7 +278,7 @@ pub fn last_of(log: &[u64]) -> EntryId {
     entry_id(log.last().copied().unwrap_or(0), log.len() as u64)
 }
 
-/// Empty entries of these generations, from the index `first` on.
+/// Builds empty entries of these generations, starting at index `first`.
 pub fn entries(first: u64, generations: &[u64]) -> Vec<Entry> {
     let empty = |(generation, index): (&u64, u64)| Entry {
         id: entry_id(*generation, index),

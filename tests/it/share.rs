@@ -1,4 +1,5 @@
-//! Share strings: runs as links and files.
+//! Tests share strings, which encode runs in links and files: round trips, the frozen format, size
+//! limits, and damaged or wrapped input.
 
 use std::fs;
 use std::path::Path;
@@ -47,8 +48,8 @@ fn reading_a_share_string_gives_the_run_that_was_written() {
     assert_eq!(share::decode(&share::encode(&shared(lesson.clone())).unwrap()), Ok(shared(lesson)));
 }
 
-/// A link of release 1.0 must open in every later one. So no command, field or item may ever change
-/// its place.
+/// A link from release 1.0 must open in every later release, so no command, field or item may ever
+/// change its position.
 #[test]
 fn the_format_of_links_is_frozen() {
     let [a, b] = [ServerId::new(0), ServerId::new(1)];
@@ -106,7 +107,7 @@ fn the_format_of_links_is_frozen() {
     assert_eq!(share::save(&shared(start)), link);
 }
 
-/// The same for the commands that have come since.
+/// Freezes the encoding of the commands that were added after release 1.0.
 #[test]
 fn the_format_of_newer_commands_is_frozen() {
     let [a, b] = [0, 1].map(ServerId::new);
@@ -151,7 +152,7 @@ fn a_run_with_a_changed_or_missing_character_never_opens_as_another_one() {
     }
 }
 
-/// Programs add something before a run and after it, break it up, and encode it.
+/// Mail and chat programs add text around a share string, wrap it across lines, and encode it.
 #[test]
 fn a_run_opens_however_it_was_passed_on() {
     let before = [
@@ -196,7 +197,7 @@ fn a_run_opens_however_it_was_passed_on() {
     }
 }
 
-/// Files as Notepad, PowerShell, Excel, mail programs and Windows save them, each with a run in it.
+/// Each file contains a run, as saved by Notepad, PowerShell, Excel, a mail program or Windows.
 #[test]
 fn files_of_other_programs_open() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("passed_on");
@@ -241,7 +242,7 @@ fn invalid_strings_are_refused_with_the_reason() {
     }
 }
 
-/// Links come from strangers. Their commands may be impossible and their numbers huge.
+/// Links are untrusted input, so their commands may be impossible and their numbers huge.
 #[test]
 fn playing_a_hostile_run_does_not_panic() {
     let message = u64::MAX;
@@ -271,7 +272,7 @@ fn a_shared_run_opens_in_the_same_state() {
         // Share right after an event, which rarely falls on a whole millisecond.
         driver.receive(ToWorker::Seek { at: Time::from_ms(i64::from(seed) * 300) });
         let FromWorker::Done(there) = driver.receive(ToWorker::Step) else { panic!("answered by Done") };
-        // Several events may share that moment. A link opens after all of them.
+        // Several events may have that time, and a link opens after all of them.
         let all = driver.receive(ToWorker::Seek { at: there.frame.at });
         let FromWorker::Done(there) = all else { panic!("answered by Done") };
         let FromWorker::Shared { file, .. } = driver.receive(ToWorker::Share) else {

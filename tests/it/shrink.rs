@@ -1,4 +1,4 @@
-//! Shrinking turns a run that breaks a promise into a short one, which fits into a link.
+//! Tests shrinking, which reduces a run that breaks a promise to a minimal one that fits into a link.
 
 use model::frame::Frame;
 use model::promise::PromiseId;
@@ -11,7 +11,7 @@ use simulation::sim::ENGINE;
 
 use tests::{World, rule};
 
-/// The smallest run in which this wrong rule does harm.
+/// Returns the shrunk counterexample for a wrong rule.
 fn found(wrong: &str) -> Shrunk {
     let mut hunt = Hunt::of(&Start { rules: vec![rule(wrong)], ..Start::default() });
     loop {
@@ -105,7 +105,8 @@ fn a_run_that_is_too_long_for_a_link_fits_into_a_file() {
     assert_eq!(share::open(&file).expect("just written").start, run.plan.start(run.end));
 }
 
-/// A word that breaks no promise may still make customers wait, if only for a sight of their sword.
+/// A rule that breaks no safety promise can still make customers wait longer, here to see their
+/// purchase.
 #[test]
 fn a_rule_that_is_only_worse_makes_a_customer_wait() {
     let waits = found("mark:never-told");

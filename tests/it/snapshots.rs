@@ -1,4 +1,4 @@
-//! A follower receives the leader's snapshot (Raft paper, section 7).
+//! Tests how a follower installs the leader's snapshot (Raft paper, section 7).
 
 use model::ids::Index;
 use model::rules::{Bug, Rules};
@@ -7,8 +7,8 @@ use raft::{Config, Write};
 use crate::paper::{heartbeat, matched, snapshot};
 use crate::server::{Disk, Server, append, entry_id};
 
-/// The follower's five entries conflict with the snapshot. That they are on disk, or get there
-/// first, says nothing about the snapshot.
+/// The follower's five entries conflict with the snapshot. Their being durable, already or after an
+/// earlier sync, does not make the snapshot durable.
 #[test]
 fn a_snapshot_is_acknowledged_only_once_it_is_durable() {
     for unsynced in [0, 5] {
@@ -47,8 +47,8 @@ fn after_a_snapshot_conflicting_entries_still_go() {
     assert_eq!(follower.node.log().last(), entry_id(2, 3));
 }
 
-/// A correct follower ignores snapshots that end before its mark. This one has the bug of
-/// installing them.
+/// A correct follower ignores snapshots that end before its high-water mark. This one has a bug that
+/// installs them.
 #[test]
 fn installing_a_snapshot_never_lowers_the_high_water_mark() {
     let rules = Rules { bug: Bug::OldSnapshotWins, ..Rules::default() };

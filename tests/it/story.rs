@@ -1,4 +1,5 @@
-//! The story of the playground: elect a leader, buy a sword, crash the leader, retry.
+//! Tests the playground's basic scenario through the driver: elect a leader, buy a sword, crash the
+//! leader and retry. It also covers refused commands and rule changes during a run.
 
 use model::command::{Command, Refusal};
 use model::frame::Answer;

@@ -1,4 +1,5 @@
-//! Every text that the code uses exists, and has all of its arguments.
+//! Checks that the texts for the event list and the lessons exist in every language, have all their
+//! arguments, and stay within their length limits.
 
 use std::collections::BTreeSet;
 
@@ -78,7 +79,7 @@ fn every_line_of_an_eventful_run_has_a_text() {
     }
 }
 
-/// Words in English, syllables in Korean.
+/// Counts words in English and syllables in Korean.
 fn length(lang: &str, text: &str) -> usize {
     match lang {
         "en" => text.split_whitespace().count(),
@@ -140,7 +141,7 @@ fn a_lesson_has_every_text_and_asks_before_anybody_is_bored() {
             ]
             .iter()
             .any(|start| part.starts_with(start))
-                // After a failed attempt, a task says why.
+                // Allow the variants of a task that explain a failed attempt.
                 || needed.iter().any(|key| key.contains(".task-") && part.starts_with(&format!("{key}-")))
         };
         for lang in ["en", "ko"] {

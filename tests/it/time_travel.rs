@@ -1,5 +1,5 @@
-//! Stepping, seeking and branching: however you get to a point in a run, the state is the same as
-//! in a fresh run up to that point.
+//! Tests stepping, seeking, branching and undo. However a point in a run is reached, the state must
+//! equal that of a fresh run up to that point.
 
 use model::command::{Command, Timed};
 use model::frame::MarkKind;
@@ -95,8 +95,8 @@ fn a_refused_action_in_the_past_keeps_the_future() {
     assert_eq!(done.hash, World::start(Start { at: Time::from_ms(20_000), ..eventful_run() }).hash());
 }
 
-/// With round delays, messages arrive at whole milliseconds, too. A command given at such a moment
-/// must come before them, or the run would not replay to the same state.
+/// With round delays, messages arrive at whole milliseconds, like commands. A command at such a time
+/// must run first, or the run would not replay to the same state.
 #[test]
 fn commands_come_before_other_events_at_the_same_time() {
     let round =
@@ -304,7 +304,7 @@ fn fresh(start: &Start, commands: &[Timed], at: Time) -> Done {
     world.ask(ToWorker::State)
 }
 
-/// The hash covers the simulation, but not the verdicts on the promises.
+/// Compares the verdicts as well, because the hash covers only the simulation.
 fn assert_same(there: &Done, fresh: &Done, context: &str) {
     assert_eq!(there.hash, fresh.hash, "{context}");
     assert_eq!(there.frame.promises, fresh.frame.promises, "{context}");

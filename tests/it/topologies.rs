@@ -1,16 +1,14 @@
-//! Six faults that are known to stop Raft clusters: five bad networks, and a generation that
-//! starves. How long does it take until the cluster commits again?
+//! Measures how long a cluster takes to commit again after six faults that are known to stall Raft: five
+//! partial network failures, and generation starvation.
 //!
-//! We measure the longest gap between two commits, in ticks, and compare it with raft-rs 0.7 with
-//! pre-vote and check-quorum. As there, the leader sends a heartbeat every 2 ticks, a sync takes no
-//! time, and a client sends a request every tick. raft-rs draws election timeouts of 10 to 19 whole
-//! ticks, 14.5 on average. Ours lie between 9.67 and 19.33 ticks, with the same average. Gaps are
-//! rounded to whole ticks.
+//! The metric is the longest gap between two commits, rounded to whole ticks, and the baseline is
+//! raft-rs 0.7 with pre-vote and check-quorum. In both, the leader sends a heartbeat every 2 ticks, a
+//! sync takes no time, and a client sends a request every tick. Election timeouts in raft-rs are 10 to
+//! 19 whole ticks, 14.5 on average. Ours are between 9.67 and 19.33 ticks, with the same average.
 //!
-//! Each network is measured twice: with messages that arrive at once, and with messages that take
-//! one tick. For the first case there are known figures for raft-rs, from 200 trials. When we
-//! measured raft-rs ourselves, we got the same figures only if messages arrive at once. For the
-//! second case we use our own measurement, of 2,000 trials.
+//! Each network is measured with message delays of zero and of one tick. For zero delay, the baseline is
+//! the known figures for raft-rs from 200 trials, which can be reproduced only without delay. For one
+//! tick, it is our own measurement of raft-rs over 2,000 trials.
 
 use std::sync::Mutex;
 
@@ -28,11 +26,11 @@ use tests::{CHEOLSU, rule};
 
 const TICK: Span = Span::from_ms(100);
 
-/// A cluster that commits nothing for so many ticks is stuck.
+/// A cluster that commits nothing for this many ticks is stuck.
 const STUCK: u64 = 600;
 
-/// For how many ticks a cluster is watched after the fault. If a gap is still open then, we wait
-/// until it ends.
+/// How many ticks a cluster is observed after the fault. A gap that is still open then is followed to
+/// its end.
 const WATCHED: u64 = 150;
 
 /// Three times the longest election timeout, in ticks.
@@ -48,7 +46,7 @@ struct Cluster {
 }
 
 impl Cluster {
-    /// A cluster that has been working for a while.
+    /// Returns a cluster that has been committing for 20 to 39 ticks.
     fn new(rules: Rules, latency: Span, seed: u32) -> Cluster {
         let ticks = |count| Span::from_ms(TICK.ms() * count);
         let options = Options {
@@ -91,7 +89,7 @@ impl Cluster {
         self.act(Command::Cut { from, to, both });
     }
 
-    /// Lets the customer send a request to the leader, and then a tick pass.
+    /// Sends a request to the leader and advances by one tick.
     fn tick(&mut self) {
         if let Some(leader) = self.sim.leader() {
             let item = Item::LegendarySword;
@@ -141,7 +139,7 @@ fn ticks(span: Span) -> u64 {
     (span.us() + TICK.us() / 2) / TICK.us()
 }
 
-/// Something that happens to a working cluster.
+/// A fault to inject into a working cluster.
 type Fault = fn(&mut Cluster);
 
 fn isolate_the_leader(cluster: &mut Cluster) {
@@ -158,10 +156,10 @@ fn deafen_the_leader(cluster: &mut Cluster) {
     }
 }
 
-/// The leader can reach only one follower, the bridge. The bridge can also reach two others, and
-/// the last follower is cut off (openraft #2080). Only the bridge and those two can still commit.
-/// The bridge has the newest log, because it gets every entry of the old leader, so it must win the
-/// election. But it also gets the heartbeats of the old leader, which tell it not to campaign.
+/// The leader can reach only one follower, the bridge. The bridge can also reach two others, and the
+/// last follower is isolated (openraft #2080). Only the bridge and those two can still commit. The
+/// bridge receives all of the old leader's entries, so it has the newest log and must win the election.
+/// But it also receives the old leader's heartbeats, which keep it from campaigning.
 fn build_a_bridge(cluster: &mut Cluster) {
     let (leader, [bridge, one, other, alone]) = (cluster.leader(), cluster.followers());
     for server in [one, other, alone] {
@@ -184,14 +182,14 @@ fn deafen_a_follower(cluster: &mut Cluster) {
     }
 }
 
-/// The longest gaps of many clusters, in ticks.
+/// The median and maximum, over many trials, of the longest gap in ticks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Gaps {
     median: u64,
     max: u64,
 }
 
-/// Measures clusters with different seeds. Returns their gaps, and how many of them are stuck.
+/// Runs trials with different seeds. Returns their gaps and the number of stuck clusters.
 fn measure(trials: u32, measured: impl Fn(u32) -> Option<u64> + Sync) -> (Gaps, usize) {
     let gaps = Mutex::new(Vec::new());
     for_each(0..trials, |seed| {
@@ -215,9 +213,9 @@ fn trials() -> u32 {
     from_env("TOPOLOGY_TRIALS", 60)
 }
 
-/// One server is cut off and campaigns again and again, which raises its generation. Then two
-/// others crash. Of the three that are left, it cannot win, because its log is too old. The other
-/// two can win only after they have learned its generation (openraft #1796).
+/// One server is isolated and campaigns repeatedly, which raises its generation. Then two others crash,
+/// leaving three. The isolated server cannot win, because its log is too old, and the other two can win
+/// only after learning its generation (openraft #1796).
 fn starve_a_generation(cluster: &mut Cluster) {
     let (leader, [behind, crashes, ..]) = (cluster.leader(), cluster.followers());
     let pre_vote = |value: &str| Command::Rule(rule(&format!("pre-vote:{value}")));
@@ -246,9 +244,9 @@ fn in_bad_networks_the_gap_is_no_longer_than_with_raft_rs() {
     for (name, fault, at_once, in_a_tick) in [
         ("leader isolated", isolate_the_leader as Fault, gaps(12, 28), gaps(17, 59)),
         ("leader can send but not receive", deafen_the_leader, gaps(26, 43), gaps(34, 95)),
-        // raft-rs has 38 / 47. We allow 2 ticks more. Here the followers refuse the new leader's
-        // first append, and their answer arrives just when the leader would send again. Then it
-        // starts with its first entry, which costs another round trip.
+        // raft-rs has 38 / 47; allow 2 more ticks. The followers refuse the new leader's first append,
+        // and their replies arrive just as its resend timer fires. It then restarts from its first
+        // entry, which costs another round trip.
         ("bridge", build_a_bridge, gaps(35, 42), gaps(38 + 2, 47 + 2)),
         ("one follower loses only the leader", cut_a_follower_off_from_the_leader, gaps(3, 3), gaps(1, 1)),
         ("one follower deaf", deafen_a_follower, gaps(3, 3), gaps(1, 1)),
@@ -265,10 +263,9 @@ fn in_bad_networks_the_gap_is_no_longer_than_with_raft_rs() {
     assert_eq!(too_long, [], "network, ticks per message, our gaps, gaps of raft-rs");
 }
 
-/// All three remaining servers must agree. If two campaign at the same time, both fail, and that is
-/// more likely if messages take longer. At the pace of the lessons (a third of a tick) there is a
-/// leader within three of the longest election timeouts. If a message takes a tenth of the shortest
-/// timeout it may take longer, but no cluster is stuck.
+/// All three remaining servers must agree, so two simultaneous campaigns both fail, which is more likely
+/// with longer delays. With the lessons' delay (a third of a tick), a leader emerges within three
+/// maximum election timeouts. With a delay of one tick it may take longer, but no cluster gets stuck.
 #[test]
 fn a_cluster_recovers_from_a_starving_generation() {
     for (latency, most) in
@@ -287,8 +284,8 @@ fn a_cluster_recovers_from_a_starving_generation() {
     }
 }
 
-/// Checks the test itself: without the rule that prevents it, each of these faults stops the
-/// cluster for good.
+/// Checks the test itself: without the rule that guards against it, each of these faults stalls the
+/// cluster permanently.
 #[test]
 fn without_the_rule_against_it_a_fault_stops_the_cluster() {
     for (name, fault, wrong) in [

@@ -1,12 +1,12 @@
-//! Which candidates get a vote, and why others do not (Raft paper, sections 5.2 and 5.4.1).
+//! Tests when a server grants or refuses a vote or pre-vote (Raft paper, sections 5.2 and 5.4.1).
 
 use model::ids::{EntryId, Index, ServerId};
 use raft::{Body, Note, TimerKind, VoteRefusal, Write};
 
 use crate::server::{Disk, Server, entry_id, id, last_of};
 
-/// Lets candidate B ask server A for its vote or pre-vote. Returns A's answer, and its reason to
-/// refuse.
+/// Sends server A a vote or pre-vote request from candidate B. Returns `Ok` if it is granted, and
+/// otherwise the reason.
 fn ask_for_vote(voter: &mut Server, generation: u64, question: Body) -> Result<(), VoteRefusal> {
     let _ = (voter.take_sent(), voter.take_notes());
     voter.receive('B', generation, question);
@@ -22,8 +22,8 @@ fn ask_for_vote(voter: &mut Server, generation: u64, question: Body) -> Result<(
     why.map_or(Ok(()), Err)
 }
 
-/// The voter's log; the last entry (generation, index) of the candidate's log; whether that log is
-/// at least as up to date.
+/// Each case: the voter's log, the candidate's last entry (generation, index), and whether the
+/// candidate's log is at least as up to date.
 const UP_TO_DATE: [(&[u64], (u64, u64), bool); 15] = [
     (&[], (0, 0), true),
     (&[], (1, 1), true),
@@ -64,10 +64,10 @@ struct Case {
     voted_for: Option<char>,
     /// A has just heard from the leader, C.
     hears_leader: bool,
-    /// The generation of the vote that B asks for.
+    /// The generation of B's request.
     asked: u64,
     answer: Result<(), VoteRefusal>,
-    /// A's generation and vote after that.
+    /// A's resulting generation and vote.
     after: (u64, Option<char>),
 }
 
@@ -87,11 +87,11 @@ fn vote_cases() -> [Case; 13] {
         case((Some('B'), false, 4), old, (5, Some('B'))),
         case((None, true, 4), old, (5, None)),
         case((None, false, 5), Ok(()), (5, Some('B'))),
-        // B may ask again because the answer was lost. It gets the same vote.
+        // B may repeat its request because the reply was lost. It gets the same vote.
         case((Some('B'), false, 5), Ok(()), (5, Some('B'))),
         case((Some('C'), false, 5), voted_for_c, (5, Some('C'))),
         case((Some('C'), true, 5), voted_for_c, (5, Some('C'))),
-        // C has won this generation with a majority, so this vote can do no harm.
+        // C has already won this generation with a majority, so this vote is harmless.
         case((None, true, 5), Ok(()), (5, Some('B'))),
         case((None, false, 6), Ok(()), (6, Some('B'))),
         case((Some('C'), false, 6), Ok(()), (6, Some('B'))),
@@ -176,8 +176,7 @@ fn a_vote_is_durable_before_the_candidate_hears_of_it() {
     assert_eq!(voter.take_only_message(), ('B', 6, Body::VoteAnswer { granted: true }));
 }
 
-/// Otherwise a candidate with an old log, which nobody elects, would keep the others from
-/// campaigning.
+/// Otherwise a candidate with a stale log, which can never win, would keep the others from campaigning.
 #[test]
 fn only_a_vote_that_is_granted_restarts_the_election_timer() {
     for (log, timers) in [(&[1][..], 1), (&[], 0)] {

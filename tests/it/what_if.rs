@@ -1,5 +1,5 @@
-//! The question of the sandbox: what does a purchase cost if the leader's disk hangs, and two of five
-//! servers are in another region?
+//! Tests the sandbox's latency analysis: how long a purchase takes, and which conditions are to blame,
+//! if one disk hangs and two of five servers are in another region.
 
 use model::command::Command;
 use model::frame::{Condition, WhatIf};
@@ -28,7 +28,7 @@ fn far_away(world: &mut World, ping_ms: u32) {
     act(world, Command::Option { name: "region-DE".to_string(), value: ping_ms });
 }
 
-/// How many milliseconds a purchase takes now, and what is to blame.
+/// Makes a purchase. Returns its latency in milliseconds and the conditions that increased it.
 fn buy(world: &mut World) -> (u64, Vec<Condition>) {
     act(world, Command::Buy { client: CHEOLSU, item: Item::LegendarySword, count: None, server: None });
     pass(world, 300);
@@ -51,7 +51,7 @@ fn a_condition_counts_while_it_costs_the_customer_something() {
     let times: Vec<u64> = copies.iter().map(|(_, after)| after.ms()).collect();
     assert_eq!(times, [8, 8, 78, 78], "C never saves it");
 
-    // Another leader does not help, because each side has only two working disks.
+    // Electing another leader does not help, because each region has only two working disks.
     pass(&mut world, 8_000);
     let WhatIf { elections, closed, is_closed, .. } = now(&world);
     assert_eq!((elections, is_closed), (1, false));

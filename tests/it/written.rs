@@ -1,4 +1,5 @@
-//! Decisions that visitors write themselves, in force on real clusters.
+//! Tests user code on simulated clusters. Correct code must behave like the built-in decisions, no code
+//! may cause a panic, and the hunt must find typical bugs and blame the right call.
 
 use model::decisions::SIGNATURES;
 use model::rules::{Rule, Rules};
@@ -18,7 +19,7 @@ fn written(text: &str) -> Rules {
     Rule::read_from("written", text).unwrap().into()
 }
 
-/// Everything that happens in a run, if its plan is played under these rules.
+/// Returns all events of a run's plan, played under these rules.
 fn events(run: &Run, rules: Rules) -> Vec<TraceEvent> {
     let (plan, mut events) = (hunt::Plan { rules, ..run.plan.clone() }, Vec::new());
     hunt::play(&mut plan.sim(), &plan.commands, run.end, |_, event| {
@@ -39,7 +40,7 @@ fn right_answers_change_nothing() {
     }
 }
 
-/// One of the most extreme answers, or one that changes with the question.
+/// Generates a function that returns an extreme value, or one that depends on its input.
 fn any_answer(signature: &Signature, chance: &mut Chance) -> String {
     let (name, shape) = signature.parameters[0];
     let number = match shape {
@@ -93,7 +94,7 @@ fn links_files_and_scripts_contain_the_code_of_a_run() {
     let text = script::write(&shared);
     assert!(text.contains("\nwritten\n    // Half is enough.\n\n    fn is_majority"), "{text}");
     assert_eq!(Script::read(&text).expect("it was just written").run().rules, shared.start.rules);
-    // An action and its undo leave the code alone.
+    // An action and its undo leave the code unchanged.
     let before = world.hash();
     world.buy();
     assert_eq!(world.ask(ToWorker::Undo).hash, before);
@@ -106,17 +107,17 @@ fn a_mistake_in_a_script_has_its_place_there() {
     assert_eq!(refused, FromWorker::Mistake("line 5:9: cuont? You mean count?".to_string()));
 }
 
-/// The page says what breaks and how small the run is. Nobody has told the search what is wrong.
+/// The hunt finds the violation from the code alone, without a hint about the bug.
 #[test]
 fn a_search_finds_what_written_decisions_do() {
     for (code, promise) in [
         (HALF, "done-is-kept"),
-        // Only known disasters show it.
+        // Only the built-in counterexamples reveal this bug.
         ("fn may_commit(entry, me) { true }", "done-is-kept"),
         ("fn grants_vote(candidate, me) { candidate.last_index >= me.last_index }", "done-is-kept"),
         ("fn fits(previous, me) { me.term_there == previous.term || me.term_there == -1 }", "done-is-kept"),
         ("fn is_majority(count, servers) { count >= (servers + 1) / 2 }", "one-leader-per-generation"),
-        // Only with one sword, and with a full queue.
+        // These two need a stock of one sword and a full queue, respectively.
         ("fn may_buy(customer, price, shop) { customer.money >= price }", "money-and-goods"),
         (
             r#"fn on_request(queue) { if queue.waiting < queue.limit { "wait" } else { "done" } }"#,
@@ -127,7 +128,7 @@ fn a_search_finds_what_written_decisions_do() {
     }
 }
 
-/// The run that a search finds for this code, before the page may give up.
+/// Returns the counterexample for this code. It must be found before the page would give up.
 fn found(code: &str) -> Shrunk {
     let mut hunt = Hunt::of(&Start { seed: 1, rules: written(code).wrong(), ..Start::default() });
     loop {
@@ -138,7 +139,8 @@ fn found(code: &str) -> Shrunk {
     }
 }
 
-/// In Figure 8, A often commits nothing or what is its own. Only once that is an old entry.
+/// In figure 8, most of A's calls commit nothing or its own entry. Only one commits an old entry, and
+/// that call must be blamed.
 #[test]
 fn the_guilty_decision_is_the_one_after_which_nothing_helps() {
     for (code, server, answer, right) in [
@@ -153,7 +155,7 @@ fn the_guilty_decision_is_the_one_after_which_nothing_helps() {
     }
 }
 
-/// Otherwise a visitor could not fail, or not succeed.
+/// Otherwise a task would be impossible to fail or to solve.
 #[test]
 fn in_each_task_only_the_right_piece_holds() {
     let pieces: Vec<(&Task, &str)> =
@@ -163,7 +165,7 @@ fn in_each_task_only_the_right_piece_holds() {
         let body = task.with(piece);
         let rules = written(&task.function(&body)).wrong();
         let mut hunt = Hunt::of(&Start { seed: task.seed, rules, ..Start::default() });
-        // The page may stop after so many runs.
+        // The page may stop after this many runs.
         let mut found = None;
         while hunt.runs() < 3_000 && found.is_none() {
             found = if let Progress::Done(found) = hunt.step() { Some(found.promise) } else { None };

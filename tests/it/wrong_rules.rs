@@ -1,4 +1,5 @@
-//! Wrong rules, tested on one server. They matter so rarely that a simulated run would miss them.
+//! Tests edge cases of wrong rules on a single server. They occur too rarely for a simulated run to
+//! cover them.
 
 use model::ids::{ClientId, Generation, Index, RequestNumber};
 use model::rules::{Bug, Dedupe, GenerationRule, LogRule, Quorum, Reads, Rules, Writes};
@@ -33,8 +34,8 @@ fn a_server_that_joins_elections_late_remembers_its_vote_in_the_current_one() {
     assert_eq!(server.node.voted_for(), Some(id('B')));
 }
 
-/// Taking the lead for granted is one mistake. Not waiting until it knows what earlier leaders have
-/// committed would be another.
+/// Each wrong rule injects exactly one bug. These skip the leadership check for reads, but must still
+/// wait until the leader knows all earlier commits.
 #[test]
 fn a_leader_that_takes_its_lead_for_granted_still_waits_for_its_first_commit() {
     let right = Rules::default();
@@ -50,7 +51,7 @@ fn a_leader_that_takes_its_lead_for_granted_still_waits_for_its_first_commit() {
     }
 }
 
-/// A server that has refused is one of the living, too.
+/// A server that refuses its vote also counts as living.
 #[test]
 fn a_majority_of_the_living_wins_elections() {
     let mut server = start_under(Rules { quorum: Quorum::OfTheLiving, ..Rules::default() }, 5);
@@ -77,7 +78,7 @@ fn where_every_server_writes_an_append_still_names_the_leader() {
     assert_eq!(follower.node.leader(), Some(id('B')));
 }
 
-/// The request is in the log twice, and the shop has refused it: it has only ten swords.
+/// The request is in the log twice, and the shop refuses it because it has only ten swords.
 #[test]
 fn a_repeat_has_the_outcome_of_the_first_time_or_always_succeeds() {
     let (client, number) = (ClientId::of_customer(1), RequestNumber(1));
@@ -106,7 +107,7 @@ fn without_a_log_a_purchase_waits_for_the_writes_that_came_first() {
     server.receive_request(1);
     server.slow_disk = true;
     let _ = server.take_notes();
-    // Its disk writes the new generation first, and then the purchase.
+    // The disk writes the new generation first, and then the purchase.
     server.receive('B', 3, heartbeat(3, entry_id(2, 3)));
     server.sync_oldest();
     let wrote = |note: &Note| matches!(note, Note::OverwritesInPlace { .. });

@@ -1,4 +1,5 @@
-//! What two lines of a server say together: the most important thing that has changed between them.
+//! Compares a server's state before and after an event and picks the most important change. Each change
+//! becomes one line of the event list, and can be a stop for the step buttons.
 
 use model::frame::{EventKind, Line, Role};
 use model::ids::ServerId;
@@ -21,12 +22,12 @@ pub enum Change {
     Campaigns {
         term: u64,
     },
-    /// It asks who would vote for it.
+    /// The server starts a pre-vote.
     AsksFirst,
     Commits {
         entry: u64,
     },
-    /// Its log loses everything from this entry on.
+    /// The server truncates its log from this entry on.
     Cuts {
         entry: u64,
     },
@@ -47,7 +48,7 @@ pub enum Change {
         from: u64,
         to: u64,
     },
-    /// Only its own log tells.
+    /// The server reports a symptom. Only vendor logs contain these.
     Troubled(Trouble),
 }
 
@@ -57,14 +58,14 @@ impl Change {
         let (lost, led) = (before.first_lost(after), after.role == Role::Leader);
         let (term, entry) = (after.term, after.commit);
         let appended = Change::Appends { first: lost.unwrap_or(before.log.last + 1), last: after.log.last };
-        // A candidate votes for itself.
+        // A candidate's vote for itself is not worth a line.
         let candidate = after.vote.filter(|vote| *vote != event.server);
         let candidate = candidate.filter(|vote| before.vote != Some(*vote) || before.term < term);
         let falls = Change::CommitFalls { from: before.commit, to: entry };
         if let Some(trouble) = event.trouble.filter(|_| event.kind != Kind::Starts) {
             return Some(Change::Troubled(trouble));
         }
-        // The most important one comes first.
+        // In order of importance: the first match wins.
         let changes = [
             (event.kind == Kind::Starts, Change::Restarts),
             (begins(Role::Down) && before.role != Role::Down, Change::Stops),
@@ -83,13 +84,13 @@ impl Change {
         changes.into_iter().find(|(has_happened, _)| *has_happened).map(|(_, change)| change)
     }
 
-    /// Where "next key event" stops.
+    /// Whether "next key event" stops at this change.
     pub fn is_key(self) -> bool {
         use Change::{Leads, Restarts, StepsDown, Stops};
         matches!(self, Restarts | Stops | Leads { .. } | StepsDown)
     }
 
-    /// The line of the event list. `happened` is the number of the event.
+    /// Builds the line for the event list. `happened` is the event's number, counted from 1.
     pub fn line(self, happened: usize, at: Time, server: Member, cast: &Cast) -> Line {
         let (kind, variant, args) = self.text(cast);
         let text = match self {
@@ -107,7 +108,7 @@ impl Change {
         match self {
             Change::Restarts => (EventKind::Restart, "", vec![]),
             Change::Stops => (EventKind::Crash, "", vec![]),
-            // Some logs do not say in which term.
+            // Term 0 means that the log line gives no term.
             Change::Leads { term: 0 } => (EventKind::Leads, "-now", vec![]),
             Change::Campaigns { term: 0 } => (EventKind::Campaigns, "-now", vec![]),
             Change::Leads { term } => (EventKind::Leads, "", vec![number("term", term)]),

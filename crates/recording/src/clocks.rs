@@ -1,4 +1,5 @@
-//! Puts the events of all servers into one order, although their clocks differ.
+//! Merges the events of all servers into one order despite clock skew. If a message appears to arrive
+//! before it was sent, each clock's offset is estimated from message delays and subtracted.
 
 use std::collections::BTreeMap;
 
@@ -7,12 +8,13 @@ use model::recording::Told;
 use crate::event::{Event, Kind, Member, Message};
 use crate::read::told;
 
-/// Corrects the times of the events and sorts them. Returns a remark for the reader, if there is one.
+/// Corrects the timestamps for skew and sorts the events. Returns a remark for the user if the clocks
+/// differ, or if the files share no messages by which to compare them.
 pub fn align(events: &mut [Event], servers: usize, files: usize) -> Option<Told> {
     let trips = shortest_trips(events);
     let differ = trips.values().any(|took| *took < 0);
     let ahead = if differ { offsets(&trips, servers) } else { vec![0; servers] };
-    // In a file, the lines of one server are in order, whatever its clock says.
+    // Within a file, keep each server's lines in order even if its clock jumps back.
     let mut latest: BTreeMap<(u16, Member), i64> = BTreeMap::new();
     for event in events.iter_mut() {
         let at = event.at - ahead[usize::from(event.server)];
@@ -22,15 +24,16 @@ pub fn align(events: &mut [Event], servers: usize, files: usize) -> Option<Told>
     }
     events.sort_by_key(|event| event.at);
     let apart = ahead.iter().max()? - ahead.iter().min()?;
-    // Less is what an election takes, not what clocks do.
+    // Differences below 1 ms are not reported: `step` in the vendor log parser shifts timestamps by up
+    // to half of that.
     if differ && apart >= 1_000 {
         return Some(told("remark.clocks", &[("seconds", format!("{:.3}", apart as f64 / 1e6))]));
     }
     (files > 1 && trips.is_empty()).then(|| told("remark.order", &[]))
 }
 
-/// The shortest time that a message took from one server to another, by their clocks. Counts only messages
-/// that cannot be mistaken for others.
+/// Returns the shortest message delay for each sender and receiver, as measured by their own clocks.
+/// Only messages that were sent once and received once count, because others cannot be paired reliably.
 fn shortest_trips(events: &[Event]) -> BTreeMap<(Member, Member), i64> {
     let mut messages: BTreeMap<Message, [Vec<i64>; 2]> = BTreeMap::new();
     for event in events {
@@ -54,13 +57,13 @@ fn shortest_trips(events: &[Event]) -> BTreeMap<(Member, Member), i64> {
     shortest
 }
 
-/// How far each clock is ahead of the first one. A message takes about as long there as back, so half of
-/// the difference comes from the clocks (as in NTP).
+/// Estimates how far each clock is ahead of the first. As in NTP, a message is assumed to take equally
+/// long in both directions, so half of the measured difference is the offset.
 fn offsets(trips: &BTreeMap<(Member, Member), i64>, servers: usize) -> Vec<i64> {
     let mut ahead: Vec<Option<i64>> = vec![None; servers];
     for first in 0..servers {
         ahead[first].get_or_insert(0);
-        // Each round reaches the neighbours of those that are known.
+        // Each round propagates the known offsets one hop further.
         for _ in 0..servers {
             for ((from, to), there) in trips {
                 let (from, to) = (usize::from(*from), usize::from(*to));

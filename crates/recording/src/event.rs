@@ -1,16 +1,17 @@
-//! What a server knew at one moment.
+//! The common representation of all input formats. The parsers turn each relevant line into an `Event`,
+//! a snapshot of one server's state, and the analysis works only on these.
 
 use model::frame::{MessageKind, Role};
 
-/// A server, as an index into the names of the log.
+/// A server, as an index into `Log::names`.
 pub type Member = u8;
 
-/// A set of servers.
+/// A set of servers, as a bit mask.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Members(u64);
 
 impl Members {
-    /// How many servers a recording can have.
+    /// The maximum number of servers in a recording.
     pub const MAX: usize = 64;
 
     pub fn add(&mut self, member: Member) {
@@ -46,34 +47,34 @@ impl FromIterator<Member> for Members {
     }
 }
 
-/// What a server knew at one moment, and the message that it was sending or had just received.
+/// A server's state at one point in time, with the message that it was sending or had just received.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Event {
-    /// In microseconds.
+    /// The timestamp, in microseconds.
     pub at: i64,
-    /// An index into the files of the log, and the number of the line.
+    /// The source position: an index into `Log::files`, and the line number.
     pub place: (u16, u32),
     pub server: Member,
     pub kind: Kind,
     pub role: Role,
     pub term: u64,
     pub vote: Option<Member>,
-    /// Absent if the file does not tell, as the next one.
+    /// The commit index, if the line gives it.
     pub commit: Option<u64>,
-    /// The index of the last entry of its log.
+    /// The index of the last log entry, if the line gives it.
     pub last: Option<u64>,
-    /// Who votes now, as far as the file tells.
+    /// The current voters. Empty if the file does not name them.
     pub voters: Members,
-    /// Whom it follows, if the file tells.
+    /// The leader that this server follows, if the file names it.
     pub leader: Option<Member>,
     pub message: Option<Message>,
     pub trouble: Option<Trouble>,
-    /// Another server says so, in its own file.
+    /// The event was inferred from another server's file.
     pub is_hearsay: bool,
 }
 
 impl Event {
-    /// Everybody whom this line connects.
+    /// Returns all servers that this event mentions, including its own.
     pub fn named(&self) -> Members {
         let ends = self.message.iter().flat_map(|message| [message.from, message.to]);
         let others = [self.vote, self.leader, self.trouble.and_then(|trouble| trouble.other)];
@@ -82,7 +83,8 @@ impl Event {
         named
     }
 
-    /// The candidate that got a vote, according to this line. The state may have moved on; the answer has not.
+    /// Returns the candidate that this server voted for. An outgoing vote takes precedence over the
+    /// state, which may have changed by the time the reply is sent.
     pub fn votes_for(&self) -> Option<Member> {
         let answer = self.message.filter(|message| self.kind == Kind::Sends && message.grants_vote());
         answer.map(|answer| answer.to).or(self.vote)
@@ -93,20 +95,20 @@ impl Event {
 pub enum Kind {
     /// The server has just started. etcd reports this before it has loaded its term and vote from disk.
     Starts,
-    /// Something happened that no message has caused, such as a timeout.
+    /// A local event that no message caused, such as a timeout.
     Begins,
     Sends,
-    /// The message has not had an effect yet.
+    /// A message has arrived. The state is still the one from before it was handled.
     Receives,
-    /// Only the state, after it has changed.
+    /// A state change without a message.
     Knows,
 }
 
-/// What a server says of its troubles. It explains why another one leads.
+/// A problem or operator action that a server logs. Symptoms are used to explain leader changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Trouble<Server = Member> {
     pub kind: TroubleKind,
-    /// In microseconds, if the file tells.
+    /// The duration in microseconds, if the line gives it.
     pub lasts: Option<i64>,
     pub other: Option<Server>,
 }
@@ -115,27 +117,27 @@ pub struct Trouble<Server = Member> {
 pub enum TroubleKind {
     SlowDisk,
     SlowRequest,
-    /// It leads, and sends its heartbeats too late.
+    /// The leader sent its heartbeats late.
     LateHeartbeat,
-    /// It hears nothing from a leader, and wants to be elected.
+    /// The election timeout expired without word from a leader.
     Silence,
-    /// It leads, and steps down because too few answer.
+    /// The leader stepped down because it could not reach a majority.
     NoMajority,
     LosesPeer,
-    /// It follows this leader no more.
+    /// The server stopped following its leader.
     LosesLeader,
-    /// Somebody wants another leader.
+    /// The leader was asked to transfer leadership.
     HandsOver,
-    /// The other end of that.
+    /// The server was asked to take over leadership.
     IsAsked,
-    /// It was meant to lead whenever it can.
+    /// The server campaigns because it has a higher configured priority.
     IsPreferred,
-    /// Somebody stops it.
+    /// The server is being shut down.
     Stops,
 }
 
 impl TroubleKind {
-    /// As in the keys of texts.
+    /// The name used in text keys.
     pub fn name(self) -> &'static str {
         match self {
             TroubleKind::SlowDisk => "slow-disk",
@@ -153,16 +155,16 @@ impl TroubleKind {
     }
 }
 
-/// The facts by which a received message is recognized as one that was sent.
+/// The fields of a message that are needed to pair its send with its receipt and to follow its effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Message {
     pub from: Member,
     pub to: Member,
-    /// Counts the messages of the sender. 0 if the file has no numbers.
+    /// The sender's sequence number, or 0 if the file has none.
     pub id: u64,
     pub kind: MessageKind,
     pub term: u64,
-    /// An append follows this entry. In an answer, everything up to here matches.
+    /// In an append, the index of the preceding entry. In a reply, the index up to which the logs match.
     pub index: u64,
     pub entries: u64,
     pub is_refused: bool,
@@ -178,13 +180,15 @@ impl Message {
         is_vote && self.term > 0 && self.from != self.to
     }
 
-    /// Up to which entry an answer says that its sender has the leader's log.
+    /// Returns the index up to which a successful append reply acknowledges the leader's log, or 0 for
+    /// any other message.
     pub fn confirms(self) -> u64 {
         let is_yes = self.kind == MessageKind::AppendAnswer && !self.is_refused;
         if is_yes { self.index.saturating_add(self.entries) } else { 0 }
     }
 
-    /// Sender and receiver write the same values, so we can pair their lines. A number alone is enough.
+    /// Returns the key by which a send is paired with its receipt. If the message has a sequence number,
+    /// only that and the endpoints count; otherwise all fields must match.
     pub fn mark(self) -> Message {
         match self.id {
             0 => self,

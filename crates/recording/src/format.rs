@@ -1,5 +1,6 @@
-//! One line of a file, in the format of `docs/your-raft.md`. Its fields are those with which etcd's Raft
-//! library traces itself.
+//! The JSON schema of a trace line, as documented in `docs/your-raft.md`. The field names come from the
+//! tracing feature of etcd's Raft library. Values are parsed leniently, because users write traces from
+//! many languages.
 
 use std::borrow::Cow;
 use std::fmt;
@@ -12,7 +13,7 @@ use crate::event::Kind;
 
 #[derive(Deserialize)]
 pub struct RawLine<'a> {
-    /// A moment, as [`moment`] reads it.
+    /// The timestamp, in any format that `moment` accepts.
     #[serde(borrow, default)]
     pub ts: Text<'a>,
     #[serde(borrow)]
@@ -31,7 +32,7 @@ pub struct RawEvent<'a> {
     pub state: RawState<'a>,
     #[serde(default, deserialize_with = "some_number")]
     pub log: Option<i64>,
-    /// The voters, and while they change also those before.
+    /// The voters. During a membership change, a second list holds the previous voters.
     #[serde(borrow, default)]
     pub conf: Vec<Vec<Text<'a>>>,
     #[serde(borrow)]
@@ -68,7 +69,7 @@ pub struct RawMessage<'a> {
     pub reject: bool,
 }
 
-/// A name, which some write as a number.
+/// A string that may also be written as a JSON number or `null`.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Text<'a>(pub Cow<'a, str>);
 
@@ -90,12 +91,12 @@ impl RawEvent<'_> {
     }
 }
 
-/// The first word that names a role. In Rust, a role may carry data, as in `Follower { leader: None }`: there, `leader` names a
-/// field.
+/// Returns the role named by the first word that is not a field name. Rust's debug output may include
+/// fields: in `Follower { leader: None }`, `leader` is not the role.
 fn role(text: &str) -> Option<Role> {
     let is_sign = |letter: char| !letter.is_alphanumeric() && letter != '_';
     let mut rest = text.trim_start_matches(is_sign);
-    // In Python, `Role.LEADER: 3` is a value.
+    // In Python's `Role.LEADER: 3`, the word after the dot is a value although a colon follows.
     let mut is_value = false;
     while !rest.is_empty() {
         let (word, after) = rest.split_at(rest.find(is_sign).unwrap_or(rest.len()));
@@ -124,7 +125,7 @@ fn role_of_word(word: &str) -> Option<Role> {
 }
 
 impl RawMessage<'_> {
-    /// Absent for messages that say nothing about elections or logs.
+    /// Returns `None` for messages that concern neither elections nor replication.
     pub fn kind(&self) -> Option<MessageKind> {
         Some(match self.kind.0.as_ref() {
             "MsgApp" if self.entries == 0 => MessageKind::Heartbeat,
@@ -142,7 +143,7 @@ impl RawMessage<'_> {
     }
 }
 
-/// Some write a number as text, or with a point.
+/// Deserializes a number that may also be written as a string or with a trailing `.0`.
 fn number<'de, D: Deserializer<'de>>(deserializer: D) -> Result<u64, D::Error> {
     let number = some_number(deserializer)?.and_then(|number| number.try_into().ok());
     number.ok_or_else(|| D::Error::custom("`term` is no number"))

@@ -1,4 +1,6 @@
-//! One moment of a recording, as the page draws it.
+//! Builds the `Frame` for the current playback position. It is the same type that the simulation sends,
+//! so the page draws a recording with the same code. Fields that the files do not provide get neutral
+//! values.
 
 use model::frame::{
     DiskSpeed, Entry, EntryKind, Frame, LOG_COLUMNS, Line, MessageKind, PACKETS_MAX, Packet, Quorum, Role,
@@ -14,10 +16,10 @@ use crate::known::Known;
 use crate::run::Run;
 use crate::terms::Terms;
 
-/// In a simulation, a message takes about so long. The picture is made for that.
+/// The typical message delay in the simulation, for which the stage animation is tuned.
 const SIMULATED_TRIP_US: u64 = 150_000;
 
-/// So many of the latest messages are looked at to find those that are on their way.
+/// How far to search back for messages in flight and for the voters.
 const RECENT: usize = 1_000;
 
 pub fn frame(recording: &Recording, lines: Vec<Line>, lines_reset: bool) -> Frame {
@@ -51,7 +53,7 @@ pub fn frame(recording: &Recording, lines: Vec<Line>, lines_reset: bool) -> Fram
     }
 }
 
-/// If nothing broke, people want to know why the leader has changed.
+/// Returns the worst violation or, if there is none, the explanation of the latest leader change.
 fn headline(recording: &Recording, turns: &[Turn]) -> Told {
     let run = recording.run();
     let latest = turns.iter().rfind(|turn| turn.at <= recording.at).or(turns.first());
@@ -59,12 +61,13 @@ fn headline(recording: &Recording, turns: &[Turn]) -> Told {
     turn.map_or_else(|| run.verdict(), |turn| turn.told.clone())
 }
 
-/// How many times slower the page plays a run, so that people can follow its messages.
+/// Returns the factor by which playback is slowed down so that messages are visible.
 pub fn slowdown(run: &Run) -> u32 {
     run.trip.map_or(1, |trip| (SIMULATED_TRIP_US / trip.us().max(1_000)).max(1) as u32)
 }
 
-/// The votes that win an election, by the latest line that says who votes.
+/// Returns the majority of the most recently listed voters, or of the shown servers if no recent event
+/// lists any.
 fn majority(run: &Run, upto: usize) -> u8 {
     let voters = run.events[..upto].iter().rev().take(RECENT).map(|event| event.voters.count());
     let voters = voters.into_iter().find(|count| *count > 0).unwrap_or(run.cast.len().into());
@@ -126,7 +129,7 @@ fn entries(log: &Terms, first: u64) -> Vec<Entry> {
     (first.max(1)..=log.last).take(LOG_COLUMNS).map(entry).collect()
 }
 
-/// The messages on their way. One that never arrived was lost, after the usual time.
+/// Returns the messages in flight. A message that never arrives is shown for the median delay.
 fn packets(run: &Run, upto: usize, at: Time) -> Vec<Packet> {
     let recent = (0..upto).rev().filter(|nth| run.events[*nth].kind == Kind::Sends).take(RECENT);
     let packet = |nth: usize| {

@@ -1,4 +1,6 @@
-//! What the files say of servers that did not write it themselves: a candidate tells who has voted for it, and a follower who leads.
+//! Infers the state of servers whose files are missing from the lines of other servers. For example, a
+//! candidate logs who voted for it, and a follower logs who leads. The inferred events are marked with
+//! `Event::is_hearsay`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -6,8 +8,8 @@ use model::frame::{MessageKind, Role};
 
 use crate::event::{Event, Kind, Member, Members, Message};
 
-/// Adds what others say of each server. In ordinary logs, that may also be what a server with a file has left out. Expects
-/// and returns the events in their order.
+/// Adds inferred events for servers without a file. For vendor logs, it also adds votes that a server
+/// with a file did not log. Both the input and the output are sorted by time.
 pub fn add(events: Vec<Event>, is_ordinary: bool) -> Vec<Event> {
     let wrote: Members = events.iter().map(|event| event.server).collect();
     let sent = events.iter().filter(|event| event.kind == Kind::Sends).filter_map(|event| event.message);
@@ -29,7 +31,7 @@ pub fn add(events: Vec<Event>, is_ordinary: bool) -> Vec<Event> {
         hearsay.latest.insert(event.server, event.clone());
         hearsay.events.push(event);
     }
-    // A message was sent before somebody else received it.
+    // Inferred replies may be backdated, so sort again.
     hearsay.events.sort_by_key(|event| event.at);
     hearsay.events
 }
@@ -37,15 +39,15 @@ pub fn add(events: Vec<Event>, is_ordinary: bool) -> Vec<Event> {
 struct Hearsay {
     /// The servers that have a file.
     wrote: Members,
-    /// The latest event of each server.
+    /// The latest event of each server, logged or inferred.
     latest: BTreeMap<Member, Event>,
-    /// Requests for a vote, by both ends and the term.
+    /// Vote requests, by sender, receiver and term.
     requests: BTreeMap<(Member, Member, u64), Event>,
     events: Vec<Event>,
 }
 
 impl Hearsay {
-    /// A state of a server, according to an event of another one.
+    /// Builds the state of `server` that another server's event implies. The term never decreases.
     fn state(&self, server: Member, heard: &Event, role: Role, term: u64) -> Event {
         let before = self.latest.get(&server);
         let is_later = before.is_some_and(|before| before.term > term);
@@ -81,7 +83,8 @@ impl Hearsay {
                 [(role == Role::Candidate).then_some(server), message.grants_vote().then_some(message.to)];
             state.vote = votes.into_iter().flatten().next().or(state.vote);
         }
-        // Before it answered, the request had arrived. Nobody knows when.
+        // A reply implies that the request arrived. The time is unknown, so assume the middle of the
+        // round trip.
         let request = self
             .requests
             .remove(&(message.to, server, term))
@@ -95,7 +98,7 @@ impl Hearsay {
         self.events.push(state);
     }
 
-    /// A follower names its leader.
+    /// Infers that a server without a file leads when a follower names it as its leader.
     fn leads(&mut self, heard: &Event) {
         let Some(leader) = heard.leader.filter(|leader| !self.wrote.has(*leader) && heard.term > 0) else {
             return;

@@ -1,4 +1,5 @@
-//! The history of a run, for the timeline.
+//! Converts a recorded run into the `History` that the timeline draws: one lane per server, steps with
+//! vector clocks, and the messages between them.
 
 use std::collections::BTreeMap;
 
@@ -11,8 +12,8 @@ use crate::event::{Event, Kind, Member};
 use crate::frame::slowdown;
 use crate::run::Run;
 
-/// The effect of a message shows at once, or when the servers are looked at next. What comes later has other
-/// causes.
+/// A state change within this time after a message arrives is attributed to that message. The allowance
+/// is for traces that sample the state periodically.
 const EFFECT: Span = Span::from_ms(10);
 
 pub fn history(run: &Run) -> History {
@@ -28,16 +29,16 @@ pub fn history(run: &Run) -> History {
 struct Recorder<'a> {
     run: &'a Run,
     history: History,
-    /// The latest step of each lane.
+    /// The index of each lane's latest step.
     latest: Vec<usize>,
-    /// The latest step of the lane is a message that arrived, and no line has shown its effect yet.
+    /// Per lane: the latest step is the arrival of a message whose effect no line has shown yet.
     is_open: Vec<bool>,
-    /// The places of the messages in the history, by the events that sent them.
+    /// Maps each send event to its index in `History::messages`.
     messages: BTreeMap<usize, usize>,
 }
 
 impl Recorder<'_> {
-    /// Each lane begins with a step that stands for everything before.
+    /// Starts each lane with a step that represents everything before the recording.
     fn new(run: &Run) -> Recorder<'_> {
         let lanes: Vec<Endpoint> = run.cast.members().map(|(id, _)| Endpoint::Server(id)).collect();
         let count = lanes.len();
@@ -84,7 +85,7 @@ impl Recorder<'_> {
             (Kind::Receives, _) => self.receive(nth, lane),
             _ => {}
         }
-        // The state of a lane changes with the line that shows it.
+        // The lane's latest step shows the server's state after this event.
         let state = self.run.known(event.server, nth + 1).map(|known| (known.role, known.term));
         self.history.steps[self.latest[lane]].state = state;
     }
@@ -113,7 +114,7 @@ impl Recorder<'_> {
     fn finish(self) -> History {
         let (run, mut history) = (self.run, self.history);
         let end = run.end();
-        // The files end before it arrives.
+        // A message is not lost if the recording ends before it is due.
         history.messages.iter_mut().for_each(|message| message.is_lost &= message.ends < end);
         let proof = run.found().first().map(|found| found.proof.as_slice()).unwrap_or_default();
         let told = |nth: &usize| {
@@ -121,7 +122,7 @@ impl Recorder<'_> {
             history.steps.iter().position(is_it)
         };
         let proof = proof.iter().filter_map(told).collect();
-        // The line across all lanes stands where the worst of them broke.
+        // Keep only the worst violation, which the timeline marks with a line across all lanes.
         let worst = run.found().first().map(|found| found.breach.promise());
         let promises = run.promises().into_iter().filter(|promise| Some(promise.name) == worst).collect();
         History { end, promises, proof, slowdown: Some(slowdown(run)), ..history }

@@ -1,6 +1,8 @@
-//! The promises of Raft that can be judged from the states of its servers.
+//! Checks a recorded run against the Raft safety properties (promises) that server states can reveal.
+//! `Run::play` passes every event to the `Judge`, which returns the violations and the events that prove
+//! them.
 //!
-//! As in the simulation, each check records facts when they happen, and a broken promise stays broken.
+//! As in the simulation, each check records facts as they occur, and a broken promise stays broken.
 
 use std::collections::BTreeMap;
 
@@ -13,7 +15,7 @@ use crate::known::Known;
 use crate::read::told;
 use crate::terms::{Terms, UNKNOWN};
 
-/// The promises that these files can show.
+/// The promises that a recording can be checked against.
 pub const JUDGED: [PromiseId; 8] = [
     PromiseId::OneLeaderPerGeneration,
     PromiseId::OneVotePerGeneration,
@@ -25,8 +27,8 @@ pub const JUDGED: [PromiseId; 8] = [
     PromiseId::MajorityHasCommitted,
 ];
 
-/// Those that matter for every Raft, but need to see commands and clients. Without these, a file can show at most
-/// that they broke.
+/// Promises that every Raft must keep, but whose checks need commands or client responses. A recording
+/// can at most show that one of them broke, never that it was kept.
 pub const UNSEEN: [PromiseId; 6] = [
     PromiseId::LogsMatch,
     PromiseId::SameOrder,
@@ -39,7 +41,7 @@ pub const UNSEEN: [PromiseId; 6] = [
 /// How a promise was broken.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Breach {
-    /// The witness has voted for both.
+    /// Two servers lead the same term. `witness` is a server that voted for both.
     TwoLeaders {
         term: u64,
         leaders: [Member; 2],
@@ -55,7 +57,7 @@ pub enum Breach {
         term: u64,
         entry: u64,
     },
-    /// A server drops an entry that a leader had committed.
+    /// A server truncates an entry that a leader had committed.
     CutsCommitted {
         server: Member,
         entry: u64,
@@ -67,16 +69,16 @@ pub enum Breach {
         entry: u64,
         committed_in: u64,
     },
-    /// An entry was committed in one term, and another one at its index in another term.
+    /// The leaders of two terms committed different entries at the same index.
     CommittedTwice {
         entry: u64,
         terms: [u64; 2],
     },
-    /// A server commits an entry, and another one was committed at its index.
+    /// A follower commits an entry that differs from the one already committed at that index.
     CommitsOther {
         server: Member,
         entry: u64,
-        /// Of its own entry, and of the committed one.
+        /// The terms of the server's own entry and of the committed entry.
         terms: [u64; 2],
     },
     CommitFalls {
@@ -84,13 +86,13 @@ pub enum Breach {
         from: u64,
         to: u64,
     },
-    /// A server takes entries from a leader whose term is over.
+    /// A server accepts entries from a leader with a stale term.
     ObeysOldLeader {
         server: Member,
         leader: Member,
         term: u64,
     },
-    /// A server had confirmed this entry, and lacks it after a restart.
+    /// A server acknowledged this entry, but lacks it after a restart.
     ForgetsConfirmed {
         server: Member,
         entry: u64,
@@ -98,7 +100,7 @@ pub enum Breach {
     CommitsWithoutMajority {
         leader: Member,
         entry: u64,
-        /// The servers that have it, and all that vote.
+        /// How many of the `voters` may have the entry.
         have: u32,
         voters: u32,
     },
@@ -121,7 +123,7 @@ impl Breach {
         }
     }
 
-    /// The sentence about it. `name` gives the name of a server.
+    /// Describes the violation in one sentence. `name` returns a server's display name.
     pub fn told(self, name: impl Fn(Member) -> String) -> Told {
         let number = |number: u64| number.to_string();
         match self {
@@ -173,7 +175,7 @@ impl Breach {
         }
     }
 
-    /// The page about the mistake that often leads to it, if there is one.
+    /// Returns the slug of the page about the bug that typically causes this violation, if there is one.
     pub fn page(self) -> Option<&'static str> {
         Some(match self {
             Breach::TwoLeaders { .. } | Breach::TwoVotes { .. } => "two-leaders-in-one-term",
@@ -189,46 +191,49 @@ impl Breach {
     }
 }
 
-/// A breach, and the events that prove it, in their order.
+/// A violation, with the indexes of the events that prove it in ascending order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Found {
     pub breach: Breach,
     pub proof: Vec<usize>,
 }
 
-/// A vote of one server in one term: the candidate, and the event that shows it first.
+/// A vote: the candidate, and the first event that shows it.
 type Vote = (Member, usize);
 
-/// Sees every event, together with what it says about its server.
+/// The state of all checks. It receives each event together with the server's state before and after.
 #[derive(Default)]
 pub struct Judge {
-    /// Some write the leader's name where the vote stands, as soon as they hear from it.
+    /// Some implementations overwrite their vote with the leader's name as soon as they hear from the
+    /// leader.
     may_name_leader: bool,
-    /// The first leader of each term, and the event that shows it first.
+    /// The first leader of each term, and the first event that shows it.
     leaders: BTreeMap<u64, (Member, usize)>,
     votes: BTreeMap<(u64, Member), Vec<Vote>>,
-    /// Second votes that only the state of the server shows.
+    /// Second votes that appear only in a server's state, where they might just name the leader.
     doubtful: Vec<Found>,
-    /// Those whose votes a candidate had received before it led.
+    /// By term and candidate: the voters whose votes arrived before it became leader.
     counted: BTreeMap<(u64, Member), Members>,
-    /// The committed entries.
+    /// The terms of the committed entries.
     committed: Terms,
-    /// How far the leader of each term has committed, and the event that shows it first.
+    /// By term: the leader's highest commit index, and the first event that shows it.
     commits: BTreeMap<u64, (u64, usize)>,
     /// All servers that the files name.
     servers: Members,
-    /// The end of each server's log.
+    /// The last log index of each server.
     ends: BTreeMap<Member, u64>,
-    /// The last append that each server has received, if the term of its leader was over.
+    /// By server: the last message that it received and the event, if the message came from a stale
+    /// leader.
     outdated: BTreeMap<Member, (Message, usize)>,
-    /// Up to which entry each server has confirmed its log to a leader, and the event that shows it.
+    /// By server: the highest index that it has acknowledged to a leader, and the event that shows it.
     confirmed: BTreeMap<Member, (u64, usize)>,
-    /// Those whose answers have arrived without a line that says when they were sent.
+    /// Servers with a message that was received but has no matching send, so their traces are
+    /// incomplete.
     unseen: Members,
     has_met_old_leader: bool,
     has_restarted: bool,
     has_log: bool,
-    /// The first breach of each promise.
+    /// The first violation of each promise.
     found: Vec<Found>,
 }
 
@@ -237,8 +242,8 @@ impl Judge {
         Judge { may_name_leader, ..Judge::default() }
     }
 
-    /// `before` is absent at the first line of a server. `is_paired` says that the files show both ends of the
-    /// message.
+    /// Checks one event. `before` is `None` for a server's first event. `is_paired` is true if the files
+    /// contain both the send and the receipt of the message.
     pub fn see(&mut self, nth: usize, event: &Event, is_paired: bool, before: Option<&Known>, after: &Known) {
         self.has_log |= after.log.last > 0;
         self.ends.insert(event.server, after.log.last);
@@ -250,7 +255,7 @@ impl Judge {
             self.see_confirmation(nth, event, message, is_paired);
         }
         let led = before.is_some_and(|before| before.leads(after.term));
-        // Some logs do not say which term it leads.
+        // Term 0 means that the log line gives no term.
         if after.role == Role::Leader && !led && after.term > 0 {
             self.see_leader(nth, event.server, after);
         }
@@ -281,14 +286,15 @@ impl Judge {
         }
     }
 
-    /// A vote shows in the state of the server, and in its answer to the candidate.
+    /// Records votes, which appear both in a server's state and in its replies to candidates.
     fn see_votes(&mut self, nth: usize, event: &Event) {
         let answer = event.message.filter(|message| message.grants_vote());
         match (event.kind, answer) {
             (Kind::Receives, Some(answer)) if event.role == Role::Candidate && answer.term == event.term => {
                 self.counted.entry((event.term, event.server)).or_default().add(answer.from);
             }
-            // The answer may have waited for the disk, and be of an earlier term.
+            // Use the reply's term: it may have waited for a disk write while the server moved to a
+            // later term.
             (Kind::Sends, Some(answer)) => {
                 let second = self.see_vote(nth, (answer.term, event.server), answer.to);
                 second.into_iter().for_each(|found| self.find(found.breach, found.proof));
@@ -296,7 +302,7 @@ impl Judge {
             _ => {}
         }
         let Some(candidate) = event.vote else { return };
-        // A server cannot follow itself, so its own name here is a vote.
+        // A server cannot follow itself, so its own name in the vote field is always a real vote.
         let is_vote = candidate == event.server || !self.may_name_leader;
         let leads = self.leaders.get(&event.term).is_some_and(|(leader, _)| *leader == candidate);
         if is_vote || !leads {
@@ -307,7 +313,8 @@ impl Judge {
         }
     }
 
-    /// Returns what is wrong if it is the second vote of this server in this term.
+    /// Records a vote. Returns a violation if the server already voted for another candidate in this
+    /// term.
     fn see_vote(&mut self, nth: usize, (term, voter): (u64, Member), candidate: Member) -> Option<Found> {
         let votes = self.votes.entry((term, voter)).or_default();
         if votes.iter().any(|(voted, _)| *voted == candidate) {
@@ -319,8 +326,9 @@ impl Judge {
         Some(Found { breach, proof: vec![first, second] })
     }
 
-    /// A server may write the leader's name before that one has written that it leads. So its state is no
-    /// proof of a vote for the leader. Returns whether there was such a case.
+    /// Reports the doubtful second votes, except those for the term's leader, which may only mean that
+    /// the server follows it. This runs at the end because a follower can log the leader's name before
+    /// the leader logs its win. Returns whether any vote was excused.
     fn weigh_second_votes(&mut self) -> bool {
         let follows = |found: &Found| match found.breach {
             Breach::TwoVotes { term, candidates: [_, second], .. } => {
@@ -344,7 +352,8 @@ impl Judge {
             let proof = votes.chain([led_at, nth]).collect();
             self.find(Breach::TwoLeaders { term, leaders: [first, leader], witness }, proof);
         }
-        // A leader of an earlier term need not have it, even if its last votes arrive later.
+        // A leader needs only the entries committed in earlier terms. A later term may already have
+        // committed more if the deciding vote was delayed.
         let earlier = self.commits.range(..term).max_by_key(|(_, (upto, _))| *upto);
         let Some((committed_in, (upto, shown))) = earlier.map(|(term, commit)| (*term, *commit)) else {
             return;
@@ -356,8 +365,8 @@ impl Judge {
         }
     }
 
-    /// Somebody who voted for both. Two majorities always share one. Best is one whose votes had arrived
-    /// before they led, and who leads nothing.
+    /// Finds a server that voted for both leaders; two majorities always overlap. Prefers one whose
+    /// votes both leaders had received before they won, and then one that is not a leader itself.
     fn witness(&self, term: u64, leaders: [Member; 2]) -> Option<Member> {
         let of_term = self.votes.range((term, 0)..=(term, Member::MAX));
         let both = of_term.filter(|(_, votes)| {
@@ -371,7 +380,7 @@ impl Judge {
         })
     }
 
-    /// Whatever a leader sends after its term must be refused.
+    /// Checks that a server does not acknowledge an append from a leader with a stale term.
     fn see_old_leader(&mut self, nth: usize, event: &Event, message: Message) {
         let server = event.server;
         match (event.kind, self.outdated.get(&server)) {
@@ -380,7 +389,7 @@ impl Judge {
                 self.has_met_old_leader = true;
             }
             (Kind::Receives, _) => drop(self.outdated.remove(&server)),
-            // An answer of an earlier term has waited for the disk.
+            // A reply in the append's own term is fine: it was delayed by a disk write.
             (Kind::Sends, Some((append, received)))
                 if message.confirms() > 0 && message.to == append.from && message.term > append.term =>
             {
@@ -392,8 +401,8 @@ impl Judge {
         }
     }
 
-    /// A server confirms to a leader that it has its entries. That counts only if it arrives: some write it down
-    /// before their disk is done, and may crash until then.
+    /// Records which entries a server has acknowledged. A reply counts only if it arrives, because some
+    /// implementations trace the send before the disk write completes, and may crash in between.
     fn see_confirmation(&mut self, nth: usize, event: &Event, message: Message, is_paired: bool) {
         let upto = message.confirms().min(self.ends[&event.server]);
         let known = self.confirmed.get(&event.server).map_or(0, |(upto, _)| *upto);
@@ -426,9 +435,10 @@ impl Judge {
             self.find(Breach::LeaderCuts { leader: server, term: after.term, entry }, vec![nth]);
         }
         let was_committed = match (before.log.at(entry), self.committed.at(entry)) {
-            // Then the server itself must have known that the entry was committed.
+            // Without both terms, rely on the server's own commit index.
             (UNKNOWN, _) | (_, UNKNOWN) => entry <= before.commit,
-            // A leader of an earlier term could not know, and its messages may come late.
+            // Ignore commits of later terms: a delayed append from an earlier leader may legitimately
+            // replace the entry.
             (had, committed) => {
                 let mut until_now = self.commits.range(..=after.term);
                 had == committed && until_now.any(|(_, (upto, _))| *upto >= entry)
@@ -439,7 +449,7 @@ impl Judge {
         }
     }
 
-    /// A leader has committed more.
+    /// Records a leader's new commit index, and checks it against earlier commits.
     fn see_commit(&mut self, nth: usize, before: u64, after: &Known) {
         let upto = after.commit.min(after.log.last);
         if let Some(entry) = self.committed.first_difference(&after.log, before + 1..=upto) {
@@ -454,8 +464,9 @@ impl Judge {
         }
     }
 
-    /// A majority must have what a leader commits, of the voters before or after this line. A server counts as one
-    /// that lacks it only if the files show all its answers, because then they show its log in time.
+    /// Checks that a majority of the old or the new voters has the entry that a leader commits. A server
+    /// counts as lacking the entry only if its trace contains all its replies, because only then is its
+    /// log known to be current.
     fn see_majority(&mut self, nth: usize, leader: Member, before: &Known, after: &Known) {
         let entry = after.commit.min(after.log.last);
         let lacks = |(member, end): &(&Member, &u64)| {
@@ -472,7 +483,7 @@ impl Judge {
         }
     }
 
-    /// A follower has heard that more is committed.
+    /// Checks that the entries a follower commits match those that leaders have committed.
     fn see_learned_commit(&mut self, nth: usize, server: Member, before: u64, after: &Known) {
         let upto = after.commit.min(after.log.last);
         if let Some(entry) = self.committed.first_difference(&after.log, before + 1..=upto) {
@@ -483,7 +494,7 @@ impl Judge {
         }
     }
 
-    /// The breaches, the worst first, and the promises that could be judged.
+    /// Returns the violations, worst first, and the promises that the run actually exercised.
     pub fn finish(mut self) -> (Vec<Found>, Vec<PromiseId>) {
         let is_unclear = self.weigh_second_votes();
         let rank = |promise| match promise {

@@ -1,4 +1,6 @@
-//! What is known of a server after each of its lines.
+//! Reconstructs a server's state after each event. Events give only the last log index, so the terms of
+//! the entries are derived from the appends that the server received. The result feeds the checker and
+//! the frames.
 
 use std::rc::Rc;
 
@@ -14,9 +16,9 @@ pub struct Known {
     pub vote: Option<Member>,
     pub commit: u64,
     pub log: Rc<Terms>,
-    /// Nobody, if the files do not tell.
+    /// Empty if the files do not name the voters.
     pub voters: Members,
-    /// Whom it follows, if the files tell.
+    /// The leader that this server follows, if the files name it.
     pub leader: Option<Member>,
 }
 
@@ -25,19 +27,19 @@ impl Known {
         self.role == Role::Leader && self.term == term
     }
 
-    /// The first entry that the server has no more, if it has lost any since.
+    /// Returns the first entry that was replaced or truncated between this state and `after`.
     pub fn first_lost(&self, after: &Known) -> Option<u64> {
         let replaced = self.log.first_difference(&after.log, 1..=after.log.last);
         replaced.or((after.log.last < self.log.last).then_some(after.log.last + 1))
     }
 }
 
-/// A server while its lines are read.
+/// Tracks one server's state while its events are processed.
 pub struct Server {
     pub known: Option<Known>,
-    /// The files show the appends that it receives.
+    /// Whether the files contain append messages.
     shows_appends: bool,
-    /// An append that it has received, and the log of its sender. Its effect shows in a later line.
+    /// The last append received, with the sender's log. Its effect appears in a later event.
     received: Option<(Message, Rc<Terms>)>,
 }
 
@@ -57,21 +59,21 @@ impl Server {
         self.known.as_ref().map(|known| known.commit)
     }
 
-    /// Keeps an append until its effect shows.
+    /// Holds an append until a later event shows its effect.
     pub fn receive(&mut self, message: Message, log_of_sender: Rc<Terms>) {
         let has_entries = matches!(message.kind, MessageKind::Append | MessageKind::Snapshot);
         self.received = has_entries.then_some((message, log_of_sender));
     }
 
-    /// A line says only where the log ends. The terms of new entries come from the append, or from the
-    /// leader's own term.
+    /// Returns the log after an event. The terms of new entries come from the pending append or, on a
+    /// leader, from its own term. Otherwise they are unknown.
     fn log_after(&mut self, event: &Event) -> Rc<Terms> {
         let mut log = self.known.as_ref().map(|known| Rc::clone(&known.log)).unwrap_or_default();
         let last = event.last.unwrap_or(log.last);
         let leads =
             event.role == Role::Leader && self.known.as_ref().is_some_and(|known| known.leads(event.term));
         if let Some(known) = self.known.as_ref().filter(|_| !leads && !self.shows_appends) {
-            // Nobody sees whether a leader has replaced what was not committed.
+            // Without appends in the trace, a leader may have replaced uncommitted entries unnoticed.
             Rc::make_mut(&mut log).forget_after(known.commit);
         }
         let answer = event.message.filter(|message| message.kind == MessageKind::AppendAnswer);
@@ -87,7 +89,8 @@ impl Server {
                 log = Rc::new(appended);
                 self.received = None;
             } else if event.kind == Kind::Receives {
-                // Without an answer nobody knows whether it has replaced these entries.
+                // The next message arrived before any effect was visible, so it is unknown whether these
+                // entries were replaced.
                 if let Some(first) = replaced {
                     Rc::make_mut(&mut log).forget_after(first - 1);
                 }
@@ -104,7 +107,8 @@ impl Server {
     }
 }
 
-/// The log as the Raft paper wants it after an append, and the first entry that was replaced.
+/// Applies an append as the Raft paper specifies. Returns the new log and the first entry that was
+/// replaced.
 fn append_to(log: &Terms, append: &Message, sender: &Terms) -> (Terms, Option<u64>) {
     let upto = append.index.saturating_add(append.entries);
     let replaced = log.first_difference(sender, append.index + 1..=upto);

@@ -1,14 +1,16 @@
-//! A recording: what somebody's own Raft servers wrote down, played back and judged.
+//! Plays back and checks a recording: the trace files of a user's own Raft implementation, or the logs
+//! of etcd, Kafka, MongoDB or a HashiCorp product ("vendor logs"). The `worker` crate serves a
+//! `Recording` to the page, and `replay` prints it in the terminal.
 //!
 //! ```text
-//! files ──read──▶ Log ──play──▶ Run ──frame, history──▶ page, command line
-//!                                └──judge──▶ findings
+//! files ──parse──▶ Log ──analyze──▶ Run ──frames, timeline──▶ page, command line
+//!                                    └──check──▶ findings
 //! ```
 //!
-//! Each line of a file says what one server knew at one moment ([`event`]). Nothing else is known of
-//! these servers, so nothing else is claimed: a promise that needs more is "not visible", never kept.
+//! Each line gives one server's state at one point in time ([`event`]). The crate claims no more than
+//! the lines show: a promise that needs more information is reported as "not visible", never as kept.
 //!
-//! This crate says *term*, as the files do. In the rest of the project that is a generation.
+//! This crate says *term*, as the files do. The rest of the project says *generation*.
 
 mod change;
 mod clocks;
@@ -38,14 +40,15 @@ use change::Change;
 use read::Log;
 use run::Run;
 
-/// Two leaders in one term, in a Raft whose tests all passed.
+/// The built-in example: a trace with two leaders in one term, from an implementation that passed all
+/// its tests.
 const EXAMPLE: &[u8] = include_bytes!("two-leaders.ndjson");
 
-/// After so long without an event, the page leaps to just before the next one. That is in the time that people
-/// see, which passes more slowly.
+/// After this long without an event, playback skips to just before the next one. It is measured in
+/// playback time, which runs more slowly than the recorded time.
 const SILENCE_US: i64 = 700_000;
 
-/// The page keeps no more lines of the event list.
+/// The maximum length of the page's event list.
 const LINES_MAX: usize = 1_000;
 
 pub struct File {
@@ -53,27 +56,30 @@ pub struct File {
     pub bytes: Vec<u8>,
 }
 
-/// A recording at one moment.
+/// An analyzed recording and the current playback position.
 pub struct Recording {
     log: Log,
-    /// Files of tests hold many runs.
+    /// A file from a test suite can contain many runs.
     runs: Vec<Run>,
     /// The broken promises of each run, the worst first.
     findings: Vec<Vec<Finding>>,
-    /// The run that is shown.
+    /// The index of the run that is shown.
     shown: usize,
-    /// How many events have happened up to the moment that is shown.
+    /// The number of events up to the playback position.
     upto: usize,
     at: Time,
-    /// The index from which the logs are shown; absent for the newest entries.
+    /// The first log index to display, or `None` to follow the newest entries.
     columns: Option<u64>,
-    /// The page has the lines up to this event.
+    /// The event list has been sent to the page up to this event.
     told: usize,
 }
 
 impl Recording {
+    /// Parses and analyzes the files.
+    ///
     /// # Errors
-    /// If no file has a line that can be read. The text says why, and what to do.
+    ///
+    /// Fails if the files contain no usable line. The message gives the reason and what to do.
     pub fn open(files: &[File]) -> Result<Recording, Told> {
         let mut log = read::read(files)?;
         let servers = log.names.len();
@@ -87,7 +93,7 @@ impl Recording {
             let args = [("count", runs.len().to_string()), ("broken", broken.to_string())];
             log.remarks.push(read::told("remark.runs", &args));
         }
-        // It opens with the first run in which a promise broke, or else with the longest.
+        // Show the first run with a broken promise, or else the longest.
         let longest = (0..runs.len()).max_by_key(|nth| runs[*nth].events.len());
         let shown = findings.iter().position(is_broken).or(longest).expect("a log has a run");
         let (upto, at, columns, told) = (0, Time::ZERO, None, 0);
@@ -110,7 +116,8 @@ impl Recording {
         &self.findings
     }
 
-    /// The verdicts on all runs together. What only some of them show was kept if it was kept there.
+    /// Combines the verdicts of all runs. A promise is broken if any run breaks it, and otherwise kept
+    /// if any run shows that it was kept.
     pub fn promises(&self) -> Vec<Promise> {
         let weight = |promise: &Promise| match promise.verdict {
             Verdict::Broken => 2,
@@ -124,18 +131,18 @@ impl Recording {
         all.unwrap_or_default()
     }
 
-    /// What the reader had to leave out or to assume.
+    /// Notes for the user on what the parser skipped or had to assume.
     pub fn remarks(&self) -> Vec<Told> {
         [self.log.remarks.clone(), self.run().remarks(&self.log.names)].concat()
     }
 
-    /// The names of the servers in their files, A first.
+    /// The names that the files use for servers A, B, C and so on.
     pub fn names(&self) -> Vec<String> {
         self.run().cast.names(&self.log.names)
     }
 
-    /// Answers the page as the simulation does. Nobody can change what has happened, so requests for
-    /// that are answered with the state as it is.
+    /// Handles a request from the page, using the simulation's protocol. A recording is read-only, so
+    /// requests that would change the run return the current frame.
     pub fn receive(&mut self, request: ToWorker) -> FromWorker {
         match request {
             ToWorker::Load(_) => self.open_where_it_matters(),
@@ -178,12 +185,13 @@ impl Recording {
         FromWorker::Done(Done { refused: None, hash: String::new(), frame })
     }
 
-    /// Who led after whom in each run. Only ordinary logs tell.
+    /// Returns the leader changes of each run. They are listed only for vendor logs.
     pub fn turns(&self) -> Vec<Vec<Turn>> {
         self.runs.iter().map(|run| run.told_turns(&self.log)).collect()
     }
 
-    /// Where the worst promise broke, or else where the leader changed last, or somebody led for the first time.
+    /// Seeks to the worst violation, or else to the last leader change, or else to the first election
+    /// win.
     fn open_where_it_matters(&mut self) {
         let broken = self.run().found().first().and_then(|found| found.proof.last().copied());
         let broken = broken.or_else(|| self.run().turns.last().map(|turn| turn.nth));
@@ -204,7 +212,8 @@ impl Recording {
         FromWorker::Frame(frame::frame(self, lines, false))
     }
 
-    /// The moment to show when this one is due. Nobody wants to wait through a silence.
+    /// Returns the time to advance to: `to`, or shortly before the next event if `to` falls in a long
+    /// idle period.
     fn leap(&self, to: Time) -> Time {
         let (run, silence) = (self.run(), SILENCE_US / i64::from(frame::slowdown(self.run())));
         let [before, next] =
@@ -217,7 +226,7 @@ impl Recording {
         (self.upto, self.at) = (upto, at.min(self.run().end()));
     }
 
-    /// Goes to the state right after the event with this number.
+    /// Seeks to the state right after the event with this number, counted from 1.
     fn go_to_event(&mut self, number: usize) {
         let upto = number.min(self.run().events.len());
         self.go_to(upto, upto.checked_sub(1).map_or(Time::ZERO, |nth| self.run().time(nth)));

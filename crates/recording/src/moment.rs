@@ -1,22 +1,24 @@
-//! Dates and times, in the many ways in which people write them.
+//! Finds and parses timestamps in the many formats that traces and vendor logs use. It also formats the
+//! time of day for explanations of leader changes.
 
-/// A time that a line of a log gives.
+/// A timestamp parsed from a log line.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Moment {
-    /// In microseconds since 1970, in 2001 if the line names no year.
+    /// Microseconds since 1970. If the line has no year, 2001 is assumed.
     us: i64,
-    /// The month and the day, if the line names no year.
+    /// The month and day, present only if the line has no year.
     day: Option<(i64, i64)>,
-    /// How far the clock that was written is ahead of UTC, in microseconds.
+    /// The timestamp's UTC offset, in microseconds.
     pub zone: i64,
-    /// The digits of its fraction of a second.
+    /// The number of fractional digits in the seconds.
     digits: usize,
 }
 
 const DAY: i64 = 86_400_000_000;
 
 impl Moment {
-    /// In microseconds since 1970. Old logs leave out the year, which is then that of the line before.
+    /// Returns microseconds since 1970. If the year is missing, as in syslog, it picks the year that is
+    /// closest to the previous line's time, `before`.
     pub fn after(self, before: Option<i64>) -> i64 {
         let (Some((month, day)), Some(before)) = (self.day, before) else { return self.us };
         let year = 1970 + before / (365 * DAY + DAY / 4);
@@ -25,9 +27,10 @@ impl Moment {
     }
 }
 
-/// A moment in microseconds since 1970, from a number of seconds, or of something smaller, or from a date.
+/// Parses a date or a Unix time into microseconds since 1970. The unit of an integer, from seconds to
+/// nanoseconds, is guessed from its length.
 pub fn moment(text: &str) -> Option<i64> {
-    // A fraction has no room for the microseconds of a large number.
+    // Try an integer first, because `f64` would lose the microseconds of a large number.
     if let Ok(number) = text.parse::<i64>() {
         let digits = number.abs().checked_ilog10().unwrap_or(0) + 1;
         return Some(match digits {
@@ -41,7 +44,8 @@ pub fn moment(text: &str) -> Option<i64> {
     seconds.or_else(|| date(text).map(|moment| moment.us))
 }
 
-/// The time of a line. Tools put their own before it; the most precise one says best what came first.
+/// Finds a line's timestamp. Tools often prepend their own, so prefer one with a year, and then the most
+/// precise.
 pub fn find(line: &str) -> Option<Moment> {
     let letters = line.as_bytes();
     let begins = |at: &usize| {
@@ -57,14 +61,14 @@ pub fn find(line: &str) -> Option<Moment> {
     dates.reduce(|best, next| if rank(&next) > rank(&best) { next } else { best }).or_else(|| number(line))
 }
 
-/// A count since 1970, at the beginning of a line or after a name such as `"ts":`.
+/// Finds a Unix time at the start of a line or after a key such as `"ts":`.
 fn number(line: &str) -> Option<Moment> {
     const NAMES: [&str; 4] = ["\"ts\":", "\"time\":", "\"timestamp\":", "TIMESTAMP\":"];
     let after = |name: &&str| line.split_once(*name).map(|(_, rest)| rest);
     std::iter::once(line).chain(NAMES.iter().filter_map(after)).find_map(|text| {
         let text = text.trim_start_matches([' ', '"', '[']);
         let ends = text.find(|letter: char| !letter.is_ascii_digit() && letter != '.').unwrap_or(text.len());
-        // Other numbers count something else.
+        // A number with fewer than ten digits is not a recent Unix time.
         let is_of_today = text[..ends].split('.').next()?.len() >= 10;
         let us = moment(&text[..ends]).filter(|_| is_of_today)?;
         Some(Moment { us, day: None, zone: 0, digits: 6 })
@@ -74,7 +78,7 @@ fn number(line: &str) -> Option<Moment> {
 const MONTHS: [&str; 12] =
     ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 
-/// Reads `2024-04-05T15:08:49.602Z`, or `Apr  5 15:08:49`, from the beginning of a text.
+/// Parses a date such as `2024-04-05T15:08:49.602Z` or `Apr  5 15:08:49` at the start of `text`.
 fn date(text: &str) -> Option<Moment> {
     let mut rest = Rest(text);
     let month = MONTHS.iter().position(|month| text.starts_with(month));
@@ -116,14 +120,14 @@ fn date(text: &str) -> Option<Moment> {
     Some(Moment { us, day, zone, digits })
 }
 
-/// Since 1970.
+/// Returns the number of days from 1970-01-01 to this date.
 fn days(year: i64, month: i64, day: i64) -> i64 {
-    // March begins the year, so that the day that some years have comes last.
+    // Start the year in March, so that the leap day comes last.
     let (year, month) = if month > 2 { (year, month - 3) } else { (year - 1, month + 9) };
     365 * year + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + day - 719_469
 }
 
-/// The time of day, such as `03:12:05`, and on request the day before it.
+/// Formats the time of day, such as `03:12:05`, preceded by the date if `with_day` is set.
 pub fn clock(us: i64, with_day: bool) -> String {
     let (day, second) = (us.div_euclid(DAY), us.rem_euclid(DAY) / 1_000_000);
     let time = format!("{:02}:{:02}:{:02}", second / 3_600, second / 60 % 60, second % 60);
@@ -136,11 +140,11 @@ pub fn clock(us: i64, with_day: bool) -> String {
     date.unwrap_or_default() + &time
 }
 
-/// What is left of a text.
+/// The unparsed remainder of a string.
 struct Rest<'a>(&'a str);
 
 impl Rest<'_> {
-    /// A number of at most that many digits.
+    /// Consumes a number. Fails if it has more than `most` digits.
     fn number(&mut self, most: usize) -> Option<i64> {
         let digits = self.0.bytes().take_while(u8::is_ascii_digit).count();
         let (number, rest) = self.0.split_at(digits);
@@ -153,7 +157,7 @@ impl Rest<'_> {
         Some(())
     }
 
-    /// Reads `+09:00`, in microseconds.
+    /// Parses a UTC offset such as `+09:00` into microseconds.
     fn zone(&mut self) -> Option<i64> {
         let text = self.0.trim_start();
         let sign = if text.starts_with('+') { 1 } else { -1 };

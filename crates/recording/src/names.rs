@@ -1,4 +1,5 @@
-//! The servers of a log, by their names.
+//! Maps server names to indexes during parsing. Afterwards it sorts the servers by name and renumbers
+//! the events, so that the order does not depend on which server appears first.
 
 use model::recording::Told;
 
@@ -8,22 +9,25 @@ use crate::read::told;
 #[derive(Default)]
 pub struct Names {
     names: Vec<String>,
-    /// The servers that wrote, sent or received something, or are said to vote.
+    /// The servers that wrote a line, sent or received a message, or are listed as voters.
     seen: Members,
 }
 
 impl Names {
+    /// Returns the index for a name, and registers the server if it is new.
+    ///
     /// # Errors
-    /// If there are too many servers.
+    ///
+    /// Fails if there are too many servers.
     pub fn member(&mut self, name: &str) -> Result<Member, Told> {
         let member = self.number(name)?;
         self.seen.add(member);
         Ok(member)
     }
 
-    /// The server that a vote is for, if it is for any.
+    /// Resolves the value of a vote field. Returns `None` for values that mean "no vote".
     pub fn candidate(&mut self, name: &str) -> Result<Option<Member>, Told> {
-        // In Rust, people print an option.
+        // Rust implementations often print an `Option`.
         let name = name.strip_prefix("Some(").and_then(|name| name.strip_suffix(')')).unwrap_or(name);
         let is_nobody = matches!(name.to_ascii_lowercase().as_str(), "" | "-1" | "none" | "null" | "nil");
         if is_nobody { Ok(None) } else { self.number(name).map(Some) }
@@ -41,9 +45,10 @@ impl Names {
         }
     }
 
-    /// Sorts the servers by name, and returns the names.
+    /// Sorts the servers by name, numerically if possible, and renumbers `events`. Returns the sorted
+    /// names.
     pub fn sort(self, events: &mut [Event]) -> Vec<String> {
-        // Most write 0 for "no vote". Others have a server 0.
+        // Most implementations write 0 for "no vote", but some have a server 0.
         let exists = |member: &usize| self.names[*member] != "0" || self.seen.has(*member as Member);
         let mut order: Vec<usize> = (0..self.names.len()).filter(exists).collect();
         order.sort_by_key(|member| {

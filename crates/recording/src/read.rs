@@ -1,5 +1,6 @@
-//! Reads files as people have them: one for all servers or one for each, compressed, cut off in the
-//! middle, newest line first, or with other lines between.
+//! Parses a user's files into one `Log` of events in time order. It tries the trace format first and
+//! falls back to vendor logs. The input may be one file or one per server, and may be compressed,
+//! truncated, in reverse order or mixed with other output.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -19,21 +20,22 @@ use crate::run::Run;
 use crate::states::{self, States};
 use crate::{File, clocks, hearsay};
 
-/// What all files say together.
+/// The merged contents of all files.
 pub struct Log {
-    /// The names of the servers, in the order in which people would count them.
+    /// The server names, sorted numerically where possible.
     pub names: Vec<String>,
     pub files: Vec<String>,
-    /// Lines that were left out, and guesses that were needed.
+    /// Notes for the user on skipped lines and on assumptions.
     pub remarks: Vec<Told>,
-    /// Present if these are ordinary logs, which tell only of elections.
+    /// Present for vendor logs, which cover only elections.
     pub facts: Option<Facts>,
-    /// In the order in which they happened.
+    /// Sorted by time.
     pub events: Vec<Event>,
 }
 
 impl Log {
-    /// When an event happened, by the clocks in the files.
+    /// Formats an event's time of day in the files' time zone or, without one, its time since the start
+    /// of the run.
     pub fn clock(&self, run: &Run, nth: usize) -> String {
         let facts = self.facts.as_ref().filter(|facts| facts.has_times);
         let is_long = run.end() > Time::from_ms(86_400_000);
@@ -98,7 +100,7 @@ fn text<'a>(bytes: &'a [u8], is_cut_off: &mut bool) -> Result<Cow<'a, str>, Told
     let text = match bytes {
         [0x1f, 0x8b, ..] => {
             let mut unpacked = Vec::new();
-            // Play the part before the damage.
+            // If the archive is damaged, keep the part that was decompressed.
             *is_cut_off |= MultiGzDecoder::new(bytes).read_to_end(&mut unpacked).is_err();
             Cow::Owned(String::from_utf8_lossy(&unpacked).into_owned())
         }
@@ -116,13 +118,13 @@ fn text<'a>(bytes: &'a [u8], is_cut_off: &mut bool) -> Result<Cow<'a, str>, Told
 fn in_order(states: Vec<States>) -> Vec<Event> {
     let mut of_files: Vec<Vec<Event>> = states.into_iter().map(|states| states.events).collect();
     of_files.iter_mut().for_each(|events| turn(events, |event| event.server, |event| event.at));
-    // A server that was restarted may have begun another file.
+    // A restarted server may have started a new file.
     of_files.sort_by_key(|events| events.first().map(|event| event.at));
     of_files.into_iter().flatten().collect()
 }
 
-/// Turns lines round if their times fall: some tools write the newest line first. Clocks differ, so only lines of
-/// the same writer are compared.
+/// Reverses the lines if their timestamps mostly decrease, because some tools write the newest line
+/// first. Clocks differ, so only lines from the same writer are compared.
 pub fn turn<T, W: Ord>(lines: &mut [T], writer: impl Fn(&T) -> W, at: impl Fn(&T) -> i64) {
     let (mut latest, mut rises) = (BTreeMap::new(), 0);
     for line in lines.iter() {

@@ -1,4 +1,6 @@
-//! A run of somebody's cluster, read through once. Every moment of it can then be looked up.
+//! Analyzes one recorded run in a single pass: it pairs messages, reconstructs server states and runs
+//! the checker. The resulting `Run` can be queried at any event, so frames and the timeline need no
+//! replay.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -17,11 +19,12 @@ use crate::logs::Kind as LogKind;
 use crate::read::{Log, told};
 use crate::turns::{Turn, turns};
 
-/// The picture has room for nine servers.
+/// The servers shown on the stage, which has room for nine.
 pub struct Cast(Vec<Member>);
 
 impl Cast {
-    /// Those that wrote the most, and always those in `needed`. Other runs may have had other servers.
+    /// Selects the servers in `needed`, then those with the most events. Servers that appear only in
+    /// other runs are left out.
     fn new(events: &[Event], servers: usize, needed: Members) -> Cast {
         let mut wrote = vec![0usize; servers];
         events.iter().for_each(|event| wrote[usize::from(event.server)] += 1);
@@ -45,7 +48,7 @@ impl Cast {
         ServerId::all(self.len()).zip(self.0.iter().copied())
     }
 
-    /// The letter of a server. One without a place in the picture has only its number.
+    /// Returns the server's letter, or its number if it is not shown.
     pub fn name(&self, member: Member) -> String {
         self.id(member).map_or_else(|| format!("#{}", member + 1), |id| id.to_string())
     }
@@ -57,24 +60,25 @@ impl Cast {
 
 pub struct Run {
     pub events: Vec<Event>,
-    /// For each message that arrived, the event that sent it.
+    /// For each receive event, the index of the matching send.
     pub sent_by: Vec<Option<usize>>,
-    /// For each message that was sent, the event at which it arrived first.
+    /// For each send event, the index of the first matching receipt.
     pub received_by: Vec<Option<usize>>,
     pub changes: Vec<Option<Change>>,
-    /// For each server, what was known of it after an event, wherever that has changed.
+    /// For each server, its successive states, each with the index of the event that produced it.
     known: Vec<Vec<(usize, Known)>>,
     found: Vec<Found>,
-    /// The promises that could be judged.
+    /// The promises that this run has enough information to check.
     judged: Vec<PromiseId>,
     pub cast: Cast,
-    /// How long a message usually takes.
+    /// The median message delay.
     pub trip: Option<Span>,
-    /// Who led after whom, and why. Only of ordinary logs: in a test, leaders come and go on purpose.
+    /// The leader changes and their reasons. Only for vendor logs, because tests force leader changes on
+    /// purpose.
     pub turns: Vec<Turn>,
-    /// Servers that the files mention, but that wrote nothing.
+    /// Servers that are mentioned but wrote no lines.
     silent: Vec<Member>,
-    /// The first and the last event of each server that wrote some.
+    /// The first and last event that each server wrote itself.
     wrote: Vec<Option<(usize, usize)>>,
 }
 
@@ -108,7 +112,7 @@ impl Run {
             }
         }
         let (found, mut judged) = judge.finish();
-        // Only candidates write down votes there, and not always.
+        // In HashiCorp logs only candidates log votes, and not always, so double votes can go unseen.
         judged
             .retain(|promise| log != Some(LogKind::Hashicorp) || *promise != PromiseId::OneVotePerGeneration);
         let (trip, silent) = (usual_trip(&events, &sent_by), silent(&events, servers));
@@ -116,7 +120,8 @@ impl Run {
         let cast = Cast::new(&events, servers, proof.chain(silent.iter().copied()).collect());
         let wrote = spans(&events, servers);
         let turns = log.map_or_else(Vec::new, |_| turns(&events));
-        // An ordinary log need not name the others.
+        // A single server's vendor log may not mention its peers, so they can be missing without
+        // appearing in `silent`.
         let is_alone = log.is_some() && wrote.iter().flatten().count() < 2;
         let judged = if silent.is_empty() && !is_alone { judged } else { Vec::new() };
         Run { events, sent_by, received_by, changes, known, found, judged, cast, trip, turns, silent, wrote }
@@ -130,18 +135,19 @@ impl Run {
         self.time(self.events.len() - 1)
     }
 
-    /// How many events have happened at this moment.
+    /// Returns the number of events up to and including the time `at`.
     pub fn upto(&self, at: Time) -> usize {
         self.events.partition_point(|event| event.at - self.events[0].at <= at.us())
     }
 
-    /// True if nobody has received this message, although its receiver wrote down what happened at that time.
+    /// Whether a message was never received although the receiver's file covers the time when it was
+    /// sent.
     pub fn is_lost(&self, sent: usize) -> bool {
         let to = self.events[sent].message.and_then(|message| self.wrote[usize::from(message.to)]);
         self.received_by[sent].is_none() && to.is_some_and(|(first, last)| first < sent && sent < last)
     }
 
-    /// What is known of a server after that many events.
+    /// Returns a server's state after the first `upto` events.
     pub fn known(&self, member: Member, upto: usize) -> Option<&Known> {
         latest(&self.known[usize::from(member)], upto)
     }
@@ -154,14 +160,14 @@ impl Run {
         Some(self.changes[nth]?.line(nth + 1, self.time(nth), self.events[nth].server, &self.cast))
     }
 
-    /// The last lines of the event list within a range of events.
+    /// Returns the last `most` lines of the event list for a range of events.
     pub fn lines(&self, events: std::ops::Range<usize>, most: usize) -> Vec<Line> {
         let mut lines: Vec<Line> = events.rev().filter_map(|nth| self.line(nth)).take(most).collect();
         lines.reverse();
         lines
     }
 
-    /// The breaches, the worst first.
+    /// The violations, worst first.
     pub fn found(&self) -> &[Found] {
         &self.found
     }
@@ -180,7 +186,8 @@ impl Run {
         JUDGED.into_iter().chain(UNSEEN).map(promise).collect()
     }
 
-    /// Leaves out what the lines of a worse one already tell, such as the second vote behind two leaders.
+    /// Describes the violations. One whose proof is contained in that of a worse one is omitted, such as
+    /// the double vote behind two leaders.
     pub fn findings(&self, log: &Log) -> Vec<Finding> {
         let is_told = |nth: usize, found: &Found| {
             let worse = &self.found[..nth];
@@ -190,7 +197,7 @@ impl Run {
         new.map(|(_, found)| self.finding(found, log)).collect()
     }
 
-    /// The first broken promise, or else whether the files could show one.
+    /// Describes the worst violation or, if there is none, whether anything could be checked.
     pub fn verdict(&self) -> Told {
         match self.found.first() {
             Some(found) => found.breach.told(|member| self.cast.name(member)),
@@ -237,8 +244,8 @@ impl Run {
         Proof { file: log.files[usize::from(file)].clone(), number, shows: self.shows(nth, breach) }
     }
 
-    /// A line that proves something. Its change may be another one than what counts here, such as a vote
-    /// of a server that also joins a term.
+    /// Describes an event as part of a proof. The relevant change may not be the one in the event list:
+    /// an event that shows a vote may also enter a new term.
     fn shows(&self, nth: usize, breach: Option<Breach>) -> Line {
         let event = &self.events[nth];
         let change = match (breach, event.votes_for()) {
@@ -255,7 +262,7 @@ impl Run {
         change.line(nth + 1, self.time(nth), event.server, &self.cast)
     }
 
-    /// Who led when.
+    /// Returns slider marks for the start and end of each leadership.
     pub fn marks(&self) -> Vec<Mark> {
         let mut marks = Vec::new();
         for (server, member) in self.cast.members() {
@@ -277,7 +284,8 @@ impl Run {
         marks
     }
 
-    /// What the reader of the recording should know about this run.
+    /// Notes for the user on missing or hidden servers, and on a recording that starts in the middle of
+    /// a run.
     pub fn remarks(&self, names: &[String]) -> Vec<Told> {
         let mut remarks = Vec::new();
         if !self.silent.is_empty() {
@@ -302,15 +310,15 @@ fn latest(known: &[(usize, Known)], upto: usize) -> Option<&Known> {
     after.checked_sub(1).map(|last| &known[last].1)
 }
 
-/// Finds the sender of each message. Of several equal ones it is the latest, because a message takes less
-/// time than its sender waits before it repeats it.
+/// Pairs each receipt with its send. Among identical messages it picks the latest, assuming that the
+/// delay is shorter than the retry interval.
 fn senders(events: &[Event]) -> Vec<Option<usize>> {
     let mut on_their_way: BTreeMap<Message, Vec<usize>> = BTreeMap::new();
     let sender = |(nth, event): (usize, &Event)| {
         let message = event.message?.mark();
         match event.kind {
             Kind::Sends => on_their_way.entry(message).or_default().push(nth),
-            // A numbered message may arrive twice.
+            // A message with a sequence number may be delivered twice.
             Kind::Receives if message.id > 0 => return on_their_way.get(&message)?.last().copied(),
             Kind::Receives => return on_their_way.get_mut(&message)?.pop(),
             _ => {}
@@ -320,7 +328,7 @@ fn senders(events: &[Event]) -> Vec<Option<usize>> {
     events.iter().enumerate().map(sender).collect()
 }
 
-/// The median time between two servers.
+/// Returns the median delay of messages between different servers.
 fn usual_trip(events: &[Event], sent_by: &[Option<usize>]) -> Option<Span> {
     let arrived = sent_by.iter().enumerate().filter_map(|(nth, sent)| Some((nth, (*sent)?)));
     let apart = arrived.filter(|(nth, sent)| events[*nth].server != events[*sent].server);
@@ -338,7 +346,7 @@ fn spans(events: &[Event], servers: usize) -> Vec<Option<(usize, usize)>> {
     spans
 }
 
-/// Servers that vote or have messages, but wrote nothing.
+/// Returns the servers that events mention but that wrote no lines.
 fn silent(events: &[Event], servers: usize) -> Vec<Member> {
     let (mut wrote, mut named) = (Members::default(), Members::default());
     for event in events {

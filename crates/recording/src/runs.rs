@@ -1,4 +1,5 @@
-//! Takes the events of a log apart: tests write many runs into one file, and people drop the logs of several clusters.
+//! Splits a parsed log into independent runs, which are then checked separately. Test suites write many
+//! runs to one file, and users may supply the logs of several clusters at once.
 
 use std::collections::BTreeMap;
 
@@ -8,10 +9,10 @@ use crate::event::{Event, Kind, Member, Members};
 use crate::read::{Log, told};
 
 impl Log {
-    /// The events of each run.
+    /// Takes the events out of the log and returns them grouped by run.
     pub fn runs(&mut self) -> Vec<Vec<Event>> {
         let events = std::mem::take(&mut self.events);
-        // An ordinary log names the others. The servers of a test need not.
+        // Detect clusters only in vendor logs. In a trace, servers need not mention each other.
         let clusters = if self.facts.is_some() { clusters(&events) } else { Vec::new() };
         if clusters.len() < 2 {
             return in_time(events, self.names.len());
@@ -26,8 +27,9 @@ impl Log {
     }
 }
 
-/// A new run begins where every server starts again from where it started in its first line, and with a lower term
-/// than somebody has had. Some count terms from 1.
+/// Splits events into consecutive runs. A run starts where every server restarts with its initial state,
+/// in a term below the highest so far. The initial state is taken from each server's first event,
+/// because some implementations count terms from 1.
 fn in_time(events: Vec<Event>, servers: usize) -> Vec<Vec<Event>> {
     let mut first = BTreeMap::new();
     events.iter().for_each(|event| _ = first.entry(event.server).or_insert(event));
@@ -36,7 +38,7 @@ fn in_time(events: Vec<Event>, servers: usize) -> Vec<Vec<Event>> {
         let starts = event.kind == Kind::Starts && first.kind == Kind::Starts;
         starts && event.term <= first.term && event.last <= first.last
     };
-    // By server: whether its next line is a fresh start. Also true if it has no next line.
+    // Per server: whether its next event is a fresh start, or it has no further event.
     let mut next = vec![true; servers];
     let mut begins = vec![false; events.len()];
     for (nth, event) in events.iter().enumerate().rev() {
@@ -55,7 +57,7 @@ fn in_time(events: Vec<Event>, servers: usize) -> Vec<Vec<Event>> {
     runs
 }
 
-/// Servers that name each other, directly or through others.
+/// Groups servers that mention each other, directly or transitively.
 fn clusters(events: &[Event]) -> Vec<Members> {
     let mut clusters: Vec<Members> = Vec::new();
     for event in events {
@@ -69,7 +71,8 @@ fn clusters(events: &[Event]) -> Vec<Members> {
         });
         clusters.push(named);
     }
-    // A server that names nobody may belong to any of them, but not if both have led the same term.
+    // A server that mentions no other joins the first cluster in which no server led the same term as it
+    // did.
     let (alone, mut clusters): (Vec<Members>, _) =
         clusters.into_iter().partition(|cluster| cluster.count() == 1);
     let leads = events.iter().filter(|event| event.role == Role::Leader && event.term > 0);

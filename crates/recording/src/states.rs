@@ -1,4 +1,6 @@
-//! Finds the states that servers wrote in the [format](crate::format) of `docs/your-raft.md`, wherever they stand in a file.
+//! Finds trace records anywhere in a file and converts them to events. The [format](crate::format) is
+//! documented in `docs/your-raft.md`. A record may have a prefix, span several lines or share a line
+//! with others.
 
 use std::borrow::Cow;
 
@@ -10,20 +12,20 @@ use crate::moment::moment;
 use crate::names::Names;
 use crate::read::told;
 
-/// What a file holds.
+/// The result of parsing one trace file.
 #[derive(Default)]
 pub struct States {
     pub events: Vec<Event>,
-    /// How many lines are about something else.
+    /// The number of lines that contain no trace record.
     pub other_lines: usize,
     pub is_cut_off: bool,
     pub has_times: bool,
-    /// The first state that cannot be read.
+    /// The error for the first malformed record.
     pub wrong: Option<Told>,
 }
 
 pub fn read(names: &mut Names, file: u16, name: &str, text: &str) -> Result<States, Told> {
-    // Docker and others put each line into a JSON text of their own.
+    // Docker and similar tools wrap each line in a JSON string, so unescape the quotes.
     let text: Cow<str> = match text.contains("\\\"event\\\"") {
         true => text.replace("\\\"", "\"").into(),
         false => text.into(),
@@ -45,13 +47,14 @@ pub fn read(names: &mut Names, file: u16, name: &str, text: &str) -> Result<Stat
         let why = match object {
             Ok((raw, ends)) => {
                 states.has_times |= moment(&raw.ts.0).is_some();
-                // A line without a time comes a moment after the one before.
+                // A record without a timestamp is placed 1 ms after the previous one.
                 at = moment(&raw.ts.0).unwrap_or(at + 1_000);
                 match event(names, &raw, place, at)? {
                     Some(event) => {
                         states.events.push(event);
                         (upto, searched) = (ends, ends);
-                        // An object may fill several lines, or share one with others.
+                        // A record may span several lines or share one with the previous record. Count
+                        // each line once.
                         let lines = text[begins..ends].lines().skip(usize::from(place.1 == latest));
                         states.other_lines -= lines.filter(says_something).count();
                         latest = line_of(ends);
@@ -65,7 +68,7 @@ pub fn read(names: &mut Names, file: u16, name: &str, text: &str) -> Result<Stat
                 states.other_lines -= text[begins..].lines().filter(says_something).count();
                 break;
             }
-            // Its own place counts from the beginning of the JSON.
+            // Drop serde's position, which is relative to the record and not to the file.
             Err(error) => error.to_string().split(" at line ").next().unwrap_or_default().to_string(),
         };
         let args = [("line", place.1.to_string()), ("file", name.to_string()), ("why", why)];
@@ -74,8 +77,8 @@ pub fn read(names: &mut Names, file: u16, name: &str, text: &str) -> Result<Stat
     Ok(states)
 }
 
-/// The object that has a field at `mark`, and where it begins and ends. Half a line may stand before it, left by a
-/// server that was killed.
+/// Parses the object that has a key at `mark`, and returns its start and end. It searches backwards from
+/// the key, because a killed server may have left a partial line before it.
 fn object(text: &str, from: usize, mark: usize) -> Option<(usize, serde_json::Result<(RawLine<'_>, usize)>)> {
     let mut wrong = None;
     for (place, _) in text[from..mark].rmatch_indices('{').take(3) {
@@ -89,12 +92,12 @@ fn object(text: &str, from: usize, mark: usize) -> Option<(usize, serde_json::Re
     wrong
 }
 
-/// Absent if the role has a name that we do not know.
+/// Converts a record to an event. Returns `None` if the role is not recognized.
 fn event(names: &mut Names, raw: &RawLine, place: (u16, u32), at: i64) -> Result<Option<Event>, Told> {
     let event = &raw.event;
     let Some(role) = event.role() else { return Ok(None) };
     let mut voters = Members::default();
-    // While they change, these are the new ones.
+    // During a membership change, the first list holds the new voters.
     for name in event.conf.first().into_iter().flatten() {
         voters.add(names.member(&name.0)?);
     }

@@ -1,15 +1,15 @@
-//! The terms of a log's entries.
+//! A compact model of a server's Raft log. A recording contains no commands, so an entry is identified
+//! only by its index and term, and the term may be unknown.
 
 use std::ops::RangeInclusive;
 
-/// The term of an entry that no line of the files tells.
+/// The term of an entry whose term the files do not reveal.
 pub const UNKNOWN: u64 = 0;
 
-/// The term of each entry of a log. Entries of one term follow each other, so a log with millions of
-/// them is a short list.
+/// The term of each log entry, run-length encoded so that millions of entries take little memory.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Terms {
-    /// Where a term begins: the index of its first entry, and the term.
+    /// For each run of entries with the same term: its first index, and the term.
     begins: Vec<(u64, u64)>,
     /// The index of the last entry.
     pub last: u64,
@@ -28,14 +28,14 @@ impl Terms {
         self.begins.truncate(self.begins.partition_point(|(first, _)| *first <= self.last));
     }
 
-    /// From now on, nobody knows the terms of the entries after `last`.
+    /// Marks the terms of all entries after `last` as unknown.
     pub fn forget_after(&mut self, last: u64) {
         let all = self.last;
         self.cut(last);
         self.extend(all, UNKNOWN);
     }
 
-    /// Adds entries of one term, up to the index `last`.
+    /// Appends entries of one term, up to the index `last`.
     pub fn extend(&mut self, last: u64, term: u64) {
         if last > self.last {
             if self.begins.last().is_none_or(|(_, latest)| *latest != term) {
@@ -45,19 +45,19 @@ impl Terms {
         }
     }
 
-    /// Adds the entries up to `last` that another log has.
+    /// Appends entries up to `last`, copying their terms from `other`.
     pub fn extend_like(&mut self, other: &Terms, last: u64) {
         while self.last < last {
             let next = self.last + 1;
             let after = other.begins.partition_point(|(first, _)| *first <= next);
             let ends = other.begins.get(after).map_or(u64::MAX, |(first, _)| first - 1);
-            // Nothing is known of entries beyond the other log.
+            // Entries beyond the end of `other` get an unknown term.
             let ends = if next <= other.last { ends.min(other.last) } else { u64::MAX };
             self.extend(ends.min(last), other.at(next));
         }
     }
 
-    /// The first entry within a range that is known to be another one than in the other log.
+    /// Returns the first index in the range at which both terms are known and differ.
     pub fn first_difference(&self, other: &Terms, within: RangeInclusive<u64>) -> Option<u64> {
         let begins = self.begins.iter().chain(&other.begins).map(|(first, _)| *first);
         let candidates = begins.chain([*within.start()]).filter(|index| within.contains(index));

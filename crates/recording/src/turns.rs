@@ -1,5 +1,6 @@
-//! Why another server leads: the first question of everybody who opens the log of a bad night. Each answer is one sentence, and
-//! says only what the files say: what came before, not what it caused.
+//! Finds the leader changes in a vendor log and explains each in one sentence, since "why did the leader
+//! change?" is the first question after an incident. An explanation names the symptom that preceded the
+//! change and does not claim that it was the cause.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -10,26 +11,26 @@ use model::recording::Told;
 use crate::event::{Event, Kind, Member, Trouble, TroubleKind};
 use crate::read::told;
 
-/// What happened earlier has other consequences.
+/// Symptoms more than this long before a leader change are considered unrelated.
 const BEFORE_US: i64 = 30_000_000;
 
-/// Another server leads.
+/// An election win, with its likely reason.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Turn {
-    /// The event that shows it.
+    /// The index of the event that shows the new leader.
     pub nth: usize,
     leader: Member,
     before: Option<Member>,
     why: Why,
-    /// The event that says why, if there is one.
+    /// The index of the event that shows the reason, if there is one.
     pub shown_by: Option<usize>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Why {
-    /// Nobody is known to have led before.
+    /// No earlier leader is known.
     First,
-    /// It has led before, and nobody else since.
+    /// The previous leader was reelected.
     Again,
     Restarted,
     Troubled {
@@ -45,7 +46,8 @@ pub fn turns(events: &[Event]) -> Vec<Turn> {
     for (nth, event) in events.iter().enumerate() {
         let (leader, term) = (event.server, event.term);
         let has_led = roles.insert(leader, (event.role, term)) == Some((Role::Leader, term));
-        // An old leader may not have heard of the new one. Old logs have no terms.
+        // Ignore a stale leader that has not heard of the new one. Term 0 means that the log gives no
+        // term.
         let is_over = latest.is_some_and(|(_, its)| its > term && term > 0);
         if event.role != Role::Leader || has_led || is_over {
             continue;
@@ -61,7 +63,8 @@ pub fn turns(events: &[Event]) -> Vec<Turn> {
     turns
 }
 
-/// Looks for a reason while somebody else led.
+/// Searches the previous leader's tenure for a reason. Planned handovers rank first, then restarts, then
+/// the old leader's symptoms, then the new leader's.
 fn why(events: &[Event], led: Range<usize>, leader: Member, before: Member) -> (Why, Option<usize>) {
     let nth = led.end;
     let begins = events.partition_point(|event| event.at < events[nth].at - BEFORE_US).max(led.start);
@@ -72,7 +75,7 @@ fn why(events: &[Event], led: Range<usize>, leader: Member, before: Member) -> (
     let find = |server: Member, kind: TroubleKind| troubles(server).find(|(_, trouble)| trouble.kind == kind);
     let tells =
         |(shown, Trouble { kind, lasts, .. }): (usize, Trouble)| (Why::Troubled { kind, lasts }, Some(shown));
-    // It had already stopped if it starts before it says anything else.
+    // If the old leader's next own line is a start, it was already down.
     let next = (nth..events.len()).find(|nth| events[*nth].server == before && !events[*nth].is_hearsay);
     let earlier =
         (begins..nth).rev().find(|nth| events[*nth].server == before && events[*nth].kind == Kind::Starts);
@@ -105,7 +108,7 @@ fn why(events: &[Event], led: Range<usize>, leader: Member, before: Member) -> (
 }
 
 impl Turn {
-    /// The sentence about it. `name` gives the name of a server.
+    /// Explains the leader change in one sentence. `name` returns a server's display name.
     pub fn told(&self, clock: String, name: impl Fn(Member) -> String) -> Told {
         let (key, lasts) = match self.why {
             Why::First => ("first", None),
@@ -123,7 +126,7 @@ impl Turn {
     }
 }
 
-/// Such as `1.2` or `0.25`.
+/// Formats microseconds as seconds, such as `1.2` or `0.25`.
 pub fn seconds(us: i64) -> String {
     let digits = if us < 1_000_000 { 2 } else { 1 };
     let text = format!("{:.digits$}", us as f64 / 1e6);

@@ -1,6 +1,6 @@
-//! Writes `docs/written.md`: which mistakes the search finds in written decisions, and how long it takes.
-//! It tries those in `crates/written/tests/decisions.toml`. Run it with
-//! `cargo run -p replay --example mistakes > docs/written.md`.
+//! Generates `docs/written.md`, a report on which bugs in user code the hunt finds and how long it
+//! takes. The wrong answers come from `crates/written/tests/decisions.toml`. Run it with `cargo run -p
+//! replay --example mistakes > docs/written.md`.
 
 use std::time::Instant;
 

@@ -1,5 +1,6 @@
-//! `replay evidence` prints the figures of `docs/evidence.toml`, which the page "How do we know?"
-//! shows. It takes about ten minutes.
+//! `replay evidence` runs the model checker, random runs, linearizability checks and hunts, and prints
+//! the figures for `docs/evidence.toml`. The page "How do we know?" displays them. It takes about ten
+//! minutes.
 
 use std::sync::atomic::{AtomicU32, Ordering};
 
@@ -14,7 +15,7 @@ use crate::{Ending, Result, print};
 
 pub const USAGE: &str = "replay evidence";
 
-/// How many states of each small world are visited.
+/// The maximum number of states that the model checker visits per configuration.
 const STATES: usize = 4_000_000;
 const RUNS: u32 = 10_000;
 const SEARCHES: u32 = 1_000;

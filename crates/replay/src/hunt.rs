@@ -1,9 +1,8 @@
-//! `replay hunt --rule quorum=one` finds the smallest run in which a wrong rule does harm, the same
-//! as "Break it for me" in the page. `--code file` does so with decisions that somebody has written.
-//! With `--seeds`, it plays many random runs instead and reports those that break a promise.
+//! The `replay hunt` command. With `--rule quorum=one`, it finds and shrinks a run in which that wrong
+//! rule breaks a promise, like "Break it for me" on the page. `--code file` does the same for user code.
 //!
-//! The first line about these runs is the command line that repeats them. It is printed at once,
-//! and the rest at the end.
+//! With `--seeds`, it instead plays a batch of random runs and reports those that break a promise. It
+//! first prints the command line that reproduces the batch, and the results at the end.
 
 use std::fs;
 use std::ops::Range;
@@ -23,13 +22,13 @@ pub const USAGE: &str =
     "replay hunt [--rule pattern=value]... [--code file] [--option name=value]... [--seed 1]
 replay hunt --seeds 0..10000 [--events 2000] [--rule pattern=value]... [--code file]";
 
-/// A search gives up after this many runs, which take about a minute.
+/// A search gives up after this many runs, which takes about a minute.
 const RUNS_MAX: u32 = 300_000;
 
-/// After this many runs, a search or a batch says that it is still at work.
+/// A search or batch prints its progress at this interval.
 const RUNS_PER_REPORT: u32 = 20_000;
 
-/// The logs of a longer run would fill the memory.
+/// The limit for `--events`. The logs of a longer run would exhaust memory.
 const EVENTS_MAX: u64 = 1_000_000;
 
 /// Runs the command. `arguments` is the rest of the command line.
@@ -75,7 +74,7 @@ fn search(start: &Start) -> Result<Ending> {
     print(&format!("no harm in {RUNS_MAX} runs\n"), Ending::Kept)
 }
 
-/// Says which written decision did the harm, and what it knew.
+/// Describes the call to user code that caused the violation, with its inputs and the correct result.
 fn told(guilty: &Guilty) -> String {
     let Guilty { thought, right } = guilty;
     let knew: Vec<String> = thought.knows.iter().map(|(name, value)| format!("{name} = {value}")).collect();
@@ -84,7 +83,7 @@ fn told(guilty: &Guilty) -> String {
     format!("at {at}, {name} of {server} answered {answer} instead of {right}, with {knew}\n")
 }
 
-/// Says which options of the found run are not those that were asked for.
+/// Lists the options in which the found run differs from those requested.
 fn elsewhere(start: &Start, found: &Options) -> String {
     let others = start.options.iter().filter(|(name, value)| found.get(name) != Some(*value));
     let [asked, found] = [true, false].map(|is_asked| {
@@ -161,13 +160,13 @@ fn number_of_events(text: &str) -> Result<u64> {
 }
 
 fn rule(text: &str) -> Result<Rule> {
-    // Links and reports write `dedupe:off`, so accept that, too.
+    // Links and reports write `dedupe:off`, so accept a colon too.
     let (pattern, value) =
         text.split_once(['=', ':']).ok_or_else(|| format!("--rule takes pattern=value, not {text:?}"))?;
     Rule::read_from(pattern, value)
 }
 
-/// The decisions in a file, in the language of `docs/language.md`.
+/// Reads user code from a file. The language is described in `docs/language.md`.
 fn code(file: &str) -> Result<Rule> {
     let text = text_of(&fs::read(file).map_err(|error| format!("{file}: {error}"))?);
     match Rule::read_from(WRITTEN, &text) {
@@ -179,7 +178,7 @@ fn code(file: &str) -> Result<Rule> {
     }
 }
 
-/// An option of the world, such as `sync-ms=200`.
+/// Parses a simulation option such as `sync-ms=200`.
 fn option(text: &str) -> Result<(String, u32)> {
     let wrong = || format!("--option takes name=number, not {text:?}");
     let (name, value) = text.split_once('=').ok_or_else(wrong)?;

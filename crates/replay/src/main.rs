@@ -1,17 +1,18 @@
-//! Commands for the terminal:
+//! The command-line tool. It runs the same simulation and recording code as the page.
 //!
 //! - `replay <share string, link or file>` prints a shared run as text, or plays a script
-//!   (`docs/scripts.md`). With `--as svg`, `--as mermaid` or `--as shiviz` it prints the timeline for
-//!   another tool, with `--as script` a script that plays the run again, and with `--as run` the share
-//!   string for a link to it.
-//! - `replay <files>` judges what somebody's own Raft servers wrote (`docs/your-raft.md`): it prints what
-//!   broke, and at which line.
-//! - `replay hunt` looks for runs that break a promise.
-//! - `replay judge` tries the decisions that a class has written (`docs/judge.md`).
-//! - `replay evidence` prints the figures of the page "How do we know?".
+//!   (`docs/scripts.md`). `--as svg`, `--as mermaid` and `--as shiviz` export the timeline, `--as
+//!   script` prints a script that reproduces the run, `--as run` its share string, and `--as trace` its
+//!   trace.
+//! - `replay <files>` checks the traces or logs of another Raft implementation (`docs/your-raft.md`),
+//!   and prints each violation with its file and line.
+//! - `replay hunt` searches for runs that break a promise.
+//! - `replay judge` grades the decision functions that a class has written (`docs/judge.md`).
+//! - `replay evidence` prints the figures for the page "How do we know?".
 //!
-//! The exit code is 0 if all promises were kept, 1 if one was broken or if a script expected something
-//! else, and 2 if the arguments or the script make no sense. A hunt also exits with 1 if a cluster did not recover, or if too little happened.
+//! The exit code is 0 if all promises were kept, 1 if a promise broke or a script's expectation failed,
+//! and 2 if the arguments or the script are invalid. A batch hunt also exits with 1 if a cluster did not
+//! recover, or if the runs exercised too little.
 
 mod evidence;
 mod hunt;
@@ -27,7 +28,7 @@ use lexopt::prelude::*;
 
 const USAGE: &str = "replay <share string, link or files> [--as svg|mermaid|shiviz|script|run|trace]";
 
-/// An error is a message for the user.
+/// Errors are messages for the user.
 pub type Result<T> = std::result::Result<T, String>;
 
 /// Determines the exit code.
@@ -35,7 +36,7 @@ pub type Result<T> = std::result::Result<T, String>;
 pub enum Ending {
     /// All promises were kept, or there was nothing to check.
     Kept,
-    /// A promise was broken, or an expectation was missed.
+    /// A promise was broken, or an expectation failed.
     Broken,
 }
 
@@ -59,7 +60,7 @@ fn command() -> Result<Ending> {
                 let others = [hunt::USAGE, judge::USAGE, evidence::USAGE].join("\n");
                 return print(&format!("{USAGE}\n{others}\n"), Ending::Kept);
             }
-            // `swarm` is what it was called before release 1.0.0.
+            // `swarm` is the command's name from before release 1.0.0.
             Value(value) if sources.is_empty() && (value == "hunt" || value == "swarm") => {
                 return hunt::hunt(parser);
             }
@@ -79,7 +80,7 @@ fn command() -> Result<Ending> {
     }
 }
 
-/// Ignores a closed pipe: `| head` has read enough, and that is no error.
+/// Writes to standard output. A closed pipe, as with `| head`, is not an error.
 pub fn print(text: &str, ending: Ending) -> Result<Ending> {
     match io::stdout().write_all(text.as_bytes()) {
         Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(error.to_string()),

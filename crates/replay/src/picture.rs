@@ -1,4 +1,4 @@
-//! The timeline as an SVG file, on a white ground.
+//! Renders the timeline as a standalone SVG file with a white background, for `replay --as svg`.
 
 use model::words::Words;
 use scene::history::Picture;
@@ -6,7 +6,7 @@ use scene::looks::plain;
 use scene::shape::{Shape, group, units};
 use scene::svg::text;
 
-/// The whole timeline, in the light colours of the page.
+/// Renders the whole timeline in the page's light theme.
 pub fn svg(picture: &Picture, words: &Words) -> String {
     let (width, height) = (units(picture.ruler.length), units(picture.breadth()));
     let whole = 0.0..picture.ruler.length;

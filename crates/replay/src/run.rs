@@ -1,6 +1,9 @@
-//! Prints a run as text: its start, the event list up to the moment of the link, and the verdict on
-//! each promise. A script is printed as it is, with the event list below each block of commands. Of a
-//! recording of other servers, it prints what broke, and at which line.
+//! The default command, which detects the kind of input and prints a text report.
+//!
+//! - For a shared run: its settings, the event list up to the link's time, and the verdict on each
+//!   promise.
+//! - For a script: the script itself, with the event list below each block of commands.
+//! - For a recording: each violation, with its file and line.
 
 use std::fs;
 use std::path::Path;
@@ -48,7 +51,7 @@ fn print_recording(recording: &Recording) -> Result<Ending> {
             let args = args.map(|(name, value)| (name.to_string(), plain(value))).into();
             let what = if runs.len() > 1 { words.fill("recording.run", &args) } else { what };
             report += &format!("\n{what}\n");
-            // As compilers do it, so that editors find the line.
+            // Use the `file:line:` format of compilers, so that editors can jump to the line.
             for proof in &finding.proof {
                 report += &format!("{}:{}: {}", proof.file, proof.number, line_text(&proof.shows, &words));
             }
@@ -64,7 +67,7 @@ fn print_script(script: &Script) -> Result<Ending> {
     let played = script.play(&english()?);
     let ending = if played.failures.is_empty() { Ending::Kept } else { Ending::Broken };
     print(&played.text, ending)?;
-    // Apart from the text, which can so be compared with the script.
+    // Failures go to standard error, so that standard output can be diffed against the script.
     played.failures.iter().for_each(|failure| eprintln!("{failure}"));
     Ok(ending)
 }
@@ -82,11 +85,12 @@ fn print_run(shared: &Shared) -> Result<Ending> {
 pub enum Source {
     Run(Shared),
     Script(Script),
-    /// What somebody's own servers wrote.
+    /// Traces or logs of another Raft implementation.
     Recording(Box<Recording>),
 }
 
-/// Reads a file, or a text that holds a run, such as a link. Only a recording can have several files.
+/// Reads files, or an argument that contains a share string, such as a link. Only a recording can
+/// consist of several files.
 pub fn read(sources: &[String]) -> Result<Source> {
     let named = |source: &str, reason: String| format!("{source}: {reason}");
     let [source] = sources else { return read_recording(sources) };
@@ -110,7 +114,8 @@ pub fn read(sources: &[String]) -> Result<Source> {
     }
 }
 
-/// Much in a log looks like a run: every address with `/v1/` does. But a run is a long word.
+/// Whether the text plausibly contains a share string. Logs often contain a version prefix, as in the
+/// URL path `/v1/`, so a long token must follow it.
 fn has_run(text: &str) -> bool {
     const SHORTEST: usize = 24;
     let words = text.split(|letter: char| !letter.is_ascii_alphanumeric() && !"-_".contains(letter));
@@ -129,7 +134,8 @@ fn read_recording(sources: &[String]) -> Result<Source> {
     recording.map_err(|why| format!("{}: {}", sources.join(", "), words.fill(&why.text, &why.args)))
 }
 
-/// Older versions of PowerShell write UTF-16.
+/// Decodes UTF-8 with an optional byte order mark, or the UTF-16 that older versions of PowerShell
+/// write.
 pub fn text_of(bytes: &[u8]) -> String {
     match bytes {
         [0xff, 0xfe, text @ ..] => {
@@ -147,13 +153,13 @@ pub fn english() -> Result<Words> {
     Ok(english.ok_or("the English texts are missing")?.words)
 }
 
-/// Plays a run up to its moment. Returns the event list and the last frame.
+/// Plays a run up to `start.at`. Returns the event list and the last frame.
 fn play(start: Start) -> Result<(Vec<Line>, Frame)> {
     let (mut driver, at) = (Driver::new(), start.at);
-    // If the run were loaded at its moment, the frame would have only the latest lines.
+    // Load at time zero and then seek. Loading directly at `at` would return only the latest lines.
     let first = frame_of(driver.receive(ToWorker::Load(Start { at: Time::ZERO, ..start })))?;
     let last = frame_of(driver.receive(ToWorker::Seek { at }))?;
-    // The opening of a game may end after `at`. Then the driver goes back and sends all its lines.
+    // A game's opening may end after `at`. The driver then rewinds and resends all lines.
     let before = if last.lines_reset { Vec::new() } else { first.lines };
     Ok(([before, last.lines.clone()].concat(), last))
 }
@@ -190,7 +196,7 @@ fn line_text(line: &Line, words: &Words) -> String {
     format!("{} {}\n", line.at, words.fill(&line.text, &line.args))
 }
 
-/// `texts` is the key below which the promises have their texts.
+/// Formats the verdict on each promise. `texts` is the prefix of the promises' text keys.
 fn verdicts(promises: &[Promise], texts: &str, words: &Words) -> String {
     let verdict = |promise: &Promise| {
         let key = format!("{texts}.{}", promise.name);

@@ -1,5 +1,5 @@
-//! Prints a run for another tool: its timeline, a script that plays it again, the run itself, or what its
-//! servers would have written down.
+//! Implements `replay --as`, which exports a run as a timeline (SVG, Mermaid or ShiViz), a script, a
+//! share string or a trace. A recording can be exported only as a timeline.
 
 use std::sync::Arc;
 
@@ -20,7 +20,7 @@ pub fn print_as(form: &str, sources: &[String]) -> Result<Ending> {
     let words = english()?;
     let (shared, mut driver) = match read(sources)? {
         Source::Run(shared) => (shared, Driver::new()),
-        // A script has a run, too.
+        // A script is exported as the run that it plays.
         Source::Script(script) => (Shared { engine: ENGINE, start: script.run() }, Driver::new()),
         Source::Recording(mut recording) => {
             let FromWorker::History(history) = recording.receive(ToWorker::History) else {
@@ -32,7 +32,7 @@ pub fn print_as(form: &str, sources: &[String]) -> Result<Ending> {
     };
     driver.receive(ToWorker::Load(shared.start.clone()));
     let text = match form {
-        // The driver knows the commands with which a game opens.
+        // Take the commands from the driver, because they include a game's opening.
         "script" => {
             let start = Start { commands: driver.commands().to_vec(), ..shared.start };
             script::write(&Shared { start, ..shared })

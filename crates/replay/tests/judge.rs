@@ -1,4 +1,4 @@
-//! A class hands in its functions, as mail programs and learning platforms deliver them.
+//! Runs `replay judge` on submissions in the forms that mail programs and learning platforms deliver.
 
 use std::fs::{self, File};
 use std::io::Write as _;
@@ -14,7 +14,7 @@ use zip::write::SimpleFileOptions;
 
 const HALF: &str = "fn is_majority(count, servers) {\n    count >= servers / 2\n}\n";
 
-/// A new folder below the one that Cargo gives to tests.
+/// Creates a fresh folder in Cargo's temporary directory for tests.
 fn folder(name: &str) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     let _ = fs::remove_dir_all(&folder);
@@ -22,7 +22,7 @@ fn folder(name: &str) -> PathBuf {
     folder
 }
 
-/// The exit code, and what was printed, errors last.
+/// Returns the exit code, and standard output followed by standard error.
 fn judge(arguments: &[&str]) -> (Option<i32>, String) {
     let output =
         Command::new(env!("CARGO_BIN_EXE_replay")).arg("judge").args(arguments).output().expect("it runs");

@@ -1,4 +1,5 @@
-//! Runs the program with real command lines.
+//! End-to-end tests of the `replay` binary: its output, its exit codes, and the command lines of earlier
+//! releases.
 
 use std::fs;
 use std::process;
@@ -16,7 +17,7 @@ use tests::World;
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
 const SAMPLES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/released/e08a8f5");
 
-/// Returns the exit code and everything that the program prints.
+/// Returns the exit code, and standard output followed by standard error.
 fn replay(arguments: &[&str]) -> (Option<i32>, String) {
     replay_in(ROOT, arguments)
 }
@@ -63,7 +64,7 @@ fn a_timeline_can_be_taken_to_other_tools() {
         if form == "svg" {
             let for_browsers = ["<style", "class=", "color(", "var(", "light-dark("];
             assert!(!for_browsers.iter().any(|word| output.contains(word)), "{output}");
-            // Paths, circles and rectangles that the looks forget would be black.
+            // A path, circle or rectangle without an inlined fill would be drawn black.
             let mut shapes = output.split('<').filter(|tag| tag.starts_with(['p', 'c', 'r']));
             assert_eq!(shapes.find(|shape| !shape.contains("fill=")), None);
         }
@@ -146,7 +147,7 @@ fn a_shared_run_is_printed_with_the_verdict_on_each_promise() {
     assert!(output.contains(&Unreadable::Damaged.to_string()), "{output}");
 }
 
-/// In the page, a game stops at each decision and at its ending.
+/// On the page, a game pauses at each decision and at its ending. The report must not stop there.
 #[test]
 fn the_run_of_a_game_is_printed_up_to_the_moment_of_the_link() {
     let mut world = World::start(Start { lesson: Some(LessonId::LeaderAndFollowers), ..Start::default() });

@@ -1,14 +1,15 @@
-//! etcd, and every program that uses [its Raft library](https://github.com/etcd-io/raft) or the one that TiKV has made of
-//! it. The sentences are those of 2015 to 2026.
+//! Parses the logs of etcd and of other programs that use [its Raft
+//! library](https://github.com/etcd-io/raft) or TiKV's port of it. It covers the log messages used from
+//! 2015 to 2026.
 
 use model::frame::{MessageKind, Role};
 
 use super::{Name, Passed, Said, after, lasts, number, words};
 use crate::event::{Trouble, TroubleKind};
 
-/// Reads lines such as `8e9e05c52164 became leader at term 2`.
+/// Parses lines such as `8e9e05c52164 became leader at term 2`.
 pub fn read(line: &str) -> Option<Said<'_>> {
-    // Most lines are about other things.
+    // Most lines are irrelevant, so reject them cheaply before splitting into words.
     const MARKS: [&str; 9] = [
         "term",
         "voters",
@@ -25,7 +26,7 @@ pub fn read(line: &str) -> Option<Said<'_>> {
     }
     let words = words(line);
     let said = (0..words.len()).find_map(|nth| election(&words, nth)).or_else(|| trouble(line, &words))?;
-    // TiKV and CockroachDB have a Raft for each part of their data: `region_id=7`, or `r7/3:/Table/53`.
+    // TiKV and CockroachDB run one Raft group per shard, written as `region_id=7` or `r7/3:/Table/53`.
     let range = words.iter().find_map(|word| {
         let (range, _) = word.split_once('/')?;
         range.strip_prefix('r')?.parse::<u64>().ok().map(|_| range)
@@ -33,7 +34,7 @@ pub fn read(line: &str) -> Option<Said<'_>> {
     Some(Said { group: after(&words, &["region_id", "region"]).or(range), ..said })
 }
 
-/// A sentence with its verb at this place.
+/// Parses an election message whose verb is the word at `nth`.
 fn election<'a>(words: &[&'a str], nth: usize) -> Option<Said<'a>> {
     let (before, rest) = words.split_at(nth);
     let server = || subject(before).or_else(|| after(words, &["raft_id"]));
@@ -47,7 +48,7 @@ fn election<'a>(words: &[&'a str], nth: usize) -> Option<Said<'a>> {
             ..Said::default()
         })
     };
-    // The line about an answer tells of the request, too.
+    // A logged reply implies that the request was received.
     let answers = |kind: &str, candidate: &'a str, is_refused| {
         let (request, answer) = kinds(kind)?;
         let passed =
@@ -82,7 +83,7 @@ fn election<'a>(words: &[&'a str], nth: usize) -> Option<Said<'a>> {
         ["received", "MsgTimeoutNow", "from", leader, ..] => is_troubled(TroubleKind::IsAsked, Some(leader)),
         ["received", kind, "from", voter, ..] => hears(kind, voter, false),
         ["received", kind, "rejection", "from", voter, ..] => hears(kind, voter, true),
-        // Only a leader sends these. Its term comes after its name.
+        // Only a leader sends these messages. Its term follows its ID.
         ["received", "a", "MsgApp" | "MsgHeartbeat" | "MsgSnap", "message", ..] => {
             let from = rest.iter().position(|word| *word == "from")?;
             let [_, leader, "term", term, ..] = rest[from..] else { return None };
@@ -101,7 +102,7 @@ fn election<'a>(words: &[&'a str], nth: usize) -> Option<Said<'a>> {
         ["stepped", "down", "to", "follower", "since", "quorum", ..] => {
             is_troubled(TroubleKind::NoMajority, None)
         }
-        // Here the names are decimal numbers.
+        // This message prints IDs in decimal; all others use hexadecimal.
         ["switched", "to", "configuration", "voters", ref rest @ ..] => {
             let voters =
                 rest.iter().map_while(|voter| Some(format!("{:x}", voter.parse::<u64>().ok()?).into()));
@@ -111,7 +112,8 @@ fn election<'a>(words: &[&'a str], nth: usize) -> Option<Said<'a>> {
     }
 }
 
-/// A line about the disk or the network. It seldom names its server.
+/// Parses a line about disk or network problems or a shutdown. These rarely name the server that logs
+/// them.
 fn trouble<'a>(line: &str, words: &[&'a str]) -> Option<Said<'a>> {
     let has = |text: &str| line.contains(text);
     let (kind, lasts) = match () {
@@ -134,7 +136,7 @@ fn trouble<'a>(line: &str, words: &[&'a str]) -> Option<Said<'a>> {
     Some(Said { server, trouble, ..Said::default() })
 }
 
-/// The server before a verb. Its term or the end of its log may stand between.
+/// Returns the server ID before a verb, skipping fields such as `[logterm: 1, index: 9]`.
 fn subject<'a>(mut words: &[&'a str]) -> Option<&'a str> {
     while let [before @ .., "logterm" | "index" | "vote" | "term", _] = words {
         words = before;
@@ -153,7 +155,7 @@ fn role(word: &str) -> Option<Role> {
     })
 }
 
-/// A request for a vote, and its answer. Until 2016 it was called `vote`.
+/// Returns the request and reply kinds for a vote message. Until 2016, `MsgVote` was logged as `vote`.
 fn kinds(word: &str) -> Option<(MessageKind, MessageKind)> {
     match word {
         "MsgVote" | "vote" => Some((MessageKind::Vote, MessageKind::VoteAnswer)),
@@ -166,7 +168,7 @@ fn kinds(word: &str) -> Option<(MessageKind, MessageKind)> {
 mod tests {
     use super::*;
 
-    /// Until 2016, a vote was called a vote.
+    /// Until 2016, `MsgVote` was logged as `vote`.
     #[test]
     fn old_and_new_sentences_say_the_same() {
         let said = |line| read(line).unwrap_or_else(|| panic!("{line}"));

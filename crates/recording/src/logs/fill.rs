@@ -1,5 +1,6 @@
-//! Turns what the lines of a log [say](Said) into what their servers knew. A line tells only what has changed, and leaves
-//! out who writes it.
+//! Reconstructs full server states from the [parsed lines](Said) of vendor logs. A line reports only
+//! what changed and often does not name its server, so this module orders the lines, identifies the
+//! writers and carries the state forward.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,10 +14,10 @@ use crate::moment::{self, Moment};
 use crate::names::Names;
 use crate::read::{told, turn};
 
-/// A log, or the part of one that comes from one machine.
+/// Where a line comes from: the file's index, and the host or container if the line has such a prefix.
 type Source<'a> = (u16, &'a str);
 
-/// The same trouble is news again after so long, or if it is worse.
+/// A repeated symptom is suppressed for this long, unless its duration is greater.
 const STILL_TRUE_US: i64 = 10_000_000;
 
 pub struct Line<'a> {
@@ -27,7 +28,7 @@ pub struct Line<'a> {
     said: Said<'a>,
 }
 
-/// The lines of a file that say something about a Raft.
+/// Parses a file and returns the lines that concern Raft.
 pub fn lines(file: u16, text: &str) -> Vec<Line<'_>> {
     let said = |(number, line)| {
         let (log, said) = super::read(line)?;
@@ -36,7 +37,8 @@ pub fn lines(file: u16, text: &str) -> Vec<Line<'_>> {
     (1..).zip(text.lines()).filter_map(said).collect()
 }
 
-/// What tools write before the line of a server if one file is for several: a container, a pod or a host.
+/// Returns the container, pod or host name that tools prepend when they merge several logs, or an empty
+/// string.
 fn source(line: &str) -> &str {
     let line = line.trim_start();
     if let Some((name, _)) = line.split_once("] ").filter(|(name, _)| name.starts_with("[pod/")) {
@@ -48,7 +50,7 @@ fn source(line: &str) -> &str {
     }
     let mut words = line.split_whitespace().take(8).peekable();
     while let Some(word) = words.next() {
-        // A host stands before its program: `node-1 etcd[812]:`.
+        // In syslog, the host precedes the program: `node-1 etcd[812]:`.
         if words.peek().is_some_and(|program| program.ends_with("]:") && program.contains('[')) {
             return word;
         }
@@ -56,18 +58,18 @@ fn source(line: &str) -> &str {
     ""
 }
 
-/// What all lines have in common.
+/// Properties of a vendor log as a whole.
 pub struct Facts {
     pub log: LogKind,
-    /// The Raft that is read, if the files have several.
+    /// The Raft group that was selected, if the files contain several.
     pub group: Option<String>,
     pub has_times: bool,
-    /// How far the clock in the lines is ahead of UTC.
+    /// The UTC offset of the timestamps, in microseconds.
     pub zone: i64,
 }
 
 impl Facts {
-    /// What the reader should know about this kind of log.
+    /// Notes for the user on the limits of this log.
     pub fn remarks(&self) -> Vec<Told> {
         let log = ("log".to_string(), word(format!("recording.log.{}", self.log.name())));
         let elections = Told { text: "recording.remark.elections".to_string(), args: [log].into() };
@@ -77,7 +79,8 @@ impl Facts {
     }
 }
 
-/// Returns nothing if no line tells of a role.
+/// Converts the lines to events, keeping only the most frequent vendor and Raft group. Returns `None` if
+/// no line gives a role or a leader.
 pub fn events(
     names: &mut Names,
     files: &[&str],
@@ -130,11 +133,12 @@ fn most<T: Ord + Copy>(all: impl Iterator<Item = T>) -> Option<T> {
     counts.into_iter().max_by_key(|(_, count)| *count).map(|(one, _)| one)
 }
 
-/// Gives each line a time. Some tools write the newest line first.
+/// Assigns each line a timestamp and puts the lines in chronological order. Some tools write the newest
+/// line first.
 fn in_order(lines: Vec<Line>) -> Vec<(i64, Line)> {
     let (mut of_files, mut before): (Vec<Vec<(i64, Line)>>, _) = (Vec::new(), None);
     for line in lines {
-        // A line without a time comes a moment after the one before.
+        // A line without a timestamp is placed 1 ms after the previous one.
         let at = line.time.map_or(before.unwrap_or(0) + 1_000, |time| time.after(before));
         before = Some(at);
         match of_files.last_mut().filter(|of_file| of_file[0].1.source.0 == line.source.0) {
@@ -146,13 +150,13 @@ fn in_order(lines: Vec<Line>) -> Vec<(i64, Line)> {
         .iter_mut()
         .for_each(|lines| turn(lines, |(_, line)| (line.source, line.said.server.clone()), |(at, _)| *at));
     let mut of_files: Vec<_> = of_files.into_iter().map(older_first).collect();
-    // A server that was restarted may have begun another file.
+    // A restarted server may have started a new file.
     of_files.sort_by_key(|lines| lines[0].0);
     of_files.into_iter().flatten().collect()
 }
 
-/// A log that goes on in another file may have been put together the wrong way round. Clocks also go back now and then, but
-/// not to a time before the log.
+/// Reorders rotated logs that were concatenated in the wrong order. A new part starts at a timestamp
+/// before the first one of the current part; a clock adjustment does not jump back that far.
 fn older_first(lines: Vec<(i64, Line<'_>)>) -> Vec<(i64, Line<'_>)> {
     let (mut parts, mut first): (_, BTreeMap<Source, i64>) = (vec![Vec::new()], BTreeMap::new());
     for (at, line) in lines {
@@ -167,11 +171,12 @@ fn older_first(lines: Vec<(i64, Line<'_>)>) -> Vec<(i64, Line<'_>)> {
     parts.into_iter().flatten().collect()
 }
 
-/// Who writes each log.
+/// Determines which server wrote each source, and resolves aliases.
 struct Writers<'a> {
     names: BTreeMap<Source<'a>, Option<Name<'a>>>,
     aliases: BTreeMap<Name<'a>, Name<'a>>,
-    /// Some files do not name their writer. Then nobody knows whom the others mean by a name that no file has.
+    /// Some files do not name their server. Then a name that matches no writer cannot be trusted,
+    /// because it may refer to one of those servers.
     has_strangers: bool,
 }
 
@@ -193,7 +198,7 @@ impl<'a> Writers<'a> {
                 0 if source.1.is_empty() => Some(name_of_file(files, source.0.into()).into()),
                 0 => Some(source.1.into()),
                 1 => own.first().cloned(),
-                // Several servers write here, and do not say which of them.
+                // Several servers share this source, so lines without a name cannot be attributed.
                 _ => None,
             };
             writers.names.insert(source, name);
@@ -210,7 +215,7 @@ impl<'a> Writers<'a> {
         named.or_else(|| self.names.get(&line.source)?.clone())
     }
 
-    /// Somebody else, if it is clear who that is.
+    /// Resolves the name of a peer. Returns `None` if it is ambiguous.
     fn other(&self, name: &Name<'a>) -> Option<Name<'a>> {
         let right = self.right(name);
         let writes = || self.names.values().flatten().any(|writer| *writer == right);
@@ -218,13 +223,13 @@ impl<'a> Writers<'a> {
     }
 }
 
-/// An address that every machine has, such as `0.0.0.0:8300`.
+/// Whether this is a wildcard address such as `0.0.0.0:8300`, which identifies no server.
 fn is_any(name: &str) -> bool {
     ["0.0.0.0", "[::]", ":"].iter().any(|any| name.starts_with(any))
 }
 
-/// The name of a file without its ending: a log that goes on in another file has the same. Files of different servers may
-/// have equal names.
+/// Derives a server name from a file name. The extension is dropped so that rotated logs get the same
+/// name. Files with identical names are distinguished by folder or, failing that, by number.
 fn name_of_file(files: &[&str], nth: usize) -> String {
     let parts = |file: &&str| -> (Option<String>, String) {
         let mut parts = file.rsplit(['/', '\\']).map(str::to_string);
@@ -241,7 +246,7 @@ fn name_of_file(files: &[&str], nth: usize) -> String {
     }
 }
 
-/// What is known of a server after its last line.
+/// A server's state after its latest line.
 #[derive(Clone, Debug, PartialEq)]
 struct Known {
     role: Role,
@@ -257,7 +262,7 @@ struct Filler<'a, 'n> {
     writers: Writers<'a>,
     log: LogKind,
     known: BTreeMap<Member, Known>,
-    /// When a server last told of a trouble, and how bad it was.
+    /// When each server last reported each symptom, and with what duration.
     troubles: BTreeMap<(Member, TroubleKind), (i64, Option<i64>)>,
     events: Vec<Event>,
 }
@@ -299,14 +304,14 @@ impl<'a> Filler<'a, '_> {
         let voted = before.as_ref().filter(|before| before.term == term).and_then(|before| before.vote);
         let first = self.events.len();
         for Passed { is_sent, kind, other, is_refused } in &said.messages {
-            // A candidate also asks itself, which nobody needs to see.
+            // Skip a candidate's messages to itself.
             let Some(other) = self.writers.other(other).filter(|other| *other != name) else { continue };
             let other = self.names.member(&other)?;
             let (from, to) = if *is_sent { (server, other) } else { (other, server) };
             let (id, index, entries, term) = (0, 0, 0, said.term.unwrap_or(term));
             let message =
                 Message { from, to, id, kind: *kind, term, index, entries, is_refused: *is_refused };
-            // The server has not acted on this message yet.
+            // On receipt, the server has not handled the message yet, so it still has its previous vote.
             let (kind, vote) = if *is_sent { (Kind::Sends, vote) } else { (Kind::Receives, voted) };
             self.events.push(Event { kind, vote, message: Some(message), ..state.clone() });
         }
@@ -315,12 +320,14 @@ impl<'a> Filler<'a, '_> {
         if self.events.len() == first && is_news {
             self.events.push(state);
         }
-        // Many lines have the same time, because they count milliseconds, or as text whole seconds.
+        // Timestamps have a resolution of milliseconds or even seconds, so break ties by the order of an
+        // election.
         self.events[first..].iter_mut().for_each(|event| event.at += 100 * step(event));
         Ok(())
     }
 
-    /// Every server follows at first. Some say so before they say that they have started.
+    /// Removes a follower state logged just before a start. Every server starts as a follower, and some
+    /// log the role before the start itself.
     fn forget_first_state(&mut self, server: Member, at: i64) {
         let is_first = |event: &Event| {
             let is_state = event.kind == Kind::Knows && event.message.is_none() && event.trouble.is_none();
@@ -352,7 +359,8 @@ impl<'a> Filler<'a, '_> {
             (None, None) if is_new || said.starts => Role::Follower,
             (None, None) => before.role,
         };
-        // A candidate may say that it campaigns before its own vote is on disk. It asks only after that.
+        // A candidate may log its campaign before its own vote is on disk. Assume the vote only once a
+        // reply arrives, because requests are sent after the write.
         let is_heard =
             said.messages.iter().any(|passed| !passed.is_sent && passed.kind == MessageKind::VoteAnswer);
         let votes_for_itself =
@@ -402,7 +410,7 @@ impl<'a> Filler<'a, '_> {
     }
 }
 
-/// An election goes through these steps. They say what came first among lines with the same time.
+/// Returns the event's position in the sequence of an election, to order lines with equal timestamps.
 fn step(event: &Event) -> i64 {
     let is_request = |kind| matches!(kind, MessageKind::Vote | MessageKind::PreVote);
     match (event.kind, event.message.is_some_and(|message| is_request(message.kind))) {
@@ -416,8 +424,8 @@ fn step(event: &Event) -> i64 {
     }
 }
 
-/// A server that has won or lost its election does not write down the votes that come later. So nobody knows whether
-/// those arrived.
+/// Removes vote replies that no server logged as received. A candidate does not log votes that arrive
+/// after its election is decided, so they must not be shown as lost.
 fn forget_unheard_votes(events: &mut [Event]) {
     let answers =
         events.iter().filter(|event| event.kind == Kind::Receives).filter_map(|event| event.message);

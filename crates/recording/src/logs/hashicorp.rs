@@ -1,19 +1,22 @@
-//! Consul, Nomad, Vault, and others with [HashiCorp's library](https://github.com/hashicorp/raft). The sentences are those of
-//! 2013 to 2026. Followers do not write their term.
+//! Parses the logs of Consul, Nomad, Vault and other users of [HashiCorp's Raft
+//! library](https://github.com/hashicorp/raft). It covers the log messages used from 2013 to 2026.
+//! Followers do not log their term.
 
 use model::frame::{MessageKind, Role};
 
 use super::{Name, Passed, Said, after, number, words};
 use crate::event::{Trouble, TroubleKind};
 
-/// Reads lines such as `raft: entering candidate state: node="Node at 10.0.0.1:8300 [Candidate]" term=12`.
+/// Parses lines such as `raft: entering candidate state: node="Node at 10.0.0.1:8300 [Candidate]"
+/// term=12`.
 pub fn read(line: &str) -> Option<Said<'_>> {
     const MARKS: [&str; 4] = ["raft", "hutting down server", "shutdown triggered", "from active operation"];
     if !MARKS.iter().any(|mark| line.contains(mark)) {
         return None;
     }
     let words = words(line);
-    // Such as "Node at 10.0.0.1:8300 [Leader]". An address may have brackets of its own.
+    // Take the address in "Node at 10.0.0.1:8300 [Leader]" from the raw line, because an IPv6 address
+    // contains brackets.
     let server = line.split_once("Node at ").and_then(|(_, rest)| Some(rest.split_once(" [")?.0.into()));
     let said = (0..words.len()).find_map(|nth| sentence(line, &words[nth..]))?;
     Some(Said { server, ..said })
@@ -72,7 +75,8 @@ fn sentence<'a>(line: &str, words: &[&'a str]) -> Option<Said<'a>> {
     }
 }
 
-/// Votes name a server by its id, and other lines by its address.
+/// Parses a configuration. Votes name a server by ID and other lines by address, so each ID becomes an
+/// alias.
 fn members<'a>(words: &[&'a str]) -> Said<'a> {
     let mut said = Said::default();
     let mut has_vote = false;

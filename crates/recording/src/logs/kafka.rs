@@ -1,11 +1,13 @@
-//! The controllers of Kafka, which agree by Raft since version 2.8 (KRaft). Each of their lines has the whole state.
+//! Parses the logs of Kafka controllers, which use Raft (KRaft) since version 2.8. Each transition line
+//! contains the server's full election state.
 
 use model::frame::Role;
 
 use super::{Name, Said, after, lasts, number, words};
 use crate::event::{Trouble, TroubleKind};
 
-/// Reads lines such as `[RaftManager id=1] Completed transition to Leader(localId=1, epoch=2, …) from CandidateState(…)`.
+/// Parses lines such as `[RaftManager id=1] Completed transition to Leader(localId=1, epoch=2, …) from
+/// CandidateState(…)`.
 pub fn read(line: &str) -> Option<Said<'_>> {
     if !line.contains("RaftManager") {
         return None;
@@ -43,7 +45,7 @@ fn transition<'a>(server: &'a str, state: &str, facts: &[&'a str]) -> Option<Sai
     };
     let voters = facts.iter().skip_while(|word| **word != "voters").skip(1);
     let voters: Vec<Name> = voters.map_while(name).collect();
-    // Brokers follow the log, but have no vote.
+    // Skip brokers, which replicate the log but do not vote.
     if !voters.is_empty() && voters.iter().all(|voter| voter != server) {
         return None;
     }
@@ -57,7 +59,7 @@ fn transition<'a>(server: &'a str, state: &str, facts: &[&'a str]) -> Option<Sai
         _ => None,
     });
     let leader = find(&|facts| match *facts {
-        // Some versions add the address of the leader.
+        // Some versions put the leader's address before its ID.
         ["leader", _, "id", leader, ..] | ["leaderId", "OptionalInt", leader, ..] => Some(leader),
         ["leader" | "leaderId", leader, ..] if number(leader).is_some() => Some(leader),
         _ => None,
@@ -75,7 +77,7 @@ mod tests {
         read(state)
     }
 
-    /// From 2.8 to 4.1, in which the same facts have had many names.
+    /// Covers versions 2.8 to 4.1, which name the same fields differently.
     #[test]
     fn every_state_is_read() {
         let line = |state: &str| {

@@ -1,5 +1,6 @@
-//! The ordinary logs of programs that have a Raft inside. Each kind has a file with its sentences, which turns a line
-//! into what it [says](Said). [`fill`] adds what the line leaves out.
+//! Parsers for vendor logs: the ordinary logs of products that embed Raft. Each vendor has a module that
+//! turns a line into a [`Said`]. [`fill`] then adds the state that the lines omit. This module holds the
+//! shared types and tokenizing helpers.
 
 mod etcd;
 pub mod fill;
@@ -13,22 +14,22 @@ use model::frame::{MessageKind, Role};
 
 use crate::event::Trouble;
 
-/// A server, as a line writes it.
+/// A server's name as it appears in a line.
 pub type Name<'a> = Cow<'a, str>;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Kind {
-    /// etcd, and every program that uses its Raft library.
+    /// etcd and other users of its Raft library.
     Etcd,
-    /// The controllers of Kafka.
+    /// Kafka controllers.
     Kafka,
-    /// Consul, Nomad, Vault, and others with the library `hashicorp/raft`.
+    /// Consul, Nomad, Vault and other users of `hashicorp/raft`.
     Hashicorp,
     MongoDb,
 }
 
 impl Kind {
-    /// As in the keys of texts.
+    /// The name used in text keys.
     pub fn name(self) -> &'static str {
         match self {
             Kind::Etcd => "etcd",
@@ -39,31 +40,31 @@ impl Kind {
     }
 }
 
-/// What a line says about one server. Everything else is as before.
+/// The facts that one line gives about one server. Empty fields mean "unchanged".
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Said<'a> {
-    /// Absent if the line is about the server that writes the file.
+    /// `None` if the line does not name its server, which is then the file's writer.
     pub server: Option<Name<'a>>,
-    /// It has just started.
+    /// The server has just started.
     pub starts: bool,
     pub role: Option<Role>,
     pub term: Option<u64>,
-    /// Who got its vote in this term.
+    /// The candidate that the server voted for in this term.
     pub vote: Option<Name<'a>>,
-    /// Whom it follows in this term.
+    /// The leader that the server follows in this term.
     pub leader: Option<Name<'a>>,
     pub voters: Vec<Name<'a>>,
     pub messages: Vec<Passed<'a>>,
     pub trouble: Option<Trouble<Name<'a>>>,
-    /// How long it waits for its leader, in microseconds.
+    /// The server's election timeout, in microseconds.
     pub patience: Option<i64>,
-    /// Other names that this log has for servers, each with the right one.
+    /// Pairs of an alias and the server's canonical name.
     pub aliases: Vec<(Name<'a>, Name<'a>)>,
-    /// One of many Rafts that write the same file.
+    /// The Raft group, if several write to the same file.
     pub group: Option<&'a str>,
 }
 
-/// A vote, or a request for one.
+/// A vote request or reply.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Passed<'a> {
     pub is_sent: bool,
@@ -80,7 +81,8 @@ pub fn read(line: &str) -> Option<(Kind, Said<'_>)> {
         .or_else(|| said(Kind::MongoDb, mongodb::read(line)))
 }
 
-/// The program whose log this is, if it writes the elections of hundreds of Rafts and hardly says which server it is.
+/// Detects an unsupported product and returns its name. These log the elections of hundreds of Raft
+/// groups and rarely identify the server.
 pub fn with_too_many_rafts(text: &str) -> Option<&'static str> {
     let has = |signs: &[&str]| text.lines().any(|line| signs.iter().all(|sign| line.contains(sign)));
     match () {
@@ -90,8 +92,8 @@ pub fn with_too_many_rafts(text: &str) -> Option<&'static str> {
     }
 }
 
-/// The words of a line, without the signs between them. So it does not matter whether it is text or JSON, or text
-/// within JSON.
+/// Splits a line into words and drops the punctuation, so that plain text, JSON and text embedded in
+/// JSON parse alike.
 fn words(line: &str) -> Vec<&str> {
     let is_between =
         |letter: char| letter.is_whitespace() || letter.is_control() || "\"',;=\\()[]{}".contains(letter);
@@ -99,12 +101,12 @@ fn words(line: &str) -> Vec<&str> {
     words.filter(|word| !word.is_empty()).collect()
 }
 
-/// The word after the first of these names that is there.
+/// Returns the word after the first of `names` that occurs.
 fn after<'a>(words: &[&'a str], names: &[&str]) -> Option<&'a str> {
     names.iter().find_map(|name| words.iter().skip_while(|word| *word != name).nth(1).copied())
 }
 
-/// The duration after one of these names, in microseconds.
+/// Returns the duration that follows one of `names`, in microseconds.
 fn lasts(words: &[&str], names: &[&str]) -> Option<i64> {
     words.windows(2).filter(|words| names.contains(&words[0])).find_map(|words| duration(words[1]))
 }
@@ -113,7 +115,7 @@ fn number(word: &str) -> Option<u64> {
     word.trim_end_matches('.').parse().ok()
 }
 
-/// A duration such as `1m3.2s`, in microseconds. Without a unit, it is in seconds.
+/// Parses a Go duration such as `1m3.2s` into microseconds. A bare number means seconds.
 fn duration(text: &str) -> Option<i64> {
     const UNITS: [(&str, f64); 8] = [
         ("h", 3.6e9),

@@ -1,12 +1,14 @@
-//! The replica sets of MongoDB since version 3.2, whose elections follow Raft. A line is about the server that writes the file. Votes
-//! name a candidate by its place in the configuration.
+//! Parses the logs of MongoDB replica sets, whose elections follow Raft since version 3.2. Each line
+//! describes the server that writes the file. Votes identify a candidate by its index in the
+//! configuration.
 
 use model::frame::{MessageKind, Role};
 
 use super::{Name, Passed, Said, after, lasts, number, words};
 use crate::event::{Trouble, TroubleKind};
 
-/// Reads lines such as `"msg":"Election succeeded, assuming primary role","attr":{"term":3}`, and the same as text.
+/// Parses lines such as `"msg":"Election succeeded, assuming primary role","attr":{"term":3}`, and their
+/// plain text equivalents.
 pub fn read(line: &str) -> Option<Said<'_>> {
     let is_ours = ["ELECTION", "REPL", "CONTROL"].iter().any(|component| line.contains(component));
     if !is_ours {
@@ -36,7 +38,7 @@ fn sentence<'a>(words: &[&'a str]) -> Option<Said<'a>> {
             becomes(Role::PreCandidate, value(&["currentTerm", "term"]))
         }
         ["election" | "Election", "run", "succeeded", ..] | ["dry", "run", "and", "running", ..] => {
-            // Before version 3.6 it did not say for which term.
+            // Before version 3.6 this line has no term and is skipped.
             becomes(Role::Candidate, Some(value(&["newTerm", "term"])?))
         }
         ["election" | "Election", "succeeded", "assuming", ..] => {
@@ -83,7 +85,7 @@ fn sentence<'a>(words: &[&'a str]) -> Option<Said<'a>> {
     }
 }
 
-/// Only a primary leads.
+/// Maps a replica set member state to a Raft role.
 fn state(name: &str) -> Option<Said<'_>> {
     let role = match name {
         "PRIMARY" => Role::Leader,
@@ -99,7 +101,8 @@ fn hears<'a>(term: u64, is_dry: bool, vote: &str, voter: &'a str) -> Said<'a> {
     Said { term: Some(term), messages, ..Said::default() }
 }
 
-/// Each member comes with its votes.
+/// Parses a configuration. Each host gets the alias `#<index>`, and hosts with `votes: 0` are not
+/// voters.
 fn members<'a>(words: &[&'a str]) -> Said<'a> {
     let mut said = Said::default();
     for words in words.windows(2) {
@@ -119,7 +122,7 @@ fn members<'a>(words: &[&'a str]) -> Said<'a> {
 mod tests {
     use super::*;
 
-    /// As JSON since version 4.4, before that as text.
+    /// MongoDB logs JSON since version 4.4, and plain text before.
     #[test]
     fn text_and_json_say_the_same() {
         let leads = |term| Said { role: Some(Role::Leader), term: Some(term), ..Said::default() };

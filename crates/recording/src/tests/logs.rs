@@ -1,4 +1,4 @@
-//! Ordinary logs, as their tools and their owners hand them over.
+//! Tests for vendor logs, including the prefixes, wrappers and orderings that log tools produce.
 
 use model::frame::Server;
 
@@ -8,7 +8,7 @@ const A: &str = "a1b2c3d4e5f60718";
 const B: &str = "b7c8d9e0f1a20324";
 const C: &str = "c9d0e1f2a3b40536";
 
-/// Lines of etcd, one a second.
+/// Builds an etcd log with one line per second.
 fn etcd(says: &[&str]) -> String {
     let line = |(second, says): (usize, &&str)| {
         format!(
@@ -19,7 +19,7 @@ fn etcd(says: &[&str]) -> String {
     says.iter().enumerate().map(line).collect()
 }
 
-/// Letters that stand for servers become their names.
+/// Replaces the words A, B and C with server IDs.
 fn named(says: &str) -> String {
     let name = |word: &str| match word {
         "A" => A.to_string(),
@@ -35,7 +35,7 @@ fn files(texts: &[&str]) -> Recording {
     Recording::open(&files).unwrap_or_else(|why| panic!("{why:?}"))
 }
 
-/// Who leads when, in seconds since the first line.
+/// Returns each leader change as seconds since the first line, server name and term.
 fn leaders(recording: &Recording) -> Vec<(f64, String, u64)> {
     let run = recording.run();
     let turn = |turn: &turns::Turn| {
@@ -127,7 +127,7 @@ fn lines_without_a_time_are_no_secret() {
     assert_eq!(remarks(&recording), ["elections", "no-times"]);
 }
 
-/// Two clusters on the same machines lead the same term.
+/// Two separate clusters can each have a leader in the same term.
 #[test]
 fn servers_that_never_name_each_other_are_no_cluster() {
     let asks = "A [logterm: 1, index: 3] sent MsgVote request to B at term 2";
@@ -136,7 +136,7 @@ fn servers_that_never_name_each_other_are_no_cluster() {
     let recording = files(&[&one, &other]);
     assert_eq!(recording.findings(), [vec![], vec![]]);
     assert!(remarks(&recording).contains(&"clusters".to_string()));
-    // Here both have asked the same server.
+    // Now both candidates ask the same server, so they belong to one cluster.
     let recording = files(&[&one, &other.replace("d2", B)]);
     assert_eq!(recording.findings().concat()[0].promise, PromiseId::OneLeaderPerGeneration);
 }
@@ -151,7 +151,7 @@ fn a_server_that_starts_again_and_again_has_one_run() {
     assert_eq!(lines.iter().map(|line| line.at.us() / 1_000_000).collect::<Vec<_>>(), [2, 4]);
 }
 
-/// B has answered, and nobody knows about C.
+/// Only A's log is available. It shows that B voted, and nothing about C.
 #[test]
 fn the_log_of_one_member_says_what_it_knows_and_no_more() {
     let text = etcd(&[
@@ -208,7 +208,8 @@ fn of_many_rafts_in_a_log_one_is_played() {
     );
 }
 
-/// The evidence stands in the log of the old leader or of the new one. The sentence names only that.
+/// The evidence can be in the old or the new leader's log, and the explanation claims no more than it
+/// shows.
 #[test]
 fn a_new_leader_has_a_reason_as_far_as_the_log_tells() {
     let before =

@@ -1,4 +1,4 @@
-//! Small files, written by hand, and what the reader makes of them.
+//! Tests that parse, check and play back small hand-written traces through `Recording`.
 
 use std::io::Write as _;
 
@@ -11,8 +11,8 @@ use super::*;
 
 mod logs;
 
-/// The state of a server: `A leader 1 A 3 2` leads term 1, has voted for itself, has three entries, and knows
-/// two of them to be committed.
+/// Builds a trace line from name, role, term, vote, last index and commit index. `A leader 1 A 3 2`
+/// leads term 1, has voted for itself and has three entries, two of them committed.
 fn line(ms: u64, state: &str) -> String {
     let [name, role, term, vote, log, commit] = state.split(' ').collect::<Vec<_>>()[..] else {
         panic!("{state}: six words")
@@ -24,14 +24,14 @@ fn line(ms: u64, state: &str) -> String {
     )
 }
 
-/// A server that follows in term 1 and has voted for A sends or receives a message.
+/// Builds a line in which a follower in term 1, which has voted for A, sends or receives a message.
 fn message(ms: u64, server: &str, name: &str, kind: &str, from: &str, to: &str) -> String {
     let message =
         format!("\"msg\":{{\"type\":\"{kind}\",\"from\":\"{from}\",\"to\":\"{to}\",\"term\":1}},\"log\"");
     line(ms, &format!("{server} follower 1 A 0 0")).replace("State", name).replace("\"log\"", &message)
 }
 
-/// A line every ten milliseconds.
+/// Builds a trace with one line every 10 ms.
 fn lines(states: &[&str]) -> String {
     states.iter().zip(0..).map(|(state, nth)| line(10 * nth, state)).collect()
 }
@@ -51,7 +51,7 @@ fn frame(recording: &mut Recording, request: ToWorker) -> Frame {
     }
 }
 
-/// The names of the remarks, without the part that all have.
+/// Returns the text keys of the remarks, without their common prefix.
 fn remarks(recording: &Recording) -> Vec<String> {
     let name = |told: Told| told.text.rsplit('.').next().unwrap_or_default().to_string();
     recording.remarks().into_iter().map(name).collect()
@@ -96,11 +96,12 @@ fn each_mistake_breaks_its_promise_and_no_other() {
         (&["B follower 1 A 3 3", "B follower 1 A 3 2"], Some(MarkNeverFalls)),
         (&["B follower 1 A 3 3", "B follower 1 A 2 3"], Some(CommittedStays)),
         (&["A leader 1 A 3 0", "A leader 1 A 3 3", "C leader 2 C 2 0"], Some(CommittedStays)),
-        // It lacks what was not committed.
+        // The new leader lacks only an uncommitted entry.
         (&["A leader 1 A 3 0", "A leader 1 A 3 2", "C leader 2 C 2 0"], None),
-        // It forgets its vote, and wins.
+        // C forgets its vote and wins.
         (&["C follower 2 B 0 0", "C candidate 2 C 0 0", "C leader 2 C 0 0"], Some(OneVotePerGeneration)),
-        // Some write down whom they follow, even before that one has written that it leads.
+        // Some implementations store the leader in the vote field, even before the leader has logged its
+        // win.
         (&["C candidate 1 C 0 0", "C follower 1 A 0 0"], None),
         (&["B follower 2 B 0 0", "B follower 2 C 0 0", "C leader 2 C 0 0"], None),
         (&["B follower 2 B 0 0", "B follower 2 C 0 0", "A leader 2 A 0 0"], Some(OneVotePerGeneration)),
@@ -112,7 +113,8 @@ fn each_mistake_breaks_its_promise_and_no_other() {
     }
 }
 
-/// The leader of term 2 could not know what the next one would commit, and its append comes late.
+/// The append from the leader of term 2 arrives late, after the leader of term 3 has committed other
+/// entries.
 #[test]
 fn an_old_leader_may_replace_what_a_later_one_has_committed() {
     let append = |name: &str, state: &str, from: &str, [term, entries]: [u64; 2]| {
@@ -132,7 +134,7 @@ fn an_old_leader_may_replace_what_a_later_one_has_committed() {
     };
     for (term, found) in [(2, vec![]), (3, vec![PromiseId::CommittedStays])] {
         let commits = lines(&["A leader 3 A 2 0", "A leader 3 A 2 2"]);
-        // Without times, lines stay in their order.
+        // Strip the timestamps so that the lines keep their order.
         let text = [&of_term_1, &of_term_2, &commits, &replaces(term)].map(String::as_str).concat();
         let text: String =
             text.lines().map(|line| format!("{{{}\n", line.split_once(',').unwrap().1)).collect();
@@ -141,7 +143,7 @@ fn an_old_leader_may_replace_what_a_later_one_has_committed() {
     }
 }
 
-/// As Rust prints them.
+/// Rust's debug output wraps IDs in parentheses.
 #[test]
 fn names_may_stand_in_brackets() {
     for vote in ["Id(1)", "Some(Id(1))"] {
@@ -159,7 +161,7 @@ fn what_no_line_shows_is_not_called_kept() {
     let committed = ["A leader 1 A 1 0", "A leader 1 A 1 1"];
     assert_eq!(verdicts(after_election(&committed)), judge::JUDGED[..5], "the others need messages");
     assert_eq!(verdicts(lines(&ELECTION[..3]).replace("\"-\"", "\"\"")), []);
-    // C votes, but its file is missing.
+    // C receives a vote, but its file is missing.
     let without_c: String = after_election(&["B follower 1 C 0 0"])
         .lines()
         .filter(|line| !line.contains("\"nid\":\"C\""))
@@ -274,7 +276,7 @@ fn ten_servers_are_judged_though_nine_have_a_place() {
     assert_eq!((frame.servers.len(), leaders), (9, 2), "those that broke it are shown");
 }
 
-/// The clock of B is 40 seconds ahead. Messages take 5 ms.
+/// B's clock is 40 seconds ahead. Messages take 5 ms.
 #[test]
 fn clocks_are_compared_by_their_messages() {
     let a = message(100, "A", "Send", "MsgVote", "A", "B")
@@ -300,7 +302,7 @@ fn what_happens_long_after_a_message_is_not_its_effect() {
     }
 }
 
-/// The state of a server may already show another vote when its answer leaves.
+/// A server's state may already show a different vote by the time its reply is sent.
 #[test]
 fn an_answer_shows_who_got_the_vote() {
     let answers = ["A", "B"].map(|candidate| message(10, "C", "Send", "MsgVoteResp", "C", candidate));
@@ -337,8 +339,8 @@ fn nobody_waits_through_a_silence() {
     assert!(matches!(answer, FromWorker::Unchanged { at } if at > Time::from_ms(59_000)), "{answer:?}");
 }
 
-/// Many lines have the same time, because etcd counts milliseconds, or even seconds. Their messages say what came
-/// first.
+/// etcd's timestamps have a resolution of milliseconds or even seconds, so the order of many lines
+/// follows only from their messages.
 #[test]
 fn the_ordinary_log_of_etcd_tells_of_elections() {
     let text = |says: &str| format!("raft2026/12/22 08:59:03 INFO: {says}\n");
@@ -364,7 +366,7 @@ fn the_ordinary_log_of_etcd_tells_of_elections() {
         "aaaaaaaaaaaa0002 became follower at term 3",
         "aaaaaaaaaaaa0002 [logterm: 2, index: 9, vote: 0] cast MsgVote for aaaaaaaaaaaa0001 [logterm: 2, index: 9] at term 3",
     ];
-    // This vote comes too late to be written down by its receiver.
+    // This vote arrives too late for the candidate to log it.
     let third =
         ["aaaaaaaaaaaa0003 [logterm: 2, index: 9, vote: 0] cast MsgVote for aaaaaaaaaaaa0001 at term 3"];
     for form in [&text as &dyn Fn(&str) -> String, &json] {

@@ -1,5 +1,6 @@
-//! The files of a class, as mail programs and learning platforms deliver them: folders and zip files, one
-//! in the other.
+//! Loads a class's submissions into an in-memory file tree. Mail programs and learning platforms deliver
+//! them as arbitrarily nested folders and zip files, so zip files are unpacked, within limits on size
+//! and depth.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -10,20 +11,20 @@ use zip::ZipArchive;
 
 use crate::Result;
 
-/// Nobody writes that much code. Larger files are pictures or films.
+/// Larger files are treated as empty: they are images or videos, not code.
 const CODE_MAX: usize = 1_000_000;
 
-/// A small zip file can hold any number of bytes. A whole class needs no more than these.
+/// The limit on the total bytes read, as a guard against zip bombs.
 const UNPACKED_MAX: u64 = 1_000_000_000;
 
-/// A folder in a folder in a folder …
+/// The maximum nesting of folders and zip files.
 const DEPTH_MAX: u32 = 8;
 
 pub type Folder = BTreeMap<String, Entry>;
 
 pub enum Entry {
     File(Vec<u8>),
-    /// Also a zip file, and a text of Word, which is one.
+    /// A folder or a zip file, which includes Word documents.
     Folder(Folder),
 }
 
@@ -37,7 +38,7 @@ pub fn open(path: &str) -> Result<Folder> {
     if reader.left == 0 {
         return Err(format!("{path} is too large: take out what is no code"));
     }
-    // Some platforms pack everything into one more folder.
+    // Some platforms wrap everything in an extra folder.
     while entries.len() == 1 && matches!(entries.values().next(), Some(Entry::Folder(_))) {
         let Some((_, Entry::Folder(inner))) = entries.pop_first() else { break };
         entries = inner;
@@ -46,7 +47,7 @@ pub fn open(path: &str) -> Result<Folder> {
 }
 
 struct Reader {
-    /// How many bytes it may still read.
+    /// The remaining byte budget.
     left: u64,
 }
 
@@ -60,7 +61,7 @@ impl Reader {
         for entry in fs::read_dir(path)? {
             let entry = entry?;
             let name = entry.file_name().to_string_lossy().into_owned();
-            // A link could lead back here.
+            // Skip symbolic links, which could form a cycle.
             if is_of_author(&name) && !entry.file_type()?.is_symlink() && depth < DEPTH_MAX {
                 entries.insert(name, self.read(&entry.path(), depth + 1)?);
             }
@@ -86,7 +87,7 @@ impl Reader {
         };
         let mut entries = Folder::new();
         for nth in 0..archive.len() {
-            // A file with a password cannot be read.
+            // Skip entries that cannot be read, such as encrypted ones.
             let Ok(file) = archive.by_index(nth) else { continue };
             let path = name(file.name_raw()).replace('\\', "/");
             let names: Vec<&str> = path.split('/').filter(|name| !name.is_empty()).collect();
@@ -99,13 +100,13 @@ impl Reader {
     }
 }
 
-/// Systems add files of their own.
+/// Returns false for hidden files and for metadata that operating systems add.
 fn is_of_author(name: &str) -> bool {
     !name.starts_with('.') && name != "__MACOSX" && name != "Thumbs.db"
 }
 
-/// Old programs write names in the letters of their country. Then they look strange here, but no two are
-/// the same.
+/// Decodes a file name. Old zip tools use a local encoding; such names are read as Latin-1, which
+/// garbles them but keeps them distinct.
 fn name(bytes: &[u8]) -> String {
     let strange = || bytes.iter().map(|byte| char::from(*byte)).collect();
     std::str::from_utf8(bytes).map_or_else(|_| strange(), str::to_string)
@@ -125,7 +126,8 @@ fn insert(entries: &mut Folder, path: &[&str], entry: Entry) {
 }
 
 impl Entry {
-    /// The name and the content of each file in it. `name` is its own.
+    /// Returns the name and contents of every file in this entry, recursively. `name` is the entry's own
+    /// name.
     pub fn files<'a>(&'a self, name: &'a str) -> Vec<(&'a str, &'a [u8])> {
         match self {
             Entry::File(bytes) => vec![(name, bytes)],

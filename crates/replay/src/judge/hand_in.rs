@@ -1,4 +1,5 @@
-//! The hand-in of one student or team.
+//! Collects the functions that one student or team submitted. They are extracted from the submission's
+//! files or, if there are none, from a share link.
 
 use model::decisions::SIGNATURES;
 use model::rules::Rule;
@@ -11,14 +12,15 @@ use crate::run::text_of;
 
 pub struct HandIn {
     pub name: String,
-    /// In the order of the signatures. `None` for a function that is missing or cannot be read.
+    /// The source of each function, in the order of `SIGNATURES`. `None` if it is missing, duplicated or
+    /// does not compile.
     pub functions: Vec<Option<&'static str>>,
-    /// The sentence about the first mistake.
+    /// The first error message.
     pub mistake: Option<String>,
 }
 
 impl HandIn {
-    /// `None` if there is no code in it.
+    /// Returns `None` if the entry contains no code.
     pub fn read(name: &str, entry: &Entry) -> Option<HandIn> {
         let files = entry.files(name).into_iter().map(|(file, bytes)| (file, text_of(bytes)));
         let files: Vec<(&str, String)> = files.collect();
@@ -40,7 +42,8 @@ impl HandIn {
     }
 }
 
-/// Reads each function by itself. If several files have functions, a mistake begins with the name of its file.
+/// Compiles each function separately. If several files contain functions, errors are prefixed with the
+/// file name.
 fn read(files: &[(&str, String)]) -> Vec<Result<Program, String>> {
     let written = files.iter().map(|(file, text)| (file, functions(text)));
     let written: Vec<_> = written.filter(|(_, functions)| !functions.is_empty()).collect();
@@ -55,13 +58,13 @@ fn read(files: &[(&str, String)]) -> Vec<Result<Program, String>> {
     codes
 }
 
-/// The code in a link.
+/// Extracts the user code from a share link in `text`.
 fn linked(text: &str) -> Option<Result<Program, String>> {
     let shared = match share::open(text) {
         Ok(shared) => shared,
         Err(Unreadable::Mistake(mistake)) => return Some(Err(mistake.to_string())),
         Err(Unreadable::NoShare) => return None,
-        // Much in other files looks like a run.
+        // Unrelated text can resemble a share string, so report the error only for an actual link.
         Err(why) => return text.contains("?s=v").then(|| Err(why.to_string())),
     };
     shared.start.rules.iter().find_map(|rule| match rule {
@@ -70,7 +73,7 @@ fn linked(text: &str) -> Option<Result<Program, String>> {
     })
 }
 
-/// The name of the file or folder. Moodle adds what kind of task it was.
+/// Derives the student's name from the file or folder name, without the extension or Moodle's suffix.
 fn author(name: &str, entry: &Entry) -> String {
     let name = name.split("_assignsubmission").next().unwrap_or(name);
     match (entry, name.rsplit_once('.')) {

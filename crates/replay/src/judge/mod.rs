@@ -1,8 +1,8 @@
-//! `replay judge homework/` reads the decisions that a class has written, and prints a line for each
-//! hand-in: how many of its functions hold, which, and what the first wrong one does. `docs/judge.md` is
-//! the manual.
+//! `replay judge homework/` grades the decision functions that a class has written. It prints one row
+//! per submission: how many functions pass, which ones, and what the first failing one breaks. The
+//! manual is `docs/judge.md`.
 //!
-//! Each function is tried alone, in a cluster that decides everything else as it should.
+//! Each function is tested by its own hunt, in a cluster that makes all other decisions correctly.
 
 mod files;
 mod hand_in;
@@ -27,16 +27,16 @@ use table::Line;
 
 pub const USAGE: &str = "replay judge <folder or zip file> [--csv file, or - for the terminal]";
 
-/// A function that does no harm in so many runs holds. They take about a second.
+/// A function passes if it breaks no promise in this many runs, which takes about a second.
 const RUNS: u32 = 5_000;
 
-/// The result for a function.
+/// The result for one function.
 #[derive(Clone)]
 pub enum Verdict {
     Holds,
     Breaks {
         promise: PromiseId,
-        /// The share string of the smallest run that shows it.
+        /// The share string of the shrunk counterexample.
         run: String,
     },
 }
@@ -70,7 +70,7 @@ pub fn judge(mut arguments: lexopt::Parser) -> Result<Ending> {
         None => print(&table::text(&lines, &words), ending),
         Some(file) if file == "-" => print(&table::csv(&lines, &words), ending),
         Some(file) => {
-            // Otherwise Excel takes Korean names for something else.
+            // Without a byte order mark, Excel misreads Korean names.
             let text = format!("\u{feff}{}", table::csv(&lines, &words));
             fs::write(&file, text).map_err(|error| format!("{}: {error}", file.to_string_lossy()))?;
             print(&table::text(&lines, &words), ending)
@@ -79,7 +79,7 @@ pub fn judge(mut arguments: lexopt::Parser) -> Result<Ending> {
 }
 
 fn lines(hand_ins: Vec<HandIn>) -> Vec<Line> {
-    // Many hand in the same line.
+    // Many submissions contain identical functions, so test each distinct source once.
     let sources = hand_ins.iter().flat_map(|hand_in| hand_in.functions.iter().copied().flatten());
     let mut verdicts: BTreeMap<&str, Verdict> = sources.map(|source| (source, Verdict::Holds)).collect();
     let all: Vec<&str> = verdicts.keys().copied().collect();

@@ -1,4 +1,5 @@
-//! The result, for the terminal and for a spreadsheet.
+//! Formats the results of `replay judge` as a terminal table or as CSV. Names and error messages come
+//! from students, so they are sanitized for both.
 
 use model::decisions::{Decision, SIGNATURES};
 use model::words::Words;
@@ -8,9 +9,9 @@ use super::Verdict;
 
 pub struct Line {
     pub name: String,
-    /// In the order of the signatures. `None` for a function that is missing or cannot be read.
+    /// In the order of `SIGNATURES`. `None` for a function that is missing or does not compile.
     pub functions: Vec<Option<Verdict>>,
-    /// The sentence about the first mistake in the code.
+    /// The first error message for the submitted code.
     pub mistake: Option<String>,
 }
 
@@ -27,7 +28,8 @@ impl Line {
         self.functions.iter().flatten().filter(|verdict| matches!(verdict, Verdict::Holds)).count()
     }
 
-    /// The harm that the first wrong function does, and the run that shows it.
+    /// Returns the first failing function's name, the text key of its violation, and the
+    /// counterexample's share string.
     fn harm(&self) -> Option<(&'static str, String, &str)> {
         SIGNATURES.iter().enumerate().find_map(|(nth, signature)| match self.function(nth)? {
             Verdict::Breaks { promise, run } => {
@@ -39,7 +41,7 @@ impl Line {
         })
     }
 
-    /// The mistake, and then the harm in the words of the rulebook.
+    /// Describes the code error and then the violation, in the rulebook's wording.
     fn told(&self, words: &Words) -> String {
         let harm = self.harm().map(|(name, disaster, _)| format!("{name}: {}", words.text(&disaster)));
         let mistake = self.mistake.as_deref().map(plain);
@@ -47,7 +49,7 @@ impl Line {
     }
 }
 
-/// The functions that anybody has handed in.
+/// Returns the indexes of the functions that appear in at least one submission.
 fn columns(lines: &[Line]) -> Vec<usize> {
     let is_used = |nth: &usize| lines.iter().any(|line| line.function(*nth).is_some());
     (0..SIGNATURES.len()).filter(is_used).collect()
@@ -71,17 +73,18 @@ pub fn text(lines: &[Line], words: &Words) -> String {
     format!("{}\nThe functions are {}.\n", lines.iter().map(row).collect::<String>(), names.join(", "))
 }
 
-/// Korean letters are as wide as two others.
+/// Estimates the width in terminal columns. Characters from U+1100 (Hangul) upward count as two.
 fn width(text: &str) -> usize {
     text.chars().map(|letter| if letter < '\u{1100}' { 1 } else { 2 }).sum()
 }
 
-/// Names and code come from students. Without signs that a terminal obeys, they are only text.
+/// Replaces control characters, so that student input cannot send escape sequences to the terminal.
 pub fn plain(text: &str) -> String {
     text.chars().map(|letter| if letter.is_control() { '\u{fffd}' } else { letter }).collect()
 }
 
-/// One row for each hand-in. A function is 1 if it holds, 0 if not, and empty if it is missing.
+/// Formats one row per submission. A function's cell is 1 if it passes, 0 if it fails, and empty if it
+/// is missing.
 pub fn csv(lines: &[Line], words: &Words) -> String {
     let columns = columns(lines);
     let head = columns.iter().map(|nth| SIGNATURES[*nth].name.to_string());
@@ -100,7 +103,8 @@ pub fn csv(lines: &[Line], words: &Words) -> String {
     head.collect::<Vec<_>>().join(",") + "\r\n" + &lines.iter().map(row).collect::<String>()
 }
 
-/// A spreadsheet would calculate what begins with one of these signs.
+/// Quotes a CSV cell. Text that a spreadsheet would evaluate as a formula is prefixed with an
+/// apostrophe.
 fn cell(text: &str) -> String {
     let text = plain(text);
     let text = if text.trim_start().starts_with(['=', '+', '-', '@']) { format!("'{text}") } else { text };

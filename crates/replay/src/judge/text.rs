@@ -1,10 +1,12 @@
-//! Finds the functions in a text that somebody has sent.
+//! Extracts function definitions from a submitted file, which may be plain text, an email, HTML or a
+//! Word document's XML. Everything around the functions is ignored.
 
 use model::decisions::SIGNATURES;
 
-/// Returns each function by itself, below empty lines, so that the place of a mistake is that in the file.
+/// Returns each function separately, padded with whitespace so that error positions match the original
+/// text.
 pub fn functions(text: &str) -> Vec<String> {
-    // No function contains a closing tag.
+    // `</` never occurs in a function, so it indicates markup.
     let text = if text.contains("</") { without_tags(text) } else { text.replace("\r\n", "\n") };
     let (mut functions, mut end) = (Vec::new(), 0);
     while let Some(begin) = next_function(&text, end) {
@@ -24,14 +26,15 @@ fn begins_function(text: &str, at: usize) -> bool {
     let named = |head: &str| {
         let (name, parameters) = text[at..].strip_prefix(head)?.trim_start().split_once('(')?;
         let name = name.trim_end();
-        // Other texts speak of functions, too.
+        // Prose also contains the word "function", so keywords other than `fn` count only before a
+        // decision's name.
         let is_known = head == "fn " || SIGNATURES.iter().any(|signature| signature.name == name);
         (is_known && !name.is_empty() && name.chars().all(is_part)).then_some(parameters)
     };
     !text[..at].ends_with(is_part) && ["fn ", "function ", "def "].into_iter().find_map(named).is_some()
 }
 
-/// Up to the bracket that closes the first one. If there is none, up to the next function.
+/// Returns the length up to the matching closing brace or, if there is none, up to the next function.
 fn length(function: &str) -> usize {
     let mut depth = 0;
     for (at, letter) in function.char_indices() {
@@ -45,13 +48,13 @@ fn length(function: &str) -> usize {
     next_function(function, 1).unwrap_or(function.len())
 }
 
-/// As many lines, and as many letters in the last one.
+/// Returns whitespace that ends at the same line and column as `text`.
 fn blank(text: &str) -> String {
     let last = text.rsplit('\n').next().unwrap_or_default();
     "\n".repeat(text.matches('\n').count()) + &" ".repeat(last.chars().count())
 }
 
-/// The text of a page, as web mailers and Word write it.
+/// Converts HTML from webmail, or XML from Word, to plain text.
 fn without_tags(page: &str) -> String {
     let mut parts = page.split('<');
     let mut text = parts.next().unwrap_or_default().to_string();

@@ -1,5 +1,6 @@
-//! The boss level: figure 8 of the Raft paper. A purchase that three of five servers have on disk
-//! can still vanish, unless leaders count only the entries of their own generation.
+//! The boss level, which recreates figure 8 of the Raft paper. A purchase that is on disk on three of
+//! five servers can still be overwritten, unless leaders count replicas only for entries of their own
+//! generation.
 
 use crate::sim::{Options, Sim};
 use model::command::Command;
@@ -24,9 +25,9 @@ pub const LESSON: Lesson = Lesson {
         opening,
         switch: Some(Rule::Commit(Commit::OwnGeneration)),
         moves: &[
-            // The page lets time go on.
+            // This move has no steps; it only resumes time.
             Move { name: "go", ..Move::BUTTON },
-            // One of each pair is possible, so every button has its place.
+            // Exactly one move of each pair is possible at a time, so each server always offers one.
             decision("crash-a", A, |now| now.is_up(A), |_, _| vec![Step::Do(Command::Crash { server: A })]),
             decision("wake-a", A, |now| !now.is_up(A), |_, _| vec![Step::Do(Command::Restart { server: A })]),
             decision("crash-b", B, |now| now.is_up(B), |_, _| vec![Step::Do(Command::Crash { server: B })]),
@@ -65,15 +66,16 @@ const fn decision(
     Move { name, server: Some(server), is_possible, steps, ..Move::BUTTON }
 }
 
-/// A purchase and the entry after it travel in different messages, and Cheolsu keeps asking A.
+/// Limits appends to one entry, so that the purchase and the entry after it travel separately. The long
+/// client timeout keeps Cheolsu on A.
 fn setup() -> Setup {
     let patience = Span::from_ms(10_000);
     let options = Options { customers: 1, entries_per_append: 1, patience, ..Options::default() };
     Setup { options, ..Setup::default() }
 }
 
-/// A writes down a sword and brings it to B only. E leads for a moment and writes an entry that
-/// only E has. Back again, A brings the old entry to a third server. Then its link to C breaks.
+/// A appends a sword purchase and replicates it only to B. E leads briefly and appends an entry that
+/// only E has. A is reelected and replicates the old entry to C. Then the link between A and C is cut.
 fn opening() -> Vec<Step> {
     let partition = |groups| Step::Do(Command::Partition { groups, customers: None });
     let cut = |one, other| Step::Do(Command::Cut { from: one, to: other, both: true });
@@ -81,7 +83,7 @@ fn opening() -> Vec<Step> {
     vec![
         time_out(A),
         Step::After(|sim, _| sim.leader() == Some(A)),
-        // The shop refuses, but from now on it knows Cheolsu. So the sword will be one entry.
+        // The sale is refused, but it registers Cheolsu's session, so the purchase needs only one entry.
         Step::Do(Command::Sell { client: CHEOLSU, item: Item::LegendarySword, count: None, server: Some(A) }),
         Step::After(learned),
         Step::After(beats),
@@ -90,7 +92,7 @@ fn opening() -> Vec<Step> {
         Step::Do(buy(Item::LegendarySword, Some(A))),
         Step::After(|sim, _| has_sword(sim, B)),
         Step::Do(Command::Crash { server: A }),
-        // Only E reaches both of the others, so only E can be elected.
+        // Only E can reach both C and D, so only E can be elected.
         cut(C, D),
         Step::Later(3_100),
         time_out(E),
@@ -100,22 +102,22 @@ fn opening() -> Vec<Step> {
         partition(vec![vec![A, B, C], vec![D], vec![E]]),
         cut(B, C),
         time_out(A),
-        // Its first try fails, because the others know a newer generation.
+        // A's first attempt fails, because the others have seen a newer generation.
         Step::After(|sim, _| sim.node(A).is_some_and(|node| node.generation().0 > 1)),
         time_out(A),
         Step::After(|sim, _| sim.leader() == Some(A)),
-        // The crash made A forget that Cheolsu is waiting.
+        // A lost Cheolsu's pending request in the crash.
         Step::Do(Command::Retry { client: CHEOLSU }),
         Step::After(|sim, _| knows_three_copies(sim)),
         cut(A, C),
-        // If A treats that as committed, Cheolsu hears it now.
+        // If A considers the entry committed, the reply reaches Cheolsu during this wait.
         Step::Later(250),
         Step::Do(Command::HealAll),
         cut(A, C),
     ]
 }
 
-/// The index of the sword on the disk of that server.
+/// Returns the index of the sword purchase, if it is on this server's disk.
 pub fn sword(sim: &Sim, server: ServerId) -> Option<Index> {
     let log = sim.node(server)?.log();
     let is_sword = |payload: &Payload| matches!(payload, Payload::Request { trade: Trade::Buy(_), .. });
@@ -127,7 +129,8 @@ fn has_sword(sim: &Sim, server: ServerId) -> bool {
     sword(sim, server).is_some()
 }
 
-/// Whether a new leader has its first entry on disk.
+/// Whether the server's last entry is on disk and from its current generation, as a new leader's first
+/// entry is.
 pub fn last_is_durable(sim: &Sim, server: ServerId) -> bool {
     sim.node(server).is_some_and(|node| {
         let last = node.log().last();
@@ -147,7 +150,7 @@ fn ending(now: &Situation) -> Option<&'static str> {
     match now.sim.rules().commit {
         _ if sword(now.sim, leader).is_some_and(is_old) => Some("still"),
         Commit::IndexOnly => Some("overwritten"),
-        // Nobody has told him "bought", so he asks again.
+        // Cheolsu never got a confirmation, so he retries.
         _ => (now.bought(CHEOLSU)? == 1).then_some("nobody-lied"),
     }
 }

@@ -1,4 +1,6 @@
-//! Two challenges ask for a crash at each stage of a purchase, and that it does no harm.
+//! Tracks the challenges that ask the user to crash the leader at each stage of a purchase. It records
+//! how far the newest request had progressed at each crash, and checks that every answered request was
+//! applied exactly once.
 
 use crate::orders::OrderId;
 use crate::sim::{Answer, Detail, Sim, TraceEvent};
@@ -9,15 +11,15 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::goal::task;
 
-/// How far a request has come.
+/// How far a request has progressed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Stage {
-    /// It is in the leader's log, but not final.
+    /// The request is in the leader's log, but not committed.
     Written,
-    /// A server has applied it, but the client has no answer yet. If there is only one server, its
-    /// disk alone makes a request final, even before the server knows.
+    /// A server has applied the request, but the client has no reply yet. On a single server, this stage
+    /// begins as soon as the entry is on disk, even before the server learns that.
     Final,
-    /// The client has the answer.
+    /// The client has received the reply.
     Answered,
 }
 
@@ -30,11 +32,12 @@ pub struct Crashes {
     stages: BTreeMap<OrderId, Stage>,
     /// The last request that a leader has appended.
     newest: Option<OrderId>,
-    /// The leader before the current event, which may be its crash.
+    /// The leader before the current event. After its crash, the simulation no longer reports it as
+    /// leader.
     leader: Option<ServerId>,
-    /// How far the newest request had come at each crash of a leader.
+    /// The newest request and its stage at each leader crash.
     crashed_at: BTreeSet<(Stage, OrderId)>,
-    /// The entries that applied each request. There should be only one.
+    /// The log indexes at which each request was applied. There should be only one.
     applied: BTreeMap<OrderId, BTreeSet<Index>>,
 }
 
@@ -69,7 +72,7 @@ impl Crashes {
                         self.applied.entry(id).or_default().insert(entry.id.index);
                     }
                 }
-                // It applies its log again, except for what the snapshot covers.
+                // A recovering server reapplies all entries after its snapshot, so forget those.
                 Detail::Noted { note: Note::Recovers { snapshot, .. }, .. } if is_alone => {
                     self.applied.values_mut().for_each(|entries| entries.retain(|index| index <= snapshot));
                 }
@@ -90,23 +93,23 @@ impl Crashes {
         self.stages.get(id) == Some(&Stage::Answered)
     }
 
-    /// Whether a crash at this stage has done no harm.
+    /// Whether a request that was at this stage during a crash has since been answered.
     pub fn survived(&self, at: Stage) -> bool {
         self.crashed_at.iter().any(|(stage, id)| *stage == at && self.is_answered(id))
     }
 
-    /// Whether each request that was answered has been applied once.
+    /// Whether each answered request was applied exactly once.
     fn sold_once(&self) -> bool {
         let is_kept = |id: &OrderId| self.applied.get(id).is_some_and(|entries| entries.len() == 1);
         self.stages.keys().filter(|id| self.is_answered(id)).all(is_kept)
     }
 
-    /// Whether there was a crash at each stage, and none has done harm.
+    /// Whether a crash was survived at every stage, with no request lost or applied twice.
     pub fn survived_all(&self) -> bool {
         Stage::ALL.into_iter().all(|stage| self.survived(stage)) && self.sold_once()
     }
 
-    /// Done if there was a crash, and none has done harm so far.
+    /// Returns the task that is done once a crash was survived and no request was lost or applied twice.
     pub fn sold_once_task(&self) -> Task {
         let is_harmless = Stage::ALL.into_iter().any(|stage| self.survived(stage)) && self.sold_once();
         let waits = !is_harmless && self.crashed_at.iter().any(|(_, id)| !self.is_answered(id));

@@ -1,5 +1,5 @@
-//! The worlds that the lessons had in earlier releases. Links from that time open in them, so they
-//! stay as they were when a lesson changes.
+//! The lessons' setups from earlier releases. Links from those releases are replayed with them, so they
+//! must not change when a lesson does.
 
 use crate::sim::Options;
 use model::command::{Command, Timed};
@@ -15,7 +15,7 @@ use super::single_server::machines;
 use super::update_queue::{BUYERS, shop_with};
 use super::{Setup, led_by_a};
 
-/// Messages on a link take exactly this long, there and back.
+/// Returns fixed delays for both directions of a link.
 fn delays(one: Endpoint, other: Endpoint, there: Span, back: Span) -> [(Endpoint, Endpoint, Span); 2] {
     [(one, other, there), (other, one, back)]
 }
@@ -76,7 +76,7 @@ fn write_ahead_log() -> Setup {
     }
 }
 
-/// Entry 99 is everywhere, D is far away, and E is down.
+/// Before E crashes, all servers have entry 99. D has a slow link.
 fn majority_quorum() -> Setup {
     let options = Options { queue_time: Span::from_ms(1), jitter: Span::ZERO, ..Options::default() };
     let server = |id: ServerId, there_ms, back_ms| {
@@ -106,8 +106,8 @@ fn majority_quorum() -> Setup {
     Setup { options, delays: delays.concat(), begin, prelude, ..Setup::default() }
 }
 
-/// The logs of A, B and C end in entry 5, that of D in 3 and that of E in 4. What the followers
-/// have to say about it is on its way to A.
+/// The logs of A, B and C end at entry 5, D's at 3 and E's at 4. The followers' acknowledgments are in
+/// flight to A.
 fn high_water_mark() -> Setup {
     let options = Options { heartbeat: Span::from_ms(3_000), entries_per_append: 1, ..Options::default() };
     let back = |(server, ms)| (Endpoint::Server(server), Endpoint::Server(A), Span::from_ms(ms));

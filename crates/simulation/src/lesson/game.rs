@@ -1,5 +1,6 @@
-//! The game of a lesson. The visitor decides, and the simulation writes the ending: an ending is a
-//! state of the world, however the visitor got there.
+//! The types that define a lesson's game: its setup, the moves that the user can make, and its endings.
+//! Each lesson declares a `Game`, and the driver plays it. An ending is detected from the simulation's
+//! state, regardless of which moves led there.
 
 use crate::promise::Promises;
 use crate::sim::{Answer, Request, Sim};
@@ -15,28 +16,30 @@ use raft::shop::{Account, Outcome};
 use super::{Setup, Step};
 
 pub struct Game {
-    /// The world in which the game begins. It usually lacks the rule that the lesson teaches.
+    /// The initial setup. It usually lacks the rule that the lesson teaches.
     pub setup: fn() -> Setup,
-    /// What happens until the page opens, and what goes on while the visitor hesitates.
+    /// The steps that run before the page opens, and those that continue while the user has not moved
+    /// yet.
     pub opening: fn() -> Vec<Step>,
-    /// A rule that can be put in force after the first ending.
+    /// A rule that the user can switch on after the first ending.
     pub switch: Option<Rule>,
     pub moves: &'static [Move],
     pub endings: &'static [Ending],
-    /// The name of the ending that has come.
+    /// Returns the name of the ending that has been reached, if any.
     pub ending: fn(&Situation) -> Option<&'static str>,
-    /// How fast to play: simulated time in percent of real time. `None` leaves that to the story.
+    /// The playback speed, in percent of real time. With `None`, the story determines it.
     pub percent: fn(&Situation) -> Option<u16>,
 }
 
 impl Game {
-    /// How to find an ending, while the rule of the lesson is switched or not.
+    /// Returns a hint for reaching `ending`. `is_switched` says whether the lesson's rule is switched
+    /// on.
     pub fn hint(&self, ending: &Ending, is_switched: bool) -> Hint {
         let Some(way) = ending.way else { return Hint::Chance };
         if way.starts_with("switch") != is_switched {
             return Hint::Switch;
         }
-        // The same moves can lead to several endings, at other moments or other places of the slider.
+        // The same moves can lead to different endings, depending on timing or the slider position.
         let (moves, number) = split(way);
         let others = self.endings.iter().filter_map(|other| Some(split(other.way?)));
         let others: Vec<u32> = others.filter(|other| other.0 == moves).map(|other| other.1).collect();
@@ -57,32 +60,31 @@ impl Game {
     }
 }
 
-/// The moves of a way without their numbers, and the number.
+/// Splits a walkthrough into its text without digits and the number that the digits form.
 fn split(way: &str) -> (String, u32) {
     let (digits, moves): (String, String) = way.chars().partition(char::is_ascii_digit);
     (moves, digits.parse().unwrap_or_default())
 }
 
-/// A button or a slider. The text of a button is `<lesson>.game.move-<name>`.
+/// A button or a slider. A button's text key is `<lesson>.game.move-<name>`.
 pub struct Move {
     pub name: &'static str,
-    /// The numbers on the slider, in ascending order. Each is a move of its own, such as `final-3`.
-    /// Empty for a button.
+    /// The slider's values, in ascending order, or empty for a button. Each value is a separate choice,
+    /// such as `final-3`.
     pub places: &'static [u32],
-    /// The server that the visitor touches to make this move. Without one, the move has a button.
+    /// The server that the user taps to make this move. If `None`, the move has a button.
     pub server: Option<ServerId>,
-    /// Time goes on while the visitor hesitates. Otherwise it stands still.
+    /// Whether time keeps running while this move is on offer.
     pub is_live: bool,
-    /// It can also be made after an ending, and leads to the next one.
+    /// Whether the move remains available after an ending, so that it can lead to another.
     pub stays: bool,
     pub is_possible: fn(&Situation) -> bool,
-    /// One command, or several that follow each other by themselves. They depend on the place of the
-    /// slider; for a button, it is 0.
+    /// Returns the steps that carry out the move. The number is the slider's value, or 0 for a button.
     pub steps: fn(&Sim, u32) -> Vec<Step>,
 }
 
 impl Move {
-    /// A button that does nothing. Time stands still until it is pressed.
+    /// The defaults: a button that does nothing, and pauses time until it is pressed.
     pub const BUTTON: Move = Move {
         name: "",
         places: &[],
@@ -93,7 +95,7 @@ impl Move {
         steps: |_, _| Vec::new(),
     };
 
-    /// The names by which it can be chosen, each with its place.
+    /// Returns the names by which the move can be chosen, each with its slider value.
     pub fn choices(&self) -> Vec<(String, u32)> {
         match self.places {
             [] => vec![(self.name.to_string(), 0)],
@@ -102,15 +104,16 @@ impl Move {
     }
 }
 
-/// Its texts are `<lesson>.game.ending-<name>` and `<lesson>.game.ending-<name>-more`.
+/// One possible outcome of a game. Its text keys are `<lesson>.game.ending-<name>` and
+/// `<lesson>.game.ending-<name>-more`.
 pub struct Ending {
     pub name: &'static str,
-    /// How to get there: the moves to make, and the milliseconds to wait between them. `switch` comes
-    /// first and puts the other rule in force. `None` if chance decides.
+    /// The walkthrough that reaches this ending: move names, and milliseconds to wait between them. A
+    /// leading `switch` turns on `Game::switch`. `None` if the ending depends on randomness.
     pub way: Option<&'static str>,
     /// The promise that this ending breaks.
     pub breaks: Option<PromiseId>,
-    /// Somebody loses something.
+    /// Whether this is a bad outcome, with or without a broken promise.
     pub is_harmful: bool,
 }
 
@@ -122,7 +125,7 @@ pub const fn breaks(promise: PromiseId, name: &'static str, way: &'static str) -
     Ending { name, way: Some(way), breaks: Some(promise), is_harmful: true }
 }
 
-/// The promises are about clusters and customers, so none covers a machine under load.
+/// A bad ending that breaks no promise. Promises cover clusters and customers, not machines under load.
 pub const fn harmful(name: &'static str, way: &'static str) -> Ending {
     Ending { name, way: Some(way), breaks: None, is_harmful: true }
 }
@@ -131,10 +134,10 @@ pub const fn by_chance(name: &'static str) -> Ending {
     Ending { name, way: None, breaks: None, is_harmful: false }
 }
 
-/// Everything that moves and endings depend on.
+/// A read-only view of the run, from which moves and endings are determined.
 pub struct Situation<'a> {
     pub sim: &'a Sim,
-    /// The commands so far, those of the opening included.
+    /// The commands so far, including those of the opening.
     pub done: &'a [Timed],
     pub promises: &'a Promises,
     pub story: &'a Story,
@@ -160,25 +163,27 @@ impl Situation<'_> {
         client.map(|client| client.requests.as_slice()).unwrap_or_default()
     }
 
-    /// The answers to all requests of a client, once it no longer waits for any.
+    /// Returns the replies to all of a client's requests, or `None` while any is pending.
     pub fn answers(&self, id: ClientId) -> Option<Vec<Option<Answer>>> {
         let requests = self.requests(id);
         let waits = requests.iter().any(|request| request.waiting.is_some());
         (!waits).then(|| requests.iter().map(|request| request.answer).collect())
     }
 
-    /// How many requests of a client were answered with "done", once it no longer waits for any.
+    /// Returns how many of a client's requests succeeded, or `None` while any is pending.
     pub fn bought(&self, id: ClientId) -> Option<usize> {
         let done = Some(Answer::Outcome(Outcome::Done));
         self.answers(id).map(|answers| answers.into_iter().filter(|answer| *answer == done).count())
     }
 
-    /// The account as the newest leader has it. `None` while it may lack sales of the old leader.
+    /// Returns the client's account on the newest leader, or `None` while that leader may lack its
+    /// predecessor's sales.
     pub fn account(&self, id: ClientId) -> Option<&Account> {
         newest_shop(self.sim)?.accounts().get(&id.owner())
     }
 
-    /// The newest leader, once it knows everything that earlier leaders have committed.
+    /// Returns the newest leader once it has committed in its own generation, and so knows of all
+    /// earlier commits.
     pub fn settled_leader(&self) -> Option<ServerId> {
         let leader = self.sim.leader()?;
         self.sim.node(leader)?.has_committed_in_own_generation().then_some(leader)

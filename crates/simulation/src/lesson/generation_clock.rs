@@ -1,4 +1,6 @@
-//! Lesson 6: generation clock.
+//! Lesson 6: generation clock. A partition leaves the cluster with two leaders, and the user picks which
+//! one receives an order. If servers ignore generations, their logs diverge; if they check them, the old
+//! leader steps down.
 
 use crate::sim::{Answer, Cause, Detail, Options, Sim, TraceEvent};
 use model::command::Command;
@@ -19,7 +21,7 @@ use super::goal::task;
 use super::shared::{A, B, C, CHEOLSU, D, E, buy_at, learned};
 use super::{Challenge, Game, Goal, Lesson, Move, Question, Setup, Situation, Step, led_by_a};
 
-/// Ten o'clock at time zero; one minute of the story is six seconds.
+/// The story clock reads 10:00 at time zero. One story minute lasts six simulated seconds.
 pub(super) const CLOCK: StoryClock = StoryClock { opens: 10 * 60, minute: Span::from_ms(6_000) };
 
 pub const LESSON: Lesson = Lesson {
@@ -84,14 +86,13 @@ pub const LESSON: Lesson = Lesson {
     ],
 };
 
-/// Without `check-quorum`, a leader that reaches nobody does not step down. So two servers lead for
-/// as long as the story needs. Cheolsu waits a minute and a half of the story before he asks
-/// another one.
+/// Turns off `check-quorum`, so that an isolated leader does not step down and two servers can lead for
+/// as long as the story needs. Cheolsu waits 1.5 story minutes before he tries another server.
 fn two_leaders() -> Setup {
     let options = Options {
         customers: 1,
         money: 50_000,
-        // B asks for votes first, so it also gets them first.
+        // Without jitter, B's vote requests are sent first and also arrive first.
         jitter: Span::ZERO,
         patience: Span::from_ms(9_000),
         ..Options::default()
@@ -124,22 +125,22 @@ fn opening() -> Vec<Step> {
     ]
 }
 
-/// Cheolsu orders two swords at that server. The cable is repaired when the next minute begins: at
-/// 10:05, unless the visitor has let time pass.
+/// Cheolsu orders two swords from `server`. The partition heals at the start of the next story minute,
+/// which is 10:05 unless the user has let time pass.
 fn order(sim: &Sim, server: ServerId) -> Vec<Step> {
     let minute = sim.now().ms() as u32 / CLOCK.minute.ms() as u32;
     let swords = Step::Do(buy_at(server, Item::LegendarySword, 2));
     vec![swords, at(minute + 1), Step::Do(Command::HealAll)]
 }
 
-/// Whether Cheolsu has ordered two swords at that server.
+/// Whether Cheolsu has ordered two swords from `server`.
 fn has_asked(now: &Situation, server: ServerId) -> bool {
     let swords = buy_at(server, Item::LegendarySword, 2);
     now.done.iter().any(|timed| timed.command == swords)
 }
 
 fn ending(now: &Situation) -> Option<&'static str> {
-    // The sword of the opening, and two more.
+    // Two successful requests: one sword in the opening, then two more.
     let has_three = now.bought(CHEOLSU) == Some(2);
     match now.sim.rules().generation {
         _ if !has_three => None,
@@ -151,17 +152,17 @@ fn ending(now: &Situation) -> Option<&'static str> {
 
 type Asked = (ClientId, RequestNumber);
 
-/// The challenge: let two leaders accept a purchase each. Then the older leader must step down, and
+/// The challenge: make two leaders accept a purchase each. The older leader must then step down, and
 /// every server must apply all requests that were answered with "done".
 #[derive(Clone, Default)]
 struct HealedWell {
     /// Leaders that accepted a request while another server already led a newer generation.
     outdated: BTreeSet<ServerId>,
-    /// One of them has stepped down.
+    /// One of the `outdated` leaders has stepped down.
     stepped_down: bool,
     /// The newer leader has answered a request while the older one still led.
     newer_has_answered: bool,
-    /// A server has crashed. It can take no order.
+    /// A server has crashed. The task then explains that a crashed server cannot accept an order.
     crashed: bool,
     /// Requests that were answered with "done".
     answered: BTreeSet<Asked>,
@@ -206,7 +207,7 @@ impl HealedWell {
             let entries = node.log().entries_from(Index(1)).iter();
             let applied = entries.take_while(|entry| entry.id.index <= first);
             let applied: Vec<Asked> = applied.filter_map(|entry| entry.payload.request()).collect();
-            // A snapshot replaces entries, but contains the saved answers.
+            // The entry may have been compacted, but the snapshot keeps its cached reply.
             let is_there = |(client, number): &Asked| {
                 applied.contains(&(*client, *number))
                     || node.sessions().saved_reply(*client, *number).is_some()
@@ -225,7 +226,7 @@ impl HealedWell {
     }
 }
 
-/// Whether a server believes it is the leader, and so does another one in a newer (`Greater`) or older
+/// Whether `server` is a leader while another server leads a newer (`Greater`) or older (`Less`)
 /// generation.
 fn leads_beside(sim: &Sim, server: ServerId, other: Ordering) -> bool {
     let mine = sim.leaders().find(|(id, _)| *id == server).map(|(_, node)| node.generation());

@@ -1,5 +1,6 @@
-//! The challenge of a lesson. It watches the run and notices when it is solved, whatever the visitor
-//! did to get there.
+//! Tracks progress in a lesson's challenge. A `Goal` observes every event of the run and detects when
+//! the challenge is solved, regardless of how the user got there. Each lesson supplies its own progress
+//! type, which `Goal` erases.
 
 use std::borrow::Cow;
 
@@ -7,8 +8,7 @@ use crate::sim::{Sim, TraceEvent};
 use model::frame::Task;
 use model::time::Time;
 
-/// A challenge and its progress. Checkpoints contain it, so travelling back in time also undoes the
-/// progress.
+/// A challenge's progress. It is part of each checkpoint, so rewinding also undoes the progress.
 #[derive(Clone)]
 pub struct Goal {
     watch: Box<dyn Watch>,
@@ -16,8 +16,8 @@ pub struct Goal {
 }
 
 impl Goal {
-    /// `see` is called after each event, and returns whether the challenge is solved. `tasks` says what
-    /// it consists of.
+    /// `see` is called after each event and returns whether the challenge is solved. `tasks` returns the
+    /// checklist that the user sees.
     pub(super) fn new<Progress: Clone + Default + 'static>(
         see: See<Progress>,
         tasks: Tasks<Progress>,
@@ -31,7 +31,7 @@ impl Goal {
         }
     }
 
-    /// What the visitor has to do, and has done already. Nothing once the challenge is solved.
+    /// Returns the checklist of open and completed tasks, or an empty list once the challenge is solved.
     pub fn tasks(&self, sim: &Sim) -> Vec<Task> {
         if self.done_at.is_some() { Vec::new() } else { self.watch.tasks(sim) }
     }
@@ -50,7 +50,7 @@ pub(super) const fn task(name: &'static str, is_done: bool) -> Task {
     counted(name, is_done, 0)
 }
 
-/// A task whose text has a number.
+/// Returns a task whose text shows the current value of a counter.
 pub(super) const fn counted(name: &'static str, is_done: bool, now: u32) -> Task {
     Task { name: Cow::Borrowed(name), is_done, now }
 }

@@ -1,4 +1,6 @@
-//! Lesson 5: heartbeat and leader election.
+//! Lesson 5: heartbeat and leader election. The user crashes the leader and then bets on its successor,
+//! or makes several servers campaign at once. That splits the vote or, if servers may vote more than
+//! once, elects two leaders.
 
 use crate::elections::Elections;
 use crate::sim::{Cause, Detail, Options, Sim, TraceEvent};
@@ -75,13 +77,13 @@ pub const LESSON: Lesson = Lesson {
     ],
 };
 
-/// Requests that are sent together also arrive together.
+/// Turns off jitter, so that vote requests sent at the same time also arrive at the same time.
 fn setup() -> Setup {
     led_by_a(Options { customers: 1, jitter: Span::ZERO, ..Options::default() })
 }
 
-/// The visitor bets on the next leader once A is down and the election timers have run long enough
-/// to tell them apart.
+/// A bet on the next leader. It becomes available once A is down and the election timers have run long
+/// enough to differ visibly.
 const fn bet(name: &'static str, steps: fn(&Sim, u32) -> Vec<Step>) -> Move {
     Move {
         name,
@@ -95,14 +97,13 @@ fn has_bet(now: &Situation) -> bool {
     ran_together(now) || now.did(|command| matches!(command, Command::Bet { .. }))
 }
 
-/// Whether several servers were told to campaign. A single one may come from its menu.
+/// Whether several timeouts were forced. A single one may have come from a server's menu.
 fn ran_together(now: &Situation) -> bool {
     now.done.iter().filter(|timed| matches!(timed.command, Command::TimeOut { .. })).count() > 1
 }
 
-/// Once the followers miss A's heartbeats, several of them campaign at the same moment. Three
-/// candidates split the vote. If servers vote for everybody who asks, two candidates are enough to
-/// get two winners.
+/// Makes several followers campaign at once, after they notice that A's heartbeats have stopped. Three
+/// candidates split the vote. If servers grant every request, two candidates are used, and both win.
 fn together(_: &Sim, _: u32) -> Vec<Step> {
     vec![
         Step::After(|_, event| {
@@ -127,20 +128,20 @@ fn ending(now: &Situation) -> Option<&'static str> {
     });
     match (now.settled_leader(), bet) {
         (Some(leader), Some(bet)) => Some(if bet == leader { "guessed" } else { "missed" }),
-        // Several have campaigned at once, and the ending stays when a later election has a winner.
+        // Several servers campaigned at once. Keep that ending even after a later election succeeds.
         (Some(_), None) => Some("split"),
         (None, _) => now.story.is_split(now.sim).then_some("split"),
     }
 }
 
-/// The challenge: cause a split vote, then let a later generation elect a leader without touching a
+/// The challenge: cause a split vote, then let a later generation elect a leader without changing a
 /// timer again.
 #[derive(Clone, Default)]
 struct SplitVote {
     elections: Elections,
-    /// Generations whose vote was already split when the visitor touched a timer.
+    /// Split votes that do not count, because the user changed a timer afterwards.
     spoilt: BTreeSet<Generation>,
-    /// How many campaigned in the newest election that had a winner.
+    /// The number of candidates in the latest successful election.
     candidates: Option<usize>,
 }
 
@@ -161,7 +162,7 @@ impl SplitVote {
 
     fn tasks(&self, _: &Sim) -> Vec<Task> {
         let is_split = self.elections.split().any(|split| !self.spoilt.contains(&split));
-        // After a try, it says what was missing.
+        // After a failed attempt, the task explains what was missing.
         let split = match self.candidates {
             _ if is_split => "split",
             _ if !self.spoilt.is_empty() => "split-helped",

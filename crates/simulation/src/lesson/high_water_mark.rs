@@ -1,4 +1,6 @@
-//! Lesson 8: high-water mark.
+//! Lesson 8: high-water mark. Five purchases have reached different numbers of servers, and the user
+//! chooses how many of them to declare committed. Then two servers fail, which shows whether the choice
+//! was safe.
 
 use crate::sim::{Answer, Detail, Options, Sim, TraceEvent};
 use model::command::Command;
@@ -23,7 +25,7 @@ pub const LESSON: Lesson = Lesson {
     question: Some(Question { right: 2, way: "switch final-4", minutes: 5 }),
     game: Game {
         setup: || {
-            // Clients soon give up waiting and ask the next server.
+            // A short timeout, so that clients soon try the next server.
             let patience = Span::from_ms(2_500);
             let options = Options { jitter: Span::ZERO, patience, ..Options::default() };
             let rules = Rules { quorum: Quorum::All, ..Rules::default() };
@@ -45,7 +47,7 @@ pub const LESSON: Lesson = Lesson {
             breaks(PromiseId::SameOrder, "impatient", "switch final-4"),
         ],
         ending,
-        // Nobody has anything to do until the ending.
+        // After the move there is nothing left to do, so play at double speed.
         percent: |now| has_declared(now).then_some(200),
     },
     challenge: Some(Challenge {
@@ -76,7 +78,7 @@ pub const LESSON: Lesson = Lesson {
     ],
 };
 
-/// Five purchases. A knows that B has all of them, C four, D three and E two.
+/// Makes five purchases. As far as A knows, B has all five, C has four, D three and E two.
 fn opening() -> Vec<Step> {
     let buy = |client, item| Step::Do(Command::Buy { client, item, count: None, server: Some(A) });
     let cut = |server| Step::Do(Command::Cut { from: A, to: server, both: true });
@@ -98,7 +100,7 @@ fn opening() -> Vec<Step> {
     ]
 }
 
-/// The index of the nth purchase in a server's log.
+/// Returns the index of the nth purchase in a server's log, counted from 1.
 fn sale(sim: &Sim, server: ServerId, nth: usize) -> Option<Index> {
     let entries = sim.node(server)?.log().entries_from(Index(1)).iter();
     let mut sales = entries.filter(|entry| entry.payload.request().is_some());
@@ -114,8 +116,8 @@ fn has_declared(now: &Situation) -> bool {
     now.did(|command| matches!(command, Command::DeclareFinal { .. }))
 }
 
-/// A moves its high-water mark up to this purchase. The links work again just before its heartbeat after next, which
-/// tells the others. Then the rack with A and B fails before they can send anything else.
+/// Raises A's high-water mark to this purchase. The links heal just before A's second heartbeat, which
+/// announces the mark. Then A and B fail before they can send anything else.
 fn declare(sim: &Sim, purchase: u32) -> Vec<Step> {
     let upto = sale(sim, A, purchase as usize);
     let declare = upto.map(|upto| Step::Do(Command::DeclareFinal { server: A, index: upto.0 }));
@@ -129,8 +131,8 @@ fn declare(sim: &Sim, purchase: u32) -> Vec<Step> {
     [declare.into_iter().collect(), told, rack_fails()].concat()
 }
 
-/// The ending comes once another server leads. It depends on what the customers were told, and on
-/// whether that is still true.
+/// Determines the ending once another server leads. It depends on which purchases were confirmed to the
+/// customers, and on whether they survived.
 fn ending(now: &Situation) -> Option<&'static str> {
     if !has_declared(now) || now.is_up(A) {
         return None;
@@ -145,28 +147,28 @@ fn ending(now: &Situation) -> Option<&'static str> {
     };
     Some(match was_told(YEONGHUI) {
         _ if now.is_broken(PromiseId::DoneIsKept) => "too-far",
-        // Cheolsu asks again, and gets his sword from the new leader.
+        // Wait until Cheolsu has retried and received his sword from the new leader.
         true => return now.answers(CHEOLSU).filter(|_| all_know(now.sim, 4)).map(|_| "announced"),
         false => "stingy",
     })
 }
 
-/// Whether all servers that run know that the nth purchase is final.
+/// Whether all running servers know that the nth purchase is committed.
 fn all_know(sim: &Sim, nth: usize) -> bool {
     sim.nodes().all(|(id, node)| sale(sim, id, nth).is_some_and(|sale| node.mark() >= sale))
 }
 
-/// The challenge: a leader answers a purchase and crashes before any other server knows that it is
-/// final. A later leader applies it.
+/// The challenge: a leader confirms a purchase and crashes before any other server knows that it is
+/// committed. A later leader must apply it.
 #[derive(Clone, Default)]
 struct OnlyTheLeaderKnew {
     leader: Option<ServerId>,
     applied: BTreeMap<(ClientId, RequestNumber), EntryId>,
     answered: BTreeSet<EntryId>,
-    /// Answered, and then the only server that had applied them crashed.
+    /// Confirmed entries whose leader crashed before any other server learned of the commit.
     orphans: BTreeSet<EntryId>,
     newest: Option<(ClientId, RequestNumber)>,
-    /// Why the last crash of a leader left no orphan.
+    /// The task that explains why the last leader crash left no orphan.
     missed: Option<&'static str>,
 }
 

@@ -1,4 +1,6 @@
-//! Lesson 10: idempotent receiver.
+//! Lesson 10: idempotent receiver. The user drops a reply, so Cheolsu retries his purchase. If the reply
+//! cache exists only in the leader's memory, a crash before the retry makes him pay twice; a replicated
+//! cache prevents that.
 
 use crate::sim::{Detail, Options, Sim, TraceEvent};
 use model::command::Command;
@@ -46,7 +48,7 @@ pub const LESSON: Lesson = Lesson {
             },
             Move {
                 name: "ask-again",
-                // If nobody catches the reply, Cheolsu can still ask again.
+                // Cheolsu can retry even if the reply was not dropped.
                 is_possible: |now| has_to_decide(now) || now.bought(CHEOLSU) == Some(1),
                 steps: |_, _| vec![Step::Do(Command::Retry { client: CHEOLSU })],
                 ..Move::BUTTON
@@ -54,8 +56,8 @@ pub const LESSON: Lesson = Lesson {
             Move {
                 name: "crash-first",
                 is_possible: has_to_decide,
-                // After a heartbeat the others have applied the sale, too. Cheolsu asks again by
-                // himself, until somebody answers.
+                // Wait for a heartbeat, so that the followers apply the sale too. Cheolsu then retries
+                // on his own until a server replies.
                 steps: |_, _| {
                     vec![Step::After(beats), Step::Later(400), Step::Do(Command::Crash { server: A })]
                 },
@@ -145,8 +147,8 @@ fn ending(now: &Situation) -> Option<&'static str> {
     })
 }
 
-/// The challenge: crash the leader at each stage of a purchase. No purchase may be applied twice, and
-/// one retry must get a saved answer.
+/// The challenge: crash the leader at each stage of a purchase. No purchase may be applied twice, and at
+/// least one retry must be answered from the reply cache.
 #[derive(Clone, Default)]
 struct OneSwordEach {
     crashes: Crashes,

@@ -1,5 +1,6 @@
-//! Failures that really happened, replayed with our servers. Each plays by itself under one wrong
-//! rule. Then the visitor puts the right rule back, and the same commands end well.
+//! Real-world failures, reproduced on the simulated cluster. Each is a `Lesson` without moves that plays
+//! by itself under one wrong rule. The user can then restore the right rule and see the same commands
+//! end well.
 
 use crate::sim::{Options, Sim};
 use model::command::{Command, Timed};
@@ -27,7 +28,7 @@ pub const ALL: &[Lesson] = &[
     RAFT,
 ];
 
-/// An incident has no decisions, only a rule to put back.
+/// Builds an incident: a lesson with no moves, only a rule to restore.
 const fn incident(
     id: LessonId,
     setup: fn() -> Setup,
@@ -41,19 +42,19 @@ const fn incident(
     Lesson { id, question: None, game, challenge: None, decisions: &[], code: &[], used: "", sources }
 }
 
-/// A lecturer can ask how this incident ends.
+/// Adds a classroom question about how the incident ends.
 const fn asking(right: u8, incident: Lesson) -> Lesson {
     Lesson { question: Some(Question { right, way: "", minutes: 5 }), ..incident }
 }
 
-/// Silence passes quickly, but not before the last sentence can be read.
+/// Fast-forwards while only heartbeats are in flight, after leaving time to read the last caption.
 fn percent(now: &Situation) -> Option<u16> {
     let mut flights = now.sim.network().flights();
     let is_silent = flights.all(|(_, flight)| flight.content.kind().is_heartbeat());
     is_silent.then_some(if now.has_rested(2_500) { 500 } else { 100 })
 }
 
-/// The story ends some time after its last command.
+/// Returns the ending once all `commands` have run and `ms` milliseconds have passed since the last.
 fn ends(now: &Situation, commands: usize, ms: u64, does_harm: bool) -> Option<&'static str> {
     let is_over = now.done.len() == commands && now.has_rested(ms);
     is_over.then_some(if does_harm { "happened" } else { "cured" })
@@ -82,8 +83,9 @@ fn cut(one: ServerId, other: ServerId) -> Step {
 
 const SWORD: Item = Item::LegendarySword;
 
-/// A half-dead switch, and the settings that etcd had by default. C cannot hear the leader and campaigns
-/// in vain. Then a single heartbeat gets through, and C's answer deposes the leader.
+/// A partially failed switch, with etcd's default settings at the time (no pre-vote). C cannot hear the
+/// leader and keeps campaigning. Then one heartbeat gets through, and the higher generation in C's reply
+/// deposes the leader.
 const CLOUDFLARE: Lesson = incident(
     LessonId::Cloudflare2020,
     || {
@@ -98,7 +100,7 @@ const CLOUDFLARE: Lesson = incident(
             Step::Open,
             Step::At(2_500),
             cut(A, C),
-            // By now, C has campaigned at least once. Only A's next heartbeat gets through, and its answer.
+            // By now, C has campaigned at least once. Let only A's next heartbeat and its reply through.
             Step::At(14_000),
             Step::After(beats),
             Step::Later(900),
@@ -131,7 +133,8 @@ const CLOUDFLARE: Lesson = incident(
     ],
 );
 
-/// Two coasts, and on each of them a majority of those that answer is enough.
+/// A partition between two coasts, each of which accepts a majority of the reachable servers as a
+/// quorum.
 const GITHUB: Lesson = incident(
     LessonId::GitHub2018,
     || Setup {
@@ -160,7 +163,8 @@ const GITHUB: Lesson = incident(
     )],
 );
 
-/// The leader's disk hangs without an error. Its heartbeats need no disk, so nobody replaces it.
+/// The leader's disk hangs without an error. Heartbeats do not need the disk, so the leader is never
+/// replaced.
 const ROBUSTIRC: Lesson = incident(
     LessonId::RobustIrc2022,
     || Setup {
@@ -200,7 +204,7 @@ const ROBUSTIRC: Lesson = incident(
     ],
 );
 
-/// Two candidates of the same election, and servers that vote for both.
+/// Two candidates run in the same generation, and servers vote for both.
 const ZEEBE: Lesson = incident(
     LessonId::Zeebe5356,
     || Setup {
@@ -234,7 +238,8 @@ const ZEEBE: Lesson = incident(
     ],
 );
 
-/// The message from A to B that is on its way, or its copy.
+/// Returns the ID of the nth append in flight from A to B. The opening uses 0 for the original and 1 for
+/// its duplicate.
 fn append_to_b(sim: &Sim, nth: usize) -> Option<u64> {
     let mut appends = sim.network().flights().filter(|(_, flight)| {
         let info = flight.info();
@@ -243,11 +248,11 @@ fn append_to_b(sim: &Sim, nth: usize) -> Option<u64> {
     appends.nth(nth).map(|(id, _)| id.0)
 }
 
-/// A server cuts off entries that conflict with nothing, and then becomes the leader.
+/// A server truncates entries although they do not conflict, and then becomes the leader.
 const KAFKA: Lesson = incident(
     LessonId::KafkaKip101,
     || {
-        // A wins its election when the run begins.
+        // Timed so that A wins its election as the run begins.
         let begin = Time::from_ms(-230);
         Setup {
             options: options(1),
@@ -268,11 +273,11 @@ const KAFKA: Lesson = incident(
             Step::Later(2_500),
             buy(CHEOLSU, SWORD, None),
             Step::After(learned),
-            // The copy arrives. A would send B the purchase again, but is cut off.
+            // The delayed duplicate arrives. Cut A off before it can resend the purchase to B.
             Step::After(|sim, _| append_to_b(sim, 0).is_none()),
             partition(&[&[A, C], &[B, D, E]]),
             Step::Later(2_500),
-            // The purchase is gone from B's log, but still in its accounts until it starts again.
+            // The purchase is gone from B's log, but stays in its accounts until it restarts.
             Step::Do(Command::Crash { server: B }),
             Step::Do(Command::Restart { server: B }),
             Step::Later(11_000),
@@ -288,7 +293,7 @@ const KAFKA: Lesson = incident(
     )],
 );
 
-/// A crash between two writes that belong together.
+/// A crash between two writes that should be atomic.
 const ETCD: Lesson = incident(
     LessonId::Etcd35,
     || Setup {
@@ -325,7 +330,8 @@ const ETCD: Lesson = incident(
     ],
 );
 
-/// B loses its newest record, and does not mind. C has never had it. The two outvote A.
+/// B mistakes its damaged last record for a torn write and discards it. C never had the record, and the
+/// two outvote A.
 const NURAFT: Lesson = incident(
     LessonId::NuRaft185,
     || Setup {
@@ -366,7 +372,7 @@ const NURAFT: Lesson = incident(
     ],
 );
 
-/// The leader says "bought" as soon as it has the purchase itself.
+/// The leader confirms a purchase as soon as it has its own copy.
 const MONGODB: Lesson = incident(
     LessonId::MongoDbW1,
     || Setup { rules: Rules { quorum: Quorum::One, ..Rules::default() }, ..led_by_a(options(1)) },
@@ -393,8 +399,8 @@ const MONGODB: Lesson = incident(
     ],
 );
 
-/// The first of the three cases in the announcement. One server is to join and another to leave, under two
-/// leaders. Neither leader knows the other's list, and the majorities of the two lists share nobody.
+/// The first of the three cases in Ongaro's announcement. One leader adds a server and the next removes
+/// one. Neither knows the other's configuration, and the two configurations have disjoint majorities.
 const RAFT: Lesson = incident(
     LessonId::Raft2015,
     || Setup {
@@ -412,7 +418,7 @@ const RAFT: Lesson = incident(
             Step::After(|sim, _| sim.leader() == Some(B)),
             Step::Do(Command::RemoveServer { server: A }),
             partition(&[&[A, D, E], &[B, C]]),
-            // Only A can win the one after it.
+            // Only A can win the election after B's.
             cut(D, E),
             Step::Later(2_500),
             buy(CHEOLSU, SWORD, Some(B)),

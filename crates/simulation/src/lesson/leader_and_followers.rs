@@ -1,4 +1,6 @@
-//! Lesson 4: leader and followers.
+//! Lesson 4: leader and followers. Cheolsu can afford one item, but orders two from different servers.
+//! If any server accepts writes, both orders can succeed; a single leader orders them and refuses the
+//! second.
 
 use crate::sim::{Answer, Detail, Options, Sim, TraceEvent};
 use model::command::Command;
@@ -49,7 +51,7 @@ pub const LESSON: Lesson = Lesson {
     },
     challenge: Some(Challenge {
         setup: || {
-            // News from A reaches E late.
+            // Messages from A reach E late, so E serves stale reads.
             let late = (Endpoint::Server(A), Endpoint::Server(E), Span::from_ms(700));
             Setup { delays: vec![late], ..poor_cheolsu() }
         },
@@ -72,7 +74,7 @@ pub const LESSON: Lesson = Lesson {
     ],
 };
 
-/// Cheolsu can pay for one thing only.
+/// Cheolsu can afford only one item.
 fn poor_cheolsu() -> Setup {
     let options = Options { customers: 1, money: 10_000, ..Options::default() };
     Setup { sessions: vec![CHEOLSU], ..led_by_a(options) }
@@ -90,7 +92,7 @@ fn has_not_bought(now: &Situation) -> bool {
     now.requests(CHEOLSU).is_empty()
 }
 
-/// Whether a purchase is in the log of that server.
+/// Whether the server's log contains a purchase.
 fn knows_a_sale(sim: &Sim, server: ServerId) -> bool {
     let entries = sim.node(server).map(|node| node.log().entries_from(Index(1))).unwrap_or_default();
     entries.iter().any(|entry| entry.payload.request().is_some())
@@ -106,26 +108,26 @@ fn ending(now: &Situation) -> Option<&'static str> {
     }
 }
 
-/// How an account that a server shows compares with the newest one at that moment.
+/// How up to date an account was when a server showed it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Age {
     /// The account has changed since.
     Old,
     /// It includes the last entry that any server has applied.
     Current,
-    /// Only other accounts have changed since. This counts neither as old nor as current.
+    /// Only other accounts have changed since. This counts as neither stale nor current.
     Between,
 }
 
-/// The challenge: let a server show a customer an old value, and later the current one.
+/// The challenge: make a server show a customer a stale value, and later the current one.
 #[derive(Clone, Default)]
 struct OldThenCurrent {
-    /// The last entry that any server has applied, and the accounts after it.
+    /// The highest index that any server has applied. `accounts` is the state at that index.
     newest: Index,
     accounts: BTreeMap<Owner, Account>,
-    /// How old each value was when a server sent it.
+    /// The age of each value at the time when a server sent it.
     shown: BTreeMap<(ClientId, ViewNumber, ServerId, Index), Age>,
-    /// Clients that were shown an old value, each with the server that showed it.
+    /// Clients that were shown a stale value, each with the server that showed it.
     old: BTreeSet<(ClientId, ServerId)>,
 }
 

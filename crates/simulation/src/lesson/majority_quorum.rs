@@ -1,4 +1,6 @@
-//! Lesson 7: majority quorum.
+//! Lesson 7: majority quorum. A purchase reaches the followers one by one, and the user chooses when to
+//! confirm it. Then two servers fail: confirming too early loses the purchase, and waiting for all five
+//! never ends.
 
 use crate::sim::{Answer, Detail, Options, Sim, TraceEvent};
 use model::command::Command;
@@ -28,7 +30,7 @@ pub const LESSON: Lesson = Lesson {
                 Step::Do(buy(Item::LegendarySword, Some(A))),
                 Step::After(|sim, _| newest_sale(sim).is_some()),
                 Step::Open,
-                // Before its copy arrives.
+                // Crash E before its copy arrives.
                 Step::Later(1_000),
                 Step::Do(Command::Crash { server: E }),
             ]
@@ -65,7 +67,7 @@ pub const LESSON: Lesson = Lesson {
                 Step::Do(Command::Crash { server: D }),
                 Step::Do(Command::Crash { server: E }),
                 Step::Do(buy(Item::LegendarySword, None)),
-                // He gives up.
+                // Wait until Cheolsu gives up.
                 Step::After(learned),
                 Step::Do(Command::Restart { server: C }),
                 Step::Later(15_000),
@@ -87,9 +89,8 @@ pub const LESSON: Lesson = Lesson {
     ],
 };
 
-/// A does not answer before all five have the purchase, so the visitor can answer earlier. The
-/// copies arrive one after the other: B has it after 100 ms, C after 300 ms, D after 700 ms, and A
-/// knows after 200, 600 and 900 ms.
+/// A waits for all five copies, so the user can confirm earlier. B has the purchase after 100 ms, C
+/// after 300 ms and D after 700 ms. Their acknowledgments reach A after 200, 600 and 900 ms.
 fn setup() -> Setup {
     let options = Options {
         customers: 1,
@@ -100,7 +101,7 @@ fn setup() -> Setup {
     };
     let pair = |server: ServerId, out_ms: u64, back_ms: u64| {
         let (a, other) = (Endpoint::Server(A), Endpoint::Server(server));
-        // A follower's disk needs 20 ms.
+        // Subtract the 20 ms that the follower's disk takes.
         [(a, other, Span::from_ms(out_ms - 20)), (other, a, Span::from_ms(back_ms))]
     };
     let (cheolsu, a) = (Endpoint::Client(CHEOLSU), Endpoint::Server(A));
@@ -110,7 +111,7 @@ fn setup() -> Setup {
     Setup { rules, delays: delays.concat(), sessions: vec![CHEOLSU], ..led_by_a(options) }
 }
 
-/// The last purchase in A's log.
+/// Returns the index of the last purchase in A's log.
 fn newest_sale(sim: &Sim) -> Option<Index> {
     let entries = sim.node(A)?.log().entries_from(Index(1));
     let newest = entries.iter().rev().find(|entry| entry.payload.request().is_some());

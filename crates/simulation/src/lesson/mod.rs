@@ -1,8 +1,8 @@
-//! The lessons. Each is one file with its game, its challenge and its sources. Its texts are in
-//! `words/`, in one file per language.
+//! The lesson definitions. Each lesson is one file with its game, its challenge and its references; its
+//! texts are in `words/`. The driver plays the lessons, and the `site` crate generates their pages.
 //!
-//! Nothing is staged. A move gives commands, as a visitor would. The simulation decides how the
-//! story ends, and the game only names the ending.
+//! No outcome is scripted. A move issues the same commands as a user would, the simulation determines
+//! what happens, and the game only recognizes the ending.
 
 mod boss;
 mod crashes;
@@ -41,42 +41,44 @@ pub use steps::{Resolved, Step, resolve};
 /// Everything about a lesson except its texts.
 pub struct Lesson {
     pub id: LessonId,
-    /// A question for a class, before anybody plays.
+    /// A question that a lecturer can ask before the class plays.
     pub question: Option<Question>,
     pub game: Game,
-    /// The boss level and the incidents have none.
+    /// `None` for the boss level, the level after it and the incidents.
     pub challenge: Option<Challenge>,
-    /// The questions of a server that it is about, by their names in [`raft::decisions`].
+    /// The decision functions that the lesson covers, by their names in [`raft::decisions`].
     pub decisions: &'static [&'static str],
-    /// The source files of the pattern: `raft/…` is in the crate of that name, the others are in this one.
+    /// The source files that implement the pattern. `raft/…` is in the `raft` crate; the others are in
+    /// this one.
     pub code: &'static [&'static str],
-    /// The documentation of a system that uses the pattern.
+    /// The URL of documentation for a real system that uses the pattern.
     pub used: &'static str,
-    /// Further reading, as title and address.
+    /// Further reading, as title and URL.
     pub sources: &'static [(&'static str, &'static str)],
 }
 
-/// Its texts are `<lesson>.aloud` and those in `<lesson>.slide`.
+/// A multiple-choice question for a class. Its text keys are `<lesson>.aloud` and those under
+/// `<lesson>.slide`.
 pub struct Question {
     /// The number of the right answer, counted from 1.
     pub right: u8,
-    /// The run that proves it, written like [`Ending::way`].
+    /// The walkthrough that demonstrates the answer, in the format of [`Ending::way`].
     pub way: &'static str,
-    /// How much of a lecture we plan for it.
+    /// The lecture time to plan for the question.
     pub minutes: u8,
 }
 
 /// A task to solve in free play.
 pub struct Challenge {
     pub setup: fn() -> Setup,
-    /// Watches the run and notices when the task is solved.
+    /// Creates the tracker that detects when the task is solved.
     pub goal: fn() -> Goal,
-    /// The shortest solution that we know.
+    /// The shortest known solution.
     pub solution: fn() -> Vec<Step>,
 }
 
 impl Challenge {
-    /// The number of actions in our own solution.
+    /// The number of actions in the reference solution.
     pub fn par(&self) -> u32 {
         (self.solution)().iter().filter(|step| matches!(step, Step::Do(_) | Step::Choose(_))).count() as u32
     }
@@ -100,7 +102,7 @@ impl Lesson {
 
     pub const INCIDENTS: &'static [Lesson] = incidents::ALL;
 
-    /// The lessons and incidents that have a question for a class, in the order of a lecture.
+    /// Returns the lessons and incidents that have a classroom question, in lecture order.
     pub fn asking() -> impl Iterator<Item = (&'static Lesson, &'static Question)> {
         let all = Lesson::ALL.iter().chain(Lesson::INCIDENTS);
         all.filter_map(|lesson| Some((lesson, lesson.question.as_ref()?)))
@@ -112,29 +114,30 @@ impl Lesson {
     }
 }
 
-/// The world in which a lesson starts. The home page and the sandbox have one, too.
+/// The initial conditions of a run. The home page and the sandbox use the default.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Setup {
     pub options: Options,
     /// The rules that the lesson begins with.
     pub rules: Rules,
     pub story_clock: Option<StoryClock>,
-    /// Links on which every message takes exactly this long.
+    /// Links with a fixed delay, as sender, receiver and delay.
     pub delays: Vec<(Endpoint, Endpoint, Span)>,
-    /// When the servers start. With a prelude, this is before zero.
+    /// When the servers start. With a prelude, this is before time zero.
     pub begin: Time,
-    /// Commands before time zero, when the page begins to show the run.
+    /// Commands that run before time zero. The page shows the run from time zero on.
     pub prelude: Vec<Timed>,
     /// Clients that get a session in the prelude, at [`SESSIONS_OPEN`].
     pub sessions: Vec<ClientId>,
 }
 
-/// When the prelude opens sessions. By then there is a leader, and it has enough time left to
-/// commit them before the run begins.
+/// When the prelude opens sessions. By then there is a leader, which has time to commit them before time
+/// zero.
 const SESSIONS_OPEN: Time = Time::from_ms(-1_500);
 
 impl Default for Setup {
-    /// The world of the home page and the sandbox. Visitors see how it elects its first leader.
+    /// The setup of the home page and the sandbox. It has no prelude, so the first election is part of
+    /// the run.
     fn default() -> Setup {
         Setup {
             options: Options::default(),
@@ -158,8 +161,7 @@ impl Setup {
         }
     }
 
-    /// Simulates the prelude, and returns the world at time zero. Calls `see` for each event on the
-    /// way.
+    /// Simulates the prelude and returns the simulation at time zero. Calls `see` for each event.
     pub fn world(
         &self,
         options: Options,
@@ -185,7 +187,7 @@ impl Setup {
     }
 }
 
-/// Goes to a moment, but leaves what happens at it for later.
+/// Advances to the given time, without processing the events that are due exactly then.
 fn run_before(sim: &mut Sim, commands: &mut &[Timed], moment: Time, see: &mut impl FnMut(&Sim, &TraceEvent)) {
     while let Some(event) = sim.play(commands, moment - Span::from_us(1)) {
         see(sim, &event);
@@ -193,9 +195,9 @@ fn run_before(sim: &mut Sim, commands: &mut &[Timed], moment: Time, see: &mut im
     sim.advance_to(moment);
 }
 
-/// A world in which server A campaigns first and leads from about -2.5 seconds on.
+/// Returns a setup in which server A campaigns first and leads from about -2.5 seconds on.
 ///
-/// From time zero on, its heartbeats fall on whole seconds. For that, the first heartbeat interval
+/// From time zero on, A's heartbeats fall on whole seconds. To align them, the first heartbeat interval
 /// is long, and a command in the prelude shortens it so that it ends at zero.
 pub(crate) fn led_by_a(options: Options) -> Setup {
     let (begin, pace) = (Time::from_ms(-3_000), options.heartbeat.us() / 1_000);

@@ -1,5 +1,6 @@
-//! The level after the boss: the shop moves from three old machines to three new ones, and stays open.
-//! Dead servers keep their votes, so whoever switches the old ones off too early closes it for ever.
+//! The level after the boss: membership changes. The user moves the shop from three old machines to
+//! three new ones without downtime. Dead servers still count as voters, so scrapping the old machines
+//! before removing them loses the quorum permanently.
 
 use crate::sim::{Answer, Options, Sim};
 use model::command::Command;
@@ -13,7 +14,7 @@ use super::game::{harmful, harmless};
 use super::shared::{A, B, C, CHEOLSU, buy};
 use super::{Game, Lesson, Move, Question, Situation, Step, led_by_a};
 
-/// In the order in which they leave. The leader goes last.
+/// The old machines, in the order in which they are removed. The leader goes last.
 const OLD: [ServerId; 3] = [C, B, A];
 const NEW: usize = 3;
 
@@ -22,7 +23,7 @@ pub const LESSON: Lesson = Lesson {
     question: Some(Question { right: 3, way: "join 5000 join 5000 join 5000 scrap", minutes: 5 }),
     game: Game {
         setup: || {
-            // Cheolsu soon asks the next server, and outlasts an election.
+            // Cheolsu tries the next server quickly, and retries long enough to outlast an election.
             let (patience, tries) = (Span::from_ms(1_000), 8);
             led_by_a(Options { servers: 3, customers: 1, patience, tries, ..Options::default() })
         },
@@ -61,7 +62,7 @@ pub const LESSON: Lesson = Lesson {
     sources: &[],
 };
 
-/// The old machines that still run.
+/// The old machines that are still running.
 fn old(sim: &Sim) -> impl Iterator<Item = ServerId> {
     OLD.into_iter().filter(|server| sim.node(*server).is_some())
 }
@@ -70,7 +71,8 @@ fn new(sim: &Sim) -> impl Iterator<Item = ServerId> {
     sim.servers().map(|(id, _)| id).filter(|id| !OLD.contains(id))
 }
 
-/// The last change is final, and Cheolsu has his answer.
+/// Whether the next move is allowed: no membership change or request is pending, and an old machine
+/// remains.
 fn is_quiet(now: &Situation) -> bool {
     now.sim.wishes().is_empty() && now.answers(CHEOLSU).is_some() && old(now.sim).next().is_some()
 }
@@ -79,7 +81,7 @@ fn while_he_buys(change: Command) -> Vec<Step> {
     vec![Step::Do(change), Step::Do(buy(Item::MagicShield, None))]
 }
 
-/// The old machines are gone, with their disks, and Cheolsu wants a sword.
+/// Destroys the old machines and their disks, then has Cheolsu order a sword.
 fn scrap(sim: &Sim, _: u32) -> Vec<Step> {
     let gone = old(sim).flat_map(|server| {
         [Command::Crash { server }, Command::Damage { server, index: Some(0) }].map(Step::Do)
@@ -87,7 +89,7 @@ fn scrap(sim: &Sim, _: u32) -> Vec<Step> {
     gone.chain([Step::Do(buy(Item::LegendarySword, None))]).collect()
 }
 
-/// Whether the shop is open depends on who is left to vote.
+/// The ending depends on how many of the voters are still running.
 fn ending(now: &Situation) -> Option<&'static str> {
     if old(now.sim).next().is_some() || !now.sim.wishes().is_empty() {
         return None;
@@ -100,7 +102,7 @@ fn ending(now: &Situation) -> Option<&'static str> {
         Some(Answer::Unknown) => Some("closed"),
         _ if is_enough(alive - 1) => Some("moved"),
         _ if is_enough(alive) => Some("edge"),
-        // The shop is closed, but Cheolsu has not noticed yet.
+        // The quorum is lost, but Cheolsu's request has not timed out yet.
         _ => None,
     }
 }

@@ -1,4 +1,5 @@
-//! Servers, customers, predicates and steps that several lessons share.
+//! Building blocks that several lessons use: constants for servers and customers, predicates for
+//! `Step::After`, and common commands.
 
 use crate::sim::{Cause, Detail, Sim, TraceEvent};
 use model::command::Command;
@@ -36,7 +37,8 @@ pub fn beats(_: &Sim, event: &TraceEvent) -> bool {
     matches!(event.cause, Cause::TimerFired { kind: TimerKind::Heartbeat, .. })
 }
 
-/// Cheolsu buys one item from this server, or from the one that he takes for the leader.
+/// Cheolsu buys one item from `server` or, if that is `None`, from the server that he believes to be the
+/// leader.
 pub const fn buy(item: Item, server: Option<ServerId>) -> Command {
     Command::Buy { client: CHEOLSU, item, count: None, server }
 }
@@ -46,8 +48,8 @@ pub fn buy_at(server: ServerId, item: Item, count: u32) -> Command {
     Command::Buy { client: CHEOLSU, item, count: Some(count), server: Some(server) }
 }
 
-/// The rack with A and B loses power, and with it everything that they have just sent. From then on
-/// a majority decides, and no other server stays away: three must be left to vote.
+/// The rack with A and B loses power, and their messages in flight are lost. The quorum rule changes to
+/// majority and E is restarted if necessary, so that the remaining three can elect a leader.
 pub fn rack_fails() -> Vec<Step> {
     vec![
         Step::Do(Command::Rule(Rule::Quorum(Quorum::Majority))),

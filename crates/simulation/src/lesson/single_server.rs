@@ -1,4 +1,6 @@
-//! Lesson 1: the wait explodes before a single server is full.
+//! Lesson 1: a single server. The user raises the load step by step and sees response times explode
+//! before the server reaches full utilization. The lesson runs on the queueing model in `load`, not on a
+//! cluster.
 
 use crate::sim::{Options, Sim, TraceEvent};
 use model::command::{Command, Timed};
@@ -20,7 +22,7 @@ pub const LESSON: Lesson = Lesson {
         setup,
         opening: Vec::new,
         switch: None,
-        // One button, six presses.
+        // The three moves appear as one button that is pressed six times.
         moves: &[
             Move {
                 name: "more",
@@ -37,7 +39,7 @@ pub const LESSON: Lesson = Lesson {
             Move {
                 name: "million",
                 is_possible: |now| have_come(now, 95_000..=999_999),
-                // Cheolsu comes when there is a line already.
+                // Let a queue build up before Cheolsu orders.
                 steps: |_, _| {
                     vec![Step::Do(Command::Users { count: 1_000_000 }), Step::Later(3_000), Step::Do(order())]
                 },
@@ -50,7 +52,7 @@ pub const LESSON: Lesson = Lesson {
             harmful("fire", "more more more more few million"),
         ],
         ending,
-        // The longer the line has to be watched, the faster time goes.
+        // Play faster when the measurement takes longer.
         percent: |now| {
             Some(match now.sim.options().users {
                 ..95_000 => 1_500,
@@ -76,16 +78,16 @@ pub const LESSON: Lesson = Lesson {
     ],
 };
 
-/// A world without a cluster: a number of web servers in front of a database, or one machine that
-/// does everything. Only its memory limits its queue. It has been running for two seconds when the
-/// lesson begins.
+/// Returns a setup without a cluster: web servers in front of a database or, if `web_servers` is 0, one
+/// machine that does everything. Queues are limited only by memory. The machines start two seconds
+/// before the lesson.
 pub(super) fn machines(web_servers: u8, users: u32) -> Setup {
     let options =
         Options { servers: 0, web_servers, users, customers: 1, queue_limit: u32::MAX, ..Options::default() };
     Setup { options, begin: Time::from_ms(-2_000), ..Setup::default() }
 }
 
-/// The shop has been open for long enough to know how long people wait, and Cheolsu has a sword.
+/// Starts early enough to have a first measurement at time zero, and for Cheolsu to have bought a sword.
 fn setup() -> Setup {
     Setup {
         begin: Time::ZERO - MEASURED,
@@ -100,17 +102,17 @@ fn order() -> Command {
 
 const PRESS: Move = Move { stays: true, ..Move::BUTTON };
 
-/// It takes so long to see how many stand in line on average.
+/// How long it takes to measure a stable mean response time.
 const MEASURED: Span = Span::from_ms(10_000);
 
-/// Before a server that is nearly full, the line grows and shrinks for longer.
+/// Near full utilization the queue fluctuates more slowly, so the measurement takes longer.
 const MEASURED_NEARLY_FULL: Span = Span::from_ms(60_000);
 
 fn let_in(count: u32) -> Vec<Step> {
     vec![Step::Do(Command::Users { count }), Step::Do(order())]
 }
 
-/// So many buyers have come, and it is known how long they wait.
+/// Whether the number of users is in this range, and has been constant long enough for a measurement.
 fn have_come(now: &Situation, buyers: RangeInclusive<u32>) -> bool {
     now.sim.machines().is_some_and(|machines| {
         let measure = machines.measurement();
@@ -121,7 +123,7 @@ fn have_come(now: &Situation, buyers: RangeInclusive<u32>) -> bool {
 }
 
 fn ending(now: &Situation) -> Option<&'static str> {
-    // With fewer buyers, only the visitor can have crashed it.
+    // With fewer than 100,000 users, a crash can only have been the user's doing and is not an ending.
     let is_up = now.sim.machines()?.is_up(ServerId::SINGLE);
     match now.sim.options().users {
         100_000.. if !is_up => Some("fire"),
@@ -131,17 +133,17 @@ fn ending(now: &Situation) -> Option<&'static str> {
     }
 }
 
-/// The fewest users that solve the challenge. Not many more fit before the 99th percentile reaches
-/// [`P99_MOST`].
+/// The minimum number of users that solves the challenge. With slightly more, the 99th percentile
+/// reaches [`P99_MOST`].
 const USERS_WANTED: u32 = 60_000;
 
-/// Three times the 99th percentile of an idle server, which is a bit more than 4 ms.
+/// About three times the 99th percentile of an idle server, which is just over 4 ms.
 const P99_MOST: Span = Span::from_ms(13);
 
-/// How long the server must hold that load.
+/// How long the server must sustain the load.
 const HELD: Span = Span::from_ms(10_000);
 
-/// The challenge: find a high load under which hardly anybody waits long. The server must hold it
+/// The challenge: find a high load at which the 99th percentile stays low. The server must sustain it
 /// for ten seconds without losing a request.
 #[derive(Clone, Default)]
 struct HighestLoad;

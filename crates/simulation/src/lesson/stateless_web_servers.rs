@@ -1,4 +1,6 @@
-//! Lesson 2: more web servers do not help when the database is the bottleneck.
+//! Lesson 2: stateless web servers. The user adds web servers and sees that they stop helping once the
+//! database is the bottleneck. A crashed web server is then easily replaced, but a crashed database is
+//! not.
 
 use crate::load::Machines;
 use crate::sim::{Detail, Sim, TraceEvent};
@@ -17,7 +19,7 @@ pub const LESSON: Lesson = Lesson {
     id: LessonId::StatelessWebServers,
     question: Some(Question { right: 3, way: "add add add", minutes: 5 }),
     game: Game {
-        // 4,000 purchases a second. A web server does 2,000 of them, and the database 3,000.
+        // This gives 4,000 purchases per second. A web server can handle 2,000, and the database 3,000.
         setup: || machines(1, 400_000),
         opening: Vec::new,
         switch: None,
@@ -68,10 +70,11 @@ pub const LESSON: Lesson = Lesson {
     )],
 };
 
-/// By the fourth web server it is plain that more of them do not help.
+/// With four web servers, it is evident that more do not help.
 const ENOUGH: u8 = 4;
 
-/// A touch on a web server. The others can take over for one of them.
+/// A move that crashes the server that the user taps. It is available once adding web servers has
+/// stopped helping.
 const fn crash(name: &'static str, server: ServerId, steps: fn(&Sim, u32) -> Vec<Step>) -> Move {
     let is_possible: fn(&Situation) -> bool = |now| ending(now) == Some("still-a-line");
     Move { name, server: Some(server), stays: true, is_possible, steps, ..Move::BUTTON }
@@ -90,7 +93,7 @@ fn ending(now: &Situation) -> Option<&'static str> {
     let has_crashed = now.did(|command| matches!(command, Command::Crash { .. }));
     match web_servers(now) {
         _ if !database_is_up => now.has_rested(1_500).then_some("database"),
-        // Fewer could not take over, and the game goes on.
+        // With fewer web servers, the rest could not take over, so the game continues.
         3.. if has_crashed => now.has_rested(2_500).then_some("web-server"),
         ENOUGH.. => now.has_rested(3_000).then_some("still-a-line"),
         _ => None,
@@ -100,7 +103,7 @@ fn ending(now: &Situation) -> Option<&'static str> {
 /// With fewer web servers than this, they would be the bottleneck, not the database.
 const FEWEST: u8 = 2;
 
-/// This many answers per second count as all that the database can give. It can give 3,000.
+/// The throughput, per second, at which the database counts as saturated. Its capacity is 3,000.
 const HIGHEST: u32 = 2_850;
 
 /// How long that throughput must last.
@@ -109,15 +112,15 @@ const MEASURED: Span = Span::from_ms(3_000);
 /// How long no request may be lost after the crash.
 const SURVIVED: Span = Span::from_ms(2_000);
 
-/// The challenge: find the fewest web servers that keep the database fully busy. Then crash one of
-/// them without losing a request.
+/// The challenge: find the fewest web servers that saturate the database. Then crash one of them without
+/// losing a request.
 #[derive(Clone, Default)]
 struct FewestWebServers {
-    /// How many requests had failed when two web servers turned out to be enough. If another one
-    /// fails, the challenge starts over.
+    /// The number of failed requests when two web servers proved sufficient. One more failure restarts
+    /// the challenge.
     failed_before: Option<u64>,
     crashed_at: Option<Time>,
-    /// It has started over.
+    /// The challenge has restarted because a request failed.
     has_lost: bool,
 }
 
@@ -150,7 +153,7 @@ impl FewestWebServers {
     }
 }
 
-/// The number of web servers, if they have kept the database busy for long enough.
+/// Returns the number of web servers, if they have saturated the database for long enough.
 fn busy_with(hosts: &Machines, now: Time) -> Option<u8> {
     let measure = hosts.measurement();
     let point = measure.point(now).filter(|_| now.since(measure.since) >= MEASURED)?;

@@ -1,7 +1,7 @@
-//! The opening of a game and its moves, step by step. Resolving the steps yields timed commands,
-//! like those of a visitor.
+//! The steps in which openings, moves and solutions are written. `resolve` runs them on a copy of the
+//! simulation and returns timed commands, the same as a user's.
 //!
-//! A step can wait for an event, so the same steps fit every seed: only the times of the commands
+//! A step can wait for an event, so the same steps work for every seed; only the times of the commands
 //! differ.
 
 use crate::sim::{Sim, TraceEvent};
@@ -11,10 +11,10 @@ use model::time::{Span, Time};
 /// A step that waits for an event gives up after this time.
 const PATIENCE: Span = Span::from_ms(60_000);
 
-/// True for the event that a step waits for.
+/// Matches the event that a step waits for.
 pub type Predicate = fn(&Sim, &TraceEvent) -> bool;
 
-/// Each step starts when the one before it has ended.
+/// One instruction in a sequence. Each starts when the previous one has finished.
 #[derive(Clone)]
 pub enum Step {
     /// Waits until this time, in milliseconds. The next command runs before all other events of
@@ -22,24 +22,25 @@ pub enum Step {
     At(i64),
     /// Waits for this many milliseconds.
     Later(u64),
-    /// Waits for the first event that fits.
+    /// Waits for the first matching event.
     After(Predicate),
-    /// Leaves the command out if it is impossible.
+    /// Executes a command, or skips it if it is refused.
     Do(Command),
-    /// The same for a command that depends on the situation.
+    /// Executes a command that is computed from the current state. It is skipped if it is `None` or
+    /// refused.
     Choose(fn(&Sim) -> Option<Command>),
-    /// The page opens at this moment. Otherwise it opens after the last step.
+    /// Marks the time at which the page opens. The default is after the last step.
     Open,
 }
 
-/// The commands of some steps, with their times.
+/// The timed commands that a sequence of steps produced, and the time at which the page opens.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Resolved {
     pub commands: Vec<Timed>,
     pub opens: Time,
 }
 
-/// Plays the steps from this state on. It ends early if an event does not come.
+/// Runs the steps from this state. Stops early if an awaited event does not occur.
 pub fn resolve(mut sim: Sim, steps: Vec<Step>) -> Resolved {
     let (mut commands, mut opens) = (Vec::new(), None);
     for step in steps {
@@ -62,8 +63,8 @@ pub fn resolve(mut sim: Sim, steps: Vec<Step>) -> Resolved {
     Resolved { commands, opens: opens.unwrap_or(sim.now().round_up_to_ms()) }
 }
 
-/// Goes to a moment, but leaves the events that are due at it for later. Does nothing if it has
-/// passed.
+/// Advances to the given time, without processing the events that are due exactly then. Does nothing if
+/// the time has passed.
 fn wait_before(sim: &mut Sim, moment: Time) {
     while sim.step_before(moment).is_some() {}
     sim.advance_to(moment);
@@ -79,7 +80,7 @@ fn wait_for(sim: &mut Sim, predicate: Predicate) -> bool {
     false
 }
 
-/// Executes a command as soon as a visitor could.
+/// Executes a command at the earliest time at which a user could.
 fn act(sim: &mut Sim, command: impl FnOnce(&Sim) -> Option<Command>, commands: &mut Vec<Timed>) {
     let at = sim.next_moment();
     wait_before(sim, at);

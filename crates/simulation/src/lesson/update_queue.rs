@@ -1,4 +1,6 @@
-//! Lesson 9: singular update queue.
+//! Lesson 9: singular update queue. Cheolsu can afford one sword, but clicks twice. With concurrent
+//! writers both purchases pass the balance check; a single queue applies them in order and refuses the
+//! second.
 
 use crate::sim::{Answer, Detail, Options, Sim, TraceEvent};
 use model::command::Command;
@@ -75,7 +77,8 @@ pub const LESSON: Lesson = Lesson {
     ],
 };
 
-/// Everybody can pay for one sword. A sale takes about 300 ms; customers are a millisecond away.
+/// Each customer can afford one sword. A sale takes about 300 ms, and the customers' links have a delay
+/// of 1 ms.
 pub(super) fn shop_with(customers: u8) -> Setup {
     let options = Options {
         customers,
@@ -112,11 +115,11 @@ fn ending(now: &Situation) -> Option<&'static str> {
     })
 }
 
-/// The challenge: serve all buyers with a queue of at most [`LIMIT`] requests. "Done" counts only
-/// if the purchase had really been applied by then, and no account may be overdrawn.
+/// The challenge: serve all buyers with a queue of at most [`LIMIT`] requests. A "done" reply counts
+/// only if the purchase had been applied by then, and no account may be overdrawn.
 #[derive(Clone, Default)]
 struct EverybodyServed {
-    /// Requests that entered the queue while it was short enough.
+    /// Requests that were queued while the queue was within the limit.
     accepted: BTreeSet<(ClientId, RequestNumber)>,
     applied: BTreeSet<(ClientId, RequestNumber)>,
     served: BTreeSet<ClientId>,

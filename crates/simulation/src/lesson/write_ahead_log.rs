@@ -1,4 +1,6 @@
-//! Lesson 3: write-ahead log.
+//! Lesson 3: write-ahead log. The user cuts the power to a single server during a purchase. With
+//! in-place updates, a crash between two writes takes the money without delivering the sword; with a
+//! log, the purchase is atomic.
 
 use crate::sim::{Detail, Options, Sim, TraceEvent};
 use model::command::{Command, Timed};
@@ -73,8 +75,8 @@ pub const LESSON: Lesson = Lesson {
     ],
 };
 
-/// One server with a disk that can be watched. Cheolsu asks only once: a retry would hide what the
-/// crash has done.
+/// One server with a disk slow enough to watch. In the game, Cheolsu does not retry, because that would
+/// hide the effect of the crash.
 fn slow_disk(sync_ms: u64) -> Setup {
     let begin = Time::from_ms(-6_000);
     Setup {
@@ -83,8 +85,8 @@ fn slow_disk(sync_ms: u64) -> Setup {
             customers: 1,
             sync: Span::from_ms(sync_ms),
             sync_report: Span::from_ms(50),
-            // Commands come at whole milliseconds. So a crash after a step also comes after what
-            // the step has shown.
+            // Commands run at whole milliseconds. The extra 0.4 ms keeps events off those times, so a
+            // crash right after a step follows the event that the step showed.
             latency: Span::from_us(100_400),
             jitter: Span::ZERO,
             heartbeat: Span::from_ms(300),
@@ -103,7 +105,7 @@ fn has_crashed(now: &Situation) -> bool {
     now.did(|command| matches!(command, Command::Crash { .. }))
 }
 
-/// The ending comes once Cheolsu has his answer or has given up, and the server has recovered.
+/// Determines the ending once Cheolsu has a reply or has given up, and the server has recovered.
 fn ending(now: &Situation) -> Option<&'static str> {
     now.answers(CHEOLSU).filter(|_| has_crashed(now))?;
     now.settled_leader()?;
@@ -117,8 +119,8 @@ fn ending(now: &Situation) -> Option<&'static str> {
     })
 }
 
-/// The challenge: crash the only server at each stage of a purchase. In the end it must run, and every
-/// purchase that was answered must have been applied exactly once.
+/// The challenge: crash the only server at each stage of a purchase. In the end it must be running, and
+/// every answered purchase must have been applied exactly once.
 fn see(crashes: &mut Crashes, sim: &Sim, event: &TraceEvent) -> bool {
     crashes.see(sim, event);
     let is_alone_and_up = sim.options().servers == 1 && sim.node(A).is_some();

@@ -1,13 +1,12 @@
-//! The data of a machine: the shop's accounts, and the replies to the purchases that it has
-//! applied.
+//! A machine's data: the shop's accounts, and the cached replies to the purchases that it has applied.
 //!
-//! Purchases are numbered like the entries of a log. So the promises, which are written for
-//! clusters, can check machines as well.
+//! Purchases are numbered like log entries, so that the promises, which are written for clusters, can
+//! check machines too.
 //!
-//! The single server and the database keep their ledger on disk. A purchase is applied when the
-//! machine is done with it, and answered only then. So a crash loses no
-//! purchase that was answered. Web servers that keep a ledger (the wrong rule
-//! `web-state=in-web-servers`) have it in memory and lose it.
+//! The single server and the database keep their ledger on disk. A purchase is applied when the machine
+//! finishes serving it and is answered only then, so a crash loses no answered purchase. Web servers
+//! that keep a ledger (the wrong rule `web-state=in-web-servers`) hold it in memory and lose it in a
+//! crash.
 
 use model::ids::{Ask, ClientId, EntryId, Generation, Index, RequestNumber};
 use model::rules::Dedupe;
@@ -23,7 +22,7 @@ pub struct Ledger {
     shop: Shop,
     /// The number of the last purchase.
     applied: Index,
-    /// The saved replies. A request that arrives again gets the old reply and is not applied again.
+    /// The reply cache. A repeated request gets the cached reply and is not applied again.
     replies: BTreeMap<(ClientId, RequestNumber), Outcome>,
 }
 
@@ -36,13 +35,12 @@ impl Ledger {
         &self.shop
     }
 
-    /// The saved replies, ordered by client and request number.
+    /// The cached replies, ordered by client and request number.
     pub fn saved_replies(&self) -> impl Iterator<Item = (ClientId, RequestNumber, Outcome)> {
         self.replies.iter().map(|((client, number), outcome)| (*client, *number, *outcome))
     }
 
-    /// Applies the request of a named customer. Returns a note for the record of the run, and the
-    /// reply.
+    /// Applies a named customer's request. Returns a note for the trace, the request's ID and the reply.
     pub(super) fn apply(
         &mut self,
         now: Time,

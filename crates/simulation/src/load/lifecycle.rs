@@ -1,4 +1,5 @@
-//! Machines crash and restart, and web servers are added and removed.
+//! Crashes and restarts machines, and adds and removes web servers. Each of these changes starts a new
+//! measurement.
 
 use model::ids::{Index, ServerId};
 use raft::Note;
@@ -8,8 +9,8 @@ use super::{Context, Machines};
 use crate::sim::trace::Detail;
 
 impl Machines {
-    /// Crashes a machine: it loses its memory, and with it its line. But the load balancer hands the requests of a
-    /// web server to the others.
+    /// Crashes a machine, which loses its memory and thus its queue. If it is a web server, the load
+    /// balancer redistributes its requests to the others.
     pub fn crash(&mut self, id: ServerId, context: &mut Context) {
         let Some(machine) = self.machines.get_mut(&id).filter(|machine| machine.up) else { return };
         machine.up = false;
@@ -33,14 +34,15 @@ impl Machines {
         context.details.push(Detail::Requests { server: id, moved: moved - lost.min(moved), lost });
     }
 
-    /// The number of requests that a web server has passed on to the database and that have no answer yet.
+    /// The number of requests that a web server has forwarded to the database and that are not answered
+    /// yet.
     fn at_database(&self, via: ServerId) -> usize {
         let database = self.get(ServerId::DATABASE);
         database.map_or(0, |database| database.line.iter().filter(|request| request.via == via).count())
     }
 
-    /// Restarts a machine. The ledger of a server or database was on disk and is still there. A web
-    /// server that keeps one has to begin with an empty ledger.
+    /// Restarts a machine. The single server and the database recover their ledger from disk. A web
+    /// server that keeps a ledger starts again with the initial one.
     pub fn restart(&mut self, id: ServerId, context: &mut Context) {
         let Some(kind) = self.get(id).map(|machine| machine.kind) else { return };
         let empty = self.initial_ledger(kind, context.options);
@@ -54,8 +56,8 @@ impl Machines {
         self.restart_measurement(context.now, context.options);
     }
 
-    /// Changes the number of web servers. New ones start working at once. Those that are removed
-    /// hand over their requests, as if they had crashed.
+    /// Changes the number of web servers. New ones start immediately. The requests of removed ones are
+    /// redistributed as after a crash.
     pub fn set_web_servers(&mut self, count: u8, context: &mut Context) {
         for number in 1..=count {
             if !self.machines.contains_key(&ServerId::web(number)) {
@@ -66,7 +68,7 @@ impl Machines {
             self.iter().map(|machine| machine.id).filter(|id| *id > ServerId::web(count)).collect();
         for id in surplus {
             self.crash(id, context);
-            // Nothing has crashed, so do not report it.
+            // A planned removal should not be reported as a crash.
             context.details.retain(|detail| *detail != Detail::Crashed { server: id });
             self.machines.remove(&id);
         }

@@ -1,4 +1,5 @@
-//! One machine: requests stand in line, and it serves one after the other.
+//! The state and resource costs of one machine. It has a queue of requests and serves them one at a
+//! time; `route.rs` moves requests between machines.
 
 use model::ids::ServerId;
 use model::time::Span;
@@ -13,22 +14,22 @@ use crate::sim::rng::Stream;
 /// The memory of a machine, in KB.
 pub const MEMORY_KB: u64 = 16_000_000;
 
-/// The memory that a connected user takes, in KB.
+/// The memory used by each connected user, in KB.
 pub const USER_KB: u64 = 5;
 
-/// The memory that a request takes from its arrival to its answer, in KB.
+/// The memory used by a request from its arrival until its reply, in KB.
 pub const REQUEST_KB: u64 = 50;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Kind {
-    /// Does everything itself.
+    /// Runs the business logic and stores the data.
     AllInOne,
     /// Runs the business logic and leaves the data to the database.
     Web,
     Database,
 }
 
-/// How long a purchase keeps the parts of a machine busy, on average.
+/// The mean CPU and disk time of one purchase.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Work {
     pub cpu: Span,
@@ -36,7 +37,8 @@ pub struct Work {
 }
 
 impl Kind {
-    /// So the single server can serve 1,000 purchases a second, a web server 2,000, and the database 3,000.
+    /// With these costs, the single server can serve 1,000 purchases per second, a web server 2,000, and
+    /// the database 3,000.
     pub const fn work(self) -> Work {
         let (cpu, disk) = match self {
             Kind::AllInOne => (1_000, 500),
@@ -48,7 +50,7 @@ impl Kind {
 }
 
 impl Work {
-    /// The CPU and the disk work at the same time. The line is in front of the one that needs longer.
+    /// The mean service time. The CPU and the disk work in parallel, so the slower one determines it.
     pub fn slowest(self) -> Span {
         self.cpu.max(self.disk)
     }
@@ -59,9 +61,9 @@ pub struct Machine {
     pub id: ServerId,
     pub kind: Kind,
     pub up: bool,
-    /// The machine is busy with the first of them.
+    /// The queued requests. The first is being served.
     pub(super) line: Queue<Request>,
-    /// How long the first request takes, and its end on the agenda.
+    /// The service time of the current request, and the slot of its completion in the event queue.
     pub(super) busy: Option<(Span, Slot)>,
     pub(super) rng: Stream,
     /// `None` if the machine keeps no data.
@@ -76,12 +78,12 @@ impl Machine {
         Machine { id, kind, up: true, line, busy: None, rng, ledger, meter }
     }
 
-    /// The number of requests that wait.
+    /// The number of waiting requests, excluding the one being served.
     pub fn queue(&self) -> usize {
         self.line.len().saturating_sub(1)
     }
 
-    /// The number of requests in its memory.
+    /// The number of requests in memory, including the one being served.
     pub fn requests(&self) -> usize {
         self.line.len()
     }

@@ -1,5 +1,5 @@
-//! The points of the load chart. As long as the load and the machines stay the same, one
-//! measurement runs. Each change turns it into a point and starts the next one.
+//! Produces the points of the load chart. A measurement runs as long as the load and the machines stay
+//! the same. Each change turns it into a point and starts the next one.
 
 use model::frame::Point;
 use model::time::{Span, Time};
@@ -12,7 +12,7 @@ const MIN_SPAN: Span = Span::from_ms(2_000);
 /// The chart keeps this many points and drops the oldest ones.
 pub const POINTS_MAX: usize = 48;
 
-/// The current measurement.
+/// Request statistics since the last change.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Measurement {
     pub since: Time,

@@ -1,28 +1,28 @@
-//! The gauges of a machine: how busy it was during the last two seconds, how many
-//! requests came and went, and how long they took.
+//! Live metrics over a sliding two-second window: utilization, throughput and response times. Each
+//! machine has a `Meter` for its gauges, and one more covers the whole system.
 
 use model::time::{Span, Time};
 use std::collections::BTreeMap;
 
-/// The window moves on in steps of this length.
+/// The window advances in steps of this length.
 const BUCKET: Span = Span::from_ms(200);
 
-/// Longer times are counted as this one, in microseconds. It is more than four hours.
+/// The histogram's upper limit, which is over four hours. Longer times go into the last bin.
 const LONGEST_US: u64 = (1 << 34) - 1;
 
 /// The length of the window, in buckets.
 const BUCKETS: usize = 10;
 
-/// Counts over a sliding window.
+/// A ring buffer of counters that covers the window.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Meter {
     buckets: [Bucket; BUCKETS],
 }
 
-/// The counts of 200 ms.
+/// The counters for one 200 ms interval.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 struct Bucket {
-    /// Counts the buckets since time zero.
+    /// The interval's number, counted from time zero.
     number: i64,
     arrived: u32,
     answered: u32,
@@ -31,7 +31,7 @@ struct Bucket {
     took: Histogram,
 }
 
-/// The values of a meter at one moment.
+/// A meter's values at one point in time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Reading {
     /// Requests that came in, per second.
@@ -51,24 +51,24 @@ impl Meter {
         self.bucket(now).arrived += 1;
     }
 
-    /// A request was answered. `took` is its response time.
+    /// Records a reply with the response time `took`.
     pub fn answered(&mut self, now: Time, took: Span) {
         let bucket = self.bucket(now);
         bucket.answered += 1;
         bucket.took.add(took);
     }
 
-    /// A request failed or was refused.
+    /// Records a failed or refused request.
     pub fn failed(&mut self, now: Time) {
         self.bucket(now).failed += 1;
     }
 
-    /// The machine was busy for `span`, up to now.
+    /// Records that the machine was busy for `span`, ending now.
     pub fn worked(&mut self, now: Time, span: Span) {
         self.bucket(now).busy_us += span.us();
     }
 
-    /// The values for the last two seconds, or since the world `began` if that is later.
+    /// Returns the values for the last two seconds, or for the time since `began` if that is shorter.
     pub fn read(&self, now: Time, began: Time) -> Reading {
         let last = bucket_number(now);
         let first = last - BUCKETS as i64 + 1;
@@ -87,7 +87,7 @@ impl Meter {
             arrived: per_second(sum.arrived),
             answered: per_second(sum.answered),
             failed: per_second(sum.failed),
-            // A request is counted when it is done, so it may have begun before the window.
+            // Cap at 100: work is recorded when it completes, so it may have started before the window.
             busy: ((sum.busy_us * 100 + window / 2) / window).min(100) as u8,
             took: sum.took,
         }
@@ -107,8 +107,8 @@ fn bucket_number(now: Time) -> i64 {
     now.us().div_euclid(BUCKET.us() as i64)
 }
 
-/// The distribution of times. Each power of two is divided into eight bins, so a percentile is
-/// accurate to 6 %.
+/// A logarithmic histogram of durations. Each power of two is divided into eight bins, so percentiles
+/// are accurate to about 6%.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Histogram {
     counts: BTreeMap<u8, u32>,
@@ -155,7 +155,7 @@ impl Histogram {
     }
 }
 
-/// The bin of a time. It consists of the position of the highest bit and the next three bits.
+/// Returns a duration's bin, which encodes the position of the highest set bit and the next three bits.
 fn bin(us: u64) -> u8 {
     let us = us.min(LONGEST_US);
     let highest = us.max(1).ilog2();

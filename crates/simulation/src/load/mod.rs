@@ -1,37 +1,36 @@
-//! Machines under load: one server that does everything, or web servers in front of a database.
-//! Lessons 1 and 2 use them instead of a cluster.
+//! A queueing model of machines under load: either one server that does everything, or web servers in
+//! front of a database. In lessons 1 and 2, the simulator runs `Machines` instead of a cluster.
 //!
 //! # The load
 //!
-//! Each user sends a request every 100 s on average, whether or not the last one was answered (an
-//! *open* workload). Together, so many independent users make a Poisson process. So it is enough to
-//! draw the time until any of them sends the next request. When the number of users changes, that
-//! time is drawn again. This is correct, because the exponential distribution has no memory.
+//! Each user sends a request every 100 s on average, whether or not the last one was answered (an *open*
+//! workload). Many independent users together form a Poisson process, so it is enough to sample the time
+//! until the next request from any of them. When the number of users changes, that time is sampled
+//! again, which is correct because the exponential distribution is memoryless.
 //!
-//! Every request is simulated individually. Nobody looks at the accounts of these users, so their
-//! requests cost as much as a purchase but change nothing. The named customers wait in the same
+//! Every request is simulated individually. The accounts of these anonymous users are never shown, so
+//! their requests cost as much as a purchase but change nothing. The named customers wait in the same
 //! queues, and their purchases change the [`Ledger`].
 //!
 //! # The machines
 //!
-//! Requests stand in line in front of a [`Machine`], which serves one after the other. That takes
-//! an exponentially distributed time. So the line is an M/M/1 queue, and a test compares the two.
+//! Each [`Machine`] has a queue and serves one request at a time, with exponentially distributed service
+//! times. That makes it an M/M/1 queue, and a test compares it with the theory.
 //!
-//! Each machine has 16 GB of memory. A connected user takes 5 KB, and a request takes 50 KB from
-//! its arrival to its answer. When the memory is full the machine crashes and loses all its
-//! requests.
+//! Each machine has 16 GB of memory. A connected user takes 5 KB, and a request takes 50 KB from its
+//! arrival until its reply. When the memory is full, the machine crashes and loses all its requests.
 //!
 //! # The web servers
 //!
-//! A load balancer hands each request to the next running web server, and that hands it to the
-//! database. When a web server crashes, the others take over its requests. The database has its
-//! requests still, and another web server passes on their answers. When the database is down,
-//! requests fail. The load balancer itself takes no time and never crashes.
+//! A load balancer sends each request to the next running web server, which forwards it to the database.
+//! When a web server crashes, the others take over its requests. Those that are already at the database
+//! stay there, and another web server relays their replies. While the database is down, requests fail.
+//! The load balancer takes no time and never crashes.
 //!
-//! # What is missing
+//! # Not modeled
 //!
-//! * The time that it takes to connect, and connections that break.
-//! * Requests that a machine works on at the same time.
+//! * Connection setup, and broken connections.
+//! * Concurrent requests on one machine.
 //! * Caches, and more than one database.
 //! * Users who react to a slow server.
 
@@ -70,9 +69,9 @@ pub const THINK_TIME: Span = Span::from_ms(100_000);
 pub struct Request {
     /// When it reached the first machine.
     pub arrived: Time,
-    /// When it reached the machine where it is now.
+    /// When it reached its current machine.
     pub arrived_here: Time,
-    /// The key of the named customer's request in [`Machines`]. 0 for a request of an unnamed user.
+    /// The key of the named customer's request in [`Machines`], or 0 for an anonymous user's request.
     pub customer_request: u32,
     /// The web server that sent it to the database.
     pub via: ServerId,
@@ -92,7 +91,7 @@ pub enum CustomerRequest {
 pub struct CustomerReply {
     pub from: ServerId,
     pub client: ClientId,
-    /// The request or question that this answers.
+    /// The request or view that this answers.
     pub ask: Ask,
     pub reply: Reply,
 }
@@ -104,11 +103,11 @@ pub struct Context<'a> {
     pub agenda: &'a mut Agenda,
     /// The details of the current trace event.
     pub details: &'a mut Vec<Detail>,
-    /// The machines put their replies here.
+    /// Output: the replies to send.
     pub replies: Vec<CustomerReply>,
 }
 
-/// Counts all requests since the start.
+/// Request counts since the start.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Totals {
     pub arrived: u64,
@@ -117,19 +116,19 @@ pub struct Totals {
     pub failed: u64,
 }
 
-/// All machines of a world, and the users who send them requests.
+/// All machines of a run, and the users who send them requests.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Machines {
     seed: u32,
     began: Time,
     web_state: WebState,
     machines: BTreeMap<ServerId, Machine>,
-    /// Draws the times between the requests of the unnamed users.
+    /// Samples the intervals between the anonymous users' requests.
     rng: Stream,
     next_user_request: Option<Slot>,
     /// The web server that got the last request.
     last_web_server: ServerId,
-    /// The requests of named customers that have no answer yet.
+    /// The named customers' unanswered requests.
     customer_requests: BTreeMap<u32, (ClientId, CustomerRequest)>,
     last_customer_request: u32,
     meter: Meter,
@@ -139,7 +138,7 @@ pub struct Machines {
 }
 
 impl Machines {
-    /// The machines at the start. Call [`Machines::users_changed`] to let the users begin.
+    /// Creates the machines. Call [`Machines::users_changed`] to start the load.
     pub fn new(options: &Options, web_state: WebState, seed: u32, now: Time) -> Machines {
         let mut machines = Machines {
             seed,
@@ -178,7 +177,7 @@ impl Machines {
     }
 }
 
-/// Everything that an observer can see.
+/// Read-only accessors for frames, lessons and tests.
 impl Machines {
     pub fn iter(&self) -> impl Iterator<Item = &Machine> {
         self.machines.values()
@@ -213,12 +212,12 @@ impl Machines {
         &self.points
     }
 
-    /// Throughput and response times, as the users see them now.
+    /// The current throughput and response times from the users' point of view.
     pub fn reading(&self, now: Time) -> Reading {
         self.meter.read(now, self.began)
     }
 
-    /// Throughput and response times of one machine, and how busy it is.
+    /// The throughput, response times and utilization of one machine.
     pub fn reading_at(&self, machine: &Machine, now: Time) -> Reading {
         machine.meter.read(now, self.began)
     }
@@ -242,7 +241,7 @@ impl Machines {
         self.iter().filter(|machine| machine.kind == Kind::Web && machine.up).count() as u8
     }
 
-    /// The number of requests without an answer.
+    /// The number of unanswered requests.
     pub fn requests(&self) -> usize {
         self.iter().map(Machine::requests).sum()
     }
@@ -250,8 +249,7 @@ impl Machines {
 
 /// Incoming requests.
 impl Machines {
-    /// Call this at the start and whenever the number of users has changed. It draws the time of
-    /// the next request.
+    /// Schedules the next request. Call this at the start and whenever the number of users changes.
     pub fn users_changed(&mut self, context: &mut Context) {
         if let Some(slot) = self.next_user_request.take() {
             context.agenda.cancel(slot);
@@ -275,13 +273,13 @@ impl Machines {
         self.next_user_request = Some(context.agenda.add(due, Scheduled::UserRequest));
     }
 
-    /// One of the unnamed users sends a request.
+    /// Handles a request from an anonymous user, and schedules the next.
     pub fn receive_user_request(&mut self, context: &mut Context) {
         self.schedule_next_user(context);
         self.add_user_request(context);
     }
 
-    /// Lets `count` users send a request at once.
+    /// Adds `count` simultaneous requests from anonymous users.
     pub fn burst(&mut self, count: u32, context: &mut Context) {
         self.restart_measurement(context.now, context.options);
         (0..count).for_each(|_| self.add_user_request(context));
@@ -292,7 +290,7 @@ impl Machines {
         self.accept(entry, 0, context);
     }
 
-    /// The request of a named customer has arrived at a machine.
+    /// Handles a named customer's request that has arrived at a machine.
     pub fn receive_customer_request(
         &mut self,
         at: ServerId,
@@ -313,8 +311,8 @@ impl Machines {
         self.arrive(at, Request { arrived: now, arrived_here: now, customer_request, via: at }, context);
     }
 
-    /// The machine that gets the next request. Web servers take turns, and those that are down are
-    /// skipped. If all are down, the first one gets the request, and the request fails.
+    /// Picks the machine for the next request: the next running web server in turn. If all are down, it
+    /// picks the first, where the request fails.
     pub fn round_robin(&mut self) -> ServerId {
         let webs = || self.machines.values().filter(|machine| machine.kind == Kind::Web);
         let up = || webs().filter(|machine| machine.up).map(|machine| machine.id);

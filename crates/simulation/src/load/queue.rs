@@ -1,8 +1,7 @@
 //! A queue that is cheap to clone.
 //!
 //! Hundreds of thousands of requests may wait at a machine, and every checkpoint clones the whole
-//! world. So the queue consists of chunks, and a clone shares them with the original. A chunk is
-//! copied only when one of the two changes it.
+//! simulation. The queue therefore consists of copy-on-write chunks that clones share.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -10,7 +9,7 @@ use std::sync::Arc;
 /// The number of values in a chunk.
 const CHUNK: usize = 1_024;
 
-/// First in, first out.
+/// A first-in, first-out queue.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Queue<T> {
     chunks: VecDeque<Arc<Vec<T>>>,

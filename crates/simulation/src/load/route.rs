@@ -1,5 +1,5 @@
-//! The route of a request: it joins the line of a machine, is served, perhaps goes on to the database, and
-//! leaves as an answer.
+//! Moves a request through the machines. It joins a machine's queue, is served, is forwarded to the
+//! database if that machine is a web server, and ends as a reply or a failure.
 
 use model::ids::{Ask, ServerId};
 use model::rules::WebState;
@@ -11,14 +11,15 @@ use crate::sim::agenda::Scheduled;
 use crate::sim::trace::Detail;
 
 impl Machines {
-    /// A request joins the line of a machine, unless the machine is down or the line is full.
+    /// Adds a request to a machine's queue. The request fails if the machine is down or the queue is
+    /// full, and the machine crashes if it runs out of memory.
     pub(super) fn arrive(&mut self, id: ServerId, request: Request, context: &mut Context) {
         let Some(machine) = self.machines.get_mut(&id).filter(|machine| machine.up) else {
             return self.fail(request, None, context);
         };
         if machine.queue() >= context.options.queue_limit as usize {
             machine.meter.failed(context.now);
-            // Clients do not talk to the database, so the web server tells them that it is busy.
+            // Clients do not talk to the database, so the "busy" reply comes from the web server.
             let refused_by = if machine.kind == Kind::Database { request.via } else { id };
             return self.fail(request, Some(refused_by), context);
         }
@@ -32,7 +33,7 @@ impl Machines {
         self.serve(id, context);
     }
 
-    /// Lets a machine begin with the first request in its line, if it has nothing else to do.
+    /// Starts serving the first queued request if the machine is idle.
     fn serve(&mut self, id: ServerId, context: &mut Context) {
         let Some(machine) = self.machines.get_mut(&id) else { return };
         if machine.busy.is_none() && machine.line.len() > 0 {
@@ -41,7 +42,7 @@ impl Machines {
         }
     }
 
-    /// A machine is done with the first request in its line.
+    /// Completes the request that a machine was serving, and starts the next.
     pub fn served(&mut self, id: ServerId, context: &mut Context) {
         let Some(machine) = self.machines.get_mut(&id) else { return };
         let (Some((span, _)), Some(request)) = (machine.busy.take(), machine.line.pop()) else { return };
@@ -50,7 +51,8 @@ impl Machines {
         self.leave(id, request, context);
     }
 
-    /// A web server passes a request on to the database. The other machines apply it and answer.
+    /// Routes a served request. A stateless web server forwards it to the database; other machines apply
+    /// it and reply.
     fn leave(&mut self, id: ServerId, request: Request, context: &mut Context) {
         let Some(machine) = self.machines.get_mut(&id) else { return };
         match machine.kind {
@@ -64,7 +66,7 @@ impl Machines {
             Kind::Database => {
                 machine.meter.answered(context.now, context.now.since(request.arrived_here));
                 let reply = self.apply(id, request, context);
-                // Web servers keep nothing of their own, so any of them can pass on the answer.
+                // Web servers are stateless, so any of them can relay the reply.
                 let via = if self.is_up(request.via) { request.via } else { self.round_robin() };
                 match self.is_up(via) {
                     true => self.answer(via, request, reply, context),
@@ -74,8 +76,8 @@ impl Machines {
         }
     }
 
-    /// Applies a request of a named customer to the ledger. `None` for the requests of unnamed
-    /// users, which change nothing.
+    /// Applies a named customer's request to the ledger. Returns `None` for anonymous requests, which
+    /// change nothing.
     fn apply(&mut self, id: ServerId, request: Request, context: &mut Context) -> Option<CustomerReply> {
         let (client, asked) = *self.customer_requests.get(&request.customer_request)?;
         let ledger = self.machines.get_mut(&id)?.ledger.as_mut()?;
@@ -102,8 +104,8 @@ impl Machines {
         context.replies.extend(reply.map(|reply| CustomerReply { from: at, ..reply }));
     }
 
-    /// A request fails. A named customer hears so only from a machine that has refused it. Otherwise the
-    /// customer hears nothing and times out.
+    /// Records a failed request. A named customer gets a "busy" reply if a machine refused the request,
+    /// and otherwise times out.
     pub(super) fn fail(&mut self, request: Request, refused_by: Option<ServerId>, context: &mut Context) {
         self.totals.failed += 1;
         self.measurement.failed += 1;
