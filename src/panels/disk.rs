@@ -89,9 +89,7 @@ pub fn DiskTable(
 }
 
 #[component]
-fn Record(
-    row: Row,
-) -> impl IntoView {
+fn Record(row: Row) -> impl IntoView {
     let class = match row.generation {
         Some(generation) => format!("{} {}", row.state.name(), shape::generation_class(generation)),
         None => row.state.name().to_string(),

@@ -67,10 +67,7 @@ pub fn Events(store: Store) -> impl IntoView {
 }
 
 #[component]
-fn Event(
-    store: Store,
-    line: Line,
-) -> impl IntoView {
+fn Event(store: Store, line: Line) -> impl IntoView {
     let (time, class) = (
         store.words.with_value(|words| caption::time(line.at, words)),
         if line.key { "event key" } else { "event" },

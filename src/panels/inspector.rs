@@ -152,12 +152,7 @@ fn Opened(
 
 /// A section with a heading, hidden while it has nothing to show.
 #[component]
-fn Part(
-    store: Store,
-    key: &'static str,
-    shown: Signal<bool>,
-    children: Children,
-) -> impl IntoView {
+fn Part(store: Store, key: &'static str, shown: Signal<bool>, children: Children) -> impl IntoView {
     view! {
         <div class="part" hidden=move || !shown.get()>
             <h3>{store.text(key)}</h3>
@@ -208,10 +203,7 @@ pub fn Do(
 
 /// A button that seeks to a recent event of the inspected server.
 #[component]
-fn Last(
-    store: Store,
-    line: Line,
-) -> impl IntoView {
+fn Last(store: Store, line: Line) -> impl IntoView {
     let time = store.words.with_value(|words| caption::time(line.at, words));
     let text = store.fill(&line.text, &line.args);
     view! {

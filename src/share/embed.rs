@@ -18,10 +18,7 @@ const SIZES: [(u32, u32); 4] = [SIZE, SIZE_BELOW_HEADING, (480, 270), (1280, 720
 const KEPT: [&str; 4] = ["servers", "seed", "rule", "option"];
 
 #[component]
-pub fn Embed(
-    store: Store,
-    shared: Shared,
-) -> impl IntoView {
+pub fn Embed(store: Store, shared: Shared) -> impl IntoView {
     let said = RwSignal::new(None);
     let (place, size, theme) =
         (RwSignal::new(Place::Html), RwSignal::new(SIZES[0]), RwSignal::new(Theme::Auto));
