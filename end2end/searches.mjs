@@ -118,27 +118,27 @@ function row(rule, results) {
 }
 
 function text(rows, tasks) {
-  return `# How long the machine takes to break the shop
+  return `# How long the search takes to find a failure
 
-"Break it for me", pressed ${SEARCHES} times for each changed word, each time with another seed, in Chromium on
-two cores, without a graphics card. The time includes boiling the run down to the smallest one.
-\`cargo xtask dist && node end2end/searches.mjs ${SEARCHES}\` writes this page.
+Each row of the first table is one changed rule. "Break it for me" was pressed ${SEARCHES} times per rule, each time with a different seed,
+in Chromium on two cores without a GPU. The times include shrinking the failing run. The columns "runs" and "steps" are medians.
+To regenerate this page, run \`cargo xtask dist && node end2end/searches.mjs ${SEARCHES}\`.
 
-- The search ends as soon as Cheolsu loses money or a sword. After any other broken promise it goes
-  on until run 300, in case it finds something worse. If two servers only remember different things ("Two servers,
-  two memories."), it goes on until run 3,000; if he only waits longer ("Nothing lost. Just slower."), until 2,000.
-- Some disasters are too rare for chance, such as Figure 8 of the Raft paper (\`commit=index-only\`). After
-  500 runs, the page shows a known one (\`crates/simulation/src/hunt/known.rs\`), boiled down like all others.
-- A few changes do no harm that a customer notices, and are searched for only three times.
-  \`commit=nth-ascending\` is wrong only for an even number of servers. \`tests/scripts/\` shows what the
-  others do.
+- The search stops as soon as Cheolsu loses money or a sword. After any other broken promise, it continues until run 300, in case
+  it finds a worse failure. If the only failure is that two servers have different states ("Two servers, two memories."), it
+  continues until run 3,000. If Cheolsu only has to wait longer ("Nothing lost. Just slower."), it continues until run 2,000.
+- Some failures are too rare for a random search, such as Figure 8 of the Raft paper (\`commit=index-only\`). After 500 runs,
+  the page falls back on a prepared scenario (\`crates/simulation/src/hunt/known.rs\`), which is shrunk like any other failing run.
+- A few changes cause no failure that a customer would notice, so they are searched only three times.
+  \`commit=nth-ascending\` is wrong only for an even number of servers. The scripts in \`tests/scripts/\` show the effects of
+  the others.
 
 | changed | found | median, s | worst, s | runs | steps | what breaks most often |
 |---|---|---|---|---|---|---|
 ${rows.join('\n')}
 
-"Write it yourself": from the press until the first customer is harmed by the code with which a task begins, median of
-three.
+The second table covers "Write it yourself". It shows the time from pressing the button until a task's starting code first
+harms a customer, as the median of three searches.
 
 | task | s |
 |---|---|

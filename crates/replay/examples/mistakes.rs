@@ -10,11 +10,11 @@ use simulation::hunt::{Hunt, Progress};
 
 const RUNS: u32 = 20_000;
 
-const HEAD: &str = "# Which mistakes the machine finds
+const HEAD: &str = "# Which bugs the search finds
 
-Typical wrong answers to the questions of a server, written in [this language](language.md), and what the search made of
-them. It is the same search as `replay hunt --code`, with seed 1. The time includes boiling the run down to the steps in
-the last column. `cargo run -p replay --example mistakes > docs/written.md` writes this page.
+This table lists typical bugs in a server's [decision functions](language.md), and the result of searching for a failing run for each.
+The search is the same as `replay hunt --code`, with seed 1. The time includes shrinking the run to the number of steps in the last
+column. To regenerate this page, run `cargo run -p replay --example mistakes > docs/written.md`.
 
 | function | the mistake | what breaks | runs | ms | steps |
 |---|---|---|---|---|---|
