@@ -1,6 +1,6 @@
-//! A page that asks first (`?ask=1`): its question, then the game, then the run that shows who was right.
-//! The boss level ends with a fourth step, the same run under the right rule.
-//! A presenter's clicker leads through these steps, and from one question of a lecture to the next.
+//! Question slides for lectures (`?ask=1`). A lesson is shown in three steps: a question for the audience,
+//! the game, and a prepared run that reveals the answer. The boss level has a fourth step, the same run
+//! under the correct rule. A presenter's clicker moves through the steps, and on to the next question.
 
 use std::rc::Rc;
 use std::time::Duration;

@@ -1,4 +1,5 @@
-//! Shared runs, saved files and URLs of earlier releases open as they did: `tests/released/`.
+//! Checks backward compatibility: the share strings, saved files and URLs of earlier releases, stored in
+//! `tests/released/`, must still open the same way.
 
 use std::fs;
 

@@ -11,11 +11,13 @@
 //! The list of members is a log entry, and a server uses the newest list in its log, committed or not.
 //! These rules keep that safe:
 //!
-//! * The next change begins only when the last one is final. Otherwise two would act like one large one.
-//! * A new leader changes nothing before an entry of its own generation is final. Its log may end with the
-//!   beginnings of a change that others do not have. The dissertation lacked this rule; its author added it in 2015.
-//! * A newcomer gets the log first, and a vote only once it has caught up. Until then, it could not help to
-//!   decide anything, but its silence would count against the others.
+//! * A change begins only after the previous one is committed. Otherwise the two would act like one large
+//!   change.
+//! * A new leader changes nothing until an entry of its own generation is committed, because its log may
+//!   end with a change that others do not have. The dissertation lacked this rule; its author added it in
+//!   2015.
+//! * A new server gets the log first, and a vote only once it has caught up. Until then it could not help
+//!   to commit anything, but it would already count towards the size of the cluster.
 //! * A leader that has removed itself stays in office until that is committed, without counting itself. Then
 //!   it hands over to a member ([`leadership_transfer`](super::leadership_transfer)).
 
