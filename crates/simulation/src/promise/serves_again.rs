@@ -31,21 +31,33 @@ pub struct ServesAgain {
     serves: bool,
     /// The start of the current period in which progress was possible but none was made.
     stuck_since: Option<Time>,
+    /// Deciding whether progress is possible is expensive, and the answer rarely changes without a command.
+    /// So it is repeated only once per election timeout, and before a verdict.
+    next_check: Time,
 }
 
 impl Check for ServesAgain {
     fn after(&mut self, sim: &Sim, event: &TraceEvent) -> Result<(), Broken> {
         self.serves = serves(sim);
-        let makes_progress = self.serves && (commits(event) || has_idle_leader_with_majority(sim));
-        if makes_progress || is_disturbance(event) || !can_make_progress(sim) {
+        if (self.serves && commits(event)) || is_disturbance(event) {
+            (self.stuck_since, self.next_check) = (None, event.at);
+            return Ok(());
+        }
+        let election = sim.options().election;
+        let limit_us = election.doubled().us() * TIMEOUTS_MAX;
+        // A deadlocked cluster has no later event at which the limit could be checked.
+        let is_overdue = self.stuck_since.is_some_and(|since| event.at.since(since).us() > limit_us)
+            || sim.next_due().is_none();
+        if event.at < self.next_check && !is_overdue {
+            return Ok(());
+        }
+        self.next_check = event.at + election;
+        if has_idle_leader_with_majority(sim) || !can_make_progress(sim) {
             self.stuck_since = None;
             return Ok(());
         }
-        let since = *self.stuck_since.get_or_insert(event.at);
-        let longest = sim.options().election.doubled().us() * TIMEOUTS_MAX;
-        // A deadlocked cluster has no later event at which the limit could be checked.
-        let is_deadlocked = sim.next_due().is_none();
-        ensure(event.at.since(since).us() <= longest && !is_deadlocked)
+        self.stuck_since.get_or_insert(event.at);
+        ensure(!is_overdue)
     }
 
     fn is_waiting(&self) -> bool {
