@@ -4,16 +4,17 @@
 
 use std::sync::atomic::{AtomicU32, Ordering};
 
-use lexopt::prelude::*;
+use anyhow::{Result, ensure};
 
 use model::rules::Rules;
 use model::wire::Start;
 use simulation::evidence::{FIGURE_8, dangers, explore, is_linearizable, worlds};
 use simulation::hunt::{Batch, EVENTS, Hunt, Progress, for_each};
 
-use crate::{Ending, Result, print};
+use crate::progress::start_bar;
+use crate::{Ending, print};
 
-pub const USAGE: &str = "replay evidence";
+pub const EXAMPLES: &str = "Example:\n  replay evidence > docs/evidence.toml";
 
 /// The maximum number of states that the model checker visits per configuration.
 const STATES: usize = 4_000_000;
@@ -21,50 +22,67 @@ const RUNS: u32 = 10_000;
 const SEARCHES: u32 = 1_000;
 const RUNS_PER_SEARCH: u32 = 1_000;
 
-/// Runs the command. `arguments` is the rest of the command line.
-pub fn evidence(mut arguments: lexopt::Parser) -> Result<Ending> {
-    match arguments.next().map_err(|error| error.to_string())? {
-        None => {}
-        Some(Short('h') | Long("help")) => return print(&format!("{USAGE}\n"), Ending::Kept),
-        Some(other) => return Err(format!("{}; use {USAGE}", other.unexpected())),
-    }
+pub fn evidence() -> Result<Ending> {
     print("# Written by `cargo run -p replay -- evidence > docs/evidence.toml`.\n", Ending::Kept)?;
-    let explored = worlds().map(|(limits, rules)| explore(limits, rules, STATES));
-    if explored.iter().any(|explored| explored.disaster.is_some()) {
-        return Err("the right rules break a promise in a small world".to_string());
-    }
+    let heading = format!("Model checking the correct rules, up to {STATES} states per configuration");
+    let bar = start_bar(&heading, worlds().len() as u64);
+    let explored = worlds().map(|(limits, rules)| {
+        let explored = explore(limits, rules, STATES);
+        bar.inc(1);
+        explored
+    });
+    bar.finish_and_clear();
+    ensure!(
+        explored.iter().all(|explored| explored.disaster.is_none()),
+        "the model checker found that the correct rules break a promise"
+    );
     figure("states", explored.iter().map(|explored| explored.states as u64).sum::<u64>())?;
     figure("complete-worlds", explored.iter().filter(|explored| explored.is_complete).count() as u64)?;
+
+    let heading = format!("Model checking wrong rules, up to {STATES} states each");
+    let bar = start_bar(&heading, dangers().len() as u64 + 1);
     for danger in dangers() {
         let disaster = explore(danger.limits, danger.rules(), STATES).disaster;
-        if disaster.is_none_or(|(broken, _)| broken != danger.breaks) {
-            return Err(format!("{:?} was not found in a small world", danger.rule));
-        }
+        ensure!(
+            disaster.is_some_and(|(broken, _)| broken == danger.breaks),
+            "the model checker did not find the violation that {:?} causes",
+            danger.rule
+        );
+        bar.inc(1);
     }
-    figure("dangers", dangers().len() as u64)?;
     let figure_8 = explore(FIGURE_8.limits, FIGURE_8.rules(), STATES);
+    bar.finish_and_clear();
+    figure("dangers", dangers().len() as u64)?;
     figure("figure-8-states", figure_8.states as u64)?;
     figure("figure-8-steps", figure_8.disaster.map_or(0, |(_, steps)| steps.len() as u64))?;
 
-    let report = Batch { seeds: 0..RUNS, events: EVENTS, rules: Rules::default() }.run();
-    if !report.passed() {
-        return Err(report.summary());
-    }
+    let bar = start_bar(&format!("Playing {RUNS} random runs"), RUNS.into());
+    let batch = Batch { seeds: 0..RUNS, events: EVENTS, rules: Rules::default() };
+    let report = batch.run_and_tell(|_| bar.inc(1));
+    bar.finish_and_clear();
+    ensure!(report.passed(), "{}", report.summary());
     figure("runs", u64::from(report.runs))?;
     figure("events", report.counters.events)?;
     figure("crashes", report.counters.crashes)?;
     figure("truncations", report.counters.truncations)?;
 
     let [impossible, undecided] = [(); 2].map(|()| AtomicU32::new(0));
-    for_each(0..RUNS, |seed| match is_linearizable(seed, Rules::default()) {
-        Some(true) => {}
-        Some(false) => _ = impossible.fetch_add(1, Ordering::Relaxed),
-        None => _ = undecided.fetch_add(1, Ordering::Relaxed),
+    let bar = start_bar(&format!("Checking {RUNS} runs for linearizability"), RUNS.into());
+    for_each(0..RUNS, |seed| {
+        match is_linearizable(seed, Rules::default()) {
+            Some(true) => {}
+            Some(false) => _ = impossible.fetch_add(1, Ordering::Relaxed),
+            None => _ = undecided.fetch_add(1, Ordering::Relaxed),
+        }
+        bar.inc(1);
     });
+    bar.finish_and_clear();
     figure("impossible", u64::from(impossible.into_inner()))?;
     figure("undecided", u64::from(undecided.into_inner()))?;
 
     let harmful = AtomicU32::new(0);
+    let heading = format!("Running {SEARCHES} searches of up to {RUNS_PER_SEARCH} runs each");
+    let bar = start_bar(&heading, SEARCHES.into());
     for_each(0..SEARCHES, |search| {
         let mut hunt = Hunt::of(&Start { seed: search * 100, ..Start::default() });
         while hunt.runs() < RUNS_PER_SEARCH {
@@ -73,7 +91,9 @@ pub fn evidence(mut arguments: lexopt::Parser) -> Result<Ending> {
                 break;
             }
         }
+        bar.inc(1);
     });
+    bar.finish_and_clear();
     figure("searched", u64::from(SEARCHES * RUNS_PER_SEARCH))?;
     figure("harmful", u64::from(harmful.into_inner()))
 }

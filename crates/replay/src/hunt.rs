@@ -7,7 +7,8 @@
 use std::fs;
 use std::ops::Range;
 
-use lexopt::prelude::*;
+use anyhow::{Context, Result, anyhow, bail, ensure};
+use clap::Args;
 
 use model::frame::Thought;
 use model::rules::{Rule, Rules, WRITTEN};
@@ -15,26 +16,58 @@ use model::wire::Start;
 use simulation::hunt::{Batch, EVENTS, Guilty, Hunt, Progress, Report, guilty};
 use simulation::sim::Options;
 
+use crate::progress::start_bar;
 use crate::run::text_of;
-use crate::{Ending, Result, print};
+use crate::{Ending, print, print_stderr};
 
-pub const USAGE: &str =
-    "replay hunt [--rule pattern=value]... [--code file] [--option name=value]... [--seed 1]
-replay hunt --seeds 0..10000 [--events 2000] [--rule pattern=value]... [--code file]";
+pub const EXAMPLES: &str = "\
+At least one of --rule, --code, --option and --seeds is required.
+
+Examples:
+  replay hunt --rule quorum=one                       Find a run that a wrong rule breaks
+  replay hunt --code my-raft.txt --option servers=4   Test your functions on four servers
+  replay hunt --seeds 0..10000                        Check 10,000 random runs";
 
 /// A search gives up after this many runs, which takes about a minute.
 const RUNS_MAX: u32 = 300_000;
 
-/// A search or batch prints its progress at this interval.
+/// Without a terminal for the progress bar, a search or batch prints a line at this interval.
 const RUNS_PER_REPORT: u32 = 20_000;
 
 /// The limit for `--events`. The logs of a longer run would exhaust memory.
 const EVENTS_MAX: u64 = 1_000_000;
 
-/// Runs the command. `arguments` is the rest of the command line.
-pub fn hunt(arguments: lexopt::Parser) -> Result<Ending> {
-    let batch = match read(arguments).map_err(|error| format!("{error}; use {USAGE}"))? {
-        Wanted::Help => return print(&format!("{USAGE}\n"), Ending::Kept),
+#[derive(Args)]
+pub struct HuntArgs {
+    /// Set a rule, as in `--rule quorum=one`. May be repeated. An unknown pattern or value lists the
+    /// valid ones
+    #[arg(long = "rule", value_name = "PATTERN=VALUE", value_parser = rule)]
+    rules: Vec<Rule>,
+
+    /// Make the servers run the functions in this file, as in `--code my-raft.txt`
+    #[arg(long, value_name = "FILE", allow_hyphen_values = true)]
+    code: Option<String>,
+
+    /// Set a simulation option, as in `--option sync-ms=200`. May be repeated. Not with --seeds
+    #[arg(long = "option", value_name = "NAME=VALUE", value_parser = option)]
+    options: Vec<(String, u32)>,
+
+    /// Start the search from this seed, as in `--seed 7`. The default is 1. Not with --seeds
+    #[arg(long, value_name = "NUMBER", value_parser = seed, allow_hyphen_values = true)]
+    seed: Option<u32>,
+
+    /// Instead of searching, play one random run for each seed, as in `--seeds 0..10000`. The end of
+    /// the range is excluded
+    #[arg(long, value_name = "FROM..TO", value_parser = range, allow_hyphen_values = true)]
+    seeds: Option<Range<u32>>,
+
+    /// Set the length of each run, as in `--events 500`. The default is 2000. Only with --seeds
+    #[arg(long, value_name = "NUMBER", value_parser = number_of_events, allow_hyphen_values = true)]
+    events: Option<u64>,
+}
+
+pub fn hunt(arguments: HuntArgs) -> Result<Ending> {
+    let batch = match read(arguments)? {
         Wanted::Search(start) => return search(&start),
         Wanted::Batch(batch) => batch,
     };
@@ -48,15 +81,18 @@ pub fn hunt(arguments: lexopt::Parser) -> Result<Ending> {
 }
 
 enum Wanted {
-    Help,
     Search(Start),
     Batch(Batch),
 }
 
 fn search(start: &Start) -> Result<Ending> {
     let mut hunt = Hunt::of(start);
+    let bar = start_bar(&format!("Searching up to {RUNS_MAX} runs for a broken promise"), RUNS_MAX.into());
     while hunt.runs() < RUNS_MAX {
-        if let Progress::Done(found) = hunt.step() {
+        let progress = hunt.step();
+        bar.set_position(hunt.runs().into());
+        if let Progress::Done(found) = progress {
+            bar.finish_and_clear();
             let (runs, count) = (hunt.runs(), found.plan.commands.len() - 1);
             let link = found.link().unwrap_or_else(|| found.file());
             let known = if hunt.is_known() { ", by a known run" } else { "" };
@@ -67,10 +103,13 @@ fn search(start: &Start) -> Result<Ending> {
             );
             return print(&text, Ending::Broken);
         }
-        if hunt.runs().is_multiple_of(RUNS_PER_REPORT) {
-            eprintln!("no harm in {} runs so far", hunt.runs());
+        if progress != Progress::Searching {
+            bar.set_message("shrinking a failing run");
+        } else if bar.is_hidden() && hunt.runs().is_multiple_of(RUNS_PER_REPORT) {
+            print_stderr(&format!("no harm in {} runs so far", hunt.runs()));
         }
     }
+    bar.finish_and_clear();
     print(&format!("no harm in {RUNS_MAX} runs\n"), Ending::Kept)
 }
 
@@ -97,92 +136,80 @@ fn elsewhere(start: &Start, found: &Options) -> String {
 #[expect(clippy::disallowed_methods, reason = "it measures real time")]
 fn timed(batch: &Batch) -> (Report, f64) {
     let begin = std::time::Instant::now();
+    let limit = batch.seeds.len();
+    let bar = start_bar(&format!("Playing {limit} random runs"), limit as u64);
     let report = batch.run_and_tell(|report| {
-        if report.runs.is_multiple_of(RUNS_PER_REPORT) {
-            let broken = report.broken.len();
-            eprintln!("{} runs of {} so far; broken promises: {broken}", report.runs, batch.seeds.len());
+        bar.inc(1);
+        let broken = report.broken.len();
+        if !bar.is_hidden() {
+            bar.set_message(format!("broken promises: {broken}"));
+        } else if report.runs.is_multiple_of(RUNS_PER_REPORT) {
+            print_stderr(&format!("{} runs of {limit} so far; broken promises: {broken}", report.runs));
         }
     });
+    bar.finish_and_clear();
     (report, begin.elapsed().as_secs_f64())
 }
 
-fn read(mut arguments: lexopt::Parser) -> Result<Wanted> {
-    let (mut seeds, mut first, mut events, mut rules) = (None, None, None, Rules::default());
-    let mut options = Vec::new();
-    while let Some(argument) = arguments.next().map_err(|error| error.to_string())? {
-        match argument {
-            Short('h') | Long("help") => return Ok(Wanted::Help),
-            Long("seeds") => seeds = Some(range(&value(&mut arguments)?)?),
-            Long("seed") => first = Some(seed(&value(&mut arguments)?)?),
-            Long("events") => events = Some(number_of_events(&value(&mut arguments)?)?),
-            Long("rule") => rules.set(rule(&value(&mut arguments)?)?),
-            Long("code") => rules.set(code(&value(&mut arguments)?)?),
-            Long("option") => options.push(option(&value(&mut arguments)?)?),
-            other => return Err(other.unexpected().to_string()),
-        }
-    }
+/// Loads the user code, and checks that the arguments describe either a search or a batch.
+fn read(arguments: HuntArgs) -> Result<Wanted> {
+    let HuntArgs { rules, code: file, options, seed, seeds, events } = arguments;
+    let rules: Rules = rules.into_iter().chain(file.as_deref().map(code).transpose()?).collect();
     Ok(match seeds {
-        Some(_) if first.is_some() || !options.is_empty() => {
-            return Err("--seed and --option are for a search: leave out --seeds".to_string());
+        Some(_) if seed.is_some() || !options.is_empty() => {
+            bail!("--seed and --option are for a search: leave out --seeds")
         }
         Some(seeds) => Wanted::Batch(Batch { seeds, events: events.unwrap_or(EVENTS), rules }),
         None if rules == Rules::default() && options.is_empty() => {
-            return Err("--seeds, --rule, --code or --option is missing".to_string());
+            bail!("--seeds, --rule, --code or --option is missing. See `replay hunt --help`.")
         }
-        None if events.is_some() => return Err("--events is only for --seeds".to_string()),
+        None if events.is_some() => bail!("--events is only for --seeds"),
         None => {
-            let (seed, rules) = (first.unwrap_or(1), rules.wrong());
+            let (seed, rules) = (seed.unwrap_or(1), rules.wrong());
             Wanted::Search(Start { seed, rules, options, ..Start::default() })
         }
     })
 }
 
-fn value(arguments: &mut lexopt::Parser) -> Result<String> {
-    let value = arguments.value().map_err(|error| error.to_string())?;
-    Ok(value.to_string_lossy().into_owned())
-}
-
 fn range(text: &str) -> Result<Range<u32>> {
-    let (start, end) = text
-        .split_once("..")
-        .ok_or_else(|| format!("--seeds takes a range such as 0..10000, not {text:?}"))?;
+    let (start, end) = text.split_once("..").context("expected a range such as 0..10000")?;
     let seeds = seed(start)?..seed(end)?;
-    if seeds.is_empty() { Err(format!("the range {text} is empty")) } else { Ok(seeds) }
+    ensure!(!seeds.is_empty(), "the range {text} is empty");
+    Ok(seeds)
 }
 
 fn seed(text: &str) -> Result<u32> {
-    text.parse().map_err(|_| format!("a seed is a number up to {}, not {text:?}", u32::MAX))
+    text.parse().with_context(|| format!("a seed is a number up to {}, not {text:?}", u32::MAX))
 }
 
 fn number_of_events(text: &str) -> Result<u64> {
     let events = text.parse().ok().filter(|events| (1..=EVENTS_MAX).contains(events));
-    events.ok_or_else(|| format!("a run has 1 to {EVENTS_MAX} events, not {text:?}"))
+    events.with_context(|| format!("a run has 1 to {EVENTS_MAX} events"))
 }
 
 fn rule(text: &str) -> Result<Rule> {
     // Links and reports write `dedupe:off`, so accept a colon too.
-    let (pattern, value) =
-        text.split_once(['=', ':']).ok_or_else(|| format!("--rule takes pattern=value, not {text:?}"))?;
-    Rule::read_from(pattern, value)
+    let (pattern, value) = text.split_once(['=', ':']).context("expected a rule such as quorum=one")?;
+    Rule::read_from(pattern, value).map_err(anyhow::Error::msg)
 }
 
 /// Reads user code from a file. The language is described in `docs/language.md`.
 fn code(file: &str) -> Result<Rule> {
-    let text = text_of(&fs::read(file).map_err(|error| format!("{file}: {error}"))?);
+    let text = text_of(&fs::read(file).with_context(|| file.to_string())?);
     match Rule::read_from(WRITTEN, &text) {
         Ok(Rule::Written(None)) => {
-            Err(format!("{file} is empty; docs/language.md shows what could be in it"))
+            bail!("{file} is empty; docs/language.md shows what could be in it")
         }
         Ok(code) => Ok(code),
-        Err(why) => Err(format!("{file}:{why}")),
+        Err(why) => bail!("{file}:{why}"),
     }
 }
 
 /// Parses a simulation option such as `sync-ms=200`.
 fn option(text: &str) -> Result<(String, u32)> {
-    let wrong = || format!("--option takes name=number, not {text:?}");
-    let (name, value) = text.split_once('=').ok_or_else(wrong)?;
-    let value = value.parse().map_err(|_| wrong())?;
-    Options::default().set(name, value).map_err(|_| Options::why_not(name))?;
+    let expected = "expected a name and a number, such as sync-ms=200";
+    let (name, value) = text.split_once('=').context(expected)?;
+    let value = value.parse().context(expected)?;
+    Options::default().set(name, value).map_err(|_| anyhow!(Options::why_not(name)))?;
     Ok((name.to_string(), value))
 }

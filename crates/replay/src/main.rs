@@ -14,22 +14,80 @@
 //! and 2 if the arguments or the script are invalid. A batch hunt also exits with 1 if a cluster did not
 //! recover, or if the runs exercised too little.
 
+// `println!` and `eprintln!` panic on a closed pipe. Use `print` and `print_stderr` instead.
+#![warn(clippy::print_stdout, clippy::print_stderr)]
+
+mod embedded;
 mod evidence;
 mod hunt;
 mod judge;
 mod picture;
+mod progress;
 mod run;
 mod timeline;
 
 use std::io::{self, ErrorKind, Write as _};
 use std::process::ExitCode;
 
-use lexopt::prelude::*;
+use anyhow::{Context, Result, anyhow, ensure};
+use clap::error::ContextKind;
+use clap::{Parser, Subcommand};
 
-const USAGE: &str = "replay <share string, link or files> [--as svg|mermaid|shiviz|script|run|trace]";
+const AFTER_HELP: &str = "\
+Examples:
+  replay run.txt                      Print a saved run
+  replay run.txt --as svg > run.svg   Draw its timeline
+  replay a.log b.log c.log            Check the logs of your own servers
+  replay hunt --rule quorum=one       Find a run that a wrong rule breaks
+  replay hunt --code my-raft.txt      Test your own functions
+  replay judge homework/              Grade a class's submissions
 
-/// Errors are messages for the user.
-pub type Result<T> = std::result::Result<T, String>;
+Exit codes:
+  0  No fault was found, or --as printed the run
+  1  A promise was broken, or another check failed
+  2  The arguments are invalid, or the input cannot be read";
+
+/// Replays runs of the Consensus Playground, checks Raft logs, and searches for failing runs
+#[derive(Parser)]
+#[command(
+    name = "replay",
+    bin_name = "replay",
+    version,
+    after_help = AFTER_HELP,
+    max_term_width = 100,
+    // The command line is frozen (`docs/contract.md`): the last of a repeated option counts, only the
+    // first argument can be a command, and `help` is an ordinary file name.
+    args_override_self = true,
+    args_conflicts_with_subcommands = true,
+    disable_help_subcommand = true
+)]
+struct Cli {
+    #[command(subcommand)]
+    command: Option<CliCommand>,
+
+    /// A share string, a link, a saved run or a script, or the trace or log files of your own servers
+    #[arg(value_name = "INPUT")]
+    sources: Vec<String>,
+
+    /// Export the run instead of printing a report, as in `--as svg`. Traces and logs support only
+    /// svg, mermaid and shiviz
+    #[arg(long = "as", value_name = "FORMAT")]
+    form: Option<timeline::ExportFormat>,
+}
+
+#[derive(Subcommand)]
+enum CliCommand {
+    /// Search for a small run that breaks a promise (a checked invariant)
+    // `swarm` is the command's name from before release 1.0.0.
+    #[command(alias = "swarm", after_help = hunt::EXAMPLES)]
+    Hunt(hunt::HuntArgs),
+    /// Grade the functions that a class has submitted
+    #[command(after_help = judge::EXAMPLES)]
+    Judge(judge::JudgeArgs),
+    /// Run all checks and print the figures for docs/evidence.toml (takes about ten minutes)
+    #[command(after_help = evidence::EXAMPLES)]
+    Evidence,
+}
 
 /// Determines the exit code.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -45,45 +103,52 @@ fn main() -> ExitCode {
         Ok(Ending::Kept) => ExitCode::SUCCESS,
         Ok(Ending::Broken) => ExitCode::from(1),
         Err(error) => {
-            eprintln!("replay: {error}");
+            print_stderr(&format!("replay: {error:#}"));
             ExitCode::from(2)
         }
     }
 }
 
 fn command() -> Result<Ending> {
-    let mut parser = lexopt::Parser::from_env();
-    let (mut sources, mut form) = (Vec::new(), None);
-    while let Some(argument) = parser.next().map_err(|error| error.to_string())? {
-        match argument {
-            Short('h') | Long("help") => {
-                let others = [hunt::USAGE, judge::USAGE, evidence::USAGE].join("\n");
-                return print(&format!("{USAGE}\n{others}\n"), Ending::Kept);
+    let Cli { command, sources, form } = match Cli::try_parse() {
+        Ok(cli) => cli,
+        Err(error) if error.use_stderr() => return Err(without_usage(error)),
+        // clap returns the output of `--help` and `--version` as an error.
+        Err(help) => return ignore_closed_pipe(help.print()).map(|()| Ending::Kept),
+    };
+    match command {
+        Some(CliCommand::Hunt(arguments)) => hunt::hunt(arguments),
+        Some(CliCommand::Judge(arguments)) => judge::judge(arguments),
+        Some(CliCommand::Evidence) => evidence::evidence(),
+        None => {
+            ensure!(!sources.is_empty(), "expected a share string, a link or a file. See `replay --help`.");
+            match form {
+                Some(form) => timeline::print_as(form, &sources),
+                None => run::replay(&sources),
             }
-            // `swarm` is the command's name from before release 1.0.0.
-            Value(value) if sources.is_empty() && (value == "hunt" || value == "swarm") => {
-                return hunt::hunt(parser);
-            }
-            Value(value) if sources.is_empty() && value == "judge" => return judge::judge(parser),
-            Value(value) if sources.is_empty() && value == "evidence" => return evidence::evidence(parser),
-            Value(value) => sources.push(value.to_string_lossy().into_owned()),
-            Long("as") => form = Some(parser.value().map_err(|error| error.to_string())?),
-            other => return Err(format!("{}; use {USAGE}", other.unexpected())),
         }
     }
-    if sources.is_empty() {
-        return Err(format!("nothing to replay; use {USAGE}"));
-    }
-    match form {
-        Some(form) => timeline::print_as(&form.to_string_lossy(), &sources),
-        None => run::replay(&sources),
-    }
+}
+
+/// Removes clap's prefix and usage text, so that argument errors look like all other errors.
+fn without_usage(mut error: clap::Error) -> anyhow::Error {
+    error.remove(ContextKind::Usage);
+    anyhow!("{}", error.to_string().trim_start_matches("error: ").trim_end())
 }
 
 /// Writes to standard output. A closed pipe, as with `| head`, is not an error.
 pub fn print(text: &str, ending: Ending) -> Result<Ending> {
-    match io::stdout().write_all(text.as_bytes()) {
-        Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(error.to_string()),
-        _ => Ok(ending),
+    ignore_closed_pipe(io::stdout().write_all(text.as_bytes())).map(|()| ending)
+}
+
+/// Writes a line to standard error. A failure is ignored, because there is nowhere to report it.
+pub fn print_stderr(line: &str) {
+    let _ = writeln!(io::stderr(), "{line}");
+}
+
+fn ignore_closed_pipe(result: io::Result<()>) -> Result<()> {
+    match result {
+        Err(error) if error.kind() == ErrorKind::BrokenPipe => Ok(()),
+        result => result.context("cannot write to standard output"),
     }
 }

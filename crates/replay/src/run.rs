@@ -8,9 +8,10 @@
 use std::fs;
 use std::path::Path;
 
+use anyhow::{Context, Result, anyhow, bail};
+
 use model::frame::{Frame, Line, Promise, Verdict};
 use model::rules::{Rule, Rules};
-use model::texts;
 use model::time::Time;
 use model::wire::{FromWorker, Start, ToWorker};
 use model::words::{Words, plain};
@@ -20,7 +21,8 @@ use simulation::script::{self, Script};
 use simulation::share::{self, Shared, Unreadable};
 use simulation::sim::ENGINE;
 
-use crate::{Ending, Result, print};
+use crate::embedded::english;
+use crate::{Ending, print, print_stderr};
 
 pub fn replay(sources: &[String]) -> Result<Ending> {
     match read(sources)? {
@@ -68,7 +70,7 @@ fn print_script(script: &Script) -> Result<Ending> {
     let ending = if played.failures.is_empty() { Ending::Kept } else { Ending::Broken };
     print(&played.text, ending)?;
     // Failures go to standard error, so that standard output can be diffed against the script.
-    played.failures.iter().for_each(|failure| eprintln!("{failure}"));
+    played.failures.iter().for_each(|failure| print_stderr(failure));
     Ok(ending)
 }
 
@@ -92,22 +94,22 @@ pub enum Source {
 /// Reads files, or an argument that contains a share string, such as a link. Only a recording can
 /// consist of several files.
 pub fn read(sources: &[String]) -> Result<Source> {
-    let named = |source: &str, reason: String| format!("{source}: {reason}");
+    let named = |source: &str, reason: String| anyhow!("{source}: {reason}");
     let [source] = sources else { return read_recording(sources) };
     if !Path::new(source).is_file() {
         return share::decode(source).map(Source::Run).map_err(|reason| match reason {
             Unreadable::NoShare => named(source, format!("no such file. As a run: {reason}")),
-            _ => reason.to_string(),
+            _ => anyhow!("{reason}"),
         });
     }
-    let text = text_of(&fs::read(source).map_err(|error| named(source, error.to_string()))?);
+    let text = text_of(&fs::read(source).with_context(|| source.clone())?);
     if script::is_script(&text) {
         return Script::read(&text).map(Source::Script).map_err(|reason| named(source, reason));
     }
     match share::open(&text) {
         Ok(shared) => Ok(Source::Run(shared)),
         Err(reason) => read_recording(sources).map_err(|why| match reason {
-            Unreadable::NoShare => format!("{why}\nAs a run: {reason}"),
+            Unreadable::NoShare => anyhow!("{why:#}\nAs a run: {reason}"),
             _ if has_run(&text) => named(source, reason.to_string()),
             _ => why,
         }),
@@ -124,14 +126,14 @@ fn has_run(text: &str) -> bool {
 }
 
 fn read_recording(sources: &[String]) -> Result<Source> {
-    let file = |source: &String| match fs::read(source) {
-        Ok(bytes) => Ok(File { name: source.clone(), bytes }),
-        Err(error) => Err(format!("{source}: {error}")),
+    let file = |source: &String| {
+        let bytes = fs::read(source).with_context(|| source.clone())?;
+        Ok(File { name: source.clone(), bytes })
     };
     let files = sources.iter().map(file).collect::<Result<Vec<File>>>()?;
     let recording = Recording::open(&files).map(|recording| Source::Recording(Box::new(recording)));
     let words = english()?;
-    recording.map_err(|why| format!("{}: {}", sources.join(", "), words.fill(&why.text, &why.args)))
+    recording.map_err(|why| anyhow!("{}: {}", sources.join(", "), words.fill(&why.text, &why.args)))
 }
 
 /// Decodes UTF-8 with an optional byte order mark, or the UTF-16 that older versions of PowerShell
@@ -145,12 +147,6 @@ pub fn text_of(bytes: &[u8]) -> String {
         }
         _ => String::from_utf8_lossy(bytes).trim_start_matches('\u{feff}').to_string(),
     }
-}
-
-pub fn english() -> Result<Words> {
-    let languages = texts::load(&texts::folder())?;
-    let english = languages.into_iter().find(|language| language.lang == "en");
-    Ok(english.ok_or("the English texts are missing")?.words)
 }
 
 /// Plays a run up to `start.at`. Returns the event list and the last frame.
@@ -167,7 +163,7 @@ fn play(start: Start) -> Result<(Vec<Line>, Frame)> {
 fn frame_of(answer: FromWorker) -> Result<Frame> {
     match answer {
         FromWorker::Done(done) => Ok(done.frame),
-        other => Err(format!("unexpected answer from the simulation: {other:?}")),
+        other => bail!("unexpected answer from the simulation: {other:?}"),
     }
 }
 

@@ -3,6 +3,9 @@
 
 use std::sync::Arc;
 
+use anyhow::{Context, Result, bail};
+use clap::ValueEnum;
+
 use model::history::History;
 use model::wire::{FromWorker, Start, ToWorker};
 use model::words::Words;
@@ -13,10 +16,27 @@ use simulation::script;
 use simulation::share::{self, Shared};
 use simulation::sim::ENGINE;
 
-use crate::run::{Source, english, read};
-use crate::{Ending, Result, picture, print};
+use crate::embedded::english;
+use crate::run::{Source, read};
+use crate::{Ending, picture, print, print_stderr};
 
-pub fn print_as(form: &str, sources: &[String]) -> Result<Ending> {
+#[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
+pub enum ExportFormat {
+    /// The timeline as an image
+    Svg,
+    /// The timeline as a Mermaid sequence diagram
+    Mermaid,
+    /// The timeline as a log for ShiViz
+    Shiviz,
+    /// A script that reproduces the run
+    Script,
+    /// The share string
+    Run,
+    /// The servers' events, one JSON object per line
+    Trace,
+}
+
+pub fn print_as(form: ExportFormat, sources: &[String]) -> Result<Ending> {
     let words = english()?;
     let (shared, mut driver) = match read(sources)? {
         Source::Run(shared) => (shared, Driver::new()),
@@ -24,48 +44,47 @@ pub fn print_as(form: &str, sources: &[String]) -> Result<Ending> {
         Source::Script(script) => (Shared { engine: ENGINE, start: script.run() }, Driver::new()),
         Source::Recording(mut recording) => {
             let FromWorker::History(history) = recording.receive(ToWorker::History) else {
-                return Err("the recording has no history".to_string());
+                bail!("the recording has no history");
             };
             let text = picture_as(form, history, &words.of_recordings());
-            return print_text(form, &text.ok_or("a recording can be printed as svg, mermaid or shiviz")?);
+            return print_text(form, &text.context("a recording can be printed as svg, mermaid or shiviz")?);
         }
     };
     driver.receive(ToWorker::Load(shared.start.clone()));
     let text = match form {
         // Take the commands from the driver, because they include a game's opening.
-        "script" => {
+        ExportFormat::Script => {
             let start = Start { commands: driver.commands().to_vec(), ..shared.start };
             script::write(&Shared { start, ..shared })
         }
-        "run" => share::encode(&shared).unwrap_or_else(|| share::save(&shared)) + "\n",
-        "trace" => driver.written(),
-        _ => {
+        ExportFormat::Run => share::encode(&shared).unwrap_or_else(|| share::save(&shared)) + "\n",
+        ExportFormat::Trace => driver.written(),
+        ExportFormat::Svg | ExportFormat::Mermaid | ExportFormat::Shiviz => {
             let FromWorker::History(history) = driver.receive(ToWorker::History) else {
-                return Err("the simulation has no history".to_string());
+                bail!("the simulation has no history");
             };
-            let forms = "use svg, mermaid, shiviz, script, run or trace";
-            picture_as(form, history, &words).ok_or(format!("unknown form {form}: {forms}"))?
+            picture_as(form, history, &words).expect("these formats are timelines")
         }
     };
     print_text(form, &text)
 }
 
-fn picture_as(form: &str, history: History, words: &Words) -> Option<String> {
+fn picture_as(form: ExportFormat, history: History, words: &Words) -> Option<String> {
     Some(match form {
-        "mermaid" => export::mermaid(&history, words),
-        "shiviz" => export::shiviz(&history, words),
-        "svg" => picture::svg(&Picture::new(Arc::new(history), false, None, words), words),
-        _ => return None,
+        ExportFormat::Mermaid => export::mermaid(&history, words),
+        ExportFormat::Shiviz => export::shiviz(&history, words),
+        ExportFormat::Svg => picture::svg(&Picture::new(Arc::new(history), false, None, words), words),
+        ExportFormat::Script | ExportFormat::Run | ExportFormat::Trace => return None,
     })
 }
 
-fn print_text(form: &str, text: &str) -> Result<Ending> {
+fn print_text(form: ExportFormat, text: &str) -> Result<Ending> {
     let length = text.chars().count();
-    if form == "mermaid" && length > MERMAID_MAX {
-        eprintln!(
+    if form == ExportFormat::Mermaid && length > MERMAID_MAX {
+        print_stderr(&format!(
             "replay: Mermaid draws at most {MERMAID_MAX} characters, and this diagram has {length}. \
              Raise `maxTextSize` in Mermaid's configuration, or share an earlier moment of the run."
-        );
+        ));
     }
     print(text, Ending::Kept)
 }

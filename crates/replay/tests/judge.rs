@@ -73,6 +73,17 @@ fn each_hand_in_has_a_line_however_it_was_sent() {
     assert!(sheet.contains("\"team-1\",0,0,,\"is_majority: His sword is gone.\",v4"), "{sheet}");
 }
 
+/// macOS stores Korean file names decomposed, with two or three code points per syllable.
+#[test]
+fn decomposed_korean_names_are_aligned() {
+    let (class, kim) = (folder("decomposed-names"), "\u{1100}\u{1175}\u{11b7}");
+    for name in [kim, "anna"] {
+        fs::write(class.join(format!("{name}.txt")), HALF).expect("a new file");
+    }
+    let (_, table) = judge(&[class.to_str().expect("text")]);
+    assert!(table.starts_with("anna   0") && table.contains(&format!("\n{kim}     0")), "{table}");
+}
+
 #[test]
 fn an_order_dropped_as_a_duplicate_is_not_reported_as_slow() {
     let class = folder("overlapping-orders");
@@ -87,8 +98,8 @@ fn what_cannot_be_judged_is_refused_with_the_reason() {
     let empty = folder("empty");
     let empty = empty.to_str().expect("text");
     for (arguments, why) in [
-        (&[][..], "nothing to judge; use replay judge"),
-        (&[empty], "nobody has handed in anything"),
+        (&[][..], "<SUBMISSIONS>"),
+        (&[empty], "contains no submissions"),
         (&["no/such/folder"], "no/such/folder: "),
         (&[env!("CARGO_BIN_EXE_replay")], "is neither a folder nor a zip file"),
     ] {

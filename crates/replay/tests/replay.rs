@@ -98,23 +98,23 @@ fn wrong_arguments_are_refused_with_the_reason() {
         (&["--events", "10"][..], "--seeds, --rule, --code or --option is missing"),
         (&["--seeds", "5..5"], "the range 5..5 is empty"),
         (&["--seeds", "5..4"], "the range 5..4 is empty"),
-        (&["--seeds", "7"], "--seeds takes a range such as 0..10000, not \"7\""),
+        (&["--seeds", "7"], "expected a range such as 0..10000"),
         (&["--seeds", "0..many"], "not \"many\""),
         (&["--seeds", "-1..4"], "not \"-1\""),
         (&["--seeds", "0..4294967296"], "not \"4294967296\""),
-        (&["--seeds", "0..2", "--events", "0"], "1 to 1000000 events, not \"0\""),
-        (&["--seeds", "0..2", "--rule", "dedupe"], "--rule takes pattern=value, not \"dedupe\""),
+        (&["--seeds", "0..2", "--events", "0"], "1 to 1000000 events"),
+        (&["--seeds", "0..2", "--rule", "dedupe"], "expected a rule such as quorum=one"),
         (&["--seeds", "0..2", "--rule", "luck=on"], "there is no pattern \"luck\", only log, "),
         (&["--seeds", "0..2", "--rule", "dedupe=on"], "dedupe cannot be \"on\", only replicated, off"),
         (&["--seeds", "0..2", "--option", "sync-ms=200"], "--seed and --option are for a search"),
         (&["--seeds", "0..2", "--seed", "5"], "--seed and --option are for a search"),
         (&["--rule", "dedupe=off", "--events", "10"], "--events is only for --seeds"),
-        (&["--seeds", "0..2", "more"], "unexpected argument \"more\""),
-        (&["--seeds"], "missing argument"),
+        (&["--seeds", "0..2", "more"], "unexpected argument 'more'"),
+        (&["--seeds"], "a value is required"),
     ] {
         let (code, output) = replay(&[&["hunt"], arguments].concat());
         assert_eq!(code, Some(2), "{arguments:?}: {output}");
-        assert!(output.contains(why) && output.contains("use replay hunt"), "{arguments:?}: {output}");
+        assert!(output.contains(why) && !output.contains("Usage:"), "{arguments:?}: {output}");
     }
     for command in ["hunt", "evidence"] {
         let (code, output) = replay(&[command, "--help"]);
@@ -231,13 +231,17 @@ fn the_contract_lists_every_command_and_flag() {
     let (_, contract) =
         include_str!("../../../docs/contract.md").split_once("\n## `replay`").expect("a section");
     let (_, help) = replay(&["--help"]);
-    let commands =
-        help.lines().filter_map(|line| line.split(' ').nth(1)).filter(|word| !word.starts_with('<'));
-    let flags = help.split([' ', '[']).filter(|word| word.starts_with("--"));
-    for word in
-        commands.map(|command| format!("`replay {command}")).chain(flags.map(|flag| format!("`{flag} ")))
-    {
-        assert!(contract.contains(&word), "{word}");
+    let (_, commands) = help.split_once("Commands:\n").expect("a list of commands");
+    // Wrapped descriptions are indented further than the names.
+    let commands = commands.lines().map_while(|line| line.strip_prefix("  ")?.split(' ').next());
+    let mut all_help = help.clone();
+    for command in commands.filter(|command| !command.is_empty()) {
+        assert!(contract.contains(&format!("`replay {command}")), "{command}");
+        all_help += &replay(&[command, "--help"]).1;
+    }
+    let words = all_help.split(|letter: char| !letter.is_ascii_alphabetic() && letter != '-');
+    for flag in words.filter(|word| word.starts_with("--") && !["--help", "--version"].contains(word)) {
+        assert!(contract.contains(&format!("`{flag} ")), "{flag}");
     }
 }
 

@@ -7,9 +7,8 @@ use std::fs;
 use std::io::{Cursor, Read};
 use std::path::Path;
 
+use anyhow::{Context, Result, bail, ensure};
 use zip::ZipArchive;
-
-use crate::Result;
 
 /// Larger files are treated as empty: they are images or videos, not code.
 const CODE_MAX: usize = 1_000_000;
@@ -31,13 +30,11 @@ pub enum Entry {
 /// Reads a folder or a zip file.
 pub fn open(path: &str) -> Result<Folder> {
     let mut reader = Reader { left: UNPACKED_MAX };
-    let entry = reader.read(Path::new(path), 0).map_err(|error| format!("{path}: {error}"))?;
+    let entry = reader.read(Path::new(path), 0).with_context(|| path.to_string())?;
     let Entry::Folder(mut entries) = entry else {
-        return Err(format!("{path} is neither a folder nor a zip file"));
+        bail!("{path} is neither a folder nor a zip file");
     };
-    if reader.left == 0 {
-        return Err(format!("{path} is too large: take out what is no code"));
-    }
+    ensure!(reader.left > 0, "{path} is too large. Remove the files that contain no code.");
     // Some platforms wrap everything in an extra folder.
     while entries.len() == 1 && matches!(entries.values().next(), Some(Entry::Folder(_))) {
         let Some((_, Entry::Folder(inner))) = entries.pop_first() else { break };

@@ -11,21 +11,27 @@ mod text;
 
 use std::collections::BTreeMap;
 use std::fs;
+use std::path::PathBuf;
 use std::sync::Mutex;
 
-use lexopt::prelude::*;
+use anyhow::{Context, Result, ensure};
+use clap::Args;
 
 use model::promise::PromiseId;
 use model::rules::{Rule, Rules, WRITTEN};
 use model::wire::Start;
 use simulation::hunt::{Hunt, Progress, for_each};
 
-use crate::run::english;
-use crate::{Ending, Result, print};
+use crate::embedded::english;
+use crate::progress::start_bar;
+use crate::{Ending, print, print_stderr};
 use hand_in::HandIn;
 use table::Line;
 
-pub const USAGE: &str = "replay judge <folder or zip file> [--csv file, or - for the terminal]";
+pub const EXAMPLES: &str = "\
+Examples:
+  replay judge homework/                    Print one row per submission
+  replay judge class.zip --csv grades.csv   Also save the results for a spreadsheet";
 
 /// A function passes if it breaks no promise in this many runs, which takes about a second.
 const RUNS: u32 = 5_000;
@@ -41,38 +47,37 @@ pub enum Verdict {
     },
 }
 
-/// Runs the command. `arguments` is the rest of the command line.
-pub fn judge(mut arguments: lexopt::Parser) -> Result<Ending> {
-    let (mut folder, mut csv) = (None, None);
-    while let Some(argument) = arguments.next().map_err(|error| error.to_string())? {
-        match argument {
-            Short('h') | Long("help") => return print(&format!("{USAGE}\n"), Ending::Kept),
-            Long("csv") => csv = Some(arguments.value().map_err(|error| error.to_string())?),
-            Value(value) if folder.is_none() => folder = Some(value.to_string_lossy().into_owned()),
-            other => return Err(format!("{}; use {USAGE}", other.unexpected())),
-        }
-    }
-    let folder = folder.ok_or_else(|| format!("nothing to judge; use {USAGE}"))?;
+#[derive(Args)]
+pub struct JudgeArgs {
+    /// A folder or zip file that contains one file, folder or zip file per student
+    #[arg(value_name = "SUBMISSIONS")]
+    folder: String,
+
+    /// Also write the results as CSV, as in `--csv grades.csv`. With `--csv -`, print the CSV instead
+    /// of the table
+    #[arg(long, value_name = "FILE", allow_hyphen_values = true)]
+    csv: Option<PathBuf>,
+}
+
+pub fn judge(JudgeArgs { folder, csv }: JudgeArgs) -> Result<Ending> {
     let mut hand_ins = Vec::new();
     for (name, entry) in files::open(&folder)? {
         match HandIn::read(&name, &entry) {
             Some(hand_in) => hand_ins.push(hand_in),
-            None => eprintln!("{}: there is no function and no link in it", table::plain(&name)),
+            None => print_stderr(&format!("{}: there is no function and no link in it", table::plain(&name))),
         }
     }
-    if hand_ins.is_empty() {
-        return Err(format!("nobody has handed in anything in {folder}"));
-    }
+    ensure!(!hand_ins.is_empty(), "{folder} contains no submissions");
     let lines = lines(hand_ins);
     let ending = if lines.iter().all(Line::holds) { Ending::Kept } else { Ending::Broken };
     let words = english()?;
     match csv {
         None => print(&table::text(&lines, &words), ending),
-        Some(file) if file == "-" => print(&table::csv(&lines, &words), ending),
+        Some(file) if file.as_os_str() == "-" => print(&table::csv(&lines, &words), ending),
         Some(file) => {
             // Without a byte order mark, Excel misreads Korean names.
             let text = format!("\u{feff}{}", table::csv(&lines, &words));
-            fs::write(&file, text).map_err(|error| format!("{}: {error}", file.to_string_lossy()))?;
+            fs::write(&file, text).with_context(|| file.display().to_string())?;
             print(&table::text(&lines, &words), ending)
         }
     }
@@ -83,13 +88,19 @@ fn lines(hand_ins: Vec<HandIn>) -> Vec<Line> {
     let sources = hand_ins.iter().flat_map(|hand_in| hand_in.functions.iter().copied().flatten());
     let mut verdicts: BTreeMap<&str, Verdict> = sources.map(|source| (source, Verdict::Holds)).collect();
     let all: Vec<&str> = verdicts.keys().copied().collect();
-    eprintln!("{} hand-ins, {} different functions", hand_ins.len(), all.len());
+    let (submissions, functions) = (hand_ins.len(), all.len());
+    let heading = format!(
+        "Testing {functions} distinct functions from {submissions} submissions, up to {RUNS} runs each"
+    );
+    let bar = start_bar(&heading, functions as u64);
     let found = Mutex::new(Vec::new());
     for_each(0..all.len() as u32, |nth| {
         let source = all[nth as usize];
         let verdict = verdict(source);
         found.lock().expect("no thread panics while it adds a verdict").push((source, verdict));
+        bar.inc(1);
     });
+    bar.finish_and_clear();
     verdicts.extend(found.into_inner().expect("all threads have ended"));
     let line = |HandIn { name, functions, mistake }| Line {
         name,

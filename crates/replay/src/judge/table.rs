@@ -1,6 +1,8 @@
 //! Formats the results of `replay judge` as a terminal table or as CSV. Names and error messages come
 //! from students, so they are sanitized for both.
 
+use unicode_width::UnicodeWidthStr;
+
 use model::decisions::{Decision, SIGNATURES};
 use model::words::Words;
 use scene::tasks::Task;
@@ -57,7 +59,7 @@ fn columns(lines: &[Line]) -> Vec<usize> {
 
 pub fn text(lines: &[Line], words: &Words) -> String {
     let columns = columns(lines);
-    let longest = lines.iter().map(|line| width(&plain(&line.name))).max().unwrap_or(0);
+    let longest = lines.iter().map(|line| plain(&line.name).width()).max().unwrap_or(0);
     let row = |line: &Line| {
         let name = plain(&line.name);
         let marks = columns.iter().map(|nth| match line.function(*nth) {
@@ -65,17 +67,12 @@ pub fn text(lines: &[Line], words: &Words) -> String {
             Some(Verdict::Breaks { .. }) => "✕ ",
             None => "- ",
         });
-        let (space, marks) = (" ".repeat(longest - width(&name)), marks.collect::<String>());
+        let (space, marks) = (" ".repeat(longest - name.width()), marks.collect::<String>());
         format!("{name}{space}  {:>2}  {marks} {}", line.count(), line.told(words)).trim_end().to_string()
             + "\n"
     };
     let names: Vec<&str> = columns.iter().map(|nth| SIGNATURES[*nth].name).collect();
     format!("{}\nThe functions are {}.\n", lines.iter().map(row).collect::<String>(), names.join(", "))
-}
-
-/// Estimates the width in terminal columns. Characters from U+1100 (Hangul) upward count as two.
-fn width(text: &str) -> usize {
-    text.chars().map(|letter| if letter < '\u{1100}' { 1 } else { 2 }).sum()
 }
 
 /// Replaces control characters, so that student input cannot send escape sequences to the terminal.
