@@ -2,14 +2,15 @@
 //! thumbnail and is hidden at first. In the browser, `src/card.rs` reveals the thumbnails of the lessons
 //! in which the user has broken a promise.
 
+use anyhow::Result;
 use model::lesson::LessonId;
 use model::words::Words;
 use scene::shape::{Shape, group, text, translate};
 use scene::{Point, svg};
 use simulation::lesson::Lesson;
 
+use super::comic;
 use super::html::Html;
-use super::{Result, comic};
 
 const COLUMNS: usize = 4;
 const WIDTH: f64 = 1000.0;

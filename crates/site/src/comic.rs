@@ -2,6 +2,7 @@
 //! page. Each thumbnail plays the lesson's real simulation to a characteristic state and takes its
 //! figures from that frame.
 
+use anyhow::{Result, bail};
 use model::frame::{Entry, Frame, Role};
 use model::ids::ServerId;
 use model::lesson::LessonId;
@@ -16,7 +17,6 @@ use scene::shelves::holders;
 use scene::{Form, Layout, Point, Scene, draw, layout, paint, svg};
 use simulation::driver::Driver;
 
-use super::Result;
 use super::html::Html;
 
 const WIDTH: u32 = 210;
@@ -186,7 +186,7 @@ struct Run {
 impl Run {
     fn ask(&mut self, request: ToWorker) -> Result<Frame> {
         let FromWorker::Done(done) = self.driver.receive(request) else {
-            return Err("the simulation did not answer with a frame".to_string());
+            bail!("the simulation did not answer with a frame");
         };
         self.now = done.frame.at;
         Ok(done.frame)
@@ -197,7 +197,7 @@ impl Run {
         let last = self.now + Span::from_ms(60_000);
         while !has_come(frame) {
             if self.now > last {
-                return Err(format!("a moment of the comic never comes: {:?}", frame.game));
+                bail!("a moment of the comic never comes: {:?}", frame.game);
             }
             self.driver.receive(ToWorker::Advance { to: self.now + Span::from_ms(20) });
             *frame = self.ask(ToWorker::State)?;

@@ -2,13 +2,13 @@
 //! implementation bugs. Each bug also gets its own page, which links to a run in the rulebook that
 //! reproduces it.
 
+use anyhow::{Context, Result};
 use model::lesson::LessonId;
 use model::promise::PromiseId;
 use model::rules::{self, Commit, Dedupe, GenerationRule, LogCheck, LogRule, Mark, Quorum, Rule, Votes};
 use model::time::Time;
 use model::words::Words;
 
-use super::Result;
 use super::html::Html;
 use super::picture;
 
@@ -129,7 +129,7 @@ pub fn cards(words: &Words) -> Result<Html> {
 /// The still picture of an incident.
 pub fn picture(id: LessonId, words: &Words) -> Result<Html> {
     let moment = INCIDENTS.iter().find(|(one, _)| *one == id).map(|(_, moment)| Time::from_ms(*moment));
-    picture::of_incident(id, moment.ok_or(format!("{id} has no telling moment"))?, words)
+    picture::of_incident(id, moment.with_context(|| format!("{id} has no telling moment"))?, words)
 }
 
 fn card(id: LessonId, words: &Words) -> Result<Html> {

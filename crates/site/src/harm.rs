@@ -2,6 +2,7 @@
 //! `/one-of-five/`. The hunt runs at build time, and each page plays the counterexample beside the
 //! correct run. Each page also gets a PNG image for link previews.
 
+use anyhow::{Context, Result, bail};
 use model::frame::Frame;
 use model::ids::ClientId;
 use model::shop::Item;
@@ -20,7 +21,6 @@ use scene::{Form, Layout, Point, draw, paint, svg};
 use simulation::driver::Driver;
 use simulation::hunt::Hunt;
 
-use super::Result;
 use super::html::Html;
 use super::pages::without_script;
 use super::preview::PICTURE_SIZE;
@@ -38,7 +38,9 @@ impl Harm {
             let mut searches =
                 std::iter::repeat_with(|| hunt.go_on()).take_while(|hunted| hunted.runs < 20_000);
             let disaster = searches.find(|hunted| hunted.is_over()).and_then(|hunted| hunted.disaster);
-            disaster.map(|disaster| Harm { word, disaster }).ok_or(format!("{} does no harm", word.id))
+            disaster
+                .map(|disaster| Harm { word, disaster })
+                .with_context(|| format!("{} does no harm", word.id))
         });
         found.collect()
     }
@@ -114,9 +116,9 @@ impl Harm {
 /// order.
 fn worlds(driver: &mut Driver, request: ToWorker) -> Result<[Frame; 2]> {
     let FromWorker::Done(mut done) = driver.receive(request) else {
-        return Err("the simulation did not answer with a frame".to_string());
+        bail!("the simulation did not answer with a frame");
     };
-    let right = done.frame.other.take().ok_or("there is only one world")?;
+    let right = done.frame.other.take().context("there is only one world")?;
     Ok([*right, done.frame])
 }
 
@@ -146,13 +148,12 @@ fn half(frame: &Frame, ground: &str) -> Vec<Shape> {
 }
 
 fn png(svg: &str) -> Result<Vec<u8>> {
-    let tree = usvg::Tree::from_str(svg, &usvg::Options::default(), &usvg::Resolvers::default())
-        .map_err(|error| error.to_string())?;
+    let tree = usvg::Tree::from_str(svg, &usvg::Options::default(), &usvg::Resolvers::default())?;
     let (width, height) = PICTURE_SIZE;
-    let mut pixels = tiny_skia::Pixmap::new(width, height).ok_or("a picture has a size")?;
+    let mut pixels = tiny_skia::Pixmap::new(width, height).context("a picture has a size")?;
     pixels.fill(tiny_skia::Color::WHITE);
     resvg::render(&tree, tiny_skia::Transform::identity(), &mut pixels.as_mut());
-    pixels.encode_png().map_err(|error| error.to_string())
+    Ok(pixels.encode_png()?)
 }
 
 #[cfg(test)]

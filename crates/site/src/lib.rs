@@ -26,14 +26,13 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
+use anyhow::{Context, Result, anyhow, bail};
 use harm::Harm;
 use model::texts;
 use pages::{Address, Site};
 use simulation::lesson::Lesson;
 use slides::Asked;
 use template::{Page, Template};
-
-pub type Result<T> = std::result::Result<T, String>;
 
 /// File contents by file name.
 pub type Files = BTreeMap<String, Vec<u8>>;
@@ -65,18 +64,18 @@ pub struct Settings {
 /// instead of the repository's, because `trunk serve` adds its reload script there.
 pub fn write_site(folder: &Path, programs: Files, settings: &Settings) -> Result<()> {
     let address = settings.address.as_deref().map(checked_address).transpose()?;
-    let mut languages = texts::load(&texts::folder())?;
+    let mut languages = texts::load(&texts::folder()).map_err(anyhow::Error::msg)?;
     let untranslated = languages.iter().flat_map(|language| {
         language.untranslated.iter().map(|text| format!("\n  words/{}/{text}", language.lang))
     });
     let untranslated: String = untranslated.collect();
     match untranslated.as_str() {
         "" => (),
-        texts if settings.complete => return Err(format!("these texts are not translated:{texts}")),
+        texts if settings.complete => bail!("these texts are not translated:{texts}"),
         texts => eprintln!("site: these texts are in English, because they are not translated:{texts}"),
     }
     if settings.pseudo {
-        languages.push(texts::pseudo(&languages[0])?);
+        languages.push(texts::pseudo(&languages[0]).map_err(anyhow::Error::msg)?);
     }
     let www = Path::new(ROOT).join("www");
     for name in IN_ROOT {
@@ -90,7 +89,7 @@ pub fn write_site(folder: &Path, programs: Files, settings: &Settings) -> Result
     app.extend(languages.iter().map(words::shared).collect::<Result<Files>>()?);
     app.insert("style.css".to_string(), styles(&www.join("css"))?.into_bytes());
     let html = [folder, Path::new(ROOT)].iter().find_map(|folder| read_text(&folder.join("index.html")).ok());
-    let html = html.ok_or("there is no index.html")?;
+    let html = html.context("there is no index.html")?;
     let template = Template::new(&with_origin(&html, address), app)?;
     let mut app_files = String::new();
     for (name, content) in &template.app {
@@ -162,7 +161,7 @@ fn checked_address(address: &str) -> Result<&str> {
         Some(("http" | "https", host)) if !host.is_empty() && !host.contains(['?', '#']) => {
             Ok(address.trim_end_matches('/'))
         }
-        _ => Err(format!("SITE_URL must be an address such as https://example.org/path, not {address:?}")),
+        _ => Err(anyhow!("SITE_URL must be an address such as https://example.org/path, not {address:?}")),
     }
 }
 
@@ -193,11 +192,11 @@ fn sitemap(address: &str, pages: &[(Address, Page)]) -> String {
 }
 
 fn read(path: &Path) -> Result<Vec<u8>> {
-    fs::read(path).map_err(|error| format!("{}: {error}", path.display()))
+    fs::read(path).with_context(|| path.display().to_string())
 }
 
 fn read_text(path: &Path) -> Result<String> {
-    fs::read_to_string(path).map_err(|error| format!("{}: {error}", path.display()))
+    fs::read_to_string(path).with_context(|| path.display().to_string())
 }
 
 /// Writes a file of the site, creating its parent folders.
@@ -205,5 +204,5 @@ fn write(folder: &Path, name: &str, content: impl AsRef<[u8]>) -> Result<()> {
     let path = folder.join(name);
     fs::create_dir_all(path.parent().unwrap_or(folder))
         .and_then(|()| fs::write(&path, content))
-        .map_err(|error| format!("{}: {error}", path.display()))
+        .with_context(|| path.display().to_string())
 }

@@ -11,20 +11,21 @@ use std::env;
 use std::path::Path;
 use std::process::ExitCode;
 
-use site::{Result, Settings, programs, write_site};
+use anyhow::{Context, Result};
+use site::{Settings, programs, write_site};
 
 fn main() -> ExitCode {
     match run() {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
-            eprintln!("site: {error}");
+            eprintln!("site: {error:#}");
             ExitCode::FAILURE
         }
     }
 }
 
 fn run() -> Result<()> {
-    let folder = env::var_os("TRUNK_STAGING_DIR").ok_or("TRUNK_STAGING_DIR must name a folder")?;
+    let folder = env::var_os("TRUNK_STAGING_DIR").context("TRUNK_STAGING_DIR must name a folder")?;
     let is_release = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
     let settings = Settings {
         address: env::var("SITE_URL").ok().filter(|address| !address.is_empty()),

@@ -2,6 +2,7 @@
 //! and the 404 page. `write_site` calls `Site` and writes the results. The content of specific pages
 //! comes from the other modules.
 
+use anyhow::{Context, Result};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use model::decisions::Decision;
@@ -13,7 +14,6 @@ use scene::rulebook::{Book, SENTENCES};
 use scene::wrong_word::{WRONG_WORDS, WrongWord};
 use simulation::lesson::Lesson;
 
-use super::Result;
 use super::card;
 use super::happened::{BUGS, Bug};
 use super::harm::Harm;
@@ -178,7 +178,7 @@ impl Site<'_> {
     /// The root page, which is the home page in the default language. It holds the other languages in
     /// `<template>` elements, from which `start.js` picks the user's language.
     pub fn root(&self) -> Result<String> {
-        let (first, others) = self.languages.split_first().ok_or("there is no language")?;
+        let (first, others) = self.languages.split_first().context("there is no language")?;
         let root = "./".to_string();
         let here = Address { lang: first.lang, kind: Kind::Home };
         let mut attributes = self.html_attributes(here, &root);

@@ -1,14 +1,15 @@
 //! Generates two sections of the home page: the list of lessons with their thumbnails, and the
 //! principles that the lessons teach.
 
+use anyhow::Result;
 use model::lesson::LessonId;
 use model::words::Words;
 
 use scene::tasks::Task;
 use simulation::lesson::Lesson;
 
+use super::comic;
 use super::html::Html;
-use super::{Result, comic};
 
 /// Each principle's text key, the lesson whose pattern applies it, and the promise that it keeps.
 const PRINCIPLES: [(&str, LessonId, &str); 8] = [

@@ -2,6 +2,7 @@
 //! pages embed. The stills use the same drawing code as the live stage, and show until the app has
 //! loaded.
 
+use anyhow::{Result, anyhow};
 use model::frame::Frame;
 use model::lesson::LessonId;
 use model::time::Time;
@@ -11,7 +12,6 @@ use scene::rulebook::wrong_rule_note;
 use scene::{Form, Layout, draw, svg};
 use simulation::driver::Driver;
 
-use super::Result;
 use super::html::Html;
 use super::pages::Kind;
 use super::slides;
@@ -67,7 +67,7 @@ fn first_frame(start: Start) -> Result<Frame> {
 pub fn frame(run: &mut Driver, request: ToWorker) -> Result<Frame> {
     match run.receive(request) {
         FromWorker::Done(done) => Ok(done.frame),
-        _ => Err("the simulation did not answer with a frame".to_string()),
+        _ => Err(anyhow!("the simulation did not answer with a frame")),
     }
 }
 

@@ -2,6 +2,7 @@
 //! on the lecturers' page, a printed handout, and an image for presentation software that cannot embed
 //! web pages.
 
+use anyhow::{Result, anyhow};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use model::frame::Frame;
@@ -21,7 +22,7 @@ use simulation::driver::Driver;
 use simulation::lesson::{Lesson, Question};
 
 use super::html::Html;
-use super::{Result, comic, happened, pages, picture};
+use super::{comic, happened, pages, picture};
 
 /// The presentation software on offer, each with its embedding format.
 const PROGRAMS: [(&str, Place); 7] = [
@@ -64,7 +65,7 @@ impl Asked {
             let moment = picture::frame(&mut run, ToWorker::State)?;
             let share = |mut run: Driver| match run.receive(ToWorker::Share) {
                 FromWorker::Shared { share: Some(share), .. } => Ok(share),
-                _ => Err(format!("the answer of {} is too long for a link", lesson.id)),
+                _ => Err(anyhow!("the answer of {} is too long for a link", lesson.id)),
             };
             let fixed = (lesson.id == LessonId::Boss)
                 .then(|| Driver::play(lesson.id, &format!("switch {}", question.way), LessonId::SEED));

@@ -4,10 +4,11 @@
 use std::borrow::Cow;
 use std::hash::Hasher;
 
+use anyhow::{Context, Result, bail};
 use siphasher::sip::SipHasher13;
 
+use super::Files;
 use super::html::{Html, escaped};
-use super::{Files, Result};
 
 /// The parts of a page that fill the template.
 pub struct Page {
@@ -38,7 +39,7 @@ impl Template {
         let html = without_trunk(html, &mut app)?;
         for place in [HTML, HEAD, BODY] {
             if html.matches(place).count() != 1 {
-                return Err(format!("index.html must contain {place} once"));
+                bail!("index.html must contain {place} once");
             }
         }
         let mut hasher = SipHasher13::new();
@@ -76,7 +77,7 @@ fn without_trunk(html: &str, app: &mut Files) -> Result<String> {
     let lines = html.split_inclusive('\n').filter(|line| !line.contains("data-trunk"));
     let html: String = lines.collect();
     let Some((before, rest)) = html.split_once("<script>") else { return Ok(html) };
-    let (script, after) = rest.split_once("</script>").ok_or("index.html has a script without an end")?;
+    let (script, after) = rest.split_once("</script>").context("index.html has a script without an end")?;
     // Trunk's server replaces these two placeholders only in HTML files.
     let script =
         script.replace("'{{__TRUNK_ADDRESS__}}'", "location.host").replace("{{__TRUNK_WS_BASE__}}", "/");
@@ -93,7 +94,7 @@ mod tests {
     #[test]
     fn a_template_needs_a_place_for_each_part() {
         let error = Template::new(&PAGE.replace(BODY, ""), Files::new()).err();
-        assert!(error.is_some_and(|error| error.contains(BODY)));
+        assert!(error.is_some_and(|error| error.to_string().contains(BODY)));
     }
 
     #[test]

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use anyhow::{Context, Result};
 use model::host::snippet::{EmbedCode, Place, SIZE_BELOW_HEADING as SIZE};
 use model::wire::VERSION;
 use model::words::{Args, Words, grouped, plain};
@@ -11,7 +12,7 @@ use simulation::promise::Promises;
 use super::html::Html;
 use super::pages::{Address, Kind, heading};
 use super::slides::{self, Asked};
-use super::{Result, happened, homework};
+use super::{happened, homework};
 
 /// The placeholder in examples when the site's URL is unknown.
 const SOMEWHERE: &str = "https://example.org/playground";
@@ -112,7 +113,7 @@ impl Text<'_> {
     /// The promises, the checks behind them with their figures, and the limits of these checks.
     fn evidence(&self) -> Result<Html> {
         let figures: BTreeMap<String, u64> =
-            toml::from_str(include_str!("../../../docs/evidence.toml")).map_err(|error| error.to_string())?;
+            toml::from_str(include_str!("../../../docs/evidence.toml")).context("docs/evidence.toml")?;
         let figures: Args =
             figures.into_iter().map(|(name, figure)| (name, plain(grouped(figure as i64)))).collect();
         let promises = Promises::default().verdicts().into_iter();

@@ -3,10 +3,10 @@
 
 use std::collections::BTreeMap;
 
+use anyhow::Result;
 use model::texts::Language;
 use model::words::CODE;
 
-use super::Result;
 use super::html::Html;
 use super::pages::Kind;
 
@@ -24,13 +24,13 @@ pub fn own(language: &Language, kind: Kind) -> Result<Html> {
     let instead =
         language.words.iter().filter_map(|(key, text)| Some((key.strip_prefix("recording.instead.")?, text)));
     let texts: BTreeMap<&str, &str> = own.chain(instead.filter(|_| kind == Kind::YourRaft)).collect();
-    let texts = serde_json::to_string(&texts).map_err(|error| error.to_string())?;
+    let texts = serde_json::to_string(&texts)?;
     Ok(Html::data("words", &texts))
 }
 
 /// The name and contents of a language's file of common texts. All pages share it, so browsers load it
 /// only once.
 pub fn shared(language: &Language) -> Result<(String, Vec<u8>)> {
-    let texts = serde_json::to_vec(&language.live).map_err(|error| error.to_string())?;
+    let texts = serde_json::to_vec(&language.live)?;
     Ok((format!("{}.json", language.lang), texts))
 }

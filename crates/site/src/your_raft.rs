@@ -1,12 +1,12 @@
 //! Generates the start screen of "Play your own Raft": a drop zone for trace files, and code snippets
 //! that write such files. `your-raft.js` accepts the files, and the app then replaces this screen.
 
+use anyhow::{Result, bail};
 use model::wire::{FromWorker, ToWorker};
 use model::words::Words;
 use recording::Recording;
 use scene::Form;
 
-use super::Result;
 use super::html::Html;
 use super::pages::without_script;
 use super::picture;
@@ -42,7 +42,7 @@ fn say(words: &Words, name: &str) -> Html {
 /// The drop zone. As a preview, it shows the example recording at the time of its violation.
 fn drop_zone(words: &Words) -> Result<Html> {
     let FromWorker::Done(mut done) = Recording::example().receive(ToWorker::State) else {
-        return Err("the example does not answer with a frame".to_string());
+        bail!("the example does not answer with a frame");
     };
     done.frame.packets.clear();
     let words = words.clone().of_recordings();

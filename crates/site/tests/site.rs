@@ -17,7 +17,7 @@ struct Site {
 
 impl Site {
     /// Writes the site into a temporary folder. Each test must use a different `name`.
-    fn write(name: &str, address: Option<&str>) -> site::Result<Site> {
+    fn write(name: &str, address: Option<&str>) -> anyhow::Result<Site> {
         let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
         let _ = fs::remove_dir_all(&folder);
         let programs =
@@ -199,7 +199,10 @@ fn a_page_can_be_embedded_in_every_language() {
 
 #[test]
 fn an_address_needs_a_scheme() {
-    assert!(Site::write("bad-address", Some("example.org")).is_err_and(|error| error.contains("SITE_URL")));
+    assert!(
+        Site::write("bad-address", Some("example.org"))
+            .is_err_and(|error| error.to_string().contains("SITE_URL"))
+    );
 }
 
 #[test]
