@@ -1,5 +1,6 @@
 # Makes a release of a tag vX.Y.Z if all checks pass: the site as one file, the site as a zip file,
-# and their checksums. Actions are pinned by commit, with the release in a comment.
+# `replay` for Linux, macOS and Windows, and their checksums.
+# Actions are pinned by commit, with the release in a comment.
 name: release
 
 on:
@@ -13,7 +14,58 @@ env:
   CARGO_TERM_COLOR: always
 
 jobs:
+  replay:
+    strategy:
+      matrix:
+        include:
+          - { os: ubuntu-24.04, target: x86_64-unknown-linux-gnu }
+          - { os: macos-15, target: aarch64-apple-darwin }
+          - { os: macos-15-intel, target: x86_64-apple-darwin }
+          - { os: windows-2025, target: x86_64-pc-windows-msvc, suffix: .exe }
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    permissions:
+      contents: read
+    defaults:
+      run:
+        shell: bash
+    env:
+      TARGET: ${{ matrix.target }}
+      BINARY: target/${{ matrix.target }}/cli/replay${{ matrix.suffix }}
+      # Link the C runtime statically, so that Windows users need no Visual C++ Redistributable.
+      CARGO_TARGET_X86_64_PC_WINDOWS_MSVC_RUSTFLAGS: -C target-feature=+crt-static
+    steps:
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+        with:
+          persist-credentials: false
+      - name: Install Rust
+        run: |
+          rustup toolchain install "$RUST" --profile minimal --target "$TARGET" --no-self-update
+          rustup default "$RUST"
+      - name: Build
+        run: cargo build --locked --package replay --profile cli --target "$TARGET"
+      - name: Check that the program works without the texts on disk
+        run: |
+          rm -r words
+          "$BINARY" tests/released/run.txt
+      - name: Pack
+        run: |
+          name="replay-${GITHUB_REF_NAME#v}-$TARGET"
+          mkdir "$name" archives
+          cp "$BINARY" LICENSE-* "$name"
+          if [ "$RUNNER_OS" = Windows ]; then
+            7z a "archives/$name.zip" "$name"
+          else
+            tar -czf "archives/$name.tar.gz" "$name"
+          fi
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with:
+          name: replay-${{ matrix.target }}
+          path: archives/*
+          if-no-files-found: error
+
   release:
+    needs: replay
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     permissions:
@@ -49,6 +101,14 @@ jobs:
         run: cargo xtask test
       - name: Build
         run: cargo xtask release
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with:
+          pattern: replay-*
+          merge-multiple: true
+          path: dist-release
+      - name: Add the checksums of the replay archives
+        run: sha256sum replay-* >> SHA256SUMS
+        working-directory: dist-release
       - name: Publish
         run: |
           awk -v version="[${GITHUB_REF_NAME#v}]" '/^## / { inside = $2 == version } inside' CHANGELOG.md > notes.md
