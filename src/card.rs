@@ -8,7 +8,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 
 use super::lesson::found;
-use super::share::{address_of, pass_on, picture};
+use super::share::{picture, public_url_of, share_or_copy};
 use super::state::Store;
 use model::words::plain;
 use scene::caption::args;
@@ -20,7 +20,7 @@ fn card() -> Option<Element> {
 /// Whether this is the final lesson's page and the user has reached its last ending, in which Cheolsu
 /// retries and gets his sword.
 pub fn is_earned(store: Store) -> bool {
-    store.found.with(|found| found.contains("nobody-lied")) && card().is_some()
+    store.found_endings.with(|found| found.contains("nobody-lied")) && card().is_some()
 }
 
 /// Reveals the card once it is earned, and highlights the lessons in which the user broke a promise.
@@ -30,31 +30,31 @@ pub fn fill_in(store: Store) {
     let pictures = (0..pictures.length()).filter_map(|nth| pictures.get(nth)?.dyn_into::<Element>().ok());
     let mut count = 0;
     for picture in pictures {
-        let said = |name: &str| picture.get_attribute(name).unwrap_or_default();
-        let endings = said("data-lesson").parse().map(found).unwrap_or_default();
-        let is_harmed = said("data-harm").split(' ').any(|ending| endings.contains(ending));
-        count += u32::from(is_harmed);
+        let attribute = |name: &str| picture.get_attribute(name).unwrap_or_default();
+        let endings = attribute("data-lesson").parse().map(found).unwrap_or_default();
+        let has_violation = attribute("data-harm").split(' ').any(|ending| endings.contains(ending));
+        count += u32::from(has_violation);
         // The attribute name is valid, so this cannot fail.
-        let _ = picture.set_attribute("class", if is_harmed { "harm done" } else { "harm" });
+        let _ = picture.set_attribute("class", if has_violation { "harm done" } else { "harm" });
     }
-    if let Ok(Some(says)) = card.query_selector(".says") {
-        says.set_text_content(Some(&store.fill("finale.says", &args([("count", plain(count))]))));
+    if let Ok(Some(caption)) = card.query_selector(".says") {
+        caption.set_text_content(Some(&store.fill("finale.says", &args([("count", plain(count))]))));
     }
     let _ = card.remove_attribute("hidden");
 }
 
 /// Makes the card's button share it as an image, with a link to the home page.
-pub fn send_when_pressed(store: Store) {
+pub fn share_on_click(store: Store) {
     let Some(button) = document().get_element_by_id("send-card") else { return };
     let clicked = Closure::<dyn FnMut()>::new(move || {
         let Some(svg) = card().and_then(|card| card.query_selector("svg").ok().flatten()) else { return };
-        let text = svg.query_selector(".says").ok().flatten().and_then(|says| says.text_content());
+        let text = svg.query_selector(".says").ok().flatten().and_then(|caption| caption.text_content());
         spawn_local(async move {
-            let picture = match picture::alone(&svg) {
+            let picture = match picture::export_svg(&svg) {
                 Some((svg, size)) => picture::png(&svg, size).await.ok(),
                 None => None,
             };
-            pass_on(store, text.unwrap_or_default(), address_of("../"), picture).await;
+            share_or_copy(store, text.unwrap_or_default(), public_url_of("../"), picture).await;
         });
     });
     let added = button.add_event_listener_with_callback("click", clicked.as_ref().unchecked_ref());

@@ -4,35 +4,35 @@
 use leptos::prelude::*;
 use wasm_bindgen_futures::spawn_local;
 
-use crate::controls::parts::{Big, Sign, seen};
+use crate::controls::parts::{BigButton, Icon, frame_memo};
 use crate::disaster::go_back;
-use crate::disaster::hunter::Search;
-use crate::fresh_case;
-use crate::settings::{attribute, way_home};
-use crate::share::{address_of, pass_on};
-use crate::state::{Click, Store};
+use crate::disaster::hunter::HuntState;
+use crate::fresh_saboteur_seed;
+use crate::settings::{attribute, language_root};
+use crate::share::{public_url_of, share_or_copy};
+use crate::state::{Store, UiAction};
 use model::frame::{Answer, Frame};
-use model::wire::Hunted;
-use scene::wrong_word::{self, WRONG_WORDS, WrongWord};
+use model::wire::HuntStatus;
+use scene::wrong_word::{self, WRONG_CHOICES, WrongChoice};
 
 /// A wrong word in the rule.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Changed {
-    pub word: &'static WrongWord,
-    pub by_friend: bool,
+pub struct ChangedWord {
+    pub word: &'static WrongChoice,
+    pub is_from_link: bool,
 }
 
-impl Changed {
+impl ChangedWord {
     /// The wrong word preset by a shared page, such as `/one-of-five/`.
-    pub fn of_page() -> Option<Changed> {
+    pub fn from_page() -> Option<ChangedWord> {
         let id = attribute("data-word")?;
-        let word = WRONG_WORDS.iter().find(|word| word.id == id)?;
-        Some(Changed { word, by_friend: true })
+        let word = WRONG_CHOICES.iter().find(|word| word.id == id)?;
+        Some(ChangedWord { word, is_from_link: true })
     }
 
     /// The text key of the headline, which depends on whether a promise has been broken yet.
-    pub fn key(&self, has_harmed: bool) -> String {
-        match (self.by_friend, has_harmed) {
+    pub fn key(&self, has_violation: bool) -> String {
+        match (self.is_from_link, has_violation) {
             (true, _) => format!("{}.friend", self.word.id),
             (false, true) => format!("{}.you", self.word.id),
             (false, false) => "home.changed".to_string(),
@@ -41,38 +41,38 @@ impl Changed {
 }
 
 /// The next word in the cycle. `None` stands for the correct word.
-fn next(word: Option<Changed>) -> Option<&'static WrongWord> {
-    word.map_or(WRONG_WORDS.first(), |changed| changed.word.next())
+fn next_word(word: Option<ChangedWord>) -> Option<&'static WrongChoice> {
+    word.map_or(WRONG_CHOICES.first(), |changed| changed.word.next())
 }
 
 /// Shows the rule, "Sold, once saved by three of five servers." Until the first purchase completes, it
 /// shows an introduction instead.
 #[component]
-pub fn Rule(store: Store) -> impl IntoView {
-    let search = store.hunter.with_value(|hunter| hunter.search);
+pub fn EditableRule(store: Store) -> impl IntoView {
+    let hunt_state = store.hunt_client.with_value(|client| client.state);
     Effect::new(move |_| {
-        if let Search::Ended(Hunted { disaster: Some(disaster), .. }) = search.get() {
-            store.click(Click::Disaster(disaster));
+        if let HuntState::Ended(HuntStatus { counterexample: Some(counterexample), .. }) = hunt_state.get() {
+            store.dispatch(UiAction::PlayCounterexample(counterexample));
         }
     });
     window_event_listener_untyped("popstate", move |_| {
         // Following a link to an anchor also fires `popstate`, but must not leave the counterexample.
-        if store.disaster.with_untracked(Option::is_some)
+        if store.counterexample.with_untracked(Option::is_some)
             && window().location().hash().unwrap_or_default().is_empty()
         {
-            store.click(Click::Change(None));
+            store.dispatch(UiAction::ChangeWord(None));
         }
     });
-    let has_bought = seen(store, |frame| {
+    let has_bought = frame_memo(store, |frame| {
         let mut requests = frame.clients.iter().flat_map(|client| &client.requests);
         requests.any(|request| request.answer == Some(Answer::Done))
     });
     // The URL may have set wrong rules, in which case the sentence would be false.
-    let is_right = seen(store, |frame| frame.rules.wrong().is_empty());
-    let is_alone = move || store.disaster.with(Option::is_none) && store.lesson.get().is_none();
-    let has_room = Memo::new(move |_| is_alone() && is_right.get() == Some(true));
+    let is_right = frame_memo(store, |frame| frame.rules.wrong().is_empty());
+    let is_free_play = move || store.counterexample.with(Option::is_none) && store.lesson.get().is_none();
+    let is_shown = Memo::new(move |_| is_free_play() && is_right.get() == Some(true));
     move || {
-        has_room.get().then(|| match has_bought.get() {
+        is_shown.get().then(|| match has_bought.get() {
             Some(true) => view! { <Sentence store/> }.into_any(),
             _ => view! { <div class="rule"><p class="goal">{store.text("home.goal")}</p></div> }.into_any(),
         })
@@ -86,10 +86,11 @@ fn Sentence(store: Store) -> impl IntoView {
     // Keep a Korean particle on the same line as the word that it follows.
     let (ending, after) = after.split_at(after.find(' ').unwrap_or(after.len()));
     let [before, ending, after] = [before, ending, after].map(str::to_string);
-    let press = move |_| store.click(Click::Change(next(store.word.get_untracked())));
-    let has_survived =
-        seen(store, |frame: &Frame| frame.score.leaders_crashed > 0 && frame.score.requests_repeated > 0);
-    let hint = move || match (store.word.get(), has_survived.get()) {
+    let press = move |_| store.dispatch(UiAction::ChangeWord(next_word(store.changed_word.get_untracked())));
+    let has_survived = frame_memo(store, |frame: &Frame| {
+        frame.score.leaders_crashed > 0 && frame.score.requests_repeated > 0
+    });
+    let hint = move || match (store.changed_word.get(), has_survived.get()) {
         (Some(_), _) => "home.searching",
         (None, Some(true)) => "button.switch-rule-off",
         (None, _) => "home.change",
@@ -99,13 +100,13 @@ fn Sentence(store: Store) -> impl IntoView {
             <p>
                 <span>{before}</span>
                 <span class="one">
-                    <Word store word=store.word press=Callback::new(press)/>
+                    <Word store word=store.changed_word press=Callback::new(press)/>
                     <span>{ending}</span>
                 </span>
                 <span>{after}</span>
             </p>
             <button type="button" class="hint" on:click=press>
-                <Sign name="up"/>
+                <Icon name="up"/>
                 <span aria-live="polite" prop:textContent=move || store.text(hint())></span>
             </button>
         </div>
@@ -116,10 +117,10 @@ fn Sentence(store: Store) -> impl IntoView {
 #[component]
 fn Word(
     store: Store,
-    #[prop(into)] word: Signal<Option<Changed>>,
+    #[prop(into)] word: Signal<Option<ChangedWord>>,
     press: Callback<leptos::ev::MouseEvent>,
 ) -> impl IntoView {
-    let says = move || {
+    let label = move || {
         let word = word.get().map(|changed| changed.word);
         store.words.with_value(|words| wrong_word::text(word, words))
     };
@@ -129,7 +130,7 @@ fn Word(
             class="gold"
             class:wrong=move || word.with(Option::is_some)
             on:click=move |event| press.run(event)
-            prop:textContent=says
+            prop:textContent=label
         ></button>
     }
 }
@@ -137,29 +138,29 @@ fn Word(
 /// Labels one side of the comparison with its word. Pressing the correct word leaves the comparison;
 /// pressing the wrong one tries the next word.
 #[component]
-pub fn WorldsWord(store: Store, is_wrong: bool) -> impl IntoView {
-    let word = Signal::derive(move || store.word.get().filter(|_| is_wrong));
-    let press = move |_| match next(store.word.get_untracked()).filter(|_| is_wrong) {
-        Some(next) => store.click(Click::Change(Some(next))),
-        None => go_back(|| store.click(Click::Change(None))),
+pub fn ComparisonWord(store: Store, is_wrong: bool) -> impl IntoView {
+    let word = Signal::derive(move || store.changed_word.get().filter(|_| is_wrong));
+    let press = move |_| match next_word(store.changed_word.get_untracked()).filter(|_| is_wrong) {
+        Some(next_word) => store.dispatch(UiAction::ChangeWord(Some(next_word))),
+        None => go_back(|| store.dispatch(UiAction::ChangeWord(None))),
     };
     view! { <Word store word press=Callback::new(press)/> }
 }
 
 /// The share button and the links below the comparison.
 #[component]
-pub fn PassOn(store: Store) -> impl IntoView {
+pub fn ShareButtons(store: Store) -> impl IntoView {
     let press = Callback::new(move |()| {
-        if let Some(Changed { word, .. }) = store.word.get_untracked() {
+        if let Some(ChangedWord { word, .. }) = store.changed_word.get_untracked() {
             let text = store.text(&format!("{}.title", word.id));
-            let link = address_of(&format!("{}/", word.id));
-            spawn_local(pass_on(store, text, link, None));
+            let link = public_url_of(&format!("{}/", word.id));
+            spawn_local(share_or_copy(store, text, link, None));
         }
     });
-    let rulebook = format!("{}rulebook/", way_home());
-    let case = format!("{rulebook}?saboteur={}", fresh_case());
+    let rulebook = format!("{}rulebook/", language_root());
+    let case = format!("{rulebook}?saboteur={}", fresh_saboteur_seed());
     view! {
-        <Big id="tell-friend".to_string() sign="share" name=store.text("home.tell") press/>
+        <BigButton id="tell-friend".to_string() icon="share" name=store.text("home.tell") press/>
         <div class="onwards">
             <a href=rulebook>{store.text("home.another")}</a>
             <a href=case>{store.text("saboteur.name")}</a>

@@ -12,89 +12,89 @@ use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;
 use web_sys::{HtmlElement, KeyboardEvent, PointerEvent, Window};
 
-use super::playhead::Playhead;
+use super::playhead::Player;
 use super::settings::set_attribute;
 use super::slide::{is_silent_deck, needs_clicker, take_clicker};
 use super::start_script;
 use super::state::Store;
 use model::command::Refusal;
 use model::frame::GoalDone;
-use model::host::incoming::{self, Rejection, Request, Slide, Theme};
-use model::host::outgoing::{Error, Event, Facts, Goal, Ready, State};
+use model::host::incoming::{self, Rejection, Request, SlideSignal, Theme};
+use model::host::outgoing::{Error, Event, Goal, PageStatus, Ready, State};
 use model::lesson::LessonId;
 use model::plain::Fields;
 use model::wire::{Done, ToWorker, VERSION};
 
 /// How long to wait for a slide deck to report the current slide before assuming that it never will.
-const SILENCE: Duration = Duration::from_secs(1);
+const DECK_SIGNAL_TIMEOUT: Duration = Duration::from_secs(1);
 
 struct Host {
     parent: Window,
     store: Store,
-    playhead: Rc<Playhead>,
+    player: Rc<Player>,
     /// Whether the host is a slide deck, according to the URL or to a message that only decks send.
-    slides: Cell<bool>,
+    is_slide_deck: Cell<bool>,
     /// True until the host starts or stops playback with a slide signal, or sends a command that pauses.
     is_silent: Cell<bool>,
 }
 
 /// Starts listening to the host and sends it the `ready` message. Call this once the page is ready.
-pub fn connect(store: Store, playhead: Rc<Playhead>, parent: Window) {
+pub fn connect(store: Store, player: Rc<Player>, parent: Window) {
     let slides = store.settings.with_value(|settings| settings.slides);
     let host = Rc::new(Host {
         parent,
         store,
-        playhead,
-        slides: Cell::new(slides == Some(true)),
+        player,
+        is_slide_deck: Cell::new(slides == Some(true)),
         is_silent: Cell::new(true),
     });
-    host.tell_events();
-    host.tell_goal();
-    host.give_the_keyboard_back();
+    host.report_events();
+    host.report_goal();
+    host.return_focus_after_input();
     host.post(&Ready::new(VERSION));
     let listening = Rc::clone(&host);
-    let hear = Closure::new(move |message| listening.hear(&message));
-    start_script::listen(&hear);
-    hear.forget();
+    let on_message = Closure::new(move |message| listening.on_message(&message));
+    start_script::listen(&on_message);
+    on_message.forget();
     if is_silent_deck(store) {
-        set_timeout(move || host.start_in_silence(), SILENCE);
+        set_timeout(move || host.autoplay_if_silent(), DECK_SIGNAL_TIMEOUT);
     }
 }
 
 impl Host {
-    fn hear(self: &Rc<Self>, message: &JsValue) {
+    fn on_message(self: &Rc<Self>, message: &JsValue) {
         match message.as_string() {
-            Some(text) => self.hear_signal(&text),
-            None if message.is_object() => self.hear_object(message),
+            Some(text) => self.on_slide_signal(&text),
+            None if message.is_object() => self.on_object(message),
             None => {}
         }
     }
 
     /// Starts playback if the host has sent no signal. Slidev and Marp never report the current slide,
     /// so they rely on `autoplay`.
-    fn start_in_silence(&self) {
+    fn autoplay_if_silent(&self) {
         if self.is_silent.get() {
-            self.playhead.play_unless_it_waits();
+            self.player.play_unless_waiting();
         }
     }
 
-    fn hear_signal(&self, text: &str) {
-        let Some(signal) = Slide::of(text) else { return };
-        let told = self.store.settings.with_value(|settings| settings.slides);
-        self.slides.set(told.unwrap_or(true));
+    fn on_slide_signal(&self, text: &str) {
+        let Some(signal) = SlideSignal::of(text) else { return };
+        let configured = self.store.settings.with_value(|settings| settings.slides);
+        self.is_slide_deck.set(configured.unwrap_or(true));
         let was_silent = self.is_silent.replace(false);
         match signal {
-            Slide::Start => {
+            SlideSignal::Start => {
                 take_clicker(self.store);
-                if was_silent && self.playhead.is_playing() && is_silent_deck(self.store) {
-                    return self.playhead.play_from_opening();
+                if was_silent && self.player.is_playing() && is_silent_deck(self.store) {
+                    return self.player.play_from_opening();
                 }
-                self.playhead.play_unless_it_waits();
+                self.player.play_unless_waiting();
             }
-            Slide::Stop => {
-                self.playhead.pause();
-                if self.slides.get() {
-                    self.let_go();
+            SlideSignal::Stop => {
+                self.player.pause();
+                if self.is_slide_deck.get() {
+                    self.release_focus();
                 }
             }
         }
@@ -102,14 +102,14 @@ impl Host {
 
     /// Handles an object message. Anything that cannot be serialized as JSON is not a command, and is
     /// ignored.
-    fn hear_object(self: &Rc<Self>, message: &JsValue) {
+    fn on_object(self: &Rc<Self>, message: &JsValue) {
         let Some(json) = js_sys::JSON::stringify(message).ok().and_then(|json| json.as_string()) else {
             return;
         };
-        if let Err(bad) = incoming::admit(&json) {
+        if let Err(rejection) = incoming::check_limits(&json) {
             let ours = js_sys::Reflect::get(message, &"playground".into()).is_ok_and(|mark| mark == 1);
             return if ours {
-                self.refuse(None, bad)
+                self.refuse(None, rejection)
             };
         }
         // After a round trip through JSON the message is plain data, whatever it was before.
@@ -117,64 +117,64 @@ impl Host {
         if let Ok(fields) = serde_wasm_bindgen::from_value::<Fields>(plain)
             && incoming::is_ours(&fields)
         {
-            self.obey(&fields);
+            self.handle_message(&fields);
         }
     }
 
-    fn obey(self: &Rc<Self>, message: &Fields) {
+    fn handle_message(self: &Rc<Self>, message: &Fields) {
         let reference = incoming::reference(message);
         match incoming::parse(message) {
-            Ok(request) => self.grant(reference, request),
-            Err(bad) => self.refuse(reference, bad),
+            Ok(request) => self.execute(reference, request),
+            Err(rejection) => self.refuse(reference, rejection),
         }
     }
 
-    fn grant(self: &Rc<Self>, reference: Option<String>, request: Request) {
+    fn execute(self: &Rc<Self>, reference: Option<String>, request: Request) {
         let to_worker = match request {
-            Request::Play => self.at_once(|| self.playhead.play()),
-            Request::Pause => self.standing(ToWorker::State),
-            Request::Speed { value } => self.at_once(|| self.playhead.set_speed(Some(value))),
-            Request::Theme { value } => self.at_once(|| set_theme(value)),
+            Request::Play => self.run_locally(|| self.player.play()),
+            Request::Pause => self.pause_before(ToWorker::State),
+            Request::Speed { value } => self.run_locally(|| self.player.set_speed(Some(value))),
+            Request::Theme { value } => self.run_locally(|| set_theme(value)),
             Request::State => ToWorker::State,
-            Request::Step => self.standing(ToWorker::Step),
-            Request::Back => self.standing(ToWorker::Back),
+            Request::Step => self.pause_before(ToWorker::Step),
+            Request::Back => self.pause_before(ToWorker::Back),
             Request::Seek { at } => ToWorker::Seek { at },
             Request::Act(command) => ToWorker::Do(command),
             Request::Reset => return self.start_over(reference),
             Request::Load { lesson, share } => return self.load(reference, lesson, share),
         };
         let host = Rc::clone(self);
-        self.playhead.ask(to_worker, move |done| host.answer(reference, done));
+        self.player.send(to_worker, move |done| host.answer(reference, done));
     }
 
     /// Runs a command that affects only the page, and returns a request for the state, which the host
     /// still gets as its reply.
-    fn at_once(&self, act: impl FnOnce()) -> ToWorker {
+    fn run_locally(&self, act: impl FnOnce()) -> ToWorker {
         act();
         ToWorker::State
     }
 
-    fn standing(&self, request: ToWorker) -> ToWorker {
+    fn pause_before(&self, request: ToWorker) -> ToWorker {
         self.is_silent.set(false);
-        self.playhead.pause();
+        self.player.pause();
         request
     }
 
     fn start_over(self: &Rc<Self>, reference: Option<String>) {
         let host = Rc::clone(self);
-        self.playhead.load(move |done| host.answer(reference, done));
+        self.player.load(move |done| host.answer(reference, done));
     }
 
     fn load(self: &Rc<Self>, reference: Option<String>, lesson: Option<LessonId>, share: Option<String>) {
         let host = Rc::clone(self);
         match share {
             None => {
-                self.playhead.pause();
-                self.playhead.swap(lesson, move |done| host.answer(reference, done));
+                self.player.pause();
+                self.player.switch_lesson(lesson, move |done| host.answer(reference, done));
             }
-            Some(share) => self.playhead.open_instead(share, move |opened| match opened {
+            Some(share) => self.player.open_for_host(share, move |opened| match opened {
                 Ok(done) => {
-                    host.playhead.pause();
+                    host.player.pause();
                     host.answer(reference, done);
                 }
                 Err(why) => host.refuse(reference, Rejection { code: Refusal::BadMessage, text: why }),
@@ -184,7 +184,7 @@ impl Host {
 
     fn answer(&self, reference: Option<String>, done: &Done) {
         match done.refused {
-            None => self.tell_state(reference, done),
+            None => self.post_state(reference, done),
             Some(refusal) => {
                 let text = self.store.text(&refusal.key());
                 self.post(&Error::new(reference, refusal, text));
@@ -192,11 +192,11 @@ impl Host {
         }
     }
 
-    fn tell_state(&self, reference: Option<String>, done: &Done) {
+    fn post_state(&self, reference: Option<String>, done: &Done) {
         let settings = self.store.settings.get_value();
-        let facts = Facts {
+        let facts = PageStatus {
             version: VERSION,
-            engine: self.playhead.engine(),
+            engine: self.player.engine(),
             lang: &settings.lang,
             lesson: self.store.lesson.get_untracked().map(|lesson| lesson.name()),
             playing: self.store.playing.get_untracked(),
@@ -207,13 +207,13 @@ impl Host {
         self.post(&state);
     }
 
-    fn refuse(&self, reference: Option<String>, bad: Rejection) {
-        self.post(&Error::new(reference, bad.code, bad.text));
+    fn refuse(&self, reference: Option<String>, rejection: Rejection) {
+        self.post(&Error::new(reference, rejection.code, rejection.text));
     }
 
-    fn tell_events(self: &Rc<Self>) {
+    fn report_events(self: &Rc<Self>) {
         let host = Rc::clone(self);
-        self.playhead.on_lines(move |lines| {
+        self.player.on_lines(move |lines| {
             for line in lines {
                 host.post(&host.store.words.with_value(|words| Event::new(line, words)));
             }
@@ -221,21 +221,21 @@ impl Host {
     }
 
     /// Reports the completed challenge once per run.
-    fn tell_goal(self: &Rc<Self>) {
+    fn report_goal(self: &Rc<Self>) {
         let host = Rc::clone(self);
         let store = self.store;
         let done = Memo::new(move |_| store.frame.with(|frame| frame.as_ref().and_then(|frame| frame.goal)));
-        Effect::new(move |told: Option<Option<GoalDone>>| {
+        Effect::new(move |reported: Option<Option<GoalDone>>| {
             let lesson = store.lesson.get_untracked();
             let now = done.get();
             // Do not report a run that was already solved when it opened, or a goal that is reached
             // again after rewinding.
-            if let (Some(told), Some(now), Some(lesson)) = (told, now, lesson)
-                && told != Some(now)
+            if let (Some(reported), Some(now), Some(lesson)) = (reported, now, lesson)
+                && reported != Some(now)
             {
                 host.post(&Goal::new(lesson, now));
             }
-            now.or(told.flatten())
+            now.or(reported.flatten())
         });
     }
 
@@ -248,18 +248,18 @@ impl Host {
 
     /// In a slide deck the arrow keys must change slides, so return the focus to the deck after each
     /// mouse, pen or touch interaction with this iframe.
-    fn give_the_keyboard_back(self: &Rc<Self>) {
+    fn return_focus_after_input(self: &Rc<Self>) {
         let pointed = Rc::new(Cell::new(false));
         let (host, was_pointed) = (Rc::clone(self), Rc::clone(&pointed));
         let clicked = move |event: PointerEvent| {
-            was_pointed.set(is_pointers(&event));
+            was_pointed.set(is_pointer_click(&event));
             let host = Rc::clone(&host);
-            if host.slides.get() && is_pointers(&event) {
+            if host.is_slide_deck.get() && is_pointer_click(&event) {
                 // The click may close a menu, so check only after it has been handled.
                 set_timeout(
                     move || {
                         if !host.needs_keys() {
-                            host.let_go()
+                            host.release_focus()
                         }
                     },
                     Duration::ZERO,
@@ -269,29 +269,30 @@ impl Host {
         window_event_listener_untyped("click", move |event| clicked(event.unchecked_into()));
         let (host, was_pointed) = (Rc::clone(self), Rc::clone(&pointed));
         window_event_listener(leptos::ev::change, move |_| {
-            if host.slides.get() && was_pointed.get() && !needs_clicker(host.store) {
-                host.let_go();
+            if host.is_slide_deck.get() && was_pointed.get() && !needs_clicker(host.store) {
+                host.release_focus();
             }
         });
         let host = Rc::clone(self);
         Effect::new(move |_| {
-            if host.store.step.get().is_some() && host.slides.get() && !needs_clicker(host.store) {
-                host.let_go();
+            if host.store.slide_step.get().is_some() && host.is_slide_deck.get() && !needs_clicker(host.store)
+            {
+                host.release_focus();
             }
         });
         let host = Rc::clone(self);
         window_event_listener(leptos::ev::keydown, move |event| {
             pointed.set(false);
-            host.key(&event);
+            host.on_key(&event);
         });
     }
 
-    fn key(&self, event: &KeyboardEvent) {
+    fn on_key(&self, event: &KeyboardEvent) {
         match event.key().as_str() {
             _ if event.default_prevented() => {}
-            "Escape" => self.let_go(),
-            "PageDown" if self.slides.get() => self.turn("next"),
-            "PageUp" if self.slides.get() => self.turn("prev"),
+            "Escape" => self.release_focus(),
+            "PageDown" if self.is_slide_deck.get() => self.forward_clicker_key("next"),
+            "PageUp" if self.is_slide_deck.get() => self.forward_clicker_key("prev"),
             _ => {}
         }
     }
@@ -299,8 +300,8 @@ impl Host {
     /// Forwards a key from a presenter's clicker, which goes to the focused iframe, as a message that
     /// reveal.js understands. Other decks ignore the message, but they regain the focus, so the next
     /// press works.
-    fn turn(&self, method: &str) {
-        self.let_go();
+    fn forward_clicker_key(&self, method: &str) {
+        self.release_focus();
         let message = format!(r#"{{"method":"{method}"}}"#);
         let _ = self.parent.post_message(&message.into(), "*");
     }
@@ -313,7 +314,7 @@ impl Host {
     }
 
     /// Returns the focus to the host. Does nothing if the focus is elsewhere, such as in a speaker view.
-    fn let_go(&self) {
+    fn release_focus(&self) {
         if !document().has_focus().unwrap_or_default() {
             return;
         }
@@ -327,7 +328,7 @@ impl Host {
 
 /// Whether a click came from a mouse, pen or touch, rather than from a keyboard or screen reader. Older
 /// browsers do not set `pointerType` on clicks.
-fn is_pointers(event: &PointerEvent) -> bool {
+fn is_pointer_click(event: &PointerEvent) -> bool {
     let kind = js_sys::Reflect::get(event, &"pointerType".into()).ok().and_then(|kind| kind.as_string());
     event.detail() > 0 && kind.is_none_or(|kind| !kind.is_empty())
 }

@@ -14,44 +14,45 @@ use super::settings::set_attribute;
 use super::start_script;
 use model::wire::{Abilities, FromWorker, ToWorker, pack, unpack};
 
-type OnAnswer = Box<dyn FnOnce(FromWorker)>;
+type OnResponse = Box<dyn FnOnce(FromWorker)>;
 
 /// Requests may be sent before the worker's `Hello`: the port queues them.
-pub struct Link {
+pub struct WorkerClient {
     port: MessagePort,
-    awaited: RefCell<VecDeque<OnAnswer>>,
+    pending: RefCell<VecDeque<OnResponse>>,
     engine: Cell<u32>,
-    can: Cell<Abilities>,
+    abilities: Cell<Abilities>,
     /// Whether the worker's `Hello` has arrived.
-    is_there: Cell<bool>,
+    is_ready: Cell<bool>,
 }
 
-impl Link {
-    pub fn open(port: MessagePort) -> Rc<Link> {
-        let link = Rc::new(Link {
+impl WorkerClient {
+    pub fn open(port: MessagePort) -> Rc<WorkerClient> {
+        let client = Rc::new(WorkerClient {
             port,
-            awaited: RefCell::default(),
+            pending: RefCell::default(),
             engine: Cell::default(),
-            can: Cell::default(),
-            is_there: Cell::default(),
+            abilities: Cell::default(),
+            is_ready: Cell::default(),
         });
-        let listening = Rc::clone(&link);
-        let hear =
-            Closure::<dyn FnMut(MessageEvent)>::new(move |event: MessageEvent| listening.hear(&event.data()));
-        link.port.set_onmessage(Some(hear.as_ref().unchecked_ref()));
-        hear.forget();
-        link
+        let listening = Rc::clone(&client);
+        let on_message = Closure::<dyn FnMut(MessageEvent)>::new(move |event: MessageEvent| {
+            listening.on_message(&event.data())
+        });
+        client.port.set_onmessage(Some(on_message.as_ref().unchecked_ref()));
+        on_message.forget();
+        client
     }
 
-    pub fn ask(&self, request: &ToWorker, on_answer: impl FnOnce(FromWorker) + 'static) {
-        self.awaited.borrow_mut().push_back(Box::new(on_answer));
+    pub fn send(&self, request: &ToWorker, on_response: impl FnOnce(FromWorker) + 'static) {
+        self.pending.borrow_mut().push_back(Box::new(on_response));
         let bytes = Uint8Array::from(pack(request).as_slice());
         self.port.post_message(&bytes).expect("bytes can be posted");
     }
 
     /// Whether every request has been answered.
     pub fn is_idle(&self) -> bool {
-        self.awaited.borrow().is_empty()
+        self.pending.borrow().is_empty()
     }
 
     /// The version of the simulation; 0 before the worker's `Hello`.
@@ -60,24 +61,24 @@ impl Link {
     }
 
     /// The actions that the run allows; none before the worker's `Hello`.
-    pub fn can(&self) -> Abilities {
-        self.can.get()
+    pub fn abilities(&self) -> Abilities {
+        self.abilities.get()
     }
 
-    pub fn is_there(&self) -> bool {
-        self.is_there.get()
+    pub fn is_ready(&self) -> bool {
+        self.is_ready.get()
     }
 
     /// Applies a `Hello`. The page also calls this with a precomputed one while the worker is still
     /// loading.
-    pub fn greet(&self, hello: &FromWorker) {
-        if let FromWorker::Hello { engine, can } = hello {
+    pub fn apply_hello(&self, hello: &FromWorker) {
+        if let FromWorker::Hello { engine, can: abilities } = hello {
             self.engine.set(*engine);
-            self.can.set(*can);
+            self.abilities.set(*abilities);
         }
     }
 
-    fn hear(&self, data: &JsValue) {
+    fn on_message(&self, data: &JsValue) {
         if let Some(panic) = panic_text(data) {
             // After a panic the worker's state is unreliable, so ignore anything that it still
             // sends.
@@ -88,17 +89,17 @@ impl Link {
         let bytes = data.dyn_ref::<Uint8Array>().unwrap_or_else(|| panic!("not an answer"));
         match unpack(&bytes.to_vec()).unwrap_or_else(|error| panic!("not an answer: {error}")) {
             hello @ FromWorker::Hello { .. } => {
-                self.is_there.set(true);
+                self.is_ready.set(true);
                 set_attribute("data-waits", None);
-                self.greet(&hello);
+                self.apply_hello(&hello);
             }
-            answer => self.answered(answer),
+            answer => self.on_worker_response(answer),
         }
     }
 
-    fn answered(&self, answer: FromWorker) {
-        let on_answer = self.awaited.borrow_mut().pop_front().expect("the worker only answers");
-        on_answer(answer);
+    fn on_worker_response(&self, answer: FromWorker) {
+        let on_response = self.pending.borrow_mut().pop_front().expect("the worker only answers");
+        on_response(answer);
     }
 }
 

@@ -12,10 +12,10 @@ use wasm_bindgen::JsCast;
 use super::settings::attribute;
 
 /// The ring is hidden after the pointer has been still for this long.
-const REST: Duration = Duration::from_millis(2_500);
+const IDLE_TIMEOUT: Duration = Duration::from_millis(2_500);
 
 /// Adds the ring to the page. It is driven by pointer events, so an idle pointer costs nothing.
-pub fn follow() {
+pub fn install() {
     let Ok(ring) = document().create_element("div") else { return };
     ring.set_class_name("pointer-ring");
     let hidden = ring.set_attribute("aria-hidden", "true").and_then(|()| ring.set_attribute("hidden", ""));
@@ -25,13 +25,13 @@ pub fn follow() {
     }
     let ring: HtmlElement = ring.unchecked_into();
     let moved = ring.clone();
-    let rests = Cell::new(None::<TimeoutHandle>);
+    let idle_timer = Cell::new(None::<TimeoutHandle>);
     window_event_listener_untyped("pointermove", move |event| {
         if attribute("data-present").is_some() {
-            place(&moved, event.unchecked_ref());
-            let rested = moved.clone();
-            let next = set_timeout_with_handle(move || rested.set_hidden(true), REST).ok();
-            if let Some(last) = rests.replace(next) {
+            move_ring(&moved, event.unchecked_ref());
+            let idle_ring = moved.clone();
+            let next = set_timeout_with_handle(move || idle_ring.set_hidden(true), IDLE_TIMEOUT).ok();
+            if let Some(last) = idle_timer.replace(next) {
                 last.clear();
             }
         }
@@ -44,7 +44,7 @@ pub fn follow() {
     });
 }
 
-fn place(ring: &HtmlElement, event: &PointerEvent) {
+fn move_ring(ring: &HtmlElement, event: &PointerEvent) {
     let style = HtmlElement::style(ring);
     let to = format!("translate({}px, {}px)", event.client_x(), event.client_y());
     // The property name is valid, so this cannot fail.

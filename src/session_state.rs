@@ -16,7 +16,7 @@ pub struct SessionState {
 }
 
 /// The storage key of this iframe, or `None` if it has no `id`.
-fn place(settings: &Settings) -> Option<String> {
+fn storage_key(settings: &Settings) -> Option<String> {
     settings.id.as_ref().map(|id| format!("playground {id}"))
 }
 
@@ -26,17 +26,17 @@ fn storage() -> Option<Storage> {
 }
 
 pub fn read(settings: &Settings) -> Option<SessionState> {
-    let text = storage()?.get_item(&place(settings)?).ok()??;
+    let text = storage()?.get_item(&storage_key(settings)?).ok()??;
     let value = js_sys::JSON::parse(&text).ok()?;
     serde_wasm_bindgen::from_value(value).ok()
 }
 
 pub fn write(settings: &Settings, state: &SessionState) {
-    let (Some(place), Some(storage)) = (place(settings), storage()) else { return };
+    let (Some(storage_key), Some(storage)) = (storage_key(settings), storage()) else { return };
     let value = serde_wasm_bindgen::to_value(state).ok();
     let text = value.and_then(|value| js_sys::JSON::stringify(&value).ok());
     if let Some(text) = text.and_then(|text| text.as_string()) {
         // If the storage is full, the older run stays.
-        let _ = storage.set_item(&place, &text);
+        let _ = storage.set_item(&storage_key, &text);
     }
 }

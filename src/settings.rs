@@ -13,8 +13,8 @@ pub use model::host::address::Settings;
 /// Parses the settings in the page's URL, and reports invalid values in the console.
 pub fn from_browser() -> Settings {
     let search = window().location().search().unwrap_or_default();
-    let (mut settings, complaints) = read(&pairs(&search), &page_context());
-    complaints.iter().for_each(|complaint| web_sys::console::info_1(&complaint.into()));
+    let (mut settings, warnings) = read(&pairs(&search), &page_context());
+    warnings.iter().for_each(|warning| web_sys::console::info_1(&warning.into()));
     // Include the URL in the session key, so that editing the URL opens the new run rather than the
     // saved one.
     let address = window().location().href().unwrap_or_default();
@@ -37,7 +37,7 @@ pub fn has_heading() -> bool {
 }
 
 /// Whether this is the full sandbox page, with its editable "what if" sentences. False when embedded.
-pub fn asks_what_if() -> bool {
+pub fn is_full_sandbox() -> bool {
     is_sandbox() && !is_embedded()
 }
 
@@ -48,7 +48,7 @@ pub fn is_home() -> bool {
 
 /// The relative path to the current language's folder, from the home page or from one of its wrong-word
 /// variants.
-pub fn way_home() -> String {
+pub fn language_root() -> String {
     let folder = attribute("data-choose").map(|lang| format!("{lang}/"));
     folder.unwrap_or_else(|| if attribute("data-word").is_some() { "../" } else { "" }.to_string())
 }
@@ -62,13 +62,13 @@ pub fn is_rulebook() -> bool {
 }
 
 /// Whether this is the editor page, "Write it yourself".
-pub fn is_writing() -> bool {
+pub fn is_editor() -> bool {
     attribute("data-page").as_deref() == Some("write")
 }
 
 /// Updates `data-page` when a run of another kind is loaded, because the style sheets lay out lessons
 /// differently.
-pub fn show_as(lesson: Option<LessonId>) {
+pub fn set_page_kind(lesson: Option<LessonId>) {
     let page = match (attribute("data-page").as_deref(), lesson) {
         (Some("home"), Some(_)) => "lesson",
         (Some("sandbox"), Some(_)) => "lesson",
@@ -85,7 +85,7 @@ pub fn show_run(shown: bool) {
 }
 
 /// Evaluates a media query.
-pub fn window_is(query: &str) -> bool {
+pub fn matches_media(query: &str) -> bool {
     window().match_media(query).ok().flatten().is_some_and(|query| query.matches())
 }
 
@@ -110,7 +110,7 @@ fn page_context() -> PageContext {
         page: page(),
         framed: is_framed(),
         shared: crate::shared_run().is_some(),
-        prefers_reduced_motion: window_is("(prefers-reduced-motion: reduce)"),
+        prefers_reduced_motion: matches_media("(prefers-reduced-motion: reduce)"),
     }
 }
 

@@ -9,12 +9,12 @@ use leptos::prelude::*;
 use leptos::web_sys::{Element, KeyboardEvent, Url};
 use wasm_bindgen::JsCast;
 
-use super::controls::parts::{Big, seen};
-use super::playhead::Playhead;
+use super::controls::parts::{BigButton, frame_memo};
+use super::playhead::Player;
 use super::settings::{attribute, is_framed, set_attribute};
-use super::stage::WrongWorld;
-use super::state::{Click, Store};
-use super::{first_start, mount, shared_run};
+use super::stage::WrongRules;
+use super::state::{Store, UiAction};
+use super::{initial_start, mount, shared_run};
 use model::frame::Frame;
 use model::lesson::LessonId;
 use model::time::Time;
@@ -23,7 +23,7 @@ use model::words::plain;
 use scene::caption::args;
 
 /// While the answer plays, it pauses at each decision of the game for this long.
-const BEAT: Duration = Duration::from_millis(1_500);
+const DECISION_PAUSE: Duration = Duration::from_millis(1_500);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Step {
@@ -36,7 +36,7 @@ pub enum Step {
 impl Step {
     /// The current step, or `None` if this is not a question slide. The start script sets the first step
     /// from the URL.
-    pub fn of_page() -> Option<Step> {
+    pub fn from_page() -> Option<Step> {
         match attribute("data-step")?.as_str() {
             "question" => Some(Step::Question),
             "game" => Some(Step::Game),
@@ -62,43 +62,43 @@ impl Step {
 
 /// The prepared run that answers the question. `None` if the URL supplies the lecturer's own run, which
 /// serves as the answer instead.
-fn answer() -> Option<String> {
+fn answer_run() -> Option<String> {
     attribute("data-answer").filter(|_| shared_run().is_none())
 }
 
 /// The run of the answer with its wrong rule corrected, as a share string.
 fn fix() -> Option<String> {
-    answer().and(attribute("data-fix"))
+    answer_run().and(attribute("data-fix"))
 }
 
 /// Goes to a step. `then` is called with its first frame.
-pub fn show(playhead: &Rc<Playhead>, step: Step, then: impl FnOnce() + 'static) {
-    playhead.pause();
+pub fn show(player: &Rc<Player>, step: Step, then: impl FnOnce() + 'static) {
+    player.pause();
     set_attribute("data-step", Some(step.name()));
-    playhead.store().step.set(Some(step));
-    let player = Rc::clone(playhead);
-    let prepared = if step == Step::Fix { fix() } else { answer() };
+    player.store().slide_step.set(Some(step));
+    let handle = Rc::clone(player);
+    let prepared = if step == Step::Fix { fix() } else { answer_run() };
     match (prepared, shared_run()) {
         // Open the answer run behind the question, so that a printout shows its final state below the
         // question.
-        (Some(run), _) if step == Step::Question => playhead.open(run, move |_| then()),
-        (Some(run), _) if step.is_replay() => playhead.open(run, move |_| {
+        (Some(run), _) if step == Step::Question => player.open(run, move |_| then()),
+        (Some(run), _) if step.is_replay() => player.open(run, move |_| {
             then();
-            let playing = Rc::clone(&player);
-            player.ask(ToWorker::Seek { at: Time::ZERO }, move |_| playing.play());
+            let playing = Rc::clone(&handle);
+            handle.send(ToWorker::Seek { at: Time::ZERO }, move |_| playing.play());
         }),
-        (_, Some(run)) => playhead.open(run, move |_| {
+        (_, Some(run)) => player.open(run, move |_| {
             then();
             if step != Step::Question {
-                player.play();
+                handle.play();
             }
         }),
         (_, None) => {
-            let start = player.store().settings.with_value(first_start);
-            playhead.begin_from(start, move |_| {
+            let start = handle.store().settings.with_value(initial_start);
+            player.load_from(start, move |_| {
                 then();
                 if step != Step::Question {
-                    player.play_unless_it_waits();
+                    handle.play_unless_waiting();
                 }
             });
         }
@@ -106,14 +106,14 @@ pub fn show(playhead: &Rc<Playhead>, step: Step, then: impl FnOnce() + 'static) 
 }
 
 /// On a question slide, installs the listeners for the clicker and the buttons.
-pub fn follow(store: Store) {
-    if store.step.with_untracked(Option::is_none) {
+pub fn install_listeners(store: Store) {
+    if store.slide_step.with_untracked(Option::is_none) {
         return;
     }
-    mount("question-note", move || view! { <WrongWorld store/> });
+    mount("question-note", move || view! { <WrongRules store/> });
     window_event_listener(leptos::ev::keydown, move |event| {
         if let Some(is_forward) = direction(store, &event)
-            && turn(store, is_forward)
+            && navigate(store, is_forward)
         {
             event.prevent_default();
         }
@@ -121,16 +121,16 @@ pub fn follow(store: Store) {
     window_event_listener(leptos::ev::click, move |event| {
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         if target.is_some_and(|target| matches!(target.closest("#try"), Ok(Some(_)))) {
-            turn(store, true);
+            navigate(store, true);
         }
     });
     // The answer run already contains its moves, so resume automatically whenever the game pauses for
     // one.
-    let is_held_up = |frame: &Frame| !is_over(frame) && frame.game.as_ref().is_some_and(|game| game.pauses);
+    let is_waiting = |frame: &Frame| !is_over(frame) && frame.game.as_ref().is_some_and(|game| game.pauses);
     Effect::new(move |_| {
-        let waits = store.frame.with(|frame| frame.as_ref().is_some_and(is_held_up));
-        if waits && store.step.get_untracked().is_some_and(Step::is_replay) {
-            set_timeout(move || store.click(Click::Play), BEAT);
+        let waits = store.frame.with(|frame| frame.as_ref().is_some_and(is_waiting));
+        if waits && store.slide_step.get_untracked().is_some_and(Step::is_replay) {
+            set_timeout(move || store.dispatch(UiAction::Play), DECISION_PAUSE);
         }
     });
 }
@@ -138,7 +138,7 @@ pub fn follow(store: Store) {
 /// Maps a key to forward (`true`) or back (`false`). Clickers send PageUp and PageDown. During the
 /// question, the arrows, Space and Enter also navigate, since they have no other use yet.
 fn direction(store: Store, event: &KeyboardEvent) -> Option<bool> {
-    let is_asked = store.step.get_untracked() == Some(Step::Question);
+    let is_asked = store.slide_step.get_untracked() == Some(Step::Question);
     let on_button =
         event.target().is_some_and(|target| target.has_type::<leptos::web_sys::HtmlButtonElement>());
     match event.key().as_str() {
@@ -162,51 +162,56 @@ pub fn question() -> String {
     heading.and_then(|heading| heading.text_content()).unwrap_or_default().trim().to_string()
 }
 
-fn go_on(store: Store) -> Callback<()> {
+fn next_step_callback(store: Store) -> Callback<()> {
     Callback::new(move |()| {
-        turn(store, true);
+        navigate(store, true);
     })
 }
 
 fn steps() -> Vec<Step> {
-    let steps =
-        [Some(Step::Question), Some(Step::Game), answer().map(|_| Step::Answer), fix().map(|_| Step::Fix)];
+    let steps = [
+        Some(Step::Question),
+        Some(Step::Game),
+        answer_run().map(|_| Step::Answer),
+        fix().map(|_| Step::Fix),
+    ];
     steps.into_iter().flatten().collect()
 }
 
 /// Goes to the next or previous step, continuing into the adjacent question. Returns false at either end
 /// of the lecture.
-fn turn(store: Store, is_forward: bool) -> bool {
+fn navigate(store: Store, is_forward: bool) -> bool {
     let steps = steps();
-    let here = steps.iter().position(|step| store.step.get_untracked() == Some(*step)).unwrap_or_default();
-    match (beside(&steps, here, is_forward), neighbour(store, is_forward)) {
-        (Some(step), _) => store.click(Click::Turn(step)),
+    let here =
+        steps.iter().position(|step| store.slide_step.get_untracked() == Some(*step)).unwrap_or_default();
+    match (adjacent(&steps, here, is_forward), adjacent_lesson(store, is_forward)) {
+        (Some(step), _) => store.dispatch(UiAction::GoToSlideStep(step)),
         (None, Some(lesson)) => {
             // A page without a fix opens at its answer instead.
-            let address = address_of(lesson, if is_forward { Step::Question } else { Step::Fix });
-            return address.is_some_and(|address| window().location().assign(&address).is_ok());
+            let url = lesson_url(lesson, if is_forward { Step::Question } else { Step::Fix });
+            return url.is_some_and(|url| window().location().assign(&url).is_ok());
         }
         (None, None) => return false,
     }
     true
 }
 
-fn beside<T: Copy>(all: &[T], here: usize, is_forward: bool) -> Option<T> {
+fn adjacent<T: Copy>(all: &[T], here: usize, is_forward: bool) -> Option<T> {
     let there = if is_forward { here.checked_add(1) } else { here.checked_sub(1) };
     all.get(there?).copied()
 }
 
 /// The next or the previous question of the lecture.
-fn neighbour(store: Store, is_forward: bool) -> Option<LessonId> {
+fn adjacent_lesson(store: Store, is_forward: bool) -> Option<LessonId> {
     store.settings.with_value(|settings| {
         let here = settings.deck.iter().position(|lesson| Some(*lesson) == settings.lesson)?;
-        beside(&settings.deck, here, is_forward)
+        adjacent(&settings.deck, here, is_forward)
     })
 }
 
 /// The current URL, changed to another lesson and step. In the single-file build, the `page` parameter
 /// selects the lesson.
-fn address_of(lesson: LessonId, step: Step) -> Option<String> {
+fn lesson_url(lesson: LessonId, step: Step) -> Option<String> {
     let here = Url::new(&window().location().href().ok()?).ok()?;
     let there = match here.search_params().has("page") {
         true => here,
@@ -234,7 +239,7 @@ pub fn is_silent_deck(store: Store) -> bool {
 /// back at the last step.
 pub fn needs_clicker(store: Store) -> bool {
     let is_last = |step| steps().last() == Some(&step);
-    store.step.get_untracked().is_some_and(|step| !is_silent_deck(store) || !is_last(step))
+    store.slide_step.get_untracked().is_some_and(|step| !is_silent_deck(store) || !is_last(step))
 }
 
 /// Takes the focus if the clicker is needed here. Does nothing in a speaker view, where the deck is
@@ -247,26 +252,27 @@ pub fn take_clicker(store: Store) {
 
 /// The button below the game that goes to the answer.
 #[component]
-pub fn Onwards(store: Store) -> impl IntoView {
-    let press = go_on(store);
-    answer().map(|_| view! { <Big id="answer".to_string() sign="" name=store.text("slide.answer") press/> })
+pub fn AnswerButton(store: Store) -> impl IntoView {
+    let press = next_step_callback(store);
+    answer_run()
+        .map(|_| view! { <BigButton id="answer".to_string() icon="" name=store.text("slide.answer") press/> })
 }
 
 /// Shows the correct answer once the answer run has ended, and a button for the next question.
 #[component]
-pub fn Right(store: Store) -> impl IntoView {
-    let has_ended = seen(store, is_over);
+pub fn CorrectAnswer(store: Store) -> impl IntoView {
+    let has_ended = frame_memo(store, is_over);
     let right = document().query_selector("#question .right").ok().flatten().map(|right| {
         let before =
             std::iter::successors(right.previous_element_sibling(), Element::previous_element_sibling);
         (before.count() + 1, right.text_content().unwrap_or_default())
     });
     let right = StoredValue::new(right);
-    let told = move || right.get_value().filter(|_| has_ended.get() == Some(true));
+    let revealed = move || right.get_value().filter(|_| has_ended.get() == Some(true));
     view! {
-        {move || told().map(|(number, text)| view! { <p class="right"><b>{number}</b> {text}</p> })}
+        {move || revealed().map(|(number, text)| view! { <p class="right"><b>{number}</b> {text}</p> })}
         {match fix() {
-            Some(_) => view! { <Big id="answer".to_string() sign="" name=store.text("slide.fix") press=go_on(store)/> }.into_any(),
+            Some(_) => view! { <BigButton id="answer".to_string() icon="" name=store.text("slide.fix") press=next_step_callback(store)/> }.into_any(),
             None => view! { <NextQuestion store/> }.into_any(),
         }}
     }
@@ -287,7 +293,7 @@ pub fn Fix(store: Store) -> impl IntoView {
 
 #[component]
 fn NextQuestion(store: Store) -> impl IntoView {
-    let press = go_on(store);
-    neighbour(store, true)
-        .map(|_| view! { <Big id="answer".to_string() sign="" name=store.text("slide.next") press/> })
+    let press = next_step_callback(store);
+    adjacent_lesson(store, true)
+        .map(|_| view! { <BigButton id="answer".to_string() icon="" name=store.text("slide.next") press/> })
 }

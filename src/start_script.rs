@@ -13,7 +13,7 @@ extern "C" {
     #[wasm_bindgen(js_namespace = playground, js_name = fail)]
     fn fail_as(kind: &str, text: &str);
 
-    /// Passes the host's messages to `hear`, beginning with those that have already arrived.
+    /// Passes the host's messages to `on_message`, beginning with those that have already arrived.
     #[wasm_bindgen(js_namespace = playground)]
-    pub fn listen(hear: &Closure<dyn FnMut(JsValue)>);
+    pub fn listen(on_message: &Closure<dyn FnMut(JsValue)>);
 }

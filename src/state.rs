@@ -1,5 +1,5 @@
 //! The state of the page, as a `Store` of signals that every component receives. Anything that affects
-//! the run is dispatched as a [`Click`] and handled by the player, which writes the worker's frames back
+//! the run is dispatched as a [`UiAction`] and handled by the player, which writes the worker's frames back
 //! to the store. Components write view state, such as the selection, the open panel or the notice,
 //! directly to its signals.
 
@@ -16,22 +16,22 @@ use model::ids::{ClientId, ServerId};
 use model::lesson::LessonId;
 use model::shop::Item;
 use model::time::Time;
-use model::wire::{Abilities, Disaster};
+use model::wire::{Abilities, Counterexample};
 use model::words::{Args, Words};
-use scene::inspect::Chosen;
-use scene::what_if::{Named, Word};
-use scene::wrong_word::WrongWord;
+use scene::inspect::InspectTarget;
+use scene::what_if::{ChosenServers, Word};
+use scene::wrong_word::WrongChoice;
 
-use super::disaster::hunter::Hunter;
-use super::home::Changed;
+use super::disaster::hunter::HuntClient;
+use super::home::ChangedWord;
 use super::panels::Panel;
 use super::settings::Settings;
-use super::share::Shared;
+use super::share::SharedRun;
 use super::slide::Step;
 
 /// A user action, from a click, key, touch or dropped file. The player handles it.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Click {
+pub enum UiAction {
     Play,
     Pause,
     /// Goes to the next line of the event list and pauses.
@@ -39,53 +39,53 @@ pub enum Click {
     /// Goes to the previous line of the event list and pauses.
     Back,
     /// Goes to the next key event and pauses.
-    NextKey,
+    NextKeyEvent,
     /// Goes to the previous key event and pauses.
-    PreviousKey,
+    PreviousKeyEvent,
     Undo,
     Redo,
     Seek(Time),
     /// Goes to the position right after this line of the event list.
-    GoTo(u64),
+    GoToEvent(u64),
     /// Sets the first log index to show. `None` follows the newest entries.
-    Columns(Option<u64>),
+    ScrollLogs(Option<u64>),
     /// Switches to the run of a recording with this zero-based index.
-    Recorded(u32),
+    ShowRecordedRun(u32),
     /// Selects the server whose disk contents frames should include, if any.
-    Disk(Option<ServerId>),
+    ShowDisk(Option<ServerId>),
     /// Sets the speed in simulated seconds per real second. `None` selects automatic speed.
-    Speed(Option<f64>),
+    SetSpeed(Option<f64>),
     /// Restarts the run from the beginning.
     StartOver,
     /// Plays a counterexample beside the same run under the correct rules, up to the violation.
-    Disaster(Disaster),
+    PlayCounterexample(Counterexample),
     /// Runs several commands as a single undo step.
-    Together(Vec<Command>),
-    ShareDisaster(Disaster),
+    Commands(Vec<Command>),
+    ShareCounterexample(Counterexample),
     /// Makes the named move in the lesson's game.
-    Choose(String),
+    MakeMove(String),
     /// Skips to the incident's next command and resumes playback.
-    Begin,
+    SkipToNextCommand,
     /// Restarts the lesson's game with a new seed.
-    Again,
+    PlayAgain,
     /// Restarts the lesson's game with its switchable rule toggled.
-    Switch,
+    SwitchRule,
     /// Starts the lesson's challenge.
     Challenge,
     /// Puts a wrong word into the home page's rule and hunts for a counterexample. `None` restores the
     /// correct word and the user's own run.
-    Change(Option<&'static WrongWord>),
+    ChangeWord(Option<&'static WrongChoice>),
     /// Shows the timeline (`true`) or the ring (`false`).
-    Timeline(bool),
+    ShowTimeline(bool),
     /// Goes to a step of a question slide.
-    Turn(Step),
+    GoToSlideStep(Step),
     /// Pauses and opens the share dialog.
     Share,
     /// Prepares the print-only footer.
-    PreparePaper,
+    PreparePrint,
     /// Opens a saved run from a file's contents. `None` means that the file was unreadable or too large.
     OpenFile(Option<String>),
-    Do(Command),
+    Command(Command),
 }
 
 /// The signals behind everything on screen. It is cheap to copy, so components get it as a prop.
@@ -95,7 +95,7 @@ pub struct Store {
     /// The settings from the page's URL.
     pub settings: StoredValue<Settings>,
     /// The actions that this run allows. Known before the stage is shown.
-    pub can: StoredValue<Abilities>,
+    pub abilities: StoredValue<Abilities>,
     /// The lesson of the current run, which may differ from the one in the URL.
     pub lesson: RwSignal<Option<LessonId>>,
     /// `None` until the worker has sent the first frame.
@@ -118,43 +118,43 @@ pub struct Store {
     /// The item that Buy orders.
     pub item: RwSignal<Item>,
     /// The object selected in the inspector.
-    pub chosen: RwSignal<Option<Chosen>>,
+    pub selected: RwSignal<Option<InspectTarget>>,
     /// The counterexample that is being shown.
-    pub disaster: RwSignal<Option<Disaster>>,
+    pub counterexample: RwSignal<Option<Counterexample>>,
     /// The wrong word in the home page's rule, if any.
-    pub word: RwSignal<Option<Changed>>,
+    pub changed_word: RwSignal<Option<ChangedWord>>,
     /// The current step of a question slide. `None` on other pages.
-    pub step: RwSignal<Option<Step>>,
+    pub slide_step: RwSignal<Option<Step>>,
     /// The client that hunts for counterexamples.
-    pub hunter: StoredValue<Rc<Hunter>, LocalStorage>,
+    pub hunt_client: StoredValue<Rc<HuntClient>, LocalStorage>,
     /// The content of the share dialog while it is open.
-    pub shared: RwSignal<Option<Shared>>,
+    pub shared: RwSignal<Option<SharedRun>>,
     /// Whether to resume playback when the share dialog closes.
     pub plays_after_share: RwSignal<bool>,
     /// The exported run for the print-only footer. `None` while the run plays.
-    pub paper: RwSignal<Option<Shared>>,
+    pub print_run: RwSignal<Option<SharedRun>>,
     /// Whether the overflow menu is open.
-    pub view_open: RwSignal<bool>,
+    pub overflow_open: RwSignal<bool>,
     /// The names of the endings that the user has found in the current lesson.
-    pub found: RwSignal<BTreeSet<String>>,
+    pub found_endings: RwSignal<BTreeSet<String>>,
     /// The queue length that the user has bet on in lesson 1.
     pub bet: RwSignal<Option<u32>>,
     /// The word of the sandbox's conditions whose choices are open.
-    pub wish: RwSignal<Option<Word>>,
-    pub named: RwSignal<Named>,
+    pub open_condition: RwSignal<Option<Word>>,
+    pub condition_targets: RwSignal<ChosenServers>,
     /// The value of the lesson's slider.
-    pub place: RwSignal<u32>,
+    pub slider_value: RwSignal<u32>,
     /// Whether the single-letter shortcuts are enabled.
-    pub letters: RwSignal<bool>,
+    pub letter_shortcuts: RwSignal<bool>,
     /// A message to the user, for example why an action was refused.
     pub notice: RwSignal<Option<String>>,
     /// The handler for user actions, set once by [`super::playhead`].
-    pub(super) clicks: StoredValue<Option<Callback<Click>>>,
+    pub(super) action_handler: StoredValue<Option<Callback<UiAction>>>,
     /// Moves messages and timers on each animation frame while the run plays, and once after each
     /// new frame. Set by the stage.
-    pub(super) motion: StoredValue<Option<Callback<Time>>>,
-    /// Like `motion`, for the second picture of a comparison.
-    pub(super) comparison_motion: StoredValue<Option<Callback<Time>>>,
+    pub(super) animator: StoredValue<Option<Callback<Time>>>,
+    /// Like `animator`, for the second picture of a comparison.
+    pub(super) comparison_animator: StoredValue<Option<Callback<Time>>>,
 }
 
 impl Store {
@@ -163,7 +163,7 @@ impl Store {
         Store {
             words: StoredValue::new(words),
             settings: StoredValue::new(settings),
-            can: StoredValue::new(Abilities::default()),
+            abilities: StoredValue::new(Abilities::default()),
             lesson: RwSignal::new(lesson),
             frame: RwSignal::new(None),
             lines: RwSignal::new(Vec::new()),
@@ -175,30 +175,30 @@ impl Store {
             panel: RwSignal::new(None),
             client: RwSignal::new(ClientId::of_customer(1)),
             item: RwSignal::new(Item::LegendarySword),
-            chosen: RwSignal::new(None),
-            disaster: RwSignal::new(None),
-            word: RwSignal::new(None),
-            step: RwSignal::new(None),
-            hunter: StoredValue::new_local(Hunter::new()),
+            selected: RwSignal::new(None),
+            counterexample: RwSignal::new(None),
+            changed_word: RwSignal::new(None),
+            slide_step: RwSignal::new(None),
+            hunt_client: StoredValue::new_local(HuntClient::new()),
             shared: RwSignal::new(None),
             plays_after_share: RwSignal::new(false),
-            paper: RwSignal::new(None),
-            view_open: RwSignal::new(false),
-            found: RwSignal::default(),
+            print_run: RwSignal::new(None),
+            overflow_open: RwSignal::new(false),
+            found_endings: RwSignal::default(),
             bet: RwSignal::new(None),
-            wish: RwSignal::new(None),
-            named: RwSignal::default(),
-            place: RwSignal::new(0),
-            letters: RwSignal::new(true),
+            open_condition: RwSignal::new(None),
+            condition_targets: RwSignal::default(),
+            slider_value: RwSignal::new(0),
+            letter_shortcuts: RwSignal::new(true),
             notice: RwSignal::new(None),
-            clicks: StoredValue::new(None),
-            motion: StoredValue::new(None),
-            comparison_motion: StoredValue::new(None),
+            action_handler: StoredValue::new(None),
+            animator: StoredValue::new(None),
+            comparison_animator: StoredValue::new(None),
         }
     }
 
-    pub fn can(&self) -> Abilities {
-        self.can.get_value()
+    pub fn abilities(&self) -> Abilities {
+        self.abilities.get_value()
     }
 
     pub fn text(&self, key: &str) -> String {
@@ -210,26 +210,26 @@ impl Store {
         self.words.with_value(|words| words.fill(key, args))
     }
 
-    pub fn click(&self, click: Click) {
-        if let Some(carry_out) = self.clicks.get_value() {
-            carry_out.run(click);
+    pub fn dispatch(&self, action: UiAction) {
+        if let Some(handler) = self.action_handler.get_value() {
+            handler.run(action);
         }
     }
 
     /// A store for the other run of a comparison, so that the same components can render it. It ignores
     /// actions.
-    pub fn compared(&self) -> Store {
+    pub fn comparison_store(&self) -> Store {
         Store {
             frame: self.comparison,
-            motion: self.comparison_motion,
-            chosen: RwSignal::new(None),
-            clicks: StoredValue::new(None),
+            animator: self.comparison_animator,
+            selected: RwSignal::new(None),
+            action_handler: StoredValue::new(None),
             ..*self
         }
     }
 
     /// Registers the callback that moves messages and timers to their positions at a given time.
-    pub fn on_motion(&self, mover: Callback<Time>) {
-        self.motion.set_value(Some(mover));
+    pub fn set_animator(&self, animator: Callback<Time>) {
+        self.animator.set_value(Some(animator));
     }
 }

@@ -7,35 +7,36 @@ use leptos::web_sys::{Element, KeyboardEvent};
 use wasm_bindgen::JsCast;
 
 use crate::controls::keys::focus;
-use crate::controls::parts::seen;
-use crate::stage::Drawn;
-use crate::state::{Click, Store};
+use crate::controls::parts::frame_memo;
+use crate::stage::StaticPicture;
+use crate::state::{Store, UiAction};
 use model::frame::Frame;
 use model::words::{Words, plain};
 use scene::caption::args;
 use scene::customer::face;
-use scene::price::{self, Bar, Price};
-use scene::what_if::{Choice, Piece, Wishes, Word};
+use scene::price::{self, Bar, Latency};
+use scene::what_if::{Choice, Conditions, Segment, Word};
 
 /// Memoizes a localized value derived from the newest frame.
-fn told<T: Clone + PartialEq + Send + Sync + 'static>(
+fn localized_memo<T: Clone + PartialEq + Send + Sync + 'static>(
     store: Store,
-    tell: fn(&Frame, &Words) -> Option<T>,
+    localize: fn(&Frame, &Words) -> Option<T>,
 ) -> Memo<Option<T>> {
-    let told = seen(store, move |frame| store.words.with_value(|words| tell(frame, words)));
-    Memo::new(move |_| told.get().flatten())
+    let localized_memo =
+        frame_memo(store, move |frame| store.words.with_value(|words| localize(frame, words)));
+    Memo::new(move |_| localized_memo.get().flatten())
 }
 
 /// The result of the latest purchase and its explanation. On a phone, it also lists what has happened
 /// since.
 #[component]
 pub fn Heading(store: Store) -> impl IntoView {
-    let news = told(store, price::headline);
+    let headline = localized_memo(store, price::headline);
     let shown = Memo::new(move |before: Option<&[String; 2]>| {
-        news.get().or_else(|| before.cloned()).unwrap_or_default()
+        headline.get().or_else(|| before.cloned()).unwrap_or_default()
     });
     let part = move |nth: usize| move || shown.with(|shown| shown[nth].clone());
-    let since = told(store, price::since);
+    let since = localized_memo(store, price::since);
     view! {
         <div class="news" role="status">
             <h1 id="heading" prop:textContent=part(0)></h1>
@@ -47,39 +48,41 @@ pub fn Heading(store: Store) -> impl IntoView {
 
 /// The latency of the latest purchase, with a breakdown by server.
 #[component]
-pub fn Cost(store: Store) -> impl IntoView {
-    let price = told(store, price::price);
-    let of = move |look: fn(&Price) -> String| move || price.with(|price| price.as_ref().map(look));
-    let buyer =
-        Memo::new(move |_| price.with(|price| price.as_ref().map(|price| (price.client, price.mood))));
+pub fn LatencyChart(store: Store) -> impl IntoView {
+    let latency = localized_memo(store, price::latency);
+    let of =
+        move |select: fn(&Latency) -> String| move || latency.with(|latency| latency.as_ref().map(select));
+    let buyer = Memo::new(move |_| {
+        latency.with(|latency| latency.as_ref().map(|latency| (latency.client, latency.mood)))
+    });
     let portrait = move || {
-        buyer
-            .get()
-            .map(|(client, mood)| view! { <Drawn size=(104, 114) shapes=vec![face(client, mood, 1.0)]/> })
+        buyer.get().map(
+            |(client, mood)| view! { <StaticPicture size=(104, 114) shapes=vec![face(client, mood, 1.0)]/> },
+        )
     };
     let name = move || {
         let (client, _) = buyer.get()?;
         let name = store.words.with_value(|words| words.name(&client.owner().name()));
         Some(store.fill("what-if.price", &args([("name", plain(name))])))
     };
-    let since = told(store, price::since);
+    let since = localized_memo(store, price::since);
     let since = move || {
         since.get().into_iter().flatten().map(|fact| view! { <li prop:textContent=fact></li> }).collect_view()
     };
     view! {
-        <section class="cost" class:costly=move || price.with(|price| price.as_ref().is_some_and(|price| price.is_costly))>
+        <section class="cost" class:costly=move || latency.with(|latency| latency.as_ref().is_some_and(|latency| latency.is_delayed))>
             <div class="buyer">
                 {portrait}
                 <p>
                     <b prop:textContent=name></b>
                     <span class="takes">
-                        <strong prop:textContent=of(|price| price.number.clone())></strong>
-                        <small prop:textContent=of(|price| price.unit.clone())></small>
+                        <strong prop:textContent=of(|latency| latency.number.clone())></strong>
+                        <small prop:textContent=of(|latency| latency.unit.clone())></small>
                     </span>
-                    <span class="before" prop:textContent=of(|price| price.before.clone().unwrap_or_default())></span>
+                    <span class="before" prop:textContent=of(|latency| latency.before.clone().unwrap_or_default())></span>
                 </p>
             </div>
-            <Copies store price/>
+            <ReplicaBars store latency/>
             <ul class="since">{since}</ul>
         </section>
     }
@@ -88,7 +91,7 @@ pub fn Cost(store: Store) -> impl IntoView {
 /// One bar per server, showing how long it took to store the entry. A marker shows when the quorum was
 /// reached.
 #[component]
-fn Copies(store: Store, price: Memo<Option<Price>>) -> impl IntoView {
+fn ReplicaBars(store: Store, latency: Memo<Option<Latency>>) -> impl IntoView {
     let bar = |(nth, Bar { server, took, is_stuck }): (usize, Bar), needed: usize| {
         match took {
         Some((percent, time)) => view! {
@@ -109,7 +112,7 @@ fn Copies(store: Store, price: Memo<Option<Price>>) -> impl IntoView {
         view! { <p class=class style=("--at", percent.to_string()) style=("--rows", needed.to_string())><span prop:textContent=text></span></p> }
     };
     move || {
-        price.get().map(|Price { bars, needed, sold: at, .. }| {
+        latency.get().map(|Latency { bars, needed, quorum_percent: at, .. }| {
             view! {
                 <div class="copies">
                     {at.map(|percent| sold(needed, percent))}
@@ -120,23 +123,24 @@ fn Copies(store: Store, price: Memo<Option<Price>>) -> impl IntoView {
     }
 }
 
-/// Calls `look` with the current conditions, if the frame has any.
-fn wishes<T>(store: Store, look: impl Fn(Wishes) -> T) -> Option<T> {
-    let named = store.named.get();
-    store
-        .frame
-        .with(|frame| store.words.with_value(|words| Wishes::new(frame.as_ref()?, &named, words).map(&look)))
+/// Calls `select` with the current conditions, if the frame has any.
+fn conditions<T>(store: Store, select: impl Fn(Conditions) -> T) -> Option<T> {
+    let named = store.condition_targets.get();
+    store.frame.with(|frame| {
+        store.words.with_value(|words| Conditions::new(frame.as_ref()?, &named, words).map(&select))
+    })
 }
 
 /// The sentences that describe the conditions. Pressing a highlighted word shows its alternatives.
 #[component]
 pub fn Sentences(store: Store) -> impl IntoView {
-    let sentences = Memo::new(move |_| wishes(store, |wishes| wishes.sentences()));
-    let piece = move |piece: Piece| match piece {
-        Piece::Text(text) => view! { <span prop:textContent=text></span> }.into_any(),
-        Piece::Word(word) => view! { <Golden store word/> }.into_any(),
+    let sentences = Memo::new(move |_| conditions(store, |conditions| conditions.sentences()));
+    let piece = move |piece: Segment| match piece {
+        Segment::Text(text) => view! { <span prop:textContent=text></span> }.into_any(),
+        Segment::Word(word) => view! { <WordButton store word/> }.into_any(),
     };
-    let sentence = move |pieces: Vec<Piece>| view! { <p>{pieces.into_iter().map(piece).collect_view()}</p> };
+    let sentence =
+        move |pieces: Vec<Segment>| view! { <p>{pieces.into_iter().map(piece).collect_view()}</p> };
     view! {
         <div class="wishes" role="group" aria-label=store.text("what-if.name")>
             {move || sentences.get().into_iter().flatten().map(sentence).collect_view()}
@@ -155,14 +159,14 @@ fn on_key(store: Store, event: &KeyboardEvent) {
     let beside =
         |there: fn(&Element) -> Option<Element>| here.as_ref().and_then(there).iter().for_each(focus);
     match event.key().as_str() {
-        _ if store.wish.get_untracked().is_none() => return,
+        _ if store.open_condition.get_untracked().is_none() => return,
         "ArrowDown" => focus_on(".choice-of-word[aria-pressed=true]"),
         "ArrowUp" => focus_on(".wishes [aria-expanded=true]"),
         "ArrowRight" => beside(Element::next_element_sibling),
         "ArrowLeft" => beside(Element::previous_element_sibling),
         "Escape" => {
             focus_on(".wishes [aria-expanded=true]");
-            store.wish.set(None);
+            store.open_condition.set(None);
         }
         _ => return,
     }
@@ -170,10 +174,11 @@ fn on_key(store: Store, event: &KeyboardEvent) {
 }
 
 #[component]
-fn Golden(store: Store, word: Word) -> impl IntoView {
-    let says = Memo::new(move |_| wishes(store, |wishes| wishes.says(word)));
-    let is_costly = Memo::new(move |_| wishes(store, |wishes| wishes.is_costly(word)) == Some(true));
-    let is_open = move || store.wish.get() == Some(word);
+fn WordButton(store: Store, word: Word) -> impl IntoView {
+    let label = Memo::new(move |_| conditions(store, |conditions| conditions.label(word)));
+    let is_costly =
+        Memo::new(move |_| conditions(store, |conditions| conditions.adds_latency(word)) == Some(true));
+    let is_open = move || store.open_condition.get() == Some(word);
     view! {
         <button
             type="button"
@@ -181,8 +186,8 @@ fn Golden(store: Store, word: Word) -> impl IntoView {
             class:wrong=is_costly
             aria-expanded=move || is_open().to_string()
             on:keydown=move |event| on_key(store, &event)
-            on:click=move |_| store.wish.update(|open| *open = Some(word).filter(|word| *open != Some(*word)))
-            prop:textContent=says
+            on:click=move |_| store.open_condition.update(|open| *open = Some(word).filter(|word| *open != Some(*word)))
+            prop:textContent=label
         ></button>
     }
 }
@@ -191,22 +196,23 @@ fn Golden(store: Store, word: Word) -> impl IntoView {
 /// can try them in turn.
 #[component]
 pub fn Choices(store: Store, word: Word) -> impl IntoView {
-    let choices = Memo::new(move |_| wishes(store, |wishes| wishes.choices(word)).unwrap_or_default());
+    let choices =
+        Memo::new(move |_| conditions(store, |conditions| conditions.choices(word)).unwrap_or_default());
     let count = Memo::new(move |_| choices.with(Vec::len));
     let choose = move |nth: usize| {
-        let Some(Choice { named, commands, .. }) =
+        let Some(Choice { chosen_servers, commands, .. }) =
             choices.with_untracked(|choices| choices.get(nth).cloned())
         else {
             return;
         };
-        store.named.update(|before| *before = named.or(std::mem::take(before)));
-        store.click(Click::Together(commands));
-        store.click(Click::Play);
+        store.condition_targets.update(|before| *before = chosen_servers.or(std::mem::take(before)));
+        store.dispatch(UiAction::Commands(commands));
+        store.dispatch(UiAction::Play);
     };
     let of =
-        move |nth: usize| move || choices.with(|choices| choices.get(nth).map(|choice| choice.says.clone()));
+        move |nth: usize| move || choices.with(|choices| choices.get(nth).map(|choice| choice.label.clone()));
     let is_now =
-        move |nth: usize| choices.with(|choices| choices.get(nth).is_some_and(|choice| choice.is_now));
+        move |nth: usize| choices.with(|choices| choices.get(nth).is_some_and(|choice| choice.is_current));
     let button = move |nth: usize| {
         view! {
             <button

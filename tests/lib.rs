@@ -144,7 +144,7 @@ impl World {
             }
             self.advance(frame.at.ms() + 10);
         }
-        panic!("it did not happen within a simulated minute:\n{}", self.story());
+        panic!("it did not happen within a simulated minute:\n{}", self.event_list());
     }
 
     pub fn until_led(&mut self) -> ServerId {
@@ -167,7 +167,7 @@ impl World {
     }
 
     /// The event list in English.
-    pub fn story(&self) -> String {
+    pub fn event_list(&self) -> String {
         let words = words("en");
         self.lines
             .iter()

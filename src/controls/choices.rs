@@ -3,7 +3,7 @@
 
 use leptos::prelude::*;
 
-use super::parts::seen;
+use super::parts::frame_memo;
 use crate::state::Store;
 use model::host::address::{SPEEDS, speed};
 use model::ids::ClientId;
@@ -39,7 +39,7 @@ pub fn Choice(
 /// Selects the customer that the buttons act for.
 #[component]
 pub fn Customer(store: Store) -> impl IntoView {
-    let names = seen(store, move |frame| {
+    let names = frame_memo(store, move |frame| {
         let name = |name: &str| store.words.with_value(|words| words.name(name));
         frame.clients.iter().map(|client| (client.id.to_string(), name(&client.name))).collect::<Vec<_>>()
     });
@@ -71,7 +71,7 @@ pub fn ItemChoice(store: Store) -> impl IntoView {
 }
 
 /// The value of the dropdown option that selects automatic speed.
-const STORY: &str = "story";
+const AUTO_SPEED: &str = "story";
 
 #[component]
 pub fn Speed(store: Store) -> impl IntoView {
@@ -80,13 +80,14 @@ pub fn Speed(store: Store) -> impl IntoView {
             words.fill("choice.times", &caption::args([("speed", model::words::plain(speed))]))
         })
     };
-    let by_story = (STORY.to_string(), store.text("choice.story-speed"));
+    let auto_option = (AUTO_SPEED.to_string(), store.text("choice.story-speed"));
     let fixed = SPEEDS.map(|speed| (speed.to_string(), name(speed)));
-    let options: Vec<(String, String)> = std::iter::once(by_story).chain(fixed).collect();
+    let options: Vec<(String, String)> = std::iter::once(auto_option).chain(fixed).collect();
     let value = Signal::derive(move || {
-        store.speed.get().map_or_else(|| STORY.to_string(), |speed| speed.to_string())
+        store.speed.get().map_or_else(|| AUTO_SPEED.to_string(), |speed| speed.to_string())
     });
-    // `STORY` is not a number, so it parses as `None`.
-    let choose = Callback::new(move |text: String| store.click(crate::state::Click::Speed(speed(&text))));
+    // `AUTO_SPEED` is not a number, so it parses as `None`.
+    let choose =
+        Callback::new(move |text: String| store.dispatch(crate::state::UiAction::SetSpeed(speed(&text))));
     view! { <Choice store key="choice.speed" options value choose/> }
 }

@@ -7,7 +7,7 @@ use wasm_bindgen::JsCast;
 
 use super::actions;
 use crate::stage::toggle_full_screen;
-use crate::state::{Click, Store};
+use crate::state::{Store, UiAction};
 use model::frame::Frame;
 use model::host::address::SPEEDS;
 use model::ids::ServerId;
@@ -16,26 +16,26 @@ use scene::target;
 
 /// Runs the shortcut, unless the focused element needs the key itself.
 pub fn on_key(store: Store, event: &KeyboardEvent) {
-    if event.default_prevented() || is_taken(event) {
+    if event.default_prevented() || is_needed_by_target(event) {
         return;
     }
-    let key = meant(event.key(), &event.code());
+    let key = normalize_key(event.key(), &event.code());
     let command = event.ctrl_key() || event.meta_key();
-    let act = match (command, event.alt_key(), event.shift_key()) {
-        (true, false, shift) => with_command(store, &key, shift),
-        (false, false, true) => with_shift(store, &key).or_else(|| meaning(store, &key)),
-        (false, false, false) => meaning(store, &key),
+    let shortcut = match (command, event.alt_key(), event.shift_key()) {
+        (true, false, shift) => command_shortcut(store, &key, shift),
+        (false, false, true) => shift_shortcut(store, &key).or_else(|| plain_shortcut(store, &key)),
+        (false, false, false) => plain_shortcut(store, &key),
         _ => None,
     };
-    if let Some(act) = act {
+    if let Some(shortcut) = shortcut {
         event.prevent_default();
-        act();
+        shortcut();
     }
 }
 
 /// Normalizes a key name. With a Korean input method active, the C key may report "ㅊ", "Process" or
 /// "Unidentified", so fall back to the physical key code.
-fn meant(key: String, code: &str) -> String {
+fn normalize_key(key: String, code: &str) -> String {
     match code.strip_prefix("Key") {
         Some(letter) if key.len() != 1 => letter.to_lowercase(),
         _ => key,
@@ -44,7 +44,7 @@ fn meant(key: String, code: &str) -> String {
 
 /// Whether the focused element needs this key. Form fields and dialogs need every key; sliders and
 /// buttons need only those that move or press them.
-fn is_taken(event: &KeyboardEvent) -> bool {
+fn is_needed_by_target(event: &KeyboardEvent) -> bool {
     const MOVE: [&str; 8] =
         ["ArrowLeft", "ArrowRight", "ArrowUp", "ArrowDown", "Home", "End", "PageUp", "PageDown"];
     let key = event.key();
@@ -57,46 +57,48 @@ fn is_taken(event: &KeyboardEvent) -> bool {
         || is_in("button, summary") && [" ", "Enter"].contains(&key.as_str())
 }
 
-type Act = Option<Box<dyn Fn()>>;
+type Shortcut = Option<Box<dyn Fn()>>;
 
-fn clicking(store: Store, click: Click) -> Act {
-    Some(Box::new(move || store.click(click.clone())))
+fn dispatching(store: Store, action: UiAction) -> Shortcut {
+    Some(Box::new(move || store.dispatch(action.clone())))
 }
 
-fn with_command(store: Store, key: &str, shift: bool) -> Act {
+fn command_shortcut(store: Store, key: &str, shift: bool) -> Shortcut {
     match (key, shift) {
-        ("z", false) => clicking(store, Click::Undo),
-        ("z" | "Z", true) => clicking(store, Click::Redo),
+        ("z", false) => dispatching(store, UiAction::Undo),
+        ("z" | "Z", true) => dispatching(store, UiAction::Redo),
         _ => None,
     }
 }
 
-fn with_shift(store: Store, key: &str) -> Act {
+fn shift_shortcut(store: Store, key: &str) -> Shortcut {
     match key {
-        "ArrowRight" => clicking(store, Click::NextKey),
-        "ArrowLeft" => clicking(store, Click::PreviousKey),
+        "ArrowRight" => dispatching(store, UiAction::NextKeyEvent),
+        "ArrowLeft" => dispatching(store, UiAction::PreviousKeyEvent),
         _ => None,
     }
 }
 
-fn meaning(store: Store, key: &str) -> Act {
-    let click = move |click: Click| clicking(store, click);
+fn plain_shortcut(store: Store, key: &str) -> Shortcut {
+    let action = move |action: UiAction| dispatching(store, action);
     match key {
-        " " => click(toggled(store)),
-        "ArrowRight" => click(Click::Step),
-        "ArrowLeft" => click(Click::Back),
-        "Home" => click(Click::Seek(Time::ZERO)),
+        " " => action(play_pause_action(store)),
+        "ArrowRight" => action(UiAction::Step),
+        "ArrowLeft" => action(UiAction::Back),
+        "Home" => action(UiAction::Seek(Time::ZERO)),
         "End" => Some(Box::new(move || go_to_end(store))),
-        "+" | "=" => click(Click::Speed(Some(next_speed(store.speed.get_untracked(), true)))),
-        "-" => click(Click::Speed(Some(next_speed(store.speed.get_untracked(), false)))),
+        "+" | "=" => action(UiAction::SetSpeed(Some(next_speed(store.speed.get_untracked(), true)))),
+        "-" => action(UiAction::SetSpeed(Some(next_speed(store.speed.get_untracked(), false)))),
         letter if letter.len() == 1 && letter.chars().all(|c| c.is_ascii_alphabetic()) => {
-            store.letters.get_untracked().then(|| letter_key(store, letter)).flatten()
+            store.letter_shortcuts.get_untracked().then(|| letter_shortcut(store, letter)).flatten()
         }
-        "?" => Some(Box::new(move || store.view_open.set(true))),
-        "Escape" if store.view_open.get_untracked() => Some(Box::new(move || store.view_open.set(false))),
+        "?" => Some(Box::new(move || store.overflow_open.set(true))),
+        "Escape" if store.overflow_open.get_untracked() => {
+            Some(Box::new(move || store.overflow_open.set(false)))
+        }
         digit => {
-            let place = digit.parse::<usize>().ok().filter(|place| (1..=9).contains(place))?;
-            Some(Box::new(move || focus_nth(store, place - 1)))
+            let index = digit.parse::<usize>().ok().filter(|index| (1..=9).contains(index))?;
+            Some(Box::new(move || focus_nth(store, index - 1)))
         }
     }
 }
@@ -104,13 +106,13 @@ fn meaning(store: Store, key: &str) -> Act {
 /// Seeks to the furthest time that has been simulated.
 pub fn go_to_end(store: Store) {
     if let Some(end) = store.frame.with_untracked(|frame| frame.as_ref().map(|frame| frame.end)) {
-        store.click(Click::Seek(end));
+        store.dispatch(UiAction::Seek(end));
     }
 }
 
 /// The single-letter shortcuts. Users can turn them off, because speech input types whole words and
 /// would trigger them.
-fn letter_key(store: Store, letter: &str) -> Act {
+fn letter_shortcut(store: Store, letter: &str) -> Shortcut {
     match letter {
         "c" | "C" if has_cluster(store) => Some(Box::new(move || actions::crash_leader(store))),
         "r" | "R" => Some(Box::new(move || actions::retry(store))),
@@ -125,8 +127,8 @@ fn has_cluster(store: Store) -> bool {
     store.frame.with_untracked(|frame| frame.as_ref().is_none_or(Frame::has_cluster))
 }
 
-pub fn toggled(store: Store) -> Click {
-    if store.playing.get_untracked() { Click::Pause } else { Click::Play }
+pub fn play_pause_action(store: Store) -> UiAction {
+    if store.playing.get_untracked() { UiAction::Pause } else { UiAction::Play }
 }
 
 /// The next faster or slower preset speed, or the current speed if there is none. Automatic speed counts
@@ -140,21 +142,21 @@ fn next_speed(speed: Option<f64>, faster: bool) -> f64 {
     found.unwrap_or(speed)
 }
 
-pub fn server_element(id: ServerId) -> String {
+pub fn server_element_id(id: ServerId) -> String {
     format!("server-{id}")
 }
 
 /// Focuses the server or machine with this zero-based index, if there is one.
-fn focus_nth(store: Store, place: usize) {
+fn focus_nth(store: Store, index: usize) {
     let ids = store.frame.with_untracked(|frame| frame.as_ref().map(target::ids).unwrap_or_default());
-    ids.get(place).copied().into_iter().for_each(focus_server);
+    ids.get(index).copied().into_iter().for_each(focus_server);
 }
 
 /// Focuses a server. Does nothing if it is not on the stage.
 pub fn focus_server(id: ServerId) {
-    let Some(element) = document().get_element_by_id(&server_element(id)) else { return };
+    let Some(element) = document().get_element_by_id(&server_element_id(id)) else { return };
     // The element is SVG, but `focus()` works on it just as on an HTML element.
-    focus_in_place(&element.unchecked_into::<HtmlElement>());
+    focus_without_scroll(&element.unchecked_into::<HtmlElement>());
 }
 
 /// Focuses the stage if no element has the focus, so that the shortcuts keep working.
@@ -163,12 +165,12 @@ pub fn focus_stage_if_lost() {
     let is_lost = document().has_focus().unwrap_or_default()
         && document().active_element().is_none_or(|active| active.tag_name() == "BODY");
     if let Some(stage) = document().query_selector(".stage").ok().flatten().filter(|_| is_lost) {
-        focus_in_place(&stage);
+        focus_without_scroll(&stage);
     }
 }
 
 /// Focuses an element without scrolling the window.
-pub fn focus_in_place(element: &Element) {
+pub fn focus_without_scroll(element: &Element) {
     let options = FocusOptions::new();
     options.set_prevent_scroll(true);
     let _ = element.unchecked_ref::<HtmlElement>().focus_with_options(&options);
@@ -187,9 +189,9 @@ mod tests {
     #[test]
     fn letters_work_while_an_input_method_is_on() {
         for key in ["c", "ㅊ", "Process", "Unidentified"] {
-            assert_eq!(meant(key.to_string(), "KeyC"), "c");
+            assert_eq!(normalize_key(key.to_string(), "KeyC"), "c");
         }
-        assert_eq!(meant("z".to_string(), "KeyW"), "z", "a French keyboard has its Z there");
-        assert_eq!(meant("ArrowLeft".to_string(), "ArrowLeft"), "ArrowLeft");
+        assert_eq!(normalize_key("z".to_string(), "KeyW"), "z", "a French keyboard has its Z there");
+        assert_eq!(normalize_key("ArrowLeft".to_string(), "ArrowLeft"), "ArrowLeft");
     }
 }

@@ -4,8 +4,8 @@
 use leptos::prelude::*;
 
 use super::choices::Choice;
-use super::parts::{Big, seen};
-use crate::state::{Click, Store};
+use super::parts::{BigButton, frame_memo};
+use crate::state::{Store, UiAction};
 use model::command::Command;
 use model::words::plain;
 use scene::caption;
@@ -13,7 +13,8 @@ use scene::load::{BURST, LIMITS, STEPS_MAX, limit_of, step_of, users_at};
 
 #[component]
 pub fn LoadControls(store: Store) -> impl IntoView {
-    let has_web_servers = seen(store, |frame| frame.load.as_ref().is_some_and(|load| load.web_servers > 0));
+    let has_web_servers =
+        frame_memo(store, |frame| frame.load.as_ref().is_some_and(|load| load.web_servers > 0));
     view! {
         <div class="load-controls">
             <Users store/>
@@ -21,11 +22,11 @@ pub fn LoadControls(store: Store) -> impl IntoView {
                 <WebServers store/>
             </Show>
             <QueueLimit store/>
-            <Big
+            <BigButton
                 id="button-load-burst".to_string()
-                sign="burst"
+                icon="burst"
                 name=store.text("button.load-burst")
-                press=Callback::new(move |()| store.click(Click::Do(Command::Burst { count: BURST })))
+                press=Callback::new(move |()| store.dispatch(UiAction::Command(Command::Burst { count: BURST })))
             />
         </div>
     }
@@ -34,15 +35,15 @@ pub fn LoadControls(store: Store) -> impl IntoView {
 /// A logarithmic slider for the number of users, from one to a million.
 #[component]
 fn Users(store: Store) -> impl IntoView {
-    let users = seen(store, |frame| frame.load.as_ref().map_or(0, |load| load.users));
+    let users = frame_memo(store, |frame| frame.load.as_ref().map_or(0, |load| load.users));
     let users = move || users.get().unwrap_or(0);
-    let told = move || {
+    let value_text = move || {
         let count = caption::args([("count", plain(caption::grouped(users().into())))]);
         store.fill("load.users", &count)
     };
     let choose = move |step: String| {
         if let Ok(step) = step.parse() {
-            store.click(Click::Do(Command::Users { count: users_at(step) }));
+            store.dispatch(UiAction::Command(Command::Users { count: users_at(step) }));
         }
     };
     view! {
@@ -53,22 +54,22 @@ fn Users(store: Store) -> impl IntoView {
                 min="0"
                 max=STEPS_MAX.to_string()
                 prop:value=move || step_of(users()).to_string()
-                aria-valuetext=told
+                aria-valuetext=value_text
                 on:change:target=move |event| choose(event.target().value())
             />
-            <output prop:textContent=told></output>
+            <output prop:textContent=value_text></output>
         </label>
     }
 }
 
 #[component]
 fn WebServers(store: Store) -> impl IntoView {
-    let count = seen(store, |frame| frame.load.as_ref().map_or(0, |load| load.web_servers));
+    let count = frame_memo(store, |frame| frame.load.as_ref().map_or(0, |load| load.web_servers));
     let options: Vec<_> = (1..=8_u8).map(|number| (number.to_string(), number.to_string())).collect();
     let value = Signal::derive(move || count.get().unwrap_or(0).to_string());
     let choose = Callback::new(move |number: String| {
         if let Ok(count) = number.parse() {
-            store.click(Click::Do(Command::WebServers { count }));
+            store.dispatch(UiAction::Command(Command::WebServers { count }));
         }
     });
     view! { <Choice store key="choice.web-servers" options value choose/> }
@@ -78,7 +79,7 @@ fn WebServers(store: Store) -> impl IntoView {
 /// it is labeled "no limit".
 #[component]
 fn QueueLimit(store: Store) -> impl IntoView {
-    let limit = seen(store, |frame| frame.load.as_ref().map_or(0, |load| limit_of(load.queue_limit)));
+    let limit = frame_memo(store, |frame| frame.load.as_ref().map_or(0, |load| limit_of(load.queue_limit)));
     let name = |number: u32| match number {
         _ if Some(&number) == LIMITS.last() => store.text("choice.no-limit"),
         _ => caption::grouped(number.into()),
@@ -87,7 +88,7 @@ fn QueueLimit(store: Store) -> impl IntoView {
     let value = Signal::derive(move || limit.get().unwrap_or(0).to_string());
     let choose = Callback::new(move |number: String| {
         if let Ok(value) = number.parse() {
-            store.click(Click::Do(Command::Option { name: "queue-limit".to_string(), value }));
+            store.dispatch(UiAction::Command(Command::Option { name: "queue-limit".to_string(), value }));
         }
     });
     view! { <Choice store key="choice.queue-limit" options value choose/> }

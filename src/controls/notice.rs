@@ -3,7 +3,7 @@
 
 use leptos::prelude::*;
 
-use super::parts::Sign;
+use super::parts::Icon;
 use crate::later::reload_button;
 use crate::state::Store;
 
@@ -18,7 +18,7 @@ pub fn Notice(store: Store) -> impl IntoView {
                 aria-label=store.text("button.dismiss")
                 on:click=move |_| store.notice.set(None)
             >
-                <Sign name="close"/>
+                <Icon name="close"/>
             </button>
         }
     };

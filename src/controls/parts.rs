@@ -6,29 +6,29 @@ use leptos::prelude::*;
 use leptos::web_sys::{Element, MouseEvent};
 use wasm_bindgen::JsCast;
 
-use super::rest::Rest;
+use super::rest::TapGuard;
 use crate::state::Store;
 use model::frame::Frame;
 
 /// A value derived from the newest frame. It notifies only when it changes, and is `None` until the
 /// first frame.
-pub fn seen<T>(store: Store, look: impl Fn(&Frame) -> T + Send + Sync + 'static) -> Memo<Option<T>>
+pub fn frame_memo<T>(store: Store, select: impl Fn(&Frame) -> T + Send + Sync + 'static) -> Memo<Option<T>>
 where
     T: PartialEq + Send + Sync + 'static,
 {
     // Box the closure so that the memo code is compiled once per `T` rather than once per closure, which
     // keeps the wasm module small.
-    let look: Box<dyn Fn(&Frame) -> T + Send + Sync> = Box::new(look);
-    Memo::new(move |_| store.frame.with(|frame| frame.as_ref().map(&look)))
+    let select: Box<dyn Fn(&Frame) -> T + Send + Sync> = Box::new(select);
+    Memo::new(move |_| store.frame.with(|frame| frame.as_ref().map(&select)))
 }
 
 /// Calls `close` with the pressed element when the user presses outside a menu. Presses on the menu's
 /// own button are ignored, because that button already toggles the menu.
-pub fn close_from_outside(close: impl Fn(Option<Element>) + 'static) {
+pub fn on_press_outside(close: impl Fn(Option<Element>) + 'static) {
     let listener = window_event_listener(pointerdown, move |event| {
         let pressed = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-        let own = |element: Element| element.closest("[role=menu], .popup, [aria-expanded=true]");
-        if !matches!(pressed.clone().map(own), Some(Ok(Some(_)))) {
+        let enclosing_menu = |element: Element| element.closest("[role=menu], .popup, [aria-expanded=true]");
+        if !matches!(pressed.clone().map(enclosing_menu), Some(Ok(Some(_)))) {
             close(pressed);
         }
     });
@@ -36,7 +36,7 @@ pub fn close_from_outside(close: impl Fn(Option<Element>) + 'static) {
 }
 
 /// Path data of the button icons, in a 24 by 24 box.
-fn button_sign(name: &str) -> &'static str {
+fn icon_path(name: &str) -> &'static str {
     match name {
         "crash" => "M13 2 L5 14 H11 L9 22 L19 9 H12.5 Z",
         "retry" => "M20 12 A8 8 0 1 1 17 5.8 M17.5 1.5 V6.5 H12.5",
@@ -67,22 +67,22 @@ fn button_sign(name: &str) -> &'static str {
 
 /// An icon. It is hidden from screen readers, because its button has a label.
 #[component]
-pub fn Sign(
-    /// A name that `button_sign` knows.
+pub fn Icon(
+    /// A name that `icon_path` knows.
     #[prop(into)]
     name: Signal<&'static str>,
 ) -> impl IntoView {
     view! {
         <svg class="sign" viewBox="0 0 24 24" aria-hidden="true">
-            <path d=move || button_sign(name.get())></path>
+            <path d=move || icon_path(name.get())></path>
         </svg>
     }
 }
 
 #[component]
-pub fn Big(
+pub fn BigButton(
     id: String,
-    sign: &'static str,
+    icon: &'static str,
     name: String,
     /// Secondary text below the label. Screen readers treat it as a description, not as part of the
     /// name.
@@ -93,9 +93,9 @@ pub fn Big(
     #[prop(default = Signal::stored(false))]
     is_busy: Signal<bool>,
 ) -> impl IntoView {
-    let rest = Rest::new();
+    let guard = TapGuard::new();
     let press = move |event: MouseEvent| {
-        if !is_busy.get_untracked() && rest.allows(&event) {
+        if !is_busy.get_untracked() && guard.allows(&event) {
             press.run(());
         }
     };
@@ -109,10 +109,10 @@ pub fn Big(
             id=id
             aria-label=label
             aria-describedby=note_id
-            aria-disabled=move || (!rest.is_over() || is_busy.get()).then_some("true")
+            aria-disabled=move || (!guard.is_enabled() || is_busy.get()).then_some("true")
             on:click=press
         >
-            {(!sign.is_empty()).then(|| view! { <Sign name=sign/> })}
+            {(!icon.is_empty()).then(|| view! { <Icon name=icon/> })}
             <span>
                 <span prop:textContent=name></span>
                 {note}

@@ -1,5 +1,5 @@
 //! Ignores taps on a button that has just appeared. When one button replaces another, a second tap meant
-//! for the old one would otherwise trigger an action that the user has not read yet. `Big` and the link
+//! for the old one would otherwise trigger an action that the user has not read yet. `BigButton` and the link
 //! to the next lesson use this guard.
 
 use std::cell::Cell;
@@ -10,11 +10,11 @@ use leptos::prelude::*;
 use leptos::web_sys::MouseEvent;
 
 /// A new button is enabled once this many milliseconds have passed without a press.
-const TO_READ: f64 = 1_000.0;
+const GUARD_MS: f64 = 1_000.0;
 
 thread_local! {
     /// The time of the last `pointerdown` event anywhere on the page.
-    static PRESSED: Cell<f64> = const { Cell::new(f64::NEG_INFINITY) };
+    static LAST_PRESS_MS: Cell<f64> = const { Cell::new(f64::NEG_INFINITY) };
 }
 
 fn now() -> f64 {
@@ -22,53 +22,53 @@ fn now() -> f64 {
 }
 
 /// Starts recording the time of each press. Call this once at startup.
-pub fn follow() {
-    window_event_listener_untyped("pointerdown", |_| PRESSED.set(now()));
+pub fn track_presses() {
+    window_event_listener_untyped("pointerdown", |_| LAST_PRESS_MS.set(now()));
 }
 
 /// Keeps one new button disabled until the user pauses between presses.
 #[derive(Clone, Copy)]
-pub struct Rest {
-    is_over: RwSignal<bool>,
+pub struct TapGuard {
+    is_enabled: RwSignal<bool>,
     timer: StoredValue<Option<TimeoutHandle>>,
 }
 
-impl Rest {
-    pub fn new() -> Rest {
-        let rest = Rest { is_over: RwSignal::new(true), timer: StoredValue::new(None) };
-        let left = TO_READ - (now() - PRESSED.get());
-        if left > 0.0 {
-            rest.wait(left);
+impl TapGuard {
+    pub fn new() -> TapGuard {
+        let guard = TapGuard { is_enabled: RwSignal::new(true), timer: StoredValue::new(None) };
+        let remaining_ms = GUARD_MS - (now() - LAST_PRESS_MS.get());
+        if remaining_ms > 0.0 {
+            guard.disable_for(remaining_ms);
         }
-        on_cleanup(move || rest.stop());
-        rest
+        on_cleanup(move || guard.cancel_timer());
+        guard
     }
 
-    fn stop(&self) {
+    fn cancel_timer(&self) {
         if let Some(timer) = self.timer.try_update_value(Option::take).flatten() {
             timer.clear();
         }
     }
 
-    fn wait(&self, ms: f64) {
-        self.stop();
-        let is_over = self.is_over;
-        is_over.set(false);
-        let timer = set_timeout_with_handle(move || is_over.set(true), Duration::from_millis(ms as u64));
+    fn disable_for(&self, ms: f64) {
+        self.cancel_timer();
+        let is_enabled = self.is_enabled;
+        is_enabled.set(false);
+        let timer = set_timeout_with_handle(move || is_enabled.set(true), Duration::from_millis(ms as u64));
         self.timer.set_value(timer.ok());
     }
 
-    pub fn is_over(&self) -> bool {
-        self.is_over.get()
+    pub fn is_enabled(&self) -> bool {
+        self.is_enabled.get()
     }
 
     /// Whether to accept a click. A rejected click restarts the delay. Keyboard clicks are always
     /// accepted, because they go to the focused button and cannot be meant for another one.
     pub fn allows(&self, event: &MouseEvent) -> bool {
-        let counts = event.detail() == 0 || self.is_over.get_untracked();
-        if !counts {
-            self.wait(TO_READ);
+        let is_accepted = event.detail() == 0 || self.is_enabled.get_untracked();
+        if !is_accepted {
+            self.disable_for(GUARD_MS);
         }
-        counts
+        is_accepted
     }
 }

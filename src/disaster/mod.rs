@@ -5,27 +5,29 @@ pub mod hunter;
 
 use leptos::prelude::*;
 
-use crate::controls::parts::seen;
+use crate::controls::parts::frame_memo;
 use crate::settings::{has_heading, is_framed};
-use crate::state::{Click, Store};
+use crate::state::{Store, UiAction};
 use model::time::Time;
-use scene::disaster::{has_shown, why};
+use scene::disaster::{explain_cause, is_violation_shown};
 use scene::happens;
 use scene::promises::worst;
 
 /// Pauses playback once the violation has been shown. The user can resume it.
-fn stop_at_the_end(store: Store, now: Memo<Option<Time>>) {
+fn pause_after_violation(store: Store, now: Memo<Option<Time>>) {
     let is_over = Memo::new(move |_| {
         let Some(now) = now.get() else { return false };
-        store.disaster.with(|disaster| {
-            let disaster = disaster.as_ref();
-            store.comparison.with(|right| disaster.is_some_and(|it| has_shown(it, now, right.as_ref())))
+        store.counterexample.with(|counterexample| {
+            let counterexample = counterexample.as_ref();
+            store
+                .comparison
+                .with(|right| counterexample.is_some_and(|it| is_violation_shown(it, now, right.as_ref())))
         })
     });
     Effect::new(move |before: Option<bool>| {
         let is_over = is_over.get();
         if is_over && before == Some(false) {
-            store.click(Click::Pause);
+            store.dispatch(UiAction::Pause);
         }
         is_over
     });
@@ -34,20 +36,21 @@ fn stop_at_the_end(store: Store, now: Memo<Option<Time>>) {
 /// The effect of the wrong rule, and the steps that led to it.
 #[component]
 pub fn Outcome(store: Store) -> impl IntoView {
-    let now = seen(store, |frame| frame.at);
-    stop_at_the_end(store, now);
-    let broken = seen(store, |frame| worst(&frame.promises).map(|promise| promise.name));
-    let says = move || match (store.word.get(), broken.get().flatten()) {
+    let now = frame_memo(store, |frame| frame.at);
+    pause_after_violation(store, now);
+    let broken = frame_memo(store, |frame| worst(&frame.promises).map(|promise| promise.name));
+    let headline = move || match (store.changed_word.get(), broken.get().flatten()) {
         (Some(changed), broken) => store.text(&changed.key(broken.is_some())),
         (None, Some(promise)) => store.text(&format!("disaster.{promise}")),
         (None, None) => store.text("comparison.before"),
     };
     let steps = move || {
-        let disaster = store.disaster.get();
-        let commands = disaster.map(|disaster| disaster.steps().to_vec()).unwrap_or_default();
+        let counterexample = store.counterexample.get();
+        let commands =
+            counterexample.map(|counterexample| counterexample.steps().to_vec()).unwrap_or_default();
         store.words.with_value(|words| happens::told(&commands, words))
     };
-    let why = seen(store, move |frame| store.words.with_value(|words| why(frame, words)));
+    let why = frame_memo(store, move |frame| store.words.with_value(|words| explain_cause(frame, words)));
     let why = move || why.get().flatten();
     let step = move |(at, text): (Time, String)| {
         let is_done = move || now.get().is_some_and(|now| now >= at);
@@ -55,23 +58,23 @@ pub fn Outcome(store: Store) -> impl IntoView {
     };
     view! {
         <div class="outcome">
-            <div role="status"><h1 id=has_heading().then_some("heading") prop:textContent=says></h1></div>
+            <div role="status"><h1 id=has_heading().then_some("heading") prop:textContent=headline></h1></div>
             <ol>{move || steps().into_iter().map(step).collect_view()}</ol>
             <p class="goal" aria-live="polite" prop:textContent=why></p>
         </div>
     }
 }
 
-const RUN: &str = "run";
+const RUN_ENTRY: &str = "run";
 
 /// Pushes a history entry, so that the browser's Back button returns from a run to the rules. Does
 /// nothing in an iframe, where that button belongs to the host page.
-pub fn add_way_back() {
+pub fn push_run_entry() {
     if let Ok(history) = window().history()
         && !is_framed()
-        && !is_run()
+        && !is_run_entry()
     {
-        let _ = history.push_state(&RUN.into(), "");
+        let _ = history.push_state(&RUN_ENTRY.into(), "");
     }
 }
 
@@ -79,12 +82,12 @@ pub fn add_way_back() {
 /// rules instead.
 pub fn go_back(leave: impl Fn()) {
     match window().history() {
-        Ok(history) if is_run() => history.back().unwrap_or_default(),
+        Ok(history) if is_run_entry() => history.back().unwrap_or_default(),
         _ => leave(),
     }
 }
 
-/// Whether the current history entry was pushed by [`add_way_back`].
-fn is_run() -> bool {
-    window().history().and_then(|history| history.state()).is_ok_and(|state| state == RUN)
+/// Whether the current history entry was pushed by [`push_run_entry`].
+fn is_run_entry() -> bool {
+    window().history().and_then(|history| history.state()).is_ok_and(|state| state == RUN_ENTRY)
 }

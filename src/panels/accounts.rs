@@ -6,14 +6,14 @@ use std::cmp::Reverse;
 
 use leptos::prelude::*;
 
-use crate::controls::parts::seen;
+use crate::controls::parts::frame_memo;
 use crate::state::Store;
-use model::frame::{Account, CROWD, Client, Frame};
+use model::frame::{Account, Client, DETAILED_CLIENTS_MAX, Frame};
 use model::ids::ServerId;
 use model::shop::Item;
 use scene::{self, caption};
 
-use super::logs::EntrySign;
+use super::logs::EntryIcon;
 
 /// One server's accounts. The flag in each cell is true if the account differs from the most up-to-date
 /// server.
@@ -24,20 +24,20 @@ struct Row {
     cells: Vec<Option<(Account, bool)>>,
 }
 
-/// With more than `CROWD` customers, only this many get a column.
-const COLUMNS_OF_CROWD: usize = 2;
+/// With more than `DETAILED_CLIENTS_MAX` customers, only this many get a column.
+const MAX_CROWD_COLUMNS: usize = 2;
 
 /// The account owners in column order. If there are too many customers, prefers those in debt, then
 /// those whose requests were accepted most recently.
 fn owners(frame: &Frame) -> Vec<String> {
     let mut clients: Vec<&Client> = frame.clients.iter().collect();
-    if clients.len() > CROWD {
+    if clients.len() > DETAILED_CLIENTS_MAX {
         let owes =
             |name: &str| frame.accounts.iter().any(|account| account.owner == name && account.money < 0);
         let accepted =
             |client: &Client| client.requests.first().and_then(|request| request.timeline.accepted_at);
         clients.sort_by_key(|client| Reverse((owes(&client.name), accepted(client))));
-        clients.truncate(COLUMNS_OF_CROWD);
+        clients.truncate(MAX_CROWD_COLUMNS);
         clients.sort_by_key(|client| client.id);
     }
     let mut owners: Vec<String> = clients.into_iter().map(|client| client.name.clone()).collect();
@@ -60,7 +60,7 @@ fn rows(frame: &Frame) -> Vec<Row> {
         down: scene::is_down(frame, server),
         cells: owners(frame).iter().map(|owner| cell(server, owner)).collect(),
     };
-    scene::keepers(frame).into_iter().map(row).collect()
+    scene::servers_with_accounts(frame).into_iter().map(row).collect()
 }
 
 /// Whether `server` has the same money and items for this account, or `None` if it has no such account.
@@ -71,9 +71,9 @@ fn same(account: &Account, frame: &Frame, server: ServerId) -> Option<bool> {
 
 #[component]
 pub fn Accounts(store: Store) -> impl IntoView {
-    let columns = seen(store, owners);
-    let rows = seen(store, rows);
-    let has_cluster = seen(store, Frame::has_cluster);
+    let columns = frame_memo(store, owners);
+    let rows = frame_memo(store, rows);
+    let has_cluster = frame_memo(store, Frame::has_cluster);
     let heading = move |owner: String| {
         view! { <th scope="col">{store.words.with_value(|words| words.name(&owner))}</th> }
     };
@@ -133,23 +133,23 @@ fn AccountCell(
     let amount = move || money.get().map_or_else(|| store.text("table.is-down"), caption::grouped);
     let in_full =
         move || money.get().map(|won| store.words.with_value(|words| caption::money(won, words) + " "));
-    let goods = Item::ALL.map(|item| {
+    let item_counts = Item::ALL.map(|item| {
         let count = Memo::new(move |_| {
             cell.with(|cell| cell.as_ref().map(|(account, _)| account.items.get(&item).copied().unwrap_or(0)))
         });
-        view! { <Goods store item count/> }
+        view! { <ItemCount store item count/> }
     });
     view! {
         <td class:differs=move || cell.with(|cell| cell.as_ref().is_some_and(|(_, differs)| *differs))>
             <span class="money" aria-hidden=move || money.get().map(|_| "true") prop:textContent=amount></span>
             <span class="unseen" prop:textContent=in_full></span>
-            <span class="goods">{goods.collect_view()}</span>
+            <span class="goods">{item_counts.collect_view()}</span>
         </td>
     }
 }
 
 #[component]
-fn Goods(
+fn ItemCount(
     store: Store,
     item: Item,
     /// `None` while the server is down.
@@ -158,7 +158,7 @@ fn Goods(
     let name = store.text(&format!("item.{}", item.name()));
     view! {
         <span class="count" class:none=move || count.get().unwrap_or(0) == 0>
-            <EntrySign name=item.name()/>
+            <EntryIcon name=item.name()/>
             <span class="unseen">{name}" "</span>
             <span prop:textContent=move || count.get().map(|count| count.to_string())></span>
         </span>

@@ -3,12 +3,12 @@
 
 use leptos::prelude::*;
 
-use crate::controls::parts::seen;
+use crate::controls::parts::frame_memo;
 use crate::state::Store;
 use model::frame::{Answer, Frame};
 use model::ids::{ClientId, ServerId};
 use model::words::plain;
-use scene::{caption, keepers};
+use scene::{caption, servers_with_accounts};
 use std::collections::BTreeSet;
 
 /// The table shows only the newest requests.
@@ -20,33 +20,32 @@ type Key = (ClientId, u64);
 /// The newest requests for which any server has a stored response, oldest first.
 fn requests(frame: &Frame) -> Vec<Key> {
     let keys: BTreeSet<(u64, ClientId)> =
-        frame.answers.iter().map(|kept| (kept.number, kept.client)).collect();
+        frame.answers.iter().map(|stored_answer| (stored_answer.number, stored_answer.client)).collect();
     let first = keys.len().saturating_sub(ROWS_SHOWN);
     keys.iter().skip(first).map(|(number, client)| (*client, *number)).collect()
 }
 
-fn kept(frame: &Frame, (client, number): Key, server: ServerId) -> Option<Answer> {
-    let found = frame
-        .answers
-        .iter()
-        .find(|kept| kept.server == server && kept.client == client && kept.number == number);
-    found.map(|kept| kept.answer)
+fn stored_answer(frame: &Frame, (client, number): Key, server: ServerId) -> Option<Answer> {
+    let found = frame.answers.iter().find(|stored_answer| {
+        stored_answer.server == server && stored_answer.client == client && stored_answer.number == number
+    });
+    found.map(|stored_answer| stored_answer.answer)
 }
 
 #[component]
-pub fn Answers(store: Store) -> impl IntoView {
-    let servers = seen(store, keepers);
-    let has_cluster = seen(store, Frame::has_cluster);
-    let rows = seen(store, requests);
+pub fn ReplyCache(store: Store) -> impl IntoView {
+    let servers = frame_memo(store, servers_with_accounts);
+    let has_cluster = frame_memo(store, Frame::has_cluster);
+    let rows = frame_memo(store, requests);
     let heading = move |id: ServerId| {
         view! { <th scope="col">{store.words.with_value(|words| caption::title(id, words))}</th> }
     };
-    let row = move |(key, servers): (Key, Vec<ServerId>)| view! { <AnswerRow store key_of_row=key servers/> };
+    let row = move |(key, servers): (Key, Vec<ServerId>)| view! { <AnswerRow store row_key=key servers/> };
     let keyed = move || {
         let servers = servers.get().unwrap_or_default();
         rows.get().unwrap_or_default().into_iter().map(|key| (key, servers.clone())).collect::<Vec<_>>()
     };
-    let has_asked = seen(store, |frame| frame.clients.iter().any(|client| !client.requests.is_empty()));
+    let has_asked = frame_memo(store, |frame| frame.clients.iter().any(|client| !client.requests.is_empty()));
     let nothing = move || match has_asked.get() {
         Some(true) => "table.no-answers-now",
         _ => "table.no-answers",
@@ -78,16 +77,16 @@ pub fn Answers(store: Store) -> impl IntoView {
 #[component]
 fn AnswerRow(
     store: Store,
-    key_of_row: Key,
+    row_key: Key,
     /// The servers in column order.
     servers: Vec<ServerId>,
 ) -> impl IntoView {
-    let (client, number) = key_of_row;
+    let (client, number) = row_key;
     let who = store.words.with_value(|words| words.name(&client.owner().name()));
     let name =
         store.fill("table.kept-answer", &caption::args([("who", plain(who)), ("number", plain(number))]));
     let cell = move |server: ServerId| {
-        let answer = seen(store, move |frame| kept(frame, key_of_row, server));
+        let answer = frame_memo(store, move |frame| stored_answer(frame, row_key, server));
         view! { <AnswerCell store answer/> }
     };
     view! {
@@ -109,14 +108,14 @@ fn AnswerCell(
         Some(answer) => store.text(&format!("answer.{}", answer.name())),
         None => store.text("table.not-kept"),
     };
-    let sign = move || match answer.get().flatten() {
+    let icon = move || match answer.get().flatten() {
         Some(Answer::Done) => "M-5 0 L-1.5 4 L5.5 -4.5",
         Some(_) => "M-4 -4 L4 4 M4 -4 L-4 4",
         None => "M-3 0 H3",
     };
     view! {
         <td class:kept=move || answer.get().flatten().is_some()>
-            <svg class="entry-sign" viewBox="-8 -8 16 16" aria-hidden="true"><path class="edge" d=sign></path></svg>
+            <svg class="entry-sign" viewBox="-8 -8 16 16" aria-hidden="true"><path class="edge" d=icon></path></svg>
             <span class="unseen" prop:textContent=text></span>
         </td>
     }

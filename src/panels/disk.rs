@@ -4,36 +4,36 @@
 
 use leptos::prelude::*;
 
-use crate::controls::parts::seen;
-use crate::state::{Click, Store};
+use crate::controls::parts::frame_memo;
+use crate::state::{Store, UiAction};
 use model::ids::ServerId;
 use model::words::plain;
 use scene::caption::args;
-use scene::disk::{Row, Shown, actions, shown};
-use scene::inspect::Chosen;
-use scene::menu::Item;
+use scene::disk::{DiskView, Row, actions, disk_view};
+use scene::inspect::InspectTarget;
+use scene::menu::MenuAction;
 use scene::shape;
 
-use super::inspector::Do;
+use super::inspector::CommandButton;
 
 /// Tells the worker which server is being inspected. Frames include the disk contents of that server
 /// only.
-pub fn look_at_chosen(store: Store) {
-    let wanted = Memo::new(move |_| chosen_server(store));
-    let sent = seen(store, |frame| {
+pub fn request_selected_disk(store: Store) {
+    let wanted = Memo::new(move |_| selected_server(store));
+    let sent = frame_memo(store, |frame| {
         let has_disk = |server: &&model::frame::Server| server.disk.is_some();
         frame.servers.iter().find(has_disk).map(|server| server.id)
     });
-    let there = seen(store, |frame| match frame.servers.as_slice() {
+    let server_ids = frame_memo(store, |frame| match frame.servers.as_slice() {
         // With a single server, frames always include its disk.
         [_] => Vec::new(),
         servers => servers.iter().map(|server| server.id).collect(),
     });
     Effect::new(move |_| {
-        let there = there.get().unwrap_or_default();
-        let wanted = wanted.get().filter(|id| there.contains(id));
+        let server_ids = server_ids.get().unwrap_or_default();
+        let wanted = wanted.get().filter(|id| server_ids.contains(id));
         if sent.get().flatten() != wanted {
-            store.click(Click::Disk(wanted));
+            store.dispatch(UiAction::ShowDisk(wanted));
         }
     });
 }
@@ -44,10 +44,10 @@ pub fn DiskTable(
     /// The server whose disk is shown.
     id: ServerId,
 ) -> impl IntoView {
-    let found = seen(store, move |frame| store.words.with_value(|words| shown(frame, id, words)));
+    let found = frame_memo(store, move |frame| store.words.with_value(|words| disk_view(frame, id, words)));
     let found = Memo::new(move |_| found.get().flatten());
-    let of = move |look: fn(&Shown) -> Vec<Row>| {
-        Memo::new(move |_| found.with(|found| found.as_ref().map(look).unwrap_or_default()))
+    let of = move |select: fn(&DiskView) -> Vec<Row>| {
+        Memo::new(move |_| found.with(|found| found.as_ref().map(select).unwrap_or_default()))
     };
     let (log, in_place) = (of(|shown| shown.log.clone()), of(|shown| shown.in_place.clone()));
     let facts = Memo::new(move |_| {
@@ -97,24 +97,24 @@ fn Record(row: Row) -> impl IntoView {
     view! {
         <tr class=class>
             <th scope="row">{row.name}</th>
-            <td><span>{row.holds}</span></td>
-            <td>{row.says}</td>
+            <td><span>{row.content}</span></td>
+            <td>{row.state_label}</td>
         </tr>
     }
 }
 
 /// Buttons that damage the disk of the server in the inspector.
 #[component]
-pub fn Harm(store: Store) -> impl IntoView {
-    let chosen = Memo::new(move |_| chosen_server(store));
+pub fn DiskFaults(store: Store) -> impl IntoView {
+    let selected = Memo::new(move |_| selected_server(store));
     let possible = Memo::new(move |_| {
         store.frame.with(|frame| {
             let frame = frame.as_ref()?;
-            let id = chosen.get()?;
+            let id = selected.get()?;
             frame.servers.iter().find(|server| server.id == id).map(actions)
         })
     });
-    let action = move |item: Item| view! { <Do store item/> };
+    let action = move |item: MenuAction| view! { <CommandButton store item/> };
     view! {
         <div class="do">
             <For each=move || possible.get().unwrap_or_default() key=Clone::clone children=action/>
@@ -123,9 +123,9 @@ pub fn Harm(store: Store) -> impl IntoView {
 }
 
 /// The server in the inspector, if it shows one.
-pub fn chosen_server(store: Store) -> Option<ServerId> {
-    match store.chosen.get() {
-        Some(Chosen::Server(id)) => Some(id),
+pub fn selected_server(store: Store) -> Option<ServerId> {
+    match store.selected.get() {
+        Some(InspectTarget::Server(id)) => Some(id),
         _ => None,
     }
 }

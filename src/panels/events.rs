@@ -6,8 +6,8 @@ use leptos::web_sys::{Element, KeyboardEvent};
 use wasm_bindgen::JsCast;
 
 use crate::controls::keys::focus;
-use crate::controls::parts::seen;
-use crate::state::{Click, Store};
+use crate::controls::parts::frame_memo;
+use crate::state::{Store, UiAction};
 use model::frame::{Frame, Line};
 use scene::caption;
 
@@ -20,8 +20,8 @@ fn on_key(event: &KeyboardEvent) {
         return;
     };
     let lines = || list.query_selector("ol").ok().flatten();
-    let here = document().active_element().and_then(|button| button.closest("li").ok().flatten());
-    let there = match (event.key().as_str(), here) {
+    let current = document().active_element().and_then(|button| button.closest("li").ok().flatten());
+    let target_line = match (event.key().as_str(), current) {
         ("ArrowDown", Some(line)) => line.next_element_sibling(),
         ("ArrowUp", Some(line)) => line.previous_element_sibling(),
         ("ArrowDown" | "Home", _) => lines().and_then(|lines| lines.first_element_child()),
@@ -29,7 +29,7 @@ fn on_key(event: &KeyboardEvent) {
         _ => return,
     };
     event.prevent_default();
-    if let Some(button) = there.and_then(|line| line.first_element_child()) {
+    if let Some(button) = target_line.and_then(|line| line.first_element_child()) {
         focus(&button);
     }
 }
@@ -38,7 +38,7 @@ fn on_key(event: &KeyboardEvent) {
 #[component]
 pub fn Events(store: Store) -> impl IntoView {
     let newest = move || store.lines.with(|lines| lines[lines.len().saturating_sub(LINES_SHOWN)..].to_vec());
-    let has_cluster = seen(store, Frame::has_cluster);
+    let has_cluster = frame_memo(store, Frame::has_cluster);
     let empty = move || {
         let key = if has_cluster.get() == Some(false) { "table.no-events-yet" } else { "table.no-events" };
         let text = store.lines.with(Vec::is_empty).then(|| store.text(key));
@@ -59,7 +59,7 @@ pub fn Events(store: Store) -> impl IntoView {
                 <ol>
                     // The event number alone is not a unique key, because a new run restarts the
                     // numbering.
-                    <For each=newest key=|line| (line.happened, line.at, line.server, line.text.clone()) children=move |line| view! { <Event store line/> }/>
+                    <For each=newest key=|line| (line.event_number, line.at, line.server, line.text.clone()) children=move |line| view! { <Event store line/> }/>
                 </ol>
             </div>
         </section>
@@ -75,7 +75,7 @@ fn Event(store: Store, line: Line) -> impl IntoView {
     let text = store.fill(&line.text, &line.args);
     view! {
         <li class=class>
-            <button type="button" tabindex="-1" on:click=move |_| store.click(Click::GoTo(line.happened))>
+            <button type="button" tabindex="-1" on:click=move |_| store.dispatch(UiAction::GoToEvent(line.event_number))>
                 <time>{time}</time>
                 " "
                 <span>{text}</span>

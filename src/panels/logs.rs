@@ -9,23 +9,23 @@
 use leptos::prelude::*;
 use leptos::web_sys::KeyboardEvent;
 
-use super::proof::MarkProof;
-use crate::controls::parts::seen;
-use crate::state::{Click, Store};
+use super::proof::HighWaterMarkExplanation;
+use crate::controls::parts::frame_memo;
+use crate::state::{Store, UiAction};
 use model::frame::{Entry, Frame, LOG_COLUMNS, Progress, Server};
 use model::ids::ServerId;
-use scene::inspect::Chosen;
+use scene::inspect::InspectTarget;
 use scene::{caption, icons, leader, paint};
 
 /// The last index of the longest log.
-fn newest_place(frame: &Frame) -> u64 {
+fn max_last_index(frame: &Frame) -> u64 {
     frame.servers.iter().map(|server| server.last_index).max().unwrap_or(0)
 }
 
 /// The first index of the window that shows the newest entries. It stays at 1 until a log fills all
 /// columns.
-fn newest_columns(frame: &Frame) -> u64 {
-    (newest_place(frame) + 1).saturating_sub(COLUMNS).max(1)
+fn newest_window_start(frame: &Frame) -> u64 {
+    (max_last_index(frame) + 1).saturating_sub(COLUMNS).max(1)
 }
 
 const COLUMNS: u64 = LOG_COLUMNS as u64;
@@ -33,17 +33,17 @@ const COLUMNS: u64 = LOG_COLUMNS as u64;
 /// The number of columns is fixed, so that nothing moves when a log grows.
 #[component]
 pub fn Logs(store: Store) -> impl IntoView {
-    let first = seen(store, |frame| frame.columns.unwrap_or(newest_columns(frame)));
+    let first = frame_memo(store, |frame| frame.first_column.unwrap_or(newest_window_start(frame)));
     let first = Signal::derive(move || first.get().unwrap_or(1));
-    let ids = seen(store, |frame| frame.servers.iter().map(|server| server.id).collect::<Vec<_>>());
+    let ids = frame_memo(store, |frame| frame.servers.iter().map(|server| server.id).collect::<Vec<_>>());
     let headings =
         (0..COLUMNS).map(|nth| view! { <Heading store index=Signal::derive(move || first.get() + nth)/> });
-    follow_chosen(store, first);
+    follow_selection(store, first);
     let scroll = NodeRef::new();
-    keep_newest_in_sight(store, first, scroll);
+    scroll_to_newest(store, first, scroll);
     view! {
         <section class="panel logs">
-            <Window store first/>
+            <Pager store first/>
             <div
                 class="scroll"
                 node_ref=scroll
@@ -69,19 +69,19 @@ pub fn Logs(store: Store) -> impl IntoView {
                     </tbody>
                 </table>
             </div>
-            <MarkProof store/>
+            <HighWaterMarkExplanation store/>
         </section>
     }
 }
 
 /// The buttons that page through a long log.
 #[component]
-fn Window(
+fn Pager(
     store: Store,
     /// The index of the first column.
     first: Signal<u64>,
 ) -> impl IntoView {
-    let newest = seen(store, newest_columns);
+    let newest = frame_memo(store, newest_window_start);
     let newest = Memo::new(move |_| newest.get().unwrap_or(1));
     let earlier = Memo::new(move |_| (first.get() > 1).then(|| first.get().saturating_sub(COLUMNS).max(1)));
     let later = Memo::new(move |_| (first.get() < newest.get()).then(|| first.get() + COLUMNS));
@@ -89,7 +89,7 @@ fn Window(
     // Paging forward to the newest entries makes the window follow them again.
     let go = move |to: Option<u64>| {
         if to.is_some() {
-            store.click(Click::Columns(to.filter(|to| *to < newest.get_untracked())));
+            store.dispatch(UiAction::ScrollLogs(to.filter(|to| *to < newest.get_untracked())));
         }
     };
     view! {
@@ -113,8 +113,8 @@ fn Window(
 }
 
 /// If the table is wider than its panel, scrolls to the newest column when a log grows.
-fn keep_newest_in_sight(store: Store, first: Signal<u64>, scroll: NodeRef<leptos::html::Div>) {
-    let newest = seen(store, newest_place);
+fn scroll_to_newest(store: Store, first: Signal<u64>, scroll: NodeRef<leptos::html::Div>) {
+    let newest = frame_memo(store, max_last_index);
     Effect::new(move |before: Option<Option<u64>>| {
         let now = newest.get();
         if before.flatten() < now
@@ -134,17 +134,17 @@ fn keep_newest_in_sight(store: Store, first: Signal<u64>, scroll: NodeRef<leptos
 }
 
 /// Moves the window to the selected index.
-fn follow_chosen(store: Store, first: Signal<u64>) {
+fn follow_selection(store: Store, first: Signal<u64>) {
     Effect::new(move |_| {
-        let Some(Chosen::Entry(index)) = store.chosen.get() else { return };
+        let Some(InspectTarget::Entry(index)) = store.selected.get() else { return };
         let first = first.get_untracked();
-        let newest = store.frame.with_untracked(|frame| frame.as_ref().map_or(1, newest_columns));
+        let newest = store.frame.with_untracked(|frame| frame.as_ref().map_or(1, newest_window_start));
         let to = match index {
             _ if (first..first + COLUMNS).contains(&index) => return,
             _ if index >= newest => None,
             _ => Some(index.saturating_sub(COLUMNS / 2).clamp(1, newest)),
         };
-        store.click(Click::Columns(to));
+        store.dispatch(UiAction::ScrollLogs(to));
     });
 }
 
@@ -156,13 +156,13 @@ fn Heading(
     /// The log index of this column.
     index: Signal<u64>,
 ) -> impl IntoView {
-    let is_chosen = move || store.chosen.get() == Some(Chosen::Entry(index.get()));
+    let is_selected = move || store.selected.get() == Some(InspectTarget::Entry(index.get()));
     view! {
-        <th scope="col" class:is-chosen=is_chosen>
+        <th scope="col" class:is-chosen=is_selected>
             <button
                 type="button"
                 tabindex="-1"
-                on:click=move |_| store.chosen.set(Some(Chosen::Entry(index.get())))
+                on:click=move |_| store.selected.set(Some(InspectTarget::Entry(index.get())))
                 prop:textContent=move || index.get().to_string()
             ></button>
         </th>
@@ -171,12 +171,12 @@ fn Heading(
 
 /// Left and Right inspect the next index in that direction, beginning with the newest.
 fn on_key(store: Store, event: &KeyboardEvent) {
-    let last = store.frame.with_untracked(|frame| frame.as_ref().map_or(0, newest_place));
-    let here = match store.chosen.get_untracked() {
-        Some(Chosen::Entry(index)) => Some(index),
+    let last = store.frame.with_untracked(|frame| frame.as_ref().map_or(0, max_last_index));
+    let current = match store.selected.get_untracked() {
+        Some(InspectTarget::Entry(index)) => Some(index),
         _ => None,
     };
-    let there = match (event.key().as_str(), here) {
+    let next_index = match (event.key().as_str(), current) {
         ("ArrowLeft", Some(index)) => index.saturating_sub(1).max(1),
         ("ArrowRight", Some(index)) => (index + 1).min(last),
         ("ArrowLeft" | "ArrowRight" | "Enter", None) => last,
@@ -184,7 +184,7 @@ fn on_key(store: Store, event: &KeyboardEvent) {
     };
     event.prevent_default();
     if last > 0 {
-        store.chosen.set(Some(Chosen::Entry(there)));
+        store.selected.set(Some(InspectTarget::Entry(next_index)));
     }
 }
 
@@ -192,7 +192,7 @@ fn on_key(store: Store, event: &KeyboardEvent) {
 struct Cell {
     class: String,
     generation: u64,
-    sign: &'static str,
+    icon: &'static str,
     text: String,
 }
 
@@ -200,13 +200,13 @@ fn cell(store: Store, server: &Server, found: &Entry) -> Cell {
     Cell {
         class: paint::entry_class(server, found),
         generation: found.generation,
-        sign: caption::entry_sign(found),
+        icon: caption::entry_icon(found),
         text: store.words.with_value(|words| caption::cell(server, found, words)),
     }
 }
 
 /// The replication progress of this server, as tracked by the leader with the highest generation.
-fn known_of(frame: &Frame, id: ServerId) -> Option<Progress> {
+fn leader_progress(frame: &Frame, id: ServerId) -> Option<Progress> {
     leader(frame)?.progress.iter().find(|progress| progress.server == id).cloned()
 }
 
@@ -217,10 +217,10 @@ fn LogRow(
     /// The index of the first column.
     first: Signal<u64>,
 ) -> impl IntoView {
-    let server = seen(store, move |frame| frame.servers.iter().find(|server| server.id == id).cloned());
-    let known = seen(store, move |frame| known_of(frame, id));
-    let with = move |nth: u64, look: fn(Store, &Server, u64) -> Option<Cell>| {
-        server.with(|server| look(store, server.as_ref()?.as_ref()?, first.get() + nth))
+    let server = frame_memo(store, move |frame| frame.servers.iter().find(|server| server.id == id).cloned());
+    let known = frame_memo(store, move |frame| leader_progress(frame, id));
+    let with = move |nth: u64, select: fn(Store, &Server, u64) -> Option<Cell>| {
+        server.with(|server| select(store, server.as_ref()?.as_ref()?, first.get() + nth))
     };
     let cells = (0..COLUMNS).map(|nth| {
         let shown = Memo::new(move |_| {
@@ -236,8 +236,8 @@ fn LogRow(
                     .is_some_and(|server| server.high_water_mark == first.get() + nth)
             })
         });
-        let known = move |look: fn(&Progress) -> u64| {
-            Memo::new(move |_| known.with(|known| known.as_ref()?.as_ref().map(look)) == Some(first.get() + nth))
+        let known = move |select: fn(&Progress) -> u64| {
+            Memo::new(move |_| known.with(|known| known.as_ref()?.as_ref().map(select)) == Some(first.get() + nth))
         };
         view! { <LogCell shown at_mark matched=known(|progress| progress.matched) next=known(|progress| progress.next)/> }
     });
@@ -261,12 +261,12 @@ fn LogCell(
 ) -> impl IntoView {
     let class =
         move || shown.with(|cell| cell.as_ref().map_or("no-entry".to_string(), |cell| cell.class.clone()));
-    let sign = Signal::derive(move || shown.with(|cell| cell.as_ref().map_or("", |cell| cell.sign)));
+    let icon = Signal::derive(move || shown.with(|cell| cell.as_ref().map_or("", |cell| cell.icon)));
     view! {
         <td class:at-mark=at_mark class:is-matched=matched class:is-next=next>
             <span class=class aria-hidden="true" translate="no">
                 {move || shown.with(|cell| cell.as_ref().map(|cell| cell.generation.to_string()))}
-                <EntrySign name=sign/>
+                <EntryIcon name=icon/>
             </span>
             <span class="unseen" prop:textContent=move || shown.with(|cell| cell.as_ref().map(|cell| cell.text.clone()))></span>
         </td>
@@ -276,7 +276,7 @@ fn LogCell(
 /// The icon of an entry or item. It is hidden from screen readers, because the adjacent text says the
 /// same.
 #[component]
-pub fn EntrySign(
+pub fn EntryIcon(
     /// A name that [`icons::entry`] knows. The empty name draws nothing.
     #[prop(into)]
     name: Signal<&'static str>,

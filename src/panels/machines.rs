@@ -4,9 +4,9 @@
 
 use leptos::prelude::*;
 
-use crate::controls::parts::seen;
-use crate::stage::Painted;
-use crate::state::{Click, Store};
+use crate::controls::parts::frame_memo;
+use crate::stage::ShapeGroup;
+use crate::state::{Store, UiAction};
 use model::command::Command;
 use model::frame::Host;
 use model::ids::ServerId;
@@ -42,7 +42,7 @@ pub fn Machines(store: Store) -> impl IntoView {
 
 #[component]
 fn MachinesTable(store: Store) -> impl IntoView {
-    let ids = seen(store, |frame| frame.hosts.iter().map(|host| host.id).collect::<Vec<_>>());
+    let ids = frame_memo(store, |frame| frame.hosts.iter().map(|host| host.id).collect::<Vec<_>>());
     let headings = COLUMNS.map(|(key, _)| view! { <th scope="col">{store.text(key)}</th> });
     view! {
         <section class="panel machines-table">
@@ -75,9 +75,9 @@ fn MachineRow(
     /// The machine in this row.
     id: ServerId,
 ) -> impl IntoView {
-    let host = seen(store, move |frame| frame.hosts.iter().find(|host| host.id == id).cloned());
-    let of = move |look: fn(Store, &Host) -> String| {
-        host.with(|host| host.as_ref()?.as_ref().map(|host| look(store, host)))
+    let host = frame_memo(store, move |frame| frame.hosts.iter().find(|host| host.id == id).cloned());
+    let of = move |select: fn(Store, &Host) -> String| {
+        host.with(|host| host.as_ref()?.as_ref().map(|host| select(store, host)))
     };
     let up = Memo::new(move |_| {
         host.with(|host| host.as_ref().is_some_and(|host| host.as_ref().is_some_and(|host| host.up)))
@@ -85,9 +85,10 @@ fn MachineRow(
     let press = move |_| {
         let command =
             if up.get_untracked() { Command::Crash { server: id } } else { Command::Restart { server: id } };
-        store.click(Click::Do(command));
+        store.dispatch(UiAction::Command(command));
     };
-    let cells = COLUMNS.map(|(_, look)| view! { <td prop:textContent=Memo::new(move |_| of(look))></td> });
+    let cells =
+        COLUMNS.map(|(_, select)| view! { <td prop:textContent=Memo::new(move |_| of(select))></td> });
     view! {
         <tr class:down=move || !up.get()>
             <th scope="row">{store.words.with_value(|words| caption::title(id, words))}</th>
@@ -105,8 +106,8 @@ fn MachineRow(
 
 #[component]
 fn Chart(store: Store) -> impl IntoView {
-    let seen = seen(store, |frame| frame.load.clone());
-    let now = move || seen.get().flatten();
+    let measured = frame_memo(store, |frame| frame.load.clone());
+    let now = move || measured.get().flatten();
     let title = Memo::new(move |_| now().map(|now| store.text(load::title(&now))));
     let hint = Memo::new(move |_| now().map(|now| store.text(load::hint(&now))));
     let picture = Signal::derive(move || {
@@ -131,7 +132,7 @@ fn Chart(store: Store) -> impl IntoView {
             <h3 prop:textContent=title></h3>
             <p class="quiet" prop:textContent=hint></p>
             <svg class="chart" viewBox=format!("0 0 {} {}", chart::WIDTH, chart::HEIGHT) aria-hidden="true">
-                <Painted class="drawing" shapes=picture/>
+                <ShapeGroup class="drawing" shapes=picture/>
             </svg>
             <details>
                 <summary>{store.text("chart.table")}</summary>

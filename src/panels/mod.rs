@@ -16,17 +16,17 @@ mod servers;
 
 use leptos::prelude::*;
 
-use super::controls::parts::seen;
+use super::controls::parts::frame_memo;
 use super::settings::is_home;
 use super::state::Store;
 use accounts::Accounts;
-use answers::Answers;
+use answers::ReplyCache;
 use events::Events;
 use inspector::Inspector;
 use logs::Logs;
 use machines::Machines;
 use model::frame::Frame;
-use model::lesson::{LessonId, Sight};
+use model::lesson::{LessonFocus, LessonId};
 use promises::Promises;
 use request_timeline::RequestTimeline;
 use servers::Servers;
@@ -60,14 +60,14 @@ impl Panel {
 
     /// The panel that is most relevant to a lesson.
     pub fn of(lesson: Option<LessonId>) -> Panel {
-        let panel = |sight: &Sight| match sight {
-            Sight::Accounts => Some(Panel::Accounts),
-            Sight::Logs => Some(Panel::Logs),
-            Sight::Orders => Some(Panel::RequestTimeline),
-            Sight::Answers => Some(Panel::Answers),
-            Sight::Shelves => None,
+        let panel = |focus: &LessonFocus| match focus {
+            LessonFocus::Accounts => Some(Panel::Accounts),
+            LessonFocus::Logs => Some(Panel::Logs),
+            LessonFocus::UpdateQueue => Some(Panel::RequestTimeline),
+            LessonFocus::Answers => Some(Panel::Answers),
+            LessonFocus::StageLogs => None,
         };
-        lesson.and_then(|lesson| lesson.sights().iter().find_map(panel)).unwrap_or(Panel::Events)
+        lesson.and_then(|lesson| lesson.focuses().iter().find_map(panel)).unwrap_or(Panel::Events)
     }
 
     /// The panels for this page, the most important one first.
@@ -87,10 +87,11 @@ impl Panel {
 
 #[component]
 pub fn Panels(store: Store) -> impl IntoView {
-    disk::look_at_chosen(store);
+    disk::request_selected_disk(store);
     let lesson = store.settings.with_value(|settings| settings.lesson);
-    let has_cluster = seen(store, Frame::has_cluster);
-    let all = Memo::new(move |_| Panel::all(lesson, has_cluster.get() != Some(false), store.can().customers));
+    let has_cluster = frame_memo(store, Frame::has_cluster);
+    let all =
+        Memo::new(move |_| Panel::all(lesson, has_cluster.get() != Some(false), store.abilities().customers));
     let open = Memo::new(move |_| {
         let chosen = store.panel.get();
         all.with(|all| chosen.filter(|panel| all.contains(panel)).unwrap_or(all[0]))
@@ -110,7 +111,7 @@ pub fn Panels(store: Store) -> impl IntoView {
         Panel::Events => view! { <Events store/> }.into_any(),
         Panel::Accounts => view! { <Accounts store/> }.into_any(),
         Panel::Logs => view! { <Logs store/> }.into_any(),
-        Panel::Answers => view! { <Answers store/> }.into_any(),
+        Panel::Answers => view! { <ReplyCache store/> }.into_any(),
         Panel::RequestTimeline => view! { <RequestTimeline store/> }.into_any(),
         Panel::Servers => view! { <Servers store/> }.into_any(),
         Panel::Machines => view! { <Machines store/> }.into_any(),

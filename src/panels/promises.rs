@@ -3,7 +3,7 @@
 
 use leptos::prelude::*;
 
-use crate::controls::parts::seen;
+use crate::controls::parts::frame_memo;
 use crate::state::Store;
 use model::frame::{Promise, Verdict};
 use model::promise::PromiseId;
@@ -13,7 +13,7 @@ use scene::promises::shown;
 
 #[component]
 pub fn Promises(store: Store) -> impl IntoView {
-    let names = seen(store, |frame| shown(frame).map(|promise| promise.name).collect::<Vec<_>>());
+    let names = frame_memo(store, |frame| shown(frame).map(|promise| promise.name).collect::<Vec<_>>());
     view! {
         <section class="panel promises">
             <table>
@@ -40,7 +40,7 @@ pub fn Promises(store: Store) -> impl IntoView {
 fn PromiseRow(store: Store, name: PromiseId) -> impl IntoView {
     let text = store.text(&format!("promise.{name}"));
     let promise =
-        seen(store, move |frame| frame.promises.iter().find(|promise| promise.name == name).cloned());
+        frame_memo(store, move |frame| frame.promises.iter().find(|promise| promise.name == name).cloned());
     let promise = move || promise.get().flatten();
     let class = move || promise().map_or("", |promise| verdict_name(promise.verdict));
     view! {
@@ -48,7 +48,7 @@ fn PromiseRow(store: Store, name: PromiseId) -> impl IntoView {
             <th scope="row">{text}</th>
             <td class=class>
                 <svg class="entry-sign" viewBox="-8 -8 16 16" aria-hidden="true">
-                    <path class="edge" d=move || promise().map(|promise| sign(promise.verdict))></path>
+                    <path class="edge" d=move || promise().map(|promise| icon_path(promise.verdict))></path>
                 </svg>
                 <span prop:textContent=move || promise().map(|promise| verdict(store, &promise))></span>
             </td>
@@ -66,7 +66,7 @@ fn verdict_name(verdict: Verdict) -> &'static str {
 }
 
 /// Path data for a tick, three dots or a cross.
-fn sign(verdict: Verdict) -> &'static str {
+fn icon_path(verdict: Verdict) -> &'static str {
     match verdict {
         Verdict::Kept => "M-5 0 L-1.5 4 L5.5 -4.5",
         Verdict::Waiting => "M-5 0 V0.1 M0 0 V0.1 M5 0 V0.1",

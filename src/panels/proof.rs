@@ -3,20 +3,20 @@
 
 use leptos::prelude::*;
 
-use crate::controls::parts::seen;
+use crate::controls::parts::frame_memo;
 use crate::state::Store;
 use model::frame::{CommitQuorum, Frame};
 use model::words::plain;
 use scene::{caption, proof};
 
 #[component]
-pub fn MarkProof(store: Store) -> impl IntoView {
+pub fn HighWaterMarkExplanation(store: Store) -> impl IntoView {
     let known = move |frame: &Frame| {
         let commit = frame.quorum.as_ref()?.commit.clone()?;
         let sentence = store.words.with_value(|words| proof::sentence(frame, words))?;
         Some((commit, frame.quorum.as_ref()?.copies, sentence))
     };
-    let known = seen(store, known);
+    let known = frame_memo(store, known);
     let known = Memo::new(move |_| known.get().flatten());
     let name = move |known: &CommitQuorum| {
         store.fill("proof.name", &caption::args([("leader", plain(known.leader))]))
@@ -25,7 +25,7 @@ pub fn MarkProof(store: Store) -> impl IntoView {
         <div class="proof">
             {move || known.get().map(|(known, needed, sentence)| view! {
                 <p prop:textContent=name(&known)></p>
-                <ol aria-label=name(&known) translate="no">{places(&known, needed)}</ol>
+                <ol aria-label=name(&known) translate="no">{match_indexes(&known, needed)}</ol>
                 <p class="follows" prop:textContent=sentence></p>
             })}
         </div>
@@ -34,9 +34,9 @@ pub fn MarkProof(store: Store) -> impl IntoView {
 
 /// Renders the matching indexes: "A 5", "B 5", "E 4" and so on. If three servers are needed, the
 /// third one determines the mark.
-fn places(known: &CommitQuorum, needed: u8) -> impl IntoView + use<> {
-    let place = |(nth, (server, upto)): (usize, &(_, u64))| {
+fn match_indexes(known: &CommitQuorum, needed: u8) -> impl IntoView + use<> {
+    let list_item = |(nth, (server, upto)): (usize, &(_, u64))| {
         view! { <li class:counts=(nth + 1 == usize::from(needed))>{format!("{server} ")}<b>{upto.to_string()}</b></li> }
     };
-    known.known.iter().enumerate().map(place).collect_view()
+    known.match_indexes.iter().enumerate().map(list_item).collect_view()
 }

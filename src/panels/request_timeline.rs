@@ -3,7 +3,7 @@
 
 use leptos::prelude::*;
 
-use crate::controls::parts::seen;
+use crate::controls::parts::frame_memo;
 use crate::state::Store;
 use model::ids::ClientId;
 use model::words::plain;
@@ -14,7 +14,7 @@ use scene::request_timeline::{Row, rows};
 #[component]
 pub fn RequestTimeline(store: Store) -> impl IntoView {
     let is_compared = Memo::new(move |_| store.comparison.with(Option::is_some));
-    let other = move || view! { <Table store=store.compared() caption="request-timeline.other"/> };
+    let other = move || view! { <Table store=store.comparison_store() caption="request-timeline.other"/> };
     view! {
         <section class="panel request-timeline" class:two=is_compared>
             <Table store caption="request-timeline.caption"/>
@@ -29,7 +29,7 @@ fn Table(
     /// The text key of the table's caption.
     caption: &'static str,
 ) -> impl IntoView {
-    let rows = seen(store, rows);
+    let rows = frame_memo(store, rows);
     let keys = Memo::new(move |_| {
         let rows = rows.get().unwrap_or_default();
         rows.iter().map(|row| (row.client, row.number)).collect::<Vec<_>>()
@@ -38,7 +38,7 @@ fn Table(
         let row = Memo::new(move |_| {
             rows.with(|rows| rows.as_ref()?.iter().find(|row| (row.client, row.number) == key).cloned())
         });
-        view! { <RequestRow store key_of_row=key row/> }
+        view! { <RequestRow store row_key=key row/> }
     };
     let empty = move || {
         let text = keys.with(Vec::is_empty).then(|| store.text("request-timeline.none"));
@@ -69,42 +69,42 @@ fn Table(
 #[component]
 fn RequestRow(
     store: Store,
-    key_of_row: (ClientId, u64),
+    row_key: (ClientId, u64),
     /// `None` once the request is no longer shown.
     row: Memo<Option<Row>>,
 ) -> impl IntoView {
-    let (client, number) = key_of_row;
+    let (client, number) = row_key;
     let who = store.words.with_value(|words| words.name(&client.owner().name()));
     let name =
         store.fill("table.kept-answer", &caption::args([("who", plain(who)), ("number", plain(number))]));
-    let of = move |look: fn(&Row, Store) -> String| {
-        Memo::new(move |_| row.with(|row| row.as_ref().map(|row| look(row, store))))
+    let of = move |select: fn(&Row, Store) -> String| {
+        Memo::new(move |_| row.with(|row| row.as_ref().map(|row| select(row, store))))
     };
-    let is = move |look: fn(&Row) -> bool| move || row.with(|row| row.as_ref().is_some_and(look));
-    let share = move |look: fn(&Row) -> f64| {
-        move || row.with(|row| format!("{:.2}%", row.as_ref().map(look).unwrap_or_default()))
+    let is = move |select: fn(&Row) -> bool| move || row.with(|row| row.as_ref().is_some_and(select));
+    let percent = move |select: fn(&Row) -> f64| {
+        move || row.with(|row| format!("{:.2}%", row.as_ref().map(select).unwrap_or_default()))
     };
     view! {
-        <tr class:pending=is(|row| row.committed_at.is_none()) class:early=is(|row| row.told_early)>
+        <tr class:pending=is(|row| row.committed_at.is_none()) class:early=is(|row| row.answered_early)>
             <th scope="row">{name}</th>
-            <td translate="no">{of(|row, store| moment(row.accepted_at, store))}</td>
+            <td translate="no">{of(|row, store| format_time(row.accepted_at, store))}</td>
             <td prop:textContent=of(committed)></td>
             <td class="bar">
                 <span class="track" aria-hidden="true">
-                    <span class="span" style:left=share(|row| row.start) style:width=share(|row| row.width)></span>
+                    <span class="span" style:left=percent(|row| row.start) style:width=percent(|row| row.width)></span>
                 </span>
-                <span class="took" translate="no">{of(took)}</span>
+                <span class="took" translate="no">{of(duration_text)}</span>
             </td>
         </tr>
     }
 }
 
-fn moment(at: model::time::Time, store: Store) -> String {
+fn format_time(at: model::time::Time, store: Store) -> String {
     store.words.with_value(|words| caption::time(at, words))
 }
 
 /// The time from acceptance to commit, or to now.
-fn took(row: &Row, store: Store) -> String {
+fn duration_text(row: &Row, store: Store) -> String {
     let ms = plain(caption::grouped(row.took_ms));
     store.fill("request-timeline.ms", &caption::args([("ms", ms)]))
 }
@@ -113,8 +113,8 @@ fn took(row: &Row, store: Store) -> String {
 /// told that it succeeded.
 fn committed(row: &Row, store: Store) -> String {
     match row.committed_at {
-        Some(at) => moment(at, store),
-        None if row.told_early => store.text("request-timeline.told-early"),
+        Some(at) => format_time(at, store),
+        None if row.answered_early => store.text("request-timeline.told-early"),
         None => store.text("request-timeline.not-yet"),
     }
 }

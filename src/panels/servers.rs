@@ -3,7 +3,7 @@
 
 use leptos::prelude::*;
 
-use crate::controls::parts::seen;
+use crate::controls::parts::frame_memo;
 use crate::state::Store;
 use model::frame::Server;
 use model::ids::ServerId;
@@ -28,7 +28,7 @@ const COLUMNS: [Column; 7] = [
 
 #[component]
 pub fn Servers(store: Store) -> impl IntoView {
-    let ids = seen(store, |frame| frame.servers.iter().map(|server| server.id).collect::<Vec<_>>());
+    let ids = frame_memo(store, |frame| frame.servers.iter().map(|server| server.id).collect::<Vec<_>>());
     let headings = COLUMNS.map(|(key, _)| view! { <th scope="col">{store.text(key)}</th> });
     view! {
         <section class="panel servers-table">
@@ -60,14 +60,15 @@ fn ServerRow(
     /// The server in this row.
     id: ServerId,
 ) -> impl IntoView {
-    let server = seen(store, move |frame| frame.servers.iter().find(|server| server.id == id).cloned());
-    let of = move |look: fn(Store, &Server) -> String| {
-        server.with(|server| server.as_ref()?.as_ref().map(|server| look(store, server)))
+    let server = frame_memo(store, move |frame| frame.servers.iter().find(|server| server.id == id).cloned());
+    let of = move |select: fn(Store, &Server) -> String| {
+        server.with(|server| server.as_ref()?.as_ref().map(|server| select(store, server)))
     };
     let class = move || {
         of(|_, server| format!("{} {}", server.role.name(), shape::generation_class(server.generation)))
     };
-    let cells = COLUMNS.map(|(_, look)| view! { <td prop:textContent=Memo::new(move |_| of(look))></td> });
+    let cells =
+        COLUMNS.map(|(_, select)| view! { <td prop:textContent=Memo::new(move |_| of(select))></td> });
     view! {
         <tr class=class>
             <th scope="row" translate="no">{id.to_string()}</th>

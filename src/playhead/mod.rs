@@ -14,21 +14,23 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use wasm_bindgen::prelude::*;
 
-use crate::link::Link;
+use crate::link::WorkerClient;
 use crate::session_state::SessionState;
 use crate::settings;
-use crate::share::Shared;
+use crate::share::SharedRun;
 use crate::slide::Step;
-use crate::state::{Click, Store};
+use crate::state::{Store, UiAction};
 use model::frame::{Frame, Line};
 use model::ids::ClientId;
 use model::lesson::LessonId;
 use model::recording::Recorded;
 use model::time::Time;
-use model::wire::{Abilities, Disaster, Done, First, FromWorker, Harm, Misread, Start, ToWorker};
-use scene::pace::{self, Pace};
-use scene::tempo::tempo;
-use scene::thought::puzzled;
+use model::wire::{
+    Abilities, CodeError, Counterexample, Done, FromWorker, PrecomputedReplies, Start, ToWorker, Violation,
+};
+use scene::pace::{self, PlaybackClock};
+use scene::tempo::auto_speed;
+use scene::thought::error_message;
 
 /// The page keeps only the newest lines of the event list.
 const LINES_MAX: usize = 1_000;
@@ -44,63 +46,63 @@ const CLOCK_SHOWN_MS: f64 = 100.0;
 type OnLines = Box<dyn Fn(&[Line])>;
 type OnFrame = Closure<dyn FnMut(f64)>;
 
-pub struct Playhead {
+pub struct Player {
     store: Store,
-    link: Rc<Link>,
+    worker: Rc<WorkerClient>,
     start: RefCell<Start>,
     /// The user's own run in saved-file format, kept while the home page shows a counterexample.
-    own: RefCell<Option<String>>,
+    own_run: RefCell<Option<String>>,
     /// The simulated time at which the run was opened.
-    opened: Cell<Time>,
+    opened_at: Cell<Time>,
     /// The latest simulated time that the worker has reported.
     newest: Cell<Time>,
     /// The playback time. It runs slightly ahead of `newest` while the worker catches up.
     clock: Cell<Time>,
     /// The number of events up to the newest frame.
-    happened: Cell<u64>,
-    pace: RefCell<Pace>,
+    event_count: Cell<u64>,
+    pace: RefCell<PlaybackClock>,
     visible: Cell<bool>,
     on_frame: RefCell<Option<OnFrame>>,
-    requested: Cell<Option<i32>>,
-    shown_ms: Cell<f64>,
+    animation_request: Cell<Option<i32>>,
+    clock_shown_ms: Cell<f64>,
     /// The event count and the real time (next field) at the last request for slider marks.
-    marks_of: Cell<u64>,
+    marks_event_count: Cell<u64>,
     marks_ms: Cell<f64>,
     /// The latest position of a dragged slider. It is sent once the previous seek has been answered.
-    dragged: Cell<Option<Time>>,
-    dragging: Cell<bool>,
+    pending_seek: Cell<Option<Time>>,
+    is_seeking: Cell<bool>,
     on_lines: RefCell<Option<OnLines>>,
     /// The actions sent before the worker had loaded, kept to detect repeats.
-    early: RefCell<Vec<Click>>,
+    early_actions: RefCell<Vec<UiAction>>,
 }
 
-impl Playhead {
-    /// Starts paused and without a run; call [`Playhead::load`] next.
-    pub fn new(store: Store, link: Rc<Link>, start: Start) -> Rc<Playhead> {
-        let playhead = Rc::new(Playhead {
+impl Player {
+    /// Starts paused and without a run; call [`Player::load`] next.
+    pub fn new(store: Store, worker: Rc<WorkerClient>, start: Start) -> Rc<Player> {
+        let player = Rc::new(Player {
             store,
-            link,
+            worker,
             start: RefCell::new(start),
-            own: RefCell::default(),
-            opened: Cell::default(),
+            own_run: RefCell::default(),
+            opened_at: Cell::default(),
             newest: Cell::default(),
             clock: Cell::default(),
-            happened: Cell::default(),
+            event_count: Cell::default(),
             pace: RefCell::default(),
             visible: Cell::new(true),
             on_frame: RefCell::default(),
-            requested: Cell::default(),
-            shown_ms: Cell::default(),
-            marks_of: Cell::default(),
+            animation_request: Cell::default(),
+            clock_shown_ms: Cell::default(),
+            marks_event_count: Cell::default(),
             marks_ms: Cell::default(),
-            dragged: Cell::default(),
-            dragging: Cell::default(),
+            pending_seek: Cell::default(),
+            is_seeking: Cell::default(),
             on_lines: RefCell::default(),
-            early: RefCell::default(),
+            early_actions: RefCell::default(),
         });
-        playhead.take_clicks();
-        playhead.prepare_frames();
-        playhead
+        player.register_action_handler();
+        player.install_animation_callback();
+        player
     }
 
     pub fn store(&self) -> Store {
@@ -114,144 +116,148 @@ impl Playhead {
 
     /// Starts a new run from the same start. `then` is called with its first frame.
     pub fn load(self: &Rc<Self>, then: impl FnOnce(&Done) + 'static) {
-        self.ask(ToWorker::Load(self.start()), then);
+        self.send(ToWorker::Load(self.start()), then);
     }
 
     /// Like `load`, but immediately shows a precomputed first frame from the static page. If the worker
     /// is still loading, requests queue up in the port until it is ready.
-    pub fn begin_with(self: &Rc<Self>, first: &First, then: impl FnOnce(&Done) + 'static) {
-        self.link.greet(&first.hello);
-        self.link.ask(&ToWorker::Load(self.start()), |_| ());
-        self.arrive(&first.done, true);
-        self.ask_for_marks();
+    pub fn load_with_first_frame(
+        self: &Rc<Self>,
+        first: &PrecomputedReplies,
+        then: impl FnOnce(&Done) + 'static,
+    ) {
+        self.worker.apply_hello(&first.hello);
+        self.worker.send(&ToWorker::Load(self.start()), |_| ());
+        self.apply_response(&first.done, true);
+        self.refresh_marks();
         then(&first.done);
     }
 
     /// Opens the run in a share link. If it cannot be read, shows an error and loads the page's default
     /// run instead. `then` is called in both cases.
     pub fn open(self: &Rc<Self>, share: String, then: impl FnOnce(&Done) + 'static) {
-        let playhead = Rc::clone(self);
-        self.take_over(&ToWorker::Open { share }, then, move |then| playhead.load(then));
+        let player = Rc::clone(self);
+        self.open_run(&ToWorker::Open { share }, then, move |then| player.load(then));
     }
 
     /// Loads a counterexample and shows it beside the same run under the correct rules.
-    pub fn show_disaster(self: &Rc<Self>, run: Start, then: impl FnOnce() + 'static) {
+    pub fn show_counterexample(self: &Rc<Self>, run: Start, then: impl FnOnce() + 'static) {
         self.adopt(Start { commands: Vec::new(), at: Time::ZERO, ..run.clone() });
-        let playhead = Rc::clone(self);
-        self.ask(ToWorker::Load(run), move |_| playhead.compare(then));
+        let player = Rc::clone(self);
+        self.send(ToWorker::Load(run), move |_| player.compare(then));
     }
 
     pub fn compare(self: &Rc<Self>, then: impl FnOnce() + 'static) {
         settings::show_run(true);
-        self.ask(ToWorker::CompareRight, move |_| then());
+        self.send(ToWorker::CompareRight, move |_| then());
     }
 
     /// Restores the run that this iframe had when it was unloaded. If it cannot be read, loads the
     /// page's default run.
-    pub fn come_back(self: &Rc<Self>, state: SessionState, then: impl FnOnce(&Done) + 'static) {
+    pub fn restore_session(self: &Rc<Self>, state: SessionState, then: impl FnOnce(&Done) + 'static) {
         self.set_speed(state.speed);
-        let playhead = Rc::clone(self);
-        self.take_over(&ToWorker::OpenFile { text: state.run }, then, move |then| playhead.load(then));
+        let player = Rc::clone(self);
+        self.open_run(&ToWorker::OpenFile { text: state.run }, then, move |then| player.load(then));
     }
 
     /// Opens a saved run. If it cannot be read, the current run stays.
     fn open_file(self: &Rc<Self>, text: Option<String>) {
         self.store.shared.set(None);
         self.pause();
-        let playhead = Rc::clone(self);
+        let player = Rc::clone(self);
         let show = move |done: &Done| {
             if settings::is_rulebook() {
-                playhead.store.disaster.set(None);
+                player.store.counterexample.set(None);
                 settings::show_run(true);
                 if !done.frame.rules.wrong().is_empty() {
-                    playhead.ask(ToWorker::CompareRight, |_| ());
+                    player.send(ToWorker::CompareRight, |_| ());
                 }
             }
         };
         match text {
-            Some(text) => self.take_over(&ToWorker::OpenFile { text }, show, |_| ()),
-            None => self.say("share.no-file"),
+            Some(text) => self.open_run(&ToWorker::OpenFile { text }, show, |_| ()),
+            None => self.show_notice("share.no-file"),
         }
     }
 
     /// Opens a shared run at the host's request. If it cannot be read, the current run stays and `then`
     /// gets the error message.
-    pub fn open_instead(self: &Rc<Self>, share: String, then: impl FnOnce(Result<&Done, String>) + 'static) {
-        let playhead = Rc::clone(self);
-        self.link.ask(&ToWorker::Open { share }, move |answer| match answer {
+    pub fn open_for_host(self: &Rc<Self>, share: String, then: impl FnOnce(Result<&Done, String>) + 'static) {
+        let player = Rc::clone(self);
+        self.worker.send(&ToWorker::Open { share }, move |answer| match answer {
             FromWorker::Opened { start, done, .. } => {
-                playhead.adopt(start);
-                playhead.arrive(&done, true);
-                playhead.ask_for_marks();
+                player.adopt(start);
+                player.apply_response(&done, true);
+                player.refresh_marks();
                 then(Ok(&done));
             }
-            FromWorker::Unreadable { reason } => then(Err(playhead.store.text(&format!("share.{reason}")))),
-            FromWorker::Mistake(why) => then(Err(why)),
-            FromWorker::Misread(misread) => then(Err(playhead.about(&misread))),
+            FromWorker::Unreadable { reason } => then(Err(player.store.text(&format!("share.{reason}")))),
+            FromWorker::FileError(why) => then(Err(why)),
+            FromWorker::CodeError(code_error) => then(Err(player.describe_code_error(&code_error))),
             _ => panic!("Open is answered by Opened, Unreadable, Mistake or Misread"),
         });
     }
 
     /// Formats an error in a shared run's user code, with its line and column.
-    fn about(&self, misread: &Misread) -> String {
-        let says = self.store.words.with_value(|words| puzzled(misread, words)).concat();
-        format!("{} {}:{}: {says}", self.store.text("share.misread"), misread.line, misread.column)
+    fn describe_code_error(&self, code_error: &CodeError) -> String {
+        let message = self.store.words.with_value(|words| error_message(code_error, words)).concat();
+        format!("{} {}:{}: {message}", self.store.text("share.misread"), code_error.line, code_error.column)
     }
 
     /// Records the start of a new run, and updates the parts of the page that depend on its lesson.
     fn adopt(&self, start: Start) {
-        settings::show_as(start.lesson);
+        settings::set_page_kind(start.lesson);
         self.store.lesson.set(start.lesson);
         self.start.replace(start);
     }
 
     /// Replaces the run with another lesson, or with the sandbox.
-    pub fn swap(self: &Rc<Self>, lesson: Option<LessonId>, then: impl FnOnce(&Done) + 'static) {
+    pub fn switch_lesson(self: &Rc<Self>, lesson: Option<LessonId>, then: impl FnOnce(&Done) + 'static) {
         let seed = lesson.map_or_else(|| self.start.borrow().seed, |_| LessonId::SEED);
-        self.begin_from(Start { lesson, seed, ..Start::default() }, then);
+        self.load_from(Start { lesson, seed, ..Start::default() }, then);
     }
 
     /// Replaces the run with a new one.
-    pub fn begin_from(self: &Rc<Self>, start: Start, then: impl FnOnce(&Done) + 'static) {
+    pub fn load_from(self: &Rc<Self>, start: Start, then: impl FnOnce(&Done) + 'static) {
         self.adopt(start);
         self.load(then);
     }
 
     /// Opens a run from a link or a file. If it cannot be read, shows an error and passes `then` to
     /// `otherwise`.
-    fn take_over<T: FnOnce(&Done) + 'static>(
+    fn open_run<T: FnOnce(&Done) + 'static>(
         self: &Rc<Self>,
         request: &ToWorker,
         then: T,
         otherwise: impl FnOnce(T) + 'static,
     ) {
-        let playhead = Rc::clone(self);
+        let player = Rc::clone(self);
         let is_file = matches!(request, ToWorker::OpenFile { .. });
-        self.link.ask(request, move |answer| match answer {
-            FromWorker::Opened { start, plays_alike, done } => {
-                playhead.adopt(start);
-                playhead.arrive(&done, true);
-                playhead.ask_for_marks();
+        self.worker.send(request, move |answer| match answer {
+            FromWorker::Opened { start, replays_identically: plays_alike, done } => {
+                player.adopt(start);
+                player.apply_response(&done, true);
+                player.refresh_marks();
                 if !plays_alike {
-                    playhead.say("share.other-engine");
+                    player.show_notice("share.other-engine");
                 }
                 then(&done);
             }
             FromWorker::Unreadable { reason } => {
-                let text = |key: &str| playhead.store.text(key);
-                let told = match is_file {
+                let text = |key: &str| player.store.text(key);
+                let message = match is_file {
                     true => text("share.no-file"),
                     false => format!("{} {}", text(&format!("share.{reason}")), text("share.fresh-run")),
                 };
-                playhead.store.notice.set(Some(told));
+                player.store.notice.set(Some(message));
                 otherwise(then);
             }
-            FromWorker::Mistake(why) => {
-                playhead.store.notice.set(Some(format!("{} {why}", playhead.store.text("share.mistake"))));
+            FromWorker::FileError(why) => {
+                player.store.notice.set(Some(format!("{} {why}", player.store.text("share.mistake"))));
                 otherwise(then);
             }
-            FromWorker::Misread(misread) => {
-                playhead.store.notice.set(Some(playhead.about(&misread)));
+            FromWorker::CodeError(code_error) => {
+                player.store.notice.set(Some(player.describe_code_error(&code_error)));
                 otherwise(then);
             }
             _ => panic!("Open is answered by Opened, Unreadable, Mistake or Misread"),
@@ -259,32 +265,32 @@ impl Playhead {
     }
 
     /// Exports the run at its current time as a share string, a file and a script.
-    pub fn share(&self, then: impl FnOnce(Shared) + 'static) {
-        self.share_by(&ToWorker::Share, then);
+    pub fn share(&self, then: impl FnOnce(SharedRun) + 'static) {
+        self.request_share(&ToWorker::Share, then);
     }
 
-    fn share_by(&self, request: &ToWorker, then: impl FnOnce(Shared) + 'static) {
-        self.link.ask(request, move |answer| {
+    fn request_share(&self, request: &ToWorker, then: impl FnOnce(SharedRun) + 'static) {
+        self.worker.send(request, move |answer| {
             let FromWorker::Shared { share, file, script } = answer else {
                 panic!("Share is answered by Shared")
             };
-            then(Shared { share, file, script });
+            then(SharedRun { share, file, script });
         });
     }
 
-    fn say(&self, key: &str) {
+    fn show_notice(&self, key: &str) {
         self.store.notice.set(Some(self.store.text(key)));
     }
 
     /// Sends a request that is answered by `Done`. Shows the frame in the answer, then calls
     /// `then`.
-    pub fn ask(self: &Rc<Self>, request: ToWorker, then: impl FnOnce(&Done) + 'static) {
-        let playhead = Rc::clone(self);
-        let anew = matches!(request, ToWorker::Load(_) | ToWorker::Recorded { .. });
-        self.link.ask(&request, move |answer| {
+    pub fn send(self: &Rc<Self>, request: ToWorker, then: impl FnOnce(&Done) + 'static) {
+        let player = Rc::clone(self);
+        let is_new_run = matches!(request, ToWorker::Load(_) | ToWorker::Recorded { .. });
+        self.worker.send(&request, move |answer| {
             let FromWorker::Done(done) = answer else { panic!("this request is answered by Done") };
-            playhead.arrive(&done, anew);
-            playhead.ask_for_marks();
+            player.apply_response(&done, is_new_run);
+            player.refresh_marks();
             then(&done);
         });
     }
@@ -292,47 +298,50 @@ impl Playhead {
     /// Makes the servers run this user code, either in the counterexample `before` or in the current
     /// run. `then` gets the resulting violation, if any, with the evaluation that caused it, or else the
     /// compile error.
-    pub fn decide(
+    pub fn run_user_code(
         self: &Rc<Self>,
         code: String,
-        before: Option<Disaster>,
-        then: impl FnOnce(Result<Option<Harm>, Misread>) + 'static,
+        before: Option<Counterexample>,
+        then: impl FnOnce(Result<Option<Violation>, CodeError>) + 'static,
     ) {
-        let playhead = Rc::clone(self);
-        self.link.ask(&ToWorker::Decide { code, before }, move |answer| match answer {
-            FromWorker::Decided { harm, done } => {
-                playhead.arrive(&done, false);
-                playhead.ask_for_marks();
-                then(Ok(harm));
-            }
-            FromWorker::Misread(misread) => then(Err(misread)),
-            _ => panic!("Decide is answered by Decided or Misread"),
-        });
+        let player = Rc::clone(self);
+        self.worker.send(
+            &ToWorker::RunUserCode { code, counterexample: before },
+            move |answer| match answer {
+                FromWorker::UserCodeApplied { violation, done } => {
+                    player.apply_response(&done, false);
+                    player.refresh_marks();
+                    then(Ok(violation));
+                }
+                FromWorker::CodeError(code_error) => then(Err(code_error)),
+                _ => panic!("Decide is answered by Decided or Misread"),
+            },
+        );
     }
 
     /// Refreshes the marks on the slider if anything has happened since the last request.
-    fn ask_for_marks(self: &Rc<Self>) {
-        let happened = self.happened.get();
-        if self.marks_of.replace(happened) == happened {
+    fn refresh_marks(self: &Rc<Self>) {
+        let event_count = self.event_count.get();
+        if self.marks_event_count.replace(event_count) == event_count {
             return;
         }
         if self.store.history.with_untracked(Option::is_some) {
-            self.ask_for_history();
+            self.refresh_history();
         }
-        let playhead = Rc::clone(self);
-        self.link.ask(&ToWorker::Marks, move |answer| {
+        let player = Rc::clone(self);
+        self.worker.send(&ToWorker::Marks, move |answer| {
             let FromWorker::Marks(marks) = answer else { panic!("Marks is answered by Marks") };
-            if playhead.store.marks.with_untracked(|shown| *shown != marks) {
-                playhead.store.marks.set(marks);
+            if player.store.marks.with_untracked(|shown| *shown != marks) {
+                player.store.marks.set(marks);
             }
         });
     }
 
-    fn ask_for_history(&self) {
+    fn refresh_history(&self) {
         let store = self.store;
         let is_shown = move || store.history.with_untracked(Option::is_some);
         let was_shown = is_shown();
-        self.link.ask(&ToWorker::History, move |answer| {
+        self.worker.send(&ToWorker::History, move |answer| {
             let FromWorker::History(history) = answer else { panic!("History is answered by History") };
             // Drop the response if the user has switched views since the request.
             if is_shown() == was_shown {
@@ -344,15 +353,15 @@ impl Playhead {
     /// Starts playback, except while a question slide is shown. Time advances only while the page is
     /// visible.
     pub fn play(self: &Rc<Self>) {
-        if self.store.step.get_untracked() == Some(Step::Question) {
+        if self.store.slide_step.get_untracked() == Some(Step::Question) {
             return;
         }
         self.store.playing.set(true);
-        self.wake();
+        self.start_animation();
     }
 
     /// Starts playback, unless the lesson's game is waiting for a move or has ended.
-    pub fn play_unless_it_waits(self: &Rc<Self>) {
+    pub fn play_unless_waiting(self: &Rc<Self>) {
         let waits =
             |frame: &Frame| frame.game.as_ref().is_some_and(|game| game.waits || game.ending.is_some());
         if !self.store.frame.with_untracked(|frame| frame.as_ref().is_some_and(waits)) {
@@ -363,8 +372,8 @@ impl Playhead {
     /// Rewinds to where the run was opened, and plays. Used when a deck reports its slide after autoplay
     /// has started, so that the audience does not miss the beginning.
     pub fn play_from_opening(self: &Rc<Self>) {
-        let playhead = Rc::clone(self);
-        self.ask(ToWorker::Seek { at: self.opened.get() }, move |_| playhead.play_unless_it_waits());
+        let player = Rc::clone(self);
+        self.send(ToWorker::Seek { at: self.opened_at.get() }, move |_| player.play_unless_waiting());
     }
 
     pub fn is_playing(&self) -> bool {
@@ -373,7 +382,7 @@ impl Playhead {
 
     pub fn pause(self: &Rc<Self>) {
         self.store.playing.set(false);
-        self.rest();
+        self.stop_animation();
     }
 
     /// Sets the speed in simulated seconds per real second. `None` selects automatic speed.
@@ -383,12 +392,12 @@ impl Playhead {
 
     pub fn set_visible(self: &Rc<Self>, visible: bool) {
         self.visible.set(visible);
-        if visible { self.wake() } else { self.rest() }
+        if visible { self.start_animation() } else { self.stop_animation() }
     }
 
-    /// Calls `hear` with each batch of new lines for the event list.
-    pub fn on_lines(&self, hear: impl Fn(&[Line]) + 'static) {
-        self.on_lines.replace(Some(Box::new(hear)));
+    /// Calls `listener` with each batch of new lines for the event list.
+    pub fn on_lines(&self, listener: impl Fn(&[Line]) + 'static) {
+        self.on_lines.replace(Some(Box::new(listener)));
     }
 
     /// Draws the moving parts at the latest time that the worker has reported.
@@ -396,23 +405,23 @@ impl Playhead {
         draw(self.store, self.newest.get());
     }
 
-    pub fn can(&self) -> Abilities {
-        self.link.can()
+    pub fn abilities(&self) -> Abilities {
+        self.worker.abilities()
     }
 
     pub fn engine(&self) -> u32 {
-        self.link.engine()
+        self.worker.engine()
     }
 
     /// Shows the frame that results from an action or a seek, and sets the clock to its time.
-    fn arrive(self: &Rc<Self>, done: &Done, anew: bool) {
+    fn apply_response(self: &Rc<Self>, done: &Done, is_new_run: bool) {
         // Force a refresh of the marks: after an action or a seek, the same event count may belong to a
         // different run.
-        self.marks_of.set(u64::MAX);
-        if anew {
+        self.marks_event_count.set(u64::MAX);
+        if is_new_run {
             // Do not report the events that a new run starts with to the host.
-            self.happened.set(done.frame.happened);
-            self.opened.set(done.frame.at);
+            self.event_count.set(done.frame.event_count);
+            self.opened_at.set(done.frame.at);
             let here = self.store.client.get_untracked();
             if !done.frame.clients.iter().any(|client| client.id == here) {
                 self.store.client.set(ClientId::of_customer(1));
@@ -424,8 +433,8 @@ impl Playhead {
 
     fn show(self: &Rc<Self>, mut frame: Frame) {
         self.newest.set(frame.at);
-        self.tell_lines(&frame);
-        let other = frame.other.take().map(|other| *other);
+        self.report_lines(&frame);
+        let other = frame.comparison.take().map(|other| *other);
         if other.is_some() || self.store.comparison.with_untracked(Option::is_some) {
             self.store.comparison.set(other);
         }
@@ -433,21 +442,21 @@ impl Playhead {
             self.pause();
         }
         if frame.lines_reset || !frame.lines.is_empty() {
-            self.store.lines.update(|lines| keep_lines(lines, &frame));
+            self.store.lines.update(|lines| append_lines(lines, &frame));
         }
         self.store.frame.set(Some(frame));
-        if self.requested.get().is_none() {
+        if self.animation_request.get().is_none() {
             self.draw_soon();
         }
     }
 
     /// Passes new event lines to the listener. After a rewind, the frame repeats earlier lines, which
     /// are not reported again.
-    fn tell_lines(&self, frame: &Frame) {
-        let known = self.happened.replace(frame.happened);
-        if let Some(hear) = self.on_lines.borrow().as_ref() {
-            let first = frame.lines.partition_point(|line| line.happened <= known);
-            hear(&frame.lines[first..]);
+    fn report_lines(&self, frame: &Frame) {
+        let known = self.event_count.replace(frame.event_count);
+        if let Some(listener) = self.on_lines.borrow().as_ref() {
+            let first = frame.lines.partition_point(|line| line.event_number <= known);
+            listener(&frame.lines[first..]);
         }
     }
 
@@ -455,7 +464,7 @@ impl Playhead {
     /// before the stage is mounted.
     fn draw_soon(&self) {
         let (store, at) = (self.store, self.newest.get());
-        if store.motion.with_value(Option::is_some) {
+        if store.animator.with_value(Option::is_some) {
             leptos::task::spawn_local(async move {
                 leptos::task::tick().await;
                 draw(store, at);
@@ -463,27 +472,27 @@ impl Playhead {
         }
     }
 
-    fn prepare_frames(self: &Rc<Self>) {
-        let playhead = Rc::clone(self);
-        let on_frame = Closure::new(move |now_ms| playhead.on_animation_frame(now_ms));
+    fn install_animation_callback(self: &Rc<Self>) {
+        let player = Rc::clone(self);
+        let on_frame = Closure::new(move |now_ms| player.on_animation_frame(now_ms));
         self.on_frame.replace(Some(on_frame));
     }
 
-    fn runs(&self) -> bool {
+    fn is_advancing(&self) -> bool {
         self.store.playing.get_untracked() && self.visible.get()
     }
 
-    fn wake(&self) {
-        if self.runs() && self.requested.get().is_none() {
-            self.pace.borrow_mut().rest();
+    fn start_animation(&self) {
+        if self.is_advancing() && self.animation_request.get().is_none() {
+            self.pace.borrow_mut().reset();
             self.clock.set(self.newest.get());
             self.request_frame();
         }
     }
 
-    fn rest(self: &Rc<Self>) {
-        if let Some(id) = self.requested.take() {
-            self.ask_for_marks();
+    fn stop_animation(self: &Rc<Self>) {
+        if let Some(id) = self.animation_request.take() {
+            self.refresh_marks();
             // The callback may have run already. Cancelling it is then harmless.
             let _ = window().cancel_animation_frame(id);
             self.show_clock();
@@ -495,23 +504,23 @@ impl Playhead {
         let on_frame = self.on_frame.borrow();
         let Some(on_frame) = on_frame.as_ref() else { return };
         let id = window().request_animation_frame(on_frame.as_ref().unchecked_ref());
-        self.requested.set(id.ok());
+        self.animation_request.set(id.ok());
     }
 
     fn on_animation_frame(self: &Rc<Self>, now_ms: f64) {
-        self.requested.set(None);
-        if !self.runs() {
+        self.animation_request.set(None);
+        if !self.is_advancing() {
             return;
         }
         self.request_frame();
-        self.go_on(now_ms);
+        self.advance_clock(now_ms);
         draw(self.store, self.clock.get().min(self.newest.get()));
-        if self.clock.get() > self.newest.get() && self.link.is_idle() {
+        if self.clock.get() > self.newest.get() && self.worker.is_idle() {
             self.advance(self.clock.get(), now_ms);
             if now_ms - self.marks_ms.get() >= self.marks_interval_ms() {
                 self.marks_ms.set(now_ms);
-                self.ask_for_marks();
-                self.keep_on_the_way();
+                self.refresh_marks();
+                self.autosave_session();
             }
         }
     }
@@ -524,21 +533,22 @@ impl Playhead {
 
     /// Advances the playback clock. It never gets far ahead of the worker, so a slow simulation slows
     /// playback instead of building up a backlog.
-    fn go_on(&self, now_ms: f64) {
+    fn advance_clock(&self, now_ms: f64) {
         let wanted = self.store.speed.get_untracked();
-        let by_story = |frame: &Frame| {
-            self.store.disaster.with_untracked(|disaster| match disaster {
-                Some(disaster) => scene::disaster::speed(disaster, frame),
-                None => tempo(frame),
+        let auto_speed = |frame: &Frame| {
+            self.store.counterexample.with_untracked(|counterexample| match counterexample {
+                Some(counterexample) => scene::disaster::speed(counterexample, frame),
+                None => auto_speed(frame),
             })
         };
-        let speed = wanted
-            .unwrap_or_else(|| self.store.frame.with_untracked(|frame| frame.as_ref().map_or(1.0, by_story)));
+        let speed = wanted.unwrap_or_else(|| {
+            self.store.frame.with_untracked(|frame| frame.as_ref().map_or(1.0, auto_speed))
+        });
         // Slow down recordings so that messages are visible.
-        let slowdown = self.of_recording(|recorded| recorded.slowdown).unwrap_or(1);
+        let slowdown = self.with_recording(|recorded| recorded.slowdown).unwrap_or(1);
         let speed = speed / f64::from(slowdown);
         let step_us = self.pace.borrow_mut().step_us(now_ms, speed);
-        let furthest_us = self.newest.get().us() + pace::us(pace::STEP_MS_MAX, speed);
+        let furthest_us = self.newest.get().us() + pace::simulated_us(pace::STEP_MS_MAX, speed);
         // A recording skips idle periods, so the worker's time may be ahead of the clock.
         let clock = self.clock.get().max(self.newest.get());
         let clock_us = (clock.us() + step_us).min(furthest_us);
@@ -546,14 +556,14 @@ impl Playhead {
     }
 
     fn advance(self: &Rc<Self>, to: Time, now_ms: f64) {
-        let playhead = Rc::clone(self);
-        self.link.ask(&ToWorker::Advance { to }, move |answer| match answer {
-            FromWorker::Frame(frame) => playhead.show(frame),
+        let player = Rc::clone(self);
+        self.worker.send(&ToWorker::Advance { to }, move |answer| match answer {
+            FromWorker::Frame(frame) => player.show(frame),
             FromWorker::Unchanged { at } => {
-                playhead.stand(at, now_ms);
+                player.on_unchanged(at, now_ms);
                 // Pause at the end of a recording. A simulation has no end.
-                if at < to && playhead.of_recording(|_| ()).is_some() {
-                    playhead.pause();
+                if at < to && player.with_recording(|_| ()).is_some() {
+                    player.pause();
                 }
             }
             _ => panic!("Advance is answered by Frame or Unchanged"),
@@ -561,15 +571,15 @@ impl Playhead {
     }
 
     /// Reads a value from the recording's metadata. Returns `None` for a simulated run.
-    fn of_recording<T>(&self, look: fn(&Recorded) -> T) -> Option<T> {
-        self.store.frame.with_untracked(|frame| frame.as_ref()?.recorded.as_ref().map(look))
+    fn with_recording<T>(&self, select: fn(&Recorded) -> T) -> Option<T> {
+        self.store.frame.with_untracked(|frame| frame.as_ref()?.recorded.as_ref().map(select))
     }
 
-    fn stand(&self, at: Time, now_ms: f64) {
+    fn on_unchanged(&self, at: Time, now_ms: f64) {
         self.newest.set(at);
-        let due = now_ms - self.shown_ms.get() >= CLOCK_SHOWN_MS;
-        if due || self.requested.get().is_none() {
-            self.shown_ms.set(now_ms);
+        let due = now_ms - self.clock_shown_ms.get() >= CLOCK_SHOWN_MS;
+        if due || self.animation_request.get().is_none() {
+            self.clock_shown_ms.set(now_ms);
             self.show_clock();
         }
     }
@@ -592,13 +602,13 @@ impl Playhead {
 /// Moves the messages and timers of both pictures to their positions at this time.
 fn draw(store: Store, at: Time) {
     let is_compared = store.comparison.with_untracked(Option::is_some);
-    let other = store.comparison_motion.get_value().filter(|_| is_compared);
-    for stage in [store.motion.get_value(), other].into_iter().flatten() {
+    let other = store.comparison_animator.get_value().filter(|_| is_compared);
+    for stage in [store.animator.get_value(), other].into_iter().flatten() {
         stage.run(at);
     }
 }
 
-fn keep_lines(lines: &mut Vec<Line>, frame: &Frame) {
+fn append_lines(lines: &mut Vec<Line>, frame: &Frame) {
     if frame.lines_reset {
         lines.clear();
     }

@@ -13,16 +13,16 @@ use crate::controls::notice::Notice;
 use crate::disaster::{Outcome, go_back};
 use crate::settings::show_run;
 use crate::share::ShareDialog;
-use crate::state::{Click, Store};
-use crate::write::own_body;
+use crate::state::{Store, UiAction};
+use crate::write::saved_body;
 use model::decisions::Decision;
 use model::rules::Rule;
 use model::wire::Start;
 use model::words::plain;
-use panel::Panel;
+use panel::HuntPanel;
 use saboteur::{Game, Saboteur};
 use scene::caption::args;
-use scene::rulebook::{Book, Change, Piece, SENTENCES, SLOTS, decision, line, slips};
+use scene::rulebook::{Change, RulebookState, SENTENCES, SLOTS, Segment, decision, inline_code, slips};
 
 #[component]
 pub fn Rulebook(
@@ -30,33 +30,33 @@ pub fn Rulebook(
     /// Supplies the initial rules and options.
     start: Start,
 ) -> impl IntoView {
-    let book = RwSignal::new(Book::of(&start));
-    let game = RwSignal::new(Game::of_address());
+    let book = RwSignal::new(RulebookState::of(&start));
+    let game = RwSignal::new(Game::from_url());
     Effect::new(move |before: Option<()>| {
         book.track();
         if before.is_some() {
             // A rule change invalidates the hunt, except in the saboteur game, which hunts with its own
             // rules.
             if game.with_untracked(Option::is_none) {
-                store.hunter.with_value(|hunter| hunter.forget());
+                store.hunt_client.with_value(|client| client.reset());
             }
-            remember(&book.get_untracked());
+            update_url(&book.get_untracked());
         }
     });
-    take_home(book);
+    apply_edited_code(book);
     // The Back button may restore this page from the browser's cache without running the setup again.
-    window_event_listener_untyped("pageshow", move |_| take_home(book));
+    window_event_listener_untyped("pageshow", move |_| apply_edited_code(book));
     let sentence = move |number: usize| view! { <Sentence store book number/> };
     let rules = move || {
         view! {
             <p class="goal">{store.text("rulebook.goal")}</p>
             <ol>{(1..=SENTENCES).map(sentence).collect_view()}</ol>
-            <Slips store book/>
+            <NamedBugs store book/>
             <p class="left-out">{store.text("rulebook.left-out")}</p>
         }
     };
-    let is_case = Memo::new(move |_| game.with(Option::is_some));
-    let shown = move || match is_case.get() {
+    let is_game = Memo::new(move |_| game.with(Option::is_some));
+    let shown = move || match is_game.get() {
         // The game shows each suspect as a whole sentence, so the rules start collapsed.
         true => view! {
             <div class="rulebook case">
@@ -74,14 +74,14 @@ pub fn Rulebook(
                     <h1 id="heading">{store.text("rulebook.heading")}</h1>
                     {rules()}
                 </div>
-                <Panel store book game/>
+                <HuntPanel store book game/>
             </div>
         }
         .into_any(),
     };
     view! {
         {shown}
-        <Playing store book/>
+        <RunHeader store book/>
         <ShareDialog store/>
         <Notice store/>
     }
@@ -89,9 +89,9 @@ pub fn Rulebook(
 
 /// The header above the comparison: a back button, and the effect of the changed words.
 #[component]
-fn Playing(store: Store, book: RwSignal<Book>) -> impl IntoView {
+fn RunHeader(store: Store, book: RwSignal<RulebookState>) -> impl IntoView {
     let show_rules = move || {
-        store.click(Click::Pause);
+        store.dispatch(UiAction::Pause);
         show_run(false);
     };
     window_event_listener_untyped("popstate", move |_| show_rules());
@@ -99,7 +99,7 @@ fn Playing(store: Store, book: RwSignal<Book>) -> impl IntoView {
         go_back(|| {
             show_rules();
             // The URL of a shared run does not list its rules, so write them now.
-            remember(&book.get_untracked());
+            update_url(&book.get_untracked());
         });
     };
     view! {
@@ -112,7 +112,7 @@ fn Playing(store: Store, book: RwSignal<Book>) -> impl IntoView {
 
 /// Writes the current rules and options into the URL, so that it can be shared. Unrelated parameters are
 /// kept.
-fn remember(book: &Book) {
+fn update_url(book: &RulebookState) {
     let (window, query) = (window(), book.query());
     let search = window.location().search().unwrap_or_default();
     let old = ["rule=", "servers=", "option=", "find=", "saboteur=", "s="];
@@ -120,27 +120,27 @@ fn remember(book: &Book) {
     let others = search.trim_start_matches('?').split('&').filter(|pair| !is_old(pair));
     let all: Vec<&str> = others.chain([query.as_str()]).filter(|part| !part.is_empty()).collect();
     let path = window.location().pathname().unwrap_or_default();
-    let address = if all.is_empty() { path } else { format!("{path}?{}", all.join("&")) };
+    let url = if all.is_empty() { path } else { format!("{path}?{}", all.join("&")) };
     if let Ok(history) = window.history() {
         // This fails in a sandboxed iframe without an origin.
-        let _ = history.replace_state_with_url(&wasm_bindgen::JsValue::NULL, "", Some(&address));
+        let _ = history.replace_state_with_url(&wasm_bindgen::JsValue::NULL, "", Some(&url));
     }
 }
 
 #[component]
-fn Sentence(store: Store, book: RwSignal<Book>, number: usize) -> impl IntoView {
+fn Sentence(store: Store, book: RwSignal<RulebookState>, number: usize) -> impl IntoView {
     let is_open = RwSignal::new(false);
     // Build the structure from the default rules, so that changing a word does not recreate its dropdown
     // and lose the focus.
     let pieces = Memo::new(move |_| {
-        let mut plainest = Book::default();
-        book.with(|book| plainest.world.clone_from(&book.world));
-        store.words.with_value(|words| plainest.sentence(number, words))
+        let mut default_book = RulebookState::default();
+        book.with(|book| default_book.environment.clone_from(&book.environment));
+        store.words.with_value(|words| default_book.sentence(number, words))
     });
-    let piece = move |piece: Piece| match piece {
-        Piece::Text(text) => view! { <span prop:textContent=text></span> }.into_any(),
-        Piece::Slot { slot, particle, tail } => {
-            view! { <Word store book place=slot number particle tail/> }.into_any()
+    let piece = move |piece: Segment| match piece {
+        Segment::Text(text) => view! { <span prop:textContent=text></span> }.into_any(),
+        Segment::Slot { slot, particle, tail } => {
+            view! { <Word store book slot_index=slot number particle tail/> }.into_any()
         }
     };
     let why = store.fill("rulebook.small", &args([("number", plain(number))]));
@@ -167,9 +167,9 @@ const WRITE: &str = "write";
 /// The value of the option that selects the user's own code.
 const OWN: &str = "own";
 
-/// Opens the editor for a decision, and notes the decision in the history entry for `take_home`. It
+/// Opens the editor for a decision, and notes the decision in the history entry for `apply_edited_code`. It
 /// navigates by clicking a link, so that `start.js` can rewrite the URL in the single-file build.
-fn go_and_write(decision: Decision) {
+fn open_editor(decision: Decision) {
     let name = decision.signature().name;
     if let Ok(history) = window().history() {
         let _ = history.replace_state(&name.into(), "");
@@ -184,11 +184,11 @@ fn go_and_write(decision: Decision) {
 }
 
 /// Puts the user's code into its sentence when they return from the editor.
-fn take_home(book: RwSignal<Book>) {
-    let went_for = window().history().ok().and_then(|history| history.state().ok()?.as_string());
-    let Some(decision) = went_for.and_then(|name| Decision::named(&name)) else { return };
-    if let Some(body) = own_body(decision) {
-        book.update(|book| book.write(decision, Some(&body)));
+fn apply_edited_code(book: RwSignal<RulebookState>) {
+    let edited_name = window().history().ok().and_then(|history| history.state().ok()?.as_string());
+    let Some(decision) = edited_name.and_then(|name| Decision::named(&name)) else { return };
+    if let Some(body) = saved_body(decision) {
+        book.update(|book| book.set_user_code(decision, Some(&body)));
     }
 }
 
@@ -196,29 +196,30 @@ fn take_home(book: RwSignal<Book>) {
 #[component]
 fn Word(
     store: Store,
-    book: RwSignal<Book>,
-    place: usize,
+    book: RwSignal<RulebookState>,
+    slot_index: usize,
     /// The number of the sentence, which serves as the dropdown's accessible label.
     number: usize,
     particle: String,
     tail: String,
 ) -> impl IntoView {
-    let slot = &SLOTS[place];
-    let is_world = matches!(slot.choices[0].change, Change::World(..));
+    let slot = &SLOTS[slot_index];
+    let is_world = matches!(slot.choices[0].change, Change::Environment(..));
     let text = move |choice| book.with(|book| store.words.with_value(|words| book.word(slot, choice, words)));
     let chosen = Memo::new(move |_| book.with(|book| book.chosen(slot)));
-    let said = move || book.with(|book| store.words.with_value(|words| book.chosen_word(slot, words)));
+    let label = move || book.with(|book| store.words.with_value(|words| book.slot_text(slot, words)));
     let decision = decision(slot);
-    let own = Memo::new(move |_| book.with(|book| book.own(slot)));
+    let own = Memo::new(move |_| book.with(|book| book.user_code(slot)));
     // Offer the code from the URL if there is any, and otherwise the code saved in this browser.
-    let any_own = move || own.get().or_else(|| decision.and_then(|it| Some(line(it, &own_body(it)?))));
+    let any_own =
+        move || own.get().or_else(|| decision.and_then(|it| Some(inline_code(it, &saved_body(it)?))));
     let is_changed = move || !is_world && (own.get().is_some() || chosen.get() != slot.choices[0]);
-    let put_back = move |_| book.update(|book| book.choose(slot, slot.choices[0].name));
+    let restore_default = move |_| book.update(|book| book.choose(slot, slot.choices[0].name));
     let old = move || {
         is_changed().then(|| {
             let name = store.fill("rulebook.put-back", &args([("word", plain(text(slot.choices[0])))]));
             view! {
-                <button type="button" class="old" title=name.clone() aria-label=name on:click=put_back>
+                <button type="button" class="old" title=name.clone() aria-label=name on:click=restore_default>
                     <s prop:textContent=text(slot.choices[0])></s>
                 </button>
             }
@@ -235,13 +236,13 @@ fn Word(
     };
     let after = move || {
         let fitting =
-            book.with(|book| store.words.with_value(|words| book.particle(place, &particle, words)));
+            book.with(|book| store.words.with_value(|words| book.particle(slot_index, &particle, words)));
         fitting + &tail
     };
     view! {
         {old}
         <span class="whole">
-            <span class="fit" data-says=said>
+            <span class="fit" data-says=label>
             <select
                 class="word"
                 class:changed=is_changed
@@ -253,11 +254,11 @@ fn Word(
                         // any code.
                         let old = if own.get_untracked().is_some() { OWN } else { chosen.get_untracked().name };
                         event.target().set_value(old);
-                        go_and_write(decision);
+                        open_editor(decision);
                     }
                     (OWN, Some(decision)) => {
-                        let body = own_body(decision).unwrap_or_default();
-                        book.update(|book| book.write(decision, Some(&body)));
+                        let body = saved_body(decision).unwrap_or_default();
+                        book.update(|book| book.set_user_code(decision, Some(&body)));
                     }
                     (name, _) => book.update(|book| book.choose(slot, name)),
                 }
@@ -276,7 +277,7 @@ fn Word(
 
 /// "More ways to get it wrong": a list of named bugs, of which at most one can be on.
 #[component]
-fn Slips(store: Store, book: RwSignal<Book>) -> impl IntoView {
+fn NamedBugs(store: Store, book: RwSignal<RulebookState>) -> impl IntoView {
     let slip = move |slip: Rule| {
         let (value, is_on) = (slip.value(), move || book.with(|book| book.rules.has(slip)));
         let toggle = move |_| {

@@ -4,14 +4,14 @@
 use leptos::prelude::*;
 use wasm_bindgen_futures::spawn_local;
 
-use super::panel::Happened;
-use crate::controls::parts::Big;
-use crate::disaster::hunter::{Patience, Search};
-use crate::fresh_case;
-use crate::share::{page_address, pass_on};
-use crate::state::{Click, Store};
+use super::panel::CounterexampleSteps;
+use crate::controls::parts::BigButton;
+use crate::disaster::hunter::{HuntBudget, HuntState};
+use crate::fresh_saboteur_seed;
+use crate::share::{public_page_url, share_or_copy};
+use crate::state::{Store, UiAction};
 use model::host::snippet::with_parameters;
-use model::wire::{Disaster, Hunted, Start};
+use model::wire::{Counterexample, HuntStatus, Start};
 use model::words::plain;
 use scene::caption::args;
 use scene::rulebook::{Change, ROUNDS, Suspect, culprit, suspects, wrong_sentences};
@@ -27,13 +27,13 @@ pub struct Game {
 
 impl Game {
     pub fn new() -> Game {
-        Game { seed: fresh_case(), round: 0, caught: 0 }
+        Game { seed: fresh_saboteur_seed(), round: 0, caught: 0 }
     }
 
     /// The game named by the `saboteur` parameter of a shared URL.
-    pub fn of_address() -> Option<Game> {
-        let search = window().location().search().ok()?;
-        let (_, seed) = search.split_once("saboteur=")?;
+    pub fn from_url() -> Option<Game> {
+        let hunt_state = window().location().search().ok()?;
+        let (_, seed) = hunt_state.split_once("saboteur=")?;
         let seed = seed.split('&').next()?.parse().ok()?;
         Some(Game { seed, round: 0, caught: 0 })
     }
@@ -41,21 +41,21 @@ impl Game {
 
 #[component]
 pub fn Saboteur(store: Store, game: RwSignal<Option<Game>>) -> impl IntoView {
-    let hunter = store.hunter;
-    let search = hunter.with_value(|hunter| hunter.search);
+    let client = store.hunt_client;
+    let hunt_state = client.with_value(|client| client.state);
     let now = game.get_untracked().unwrap_or_else(Game::new);
     let Game { seed, round, caught } = now;
     if round >= ROUNDS {
         // Otherwise the rulebook would show the last round's counterexample as the result of its own
         // hunt.
-        hunter.with_value(|hunter| hunter.forget());
+        client.with_value(|client| client.reset());
         return view! { <Ended store game seed caught/> }.into_any();
     }
     let (slot, choice) = culprit(seed, round);
     if let Change::Rule(rule) = choice.change {
         let rules = vec![rule];
-        hunter.with_value(|hunter| {
-            hunter.begin(Start { seed, rules, ..Start::default() }, Patience::default())
+        client.with_value(|client| {
+            client.begin(Start { seed, rules, ..Start::default() }, HuntBudget::default())
         });
     }
     let guess = RwSignal::new(None::<Suspect>);
@@ -64,17 +64,17 @@ pub fn Saboteur(store: Store, game: RwSignal<Option<Game>>) -> impl IntoView {
         let caught = caught + usize::from(is_right);
         game.set(Some(Game { seed, round: round + 1, caught }));
     });
-    let found = Memo::new(move |_| match search.get() {
-        Search::Ended(Hunted { disaster: Some(disaster), .. }) => Some(disaster),
+    let found = Memo::new(move |_| match hunt_state.get() {
+        HuntState::Ended(HuntStatus { counterexample: Some(counterexample), .. }) => Some(counterexample),
         _ => None,
     });
-    let clues = move |disaster: Disaster| {
-        let all = suspects(seed, round, &disaster.also_guilty);
-        let play = disaster.clone();
+    let clues = move |counterexample: Counterexample| {
+        let all = suspects(seed, round, &counterexample.also_blamed);
+        let play = counterexample.clone();
         view! {
-            <Happened store disaster/>
+            <CounterexampleSteps store counterexample/>
             <ul class="suspects">
-                {all.into_iter().map(|suspect| view! { <Accused store suspect guess culprit=(slot, choice)/> }).collect_view()}
+                {all.into_iter().map(|suspect| view! { <SuspectButton store suspect guess culprit=(slot, choice)/> }).collect_view()}
             </ul>
             {move || guess.get().map(|(_, guessed)| {
                 let key = if guessed == choice { "saboteur.caught" } else { "saboteur.innocent" };
@@ -85,9 +85,9 @@ pub fn Saboteur(store: Store, game: RwSignal<Option<Game>>) -> impl IntoView {
                 {move || guess.get().map(|_| {
                     let play = play.clone();
                     view! {
-                        <Big id="play-disaster".to_string() sign="play" name=store.text("break.play")
-                            press=Callback::new(move |()| store.click(Click::Disaster(play.clone())))/>
-                        <Big id="next-round".to_string() sign="step" name=store.text("saboteur.next") press=next/>
+                        <BigButton id="play-disaster".to_string() icon="play" name=store.text("break.play")
+                            press=Callback::new(move |()| store.dispatch(UiAction::PlayCounterexample(play.clone())))/>
+                        <BigButton id="next-round".to_string() icon="step" name=store.text("saboteur.next") press=next/>
                     }
                 })}
             </div>
@@ -114,7 +114,7 @@ fn sentence(store: Store, (_, choice): Suspect) -> String {
 }
 
 #[component]
-fn Accused(
+fn SuspectButton(
     store: Store,
     suspect: Suspect,
     guess: RwSignal<Option<Suspect>>,
@@ -145,19 +145,19 @@ fn Accused(
 #[component]
 fn Ended(store: Store, game: RwSignal<Option<Game>>, seed: u32, caught: usize) -> impl IntoView {
     let score = args([("score", plain(caught)), ("rounds", plain(ROUNDS))]);
-    let says = store.fill("saboteur.dare", &score);
+    let message = store.fill("saboteur.dare", &score);
     let send = Callback::new(move |()| {
-        let link = page_address().map(|page| with_parameters(&page, &format!("saboteur={seed}")));
-        spawn_local(pass_on(store, says.clone(), link, None));
+        let link = public_page_url().map(|page| with_parameters(&page, &format!("saboteur={seed}")));
+        spawn_local(share_or_copy(store, message.clone(), link, None));
     });
     let again = move |()| game.set(Some(Game::new()));
     view! {
         <section class="machine-says" aria-live="polite">
             <div class="says">
                 <h1 id="heading">{store.fill("saboteur.score", &score)}</h1>
-                <Big id="send-dare".to_string() sign="share" name=store.text("saboteur.friend") press=send/>
+                <BigButton id="send-dare".to_string() icon="share" name=store.text("saboteur.friend") press=send/>
             </div>
-            <Big id="break".to_string() sign="retry" name=store.text("saboteur.again") press=Callback::new(again)/>
+            <BigButton id="break".to_string() icon="retry" name=store.text("saboteur.again") press=Callback::new(again)/>
             <button type="button" class="link" on:click=move |_| game.set(None)>{store.text("rulebook.back")}</button>
         </section>
     }
@@ -166,7 +166,7 @@ fn Ended(store: Store, game: RwSignal<Option<Game>>, seed: u32, caught: usize) -
 #[component]
 fn Leave(store: Store, game: RwSignal<Option<Game>>) -> impl IntoView {
     let leave = move |_| {
-        store.hunter.with_value(|hunter| hunter.forget());
+        store.hunt_client.with_value(|client| client.reset());
         game.set(None);
     };
     view! { <button type="button" class="link" on:click=leave>{store.text("rulebook.back")}</button> }

@@ -5,31 +5,31 @@
 use leptos::html;
 use leptos::prelude::*;
 
-use super::dialog::{Told, copy_text};
-use super::{Shared, address_here, is_on_disk, page_address};
+use super::dialog::{StatusMessage, copy_text};
+use super::{SharedRun, is_on_disk, local_page_url, public_page_url};
 use crate::settings::{attribute, is_framed};
 use crate::state::Store;
 use model::host::incoming::Theme;
-use model::host::snippet::{EmbedCode, Place, SIZE, SIZE_BELOW_HEADING};
+use model::host::snippet::{EmbedCode, EmbedTarget, SIZE, SIZE_BELOW_HEADING};
 
 const SIZES: [(u32, u32); 4] = [SIZE, SIZE_BELOW_HEADING, (480, 270), (1280, 720)];
 
 /// URL parameters to copy into the snippet when it does not start from the shared run.
-const KEPT: [&str; 4] = ["servers", "seed", "rule", "option"];
+const KEPT_PARAMETERS: [&str; 4] = ["servers", "seed", "rule", "option"];
 
 #[component]
-pub fn Embed(store: Store, shared: Shared) -> impl IntoView {
-    let said = RwSignal::new(None);
+pub fn Embed(store: Store, shared: SharedRun) -> impl IntoView {
+    let status = RwSignal::new(None);
     let (place, size, theme) =
-        (RwSignal::new(Place::Html), RwSignal::new(SIZES[0]), RwSignal::new(Theme::Auto));
+        (RwSignal::new(EmbedTarget::Html), RwSignal::new(SIZES[0]), RwSignal::new(Theme::Auto));
     let at_moment = RwSignal::new(shared.share.is_some());
     let share = StoredValue::new(shared.share.clone());
-    let wanted = move || {
+    let embed_code = move || {
         let share = share.get_value().filter(|_| at_moment.get());
         // A document can load a local file from its own folder. Other targets need a public URL.
-        let beside = if place.get().is_document() { Some(address_here()) } else { page_address() };
+        let beside = if place.get().is_document() { Some(local_page_url()) } else { public_page_url() };
         EmbedCode {
-            parameters: if share.is_some() { Vec::new() } else { kept() },
+            parameters: if share.is_some() { Vec::new() } else { kept_parameters() },
             share,
             theme: Some(theme.get()).filter(|theme| *theme != Theme::Auto).map(Theme::name),
             size: size.get(),
@@ -41,7 +41,7 @@ pub fn Embed(store: Store, shared: Shared) -> impl IntoView {
         if let Some(text) = text.get() {
             text.select();
         }
-        copy_text(store, said, wanted().snippet(place.get()));
+        copy_text(store, status, embed_code().snippet(place.get()));
     };
     let preview = move || {
         let (width, height) = size.get();
@@ -50,17 +50,17 @@ pub fn Embed(store: Store, shared: Shared) -> impl IntoView {
         // single-file build, which forbids iframes.
         (!is_framed() && attribute("data-path").is_none()).then(|| {
             // Create a new iframe for each URL, because changing `src` would add a history entry.
-            let frame = move |address: String| {
-                view! { <iframe class="preview" title=store.text("share.preview") src=address style:aspect-ratio=ratio.clone()></iframe> }
+            let frame = move |url: String| {
+                view! { <iframe class="preview" title=store.text("share.preview") src=url style:aspect-ratio=ratio.clone()></iframe> }
             };
             // Always preview the plain HTML variant. The slide deck variants might autoplay and take the
             // keyboard focus.
-            view! { <For each=move || [wanted().address(Place::Html)] key=Clone::clone children=frame/> }
+            view! { <For each=move || [embed_code().url(EmbedTarget::Html)] key=Clone::clone children=frame/> }
         })
     };
-    let possible = |place: &Place| place.is_document() || page_address().is_some();
-    let offered: Vec<Place> = Place::ALL.into_iter().filter(possible).collect();
-    let named = |place: &Place| (place.name(), store.text(&format!("share.place-{}", place.name())));
+    let possible = |place: &EmbedTarget| place.is_document() || public_page_url().is_some();
+    let offered: Vec<EmbedTarget> = EmbedTarget::ALL.into_iter().filter(possible).collect();
+    let named = |place: &EmbedTarget| (place.name(), store.text(&format!("share.place-{}", place.name())));
     let places: Vec<_> = offered.iter().map(named).collect();
     let beside = is_on_disk().then(|| view! { <p>{store.text("share.beside")}</p> });
     let sizes = SIZES.map(|(width, height)| (format!("{width}×{height}"), format!("{width} × {height}")));
@@ -83,22 +83,22 @@ pub fn Embed(store: Store, shared: Shared) -> impl IntoView {
             </div>
             <label class="copied">
                 <span>{store.text("share.snippet")}</span>
-                <textarea readonly rows="4" spellcheck="false" node_ref=text prop:value=move || wanted().snippet(place.get())></textarea>
+                <textarea readonly rows="4" spellcheck="false" node_ref=text prop:value=move || embed_code().snippet(place.get())></textarea>
             </label>
             <p class="row"><button type="button" class="main" on:click=copy>{store.text("share.copy")}</button></p>
             <p class="quiet" prop:textContent=move || store.text(&format!("share.note-{}", place.get().name()))></p>
             {beside}
-            <Told said/>
+            <StatusMessage status/>
             {preview}
         </div>
     }
 }
 
-fn kept() -> Vec<(String, String)> {
+fn kept_parameters() -> Vec<(String, String)> {
     let search = window().location().search().unwrap_or_default();
     let pairs = search.trim_start_matches('?').split('&').filter_map(|pair| pair.split_once('='));
-    let wanted = pairs.filter(|(name, _)| KEPT.contains(name));
-    wanted.map(|(name, value)| (name.to_string(), value.to_string())).collect()
+    let embed_code = pairs.filter(|(name, _)| KEPT_PARAMETERS.contains(name));
+    embed_code.map(|(name, value)| (name.to_string(), value.to_string())).collect()
 }
 
 #[component]

@@ -16,19 +16,19 @@ use web_sys::{
 const BYTES_MAX: f64 = 1_000_000.0;
 
 /// Downloads `blob` as a file.
-pub fn save(name: &str, blob: &Blob) -> Result<(), JsValue> {
-    let address = Url::create_object_url_with_blob(blob)?;
+pub fn download(name: &str, blob: &Blob) -> Result<(), JsValue> {
+    let url = Url::create_object_url_with_blob(blob)?;
     let link: HtmlAnchorElement = document().create_element("a")?.unchecked_into();
-    link.set_href(&address);
+    link.set_href(&url);
     link.set_download(name);
     link.click();
     // Revoke the URL after a delay, because Safari does not start reading it immediately.
-    set_timeout(move || drop(Url::revoke_object_url(&address)), Duration::from_secs(10));
+    set_timeout(move || drop(Url::revoke_object_url(&url)), Duration::from_secs(10));
     Ok(())
 }
 
 /// Wraps a blob in a `File` with this name.
-pub fn named(name: &str, blob: &Blob) -> Result<File, JsValue> {
+pub fn to_file(name: &str, blob: &Blob) -> Result<File, JsValue> {
     let options = FilePropertyBag::new();
     options.set_type(&blob.type_());
     File::new_with_blob_sequence_and_options(&Array::of1(blob), name, &options)
@@ -76,7 +76,7 @@ async fn read(file: &File) -> Option<String> {
 }
 
 /// Calls `open` with the contents of any file that is dropped onto the page.
-pub fn open_what_is_dropped(open: impl Fn(Option<String>) + Clone + 'static) {
+pub fn on_file_drop(open: impl Fn(Option<String>) + Clone + 'static) {
     let has_files = |event: &DragEvent| {
         event.data_transfer().is_some_and(|data| data.types().includes(&"Files".into(), 0))
     };

@@ -27,13 +27,13 @@ const INHERITED: [&str; 12] = [
 ];
 
 /// Properties that are not inherited, each with the default that need not be written.
-const OWN: [(&str, &str); 3] = [("opacity", "1"), ("transform", "none"), ("display", "inline")];
+const NOT_INHERITED: [(&str, &str); 3] = [("opacity", "1"), ("transform", "none"), ("display", "inline")];
 
 /// Elements that exist only for pointer interaction, and are omitted from exports.
-const LEFT_OUT: &str = ".reach, .target, .canvas, .drawn-wall";
+const OMITTED: &str = ".reach, .target, .canvas, .drawn-wall";
 
 /// Pixels of the PNG per unit of the picture.
-const FINE: f64 = 2.0;
+const PNG_SCALE: f64 = 2.0;
 
 /// Builds an SVG poster from the first displayed picture that matches `selector`, with a caption, the
 /// link and a QR code. Returns it with its size, or `None` if no such picture is displayed.
@@ -54,15 +54,15 @@ pub fn poster(selector: &str, caption: Vec<String>, link: Option<&str>) -> Optio
         caption,
         link,
         code: code.as_ref(),
-        ground: &ground,
-        ink: &ink,
+        background: &ground,
+        text_colour: &ink,
         font: &font,
     };
     Some((poster.svg(), poster.extent()))
 }
 
 /// Exports an SVG element without a caption, and returns it with its size.
-pub fn alone(svg: &Element) -> Option<(String, (f64, f64))> {
+pub fn export_svg(svg: &Element) -> Option<(String, (f64, f64))> {
     Some((standalone(svg)?, view_box(svg)?))
 }
 
@@ -76,22 +76,22 @@ fn view_box(svg: &Element) -> Option<(f64, f64)> {
 /// a copy is inserted, read, and removed again before the browser paints.
 fn standalone(live: &Element) -> Option<String> {
     let copy: Element = live.clone_node_with_deep(true).ok()?.unchecked_into();
-    take_heads_along(live, &copy);
-    each(&copy, LEFT_OUT, |element| element.remove());
+    copy_lane_labels(live, &copy);
+    for_each_match(&copy, OMITTED, |element| element.remove());
     // Pictures in the static page have a `display` attribute that hides them unless a style sheet
     // overrides it.
     copy.remove_attribute("display").ok()?;
     live.parent_element()?.append_child(&copy).ok()?;
-    write_looks(&copy, &[]);
+    inline_styles(&copy, &[]);
     copy.remove();
-    each(&copy, "*", |element| forget_all_but_the_look(&element));
-    forget_all_but_the_look(&copy);
+    for_each_match(&copy, "*", |element| strip_page_attributes(&element));
+    strip_page_attributes(&copy);
     XmlSerializer::new().ok()?.serialize_to_string(&copy).ok()
 }
 
 /// Adds the timeline's lane labels to the copy. On screen they are in a separate SVG, so that they do
 /// not scroll.
-fn take_heads_along(live: &Element, copy: &Element) {
+fn copy_lane_labels(live: &Element, copy: &Element) {
     let heads = live.parent_element().and_then(|run| run.query_selector(".heads > g").ok().flatten());
     let Some(heads) = heads.and_then(|heads| heads.clone_node_with_deep(true).ok()) else { return };
     let heads: Element = heads.unchecked_into();
@@ -102,39 +102,39 @@ fn take_heads_along(live: &Element, copy: &Element) {
     let _ = copy.append_child(&heads);
 }
 
-fn each(below: &Element, selector: &str, act: impl Fn(Element)) {
+fn for_each_match(below: &Element, selector: &str, act: impl Fn(Element)) {
     let Ok(found) = below.query_selector_all(selector) else { return };
     // The list is static, so removing elements does not change it.
     (0..found.length()).filter_map(|nth| found.item(nth)).for_each(|node| act(node.unchecked_into()));
 }
 
 /// Writes the computed styles of an element and its descendants into attributes.
-fn write_looks(element: &Element, handed_down: &[String]) {
+fn inline_styles(element: &Element, parent_values: &[String]) {
     let Ok(Some(style)) = window().get_computed_style(element) else { return };
-    let value = |name: &str| plain(style.get_property_value(name).unwrap_or_default());
+    let value = |name: &str| to_rgb(style.get_property_value(name).unwrap_or_default());
     let inherited: Vec<String> = INHERITED.iter().map(|name| value(name)).collect();
     for (nth, name) in INHERITED.iter().enumerate() {
-        if handed_down.get(nth) != Some(&inherited[nth]) {
+        if parent_values.get(nth) != Some(&inherited[nth]) {
             let _ = element.set_attribute(name, &inherited[nth]);
         }
     }
-    for (name, usual) in OWN {
+    for (name, default_value) in NOT_INHERITED {
         let value = value(name);
-        let is_usual = value == usual || (name == "display" && value != "none");
-        if !is_usual {
+        let is_default = value == default_value || (name == "display" && value != "none");
+        if !is_default {
             let _ = element.set_attribute(name, &value);
         }
     }
     for nth in 0..element.children().length() {
         if let Some(child) = element.children().item(nth) {
-            write_looks(&child, &inherited);
+            inline_styles(&child, &inherited);
         }
     }
 }
 
 /// Converts a color to `rgb()` notation. `color-mix()` computes to `color(srgb 0.8 0.89 0.94)`, which
 /// drawing programs render as black.
-fn plain(value: String) -> String {
+fn to_rgb(value: String) -> String {
     let Some(channels) = value.strip_prefix("color(srgb ") else { return value };
     let channels = channels.split(' ').take(3).map(|share| 255.0 * js_sys::parse_float(share));
     let channels: Vec<String> = channels.map(|channel| (channel.round() as u8).to_string()).collect();
@@ -142,10 +142,10 @@ fn plain(value: String) -> String {
 }
 
 /// Removes classes, IDs, ARIA attributes and the like, which have no meaning outside the page.
-fn forget_all_but_the_look(element: &Element) {
+fn strip_page_attributes(element: &Element) {
     for name in element.get_attribute_names().iter().filter_map(|name| name.as_string()) {
-        let of_the_page = ["class", "role", "tabindex", "id", "focusable", "style"].contains(&name.as_str());
-        if of_the_page || name.starts_with("aria-") || name.starts_with("data-") {
+        let is_page_only = ["class", "role", "tabindex", "id", "focusable", "style"].contains(&name.as_str());
+        if is_page_only || name.starts_with("aria-") || name.starts_with("data-") {
             let _ = element.remove_attribute(&name);
         }
     }
@@ -157,16 +157,16 @@ pub async fn png(svg: &str, (width, height): (f64, f64)) -> Result<Blob, JsValue
     image.set_src(&format!("data:image/svg+xml;charset=utf-8,{}", js_sys::encode_uri_component(svg)));
     JsFuture::from(image.decode()).await?;
     let canvas: HtmlCanvasElement = document().create_element("canvas")?.unchecked_into();
-    canvas.set_width((width * FINE) as u32);
-    canvas.set_height((height * FINE) as u32);
+    canvas.set_width((width * PNG_SCALE) as u32);
+    canvas.set_height((height * PNG_SCALE) as u32);
     let context = canvas.get_context("2d")?.ok_or("there is no canvas")?;
     let context: CanvasRenderingContext2d = context.unchecked_into();
     context.draw_image_with_html_image_element_and_dw_and_dh(
         &image,
         0.0,
         0.0,
-        width * FINE,
-        height * FINE,
+        width * PNG_SCALE,
+        height * PNG_SCALE,
     )?;
     let made = js_sys::Promise::new(&mut |resolve, reject| {
         let done = Closure::once_into_js(move |blob: JsValue| {

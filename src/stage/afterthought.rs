@@ -3,40 +3,40 @@
 
 use leptos::prelude::*;
 
-use crate::controls::parts::seen;
+use crate::controls::parts::frame_memo;
 use crate::settings::is_embedded;
 use crate::state::Store;
 use scene::shape::Shape;
 use scene::tasks::Task;
-use scene::thinker::afterthought;
+use scene::thinker::editor_link;
 use scene::{Layout, Point};
 
 /// The position of the link, and the dots that connect it to the server.
-pub type Thought = Memo<Option<(Point, Vec<Shape>)>>;
+pub type LinkBubble = Memo<Option<(Point, Vec<Shape>)>>;
 
-pub fn thought(store: Store, layout: Memo<Layout>) -> Thought {
-    let has_ended = seen(store, |frame| {
+pub fn bubble(store: Store, layout: Memo<Layout>) -> LinkBubble {
+    let has_ended = frame_memo(store, |frame| {
         let ended = frame.game.as_ref().filter(|game| game.ending.is_some() && game.moves.is_empty());
-        ended.is_some_and(|game| Task::about(game.lesson).is_some())
+        ended.is_some_and(|game| Task::for_lesson(game.lesson).is_some())
     });
     Memo::new(move |_| {
         if is_embedded() || has_ended.get() != Some(true) {
             return None;
         }
-        layout.with(|layout| store.frame.with(|frame| afterthought(frame.as_ref()?, layout)))
+        layout.with(|layout| store.frame.with(|frame| editor_link(frame.as_ref()?, layout)))
     })
 }
 
 /// Links to the editor task for this lesson's rule.
 #[component]
-pub fn Afterthought(store: Store, thought: Thought, layout: Memo<Layout>) -> impl IntoView {
-    let task = move || Task::about(store.lesson.get()?);
-    let place = Memo::new(move |_| {
-        let at = thought.with(|thought| thought.as_ref().map(|(at, _)| *at))?;
+pub fn EditorLink(store: Store, bubble: LinkBubble, layout: Memo<Layout>) -> impl IntoView {
+    let task = move || Task::for_lesson(store.lesson.get()?);
+    let position = Memo::new(move |_| {
+        let at = bubble.with(|bubble| bubble.as_ref().map(|(at, _)| *at))?;
         layout.with(|layout| Some((100.0 * at.x / layout.width, 100.0 * at.y / layout.height)))
     });
     move || {
-        place.get().zip(task()).map(|((x, y), task)| {
+        position.get().zip(task()).map(|((x, y), task)| {
             let href = format!("../write/#{}", task.name());
             view! {
                 <a class="now-write" href=href style:left=format!("{x}%") style:top=format!("{y}%")>

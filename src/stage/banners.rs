@@ -3,7 +3,7 @@
 
 use leptos::prelude::*;
 
-use crate::controls::parts::seen;
+use crate::controls::parts::frame_memo;
 use crate::settings::is_embedded;
 use crate::slide::Step;
 use crate::state::Store;
@@ -16,7 +16,7 @@ use scene::rulebook::{named_wrong_rule_note, wrong_rule_note};
 pub fn Banners(store: Store) -> impl IntoView {
     view! {
         <div class="banners">
-            <WrongWorld store/>
+            <WrongRules store/>
             <BrokenPromise store/>
         </div>
     }
@@ -24,8 +24,8 @@ pub fn Banners(store: Store) -> impl IntoView {
 
 /// Shown while a rule is wrong.
 #[component]
-pub fn WrongWorld(store: Store) -> impl IntoView {
-    let text = seen(store, move |frame| {
+pub fn WrongRules(store: Store) -> impl IntoView {
+    let text = frame_memo(store, move |frame| {
         let note = if names_rule(store, frame) { named_wrong_rule_note } else { wrong_rule_note };
         store.words.with_value(|words| note(frame, words))
     });
@@ -40,14 +40,14 @@ fn names_rule(store: Store, frame: &Frame) -> bool {
     // A rule that is still wrong after the fix is a different one.
     let is_fixed = game.switch.is_some_and(|rule| !rule.is_wrong() && frame.rules.has(rule));
     let has_ended_on_slide = is_embedded() && game.ending.is_some();
-    store.step.get() != Some(Step::Question) && (is_from_address || is_fixed || has_ended_on_slide)
+    store.slide_step.get() != Some(Step::Question) && (is_from_address || is_fixed || has_ended_on_slide)
 }
 
 /// Names the first broken promise and its time. The live region always exists, so that screen
 /// readers announce new text in it.
 #[component]
 fn BrokenPromise(store: Store) -> impl IntoView {
-    let first = seen(store, |frame| {
+    let first = frame_memo(store, |frame| {
         let broken = frame.promises.iter().filter(|promise| promise.verdict == Verdict::Broken);
         let broken = broken.map(|promise| (promise.broken_at.unwrap_or(frame.at), promise.name));
         broken.min_by_key(|(at, _)| *at)

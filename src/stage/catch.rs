@@ -9,16 +9,16 @@ use leptos::prelude::*;
 use leptos::web_sys::{Element, MouseEvent};
 use wasm_bindgen::JsCast;
 
-use super::menu::keep_inside;
-use super::pool::Pool;
-use super::wall::place;
+use super::menu::clamp_to_window;
+use super::pool::AnimationPool;
+use super::wall::pointer_position;
 use crate::controls::keys::focus_stage_if_lost;
-use crate::controls::parts::close_from_outside;
+use crate::controls::parts::on_press_outside;
 use crate::panels::inspector;
 use crate::settings::is_sandbox;
-use crate::state::{Click, Store};
-use scene::inspect::{self, Chosen};
-use scene::menu::Item;
+use crate::state::{Store, UiAction};
+use scene::inspect::{self, InspectTarget};
+use scene::menu::MenuAction;
 use scene::{Layout, Point};
 
 /// How far from a message a tap may land, in pixels. It is generous because fingers are imprecise and
@@ -26,104 +26,109 @@ use scene::{Layout, Point};
 const REACH_PX: f64 = 32.0;
 
 /// If the run was playing, the popup closes and playback resumes after this long.
-const PATIENCE: Duration = Duration::from_secs(3);
+const RESUME_DELAY: Duration = Duration::from_secs(3);
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Caught {
-    what: Chosen,
+pub struct Selection {
+    target: InspectTarget,
     /// The position of the tap, as fractions of the picture's width and height.
     at: Point,
     /// Whether the run was playing before the tap.
-    has_played: bool,
+    was_playing: bool,
 }
 
 /// Finds the message closest to a tap, or else the link under it. Returns `None` if there is neither.
-pub fn touched(store: Store, event: &MouseEvent, layout: &Layout, pool: &Pool) -> Option<Caught> {
+pub fn hit_test(
+    store: Store,
+    event: &MouseEvent,
+    layout: &Layout,
+    pool: &AnimationPool,
+) -> Option<Selection> {
     let target = event.target()?.dyn_into::<Element>().ok()?;
-    let on_somebody = target.closest(".server, .machine, .client, .hand").ok()?;
-    if on_somebody.is_some() || store.comparison.with_untracked(Option::is_some) {
+    let on_node = target.closest(".server, .machine, .client, .hand").ok()?;
+    if on_node.is_some() || store.comparison.with_untracked(Option::is_some) {
         return None;
     }
-    let at = place(event)?;
+    let at = pointer_position(event)?;
     let picture = event.current_target()?.dyn_into::<Element>().ok()?.get_bounding_client_rect();
     let units = Point::new(at.x * layout.width, at.y * layout.height);
     let reach = REACH_PX * layout.width / picture.width().max(1.0);
     let link = || link_at(&target).filter(|_| has_details(store));
-    let what = pool.nearest(units, reach).map(Chosen::Message).or_else(link)?;
-    Some(Caught { what, at, has_played: store.playing.get_untracked() })
+    let what = pool.nearest(units, reach).map(InspectTarget::Message).or_else(link)?;
+    Some(Selection { target: what, at, was_playing: store.playing.get_untracked() })
 }
 
 /// Whether to offer links and the inspector. They would distract outside the sandbox and recordings.
 fn has_details(store: Store) -> bool {
-    is_sandbox() || !store.can().act
+    is_sandbox() || !store.abilities().act
 }
 
-fn link_at(target: &Element) -> Option<Chosen> {
+fn link_at(target: &Element) -> Option<InspectTarget> {
     let ends = target.get_attribute("data-link")?;
     let (one, other) = ends.split_once(' ')?;
-    Some(Chosen::Link(one.parse().ok()?, other.parse().ok()?))
+    Some(InspectTarget::Link(one.parse().ok()?, other.parse().ok()?))
 }
 
 #[component]
-pub fn Bubble(store: Store, caught: RwSignal<Option<Caught>>) -> impl IntoView {
-    move || caught.get().map(|it| view! { <Opened store caught it/> })
+pub fn SelectionPopup(store: Store, selection: RwSignal<Option<Selection>>) -> impl IntoView {
+    move || selection.get().map(|current| view! { <Opened store selection current/> })
 }
 
 #[component]
-fn Opened(store: Store, caught: RwSignal<Option<Caught>>, it: Caught) -> impl IntoView {
-    let let_go = move || {
-        if caught.get_untracked() == Some(it) {
-            caught.set(None);
-            if it.has_played {
-                store.click(Click::Play);
+fn Opened(store: Store, selection: RwSignal<Option<Selection>>, current: Selection) -> impl IntoView {
+    let close_and_resume = move || {
+        if selection.get_untracked() == Some(current) {
+            selection.set(None);
+            if current.was_playing {
+                store.dispatch(UiAction::Play);
             }
         }
     };
     // A press on the playback controls closes the popup without resuming, and leaves that to the
     // control.
-    close_from_outside(move |pressed| {
-        match pressed.and_then(|pressed| pressed.closest(".playback").ok()?) {
-            Some(_) => caught.set(None),
-            None => let_go(),
-        }
+    on_press_outside(move |pressed| match pressed.and_then(|pressed| pressed.closest(".playback").ok()?) {
+        Some(_) => selection.set(None),
+        None => close_and_resume(),
     });
     let escape = window_event_listener(leptos::ev::keydown, move |event| {
         if event.key() == "Escape" {
-            let_go();
+            close_and_resume();
         }
     });
     on_cleanup(move || escape.remove());
-    if let Some(timer) = it.has_played.then(|| set_timeout_with_handle(let_go, PATIENCE).ok()).flatten() {
+    if let Some(timer) =
+        current.was_playing.then(|| set_timeout_with_handle(close_and_resume, RESUME_DELAY).ok()).flatten()
+    {
         on_cleanup(move || timer.clear());
     }
     Effect::new(move |_| {
         if store.playing.get() {
-            caught.set(None);
+            selection.set(None);
         }
     });
     let bubble = NodeRef::<leptos::html::Div>::new();
-    Effect::new(move |_| bubble.get().iter().for_each(|bubble| keep_inside(bubble)));
+    Effect::new(move |_| bubble.get().iter().for_each(|bubble| clamp_to_window(bubble)));
     let found = store.frame.with_untracked(|frame| {
-        store.words.with_value(|words| inspect::in_short(frame.as_ref()?, it.what, words))
+        store.words.with_value(|words| inspect::summary(frame.as_ref()?, current.target, words))
     });
-    let (says, actions) = found.unwrap_or_default();
-    let name = says.clone();
-    let button = |item: Item| {
+    let (description, actions) = found.unwrap_or_default();
+    let name = description.clone();
+    let button = |item: MenuAction| {
         let name = store.words.with_value(|words| item.label(words));
         let press = move |_| {
-            store.click(Click::Do(item.command.clone()));
-            let_go();
+            store.dispatch(UiAction::Command(item.command.clone()));
+            close_and_resume();
             focus_stage_if_lost();
         };
         view! { <button type="button" role="menuitem" on:click=press>{name}</button> }
     };
-    let look = move |_| {
-        caught.set(None);
-        store.chosen.set(Some(it.what));
-        inspector::focus_it();
+    let open_inspector = move |_| {
+        selection.set(None);
+        store.selected.set(Some(current.target));
+        inspector::focus_inspector();
     };
-    let details = (inspector::has_room() && has_details(store)).then(|| {
-        view! { <button type="button" role="menuitem" on:click=look>{store.text("inspect.heading")}</button> }
+    let details = (inspector::is_available() && has_details(store)).then(|| {
+        view! { <button type="button" role="menuitem" on:click=open_inspector>{store.text("inspect.heading")}</button> }
     });
     view! {
         <div
@@ -131,10 +136,10 @@ fn Opened(store: Store, caught: RwSignal<Option<Caught>>, it: Caught) -> impl In
             role="menu"
             aria-label=name
             node_ref=bubble
-            style:left=format!("{}%", it.at.x * 100.0)
-            style:top=format!("{}%", it.at.y * 100.0)
+            style:left=format!("{}%", current.at.x * 100.0)
+            style:top=format!("{}%", current.at.y * 100.0)
         >
-            <p>{says}</p>
+            <p>{description}</p>
             <span>{actions.into_iter().map(button).collect_view()} {details}</span>
         </div>
     }

@@ -7,30 +7,30 @@ use leptos::html::Div;
 use leptos::prelude::*;
 
 use super::{Picture, layout, ratio, scene_of};
-use crate::controls::parts::seen;
-use crate::home::WorldsWord;
+use crate::controls::parts::frame_memo;
+use crate::home::ComparisonWord;
 use crate::state::Store;
 use scene::rulebook::changed_words;
 
 #[component]
 pub fn Comparison(
     store: Store,
-    place: NodeRef<Div>,
-    ratio_of_place: Signal<Option<f64>>,
+    area: NodeRef<Div>,
+    area_ratio: Signal<Option<f64>>,
     /// The picture of the main run, which has the wrong rules during a comparison.
     children: Children,
 ) -> impl IntoView {
     let shown = Memo::new(move |_| store.comparison.with(Option::is_some));
-    let is_right = RwSignal::new(false);
+    let shows_correct = RwSignal::new(false);
     view! {
-        <div class="pictures" class:two=shown class:shows-right=is_right node_ref=place>
+        <div class="pictures" class:two=shown class:shows-right=shows_correct node_ref=area>
             {move || shown.get().then(|| {
                 // Show the failing side first.
-                is_right.set(false);
-                view! { <Right store is_right ratio_of_place/> }
+                shows_correct.set(false);
+                view! { <CorrectRun store shows_correct area_ratio/> }
             })}
-            <div class="mine" on:click=move |_| is_right.set(false)>
-                {move || shown.get().then(|| view! { <Name store is_wrong=true/> })}
+            <div class="mine" on:click=move |_| shows_correct.set(false)>
+                {move || shown.get().then(|| view! { <SideLabel store is_wrong=true/> })}
                 {children()}
             </div>
         </div>
@@ -39,14 +39,14 @@ pub fn Comparison(
 
 /// The picture of the run under the correct rules.
 #[component]
-fn Right(store: Store, is_right: RwSignal<bool>, ratio_of_place: Signal<Option<f64>>) -> impl IntoView {
-    let right = store.compared();
-    let layout = layout(right, ratio_of_place);
+fn CorrectRun(store: Store, shows_correct: RwSignal<bool>, area_ratio: Signal<Option<f64>>) -> impl IntoView {
+    let right = store.comparison_store();
+    let layout = layout(right, area_ratio);
     let scene = scene_of(right, layout);
     let list = NodeRef::new();
     view! {
-        <div class="right" on:click=move |_| is_right.set(true)>
-            <Name store is_wrong=false/>
+        <div class="right" on:click=move |_| shows_correct.set(true)>
+            <SideLabel store is_wrong=false/>
             <div class="picture" style=("--ratio", move || layout.with(ratio))>
                 <Picture
                     store=right
@@ -54,8 +54,8 @@ fn Right(store: Store, is_right: RwSignal<bool>, ratio_of_place: Signal<Option<f
                     layout
                     menu=None
                     list
-                    of_cluster="comparison.name"
-                    of_machines="comparison.machines"
+                    cluster_label="comparison.name"
+                    machines_label="comparison.machines"
                 />
             </div>
             <ul class="unseen" aria-label=store.text("stage.messages") node_ref=list></ul>
@@ -65,8 +65,8 @@ fn Right(store: Store, is_right: RwSignal<bool>, ratio_of_place: Signal<Option<f
 
 /// Labels one side with its version of the words that differ.
 #[component]
-fn Name(store: Store, is_wrong: bool) -> impl IntoView {
-    let changed = seen(store, move |frame| {
+fn SideLabel(store: Store, is_wrong: bool) -> impl IntoView {
+    let changed = frame_memo(store, move |frame| {
         let wrong = frame.rules.wrong();
         store.words.with_value(|words| changed_words(&wrong, frame.servers.len(), words))
     });
@@ -76,8 +76,8 @@ fn Name(store: Store, is_wrong: bool) -> impl IntoView {
     let words = move || changed.get().unwrap_or_default().into_iter().map(word).collect_view();
     view! {
         <p class="world">
-            {move || match store.word.with(Option::is_some) {
-                true => view! { <WorldsWord store is_wrong/> }.into_any(),
+            {move || match store.changed_word.with(Option::is_some) {
+                true => view! { <ComparisonWord store is_wrong/> }.into_any(),
                 false => words().into_any(),
             }}
         </p>

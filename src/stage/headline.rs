@@ -4,8 +4,8 @@
 
 use leptos::prelude::*;
 
-use crate::controls::parts::seen;
-use crate::lesson::Kicker;
+use crate::controls::parts::frame_memo;
+use crate::lesson::LessonProgress;
 use crate::settings::is_embedded;
 use crate::slide::{self, Step};
 use crate::state::Store;
@@ -13,18 +13,18 @@ use model::frame::Frame;
 use model::lesson::LessonId;
 use model::words::{Words, plain};
 use scene::caption::args;
-use scene::headline::{News, sentences};
+use scene::headline::{HeadlineText, sentences};
 
 /// With `is_heading`, the headline is the page's `<h1>`. Otherwise it is a subtitle below the picture.
 #[component]
 pub fn Headline(store: Store, #[prop(optional)] is_heading: bool) -> impl IntoView {
     let opened = store.settings.with_value(|settings| settings.at);
-    let news = seen(store, move |frame| News::of(frame, opened));
+    let headline = frame_memo(store, move |frame| HeadlineText::of(frame, opened));
     let predict = store.settings.with_value(|settings| settings.predict);
-    let card = seen(store, move |frame| {
+    let card = frame_memo(store, move |frame| {
         let game = frame.game.as_ref()?;
-        let card = || store.words.with_value(|words| scene::card::card(frame, words));
-        match (store.step.get(), &game.ending) {
+        let card = || store.words.with_value(|words| scene::card::prompt(frame, words));
+        match (store.slide_step.get(), &game.ending) {
             // While the answer plays, the user has no moves to make, so keep showing the question.
             (Some(Step::Answer), _) if !slide::is_over(frame) => Some([slide::question(), String::new()]),
             (Some(Step::Fix), _) if !slide::is_over(frame) => {
@@ -32,7 +32,7 @@ pub fn Headline(store: Store, #[prop(optional)] is_heading: bool) -> impl IntoVi
             }
             // An ending with moves left suggests what to try next. Omit that suggestion in the answer.
             (Some(Step::Answer), _) if !game.moves.is_empty() => {
-                card().map(|[says, _]| [says, String::new()])
+                card().map(|[text, _]| [text, String::new()])
             }
             // With predictions turned off, show only the lesson's title, so that a lecturer can ask the
             // question aloud.
@@ -40,8 +40,9 @@ pub fn Headline(store: Store, #[prop(optional)] is_heading: bool) -> impl IntoVi
             _ => card(),
         }
     });
-    let small = seen(store, move |frame| store.words.with_value(|words| about_the_rule(frame, words)));
-    let tasks = seen(store, move |frame| {
+    let rule_note =
+        frame_memo(store, move |frame| store.words.with_value(|words| describe_rule(frame, words)));
+    let tasks = frame_memo(store, move |frame| {
         let lesson = store.lesson.get();
         lesson.map(|lesson| store.words.with_value(|words| scene::card::tasks(frame, lesson, words)))
     });
@@ -51,9 +52,9 @@ pub fn Headline(store: Store, #[prop(optional)] is_heading: bool) -> impl IntoVi
         let heading = document().get_element_by_id("heading");
         heading.and_then(|heading| heading.text_content()).unwrap_or_default()
     });
-    let plays = seen(store, |frame| frame.game.is_some());
+    let is_game = frame_memo(store, |frame| frame.game.is_some());
     let opening = move || match (store.lesson.get(), is_heading, &title) {
-        (Some(lesson), ..) if plays.get() == Some(false) => {
+        (Some(lesson), ..) if is_game.get() == Some(false) => {
             let task = store.words.with_value(|words| task(lesson, words));
             [task.unwrap_or_else(|| store.text(&format!("{lesson}.link"))), store.text("game.press-server")]
         }
@@ -61,19 +62,19 @@ pub fn Headline(store: Store, #[prop(optional)] is_heading: bool) -> impl IntoVi
         (None, true, _) => [store.text("home.heading"), String::new()],
         (None, false, title) => [title.clone().unwrap_or_default(), String::new()],
     };
-    let solved = seen(store, move |frame| {
+    let solved = frame_memo(store, move |frame| {
         frame.goal.map(|goal| store.words.with_value(|words| scene::card::solved(goal, words)))
     });
     let solved = move || solved.get().flatten();
-    let bet = seen(store, move |frame| {
+    let bet = frame_memo(store, move |frame| {
         let bet = store.bet.get()?;
-        Some(store.words.with_value(|words| scene::shopfront::answer(bet, frame, words)))
+        Some(store.words.with_value(|words| scene::shopfront::bet_headline(bet, frame, words)))
     });
     let texts = Memo::new(move |_| {
-        let [sentence, explained] = match (card.get().flatten(), solved(), news.get().flatten()) {
+        let [sentence, explained] = match (card.get().flatten(), solved(), headline.get().flatten()) {
             (Some(card), ..) => card,
             (None, Some(solved), _) => [solved, String::new()],
-            (None, None, Some(news)) => store.words.with_value(|words| news.told(words)),
+            (None, None, Some(headline)) => store.words.with_value(|words| headline.localize(words)),
             (None, None, None) => opening(),
         };
         let [of_bet, below] = bet.get().flatten().unwrap_or_default();
@@ -81,19 +82,19 @@ pub fn Headline(store: Store, #[prop(optional)] is_heading: bool) -> impl IntoVi
     });
     let sentence = Memo::new(move |_| texts.with(|[sentence, _]| sentence.clone()));
     // On the home page, the editable rule takes the place of the explanation.
-    let has_room = move || !is_heading || store.lesson.get().is_some();
+    let shows_explanation = move || !is_heading || store.lesson.get().is_some();
     let explained = Memo::new(move |_| texts.with(|[_, explained]| explained.clone()));
-    let explained = Signal::derive(move || if has_room() { explained.get() } else { String::new() });
+    let explained = Signal::derive(move || if shows_explanation() { explained.get() } else { String::new() });
     let sentence = match is_heading {
         true => view! { <h1 id="heading"><Sentences text=sentence/></h1> }.into_any(),
         false => view! { <p class="say"><Sentences text=sentence/></p> }.into_any(),
     };
     view! {
-        <Kicker store/>
+        <LessonProgress store/>
         <div class="headline" class:won=move || solved().is_some() role="status">
             {sentence}
             <p class="goal"><Sentences text=explained/></p>
-            <p class="small" prop:textContent=move || small.get().flatten().filter(|_| is_heading)></p>
+            <p class="small" prop:textContent=move || rule_note.get().flatten().filter(|_| is_heading)></p>
         </div>
         <ul class="tasks">
             <For each=move || tasks.get().flatten().unwrap_or_default() key=Clone::clone children=part/>
@@ -108,27 +109,27 @@ fn Sentences(#[prop(into)] text: Signal<String>) -> impl IntoView {
     let each = move || {
         text.with(|text| sentences(text).into_iter().map(str::to_string).enumerate().collect::<Vec<_>>())
     };
-    view! { <For each key=Clone::clone children=|(_, says)| view! { <span>{says}</span>" " }/> }
+    view! { <For each key=Clone::clone children=|(_, text)| view! { <span>{text}</span>" " }/> }
 }
 
 /// The note below the headline. At the ending it names the lesson's pattern; before that, it says
 /// whether the rule has been switched. Incidents have neither text.
-fn about_the_rule(frame: &Frame, words: &Words) -> Option<String> {
+fn describe_rule(frame: &Frame, words: &Words) -> Option<String> {
     let game = frame.game.as_ref()?;
-    let own = |part: &str| {
+    let optional_text = |part: &str| {
         let key = format!("{}.game.{part}", game.lesson);
         let text = words.text(&key);
         (text != key).then(|| text.to_string())
     };
     if game.ending.is_some() {
         // If moves remain, this is not the final ending.
-        return own("named").filter(|_| game.moves.is_empty());
+        return optional_text("named").filter(|_| game.moves.is_empty());
     }
     let rule = game.switch.filter(|rule| frame.rules.has(*rule))?;
     if rule.is_wrong() {
-        return own("off");
+        return optional_text("off");
     }
-    Some(words.fill("game.rule-on", &args([("rule", plain(own("rule")?))])))
+    Some(words.fill("game.rule-on", &args([("rule", plain(optional_text("rule")?))])))
 }
 
 /// The task of a lesson's challenge. The final lesson and the incidents have none, but old links can

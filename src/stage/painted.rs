@@ -4,12 +4,12 @@
 use leptos::prelude::*;
 use leptos::web_sys::{Element, Node};
 
-use scene::shape::{Inside, Shape};
+use scene::shape::{Content, Shape};
 
 const SVG: &str = "http://www.w3.org/2000/svg";
 
 #[component]
-pub fn Painted(
+pub fn ShapeGroup(
     class: &'static str,
     /// The content of the group.
     #[prop(into)]
@@ -29,7 +29,7 @@ pub fn Painted(
 /// A small picture that never changes. Hidden from screen readers, because the text beside it says
 /// the same.
 #[component]
-pub fn Drawn(
+pub fn StaticPicture(
     /// The width and height of the view box.
     size: (u32, u32),
     shapes: Vec<Shape>,
@@ -37,7 +37,7 @@ pub fn Drawn(
     let (width, height) = size;
     view! {
         <svg class="drawn" width=width height=height viewBox=format!("0 0 {width} {height}") aria-hidden="true">
-            <Painted class="drawing" shapes=Signal::stored(shapes)/>
+            <ShapeGroup class="drawing" shapes=Signal::stored(shapes)/>
         </svg>
     }
 }
@@ -49,36 +49,36 @@ pub fn element(tag: &str) -> Option<Element> {
 
 /// Updates the children of `parent` from `shown` to `shapes`.
 pub fn repaint(parent: &Element, shown: &mut Vec<Shape>, shapes: Vec<Shape>) {
-    write_all(parent, shown, &shapes);
+    patch_children(parent, shown, &shapes);
     *shown = shapes;
 }
 
 /// Updates the children of `parent` from `old` to `new`.
-fn write_all(parent: &Element, old: &[Shape], new: &[Shape]) {
-    let standing: Vec<Option<Element>> =
+fn patch_children(parent: &Element, old: &[Shape], new: &[Shape]) {
+    let existing: Vec<Option<Element>> =
         (0..old.len() as u32).map(|nth| parent.children().item(nth)).collect();
     for (nth, shape) in new.iter().enumerate() {
-        match (old.get(nth), standing.get(nth).cloned().flatten()) {
+        match (old.get(nth), existing.get(nth).cloned().flatten()) {
             (Some(before), _) if before == shape => {}
-            (Some(before), Some(child)) if before.tag == shape.tag => write(&child, before, shape),
-            (_, child) => put(parent, child.as_ref(), shape),
+            (Some(before), Some(child)) if before.tag == shape.tag => patch_element(&child, before, shape),
+            (_, child) => replace_or_append(parent, child.as_ref(), shape),
         }
     }
-    standing.iter().skip(new.len()).flatten().for_each(Element::remove);
+    existing.iter().skip(new.len()).flatten().for_each(Element::remove);
 }
 
 /// Replaces `child` with a new element, or appends the element if there is no child.
-fn put(parent: &Element, child: Option<&Element>, shape: &Shape) {
-    let Some(made) = element(shape.tag) else { return };
-    write(&made, &Shape::new(shape.tag), shape);
+fn replace_or_append(parent: &Element, child: Option<&Element>, shape: &Shape) {
+    let Some(created) = element(shape.tag) else { return };
+    patch_element(&created, &Shape::new(shape.tag), shape);
     // Both calls fail only if `child` is not in `parent`, but it was taken from there.
     let _ = match child {
-        Some(child) => parent.replace_child(&made, child).map(drop),
-        None => parent.append_child(&made).map(drop),
+        Some(child) => parent.replace_child(&created, child).map(drop),
+        None => parent.append_child(&created).map(drop),
     };
 }
 
-fn write(element: &Element, old: &Shape, new: &Shape) {
+fn patch_element(element: &Element, old: &Shape, new: &Shape) {
     for (name, value) in &new.attributes {
         if !old.attributes.contains(&(*name, value.clone())) {
             let _ = element.set_attribute(name, value);
@@ -89,13 +89,13 @@ fn write(element: &Element, old: &Shape, new: &Shape) {
             let _ = element.remove_attribute(name);
         }
     }
-    match (&old.inside, &new.inside) {
+    match (&old.content, &new.content) {
         (old, new) if old == new => {}
-        (Inside::Shapes(old), Inside::Shapes(new)) => write_all(element, old, new),
-        (_, Inside::Text(text)) => Node::set_text_content(element, Some(text)),
-        (Inside::Text(_), Inside::Shapes(new)) => {
+        (Content::Shapes(old), Content::Shapes(new)) => patch_children(element, old, new),
+        (_, Content::Text(text)) => Node::set_text_content(element, Some(text)),
+        (Content::Text(_), Content::Shapes(new)) => {
             Node::set_text_content(element, None);
-            write_all(element, &[], new);
+            patch_children(element, &[], new);
         }
     }
 }

@@ -7,17 +7,17 @@ use wasm_bindgen::prelude::*;
 use web_sys::ResizeObserver;
 
 /// Tracks an element's width divided by its height. The value is `None` while the element is hidden.
-pub fn ratio(place: NodeRef<Div>) -> Signal<Option<f64>> {
+pub fn ratio(element: NodeRef<Div>) -> Signal<Option<f64>> {
     let ratio = RwSignal::new(None);
     Effect::new(move |_| {
-        let Some(place) = place.get() else { return };
-        let observed = place.clone();
-        let look = move || {
-            let (width, height) = (f64::from(place.client_width()), f64::from(place.client_height()));
+        let Some(element) = element.get() else { return };
+        let observed = element.clone();
+        let measure = move || {
+            let (width, height) = (f64::from(element.client_width()), f64::from(element.client_height()));
             ratio.set((width > 0.0 && height > 0.0).then(|| width / height));
         };
-        look();
-        let changed = Closure::<dyn Fn()>::new(look);
+        measure();
+        let changed = Closure::<dyn Fn()>::new(measure);
         if let Ok(observer) = ResizeObserver::new(changed.as_ref().unchecked_ref()) {
             observer.observe(&observed);
         }

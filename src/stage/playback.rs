@@ -4,25 +4,25 @@
 use leptos::prelude::*;
 use leptos::web_sys::KeyboardEvent;
 
-use super::more::More;
-use super::painted::Painted;
-use crate::controls::keys::{self, toggled};
-use crate::controls::parts::{Sign, seen};
+use super::more::OverflowMenu;
+use super::painted::ShapeGroup;
+use crate::controls::keys::{self, play_pause_action};
+use crate::controls::parts::{Icon, frame_memo};
 use crate::settings::is_home;
 use crate::share::ShareButton;
-use crate::state::{Click, Store};
+use crate::state::{Store, UiAction};
 use model::frame::Frame;
 use model::time::Time;
 use model::words::plain;
-use scene::tempo::tempo;
+use scene::tempo::auto_speed;
 use scene::{caption, track};
 
 #[component]
 pub fn Playback(store: Store) -> impl IntoView {
-    let is_slow = seen(store, |frame| tempo(frame) < 1.0);
+    let is_slow = frame_memo(store, |frame| auto_speed(frame) < 1.0);
     let is_shown = move || {
-        let by_story = store.speed.get().is_none() && store.playing.get();
-        by_story && is_slow.get() == Some(true)
+        let is_auto_speed = store.speed.get().is_none() && store.playing.get();
+        is_auto_speed && is_slow.get() == Some(true)
     };
     view! {
         <div class="playback" role="group" aria-label=store.text("controls.playback")>
@@ -34,27 +34,27 @@ pub fn Playback(store: Store) -> impl IntoView {
                 // Always rendered, so that the slider keeps its width.
                 <span class="chip" class:off=move || !is_shown()>{store.text("time.slow")}</span>
             })}
-            {store.can().share.then(|| view! { <ShareButton store/> })}
-            <More store/>
+            {store.abilities().share.then(|| view! { <ShareButton store/> })}
+            <OverflowMenu store/>
         </div>
     }
 }
 
 /// A button that shows only an icon.
 #[component]
-pub fn Press(
+pub fn IconButton(
     store: Store,
     /// The text key of the button's name.
     #[prop(into)]
     key: Signal<&'static str>,
-    #[prop(into)] sign: Signal<&'static str>,
-    click: fn(Store) -> Click,
+    #[prop(into)] icon: Signal<&'static str>,
+    action: fn(Store) -> UiAction,
     /// Decides whether the button is enabled. If omitted, it always is.
     #[prop(optional)]
     possible: Option<fn(&Frame) -> bool>,
 ) -> impl IntoView {
     let name = move || store.text(key.get());
-    let possible = possible.map(|look| seen(store, look));
+    let possible = possible.map(|select| frame_memo(store, select));
     let is_possible = move || possible.is_none_or(|possible| possible.get() == Some(true));
     view! {
         <button
@@ -63,9 +63,9 @@ pub fn Press(
             aria-label=name
             title=name
             aria-disabled=move || (!is_possible()).then_some("true")
-            on:click=move |_| if is_possible() { store.click(click(store)) }
+            on:click=move |_| if is_possible() { store.dispatch(action(store)) }
         >
-            <Sign name=sign/>
+            <Icon name=icon/>
         </button>
     }
 }
@@ -73,19 +73,19 @@ pub fn Press(
 #[component]
 fn PlayPause(store: Store) -> impl IntoView {
     let choose = move |play, pause| Signal::derive(move || if store.playing.get() { pause } else { play });
-    let (key, sign) = (choose("button.play", "button.pause"), choose("play", "pause"));
-    view! { <Press store key sign click=toggled/> }
+    let (key, icon) = (choose("button.play", "button.pause"), choose("play", "pause"));
+    view! { <IconButton store key icon action=play_pause_action/> }
 }
 
 #[component]
 fn Slider(store: Store) -> impl IntoView {
     let input = NodeRef::<leptos::html::Input>::new();
     // A recording has a fixed length, and needs millisecond steps because much can happen within 100 ms.
-    let is_complete = !store.can().act;
-    let grain_ms = if is_complete { 1 } else { 100 };
-    let grain = move |time: Time| time.ms().max(0) / grain_ms * grain_ms;
-    let now = seen(store, move |frame| grain(frame.at));
-    let end = seen(store, move |frame| grain(frame.end));
+    let is_complete = !store.abilities().act;
+    let step_ms = if is_complete { 1 } else { 100 };
+    let round_to_step = move |time: Time| time.ms().max(0) / step_ms * step_ms;
+    let now = frame_memo(store, move |frame| round_to_step(frame.at));
+    let end = frame_memo(store, move |frame| round_to_step(frame.end));
     let end = Signal::derive(move || Time::from_ms(end.get().unwrap_or_default()));
     let length = Memo::new(move |_| match is_complete {
         true => end.get(),
@@ -102,7 +102,7 @@ fn Slider(store: Store) -> impl IntoView {
         let now = Time::from_ms(now.get().unwrap_or_default());
         store.words.with_value(|words| [now, end.get()].map(|time| caption::time_short(time, words)))
     };
-    let story = seen(store, |frame| frame.story.map(|clock| clock.read(frame.at)));
+    let story = frame_memo(store, |frame| frame.story_clock.map(|clock| clock.time_of_day(frame.at)));
     let story = move || story.get().flatten();
     let position = move || {
         let [now, end] = texts();
@@ -111,7 +111,7 @@ fn Slider(store: Store) -> impl IntoView {
     };
     let seek = move |text: String| {
         if let Ok(ms) = text.parse() {
-            store.click(Click::Seek(Time::from_ms(ms)));
+            store.dispatch(UiAction::Seek(Time::from_ms(ms)));
         }
     };
     // The slider extends beyond the simulated part of the run, so make End go to the end of that part.
@@ -124,12 +124,12 @@ fn Slider(store: Store) -> impl IntoView {
     view! {
         <label class="time">
             <span class="unseen">{store.text("choice.time")}</span>
-            <svg class="track" height=track::HEIGHT aria-hidden="true"><Painted class="run" shapes=strip/></svg>
+            <svg class="track" height=track::HEIGHT aria-hidden="true"><ShapeGroup class="run" shapes=strip/></svg>
             <input
                 type="range"
                 min="0"
                 max=length.get_untracked().ms().to_string()
-                step=grain_ms.to_string()
+                step=step_ms.to_string()
                 value="0"
                 node_ref=input
                 aria-valuetext=position
@@ -147,10 +147,10 @@ fn Slider(store: Store) -> impl IntoView {
 /// that are less than 100 ms apart.
 #[component]
 pub fn Clock(store: Store) -> impl IntoView {
-    let now = seen(store, |frame| frame.at);
+    let now = frame_memo(store, |frame| frame.at);
     let clock = move || {
-        let say = if store.playing.get() { caption::time_short } else { caption::time };
-        store.words.with_value(|words| say(now.get().unwrap_or_default(), words))
+        let format_time = if store.playing.get() { caption::time_short } else { caption::time };
+        store.words.with_value(|words| format_time(now.get().unwrap_or_default(), words))
     };
     view! { <output class="clock" aria-hidden="true" translate="no">{clock}</output> }
 }

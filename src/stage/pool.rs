@@ -11,37 +11,39 @@ use model::frame::PACKETS_MAX;
 use model::ids::{SERVERS_MAX, ServerId};
 use model::time::Time;
 use model::words::{Args, Words};
-use scene::motion::{place_still, timer_left};
+use scene::motion::{still_position, timer_left};
 use scene::shape::{Shape, translate};
-use scene::{PacketShape, Placed, Point, Scene, ServerShape, caption, message, paint, place};
+use scene::{
+    PacketPosition, PacketShape, Point, Scene, ServerShape, caption, message, packet_position, paint,
+};
 
 /// Hit testing also checks where a message was this many microseconds ago, to allow for the user's
 /// reaction time.
-const BEFORE_US: i64 = 50_000;
+const REACTION_US: i64 = 50_000;
 
-pub struct Pool {
+pub struct AnimationPool {
     packets: Vec<PacketSlot>,
     timers: Vec<TimerSlot>,
     /// The simulated time that is currently drawn.
     now: Time,
     /// With reduced motion, messages stay halfway and timers advance in a few steps.
-    still: bool,
+    reduced_motion: bool,
 }
 
-impl Pool {
+impl AnimationPool {
     /// Creates all elements in their layers. Returns `None` if a DOM call fails.
-    pub fn new([timers, packets, list]: &[Element; 3], still: bool) -> Option<Pool> {
+    pub fn new([timers, packets, list]: &[Element; 3], reduced_motion: bool) -> Option<AnimationPool> {
         let packets = (0..PACKETS_MAX).map(|_| PacketSlot::new(packets, list)).collect::<Option<_>>()?;
         let timers = (0..SERVERS_MAX).map(|_| TimerSlot::new(timers)).collect::<Option<_>>()?;
-        Some(Pool { packets, timers, now: Time::ZERO, still })
+        Some(AnimationPool { packets, timers, now: Time::ZERO, reduced_motion })
     }
 
     /// Assigns the messages and timers of the scene to the elements.
     pub fn show(&mut self, scene: Option<&Scene>, words: &Words) {
         let packets: &[PacketShape] = scene.map_or(&[], |scene| &scene.packets);
         for slot in &mut self.packets {
-            let goes_on = packets.iter().find(|shape| slot.holds(shape.packet.id));
-            slot.show(goes_on, words);
+            let same_packet = packets.iter().find(|shape| slot.holds(shape.packet.id));
+            slot.show(same_packet, words);
         }
         for shape in packets {
             if !self.packets.iter().any(|slot| slot.holds(shape.packet.id)) {
@@ -55,27 +57,28 @@ impl Pool {
         }
     }
 
-    /// The ID of the message closest to this point, if it is within `reach` now or was `BEFORE_US` ago.
+    /// The ID of the message closest to this point, if it is within `reach` now or was `REACTION_US` ago.
     pub fn nearest(&self, at: Point, reach: f64) -> Option<u64> {
         let shown = self.packets.iter().filter_map(|slot| slot.shown.as_ref());
-        let away = |shape: &PacketShape| {
-            let earlier = Time::from_us(self.now.us() - BEFORE_US);
-            let then = [self.now, earlier].map(|now| self.where_is(shape, now).at.distance(at));
+        let distance = |shape: &PacketShape| {
+            let earlier = Time::from_us(self.now.us() - REACTION_US);
+            let then = [self.now, earlier].map(|now| self.position_at(shape, now).at.distance(at));
             then[0].min(then[1])
         };
-        let away = shown.map(|shape| (away(shape), shape.packet.id)).filter(|(away, _)| *away <= reach);
-        away.min_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, id)| id)
+        let distance =
+            shown.map(|shape| (distance(shape), shape.packet.id)).filter(|(distance, _)| *distance <= reach);
+        distance.min_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, id)| id)
     }
 
-    fn where_is(&self, shape: &PacketShape, now: Time) -> Placed {
-        if self.still { place_still(shape) } else { place(shape, now) }
+    fn position_at(&self, shape: &PacketShape, now: Time) -> PacketPosition {
+        if self.reduced_motion { still_position(shape) } else { packet_position(shape, now) }
     }
 
     /// Moves all messages and timers to their positions at this time.
     pub fn place(&mut self, now: Time) {
         self.now = now;
-        self.packets.iter_mut().for_each(|slot| slot.place(now, self.still));
-        self.timers.iter_mut().for_each(|slot| slot.place(now, self.still));
+        self.packets.iter_mut().for_each(|slot| slot.place(now, self.reduced_motion));
+        self.timers.iter_mut().for_each(|slot| slot.place(now, self.reduced_motion));
     }
 }
 
@@ -115,18 +118,18 @@ impl PacketSlot {
             return;
         }
         match shape {
-            Some(shape) => self.dress(shape, words),
+            Some(shape) => self.update_shapes(shape, words),
             None => self.hide(),
         }
         self.shown = shape.cloned();
     }
 
     /// Updates the drawing and the texts for a message.
-    fn dress(&mut self, shape: &PacketShape, words: &Words) {
+    fn update_shapes(&mut self, shape: &PacketShape, words: &Words) {
         let packet = &shape.packet;
         let name = caption::packet(packet, words);
         let why = words.fill(&format!("why.{}", packet.kind.name()), &Args::new());
-        let title = Shape::new("title").saying(format!("{name}\n{why}"));
+        let title = Shape::new("title").with_text(format!("{name}\n{why}"));
         let shapes = std::iter::once(title).chain(message::message(shape)).collect();
         repaint(&self.group, &mut self.shapes, shapes);
         set(&self.group, "class", &message::class(packet));
@@ -138,9 +141,9 @@ impl PacketSlot {
         }
     }
 
-    fn place(&mut self, now: Time, still: bool) {
+    fn place(&mut self, now: Time, reduced_motion: bool) {
         let Some(shape) = &self.shown else { return };
-        let placed = if still { place_still(shape) } else { place(shape, now) };
+        let placed = if reduced_motion { still_position(shape) } else { packet_position(shape, now) };
         let transform = translate(placed.at);
         if transform != self.transform {
             set(&self.group, "transform", &transform);
@@ -163,7 +166,7 @@ struct TimerSlot {
 }
 
 /// With reduced motion, a timer advances in this many steps.
-const STILL_STEPS: f64 = 8.0;
+const REDUCED_MOTION_STEPS: f64 = 8.0;
 
 impl TimerSlot {
     fn new(timers: &Element) -> Option<TimerSlot> {
@@ -179,8 +182,8 @@ impl TimerSlot {
 
     fn show(&mut self, server: Option<&ServerShape>) {
         let server = server.filter(|server| server.timer.is_some());
-        let stands = |shape: &ServerShape| (shape.at, shape.scale);
-        if self.shown.as_ref().map(stands) != server.map(stands) {
+        let placement = |shape: &ServerShape| (shape.at, shape.scale);
+        if self.shown.as_ref().map(placement) != server.map(placement) {
             match server {
                 Some(server) => {
                     let place = format!("{} scale({})", translate(server.at), server.scale);
@@ -193,10 +196,11 @@ impl TimerSlot {
         self.shown = server.cloned();
     }
 
-    fn place(&mut self, now: Time, still: bool) {
+    fn place(&mut self, now: Time, reduced_motion: bool) {
         let left = self.shown.as_ref().and_then(|server| timer_left(server, now));
         let Some(left) = left else { return };
-        let left = if still { (left * STILL_STEPS).ceil() / STILL_STEPS } else { left };
+        let left =
+            if reduced_motion { (left * REDUCED_MOTION_STEPS).ceil() / REDUCED_MOTION_STEPS } else { left };
         let offset = (100.0 * (1.0 - left)).round() as i64;
         if offset != self.offset {
             set(&self.ring, "stroke-dashoffset", &offset.to_string());

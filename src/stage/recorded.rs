@@ -8,16 +8,16 @@ use super::history::Timeline;
 use super::playback::Playback;
 use super::{Picture, layout, place, ratio, scene_of};
 use crate::controls::keys;
-use crate::controls::parts::seen;
-use crate::state::{Click, Store};
+use crate::controls::parts::frame_memo;
+use crate::state::{Store, UiAction};
 use model::frame::{Promise, Verdict};
-use model::recording::{Finding, Recorded as Facts, Told, Turn};
+use model::recording::{Finding, LeaderChange, LocalizedText, Recorded as Facts};
 use model::words::plain;
 use scene::Form;
 use scene::caption::args;
 
 #[component]
-pub fn Recorded(store: Store) -> impl IntoView {
+pub fn RecordingStage(store: Store) -> impl IntoView {
     let ring = NodeRef::new();
     let layout = layout(store, place::ratio(ring));
     let scene = scene_of(store, layout);
@@ -26,10 +26,10 @@ pub fn Recorded(store: Store) -> impl IntoView {
     let is_upright = Signal::derive(move || layout.with(|layout| layout.form == Form::Narrow));
     view! {
         <div class="stage recorded" tabindex="-1" on:keydown=move |event| keys::on_key(store, &event)>
-            <Found store/>
+            <MainFinding store/>
             <div class="ring" node_ref=ring>
                 <div class="picture" style=("--ratio", move || layout.with(ratio))>
-                    <Picture store scene layout menu=None list of_cluster="stage.name" of_machines="stage.machines"/>
+                    <Picture store scene layout menu=None list cluster_label="stage.name" machines_label="stage.machines"/>
                 </div>
             </div>
             <Verdicts store/>
@@ -46,7 +46,7 @@ pub fn Recorded(store: Store) -> impl IntoView {
 
 /// The recording's metadata, memoized because it rarely changes during playback.
 fn facts(store: Store) -> Memo<Option<Facts>> {
-    let facts = seen(store, |frame| frame.recorded.clone());
+    let facts = frame_memo(store, |frame| frame.recorded.clone());
     Memo::new(move |_| facts.get().flatten())
 }
 
@@ -54,23 +54,24 @@ fn facts(store: Store) -> Memo<Option<Facts>> {
 pub fn headline(store: Store) -> String {
     let headline =
         store.frame.with_untracked(|frame| Some(frame.as_ref()?.recorded.as_ref()?.headline.clone()));
-    headline.map(|headline| say(store, &headline)).unwrap_or_default()
+    headline.map(|headline| localize(store, &headline)).unwrap_or_default()
 }
 
-fn say(store: Store, told: &Told) -> String {
-    store.fill(&told.text, &told.args)
+fn localize(store: Store, text: &LocalizedText) -> String {
+    store.fill(&text.text, &text.args)
 }
 
 /// The main finding: what went wrong, why, and which lines of the files show it.
 #[component]
-fn Found(store: Store) -> impl IntoView {
+fn MainFinding(store: Store) -> impl IntoView {
     let facts = facts(store);
     let finding = Memo::new(move |_| facts.with(|facts| facts.as_ref()?.finding.clone()));
     let heading = move || {
-        facts.with(|facts| facts.as_ref().map(|facts| say(store, &facts.headline)).unwrap_or_default())
+        facts.with(|facts| facts.as_ref().map(|facts| localize(store, &facts.headline)).unwrap_or_default())
     };
-    let why = move || finding.with(|finding| Some(say(store, finding.as_ref()?.why.as_ref()?)));
-    let place = move || finding.with(|finding| finding.as_ref().map(|finding| place(store, finding)));
+    let why = move || finding.with(|finding| Some(localize(store, finding.as_ref()?.cause.as_ref()?)));
+    let cite_lines =
+        move || finding.with(|finding| finding.as_ref().map(|finding| cite_lines(store, finding)));
     let page = move || {
         let page = finding.with(|finding| finding.as_ref()?.page.clone())?;
         Some(view! { <a href=format!("../{page}/")>{store.text("recording.cause")}</a> })
@@ -80,18 +81,19 @@ fn Found(store: Store) -> impl IntoView {
             let facts = facts.as_ref()?;
             let names = args([("names", plain(facts.names.join(", ")))]);
             let names = store.fill("recording.servers", &names);
-            let remarks = std::iter::once(names).chain(facts.remarks.iter().map(|told| say(store, told)));
+            let remarks =
+                std::iter::once(names).chain(facts.remarks.iter().map(|text| localize(store, text)));
             Some(remarks.map(|remark| view! { <li>{remark}</li> }).collect_view())
         })
     };
     view! {
         <div class="found">
-            <Runs store/>
+            <RunPicker store/>
             <h1 id="heading" prop:textContent=heading></h1>
             <p class="why" prop:textContent=why></p>
-            <p class="quiet" prop:textContent=place></p>
+            <p class="quiet" prop:textContent=cite_lines></p>
             <p>{page}</p>
-            <Turns store/>
+            <LeaderChanges store/>
             <ul class="quiet">{remarks}</ul>
             // Reloading the page discards the files and everything derived from them.
             <p><a href="">{store.text("recording.another")}</a></p>
@@ -101,18 +103,19 @@ fn Found(store: Store) -> impl IntoView {
 
 /// Lists the leader changes. Pressing one seeks to it.
 #[component]
-fn Turns(store: Store) -> impl IntoView {
+fn LeaderChanges(store: Store) -> impl IntoView {
     let facts = facts(store);
-    let turns = Memo::new(move |_| facts.with(|facts| facts.as_ref().map(|facts| facts.turns.clone())));
-    let turn = move |turn: Turn| {
-        let seek = move |_| store.click(Click::Seek(turn.at));
-        view! { <li><button type="button" on:click=seek>{say(store, &turn.told)}</button></li> }
+    let changes =
+        Memo::new(move |_| facts.with(|facts| facts.as_ref().map(|facts| facts.leader_changes.clone())));
+    let change = move |change: LeaderChange| {
+        let seek = move |_| store.dispatch(UiAction::Seek(change.at));
+        view! { <li><button type="button" on:click=seek>{localize(store, &change.message)}</button></li> }
     };
     move || {
         // If there is only one, the heading already describes it.
-        let turns = turns.get().filter(|turns| turns.len() > 1)?;
+        let changes = changes.get().filter(|changes| changes.len() > 1)?;
         Some(view! {
-            <ol class="turns" aria-label=store.text("recording.turns")>{turns.into_iter().map(turn).collect_view()}</ol>
+            <ol class="turns" aria-label=store.text("recording.turns")>{changes.into_iter().map(change).collect_view()}</ol>
         })
     }
 }
@@ -120,19 +123,20 @@ fn Turns(store: Store) -> impl IntoView {
 /// A dropdown for files that contain several runs, as test output often does. Each option shows that
 /// run's verdict.
 #[component]
-fn Runs(store: Store) -> impl IntoView {
+fn RunPicker(store: Store) -> impl IntoView {
     let facts = facts(store);
     let runs = Memo::new(move |_| facts.with(|facts| facts.as_ref().map(|facts| facts.runs.clone())));
     let shown = Memo::new(move |_| facts.with(|facts| facts.as_ref().map_or(0, |facts| facts.run)));
-    let option = move |(nth, verdict): (u32, Told)| {
-        let what = plain(say(store, &verdict));
+    let option = move |(nth, verdict): (u32, LocalizedText)| {
+        let what = plain(localize(store, &verdict));
         let text = store.fill("recording.run", &args([("number", plain(nth + 1)), ("what", what)]));
         view! { <option value=nth.to_string() prop:selected=move || shown.get() == nth>{text}</option> }
     };
     move || {
         let runs = runs.get().filter(|runs| runs.len() > 1)?;
-        let choose =
-            move |run: String| run.parse().into_iter().for_each(|run| store.click(Click::Recorded(run)));
+        let choose = move |run: String| {
+            run.parse().into_iter().for_each(|run| store.dispatch(UiAction::ShowRecordedRun(run)))
+        };
         Some(view! {
             <select
                 aria-label=store.text("recording.choose-run")
@@ -145,7 +149,7 @@ fn Runs(store: Store) -> impl IntoView {
 }
 
 /// Cites the evidence for a finding, such as "Lines 21, 29 and 34 of raft.ndjson".
-fn place(store: Store, finding: &Finding) -> String {
+fn cite_lines(store: Store, finding: &Finding) -> String {
     let lines = finding.proof.iter().map(|proof| proof.number.to_string()).collect::<Vec<_>>().join(", ");
     let file = finding.proof.last().map(|proof| proof.file.clone()).unwrap_or_default();
     store.fill("recording.where", &args([("lines", plain(lines)), ("file", plain(file))]))
@@ -154,20 +158,22 @@ fn place(store: Store, finding: &Finding) -> String {
 /// Lists the verdict on each promise. Pressing a broken one seeks to the violation.
 #[component]
 fn Verdicts(store: Store) -> impl IntoView {
-    let promises = seen(store, |frame| frame.promises.clone());
+    let promises = frame_memo(store, |frame| frame.promises.clone());
     let promises = move |is_visible: bool| {
         let all = promises.get().unwrap_or_default().into_iter();
         all.filter(|promise| (promise.verdict != Verdict::NotVisible) == is_visible).collect::<Vec<_>>()
     };
     let name = move |promise: &Promise| store.text(&format!("recording.promise.{}", promise.name));
-    let judged = move |promise: Promise| match promise.broken_at {
+    let verdict_item = move |promise: Promise| {
+        match promise.broken_at {
         Some(at) => view! {
             <li class="broken">
-                <button type="button" on:click=move |_| store.click(Click::Seek(at))>{name(&promise)}</button>
+                <button type="button" on:click=move |_| store.dispatch(UiAction::Seek(at))>{name(&promise)}</button>
             </li>
         }
         .into_any(),
         None => view! { <li class="kept">{name(&promise)}</li> }.into_any(),
+    }
     };
     let hidden =
         move || {
@@ -182,7 +188,7 @@ fn Verdicts(store: Store) -> impl IntoView {
         };
     view! {
         <section class="verdicts" aria-label=store.text("recording.verdicts")>
-            <ul>{move || promises(true).into_iter().map(judged).collect_view()}</ul>
+            <ul>{move || promises(true).into_iter().map(verdict_item).collect_view()}</ul>
             {hidden}
         </section>
     }

@@ -5,11 +5,11 @@ use leptos::prelude::*;
 use leptos::web_sys::{KeyboardEvent, PointerEvent};
 use wasm_bindgen::JsCast;
 
-use super::painted::Painted;
-use crate::controls::keys::{focus_server, server_element};
-use crate::controls::parts::seen;
+use super::painted::ShapeGroup;
+use crate::controls::keys::{focus_server, server_element_id};
+use crate::controls::parts::frame_memo;
 use crate::settings::is_home;
-use crate::state::{Click, Store};
+use crate::state::{Store, UiAction};
 use model::command::Command;
 use model::frame::Role;
 use model::ids::ServerId;
@@ -31,20 +31,22 @@ pub fn Server(
     menu: Option<RwSignal<Option<ServerId>>>,
 ) -> impl IntoView {
     let target = Memo::new(move |_| scene.with(|scene| Target::find(scene.as_ref()?, id)));
-    let of = move |look: fn(&Target) -> String| {
-        target.with(|target| target.as_ref().map(look).unwrap_or_default())
+    let of = move |select: fn(&Target) -> String| {
+        target.with(|target| target.as_ref().map(select).unwrap_or_default())
     };
-    let said = move |say: fn(&Target, &Words) -> String| {
-        target.with(|target| target.as_ref().map(|target| store.words.with_value(|words| say(target, words))))
+    let describe = move |to_text: fn(&Target, &Words) -> String| {
+        target.with(|target| {
+            target.as_ref().map(|target| store.words.with_value(|words| to_text(target, words)))
+        })
     };
-    let game = seen(store, move |frame| {
+    let game = frame_memo(store, move |frame| {
         let game = frame.game.as_ref().filter(|game| !game.touch.is_empty())?;
         let asked = game.touch.iter().find(|(server, _)| *server == id);
         Some(asked.map(|(_, name)| (game.lesson, name.clone())))
     });
     let game = move || game.get().flatten();
-    let asks = move || game().flatten().filter(|_| menu.is_some());
-    let name = move || match (said(Target::name), asks()) {
+    let touch_move = move || game().flatten().filter(|_| menu.is_some());
+    let name = move || match (describe(Target::name), touch_move()) {
         (Some(name), Some((lesson, answer))) => {
             Some(format!("{name}. {}", store.text(&format!("{lesson}.game.move-{answer}"))))
         }
@@ -53,13 +55,17 @@ pub fn Server(
     let is_down = move || {
         target.with(|target| matches!(target, Some(Target::Server(server)) if server.role == Role::Down))
     };
-    let press = move |by_finger: bool| match (untrack(game), menu) {
-        (Some(answer), _) => answer.into_iter().for_each(|(_, name)| store.click(Click::Choose(name))),
+    let press = move |is_touch: bool| match (untrack(game), menu) {
+        (Some(answer), _) => {
+            answer.into_iter().for_each(|(_, name)| store.dispatch(UiAction::MakeMove(name)))
+        }
         // On the home page, a touch skips the menu and crashes or restarts the server directly.
-        (None, Some(_)) if by_finger && is_home() => store.click(Click::Do(match untrack(is_down) {
-            true => Command::Restart { server: id },
-            false => Command::Crash { server: id },
-        })),
+        (None, Some(_)) if is_touch && is_home() => {
+            store.dispatch(UiAction::Command(match untrack(is_down) {
+                true => Command::Restart { server: id },
+                false => Command::Crash { server: id },
+            }))
+        }
         (None, menu) => menu.into_iter().for_each(|menu| toggle(menu, id)),
     };
     let shapes = Memo::new(move |_| {
@@ -68,8 +74,8 @@ pub fn Server(
     });
     view! {
         <g
-            id=menu.map(|_| server_element(id))
-            class=move || format!("{}{}", of(Target::class), if asks().is_some() { " asked" } else { "" })
+            id=menu.map(|_| server_element_id(id))
+            class=move || format!("{}{}", of(Target::class), if touch_move().is_some() { " asked" } else { "" })
             transform=move || of(|target| shape::translate(target.at()))
             role=if menu.is_some() { "button" } else { "img" }
             tabindex=move || menu.map(|_| if tab_stop.get() == Some(id) { "0" } else { "-1" })
@@ -81,7 +87,7 @@ pub fn Server(
             on:keydown=move |event| if menu.is_some() { on_key(&event, id, ids, || press(false)) }
         >
             <title>{name}</title>
-            <Painted class="looks" shapes=shapes/>
+            <ShapeGroup class="looks" shapes=shapes/>
         </g>
     }
 }
@@ -93,7 +99,7 @@ fn toggle(menu: RwSignal<Option<ServerId>>, id: ServerId) {
 /// Enter and Space press the server, and arrows move around the ring. All other keys, and arrows with
 /// Shift, are left to the stage.
 fn on_key(event: &KeyboardEvent, id: ServerId, ids: Memo<Vec<ServerId>>, press: impl Fn()) {
-    let go = |places| ids.with_untracked(|ids| neighbour(ids, id, places)).into_iter().for_each(focus_server);
+    let go = |offset| ids.with_untracked(|ids| neighbour(ids, id, offset)).into_iter().for_each(focus_server);
     match event.key().as_str() {
         _ if event.shift_key() => return,
         "Enter" | " " => press(),

@@ -6,76 +6,76 @@ use leptos::prelude::*;
 use leptos::web_sys::{Element, MouseEvent, PointerEvent};
 use wasm_bindgen::JsCast;
 
-use crate::state::{Click, Store};
+use crate::state::{Store, UiAction};
 use scene::{Layout, Point, menu};
 
 /// A line shorter than this, in picture units, is treated as an accidental drag.
-const SHORTEST: f64 = 40.0;
+const MIN_LENGTH: f64 = 40.0;
 
 /// The ends of the line, as fractions of the picture's width and height.
-pub type Drawn = Option<(Point, Point)>;
+pub type DragLine = Option<(Point, Point)>;
 
 /// The pointer's position, as fractions of the width and height of the element that handles the event.
-pub fn place(event: &MouseEvent) -> Option<Point> {
+pub fn pointer_position(event: &MouseEvent) -> Option<Point> {
     let picture = event.current_target()?.dyn_into::<Element>().ok()?;
     let area = picture.get_bounding_client_rect();
-    let share = |at: i32, start: f64, length: f64| (f64::from(at) - start) / length.max(1.0);
+    let fraction = |at: i32, start: f64, length: f64| (f64::from(at) - start) / length.max(1.0);
     Some(Point::new(
-        share(event.client_x(), area.left(), area.width()),
-        share(event.client_y(), area.top(), area.height()),
+        fraction(event.client_x(), area.left(), area.width()),
+        fraction(event.client_y(), area.top(), area.height()),
     ))
 }
 
 /// Whether the primary button is down. A mouse also sends move events while it only hovers.
-pub fn draws(event: &PointerEvent) -> bool {
+pub fn is_pressed(event: &PointerEvent) -> bool {
     event.buttons() & 1 == 1
 }
 
 /// Starts a line, unless the drag begins on a server, customer, message or lesson input.
-pub fn begin(drawn: RwSignal<Drawn>, event: &PointerEvent) {
+pub fn begin_drag(drawn: RwSignal<DragLine>, event: &PointerEvent) {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let on_something = target.is_some_and(|element| {
         element.closest(".server, .client, .packet, .hand").is_ok_and(|found| found.is_some())
     });
     if event.button() == 0 && !on_something {
-        drawn.set(place(event).map(|at| (at, at)));
+        drawn.set(pointer_position(event).map(|at| (at, at)));
     }
 }
 
-pub fn go_on(drawn: RwSignal<Drawn>, event: &PointerEvent) {
+pub fn continue_drag(drawn: RwSignal<DragLine>, event: &PointerEvent) {
     let Some((from, _)) = drawn.get_untracked() else { return };
     // The button may have been released outside the picture.
-    drawn.set(place(event).filter(|_| draws(event)).map(|at| (from, at)));
+    drawn.set(pointer_position(event).filter(|_| is_pressed(event)).map(|at| (from, at)));
 }
 
 /// Ends the drag, and partitions the network if the line is long enough and separates any nodes. Returns
 /// whether the line was long enough.
-pub fn end(store: Store, layout: Memo<Layout>, drawn: RwSignal<Drawn>, event: &PointerEvent) -> bool {
+pub fn end_drag(store: Store, layout: Memo<Layout>, drawn: RwSignal<DragLine>, event: &PointerEvent) -> bool {
     let Some((from, _)) = drawn.get_untracked() else { return false };
     drawn.set(None);
-    let Some(to) = place(event) else { return false };
+    let Some(to) = pointer_position(event) else { return false };
     let servers = store.frame.with_untracked(|frame| {
         frame.iter().flat_map(|frame| &frame.servers).map(|server| server.id).collect::<Vec<_>>()
     });
     let (is_line, wall) = layout.with_untracked(|layout| {
-        let units = |share: Point| Point::new(share.x * layout.width, share.y * layout.height);
+        let units = |fraction: Point| Point::new(fraction.x * layout.width, fraction.y * layout.height);
         let (from, to) = (units(from), units(to));
-        let is_line = from.distance(to) >= SHORTEST;
+        let is_line = from.distance(to) >= MIN_LENGTH;
         (is_line, is_line.then(|| menu::wall(layout, &servers, from, to)).flatten())
     });
     if let Some(command) = wall {
-        store.click(Click::Do(command));
+        store.dispatch(UiAction::Command(command));
     }
     is_line
 }
 
 #[component]
-pub fn Wall(
+pub fn PartitionLine(
     /// The line while it is being drawn.
-    drawn: RwSignal<Drawn>,
+    drawn: RwSignal<DragLine>,
 ) -> impl IntoView {
-    let percent = |share: f64| format!("{}%", (share * 1000.0).round() / 10.0);
-    let at = move |look: fn((Point, Point)) -> f64| drawn.get().map(|line| percent(look(line)));
+    let percent = |fraction: f64| format!("{}%", (fraction * 1000.0).round() / 10.0);
+    let at = move |select: fn((Point, Point)) -> f64| drawn.get().map(|line| percent(select(line)));
     view! {
         <line
             class="drawn-wall"

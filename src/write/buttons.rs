@@ -6,20 +6,20 @@ use leptos::prelude::*;
 use leptos::task::spawn_local;
 
 use super::desk::FAILURES_BEFORE_ANSWER;
-use super::mine::{PassOn, SaveCode};
-use super::{Desk, Outcome};
+use super::mine::{CompletionButtons, SaveCode};
+use super::{EditorState, Outcome};
 use crate::controls::keys::focus_stage_if_lost;
-use crate::controls::parts::{Big, Sign};
+use crate::controls::parts::{BigButton, Icon};
 use model::words::plain;
 use scene::caption::{args, grouped};
 
 #[component]
-pub fn Buttons(desk: Desk) -> impl IntoView {
-    let store = desk.store;
-    let kind = Memo::new(move |_| match desk.outcome.get() {
+pub fn Buttons(editor: EditorState) -> impl IntoView {
+    let store = editor.store;
+    let kind = Memo::new(move |_| match editor.outcome.get() {
         Outcome::Searching => 0,
-        Outcome::Held(_) => 1,
-        Outcome::Mine => 3,
+        Outcome::Passed(_) => 1,
+        Outcome::AllPassed => 3,
         _ => 2,
     });
     // Changing the buttons may remove the focused one, so move the focus to the stage.
@@ -34,25 +34,25 @@ pub fn Buttons(desk: Desk) -> impl IntoView {
     });
     let is_useless = move || {
         // While the code still fails in this run, a hunt would find nothing new.
-        desk.misread.with(Option::is_some)
-            || desk.outcome.with(|outcome| matches!(outcome, Outcome::Harmed(..)))
+        editor.code_error.with(Option::is_some)
+            || editor.outcome.with(|outcome| matches!(outcome, Outcome::Violated(..)))
     };
     view! {
         <div class="dock" class:useless=is_useless role="group" aria-label=store.text("controls.actions")>
             {move || match kind.get() {
                 0 => {
-                    let stop = Callback::new(move |()| desk.stop());
-                    view! { <Big id="stop".to_string() sign="pause" name=store.text("break.stop") press=stop/> }.into_any()
+                    let stop = Callback::new(move |()| editor.stop_hunt());
+                    view! { <BigButton id="stop".to_string() icon="pause" name=store.text("break.stop") press=stop/> }.into_any()
                 }
-                1 => view! { <Next desk/><KeepTrying desk/> }.into_any(),
-                3 => view! { <PassOn desk/> }.into_any(),
+                1 => view! { <Next editor/><KeepTrying editor/> }.into_any(),
+                3 => view! { <CompletionButtons editor/> }.into_any(),
                 _ => {
-                    let search = Callback::new(move |()| desk.search());
+                    let search = Callback::new(move |()| editor.start_hunt());
                     view! {
-                        <Big id="break".to_string() sign="crash" name=store.text("break.button") press=search/>
-                        <Hint desk/>
-                        <Show when=move || desk.is_unkept.get()><SaveCode desk/></Show>
-                        <Show when=move || desk.is_guest.get()>
+                        <BigButton id="break".to_string() icon="crash" name=store.text("break.button") press=search/>
+                        <Hint editor/>
+                        <Show when=move || editor.save_failed.get()><SaveCode editor/></Show>
+                        <Show when=move || editor.is_imported.get()>
                             <a class="link" href="./">{store.text("write.back-to-mine")}</a>
                         </Show>
                     }.into_any()
@@ -63,39 +63,43 @@ pub fn Buttons(desk: Desk) -> impl IntoView {
 }
 
 #[component]
-fn Next(desk: Desk) -> impl IntoView {
-    let store = desk.store;
-    let next = desk.next();
+fn Next(editor: EditorState) -> impl IntoView {
+    let store = editor.store;
+    let next = editor.next_task();
     let name = match next {
         Some(next) => {
             let title = store.text(&format!("{}.link", next.lesson));
             store.fill("write.next", &args([("title", plain(title))]))
         }
-        None => store.text(if desk.is_homework() { "write.homework-end" } else { "write.end" }),
+        None => store.text(if editor.is_homework() { "write.homework-end" } else { "write.end" }),
     };
     let press = move |_| match next {
-        Some(next) => desk.turn_to(next, None),
-        None => desk.finish(),
+        Some(next) => editor.open_task(next, None),
+        None => editor.finish(),
     };
     view! {
         <button type="button" class="big next" id="next" on:click=press>
-            <span>{name}</span><Sign name="on"/>
+            <span>{name}</span><Icon name="on"/>
         </button>
     }
 }
 
 /// Offers to keep hunting in the background, since passing a finite number of runs proves nothing.
 #[component]
-fn KeepTrying(desk: Desk) -> impl IntoView {
-    let store = desk.store;
+fn KeepTrying(editor: EditorState) -> impl IntoView {
+    let store = editor.store;
     let press = move |_| {
-        if let Outcome::Held(runs) = desk.outcome.get_untracked() {
-            let task = desk.task.get_untracked();
-            desk.patient.begin(&desk.body.with_untracked(|body| task.function(body)), Some(task), runs);
+        if let Outcome::Passed(runs) = editor.outcome.get_untracked() {
+            let task = editor.task.get_untracked();
+            editor.background_hunt.begin(
+                &editor.body.with_untracked(|body| task.function(body)),
+                Some(task),
+                runs,
+            );
         }
     };
     move || {
-        match desk.patient.survived(Some(desk.task.get())) {
+        match editor.background_hunt.runs_passed(Some(editor.task.get())) {
         Some(runs) => {
             let text = store.fill("write.trying", &args([("runs", plain(grouped(runs.into())))]));
             view! { <p class="trying" translate="no">{text}</p> }.into_any()
@@ -108,15 +112,15 @@ fn KeepTrying(desk: Desk) -> impl IntoView {
 /// Offers a hint once the code has failed, and the answer after several failures. Homework never offers
 /// the answer.
 #[component]
-fn Hint(desk: Desk) -> impl IntoView {
-    let store = desk.store;
-    let has_failed = move || desk.disaster.with(Option::is_some);
-    let is_lost = move || desk.failures.get() >= FAILURES_BEFORE_ANSWER && !desk.is_homework();
+fn Hint(editor: EditorState) -> impl IntoView {
+    let store = editor.store;
+    let has_failed = move || editor.counterexample.with(Option::is_some);
+    let offers_answer = move || editor.failures.get() >= FAILURES_BEFORE_ANSWER && !editor.is_homework();
     let hint = move || {
-        match desk.has_hint.get() {
-        true => view! { <p class="tip" aria-live="polite">{store.text(&format!("write.tip.{}", desk.task.get().name()))}</p> }.into_any(),
+        match editor.has_hint.get() {
+        true => view! { <p class="tip" aria-live="polite">{store.text(&format!("write.tip.{}", editor.task.get().name()))}</p> }.into_any(),
         false => {
-            let press = move |_| desk.has_hint.set(true);
+            let press = move |_| editor.has_hint.set(true);
             view! { <button type="button" class="link" id="hint" on:click=press>{store.text("write.hint")}</button> }.into_any()
         }
     }
@@ -124,8 +128,8 @@ fn Hint(desk: Desk) -> impl IntoView {
     view! {
         <Show when=has_failed>
             {hint}
-            <Show when=is_lost>
-                <button type="button" class="link" id="answer" on:click=move |_| desk.show_answer()>
+            <Show when=offers_answer>
+                <button type="button" class="link" id="answer" on:click=move |_| editor.show_answer()>
                     {store.text("write.answer")}
                 </button>
             </Show>

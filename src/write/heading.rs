@@ -4,37 +4,37 @@
 use leptos::prelude::*;
 
 use super::sentence::with_bold;
-use super::{Desk, Outcome};
-use crate::disaster::hunter::Search;
+use super::{EditorState, Outcome};
+use crate::disaster::hunter::HuntState;
 use model::time::Time;
-use model::wire::{Harm, Hunted};
+use model::wire::{HuntStatus, Violation};
 use model::words::plain;
 use scene::caption::{args, grouped};
 use scene::happens;
-use scene::promises::as_seen;
+use scene::promises::visible_promise;
 
 #[component]
-pub fn Heading(desk: Desk) -> impl IntoView {
-    let store = desk.store;
-    let search = store.hunter.with_value(|hunter| hunter.search);
+pub fn Heading(editor: EditorState) -> impl IntoView {
+    let store = editor.store;
+    let hunt_state = store.hunt_client.with_value(|client| client.state);
     let text = move |key: &str| store.text(key);
     let runs = move |key: &str, runs: u32| store.fill(key, &args([("runs", plain(grouped(runs.into())))]));
-    let says = Memo::new(move |_| match desk.outcome.get() {
-        _ if desk.misread.with(Option::is_some) => text("write.your-turn"),
+    let headline = Memo::new(move |_| match editor.outcome.get() {
+        _ if editor.code_error.with(Option::is_some) => text("write.your-turn"),
         Outcome::Running => text("write.heading"),
-        Outcome::Searching => match search.get() {
-            Search::Running(Hunted { disaster: Some(_), fine, .. })
-            | Search::Ended(Hunted { disaster: Some(_), fine, .. }) => match fine {
+        Outcome::Searching => match hunt_state.get() {
+            HuntState::Running(HuntStatus { counterexample: Some(_), passed, .. })
+            | HuntState::Ended(HuntStatus { counterexample: Some(_), passed, .. }) => match passed {
                 0 => text("write.found-at-once"),
-                _ => runs("write.found", fine),
+                _ => runs("write.found", passed),
             },
-            Search::Running(Hunted { fine, .. }) => runs("write.searching", fine),
+            HuntState::Running(HuntStatus { passed, .. }) => runs("write.searching", passed),
             _ => runs("write.searching", 0),
         },
-        Outcome::Harmed(Harm { promise, .. }) => {
-            let task = desk.task.get();
+        Outcome::Violated(Violation { promise, .. }) => {
+            let task = editor.task.get();
             // The expected failure of a task's starter code has its own headline.
-            let is_first = desk.body.with(|body| *body == task.begins()) && promise == task.breaks;
+            let is_first = editor.body.with(|body| *body == task.starter_code()) && promise == task.breaks;
             text(&if is_first {
                 format!("write.cost.{}", task.name())
             } else if let Some(key) = task.specific_verdict(promise) {
@@ -42,41 +42,43 @@ pub fn Heading(desk: Desk) -> impl IntoView {
             } else {
                 // Read the frame untracked: it is at the violation now, and the headline must not change
                 // when the user rewinds.
-                let seen =
-                    store.frame.with_untracked(|frame| Some(as_seen(promise, &frame.as_ref()?.clients)));
+                let seen = store
+                    .frame
+                    .with_untracked(|frame| Some(visible_promise(promise, &frame.as_ref()?.clients)));
                 format!("write.harmed.{}", seen.unwrap_or(promise))
             })
         }
-        Outcome::Mended => text("write.mended"),
-        Outcome::Held(so_far) => runs("write.held", so_far),
-        Outcome::Mine => text(if desk.is_homework() { "write.homework-done" } else { "write.mine" }),
+        Outcome::Fixed => text("write.mended"),
+        Outcome::Passed(so_far) => runs("write.held", so_far),
+        Outcome::AllPassed => text(if editor.is_homework() { "write.homework-done" } else { "write.mine" }),
     });
-    let below = move || match desk.outcome.get() {
-        _ if desk.misread.with(Option::is_some) => {
+    let below = move || match editor.outcome.get() {
+        _ if editor.code_error.with(Option::is_some) => {
             view! { <p class="goal">{text("write.waiting")}</p> }.into_any()
         }
         Outcome::Running => {
-            let (nth, of) = desk.place();
-            let place = args([("nth", plain(nth)), ("of", plain(of))]);
+            let (nth, of) = editor.task_position();
+            let position = args([("nth", plain(nth)), ("of", plain(of))]);
             let goal =
-                if desk.is_homework() { store.fill("write.place", &place) } else { text("write.goal") };
+                if editor.is_homework() { store.fill("write.place", &position) } else { text("write.goal") };
             view! { <p class="goal">{goal}</p> }.into_any()
         }
         Outcome::Searching => ().into_any(),
-        Outcome::Mine => {
-            let all = (!desk.is_homework()).then(|| view! { <p class="goal">{text("write.all-yours")}</p> });
+        Outcome::AllPassed => {
+            let all =
+                (!editor.is_homework()).then(|| view! { <p class="goal">{text("write.all-yours")}</p> });
             all.into_any()
         }
-        Outcome::Harmed(..) => view! { <Steps desk/> }.into_any(),
-        Outcome::Mended => view! { <p class="goal">{text("write.and-the-others")}</p> }.into_any(),
-        Outcome::Held(_) => {
-            let called = text(&format!("write.called.{}", desk.task.get().name()));
+        Outcome::Violated(..) => view! { <Steps editor/> }.into_any(),
+        Outcome::Fixed => view! { <p class="goal">{text("write.and-the-others")}</p> }.into_any(),
+        Outcome::Passed(_) => {
+            let called = text(&format!("write.called.{}", editor.task.get().name()));
             view! { <p class="called">{with_bold(&called)}</p> }.into_any()
         }
     };
     view! {
-        <div class="outcome" class:wide=move || desk.outcome.with(|outcome| *outcome == Outcome::Searching)>
-            <div role="status"><h1 id="heading" prop:textContent=says></h1></div>
+        <div class="outcome" class:wide=move || editor.outcome.with(|outcome| *outcome == Outcome::Searching)>
+            <div role="status"><h1 id="heading" prop:textContent=headline></h1></div>
             {below}
         </div>
     }
@@ -84,10 +86,13 @@ pub fn Heading(desk: Desk) -> impl IntoView {
 
 /// The steps of the counterexample.
 #[component]
-fn Steps(desk: Desk) -> impl IntoView {
-    let commands =
-        desk.disaster.get_untracked().map(|disaster| disaster.steps().to_vec()).unwrap_or_default();
-    let steps = desk.store.words.with_value(|words| happens::told(&commands, words));
+fn Steps(editor: EditorState) -> impl IntoView {
+    let commands = editor
+        .counterexample
+        .get_untracked()
+        .map(|counterexample| counterexample.steps().to_vec())
+        .unwrap_or_default();
+    let steps = editor.store.words.with_value(|words| happens::told(&commands, words));
     let step = |(_, text): (Time, String)| view! { <li class="done" prop:textContent=text></li> };
     view! { <ol>{steps.into_iter().map(step).collect_view()}</ol> }
 }

@@ -9,46 +9,47 @@ use model::decisions::Decision;
 
 /// The values that are stored for each function.
 #[derive(Clone, Copy)]
-pub enum Text {
+pub enum StoredItem {
     /// The current body.
     Body,
     /// The last body that passed a hunt.
-    Held,
+    Passed,
     /// Present if the user has revealed the answer.
-    Shown,
+    Revealed,
 }
 
 fn storage() -> Option<Storage> {
     window().local_storage().ok().flatten()
 }
 
-fn key(text: Text, decision: Decision) -> String {
-    let part = match text {
-        Text::Body => "",
-        Text::Held => "held.",
-        Text::Shown => "shown.",
+fn key(item: StoredItem, decision: Decision) -> String {
+    let part = match item {
+        StoredItem::Body => "",
+        StoredItem::Passed => "held.",
+        StoredItem::Revealed => "shown.",
     };
     format!("playground.write.{part}{}", decision.signature().name)
 }
 
-pub fn read(text: Text, decision: Decision) -> Option<String> {
-    storage()?.get_item(&key(text, decision)).ok()?
+pub fn read(item: StoredItem, decision: Decision) -> Option<String> {
+    storage()?.get_item(&key(item, decision)).ok()?
 }
 
 /// Returns false if storage is unavailable or full.
-pub fn write(text: Text, decision: Decision, value: &str) -> bool {
-    storage().is_some_and(|storage| storage.set_item(&key(text, decision), value).is_ok())
+pub fn write(item: StoredItem, decision: Decision, value: &str) -> bool {
+    storage().is_some_and(|storage| storage.set_item(&key(item, decision), value).is_ok())
 }
 
 /// The user's saved body for this function, whether or not it has passed.
-pub fn own_body(decision: Decision) -> Option<String> {
-    read(Text::Body, decision)
+pub fn saved_body(decision: Decision) -> Option<String> {
+    read(StoredItem::Body, decision)
 }
 
 /// The user's body for this function, if it is a single line, has passed, and was written without
 /// revealing the answer.
-pub fn own_line(decision: Decision) -> Option<String> {
-    let body = read(Text::Body, decision)?;
-    let is_own = read(Text::Held, decision)? == body && read(Text::Shown, decision).is_none();
+pub fn solved_line(decision: Decision) -> Option<String> {
+    let body = read(StoredItem::Body, decision)?;
+    let is_own =
+        read(StoredItem::Passed, decision)? == body && read(StoredItem::Revealed, decision).is_none();
     (is_own && !body.contains('\n')).then_some(body)
 }

@@ -7,42 +7,46 @@ use std::time::Duration;
 use leptos::leptos_dom::helpers::TimeoutHandle;
 use leptos::prelude::*;
 
-use super::Desk;
-use super::paper::{Paper, within};
-use super::sentence::asks;
-use crate::controls::parts::Sign;
+use super::EditorState;
+use super::paper::{CodeInput, body_range};
+use super::sentence::question_text;
+use crate::controls::parts::Icon;
 use model::decisions::{Decision, Shape, Type};
-use model::frame::Thought;
+use model::frame::Evaluation;
 use model::words::plain;
 use scene::caption::args;
-use scene::thought::puzzled;
+use scene::thought::error_message;
 
 #[component]
-pub fn Mind(desk: Desk, thought: Memo<Option<Thought>>) -> impl IntoView {
-    let store = desk.store;
+pub fn CodePanel(editor: EditorState, evaluation: Memo<Option<Evaluation>>) -> impl IntoView {
+    let store = editor.store;
     // There is no current evaluation while the user types, so keep showing the last one for this task.
-    let asked = Memo::new(move |before: Option<&Option<Thought>>| {
-        let decision = desk.task.get().decision;
-        thought.get().or_else(|| before?.clone()).filter(|thought| thought.decision == decision)
+    let last_evaluation = Memo::new(move |before: Option<&Option<Evaluation>>| {
+        let decision = editor.task.get().decision;
+        evaluation.get().or_else(|| before?.clone()).filter(|evaluation| evaluation.decision == decision)
     });
-    let question = Memo::new(move |_| asked.with(|thought| asks(desk, thought.as_ref())));
-    let answer = move || thought.with(|thought| thought.as_ref().map(|thought| thought.answer().to_string()));
-    let told = move || {
-        thought.with(|thought| {
-            let thought = thought.as_ref()?;
-            let code = desk.body.get();
-            let (server, answer) = (plain(thought.server), plain(thought.answer()));
-            let said = [
+    let question =
+        Memo::new(move |_| last_evaluation.with(|evaluation| question_text(editor, evaluation.as_ref())));
+    let answer = move || {
+        evaluation
+            .with(|evaluation| evaluation.as_ref().map(|evaluation| evaluation.return_value().to_string()))
+    };
+    let description = move || {
+        evaluation.with(|evaluation| {
+            let evaluation = evaluation.as_ref()?;
+            let code = editor.body.get();
+            let (server, answer) = (plain(evaluation.server), plain(evaluation.return_value()));
+            let arguments = [
                 ("server", server),
                 ("asks", plain(question.get())),
                 ("code", plain(code)),
                 ("answer", answer),
             ];
-            Some(store.fill("write.thinks", &args(said)))
+            Some(store.fill("write.thinks", &args(arguments)))
         })
     };
     let head = move || {
-        let head = desk.task.get().decision.signature().head();
+        let head = editor.task.get().decision.signature().header();
         head.trim_start_matches("fn ").to_string()
     };
     view! {
@@ -52,49 +56,49 @@ pub fn Mind(desk: Desk, thought: Memo<Option<Thought>>) -> impl IntoView {
                 // On a phone the result goes here, because there is no room beside the code.
                 <i class="answer" aria-hidden="true">{answer}</i>
             </p>
-            <Undo desk/>
-            <p class="unseen" id="thinks" prop:textContent=told></p>
+            <Undo editor/>
+            <p class="unseen" id="thinks" prop:textContent=description></p>
             <div class="writes">
                 <p class="head" translate="no">{head}</p>
-                <Paper desk thought/>
-                <Puzzled desk/>
+                <CodeInput editor evaluation/>
+                <ErrorMessage editor/>
             </div>
             // The first task needs no variable list, because its code already uses every variable.
-            <Show when=move || { desk.task.get().decision != Decision::IsMajority }>
-                <Shelf desk thought=asked/>
+            <Show when=move || { editor.task.get().decision != Decision::IsMajority }>
+                <Variables editor evaluation=last_evaluation/>
             </Show>
         </section>
     }
 }
 
 /// Holding the undo button for this long resets the task to its starter code.
-const TO_HOLD: Duration = Duration::from_millis(700);
+const LONG_PRESS: Duration = Duration::from_millis(700);
 
 #[component]
-fn Undo(desk: Desk) -> impl IntoView {
-    let held = StoredValue::new(None::<TimeoutHandle>);
+fn Undo(editor: EditorState) -> impl IntoView {
+    let press_timer = StoredValue::new(None::<TimeoutHandle>);
     let release = move || {
-        held.update_value(|timer| {
+        press_timer.update_value(|timer| {
             if let Some(timer) = timer.take() {
                 timer.clear()
             }
         })
     };
     // The browser also sends a click after a long press, which must not trigger an undo.
-    let has_held = StoredValue::new(false);
+    let was_long_press = StoredValue::new(false);
     let hold = move |_| {
         release();
-        has_held.set_value(false);
-        let begin_again = move || {
-            has_held.set_value(true);
-            desk.begin_again();
+        was_long_press.set_value(false);
+        let reset = move || {
+            was_long_press.set_value(true);
+            editor.reset_to_starter();
         };
-        held.set_value(set_timeout_with_handle(begin_again, TO_HOLD).ok());
+        press_timer.set_value(set_timeout_with_handle(reset, LONG_PRESS).ok());
     };
-    let name = desk.store.text("write.undo");
-    let title = desk.store.text("write.undo-more");
+    let name = editor.store.text("write.undo");
+    let title = editor.store.text("write.undo-more");
     view! {
-        <Show when=move || desk.earlier.with(|earlier| !earlier.is_empty())>
+        <Show when=move || editor.undo_stack.with(|earlier| !earlier.is_empty())>
             <button
                 type="button"
                 class="undo"
@@ -103,9 +107,9 @@ fn Undo(desk: Desk) -> impl IntoView {
                 on:pointerdown=hold
                 on:pointerup=move |_| release()
                 on:pointerleave=move |_| release()
-                on:click=move |_| if !has_held.get_value() { desk.undo() }
+                on:click=move |_| if !was_long_press.get_value() { editor.undo() }
             >
-                <Sign name="undo"/>
+                <Icon name="undo"/>
             </button>
         </Show>
     }
@@ -114,37 +118,39 @@ fn Undo(desk: Desk) -> impl IntoView {
 /// The message for a compile error. If there is a suggested fix, it is a highlighted button that applies
 /// it.
 #[component]
-fn Puzzled(desk: Desk) -> impl IntoView {
+fn ErrorMessage(editor: EditorState) -> impl IntoView {
     let sentence = move || {
-        let misread = desk.misread.get()?;
-        let [before, repaired, after] = desk.store.words.with_value(|words| puzzled(&misread, words));
-        let button = misread.repair.map(|(place, text)| {
-            let repair = move |_| {
-                let body = desk.body.get_untracked();
-                if let Some(place) = exactly(desk, &body, place) {
-                    desk.put([&body[..place.start], &text, &body[place.end..]].concat());
+        let code_error = editor.code_error.get()?;
+        let [before, fix_label, after] =
+            editor.store.words.with_value(|words| error_message(&code_error, words));
+        let button = code_error.fix.map(|(span, text)| {
+            let apply_fix = move |_| {
+                let body = editor.body.get_untracked();
+                if let Some(span) = fix_range(editor, &body, span) {
+                    editor.replace_body([&body[..span.start], &text, &body[span.end..]].concat());
                 }
             };
-            view! { <button type="button" class="gold" translate="no" on:click=repair>{repaired}</button> }
+            view! { <button type="button" class="gold" translate="no" on:click=apply_fix>{fix_label}</button> }
         });
         Some(view! { <span>{before}</span>{button}<span>{after}</span> })
     };
     view! { <p class="puzzled" aria-live="polite">{sentence}</p> }
 }
 
-/// The range of the body that a fix replaces. Unlike with `within`, it can be empty, for an insertion.
-fn exactly(desk: Desk, body: &str, place: (u32, u32)) -> Option<std::ops::Range<usize>> {
-    let range = within(desk, body, place)?;
-    Some(if place.0 == place.1 { range.start..range.start } else { range })
+/// The range of the body that a fix replaces. Unlike with `body_range`, it can be empty, for an insertion.
+fn fix_range(editor: EditorState, body: &str, span: (u32, u32)) -> Option<std::ops::Range<usize>> {
+    let range = body_range(editor, body, span)?;
+    Some(if span.0 == span.1 { range.start..range.start } else { range })
 }
 
 /// The names available to a function, in groups with a heading: plain parameters, then the fields of
 /// each record, then the words that it may return. Only records have a nonempty heading. Each name is a
 /// label and the text to insert.
-fn groups(decision: Decision) -> Vec<(String, Vec<(String, String)>)> {
+fn variable_groups(decision: Decision) -> Vec<(String, Vec<(String, String)>)> {
     let parameters = decision.signature().parameters;
-    let alone = parameters.iter().filter(|(_, shape)| matches!(shape, Shape::Value(_)));
-    let alone: Vec<(String, String)> = alone.map(|(name, _)| (name.to_string(), name.to_string())).collect();
+    let scalars = parameters.iter().filter(|(_, shape)| matches!(shape, Shape::Value(_)));
+    let scalars: Vec<(String, String)> =
+        scalars.map(|(name, _)| (name.to_string(), name.to_string())).collect();
     let records = parameters.iter().filter_map(|(record, shape)| match shape {
         Shape::Record(fields) => {
             let field = |(name, _): &(&str, Type)| (format!(".{name}"), format!("{record}.{name}"));
@@ -157,24 +163,25 @@ fn groups(decision: Decision) -> Vec<(String, Vec<(String, String)>)> {
         _ => Vec::new(),
     };
     let answers = answers.into_iter().map(|word| (word.clone(), word)).collect();
-    let named = [(String::new(), alone)].into_iter().chain(records).chain([(String::new(), answers)]);
+    let named = [(String::new(), scalars)].into_iter().chain(records).chain([(String::new(), answers)]);
     named.filter(|(_, names): &(String, Vec<(String, String)>)| !names.is_empty()).collect()
 }
 
 /// Lists the function's variables with their current values. Pressing one inserts it into the code.
 #[component]
-fn Shelf(desk: Desk, thought: Memo<Option<Thought>>) -> impl IntoView {
-    let knows =
-        Memo::new(move |_| thought.with(|thought| thought.as_ref().map(|thought| thought.knows.clone())));
+fn Variables(editor: EditorState, evaluation: Memo<Option<Evaluation>>) -> impl IntoView {
+    let variables = Memo::new(move |_| {
+        evaluation.with(|evaluation| evaluation.as_ref().map(|evaluation| evaluation.arguments.clone()))
+    });
     let value = move |name: String| {
-        let knows = knows.get().unwrap_or_default();
-        knows.into_iter().find(|(known, _)| *known == name).map(|(_, value)| value)
+        let variables = variables.get().unwrap_or_default();
+        variables.into_iter().find(|(known, _)| *known == name).map(|(_, value)| value)
     };
     let row = move |(record, names): (String, Vec<(String, String)>)| {
         let name = move |(name, full): (String, String)| {
             let (put, shown) = (full.clone(), full);
             view! {
-                <button type="button" on:click=move |_| desk.insert(&put)>
+                <button type="button" on:click=move |_| editor.insert(&put)>
                     <span>{name}</span><b>{move || value(shown.clone())}</b>
                 </button>
             }
@@ -182,8 +189,8 @@ fn Shelf(desk: Desk, thought: Memo<Option<Thought>>) -> impl IntoView {
         view! { <p><b class="record">{record}</b>{names.into_iter().map(name).collect_view()}</p> }
     };
     view! {
-        <div class="knows" role="group" aria-label=desk.store.text("write.knows") translate="no">
-            {move || groups(desk.task.get().decision).into_iter().map(row).collect_view()}
+        <div class="knows" role="group" aria-label=editor.store.text("write.knows") translate="no">
+            {move || variable_groups(editor.task.get().decision).into_iter().map(row).collect_view()}
         </div>
     }
 }

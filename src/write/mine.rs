@@ -4,78 +4,78 @@
 use leptos::prelude::*;
 use wasm_bindgen_futures::spawn_local;
 
-use super::Desk;
-use crate::controls::parts::Big;
-use crate::share::{address_of, files, pass_on, picture};
-use crate::stage::Painted;
+use super::EditorState;
+use crate::controls::parts::BigButton;
+use crate::share::{files, picture, public_url_of, share_or_copy};
+use crate::stage::ShapeGroup;
 use model::words::plain;
 use scene::caption::{args, grouped};
 use scene::tasks::TASKS;
 use scene::{Form, Layout, own_card};
 
 #[component]
-pub fn Mine(desk: Desk) -> impl IntoView {
-    let store = desk.store;
-    let code = desk.program();
-    let shown = desk.looked_up();
+pub fn Completion(editor: EditorState) -> impl IntoView {
+    let store = editor.store;
+    let code = editor.program();
+    let revealed = editor.revealed_names();
     let shapes = Signal::derive(move || {
-        let says = says(desk);
+        let card_caption = card_caption(editor);
         store.frame.with(|frame| {
             let Some(frame) = frame else { return Vec::new() };
             let servers = scene::draw(frame, &Layout::of(frame, Form::Home)).servers;
-            store.words.with_value(|words| own_card::card(&code, &shown, &servers, &says, words))
+            store.words.with_value(|words| own_card::card(&code, &revealed, &servers, &card_caption, words))
         })
     });
     view! {
-        <div class="own" node_ref=desk.card>
-            <svg class="cluster still" viewBox=format!("0 0 {} {}", own_card::WIDTH, own_card::HEIGHT) role="img" aria-label=move || says(desk)>
-                <Painted class="my-code" shapes=shapes/>
+        <div class="own" node_ref=editor.card>
+            <svg class="cluster still" viewBox=format!("0 0 {} {}", own_card::WIDTH, own_card::HEIGHT) role="img" aria-label=move || card_caption(editor)>
+                <ShapeGroup class="my-code" shapes=shapes/>
             </svg>
             // Omit this link in homework, because the first task may not be part of the assignment.
-            {(!desk.is_homework()).then(|| view! { <a class="gold" href=format!("#{}", TASKS[0].name())>{store.text("write.yours")}</a> })}
+            {(!editor.is_homework()).then(|| view! { <a class="gold" href=format!("#{}", TASKS[0].name())>{store.text("write.yours")}</a> })}
         </div>
     }
 }
 
 /// The card's caption, with the live number of runs that the background hunt has completed.
-fn says(desk: Desk) -> String {
-    let runs = desk.patient.survived(None).unwrap_or(0);
-    desk.store.fill("write.survived", &args([("runs", plain(grouped(runs.into())))]))
+fn card_caption(editor: EditorState) -> String {
+    let runs = editor.background_hunt.runs_passed(None).unwrap_or(0);
+    editor.store.fill("write.survived", &args([("runs", plain(grouped(runs.into())))]))
 }
 
 /// Downloads all functions as a file.
-fn save(desk: Desk) {
-    let saved =
-        files::text_blob(&desk.program(), "text/plain").and_then(|blob| files::save("my-raft.txt", &blob));
-    if saved.is_ok() && desk.is_homework() {
-        desk.store.notice.set(Some(desk.store.text("write.saved")));
+fn save(editor: EditorState) {
+    let saved = files::text_blob(&editor.program(), "text/plain")
+        .and_then(|blob| files::download("my-raft.txt", &blob));
+    if saved.is_ok() && editor.is_homework() {
+        editor.store.notice.set(Some(editor.store.text("write.saved")));
     }
 }
 
 #[component]
-pub fn SaveCode(desk: Desk) -> impl IntoView {
-    let name = desk.store.text("write.save");
-    view! { <button type="button" class="link" id="save-code" on:click=move |_| save(desk)>{name}</button> }
+pub fn SaveCode(editor: EditorState) -> impl IntoView {
+    let name = editor.store.text("write.save");
+    view! { <button type="button" class="link" id="save-code" on:click=move |_| save(editor)>{name}</button> }
 }
 
 #[component]
-pub fn PassOn(desk: Desk) -> impl IntoView {
-    let store = desk.store;
+pub fn CompletionButtons(editor: EditorState) -> impl IntoView {
+    let store = editor.store;
     let send = Callback::new(move |()| {
-        let svg = desk.card.get_untracked().and_then(|card| card.query_selector("svg").ok().flatten());
+        let svg = editor.card.get_untracked().and_then(|card| card.query_selector("svg").ok().flatten());
         let Some(svg) = svg else { return };
-        let text = untrack(|| says(desk));
+        let text = untrack(|| card_caption(editor));
         spawn_local(async move {
-            let picture = match picture::alone(&svg) {
+            let picture = match picture::export_svg(&svg) {
                 Some((svg, size)) => picture::png(&svg, size).await.ok(),
                 None => None,
             };
             // The link does not contain the code, which would give the answers away.
-            pass_on(store, text, address_of("write/"), picture).await;
+            share_or_copy(store, text, public_url_of("write/"), picture).await;
         });
     });
     let copy = move |_| {
-        desk.share(move |shared| {
+        editor.share(move |shared| {
             let link = shared.link().unwrap_or(shared.file);
             spawn_local(async move {
                 let is_copied = files::copy_text(link.clone()).await.is_ok();
@@ -84,14 +84,14 @@ pub fn PassOn(desk: Desk) -> impl IntoView {
         })
     };
     let copy = view! { <button type="button" class="link" id="copy-code" on:click=copy>{store.text("write.copy-code")}</button> };
-    match desk.is_homework() {
+    match editor.is_homework() {
         true => {
-            let hand_in = Callback::new(move |()| save(desk));
-            view! { <Big id="hand-in".to_string() sign="share" name=store.text("write.hand-in") press=hand_in/>{copy} }.into_any()
+            let submit = Callback::new(move |()| save(editor));
+            view! { <BigButton id="hand-in".to_string() icon="share" name=store.text("write.hand-in") press=submit/>{copy} }.into_any()
         }
         false => view! {
-            <Big id="send".to_string() sign="share" name=store.text("write.send") press=send/>
-            <SaveCode desk/>
+            <BigButton id="send".to_string() icon="share" name=store.text("write.send") press=send/>
+            <SaveCode editor/>
             {copy}
         }
         .into_any(),

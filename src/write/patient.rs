@@ -6,62 +6,65 @@ use std::rc::Rc;
 
 use leptos::prelude::*;
 
-use super::Desk;
-use crate::disaster::hunter::{Hunter, Patience, Search};
+use super::EditorState;
+use crate::disaster::hunter::{HuntBudget, HuntClient, HuntState};
 use model::rules::Rule;
-use model::wire::{Hunted, Start};
+use model::wire::{HuntStatus, Start};
 use scene::tasks::Task;
 
-const UNTIL_A_MILLION: Patience = Patience { runs: 1_000_000, ms: f64::INFINITY };
+const HUNT_BUDGET: HuntBudget = HuntBudget { runs: 1_000_000, ms: f64::INFINITY };
 
 /// Added to the seed, so that this hunt tries different runs from the first one.
-const OTHER_SEED: u32 = 1_000;
+const SEED_OFFSET: u32 = 1_000;
 
 #[derive(Clone, Copy)]
-pub struct Patient {
-    hunter: StoredValue<Rc<Hunter>, LocalStorage>,
+pub struct BackgroundHunt {
+    client: StoredValue<Rc<HuntClient>, LocalStorage>,
     /// The task under test (`None` for all functions together), and the number of runs that its code had
     /// already passed.
-    tried: RwSignal<Option<(Option<&'static Task>, u32)>>,
+    subject: RwSignal<Option<(Option<&'static Task>, u32)>>,
 }
 
-impl Patient {
-    pub fn new() -> Patient {
-        Patient { hunter: StoredValue::new_local(Hunter::new()), tried: RwSignal::new(None) }
+impl BackgroundHunt {
+    pub fn new() -> BackgroundHunt {
+        BackgroundHunt { client: StoredValue::new_local(HuntClient::new()), subject: RwSignal::new(None) }
     }
 
     pub fn begin(&self, code: &str, task: Option<&'static Task>, before: u32) {
-        self.tried.set(Some((task, before)));
-        let seed = task.map_or(1, |task| task.seed) + OTHER_SEED;
+        self.subject.set(Some((task, before)));
+        let seed = task.map_or(1, |task| task.seed) + SEED_OFFSET;
         let start = Start { seed, rules: vec![Rule::written(code)], ..Start::default() };
-        self.hunter.with_value(|hunter| hunter.begin(start, UNTIL_A_MILLION));
+        self.client.with_value(|client| client.begin(start, HUNT_BUDGET));
     }
 
     /// The total number of runs passed by this task, or by all functions together if `asked` is `None`.
     /// Returns `None` if the hunt is testing something else.
-    pub fn survived(&self, asked: Option<&'static Task>) -> Option<u32> {
-        let (task, before) = self.tried.get()?;
+    pub fn runs_passed(&self, asked: Option<&'static Task>) -> Option<u32> {
+        let (task, before) = self.subject.get()?;
         if task.map(Task::name) != asked.map(Task::name) {
             return None;
         }
-        match self.hunter.with_value(|hunter| hunter.search).get() {
-            Search::Idle => None,
-            Search::Running(hunted) | Search::Stopped(hunted) | Search::Ended(hunted) => {
-                Some(before + hunted.runs)
+        match self.client.with_value(|client| client.state).get() {
+            HuntState::Idle => None,
+            HuntState::Running(status) | HuntState::Stopped(status) | HuntState::Ended(status) => {
+                Some(before + status.runs)
             }
         }
     }
 
     /// Opens any counterexample that this hunt finds, even in the middle of another task.
-    pub fn follow(self, desk: Desk) {
-        let search = self.hunter.with_value(|hunter| hunter.search);
+    pub fn watch(self, editor: EditorState) {
+        let hunt_state = self.client.with_value(|client| client.state);
         Effect::new(move |_| {
-            let Search::Ended(Hunted { disaster: Some(disaster), .. }) = search.get() else { return };
-            let Some((task, _)) = self.tried.try_update(Option::take).flatten() else { return };
-            self.hunter.with_value(|hunter| hunter.forget());
+            let HuntState::Ended(HuntStatus { counterexample: Some(counterexample), .. }) = hunt_state.get()
+            else {
+                return;
+            };
+            let Some((task, _)) = self.subject.try_update(Option::take).flatten() else { return };
+            self.client.with_value(|client| client.reset());
             match task {
-                Some(task) => desk.turn_to(task, Some(disaster)),
-                None => desk.find_guilty(disaster),
+                Some(task) => editor.open_task(task, Some(counterexample)),
+                None => editor.open_failing_task(counterexample),
             }
         });
     }

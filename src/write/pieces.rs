@@ -3,36 +3,37 @@
 
 use leptos::prelude::*;
 
-use super::{Desk, Outcome};
+use super::{EditorState, Outcome};
 
 #[component]
-pub fn Pieces(desk: Desk) -> impl IntoView {
-    let pieces = move || {
-        let task = desk.task.get();
+pub fn Snippets(editor: EditorState) -> impl IntoView {
+    let snippets = move || {
+        let task = editor.task.get();
         // An empty snippet stands for a missing line, so it gets no button.
-        let pieces = task.pieces.iter().filter(|piece| !piece.is_empty());
-        let piece = move |piece: &&'static str| {
-            let piece = *piece;
+        let snippets = task.snippets.iter().filter(|snippet| !snippet.is_empty());
+        let snippet = move |snippet: &&'static str| {
+            let snippet = *snippet;
             let is_here =
-                move || desk.body.with(|body| task.piece(body).is_some_and(|(here, _)| here == piece));
+                move || editor.body.with(|body| task.snippet(body).is_some_and(|(here, _)| here == snippet));
             view! {
                 <button
                     type="button"
                     aria-pressed=move || is_here().to_string()
-                    on:click=move |_| desk.put(task.with(piece))
+                    on:click=move |_| editor.replace_body(task.body_with(snippet))
                 >
-                    {piece.split_whitespace().collect::<Vec<_>>().join(" ")}
+                    {snippet.split_whitespace().collect::<Vec<_>>().join(" ")}
                 </button>
             }
         };
-        pieces.map(piece).collect_view()
+        snippets.map(snippet).collect_view()
     };
     // Short snippets are laid out side by side, and the shortest, such as operators, in a large font.
-    let fit = move |letters: usize| desk.task.get().pieces.iter().all(|piece| piece.len() <= letters);
-    let is_harmed = move || desk.outcome.with(|outcome| matches!(outcome, Outcome::Harmed(..)));
+    let fit =
+        move |max_length: usize| editor.task.get().snippets.iter().all(|snippet| snippet.len() <= max_length);
+    let has_violation = move || editor.outcome.with(|outcome| matches!(outcome, Outcome::Violated(..)));
     view! {
-        <div class="pieces" class:asked=is_harmed class:beside=move || fit(17) class:short=move || fit(8) role="group" aria-label=desk.store.text("write.pieces") translate="no">
-            {pieces}
+        <div class="pieces" class:asked=has_violation class:beside=move || fit(17) class:short=move || fit(8) role="group" aria-label=editor.store.text("write.pieces") translate="no">
+            {snippets}
         </div>
     }
 }

@@ -3,8 +3,8 @@
 
 use leptos::prelude::*;
 
-use super::Desk;
-use model::frame::Thought;
+use super::EditorState;
+use model::frame::Evaluation;
 use model::ids::ServerId;
 use model::words::{Args, grouped, plain};
 
@@ -23,17 +23,18 @@ pub fn with_bold(text: &str) -> impl IntoView + use<> {
 
 /// The question that the server is deciding, filled in with the evaluation's inputs. Without an
 /// evaluation, returns a generic description of the task.
-pub fn asks(desk: Desk, thought: Option<&Thought>) -> String {
-    let name = desk.task.get().name();
-    let knows = thought.into_iter().flat_map(|thought| &thought.knows);
+pub fn question_text(editor: EditorState, evaluation: Option<&Evaluation>) -> String {
+    let name = editor.task.get().name();
+    let inputs = evaluation.into_iter().flat_map(|evaluation| &evaluation.arguments);
     let shown = |value: &String| value.parse().map_or_else(|_| value.clone(), grouped);
-    let mut args: Args = knows.map(|(name, value)| (name.clone(), plain(shown(value)))).collect();
+    let mut args: Args = inputs.map(|(name, value)| (name.clone(), plain(shown(value)))).collect();
     let id = |value: &str| value.parse::<u8>().ok()?.checked_sub(1).map(ServerId::new);
-    let candidate = thought.and_then(|thought| thought.knows.iter().find(|(name, _)| name == "candidate.id"));
+    let candidate = evaluation
+        .and_then(|evaluation| evaluation.arguments.iter().find(|(name, _)| name == "candidate.id"));
     let candidate = candidate.and_then(|(_, value)| id(value));
     args.extend(candidate.map(|candidate| ("candidate".to_string(), plain(candidate))));
-    match thought {
-        Some(_) => desk.store.fill(&format!("write.asks.{name}"), &args),
-        None => desk.store.text(&format!("write.about.{name}")),
+    match evaluation {
+        Some(_) => editor.store.fill(&format!("write.asks.{name}"), &args),
+        None => editor.store.text(&format!("write.about.{name}")),
     }
 }

@@ -26,7 +26,7 @@ fn solved(lesson: LessonId, challenge: &Challenge, steps: Vec<Step>) -> Option<(
 }
 
 #[test]
-fn each_challenge_can_be_solved_and_every_action_of_our_solution_counts() {
+fn each_reference_solution_works_and_needs_its_last_action() {
     for lesson in Lesson::ALL {
         let Some(challenge) = &lesson.challenge else { continue };
         let (par, mut steps) = (challenge.par(), (challenge.solution)());
@@ -73,7 +73,7 @@ fn a_failed_attempt_says_why() {
 }
 
 #[test]
-fn a_debt_spoils_the_sale_to_everybody() {
+fn an_overdraft_fails_the_queue_challenge() {
     let lesson = Lesson::of(LessonId::UpdateQueue);
     let challenge = lesson.challenge.as_ref().expect("it has one");
     let buy = |customer| {

@@ -98,7 +98,7 @@ fn answers(sim: &Sim) -> Vec<(Option<Answer>, u32)> {
 }
 
 #[test]
-fn customers_who_were_turned_away_join_the_next_rush() {
+fn refused_customers_join_the_next_burst() {
     let options = Options { customers: 5, queue_limit: 1, sync: Span::from_ms(500), ..Options::default() };
     let mut sim = Sim::new(options, Rules::default(), 7, Time::ZERO);
     run(&mut sim, 10_000);
@@ -115,7 +115,7 @@ fn customers_who_were_turned_away_join_the_next_rush() {
 }
 
 #[test]
-fn silence_does_not_undo_an_answer() {
+fn a_timed_out_retry_keeps_the_earlier_answer() {
     let mut sim = Sim::new(Options::default(), Rules::default(), 7, Time::ZERO);
     buy(&mut sim);
     run(&mut sim, 10_000);
@@ -131,7 +131,7 @@ fn silence_does_not_undo_an_answer() {
 fn a_client_whose_session_has_expired_can_buy_again_but_repeat_nothing() {
     let second = Span::from_ms(1_000);
     let patience = Span::from_ms(60_000);
-    let options = Options { customers: 2, session: second, patience, ..Options::default() };
+    let options = Options { customers: 2, session: second, client_timeout: patience, ..Options::default() };
     let mut sim = Sim::new(options, Rules::default(), 7, Time::ZERO);
     run(&mut sim, 10_000);
     buy(&mut sim);

@@ -39,7 +39,7 @@ fn tokens(theme: Option<&str>, dark: bool) -> BTreeMap<String, String> {
             if let Some((name, value)) =
                 line.trim().rsplit_once("--").and_then(|(_, pair)| pair.split_once(':'))
             {
-                tokens.insert(name.trim().to_string(), one_of_two(value.trim(), dark));
+                tokens.insert(name.trim().to_string(), resolve_light_dark(value.trim(), dark));
             }
         }
     }
@@ -47,7 +47,7 @@ fn tokens(theme: Option<&str>, dark: bool) -> BTreeMap<String, String> {
 }
 
 /// Resolves `light-dark(a, b)`.
-fn one_of_two(value: &str, dark: bool) -> String {
+fn resolve_light_dark(value: &str, dark: bool) -> String {
     let pair = value.strip_prefix("light-dark(").and_then(|rest| rest.strip_suffix(')'));
     let chosen =
         pair.and_then(|pair| pair.split_once(',')).map(|(light, night)| if dark { night } else { light });
@@ -78,7 +78,7 @@ fn lab([r, g, b]: Rgb) -> Rgb {
     [116.0 * y - 16.0, 500.0 * (x - y), 200.0 * (y - z)]
 }
 
-fn apart(one: Rgb, other: Rgb) -> f64 {
+fn distance(one: Rgb, other: Rgb) -> f64 {
     lab(one).iter().zip(lab(other)).map(|(a, b)| (a - b).powi(2)).sum::<f64>().sqrt()
 }
 
@@ -92,8 +92,8 @@ fn contrast(one: &str, other: &str) -> f64 {
 }
 
 /// Returns each theme's name and variables, for both light and dark mode where they differ.
-fn looks() -> Vec<(String, BTreeMap<String, String>)> {
-    let looks = [
+fn themes() -> Vec<(String, BTreeMap<String, String>)> {
+    let themes = [
         (None, false),
         (None, true),
         (Some("light"), false),
@@ -102,25 +102,26 @@ fn looks() -> Vec<(String, BTreeMap<String, String>)> {
         (Some("contrast"), true),
         (Some("projector"), false),
     ];
-    looks.map(|(theme, dark)| (format!("{theme:?}, dark: {dark}"), tokens(theme, dark))).into()
+    themes.map(|(theme, dark)| (format!("{theme:?}, dark: {dark}"), tokens(theme, dark))).into()
 }
 
 #[test]
-fn neighbouring_generations_look_different_to_everybody() {
-    for (look, tokens) in looks() {
+fn adjacent_generation_colours_differ_under_colour_blindness() {
+    for (theme, tokens) in themes() {
         let generation = |number: usize| linear(&tokens[&format!("gen-{number}")]);
         for number in 1..=6 {
             let next = number % 6 + 1;
-            for (name, eyes) in [
+            for (name, vision) in [
                 ("anybody", TRICHROMACY),
                 ("protanopia", PROTANOPIA),
                 ("deuteranopia", DEUTERANOPIA),
                 ("tritanopia", TRITANOPIA),
             ] {
-                let apart = apart(seen_by(&eyes, generation(number)), seen_by(&eyes, generation(next)));
+                let distance =
+                    distance(seen_by(&vision, generation(number)), seen_by(&vision, generation(next)));
                 assert!(
-                    apart >= 20.0,
-                    "{look}: generations {number} and {next} are {apart:.1} apart for {name}"
+                    distance >= 20.0,
+                    "{theme}: generations {number} and {next} are {distance:.1} apart for {name}"
                 );
             }
         }
@@ -128,11 +129,11 @@ fn neighbouring_generations_look_different_to_everybody() {
 }
 
 #[test]
-fn text_and_what_is_drawn_can_be_read_in_every_look() {
-    for (look, tokens) in looks() {
+fn text_and_lines_have_enough_contrast_in_every_theme() {
+    for (theme, tokens) in themes() {
         let check = |over: &str, under: &str, least: f64| {
             let found = contrast(&tokens[over], &tokens[under]);
-            assert!(found >= least, "{look}: {over} on {under} has {found:.2}, {least} is needed");
+            assert!(found >= least, "{theme}: {over} on {under} has {found:.2}, {least} is needed");
         };
         for text in ["ink", "quiet", "harm", "soon"] {
             check(text, "page", 4.5);
@@ -156,7 +157,7 @@ fn the_number_of_a_generation_can_be_read_on_its_colour() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../www/css/stage.css");
     let sheet = fs::read_to_string(path).expect("the styles of the stage");
     let mut checked = 0;
-    for (look, tokens) in looks() {
+    for (theme, tokens) in themes() {
         for rule in sheet.split('}').filter(|rule| rule.contains("--on-gen")) {
             let value = |property: &str| {
                 let from = rule.split_once(&format!("--{property}: var(--"))?.1;
@@ -164,7 +165,7 @@ fn the_number_of_a_generation_can_be_read_on_its_colour() {
             };
             let (Some(colour), Some(text)) = (value("gen"), value("on-gen")) else { continue };
             let found = contrast(&text, &colour);
-            assert!(found >= 4.5, "{look}: {text} on {colour} has {found:.2}");
+            assert!(found >= 4.5, "{theme}: {text} on {colour} has {found:.2}");
             checked += 1;
         }
     }

@@ -159,7 +159,7 @@ fn a_crash_after_a_step_comes_right_after_the_event_of_that_step() {
                 return;
             }
         }
-        panic!("the line {text} does not appear: {}", world.story());
+        panic!("the line {text} does not appear: {}", world.event_list());
     };
     let mut world = single_server(None);
     world.buy();
@@ -185,7 +185,7 @@ fn a_crash_after_a_step_comes_right_after_the_event_of_that_step() {
 }
 
 #[test]
-fn in_a_cluster_only_the_disk_that_somebody_looks_at_is_sent() {
+fn in_a_cluster_only_the_requested_disk_is_sent() {
     let mut world = World::new(7);
     world.until_led();
     let with_disk = |frame: &Frame| -> Vec<String> {

@@ -8,39 +8,40 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use tests::rule;
 
 use model::rules::Rules;
-use simulation::evidence::{Explored, dangers, explore, is_linearizable, worlds};
-use simulation::hunt::for_each;
+use simulation::evidence::{Exploration, configurations, expected_violations, explore, is_linearizable};
+use simulation::hunt::parallel_for_each;
 
 use super::hunt::from_env;
 
 #[test]
 fn the_right_rules_keep_all_promises_in_every_order() {
-    let most = from_env("EXPLORE_STATES", 100_000) as usize;
-    for (limits, rules) in worlds() {
-        let Explored { states, is_complete, disaster } = explore(limits, rules, most);
+    let max_states = from_env("EXPLORE_STATES", 100_000) as usize;
+    for (limits, rules) in configurations() {
+        let Exploration { states, is_complete, counterexample } = explore(limits, rules, max_states);
         println!("{states} states{}: {limits:?}", if is_complete { ", all" } else { "" });
-        assert_eq!(disaster, None, "{limits:?}");
-        assert!(is_complete || states >= most);
+        assert_eq!(counterexample, None, "{limits:?}");
+        assert!(is_complete || states >= max_states);
     }
 }
 
 /// Confirms that the model checker can detect violations.
 #[test]
-fn dangerous_rules_are_found_in_small_worlds() {
-    for danger in dangers() {
-        let Explored { states, disaster, .. } = explore(danger.limits, danger.rules(), 1_000_000);
+fn the_model_checker_detects_wrong_rules() {
+    for expected in expected_violations() {
+        let Exploration { states, counterexample, .. } =
+            explore(expected.limits, expected.rules(), 1_000_000);
         let (broken, steps) =
-            disaster.unwrap_or_else(|| panic!("{:?}: nothing in {states} states", danger.rule));
-        println!("{:?}: {} steps, after {states} states", danger.rule, steps.len());
-        assert_eq!(broken, danger.breaks, "{:?}", danger.rule);
+            counterexample.unwrap_or_else(|| panic!("{:?}: nothing in {states} states", expected.rule));
+        println!("{:?}: {} steps, after {states} states", expected.rule, steps.len());
+        assert_eq!(broken, expected.breaks, "{:?}", expected.rule);
     }
 }
 
 #[test]
-fn answers_fit_a_shop_with_a_single_server() {
+fn histories_are_linearizable() {
     let seeds = from_env("HUNT_SEEDS", 1_000);
     let undecided = AtomicU32::new(0);
-    for_each(0..seeds, |seed| match is_linearizable(seed, Rules::default()) {
+    parallel_for_each(0..seeds, |seed| match is_linearizable(seed, Rules::default()) {
         Some(is_linearizable) => assert!(is_linearizable, "seed {seed}"),
         None => _ = undecided.fetch_add(1, Ordering::Relaxed),
     });
@@ -49,7 +50,7 @@ fn answers_fit_a_shop_with_a_single_server() {
 }
 
 #[test]
-fn wrong_rules_give_impossible_answers() {
+fn wrong_rules_break_linearizability() {
     for wrong in ["quorum:one", "reads:any-server", "dedupe:off", "mark:apply-on-append"] {
         let found = (0..2_000).any(|seed| is_linearizable(seed, rule(wrong).into()) == Some(false));
         assert!(found, "{wrong}");

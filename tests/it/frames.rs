@@ -84,7 +84,7 @@ fn the_page_can_ask_for_earlier_entries_even_of_a_crashed_server() {
     }
     let now = asked.at.ms();
     world.advance(now + 100);
-    assert_eq!(world.frame().columns, Some(2), "until the page asks for something else");
+    assert_eq!(world.frame().first_column, Some(2), "until the page asks for something else");
     let back = world.ask(ToWorker::Columns { first: None }).frame;
     assert!(back.servers.iter().all(|server| server.earlier.is_empty()));
 }

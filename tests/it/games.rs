@@ -21,8 +21,8 @@ fn begin(lesson: LessonId, is_switched: bool, seed: u32) -> World {
     World::start(Start { lesson: Some(lesson), seed, rules: rules.into_iter().collect(), ..Start::default() })
 }
 
-fn go(world: &mut World, way: &str) {
-    world.play(|driver| driver.follow_way(way));
+fn go(world: &mut World, walkthrough: &str) {
+    world.play(|driver| driver.follow_walkthrough(walkthrough));
 }
 
 fn ending(frame: &Frame) -> Option<&str> {
@@ -39,17 +39,17 @@ fn broken(frame: &Frame) -> Vec<PromiseId> {
     broken.map(|promise| promise.name).collect()
 }
 
-fn play(lesson: LessonId, way: &str, seed: u32) -> Frame {
-    World::of(Driver::play(lesson, way, seed)).frame()
+fn play(lesson: LessonId, walkthrough: &str, seed: u32) -> Frame {
+    World::of(Driver::play(lesson, walkthrough, seed)).frame()
 }
 
 #[test]
-fn every_ending_comes_with_nearly_every_seed_and_breaks_its_promise() {
+fn every_ending_is_reached_with_nearly_every_seed_and_breaks_its_promise() {
     for lesson in Lesson::ALL.iter().chain(Lesson::INCIDENTS) {
-        for Ending { name, way, breaks, .. } in lesson.game.endings {
-            let Some(way) = way else { continue };
+        for Ending { name, walkthrough, breaks, .. } in lesson.game.endings {
+            let Some(walkthrough) = walkthrough else { continue };
             let comes = |seed: u32| {
-                let frame = play(lesson.id, way, seed);
+                let frame = play(lesson.id, walkthrough, seed);
                 let keeps_all = *name != "cured" || broken(&frame).is_empty();
                 let breaks = breaks.is_none_or(|promise| broken(&frame).contains(&promise));
                 ending(&frame) == Some(name) && keeps_all && breaks
@@ -68,15 +68,15 @@ fn every_ending_comes_with_nearly_every_seed_and_breaks_its_promise() {
 #[test]
 fn no_ending_of_a_lesson_is_overdue() {
     for lesson in Lesson::ALL {
-        for way in lesson.game.endings.iter().filter_map(|ending| ending.way) {
-            let frame = play(lesson.id, way, LessonId::SEED);
-            assert!(!frame.game.expect("a game").is_overdue(frame.at), "{} {way}", lesson.id);
+        for walkthrough in lesson.game.endings.iter().filter_map(|ending| ending.walkthrough) {
+            let frame = play(lesson.id, walkthrough, LessonId::SEED);
+            assert!(!frame.game.expect("a game").is_overdue(frame.at), "{} {walkthrough}", lesson.id);
         }
     }
 }
 
 #[test]
-fn the_curve_of_a_single_server_only_rises_and_ends_in_a_wall() {
+fn response_time_of_a_single_server_rises_steeply() {
     for seed in LessonId::SEED..LessonId::SEED + 20 {
         let load =
             play(LessonId::SingleServer, "more more more more few million", seed).load.expect("a server");
@@ -108,8 +108,8 @@ fn a_missing_ending_has_a_hint_that_fits_the_rule_in_force() {
 
 #[test]
 fn each_question_for_a_class_is_answered_by_an_ending() {
-    for (lesson, question) in Lesson::asking() {
-        let frame = play(lesson.id, question.way, LessonId::SEED);
+    for (lesson, question) in Lesson::with_questions() {
+        let frame = play(lesson.id, question.walkthrough, LessonId::SEED);
         assert!((1..=3).contains(&question.right) && ending(&frame).is_some(), "{}", lesson.id);
     }
     // A class that expects the next server in order to win must lose its bet.
@@ -123,7 +123,7 @@ fn a_split_vote_stays_the_ending_when_a_later_election_has_a_winner() {
 }
 
 #[test]
-fn only_a_good_guess_is_praised() {
+fn exactly_one_bet_wins() {
     let mut winners = BTreeSet::new();
     // Stop before seed 84, where three servers campaign at once and the vote splits.
     for seed in 0..80 {
@@ -145,7 +145,7 @@ fn only_a_good_guess_is_praised() {
 
 /// Returns whether the lesson's rule must be switched to make all rules right, or `None` if neither
 /// setting does.
-fn right_side(lesson: &Lesson) -> Option<bool> {
+fn switch_for_right_rules(lesson: &Lesson) -> Option<bool> {
     let switch = lesson.game.switch?;
     let mut rules = (lesson.game.setup)().rules;
     let is_right =
@@ -158,13 +158,13 @@ fn right_side(lesson: &Lesson) -> Option<bool> {
 }
 
 #[test]
-fn with_the_right_rule_a_thousand_decisions_do_no_harm() {
+fn random_moves_break_no_promise_under_the_right_rule() {
     for lesson in Lesson::ALL {
-        let Some(is_switched) = right_side(lesson) else { continue };
-        let (mut chance, mut seed, mut decisions) = (7_u64, 0, 0);
+        let Some(is_switched) = switch_for_right_rules(lesson) else { continue };
+        let (mut rng, mut seed, mut decisions) = (7_u64, 0, 0);
         let mut upto = |most: usize| {
-            chance = chance.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-            (chance >> 33) as usize % (most + 1)
+            rng = rng.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+            (rng >> 33) as usize % (most + 1)
         };
         let mut world = begin(lesson.id, is_switched, seed);
         while decisions < 1_000 {
@@ -235,7 +235,7 @@ fn undo_of_a_move_that_skips_time_restores_the_end_of_the_run() {
 }
 
 #[test]
-fn the_first_press_in_an_incident_sets_it_off() {
+fn the_first_press_starts_an_incident() {
     for lesson in Lesson::INCIDENTS {
         let mut world = begin(lesson.id, false, LessonId::SEED);
         let commands = |world: &World| world.frame().game.expect("a game").commands;

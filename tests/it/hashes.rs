@@ -6,7 +6,7 @@ use model::time::Time;
 use model::wire::{FromWorker, Start, ToWorker};
 use serde::{Deserialize, Serialize};
 use simulation::driver::Driver;
-use simulation::share::{self, Shared};
+use simulation::share::{self, SharedRun};
 use simulation::sim::ENGINE;
 
 use tests::{World, rule};
@@ -15,7 +15,7 @@ use crate::golden::{IF_ON_PURPOSE, difference};
 
 /// One run of `tests/hashes.json`.
 #[derive(Serialize, Deserialize)]
-struct Known {
+struct KnownRun {
     name: String,
     /// `cargo run -p replay -- <share>` prints the run.
     share: String,
@@ -23,13 +23,13 @@ struct Known {
     hash: String,
 }
 
-impl Known {
+impl KnownRun {
     fn start(&self) -> Start {
         share::decode(&self.share).expect("a run as from Share").start
     }
 }
 
-fn known() -> Vec<Known> {
+fn known() -> Vec<KnownRun> {
     serde_json::from_str(include_str!("../hashes.json")).expect("hashes.json has known runs")
 }
 
@@ -74,15 +74,15 @@ fn found_without_saved_replies() -> String {
     let mut driver = Driver::new();
     let mut request = ToWorker::Hunt(Start { seed: LessonId::SEED, rules, ..Start::default() });
     loop {
-        let FromWorker::Hunted(hunted) = driver.receive(request) else {
+        let FromWorker::HuntStatus(status) = driver.receive(request) else {
             panic!("Hunt is answered by Hunted")
         };
-        match hunted.disaster {
-            Some(disaster) if disaster.is_smallest => {
-                let shared = Shared { engine: ENGINE, start: disaster.start };
+        match status.counterexample {
+            Some(counterexample) if counterexample.is_minimal => {
+                let shared = SharedRun { engine: ENGINE, start: counterexample.start };
                 return share::encode(&shared).expect("it fits into a link");
             }
-            _ => request = ToWorker::HuntOn,
+            _ => request = ToWorker::ContinueHunt,
         }
     }
 }

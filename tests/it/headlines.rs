@@ -1,7 +1,7 @@
 //! Tests that the headline reports the most important fact at the right time, and is never false.
 
 use model::command::Command;
-use model::frame::{Moment, Stuck};
+use model::frame::{HeadlineKind, Stuck};
 use model::ids::{ClientId, RequestNumber, ServerId};
 use model::rules::Rules;
 use model::shop::Item;
@@ -24,17 +24,17 @@ fn led(rules: &[&str]) -> World {
 }
 
 /// Advances by `ms` and returns the new headlines in order, without consecutive repeats.
-fn headlines(world: &mut World, ms: i64) -> Vec<Moment> {
+fn headlines(world: &mut World, ms: i64) -> Vec<HeadlineKind> {
     let from = world.frame().at;
-    let mut said = Vec::new();
+    let mut shown = Vec::new();
     for step in 1..=ms / 5 {
         world.advance(from.ms() + step * 5);
-        let headline = world.frame().headline.filter(|(_, at)| *at >= from).map(|(moment, _)| moment);
-        if headline.is_some() && headline.as_ref() != said.last() {
-            said.extend(headline);
+        let headline = world.frame().headline.filter(|(_, at)| *at >= from).map(|(kind, _)| kind);
+        if headline.is_some() && headline.as_ref() != shown.last() {
+            shown.extend(headline);
         }
     }
-    said
+    shown
 }
 
 fn leading(world: &World) -> ServerId {
@@ -46,7 +46,10 @@ fn a_purchase_is_copied_and_sold() {
     let mut world = led(&[]);
     let leader = leading(&world);
     world.buy();
-    assert_eq!(headlines(&mut world, 2_000), [Moment::Copying { leader }, Moment::Sold { have: 3, of: 5 }]);
+    assert_eq!(
+        headlines(&mut world, 2_000),
+        [HeadlineKind::Copying { leader }, HeadlineKind::Sold { have: 3, of: 5 }]
+    );
 }
 
 #[test]
@@ -54,10 +57,10 @@ fn a_lost_reply_and_a_retry_charge_once() {
     let mut world = led(&[]);
     world.act(Command::LoseAnswer { client: CHEOLSU });
     world.buy();
-    let said = headlines(&mut world, 900);
-    assert_eq!(said.last(), Some(&Moment::ReplyLost { client: CHEOLSU }), "{said:?}");
+    let shown = headlines(&mut world, 900);
+    assert_eq!(shown.last(), Some(&HeadlineKind::ReplyLost { client: CHEOLSU }), "{shown:?}");
     world.retry();
-    assert_eq!(headlines(&mut world, 1_000), [Moment::ChargedOnce { client: CHEOLSU }]);
+    assert_eq!(headlines(&mut world, 1_000), [HeadlineKind::ChargedOnce { client: CHEOLSU }]);
 }
 
 #[test]
@@ -67,12 +70,12 @@ fn without_saved_replies_the_same_clicks_charge_twice() {
     world.buy();
     headlines(&mut world, 900);
     world.retry();
-    let said = headlines(&mut world, 3_000);
-    assert_eq!(said.last(), Some(&Moment::PaidTwice { client: CHEOLSU }), "{said:?}");
+    let shown = headlines(&mut world, 3_000);
+    assert_eq!(shown.last(), Some(&HeadlineKind::PaidTwice { client: CHEOLSU }), "{shown:?}");
 }
 
 #[test]
-fn what_was_never_written_is_not_paid_twice() {
+fn a_retry_of_a_lost_write_is_not_reported_as_paid_twice() {
     let rules = vec![rule("log:in-place")];
     let options = vec![("sync-ms".to_string(), 500)];
     let mut world = World::start(Start { seed: 7, servers: Some(1), rules, options, ..Start::default() });
@@ -81,12 +84,12 @@ fn what_was_never_written_is_not_paid_twice() {
     world.advance(world.frame().at.ms() + 2_000);
     world.buy();
     headlines(&mut world, 500);
-    assert_eq!(world.frame().headline.map(|(moment, _)| moment), Some(Moment::Sold { have: 1, of: 1 }));
+    assert_eq!(world.frame().headline.map(|(kind, _)| kind), Some(HeadlineKind::Sold { have: 1, of: 1 }));
     world.act(Command::Crash { server });
     world.act(Command::Restart { server });
-    let said = headlines(&mut world, 15_000);
-    assert!(said.contains(&Moment::Sold { have: 1, of: 1 }), "{said:?}");
-    assert!(!said.contains(&Moment::PaidTwice { client: CHEOLSU }), "{said:?}");
+    let shown = headlines(&mut world, 15_000);
+    assert!(shown.contains(&HeadlineKind::Sold { have: 1, of: 1 }), "{shown:?}");
+    assert!(!shown.contains(&HeadlineKind::PaidTwice { client: CHEOLSU }), "{shown:?}");
 }
 
 #[test]
@@ -97,8 +100,8 @@ fn a_customer_who_has_paid_twice_is_not_said_to_be_charged_once() {
     world.act(Command::CrashLeader);
     world.until_led();
     world.retry();
-    let said = headlines(&mut world, 12_000);
-    assert_eq!(said.last(), Some(&Moment::PaidTwice { client: CHEOLSU }), "{said:?}");
+    let shown = headlines(&mut world, 12_000);
+    assert_eq!(shown.last(), Some(&HeadlineKind::PaidTwice { client: CHEOLSU }), "{shown:?}");
     world.retry();
     assert_eq!(headlines(&mut world, 1_000), []);
 }
@@ -108,12 +111,12 @@ fn a_crashed_leader_leaves_silence_until_another_is_elected() {
     let mut world = led(&[]);
     let old = leading(&world);
     world.act(Command::CrashLeader);
-    let said = headlines(&mut world, 10_000);
+    let shown = headlines(&mut world, 10_000);
     let new = leading(&world);
-    assert_eq!(said.first(), Some(&Moment::Silence { leader: old }), "{said:?}");
-    assert_eq!(said.last(), Some(&Moment::Elected { leader: new }), "{said:?}");
+    assert_eq!(shown.first(), Some(&HeadlineKind::Silence { leader: old }), "{shown:?}");
+    assert_eq!(shown.last(), Some(&HeadlineKind::Elected { leader: new }), "{shown:?}");
     world.act(Command::Restart { server: old });
-    assert_eq!(headlines(&mut world, 1_000), [Moment::Back { server: old }]);
+    assert_eq!(headlines(&mut world, 1_000), [HeadlineKind::Back { server: old }]);
 }
 
 #[test]
@@ -123,13 +126,13 @@ fn nobody_answers_a_customer_who_is_cut_off() {
     let others = ServerId::all(5).filter(|id| *id != server).collect();
     world.act(Command::Partition { groups: vec![others], customers: Some(server) });
     world.buy();
-    let said = headlines(&mut world, 15_000);
-    assert_eq!(said.last(), Some(&Moment::NoAnswer { client: CHEOLSU }), "{said:?}");
+    let shown = headlines(&mut world, 15_000);
+    assert_eq!(shown.last(), Some(&HeadlineKind::NoAnswer { client: CHEOLSU }), "{shown:?}");
 }
 
 /// Once a session has expired, no server can tell whether the purchase was made.
 #[test]
-fn a_server_that_cannot_tell_is_not_nobody() {
+fn an_unknown_outcome_is_not_reported_as_no_answer() {
     let sim = Sim::new(Options::default(), Rules::default(), 7, Time::ZERO);
     let headline_after_answer = |from: Option<ServerId>| {
         let trade = Trade::Buy(Goods { item: Item::LegendarySword, count: 1 });
@@ -138,35 +141,35 @@ fn a_server_that_cannot_tell_is_not_nobody() {
         let cause = Cause::SyncReported { server: ServerId::new(0) };
         let mut story = Story::default();
         story.see(&sim, &TraceEvent { number: 1, at: Time::ZERO, cause, details });
-        story.headline().map(|(moment, _)| moment)
+        story.headline().map(|(kind, _)| kind)
     };
-    assert_eq!(headline_after_answer(None), Some(Moment::NoAnswer { client: CHEOLSU }));
+    assert_eq!(headline_after_answer(None), Some(HeadlineKind::NoAnswer { client: CHEOLSU }));
     assert_eq!(headline_after_answer(Some(ServerId::new(0))), None);
 }
 
 #[test]
-fn the_reason_why_nothing_is_decided_stays_while_it_is_true() {
+fn the_stuck_headline_stays_while_it_is_true() {
     let mut world = led(&[]);
     let mut headline_after = |command: Command| {
         world.act(command);
-        world.frame().headline.map(|(moment, _)| moment)
+        world.frame().headline.map(|(kind, _)| kind)
     };
-    let alone = Moment::Stuck(Stuck::NoMajority { together: 1 });
+    let alone = HeadlineKind::Stuck(Stuck::NoMajority { together: 1 });
     assert_eq!(headline_after(Command::Partition { groups: Vec::new(), customers: None }), Some(alone));
     assert_eq!(headline_after(Command::HealAll), None);
-    let said: Vec<_> = ServerId::all(5).map(|server| headline_after(Command::Crash { server })).collect();
-    let few = |running| Moment::Stuck(Stuck::FewRunning { running, of: 5 });
-    assert_eq!(said[2..], [2, 1, 0].map(|running| Some(few(running))));
+    let shown: Vec<_> = ServerId::all(5).map(|server| headline_after(Command::Crash { server })).collect();
+    let few = |running| HeadlineKind::Stuck(Stuck::FewRunning { running, of: 5 });
+    assert_eq!(shown[2..], [2, 1, 0].map(|running| Some(few(running))));
     world.act(Command::Restart { server: ServerId::new(0) });
     world.buy();
     assert_eq!(headlines(&mut world, 15_000), [few(1)], "neither the return nor the silence hides it");
 }
 
 #[test]
-fn a_single_server_has_nobody_to_tell() {
+fn a_single_server_has_no_replication_headline() {
     let mut world = World::start(Start { seed: 7, servers: Some(1), ..Start::default() });
     world.buy();
-    assert_eq!(headlines(&mut world, 10_000), [Moment::Sold { have: 1, of: 1 }]);
+    assert_eq!(headlines(&mut world, 10_000), [HeadlineKind::Sold { have: 1, of: 1 }]);
 }
 
 #[test]
@@ -175,8 +178,8 @@ fn a_leader_that_was_cut_off_still_thinks_that_it_leads() {
     let old = leading(&world);
     let others = ServerId::all(5).filter(|id| *id != old).collect();
     world.act(Command::Partition { groups: vec![vec![old], others], customers: None });
-    let said = headlines(&mut world, 15_000);
-    assert!(said.contains(&Moment::OldLeader { server: old }), "{said:?}");
+    let shown = headlines(&mut world, 15_000);
+    assert!(shown.contains(&HeadlineKind::OldLeader { server: old }), "{shown:?}");
 }
 
 #[test]
@@ -184,7 +187,7 @@ fn votes_can_be_split() {
     let plan = (0..400).find(|seed| {
         let mut world = World::start(Start { seed: *seed, servers: Some(4), ..Start::default() });
         ServerId::all(2).for_each(|server| world.act(Command::TimeOut { server }));
-        headlines(&mut world, 900).contains(&Moment::SplitVote)
+        headlines(&mut world, 900).contains(&HeadlineKind::SplitVote)
     });
     assert!(plan.is_some(), "two candidates at once sometimes get two votes each");
 }
@@ -201,8 +204,8 @@ fn a_sale_that_only_the_leader_had_is_lost_with_it() {
         world.act(Command::Buy { client, item, count: None, server: Some(old) });
         headlines(&mut world, 500);
         world.act(Command::Crash { server: old });
-        let said = headlines(&mut world, 10_000);
-        assert_eq!(said.last(), Some(&Moment::SaleLost { client }), "{rule:?}: {said:?}");
+        let shown = headlines(&mut world, 10_000);
+        assert_eq!(shown.last(), Some(&HeadlineKind::SaleLost { client }), "{rule:?}: {shown:?}");
         world.retry();
         headlines(&mut world, 10_000);
         assert_eq!(world.frame().score.paid_twice, 0, "{rule:?}: he has paid for his only sword");
@@ -213,7 +216,7 @@ fn a_sale_that_only_the_leader_had_is_lost_with_it() {
 fn check(plan: &Plan, end: Time) {
     let mut sim: Sim = plan.sim();
     let mut story = Story::default();
-    let mut told: Vec<(ClientId, RequestNumber)> = Vec::new();
+    let mut answered: Vec<(ClientId, RequestNumber)> = Vec::new();
     let mut commands = plan.commands.iter().peekable();
     while sim.now() < end {
         let due = sim.next_due().unwrap_or(end);
@@ -227,17 +230,17 @@ fn check(plan: &Plan, end: Time) {
         let Some(event) = event else { continue };
         for detail in &event.details {
             if let Detail::Learned { client, number, answer: Answer::Outcome(_), .. } = detail {
-                told.push((*client, *number));
+                answered.push((*client, *number));
             }
         }
         let before = story.headline();
         story.see(&sim, &event);
         match story.headline().filter(|headline| Some(*headline) != before) {
-            Some((Moment::Sold { have, .. }, _)) => {
+            Some((HeadlineKind::Sold { have, .. }, _)) => {
                 let committed = |node: &Node| node.has_committed_in_own_generation();
                 assert!(have > 0 && sim.leaders().any(|(_, node)| committed(node)), "at {}", event.at);
             }
-            Some((Moment::Elected { leader }, _)) => {
+            Some((HeadlineKind::Elected { leader }, _)) => {
                 let log = sim.node(leader).expect("it leads").log();
                 let entries = log.entries_from(log.start().index.next());
                 let has = |(client, number): &(ClientId, RequestNumber)| {
@@ -245,13 +248,13 @@ fn check(plan: &Plan, end: Time) {
                 };
                 let covered = log.start().index.0 > 0;
                 assert!(
-                    covered || told.iter().all(has),
+                    covered || answered.iter().all(has),
                     "{leader} lacks a purchase at {} of seed {}",
                     event.at,
                     plan.seed
                 );
             }
-            Some((Moment::PaidTwice { .. } | Moment::SaleLost { .. }, at)) => {
+            Some((HeadlineKind::PaidTwice { .. } | HeadlineKind::SaleLost { .. }, at)) => {
                 panic!("no harm comes of right rules, but at {at} of seed {}", plan.seed)
             }
             _ => {}

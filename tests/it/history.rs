@@ -19,11 +19,11 @@ fn random_run(seed: u32) -> (History, Vec<Line>) {
     let options = options.map(|(name, value)| (name.to_string(), value)).into();
     let mut world = World::start(Start { seed, options, ..Start::default() });
     world.buy();
-    for turn in 1..=6 {
-        world.advance(400 * i64::from(turn));
-        let server = ServerId::new((seed.wrapping_mul(7) + turn) as u8 % 5);
+    for round in 1..=6 {
+        world.advance(400 * i64::from(round));
+        let server = ServerId::new((seed.wrapping_mul(7) + round) as u8 % 5);
         // Ignore refusals, such as crashing a server that is already down.
-        let _ = match turn % 3 {
+        let _ = match round % 3 {
             0 => world.try_act(Command::Crash { server }),
             1 => world.try_act(Command::Restart { server }),
             _ => world.try_act(Command::Retry { client: CHEOLSU }),
@@ -33,7 +33,7 @@ fn random_run(seed: u32) -> (History, Vec<Line>) {
 }
 
 /// Returns all steps from which this step is reachable along lanes and messages.
-fn led_to(history: &History, step: usize) -> BTreeSet<usize> {
+fn causes_of(history: &History, step: usize) -> BTreeSet<usize> {
     let (mut found, mut open) = (BTreeSet::new(), vec![step]);
     while let Some(step) = open.pop() {
         if found.insert(step) {
@@ -47,7 +47,7 @@ fn led_to(history: &History, step: usize) -> BTreeSet<usize> {
 }
 
 #[test]
-fn what_led_to_a_step_is_what_a_walk_over_the_messages_finds() {
+fn vector_clocks_agree_with_graph_reachability() {
     let mut independent = 0;
     for seed in 0..1_000 {
         let (history, _) = random_run(seed);
@@ -55,7 +55,7 @@ fn what_led_to_a_step_is_what_a_walk_over_the_messages_finds() {
         for step in [last / 3, last / 2, last] {
             let causes: BTreeSet<usize> =
                 (0..=last).filter(|cause| history.could_influence(*cause, step)).collect();
-            assert_eq!(causes, led_to(&history, step), "seed {seed}, step {step}");
+            assert_eq!(causes, causes_of(&history, step), "seed {seed}, step {step}");
             independent += step + 1 - causes.len();
         }
     }
@@ -66,16 +66,16 @@ fn what_led_to_a_step_is_what_a_walk_over_the_messages_finds() {
 fn the_history_has_every_line_of_the_event_list() {
     for seed in 0..20 {
         let (history, lines) = random_run(seed);
-        let told: BTreeSet<u64> = history
+        let in_timeline: BTreeSet<u64> = history
             .steps
             .iter()
             .flat_map(|step| &step.line)
-            .chain(&history.outside)
-            .map(|line| line.happened)
+            .chain(&history.global_events)
+            .map(|line| line.event_number)
             .collect();
         let lost = |line: &&Line| line.text.starts_with("event.lost") || line.text.starts_with("event.waits");
         let missing: Vec<&Line> =
-            lines.iter().filter(|line| !lost(line) && !told.contains(&line.happened)).collect();
+            lines.iter().filter(|line| !lost(line) && !in_timeline.contains(&line.event_number)).collect();
         assert_eq!(missing, Vec::<&Line>::new(), "seed {seed}");
         for message in history.messages.iter().filter(|message| message.caused.is_some()) {
             let step = &history.steps[message.caused.expect("just seen")];
@@ -100,8 +100,8 @@ fn shiviz_can_read_the_log() {
             let is_known = |(other, known): (&String, &u64)| {
                 counted.get(other.as_str()).is_some_and(|counted| known <= counted)
             };
-            let (time, says) = event[0].split_once(" s ").expect("a time and a text");
-            assert!(time.parse::<f64>().is_ok() && !says.is_empty(), "{event:?}");
+            let (time, text) = event[0].split_once(" s ").expect("a time and a text");
+            assert!(time.parse::<f64>().is_ok() && !text.is_empty(), "{event:?}");
             assert!(clock.iter().all(is_known), "{event:?}");
         }
         assert!(counted.len() >= 6, "five servers and Cheolsu");

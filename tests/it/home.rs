@@ -11,9 +11,9 @@ use model::wire::{Start, ToWorker};
 use tests::{CHEOLSU, World, leader, rule};
 
 /// Returns the money and the number of swords that Cheolsu's client shows.
-fn purse(world: &World) -> (i64, i64) {
-    let purse = &world.frame().clients[0].purse;
-    (purse.money, purse.items[&Item::LegendarySword])
+fn account(world: &World) -> (i64, i64) {
+    let account = &world.frame().clients[0].account;
+    (account.money, account.items[&Item::LegendarySword])
 }
 
 #[test]
@@ -21,30 +21,30 @@ fn a_leader_can_be_crashed_at_once_whatever_the_seed() {
     for seed in 0..200 {
         let frame = World::start(Start::home(seed)).frame();
         assert_eq!(leader(&frame), Some(ServerId::new(0)), "seed {seed}");
-        assert_eq!((frame.no_crash_leader, frame.clients.len()), (None, 1));
+        assert_eq!((frame.crash_leader_refusal, frame.clients.len()), (None, 1));
     }
 }
 
 #[test]
-fn the_first_purchase_comes_by_itself() {
+fn the_first_purchase_is_automatic() {
     let mut world = World::start(Start::home(1));
-    assert_eq!(purse(&world), (100_000, 0));
+    assert_eq!(account(&world), (100_000, 0));
     world.advance(2_150);
     assert!(world.frame().clients[0].requests[0].waiting);
     world.advance(3_500);
-    assert_eq!(purse(&world), (90_000, 1));
+    assert_eq!(account(&world), (90_000, 1));
     assert!(world.frame().promises.iter().all(|promise| promise.verdict == Verdict::Kept));
     assert!(world.frame().answers.len() >= 3, "a majority has saved the answer");
 }
 
 #[test]
-fn after_a_crash_the_purse_never_shows_less_than_was_sold() {
+fn after_a_crash_the_account_keeps_its_purchase() {
     let mut world = World::start(Start::home(1));
     world.advance(3_500);
     world.act(Command::CrashLeader);
     for ms in (3_500..20_000).step_by(20) {
         world.advance(ms);
-        assert_eq!(purse(&world), (90_000, 1), "at {ms} ms");
+        assert_eq!(account(&world), (90_000, 1), "at {ms} ms");
     }
     assert!(world.frame().servers.iter().any(|server| server.role == Role::Leader));
 }
@@ -58,8 +58,8 @@ fn a_lost_reply_and_a_retry_cost_nothing_or_another_sword() {
         world.advance(3_000);
         world.retry();
         world.advance(6_000);
-        assert_eq!(purse(&world), shown, "{wrong:?}");
-        assert_eq!(world.frame().clients[0].purse.is_harmed, wrong.is_some());
+        assert_eq!(account(&world), shown, "{wrong:?}");
+        assert_eq!(world.frame().clients[0].account.has_violation, wrong.is_some());
     }
 }
 

@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 
 use model::command::Refusal;
 use model::frame::{
-    Account, Answer, Client, DiskSpeed, Entry, EntryKind, EventKind, Frame, Host, HostKind, Line,
-    MessageKind, Packet, Promise, Purse, Request, RequestTimeline, Role, SavedAnswer, Server, Verdict, View,
+    Account, Answer, Client, ClientAccount, DiskSpeed, Entry, EntryKind, EventKind, Frame, Host, HostKind,
+    Line, MessageKind, Packet, Promise, Request, RequestTimeline, Role, SavedAnswer, Server, Verdict, View,
 };
-use model::host::outgoing::{Error, Event, Facts, Ready, State};
+use model::host::outgoing::{Error, Event, PageStatus, Ready, State};
 use model::ids::{Endpoint, ServerId};
 use model::promise::PromiseId;
 use model::shop::Item;
@@ -24,7 +24,7 @@ fn frame() -> Frame {
     Frame {
         at: Time::from_us(12_345_678),
         end: Time::from_ms(20_000),
-        happened: 321,
+        event_count: 321,
         servers: vec![server()],
         packets: vec![packet()],
         hosts: vec![host()],
@@ -132,16 +132,16 @@ fn client() -> Client {
         timeline: RequestTimeline::default(),
     };
     let [accepted_at, committed_at] = [9_001, 9_201].map(|ms| Some(Time::from_ms(ms)));
-    let timeline = RequestTimeline { accepted_at, committed_at, told_early: false };
+    let timeline = RequestTimeline { accepted_at, committed_at, replied_early: false };
     Client {
         id: CHEOLSU,
         name: "Cheolsu".into(),
-        asks: server_a(),
+        believed_leader: server_a(),
         requests: vec![request(2, true, None), Request { timeline, ..request(1, false, Some(Answer::Done)) }],
         last_view: Some(View { server: server_a(), as_of: 4, money: 90_000, items: BTreeMap::new() }),
-        purse: Purse::default(),
+        account: ClientAccount::default(),
         loses_next_answer: false,
-        no_retry: None,
+        retry_refusal: None,
     }
 }
 
@@ -154,7 +154,7 @@ fn promise(name: PromiseId, verdict: Verdict, broken_at: Option<Time>) -> Promis
     Promise { name, verdict, broken_at }
 }
 
-const FACTS: Facts = Facts {
+const FACTS: PageStatus = PageStatus {
     version: "0.1.0",
     engine: 1,
     lang: "en",
@@ -177,7 +177,7 @@ fn the_state_has_the_promised_form() {
 
 #[test]
 fn absent_values_are_null() {
-    let facts = Facts { lesson: None, ..FACTS };
+    let facts = PageStatus { lesson: None, ..FACTS };
     let state = serde_json::to_value(State::new(None, facts, &frame(), &words("en"))).expect("plain values");
     assert!(state["ref"].is_null() && state["lesson"].is_null());
     assert!(state.get("ref").is_some() && state.get("lesson").is_some());
@@ -185,7 +185,7 @@ fn absent_values_are_null() {
 
 #[test]
 fn the_text_of_an_entry_is_in_the_language_of_the_page() {
-    let facts = Facts { lang: "ko", ..FACTS };
+    let facts = PageStatus { lang: "ko", ..FACTS };
     let state = serde_json::to_value(State::new(None, facts, &frame(), &words("ko"))).expect("plain values");
     let texts: Vec<&str> =
         (0..3).filter_map(|nth| state["servers"][0]["log"][nth]["text"].as_str()).collect();
@@ -194,7 +194,7 @@ fn the_text_of_an_entry_is_in_the_language_of_the_page() {
 
 fn line(kind: EventKind) -> Line {
     Line {
-        happened: 5,
+        event_number: 5,
         at: Time::from_us(3_000_400),
         kind,
         server: Some(server_a()),

@@ -9,7 +9,7 @@ use model::promise::PromiseId;
 use model::rules::{Rule, Rules};
 use model::wire::{Start, ToWorker};
 use raft::Note;
-use simulation::hunt::{self, Batch, Chance, Hunt, Progress, for_each};
+use simulation::hunt::{self, Batch, Hunt, Progress, Rng, parallel_for_each};
 use simulation::sim::{Detail, Options};
 use std::sync::atomic::{AtomicU32, Ordering};
 
@@ -47,7 +47,7 @@ fn check_random_runs(rules: Rules) {
 /// rules, no follower may therefore make one.
 #[test]
 fn no_follower_loses_what_it_has_acknowledged() {
-    for_each(0..200, |seed| {
+    parallel_for_each(0..200, |seed| {
         let run = hunt::run(seed, 1_000, Rules::default());
         let is_loss =
             |detail: &Detail| matches!(detail, Detail::Noted { note: Note::MissesEntry { .. }, .. });
@@ -78,10 +78,10 @@ fn the_sandbox_can_replay_a_random_run() {
 /// Picks a pseudorandom value for every rule.
 fn any_rules(number: u32) -> Rules {
     let mut rules = Rules::default();
-    let mut chance = u64::from(number).wrapping_mul(0x9e37_79b9_7f4a_7c15);
+    let mut rng = u64::from(number).wrapping_mul(0x9e37_79b9_7f4a_7c15);
     for values in Rule::ALL.chunk_by(|one, other| one.pattern() == other.pattern()) {
-        chance = chance.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-        rules.set(values[(chance >> 33) as usize % values.len()]);
+        rng = rng.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        rules.set(values[(rng >> 33) as usize % values.len()]);
     }
     rules
 }
@@ -98,7 +98,7 @@ fn no_rule_and_no_combination_of_rules_makes_an_assertion_fail() {
     let seeds = if combinations > 1_000 { 50 } else { 2 };
     let each = each_wrong_rule();
     assert!(each.len() > 40, "{} wrong rules", each.len());
-    for_each(0..combinations + each.len() as u32, |number| {
+    parallel_for_each(0..combinations + each.len() as u32, |number| {
         let rules = each.get(number as usize).copied().unwrap_or_else(|| any_rules(number));
         for seed in 0..seeds {
             let run = std::panic::catch_unwind(|| hunt::run(seed, 400, rules));
@@ -149,7 +149,7 @@ fn a_hunt_notices_wrong_rules() {
 #[test]
 fn the_search_finds_nothing_under_the_right_rules() {
     let searches = from_env("HUNT_RUNS", 20_000) / 1_000;
-    for_each(0..searches, |search| {
+    parallel_for_each(0..searches, |search| {
         let mut hunt = Hunt::of(&Start { seed: search * 100, ..Start::default() });
         while hunt.runs() < 1_000 {
             assert_eq!(hunt.step(), Progress::Searching, "search {search}");
@@ -163,7 +163,7 @@ fn a_found_run_has_the_options_that_were_asked_for() {
     let asked = Options::table().filter(|(name, _)| !["users", "web-servers"].contains(name));
     let asked = asked.map(|(name, _)| name).chain(["region-DE"]);
     let asked: Vec<(&str, u32)> = asked.map(|name| (name, unusual(name))).collect();
-    for_each(0..asked.len() as u32 * 10, |number| {
+    parallel_for_each(0..asked.len() as u32 * 10, |number| {
         let (name, value) = asked[number as usize / 10];
         let rules = vec![rule("quorum:one")];
         let options = vec![(name.to_string(), value)];
@@ -196,7 +196,7 @@ fn unusual(name: &str) -> u32 {
 
 /// A snapshot bug cannot occur with snapshots turned off, so the search eventually turns them on.
 #[test]
-fn harm_that_needs_another_world_is_shown_there() {
+fn the_search_changes_an_option_that_hides_the_bug() {
     let rules = vec![rule("bug:snapshot-without-sessions")];
     let options = vec![("snapshot-every".to_string(), 0)];
     let mut hunt = Hunt::of(&Start { rules, options, ..Start::default() });
@@ -209,7 +209,7 @@ fn harm_that_needs_another_world_is_shown_there() {
 }
 
 #[test]
-fn known_disasters_are_found_in_clusters_of_any_size() {
+fn known_counterexamples_are_found_in_clusters_of_any_size() {
     let rules = ["commit:index-only", "log:ack-before-sync"].map(rule);
     for (servers, wrong) in (3..=7).flat_map(|servers| rules.map(|rule| (servers, rule))) {
         let rules = vec![wrong];
@@ -226,30 +226,30 @@ fn known_disasters_are_found_in_clusters_of_any_size() {
 
 /// The link to a counterexample must break the same promise on the page, at the same time.
 #[test]
-fn what_is_found_under_two_wrong_rules_breaks_its_promise_in_the_page() {
+fn counterexamples_for_two_wrong_rules_replay_on_the_page() {
     let each: Vec<Rule> = Rule::all_wrong().collect();
     let found = AtomicU32::new(0);
-    for_each(0..200, |number| {
-        let mut chance = Chance::new(number, 5);
-        let rules = vec![chance.pick(&each), chance.pick(&each)];
+    parallel_for_each(0..200, |number| {
+        let mut rng = Rng::new(number, 5);
+        let rules = vec![rng.pick(&each), rng.pick(&each)];
         let mut hunt = Hunt::of(&Start { seed: number, rules: rules.clone(), ..Start::default() });
-        let disaster = loop {
-            match hunt.go_on().disaster {
-                Some(disaster) if disaster.is_smallest => break disaster,
+        let counterexample = loop {
+            match hunt.advance().counterexample {
+                Some(counterexample) if counterexample.is_minimal => break counterexample,
                 _ if hunt.runs() >= 400 => return,
                 _ => {}
             }
         };
-        if disaster.promise == PromiseId::WaitsLonger {
+        if counterexample.promise == PromiseId::WaitsLonger {
             return;
         }
         found.fetch_add(1, Ordering::Relaxed);
         let mut world = World::new(1);
-        world.ask(ToWorker::Load(disaster.start));
-        let frame = world.ask(ToWorker::Seek { at: disaster.at }).frame;
-        let promise = frame.promises.iter().find(|promise| promise.name == disaster.promise);
+        world.ask(ToWorker::Load(counterexample.start));
+        let frame = world.ask(ToWorker::Seek { at: counterexample.at }).frame;
+        let promise = frame.promises.iter().find(|promise| promise.name == counterexample.promise);
         let broken_at = promise.and_then(|promise| promise.broken_at);
-        assert_eq!(broken_at, Some(disaster.at), "{} under {rules:?}", disaster.promise);
+        assert_eq!(broken_at, Some(counterexample.at), "{} under {rules:?}", counterexample.promise);
     });
     let found = found.into_inner();
     assert!(found > 50, "only {found} pairs did harm");
@@ -262,8 +262,8 @@ fn rules_that_change_in_a_run_make_no_assertion_fail() {
     for seed in 0..100 {
         let run = hunt::run(seed, 1_000, Rules::default());
         let mut start = run.plan.start(run.end);
-        let mut chance = Chance::new(seed, 4);
-        let mut changed = |at| Timed { at, command: Command::Rule(chance.pick(&all)) };
+        let mut rng = Rng::new(seed, 4);
+        let mut changed = |at| Timed { at, command: Command::Rule(rng.pick(&all)) };
         let commands = start.commands.into_iter();
         start.commands = commands.flat_map(|timed| [changed(timed.at), timed]).collect();
         World::start(start);

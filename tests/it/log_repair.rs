@@ -24,7 +24,7 @@ const FIGURE_7: [(&str, &[u64], usize); 6] = [
 
 /// Server A wins the election after `generation` and repairs the log of its follower B. All messages
 /// between them are delivered. Returns both servers and the number of appends that B refused.
-fn bring_in_line(
+fn repair_log(
     leaders: &[u64],
     followers: &[u64],
     generation: u64,
@@ -78,7 +78,7 @@ fn differing_generations(one: &[u64], other: &[u64]) -> usize {
 fn the_leader_repairs_the_six_followers_of_figure_7() {
     for (what, followers, refusals) in FIGURE_7 {
         for entries_per_append in [1, 64] {
-            let (leader, follower, refused) = bring_in_line(&LEADERS, followers, 7, entries_per_append);
+            let (leader, follower, refused) = repair_log(&LEADERS, followers, 7, entries_per_append);
             assert_eq!(leader.log(), [&LEADERS[..], &[8]].concat(), "a leader only appends to its own log");
             assert_eq!(follower.log(), leader.log(), "{what}");
             assert_eq!(follower.mark(), 11, "{what}: leader and follower are a majority");
@@ -95,7 +95,7 @@ fn a_repair_takes_at_most_one_refusal_for_each_differing_generation() {
     let (logs, mut pairs) = (small_logs(), 0);
     for leaders in &logs {
         for followers in logs.iter().filter(|followers| can_coexist(leaders, followers)) {
-            let (leader, follower, refused) = bring_in_line(leaders, followers, 3, 64);
+            let (leader, follower, refused) = repair_log(leaders, followers, 3, 64);
             assert_eq!(follower.log(), leader.log(), "{followers:?} repaired to {leaders:?}");
             let differing = differing_generations(leaders, followers);
             assert!(refused <= differing, "{followers:?} refused {refused} appends of {leaders:?}");

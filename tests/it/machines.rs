@@ -52,12 +52,12 @@ impl World {
     fn pass(&mut self, ms: u64) {
         let until = self.sim.now() + Span::from_ms(ms);
         while let Some(event) = self.sim.step_until(until) {
-            self.see(event);
+            self.observe(event);
         }
         self.sim.advance_to(until);
     }
 
-    fn see(&mut self, event: TraceEvent) {
+    fn observe(&mut self, event: TraceEvent) {
         self.promises.see(&self.sim, &event);
         if !event.details.is_empty() {
             self.events.push(event);
@@ -66,7 +66,7 @@ impl World {
 
     fn act(&mut self, command: Command) {
         let event = self.sim.execute(&command).unwrap_or_else(|why| panic!("{command:?}: {why:?}"));
-        self.see(event);
+        self.observe(event);
     }
 
     fn machines(&self) -> &Machines {
@@ -94,7 +94,7 @@ impl World {
         let users = self.sim.options().users;
         self.act(Command::Users { count: users });
         self.pass(ms);
-        self.machines().measurement().took.clone()
+        self.machines().measurement().response_times.clone()
     }
 }
 
@@ -381,8 +381,8 @@ fn adding_and_removing_web_servers_loses_no_request() {
 
 /// Returns a pseudorandom command. It uses its own generator, so that it does not depend on the
 /// simulator's.
-fn random_command(turn: u64) -> Command {
-    let dice = turn.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407) >> 33;
+fn random_command(round: u64) -> Command {
+    let dice = round.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407) >> 33;
     let web = ServerId::web(1 + (dice / 7 % 4) as u8);
     match dice % 12 {
         0 => Command::Users { count: (dice / 12 % 400_000) as u32 },
@@ -402,9 +402,9 @@ fn random_command(turn: u64) -> Command {
 fn no_request_disappears_in_random_runs() {
     for seed in 0..40 {
         let mut world = World::new(web_servers(4, 100_000), seed);
-        for turn in 0..30 {
-            if let Ok(event) = world.sim.execute(&random_command(u64::from(seed) * 100 + turn)) {
-                world.see(event);
+        for round in 0..30 {
+            if let Ok(event) = world.sim.execute(&random_command(u64::from(seed) * 100 + round)) {
+                world.observe(event);
             }
             world.pass(40);
             let totals = world.machines().totals();
@@ -427,8 +427,8 @@ fn no_request_disappears_in_random_runs() {
 fn the_seed_determines_the_run() {
     let hash = |seed| {
         let mut world = World::new(web_servers(3, 200_000), seed);
-        (0..10).for_each(|turn| {
-            let _ = world.sim.execute(&random_command(turn));
+        (0..10).for_each(|round| {
+            let _ = world.sim.execute(&random_command(round));
             world.pass(100);
         });
         world.sim.hash()

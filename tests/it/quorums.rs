@@ -28,7 +28,7 @@ fn quorum(frame: &Frame) -> &Quorum {
 
 /// Crashes one follower after another and tries to buy a sword after each crash. Returns how many
 /// servers were up at the last purchase that succeeded.
-fn fewest_that_sell(mut world: World, servers: u8) -> u8 {
+fn fewest_servers_that_commit(mut world: World, servers: u8) -> u8 {
     let leading = leader(&world.frame()).expect("a leader");
     let followers: Vec<ServerId> = ServerId::all(servers).filter(|id| *id != leading).collect();
     let mut up = servers;
@@ -57,7 +57,7 @@ fn majority_needs_more_than_half_of_all_servers() {
         let world = led(servers, "quorum:majority");
         let frame = world.frame();
         assert_eq!((quorum(&frame).votes, quorum(&frame).copies), (needed, needed), "of {servers}");
-        assert_eq!(fewest_that_sell(world, servers), needed, "of {servers}");
+        assert_eq!(fewest_servers_that_commit(world, servers), needed, "of {servers}");
     }
 }
 
@@ -66,7 +66,7 @@ fn all_needs_every_server() {
     for servers in 1..=9 {
         let world = led(servers, "quorum:all");
         assert_eq!(quorum(&world.frame()).copies, servers);
-        assert_eq!(fewest_that_sell(world, servers), servers);
+        assert_eq!(fewest_servers_that_commit(world, servers), servers);
     }
 }
 
@@ -76,7 +76,7 @@ fn one_needs_only_the_leader() {
         let world = led(servers, "quorum:one");
         let frame = world.frame();
         assert_eq!((quorum(&frame).votes, quorum(&frame).copies), (servers / 2 + 1, 1));
-        assert_eq!(fewest_that_sell(world, servers), 1);
+        assert_eq!(fewest_servers_that_commit(world, servers), 1);
     }
 }
 
@@ -149,7 +149,7 @@ fn leaderless() -> Sim {
 
 /// Fires each server's election timer in turn, and infers from the replies why no server wins. Returns
 /// `None` if one does.
-fn tried(sim: &Sim) -> Option<Stuck> {
+fn stuck_by_trial(sim: &Sim) -> Option<Stuck> {
     let running: Vec<ServerId> =
         sim.servers().filter(|(_, it)| it.node.is_some() && !it.paused).map(|(id, _)| id).collect();
     let mut heard = Vec::new();
@@ -186,7 +186,7 @@ fn tried(sim: &Sim) -> Option<Stuck> {
 
 /// Tries all subsets of the ten links between five servers, cut in both directions.
 #[test]
-fn whatever_links_are_cut_it_knows_why_nobody_can_win() {
+fn the_stuck_reason_is_right_for_any_cut_links() {
     let sim = leaderless();
     let pairs: Vec<(ServerId, ServerId)> =
         ServerId::all(5).flat_map(|from| ServerId::all(5).map(move |to| (from, to))).collect();
@@ -197,7 +197,7 @@ fn whatever_links_are_cut_it_knows_why_nobody_can_win() {
         let cut = pairs.iter().enumerate().filter(|(nth, _)| cuts >> nth & 1 == 1).map(|(_, pair)| *pair);
         cut.clone().for_each(|(from, to)| act(&mut sim, Command::Cut { from, to, both: true }));
         let stuck = sim::stuck(&sim);
-        assert_eq!(stuck, tried(&sim), "cut: {:?}", cut.collect::<Vec<_>>());
+        assert_eq!(stuck, stuck_by_trial(&sim), "cut: {:?}", cut.collect::<Vec<_>>());
         reasons.insert(format!("{stuck:?}"));
     }
     // The six results: a server wins; A, B or both reach a majority but have stale logs; the largest
@@ -207,7 +207,7 @@ fn whatever_links_are_cut_it_knows_why_nobody_can_win() {
 
 /// Tries every set of hanging disks, with no server or one server isolated.
 #[test]
-fn whatever_disks_hang_it_knows_whether_somebody_can_win() {
+fn the_stuck_reason_is_right_for_any_hanging_disks() {
     let sim = leaderless();
     for alone in std::iter::once(None).chain(ServerId::all(5).map(Some)) {
         for hanging in 0..1_u32 << 5 {
@@ -216,11 +216,11 @@ fn whatever_disks_hang_it_knows_whether_somebody_can_win() {
                 if let Some(alone) = alone.filter(|alone| *alone != server) {
                     act(&mut sim, Command::Cut { from: alone, to: server, both: true });
                 }
-                if hanging >> server.place() & 1 == 1 {
+                if hanging >> server.index() & 1 == 1 {
                     act(&mut sim, Command::SlowDisk { server, ms: None });
                 }
             }
-            let expected = tried(&sim).map(|_| Stuck::DisksHang);
+            let expected = stuck_by_trial(&sim).map(|_| Stuck::DisksHang);
             assert_eq!(sim::stuck(&sim), expected, "{alone:?} alone, disks {hanging:05b} hang");
         }
     }
@@ -228,7 +228,7 @@ fn whatever_disks_hang_it_knows_whether_somebody_can_win() {
 
 /// Tries random mixes of one-way cuts, held links, crashed or paused servers, and rules.
 #[test]
-fn whatever_else_is_wrong_it_says_nothing_false() {
+fn the_stuck_reason_is_right_for_mixed_faults() {
     let sim = leaderless();
     let rules = [
         "pre-vote:on",
@@ -265,6 +265,6 @@ fn whatever_else_is_wrong_it_says_nothing_false() {
                 _ => {}
             }
         }
-        assert_eq!(sim::stuck(&sim), tried(&sim), "world {world}, {wrong}");
+        assert_eq!(sim::stuck(&sim), stuck_by_trial(&sim), "world {world}, {wrong}");
     }
 }

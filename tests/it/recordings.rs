@@ -7,16 +7,16 @@ use model::command::Command;
 use model::promise::PromiseId::{self, CommittedStays, LeaderAppendsOnly, OneLeaderPerGeneration, SameOrder};
 use model::rules::{LogRule, Mark, Rule, Rules, Votes};
 use recording::{File, Recording};
-use simulation::hunt::{self, for_each};
-use simulation::observe::Writer;
+use simulation::hunt::{self, parallel_for_each};
+use simulation::observe::TraceWriter;
 
 use crate::hunt::from_env;
-use crate::sentences::{LOGS, files};
+use crate::sentences::{VENDORS, files};
 
 /// Exports a run as a trace.
-fn written(run: &hunt::Run) -> String {
+fn trace_of(run: &hunt::RunResult) -> String {
     let mut sim = run.plan.sim();
-    let mut writer = Writer::new(&sim);
+    let mut writer = TraceWriter::new(&sim);
     hunt::play(&mut sim, &run.plan.commands, run.end, |sim, event| {
         writer.see(sim, event);
         None::<()>
@@ -34,7 +34,7 @@ fn found(files: &[File]) -> BTreeSet<PromiseId> {
 fn judge(seed: u32, rules: Rules) -> [BTreeSet<PromiseId>; 3] {
     let run = hunt::run(seed, 1_000, rules);
     let found = |text: String| found(&[File { name: "raft.ndjson".to_string(), bytes: text.into_bytes() }]);
-    let text = written(&run);
+    let text = trace_of(&run);
     let states = text.split_inclusive('\n').filter(|line| !line.contains("\"msg\"")).collect();
     // A resumed server handles all queued messages at once, so the trace lacks the intermediate states.
     let pauses = run.plan.commands.iter().any(|timed| matches!(timed.command, Command::PauseServer { .. }));
@@ -44,8 +44,8 @@ fn judge(seed: u32, rules: Rules) -> [BTreeSet<PromiseId>; 3] {
 
 /// `RECORDED_RUNS` sets the number of runs; `cargo xtask test --all` uses more.
 #[test]
-fn a_recording_of_a_right_run_raises_no_alarm() {
-    for_each(0..from_env("RECORDED_RUNS", 100), |seed| {
+fn a_trace_of_a_correct_run_has_no_findings() {
+    parallel_for_each(0..from_env("RECORDED_RUNS", 100), |seed| {
         let [_, found, in_states] = judge(seed, Rules::default());
         assert!(found.is_empty() && in_states.is_empty(), "seed {seed}: {found:?} {in_states:?}");
     });
@@ -53,10 +53,10 @@ fn a_recording_of_a_right_run_raises_no_alarm() {
 
 /// Correct runs must produce no findings in any vendor's log format.
 #[test]
-fn an_ordinary_log_of_a_right_run_raises_no_alarm() {
-    for_each(0..from_env("RECORDED_RUNS", 20), |seed| {
-        let text = written(&hunt::run(seed, 1_000, Rules::default()));
-        for log in LOGS {
+fn a_vendor_log_of_a_correct_run_has_no_findings() {
+    parallel_for_each(0..from_env("RECORDED_RUNS", 20), |seed| {
+        let text = trace_of(&hunt::run(seed, 1_000, Rules::default()));
+        for log in VENDORS {
             let recording = Recording::open(&files(log, &text)).expect("a run that was just written");
             assert_eq!(recording.findings().concat(), [], "seed {seed}, {log:?}");
         }
@@ -65,7 +65,7 @@ fn an_ordinary_log_of_a_right_run_raises_no_alarm() {
 
 /// Two leaders in one term are detected in every vendor's log format.
 #[test]
-fn an_ordinary_log_names_two_leaders() {
+fn a_vendor_log_reveals_two_leaders() {
     let rules = Rules::from(Rule::Votes(Votes::Many));
     let two = |promises: &BTreeSet<PromiseId>| promises.contains(&OneLeaderPerGeneration);
     let mut broken = 0;
@@ -73,8 +73,8 @@ fn an_ordinary_log_names_two_leaders() {
         let run = hunt::run(seed, 1_000, rules);
         let is_broken = run.broken.iter().any(|(promise, _)| *promise == OneLeaderPerGeneration);
         broken += u32::from(is_broken);
-        let text = written(&run);
-        for log in LOGS {
+        let text = trace_of(&run);
+        for log in VENDORS {
             assert_eq!(two(&found(&files(log, &text))), is_broken, "seed {seed}, {log:?}");
         }
     }
@@ -84,7 +84,7 @@ fn an_ordinary_log_names_two_leaders() {
 /// The checker may miss a violation that falls between two lines, but it must never report one that the
 /// simulation does not.
 #[test]
-fn a_recording_names_what_the_simulation_names() {
+fn trace_findings_agree_with_the_simulation() {
     let mut named = BTreeSet::new();
     for rule in Rule::all_wrong() {
         for seed in 0..from_env("RECORDED_RUNS", 100) / 25 {

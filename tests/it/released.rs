@@ -4,7 +4,7 @@
 use std::fs;
 
 use model::frame::Frame;
-use model::host::address::{self, Page, PageContext, names_run};
+use model::host::address::{self, Page, PageContext, contains_shared_run};
 use model::rules::Rule;
 use model::time::Time;
 use model::wire::{FromWorker, Start, ToWorker};
@@ -21,7 +21,7 @@ const SHARES: [&str; 3] = [
 ];
 
 #[test]
-fn released_share_strings_open_with_their_lesson_moment_and_rules() {
+fn released_share_strings_open_with_their_lesson_time_and_rules() {
     let lines = SHARES.into_iter().flat_map(str::lines);
     for line in lines.filter(|line| !line.starts_with('#')) {
         let [name, expected @ .., text] = &line.split(" | ").collect::<Vec<_>>()[..] else {
@@ -82,7 +82,7 @@ fn released_files_open_with_their_servers_and_code() {
 fn every_parameter_of_a_released_url_takes_effect() {
     for url in include_str!("../released/e08a8f5/addresses.txt").lines().filter(|line| line.contains('?')) {
         let (path, query) = url.split_once('?').expect("a query");
-        if names_run(url) {
+        if contains_shared_run(url) {
             World::new(1).open(url.to_string());
             continue;
         }

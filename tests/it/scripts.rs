@@ -15,7 +15,7 @@ use model::wire::{FromWorker, Start, ToWorker};
 use simulation::driver::Driver;
 use simulation::hunt;
 use simulation::script::{self, Script};
-use simulation::share::Shared;
+use simulation::share::SharedRun;
 use simulation::sim::ENGINE;
 use tests::words;
 
@@ -65,7 +65,7 @@ fn a_run_that_is_written_as_a_script_can_be_read_again() {
     for seed in 0..200 {
         let played = hunt::run(seed, 400, Rules::default());
         let start = played.plan.start(played.end);
-        let text = script::write(&Shared { engine: ENGINE, start: start.clone() });
+        let text = script::write(&SharedRun { engine: ENGINE, start: start.clone() });
         let opened = Script::read(&text).expect("it was just written").run();
         // The script ends 1 ms later, to include all events that are due at the end of the run.
         let end = played.end + Span::from_ms(1);
@@ -79,7 +79,7 @@ fn a_script_that_cannot_be_opened_says_why_and_the_run_goes_on() {
     driver.receive(ToWorker::Seek { at: Time::from_ms(3_000) });
     let before = driver.receive(ToWorker::State);
     let mut open = |text: &str| match driver.receive(ToWorker::OpenFile { text: text.to_string() }) {
-        FromWorker::Mistake(why) => why,
+        FromWorker::FileError(why) => why,
         other => panic!("{other:?}"),
     };
     assert_eq!(open("world\ncrash\n"), "line 2: `server` is missing");

@@ -7,20 +7,20 @@ use recording::File;
 use serde_json::Value;
 
 #[derive(Clone, Copy, Debug)]
-pub enum Log {
+pub enum Vendor {
     Etcd,
     Kafka,
     Hashicorp,
     MongoDb,
 }
 
-pub const LOGS: [Log; 4] = [Log::Etcd, Log::Kafka, Log::Hashicorp, Log::MongoDb];
+pub const VENDORS: [Vendor; 4] = [Vendor::Etcd, Vendor::Kafka, Vendor::Hashicorp, Vendor::MongoDb];
 
-/// Returns one log file per server. `states` is a trace in the format of `docs/your-raft.md`.
-pub fn files(log: Log, states: &str) -> Vec<File> {
+/// Returns one log file per server. `trace` is a trace in the format of `docs/your-raft.md`.
+pub fn files(log: Vendor, trace: &str) -> Vec<File> {
     let mut texts: BTreeMap<String, String> = BTreeMap::new();
     let mut before: BTreeMap<String, (String, u64, String)> = BTreeMap::new();
-    for line in states.lines() {
+    for line in trace.lines() {
         let line: Value = serde_json::from_str(line).expect("JSON");
         let event = &line["event"];
         let text = |value: &Value| value.as_str().unwrap_or_default().to_string();
@@ -28,27 +28,27 @@ pub fn files(log: Log, states: &str) -> Vec<File> {
         let state = (role, event["state"]["term"].as_u64().expect("a term"), text(&event["state"]["vote"]));
         let starts = text(&event["name"]) == "InitState";
         let known = before.insert(server.clone(), state.clone());
-        let teller = Teller { log, server: &server, event, role: &state.0, term: state.1, vote: &state.2 };
-        let mut says = Vec::new();
+        let writer = LogWriter { log, server: &server, event, role: &state.0, term: state.1, vote: &state.2 };
+        let mut output = Vec::new();
         if starts {
-            says.extend(teller.starts());
+            output.extend(writer.starts());
         }
         if event.get("msg").is_some() {
-            says.extend(teller.message(&event["msg"]));
+            output.extend(writer.message(&event["msg"]));
         } else if state.0 != "Down" && known.as_ref() != Some(&state) {
-            says.extend(teller.state(starts));
+            output.extend(writer.state(starts));
         }
         let us = line["ts"].as_u64().expect("a time") - 1_700_000_000_000_000;
         let text = texts.entry(server.clone()).or_default();
-        says.iter().for_each(|says| *text += &teller.line(us / 1_000, says));
+        output.iter().for_each(|output| *text += &writer.line(us / 1_000, output));
     }
     let file =
         |(server, text): (String, String)| File { name: format!("{server}.log"), bytes: text.into_bytes() };
     texts.into_iter().map(file).collect()
 }
 
-struct Teller<'a> {
-    log: Log,
+struct LogWriter<'a> {
+    log: Vendor,
     server: &'a str,
     event: &'a Value,
     role: &'a str,
@@ -56,33 +56,33 @@ struct Teller<'a> {
     vote: &'a str,
 }
 
-impl Teller<'_> {
+impl LogWriter<'_> {
     /// Returns a server's name in this vendor's format.
     fn name(&self, server: &str) -> String {
         let number = u32::from(server.as_bytes()[0] - b'A') + 1;
         match self.log {
-            Log::Etcd => format!("{:x}", 0xa1b2_0000 + number),
-            Log::Kafka => number.to_string(),
-            Log::Hashicorp => format!("10.0.0.{number}:8300"),
-            Log::MongoDb => format!("db{number}:27017"),
+            Vendor::Etcd => format!("{:x}", 0xa1b2_0000 + number),
+            Vendor::Kafka => number.to_string(),
+            Vendor::Hashicorp => format!("10.0.0.{number}:8300"),
+            Vendor::MongoDb => format!("db{number}:27017"),
         }
     }
 
-    fn line(&self, ms: u64, says: &str) -> String {
+    fn line(&self, ms: u64, output: &str) -> String {
         let (hour, minute, second) = (10 + ms / 3_600_000, ms / 60_000 % 60, ms / 1_000 % 60);
         let time = format!("2026-03-01 {hour:02}:{minute:02}:{second:02}");
         let ms = ms % 1_000;
         match self.log {
-            Log::Etcd => format!(
-                "{{\"level\":\"info\",\"ts\":\"{time}.{ms:03}Z\",\"logger\":\"raft\",\"msg\":\"{says}\"}}\n"
+            Vendor::Etcd => format!(
+                "{{\"level\":\"info\",\"ts\":\"{time}.{ms:03}Z\",\"logger\":\"raft\",\"msg\":\"{output}\"}}\n"
             ),
-            Log::Kafka => format!(
-                "[{time},{ms:03}] INFO [RaftManager id={}] {says} (org.apache.kafka.raft.QuorumState)\n",
+            Vendor::Kafka => format!(
+                "[{time},{ms:03}] INFO [RaftManager id={}] {output} (org.apache.kafka.raft.QuorumState)\n",
                 self.name(self.server)
             ),
-            Log::Hashicorp => format!("{time}.{ms:03}Z [INFO]  agent.server.raft: {says}\n"),
-            Log::MongoDb => format!(
-                "{{\"t\":{{\"$date\":\"{time}.{ms:03}+00:00\"}},\"s\":\"I\",\"c\":\"ELECTION\",{says}}}\n"
+            Vendor::Hashicorp => format!("{time}.{ms:03}Z [INFO]  agent.server.raft: {output}\n"),
+            Vendor::MongoDb => format!(
+                "{{\"t\":{{\"$date\":\"{time}.{ms:03}+00:00\"}},\"s\":\"I\",\"c\":\"ELECTION\",{output}}}\n"
             ),
         }
     }
@@ -90,10 +90,10 @@ impl Teller<'_> {
     fn starts(&self) -> Vec<String> {
         let (me, term) = (self.name(self.server), self.term);
         match self.log {
-            Log::Etcd => vec![format!("newRaft {me} [peers: [], term: {term}, commit: 0, applied: 0]")],
-            Log::Kafka => Vec::new(),
-            Log::Hashicorp => vec!["initial configuration: index=1 servers=[]".to_string()],
-            Log::MongoDb => {
+            Vendor::Etcd => vec![format!("newRaft {me} [peers: [], term: {term}, commit: 0, applied: 0]")],
+            Vendor::Kafka => Vec::new(),
+            Vendor::Hashicorp => vec!["initial configuration: index=1 servers=[]".to_string()],
+            Vendor::MongoDb => {
                 let members = ('A'..='I').enumerate().map(|(nth, server)| {
                     format!("{{\"_id\":{nth},\"host\":\"{}\",\"votes\":1}}", self.name(&server.to_string()))
                 });
@@ -114,11 +114,11 @@ impl Teller<'_> {
         let voters = self.event["conf"][0].as_array().into_iter().flatten().filter_map(Value::as_str);
         let voters: Vec<String> = voters.map(|voter| self.name(voter)).collect();
         match self.log {
-            Log::Etcd => {
+            Vendor::Etcd => {
                 let role = role.to_lowercase().replace("precandidate", "pre-candidate");
                 vec![format!("{me} became {role} at term {term}")]
             }
-            Log::Kafka => {
+            Vendor::Kafka => {
                 let voters = voters.join(", ");
                 let state = match role {
                     "Leader" => format!("Leader(localId={me}, epoch={term}, epochStartOffset=0)"),
@@ -142,7 +142,7 @@ impl Teller<'_> {
                     if starts { "null" } else { "Unattached(epoch=0)" }
                 )]
             }
-            Log::Hashicorp => match role {
+            Vendor::Hashicorp => match role {
                 "Leader" => vec![format!("entering leader state: leader=\"Node at {me} [Leader]\"")],
                 "Candidate" => {
                     vec![format!("entering candidate state: node=\"Node at {me} [Candidate]\" term={term}")]
@@ -152,7 +152,7 @@ impl Teller<'_> {
                 }
                 _ => Vec::new(),
             },
-            Log::MongoDb => match role {
+            Vendor::MongoDb => match role {
                 "Leader" => vec![format!(
                     "\"msg\":\"Election succeeded, assuming primary role\",\"attr\":{{\"term\":{term}}}"
                 )],
@@ -177,27 +177,27 @@ impl Teller<'_> {
         let (me, other) = (self.name(self.server), self.name(text(if is_sent { "to" } else { "from" })));
         let end = "[logterm: 1, index: 1, vote: 0]";
         match (self.log, kind, is_sent) {
-            (Log::Etcd, "MsgVote", true) => {
+            (Vendor::Etcd, "MsgVote", true) => {
                 vec![format!("{me} {end} sent MsgVote request to {other} at term {term}")]
             }
-            (Log::Etcd, "MsgVoteResp", true) if refused => vec![format!(
+            (Vendor::Etcd, "MsgVoteResp", true) if refused => vec![format!(
                 "{me} {end} rejected MsgVote from {other} [logterm: 1, index: 1] at term {term}"
             )],
-            (Log::Etcd, "MsgVoteResp", true) => {
+            (Vendor::Etcd, "MsgVoteResp", true) => {
                 vec![format!("{me} {end} cast MsgVote for {other} [logterm: 1, index: 1] at term {term}")]
             }
-            (Log::Etcd, "MsgVoteResp", false) if self.role == "Candidate" && term == self.term => {
+            (Vendor::Etcd, "MsgVoteResp", false) if self.role == "Candidate" && term == self.term => {
                 vec![format!(
                     "{me} received MsgVoteResp{} from {other} at term {term}",
                     if refused { " rejection" } else { "" }
                 )]
             }
-            (Log::Hashicorp, "MsgVoteResp", false)
+            (Vendor::Hashicorp, "MsgVoteResp", false)
                 if self.role == "Candidate" && !refused && term == self.term =>
             {
                 vec![format!("vote granted: from={other} term={term} tally=2")]
             }
-            (Log::MongoDb, "MsgVoteResp", true) => {
+            (Vendor::MongoDb, "MsgVoteResp", true) => {
                 let candidate = text("to").as_bytes()[0] - b'A';
                 vec![format!(
                     "\"msg\":\"Responding to vote request\",\"attr\":{{\"request\":\"{{ replSetRequestVotes: 1, dryRun: false, term: {term}, candidateIndex: {candidate} }}\",\
@@ -205,7 +205,7 @@ impl Teller<'_> {
                     !refused
                 )]
             }
-            (Log::MongoDb, "MsgVoteResp", false) if self.role == "Candidate" && term == self.term => {
+            (Vendor::MongoDb, "MsgVoteResp", false) if self.role == "Candidate" && term == self.term => {
                 vec![format!(
                     "\"msg\":\"VoteRequester processResponse\",\"attr\":{{\"term\":{term},\"dryRun\":false,\"vote\":\"{}\",\"from\":\"{other}\"}}",
                     if refused { "no" } else { "yes" }

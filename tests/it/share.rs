@@ -13,7 +13,7 @@ use model::time::Time;
 use model::wire::{FromWorker, Part, Start, ToWorker};
 use simulation::driver::Driver;
 use simulation::hunt;
-use simulation::share::{self, Shared, TIME_MAX, Unreadable};
+use simulation::share::{self, SharedRun, TIME_MAX, Unreadable};
 use simulation::sim::ENGINE;
 use tests::{CHEOLSU, World, rule};
 
@@ -23,8 +23,8 @@ fn run(seed: u32) -> Start {
     run.plan.start(run.end)
 }
 
-fn shared(start: Start) -> Shared {
-    Shared { engine: 8, start }
+fn shared(start: Start) -> SharedRun {
+    SharedRun { engine: 8, start }
 }
 
 fn with_commands(count: i64) -> Start {
@@ -154,7 +154,7 @@ fn a_run_with_a_changed_or_missing_character_never_opens_as_another_one() {
 
 /// Mail and chat programs add text around a share string, wrap it across lines, and encode it.
 #[test]
-fn a_run_opens_however_it_was_passed_on() {
+fn a_run_opens_however_it_was_wrapped() {
     let before = [
         "",
         "https://example.org/en/sandbox/#s=",
@@ -232,7 +232,9 @@ fn invalid_strings_are_refused_with_the_reason() {
         // With the decision `fn is_majority(yes, all) { yes > al }`.
         (
             "v4CAAAAAABB3dyaXR0ZW4lZm4gaXNfbWFqb3JpdHkoeWVzLCBhbGwpIHsgeWVzID4gYWwgfQAAAAAS".into(),
-            Unreadable::Mistake(Rule::read_written("fn is_majority(yes, all) { yes > al }").unwrap_err()),
+            Unreadable::Mistake(
+                Rule::compile_user_code("fn is_majority(yes, all) { yes > al }").unwrap_err(),
+            ),
         ),
         (with(|start| start.options = vec![("customers".into(), 1_000_000)]), Unreadable::Unknown),
         (with(|start| start.servers = Some(10)), Unreadable::Unknown),
@@ -309,6 +311,6 @@ fn only_runs_of_versions_that_are_known_to_agree_play_alike() {
         (14, Start { rules: code, ..Start::default() }, true),
         (14, Start { commands: joins, ..Start::default() }, false),
     ] {
-        assert_eq!(Shared { engine, start: start.clone() }.plays_alike(), is_alike, "{engine}: {start:?}");
+        assert_eq!(SharedRun { engine, start: start.clone() }.plays_alike(), is_alike, "{engine}: {start:?}");
     }
 }

@@ -6,7 +6,7 @@ use model::rules::Rules;
 use model::time::Time;
 use model::wire::Start;
 use simulation::hunt::{self, Hunt, Progress, Shrunk};
-use simulation::share::{self, Shared};
+use simulation::share::{self, SharedRun};
 use simulation::sim::ENGINE;
 
 use tests::{World, rule};
@@ -33,7 +33,7 @@ fn the_link_opens_at_the_moment_when_the_promise_breaks() {
         let shrunk = found(wrong);
         let promise = shrunk.promise;
         let link = shrunk.link().expect("a shrunk run fits into a link");
-        let Shared { engine, start } = share::decode(&link).expect("just written");
+        let SharedRun { engine, start } = share::decode(&link).expect("just written");
         assert_eq!((engine, start.lesson), (ENGINE, None));
         assert!(start.commands.len() <= 5, "{wrong}: {:?}", start.commands);
         let at = start.at.ms();
@@ -61,7 +61,7 @@ fn a_hunt_finds_a_run_and_shrinks_it_step_by_step() {
 }
 
 #[test]
-fn a_smaller_run_may_do_more_harm() {
+fn shrinking_may_find_a_worse_violation() {
     let promises = |seed| {
         let rules = vec![rule("generation:ignored")];
         let mut hunt = Hunt::of(&Start { seed, rules, ..Start::default() });

@@ -83,12 +83,12 @@ fn every_line_of_an_eventful_run_has_a_text() {
 fn length(lang: &str, text: &str) -> usize {
     match lang {
         "en" => text.split_whitespace().count(),
-        _ => text.chars().filter(|letter| ('가'..='힣').contains(letter)).count(),
+        _ => text.chars().filter(|character| ('가'..='힣').contains(character)).count(),
     }
 }
 
 #[test]
-fn a_lesson_has_every_text_and_asks_before_anybody_is_bored() {
+fn lesson_texts_are_complete_and_short() {
     let common = [
         "link",
         "title",
@@ -121,7 +121,7 @@ fn a_lesson_has_every_text_and_asks_before_anybody_is_bored() {
         let endings = game.endings.iter().map(|ending| format!("game.ending-{}", ending.name));
         needed.extend(endings.flat_map(|key| [format!("{key}-more"), key]));
         for one in game.moves {
-            if !one.places.is_empty() {
+            if !one.slider_values.is_empty() {
                 needed.extend(["game.slider", "game.place"].map(str::to_string));
             }
             needed.insert(format!("game.move-{}", one.name));

@@ -6,7 +6,7 @@ use model::frame::MarkKind;
 use model::rules::Rules;
 use model::time::Time;
 use model::wire::{Done, Start, ToWorker};
-use simulation::hunt::{self, Chance};
+use simulation::hunt::{self, Rng};
 
 use tests::{CHEOLSU, World, rule, timed};
 
@@ -48,7 +48,7 @@ fn a_step_adds_one_line_and_back_removes_it() {
         let before = world.lines.len();
         let done = world.ask(ToWorker::Step);
         assert_eq!(world.lines.len(), before + 1, "step {step} adds one line");
-        assert_eq!(world.lines.last().map(|line| line.happened), Some(done.frame.happened));
+        assert_eq!(world.lines.last().map(|line| line.event_number), Some(done.frame.event_count));
         hashes.push(done.hash);
     }
     for step in (0..100).rev() {
@@ -63,8 +63,8 @@ fn a_step_adds_one_line_and_back_removes_it() {
 fn seeking_a_line_stops_right_after_it() {
     let mut world = World::start(Start { at: Time::from_ms(20_000), ..eventful_run() });
     let line = world.lines.iter().find(|line| line.kind.name() == "leads").expect("an election").clone();
-    let done = world.ask(ToWorker::SeekLine { happened: line.happened });
-    assert_eq!((done.frame.happened, done.frame.at), (line.happened, line.at));
+    let done = world.ask(ToWorker::SeekLine { event_number: line.event_number });
+    assert_eq!((done.frame.event_count, done.frame.at), (line.event_number, line.at));
     assert_eq!(world.lines.last(), Some(&line), "the list ends with this line");
     assert_eq!(done.frame.end, Time::from_ms(20_000), "the future is still there");
 }
@@ -115,7 +115,7 @@ fn commands_come_before_other_events_at_the_same_time() {
     assert!(
         world.lines.iter().any(|line| line.kind.name() == "appends" && line.at == Time::from_ms(arrival)),
         "{}",
-        world.story()
+        world.event_list()
     );
     world.act(Command::Crash { server: "A".parse().expect("a server") });
     let done = world.ask(ToWorker::State);
@@ -123,7 +123,7 @@ fn commands_come_before_other_events_at_the_same_time() {
     assert!(
         world.lines.iter().any(|line| line.text == "event.lost.down"),
         "the server is down when the request arrives\n{}",
-        world.story()
+        world.event_list()
     );
     let replayed = World::start(Start {
         seed: 3,
@@ -148,7 +148,7 @@ fn a_message_can_be_dropped_at_the_moment_it_is_sent() {
     world.ask(ToWorker::Seek { at: Time::from_ms(asked + 100) });
     let frame = world.frame();
     let just_sent = frame.packets.iter().find(|packet| packet.sent == frame.at).unwrap_or_else(|| {
-        panic!("nothing was sent at {:?}: {:?}\n{}", frame.at, frame.packets, world.story())
+        panic!("nothing was sent at {:?}: {:?}\n{}", frame.at, frame.packets, world.event_list())
     });
     world.act(Command::Drop { message: just_sent.id });
     assert_eq!(world.frame().at, Time::from_ms(asked + 101));
@@ -240,14 +240,14 @@ fn several_actions_are_undone_and_redone_one_by_one() {
 fn seeking_key_events_works_in_both_directions() {
     let mut world = World::start(eventful_run());
     world.ask(ToWorker::Seek { at: Time::from_ms(20_000) });
-    let keys: Vec<u64> = world.lines.iter().filter(|line| line.key).map(|line| line.happened).collect();
-    assert!(keys.len() > 5, "{}", world.story());
+    let keys: Vec<u64> = world.lines.iter().filter(|line| line.key).map(|line| line.event_number).collect();
+    assert!(keys.len() > 5, "{}", world.event_list());
     for expected in keys.iter().rev() {
-        assert_eq!(world.ask(ToWorker::PreviousKey).frame.happened, *expected);
+        assert_eq!(world.ask(ToWorker::PreviousKey).frame.event_count, *expected);
     }
     assert_eq!(world.ask(ToWorker::PreviousKey).frame.at, Time::ZERO);
     for expected in &keys {
-        assert_eq!(world.ask(ToWorker::NextKey).frame.happened, *expected);
+        assert_eq!(world.ask(ToWorker::NextKey).frame.event_count, *expected);
     }
 }
 
@@ -267,7 +267,7 @@ fn the_marks_show_leaders_and_key_events() {
     let server = led.expect("a leader before the crash");
     assert!(kinds[crash..].contains(&MarkKind::Ends { server }), "{kinds:?}");
     assert!(kinds.contains(&MarkKind::Commits) && kinds.contains(&MarkKind::Answers), "{kinds:?}");
-    assert!(marks.is_sorted_by_key(|mark| mark.happened));
+    assert!(marks.is_sorted_by_key(|mark| mark.event_number));
 
     world.ask(ToWorker::Seek { at: Time::from_ms(10_000) });
     assert_eq!(world.marks(), marks, "going back keeps the marks");
@@ -317,13 +317,13 @@ fn in_random_runs_seeks_and_branches_give_the_state_of_a_fresh_run() {
         let start = run.plan.start(run.end);
         let (all, end) = (start.commands.clone(), start.at.ms() as u64);
         let mut world = World::start(start.clone());
-        let mut chance = Chance::new(seed, 3);
+        let mut rng = Rng::new(seed, 3);
         for _ in 0..15 {
-            let at = Time::from_ms(chance.below(end + 1_000) as i64);
+            let at = Time::from_ms(rng.below(end + 1_000) as i64);
             let there = world.ask(ToWorker::Seek { at });
             assert_same(&there, &fresh(&start, &all, at), &format!("seed {seed}, at {at}"));
         }
-        let branch = Time::from_ms(chance.below(end) as i64);
+        let branch = Time::from_ms(rng.below(end) as i64);
         world.ask(ToWorker::Seek { at: branch });
         world.act(Command::HealAll);
         let branched = world.ask(ToWorker::Seek { at: start.at });

@@ -21,17 +21,17 @@ use raft::Note;
 use simulation::sim::{Detail, Options, Sim, TraceEvent};
 
 use crate::hunt::from_env;
-use simulation::hunt::for_each;
+use simulation::hunt::parallel_for_each;
 use tests::{CHEOLSU, rule};
 
 const TICK: Span = Span::from_ms(100);
 
 /// A cluster that commits nothing for this many ticks is stuck.
-const STUCK: u64 = 600;
+const STUCK_TICKS: u64 = 600;
 
 /// How many ticks a cluster is observed after the fault. A gap that is still open then is followed to
 /// its end.
-const WATCHED: u64 = 150;
+const WATCHED_TICKS: u64 = 150;
 
 /// Three times the longest election timeout, in ticks.
 const THREE_TIMEOUTS: u64 = 60;
@@ -56,7 +56,7 @@ impl Cluster {
             sync: Span::ZERO,
             latency,
             jitter: Span::ZERO,
-            patience: ticks(10),
+            client_timeout: ticks(10),
             tries: 1,
             ..Options::default()
         };
@@ -97,12 +97,12 @@ impl Cluster {
         }
         let end = self.sim.now() + TICK;
         while let Some(event) = self.sim.step_until(end) {
-            self.see(&event);
+            self.observe(&event);
         }
         self.sim.advance_to(end);
     }
 
-    fn see(&mut self, event: &TraceEvent) {
+    fn observe(&mut self, event: &TraceEvent) {
         for detail in &event.details {
             if let Detail::Noted { note: Note::MarkRises { mark, decided: true, .. }, .. } = detail
                 && *mark > self.highest
@@ -121,11 +121,11 @@ impl Cluster {
 
     /// The longest gap from now on, in ticks. `None` if the cluster is stuck.
     fn watch(mut self) -> Option<u64> {
-        for _ in 0..WATCHED {
+        for _ in 0..WATCHED_TICKS {
             self.tick();
         }
         while self.gap() > 2 {
-            if self.gap() >= STUCK {
+            if self.gap() >= STUCK_TICKS {
                 return None;
             }
             self.tick();
@@ -192,13 +192,13 @@ struct Gaps {
 /// Runs trials with different seeds. Returns their gaps and the number of stuck clusters.
 fn measure(trials: u32, measured: impl Fn(u32) -> Option<u64> + Sync) -> (Gaps, usize) {
     let gaps = Mutex::new(Vec::new());
-    for_each(0..trials, |seed| {
+    parallel_for_each(0..trials, |seed| {
         let gap = measured(seed);
-        gaps.lock().expect("no thread panics while it adds a gap").push(gap.unwrap_or(STUCK));
+        gaps.lock().expect("no thread panics while it adds a gap").push(gap.unwrap_or(STUCK_TICKS));
     });
     let mut gaps = gaps.into_inner().expect("all threads have finished");
     gaps.sort_unstable();
-    let stuck = gaps.iter().filter(|gap| **gap >= STUCK).count();
+    let stuck = gaps.iter().filter(|gap| **gap >= STUCK_TICKS).count();
     (Gaps { median: gaps[gaps.len() / 2], max: gaps[gaps.len() - 1] }, stuck)
 }
 

@@ -32,20 +32,20 @@ fn far_away(world: &mut World, ping_ms: u32) {
 fn buy(world: &mut World) -> (u64, Vec<Condition>) {
     act(world, Command::Buy { client: CHEOLSU, item: Item::LegendarySword, count: None, server: None });
     pass(world, 300);
-    let WhatIf { purchase, costly, .. } = now(world);
-    let purchase = purchase.filter(|purchase| purchase.told.is_some()).expect("he has his sword");
-    (purchase.waited(world.frame().at).ms(), costly)
+    let WhatIf { purchase, delay_causes: costly, .. } = now(world);
+    let purchase = purchase.filter(|purchase| purchase.replied_at.is_some()).expect("he has his sword");
+    (purchase.latency(world.frame().at).ms(), costly)
 }
 
 #[test]
-fn a_condition_counts_while_it_costs_the_customer_something() {
+fn a_condition_is_blamed_only_while_it_adds_latency() {
     let mut world = World::start(Start::what_if(7));
-    assert_eq!(now(&world).purchase.expect("the shop is open").waited(world.frame().at).ms(), 9);
+    assert_eq!(now(&world).purchase.expect("the shop is open").latency(world.frame().at).ms(), 9);
     far_away(&mut world, 70);
     assert_eq!(buy(&mut world), (9, vec![]), "three servers are near");
     act(&mut world, Command::SlowDisk { server: C, ms: None });
     assert_eq!(buy(&mut world), (79, vec![Condition::Disk, Condition::Distance]));
-    let WhatIf { elections, before, purchase, .. } = now(&world);
+    let WhatIf { elections, previous_latency: before, purchase, .. } = now(&world);
     assert_eq!((elections, before), (0, Some(Span::from_ms(9))));
     let copies = purchase.expect("the last one").copies;
     let times: Vec<u64> = copies.iter().map(|(_, after)| after.ms()).collect();
@@ -53,7 +53,7 @@ fn a_condition_counts_while_it_costs_the_customer_something() {
 
     // Electing another leader does not help, because each region has only two working disks.
     pass(&mut world, 8_000);
-    let WhatIf { elections, closed, is_closed, .. } = now(&world);
+    let WhatIf { elections, downtime: closed, is_unavailable: is_closed, .. } = now(&world);
     assert_eq!((elections, is_closed), (1, false));
     assert!((1_000..4_000).contains(&closed.ms()), "{closed:?}");
     buy(&mut world);
@@ -63,7 +63,7 @@ fn a_condition_counts_while_it_costs_the_customer_something() {
 }
 
 #[test]
-fn the_answer_can_be_passed_on() {
+fn the_analysis_survives_sharing() {
     let mut world = World::start(Start::what_if(7));
     far_away(&mut world, 70);
     act(&mut world, Command::SlowDisk { server: C, ms: None });
@@ -74,13 +74,13 @@ fn the_answer_can_be_passed_on() {
 }
 
 #[test]
-fn one_undo_takes_a_changed_word_back() {
+fn one_undo_reverts_commands_sent_together() {
     let mut world = World::start(Start::what_if(7));
     world.ask(ToWorker::Undo);
     let before = world.hash();
     let far = Command::Option { name: "region-DE".to_string(), value: 70 };
     let both = vec![Command::SlowDisk { server: C, ms: None }, far];
-    assert_eq!(world.ask(ToWorker::Together(both)).refused, None);
+    assert_eq!(world.ask(ToWorker::DoAll(both)).refused, None);
     assert_ne!(world.hash(), before);
     world.ask(ToWorker::Undo);
     assert_eq!(world.hash(), before);

@@ -6,21 +6,21 @@ use model::rules::{Rule, Rules};
 use model::wire::{FromWorker, Start, ToWorker};
 use scene::tasks::{TASKS, Task};
 use simulation::driver::Driver;
-use simulation::hunt::{self, Chance, Hunt, Progress, Run, Shrunk, for_each};
+use simulation::hunt::{self, Hunt, Progress, Rng, RunResult, Shrunk, parallel_for_each};
 use simulation::script::{self, Script};
-use simulation::share::{self, Shared};
+use simulation::share::{self, SharedRun};
 use simulation::sim::{ENGINE, TraceEvent};
 use tests::World;
 use written::{Shape, Signature, Type};
 
 const RIGHT: &str = include_str!("../../crates/written/tests/right.txt");
 
-fn written(text: &str) -> Rules {
+fn user_code(text: &str) -> Rules {
     Rule::read_from("written", text).unwrap().into()
 }
 
 /// Returns all events of a run's plan, played under these rules.
-fn events(run: &Run, rules: Rules) -> Vec<TraceEvent> {
+fn events(run: &RunResult, rules: Rules) -> Vec<TraceEvent> {
     let (plan, mut events) = (hunt::Plan { rules, ..run.plan.clone() }, Vec::new());
     hunt::play(&mut plan.sim(), &plan.commands, run.end, |_, event| {
         events.push(event.clone());
@@ -31,17 +31,17 @@ fn events(run: &Run, rules: Rules) -> Vec<TraceEvent> {
 
 #[test]
 fn right_answers_change_nothing() {
-    let rules = written(RIGHT);
+    let rules = user_code(RIGHT);
     for seed in 0..40 {
         let run = hunt::run(seed, 2_000, Rules::default());
-        let (built_in, written) = (events(&run, Rules::default()), events(&run, rules));
-        let same = built_in.iter().zip(&written).take_while(|(one, other)| one == other).count();
-        assert_eq!(built_in.get(same), written.get(same), "seed {seed}, event {same}");
+        let (built_in, user_code) = (events(&run, Rules::default()), events(&run, rules));
+        let same = built_in.iter().zip(&user_code).take_while(|(one, other)| one == other).count();
+        assert_eq!(built_in.get(same), user_code.get(same), "seed {seed}, event {same}");
     }
 }
 
 /// Generates a function that returns an extreme value, or one that depends on its input.
-fn any_answer(signature: &Signature, chance: &mut Chance) -> String {
+fn any_answer(signature: &Signature, rng: &mut Rng) -> String {
     let (name, shape) = signature.parameters[0];
     let number = match shape {
         Shape::Value(Type::List) => format!("{name}.len()"),
@@ -65,19 +65,19 @@ fn any_answer(signature: &Signature, chance: &mut Chance) -> String {
             .chain([format!("if {number} % 2 == 0 {{ {:?} }} else {{ {:?} }}", words[0], words[1])])
             .collect(),
     };
-    format!("{} {{ {} }}\n", signature.head(), answers[chance.below(answers.len() as u64) as usize])
+    format!("{} {{ {} }}\n", signature.header(), answers[rng.below(answers.len() as u64) as usize])
 }
 
 #[test]
 fn whatever_the_code_answers_no_assertion_fails() {
-    for_each(0..100, |seed| {
-        let mut chance = Chance::new(seed, 9);
+    parallel_for_each(0..100, |seed| {
+        let mut rng = Rng::new(seed, 9);
         let all = SIGNATURES.iter().filter_map(|signature| {
-            let answer = any_answer(signature, &mut chance);
-            (chance.below(3) == 0).then_some(answer)
+            let answer = any_answer(signature, &mut rng);
+            (rng.below(3) == 0).then_some(answer)
         });
         let code: String = all.collect();
-        let run = std::panic::catch_unwind(|| hunt::run(seed, 400, written(&code)));
+        let run = std::panic::catch_unwind(|| hunt::run(seed, 400, user_code(&code)));
         assert!(run.is_ok(), "seed {seed} with {code}");
     });
 }
@@ -86,10 +86,10 @@ const HALF: &str = "// Half is enough.\n\nfn is_majority(count, servers) {\n    
 
 #[test]
 fn links_files_and_scripts_contain_the_code_of_a_run() {
-    let start = Start { rules: written(HALF).wrong(), ..Start::home(1) };
+    let start = Start { rules: user_code(HALF).wrong(), ..Start::home(1) };
     let mut world = World::start(start.clone());
     assert_ne!(world.hash(), World::start(Start::home(1)).hash(), "the state depends on the code");
-    let shared = Shared { engine: ENGINE, start };
+    let shared = SharedRun { engine: ENGINE, start };
     assert_eq!(share::decode(&share::encode(&shared).expect("a short run")), Ok(shared.clone()));
     let text = script::write(&shared);
     assert!(text.contains("\nwritten\n    // Half is enough.\n\n    fn is_majority"), "{text}");
@@ -101,15 +101,15 @@ fn links_files_and_scripts_contain_the_code_of_a_run() {
 }
 
 #[test]
-fn a_mistake_in_a_script_has_its_place_there() {
+fn a_code_error_in_a_script_reports_its_position() {
     let text = "world seed=7\n\nwritten\n    fn is_majority(count, servers) {\n        cuont > 1\n    }\n";
     let refused = Driver::new().receive(ToWorker::OpenFile { text: text.to_string() });
-    assert_eq!(refused, FromWorker::Mistake("line 5:9: cuont? You mean count?".to_string()));
+    assert_eq!(refused, FromWorker::FileError("line 5:9: cuont? You mean count?".to_string()));
 }
 
 /// The hunt finds the violation from the code alone, without a hint about the bug.
 #[test]
-fn a_search_finds_what_written_decisions_do() {
+fn the_search_finds_bugs_in_user_code() {
     for (code, promise) in [
         (HALF, "done-is-kept"),
         // Only the built-in counterexamples reveal this bug.
@@ -130,7 +130,7 @@ fn a_search_finds_what_written_decisions_do() {
 
 /// Returns the counterexample for this code. It must be found before the page would give up.
 fn found(code: &str) -> Shrunk {
-    let mut hunt = Hunt::of(&Start { seed: 1, rules: written(code).wrong(), ..Start::default() });
+    let mut hunt = Hunt::of(&Start { seed: 1, rules: user_code(code).wrong(), ..Start::default() });
     loop {
         match hunt.step() {
             Progress::Done(found) => return found,
@@ -142,14 +142,18 @@ fn found(code: &str) -> Shrunk {
 /// In figure 8, most of A's calls commit nothing or its own entry. Only one commits an old entry, and
 /// that call must be blamed.
 #[test]
-fn the_guilty_decision_is_the_one_after_which_nothing_helps() {
+fn blame_falls_on_the_call_that_makes_the_violation_inevitable() {
     for (code, server, answer, right) in [
         ("fn may_commit(entry, me) { entry.index > 0 }", "A", "true", "false"),
         ("fn grants_vote(candidate, me) { candidate.last_index >= me.last_index }", "D", "true", "false"),
     ] {
-        let guilty = hunt::guilty(&found(code)).expect("a wrong answer");
+        let blamed = hunt::blame(&found(code)).expect("a wrong answer");
         assert_eq!(
-            (guilty.thought.server.to_string(), guilty.thought.answer().to_string(), guilty.right),
+            (
+                blamed.evaluation.server.to_string(),
+                blamed.evaluation.return_value().to_string(),
+                blamed.correct_answer
+            ),
             (server.into(), answer.into(), right.into())
         );
     }
@@ -157,20 +161,20 @@ fn the_guilty_decision_is_the_one_after_which_nothing_helps() {
 
 /// Otherwise a task would be impossible to fail or to solve.
 #[test]
-fn in_each_task_only_the_right_piece_holds() {
-    let pieces: Vec<(&Task, &str)> =
-        TASKS.iter().flat_map(|task| task.pieces.iter().map(move |piece| (task, *piece))).collect();
-    for_each(0..pieces.len() as u32, |nth| {
-        let (task, piece) = pieces[nth as usize];
-        let body = task.with(piece);
-        let rules = written(&task.function(&body)).wrong();
+fn in_each_task_only_the_right_snippet_passes() {
+    let snippets: Vec<(&Task, &str)> =
+        TASKS.iter().flat_map(|task| task.snippets.iter().map(move |snippet| (task, *snippet))).collect();
+    parallel_for_each(0..snippets.len() as u32, |nth| {
+        let (task, snippet) = snippets[nth as usize];
+        let body = task.body_with(snippet);
+        let rules = user_code(&task.function(&body)).wrong();
         let mut hunt = Hunt::of(&Start { seed: task.seed, rules, ..Start::default() });
         // The page may stop after this many runs.
         let mut found = None;
         while hunt.runs() < 3_000 && found.is_none() {
             found = if let Progress::Done(found) = hunt.step() { Some(found.promise) } else { None };
         }
-        assert_eq!(found.is_none(), body == task.answer(), "{body}");
-        assert!(body != task.begins() || found == Some(task.breaks), "{body} breaks {found:?}");
+        assert_eq!(found.is_none(), body == task.solution(), "{body}");
+        assert!(body != task.starter_code() || found == Some(task.breaks), "{body} breaks {found:?}");
     });
 }

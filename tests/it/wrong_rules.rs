@@ -16,7 +16,7 @@ fn start_under(rules: Rules, servers: u8) -> Server {
 }
 
 #[test]
-fn a_server_that_ignores_generations_takes_over_any() {
+fn a_server_that_ignores_generations_adopts_any_generation() {
     let rules = Rules { generation: GenerationRule::Ignored, ..Rules::default() };
     let mut follower = start_under(rules, 3);
     follower.receive('B', 7, heartbeat(0, entry_id(0, 0)));

@@ -39,7 +39,7 @@ pub fn playwright(arguments: &[&str]) -> Command {
 /// Finds or installs a browser for the tests. Returns the Chromium or Chrome named by `CHROME` or found
 /// on the `PATH`, or `None` if Playwright uses its own.
 pub fn install_chromium() -> Result<Option<PathBuf>> {
-    let find = || ["chromium", "google-chrome"].into_iter().find_map(program);
+    let find = || ["chromium", "google-chrome"].into_iter().find_map(find_in_path);
     if let Some(chrome) = env::var_os("CHROME").map(PathBuf::from).or_else(find) {
         return Ok(Some(chrome));
     }
@@ -60,14 +60,14 @@ pub fn install_chromium() -> Result<Option<PathBuf>> {
 /// Installs WebKitGTK, which has Safari's engine, and its WebDriver. Distributions other than Debian
 /// omit the driver or install it elsewhere.
 pub fn install_webkit() -> Result<()> {
-    match ["WebKitWebDriver", "xvfb-run"].into_iter().all(|name| program(name).is_some()) {
+    match ["WebKitWebDriver", "xvfb-run"].into_iter().all(|name| find_in_path(name).is_some()) {
         true => Ok(()),
         false => install_on_debian(&["webkit2gtk-driver", "xvfb"]),
     }
 }
 
 /// Finds a program on the `PATH`.
-fn program(name: &str) -> Option<PathBuf> {
+fn find_in_path(name: &str) -> Option<PathBuf> {
     env::split_paths(&env::var_os("PATH")?).map(|folder| folder.join(name)).find(|path| path.is_file())
 }
 

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
 use crate::ids::{ClientId, ServerId};
-use crate::plain::{Field, Fields, Plain};
+use crate::plain::{Field, FieldValue, Fields};
 use crate::rules::Rule;
 use crate::shop::Item;
 use crate::time::Time;
@@ -60,7 +60,7 @@ macro_rules! commands {
             }
 
             /// All fields of the action. An omitted optional field has the value `None`.
-            pub fn fields(&self) -> Vec<(&'static str, Option<Plain>)> {
+            pub fn fields(&self) -> Vec<(&'static str, Option<FieldValue>)> {
                 let mut fields = Vec::new();
                 match self {
                     $(Command::$variant $({ $($field,)* })? $(($whole))? => {

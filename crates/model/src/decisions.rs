@@ -31,10 +31,18 @@ pub enum Decision {
 }
 
 pub static SIGNATURES: [Signature; 12] = [
-    asks("is_majority", &[("count", Value(Number)), ("servers", Value(Number))], Flag),
-    asks("confirmed", &[("log", Record(&[("last_index", Number), ("synced_index", Number)]))], Number),
-    asks("on_request", &[("queue", Record(&[("waiting", Number), ("limit", Number)]))], ON_REQUEST),
-    asks(
+    define_signature("is_majority", &[("count", Value(Number)), ("servers", Value(Number))], Flag),
+    define_signature(
+        "confirmed",
+        &[("log", Record(&[("last_index", Number), ("synced_index", Number)]))],
+        Number,
+    ),
+    define_signature(
+        "on_request",
+        &[("queue", Record(&[("waiting", Number), ("limit", Number)]))],
+        ON_REQUEST,
+    ),
+    define_signature(
         "already_done",
         &[
             ("request", Record(&[("number", Number)])),
@@ -42,7 +50,7 @@ pub static SIGNATURES: [Signature; 12] = [
         ],
         Flag,
     ),
-    asks(
+    define_signature(
         "may_buy",
         &[
             ("customer", Record(&[("money", Number)])),
@@ -51,13 +59,13 @@ pub static SIGNATURES: [Signature; 12] = [
         ],
         Flag,
     ),
-    asks("election_timeout", &[("shortest", Value(Number)), ("random", Value(Number))], Number),
-    asks(
+    define_signature("election_timeout", &[("shortest", Value(Number)), ("random", Value(Number))], Number),
+    define_signature(
         "on_message",
         &[("message", Record(&[("term", Number)])), ("me", Record(&[("term", Number)]))],
         ON_MESSAGE,
     ),
-    asks(
+    define_signature(
         "grants_vote",
         &[
             ("candidate", Record(&[("id", Number), LAST[0], LAST[1]])),
@@ -65,18 +73,18 @@ pub static SIGNATURES: [Signature; 12] = [
         ],
         Flag,
     ),
-    asks(
+    define_signature(
         "fits",
         &[("previous", Record(&ENTRY)), ("me", Record(&[("last_index", Number), ("term_there", Number)]))],
         Flag,
     ),
-    asks(
+    define_signature(
         "follower_commit",
         &[("leader_commit", Value(Number)), ("me", Record(&[("last_index", Number), ("same_upto", Number)]))],
         Number,
     ),
-    asks("committed", &[("copies", Value(List))], Number),
-    asks("may_commit", &[("entry", Record(&ENTRY)), ("me", Record(&[("term", Number)]))], Flag),
+    define_signature("committed", &[("copies", Value(List))], Number),
+    define_signature("may_commit", &[("entry", Record(&ENTRY)), ("me", Record(&[("term", Number)]))], Flag),
 ];
 
 const ON_REQUEST: Type = Word(&["wait", "busy", "done"]);
@@ -84,7 +92,11 @@ const ON_MESSAGE: Type = Word(&["obey", "join", "refuse"]);
 const LAST: [(&str, Type); 2] = [("last_term", Number), ("last_index", Number)];
 const ENTRY: [(&str, Type); 2] = [("index", Number), ("term", Number)];
 
-const fn asks(name: &'static str, parameters: &'static [(&'static str, Shape)], answer: Type) -> Signature {
+const fn define_signature(
+    name: &'static str,
+    parameters: &'static [(&'static str, Shape)],
+    answer: Type,
+) -> Signature {
     Signature { name, parameters, answer }
 }
 
@@ -119,7 +131,7 @@ impl Decision {
 /// text, so that the page does not need the parser.
 pub fn names(code: Program) -> String {
     let words: Vec<&str> =
-        code.text().split(|letter: char| !letter.is_alphanumeric() && letter != '_').collect();
+        code.text().split(|character: char| !character.is_alphanumeric() && character != '_').collect();
     let begins = |pair: &&[&str]| ["fn", "function", "def"].contains(&pair[0]);
     let begun: Vec<&str> = words.windows(2).filter(begins).map(|pair| pair[1]).collect();
     let names = SIGNATURES.iter().map(|signature| signature.name).filter(|name| begun.contains(name));

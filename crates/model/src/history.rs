@@ -17,7 +17,7 @@ pub struct History {
     /// In the order in which they were sent.
     pub messages: Vec<Message>,
     /// Commands that concern no server in particular, such as a partition.
-    pub outside: Vec<Line>,
+    pub global_events: Vec<Line>,
     /// Whether each promise was kept up to the end.
     pub promises: Vec<Promise>,
     /// How far the run has been simulated.
@@ -37,7 +37,7 @@ pub struct Step {
     /// Absent for events that the event list leaves out, such as most heartbeats.
     pub line: Option<Line>,
     /// A vector clock: how many steps of each lane could have influenced this one, itself included.
-    pub knows: Vec<u32>,
+    pub vector_clock: Vec<u32>,
     /// The item of a purchase that has just become durable on this server.
     pub item: Option<Item>,
     /// The server's role and generation afterwards; absent for customers.
@@ -65,6 +65,6 @@ impl History {
         let (Some(cause), Some(effect)) = (self.steps.get(cause), self.steps.get(effect)) else {
             return false;
         };
-        effect.knows[cause.lane] >= cause.knows[cause.lane]
+        effect.vector_clock[cause.lane] >= cause.vector_clock[cause.lane]
     }
 }

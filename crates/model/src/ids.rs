@@ -23,9 +23,9 @@ const FIRST_WEB: u8 = SERVERS_MAX + 2;
 
 impl ServerId {
     /// The cluster server with this zero-based index.
-    pub const fn new(place: u8) -> ServerId {
-        assert!(place < SERVERS_MAX, "a cluster has at most nine servers");
-        ServerId(place)
+    pub const fn new(index: u8) -> ServerId {
+        assert!(index < SERVERS_MAX, "a cluster has at most nine servers");
+        ServerId(index)
     }
 
     /// The single server of lesson 1.
@@ -40,9 +40,9 @@ impl ServerId {
         ServerId(FIRST_WEB + number - 1)
     }
 
-    /// The inverse of [`ServerId::place`].
-    pub const fn of_place(place: u8) -> Option<ServerId> {
-        if place < FIRST_WEB + WEB_SERVERS_MAX { Some(ServerId(place)) } else { None }
+    /// The inverse of [`ServerId::index`].
+    pub const fn from_index(index: u8) -> Option<ServerId> {
+        if index < FIRST_WEB + WEB_SERVERS_MAX { Some(ServerId(index)) } else { None }
     }
 
     /// False for the machines of lessons 1 and 2.
@@ -56,7 +56,7 @@ impl ServerId {
     }
 
     /// The zero-based index. The machines of lessons 1 and 2 come after all possible cluster servers.
-    pub const fn place(self) -> u8 {
+    pub const fn index(self) -> u8 {
         self.0
     }
 
@@ -161,7 +161,7 @@ macro_rules! name_or_number {
     };
 }
 
-name_or_number!(ServerId, u8, ServerId::of_place);
+name_or_number!(ServerId, u8, ServerId::from_index);
 name_or_number!(ClientId, u32, ClientId::of_number);
 
 /// One end of a network link. It is serialized as its name, such as `A` or `client-123`.
@@ -182,8 +182,8 @@ impl fmt::Display for Endpoint {
 }
 
 impl From<Endpoint> for String {
-    fn from(place: Endpoint) -> String {
-        place.to_string()
+    fn from(endpoint: Endpoint) -> String {
+        endpoint.to_string()
     }
 }
 
@@ -282,7 +282,7 @@ mod tests {
 
     #[test]
     fn names_can_be_parsed_and_unknown_ones_are_refused() {
-        let machines: Vec<ServerId> = (0..=u8::MAX).map_while(ServerId::of_place).collect();
+        let machines: Vec<ServerId> = (0..=u8::MAX).map_while(ServerId::from_index).collect();
         assert_eq!(machines.len(), 9 + 2 + 8);
         for id in machines {
             assert_eq!(id.to_string().parse(), Ok(id));

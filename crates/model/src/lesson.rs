@@ -82,14 +82,14 @@ impl LessonId {
     }
 
     /// The extra views that the page shows for this lesson.
-    pub const fn sights(self) -> &'static [Sight] {
+    pub const fn focuses(self) -> &'static [LessonFocus] {
         match self {
-            LessonId::WriteAheadLog => &[Sight::Logs],
-            LessonId::LeaderAndFollowers => &[Sight::Accounts],
-            LessonId::HighWaterMark => &[Sight::Logs, Sight::Shelves],
-            LessonId::UpdateQueue => &[Sight::Orders],
-            LessonId::IdempotentReceiver => &[Sight::Answers],
-            LessonId::Boss => &[Sight::Shelves],
+            LessonId::WriteAheadLog => &[LessonFocus::Logs],
+            LessonId::LeaderAndFollowers => &[LessonFocus::Accounts],
+            LessonId::HighWaterMark => &[LessonFocus::Logs, LessonFocus::StageLogs],
+            LessonId::UpdateQueue => &[LessonFocus::UpdateQueue],
+            LessonId::IdempotentReceiver => &[LessonFocus::Answers],
+            LessonId::Boss => &[LessonFocus::StageLogs],
             _ => &[],
         }
     }
@@ -97,15 +97,15 @@ impl LessonId {
 
 /// A part of the system that a lesson focuses on, and for which the page shows an extra view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Sight {
+pub enum LessonFocus {
     /// The table of accounts, and a button that reads one.
     Accounts,
     /// The table of logs.
     Logs,
     /// The logs beside the servers.
-    Shelves,
+    StageLogs,
     /// The leader's pending requests, and a table of when each was served.
-    Orders,
+    UpdateQueue,
     /// The reply cache, on the stage and as a table.
     Answers,
 }

@@ -68,13 +68,13 @@ impl PromiseId {
 
     /// How long after the violation its effect is best seen on screen. Two leaders or differing balances
     /// may disappear quickly, whereas a lost purchase takes a while to reach the customer.
-    pub const fn shows_after(self) -> Span {
+    pub const fn display_delay(self) -> Span {
         Span::from_ms(if self.needs_cluster() { 50 } else { 1_500 })
     }
 
     /// The minimum number of runs before a hunt reports this violation, because it may still find a
     /// worse one.
-    pub const fn patience(self) -> u32 {
+    pub const fn runs_before_reporting(self) -> u32 {
         match self {
             PromiseId::DoneIsKept | PromiseId::AtMostOnce | PromiseId::MoneyAndGoods => 0,
             PromiseId::WaitsLonger => 2_000,

@@ -11,7 +11,7 @@ use crate::words::Args;
 
 /// A text key and its arguments, to be localized by the page.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Told {
+pub struct LocalizedText {
     /// The key of the text.
     pub text: String,
     pub args: Args,
@@ -26,47 +26,47 @@ pub struct Recorded {
     pub slowdown: u32,
     /// A summary of each run in the files: which promise broke, that none did, or that there is too
     /// little information.
-    pub runs: Vec<Told>,
+    pub runs: Vec<LocalizedText>,
     /// The run being shown, as an index into `runs`.
     pub run: u32,
     /// The headline: what broke, or why the leader changed.
-    pub headline: Told,
+    pub headline: LocalizedText,
     /// The worst violation in this run.
     pub finding: Option<Finding>,
     /// The leader changes in this run, if the files are ordinary server logs.
-    pub turns: Vec<Turn>,
+    pub leader_changes: Vec<LeaderChange>,
     /// Notes on what the parser had to skip or assume.
-    pub remarks: Vec<Told>,
+    pub remarks: Vec<LocalizedText>,
 }
 
 /// A change of leader.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Turn {
+pub struct LeaderChange {
     pub at: Time,
     /// A sentence that describes the change, including its cause if the files show it.
-    pub told: Told,
+    pub message: LocalizedText,
     /// The source lines that show the change.
-    pub proof: Vec<Proof>,
+    pub proof: Vec<SourceLine>,
 }
 
 /// A broken promise.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Finding {
     pub promise: PromiseId,
-    pub what: Told,
+    pub message: LocalizedText,
     /// The cause, if the files show it.
-    pub why: Option<Told>,
+    pub cause: Option<LocalizedText>,
     /// The source lines that prove the violation, in order. The last one broke the promise.
-    pub proof: Vec<Proof>,
+    pub proof: Vec<SourceLine>,
     /// The name of the page that explains a bug that commonly causes this violation.
     pub page: Option<String>,
 }
 
 /// The position of a line in a file, and the event that it records.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Proof {
+pub struct SourceLine {
     pub file: String,
     /// Counted from 1.
     pub number: u32,
-    pub shows: Line,
+    pub event: Line,
 }

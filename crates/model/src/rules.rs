@@ -8,10 +8,10 @@ use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
-use written::{Mistake, Program};
+use written::{Diagnostic, Program};
 
 use crate::decisions::SIGNATURES;
-use crate::plain::{Fields, Plain};
+use crate::plain::{FieldValue, Fields};
 
 /// Defines all rules. The first value of each pattern is the correct one. Messages, URLs and texts
 /// refer to a value by its name in kebab-case.
@@ -129,7 +129,7 @@ impl fmt::Display for UnknownRule {
 
 /// Maps the bug IDs of the first release to the current names. URLs and share links from that release
 /// still use the IDs.
-pub const FIRST_BUGS: [(&str, &str); 27] = [
+pub const LEGACY_BUG_IDS: [(&str, &str); 27] = [
     ("m10", "leader-counts-unsynced"),
     ("m12", "no-entry-after-election"),
     ("m13", "always-truncates"),
@@ -472,7 +472,7 @@ impl FromStr for Rule {
 impl Rule {
     /// Looks up a rule by pattern and value. User code has no name, so it cannot be looked up.
     pub fn named(pattern: &str, value: &str) -> Result<Rule, UnknownRule> {
-        let renamed = FIRST_BUGS.iter().find(|(number, _)| *number == value);
+        let renamed = LEGACY_BUG_IDS.iter().find(|(number, _)| *number == value);
         let value = renamed.map_or(value, |(_, name)| name);
         let found = Rule::ALL.iter().find(|rule| rule.pattern() == pattern && rule.value() == value);
         found.copied().ok_or(UnknownRule)
@@ -480,7 +480,7 @@ impl Rule {
 
     /// Wraps user code without parsing it. The simulation parses it later, or has already done so.
     pub fn written(code: &str) -> Rule {
-        Rule::Written(Some(Program::unread(code, &SIGNATURES)))
+        Rule::Written(Some(Program::intern(code, &SIGNATURES)))
     }
 
     /// Like [`Rule::named`], but also parses user code.
@@ -489,17 +489,17 @@ impl Rule {
     /// Returns a message that explains what is wrong with the input.
     pub fn read_from(pattern: &str, value: &str) -> Result<Rule, String> {
         if pattern != WRITTEN {
-            return Rule::named(pattern, value).map_err(|UnknownRule| Rule::why_not(pattern, value));
+            return Rule::named(pattern, value).map_err(|UnknownRule| Rule::explain_unknown(pattern, value));
         }
-        Rule::read_written(value).map_err(|mistake| mistake.to_string())
+        Rule::compile_user_code(value).map_err(|diagnostic| diagnostic.to_string())
     }
 
     /// # Errors
     /// Returns the first error in the code.
-    pub fn read_written(code: &str) -> Result<Rule, Mistake> {
+    pub fn compile_user_code(code: &str) -> Result<Rule, Diagnostic> {
         // Ignore trailing whitespace, so that a final newline does not change the rule.
         let text = code.trim_end();
-        let program = (!text.is_empty()).then(|| Program::read(text, &SIGNATURES));
+        let program = (!text.is_empty()).then(|| Program::compile(text, &SIGNATURES));
         program.transpose().map(Rule::Written)
     }
 
@@ -509,12 +509,12 @@ impl Rule {
     /// Returns a message that explains what is wrong with the fields.
     pub fn read(fields: &Fields) -> Result<Rule, String> {
         let (pattern, value) = (fields.get::<String>("pattern")?, fields.get::<String>("value")?);
-        Rule::named(&pattern, &value).map_err(|UnknownRule| Rule::why_not(&pattern, &value))
+        Rule::named(&pattern, &value).map_err(|UnknownRule| Rule::explain_unknown(&pattern, &value))
     }
 
-    pub fn fields(self) -> [(&'static str, Option<Plain>); 2] {
+    pub fn fields(self) -> [(&'static str, Option<FieldValue>); 2] {
         [("pattern", self.pattern()), ("value", self.value())]
-            .map(|(name, text)| (name, Some(Plain::Text(text.to_string()))))
+            .map(|(name, text)| (name, Some(FieldValue::Text(text.to_string()))))
     }
 
     pub fn is_wrong(self) -> bool {
@@ -532,7 +532,7 @@ impl Rule {
     }
 
     /// Explains why [`Rule::named`] found no rule.
-    pub fn why_not(pattern: &str, value: &str) -> String {
+    pub fn explain_unknown(pattern: &str, value: &str) -> String {
         let values = Rule::ALL.iter().filter(|rule| rule.pattern() == pattern).map(|rule| rule.value());
         let values: Vec<&str> = values.collect();
         if values.is_empty() {
@@ -600,7 +600,7 @@ mod tests {
             assert_eq!(rules.wrong(), if rule.is_wrong() { vec![rule] } else { vec![] });
         }
         assert_eq!(Rules::default().wrong(), []);
-        for (number, name) in FIRST_BUGS {
+        for (number, name) in LEGACY_BUG_IDS {
             assert_eq!(Rule::named("bug", number).map(Rule::value), Ok(name));
         }
         for text in ["dedupe:perhaps", "luck:on", "dedupe", "off"] {

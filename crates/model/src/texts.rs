@@ -37,7 +37,7 @@ fn files() -> impl Iterator<Item = String> {
     FILES.into_iter().map(str::to_string).chain(lessons)
 }
 
-fn is_live(file: &str, key: &str) -> bool {
+fn is_needed_at_runtime(file: &str, key: &str) -> bool {
     match file {
         "page.toml" | "events.toml" | "rulebook.toml" | "written.toml" => true,
         "bugs.toml" | "evidence.toml" | "path.toml" | "your-raft.toml" | "write.toml" => false,
@@ -75,7 +75,7 @@ pub fn load(folder: &Path) -> Result<Vec<Language>> {
     for lang in other_languages(folder)? {
         let folder = folder.join(&lang);
         let translated = read_language(&folder, files().filter(|file| folder.join(file).exists()))?;
-        let (texts, untranslated) = complete(translated, &default);
+        let (texts, untranslated) = merged(translated, &default);
         languages.push(Language { untranslated, ..language(lang.leak(), texts)? });
     }
     Ok(languages)
@@ -94,11 +94,11 @@ pub fn pseudo(default: &Language) -> Result<Language> {
 /// Doubles the vowels, but leaves placeholders as they are.
 fn stretch(text: &str) -> String {
     let (mut stretched, mut depth) = (String::new(), 0);
-    for letter in text.chars() {
-        depth += i32::from(letter == '{') - i32::from(letter == '}');
-        stretched.push(letter);
-        if depth == 0 && "aeiou".contains(letter) {
-            stretched.push(letter);
+    for character in text.chars() {
+        depth += i32::from(character == '{') - i32::from(character == '}');
+        stretched.push(character);
+        if depth == 0 && "aeiou".contains(character) {
+            stretched.push(character);
         }
     }
     stretched.replace("|other=", "|few=fewer|many=many|other=")
@@ -120,7 +120,7 @@ fn other_languages(folder: &Path) -> Result<Vec<String>> {
 
 fn language(lang: &'static str, files: BTreeMap<String, Texts>) -> Result<Language> {
     let all = files.iter().flat_map(|(file, texts)| texts.iter().map(move |(key, text)| (file, key, text)));
-    let live = all.clone().filter(|(file, key, _)| is_live(file, key));
+    let live = all.clone().filter(|(file, key, _)| is_needed_at_runtime(file, key));
     let code = (CODE.to_string(), lang.to_string());
     let live = live.map(|(_, key, text)| (key.clone(), text.clone())).chain([code.clone()]).collect();
     let words = all.map(|(_, key, text)| (key.clone(), text.clone())).chain([code]).collect();
@@ -167,7 +167,7 @@ fn flatten(prefix: &str, table: toml::Table, texts: &mut Texts) -> Result<()> {
 
 /// Overlays the translations on the default language, skipping any whose placeholders differ. Also
 /// returns the file and key of each text that remains untranslated.
-fn complete(
+fn merged(
     translated: BTreeMap<String, Texts>,
     default: &BTreeMap<String, Texts>,
 ) -> (BTreeMap<String, Texts>, Vec<String>) {
@@ -194,11 +194,11 @@ mod tests {
     }
 
     #[test]
-    fn a_text_without_a_translation_that_fits_is_in_english() {
+    fn missing_or_mismatched_translations_fall_back_to_english() {
         let english = texts(&[("buy", "Buy {item}"), ("sell", "Sell {item}"), ("new", "New")]);
         let korean = texts(&[("buy", "{item:을} 사기"), ("sell", "팔기"), ("old", "옛")]);
-        let (complete, untranslated) = complete(korean, &english);
-        assert_eq!(complete, texts(&[("buy", "{item:을} 사기"), ("sell", "Sell {item}"), ("new", "New")]));
+        let (merged, untranslated) = merged(korean, &english);
+        assert_eq!(merged, texts(&[("buy", "{item:을} 사기"), ("sell", "Sell {item}"), ("new", "New")]));
         assert_eq!(untranslated, ["page.toml, new", "page.toml, sell"]);
     }
 }

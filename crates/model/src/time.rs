@@ -22,15 +22,15 @@ pub struct Span(u64);
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct StoryClock {
     /// The time of day at the start of the run, in minutes since midnight.
-    pub opens: u32,
+    pub start_minute: u32,
     /// The simulated duration of one story minute. Must not be zero.
     pub minute: Span,
 }
 
 impl StoryClock {
     /// Formats the time of day at `now`, such as `10:03`.
-    pub fn read(self, now: Time) -> String {
-        let minutes = i64::from(self.opens) + now.0.div_euclid(self.minute.0 as i64);
+    pub fn time_of_day(self, now: Time) -> String {
+        let minutes = i64::from(self.start_minute) + now.0.div_euclid(self.minute.0 as i64);
         format!("{:02}:{:02}", minutes.div_euclid(60).rem_euclid(24), minutes.rem_euclid(60))
     }
 
@@ -145,7 +145,7 @@ mod tests {
 
     #[test]
     fn the_clock_of_a_story_follows_simulated_time() {
-        let clock = StoryClock { opens: 600, minute: Span::from_ms(6_000) };
+        let clock = StoryClock { start_minute: 600, minute: Span::from_ms(6_000) };
         for (ms, reads) in [
             (0, "10:00"),
             (5_999, "10:00"),
@@ -154,10 +154,10 @@ mod tests {
             (360_000, "11:00"),
             (-1, "09:59"),
         ] {
-            assert_eq!(clock.read(Time::from_ms(ms)), reads);
+            assert_eq!(clock.time_of_day(Time::from_ms(ms)), reads);
         }
         assert_eq!(clock.after(3), Time::from_ms(18_000));
-        let late = StoryClock { opens: 23 * 60 + 59, ..clock };
-        assert_eq!(late.read(late.after(1)), "00:00");
+        let late = StoryClock { start_minute: 23 * 60 + 59, ..clock };
+        assert_eq!(late.time_of_day(late.after(1)), "00:00");
     }
 }

@@ -12,7 +12,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use crate::command::{Command, Refusal, Timed};
-use crate::frame::{Frame, Thought, Track};
+use crate::frame::{Evaluation, Frame, Track};
 use crate::history::History;
 use crate::ids::{ClientId, ServerId};
 use crate::lesson::LessonId;
@@ -57,7 +57,7 @@ pub enum ToWorker {
     /// Executes a command now. After rewinding, this discards the rest of the run.
     Do(Command),
     /// Executes several commands as a single undo step.
-    Together(Vec<Command>),
+    DoAll(Vec<Command>),
     /// Makes a move in the lesson's game, which is one command or a sequence of commands.
     Choose {
         name: String,
@@ -72,7 +72,7 @@ pub enum ToWorker {
     },
     /// Goes to the state right after the event with this number.
     SeekLine {
-        happened: u64,
+        event_number: u64,
     },
     /// Goes to the next key event, such as a crash, an election, a commit or an answer.
     NextKey,
@@ -100,41 +100,41 @@ pub enum ToWorker {
     /// Asks for the run so far, encoded for sharing. Answered by `Shared`.
     Share,
     /// Asks for a counterexample from a hunt, encoded for sharing. Answered by `Shared`.
-    ShareDisaster(Disaster),
+    ShareCounterexample(Counterexample),
     /// Asks for the marks on the time slider. Answered by `Marks`.
     Marks,
     /// Asks for the timeline of the run, as far as it has been simulated. Answered by `History`.
     History,
-    /// Compiles user code and runs the servers with it, either on the counterexample `before`, which was
-    /// found for earlier code, or on the current run. Answered by `Decided`, or by `Misread`, in which
+    /// Compiles user code and runs the servers with it, either on the counterexample `counterexample`, which was
+    /// found for earlier code, or on the current run. Answered by `UserCodeApplied`, or by `CodeError`, in which
     /// case nothing has changed.
-    Decide {
+    RunUserCode {
         code: String,
-        before: Option<Disaster>,
+        counterexample: Option<Counterexample>,
     },
     /// Starts a hunt for a run that breaks a promise. It uses the seed, cluster size, rules and options
-    /// of the `Start`. Answered by `Hunted`.
+    /// of the `Start`. Answered by `HuntStatus`.
     Hunt(Start),
-    /// Continues the hunt for a few milliseconds. Answered by `Hunted`.
-    HuntOn,
+    /// Continues the hunt for a few milliseconds. Answered by `HuntStatus`.
+    ContinueHunt,
 }
 
 /// The progress of a hunt, and its counterexample if it has found one.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Hunted {
+pub struct HuntStatus {
     /// The number of runs so far. `crashes`, `cuts` and `losses` count the faults injected in them.
     pub runs: u32,
     pub crashes: u64,
     pub cuts: u64,
     pub losses: u64,
     /// The number of runs that broke no promise.
-    pub fine: u32,
+    pub passed: u32,
     /// A bitmap over the first of the passing runs. A bit is set if Cheolsu got a sword in that run.
     pub swords: Vec<u8>,
-    pub disaster: Option<Disaster>,
+    pub counterexample: Option<Counterexample>,
 }
 
-impl Hunted {
+impl HuntStatus {
     /// Whether Cheolsu got a sword in the passing run with this zero-based index.
     pub fn has_sword(&self, run: u32) -> bool {
         self.swords.get(run as usize / 8).is_some_and(|runs| runs & (1 << (run % 8)) != 0)
@@ -142,30 +142,30 @@ impl Hunted {
 
     /// Whether the hunt has found a counterexample and has finished shrinking it.
     pub fn is_over(&self) -> bool {
-        self.disaster.as_ref().is_some_and(|disaster| disaster.is_smallest)
+        self.counterexample.as_ref().is_some_and(|counterexample| counterexample.is_minimal)
     }
 }
 
 /// A counterexample: a run in which a promise breaks.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Disaster {
+pub struct Counterexample {
     /// The run, positioned just before its first step.
     pub start: Start,
     pub promise: PromiseId,
     /// When the promise breaks.
     pub at: Time,
     /// The simulation options that differ from the defaults.
-    pub world: Vec<(String, u32)>,
+    pub changed_options: Vec<(String, u32)>,
     /// Shrinking has finished: nothing more can be removed.
-    pub is_smallest: bool,
+    pub is_minimal: bool,
     /// The run comes from a prepared script, because random search would rarely find it.
-    pub is_known: bool,
+    pub is_scripted: bool,
     /// Other wrong rules under which the same commands break the same promise. Computed only after
     /// shrinking has finished.
-    pub also_guilty: Vec<Rule>,
+    pub also_blamed: Vec<Rule>,
 }
 
-impl Disaster {
+impl Counterexample {
     /// The commands without the first one, which makes A the leader.
     pub fn steps(&self) -> &[Timed] {
         self.start.commands.get(1..).unwrap_or_default()
@@ -210,7 +210,7 @@ pub enum Part {
 /// The worker's first replies, precomputed and embedded in the HTML so that the page can draw before the
 /// worker has loaded.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct First {
+pub struct PrecomputedReplies {
     pub start: Start,
     /// `hello` and `done` are the messages that the worker will send.
     pub hello: FromWorker,
@@ -311,7 +311,7 @@ pub enum FromWorker {
         /// Its start, without the commands.
         start: Start,
         /// False if the run was saved by another simulation version and may now play differently.
-        plays_alike: bool,
+        replays_identically: bool,
         done: Done,
     },
     /// The run so far, in each format for sharing.
@@ -330,39 +330,39 @@ pub enum FromWorker {
     },
     /// The file contains an error in a script or in user code. The string explains it to the author.
     /// Nothing has changed.
-    Mistake(String),
+    FileError(String),
     Marks(Track),
     History(History),
-    Hunted(Hunted),
-    Decided {
-        harm: Option<Harm>,
+    HuntStatus(HuntStatus),
+    UserCodeApplied {
+        violation: Option<Violation>,
         done: Done,
     },
     /// The user code does not compile.
-    Misread(Misread),
+    CodeError(CodeError),
 }
 
 /// A promise violation caused by user code.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Harm {
+pub struct Violation {
     pub promise: PromiseId,
     /// When its effect becomes visible on screen.
     pub at: Time,
     /// The call to user code that is to blame.
-    pub thought: Option<Thought>,
+    pub evaluation: Option<Evaluation>,
 }
 
 /// A compile error in user code. Ranges are byte offsets into the source.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Misread {
-    pub place: (u32, u32),
+pub struct CodeError {
+    pub range: (u32, u32),
     pub line: u32,
     pub column: u32,
     /// The text key of the error message. `args` holds its arguments.
     pub key: String,
     pub args: Vec<(String, String)>,
     /// A suggested fix: a range and its replacement text.
-    pub repair: Option<((u32, u32), String)>,
+    pub fix: Option<((u32, u32), String)>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

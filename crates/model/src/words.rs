@@ -46,14 +46,14 @@ impl Words {
 
     /// Applies the overrides for recordings of real servers, whose users expect different terminology.
     /// For example, `recording.instead.table.generation` replaces `table.generation`.
-    pub fn of_recordings(mut self) -> Words {
-        let instead: Vec<(String, String)> = self
+    pub fn with_recording_overrides(mut self) -> Words {
+        let overrides: Vec<(String, String)> = self
             .iter()
             .filter_map(|(key, text)| {
                 Some((key.strip_prefix("recording.instead.")?.to_string(), text.to_string()))
             })
             .collect();
-        self.0.extend(instead);
+        self.0.extend(overrides);
         self
     }
 
@@ -196,8 +196,8 @@ fn ending_of(last: char) -> Ending {
 pub fn grouped(number: i64) -> String {
     let digits = number.unsigned_abs().to_string();
     let mut grouped = String::from(if number < 0 { "−" } else { "" });
-    for (place, digit) in digits.chars().enumerate() {
-        if place > 0 && (digits.len() - place).is_multiple_of(3) {
+    for (index, digit) in digits.chars().enumerate() {
+        if index > 0 && (digits.len() - index).is_multiple_of(3) {
             grouped.push(',');
         }
         grouped.push(digit);

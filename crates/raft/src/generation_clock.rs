@@ -28,7 +28,7 @@ impl Node {
         }
         let is_about_log = is_replication(&message.body);
         let term = message.generation.0 as i64;
-        match self.ask(OnMessage(known::Message { term, is_about_log }, self.in_its_term())) {
+        match self.ask(OnMessage(known::Message { term, is_about_log }, self.decision_input())) {
             "refuse" => {
                 self.reject_old_generation(from, message, out);
                 return false;
@@ -45,7 +45,7 @@ impl Node {
     }
 
     /// This server's generation and role, as input to a decision function.
-    pub(super) fn in_its_term(&self) -> Server {
+    pub(super) fn decision_input(&self) -> Server {
         Server { term: self.generation.0 as i64, leads: self.is_leader() }
     }
 

@@ -68,7 +68,7 @@ impl Node {
 
     fn may_commit(&self, mark: Index) -> bool {
         let entry = self.log.get(mark).map(|entry| KnownEntry::from(entry.id));
-        self.ask(MayCommit(entry.unwrap_or_default(), self.in_its_term()))
+        self.ask(MayCommit(entry.unwrap_or_default(), self.decision_input()))
     }
 
     /// The mark that this leader tells its followers.
@@ -114,7 +114,7 @@ impl Node {
         }
         match entry.payload {
             Payload::Empty | Payload::Members(_) => {
-                self.read_members();
+                self.refresh_members();
                 out.note(Note::Applies { entry, outcome: None, duplicate: false })
             }
             Payload::Open { client } => {

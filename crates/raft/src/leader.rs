@@ -62,7 +62,7 @@ pub struct Progress {
     /// heartbeat.
     pub silent: bool,
     /// The follower is still catching up, and has no vote yet.
-    pub joins: bool,
+    pub is_joining: bool,
 }
 
 impl Leader {
@@ -81,12 +81,14 @@ impl Leader {
 
     /// Whether this peer receives the log but has no vote yet.
     pub(super) fn is_newcomer(&self, peer: ServerId) -> bool {
-        self.progress.get(&peer).is_some_and(|progress| progress.joins)
+        self.progress.get(&peer).is_some_and(|progress| progress.is_joining)
     }
 
     /// A joining server that has the log up to `upto`, if there is one.
     pub(super) fn newcomer_with(&self, upto: Index) -> Option<ServerId> {
-        self.progress().find(|(_, progress)| progress.joins && progress.matched >= upto).map(|(id, _)| id)
+        self.progress()
+            .find(|(_, progress)| progress.is_joining && progress.matched >= upto)
+            .map(|(id, _)| id)
     }
 
     pub(super) fn forget(&mut self, peer: ServerId) {
@@ -123,7 +125,7 @@ impl Node {
     fn new_progress(&self) -> Progress {
         let next = self.log.last().index.next();
         let matched = Index(0);
-        Progress { matched, next, probing: true, unacknowledged: false, silent: false, joins: false }
+        Progress { matched, next, probing: true, unacknowledged: false, silent: false, is_joining: false }
     }
 
     /// Steps down if no majority has answered since the last check. The others may have elected a new
@@ -221,7 +223,7 @@ impl Node {
     /// Starts replicating the log to a joining server, which has no vote yet.
     pub(super) fn send_log_to(&mut self, newcomer: ServerId, out: &mut Outbox) {
         // The last entry is a good probe.
-        let probe = Progress { next: self.log.last().index, joins: true, ..self.new_progress() };
+        let probe = Progress { next: self.log.last().index, is_joining: true, ..self.new_progress() };
         if let Role::Leader(leader) = &mut self.role {
             leader.progress.insert(newcomer, probe);
             self.send_appends(newcomer, out);

@@ -12,7 +12,7 @@ use model::ids::ServerId;
 use model::rules::{Bug, Rules};
 
 use super::decisions::known::List;
-use super::decisions::{Committed, IsMajority, ask, unheard};
+use super::decisions::{Committed, IsMajority, ask, without_tracing};
 use super::{Node, Role};
 
 /// The number of votes needed among `servers`, of which `living` are responding.
@@ -24,12 +24,12 @@ pub fn votes_needed(servers: u8, living: u8, rules: &Rules) -> u8 {
 /// How many of these servers must have an entry on disk before it is committed.
 pub fn copies_needed(servers: u8, living: u8, rules: &Rules) -> u8 {
     let (all, living) = (i64::from(servers), living.into());
-    let with_entry_1 = |count| List((0..all).map(|place| i64::from(place < count)).collect());
+    let with_entry_1 = |count| List((0..all).map(|index| i64::from(index < count)).collect());
     fewest(servers, |count| ask(rules, Committed { copies: with_entry_1(count), living }) == 1)
 }
 
 fn fewest(servers: u8, is_enough: impl Fn(i64) -> bool) -> u8 {
-    unheard(|| (1..=servers).find(|count| is_enough((*count).into())).unwrap_or(servers + 1))
+    without_tracing(|| (1..=servers).find(|count| is_enough((*count).into())).unwrap_or(servers + 1))
 }
 
 impl Node {
@@ -66,7 +66,7 @@ impl Node {
     /// round of heartbeats.
     pub(super) fn may_answer_reads(&self, count: u8, living: &BTreeSet<ServerId>) -> bool {
         match self.config.rules.bug {
-            _ if self.trusts_its_lead() => count > 0,
+            _ if self.skips_leadership_check() => count > 0,
             Bug::ReadQuorumTooSmall => self.are_enough_of(count + 1, living),
             _ => self.are_enough_of(count, living),
         }

@@ -67,7 +67,7 @@ impl Members {
 }
 
 fn bit(server: ServerId) -> u16 {
-    1 << server.place()
+    1 << server.index()
 }
 
 impl FromIterator<ServerId> for Members {
@@ -114,7 +114,7 @@ impl Node {
     }
 
     /// Recomputes the membership after the log has changed.
-    pub(super) fn read_members(&mut self) {
+    pub(super) fn refresh_members(&mut self) {
         let upto = if self.has(Bug::CountsMembersOnceApplied) { self.applied } else { self.log.last().index };
         self.members = self.members_at(upto);
     }
@@ -124,16 +124,16 @@ impl Node {
     pub fn may_campaign(&self) -> bool {
         let id = self.config.id;
         let was_member = |change: Index| self.members_at(Index(change.0 - 1)).contains(id);
-        self.members.contains(id) || self.open_change().is_some_and(was_member)
+        self.members.contains(id) || self.uncommitted_change().is_some_and(was_member)
     }
 
     /// Whether a membership change is in the log but not yet known to be committed.
     pub fn is_changing(&self) -> bool {
-        self.open_change().is_some()
+        self.uncommitted_change().is_some()
     }
 
     /// The index of the newest membership entry, unless this server knows that it is committed.
-    fn open_change(&self) -> Option<Index> {
+    fn uncommitted_change(&self) -> Option<Index> {
         let mut open = self.log.entries_from(self.mark.next()).iter().rev();
         open.find(|entry| matches!(entry.payload, Payload::Members(_))).map(|entry| entry.id.index)
     }
@@ -146,14 +146,14 @@ impl Node {
             return out.note(Note::RefusesChange { why });
         }
         match change {
-            Change::Add(newcomer) => self.let_catch_up(newcomer, out),
+            Change::Add(newcomer) => self.start_catch_up(newcomer, out),
             Change::Remove(server) if self.members.contains(server) => self.write_members(change, out),
             Change::Remove(newcomer) => self.forget(newcomer, out),
         }
     }
 
     /// Whether the change is already under way: it is in the log, or the joining server is catching up.
-    pub fn works_on(&self, change: Change) -> bool {
+    pub fn is_under_way(&self, change: Change) -> bool {
         let catches_up =
             |newcomer| matches!(&self.role, Role::Leader(leader) if leader.is_newcomer(newcomer));
         match change {
@@ -186,14 +186,14 @@ impl Node {
             Some(ChangeRefusal::AnotherChange)
         } else if rules.first_change == FirstChange::AfterOwnEntry && !self.has_committed_in_own_generation()
         {
-            Some(ChangeRefusal::NothingFinalYet)
+            Some(ChangeRefusal::NothingCommittedYet)
         } else {
             None
         }
     }
 
-    fn let_catch_up(&mut self, newcomer: ServerId, out: &mut Outbox) {
-        if !self.works_on(Change::Add(newcomer)) {
+    fn start_catch_up(&mut self, newcomer: ServerId, out: &mut Outbox) {
+        if !self.is_under_way(Change::Add(newcomer)) {
             out.note(Note::CatchesUp { newcomer });
             self.send_log_to(newcomer, out);
             if self.has(Bug::NewcomerVotesAtOnce) && self.reason_to_wait().is_none() {
@@ -216,7 +216,7 @@ impl Node {
     fn write_members(&mut self, change: Change, out: &mut Outbox) {
         let members = self.members.after(change);
         if let Change::Add(newcomer) = change {
-            self.update_progress(newcomer, |progress| progress.joins = false);
+            self.update_progress(newcomer, |progress| progress.is_joining = false);
         }
         out.note(Note::ChangesMembers { change, members: members.count() });
         self.append_payloads(&[Payload::Members(members)], out);

@@ -253,7 +253,7 @@ pub enum ChangeRefusal {
     /// The previous change is not committed yet.
     AnotherChange,
     /// No entry of this leader's own generation is committed yet.
-    NothingFinalYet,
+    NothingCommittedYet,
     /// The last member cannot be removed.
     LastMember,
     /// A leadership transfer is in progress.

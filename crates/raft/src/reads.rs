@@ -40,18 +40,18 @@ impl Node {
         out: &mut Outbox,
     ) {
         if !latest {
-            return self.show(client, number, false, out);
+            return self.reply_with_account(client, number, false, out);
         }
         match self.config.rules.reads {
-            Reads::AnyServer => self.show(client, number, true, out),
+            Reads::AnyServer => self.reply_with_account(client, number, true, out),
             _ if !self.is_leader() => self.redirect(client, Ask::View(number), out),
-            _ => self.show_latest(client, number, out),
+            _ => self.read_latest(client, number, out),
         }
     }
 
     /// The leader answers as soon as it is sure that its accounts are the latest.
-    fn show_latest(&mut self, client: ClientId, number: ViewNumber, out: &mut Outbox) {
-        if !self.trusts_its_lead() {
+    fn read_latest(&mut self, client: ClientId, number: ViewNumber, out: &mut Outbox) {
+        if !self.skips_leadership_check() {
             out.note(Note::ConfirmsLead { client, number });
             self.begin_round(out);
         }
@@ -72,7 +72,7 @@ impl Node {
     /// Under these wrong rules, the leader skips the confirmation and assumes that it has not been
     /// replaced. Its last quorum check found a majority, but that majority may have elected another
     /// leader since.
-    pub(super) fn trusts_its_lead(&self) -> bool {
+    pub(super) fn skips_leadership_check(&self) -> bool {
         self.config.rules.reads == Reads::Unconfirmed || self.has(Bug::TrustsLastQuorumCheck)
     }
 
@@ -102,7 +102,7 @@ impl Node {
             leader.views.waiting.retain(|view| !ready.contains(view));
         }
         for (client, number, _) in ready {
-            self.show(client, number, true, out);
+            self.reply_with_account(client, number, true, out);
         }
     }
 
@@ -119,7 +119,7 @@ impl Node {
         }
     }
 
-    fn show(&self, client: ClientId, number: ViewNumber, latest: bool, out: &mut Outbox) {
+    fn reply_with_account(&self, client: ClientId, number: ViewNumber, latest: bool, out: &mut Outbox) {
         let account = self.shop.accounts().get(&client.owner()).cloned().unwrap_or_default();
         let as_of = self.applied;
         out.note(Note::Shows { client, number, as_of, latest });

@@ -209,10 +209,10 @@ mod tests {
 
     #[test]
     fn the_shop_charges_its_own_prices() {
-        let dear = Prices { shield: 10_000, ..Prices::default() };
+        let expensive = Prices { shield: 10_000, ..Prices::default() };
         let shield = Trade::Buy(Goods { item: Item::MagicShield, count: 1 });
         for (prices, outcome, left) in
-            [(Prices::default(), Outcome::Done, 4_999), (dear, Outcome::NotEnoughMoney, 9_999)]
+            [(Prices::default(), Outcome::Done, 4_999), (expensive, Outcome::NotEnoughMoney, 9_999)]
         {
             let mut shop = Shop::open(1, 9_999, 1).with_prices(prices);
             assert_eq!(shop.apply(CHEOLSU, shield), outcome);

@@ -100,7 +100,7 @@ impl Node {
             Arc::make_mut(&mut snapshot).last.generation = Generation(0);
         }
         self.store_snapshot(snapshot, keep_rest, out);
-        self.read_members();
+        self.refresh_members();
         self.mark = self.mark.max(last.index);
         self.apply_committed(out);
     }

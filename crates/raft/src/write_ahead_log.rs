@@ -270,7 +270,7 @@ impl Node {
         self.log.append(id, &entries);
         let is_list = |entry: &Entry| matches!(entry.payload, Payload::Members(_));
         if truncate_from.is_some() || entries.iter().any(is_list) {
-            self.read_members();
+            self.refresh_members();
         }
         if first <= self.log.last().index {
             out.note(Note::Appends { first, last: self.log.last().index });
@@ -332,7 +332,7 @@ impl Node {
         }
         self.shop.overwrite(recovered.in_place);
         self.log = Log::recovered(recovered.snapshot, entries, recovered.synced);
-        self.read_members();
+        self.refresh_members();
         // Under `votes=forgotten-by-crash` no generation is on disk, but the log entries still record
         // theirs.
         self.generation = recovered.generation.max(self.log.last().generation);

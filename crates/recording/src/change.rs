@@ -6,10 +6,10 @@ use model::ids::ServerId;
 use model::time::Time;
 use model::words::{Args, plain};
 
-use crate::event::{Event, Kind, Member, Trouble, TroubleKind};
-use crate::known::Known;
-use crate::run::Cast;
-use crate::turns::seconds;
+use crate::event::{Event, Kind, Member, Symptom, SymptomKind};
+use crate::known::ServerState;
+use crate::run::ShownServers;
+use crate::turns::format_seconds;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Change {
@@ -23,12 +23,12 @@ pub enum Change {
         term: u64,
     },
     /// The server starts a pre-vote.
-    AsksFirst,
+    StartsPreVote,
     Commits {
         entry: u64,
     },
     /// The server truncates its log from this entry on.
-    Cuts {
+    Truncates {
         entry: u64,
     },
     Votes {
@@ -38,7 +38,7 @@ pub enum Change {
         first: u64,
         last: u64,
     },
-    Joins {
+    EntersTerm {
         term: u64,
     },
     LearnsCommit {
@@ -49,11 +49,11 @@ pub enum Change {
         to: u64,
     },
     /// The server reports a symptom. Only vendor logs contain these.
-    Troubled(Trouble),
+    Symptom(Symptom),
 }
 
 impl Change {
-    pub fn between(before: &Known, after: &Known, event: &Event) -> Option<Change> {
+    pub fn between(before: &ServerState, after: &ServerState, event: &Event) -> Option<Change> {
         let begins = |role: Role| after.role == role && (before.role, before.term) != (role, after.term);
         let (lost, led) = (before.first_lost(after), after.role == Role::Leader);
         let (term, entry) = (after.term, after.commit);
@@ -62,8 +62,8 @@ impl Change {
         let candidate = after.vote.filter(|vote| *vote != event.server);
         let candidate = candidate.filter(|vote| before.vote != Some(*vote) || before.term < term);
         let falls = Change::CommitFalls { from: before.commit, to: entry };
-        if let Some(trouble) = event.trouble.filter(|_| event.kind != Kind::Starts) {
-            return Some(Change::Troubled(trouble));
+        if let Some(symptom) = event.symptom.filter(|_| event.kind != Kind::Starts) {
+            return Some(Change::Symptom(symptom));
         }
         // In order of importance: the first match wins.
         let changes = [
@@ -72,13 +72,13 @@ impl Change {
             (begins(Role::Leader), Change::Leads { term }),
             (before.role == Role::Leader && !led, Change::StepsDown),
             (begins(Role::Candidate), Change::Campaigns { term }),
-            (begins(Role::PreCandidate), Change::AsksFirst),
+            (begins(Role::PreCandidate), Change::StartsPreVote),
             (entry < before.commit, falls),
             (led && entry > before.commit, Change::Commits { entry }),
-            (lost.is_some(), Change::Cuts { entry: lost.unwrap_or_default() }),
+            (lost.is_some(), Change::Truncates { entry: lost.unwrap_or_default() }),
             (candidate.is_some(), Change::Votes { candidate: candidate.unwrap_or_default() }),
             (after.log.last > before.log.last, appended),
-            (term > before.term, Change::Joins { term }),
+            (term > before.term, Change::EntersTerm { term }),
             (entry > before.commit, Change::LearnsCommit { entry }),
         ];
         changes.into_iter().find(|(has_happened, _)| *has_happened).map(|(_, change)| change)
@@ -91,19 +91,19 @@ impl Change {
     }
 
     /// Builds the line for the event list. `happened` is the event's number, counted from 1.
-    pub fn line(self, happened: usize, at: Time, server: Member, cast: &Cast) -> Line {
-        let (kind, variant, args) = self.text(cast);
+    pub fn line(self, happened: usize, at: Time, server: Member, shown_servers: &ShownServers) -> Line {
+        let (kind, variant, args) = self.text(shown_servers);
         let text = match self {
-            Change::Troubled(trouble) => format!("recording.trouble.{}{variant}", trouble.kind.name()),
+            Change::Symptom(symptom) => format!("recording.trouble.{}{variant}", symptom.kind.name()),
             _ => format!("recording.event.{kind}{variant}"),
         };
         let args = args.into_iter().map(|(name, value)| (name.to_string(), plain(value)));
-        let args = args.chain([("server".to_string(), plain(cast.name(server)))]).collect::<Args>();
-        let id: Option<ServerId> = cast.id(server);
-        Line { happened: happened as u64, at, kind, server: id, text, args, key: self.is_key() }
+        let args = args.chain([("server".to_string(), plain(shown_servers.name(server)))]).collect::<Args>();
+        let id: Option<ServerId> = shown_servers.id(server);
+        Line { event_number: happened as u64, at, kind, server: id, text, args, key: self.is_key() }
     }
 
-    fn text(self, cast: &Cast) -> (EventKind, &'static str, Vec<(&'static str, String)>) {
+    fn text(self, shown_servers: &ShownServers) -> (EventKind, &'static str, Vec<(&'static str, String)>) {
         let number = |name: &'static str, number: u64| (name, number.to_string());
         match self {
             Change::Restarts => (EventKind::Restart, "", vec![]),
@@ -114,27 +114,29 @@ impl Change {
             Change::Leads { term } => (EventKind::Leads, "", vec![number("term", term)]),
             Change::StepsDown => (EventKind::StepsDown, "", vec![]),
             Change::Campaigns { term } => (EventKind::Campaigns, "", vec![number("term", term)]),
-            Change::AsksFirst => (EventKind::StartsPreVote, "", vec![]),
+            Change::StartsPreVote => (EventKind::StartsPreVote, "", vec![]),
             Change::Commits { entry } => (EventKind::Commits, "", vec![number("entry", entry)]),
-            Change::Cuts { entry } => (EventKind::Truncates, "", vec![number("entry", entry)]),
-            Change::Votes { candidate } => (EventKind::Votes, "", vec![("candidate", cast.name(candidate))]),
+            Change::Truncates { entry } => (EventKind::Truncates, "", vec![number("entry", entry)]),
+            Change::Votes { candidate } => {
+                (EventKind::Votes, "", vec![("candidate", shown_servers.name(candidate))])
+            }
             Change::Appends { first, last } if first == last => {
                 (EventKind::Appends, "-one", vec![number("entry", last)])
             }
             Change::Appends { first, last } => {
                 (EventKind::Appends, "", vec![number("first", first), number("last", last)])
             }
-            Change::Joins { term } => (EventKind::AdoptsGeneration, "", vec![number("term", term)]),
+            Change::EntersTerm { term } => (EventKind::AdoptsGeneration, "", vec![number("term", term)]),
             Change::LearnsCommit { entry } => (EventKind::LearnsMark, "", vec![number("entry", entry)]),
             Change::CommitFalls { from, to } => {
                 (EventKind::LearnsMark, "-back", vec![number("from", from), number("to", to)])
             }
-            Change::Troubled(Trouble { kind, lasts, other }) => {
+            Change::Symptom(Symptom { kind, duration_us, other }) => {
                 let kind =
-                    if kind == TroubleKind::SlowDisk { EventKind::SlowDisk } else { EventKind::SeesNothing };
-                match (other, lasts) {
-                    (Some(other), _) => (kind, "-with", vec![("other", cast.name(other))]),
-                    (None, Some(us)) => (kind, "-for", vec![("seconds", seconds(us))]),
+                    if kind == SymptomKind::SlowDisk { EventKind::SlowDisk } else { EventKind::SeesNothing };
+                match (other, duration_us) {
+                    (Some(other), _) => (kind, "-with", vec![("other", shown_servers.name(other))]),
+                    (None, Some(us)) => (kind, "-for", vec![("seconds", format_seconds(us))]),
                     (None, None) => (kind, "", vec![]),
                 }
             }

@@ -53,7 +53,7 @@ pub struct Event {
     /// The timestamp, in microseconds.
     pub at: i64,
     /// The source position: an index into `Log::files`, and the line number.
-    pub place: (u16, u32),
+    pub position: (u16, u32),
     pub server: Member,
     pub kind: Kind,
     pub role: Role,
@@ -68,19 +68,20 @@ pub struct Event {
     /// The leader that this server follows, if the file names it.
     pub leader: Option<Member>,
     pub message: Option<Message>,
-    pub trouble: Option<Trouble>,
+    pub symptom: Option<Symptom>,
     /// The event was inferred from another server's file.
-    pub is_hearsay: bool,
+    pub is_inferred: bool,
 }
 
 impl Event {
     /// Returns all servers that this event mentions, including its own.
-    pub fn named(&self) -> Members {
+    pub fn mentioned_servers(&self) -> Members {
         let ends = self.message.iter().flat_map(|message| [message.from, message.to]);
-        let others = [self.vote, self.leader, self.trouble.and_then(|trouble| trouble.other)];
-        let mut named: Members = ends.chain(others.into_iter().flatten()).chain([self.server]).collect();
-        named.join(self.voters);
-        named
+        let others = [self.vote, self.leader, self.symptom.and_then(|symptom| symptom.other)];
+        let mut mentioned_servers: Members =
+            ends.chain(others.into_iter().flatten()).chain([self.server]).collect();
+        mentioned_servers.join(self.voters);
+        mentioned_servers
     }
 
     /// Returns the candidate that this server voted for. An outgoing vote takes precedence over the
@@ -96,61 +97,61 @@ pub enum Kind {
     /// The server has just started. etcd reports this before it has loaded its term and vote from disk.
     Starts,
     /// A local event that no message caused, such as a timeout.
-    Begins,
+    LocalEvent,
     Sends,
     /// A message has arrived. The state is still the one from before it was handled.
     Receives,
     /// A state change without a message.
-    Knows,
+    StateChange,
 }
 
 /// A problem or operator action that a server logs. Symptoms are used to explain leader changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Trouble<Server = Member> {
-    pub kind: TroubleKind,
+pub struct Symptom<Server = Member> {
+    pub kind: SymptomKind,
     /// The duration in microseconds, if the line gives it.
-    pub lasts: Option<i64>,
+    pub duration_us: Option<i64>,
     pub other: Option<Server>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum TroubleKind {
+pub enum SymptomKind {
     SlowDisk,
     SlowRequest,
     /// The leader sent its heartbeats late.
     LateHeartbeat,
     /// The election timeout expired without word from a leader.
-    Silence,
+    ElectionTimeout,
     /// The leader stepped down because it could not reach a majority.
     NoMajority,
     LosesPeer,
     /// The server stopped following its leader.
     LosesLeader,
     /// The leader was asked to transfer leadership.
-    HandsOver,
+    TransfersLeadership,
     /// The server was asked to take over leadership.
-    IsAsked,
+    AskedToLead,
     /// The server campaigns because it has a higher configured priority.
-    IsPreferred,
+    PriorityTakeover,
     /// The server is being shut down.
     Stops,
 }
 
-impl TroubleKind {
+impl SymptomKind {
     /// The name used in text keys.
     pub fn name(self) -> &'static str {
         match self {
-            TroubleKind::SlowDisk => "slow-disk",
-            TroubleKind::SlowRequest => "slow-request",
-            TroubleKind::LateHeartbeat => "late-heartbeat",
-            TroubleKind::Silence => "silence",
-            TroubleKind::NoMajority => "no-majority",
-            TroubleKind::LosesPeer => "loses-peer",
-            TroubleKind::LosesLeader => "loses-leader",
-            TroubleKind::HandsOver => "hands-over",
-            TroubleKind::IsAsked => "is-asked",
-            TroubleKind::IsPreferred => "is-preferred",
-            TroubleKind::Stops => "stops",
+            SymptomKind::SlowDisk => "slow-disk",
+            SymptomKind::SlowRequest => "slow-request",
+            SymptomKind::LateHeartbeat => "late-heartbeat",
+            SymptomKind::ElectionTimeout => "silence",
+            SymptomKind::NoMajority => "no-majority",
+            SymptomKind::LosesPeer => "loses-peer",
+            SymptomKind::LosesLeader => "loses-leader",
+            SymptomKind::TransfersLeadership => "hands-over",
+            SymptomKind::AskedToLead => "is-asked",
+            SymptomKind::PriorityTakeover => "is-preferred",
+            SymptomKind::Stops => "stops",
         }
     }
 }
@@ -182,14 +183,14 @@ impl Message {
 
     /// Returns the index up to which a successful append reply acknowledges the leader's log, or 0 for
     /// any other message.
-    pub fn confirms(self) -> u64 {
+    pub fn acknowledged_index(self) -> u64 {
         let is_yes = self.kind == MessageKind::AppendAnswer && !self.is_refused;
         if is_yes { self.index.saturating_add(self.entries) } else { 0 }
     }
 
     /// Returns the key by which a send is paired with its receipt. If the message has a sequence number,
     /// only that and the endpoints count; otherwise all fields must match.
-    pub fn mark(self) -> Message {
+    pub fn pairing_key(self) -> Message {
         match self.id {
             0 => self,
             _ => Message {

@@ -30,7 +30,7 @@ pub struct RawEvent<'a> {
     pub role: Text<'a>,
     #[serde(borrow)]
     pub state: RawState<'a>,
-    #[serde(default, deserialize_with = "some_number")]
+    #[serde(default, deserialize_with = "optional_number")]
     pub log: Option<i64>,
     /// The voters. During a membership change, a second list holds the previous voters.
     #[serde(borrow, default)]
@@ -45,7 +45,7 @@ pub struct RawState<'a> {
     pub term: u64,
     #[serde(borrow)]
     pub vote: Option<Text<'a>>,
-    #[serde(default, deserialize_with = "some_number")]
+    #[serde(default, deserialize_with = "optional_number")]
     pub commit: Option<i64>,
 }
 
@@ -77,12 +77,12 @@ impl RawEvent<'_> {
     pub fn kind(&self) -> Kind {
         match (self.name.0.as_ref(), &self.msg) {
             ("InitState", _) => Kind::Starts,
-            ("BecomeCandidate" | "BecomePreCandidate" | "Replicate" | "ChangeConf", _) => Kind::Begins,
+            ("BecomeCandidate" | "BecomePreCandidate" | "Replicate" | "ChangeConf", _) => Kind::LocalEvent,
             (name, Some(_)) if name.starts_with("Send") => Kind::Sends,
             (name, Some(_)) if name.starts_with("Receive") => Kind::Receives,
             (_, Some(message)) if message.from == self.nid => Kind::Sends,
             (_, Some(_)) => Kind::Receives,
-            _ => Kind::Knows,
+            _ => Kind::StateChange,
         }
     }
 
@@ -94,18 +94,18 @@ impl RawEvent<'_> {
 /// Returns the role named by the first word that is not a field name. Rust's debug output may include
 /// fields: in `Follower { leader: None }`, `leader` is not the role.
 fn role(text: &str) -> Option<Role> {
-    let is_sign = |letter: char| !letter.is_alphanumeric() && letter != '_';
-    let mut rest = text.trim_start_matches(is_sign);
+    let is_separator = |character: char| !character.is_alphanumeric() && character != '_';
+    let mut rest = text.trim_start_matches(is_separator);
     // In Python's `Role.LEADER: 3`, the word after the dot is a value although a colon follows.
     let mut is_value = false;
     while !rest.is_empty() {
-        let (word, after) = rest.split_at(rest.find(is_sign).unwrap_or(rest.len()));
+        let (word, after) = rest.split_at(rest.find(is_separator).unwrap_or(rest.len()));
         let is_field = !is_value && after.trim_start().starts_with([':', '=']) && !after.starts_with("::");
         if let Some(role) = role_of_word(&word.to_ascii_lowercase()).filter(|_| !is_field) {
             return Some(role);
         }
         is_value = after.starts_with('.');
-        rest = after.trim_start_matches(is_sign);
+        rest = after.trim_start_matches(is_separator);
     }
     None
 }
@@ -145,11 +145,11 @@ impl RawMessage<'_> {
 
 /// Deserializes a number that may also be written as a string or with a trailing `.0`.
 fn number<'de, D: Deserializer<'de>>(deserializer: D) -> Result<u64, D::Error> {
-    let number = some_number(deserializer)?.and_then(|number| number.try_into().ok());
+    let number = optional_number(deserializer)?.and_then(|number| number.try_into().ok());
     number.ok_or_else(|| D::Error::custom("`term` is no number"))
 }
 
-fn some_number<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<i64>, D::Error> {
+fn optional_number<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<i64>, D::Error> {
     let Text(text) = Text::deserialize(deserializer)?;
     match text.strip_suffix(".0").unwrap_or(&text) {
         "" => Ok(None),

@@ -1,6 +1,6 @@
 //! Infers the state of servers whose files are missing from the lines of other servers. For example, a
 //! candidate logs who voted for it, and a follower logs who leads. The inferred events are marked with
-//! `Event::is_hearsay`.
+//! `Event::is_inferred`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,35 +10,35 @@ use crate::event::{Event, Kind, Member, Members, Message};
 
 /// Adds inferred events for servers without a file. For vendor logs, it also adds votes that a server
 /// with a file did not log. Both the input and the output are sorted by time.
-pub fn add(events: Vec<Event>, is_ordinary: bool) -> Vec<Event> {
-    let wrote: Members = events.iter().map(|event| event.server).collect();
+pub fn add_inferred_events(events: Vec<Event>, is_vendor_log: bool) -> Vec<Event> {
+    let writers: Members = events.iter().map(|event| event.server).collect();
     let sent = events.iter().filter(|event| event.kind == Kind::Sends).filter_map(|event| event.message);
-    let sent: BTreeSet<Message> = sent.map(Message::mark).collect();
-    let mut hearsay =
-        Hearsay { wrote, latest: BTreeMap::new(), requests: BTreeMap::new(), events: Vec::new() };
+    let sent: BTreeSet<Message> = sent.map(Message::pairing_key).collect();
+    let mut inferred =
+        InferredState { writers, latest: BTreeMap::new(), requests: BTreeMap::new(), events: Vec::new() };
     for event in events {
         if let Some(message) = event.message {
-            let is_silent = !wrote.has(message.from);
-            let is_unsaid = event.kind == Kind::Receives && !sent.contains(&message.mark());
-            if is_unsaid && (is_silent || is_ordinary && message.grants_vote()) {
-                hearsay.sends(&event, message);
+            let lacks_file = !writers.has(message.from);
+            let is_unlogged = event.kind == Kind::Receives && !sent.contains(&message.pairing_key());
+            if is_unlogged && (lacks_file || is_vendor_log && message.grants_vote()) {
+                inferred.infer_send(&event, message);
             }
             if event.kind == Kind::Sends && message.kind == MessageKind::Vote {
-                hearsay.requests.insert((message.from, message.to, message.term), event.clone());
+                inferred.requests.insert((message.from, message.to, message.term), event.clone());
             }
         }
-        hearsay.leads(&event);
-        hearsay.latest.insert(event.server, event.clone());
-        hearsay.events.push(event);
+        inferred.infer_leader(&event);
+        inferred.latest.insert(event.server, event.clone());
+        inferred.events.push(event);
     }
     // Inferred replies may be backdated, so sort again.
-    hearsay.events.sort_by_key(|event| event.at);
-    hearsay.events
+    inferred.events.sort_by_key(|event| event.at);
+    inferred.events
 }
 
-struct Hearsay {
+struct InferredState {
     /// The servers that have a file.
-    wrote: Members,
+    writers: Members,
     /// The latest event of each server, logged or inferred.
     latest: BTreeMap<Member, Event>,
     /// Vote requests, by sender, receiver and term.
@@ -46,14 +46,14 @@ struct Hearsay {
     events: Vec<Event>,
 }
 
-impl Hearsay {
+impl InferredState {
     /// Builds the state of `server` that another server's event implies. The term never decreases.
-    fn state(&self, server: Member, heard: &Event, role: Role, term: u64) -> Event {
+    fn state(&self, server: Member, evidence: &Event, role: Role, term: u64) -> Event {
         let before = self.latest.get(&server);
         let is_later = before.is_some_and(|before| before.term > term);
         Event {
             server,
-            kind: Kind::Knows,
+            kind: Kind::StateChange,
             role: before
                 .filter(|before| is_later || before.term == term && before.role == role)
                 .map_or(role, |before| before.role),
@@ -63,13 +63,13 @@ impl Hearsay {
             commit: None,
             last: None,
             message: None,
-            trouble: None,
-            is_hearsay: true,
-            ..heard.clone()
+            symptom: None,
+            is_inferred: true,
+            ..evidence.clone()
         }
     }
 
-    fn sends(&mut self, heard: &Event, message: Message) {
+    fn infer_send(&mut self, evidence: &Event, message: Message) {
         let (server, term) = (message.from, message.term);
         let role = match message.kind {
             MessageKind::Vote => Role::Candidate,
@@ -77,7 +77,7 @@ impl Hearsay {
             _ if message.is_from_leader() => Role::Leader,
             _ => Role::Follower,
         };
-        let mut state = self.state(server, heard, role, term);
+        let mut state = self.state(server, evidence, role, term);
         if state.term == term {
             let votes =
                 [(role == Role::Candidate).then_some(server), message.grants_vote().then_some(message.to)];
@@ -90,7 +90,7 @@ impl Hearsay {
             .remove(&(message.to, server, term))
             .filter(|_| message.kind == MessageKind::VoteAnswer);
         if let Some(request) = request {
-            state.at -= (heard.at - request.at) / 2;
+            state.at -= (evidence.at - request.at) / 2;
             self.events.push(Event { kind: Kind::Receives, message: request.message, ..state.clone() });
         }
         let state = Event { kind: Kind::Sends, message: Some(message), ..state };
@@ -99,13 +99,15 @@ impl Hearsay {
     }
 
     /// Infers that a server without a file leads when a follower names it as its leader.
-    fn leads(&mut self, heard: &Event) {
-        let Some(leader) = heard.leader.filter(|leader| !self.wrote.has(*leader) && heard.term > 0) else {
+    fn infer_leader(&mut self, evidence: &Event) {
+        let Some(leader) = evidence.leader.filter(|leader| !self.writers.has(*leader) && evidence.term > 0)
+        else {
             return;
         };
-        let is_known = |latest: &Event| latest.role == Role::Leader && latest.term >= heard.term;
+        let is_known = |latest: &Event| latest.role == Role::Leader && latest.term >= evidence.term;
         if !self.latest.get(&leader).is_some_and(is_known) {
-            let state = Event { vote: Some(leader), ..self.state(leader, heard, Role::Leader, heard.term) };
+            let state =
+                Event { vote: Some(leader), ..self.state(leader, evidence, Role::Leader, evidence.term) };
             self.latest.insert(leader, state.clone());
             self.events.push(state);
         }

@@ -7,100 +7,100 @@ use std::rc::Rc;
 use model::frame::{MessageKind, Role};
 
 use crate::event::{Event, Kind, Member, Members, Message};
-use crate::terms::{Terms, UNKNOWN};
+use crate::terms::{LogTerms, UNKNOWN};
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct Known {
+pub struct ServerState {
     pub role: Role,
     pub term: u64,
     pub vote: Option<Member>,
     pub commit: u64,
-    pub log: Rc<Terms>,
+    pub log: Rc<LogTerms>,
     /// Empty if the files do not name the voters.
     pub voters: Members,
     /// The leader that this server follows, if the files name it.
     pub leader: Option<Member>,
 }
 
-impl Known {
+impl ServerState {
     pub fn leads(&self, term: u64) -> bool {
         self.role == Role::Leader && self.term == term
     }
 
     /// Returns the first entry that was replaced or truncated between this state and `after`.
-    pub fn first_lost(&self, after: &Known) -> Option<u64> {
+    pub fn first_lost(&self, after: &ServerState) -> Option<u64> {
         let replaced = self.log.first_difference(&after.log, 1..=after.log.last);
         replaced.or((after.log.last < self.log.last).then_some(after.log.last + 1))
     }
 }
 
 /// Tracks one server's state while its events are processed.
-pub struct Server {
-    pub known: Option<Known>,
+pub struct StateTracker {
+    pub state: Option<ServerState>,
     /// Whether the files contain append messages.
     shows_appends: bool,
     /// The last append received, with the sender's log. Its effect appears in a later event.
-    received: Option<(Message, Rc<Terms>)>,
+    pending_append: Option<(Message, Rc<LogTerms>)>,
 }
 
-impl Server {
-    pub fn new(shows_appends: bool) -> Server {
-        Server { known: None, shows_appends, received: None }
+impl StateTracker {
+    pub fn new(shows_appends: bool) -> StateTracker {
+        StateTracker { state: None, shows_appends, pending_append: None }
     }
 
-    pub fn see(&mut self, event: &Event) -> &Known {
+    pub fn apply(&mut self, event: &Event) -> &ServerState {
         let log = self.log_after(event);
         let commit = event.commit.or(self.commit()).unwrap_or(0);
         let Event { role, term, vote, voters, leader, .. } = *event;
-        self.known.insert(Known { role, term, vote, commit, log, voters, leader })
+        self.state.insert(ServerState { role, term, vote, commit, log, voters, leader })
     }
 
     fn commit(&self) -> Option<u64> {
-        self.known.as_ref().map(|known| known.commit)
+        self.state.as_ref().map(|state| state.commit)
     }
 
     /// Holds an append until a later event shows its effect.
-    pub fn receive(&mut self, message: Message, log_of_sender: Rc<Terms>) {
+    pub fn receive(&mut self, message: Message, log_of_sender: Rc<LogTerms>) {
         let has_entries = matches!(message.kind, MessageKind::Append | MessageKind::Snapshot);
-        self.received = has_entries.then_some((message, log_of_sender));
+        self.pending_append = has_entries.then_some((message, log_of_sender));
     }
 
     /// Returns the log after an event. The terms of new entries come from the pending append or, on a
     /// leader, from its own term. Otherwise they are unknown.
-    fn log_after(&mut self, event: &Event) -> Rc<Terms> {
-        let mut log = self.known.as_ref().map(|known| Rc::clone(&known.log)).unwrap_or_default();
+    fn log_after(&mut self, event: &Event) -> Rc<LogTerms> {
+        let mut log = self.state.as_ref().map(|state| Rc::clone(&state.log)).unwrap_or_default();
         let last = event.last.unwrap_or(log.last);
         let leads =
-            event.role == Role::Leader && self.known.as_ref().is_some_and(|known| known.leads(event.term));
-        if let Some(known) = self.known.as_ref().filter(|_| !leads && !self.shows_appends) {
+            event.role == Role::Leader && self.state.as_ref().is_some_and(|state| state.leads(event.term));
+        if let Some(state) = self.state.as_ref().filter(|_| !leads && !self.shows_appends) {
             // Without appends in the trace, a leader may have replaced uncommitted entries unnoticed.
-            Rc::make_mut(&mut log).forget_after(known.commit);
+            Rc::make_mut(&mut log).forget_after(state.commit);
         }
         let answer = event.message.filter(|message| message.kind == MessageKind::AppendAnswer);
         let answer = answer.filter(|_| event.kind == Kind::Sends);
         if answer.is_some_and(|answer| answer.is_refused) || event.kind == Kind::Starts {
-            self.received = None;
+            self.pending_append = None;
         }
-        if let Some((append, sender)) = &self.received {
+        if let Some((append, sender)) = &self.pending_append {
             let (appended, replaced) = append_to(&log, append, sender);
             let shows = last != log.last || answer.is_some() || event.commit > self.commit();
             let has_happened = appended.last == last && shows;
             if has_happened {
                 log = Rc::new(appended);
-                self.received = None;
+                self.pending_append = None;
             } else if event.kind == Kind::Receives {
                 // The next message arrived before any effect was visible, so it is unknown whether these
                 // entries were replaced.
                 if let Some(first) = replaced {
                     Rc::make_mut(&mut log).forget_after(first - 1);
                 }
-                self.received = None;
+                self.pending_append = None;
             }
         }
         if last != log.last {
             let term = if leads { event.term } else { UNKNOWN };
             let log = Rc::make_mut(&mut log);
-            log.cut(last);
+            log.truncate(last);
             log.extend(last, term);
         }
         log
@@ -109,14 +109,14 @@ impl Server {
 
 /// Applies an append as the Raft paper specifies. Returns the new log and the first entry that was
 /// replaced.
-fn append_to(log: &Terms, append: &Message, sender: &Terms) -> (Terms, Option<u64>) {
+fn append_to(log: &LogTerms, append: &Message, sender: &LogTerms) -> (LogTerms, Option<u64>) {
     let upto = append.index.saturating_add(append.entries);
     let replaced = log.first_difference(sender, append.index + 1..=upto);
     let mut log = log.clone();
     if let Some(first) = replaced {
-        log.cut(first - 1);
+        log.truncate(first - 1);
     }
     log.extend(append.index, UNKNOWN);
-    log.extend_like(sender, upto);
+    log.extend_from(sender, upto);
     (log, replaced)
 }

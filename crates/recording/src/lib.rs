@@ -32,9 +32,9 @@ mod terms;
 mod turns;
 
 use model::frame::{MARKS_MAX, Mark, MarkKind, Promise, Track, Verdict};
-use model::recording::{Finding, Told, Turn};
+use model::recording::{Finding, LeaderChange, LocalizedText};
 use model::time::Time;
-use model::wire::{Done, FromWorker, Hunted, ToWorker};
+use model::wire::{Done, FromWorker, HuntStatus, ToWorker};
 
 use change::Change;
 use read::Log;
@@ -46,7 +46,7 @@ const EXAMPLE: &[u8] = include_bytes!("two-leaders.ndjson");
 
 /// After this long without an event, playback skips to just before the next one. It is measured in
 /// playback time, which runs more slowly than the recorded time.
-const SILENCE_US: i64 = 700_000;
+const IDLE_US: i64 = 700_000;
 
 /// The maximum length of the page's event list.
 const LINES_MAX: usize = 1_000;
@@ -71,7 +71,7 @@ pub struct Recording {
     /// The first log index to display, or `None` to follow the newest entries.
     columns: Option<u64>,
     /// The event list has been sent to the page up to this event.
-    told: usize,
+    lines_sent: usize,
 }
 
 impl Recording {
@@ -80,25 +80,25 @@ impl Recording {
     /// # Errors
     ///
     /// Fails if the files contain no usable line. The message gives the reason and what to do.
-    pub fn open(files: &[File]) -> Result<Recording, Told> {
+    pub fn open(files: &[File]) -> Result<Recording, LocalizedText> {
         let mut log = read::read(files)?;
         let servers = log.names.len();
-        let kind = log.facts.as_ref().map(|facts| facts.log);
-        let runs = log.runs().into_iter().map(|events| Run::play(events, servers, kind));
+        let kind = log.info.as_ref().map(|facts| facts.log);
+        let runs = log.runs().into_iter().map(|events| Run::analyze(events, servers, kind));
         let runs: Vec<Run> = runs.collect();
         let findings: Vec<Vec<Finding>> = runs.iter().map(|run| run.findings(&log)).collect();
         let is_broken = |findings: &Vec<Finding>| !findings.is_empty();
         if runs.len() > 1 {
             let broken = findings.iter().filter(|findings| is_broken(findings)).count();
             let args = [("count", runs.len().to_string()), ("broken", broken.to_string())];
-            log.remarks.push(read::told("remark.runs", &args));
+            log.remarks.push(read::localized("remark.runs", &args));
         }
         // Show the first run with a broken promise, or else the longest.
         let longest = (0..runs.len()).max_by_key(|nth| runs[*nth].events.len());
         let shown = findings.iter().position(is_broken).or(longest).expect("a log has a run");
-        let (upto, at, columns, told) = (0, Time::ZERO, None, 0);
-        let mut recording = Recording { log, runs, findings, shown, upto, at, columns, told };
-        recording.open_where_it_matters();
+        let (upto, at, columns, lines_sent) = (0, Time::ZERO, None, 0);
+        let mut recording = Recording { log, runs, findings, shown, upto, at, columns, lines_sent };
+        recording.seek_to_highlight();
         Ok(recording)
     }
 
@@ -132,28 +132,28 @@ impl Recording {
     }
 
     /// Notes for the user on what the parser skipped or had to assume.
-    pub fn remarks(&self) -> Vec<Told> {
+    pub fn remarks(&self) -> Vec<LocalizedText> {
         [self.log.remarks.clone(), self.run().remarks(&self.log.names)].concat()
     }
 
     /// The names that the files use for servers A, B, C and so on.
     pub fn names(&self) -> Vec<String> {
-        self.run().cast.names(&self.log.names)
+        self.run().shown_servers.names(&self.log.names)
     }
 
     /// Handles a request from the page, using the simulation's protocol. A recording is read-only, so
     /// requests that would change the run return the current frame.
     pub fn receive(&mut self, request: ToWorker) -> FromWorker {
         match request {
-            ToWorker::Load(_) => self.open_where_it_matters(),
+            ToWorker::Load(_) => self.seek_to_highlight(),
             ToWorker::Recorded { run } => {
                 self.shown = (run as usize).min(self.runs.len() - 1);
                 self.columns = None;
-                self.open_where_it_matters();
+                self.seek_to_highlight();
             }
             ToWorker::Advance { to } => return self.advance(to),
             ToWorker::Seek { at } => self.go_to(self.run().upto(at), at),
-            ToWorker::SeekLine { happened } => self.go_to_event(happened as usize),
+            ToWorker::SeekLine { event_number: happened } => self.go_to_event(happened as usize),
             ToWorker::Step => self.go_to_next(false),
             ToWorker::NextKey => self.go_to_next(true),
             ToWorker::Back => self.go_to_previous(false),
@@ -161,7 +161,9 @@ impl Recording {
             ToWorker::Columns { first } => self.columns = first,
             ToWorker::Marks => return FromWorker::Marks(Track { run: self.marks(), ..Track::default() }),
             ToWorker::History => return FromWorker::History(history::history(self.run())),
-            ToWorker::Hunt(_) | ToWorker::HuntOn => return FromWorker::Hunted(Hunted::default()),
+            ToWorker::Hunt(_) | ToWorker::ContinueHunt => {
+                return FromWorker::HuntStatus(HuntStatus::default());
+            }
             ToWorker::Share => {
                 return FromWorker::Shared { share: None, file: String::new(), script: String::new() };
             }
@@ -169,10 +171,10 @@ impl Recording {
                 return FromWorker::Unreadable { reason: "not-here".to_string() };
             }
             ToWorker::Do(_)
-            | ToWorker::Together(_)
-            | ToWorker::ShareDisaster(_)
+            | ToWorker::DoAll(_)
+            | ToWorker::ShareCounterexample(_)
             | ToWorker::Choose { .. }
-            | ToWorker::Decide { .. }
+            | ToWorker::RunUserCode { .. }
             | ToWorker::Undo
             | ToWorker::Redo
             | ToWorker::CompareRight
@@ -180,46 +182,46 @@ impl Recording {
             | ToWorker::State => {}
         }
         let lines = self.run().lines(0..self.upto, LINES_MAX);
-        self.told = self.upto;
+        self.lines_sent = self.upto;
         let frame = frame::frame(self, lines, true);
         FromWorker::Done(Done { refused: None, hash: String::new(), frame })
     }
 
     /// Returns the leader changes of each run. They are listed only for vendor logs.
-    pub fn turns(&self) -> Vec<Vec<Turn>> {
-        self.runs.iter().map(|run| run.told_turns(&self.log)).collect()
+    pub fn leader_changes(&self) -> Vec<Vec<LeaderChange>> {
+        self.runs.iter().map(|run| run.describe_leader_changes(&self.log)).collect()
     }
 
     /// Seeks to the worst violation, or else to the last leader change, or else to the first election
     /// win.
-    fn open_where_it_matters(&mut self) {
+    fn seek_to_highlight(&mut self) {
         let broken = self.run().found().first().and_then(|found| found.proof.last().copied());
-        let broken = broken.or_else(|| self.run().turns.last().map(|turn| turn.nth));
+        let broken = broken.or_else(|| self.run().leader_changes.last().map(|change| change.nth));
         let leads = |change: &Option<Change>| matches!(change, Some(Change::Leads { .. }));
         let opens = broken.or_else(|| self.run().changes.iter().position(leads));
         self.go_to_event(opens.map_or(0, |nth| nth + 1));
     }
 
     fn advance(&mut self, to: Time) -> FromWorker {
-        self.at = self.leap(to).min(self.run().end()).max(self.at);
+        self.at = self.skip_idle(to).min(self.run().end()).max(self.at);
         let upto = self.run().upto(self.at);
         if upto == self.upto {
             return FromWorker::Unchanged { at: self.at };
         }
         self.upto = upto;
-        let lines = self.run().lines(self.told..upto, LINES_MAX);
-        self.told = upto;
+        let lines = self.run().lines(self.lines_sent..upto, LINES_MAX);
+        self.lines_sent = upto;
         FromWorker::Frame(frame::frame(self, lines, false))
     }
 
     /// Returns the time to advance to: `to`, or shortly before the next event if `to` falls in a long
     /// idle period.
-    fn leap(&self, to: Time) -> Time {
-        let (run, silence) = (self.run(), SILENCE_US / i64::from(frame::slowdown(self.run())));
+    fn skip_idle(&self, to: Time) -> Time {
+        let (run, idle_us) = (self.run(), IDLE_US / i64::from(frame::slowdown(self.run())));
         let [before, next] =
             [self.upto.saturating_sub(1), self.upto.min(run.events.len() - 1)].map(|nth| run.time(nth).us());
-        let is_silent = to.us() - before > silence && next - to.us() > silence;
-        if is_silent { Time::from_us(next - silence / 4) } else { to }
+        let is_idle = to.us() - before > idle_us && next - to.us() > idle_us;
+        if is_idle { Time::from_us(next - idle_us / 4) } else { to }
     }
 
     fn go_to(&mut self, upto: usize, at: Time) {
@@ -233,13 +235,13 @@ impl Recording {
     }
 
     fn go_to_next(&mut self, is_key: bool) {
-        let next = (self.upto..self.run().events.len()).find(|nth| self.run().tells(*nth, is_key));
+        let next = (self.upto..self.run().events.len()).find(|nth| self.run().is_step_target(*nth, is_key));
         self.go_to_event(next.map_or(self.run().events.len(), |nth| nth + 1));
     }
 
     fn go_to_previous(&mut self, is_key: bool) {
         let before = self.upto.saturating_sub(1);
-        let previous = (0..before).rev().find(|nth| self.run().tells(*nth, is_key));
+        let previous = (0..before).rev().find(|nth| self.run().is_step_target(*nth, is_key));
         self.go_to_event(previous.map_or(0, |nth| nth + 1));
     }
 
@@ -247,12 +249,12 @@ impl Recording {
         let mut marks = self.run().marks();
         marks.drain(..marks.len().saturating_sub(MARKS_MAX));
         let breaks = self.run().found().iter().filter_map(|found| found.proof.last()).map(|nth| Mark {
-            happened: *nth as u64 + 1,
+            event_number: *nth as u64 + 1,
             at: self.run().time(*nth),
             kind: MarkKind::Breaks,
         });
         marks.extend(breaks);
-        marks.sort_by_key(|mark| (mark.happened, mark.kind));
+        marks.sort_by_key(|mark| (mark.event_number, mark.kind));
         marks
     }
 }

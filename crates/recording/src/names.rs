@@ -1,10 +1,10 @@
 //! Maps server names to indexes during parsing. Afterwards it sorts the servers by name and renumbers
 //! the events, so that the order does not depend on which server appears first.
 
-use model::recording::Told;
+use model::recording::LocalizedText;
 
 use crate::event::{Event, Member, Members};
-use crate::read::told;
+use crate::read::localized;
 
 #[derive(Default)]
 pub struct Names {
@@ -19,21 +19,21 @@ impl Names {
     /// # Errors
     ///
     /// Fails if there are too many servers.
-    pub fn member(&mut self, name: &str) -> Result<Member, Told> {
+    pub fn member(&mut self, name: &str) -> Result<Member, LocalizedText> {
         let member = self.number(name)?;
         self.seen.add(member);
         Ok(member)
     }
 
     /// Resolves the value of a vote field. Returns `None` for values that mean "no vote".
-    pub fn candidate(&mut self, name: &str) -> Result<Option<Member>, Told> {
+    pub fn candidate(&mut self, name: &str) -> Result<Option<Member>, LocalizedText> {
         // Rust implementations often print an `Option`.
         let name = name.strip_prefix("Some(").and_then(|name| name.strip_suffix(')')).unwrap_or(name);
         let is_nobody = matches!(name.to_ascii_lowercase().as_str(), "" | "-1" | "none" | "null" | "nil");
         if is_nobody { Ok(None) } else { self.number(name).map(Some) }
     }
 
-    fn number(&mut self, name: &str) -> Result<Member, Told> {
+    fn number(&mut self, name: &str) -> Result<Member, LocalizedText> {
         let known = self.names.iter().position(|known| known == name);
         let number = known.unwrap_or_else(|| {
             self.names.push(name.to_string());
@@ -41,7 +41,7 @@ impl Names {
         });
         match number {
             0..Members::MAX => Ok(number as Member),
-            _ => Err(told("refused.too-many", &[("most", Members::MAX.to_string())])),
+            _ => Err(localized("refused.too-many", &[("most", Members::MAX.to_string())])),
         }
     }
 
@@ -55,21 +55,22 @@ impl Names {
             let name = &self.names[*member];
             (name.parse::<u64>().unwrap_or(u64::MAX), name)
         });
-        let place = |old: Member| order.iter().position(|member| *member == usize::from(old));
-        let places: Vec<Option<Member>> =
-            (0..self.names.len()).map(|old| place(old as Member).map(|place| place as Member)).collect();
-        let new = |old: Member| places[usize::from(old)].expect("a server that was seen exists");
+        let position = |old: Member| order.iter().position(|member| *member == usize::from(old));
+        let positions: Vec<Option<Member>> = (0..self.names.len())
+            .map(|old| position(old as Member).map(|position| position as Member))
+            .collect();
+        let new = |old: Member| positions[usize::from(old)].expect("a server that was seen exists");
         for event in events {
             event.server = new(event.server);
-            event.vote = event.vote.and_then(|vote| places[usize::from(vote)]);
+            event.vote = event.vote.and_then(|vote| positions[usize::from(vote)]);
             event.leader = event.leader.map(new);
-            let voters = (0..places.len() as Member).filter(|old| event.voters.has(*old));
+            let voters = (0..positions.len() as Member).filter(|old| event.voters.has(*old));
             event.voters = voters.map(new).collect();
             if let Some(message) = &mut event.message {
                 (message.from, message.to) = (new(message.from), new(message.to));
             }
-            if let Some(trouble) = &mut event.trouble {
-                trouble.other = trouble.other.map(new);
+            if let Some(symptom) = &mut event.symptom {
+                symptom.other = symptom.other.map(new);
             }
         }
         order.iter().map(|member| self.names[*member].clone()).collect()

@@ -7,17 +7,17 @@ use std::collections::BTreeMap;
 use std::io::Read as _;
 
 use flate2::read::MultiGzDecoder;
-use model::recording::Told;
+use model::recording::LocalizedText;
 use model::time::Time;
 use model::words::{Args, plain};
 
 use crate::event::Event;
-use crate::logs::fill::Facts;
+use crate::logs::fill::LogInfo;
 use crate::logs::{self, fill};
-use crate::moment::clock;
+use crate::moment::format_clock;
 use crate::names::Names;
 use crate::run::Run;
-use crate::states::{self, States};
+use crate::states::{self, Trace};
 use crate::{File, clocks, hearsay};
 
 /// The merged contents of all files.
@@ -26,9 +26,9 @@ pub struct Log {
     pub names: Vec<String>,
     pub files: Vec<String>,
     /// Notes for the user on skipped lines and on assumptions.
-    pub remarks: Vec<Told>,
+    pub remarks: Vec<LocalizedText>,
     /// Present for vendor logs, which cover only elections.
-    pub facts: Option<Facts>,
+    pub info: Option<LogInfo>,
     /// Sorted by time.
     pub events: Vec<Event>,
 }
@@ -37,66 +37,67 @@ impl Log {
     /// Formats an event's time of day in the files' time zone or, without one, its time since the start
     /// of the run.
     pub fn clock(&self, run: &Run, nth: usize) -> String {
-        let facts = self.facts.as_ref().filter(|facts| facts.has_times);
+        let info = self.info.as_ref().filter(|info| info.has_times);
         let is_long = run.end() > Time::from_ms(86_400_000);
-        facts.map_or_else(
+        info.map_or_else(
             || run.time(nth).to_string(),
-            |facts| clock(run.events[nth].at + facts.zone, is_long),
+            |info| format_clock(run.events[nth].at + info.utc_offset, is_long),
         )
     }
 }
 
-pub fn told(text: &str, args: &[(&str, String)]) -> Told {
+pub fn localized(text: &str, args: &[(&str, String)]) -> LocalizedText {
     let args: Args = args.iter().map(|(name, value)| (name.to_string(), plain(value))).collect();
-    Told { text: format!("recording.{text}"), args }
+    LocalizedText { text: format!("recording.{text}"), args }
 }
 
-pub fn read(files: &[File]) -> Result<Log, Told> {
+pub fn read(files: &[File]) -> Result<Log, LocalizedText> {
     let mut is_cut_off = false;
     let texts = files.iter().map(|file| text(&file.bytes, &mut is_cut_off));
-    let texts = texts.collect::<Result<Vec<Cow<str>>, Told>>()?;
+    let texts = texts.collect::<Result<Vec<Cow<str>>, LocalizedText>>()?;
     let file_names: Vec<&str> = files.iter().map(|file| file.name.as_str()).collect();
     let mut names = Names::default();
-    let mut states = Vec::new();
+    let mut traces = Vec::new();
     for (nth, text) in texts.iter().enumerate() {
-        states.push(states::read(&mut names, nth as u16, file_names[nth], text)?);
+        traces.push(states::read(&mut names, nth as u16, file_names[nth], text)?);
     }
-    let wrong = states.iter().find_map(|states| states.wrong.clone());
+    let error = traces.iter().find_map(|traces| traces.error.clone());
     let mut remarks = Vec::new();
     if files.len() > 1 {
-        remarks.push(told("remark.files", &[("count", files.len().to_string())]));
+        remarks.push(localized("remark.files", &[("count", files.len().to_string())]));
     }
-    let (mut events, facts) = if states.iter().any(|states| !states.events.is_empty()) {
-        let other_lines: usize = states.iter().map(|states| states.other_lines).sum();
+    let (mut events, info) = if traces.iter().any(|traces| !traces.events.is_empty()) {
+        let other_lines: usize = traces.iter().map(|traces| traces.other_lines).sum();
         if other_lines > 0 {
-            remarks.push(told("remark.other-lines", &[("count", other_lines.to_string())]));
+            remarks.push(localized("remark.other-lines", &[("count", other_lines.to_string())]));
         }
-        remarks.extend(wrong);
-        is_cut_off |= states.iter().any(|states| states.is_cut_off);
-        remarks.extend(states.iter().all(|states| !states.has_times).then(|| told("remark.no-times", &[])));
-        (in_order(states), None)
+        remarks.extend(error);
+        is_cut_off |= traces.iter().any(|traces| traces.is_cut_off);
+        remarks
+            .extend(traces.iter().all(|traces| !traces.has_times).then(|| localized("remark.no-times", &[])));
+        (in_order(traces), None)
     } else {
         names = Names::default();
         let lines = texts.iter().enumerate().flat_map(|(nth, text)| fill::lines(nth as u16, text));
-        let Some((events, facts)) = fill::events(&mut names, &file_names, lines.collect())? else {
+        let Some((events, info)) = fill::events(&mut names, &file_names, lines.collect())? else {
             let is_empty = files.iter().all(|file| file.bytes.is_empty());
-            if let Some(log) = texts.iter().find_map(|text| logs::with_too_many_rafts(text)) {
-                return Err(told("refused.many-rafts", &[("log", log.to_string())]));
+            if let Some(log) = texts.iter().find_map(|text| logs::unsupported_product(text)) {
+                return Err(localized("refused.many-rafts", &[("log", log.to_string())]));
             }
             let why = if is_empty { "refused.empty" } else { "refused.no-states" };
-            return Err(wrong.unwrap_or_else(|| told(why, &[])));
+            return Err(error.unwrap_or_else(|| localized(why, &[])));
         };
-        remarks.extend(facts.remarks());
-        (events, Some(facts))
+        remarks.extend(info.remarks());
+        (events, Some(info))
     };
-    remarks.extend(is_cut_off.then(|| told("remark.cut-off", &[])));
+    remarks.extend(is_cut_off.then(|| localized("remark.cut-off", &[])));
     let names = names.sort(&mut events);
     remarks.extend(clocks::align(&mut events, names.len(), files.len()));
-    let events = hearsay::add(events, facts.is_some());
-    Ok(Log { names, files: files.iter().map(|file| file.name.clone()).collect(), remarks, facts, events })
+    let events = hearsay::add_inferred_events(events, info.is_some());
+    Ok(Log { names, files: files.iter().map(|file| file.name.clone()).collect(), remarks, info, events })
 }
 
-fn text<'a>(bytes: &'a [u8], is_cut_off: &mut bool) -> Result<Cow<'a, str>, Told> {
+fn text<'a>(bytes: &'a [u8], is_cut_off: &mut bool) -> Result<Cow<'a, str>, LocalizedText> {
     let text = match bytes {
         [0x1f, 0x8b, ..] => {
             let mut unpacked = Vec::new();
@@ -112,12 +113,14 @@ fn text<'a>(bytes: &'a [u8], is_cut_off: &mut bool) -> Result<Cow<'a, str>, Told
         _ => String::from_utf8_lossy(bytes),
     };
     let is_binary = text.bytes().take(4_000).any(|byte| byte == 0);
-    if is_binary { Err(told("refused.binary", &[])) } else { Ok(text) }
+    if is_binary { Err(localized("refused.binary", &[])) } else { Ok(text) }
 }
 
-fn in_order(states: Vec<States>) -> Vec<Event> {
-    let mut of_files: Vec<Vec<Event>> = states.into_iter().map(|states| states.events).collect();
-    of_files.iter_mut().for_each(|events| turn(events, |event| event.server, |event| event.at));
+fn in_order(traces: Vec<Trace>) -> Vec<Event> {
+    let mut of_files: Vec<Vec<Event>> = traces.into_iter().map(|traces| traces.events).collect();
+    of_files
+        .iter_mut()
+        .for_each(|events| reverse_if_descending(events, |event| event.server, |event| event.at));
     // A restarted server may have started a new file.
     of_files.sort_by_key(|events| events.first().map(|event| event.at));
     of_files.into_iter().flatten().collect()
@@ -125,7 +128,7 @@ fn in_order(states: Vec<States>) -> Vec<Event> {
 
 /// Reverses the lines if their timestamps mostly decrease, because some tools write the newest line
 /// first. Clocks differ, so only lines from the same writer are compared.
-pub fn turn<T, W: Ord>(lines: &mut [T], writer: impl Fn(&T) -> W, at: impl Fn(&T) -> i64) {
+pub fn reverse_if_descending<T, W: Ord>(lines: &mut [T], writer: impl Fn(&T) -> W, at: impl Fn(&T) -> i64) {
     let (mut latest, mut rises) = (BTreeMap::new(), 0);
     for line in lines.iter() {
         let before = latest.insert(writer(line), at(line));

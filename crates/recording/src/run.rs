@@ -8,24 +8,24 @@ use std::rc::Rc;
 use model::frame::{Line, Mark, MarkKind, MessageKind, Promise, Role, Verdict};
 use model::ids::{SERVERS_MAX, ServerId};
 use model::promise::PromiseId;
-use model::recording::{Finding, Proof, Told};
+use model::recording::{Finding, LocalizedText, SourceLine};
 use model::time::{Span, Time};
 
 use crate::change::Change;
 use crate::event::{Event, Kind, Member, Members, Message};
-use crate::judge::{Breach, Found, JUDGED, Judge, UNSEEN};
-use crate::known::{Known, Server};
+use crate::judge::{CHECKED, Checker, UNCHECKABLE, Violation, ViolationKind};
+use crate::known::{ServerState, StateTracker};
 use crate::logs::Kind as LogKind;
-use crate::read::{Log, told};
-use crate::turns::{Turn, turns};
+use crate::read::{Log, localized};
+use crate::turns::{LeaderChange, leader_changes};
 
 /// The servers shown on the stage, which has room for nine.
-pub struct Cast(Vec<Member>);
+pub struct ShownServers(Vec<Member>);
 
-impl Cast {
+impl ShownServers {
     /// Selects the servers in `needed`, then those with the most events. Servers that appear only in
     /// other runs are left out.
-    fn new(events: &[Event], servers: usize, needed: Members) -> Cast {
+    fn new(events: &[Event], servers: usize, needed: Members) -> ShownServers {
         let mut wrote = vec![0usize; servers];
         events.iter().for_each(|event| wrote[usize::from(event.server)] += 1);
         let is_here = |member: &Member| wrote[usize::from(*member)] > 0 || needed.has(*member);
@@ -33,7 +33,7 @@ impl Cast {
         shown.sort_by_key(|member| (!needed.has(*member), std::cmp::Reverse(wrote[usize::from(*member)])));
         shown.truncate(SERVERS_MAX.into());
         shown.sort_unstable();
-        Cast(shown)
+        ShownServers(shown)
     }
 
     pub fn len(&self) -> u8 {
@@ -41,7 +41,7 @@ impl Cast {
     }
 
     pub fn id(&self, member: Member) -> Option<ServerId> {
-        self.0.iter().position(|shown| *shown == member).map(|place| ServerId::new(place as u8))
+        self.0.iter().position(|shown| *shown == member).map(|index| ServerId::new(index as u8))
     }
 
     pub fn members(&self) -> impl Iterator<Item = (ServerId, Member)> {
@@ -66,16 +66,16 @@ pub struct Run {
     pub received_by: Vec<Option<usize>>,
     pub changes: Vec<Option<Change>>,
     /// For each server, its successive states, each with the index of the event that produced it.
-    known: Vec<Vec<(usize, Known)>>,
-    found: Vec<Found>,
+    states: Vec<Vec<(usize, ServerState)>>,
+    violations: Vec<Violation>,
     /// The promises that this run has enough information to check.
-    judged: Vec<PromiseId>,
-    pub cast: Cast,
+    checked: Vec<PromiseId>,
+    pub shown_servers: ShownServers,
     /// The median message delay.
-    pub trip: Option<Span>,
+    pub median_delay: Option<Span>,
     /// The leader changes and their reasons. Only for vendor logs, because tests force leader changes on
     /// purpose.
-    pub turns: Vec<Turn>,
+    pub leader_changes: Vec<LeaderChange>,
     /// Servers that are mentioned but wrote no lines.
     silent: Vec<Member>,
     /// The first and last event that each server wrote itself.
@@ -83,7 +83,7 @@ pub struct Run {
 }
 
 impl Run {
-    pub fn play(events: Vec<Event>, servers: usize, log: Option<LogKind>) -> Run {
+    pub fn analyze(events: Vec<Event>, servers: usize, log: Option<LogKind>) -> Run {
         let sent_by = senders(&events);
         let mut received_by = vec![None; events.len()];
         for (nth, sent) in sent_by.iter().enumerate().rev() {
@@ -91,40 +91,54 @@ impl Run {
         }
         let is_append = |message: &Message| message.kind == MessageKind::Append;
         let shows_appends = events.iter().any(|event| event.message.as_ref().is_some_and(is_append));
-        let mut now: Vec<Server> = (0..servers).map(|_| Server::new(shows_appends)).collect();
-        let mut known: Vec<Vec<(usize, Known)>> = vec![Vec::new(); servers];
-        let mut judge = Judge::new(log.is_none());
+        let mut now: Vec<StateTracker> = (0..servers).map(|_| StateTracker::new(shows_appends)).collect();
+        let mut states: Vec<Vec<(usize, ServerState)>> = vec![Vec::new(); servers];
+        let mut checker = Checker::new(log.is_none());
         let mut changes = Vec::with_capacity(events.len());
         for (nth, event) in events.iter().enumerate() {
             let server = usize::from(event.server);
-            let before = now[server].known.clone();
-            let after = now[server].see(event);
+            let before = now[server].state.clone();
+            let after = now[server].apply(event);
             let is_paired = sent_by[nth].or(received_by[nth]).is_some();
-            judge.see(nth, event, is_paired, before.as_ref(), after);
+            checker.check_event(nth, event, is_paired, before.as_ref(), after);
             changes.push(before.as_ref().and_then(|before| Change::between(before, after, event)));
             if before.as_ref() != Some(after) {
-                known[server].push((nth, after.clone()));
+                states[server].push((nth, after.clone()));
             }
             if let (Kind::Receives, Some(message)) = (event.kind, event.message) {
-                let log = sent_by[nth].and_then(|sent| latest(&known[usize::from(message.from)], sent + 1));
+                let log = sent_by[nth].and_then(|sent| latest(&states[usize::from(message.from)], sent + 1));
                 let log = log.map(|sender| Rc::clone(&sender.log)).unwrap_or_default();
                 now[server].receive(message, log);
             }
         }
-        let (found, mut judged) = judge.finish();
+        let (found, mut checked) = checker.finish();
         // In HashiCorp logs only candidates log votes, and not always, so double votes can go unseen.
-        judged
+        checked
             .retain(|promise| log != Some(LogKind::Hashicorp) || *promise != PromiseId::OneVotePerGeneration);
-        let (trip, silent) = (usual_trip(&events, &sent_by), silent(&events, servers));
+        let (median_delay, silent) = (median_message_delay(&events, &sent_by), silent(&events, servers));
         let proof = found.iter().flat_map(|found| &found.proof).map(|nth| events[*nth].server);
-        let cast = Cast::new(&events, servers, proof.chain(silent.iter().copied()).collect());
+        let shown_servers =
+            ShownServers::new(&events, servers, proof.chain(silent.iter().copied()).collect());
         let wrote = spans(&events, servers);
-        let turns = log.map_or_else(Vec::new, |_| turns(&events));
+        let leader_changes = log.map_or_else(Vec::new, |_| leader_changes(&events));
         // A single server's vendor log may not mention its peers, so they can be missing without
         // appearing in `silent`.
         let is_alone = log.is_some() && wrote.iter().flatten().count() < 2;
-        let judged = if silent.is_empty() && !is_alone { judged } else { Vec::new() };
-        Run { events, sent_by, received_by, changes, known, found, judged, cast, trip, turns, silent, wrote }
+        let checked = if silent.is_empty() && !is_alone { checked } else { Vec::new() };
+        Run {
+            events,
+            sent_by,
+            received_by,
+            changes,
+            states,
+            violations: found,
+            checked,
+            shown_servers,
+            median_delay,
+            leader_changes,
+            silent,
+            wrote,
+        }
     }
 
     pub fn time(&self, nth: usize) -> Time {
@@ -148,108 +162,108 @@ impl Run {
     }
 
     /// Returns a server's state after the first `upto` events.
-    pub fn known(&self, member: Member, upto: usize) -> Option<&Known> {
-        latest(&self.known[usize::from(member)], upto)
+    pub fn known(&self, member: Member, upto: usize) -> Option<&ServerState> {
+        latest(&self.states[usize::from(member)], upto)
     }
 
-    pub fn tells(&self, nth: usize, is_key: bool) -> bool {
+    pub fn is_step_target(&self, nth: usize, is_key: bool) -> bool {
         self.changes[nth].is_some_and(|change| !is_key || change.is_key())
     }
 
     pub fn line(&self, nth: usize) -> Option<Line> {
-        Some(self.changes[nth]?.line(nth + 1, self.time(nth), self.events[nth].server, &self.cast))
+        Some(self.changes[nth]?.line(nth + 1, self.time(nth), self.events[nth].server, &self.shown_servers))
     }
 
-    /// Returns the last `most` lines of the event list for a range of events.
-    pub fn lines(&self, events: std::ops::Range<usize>, most: usize) -> Vec<Line> {
-        let mut lines: Vec<Line> = events.rev().filter_map(|nth| self.line(nth)).take(most).collect();
+    /// Returns the last `limit` lines of the event list for a range of events.
+    pub fn lines(&self, events: std::ops::Range<usize>, limit: usize) -> Vec<Line> {
+        let mut lines: Vec<Line> = events.rev().filter_map(|nth| self.line(nth)).take(limit).collect();
         lines.reverse();
         lines
     }
 
     /// The violations, worst first.
-    pub fn found(&self) -> &[Found] {
-        &self.found
+    pub fn found(&self) -> &[Violation] {
+        &self.violations
     }
 
     pub fn promises(&self) -> Vec<Promise> {
-        let broken = |name| self.found.iter().find(|found| found.breach.promise() == name);
+        let broken = |name| self.violations.iter().find(|found| found.kind.promise() == name);
         let promise = |name| match broken(name) {
             Some(found) => Promise {
                 name,
                 verdict: Verdict::Broken,
                 broken_at: found.proof.last().map(|nth| self.time(*nth)),
             },
-            None if self.judged.contains(&name) => Promise { name, verdict: Verdict::Kept, broken_at: None },
+            None if self.checked.contains(&name) => Promise { name, verdict: Verdict::Kept, broken_at: None },
             None => Promise { name, verdict: Verdict::NotVisible, broken_at: None },
         };
-        JUDGED.into_iter().chain(UNSEEN).map(promise).collect()
+        CHECKED.into_iter().chain(UNCHECKABLE).map(promise).collect()
     }
 
     /// Describes the violations. One whose proof is contained in that of a worse one is omitted, such as
     /// the double vote behind two leaders.
     pub fn findings(&self, log: &Log) -> Vec<Finding> {
-        let is_told = |nth: usize, found: &Found| {
-            let worse = &self.found[..nth];
+        let is_redundant = |nth: usize, found: &Violation| {
+            let worse = &self.violations[..nth];
             worse.iter().any(|worse| found.proof.iter().all(|line| worse.proof.contains(line)))
         };
-        let new = self.found.iter().enumerate().filter(|(nth, found)| !is_told(*nth, found));
+        let new = self.violations.iter().enumerate().filter(|(nth, found)| !is_redundant(*nth, found));
         new.map(|(_, found)| self.finding(found, log)).collect()
     }
 
     /// Describes the worst violation or, if there is none, whether anything could be checked.
-    pub fn verdict(&self) -> Told {
-        match self.found.first() {
-            Some(found) => found.breach.told(|member| self.cast.name(member)),
-            None if self.judged.is_empty() => told("unjudged", &[]),
-            None => told("fine", &[]),
+    pub fn verdict(&self) -> LocalizedText {
+        match self.violations.first() {
+            Some(found) => found.kind.describe(|member| self.shown_servers.name(member)),
+            None if self.checked.is_empty() => localized("unjudged", &[]),
+            None => localized("fine", &[]),
         }
     }
 
-    pub fn told_turns(&self, log: &Log) -> Vec<model::recording::Turn> {
-        let name = |member| self.cast.name(member);
-        let told = |turn: &Turn| model::recording::Turn {
-            at: self.time(turn.nth),
-            told: turn.told(log.clock(self, turn.nth), name),
-            proof: turn
+    pub fn describe_leader_changes(&self, log: &Log) -> Vec<model::recording::LeaderChange> {
+        let name = |member| self.shown_servers.name(member);
+        let describe = |change: &LeaderChange| model::recording::LeaderChange {
+            at: self.time(change.nth),
+            message: change.describe(log.clock(self, change.nth), name),
+            proof: change
                 .shown_by
                 .into_iter()
-                .chain([turn.nth])
+                .chain([change.nth])
                 .map(|nth| self.proof(nth, None, log))
                 .collect(),
         };
-        self.turns.iter().map(told).collect()
+        self.leader_changes.iter().map(describe).collect()
     }
 
-    fn finding(&self, found: &Found, log: &Log) -> Finding {
-        let name = |member| self.cast.name(member);
-        let why = match found.breach {
-            Breach::TwoLeaders { witness: Some(witness), .. } => {
-                Some(told("broken.witness", &[("server", name(witness))]))
+    fn finding(&self, found: &Violation, log: &Log) -> Finding {
+        let name = |member| self.shown_servers.name(member);
+        let why = match found.kind {
+            ViolationKind::TwoLeaders { witness: Some(witness), .. } => {
+                Some(localized("broken.witness", &[("server", name(witness))]))
             }
             _ => None,
         };
-        let proof = found.proof.iter().map(|nth| self.proof(*nth, Some(found.breach), log));
+        let proof = found.proof.iter().map(|nth| self.proof(*nth, Some(found.kind), log));
         Finding {
-            promise: found.breach.promise(),
-            what: found.breach.told(name),
-            why,
+            promise: found.kind.promise(),
+            message: found.kind.describe(name),
+            cause: why,
             proof: proof.collect(),
-            page: found.breach.page().map(str::to_string),
+            page: found.kind.page().map(str::to_string),
         }
     }
 
-    fn proof(&self, nth: usize, breach: Option<Breach>, log: &Log) -> Proof {
-        let (file, number) = self.events[nth].place;
-        Proof { file: log.files[usize::from(file)].clone(), number, shows: self.shows(nth, breach) }
+    fn proof(&self, nth: usize, kind: Option<ViolationKind>, log: &Log) -> SourceLine {
+        let (file, number) = self.events[nth].position;
+        SourceLine { file: log.files[usize::from(file)].clone(), number, event: self.proof_line(nth, kind) }
     }
 
     /// Describes an event as part of a proof. The relevant change may not be the one in the event list:
     /// an event that shows a vote may also enter a new term.
-    fn shows(&self, nth: usize, breach: Option<Breach>) -> Line {
+    fn proof_line(&self, nth: usize, kind: Option<ViolationKind>) -> Line {
         let event = &self.events[nth];
-        let change = match (breach, event.votes_for()) {
-            (Some(Breach::TwoLeaders { .. } | Breach::TwoVotes { .. }), Some(candidate))
+        let change = match (kind, event.votes_for()) {
+            (Some(ViolationKind::TwoLeaders { .. } | ViolationKind::TwoVotes { .. }), Some(candidate))
                 if event.role != Role::Leader =>
             {
                 Change::Votes { candidate }
@@ -257,20 +271,20 @@ impl Run {
             (_, _) if event.role == Role::Leader && self.changes[nth].is_none() => {
                 Change::Leads { term: event.term }
             }
-            _ => self.changes[nth].unwrap_or(Change::Joins { term: event.term }),
+            _ => self.changes[nth].unwrap_or(Change::EntersTerm { term: event.term }),
         };
-        change.line(nth + 1, self.time(nth), event.server, &self.cast)
+        change.line(nth + 1, self.time(nth), event.server, &self.shown_servers)
     }
 
     /// Returns slider marks for the start and end of each leadership.
     pub fn marks(&self) -> Vec<Mark> {
         let mut marks = Vec::new();
-        for (server, member) in self.cast.members() {
+        for (server, member) in self.shown_servers.members() {
             let mut led = None;
-            for (nth, known) in &self.known[usize::from(member)] {
-                let leads = (known.role == Role::Leader).then_some(known.term);
+            for (nth, state) in &self.states[usize::from(member)] {
+                let leads = (state.role == Role::Leader).then_some(state.term);
                 let mut mark =
-                    |kind| marks.push(Mark { happened: *nth as u64 + 1, at: self.time(*nth), kind });
+                    |kind| marks.push(Mark { event_number: *nth as u64 + 1, at: self.time(*nth), kind });
                 if led != leads && led.is_some() {
                     mark(MarkKind::Ends { server });
                 }
@@ -280,47 +294,47 @@ impl Run {
                 led = leads;
             }
         }
-        marks.sort_by_key(|mark| (mark.happened, mark.kind));
+        marks.sort_by_key(|mark| (mark.event_number, mark.kind));
         marks
     }
 
     /// Notes for the user on missing or hidden servers, and on a recording that starts in the middle of
     /// a run.
-    pub fn remarks(&self, names: &[String]) -> Vec<Told> {
+    pub fn remarks(&self, names: &[String]) -> Vec<LocalizedText> {
         let mut remarks = Vec::new();
         if !self.silent.is_empty() {
             let list: Vec<&str> =
                 self.silent.iter().map(|member| names[usize::from(*member)].as_str()).collect();
-            remarks.push(told("remark.silent", &[("servers", list.join(", "))]));
+            remarks.push(localized("remark.silent", &[("servers", list.join(", "))]));
         }
-        let hidden = (0..names.len() as Member).filter(|member| self.cast.id(*member).is_none());
-        let hidden = hidden.filter(|member| !self.known[usize::from(*member)].is_empty()).count();
+        let hidden = (0..names.len() as Member).filter(|member| self.shown_servers.id(*member).is_none());
+        let hidden = hidden.filter(|member| !self.states[usize::from(*member)].is_empty()).count();
         if hidden > 0 {
-            remarks.push(told("remark.hidden", &[("count", hidden.to_string())]));
+            remarks.push(localized("remark.hidden", &[("count", hidden.to_string())]));
         }
         let first = &self.events[0];
         let before = first.last.filter(|last| first.kind != Kind::Starts && *last > 0);
-        remarks.extend(before.map(|last| told("remark.middle", &[("entry", last.to_string())])));
+        remarks.extend(before.map(|last| localized("remark.middle", &[("entry", last.to_string())])));
         remarks
     }
 }
 
-fn latest(known: &[(usize, Known)], upto: usize) -> Option<&Known> {
-    let after = known.partition_point(|(nth, _)| *nth < upto);
-    after.checked_sub(1).map(|last| &known[last].1)
+fn latest(states: &[(usize, ServerState)], upto: usize) -> Option<&ServerState> {
+    let after = states.partition_point(|(nth, _)| *nth < upto);
+    after.checked_sub(1).map(|last| &states[last].1)
 }
 
 /// Pairs each receipt with its send. Among identical messages it picks the latest, assuming that the
 /// delay is shorter than the retry interval.
 fn senders(events: &[Event]) -> Vec<Option<usize>> {
-    let mut on_their_way: BTreeMap<Message, Vec<usize>> = BTreeMap::new();
+    let mut in_flight: BTreeMap<Message, Vec<usize>> = BTreeMap::new();
     let sender = |(nth, event): (usize, &Event)| {
-        let message = event.message?.mark();
+        let message = event.message?.pairing_key();
         match event.kind {
-            Kind::Sends => on_their_way.entry(message).or_default().push(nth),
+            Kind::Sends => in_flight.entry(message).or_default().push(nth),
             // A message with a sequence number may be delivered twice.
-            Kind::Receives if message.id > 0 => return on_their_way.get(&message)?.last().copied(),
-            Kind::Receives => return on_their_way.get_mut(&message)?.pop(),
+            Kind::Receives if message.id > 0 => return in_flight.get(&message)?.last().copied(),
+            Kind::Receives => return in_flight.get_mut(&message)?.pop(),
             _ => {}
         }
         None
@@ -329,18 +343,18 @@ fn senders(events: &[Event]) -> Vec<Option<usize>> {
 }
 
 /// Returns the median delay of messages between different servers.
-fn usual_trip(events: &[Event], sent_by: &[Option<usize>]) -> Option<Span> {
+fn median_message_delay(events: &[Event], sent_by: &[Option<usize>]) -> Option<Span> {
     let arrived = sent_by.iter().enumerate().filter_map(|(nth, sent)| Some((nth, (*sent)?)));
     let apart = arrived.filter(|(nth, sent)| events[*nth].server != events[*sent].server);
-    let mut trips: Vec<i64> = apart.map(|(nth, sent)| events[nth].at - events[sent].at).collect();
-    let middle = trips.len() / 2;
-    (!trips.is_empty()).then(|| Span::from_us(*trips.select_nth_unstable(middle).1 as u64))
+    let mut delays: Vec<i64> = apart.map(|(nth, sent)| events[nth].at - events[sent].at).collect();
+    let middle = delays.len() / 2;
+    (!delays.is_empty()).then(|| Span::from_us(*delays.select_nth_unstable(middle).1 as u64))
 }
 
 /// The first and the last event that each server wrote itself.
 fn spans(events: &[Event], servers: usize) -> Vec<Option<(usize, usize)>> {
     let mut spans = vec![None; servers];
-    for (nth, event) in events.iter().enumerate().filter(|(_, event)| !event.is_hearsay) {
+    for (nth, event) in events.iter().enumerate().filter(|(_, event)| !event.is_inferred) {
         spans[usize::from(event.server)].get_or_insert((nth, nth)).1 = nth;
     }
     spans
@@ -350,10 +364,10 @@ fn spans(events: &[Event], servers: usize) -> Vec<Option<(usize, usize)>> {
 fn silent(events: &[Event], servers: usize) -> Vec<Member> {
     let (mut wrote, mut named) = (Members::default(), Members::default());
     for event in events {
-        if !event.is_hearsay {
+        if !event.is_inferred {
             wrote.add(event.server);
         }
-        named.join(event.named());
+        named.join(event.mentioned_servers());
     }
     (0..servers as Member).filter(|member| named.has(*member) && !wrote.has(*member)).collect()
 }

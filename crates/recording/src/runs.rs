@@ -6,31 +6,31 @@ use std::collections::BTreeMap;
 use model::frame::Role;
 
 use crate::event::{Event, Kind, Member, Members};
-use crate::read::{Log, told};
+use crate::read::{Log, localized};
 
 impl Log {
     /// Takes the events out of the log and returns them grouped by run.
     pub fn runs(&mut self) -> Vec<Vec<Event>> {
         let events = std::mem::take(&mut self.events);
         // Detect clusters only in vendor logs. In a trace, servers need not mention each other.
-        let clusters = if self.facts.is_some() { clusters(&events) } else { Vec::new() };
+        let clusters = if self.info.is_some() { clusters(&events) } else { Vec::new() };
         if clusters.len() < 2 {
-            return in_time(events, self.names.len());
+            return split_at_restarts(events, self.names.len());
         }
-        self.remarks.push(told("remark.clusters", &[("count", clusters.len().to_string())]));
+        self.remarks.push(localized("remark.clusters", &[("count", clusters.len().to_string())]));
         let mut of_clusters = vec![Vec::new(); clusters.len()];
         for event in events {
-            let its = clusters.iter().position(|cluster| cluster.has(event.server));
-            of_clusters[its.expect("every server has a cluster")].push(event);
+            let index = clusters.iter().position(|cluster| cluster.has(event.server));
+            of_clusters[index.expect("every server has a cluster")].push(event);
         }
-        of_clusters.into_iter().flat_map(|events| in_time(events, self.names.len())).collect()
+        of_clusters.into_iter().flat_map(|events| split_at_restarts(events, self.names.len())).collect()
     }
 }
 
 /// Splits events into consecutive runs. A run starts where every server restarts with its initial state,
 /// in a term below the highest so far. The initial state is taken from each server's first event,
 /// because some implementations count terms from 1.
-fn in_time(events: Vec<Event>, servers: usize) -> Vec<Vec<Event>> {
+fn split_at_restarts(events: Vec<Event>, servers: usize) -> Vec<Vec<Event>> {
     let mut first = BTreeMap::new();
     events.iter().for_each(|event| _ = first.entry(event.server).or_insert(event));
     let is_new = |event: &Event| {
@@ -61,7 +61,7 @@ fn in_time(events: Vec<Event>, servers: usize) -> Vec<Vec<Event>> {
 fn clusters(events: &[Event]) -> Vec<Members> {
     let mut clusters: Vec<Members> = Vec::new();
     for event in events {
-        let mut named = event.named();
+        let mut named = event.mentioned_servers();
         clusters.retain(|cluster| {
             let is_same = cluster.overlaps(named);
             if is_same {

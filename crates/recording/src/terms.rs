@@ -8,14 +8,14 @@ pub const UNKNOWN: u64 = 0;
 
 /// The term of each log entry, run-length encoded so that millions of entries take little memory.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Terms {
+pub struct LogTerms {
     /// For each run of entries with the same term: its first index, and the term.
     begins: Vec<(u64, u64)>,
     /// The index of the last entry.
     pub last: u64,
 }
 
-impl Terms {
+impl LogTerms {
     pub fn at(&self, index: u64) -> u64 {
         let after = self.begins.partition_point(|(first, _)| *first <= index);
         let term = after.checked_sub(1).map_or(UNKNOWN, |nth| self.begins[nth].1);
@@ -23,7 +23,7 @@ impl Terms {
     }
 
     /// Drops all entries after `last`.
-    pub fn cut(&mut self, last: u64) {
+    pub fn truncate(&mut self, last: u64) {
         self.last = self.last.min(last);
         self.begins.truncate(self.begins.partition_point(|(first, _)| *first <= self.last));
     }
@@ -31,7 +31,7 @@ impl Terms {
     /// Marks the terms of all entries after `last` as unknown.
     pub fn forget_after(&mut self, last: u64) {
         let all = self.last;
-        self.cut(last);
+        self.truncate(last);
         self.extend(all, UNKNOWN);
     }
 
@@ -46,7 +46,7 @@ impl Terms {
     }
 
     /// Appends entries up to `last`, copying their terms from `other`.
-    pub fn extend_like(&mut self, other: &Terms, last: u64) {
+    pub fn extend_from(&mut self, other: &LogTerms, last: u64) {
         while self.last < last {
             let next = self.last + 1;
             let after = other.begins.partition_point(|(first, _)| *first <= next);
@@ -58,7 +58,7 @@ impl Terms {
     }
 
     /// Returns the first index in the range at which both terms are known and differ.
-    pub fn first_difference(&self, other: &Terms, within: RangeInclusive<u64>) -> Option<u64> {
+    pub fn first_difference(&self, other: &LogTerms, within: RangeInclusive<u64>) -> Option<u64> {
         let begins = self.begins.iter().chain(&other.begins).map(|(first, _)| *first);
         let candidates = begins.chain([*within.start()]).filter(|index| within.contains(index));
         let differs = |index: &u64| {
@@ -73,8 +73,8 @@ impl Terms {
 mod tests {
     use super::*;
 
-    fn terms(of_entries: &[u64]) -> Terms {
-        let mut terms = Terms::default();
+    fn terms(of_entries: &[u64]) -> LogTerms {
+        let mut terms = LogTerms::default();
         for (nth, term) in of_entries.iter().enumerate() {
             terms.extend(nth as u64 + 1, *term);
         }
@@ -83,18 +83,18 @@ mod tests {
 
     #[test]
     fn a_log_of_millions_is_a_short_list() {
-        let mut log = Terms::default();
+        let mut log = LogTerms::default();
         log.extend(450_000_000, UNKNOWN);
         log.extend(450_000_010, 7);
         assert_eq!([1, 450_000_000, 450_000_001, 450_000_011].map(|index| log.at(index)), [0, 0, 7, 0]);
-        log.cut(450_000_000);
+        log.truncate(450_000_000);
         assert_eq!((log.at(450_000_001), log.begins.len()), (UNKNOWN, 1));
     }
 
     #[test]
-    fn a_copy_has_the_terms_of_the_other_log_as_far_as_that_goes() {
+    fn a_copy_has_unknown_terms_beyond_the_source_log() {
         let mut log = terms(&[1, 1]);
-        log.extend_like(&terms(&[1, 1, 2, 2, 3]), 7);
+        log.extend_from(&terms(&[1, 1, 2, 2, 3]), 7);
         assert_eq!((1..=7).map(|index| log.at(index)).collect::<Vec<_>>(), [1, 1, 2, 2, 3, 0, 0]);
         assert_eq!(log.last, 7);
     }

@@ -6,128 +6,132 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use model::frame::Role;
-use model::recording::Told;
+use model::recording::LocalizedText;
 
-use crate::event::{Event, Kind, Member, Trouble, TroubleKind};
-use crate::read::told;
+use crate::event::{Event, Kind, Member, Symptom, SymptomKind};
+use crate::read::localized;
 
 /// Symptoms more than this long before a leader change are considered unrelated.
-const BEFORE_US: i64 = 30_000_000;
+const SYMPTOM_WINDOW_US: i64 = 30_000_000;
 
 /// An election win, with its likely reason.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Turn {
+pub struct LeaderChange {
     /// The index of the event that shows the new leader.
     pub nth: usize,
     leader: Member,
     before: Option<Member>,
-    why: Why,
+    reason: Reason,
     /// The index of the event that shows the reason, if there is one.
     pub shown_by: Option<usize>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Why {
+enum Reason {
     /// No earlier leader is known.
     First,
     /// The previous leader was reelected.
-    Again,
+    Reelected,
     Restarted,
-    Troubled {
-        kind: TroubleKind,
-        lasts: Option<i64>,
+    Symptom {
+        kind: SymptomKind,
+        duration_us: Option<i64>,
     },
     Unknown,
 }
 
-pub fn turns(events: &[Event]) -> Vec<Turn> {
-    let (mut turns, mut latest): (Vec<Turn>, Option<(Member, u64)>) = (Vec::new(), None);
+pub fn leader_changes(events: &[Event]) -> Vec<LeaderChange> {
+    let (mut leader_changes, mut latest): (Vec<LeaderChange>, Option<(Member, u64)>) = (Vec::new(), None);
     let mut roles = BTreeMap::new();
     for (nth, event) in events.iter().enumerate() {
         let (leader, term) = (event.server, event.term);
         let has_led = roles.insert(leader, (event.role, term)) == Some((Role::Leader, term));
         // Ignore a stale leader that has not heard of the new one. Term 0 means that the log gives no
         // term.
-        let is_over = latest.is_some_and(|(_, its)| its > term && term > 0);
+        let is_over = latest.is_some_and(|(_, latest_term)| latest_term > term && term > 0);
         if event.role != Role::Leader || has_led || is_over {
             continue;
         }
         let before = latest.map(|(before, _)| before);
         latest = Some((leader, term));
-        let (why, shown_by) = match before {
-            None => (Why::First, None),
-            Some(before) => why(events, turns[turns.len() - 1].nth..nth, leader, before),
+        let (reason, shown_by) = match before {
+            None => (Reason::First, None),
+            Some(before) => reason(events, leader_changes[leader_changes.len() - 1].nth..nth, leader, before),
         };
-        turns.push(Turn { nth, leader, before, why, shown_by });
+        leader_changes.push(LeaderChange { nth, leader, before, reason, shown_by });
     }
-    turns
+    leader_changes
 }
 
 /// Searches the previous leader's tenure for a reason. Planned handovers rank first, then restarts, then
 /// the old leader's symptoms, then the new leader's.
-fn why(events: &[Event], led: Range<usize>, leader: Member, before: Member) -> (Why, Option<usize>) {
+fn reason(events: &[Event], led: Range<usize>, leader: Member, before: Member) -> (Reason, Option<usize>) {
     let nth = led.end;
-    let begins = events.partition_point(|event| event.at < events[nth].at - BEFORE_US).max(led.start);
-    let troubles = |server: Member| {
+    let begins = events.partition_point(|event| event.at < events[nth].at - SYMPTOM_WINDOW_US).max(led.start);
+    let symptoms = |server: Member| {
         let recent = (begins..nth).rev().filter(move |nth| events[*nth].server == server);
-        recent.filter_map(|nth| Some((nth, events[nth].trouble?)))
+        recent.filter_map(|nth| Some((nth, events[nth].symptom?)))
     };
-    let find = |server: Member, kind: TroubleKind| troubles(server).find(|(_, trouble)| trouble.kind == kind);
-    let tells =
-        |(shown, Trouble { kind, lasts, .. }): (usize, Trouble)| (Why::Troubled { kind, lasts }, Some(shown));
+    let find = |server: Member, kind: SymptomKind| symptoms(server).find(|(_, symptom)| symptom.kind == kind);
+    let to_reason = |(shown, Symptom { kind, duration_us, .. }): (usize, Symptom)| {
+        (Reason::Symptom { kind, duration_us }, Some(shown))
+    };
     // If the old leader's next own line is a start, it was already down.
-    let next = (nth..events.len()).find(|nth| events[*nth].server == before && !events[*nth].is_hearsay);
+    let next = (nth..events.len()).find(|nth| events[*nth].server == before && !events[*nth].is_inferred);
     let earlier =
         (begins..nth).rev().find(|nth| events[*nth].server == before && events[*nth].kind == Kind::Starts);
     let restarts = next.filter(|nth| events[*nth].kind == Kind::Starts).or(earlier);
-    let asked = find(leader, TroubleKind::IsAsked).map(|(shown, trouble)| match trouble.other {
-        Some(other) if other == before => (shown, Trouble { kind: TroubleKind::HandsOver, ..trouble }),
-        _ => (shown, trouble),
+    let asked = find(leader, SymptomKind::AskedToLead).map(|(shown, symptom)| match symptom.other {
+        Some(other) if other == before => {
+            (shown, Symptom { kind: SymptomKind::TransfersLeadership, ..symptom })
+        }
+        _ => (shown, symptom),
     });
-    let planned = find(before, TroubleKind::HandsOver).or_else(|| find(before, TroubleKind::Stops));
-    let planned = planned.or(asked).or_else(|| find(leader, TroubleKind::IsPreferred));
+    let planned = find(before, SymptomKind::TransfersLeadership).or_else(|| find(before, SymptomKind::Stops));
+    let planned = planned.or(asked).or_else(|| find(leader, SymptomKind::PriorityTakeover));
     if let Some(found) = planned.filter(|_| leader != before) {
-        return tells(found);
+        return to_reason(found);
     }
     if let Some(restarts) = restarts {
-        return (Why::Restarted, Some(restarts));
+        return (Reason::Restarted, Some(restarts));
     }
     if leader == before {
-        return (Why::Again, None);
+        return (Reason::Reelected, None);
     }
-    let worst = [TroubleKind::SlowDisk, TroubleKind::LateHeartbeat, TroubleKind::NoMajority];
+    let worst = [SymptomKind::SlowDisk, SymptomKind::LateHeartbeat, SymptomKind::NoMajority];
     if let Some(found) = worst.into_iter().find_map(|kind| find(before, kind)) {
-        return tells(found);
+        return to_reason(found);
     }
-    let silence = find(leader, TroubleKind::Silence);
-    let lost = troubles(leader)
-        .find(|(_, trouble)| trouble.kind == TroubleKind::LosesPeer && trouble.other == Some(before));
-    let timed = silence.filter(|(_, trouble)| trouble.lasts.is_some());
-    let found = timed.or(lost).or_else(|| find(before, TroubleKind::SlowRequest)).or(silence);
-    found.map_or((Why::Unknown, None), tells)
+    let timeout = find(leader, SymptomKind::ElectionTimeout);
+    let lost = symptoms(leader)
+        .find(|(_, symptom)| symptom.kind == SymptomKind::LosesPeer && symptom.other == Some(before));
+    let timed = timeout.filter(|(_, symptom)| symptom.duration_us.is_some());
+    let found = timed.or(lost).or_else(|| find(before, SymptomKind::SlowRequest)).or(timeout);
+    found.map_or((Reason::Unknown, None), to_reason)
 }
 
-impl Turn {
+impl LeaderChange {
     /// Explains the leader change in one sentence. `name` returns a server's display name.
-    pub fn told(&self, clock: String, name: impl Fn(Member) -> String) -> Told {
-        let (key, lasts) = match self.why {
-            Why::First => ("first", None),
-            Why::Again => ("again", None),
-            Why::Restarted if self.before == Some(self.leader) => ("restarted-itself", None),
-            Why::Restarted => ("restarted", None),
-            Why::Unknown => ("unknown", None),
-            Why::Troubled { kind, lasts } => (kind.name(), lasts),
+    pub fn describe(&self, clock: String, name: impl Fn(Member) -> String) -> LocalizedText {
+        let (key, duration_us) = match self.reason {
+            Reason::First => ("first", None),
+            Reason::Reelected => ("again", None),
+            Reason::Restarted if self.before == Some(self.leader) => ("restarted-itself", None),
+            Reason::Restarted => ("restarted", None),
+            Reason::Unknown => ("unknown", None),
+            Reason::Symptom { kind, duration_us } => (kind.name(), duration_us),
         };
         let before = self.before.map(|before| ("before", name(before)));
-        let for_how_long = if lasts.is_some() { "-for" } else { "" };
-        let lasts = lasts.map(|us| ("seconds", seconds(us)));
-        let args = [("clock", clock), ("server", name(self.leader))].into_iter().chain(before).chain(lasts);
-        told(&format!("turn.{key}{for_how_long}"), &args.collect::<Vec<_>>())
+        let for_how_long = if duration_us.is_some() { "-for" } else { "" };
+        let duration_us = duration_us.map(|us| ("seconds", format_seconds(us)));
+        let args =
+            [("clock", clock), ("server", name(self.leader))].into_iter().chain(before).chain(duration_us);
+        localized(&format!("turn.{key}{for_how_long}"), &args.collect::<Vec<_>>())
     }
 }
 
 /// Formats microseconds as seconds, such as `1.2` or `0.25`.
-pub fn seconds(us: i64) -> String {
+pub fn format_seconds(us: i64) -> String {
     let digits = if us < 1_000_000 { 2 } else { 1 };
     let text = format!("{:.digits$}", us as f64 / 1e6);
     text.trim_end_matches('0').trim_end_matches('.').to_string()

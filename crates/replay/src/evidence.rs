@@ -8,11 +8,11 @@ use anyhow::{Result, ensure};
 
 use model::rules::Rules;
 use model::wire::Start;
-use simulation::evidence::{FIGURE_8, dangers, explore, is_linearizable, worlds};
-use simulation::hunt::{Batch, EVENTS, Hunt, Progress, for_each};
+use simulation::evidence::{FIGURE_8, configurations, expected_violations, explore, is_linearizable};
+use simulation::hunt::{Batch, EVENTS, Hunt, Progress, parallel_for_each};
 
 use crate::progress::start_bar;
-use crate::{Ending, print};
+use crate::{Outcome, print};
 
 pub const EXAMPLES: &str = "Example:\n  replay evidence > docs/evidence.toml";
 
@@ -22,43 +22,43 @@ const RUNS: u32 = 10_000;
 const SEARCHES: u32 = 1_000;
 const RUNS_PER_SEARCH: u32 = 1_000;
 
-pub fn evidence() -> Result<Ending> {
-    print("# Written by `cargo run -p replay -- evidence > docs/evidence.toml`.\n", Ending::Kept)?;
+pub fn evidence() -> Result<Outcome> {
+    print("# Written by `cargo run -p replay -- evidence > docs/evidence.toml`.\n", Outcome::Kept)?;
     let heading = format!("Model checking the correct rules, up to {STATES} states per configuration");
-    let bar = start_bar(&heading, worlds().len() as u64);
-    let explored = worlds().map(|(limits, rules)| {
+    let bar = start_bar(&heading, configurations().len() as u64);
+    let explored = configurations().map(|(limits, rules)| {
         let explored = explore(limits, rules, STATES);
         bar.inc(1);
         explored
     });
     bar.finish_and_clear();
     ensure!(
-        explored.iter().all(|explored| explored.disaster.is_none()),
+        explored.iter().all(|explored| explored.counterexample.is_none()),
         "the model checker found that the correct rules break a promise"
     );
     figure("states", explored.iter().map(|explored| explored.states as u64).sum::<u64>())?;
     figure("complete-worlds", explored.iter().filter(|explored| explored.is_complete).count() as u64)?;
 
     let heading = format!("Model checking wrong rules, up to {STATES} states each");
-    let bar = start_bar(&heading, dangers().len() as u64 + 1);
-    for danger in dangers() {
-        let disaster = explore(danger.limits, danger.rules(), STATES).disaster;
+    let bar = start_bar(&heading, expected_violations().len() as u64 + 1);
+    for expected in expected_violations() {
+        let counterexample = explore(expected.limits, expected.rules(), STATES).counterexample;
         ensure!(
-            disaster.is_some_and(|(broken, _)| broken == danger.breaks),
+            counterexample.is_some_and(|(broken, _)| broken == expected.breaks),
             "the model checker did not find the violation that {:?} causes",
-            danger.rule
+            expected.rule
         );
         bar.inc(1);
     }
     let figure_8 = explore(FIGURE_8.limits, FIGURE_8.rules(), STATES);
     bar.finish_and_clear();
-    figure("dangers", dangers().len() as u64)?;
+    figure("dangers", expected_violations().len() as u64)?;
     figure("figure-8-states", figure_8.states as u64)?;
-    figure("figure-8-steps", figure_8.disaster.map_or(0, |(_, steps)| steps.len() as u64))?;
+    figure("figure-8-steps", figure_8.counterexample.map_or(0, |(_, steps)| steps.len() as u64))?;
 
     let bar = start_bar(&format!("Playing {RUNS} random runs"), RUNS.into());
     let batch = Batch { seeds: 0..RUNS, events: EVENTS, rules: Rules::default() };
-    let report = batch.run_and_tell(|_| bar.inc(1));
+    let report = batch.run_with_progress(|_| bar.inc(1));
     bar.finish_and_clear();
     ensure!(report.passed(), "{}", report.summary());
     figure("runs", u64::from(report.runs))?;
@@ -68,7 +68,7 @@ pub fn evidence() -> Result<Ending> {
 
     let [impossible, undecided] = [(); 2].map(|()| AtomicU32::new(0));
     let bar = start_bar(&format!("Checking {RUNS} runs for linearizability"), RUNS.into());
-    for_each(0..RUNS, |seed| {
+    parallel_for_each(0..RUNS, |seed| {
         match is_linearizable(seed, Rules::default()) {
             Some(true) => {}
             Some(false) => _ = impossible.fetch_add(1, Ordering::Relaxed),
@@ -80,14 +80,14 @@ pub fn evidence() -> Result<Ending> {
     figure("impossible", u64::from(impossible.into_inner()))?;
     figure("undecided", u64::from(undecided.into_inner()))?;
 
-    let harmful = AtomicU32::new(0);
+    let failing = AtomicU32::new(0);
     let heading = format!("Running {SEARCHES} searches of up to {RUNS_PER_SEARCH} runs each");
     let bar = start_bar(&heading, SEARCHES.into());
-    for_each(0..SEARCHES, |search| {
+    parallel_for_each(0..SEARCHES, |search| {
         let mut hunt = Hunt::of(&Start { seed: search * 100, ..Start::default() });
         while hunt.runs() < RUNS_PER_SEARCH {
             if hunt.step() != Progress::Searching {
-                harmful.fetch_add(1, Ordering::Relaxed);
+                failing.fetch_add(1, Ordering::Relaxed);
                 break;
             }
         }
@@ -95,9 +95,9 @@ pub fn evidence() -> Result<Ending> {
     });
     bar.finish_and_clear();
     figure("searched", u64::from(SEARCHES * RUNS_PER_SEARCH))?;
-    figure("harmful", u64::from(harmful.into_inner()))
+    figure("harmful", u64::from(failing.into_inner()))
 }
 
-fn figure(name: &str, value: u64) -> Result<Ending> {
-    print(&format!("{name} = {value}\n"), Ending::Kept)
+fn figure(name: &str, value: u64) -> Result<Outcome> {
+    print(&format!("{name} = {value}\n"), Outcome::Kept)
 }

@@ -10,15 +10,15 @@ use std::ops::Range;
 use anyhow::{Context, Result, anyhow, bail, ensure};
 use clap::Args;
 
-use model::frame::Thought;
+use model::frame::Evaluation;
 use model::rules::{Rule, Rules, WRITTEN};
 use model::wire::Start;
-use simulation::hunt::{Batch, EVENTS, Guilty, Hunt, Progress, Report, guilty};
+use simulation::hunt::{Batch, Blame, EVENTS, Hunt, Progress, Report, blame};
 use simulation::sim::Options;
 
 use crate::progress::start_bar;
-use crate::run::text_of;
-use crate::{Ending, print, print_stderr};
+use crate::run::decode_text;
+use crate::{Outcome, print, print_stderr};
 
 pub const EXAMPLES: &str = "\
 At least one of --rule, --code, --option and --seeds is required.
@@ -66,26 +66,26 @@ pub struct HuntArgs {
     events: Option<u64>,
 }
 
-pub fn hunt(arguments: HuntArgs) -> Result<Ending> {
+pub fn hunt(arguments: HuntArgs) -> Result<Outcome> {
     let batch = match read(arguments)? {
-        Wanted::Search(start) => return search(&start),
-        Wanted::Batch(batch) => batch,
+        Mode::Search(start) => return search(&start),
+        Mode::Batch(batch) => batch,
     };
-    print(&format!("{batch}\n"), Ending::Kept)?;
+    print(&format!("{batch}\n"), Outcome::Kept)?;
     let (report, seconds) = timed(&batch);
     let events = report.counters.events;
     let per_second = events as f64 / seconds;
     let text =
         format!("{} runs, {events} events, {per_second:.0} per second\n{}", report.runs, report.summary());
-    print(&text, if report.passed() { Ending::Kept } else { Ending::Broken })
+    print(&text, if report.passed() { Outcome::Kept } else { Outcome::Broken })
 }
 
-enum Wanted {
+enum Mode {
     Search(Start),
     Batch(Batch),
 }
 
-fn search(start: &Start) -> Result<Ending> {
+fn search(start: &Start) -> Result<Outcome> {
     let mut hunt = Hunt::of(start);
     let bar = start_bar(&format!("Searching up to {RUNS_MAX} runs for a broken promise"), RUNS_MAX.into());
     while hunt.runs() < RUNS_MAX {
@@ -96,12 +96,12 @@ fn search(start: &Start) -> Result<Ending> {
             let (runs, count) = (hunt.runs(), found.plan.commands.len() - 1);
             let link = found.link().unwrap_or_else(|| found.file());
             let known = if hunt.is_known() { ", by a known run" } else { "" };
-            let (promise, elsewhere) = (found.promise, elsewhere(start, &found.plan.options));
-            let guilty = guilty(&found).map(|guilty| told(&guilty)).unwrap_or_default();
+            let (promise, changed_options) = (found.promise, changed_options(start, &found.plan.options));
+            let blamed = blame(&found).map(|blamed| describe_blame(&blamed)).unwrap_or_default();
             let text = format!(
-                "{elsewhere}{promise} after {runs} runs{known}; steps: {count}\n{guilty}replay {link}\n"
+                "{changed_options}{promise} after {runs} runs{known}; steps: {count}\n{blamed}replay {link}\n"
             );
-            return print(&text, Ending::Broken);
+            return print(&text, Outcome::Broken);
         }
         if progress != Progress::Searching {
             bar.set_message("shrinking a failing run");
@@ -110,20 +110,22 @@ fn search(start: &Start) -> Result<Ending> {
         }
     }
     bar.finish_and_clear();
-    print(&format!("no harm in {RUNS_MAX} runs\n"), Ending::Kept)
+    print(&format!("no harm in {RUNS_MAX} runs\n"), Outcome::Kept)
 }
 
 /// Describes the call to user code that caused the violation, with its inputs and the correct result.
-fn told(guilty: &Guilty) -> String {
-    let Guilty { thought, right } = guilty;
-    let knew: Vec<String> = thought.knows.iter().map(|(name, value)| format!("{name} = {value}")).collect();
-    let (name, answer, knew) = (thought.decision.signature().name, thought.answer(), knew.join(", "));
-    let Thought { at, server, .. } = thought;
-    format!("at {at}, {name} of {server} answered {answer} instead of {right}, with {knew}\n")
+fn describe_blame(blamed: &Blame) -> String {
+    let Blame { evaluation, correct_answer: right } = blamed;
+    let inputs: Vec<String> =
+        evaluation.arguments.iter().map(|(name, value)| format!("{name} = {value}")).collect();
+    let (name, answer, inputs) =
+        (evaluation.decision.signature().name, evaluation.return_value(), inputs.join(", "));
+    let Evaluation { at, server, .. } = evaluation;
+    format!("at {at}, {name} of {server} answered {answer} instead of {right}, with {inputs}\n")
 }
 
 /// Lists the options in which the found run differs from those requested.
-fn elsewhere(start: &Start, found: &Options) -> String {
+fn changed_options(start: &Start, found: &Options) -> String {
     let others = start.options.iter().filter(|(name, value)| found.get(name) != Some(*value));
     let [asked, found] = [true, false].map(|is_asked| {
         let value = |name: &str, asked: u32| if is_asked { asked } else { found.get(name).unwrap_or(asked) };
@@ -138,7 +140,7 @@ fn timed(batch: &Batch) -> (Report, f64) {
     let begin = std::time::Instant::now();
     let limit = batch.seeds.len();
     let bar = start_bar(&format!("Playing {limit} random runs"), limit as u64);
-    let report = batch.run_and_tell(|report| {
+    let report = batch.run_with_progress(|report| {
         bar.inc(1);
         let broken = report.broken.len();
         if !bar.is_hidden() {
@@ -152,21 +154,21 @@ fn timed(batch: &Batch) -> (Report, f64) {
 }
 
 /// Loads the user code, and checks that the arguments describe either a search or a batch.
-fn read(arguments: HuntArgs) -> Result<Wanted> {
+fn read(arguments: HuntArgs) -> Result<Mode> {
     let HuntArgs { rules, code: file, options, seed, seeds, events } = arguments;
     let rules: Rules = rules.into_iter().chain(file.as_deref().map(code).transpose()?).collect();
     Ok(match seeds {
         Some(_) if seed.is_some() || !options.is_empty() => {
             bail!("--seed and --option are for a search: leave out --seeds")
         }
-        Some(seeds) => Wanted::Batch(Batch { seeds, events: events.unwrap_or(EVENTS), rules }),
+        Some(seeds) => Mode::Batch(Batch { seeds, events: events.unwrap_or(EVENTS), rules }),
         None if rules == Rules::default() && options.is_empty() => {
             bail!("--seeds, --rule, --code or --option is missing. See `replay hunt --help`.")
         }
         None if events.is_some() => bail!("--events is only for --seeds"),
         None => {
             let (seed, rules) = (seed.unwrap_or(1), rules.wrong());
-            Wanted::Search(Start { seed, rules, options, ..Start::default() })
+            Mode::Search(Start { seed, rules, options, ..Start::default() })
         }
     })
 }
@@ -195,7 +197,7 @@ fn rule(text: &str) -> Result<Rule> {
 
 /// Reads user code from a file. The language is described in `docs/language.md`.
 fn code(file: &str) -> Result<Rule> {
-    let text = text_of(&fs::read(file).with_context(|| file.to_string())?);
+    let text = decode_text(&fs::read(file).with_context(|| file.to_string())?);
     match Rule::read_from(WRITTEN, &text) {
         Ok(Rule::Written(None)) => {
             bail!("{file} is empty; docs/language.md shows what could be in it")
@@ -210,6 +212,6 @@ fn option(text: &str) -> Result<(String, u32)> {
     let expected = "expected a name and a number, such as sync-ms=200";
     let (name, value) = text.split_once('=').context(expected)?;
     let value = value.parse().context(expected)?;
-    Options::default().set(name, value).map_err(|_| anyhow!(Options::why_not(name)))?;
+    Options::default().set(name, value).map_err(|_| anyhow!(Options::error_message(name)))?;
     Ok((name.to_string(), value))
 }

@@ -91,7 +91,7 @@ enum CliCommand {
 
 /// Determines the exit code.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Ending {
+pub enum Outcome {
     /// All promises were kept, or there was nothing to check.
     Kept,
     /// A promise was broken, or an expectation failed.
@@ -100,8 +100,8 @@ pub enum Ending {
 
 fn main() -> ExitCode {
     match command() {
-        Ok(Ending::Kept) => ExitCode::SUCCESS,
-        Ok(Ending::Broken) => ExitCode::from(1),
+        Ok(Outcome::Kept) => ExitCode::SUCCESS,
+        Ok(Outcome::Broken) => ExitCode::from(1),
         Err(error) => {
             print_stderr(&format!("replay: {error:#}"));
             ExitCode::from(2)
@@ -109,12 +109,12 @@ fn main() -> ExitCode {
     }
 }
 
-fn command() -> Result<Ending> {
+fn command() -> Result<Outcome> {
     let Cli { command, sources, form } = match Cli::try_parse() {
         Ok(cli) => cli,
         Err(error) if error.use_stderr() => return Err(without_usage(error)),
         // clap returns the output of `--help` and `--version` as an error.
-        Err(help) => return ignore_closed_pipe(help.print()).map(|()| Ending::Kept),
+        Err(help) => return ignore_closed_pipe(help.print()).map(|()| Outcome::Kept),
     };
     match command {
         Some(CliCommand::Hunt(arguments)) => hunt::hunt(arguments),
@@ -137,8 +137,8 @@ fn without_usage(mut error: clap::Error) -> anyhow::Error {
 }
 
 /// Writes to standard output. A closed pipe, as with `| head`, is not an error.
-pub fn print(text: &str, ending: Ending) -> Result<Ending> {
-    ignore_closed_pipe(io::stdout().write_all(text.as_bytes())).map(|()| ending)
+pub fn print(text: &str, outcome: Outcome) -> Result<Outcome> {
+    ignore_closed_pipe(io::stdout().write_all(text.as_bytes())).map(|()| outcome)
 }
 
 /// Writes a line to standard error. A failure is ignored, because there is nowhere to report it.

@@ -18,13 +18,13 @@ use model::words::{Words, plain};
 use recording::{File, Recording};
 use simulation::driver::Driver;
 use simulation::script::{self, Script};
-use simulation::share::{self, Shared, Unreadable};
+use simulation::share::{self, SharedRun, Unreadable};
 use simulation::sim::ENGINE;
 
 use crate::embedded::english;
-use crate::{Ending, print, print_stderr};
+use crate::{Outcome, print, print_stderr};
 
-pub fn replay(sources: &[String]) -> Result<Ending> {
+pub fn replay(sources: &[String]) -> Result<Outcome> {
     match read(sources)? {
         Source::Run(shared) => print_run(&shared),
         Source::Script(script) => print_script(&script),
@@ -32,60 +32,60 @@ pub fn replay(sources: &[String]) -> Result<Ending> {
     }
 }
 
-fn print_recording(recording: &Recording) -> Result<Ending> {
-    let words = english()?.of_recordings();
+fn print_recording(recording: &Recording) -> Result<Outcome> {
+    let words = english()?.with_recording_overrides();
     let names = recording.names().join(", ");
     let mut report = words.fill("recording.servers", &[("names".to_string(), plain(names))].into()) + "\n";
     for remark in recording.remarks() {
         report += &format!("{}\n", words.fill(&remark.text, &remark.args));
     }
-    for turn in recording.turns().iter().flatten() {
-        let (what, shown) = (words.fill(&turn.told.text, &turn.told.args), turn.proof.last());
-        let place = shown.map(|proof| format!("{}:{}: ", proof.file, proof.number));
-        report += &format!("{}{what}\n", place.unwrap_or_default());
+    for change in recording.leader_changes().iter().flatten() {
+        let (what, shown) = (words.fill(&change.message.text, &change.message.args), change.proof.last());
+        let position = shown.map(|proof| format!("{}:{}: ", proof.file, proof.number));
+        report += &format!("{}{what}\n", position.unwrap_or_default());
     }
     let runs = recording.findings();
     for (number, findings) in (1..).zip(runs) {
         for finding in findings {
-            let why = finding.why.as_ref().map(|why| format!(" {}", words.fill(&why.text, &why.args)));
-            let what = words.fill(&finding.what.text, &finding.what.args) + &why.unwrap_or_default();
+            let why = finding.cause.as_ref().map(|why| format!(" {}", words.fill(&why.text, &why.args)));
+            let what = words.fill(&finding.message.text, &finding.message.args) + &why.unwrap_or_default();
             let args = [("number", number.to_string()), ("what", what.clone())];
             let args = args.map(|(name, value)| (name.to_string(), plain(value))).into();
             let what = if runs.len() > 1 { words.fill("recording.run", &args) } else { what };
             report += &format!("\n{what}\n");
             // Use the `file:line:` format of compilers, so that editors can jump to the line.
             for proof in &finding.proof {
-                report += &format!("{}:{}: {}", proof.file, proof.number, line_text(&proof.shows, &words));
+                report += &format!("{}:{}: {}", proof.file, proof.number, line_text(&proof.event, &words));
             }
         }
     }
     let promises = recording.promises();
     report += &format!("\n{}", verdicts(&promises, "recording.promise", &words));
     let is_broken = promises.iter().any(|promise| promise.verdict == Verdict::Broken);
-    print(&report, if is_broken { Ending::Broken } else { Ending::Kept })
+    print(&report, if is_broken { Outcome::Broken } else { Outcome::Kept })
 }
 
-fn print_script(script: &Script) -> Result<Ending> {
+fn print_script(script: &Script) -> Result<Outcome> {
     let played = script.play(&english()?);
-    let ending = if played.failures.is_empty() { Ending::Kept } else { Ending::Broken };
-    print(&played.text, ending)?;
+    let outcome = if played.failures.is_empty() { Outcome::Kept } else { Outcome::Broken };
+    print(&played.text, outcome)?;
     // Failures go to standard error, so that standard output can be diffed against the script.
     played.failures.iter().for_each(|failure| print_stderr(failure));
-    Ok(ending)
+    Ok(outcome)
 }
 
-fn print_run(shared: &Shared) -> Result<Ending> {
+fn print_run(shared: &SharedRun) -> Result<Outcome> {
     let words = english()?;
     let (lines, last) = play(shared.start.clone())?;
     let broken = last.promises.iter().any(|promise| promise.verdict == Verdict::Broken);
     let text: String = lines.iter().map(|line| line_text(line, &words)).collect();
     let verdicts = verdicts(&last.promises, "promise", &words);
     let report = format!("{}\n{text}\n{verdicts}", header(shared, &last));
-    print(&report, if broken { Ending::Broken } else { Ending::Kept })
+    print(&report, if broken { Outcome::Broken } else { Outcome::Kept })
 }
 
 pub enum Source {
-    Run(Shared),
+    Run(SharedRun),
     Script(Script),
     /// Traces or logs of another Raft implementation.
     Recording(Box<Recording>),
@@ -102,16 +102,16 @@ pub fn read(sources: &[String]) -> Result<Source> {
             _ => anyhow!("{reason}"),
         });
     }
-    let text = text_of(&fs::read(source).with_context(|| source.clone())?);
+    let text = decode_text(&fs::read(source).with_context(|| source.clone())?);
     if script::is_script(&text) {
         return Script::read(&text).map(Source::Script).map_err(|reason| named(source, reason));
     }
     match share::open(&text) {
         Ok(shared) => Ok(Source::Run(shared)),
-        Err(reason) => read_recording(sources).map_err(|why| match reason {
-            Unreadable::NoShare => anyhow!("{why:#}\nAs a run: {reason}"),
+        Err(reason) => read_recording(sources).map_err(|cause| match reason {
+            Unreadable::NoShare => anyhow!("{cause:#}\nAs a run: {reason}"),
             _ if has_run(&text) => named(source, reason.to_string()),
-            _ => why,
+            _ => cause,
         }),
     }
 }
@@ -120,7 +120,7 @@ pub fn read(sources: &[String]) -> Result<Source> {
 /// URL path `/v1/`, so a long token must follow it.
 fn has_run(text: &str) -> bool {
     const SHORTEST: usize = 24;
-    let words = text.split(|letter: char| !letter.is_ascii_alphanumeric() && !"-_".contains(letter));
+    let words = text.split(|character: char| !character.is_ascii_alphanumeric() && !"-_".contains(character));
     let mut runs = words.filter_map(|word| word.split_once("v1").or(word.split_once("v4")));
     runs.any(|(_, run)| run.len() >= SHORTEST)
 }
@@ -133,17 +133,17 @@ fn read_recording(sources: &[String]) -> Result<Source> {
     let files = sources.iter().map(file).collect::<Result<Vec<File>>>()?;
     let recording = Recording::open(&files).map(|recording| Source::Recording(Box::new(recording)));
     let words = english()?;
-    recording.map_err(|why| anyhow!("{}: {}", sources.join(", "), words.fill(&why.text, &why.args)))
+    recording.map_err(|cause| anyhow!("{}: {}", sources.join(", "), words.fill(&cause.text, &cause.args)))
 }
 
 /// Decodes UTF-8 with an optional byte order mark, or the UTF-16 that older versions of PowerShell
 /// write.
-pub fn text_of(bytes: &[u8]) -> String {
+pub fn decode_text(bytes: &[u8]) -> String {
     match bytes {
         [0xff, 0xfe, text @ ..] => {
-            let letters: Vec<u16> =
+            let units: Vec<u16> =
                 text.chunks_exact(2).map(|pair| u16::from_le_bytes([pair[0], pair[1]])).collect();
-            String::from_utf16_lossy(&letters)
+            String::from_utf16_lossy(&units)
         }
         _ => String::from_utf8_lossy(bytes).trim_start_matches('\u{feff}').to_string(),
     }
@@ -167,8 +167,8 @@ fn frame_of(answer: FromWorker) -> Result<Frame> {
     }
 }
 
-fn header(shared: &Shared, last: &Frame) -> String {
-    let Shared { engine, start } = shared;
+fn header(shared: &SharedRun, last: &Frame) -> String {
+    let SharedRun { engine, start } = shared;
     let lesson = start.lesson.map_or("sandbox", |lesson| lesson.name());
     let named = Rules { written: None, ..last.rules };
     let wrong: Vec<String> = named.wrong().iter().map(Rule::to_string).collect();

@@ -10,15 +10,15 @@ use model::history::History;
 use model::wire::{FromWorker, Start, ToWorker};
 use model::words::Words;
 use scene::export::{self, MERMAID_MAX};
-use scene::history::Picture;
+use scene::history::Diagram;
 use simulation::driver::Driver;
 use simulation::script;
-use simulation::share::{self, Shared};
+use simulation::share::{self, SharedRun};
 use simulation::sim::ENGINE;
 
 use crate::embedded::english;
 use crate::run::{Source, read};
-use crate::{Ending, picture, print, print_stderr};
+use crate::{Outcome, picture, print, print_stderr};
 
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum ExportFormat {
@@ -36,17 +36,17 @@ pub enum ExportFormat {
     Trace,
 }
 
-pub fn print_as(form: ExportFormat, sources: &[String]) -> Result<Ending> {
+pub fn print_as(form: ExportFormat, sources: &[String]) -> Result<Outcome> {
     let words = english()?;
     let (shared, mut driver) = match read(sources)? {
         Source::Run(shared) => (shared, Driver::new()),
         // A script is exported as the run that it plays.
-        Source::Script(script) => (Shared { engine: ENGINE, start: script.run() }, Driver::new()),
+        Source::Script(script) => (SharedRun { engine: ENGINE, start: script.run() }, Driver::new()),
         Source::Recording(mut recording) => {
             let FromWorker::History(history) = recording.receive(ToWorker::History) else {
                 bail!("the recording has no history");
             };
-            let text = picture_as(form, history, &words.of_recordings());
+            let text = picture_as(form, history, &words.with_recording_overrides());
             return print_text(form, &text.context("a recording can be printed as svg, mermaid or shiviz")?);
         }
     };
@@ -55,10 +55,10 @@ pub fn print_as(form: ExportFormat, sources: &[String]) -> Result<Ending> {
         // Take the commands from the driver, because they include a game's opening.
         ExportFormat::Script => {
             let start = Start { commands: driver.commands().to_vec(), ..shared.start };
-            script::write(&Shared { start, ..shared })
+            script::write(&SharedRun { start, ..shared })
         }
         ExportFormat::Run => share::encode(&shared).unwrap_or_else(|| share::save(&shared)) + "\n",
-        ExportFormat::Trace => driver.written(),
+        ExportFormat::Trace => driver.export_trace(),
         ExportFormat::Svg | ExportFormat::Mermaid | ExportFormat::Shiviz => {
             let FromWorker::History(history) = driver.receive(ToWorker::History) else {
                 bail!("the simulation has no history");
@@ -73,12 +73,12 @@ fn picture_as(form: ExportFormat, history: History, words: &Words) -> Option<Str
     Some(match form {
         ExportFormat::Mermaid => export::mermaid(&history, words),
         ExportFormat::Shiviz => export::shiviz(&history, words),
-        ExportFormat::Svg => picture::svg(&Picture::new(Arc::new(history), false, None, words), words),
+        ExportFormat::Svg => picture::svg(&Diagram::new(Arc::new(history), false, None, words), words),
         ExportFormat::Script | ExportFormat::Run | ExportFormat::Trace => return None,
     })
 }
 
-fn print_text(form: ExportFormat, text: &str) -> Result<Ending> {
+fn print_text(form: ExportFormat, text: &str) -> Result<Outcome> {
     let length = text.chars().count();
     if form == ExportFormat::Mermaid && length > MERMAID_MAX {
         print_stderr(&format!(
@@ -86,5 +86,5 @@ fn print_text(form: ExportFormat, text: &str) -> Result<Ending> {
              Raise `maxTextSize` in Mermaid's configuration, or share an earlier moment of the run."
         ));
     }
-    print(text, Ending::Kept)
+    print(text, Outcome::Kept)
 }

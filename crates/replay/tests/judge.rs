@@ -7,7 +7,7 @@ use std::process::Command;
 
 use model::rules::{Rule, WRITTEN};
 use model::wire::Start;
-use simulation::share::{self, Shared};
+use simulation::share::{self, SharedRun};
 use simulation::sim::ENGINE;
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
@@ -31,7 +31,7 @@ fn judge(arguments: &[&str]) -> (Option<i32>, String) {
 }
 
 #[test]
-fn each_hand_in_has_a_line_however_it_was_sent() {
+fn each_submission_gets_a_row_in_any_format() {
     let class = folder("class");
     let write = |name: &str, text: &[u8]| fs::write(class.join(name), text).expect("a new file");
     write("=1+1.txt", b"fn may_buy(customer, price, shop) { customer.money >= price && shop.stock > 0 }");
@@ -44,7 +44,7 @@ fn each_hand_in_has_a_line_however_it_was_sent() {
     write("team-6/a.txt", HALF.as_bytes());
     write("team-6/b.txt", b"fn may_buy(customer, price, shop) { shop.stock > 0 && custmer.money >= price }");
     let start = Start { rules: vec![Rule::read_from(WRITTEN, HALF).expect("code")], ..Start::default() };
-    let link = share::encode(&Shared { engine: ENGINE, start }).expect("a short run");
+    let link = share::encode(&SharedRun { engine: ENGINE, start }).expect("a short run");
     write("team-7.txt", format!("My answer: https://example.org/en/sandbox/?s={link}").as_bytes());
     write("team-8.txt", HALF.repeat(2).as_bytes());
     write("notes.pdf", b"%PDF");
@@ -55,12 +55,11 @@ fn each_hand_in_has_a_line_however_it_was_sent() {
 
     let (code, table) = judge(&[class.to_str().expect("text")]);
     let half = |team: u32| format!("team-{team}   0  ✕ -  is_majority: His sword is gone.\n");
-    let mistake = "team-5   0  - -  2:34: cuont? You mean count?\n";
+    let error = "team-5   0  - -  2:34: cuont? You mean count?\n";
     let both = half(6).replace("is_majority", "b.txt:1:55: custmer? You mean customer? – is_majority");
     let twice = "team-8   0  - -  is_majority is here twice. Which one counts?\n";
     let expected =
-        ["=1+1     1  - ✓\n", &half(1), &half(2), &half(3), &half(4), mistake, &both, &half(7), twice]
-            .concat();
+        ["=1+1     1  - ✓\n", &half(1), &half(2), &half(3), &half(4), error, &both, &half(7), twice].concat();
     assert!(table.starts_with(&expected), "{table}");
     assert!(table.contains("notes.pdf: there is no function and no link in it"), "{table}");
     assert_eq!(code, Some(1), "somebody is wrong");
@@ -94,7 +93,7 @@ fn an_order_dropped_as_a_duplicate_is_not_reported_as_slow() {
 }
 
 #[test]
-fn what_cannot_be_judged_is_refused_with_the_reason() {
+fn invalid_input_is_refused_with_the_reason() {
     let empty = folder("empty");
     let empty = empty.to_str().expect("text");
     for (arguments, why) in [

@@ -10,7 +10,7 @@ use model::lesson::LessonId;
 use model::shop::Item;
 use model::time::Time;
 use model::wire::{Start, ToWorker};
-use simulation::share::{self, Shared, Unreadable};
+use simulation::share::{self, SharedRun, Unreadable};
 use simulation::sim::ENGINE;
 use tests::World;
 
@@ -55,8 +55,8 @@ fn a_hunt_prints_a_link_that_shows_the_broken_promise() {
 }
 
 #[test]
-fn a_timeline_can_be_taken_to_other_tools() {
-    let shared = Shared { engine: ENGINE, start: Start { at: Time::from_ms(3_000), ..Start::home(1) } };
+fn a_timeline_can_be_exported() {
+    let shared = SharedRun { engine: ENGINE, start: Start { at: Time::from_ms(3_000), ..Start::home(1) } };
     let link = share::encode(&shared).expect("a short run");
     for (form, begins) in [("svg", "<svg "), ("mermaid", "sequenceDiagram\n"), ("shiviz", "(?<event>.*)")] {
         let (code, output) = replay(&[&link, "--as", form]);
@@ -84,7 +84,7 @@ fn a_diagram_that_mermaid_refuses_is_printed_with_a_warning() {
         let commands = (1..=purchases).map(buy).collect();
         let at = Time::from_ms(5_000 + 500 * (purchases + 1));
         let start = Start { seed: 7, commands, at, ..Start::default() };
-        let link = share::encode(&Shared { engine: ENGINE, start }).expect("it is short");
+        let link = share::encode(&SharedRun { engine: ENGINE, start }).expect("it is short");
         let (code, output) = replay(&[&link, "--as", "mermaid"]);
         assert_eq!(code, Some(0), "{output}");
         assert_eq!(output.chars().count() < 50_000, is_drawn, "{purchases}: {}", output.len());
@@ -134,7 +134,7 @@ fn a_shared_run_is_printed_with_the_verdict_on_each_promise() {
     let commands = commands.map(|(ms, command)| Timed { at: Time::from_ms(ms), command });
     let right = Start { seed: 7, commands: commands.into(), at: Time::from_ms(9_000), ..Start::default() };
     let wrong = Start { rules: vec![tests::rule("dedupe:off")], ..right.clone() };
-    let link = |start| share::encode(&Shared { engine: ENGINE, start }).expect("it is short");
+    let link = |start| share::encode(&SharedRun { engine: ENGINE, start }).expect("it is short");
 
     let (code, output) = replay(&[&link(right)]);
     assert_eq!(code, Some(0), "{output}");
@@ -149,7 +149,7 @@ fn a_shared_run_is_printed_with_the_verdict_on_each_promise() {
 
 /// On the page, a game pauses at each decision and at its ending. The report must not stop there.
 #[test]
-fn the_run_of_a_game_is_printed_up_to_the_moment_of_the_link() {
+fn a_game_is_printed_up_to_the_time_of_the_link() {
     let mut world = World::start(Start { lesson: Some(LessonId::LeaderAndFollowers), ..Start::default() });
     world.ask(ToWorker::Choose { name: "at-once".into() });
     for ms in (600..2_000).step_by(100) {
@@ -246,7 +246,7 @@ fn the_contract_lists_every_command_and_flag() {
 }
 
 #[test]
-fn a_script_is_printed_with_what_happens() {
+fn a_script_is_printed_with_its_events() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/scripts/");
     let path = format!("{folder}a_retry_gets_the_saved_reply.txt");
     let script = fs::read_to_string(&path).expect("a script");
@@ -258,11 +258,11 @@ fn a_script_is_printed_with_what_happens() {
 }
 
 #[test]
-fn a_script_says_what_it_missed_or_where_it_makes_no_sense() {
+fn a_script_reports_failed_expectations_and_syntax_errors() {
     let path = format!("{}/script.txt", env!("CARGO_TARGET_TMPDIR"));
     let twice = "world seed=7 dedupe=off\npass ms=9000\nlose-answer client=Cheolsu\n\
                  buy client=Cheolsu item=legendary-sword\npass ms=9000\n";
-    for (script, code, says) in [
+    for (script, code, expected) in [
         ("world seed=7\npass ms=9\nexpect leader=A\n", 1, "line 3: expect leader=A: got leader=none"),
         (twice, 1, "at-most-once breaks at "),
         (
@@ -275,6 +275,6 @@ fn a_script_says_what_it_missed_or_where_it_makes_no_sense() {
     ] {
         fs::write(&path, script).expect("cargo made the folder");
         let (ended, output) = replay(&[&path]);
-        assert!(ended == Some(code) && output.contains(says), "{script}: {output}");
+        assert!(ended == Some(code) && output.contains(expected), "{script}: {output}");
     }
 }

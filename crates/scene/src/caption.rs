@@ -49,8 +49,8 @@ pub fn menu(id: ServerId, words: &Words) -> String {
 }
 
 /// The display name of an endpoint: a server's letter, a machine's name or a customer's name.
-pub fn place(place: Endpoint, words: &Words) -> String {
-    match place {
+pub fn place(endpoint_name: Endpoint, words: &Words) -> String {
+    match endpoint_name {
         Endpoint::Server(id) if id.is_in_a_cluster() => id.to_string(),
         Endpoint::Server(id) => words.text(&format!("machine.{id}")).to_string(),
         Endpoint::Client(id) => words.name(&id.owner().name()),
@@ -99,7 +99,7 @@ pub fn request(request: &Request, words: &Words) -> String {
 }
 
 /// The state of a request: "waiting, try 2 of 3", "done".
-pub fn fate(request: &Request, words: &Words) -> String {
+pub fn request_status(request: &Request, words: &Words) -> String {
     match request.answer {
         Some(Answer::Done) if !request.waiting && request.kind == EntryKind::Sell => {
             words.text("answer.sold").to_string()
@@ -112,7 +112,7 @@ pub fn fate(request: &Request, words: &Words) -> String {
 }
 
 /// The warning for a stale read, with the server that answered and its balance: "E says 90,000 won".
-pub fn shown(view: &ViewShape, words: &Words) -> String {
+pub fn stale_balance(view: &ViewShape, words: &Words) -> String {
     let server = place(Endpoint::Server(view.server), words);
     words.fill(
         "client.sees-old",
@@ -141,22 +141,22 @@ pub fn entry(entry: &Entry, words: &Words) -> String {
 
 /// The full description of a cell in the log table: "generation 2, Cheolsu: buys 1 Legendary Sword
 /// (#1), committed".
-pub fn cell(server: &Server, found: &Entry, words: &Words) -> String {
-    let state = match found.index {
+pub fn cell(server: &Server, log_entry: &Entry, words: &Words) -> String {
+    let state = match log_entry.index {
         index if index <= server.high_water_mark => "log.committed",
         index if index <= server.durable_index => "log.uncommitted",
         _ => "log.not-durable",
     };
     let args = args([
-        ("generation", plain(found.generation)),
-        ("entry", plain(entry(found, words))),
+        ("generation", plain(log_entry.generation)),
+        ("entry", plain(entry(log_entry, words))),
         ("state", word(state)),
     ]);
     words.fill("log.cell", &args)
 }
 
 /// The name of the icon for a log entry.
-pub fn entry_sign(entry: &Entry) -> &'static str {
+pub fn entry_icon(entry: &Entry) -> &'static str {
     match (entry.kind, entry.item) {
         (EntryKind::Buy | EntryKind::Sell, Some(item)) => item.name(),
         (EntryKind::Open, _) => "open",

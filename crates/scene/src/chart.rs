@@ -33,20 +33,20 @@ pub struct Axis {
     pub title: String,
     pub scale: Scale,
     /// The axis always includes this range, so that it does not rescale with every new point.
-    pub holds: Option<(f64, f64)>,
+    pub min_range: Option<(f64, f64)>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Scale {
     /// Linear, starting at zero.
-    Even,
+    Linear,
     /// Logarithmic. Values that are not positive cannot be drawn.
-    Tens,
+    Logarithmic,
 }
 
 impl Scale {
-    fn shows(self, value: f64) -> bool {
-        self == Scale::Even || value > 0.0
+    fn can_show(self, value: f64) -> bool {
+        self == Scale::Linear || value > 0.0
     }
 }
 
@@ -55,11 +55,11 @@ pub struct Series {
     pub name: String,
     /// Sorted by x, in the units of the axes.
     pub points: Vec<(f64, f64)>,
-    pub look: Look,
+    pub style: SeriesStyle,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Look {
+pub enum SeriesStyle {
     /// Marks only, for independent measurements.
     Marks,
     /// A line without marks, for calculated values.
@@ -68,51 +68,51 @@ pub enum Look {
 
 /// The range and the ticks of an axis.
 #[derive(Clone, Debug, PartialEq)]
-struct Ruler {
+struct AxisRange {
     scale: Scale,
     from: f64,
     to: f64,
     ticks: Vec<f64>,
 }
 
-impl Ruler {
-    fn of(axis: &Axis, values: impl Iterator<Item = f64>) -> Ruler {
-        let held = axis.holds.into_iter().flat_map(|(least, most)| [least, most]);
-        Ruler::new(axis.scale, values.chain(held))
+impl AxisRange {
+    fn of(axis: &Axis, values: impl Iterator<Item = f64>) -> AxisRange {
+        let range_ends = axis.min_range.into_iter().flat_map(|(least, most)| [least, most]);
+        AxisRange::new(axis.scale, values.chain(range_ends))
     }
 
-    fn new(scale: Scale, values: impl Iterator<Item = f64>) -> Ruler {
+    fn new(scale: Scale, values: impl Iterator<Item = f64>) -> AxisRange {
         let (least, most) = values
-            .filter(|value| scale.shows(*value))
+            .filter(|value| scale.can_show(*value))
             .fold((f64::INFINITY, f64::NEG_INFINITY), |(least, most), value| {
                 (least.min(value), most.max(value))
             });
         match scale {
-            _ if least > most => Ruler { scale, from: 1.0, to: 10.0, ticks: vec![1.0, 10.0] },
-            Scale::Even => Ruler::even(most),
-            Scale::Tens => Ruler::tens(least, most),
+            _ if least > most => AxisRange { scale, from: 1.0, to: 10.0, ticks: vec![1.0, 10.0] },
+            Scale::Linear => AxisRange::linear(most),
+            Scale::Logarithmic => AxisRange::logarithmic(least, most),
         }
     }
 
-    fn even(most: f64) -> Ruler {
+    fn linear(most: f64) -> AxisRange {
         let step = round_step(most.max(f64::MIN_POSITIVE) / (TICKS_MAX - 1.0));
         let steps = (most / step - 1e-9).ceil().max(1.0);
         let ticks = (0..=steps as u32).map(|nth| f64::from(nth) * step).collect();
-        Ruler { scale: Scale::Even, from: 0.0, to: steps * step, ticks }
+        AxisRange { scale: Scale::Linear, from: 0.0, to: steps * step, ticks }
     }
 
-    fn tens(least: f64, most: f64) -> Ruler {
+    fn logarithmic(least: f64, most: f64) -> AxisRange {
         let first = (least.log10() + 1e-9).floor() as i32;
         let last = ((most.log10() - 1e-9).ceil() as i32).max(first + 1);
         let ticks: Vec<f64> = (first..=last).map(|power| 10f64.powi(power)).collect();
-        Ruler { scale: Scale::Tens, from: ticks[0], to: ticks[ticks.len() - 1], ticks }
+        AxisRange { scale: Scale::Logarithmic, from: ticks[0], to: ticks[ticks.len() - 1], ticks }
     }
 
     /// The relative position of a value on the axis, from 0 to 1.
-    fn place(&self, value: f64) -> f64 {
+    fn fraction(&self, value: f64) -> f64 {
         match self.scale {
-            Scale::Even => (value - self.from) / (self.to - self.from),
-            Scale::Tens => (value / self.from).log10() / (self.to / self.from).log10(),
+            Scale::Linear => (value - self.from) / (self.to - self.from),
+            Scale::Logarithmic => (value / self.from).log10() / (self.to / self.from).log10(),
         }
     }
 }
@@ -145,25 +145,25 @@ impl Chart {
     /// The contents of the chart, in a view box of [`WIDTH`] by [`HEIGHT`].
     pub fn shapes(&self) -> Vec<Shape> {
         let all = || self.series.iter().flat_map(|series| &series.points);
-        let across = Ruler::of(&self.x, all().map(|point| point.0));
-        let up = Ruler::of(&self.y, all().map(|point| point.1));
-        let mut shapes = self.axes(&across, &up);
+        let x_range = AxisRange::of(&self.x, all().map(|point| point.0));
+        let y_range = AxisRange::of(&self.y, all().map(|point| point.1));
+        let mut shapes = self.axes(&x_range, &y_range);
         for (nth, series) in self.series.iter().enumerate() {
-            shapes.push(drawn(nth, series, &across, &up));
+            shapes.push(draw_series(nth, series, &x_range, &y_range));
             shapes.push(legend(nth, self.series.len(), series));
         }
         shapes
     }
 
-    fn axes(&self, across: &Ruler, up: &Ruler) -> Vec<Shape> {
+    fn axes(&self, x_range: &AxisRange, y_range: &AxisRange) -> Vec<Shape> {
         let mut shapes = Vec::new();
-        for tick in &up.ticks {
-            let y = at_y(up, *tick);
+        for tick in &y_range.ticks {
+            let y = at_y(y_range, *tick);
             shapes.push(line("grid", (LEFT, y), (RIGHT, y)));
             shapes.push(text("tick", (LEFT - 6.0, y + 4.0), "end", number(*tick)));
         }
-        for tick in &across.ticks {
-            let x = at_x(across, *tick);
+        for tick in &x_range.ticks {
+            let x = at_x(x_range, *tick);
             shapes.push(line("axis", (x, BOTTOM), (x, BOTTOM + 4.0)));
             shapes.push(text("tick", (x, BOTTOM + 18.0), "middle", number(*tick)));
         }
@@ -174,24 +174,26 @@ impl Chart {
     }
 }
 
-fn at_x(ruler: &Ruler, value: f64) -> f64 {
-    LEFT + ruler.place(value) * (RIGHT - LEFT)
+fn at_x(range: &AxisRange, value: f64) -> f64 {
+    LEFT + range.fraction(value) * (RIGHT - LEFT)
 }
 
-fn at_y(ruler: &Ruler, value: f64) -> f64 {
-    BOTTOM - ruler.place(value) * (BOTTOM - TOP)
+fn at_y(range: &AxisRange, value: f64) -> f64 {
+    BOTTOM - range.fraction(value) * (BOTTOM - TOP)
 }
 
 /// Draws a series. Points that a logarithmic axis cannot show appear only in the table.
-fn drawn(nth: usize, series: &Series, across: &Ruler, up: &Ruler) -> Shape {
-    let shown = series.points.iter().filter(|(x, y)| across.scale.shows(*x) && up.scale.shows(*y));
-    let points: Vec<(f64, f64)> = shown.map(|(x, y)| (at_x(across, *x), at_y(up, *y))).collect();
-    let way: Vec<String> = points.iter().map(|(x, y)| format!("{x:.1} {y:.1}")).collect();
-    let joined = series.look != Look::Marks && !way.is_empty();
-    let line = joined.then(|| Shape::new("path").class("line").with("d", format!("M{}", way.join(" L"))));
-    let marked = points.into_iter().filter(|_| series.look != Look::Line);
+fn draw_series(nth: usize, series: &Series, x_range: &AxisRange, y_range: &AxisRange) -> Shape {
+    let shown =
+        series.points.iter().filter(|(x, y)| x_range.scale.can_show(*x) && y_range.scale.can_show(*y));
+    let points: Vec<(f64, f64)> = shown.map(|(x, y)| (at_x(x_range, *x), at_y(y_range, *y))).collect();
+    let path_data: Vec<String> = points.iter().map(|(x, y)| format!("{x:.1} {y:.1}")).collect();
+    let joined = series.style != SeriesStyle::Marks && !path_data.is_empty();
+    let line =
+        joined.then(|| Shape::new("path").class("line").with("d", format!("M{}", path_data.join(" L"))));
+    let marked = points.into_iter().filter(|_| series.style != SeriesStyle::Line);
     let marks = marked.map(|point| mark(nth, point));
-    Shape::new("g").class(format!("series s{nth}")).holding(line.into_iter().chain(marks).collect())
+    Shape::new("g").class(format!("series s{nth}")).with_children(line.into_iter().chain(marks).collect())
 }
 
 /// Draws a marker. Series cycle through three shapes: disc, square and diamond.
@@ -213,16 +215,16 @@ fn mark(nth: usize, (x, y): (f64, f64)) -> Shape {
 /// The legend entry of a series, in the row above the chart.
 fn legend(nth: usize, of: usize, series: &Series) -> Shape {
     let x = LEFT + nth as f64 * (RIGHT - LEFT) / of as f64;
-    let line = (series.look != Look::Marks).then(|| line("line", (x - 8.0, 29.0), (x + 8.0, 29.0)));
-    let mark = (series.look != Look::Line).then(|| mark(nth, (x, 29.0)));
+    let line = (series.style != SeriesStyle::Marks).then(|| line("line", (x - 8.0, 29.0), (x + 8.0, 29.0)));
+    let mark = (series.style != SeriesStyle::Line).then(|| mark(nth, (x, 29.0)));
     let name = text("name", (x + 14.0, 33.0), "start", series.name.clone());
     let shapes = line.into_iter().chain(mark).chain([name]);
-    Shape::new("g").class(format!("series s{nth}")).holding(shapes.collect())
+    Shape::new("g").class(format!("series s{nth}")).with_children(shapes.collect())
 }
 
 fn line(class: &str, from: (f64, f64), to: (f64, f64)) -> Shape {
-    let way = format!("M{:.1} {:.1} L{:.1} {:.1}", from.0, from.1, to.0, to.1);
-    Shape::new("path").class(class).with("d", way)
+    let path_data = format!("M{:.1} {:.1} L{:.1} {:.1}", from.0, from.1, to.0, to.1);
+    Shape::new("path").class(class).with("d", path_data)
 }
 
 fn text(class: &str, at: (f64, f64), anchor: &str, text: String) -> Shape {
@@ -231,7 +233,7 @@ fn text(class: &str, at: (f64, f64), anchor: &str, text: String) -> Shape {
         .with("x", format!("{:.1}", at.0))
         .with("y", format!("{:.1}", at.1))
         .with("text-anchor", anchor)
-        .saying(text)
+        .with_text(text)
 }
 
 #[cfg(test)]
@@ -239,18 +241,18 @@ mod tests {
     use super::*;
 
     fn axis(title: &str, scale: Scale) -> Axis {
-        Axis { title: title.to_string(), scale, holds: None }
+        Axis { title: title.to_string(), scale, min_range: None }
     }
 
     fn chart() -> Chart {
         let series = |name: &str, points: &[(f64, f64)]| Series {
             name: name.to_string(),
             points: points.to_vec(),
-            look: Look::Marks,
+            style: SeriesStyle::Marks,
         };
         Chart {
-            x: axis("users", Scale::Tens),
-            y: axis("seconds", Scale::Even),
+            x: axis("users", Scale::Logarithmic),
+            y: axis("seconds", Scale::Linear),
             series: vec![
                 series("one", &[(1.0, 0.2), (100.0, 20.0), (1_000.0, 200.0)]),
                 series("other", &[(1.0, 0.2), (1_000.0, 1.7)]),
@@ -263,37 +265,41 @@ mod tests {
     }
 
     #[test]
-    fn ticks_are_round_and_hold_every_value() {
+    fn ticks_are_round_and_cover_all_values() {
         for (most, ticks) in [
             (200.0, vec![0.0, 50.0, 100.0, 150.0, 200.0]),
             (1.7, vec![0.0, 0.5, 1.0, 1.5, 2.0]),
             (3_000.0, vec![0.0, 1_000.0, 2_000.0, 3_000.0]),
             (5.0, vec![0.0, 1.0, 2.0, 3.0, 4.0, 5.0]),
         ] {
-            assert_eq!(Ruler::new(Scale::Even, [most / 3.0, most].into_iter()).ticks, ticks, "{most}");
+            assert_eq!(AxisRange::new(Scale::Linear, [most / 3.0, most].into_iter()).ticks, ticks, "{most}");
         }
         for (least, most, ticks) in [
             (1.0, 1_000.0, vec![1.0, 10.0, 100.0, 1_000.0]),
             (0.2, 200.0, vec![0.1, 1.0, 10.0, 100.0, 1_000.0]),
             (5.0, 5.0, vec![1.0, 10.0]),
         ] {
-            assert_eq!(Ruler::new(Scale::Tens, [least, most].into_iter()).ticks, ticks, "{least} to {most}");
+            assert_eq!(
+                AxisRange::new(Scale::Logarithmic, [least, most].into_iter()).ticks,
+                ticks,
+                "{least} to {most}"
+            );
         }
-        assert_eq!(Ruler::new(Scale::Even, [].into_iter()).ticks.len(), 2, "nothing was measured");
+        assert_eq!(AxisRange::new(Scale::Linear, [].into_iter()).ticks.len(), 2, "nothing was measured");
     }
 
     #[test]
-    fn a_value_lies_where_its_scale_says() {
-        let even = Ruler::new(Scale::Even, [200.0].into_iter());
-        let tens = Ruler::new(Scale::Tens, [1.0, 1_000.0].into_iter());
-        for (ruler, value, place) in [
-            (&even, 0.0, 0.0),
-            (&even, 50.0, 0.25),
-            (&tens, 1.0, 0.0),
-            (&tens, 10.0, 1.0 / 3.0),
-            (&tens, 1_000.0, 1.0),
+    fn values_map_to_axis_fractions() {
+        let linear = AxisRange::new(Scale::Linear, [200.0].into_iter());
+        let logarithmic = AxisRange::new(Scale::Logarithmic, [1.0, 1_000.0].into_iter());
+        for (range, value, fraction) in [
+            (&linear, 0.0, 0.0),
+            (&linear, 50.0, 0.25),
+            (&logarithmic, 1.0, 0.0),
+            (&logarithmic, 10.0, 1.0 / 3.0),
+            (&logarithmic, 1_000.0, 1.0),
         ] {
-            assert!((ruler.place(value) - place).abs() < 1e-9, "{value} of {ruler:?}");
+            assert!((range.fraction(value) - fraction).abs() < 1e-9, "{value} of {range:?}");
         }
     }
 
@@ -307,20 +313,20 @@ mod tests {
     }
 
     #[test]
-    fn an_axis_holds_what_it_is_to_hold_before_anything_was_measured() {
-        let axis = Axis { title: String::new(), scale: Scale::Tens, holds: Some((1.0, 10_000.0)) };
+    fn axis_includes_its_minimum_range() {
+        let axis = Axis { title: String::new(), scale: Scale::Logarithmic, min_range: Some((1.0, 10_000.0)) };
         for measured in [&[][..], &[0.0, 40.0]] {
-            let ruler = Ruler::of(&axis, measured.iter().copied());
-            assert_eq!((ruler.from, ruler.to), (1.0, 10_000.0), "{measured:?}");
+            let range = AxisRange::of(&axis, measured.iter().copied());
+            assert_eq!((range.from, range.to), (1.0, 10_000.0), "{measured:?}");
         }
         assert_eq!(
-            Ruler::of(&axis, [0.2, 20_000.0].into_iter()).ticks,
+            AxisRange::of(&axis, [0.2, 20_000.0].into_iter()).ticks,
             [0.1, 1.0, 10.0, 100.0, 1e3, 1e4, 1e5]
         );
     }
 
     #[test]
-    fn a_scale_leaves_out_what_it_cannot_show() {
+    fn logarithmic_axis_skips_non_positive_values() {
         let mut chart = chart();
         chart.series[0].points.insert(0, (0.0, 0.1));
         let picture = picture(&chart);
@@ -329,23 +335,23 @@ mod tests {
     }
 
     #[test]
-    fn theory_is_a_line_without_marks_in_the_chart_and_in_its_legend() {
+    fn line_series_has_no_marks_in_chart_or_legend() {
         let mut chart = chart();
-        chart.series[0].look = Look::Line;
+        chart.series[0].style = SeriesStyle::Line;
         let picture = picture(&chart);
         assert_eq!(picture.matches("class=\"mark\"").count(), 2 + 1, "of the second series alone");
         assert_eq!(picture.matches("class=\"line\"").count(), 2, "and one in the legend");
     }
 
     #[test]
-    fn hostile_names_stay_text() {
+    fn series_names_are_escaped() {
         let mut chart = chart();
         chart.series[0].name = "<script>".to_string();
         assert!(!picture(&chart).contains("<script"));
     }
 
     #[test]
-    fn numbers_say_what_they_need_to() {
+    fn numbers_have_no_trailing_zeros() {
         for (value, text) in
             [(0.201, "0.201"), (0.2, "0.2"), (5.0, "5"), (1_000.0, "1,000"), (1234.5, "1,234.5"), (0.0, "0")]
         {

@@ -4,44 +4,47 @@
 use super::Point;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Place {
+pub struct Placement {
     /// The upper left corner.
     pub at: Point,
     pub scale: f64,
 }
 
 /// The height of a figure in the front row, relative to the height of the picture. Unscaled, a figure is
-/// `HIGH` units tall and stands `APART` units from its neighbour.
-const FIRST: f64 = 0.3;
-const HIGH: f64 = 116.0;
-const APART: f64 = 90.0;
+/// `FIGURE_HEIGHT` units tall and stands `FIGURE_SPACING` units from its neighbour.
+const FRONT_ROW_HEIGHT: f64 = 0.3;
+const FIGURE_HEIGHT: f64 = 116.0;
+const FIGURE_SPACING: f64 = 90.0;
 
 /// The distance between rows, as a fraction of the viewer's distance from the front row.
-const DEEPER: f64 = 0.16;
+const ROW_DEPTH: f64 = 0.16;
 
 /// The index and position of each of `count` figures, nearest first.
-pub fn places(width: f64, height: f64, count: u32) -> Vec<(u32, Place)> {
-    let (first, horizon) = (height * FIRST / HIGH, height * 0.04);
-    let mut places = Vec::with_capacity(count as usize);
+pub fn placements(width: f64, height: f64, count: u32) -> Vec<(u32, Placement)> {
+    let (first, horizon) = (height * FRONT_ROW_HEIGHT / FIGURE_HEIGHT, height * 0.04);
+    let mut placements = Vec::with_capacity(count as usize);
     for row in 0.. {
-        let far = 1.0 + DEEPER * f64::from(row);
-        let scale = first / far;
-        let feet = horizon + (height * 0.96 - horizon) / far;
-        let in_row = (width / (APART * scale)).ceil() as u32 + 1;
+        let distance = 1.0 + ROW_DEPTH * f64::from(row);
+        let scale = first / distance;
+        let feet = horizon + (height * 0.96 - horizon) / distance;
+        let in_row = (width / (FIGURE_SPACING * scale)).ceil() as u32 + 1;
         for nth in 0..in_row {
-            if places.len() == count as usize {
-                return places;
+            if placements.len() == count as usize {
+                return placements;
             }
             // Fill each row from the centre outwards. Odd rows are offset by half a step.
             let side = if nth % 2 == 0 { 1.0 } else { -1.0 };
             let steps = f64::from(nth.div_ceil(2)) * side + if row % 2 == 0 { 0.0 } else { 0.5 };
             // Add deterministic jitter, so that the rows do not look like a grid.
-            let aside = f64::from((row * 31 + nth * 17) % 23) - 11.0;
-            let x = width / 2.0 + (steps * APART + aside - 52.0) * scale;
-            places.push((places.len() as u32, Place { at: Point::new(x, feet - HIGH * scale), scale }));
+            let jitter = f64::from((row * 31 + nth * 17) % 23) - 11.0;
+            let x = width / 2.0 + (steps * FIGURE_SPACING + jitter - 52.0) * scale;
+            placements.push((
+                placements.len() as u32,
+                Placement { at: Point::new(x, feet - FIGURE_HEIGHT * scale), scale },
+            ));
         }
     }
-    places
+    placements
 }
 
 #[cfg(test)]
@@ -49,11 +52,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn everybody_has_a_place_in_sight() {
+    fn every_figure_is_within_the_picture_height() {
         for count in [1, 267, 20_000] {
-            let places = places(1200.0, 376.0, count);
-            assert_eq!(places.len(), count as usize);
-            assert!(places.iter().all(|(_, place)| place.at.y > 0.0 && place.at.y < 376.0), "{count}");
+            let placements = placements(1200.0, 376.0, count);
+            assert_eq!(placements.len(), count as usize);
+            assert!(
+                placements.iter().all(|(_, placement)| placement.at.y > 0.0 && placement.at.y < 376.0),
+                "{count}"
+            );
         }
     }
 }

@@ -10,10 +10,10 @@ use model::time::Time;
 use model::words::{Words, plain, word};
 
 use super::caption::{self, args};
-use super::menu::Item;
+use super::menu::MenuAction;
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct Shown {
+pub struct DiskView {
     /// Sentences about the synced part of the log, the vote and the snapshot.
     pub facts: Vec<String>,
     pub log: Vec<Row>,
@@ -31,18 +31,18 @@ pub struct Row {
     /// The generation that wrote the record. It determines the colour.
     pub generation: Option<u64>,
     /// The content of the record.
-    pub holds: String,
+    pub content: String,
     pub state: RecordState,
     /// The state as text.
-    pub says: String,
+    pub state_label: String,
 }
 
 /// The view of a server's disk. `None` if the frame does not include that disk.
-pub fn shown(frame: &Frame, id: ServerId, words: &Words) -> Option<Shown> {
+pub fn disk_view(frame: &Frame, id: ServerId, words: &Words) -> Option<DiskView> {
     let server = frame.servers.iter().find(|server| server.id == id)?;
     let disk = server.disk.as_ref()?;
     let without_log = frame.rules.log == LogRule::InPlace;
-    Some(Shown {
+    Some(DiskView {
         facts: speed(server, words).into_iter().chain(facts(disk, without_log, words)).collect(),
         log: log(disk, words),
         in_place: disk.accounts.iter().flat_map(|account| in_place(account, words)).collect(),
@@ -93,16 +93,16 @@ fn facts(disk: &Disk, without_log: bool, words: &Words) -> Vec<String> {
 
 fn log(disk: &Disk, words: &Words) -> Vec<Row> {
     let row = |record: &model::frame::Record| {
-        let holds = match record.state {
+        let content = match record.state {
             RecordState::Synced | RecordState::Written => caption::entry(&record.entry, words),
             RecordState::Torn | RecordState::Damaged => words.text("disk.unreadable").to_string(),
         };
         Row {
             name: record.entry.index.to_string(),
             generation: Some(record.entry.generation),
-            holds,
+            content,
             state: record.state,
-            says: words.text(&state_key(record.state)).to_string(),
+            state_label: words.text(&state_key(record.state)).to_string(),
         }
     };
     disk.records.iter().map(row).collect()
@@ -110,11 +110,11 @@ fn log(disk: &Disk, words: &Words) -> Vec<Row> {
 
 /// Money and items are separate records, so a crash can leave only one of them on disk.
 fn in_place(account: &InPlace, words: &Words) -> [Row; 2] {
-    let items: Vec<String> = Goods::ALL.iter().map(|item| goods(account, *item, words)).collect();
-    let row = |holds, is_durable: bool| {
+    let items: Vec<String> = Goods::ALL.iter().map(|item| item_count_text(account, *item, words)).collect();
+    let row = |content, is_durable: bool| {
         let state = if is_durable { RecordState::Synced } else { RecordState::Written };
-        let says = words.text(&state_key(state)).to_string();
-        Row { name: words.name(&account.owner), generation: None, holds, state, says }
+        let state_label = words.text(&state_key(state)).to_string();
+        Row { name: words.name(&account.owner), generation: None, content, state, state_label }
     };
     [
         row(caption::money(account.money, words), account.money_durable),
@@ -122,7 +122,7 @@ fn in_place(account: &InPlace, words: &Words) -> [Row; 2] {
     ]
 }
 
-fn goods(account: &InPlace, item: Goods, words: &Words) -> String {
+fn item_count_text(account: &InPlace, item: Goods, words: &Words) -> String {
     let count = account.items.get(&item).copied().unwrap_or(0);
     let args = args([("item", word(format!("item.{}", item.name()))), ("count", plain(count))]);
     words.fill("disk.goods", &args)
@@ -136,19 +136,19 @@ fn state_key(state: RecordState) -> String {
 const SLOW_MS: u32 = 1_000;
 
 /// The actions on a server's disk.
-pub fn actions(server: &Server) -> Vec<Item> {
+pub fn actions(server: &Server) -> Vec<MenuAction> {
     let down = server.role == Role::Down;
     let nothing = server.disk.as_ref().is_none_or(|disk| disk.synced == 0);
-    let item = |key, command, impossible| Item { key, command, impossible };
+    let item = |key, command, impossible| MenuAction { key, command, disabled_reason: impossible };
     let id = server.id;
     let speeds = match server.disk_speed {
         DiskSpeed::Usual => vec![
-            Item::new("button.slow-disk", Command::SlowDisk { server: id, ms: Some(SLOW_MS) }),
-            Item::new("button.hang-disk", Command::SlowDisk { server: id, ms: None }),
+            MenuAction::new("button.slow-disk", Command::SlowDisk { server: id, ms: Some(SLOW_MS) }),
+            MenuAction::new("button.hang-disk", Command::SlowDisk { server: id, ms: None }),
         ],
-        _ => vec![Item::new("button.speed-up-disk", Command::SpeedUpDisk { server: id })],
+        _ => vec![MenuAction::new("button.speed-up-disk", Command::SpeedUpDisk { server: id })],
     };
-    let harms = [
+    let faults = [
         item(
             "button.tear",
             Command::Tear { server: id, index: None },
@@ -160,7 +160,7 @@ pub fn actions(server: &Server) -> Vec<Item> {
             nothing.then(|| "disk.nothing-synced".to_string()),
         ),
     ];
-    harms.into_iter().chain(speeds).collect()
+    faults.into_iter().chain(speeds).collect()
 }
 
 #[cfg(test)]
@@ -195,20 +195,24 @@ mod tests {
     }
 
     #[test]
-    fn how_a_record_is_stands_in_words_and_a_bad_one_tells_nothing_else() {
+    fn records_show_their_state_and_bad_ones_are_unreadable() {
         let states = [RecordState::Synced, RecordState::Written, RecordState::Torn, RecordState::Damaged];
         let records = states.into_iter().zip(1..).map(|(state, index)| record(index, state)).collect();
         let frame = with_disk(disk(records));
-        let found = shown(&frame, frame.servers[0].id, &Words::default()).expect("it is there");
-        let says: Vec<&str> = found.log.iter().map(|row| row.says.as_str()).collect();
-        assert_eq!(says, ["record.synced", "record.written", "record.torn", "record.damaged"]);
-        let unreadable = found.log.iter().map(|row| row.holds == "disk.unreadable").collect::<Vec<_>>();
+        let found = disk_view(&frame, frame.servers[0].id, &Words::default()).expect("it is there");
+        let state_label: Vec<&str> = found.log.iter().map(|row| row.state_label.as_str()).collect();
+        assert_eq!(state_label, ["record.synced", "record.written", "record.torn", "record.damaged"]);
+        let unreadable = found.log.iter().map(|row| row.content == "disk.unreadable").collect::<Vec<_>>();
         assert_eq!(unreadable, [false, false, true, true]);
-        assert_eq!(shown(&frame, frame.servers[1].id, &Words::default()), None, "nobody looks at that one");
+        assert_eq!(
+            disk_view(&frame, frame.servers[1].id, &Words::default()),
+            None,
+            "nobody looks at that one"
+        );
     }
 
     #[test]
-    fn an_account_in_place_is_two_records_and_one_of_them_may_be_on_its_way() {
+    fn in_place_account_has_two_separately_synced_records() {
         let account = InPlace {
             owner: "Cheolsu".to_string(),
             money: 90_000,
@@ -217,16 +221,16 @@ mod tests {
             items_durable: false,
         };
         let frame = with_disk(Disk { accounts: vec![account], ..disk(Vec::new()) });
-        let found = shown(&frame, frame.servers[0].id, &Words::default()).expect("it is there");
+        let found = disk_view(&frame, frame.servers[0].id, &Words::default()).expect("it is there");
         let states: Vec<RecordState> = found.in_place.iter().map(|row| row.state).collect();
         assert_eq!(states, [RecordState::Synced, RecordState::Written]);
     }
 
     #[test]
-    fn a_server_that_is_down_writes_nothing_that_could_be_torn() {
+    fn tear_needs_a_running_server_and_damage_needs_synced_records() {
         let mut server = with_disk(disk(Vec::new())).servers[0].clone();
         let possible = |server: &Server| -> Vec<bool> {
-            actions(server).iter().take(2).map(|item| item.impossible.is_none()).collect()
+            actions(server).iter().take(2).map(|item| item.disabled_reason.is_none()).collect()
         };
         assert_eq!(possible(&server), [true, true]);
         server.role = Role::Down;
@@ -236,18 +240,23 @@ mod tests {
     }
 
     #[test]
-    fn a_slow_disk_says_so_and_can_be_mended() {
+    fn slow_disk_is_reported_and_can_be_restored() {
         let offers = |speed| {
             let mut frame = with_disk(disk(Vec::new()));
             frame.servers[0].disk_speed = speed;
-            let first =
-                shown(&frame, frame.servers[0].id, &Words::default()).expect("it is there").facts.remove(0);
+            let first = disk_view(&frame, frame.servers[0].id, &Words::default())
+                .expect("it is there")
+                .facts
+                .remove(0);
             let actions = actions(&frame.servers[0]).into_iter().skip(2).map(|item| item.key);
             (first, actions.collect::<Vec<_>>())
         };
-        let (slower, mend) = (["button.slow-disk", "button.hang-disk"], ["button.speed-up-disk"]);
+        let (slower, restore) = (["button.slow-disk", "button.hang-disk"], ["button.speed-up-disk"]);
         assert_eq!(offers(DiskSpeed::Usual), ("disk.synced-upto".to_string(), slower.to_vec()));
-        assert_eq!(offers(DiskSpeed::Slow(Span::from_ms(1_000))), ("disk.slow".to_string(), mend.to_vec()));
-        assert_eq!(offers(DiskSpeed::Hangs), ("disk.hangs".to_string(), mend.to_vec()));
+        assert_eq!(
+            offers(DiskSpeed::Slow(Span::from_ms(1_000))),
+            ("disk.slow".to_string(), restore.to_vec())
+        );
+        assert_eq!(offers(DiskSpeed::Hangs), ("disk.hangs".to_string(), restore.to_vec()));
     }
 }

@@ -6,30 +6,32 @@ use model::history::{History, Step};
 use model::words::Words;
 
 use super::caption;
-use super::history::is_told;
+use super::history::is_drawn;
 
 /// Mermaid refuses longer texts, and a diagram cannot raise the limit itself.
 pub const MERMAID_MAX: usize = 50_000;
 
 /// The timeline as a Mermaid sequence diagram.
-pub fn mermaid(history: &History, words: &Words) -> String {
-    let lanes = history.lanes.iter().enumerate();
-    let actors = lanes
-        .map(|(lane, place)| format!("  participant P{lane} as {}\n", plain(&caption::place(*place, words))));
+pub fn mermaid(timeline: &History, words: &Words) -> String {
+    let lanes = timeline.lanes.iter().enumerate();
+    let actors = lanes.map(|(lane, endpoint)| {
+        format!("  participant P{lane} as {}\n", escape_mermaid(&caption::place(*endpoint, words)))
+    });
     // The sort key puts each message before the step that it caused.
-    let messages = history.messages.iter().filter(|message| is_told(history, message)).map(|message| {
+    let messages = timeline.messages.iter().filter(|message| is_drawn(timeline, message)).map(|message| {
         let arrow = if message.is_lost { "-x" } else { "->>" };
         let kind = format!("kind.{}", message.kind.name());
-        let from = history.steps[message.from].lane;
-        let (ends, says) = (message.ends, plain(words.text(&kind)));
-        let line = format!("  P{from}{arrow}P{}: {ends} {says}\n", message.to);
+        let from = timeline.steps[message.from].lane;
+        let (ends, text) = (message.ends, escape_mermaid(words.text(&kind)));
+        let line = format!("  P{from}{arrow}P{}: {ends} {text}\n", message.to);
         ((message.ends, message.caused.unwrap_or(usize::MAX), 0), line)
     });
     // Arrivals get no note, because the arrow already shows them.
-    let is_news = |step: &Step| step.line.as_ref().is_some_and(|line| line.kind != EventKind::Arrives);
-    let steps = told(history).filter(|(_, step, _)| is_news(step)).map(|(index, step, says)| {
-        ((step.at, index, 1), format!("  Note over P{}: {}\n", step.lane, plain(&says(words))))
-    });
+    let needs_note = |step: &Step| step.line.as_ref().is_some_and(|line| line.kind != EventKind::Arrives);
+    let steps =
+        described_steps(timeline).filter(|(_, step, _)| needs_note(step)).map(|(index, step, text)| {
+            ((step.at, index, 1), format!("  Note over P{}: {}\n", step.lane, escape_mermaid(&text(words))))
+        });
     let mut lines: Vec<_> = messages.chain(steps).collect();
     lines.sort_by_key(|(order, _)| *order);
     let lines = lines.into_iter().map(|(_, line)| line);
@@ -37,29 +39,30 @@ pub fn mermaid(history: &History, words: &Words) -> String {
 }
 
 /// Escapes text for Mermaid, where `;` ends a line and `#` starts a character code.
-fn plain(text: &str) -> String {
-    let code = |letter: char| match letter {
-        '#' | ';' => format!("#{};", u32::from(letter)),
-        _ => letter.to_string(),
+fn escape_mermaid(text: &str) -> String {
+    let code = |character: char| match character {
+        '#' | ';' => format!("#{};", u32::from(character)),
+        _ => character.to_string(),
     };
     text.chars().map(code).collect()
 }
 
 /// The timeline as a ShiViz log. The first line is the regular expression that parses the two lines of
 /// each event. The second is the delimiter between executions, which is empty here.
-pub fn shiviz(history: &History, words: &Words) -> String {
+pub fn shiviz(timeline: &History, words: &Words) -> String {
     // Only events with a text are exported, so the clocks count only those.
-    let mut counted: Vec<Vec<u32>> = vec![vec![0]; history.lanes.len()];
-    for step in &history.steps {
+    let mut counted: Vec<Vec<u32>> = vec![vec![0]; timeline.lanes.len()];
+    for step in &timeline.steps {
         let counts = &mut counted[step.lane];
         counts.push(counts[counts.len() - 1] + u32::from(step.line.is_some()));
     }
-    let host = |lane: usize| caption::place(history.lanes[lane], words).replace(' ', "-");
-    let events = told(history).map(|(_, step, says)| {
-        let known = step.knows.iter().enumerate().map(|(lane, known)| (lane, counted[lane][*known as usize]));
+    let host = |lane: usize| caption::place(timeline.lanes[lane], words).replace(' ', "-");
+    let events = described_steps(timeline).map(|(_, step, text)| {
+        let known =
+            step.vector_clock.iter().enumerate().map(|(lane, known)| (lane, counted[lane][*known as usize]));
         let known = known.filter(|(_, known)| *known > 0);
         let clock: Vec<String> = known.map(|(lane, known)| format!("{:?}:{known}", host(lane))).collect();
-        format!("{}\n{} {{{}}}\n", says(words), host(step.lane), clock.join(","))
+        format!("{}\n{} {{{}}}\n", text(words), host(step.lane), clock.join(","))
     });
     let expression = "(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})\n\n".to_string();
     std::iter::once(expression).chain(events).collect()
@@ -67,8 +70,8 @@ pub fn shiviz(history: &History, words: &Words) -> String {
 
 /// The steps that have an event list line, each with its index and a function that formats its time and
 /// text.
-fn told(history: &History) -> impl Iterator<Item = (usize, &Step, impl Fn(&Words) -> String)> {
-    let steps = history.steps.iter().enumerate();
+fn described_steps(timeline: &History) -> impl Iterator<Item = (usize, &Step, impl Fn(&Words) -> String)> {
+    let steps = timeline.steps.iter().enumerate();
     steps.filter_map(|(index, step)| {
         let line = step.line.as_ref()?;
         Some((index, step, move |words: &Words| {

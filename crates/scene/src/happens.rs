@@ -24,10 +24,10 @@ pub fn told(commands: &[Timed], words: &Words) -> Vec<(Time, String)> {
     let mut steps: Vec<Step> = Vec::new();
     for timed in commands {
         let mut next = step(timed);
-        if next.key == "partition" && is_split(&steps) {
+        if next.key == "partition" && is_partitioned(&steps) {
             next.key = "partition-instead";
         }
-        let is_merged = steps.last_mut().is_some_and(|last| last.at == next.at && merges(last, &next));
+        let is_merged = steps.last_mut().is_some_and(|last| last.at == next.at && try_merge(last, &next));
         if !is_merged {
             steps.push(next);
         }
@@ -36,7 +36,7 @@ pub fn told(commands: &[Timed], words: &Words) -> Vec<(Time, String)> {
 }
 
 /// True if these steps leave the network partitioned. A further partition then replaces the current one.
-fn is_split(steps: &[Step]) -> bool {
+fn is_partitioned(steps: &[Step]) -> bool {
     let mut keys = steps.iter().rev().map(|step| step.key);
     keys.find(|key| key.starts_with("partition") || *key == "heal").is_some_and(|key| key != "heal")
 }
@@ -44,7 +44,7 @@ fn is_split(steps: &[Step]) -> bool {
 /// Describes the non-default options of a run in a sentence, or returns `None` if there are none. If
 /// `asked` has other values for these options, the sentence adds that the search found nothing with
 /// those.
-pub fn world(options: &[(String, u32)], asked: &[(String, u32)], words: &Words) -> Option<String> {
+pub fn describe_options(options: &[(String, u32)], asked: &[(String, u32)], words: &Words) -> Option<String> {
     let is_other = |(name, _): &&(String, u32)| options.iter().any(|(other, _)| other == name);
     let missed = list(asked.iter().filter(is_other), words);
     let list = list(options.iter(), words);
@@ -54,17 +54,17 @@ pub fn world(options: &[(String, u32)], asked: &[(String, u32)], words: &Words) 
 }
 
 fn list<'a>(options: impl Iterator<Item = &'a (String, u32)>, words: &Words) -> String {
-    let told = options.map(|(name, value)| {
+    let descriptions = options.map(|(name, value)| {
         // A value can have its own text, such as the one that switches a fault off.
         let usual = format!("world.{name}-{value}");
         let key = if words.text(&usual) != usual { usual } else { format!("world.{name}") };
         words.fill(&key, &caption::args([("value", plain(caption::grouped((*value).into())))]))
     });
-    told.collect::<Vec<_>>().join(", ")
+    descriptions.collect::<Vec<_>>().join(", ")
 }
 
 /// Merges `next` into `last` if one sentence can describe both. Returns whether it did.
-fn merges(last: &mut Step, next: &Step) -> bool {
+fn try_merge(last: &mut Step, next: &Step) -> bool {
     let same_servers = last.servers == next.servers;
     match (last.key, next.key) {
         ("crash", "restart") if same_servers => last.key = "reboot",
@@ -155,7 +155,7 @@ mod tests {
     use model::shop::Item;
 
     #[test]
-    fn commands_of_one_moment_share_a_sentence() {
+    fn simultaneous_commands_share_a_sentence() {
         let [a, b, c] = [0, 1, 2].map(ServerId::new);
         let client = ClientId::of_customer(1);
         let buy = Command::Buy { client, item: Item::LegendarySword, count: None, server: None };

@@ -9,13 +9,13 @@ use model::time::Time;
 use model::words::{Words, plain, word};
 
 use super::caption::{self, args};
-use super::menu::{self, Item};
-use super::message::spoken;
-use super::{is_cut, is_held, keepers, machines};
+use super::menu::{self, MenuAction};
+use super::message::dialogue_line;
+use super::{is_cut, is_held, machines, servers_with_accounts};
 
 /// The selected element.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Chosen {
+pub enum InspectTarget {
     Server(ServerId),
     /// A message, by its id.
     Message(u64),
@@ -27,18 +27,18 @@ pub enum Chosen {
 
 /// The details of the selected element.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Inspected {
+pub struct Inspection {
     pub title: String,
     /// The description, one sentence per item.
     pub sentences: Vec<String>,
-    pub actions: Vec<Item>,
+    pub actions: Vec<MenuAction>,
     /// Related elements that can be selected next, such as the links of a server.
-    pub others: Vec<(Chosen, String)>,
+    pub others: Vec<(InspectTarget, String)>,
 }
 
 /// Describes the selected element. `None` if it no longer exists.
-pub fn inspect(frame: &Frame, chosen: Chosen, words: &Words) -> Option<Inspected> {
-    let mut found = look_at(frame, chosen, words)?;
+pub fn inspect(frame: &Frame, target: InspectTarget, words: &Words) -> Option<Inspection> {
+    let mut found = describe(frame, target, words)?;
     if frame.recorded.is_some() {
         found.actions.clear();
     }
@@ -46,33 +46,35 @@ pub fn inspect(frame: &Frame, chosen: Chosen, words: &Words) -> Option<Inspected
 }
 
 /// A one-line description of the selected element and its main actions, for display on the stage.
-pub fn in_short(frame: &Frame, chosen: Chosen, words: &Words) -> Option<(String, Vec<Item>)> {
-    let Inspected { title, actions, .. } = inspect(frame, chosen, words)?;
-    let Chosen::Message(id) = chosen else { return Some((title, actions.into_iter().take(1).collect())) };
+pub fn summary(frame: &Frame, target: InspectTarget, words: &Words) -> Option<(String, Vec<MenuAction>)> {
+    let Inspection { title, actions, .. } = inspect(frame, target, words)?;
+    let InspectTarget::Message(id) = target else {
+        return Some((title, actions.into_iter().take(1).collect()));
+    };
     let packet = frame.packets.iter().find(|packet| packet.id == id)?;
-    let is_short = |item: &Item| !matches!(item.command, Command::Duplicate { .. });
-    Some((spoken(packet, words), actions.into_iter().filter(is_short).collect()))
+    let is_short = |item: &MenuAction| !matches!(item.command, Command::Duplicate { .. });
+    Some((dialogue_line(packet, words), actions.into_iter().filter(is_short).collect()))
 }
 
-fn look_at(frame: &Frame, chosen: Chosen, words: &Words) -> Option<Inspected> {
-    match chosen {
-        Chosen::Server(id) => {
+fn describe(frame: &Frame, target: InspectTarget, words: &Words) -> Option<Inspection> {
+    match target {
+        InspectTarget::Server(id) => {
             let of_cluster = frame.servers.iter().find(|server| server.id == id);
             let alone = || frame.hosts.iter().find(|host| host.id == id);
             let of_cluster = of_cluster.map(|found| server(frame, found, words));
             of_cluster.or_else(|| alone().map(|found| machine(frame, found, words)))
         }
-        Chosen::Message(id) => {
+        InspectTarget::Message(id) => {
             frame.packets.iter().find(|packet| packet.id == id).map(|found| message(found, words))
         }
-        Chosen::Link(one, other) => Some(link(frame, one, other, words)),
-        Chosen::Entry(index) => entry(frame, index, words),
+        InspectTarget::Link(one, other) => Some(link(frame, one, other, words)),
+        InspectTarget::Entry(index) => entry(frame, index, words),
     }
 }
 
-fn server(frame: &Frame, server: &Server, words: &Words) -> Inspected {
+fn server(frame: &Frame, server: &Server, words: &Words) -> Inspection {
     let id = server.id;
-    let mut sentences = vec![standing(frame, server, words)];
+    let mut sentences = vec![describe_role(frame, server, words)];
     if server.paused {
         sentences.push(words.text("inspect.paused").to_string());
     }
@@ -96,15 +98,15 @@ fn server(frame: &Frame, server: &Server, words: &Words) -> Inspected {
     sentences.extend(progress(server, words));
     let mut actions = menu::items(frame, id);
     actions.push(pause(server));
-    Inspected {
+    Inspection {
         title: words.fill("inspect.server", &args([("server", plain(id))])),
         sentences,
         actions,
-        others: around(frame, id, words),
+        others: related_elements(frame, id, words),
     }
 }
 
-fn machine(frame: &Frame, host: &Host, words: &Words) -> Inspected {
+fn machine(frame: &Frame, host: &Host, words: &Words) -> Inspection {
     let count = |count: u32| plain(caption::grouped(count.into()));
     let args = args([
         ("users", count(host.users)),
@@ -113,7 +115,7 @@ fn machine(frame: &Frame, host: &Host, words: &Words) -> Inspected {
     ]);
     let does = match host.kind {
         HostKind::Server => "inspect.does-everything",
-        HostKind::Web if keepers(frame).contains(&host.id) => "inspect.thinks-and-keeps",
+        HostKind::Web if servers_with_accounts(frame).contains(&host.id) => "inspect.thinks-and-keeps",
         HostKind::Web => "inspect.thinks",
         HostKind::Database => "inspect.remembers",
     };
@@ -125,7 +127,7 @@ fn machine(frame: &Frame, host: &Host, words: &Words) -> Inspected {
     } else {
         sentences.push(words.text("inspect.machine-down").to_string());
     }
-    Inspected {
+    Inspection {
         title: caption::title(host.id, words),
         sentences,
         actions: menu::items(frame, host.id),
@@ -134,7 +136,7 @@ fn machine(frame: &Frame, host: &Host, words: &Words) -> Inspected {
 }
 
 /// A sentence about the server's role, such as which leader it follows or which votes it has.
-fn standing(frame: &Frame, server: &Server, words: &Words) -> String {
+fn describe_role(frame: &Frame, server: &Server, words: &Words) -> String {
     let votes = match server.votes.iter().map(ServerId::to_string).collect::<Vec<_>>().join(", ") {
         none if none.is_empty() => words.text("table.nothing").to_string(),
         some => some,
@@ -185,30 +187,34 @@ fn progress(server: &Server, words: &Words) -> Option<String> {
     Some(words.fill("inspect.progress", &args([("list", plain(list))])))
 }
 
-fn pause(server: &Server) -> Item {
+fn pause(server: &Server) -> MenuAction {
     let (key, command) = match server.paused {
         false => ("button.pause-server", Command::PauseServer { server: server.id }),
         true => ("button.resume-server", Command::ResumeServer { server: server.id }),
     };
     let down = server.role == Role::Down;
-    Item { key, command, impossible: down.then(|| Refusal::AlreadyDown.key()) }
+    MenuAction { key, command, disabled_reason: down.then(|| Refusal::AlreadyDown.key()) }
 }
 
 /// The links of a server, and the messages in flight from or to it.
-fn around(frame: &Frame, id: ServerId, words: &Words) -> Vec<(Chosen, String)> {
+fn related_elements(frame: &Frame, id: ServerId, words: &Words) -> Vec<(InspectTarget, String)> {
     let others = frame.servers.iter().map(|server| server.id).filter(|other| *other != id);
     let links = others.map(|other| {
-        let args =
-            args([("one", plain(id)), ("other", plain(other)), ("state", word(state(frame, id, other)))]);
-        (Chosen::Link(id, other), words.fill("inspect.link-of", &args))
+        let args = args([
+            ("one", plain(id)),
+            ("other", plain(other)),
+            ("state", word(link_state_key(frame, id, other))),
+        ]);
+        (InspectTarget::Link(id, other), words.fill("inspect.link-of", &args))
     });
     let here = Endpoint::Server(id);
     let messages = frame.packets.iter().filter(|packet| packet.from == here || packet.to == here);
-    let messages = messages.map(|packet| (Chosen::Message(packet.id), caption::packet_name(packet, words)));
+    let messages =
+        messages.map(|packet| (InspectTarget::Message(packet.id), caption::packet_name(packet, words)));
     links.chain(messages).collect()
 }
 
-fn message(packet: &Packet, words: &Words) -> Inspected {
+fn message(packet: &Packet, words: &Words) -> Inspection {
     let time = |at: Time| plain(caption::time(at, words));
     let when = match (packet.held, packet.cut) {
         (true, _) => "inspect.waits",
@@ -222,20 +228,20 @@ fn message(packet: &Packet, words: &Words) -> Inspected {
         sentences.insert(1, words.fill("inspect.carries", &args([("entries", plain(packet.entries))])));
     }
     let message = packet.id;
-    Inspected {
+    Inspection {
         title: caption::packet_name(packet, words),
         sentences,
         actions: vec![
-            Item::new("button.drop", Command::Drop { message }),
-            Item::new("button.duplicate", Command::Duplicate { message }),
-            Item::new("button.delay", Command::Delay { message, ms: None }),
+            MenuAction::new("button.drop", Command::Drop { message }),
+            MenuAction::new("button.duplicate", Command::Duplicate { message }),
+            MenuAction::new("button.delay", Command::Delay { message, ms: None }),
         ],
         others: Vec::new(),
     }
 }
 
 /// The text key for the state of a link, with both directions taken together.
-fn state(frame: &Frame, one: ServerId, other: ServerId) -> &'static str {
+fn link_state_key(frame: &Frame, one: ServerId, other: ServerId) -> &'static str {
     let cut = [is_cut(frame, one, other), is_cut(frame, other, one)];
     match cut {
         [true, true] => "inspect.link-cut",
@@ -245,8 +251,8 @@ fn state(frame: &Frame, one: ServerId, other: ServerId) -> &'static str {
     }
 }
 
-fn link(frame: &Frame, one: ServerId, other: ServerId, words: &Words) -> Inspected {
-    let ways = [(one, other), (other, one)];
+fn link(frame: &Frame, one: ServerId, other: ServerId, words: &Words) -> Inspection {
+    let directions = [(one, other), (other, one)];
     let sentence = |(from, to): (ServerId, ServerId)| {
         let key = match (is_cut(frame, from, to), is_held(frame, from, to)) {
             (true, _) => "inspect.way-cut",
@@ -257,62 +263,64 @@ fn link(frame: &Frame, one: ServerId, other: ServerId, words: &Words) -> Inspect
     };
     let both = is_cut(frame, one, other) && is_cut(frame, other, one);
     let whole = match both {
-        true => Item::new("button.heal", Command::Heal { from: one, to: other, both: true }),
-        false => Item::new("button.cut", Command::Cut { from: one, to: other, both: true }),
+        true => MenuAction::new("button.heal", Command::Heal { from: one, to: other, both: true }),
+        false => MenuAction::new("button.cut", Command::Cut { from: one, to: other, both: true }),
     };
-    let of_way = ways.into_iter().flat_map(|(from, to)| one_way(frame, from, to));
-    Inspected {
+    let per_direction = directions.into_iter().flat_map(|(from, to)| direction_actions(frame, from, to));
+    Inspection {
         title: words.fill("inspect.link", &args([("one", plain(one)), ("other", plain(other))])),
-        sentences: ways.map(sentence).to_vec(),
-        actions: std::iter::once(whole).chain(of_way).collect(),
+        sentences: directions.map(sentence).to_vec(),
+        actions: std::iter::once(whole).chain(per_direction).collect(),
         others: [one, other]
-            .map(|id| (Chosen::Server(id), words.fill("inspect.server", &args([("server", plain(id))]))))
+            .map(|id| {
+                (InspectTarget::Server(id), words.fill("inspect.server", &args([("server", plain(id))])))
+            })
             .to_vec(),
     }
 }
 
 /// The actions for one direction of a link.
-fn one_way(frame: &Frame, from: ServerId, to: ServerId) -> [Item; 2] {
+fn direction_actions(frame: &Frame, from: ServerId, to: ServerId) -> [MenuAction; 2] {
     let cut = match is_cut(frame, from, to) {
-        false => Item::new("button.cut-way", Command::Cut { from, to, both: false }),
-        true => Item::new("button.heal-way", Command::Heal { from, to, both: false }),
+        false => MenuAction::new("button.cut-way", Command::Cut { from, to, both: false }),
+        true => MenuAction::new("button.heal-way", Command::Heal { from, to, both: false }),
     };
     let hold = match is_held(frame, from, to) {
-        false => Item::new("button.hold-way", Command::Hold { from, to }),
-        true => Item::new("button.release-way", Command::Release { from, to }),
+        false => MenuAction::new("button.hold-way", Command::Hold { from, to }),
+        true => MenuAction::new("button.release-way", Command::Release { from, to }),
     };
     [cut, hold]
 }
 
 /// Describes all entries that the servers have at this log index. There may be several, because
 /// logs can diverge.
-fn entry(frame: &Frame, index: u64, words: &Words) -> Option<Inspected> {
+fn entry(frame: &Frame, index: u64, words: &Words) -> Option<Inspection> {
     let held = |server: &Server| server.entry(index).cloned();
     let mut found: Vec<Entry> = frame.servers.iter().filter_map(held).collect();
     found.sort_by_key(|entry| entry.generation);
     found.dedup_by_key(|entry| entry.generation);
-    let sentences: Vec<String> = found.iter().flat_map(|entry| about(frame, entry, words)).collect();
-    (!sentences.is_empty()).then(|| Inspected {
+    let sentences: Vec<String> = found.iter().flat_map(|entry| describe_entry(frame, entry, words)).collect();
+    (!sentences.is_empty()).then(|| Inspection {
         title: words.fill("inspect.entry", &args([("entry", plain(index))])),
         sentences,
         actions: Vec::new(),
         others: [index.wrapping_sub(1), index + 1]
             .into_iter()
-            .filter(|other| frame.servers.iter().any(|server| has_place(server, *other)))
+            .filter(|other| frame.servers.iter().any(|server| has_index(server, *other)))
             .map(|other| {
-                (Chosen::Entry(other), words.fill("inspect.entry", &args([("entry", plain(other))])))
+                (InspectTarget::Entry(other), words.fill("inspect.entry", &args([("entry", plain(other))])))
             })
             .collect(),
     })
 }
 
 /// True if the log still has an entry at this index. Older ones have been replaced by the snapshot.
-fn has_place(server: &Server, index: u64) -> bool {
+fn has_index(server: &Server, index: u64) -> bool {
     (server.snapshot + 1..=server.last_index).contains(&index)
 }
 
 /// Describes an entry, the servers that have it, and those that know that it is committed.
-fn about(frame: &Frame, entry: &Entry, words: &Words) -> [String; 2] {
+fn describe_entry(frame: &Frame, entry: &Entry, words: &Words) -> [String; 2] {
     let holders = frame
         .servers
         .iter()
@@ -350,28 +358,30 @@ mod tests {
     }
 
     #[test]
-    fn everything_on_the_stage_can_be_looked_at() {
+    fn every_server_and_message_can_be_inspected() {
         let frame = frame();
         for server in &frame.servers {
-            let found = inspect(&frame, Chosen::Server(server.id), &words()).expect("it is there");
+            let found = inspect(&frame, InspectTarget::Server(server.id), &words()).expect("it is there");
             let least = if server.role == Role::Down { 1 } else { 2 };
             assert!(found.sentences.len() >= least && found.actions.len() == 6, "{found:?}");
-            let links = found.others.iter().filter(|(other, _)| matches!(other, Chosen::Link(..))).count();
+            let links =
+                found.others.iter().filter(|(other, _)| matches!(other, InspectTarget::Link(..))).count();
             assert_eq!(links, frame.servers.len() - 1);
         }
         for packet in &frame.packets {
-            let found = inspect(&frame, Chosen::Message(packet.id), &words()).expect("it is in flight");
+            let found =
+                inspect(&frame, InspectTarget::Message(packet.id), &words()).expect("it is in flight");
             assert_eq!(found.sentences[0], format!("why.{}", packet.kind.name()));
             assert_eq!(found.actions.len(), 3);
         }
-        assert_eq!(inspect(&frame, Chosen::Message(u64::MAX), &words()), None, "it has arrived");
+        assert_eq!(inspect(&frame, InspectTarget::Message(u64::MAX), &words()), None, "it has arrived");
     }
 
     #[test]
-    fn a_machine_says_what_it_does_and_how_it_is() {
+    fn machine_shows_its_purpose_and_status() {
         let mut frame = web_servers();
         let first = |frame: &Frame, id| {
-            let found = inspect(frame, Chosen::Server(id), &words()).expect("it is there");
+            let found = inspect(frame, InspectTarget::Server(id), &words()).expect("it is there");
             (found.sentences[0].clone(), found.sentences.len())
         };
         assert_eq!(first(&frame, ServerId::web(1)), ("inspect.thinks".to_string(), 4));
@@ -383,11 +393,11 @@ mod tests {
     }
 
     #[test]
-    fn a_link_offers_what_can_be_done_to_it() {
+    fn link_actions_depend_on_link_state() {
         let mut frame = frame();
         let words = super::super::tests::words("en");
         let labels = |frame: &Frame| -> Vec<String> {
-            let link = Chosen::Link(id('D'), id('A'));
+            let link = InspectTarget::Link(id('D'), id('A'));
             let found = inspect(frame, link, &words).expect("links are always there");
             found.actions.iter().map(|item| item.label(&words)).collect()
         };
@@ -400,14 +410,14 @@ mod tests {
     }
 
     #[test]
-    fn a_place_of_the_logs_tells_each_entry_that_stands_there() {
+    fn log_index_describes_each_distinct_entry() {
         let mut frame = frame();
-        let found = inspect(&frame, Chosen::Entry(1), &words()).expect("every log has it");
+        let found = inspect(&frame, InspectTarget::Entry(1), &words()).expect("every log has it");
         assert_eq!(found.sentences.len(), 2, "one entry: what, and where");
         assert_eq!(found.others.len(), 1, "there is a next one");
         frame.servers[1].log[0].generation = 9;
-        let found = inspect(&frame, Chosen::Entry(1), &words()).expect("every log has it");
+        let found = inspect(&frame, InspectTarget::Entry(1), &words()).expect("every log has it");
         assert_eq!(found.sentences.len(), 4, "two different entries");
-        assert_eq!(inspect(&frame, Chosen::Entry(99), &words()), None);
+        assert_eq!(inspect(&frame, InspectTarget::Entry(99), &words()), None);
     }
 }

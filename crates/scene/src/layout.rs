@@ -4,13 +4,13 @@
 //!
 //! Lengths are in view box units. One unit is about one CSS pixel on an ordinary screen.
 
-use model::frame::{CROWD, Frame};
+use model::frame::{DETAILED_CLIENTS_MAX, Frame};
 use model::ids::{ClientId, Endpoint, ServerId};
-use model::lesson::Sight;
+use model::lesson::LessonFocus;
 
-use super::drawers::drawers;
-use super::shopfront::{self, View};
-use super::what_if::far;
+use super::drawers::records;
+use super::shopfront::{self, ShopView};
+use super::what_if::remote_region;
 
 /// A point or a vector in the view box. `x` grows to the right, and `y` grows downwards.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -46,7 +46,7 @@ impl Point {
     }
 
     /// The vector turned clockwise by 90 degrees.
-    fn turned(self) -> Point {
+    fn perpendicular(self) -> Point {
         Point::new(-self.y, self.x)
     }
 }
@@ -62,7 +62,7 @@ pub enum Form {
     /// For a phone held upright: customers below.
     Narrow,
     /// One of two compared runs, side by side. The run's name goes in the corner above the customers.
-    Beside,
+    SideBySide,
     /// One of two compared runs on a phone. They share the space for the ring, and each has its
     /// customers in its own half below.
     Stacked,
@@ -71,14 +71,14 @@ pub enum Form {
 impl Form {
     /// True for a comparison of two runs. It omits most text and numbers, which would distract from the
     /// difference.
-    pub fn is_one_of_two(self) -> bool {
-        matches!(self, Form::Beside | Form::Stacked)
+    pub fn is_comparison(self) -> bool {
+        matches!(self, Form::SideBySide | Form::Stacked)
     }
 }
 
 /// The size and arrangement of a customer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Style {
+pub enum CustomerStyle {
     /// Text beside the face.
     Large,
     /// Text beside the face, in a low row as wide as a phone, with the customer's items at the right
@@ -88,19 +88,19 @@ pub enum Style {
     Tall,
     Small,
     /// Only a number and status symbols, for crowds.
-    OneOfMany,
+    Crowd,
 }
 
 /// The position of a customer.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Seat {
-    pub style: Style,
+    pub style: CustomerStyle,
     /// The scale factor, where 1 is the default size.
     pub scale: f64,
-    /// The upper left corner of the drawing. For [`Style::OneOfMany`], the centre of the disc.
+    /// The upper left corner of the drawing. For [`CustomerStyle::Crowd`], the centre of the disc.
     pub corner: Point,
     /// The point at which messages start and end.
-    pub mouth: Point,
+    pub anchor: Point,
 }
 
 /// The positions of everything in the picture.
@@ -117,10 +117,10 @@ pub struct Layout {
     /// The midpoint and width of the gap between two regions.
     pub gap: Option<(Point, f64)>,
     servers: Vec<(ServerId, Point)>,
-    machines: Vec<Machine>,
+    machines: Vec<MachinePlacement>,
     clients: Vec<(ClientId, Seat)>,
-    pub shelves: Option<Shelves>,
-    pub(crate) room: Room,
+    pub log_area: Option<LogArea>,
+    pub(crate) area: Area,
     /// The bend of the route between two endpoints, which keeps it clear of other servers. The
     /// lower endpoint comes first.
     bends: Vec<((Endpoint, Endpoint), f64)>,
@@ -128,20 +128,20 @@ pub struct Layout {
 
 /// The position of a machine in lessons 1 and 2.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Machine {
+pub struct MachinePlacement {
     pub id: ServerId,
     pub at: Point,
     /// The scale factor, where 1 is the default size of a server.
     pub scale: f64,
     /// The direction in which the machine's queue of customers extends.
-    pub line: Point,
+    pub queue_direction: Point,
 }
 
 /// The positions of the logs, when they are shown beside the servers.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Shelves {
+pub struct LogArea {
     /// The centre of the first entry of each log.
-    pub places: Vec<Point>,
+    pub positions: Vec<Point>,
     /// The distance between two entries.
     pub step: f64,
 }
@@ -159,7 +159,7 @@ pub enum Lane {
 }
 
 impl Lane {
-    fn beside(self) -> f64 {
+    fn offset(self) -> f64 {
         match self {
             Lane::Inner => 4.0,
             Lane::Middle => 8.0,
@@ -202,38 +202,39 @@ impl Ring {
             Form::Wide if clients == 0 => (690.0, 400.0, 345.0, 280.0),
             Form::Wide => (960.0, 400.0, 592.0, 280.0),
             Form::Narrow | Form::Stacked => (400.0, 320.0, 200.0, 140.0),
-            Form::Beside => (592.0, 376.0, 402.0, 134.0),
+            Form::SideBySide => (592.0, 376.0, 402.0, 134.0),
         };
         let height = ratio.map_or(usual, |ratio| {
-            (width / ratio - people_below(form, clients)).clamp(LEAST * usual, MOST * usual)
+            (width / ratio - customer_rows_height(form, clients))
+                .clamp(MIN_HEIGHT_FACTOR * usual, MAX_HEIGHT_FACTOR * usual)
         });
         let scale = scale(form, servers) * (height / usual).clamp(0.75, 1.15);
-        let places = (0..servers).map(|place| turn(place, servers).cos());
-        let (low, high) = places.fold((0.0, 0.0), |(low, high): (f64, f64), y| (low.min(y), high.max(y)));
-        let radius_y = (height - (ABOVE + BELOW) * scale) / (high - low).max(1.0);
-        let middle = Point::new(middle, ABOVE * scale + high * radius_y);
+        let heights = (0..servers).map(|index| angle(index, servers).cos());
+        let (low, high) = heights.fold((0.0, 0.0), |(low, high): (f64, f64), y| (low.min(y), high.max(y)));
+        let radius_y = (height - (SPACE_ABOVE + SPACE_BELOW) * scale) / (high - low).max(1.0);
+        let middle = Point::new(middle, SPACE_ABOVE * scale + high * radius_y);
         Ring { form, width, height, middle, radius_x, radius_y, scale }
     }
 
     /// The area not taken by the customers and the headline.
-    fn room(&self) -> Room {
+    fn area(&self) -> Area {
         let (left, top, right) = match self.form {
             Form::Home => (490.0, 16.0, 10.0),
             Form::Wide => (262.0, 10.0, 8.0),
             Form::Narrow | Form::Stacked => (6.0, 8.0, 6.0),
-            Form::Beside => (236.0, 12.0, 12.0),
+            Form::SideBySide => (236.0, 12.0, 12.0),
         };
-        Room { left, top, width: self.width - left - right, height: self.height - 2.0 * top }
+        Area { left, top, width: self.width - left - right, height: self.height - 2.0 * top }
     }
 }
 
 /// The limits of the ring's height, relative to its default height.
-const LEAST: f64 = 0.55;
-const MOST: f64 = 1.5;
+const MIN_HEIGHT_FACTOR: f64 = 0.55;
+const MAX_HEIGHT_FACTOR: f64 = 1.5;
 
 /// The space that a server needs above its centre for the crown, and below it for its purchases.
-const ABOVE: f64 = 66.0;
-const BELOW: f64 = 62.0;
+const SPACE_ABOVE: f64 = 66.0;
+const SPACE_BELOW: f64 = 62.0;
 
 impl Layout {
     /// Arranges a cluster of this size and its customers.
@@ -253,7 +254,7 @@ impl Layout {
     ) -> Layout {
         let servers = ids.len() as u8;
         let places = (0..servers).map(|place| match servers {
-            1 if has_disk => ring.room().at(0.14, 0.5),
+            1 if has_disk => ring.area().at(0.14, 0.5),
             1 => ring.middle,
             _ => on_ring(ring, place, servers),
         });
@@ -269,53 +270,53 @@ impl Layout {
     }
 
     /// Arranges a cluster so that there is room for the log beside each server.
-    fn with_shelves(ring: &Ring, ids: &[ServerId], clients: &[ClientId]) -> Layout {
-        let (room, servers) = (ring.room(), ids.len() as u8);
-        let height = room.height / f64::from(servers);
-        let row = |place: u8| room.top + height * (f64::from(place) + 0.5);
-        let (column, first) = (room.left + 0.08 * room.width, room.left + 0.24 * room.width);
+    fn with_logs(ring: &Ring, ids: &[ServerId], clients: &[ClientId]) -> Layout {
+        let (area, servers) = (ring.area(), ids.len() as u8);
+        let height = area.height / f64::from(servers);
+        let row = |index: u8| area.top + height * (f64::from(index) + 0.5);
+        let (column, first) = (area.left + 0.08 * area.width, area.left + 0.24 * area.width);
         let mut layout = Layout {
             scale: (0.0077 * height).min(0.68),
             servers: ids
                 .iter()
                 .copied()
-                .zip((0..servers).map(|place| Point::new(column, row(place))))
+                .zip((0..servers).map(|index| Point::new(column, row(index))))
                 .collect(),
-            shelves: Some(Shelves {
-                places: (0..servers).map(|place| Point::new(first, row(place))).collect(),
-                step: (0.135 * room.width).min(1.1 * height),
+            log_area: Some(LogArea {
+                positions: (0..servers).map(|index| Point::new(first, row(index))).collect(),
+                step: (0.135 * area.width).min(1.1 * height),
             }),
             ..Layout::without_servers(ring, clients)
         };
         // Bend routes to the left, so that they pass the servers in between without crossing the logs.
         let pairs = (0..servers).flat_map(|a| (a + 1..servers).map(move |b| (a, b)));
         let bend = |(a, b): (u8, u8)| {
-            let ends = [a, b].map(|place| Endpoint::Server(ids[usize::from(place)]));
-            ((ends[0], ends[1]), 0.13 * room.width * f64::from(b - a).sqrt())
+            let ends = [a, b].map(|index| Endpoint::Server(ids[usize::from(index)]));
+            ((ends[0], ends[1]), 0.13 * area.width * f64::from(b - a).sqrt())
         };
         layout.bends = pairs.map(bend).collect();
         layout
     }
 
     /// Arranges the machines of lessons 1 and 2, which have no cluster, and their customers.
-    fn of_machines(ring: &Ring, view: View, ids: &[ServerId], clients: &[ClientId]) -> Layout {
+    fn of_machines(ring: &Ring, view: ShopView, ids: &[ServerId], clients: &[ClientId]) -> Layout {
         let layout = Layout::without_servers(ring, clients);
-        Layout { machines: shopfront::place_machines(view, layout.room, layout.is_upright(), ids), ..layout }
+        Layout { machines: shopfront::place_machines(view, layout.area, layout.is_portrait(), ids), ..layout }
     }
 
     /// True if the customers are below the servers, as on a phone.
-    pub fn is_upright(&self) -> bool {
+    pub fn is_portrait(&self) -> bool {
         matches!(self.form, Form::Narrow | Form::Stacked)
     }
 
     /// The upper left corner and the width of the disk beside a lone server.
     pub fn disk(&self) -> (Point, f64) {
-        (self.room.at(0.31, 0.34), 0.67 * self.room.width)
+        (self.area.at(0.31, 0.34), 0.67 * self.area.width)
     }
 
     /// The height of the picture without the customers below.
-    pub fn above_people(&self) -> f64 {
-        self.room.height + 2.0 * self.room.top
+    pub fn height_above_customers(&self) -> f64 {
+        self.area.height + 2.0 * self.area.top
     }
 
     fn without_servers(ring: &Ring, clients: &[ClientId]) -> Layout {
@@ -323,15 +324,15 @@ impl Layout {
         Layout {
             form: ring.form,
             width: ring.width,
-            height: ring.height + people_below(ring.form, clients.len()),
+            height: ring.height + customer_rows_height(ring.form, clients.len()),
             middle: ring.middle,
             scale: 1.0,
             gap: None,
             servers: Vec::new(),
             machines: Vec::new(),
             clients: seats.collect(),
-            shelves: None,
-            room: ring.room(),
+            log_area: None,
+            area: ring.area(),
             bends: Vec::new(),
         }
     }
@@ -345,39 +346,39 @@ impl Layout {
     /// Like `of`, but only with the given customers, and fitted to a space whose width is `ratio` times
     /// its height.
     pub fn fitting(frame: &Frame, clients: &[ClientId], form: Form, ratio: Option<f64>) -> Layout {
-        let far = far(frame).map(|far| far.servers.as_slice()).unwrap_or_default();
+        let far = remote_region(frame).map(|far| far.servers.as_slice()).unwrap_or_default();
         let machines: Vec<ServerId> = frame.hosts.iter().map(|host| host.id).collect();
         let servers: Vec<ServerId> = frame.servers.iter().map(|server| server.id).collect();
         let ring = Ring::new(form, servers.len() as u8, clients.len(), ratio);
-        match View::of(frame) {
+        match ShopView::of(frame) {
             Some(view) => Layout::of_machines(&ring, view, &machines, clients),
-            None if frame.shows(Sight::Shelves) => Layout::with_shelves(&ring, &servers, clients),
-            None => Layout::of_cluster(&ring, &servers, far, clients, drawers(frame).is_some()),
+            None if frame.focuses_on(LessonFocus::StageLogs) => Layout::with_logs(&ring, &servers, clients),
+            None => Layout::of_cluster(&ring, &servers, far, clients, records(frame).is_some()),
         }
     }
 
-    pub fn machine(&self, id: ServerId) -> Option<Machine> {
+    pub fn machine(&self, id: ServerId) -> Option<MachinePlacement> {
         self.machines.iter().find(|machine| machine.id == id).copied()
     }
 
     /// True if the ring is too small to hold sentences.
     pub fn is_narrow(&self) -> bool {
-        self.form == Form::Narrow || self.form.is_one_of_two()
+        self.form == Form::Narrow || self.form.is_comparison()
     }
 
     /// True if there are so many customers that they are drawn small.
     pub fn has_crowd(&self) -> bool {
-        self.clients.len() > CROWD
+        self.clients.len() > DETAILED_CLIENTS_MAX
     }
 
     /// The position of an endpoint. `None` if it is not part of this layout.
-    pub fn at(&self, place: Endpoint) -> Option<Point> {
-        match place {
+    pub fn at(&self, endpoint: Endpoint) -> Option<Point> {
+        match endpoint {
             Endpoint::Server(id) if id.is_in_a_cluster() => {
                 self.servers.iter().find(|(server, _)| *server == id).map(|(_, at)| *at)
             }
             Endpoint::Server(id) => self.machine(id).map(|machine| machine.at),
-            Endpoint::Client(id) => self.seat(id).map(|seat| seat.mouth),
+            Endpoint::Client(id) => self.seat(id).map(|seat| seat.anchor),
         }
     }
 
@@ -393,7 +394,7 @@ impl Layout {
     /// The route of a message. It keeps to the right of the straight line and bends around servers
     /// in between.
     pub fn route(&self, from: Endpoint, to: Endpoint, lane: Lane) -> Option<Route> {
-        self.way(from, to, lane.beside())
+        self.way(from, to, lane.offset())
     }
 
     /// The line between two endpoints, for links that belong to neither direction.
@@ -407,7 +408,7 @@ impl Layout {
         let ends = (from.min(to), from.max(to));
         let bend = self.bends.iter().find(|(pair, _)| *pair == ends).map_or(0.0, |(_, bend)| *bend);
         let ahead = start.direction_to(end);
-        let (right, bend) = (ahead.turned(), if from <= to { bend } else { -bend });
+        let (right, bend) = (ahead.perpendicular(), if from <= to { bend } else { -bend });
         let aside = |point: Point| point.plus(right, lane);
         Some(Route {
             start: aside(start),
@@ -420,7 +421,7 @@ impl Layout {
     fn ends(&self, from: Endpoint, to: Endpoint) -> Option<(Point, Point)> {
         let (start, end) = (self.at(from)?, self.at(to)?);
         let ahead = start.direction_to(end);
-        let inside = |place| 0.6 * self.radius(place);
+        let inside = |endpoint| 0.6 * self.radius(endpoint);
         Some((start.plus(ahead, inside(from)), end.plus(ahead, -inside(to))))
     }
 
@@ -428,19 +429,19 @@ impl Layout {
     /// clearance.
     fn bend_between(&self, from: Endpoint, to: Endpoint) -> f64 {
         let Some((start, end)) = self.ends(from, to) else { return 0.0 };
-        let right = start.direction_to(end).turned();
+        let right = start.direction_to(end).perpendicular();
         let mut clearest = (f64::NEG_INFINITY, 0.0);
         for step in std::iter::once(0).chain((1..=BENDS_MAX).flat_map(|step| [-step, step])) {
             let bend = BEND * f64::from(step);
-            let room = self.room_beside(
+            let clearance = self.route_clearance(
                 &Route { start, control: start.middle(end).plus(right, bend), end },
                 from,
                 to,
             );
-            if room > clearest.0 {
-                clearest = (room, bend);
+            if clearance > clearest.0 {
+                clearest = (clearance, bend);
             }
-            if room >= CLEARANCE {
+            if clearance >= CLEARANCE {
                 break;
             }
         }
@@ -452,8 +453,8 @@ impl Layout {
         servers.chain(self.clients.iter().map(|(id, _)| Endpoint::Client(*id)))
     }
 
-    fn radius(&self, place: Endpoint) -> f64 {
-        match place {
+    fn radius(&self, endpoint: Endpoint) -> f64 {
+        match endpoint {
             Endpoint::Server(id) if id.is_in_a_cluster() => SERVER_RADIUS * self.scale,
             Endpoint::Server(id) => self.machine(id).map_or(0.0, |machine| SERVER_RADIUS * machine.scale),
             Endpoint::Client(_) => 0.0,
@@ -461,19 +462,21 @@ impl Layout {
     }
 
     /// The smallest distance between a route and other endpoints or the edge of the picture.
-    fn room_beside(&self, way: &Route, from: Endpoint, to: Endpoint) -> f64 {
+    fn route_clearance(&self, route: &Route, from: Endpoint, to: Endpoint) -> f64 {
         let others: Vec<(Point, f64)> = self
             .places()
-            .filter(|place| *place != from && *place != to)
-            .filter_map(|place| Some((self.at(place)?, self.radius(place))))
+            .filter(|endpoint| *endpoint != from && *endpoint != to)
+            .filter_map(|endpoint| Some((self.at(endpoint)?, self.radius(endpoint))))
             // Messages to and from customers also avoid the text in the centre of the ring.
             .chain(is_with_customer(from, to).then_some((self.middle, 75.0 * self.scale)))
             .collect();
         let beside = |at: Point| {
             let edge = at.x.min(at.y).min(self.width - at.x).min(self.height - at.y);
-            others.iter().fold(edge, |room, (middle, radius)| room.min(at.distance(*middle) - radius))
+            others
+                .iter()
+                .fold(edge, |clearance, (middle, radius)| clearance.min(at.distance(*middle) - radius))
         };
-        (0..=24).map(|step| beside(way.at(f64::from(step) / 24.0))).fold(f64::INFINITY, f64::min)
+        (0..=24).map(|step| beside(route.at(f64::from(step) / 24.0))).fold(f64::INFINITY, f64::min)
     }
 }
 
@@ -483,14 +486,14 @@ fn is_with_customer(from: Endpoint, to: Endpoint) -> bool {
 
 /// A rectangle within the picture.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Room {
+pub struct Area {
     pub left: f64,
     pub top: f64,
     pub width: f64,
     pub height: f64,
 }
 
-impl Room {
+impl Area {
     /// The point at these fractions of the width and the height.
     pub fn at(&self, x: f64, y: f64) -> Point {
         Point::new(self.left + x * self.width, self.top + y * self.height)
@@ -498,18 +501,18 @@ impl Room {
 }
 
 /// The height of the rows of customers below the ring.
-fn people_below(form: Form, clients: usize) -> f64 {
+fn customer_rows_height(form: Form, clients: usize) -> f64 {
     match (form, clients) {
         (Form::Narrow, 1) => 92.0,
-        (Form::Narrow, few @ ..=CROWD) => 12.0 + 78.0 * few.div_ceil(2) as f64,
+        (Form::Narrow, few @ ..=DETAILED_CLIENTS_MAX) => 12.0 + 78.0 * few.div_ceil(2) as f64,
         (Form::Narrow, many) => 24.0 + 52.0 * many.div_ceil(CROWD_ROW) as f64,
-        (Form::Stacked, few) => NAME_OF_WORLD + 92.0 * few.min(2) as f64,
+        (Form::Stacked, few) => RUN_LABEL_HEIGHT + 92.0 * few.min(2) as f64,
         _ => 0.0,
     }
 }
 
 /// The height of the label that names each of two compared runs on a phone.
-pub const NAME_OF_WORLD: f64 = 44.0;
+pub const RUN_LABEL_HEIGHT: f64 = 44.0;
 
 /// The scale factor of the servers, which shrink as the cluster grows.
 fn scale(form: Form, servers: u8) -> f64 {
@@ -520,26 +523,26 @@ fn scale(form: Form, servers: u8) -> f64 {
         (Form::Wide, _) => 0.75,
         (Form::Narrow | Form::Stacked, 0..=5) => 0.78,
         (Form::Narrow | Form::Stacked, _) => 0.6,
-        (Form::Beside, 0..=5) => 0.86,
-        (Form::Beside, _) => 0.6,
+        (Form::SideBySide, 0..=5) => 0.86,
+        (Form::SideBySide, _) => 0.6,
     }
 }
 
 /// The angle of a server on the ring, in radians clockwise from the top. With an odd number of servers,
 /// A is at the top. With an even number, the top stays free, which makes the ring lower. Two servers are
 /// placed diagonally, because one would otherwise be too close to the customers.
-fn turn(place: u8, servers: u8) -> f64 {
+fn angle(index: u8, servers: u8) -> f64 {
     let first = match servers {
         2 => -0.25,
         _ if servers.is_multiple_of(2) => -0.5,
         _ => 0.0,
     };
-    (f64::from(place) + first) / f64::from(servers) * std::f64::consts::TAU
+    (f64::from(index) + first) / f64::from(servers) * std::f64::consts::TAU
 }
 
-fn on_ring(ring: &Ring, place: u8, servers: u8) -> Point {
-    let turn = turn(place, servers);
-    Point::new(ring.middle.x + ring.radius_x * turn.sin(), ring.middle.y - ring.radius_y * turn.cos())
+fn on_ring(ring: &Ring, index: u8, servers: u8) -> Point {
+    let angle = angle(index, servers);
+    Point::new(ring.middle.x + ring.radius_x * angle.sin(), ring.middle.y - ring.radius_y * angle.cos())
 }
 
 /// Moves the servers of a remote region to the left end of the ring, and the others to the right.
@@ -567,76 +570,80 @@ fn apart(ring: &Ring, servers: &mut [(ServerId, Point)], far: &[ServerId]) -> Op
             at.x = start + whole * width * if last > first { (at.x - first) / (last - first) } else { 0.5 };
         }
     }
-    let way = whole * (1.0 - widths[0] - widths[1]);
-    Some((Point::new(left + whole * widths[0] + way / 2.0, ring.height / 2.0), way))
+    let gap_width = whole * (1.0 - widths[0] - widths[1]);
+    Some((Point::new(left + whole * widths[0] + gap_width / 2.0, ring.height / 2.0), gap_width))
 }
 
 /// The position of a customer: in a column on the left, or in rows at the bottom of a narrow
 /// picture.
 fn seat(ring: &Ring, nth: usize, of: usize) -> Seat {
-    let seat = |style, x, y, mouth: (f64, f64)| Seat {
+    let seat = |style, x, y, anchor: (f64, f64)| Seat {
         style,
         scale: 1.0,
         corner: Point::new(x, y),
-        mouth: Point::new(x + mouth.0, y + mouth.1),
+        anchor: Point::new(x + anchor.0, y + anchor.1),
     };
     let (row, column) = (nth as f64, |columns: usize| ((nth % columns) as f64, (nth / columns) as f64));
     let (form, bottom) = (ring.form, ring.height);
     match form {
-        Form::Home if of == 1 => seat(Style::Large, 0.0, bottom - 170.0, (290.0, 30.0)),
+        Form::Home if of == 1 => seat(CustomerStyle::Large, 0.0, bottom - 170.0, (290.0, 30.0)),
         // Two customers are drawn larger, but must stay below the longest headline.
         Form::Home if of == 2 => {
-            Seat { scale: 1.1, ..seat(Style::Small, 0.0, bottom - 196.0 + 98.0 * row, (220.0, 26.0)) }
+            Seat { scale: 1.1, ..seat(CustomerStyle::Small, 0.0, bottom - 196.0 + 98.0 * row, (220.0, 26.0)) }
         }
-        Form::Home if of <= CROWD => {
+        Form::Home if of <= DETAILED_CLIENTS_MAX => {
             let (column, row) = column(2);
-            seat(Style::Small, 196.0 * column, bottom - 200.0 + 76.0 * row, (190.0, 20.0))
+            seat(CustomerStyle::Small, 196.0 * column, bottom - 200.0 + 76.0 * row, (190.0, 20.0))
         }
         Form::Home => {
             let (column, row) = column(CROWD_ROW);
-            seat(Style::OneOfMany, 20.0 + 44.0 * column, bottom - 140.0 + 60.0 * row, (0.0, 0.0))
+            seat(CustomerStyle::Crowd, 20.0 + 44.0 * column, bottom - 140.0 + 60.0 * row, (0.0, 0.0))
         }
-        Form::Wide if of == 1 => seat(Style::Tall, 20.0, 66.0, (190.0, 40.0)),
-        Form::Wide if of == 2 => {
-            Seat { scale: 1.3, ..seat(Style::Small, 4.0, (0.12 + 0.42 * row) * bottom, (240.0, 26.0)) }
-        }
-        Form::Wide if of <= CROWD => {
+        Form::Wide if of == 1 => seat(CustomerStyle::Tall, 20.0, 66.0, (190.0, 40.0)),
+        Form::Wide if of == 2 => Seat {
+            scale: 1.3,
+            ..seat(CustomerStyle::Small, 4.0, (0.12 + 0.42 * row) * bottom, (240.0, 26.0))
+        },
+        Form::Wide if of <= DETAILED_CLIENTS_MAX => {
             let step = ring.height / of as f64;
             let scale = f64::min(1.0, step / 76.0);
-            Seat { scale, ..seat(Style::Small, 8.0, step * (row + 0.5) - 36.0 * scale, (250.0, 26.0)) }
+            Seat {
+                scale,
+                ..seat(CustomerStyle::Small, 8.0, step * (row + 0.5) - 36.0 * scale, (250.0, 26.0))
+            }
         }
         Form::Wide => {
             let (row, column) = column(CROWD_COLUMN);
-            seat(Style::OneOfMany, 26.0 + 48.0 * column, 40.0 + 0.19 * bottom * row, (0.0, 0.0))
+            seat(CustomerStyle::Crowd, 26.0 + 48.0 * column, 40.0 + 0.19 * bottom * row, (0.0, 0.0))
         }
-        Form::Beside if of == 1 => {
+        Form::SideBySide if of == 1 => {
             let scale = f64::min(1.0, (bottom - 64.0) / 250.0);
-            Seat { scale, ..seat(Style::Tall, 24.0, bottom - 262.0 * scale, (170.0 * scale, 40.0)) }
+            Seat { scale, ..seat(CustomerStyle::Tall, 24.0, bottom - 262.0 * scale, (170.0 * scale, 40.0)) }
         }
-        Form::Beside if of <= CROWD => {
+        Form::SideBySide if of <= DETAILED_CLIENTS_MAX => {
             let step = (ring.height - 70.0) / of as f64;
             let scale = f64::min(1.0, step / 76.0);
-            Seat { scale, ..seat(Style::Small, 12.0, 70.0 + step * row, (170.0 * scale, 20.0)) }
+            Seat { scale, ..seat(CustomerStyle::Small, 12.0, 70.0 + step * row, (170.0 * scale, 20.0)) }
         }
         // Messages start between the two runs' halves.
         Form::Stacked => {
-            let (top, step) = (bottom + NAME_OF_WORLD, 84.0 * of.min(2) as f64 / of as f64);
-            let seat = seat(Style::Small, 10.0, top + 10.0 + step * row, (0.0, 0.0));
-            Seat { scale: f64::min(1.12, step / 74.0), mouth: Point::new(200.0, bottom), ..seat }
+            let (top, step) = (bottom + RUN_LABEL_HEIGHT, 84.0 * of.min(2) as f64 / of as f64);
+            let seat = seat(CustomerStyle::Small, 10.0, top + 10.0 + step * row, (0.0, 0.0));
+            Seat { scale: f64::min(1.12, step / 74.0), anchor: Point::new(200.0, bottom), ..seat }
         }
-        Form::Beside => {
+        Form::SideBySide => {
             let (row, column) = column(CROWD_COLUMN);
             let step = (ring.height - 30.0) / CROWD_COLUMN as f64;
-            seat(Style::OneOfMany, 24.0 + 36.0 * column, 40.0 + step * row, (0.0, 0.0))
+            seat(CustomerStyle::Crowd, 24.0 + 36.0 * column, 40.0 + step * row, (0.0, 0.0))
         }
-        Form::Narrow if of == 1 => seat(Style::Row, 8.0, bottom + 6.0, (190.0, -2.0)),
-        Form::Narrow if of <= CROWD => {
+        Form::Narrow if of == 1 => seat(CustomerStyle::Row, 8.0, bottom + 6.0, (190.0, -2.0)),
+        Form::Narrow if of <= DETAILED_CLIENTS_MAX => {
             let (column, row) = column(2);
-            seat(Style::Small, 8.0 + 200.0 * column, bottom + 12.0 + 78.0 * row, (90.0, -4.0))
+            seat(CustomerStyle::Small, 8.0 + 200.0 * column, bottom + 12.0 + 78.0 * row, (90.0, -4.0))
         }
         Form::Narrow => {
             let (column, row) = column(CROWD_ROW);
-            seat(Style::OneOfMany, 20.0 + 40.0 * column, bottom + 20.0 + 52.0 * row, (0.0, 0.0))
+            seat(CustomerStyle::Crowd, 20.0 + 40.0 * column, bottom + 20.0 + 52.0 * row, (0.0, 0.0))
         }
     }
 }
@@ -675,7 +682,7 @@ impl Route {
 mod tests {
     use super::*;
 
-    const FORMS: [Form; 5] = [Form::Home, Form::Wide, Form::Narrow, Form::Beside, Form::Stacked];
+    const FORMS: [Form; 5] = [Form::Home, Form::Wide, Form::Narrow, Form::SideBySide, Form::Stacked];
 
     fn clients(number: u8) -> Vec<ClientId> {
         (1..=number).map(ClientId::of_customer).collect()
@@ -716,8 +723,8 @@ mod tests {
         for layout in layouts().chain(with_regions()) {
             let half = 34.0 * layout.scale;
             for (nth, (_, at)) in layout.servers.iter().enumerate() {
-                let room = at.x.min(at.y).min(layout.width - at.x).min(layout.height - at.y);
-                assert!(room > half + 6.0, "server {nth} of {} is at the edge", layout.servers.len());
+                let margin = at.x.min(at.y).min(layout.width - at.x).min(layout.height - at.y);
+                assert!(margin > half + 6.0, "server {nth} of {} is at the edge", layout.servers.len());
                 for (_, other) in &layout.servers[..nth] {
                     let apart = (at.x - other.x).abs().max((at.y - other.y).abs());
                     assert!(
@@ -735,11 +742,11 @@ mod tests {
     fn customers_stand_inside_the_picture_and_apart() {
         for layout in layouts() {
             let size = |seat: &Seat| match seat.style {
-                Style::Large => (300.0, 112.0),
-                Style::Row => (380.0, 84.0),
-                Style::Tall => (180.0, 240.0),
-                Style::Small => (180.0, 72.0),
-                Style::OneOfMany => (20.0, 44.0),
+                CustomerStyle::Large => (300.0, 112.0),
+                CustomerStyle::Row => (380.0, 84.0),
+                CustomerStyle::Tall => (180.0, 240.0),
+                CustomerStyle::Small => (180.0, 72.0),
+                CustomerStyle::Crowd => (20.0, 44.0),
             };
             for (nth, (_, seat)) in layout.clients.iter().enumerate() {
                 let (width, height) = size(seat);
@@ -762,13 +769,14 @@ mod tests {
     #[test]
     fn the_two_directions_never_share_a_line() {
         for layout in layouts() {
-            let places: Vec<Endpoint> = layout.places().collect();
-            let servers = places.iter().filter(|place| matches!(place, Endpoint::Server(_)));
-            for (a, b) in servers.flat_map(|a| places.iter().filter(move |b| a != *b).map(move |b| (*a, *b)))
+            let endpoints: Vec<Endpoint> = layout.places().collect();
+            let servers = endpoints.iter().filter(|place| matches!(place, Endpoint::Server(_)));
+            for (a, b) in
+                servers.flat_map(|a| endpoints.iter().filter(move |b| a != *b).map(move |b| (*a, *b)))
             {
                 let there = layout.route(a, b, Lane::Inner).unwrap();
                 let back = layout.route(b, a, Lane::Inner).unwrap();
-                assert!(there.at(0.5).distance(back.at(0.5)) >= 2.0 * Lane::Inner.beside() - 0.01);
+                assert!(there.at(0.5).distance(back.at(0.5)) >= 2.0 * Lane::Inner.offset() - 0.01);
             }
         }
     }
@@ -777,19 +785,19 @@ mod tests {
     #[test]
     fn no_message_between_five_servers_crosses_the_middle() {
         // Comparisons show no text in the centre.
-        for form in FORMS.into_iter().filter(|form| !form.is_one_of_two()) {
+        for form in FORMS.into_iter().filter(|form| !form.is_comparison()) {
             let layout = Layout::new(form, 5, &clients(1));
             let servers = || ServerId::all(5).map(Endpoint::Server);
             for (a, b) in servers().flat_map(|a| servers().filter(move |b| *b != a).map(move |b| (a, b))) {
-                let way = layout.route(a, b, Lane::Outer).unwrap();
-                let nearest = (0..=20).map(|step| way.at(f64::from(step) / 20.0).distance(layout.middle));
+                let route = layout.route(a, b, Lane::Outer).unwrap();
+                let nearest = (0..=20).map(|step| route.at(f64::from(step) / 20.0).distance(layout.middle));
                 assert!(nearest.fold(f64::MAX, f64::min) > 24.0, "{form:?}: {a:?} to {b:?}");
             }
         }
     }
 
     #[test]
-    fn strangers_have_no_place() {
+    fn unknown_endpoints_have_no_position() {
         let layout = Layout::new(Form::Wide, 3, &clients(1));
         let stranger = Endpoint::Server(ServerId::new(5));
         assert_eq!(layout.at(stranger), None);

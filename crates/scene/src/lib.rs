@@ -58,23 +58,23 @@ pub mod what_if;
 pub mod wrong_word;
 
 pub use layout::{Form, Lane, Layout, Point, Route};
-pub use motion::{Placed, place};
+pub use motion::{PacketPosition, packet_position};
 pub use svg::svg;
 
 use customer::ClientShape;
-use drawers::Drawers;
+use drawers::SingleDisk;
 use machines::MachineShape;
 use model::frame::{
     self, Answer, DiskSpeed, Frame, HostKind, Load, MessageKind, Promise, Role, Timer, Verdict,
 };
 use model::ids::{Endpoint, ServerId};
-use model::lesson::Sight;
+use model::lesson::LessonFocus;
 use model::promise::PromiseId;
 use model::rules::{GenerationRule, WebState, Writes};
 use model::shop::Item;
 use model::time::Time;
 use orders::Orders;
-use shelves::Shelf;
+use shelves::StageLog;
 use shopfront::Shopfront;
 
 /// A server shows its newest purchases as a pile of at most this many.
@@ -92,7 +92,7 @@ pub struct Scene {
     pub height: f64,
     /// One per region. Empty unless the cluster has at least two servers.
     pub floors: Vec<Floor>,
-    pub middle: Option<Middle>,
+    pub center: Option<Center>,
     /// In alphabetical order.
     pub servers: Vec<ServerShape>,
     /// The machines of lessons 1 and 2, and their load.
@@ -100,9 +100,9 @@ pub struct Scene {
     pub load: Option<Load>,
     pub shopfront: Option<Shopfront>,
     /// The logs beside the servers. Empty unless the layout shows them.
-    pub shelves: Vec<Shelf>,
+    pub logs: Vec<StageLog>,
     /// The disk of a lone server.
-    pub drawers: Option<Drawers>,
+    pub single_disk: Option<SingleDisk>,
     pub clients: Vec<ClientShape>,
     pub links: Vec<LinkShape>,
     pub packets: Vec<PacketShape>,
@@ -119,13 +119,13 @@ pub struct Floor {
 
 /// The text in the centre of the ring.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Middle {
+pub struct Center {
     pub at: Point,
-    pub says: Says,
+    pub text: CenterText,
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub enum Says {
+pub enum CenterText {
     /// The copies of the newest purchase that are on disk, as far as the leader knows.
     Copies {
         have: u8,
@@ -142,7 +142,7 @@ pub enum Says {
     Leads(ServerId),
     NobodyLeads,
     /// The ping between two regions, and the length of the line drawn between them.
-    Away {
+    Ping {
         ping_ms: u32,
         length: f64,
     },
@@ -160,30 +160,30 @@ pub struct ServerShape {
     pub generation: u64,
     /// `None` unless the server is behind the newest generation, or one of several leaders.
     pub shown_generation: Option<u64>,
-    pub looks: Looks,
-    pub says: Option<Speech>,
+    pub gaze: Gaze,
+    pub speech: Option<Speech>,
     /// True if the server is cut off from all others in both directions.
-    pub is_alone: bool,
+    pub is_isolated: bool,
     pub timer: Option<Timer>,
     /// The number of requests in a leader's update queue.
     pub queue: u32,
     pub orders: Orders,
     /// True if the server has a cached reply. Only set in the lesson that shows the reply cache.
-    pub has_receipt: bool,
+    pub has_cached_reply: bool,
     /// The number of messages and timers that wait because the process is paused.
     pub inbox: u32,
     /// The newest purchases in the log, newest first.
-    pub pile: Vec<Written>,
+    pub pile: Vec<PileEntry>,
     pub entries_total: u64,
     pub committed: u64,
     /// True if the server's disk hangs.
-    pub hangs: bool,
+    pub disk_hangs: bool,
 }
 
 impl ServerShape {
     /// Removes the speech bubble and the number badges, for pictures without text.
-    pub fn silent(self) -> ServerShape {
-        ServerShape { says: None, shown_generation: None, queue: 0, inbox: 0, ..self }
+    pub fn without_text(self) -> ServerShape {
+        ServerShape { speech: None, shown_generation: None, queue: 0, inbox: 0, ..self }
     }
 }
 
@@ -200,7 +200,7 @@ pub enum Speech {
 
 /// How a server's eyes are drawn.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Looks {
+pub enum Gaze {
     /// A unit vector, or zero to look straight ahead.
     Towards(Point),
     Asleep,
@@ -210,7 +210,7 @@ pub enum Looks {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Written {
+pub struct PileEntry {
     pub item: Item,
     pub durable: bool,
 }
@@ -225,7 +225,7 @@ pub struct ViewShape {
     /// The balance, in won.
     pub money: i64,
     /// The view is stale: the most up-to-date server has a different balance or other items.
-    pub is_old: bool,
+    pub is_stale: bool,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -241,7 +241,7 @@ pub enum LinkKind {
     /// Two servers that can communicate in at least one direction.
     Working,
     /// A customer and the server that it believes to be the leader.
-    Asks,
+    Client,
     /// Messages in this direction are lost. A wall marks the link.
     Cut,
     /// Not a link, but the single wall between the two sides of a partition.
@@ -272,21 +272,21 @@ pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
         frame.servers.iter().filter_map(|server| server_shape(frame, server, layout)).collect();
     // A narrow layout cannot fit both conflicting balances and the centre text, and the balances matter
     // more.
-    let is_disputed = servers.iter().any(|server| matches!(server.says, Some(Speech::Balance(_))));
+    let is_disputed = servers.iter().any(|server| matches!(server.speech, Some(Speech::Balance(_))));
     Scene {
         at: frame.at,
         width: layout.width,
         height: layout.height,
         floors: floors(frame, layout),
-        middle: middle(frame, layout).filter(|_| !is_disputed || !layout.is_narrow()),
+        center: center(frame, layout).filter(|_| !is_disputed || !layout.is_narrow()),
         servers,
         machines: machines::machines(frame, layout),
         load: frame.load.clone(),
         shopfront: shopfront::shopfront(frame, layout),
-        shelves: shelves::shelves(frame, layout),
-        drawers: drawers::drawers(frame).map(|drawers| {
+        logs: shelves::stage_logs(frame, layout),
+        single_disk: drawers::records(frame).map(|records| {
             let (at, width) = layout.disk();
-            Drawers { at, width, drawers }
+            SingleDisk { at, width, records }
         }),
         clients: frame.clients.iter().filter_map(|client| customer::shape(frame, client, layout)).collect(),
         links: links(frame, layout),
@@ -296,7 +296,7 @@ pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
 
 /// True under the wrong rule `writes=any-server`. Every server then accepts writes, so none is drawn as
 /// the leader.
-fn all_sell(frame: &Frame) -> bool {
+fn all_accept_writes(frame: &Frame) -> bool {
     frame.rules.writes == Writes::AnyServer
 }
 
@@ -307,7 +307,7 @@ pub fn leader(frame: &Frame) -> Option<&frame::Server> {
 }
 
 fn floors(frame: &Frame, layout: &Layout) -> Vec<Floor> {
-    let far = what_if::far(frame).map(|far| far.servers.as_slice()).unwrap_or_default();
+    let far = what_if::remote_region(frame).map(|far| far.servers.as_slice()).unwrap_or_default();
     let corners = |is_far: bool| -> Vec<Point> {
         let there = frame.servers.iter().filter(|server| far.contains(&server.id) == is_far);
         there.filter_map(|server| layout.at(Endpoint::Server(server.id))).collect()
@@ -319,14 +319,15 @@ fn floors(frame: &Frame, layout: &Layout) -> Vec<Floor> {
     regions.map(floor).filter(|_| frame.servers.len() > 1).collect()
 }
 
-fn middle(frame: &Frame, layout: &Layout) -> Option<Middle> {
+fn center(frame: &Frame, layout: &Layout) -> Option<Center> {
     // During a two-way partition, the wall occupies the centre.
     let is_split = split::wall(frame, layout).is_some();
     if let Some((at, length)) = layout.gap.filter(|_| !is_split) {
-        let ping_ms = what_if::far(frame)?.ping_ms;
-        return Some(Middle { at, says: Says::Away { ping_ms, length } });
+        let ping_ms = what_if::remote_region(frame)?.ping_ms;
+        return Some(Center { at, text: CenterText::Ping { ping_ms, length } });
     }
-    let has_room = layout.shelves.is_none() && !is_split && !all_sell(frame) && !layout.form.is_one_of_two();
+    let has_room =
+        layout.log_area.is_none() && !is_split && !all_accept_writes(frame) && !layout.form.is_comparison();
     let quorum = frame.quorum.as_ref().filter(|_| has_room)?;
     let of = frame.voters();
     let leader = leader(frame);
@@ -334,30 +335,30 @@ fn middle(frame: &Frame, layout: &Layout) -> Option<Middle> {
     let strongest = candidates
         .filter(|candidate| leader.is_none_or(|leader| leader.generation < candidate.generation))
         .max_by_key(|candidate| candidate.votes.len());
-    let says = match (strongest, leader) {
-        (Some(candidate), _) => Says::Votes {
+    let text = match (strongest, leader) {
+        (Some(candidate), _) => CenterText::Votes {
             candidate: candidate.id,
             have: candidate.votes.len() as u8,
             of,
             needed: quorum.votes,
         },
         (None, Some(leader)) => match copies(quorum, leader) {
-            Some(have) => Says::Copies { have, of, needed: quorum.copies },
-            None => Says::Leads(leader.id),
+            Some(have) => CenterText::Copies { have, of, needed: quorum.copies },
+            None => CenterText::Leads(leader.id),
         },
-        (None, None) => Says::NobodyLeads,
+        (None, None) => CenterText::NobodyLeads,
     };
     // Under the wrong rule `votes=many`, an election can have two winners.
     let winners = frame.servers.iter().filter(|server| {
         server.role == Role::Leader && leader.is_some_and(|leader| leader.generation == server.generation)
     });
-    (of > 1 && winners.count() < 2).then_some(Middle { at: layout.middle, says })
+    (of > 1 && winners.count() < 2).then_some(Center { at: layout.middle, text })
 }
 
 /// The number of servers that have the newest purchase on disk, as far as the leader knows.
 fn copies(quorum: &frame::Quorum, leader: &frame::Server) -> Option<u8> {
     let newest = leader.log.iter().rev().find(|entry| entry.item.is_some())?;
-    let known = &quorum.commit.as_ref()?.known;
+    let known = &quorum.commit.as_ref()?.match_indexes;
     let have = known.iter().filter(|(_, upto)| *upto >= newest.index).count() as u8;
     // A new leader does not yet know the followers' match indexes, so its count would be too low for an
     // entry that is already committed.
@@ -374,10 +375,11 @@ pub fn packet_shape(packet: &frame::Packet, layout: &Layout) -> Option<PacketSha
 /// The speech bubble for the last client request or reply that `speaker` has in flight, if the layout
 /// has room for it.
 fn message_of(frame: &Frame, speaker: Endpoint, layout: &Layout) -> Option<Speech> {
-    let has_room = !layout.has_crowd() && !layout.form.is_one_of_two() && layout.shelves.is_none();
-    let is_said = |kind| matches!(kind, MessageKind::Request | MessageKind::Redirect | MessageKind::Answer);
-    let mut said = frame.packets.iter().filter(|packet| is_said(packet.kind) && !packet.held);
-    said.rfind(|packet| packet.from == speaker).filter(|_| has_room).cloned().map(Speech::Message)
+    let has_room = !layout.has_crowd() && !layout.form.is_comparison() && layout.log_area.is_none();
+    let has_bubble =
+        |kind| matches!(kind, MessageKind::Request | MessageKind::Redirect | MessageKind::Answer);
+    let mut spoken = frame.packets.iter().filter(|packet| has_bubble(packet.kind) && !packet.held);
+    spoken.rfind(|packet| packet.from == speaker).filter(|_| has_room).cloned().map(Speech::Message)
 }
 
 fn lane_of(kind: MessageKind) -> Lane {
@@ -396,49 +398,53 @@ fn server_shape(frame: &Frame, server: &frame::Server, layout: &Layout) -> Optio
     let counts = frame.rules.generation != GenerationRule::Ignored;
     let sold = server.log.iter().rev().filter(|entry| !is_refused(frame, server, entry));
     let purchases = sold.filter_map(|entry| {
-        Some(Written { item: entry.item?, durable: entry.index <= server.durable_index })
+        Some(PileEntry { item: entry.item?, durable: entry.index <= server.durable_index })
     });
     Some(ServerShape {
         id: server.id,
         at: layout.at(Endpoint::Server(server.id))?,
         scale: layout.scale,
-        role: if all_sell(frame) && server.role == Role::Leader { Role::Follower } else { server.role },
+        role: if all_accept_writes(frame) && server.role == Role::Leader {
+            Role::Follower
+        } else {
+            server.role
+        },
         has_vote: server.has_vote,
         paused: server.paused,
         generation: server.generation,
-        shown_generation: ((is_behind || is_rival) && counts && !layout.form.is_one_of_two())
+        shown_generation: ((is_behind || is_rival) && counts && !layout.form.is_comparison())
             .then_some(server.generation),
-        looks: looks(server, layout),
-        says: match (server.role, message_of(frame, Endpoint::Server(server.id), layout)) {
+        gaze: gaze(server, layout),
+        speech: match (server.role, message_of(frame, Endpoint::Server(server.id), layout)) {
             (Role::Down | Role::Unknown, _) => None,
             (_, Some(message)) => Some(message),
             // In a narrow layout, a long text would cover the text in the centre.
             (Role::PreCandidate | Role::Candidate, _) if layout.is_narrow() => None,
             (Role::PreCandidate, _) => Some(Speech::Campaign("say.anyone")),
             (Role::Candidate, _) => Some(Speech::Campaign("say.vote")),
-            _ => disputed_balance(frame, server, layout.form.is_one_of_two()).map(Speech::Balance),
+            _ => disputed_balance(frame, server, layout.form.is_comparison()).map(Speech::Balance),
         },
-        is_alone: is_alone(frame, server.id),
+        is_isolated: is_isolated(frame, server.id),
         timer: server.timer.clone().filter(|_| server.role != Role::Down),
         queue: server.queue,
         orders: orders::orders(frame, server),
-        has_receipt: frame.shows(Sight::Answers)
+        has_cached_reply: frame.focuses_on(LessonFocus::Answers)
             && frame.answers.iter().any(|saved| saved.server == server.id),
         inbox: server.inbox,
-        pile: purchases.take(if layout.shelves.is_some() { 0 } else { PILE_MAX }).collect(),
+        pile: purchases.take(if layout.log_area.is_some() { 0 } else { PILE_MAX }).collect(),
         entries_total: server.last_index,
         committed: server.high_water_mark,
-        hangs: server.disk_speed == DiskSpeed::Hangs,
+        disk_hangs: server.disk_speed == DiskSpeed::Hangs,
     })
 }
 
 /// The customer's balance on this server, if another server has a different one for a reason other than
 /// replication lag. `None` with several customers, because there is no room to say whose balance it is.
-/// Also `None` if `is_seen_in_purse` is set and the customer's own account shows the violation, as in a
+/// Also `None` if `is_comparison` is set and the customer's own account shows the violation, as in a
 /// comparison.
-fn disputed_balance(frame: &Frame, server: &frame::Server, is_seen_in_purse: bool) -> Option<i64> {
+fn disputed_balance(frame: &Frame, server: &frame::Server, is_comparison: bool) -> Option<i64> {
     let [client] = frame.clients.as_slice() else { return None };
-    if is_seen_in_purse && client.purse.is_harmed {
+    if is_comparison && client.account.has_violation {
         return None;
     }
     let balance = |server: ServerId| {
@@ -446,10 +452,10 @@ fn disputed_balance(frame: &Frame, server: &frame::Server, is_seen_in_purse: boo
         accounts.find(|account| account.server == server && account.owner == client.name).map(|it| it.money)
     };
     let here = balance(server.id)?;
-    let is_parted =
+    let is_divergence =
         |promise: &Promise| promise.name == PromiseId::SameOrder && promise.verdict == Verdict::Broken;
-    let have_parted = frame.promises.iter().any(is_parted);
-    let mut equals = frame.servers.iter().filter(|other| have_parted || other.applied == server.applied);
+    let have_diverged = frame.promises.iter().any(is_divergence);
+    let mut equals = frame.servers.iter().filter(|other| have_diverged || other.applied == server.applied);
     equals.any(|other| balance(other.id).is_some_and(|there| there != here)).then_some(here)
 }
 
@@ -458,22 +464,22 @@ fn disputed_balance(frame: &Frame, server: &frame::Server, is_seen_in_purse: boo
 fn is_refused(frame: &Frame, server: &frame::Server, entry: &frame::Entry) -> bool {
     frame.answers.iter().any(|saved| {
         let counts = saved.server == server.id || server.applied < entry.index;
-        let is_it = counts && Some(saved.client) == entry.client;
-        is_it && Some(saved.number) == entry.number && saved.answer != Answer::Done
+        let is_same_client = counts && Some(saved.client) == entry.client;
+        is_same_client && Some(saved.number) == entry.number && saved.answer != Answer::Done
     })
 }
 
 /// A follower looks at its leader. A leader looks down and to the left, towards the customers.
-fn looks(server: &frame::Server, layout: &Layout) -> Looks {
+fn gaze(server: &frame::Server, layout: &Layout) -> Gaze {
     let at = |id: ServerId| layout.at(Endpoint::Server(id));
     let followed = server.leader.filter(|leader| *leader != server.id).and_then(at);
     match (server.role, at(server.id), followed) {
-        (Role::Down, ..) => Looks::Dead,
-        (Role::Unknown, ..) => Looks::Unknown,
-        _ if server.paused => Looks::Asleep,
-        (Role::Leader, ..) => Looks::Towards(Point::new(-0.8, 0.6)),
-        (_, Some(here), Some(there)) => Looks::Towards(here.direction_to(there)),
-        _ => Looks::Towards(Point::default()),
+        (Role::Down, ..) => Gaze::Dead,
+        (Role::Unknown, ..) => Gaze::Unknown,
+        _ if server.paused => Gaze::Asleep,
+        (Role::Leader, ..) => Gaze::Towards(Point::new(-0.8, 0.6)),
+        (_, Some(here), Some(there)) => Gaze::Towards(here.direction_to(there)),
+        _ => Gaze::Towards(Point::default()),
     }
 }
 
@@ -485,7 +491,7 @@ pub fn is_down(frame: &Frame, id: ServerId) -> bool {
 
 /// The servers that keep the accounts: every server of a cluster; otherwise the single server or
 /// the database. Under the wrong rule `web-state=in-web-servers`, each web server keeps its own.
-pub fn keepers(frame: &Frame) -> Vec<ServerId> {
+pub fn servers_with_accounts(frame: &Frame) -> Vec<ServerId> {
     let in_web_servers = frame.rules.web_state == WebState::InWebServers;
     let keeps = |host: &&frame::Host| match host.kind {
         HostKind::Server => true,
@@ -502,11 +508,11 @@ pub fn keepers(frame: &Frame) -> Vec<ServerId> {
 pub fn newest(frame: &Frame) -> Option<ServerId> {
     let up = frame.servers.iter().filter(|server| server.role != Role::Down);
     let server = up.max_by_key(|server| server.applied).map(|server| server.id);
-    let the_one = || match keepers(frame).as_slice() {
+    let sole_holder = || match servers_with_accounts(frame).as_slice() {
         [keeper] if !is_down(frame, *keeper) => Some(*keeper),
         _ => None,
     };
-    server.or_else(the_one)
+    server.or_else(sole_holder)
 }
 
 fn view_shape(frame: &Frame, client: &frame::Client) -> Option<ViewShape> {
@@ -514,14 +520,14 @@ fn view_shape(frame: &Frame, client: &frame::Client) -> Option<ViewShape> {
     let newest = newest(frame);
     let now =
         frame.accounts.iter().find(|account| account.owner == client.name && Some(account.server) == newest);
-    let is_old = now.is_some_and(|now| (now.money, &now.items) != (view.money, &view.items));
-    Some(ViewShape { server: view.server, as_of: view.as_of, money: view.money, is_old })
+    let is_stale = now.is_some_and(|now| (now.money, &now.items) != (view.money, &view.items));
+    Some(ViewShape { server: view.server, as_of: view.as_of, money: view.money, is_stale })
 }
 
 /// The links to draw. Cut and held links come last, so that their walls and gates are drawn on top.
 fn links(frame: &Frame, layout: &Layout) -> Vec<LinkShape> {
     // The layout with logs has no room for walls.
-    if layout.shelves.is_some() {
+    if layout.log_area.is_some() {
         return Vec::new();
     }
     // Omit the customers' links in a narrow layout, where they would cross the centre text, and for a
@@ -533,19 +539,19 @@ fn links(frame: &Frame, layout: &Layout) -> Vec<LinkShape> {
     };
     let asking = frame.clients.iter().filter(move |client| has_room && is_talking(client));
     let asks = asking.filter_map(|client| {
-        let route = layout.line(Endpoint::Client(client.id), Endpoint::Server(client.asks))?;
-        Some(LinkShape { kind: LinkKind::Asks, route, between: None })
+        let route = layout.line(Endpoint::Client(client.id), Endpoint::Server(client.believed_leader))?;
+        Some(LinkShape { kind: LinkKind::Client, route, between: None })
     });
     // An isolated server gets one outline instead of a wall on each link, and a crashed server needs no
     // walls.
-    let needs_wall = |id| !is_alone(frame, id) && !is_down(frame, id);
+    let needs_wall = |id| !is_isolated(frame, id) && !is_down(frame, id);
     let wall = split::wall(frame, layout);
     let is_shown = |link: &&frame::Link| match (link.from, link.to, &wall) {
         (Endpoint::Server(from), Endpoint::Server(to), Some(wall)) if wall.is_between(from, to) => false,
         (Endpoint::Server(from), Endpoint::Server(to), _) => needs_wall(from) && needs_wall(to),
         _ => true,
     };
-    let troubled = frame.links.iter().filter(is_shown).filter_map(|link| {
+    let faulty = frame.links.iter().filter(is_shown).filter_map(|link| {
         let kind = if link.cut { LinkKind::Cut } else { LinkKind::Held };
         let between = match (link.from, link.to) {
             (Endpoint::Server(from), Endpoint::Server(to)) => Some((from.min(to), from.max(to))),
@@ -554,7 +560,7 @@ fn links(frame: &Frame, layout: &Layout) -> Vec<LinkShape> {
         Some(LinkShape { kind, route: layout.route(link.from, link.to, Lane::Middle)?, between })
     });
     let whole = wall.iter().map(|wall| LinkShape { kind: LinkKind::Wall, route: wall.route, between: None });
-    working_links(frame, layout).chain(asks).chain(troubled).chain(whole).collect()
+    working_links(frame, layout).chain(asks).chain(faulty).chain(whole).collect()
 }
 
 /// The pairs of servers that can communicate in at least one direction.
@@ -568,7 +574,7 @@ fn working_links<'a>(frame: &'a Frame, layout: &'a Layout) -> impl Iterator<Item
 }
 
 /// True if a server is cut off from all others.
-fn is_alone(frame: &Frame, id: ServerId) -> bool {
+fn is_isolated(frame: &Frame, id: ServerId) -> bool {
     let mut others = frame.servers.iter().map(|server| server.id).filter(|other| *other != id).peekable();
     others.peek().is_some() && others.all(|other| is_cut(frame, id, other) && is_cut(frame, other, id))
 }

@@ -8,7 +8,7 @@ use model::frame::{Load, Point, Service};
 use model::words::{Words, plain};
 
 use super::caption::{args, grouped};
-use super::chart::{Axis, Chart, Look, Scale, Series};
+use super::chart::{Axis, Chart, Scale, Series, SeriesStyle};
 use super::machines::duration;
 
 /// The queue limits that the user can choose. The last one is never reached, because the machine runs
@@ -27,18 +27,18 @@ pub const BURST: u32 = 100_000;
 pub const STEPS_MAX: u32 = 120;
 
 /// The number of slider steps for each power of ten.
-const STEPS_A_DECADE: f64 = 20.0;
+const STEPS_PER_DECADE: f64 = 20.0;
 
 /// The number of users at a step of the slider, rounded to two significant digits.
 pub fn users_at(step: u32) -> u32 {
-    let exact = 10_f64.powf(f64::from(step.min(STEPS_MAX)) / STEPS_A_DECADE);
+    let exact = 10_f64.powf(f64::from(step.min(STEPS_MAX)) / STEPS_PER_DECADE);
     let unit = 10_f64.powf((exact.log10().floor() - 1.0).max(0.0));
     ((exact / unit).round() * unit) as u32
 }
 
 /// The slider step that is closest to a number of users.
 pub fn step_of(users: u32) -> u32 {
-    (f64::from(users.max(1)).log10() * STEPS_A_DECADE).round() as u32
+    (f64::from(users.max(1)).log10() * STEPS_PER_DECADE).round() as u32
 }
 
 /// The text key of the chart's heading.
@@ -55,26 +55,32 @@ pub fn hint(load: &Load) -> &'static str {
 /// server, the chart also shows the mean response time that queueing theory predicts.
 pub fn chart(load: &Load, words: &Words) -> Chart {
     let single = load.web_servers == 0;
-    let place = |point: &Point| match single {
+    let coordinates = |point: &Point| match single {
         true => (f64::from(point.users), in_ms(point.mean_us)),
         false => (f64::from(point.web_servers), f64::from(point.answered)),
     };
     let axis = |name, scale, least, most| Axis {
         title: words.text(&format!("chart.{name}")).to_string(),
         scale,
-        holds: Some((least, most)),
+        min_range: Some((least, most)),
     };
-    let series =
-        |name, points, look| Series { name: words.text(&format!("chart.{name}")).to_string(), points, look };
+    let series = |name, points, style| Series {
+        name: words.text(&format!("chart.{name}")).to_string(),
+        points,
+        style,
+    };
     let (x, y) = match single {
-        true => {
-            (axis("users", Scale::Tens, 1_000.0, 1_000_000.0), axis("mean-ms", Scale::Tens, 1.0, 10_000.0))
+        true => (
+            axis("users", Scale::Logarithmic, 1_000.0, 1_000_000.0),
+            axis("mean-ms", Scale::Logarithmic, 1.0, 10_000.0),
+        ),
+        false => {
+            (axis("web-servers", Scale::Linear, 0.0, 8.0), axis("answered", Scale::Linear, 0.0, 4_000.0))
         }
-        false => (axis("web-servers", Scale::Even, 0.0, 8.0), axis("answered", Scale::Even, 0.0, 4_000.0)),
     };
-    let measured = series("measured", load.points.iter().map(place).collect(), Look::Marks);
-    let measuring = series("measuring", load.point.iter().map(place).collect(), Look::Marks);
-    let theory = load.service.as_ref().map(|service| series("theory", theory(service), Look::Line));
+    let measured = series("measured", load.points.iter().map(coordinates).collect(), SeriesStyle::Marks);
+    let measuring = series("measuring", load.point.iter().map(coordinates).collect(), SeriesStyle::Marks);
+    let theory = load.service.as_ref().map(|service| series("theory", theory(service), SeriesStyle::Line));
     Chart { x, y, series: [measured, measuring].into_iter().chain(theory).collect() }
 }
 
@@ -83,7 +89,7 @@ pub fn chart(load: &Load, words: &Words) -> Chart {
 fn theory(service: &Service) -> Vec<(f64, f64)> {
     let limit = service.users_max();
     let steps =
-        (STEPS_A_DECADE as u32 * 3..=STEPS_MAX).map(users_at).take_while(|users| *users < limit / 16 * 15);
+        (STEPS_PER_DECADE as u32 * 3..=STEPS_MAX).map(users_at).take_while(|users| *users < limit / 16 * 15);
     let steep = (4..=13).map(|power| limit - (limit >> power));
     let point = |users: u32| Some((f64::from(users), in_ms(service.expected_latency_us(users)?)));
     steps.chain(steep).filter_map(point).collect()
@@ -105,8 +111,8 @@ const THEORY: Column = ("theory", |load, point, words| {
     let expected = load.service.as_ref().and_then(|service| service.expected_latency_us(point.users));
     expected.map_or_else(|| words.text("chart.no-balance").to_string(), |us| duration(us, words))
 });
-const HALF: Column = ("half-within", |_, point, words| duration(point.p50_us, words));
-const MOST: Column = ("most-within", |_, point, words| duration(point.p99_us, words));
+const P50: Column = ("half-within", |_, point, words| duration(point.p50_us, words));
+const P99: Column = ("most-within", |_, point, words| duration(point.p99_us, words));
 const MEASURED_FOR: Column =
     ("measured-for", |_, point, words| words.fill("load.s", &args([("number", plain(point.ms / 1_000))])));
 
@@ -114,11 +120,12 @@ const MEASURED_FOR: Column =
 /// last row.
 pub fn table(load: &Load, words: &Words) -> (Vec<String>, Vec<Vec<String>>) {
     let columns: &[Column] = match load.web_servers {
-        0 => &[USERS, ARRIVED, ANSWERED, MEAN, THEORY, HALF, MOST, MEASURED_FOR],
-        _ => &[USERS, WEB_SERVERS, ARRIVED, ANSWERED, HALF, MOST, MEASURED_FOR],
+        0 => &[USERS, ARRIVED, ANSWERED, MEAN, THEORY, P50, P99, MEASURED_FOR],
+        _ => &[USERS, WEB_SERVERS, ARRIVED, ANSWERED, P50, P99, MEASURED_FOR],
     };
     let heading = |(name, _): &Column| words.text(&format!("chart.{name}")).to_string();
-    let row = |point: &Point| columns.iter().map(|(_, look)| look(load, point, words)).collect();
+    let row =
+        |point: &Point| columns.iter().map(|(_, format_cell)| format_cell(load, point, words)).collect();
     (columns.iter().map(heading).collect(), load.points.iter().chain(&load.point).map(row).collect())
 }
 
@@ -136,7 +143,7 @@ mod tests {
     }
 
     #[test]
-    fn where_it_stands_is_what_it_says() {
+    fn slider_steps_round_trip() {
         for step in 20..=STEPS_MAX {
             assert_eq!(step_of(users_at(step)), step, "{} users", users_at(step));
         }
@@ -168,24 +175,30 @@ mod tests {
     }
 
     #[test]
-    fn a_single_server_is_measured_in_time_and_web_servers_in_answers() {
+    fn single_server_plots_latency_and_web_servers_plot_throughput() {
         let words = Words::default();
-        let places = |load: &Load| {
+        let coordinates_of = |load: &Load| {
             let series = chart(load, &words).series.into_iter();
-            series.filter(|series| series.look == Look::Marks).map(|series| series.points).collect::<Vec<_>>()
+            series
+                .filter(|series| series.style == SeriesStyle::Marks)
+                .map(|series| series.points)
+                .collect::<Vec<_>>()
         };
-        assert_eq!(places(&load(0)), [[(50_000.0, 2.5)], [(200_000.0, 40.0)]]);
-        assert_eq!(places(&load(5)), [[(5.0, 990.0)], [(5.0, 990.0)]]);
+        assert_eq!(coordinates_of(&load(0)), [[(50_000.0, 2.5)], [(200_000.0, 40.0)]]);
+        assert_eq!(coordinates_of(&load(5)), [[(5.0, 990.0)], [(5.0, 990.0)]]);
         assert_ne!(title(&load(0)), title(&load(5)));
     }
 
     #[test]
-    fn theory_stands_beside_the_points_of_a_single_server_in_the_chart_and_in_the_table() {
+    fn single_server_shows_prediction_in_chart_and_table() {
         let words = Words::default();
-        assert!(chart(&load(5), &words).series.iter().all(|series| series.look == Look::Marks), "none");
+        assert!(
+            chart(&load(5), &words).series.iter().all(|series| series.style == SeriesStyle::Marks),
+            "none"
+        );
         let chart = chart(&load(0), &words);
         let curve = &chart.series[2];
-        assert_eq!(curve.look, Look::Line);
+        assert_eq!(curve.style, SeriesStyle::Line);
         assert!(curve.points.is_sorted_by(|one, next| one.0 < next.0 && one.1 <= next.1), "{curve:?}");
         assert_eq!(curve.points.first(), Some(&(1_000.0, 1.01)));
         let (users, ms) = *curve.points.last().expect("a curve");
@@ -198,7 +211,7 @@ mod tests {
     }
 
     #[test]
-    fn a_limit_is_shown_by_the_choice_that_lets_as_many_wait() {
+    fn queue_limit_rounds_up_to_a_choice() {
         for (limit, shown) in
             [(100, 100), (101, 1_000), (10_000, 10_000), (1_000_000, 1_000_000), (u32::MAX, 1_000_000)]
         {

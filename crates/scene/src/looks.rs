@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use super::shape::{Inside, Shape};
+use super::shape::{Content, Shape};
 
 /// The style sheet that defines the page's colours and other design tokens.
 const TOKENS: &str = include_str!("../../../www/css/tokens.css");
@@ -12,7 +12,7 @@ const TOKENS: &str = include_str!("../../../www/css/tokens.css");
 /// A copy of the relevant rules of `stage.css` and `history.css`, as pairs of classes and declarations.
 /// The first class must be on the shape itself, and the others may be on an ancestor. Later rules
 /// override earlier ones.
-const LOOKS: [(&str, &str); 45] = [
+const STYLE_RULES: [(&str, &str); 45] = [
     ("cluster", "fill: var(--ink); font-family: var(--font); text-anchor: middle"),
     ("band", "fill: none; stroke: var(--gen); stroke-width: 6"),
     ("band customer", "stroke: var(--ink); stroke-width: 4"),
@@ -65,17 +65,19 @@ const LOOKS: [(&str, &str); 45] = [
 ];
 
 /// Replaces the classes of a shape and its descendants with presentation attributes.
-pub fn plain(shape: &Shape) -> Shape {
-    plain_in(shape, "")
+pub fn inline(shape: &Shape) -> Shape {
+    inline_within(shape, "")
 }
 
-/// `around` holds the classes of the shape's ancestors.
-fn plain_in(shape: &Shape, around: &str) -> Shape {
-    let classes = format!("{} {around}", class(shape));
+/// `ancestor_classes` holds the classes of the shape's ancestors.
+fn inline_within(shape: &Shape, ancestor_classes: &str) -> Shape {
+    let classes = format!("{} {ancestor_classes}", class(shape));
     let kept = shape.attributes.iter().filter(|(name, _)| !["class", "data-step"].contains(name)).cloned();
-    let look = look(class(shape), &classes).into_iter().map(|(name, value)| (name, by_day(value, &classes)));
-    let inside = match &shape.inside {
-        Inside::Shapes(shapes) => {
+    let declarations = declarations(class(shape), &classes)
+        .into_iter()
+        .map(|(name, value)| (name, resolve_variable(value, &classes)));
+    let inside = match &shape.content {
+        Content::Shapes(shapes) => {
             // Drop shapes that the page's CSS makes invisible: pointer targets, and the crown of a
             // server that is not the leader.
             let has_crown = !classes.contains("server") || classes.contains("leader");
@@ -84,11 +86,11 @@ fn plain_in(shape: &Shape, around: &str) -> Shape {
                 "crown" => has_crown,
                 _ => true,
             });
-            Inside::Shapes(drawn.map(|shape| plain_in(shape, &classes)).collect())
+            Content::Shapes(drawn.map(|shape| inline_within(shape, &classes)).collect())
         }
         text => text.clone(),
     };
-    Shape { tag: shape.tag, attributes: kept.chain(look).collect(), inside }
+    Shape { tag: shape.tag, attributes: kept.chain(declarations).collect(), content: inside }
 }
 
 fn class(shape: &Shape) -> &str {
@@ -97,18 +99,21 @@ fn class(shape: &Shape) -> &str {
 
 /// The declarations that apply to a shape. `own` holds its own classes, and `classes` also those of its
 /// ancestors.
-fn look(own: &str, classes: &str) -> BTreeMap<&'static str, &'static str> {
+fn declarations(own: &str, classes: &str) -> BTreeMap<&'static str, &'static str> {
     let has = |classes: &str, class| classes.split(' ').any(|one| one == class);
-    let looks = LOOKS.iter().filter(|(wanted, _)| {
+    let matching = STYLE_RULES.iter().filter(|(wanted, _)| {
         let first = wanted.split(' ').next().unwrap_or_default();
         has(own, first) && wanted.split(' ').all(|class| has(classes, class))
     });
-    looks.flat_map(|(_, look)| look.split("; ")).filter_map(|says| says.split_once(": ")).collect()
+    matching
+        .flat_map(|(_, declarations)| declarations.split("; "))
+        .filter_map(|css| css.split_once(": "))
+        .collect()
 }
 
 /// Resolves a CSS variable for the light theme, such as `var(--ink)` to `#12161d`. Other values are
 /// returned unchanged.
-fn by_day(value: &str, classes: &str) -> String {
+fn resolve_variable(value: &str, classes: &str) -> String {
     let Some(token) = value.strip_prefix("var(").and_then(|rest| rest.strip_suffix(')')) else {
         return value.to_string();
     };
@@ -121,7 +126,7 @@ pub fn light(token: &str) -> String {
     let (_, rest) = TOKENS.split_once(&format!(" {token}: ")).expect("tokens.css has every token");
     let value = rest.split(';').next().unwrap_or_default();
     let pair = value.strip_prefix("light-dark(").and_then(|pair| pair.split_once(','));
-    pair.map_or(value, |(light, _)| light).to_string()
+    pair.map_or(value, |(light_value, _)| light_value).to_string()
 }
 
 #[cfg(test)]
@@ -129,18 +134,19 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_looks_are_those_of_the_page() {
+    fn style_rules_match_the_style_sheets() {
         let stage = include_str!("../../../www/css/stage.css");
         let history = include_str!("../../../www/css/history.css");
         let rules = || stage.split('}').chain(history.split('}')).filter_map(|rule| rule.rsplit_once('{'));
-        for (classes, look) in LOOKS {
-            for declaration in look.split("; ").filter(|declaration| !declaration.starts_with("fill-opacity"))
+        for (classes, declarations) in STYLE_RULES {
+            for declaration in
+                declarations.split("; ").filter(|declaration| !declaration.starts_with("fill-opacity"))
             {
-                let is_said = rules().any(|(selectors, says)| {
+                let is_declared = rules().any(|(selectors, css)| {
                     classes.split(' ').all(|class| selectors.contains(&format!(".{class}")))
-                        && says.split(';').any(|says| says.trim() == declaration)
+                        && css.split(';').any(|css| css.trim() == declaration)
                 });
-                assert!(is_said, "the style sheets no longer say \"{declaration}\" of {classes}");
+                assert!(is_declared, "the style sheets no longer say \"{declaration}\" of {classes}");
             }
         }
     }

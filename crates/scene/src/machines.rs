@@ -6,26 +6,26 @@ use model::frame::{Frame, Host, HostKind};
 use model::words::{Words, plain, word};
 
 use super::caption::{self, args, grouped};
-use super::layout::Machine;
-use super::paint::{HALF, eyes};
-use super::shape::{Shape, group, text, tile, translate, units};
-use super::{Layout, Looks, Point, Scene};
+use super::layout::MachinePlacement;
+use super::paint::{SERVER_HALF_SIZE, eyes};
+use super::shape::{Shape, group, rounded_square, text, translate, units};
+use super::{Gaze, Layout, Point, Scene};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct MachineShape {
     pub host: Host,
-    pub place: Machine,
+    pub placement: MachinePlacement,
 }
 
 pub fn machines(frame: &Frame, layout: &Layout) -> Vec<MachineShape> {
-    let shape = |host: &Host| Some(MachineShape { host: host.clone(), place: layout.machine(host.id)? });
+    let shape = |host: &Host| Some(MachineShape { host: host.clone(), placement: layout.machine(host.id)? });
     frame.hosts.iter().filter_map(shape).collect()
 }
 
 /// Draws all machines for a still picture.
 pub fn paint(scene: &Scene) -> Vec<Shape> {
     let machine = |machine: &MachineShape| {
-        group(class(&machine.host), self::machine(machine)).with("transform", translate(machine.place.at))
+        group(class(&machine.host), self::machine(machine)).with("transform", translate(machine.placement.at))
     };
     scene.machines.iter().map(machine).collect()
 }
@@ -40,30 +40,33 @@ pub fn class(host: &Host) -> &'static str {
 }
 
 /// The higher of CPU and disk utilization, in percent.
-fn busy(host: &Host) -> u8 {
+fn utilization(host: &Host) -> u8 {
     host.cpu.max(host.disk)
 }
 
 /// The contents of a machine's group, with its centre at the origin.
 pub fn machine(machine: &MachineShape) -> Vec<Shape> {
-    let MachineShape { host, place } = machine;
-    let looks = if host.up { Looks::Towards(place.line) } else { Looks::Dead };
-    let empty = 100 - if host.up { busy(host) } else { 0 };
-    let level =
-        tile("level", Point::default(), HALF, 22.0).with("clip-path", format!("inset({empty}% 0 0 0)"));
-    let mut head =
-        vec![tile("target", Point::default(), 46.0, 34.0), tile("body", Point::default(), HALF, 22.0), level];
-    head.extend(eyes(looks));
+    let MachineShape { host, placement } = machine;
+    let gaze = if host.up { Gaze::Towards(placement.queue_direction) } else { Gaze::Dead };
+    let empty = 100 - if host.up { utilization(host) } else { 0 };
+    let level = rounded_square("level", Point::default(), SERVER_HALF_SIZE, 22.0)
+        .with("clip-path", format!("inset({empty}% 0 0 0)"));
+    let mut head = vec![
+        rounded_square("target", Point::default(), 46.0, 34.0),
+        rounded_square("body", Point::default(), SERVER_HALF_SIZE, 22.0),
+        level,
+    ];
+    head.extend(eyes(gaze));
     head.extend(host.id.web_number().map(|number| text("letter", 25.0, number.to_string())));
-    vec![group("sized", head).with("transform", format!("scale({})", place.scale))]
+    vec![group("sized", head).with("transform", format!("scale({})", placement.scale))]
 }
 
 /// Draws the database's label. Web servers need none, because they show their numbers.
 pub fn titles(scene: &Scene, words: &Words) -> Vec<Shape> {
     let database = scene.machines.iter().filter(|machine| machine.host.kind == HostKind::Database);
-    let title = |MachineShape { host, place }: &MachineShape| {
-        let (Point { x, y }, half) = (place.at, HALF * place.scale);
-        let (class, x, y) = match place.line.y > 0.0 {
+    let title = |MachineShape { host, placement }: &MachineShape| {
+        let (Point { x, y }, half) = (placement.at, SERVER_HALF_SIZE * placement.scale);
+        let (class, x, y) = match placement.queue_direction.y > 0.0 {
             // The queue is below the database, so the label goes beside it.
             true => ("title beside", x + half + 20.0, y + 5.0),
             false => ("title", x, y + half + 30.0),
@@ -94,7 +97,7 @@ pub fn wires(scene: &Scene) -> Vec<Shape> {
     let Some(database) = database else { return Vec::new() };
     let webs = scene.machines.iter().filter(|machine| machine.host.kind == HostKind::Web);
     let wire = |web: &MachineShape| {
-        let (from, to) = (web.place.at, database.place.at);
+        let (from, to) = (web.placement.at, database.placement.at);
         let class = if web.host.up && database.host.up { "link working" } else { "link cut" };
         let path = format!("M{} {} L{} {}", units(from.x), units(from.y), units(to.x), units(to.y));
         Shape::new("path").class(class).with("d", path)

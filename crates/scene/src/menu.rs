@@ -11,18 +11,18 @@ use super::caption::args;
 use super::{Layout, Point, is_cut, is_down, target};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Item {
+pub struct MenuAction {
     /// The text key of the label.
     pub key: &'static str,
     pub command: Command,
     /// The text key of the reason why the action is impossible now. `None` if it is possible.
-    pub impossible: Option<String>,
+    pub disabled_reason: Option<String>,
 }
 
-impl Item {
+impl MenuAction {
     /// An action that is possible.
-    pub fn new(key: &'static str, command: Command) -> Item {
-        Item { key, command, impossible: None }
+    pub fn new(key: &'static str, command: Command) -> MenuAction {
+        MenuAction { key, command, disabled_reason: None }
     }
 
     /// The localized label. For an action on one direction of a link, it names both ends.
@@ -39,7 +39,7 @@ impl Item {
 }
 
 /// The menu of a server or a machine. Empty if the frame does not contain it.
-pub fn items(frame: &Frame, id: ServerId) -> Vec<Item> {
+pub fn items(frame: &Frame, id: ServerId) -> Vec<MenuAction> {
     let mut items = crash_or_restart(frame, id);
     if let Some(server) = frame.servers.iter().find(|server| server.id == id) {
         items.extend(of_server(frame, server));
@@ -48,12 +48,12 @@ pub fn items(frame: &Frame, id: ServerId) -> Vec<Item> {
 }
 
 /// The actions that servers and machines have in common.
-fn crash_or_restart(frame: &Frame, server: ServerId) -> Vec<Item> {
+fn crash_or_restart(frame: &Frame, server: ServerId) -> Vec<MenuAction> {
     if !target::ids(frame).contains(&server) {
         return Vec::new();
     }
     let down = is_down(frame, server);
-    let item = |key, command, impossible| Item { key, command, impossible };
+    let item = |key, command, disabled_reason| MenuAction { key, command, disabled_reason };
     let (no_crash, no_restart) = match down {
         true => (Some(Refusal::AlreadyDown.key()), None),
         false => (None, Some(Refusal::NotDown.key())),
@@ -64,9 +64,9 @@ fn crash_or_restart(frame: &Frame, server: ServerId) -> Vec<Item> {
     ]
 }
 
-fn of_server(frame: &Frame, server: &Server) -> Vec<Item> {
+fn of_server(frame: &Frame, server: &Server) -> Vec<MenuAction> {
     let id = server.id;
-    let item = |key, command, impossible| Item { key, command, impossible };
+    let item = |key, command, disabled_reason| MenuAction { key, command, disabled_reason };
     let alone = group_of(frame, id).len() == 1 && frame.servers.len() > 1;
     let back = reconnect(frame, id);
     // Reconnecting has no effect if it would produce the current partition, as for a server on the
@@ -74,36 +74,39 @@ fn of_server(frame: &Frame, server: &Server) -> Vec<Item> {
     let mut present = groups(frame);
     present.retain(|group| group.len() > 1);
     let present = Command::Partition { groups: present, customers: None };
-    let is_vain = !is_cut_somewhere(frame, id) || back == present;
+    let has_no_effect = !is_cut_somewhere(frame, id) || back == present;
     vec![
         item("button.time-out", Command::TimeOut { server: id }, no_time_out(server)),
         item("button.cut-off", cut_off(frame, id), cut_off_reason(frame, alone)),
-        item("button.reconnect", back, is_vain.then(|| "reason.connected".to_string())),
+        item("button.reconnect", back, has_no_effect.then(|| "reason.connected".to_string())),
     ]
 }
 
 /// The membership changes for a server: replace it, or remove it from the cluster.
-pub fn membership(frame: &Frame, id: ServerId) -> Vec<Item> {
+pub fn membership(frame: &Frame, id: ServerId) -> Vec<MenuAction> {
     let Some(server) = frame.servers.iter().find(|server| server.id == id) else { return Vec::new() };
-    let transfer = Item::new("button.transfer-leadership", Command::TransferLeadership { server: id });
+    let transfer = MenuAction::new("button.transfer-leadership", Command::TransferLeadership { server: id });
     let last = (frame.servers.len() == 1).then(|| Refusal::LastServer.key());
     vec![
-        Item { impossible: no_transfer(frame, server).map(Refusal::key), ..transfer },
-        Item::new("button.replace", Command::ReplaceServer { server: id }),
-        Item { impossible: last, ..Item::new("button.take-out", Command::RemoveServer { server: id }) },
+        MenuAction { disabled_reason: no_transfer(frame, server).map(Refusal::key), ..transfer },
+        MenuAction::new("button.replace", Command::ReplaceServer { server: id }),
+        MenuAction {
+            disabled_reason: last,
+            ..MenuAction::new("button.take-out", Command::RemoveServer { server: id })
+        },
     ]
 }
 
 /// The requests that a customer can send to a particular server, even if it is not the leader: a
 /// read, which may be stale, and a purchase. Customers cannot reach the database.
-pub fn errands(server: ServerId, client: ClientId, item: shop::Item) -> Vec<Item> {
+pub fn direct_requests(server: ServerId, client: ClientId, item: shop::Item) -> Vec<MenuAction> {
     if server == ServerId::DATABASE {
         return Vec::new();
     }
     let server = Some(server);
     vec![
-        Item::new("button.view-here", Command::View { client, server }),
-        Item::new("button.buy-here", Command::Buy { client, item, count: None, server }),
+        MenuAction::new("button.view-here", Command::View { client, server }),
+        MenuAction::new("button.buy-here", Command::Buy { client, item, count: None, server }),
     ]
 }
 
@@ -214,13 +217,13 @@ mod tests {
     fn possible(frame: &Frame, letter: char) -> Vec<&'static str> {
         items(frame, id(letter))
             .into_iter()
-            .filter(|item| item.impossible.is_none())
+            .filter(|item| item.disabled_reason.is_none())
             .map(|item| item.key)
             .collect()
     }
 
     #[test]
-    fn what_is_offered_is_what_can_be_done() {
+    fn enabled_actions_depend_on_role() {
         let frame = frame();
         assert_eq!(possible(&frame, 'A'), ["button.crash", "button.cut-off"], "A leads");
         assert_eq!(possible(&frame, 'B'), ["button.crash", "button.time-out", "button.cut-off"], "B follows");
@@ -233,7 +236,7 @@ mod tests {
     fn a_machine_can_be_crashed_or_restarted_and_customers_ask_any_but_the_database() {
         let frame = web_servers();
         let possible = |id: ServerId| {
-            let items = items(&frame, id).into_iter().filter(|item| item.impossible.is_none());
+            let items = items(&frame, id).into_iter().filter(|item| item.disabled_reason.is_none());
             items.map(|item| item.command).collect::<Vec<_>>()
         };
         let (up, down) = (ServerId::web(1), ServerId::web(2));
@@ -241,8 +244,9 @@ mod tests {
         assert_eq!(possible(down), [Command::Restart { server: down }]);
         assert_eq!(possible(ServerId::DATABASE), [Command::Crash { server: ServerId::DATABASE }]);
         assert_eq!(possible(ServerId::SINGLE), [], "there is none in this world");
-        let errands = |id| errands(id, ClientId::of_customer(1), shop::Item::MagicShield).len();
-        assert_eq!((errands(up), errands(ServerId::DATABASE)), (2, 0));
+        let direct_requests =
+            |id| direct_requests(id, ClientId::of_customer(1), shop::Item::MagicShield).len();
+        assert_eq!((direct_requests(up), direct_requests(ServerId::DATABASE)), (2, 0));
     }
 
     #[test]
@@ -261,7 +265,7 @@ mod tests {
     }
 
     #[test]
-    fn a_wall_parts_those_on_its_two_sides() {
+    fn wall_partitions_servers_by_side() {
         let all = ids("ABCDE");
         let layout = Layout::new(Form::Wide, 5, &[]);
         let middle = Point::new(layout.width / 2.0, layout.height * 0.5);
@@ -276,7 +280,7 @@ mod tests {
     }
 
     #[test]
-    fn reconnecting_keeps_the_walls_of_others() {
+    fn reconnecting_keeps_other_servers_isolated() {
         let mut frame = frame();
         cut_between(&mut frame, &ids("B"), &ids("ACDE"));
         assert_eq!(reconnect(&frame, id('B')), Command::HealAll);

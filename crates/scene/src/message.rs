@@ -7,8 +7,8 @@ use model::shop::Item;
 use model::words::{Words, plain, word};
 
 use super::caption::{self, args, grouped};
-use super::goods::goods;
-use super::shape::{Shape, circle, drawn, generation_class, group, tile, translate, units};
+use super::goods::draw_item;
+use super::shape::{Shape, circle, generation_class, group, path_shape, rounded_square, translate, units};
 use super::{PacketShape, Point, Route, Speech};
 
 pub fn class(packet: &Packet) -> String {
@@ -23,54 +23,58 @@ pub fn message(shape: &PacketShape) -> Vec<Shape> {
     let mut shapes = match packet.kind {
         MessageKind::Heartbeat => vec![circle("pulse", 5.0)],
         MessageKind::HeartbeatAnswer => vec![circle("pulse", 3.0)],
-        MessageKind::Append => vec![tail(route), written("tile", packet.item, 14.0)],
-        MessageKind::Snapshot => vec![tail(route), written("tile", packet.item, 20.0)],
-        MessageKind::AppendAnswer => vec![circle("receipt", 12.0), tick(packet.granted)],
+        MessageKind::Append => vec![tail(route), entry_tile("tile", packet.item, 14.0)],
+        MessageKind::Snapshot => vec![tail(route), entry_tile("tile", packet.item, 20.0)],
+        MessageKind::AppendAnswer => vec![circle("receipt", 12.0), check_or_cross(packet.granted)],
         MessageKind::PreVote | MessageKind::Vote => {
-            vec![tail(route), ballot(packet), drawn("mark", "M-5 4 H5")]
+            vec![tail(route), ballot(packet), path_shape("mark", "M-5 4 H5")]
         }
-        MessageKind::PreVoteAnswer | MessageKind::VoteAnswer => vec![ballot(packet), tick(packet.granted)],
-        MessageKind::TimeoutNow => vec![tail(route), circle("receipt", 12.0), drawn("mark", "M0 -6 V0 L4 3")],
-        MessageKind::Request if packet.item.is_some() => vec![written("tile", packet.item, 12.0)],
+        MessageKind::PreVoteAnswer | MessageKind::VoteAnswer => {
+            vec![ballot(packet), check_or_cross(packet.granted)]
+        }
+        MessageKind::TimeoutNow => {
+            vec![tail(route), circle("receipt", 12.0), path_shape("mark", "M0 -6 V0 L4 3")]
+        }
+        MessageKind::Request if packet.item.is_some() => vec![entry_tile("tile", packet.item, 12.0)],
         MessageKind::Request => vec![circle("pulse", 5.0)],
-        MessageKind::Answer if packet.is_saved => receipt(),
+        MessageKind::Answer if packet.is_saved => cached_reply_icon(),
         MessageKind::Redirect | MessageKind::Answer => {
             let is_good = matches!(packet.answer, None | Some(Answer::Done | Answer::Accepted));
-            vec![circle("receipt", 12.0), tick(Some(is_good && packet.kind == MessageKind::Answer))]
+            vec![circle("receipt", 12.0), check_or_cross(Some(is_good && packet.kind == MessageKind::Answer))]
         }
     };
     if packet.cut {
-        shapes.push(drawn("cross", "M-10 -10 L10 10 M10 -10 L-10 10"));
+        shapes.push(path_shape("cross", "M-10 -10 L10 10 M10 -10 L-10 10"));
     }
     shapes
 }
 
 /// Draws a log entry as a tile with the purchased item, or with two lines if it has no item.
-pub fn written(class: &str, item: Option<Item>, half: f64) -> Shape {
-    let paper = tile("paper", Point::default(), half, 0.56 * half);
-    let sign = match item {
-        Some(item) => goods(item, Point::default(), 1.35 * half),
-        None => drawn("mark", "M-5 -3 H5 M-5 3 H2"),
+pub fn entry_tile(class: &str, item: Option<Item>, half: f64) -> Shape {
+    let paper = rounded_square("paper", Point::default(), half, 0.56 * half);
+    let icon = match item {
+        Some(item) => draw_item(item, Point::default(), 1.35 * half),
+        None => path_shape("mark", "M-5 -3 H5 M-5 3 H2"),
     };
-    group(class, vec![paper, sign])
+    group(class, vec![paper, icon])
 }
 
 /// Draws a trail that tapers towards the sender.
 fn tail(route: &Route) -> Shape {
     let (from, to) = (route.start, route.end);
-    let turned = (to.y - from.y).atan2(to.x - from.x).to_degrees();
-    drawn("tail", "M-64 0 L0 -10 V10 Z").with("transform", format!("rotate({})", units(turned)))
+    let angle = (to.y - from.y).atan2(to.x - from.x).to_degrees();
+    path_shape("tail", "M-64 0 L0 -10 V10 Z").with("transform", format!("rotate({})", units(angle)))
 }
 
 fn ballot(packet: &Packet) -> Shape {
-    let only_asked = matches!(packet.kind, MessageKind::PreVote | MessageKind::PreVoteAnswer);
-    drawn(if only_asked { "paper dashed" } else { "paper" }, "M-10 -13 H10 V13 H-10 Z")
+    let is_pre_vote = matches!(packet.kind, MessageKind::PreVote | MessageKind::PreVoteAnswer);
+    path_shape(if is_pre_vote { "paper dashed" } else { "paper" }, "M-10 -13 H10 V13 H-10 Z")
 }
 
-fn tick(granted: Option<bool>) -> Shape {
+fn check_or_cross(granted: Option<bool>) -> Shape {
     match granted {
-        Some(false) => drawn("mark", "M-4.5 -4.5 L4.5 4.5 M4.5 -4.5 L-4.5 4.5"),
-        _ => drawn("mark", "M-6 0 L-2 5 L6 -4"),
+        Some(false) => path_shape("mark", "M-4.5 -4.5 L4.5 4.5 M4.5 -4.5 L-4.5 4.5"),
+        _ => path_shape("mark", "M-6 0 L-2 5 L6 -4"),
     }
 }
 
@@ -79,26 +83,28 @@ impl Speech {
         match self {
             Speech::Campaign(key) => words.text(key).to_string(),
             Speech::Balance(won) => grouped(*won),
-            Speech::Message(packet) => said(packet, words),
+            Speech::Message(packet) => bubble_text(packet, words),
         }
     }
 }
 
 /// Describes a message as a line of dialogue: "A → C: “Save one sword.”"
-pub fn spoken(packet: &Packet, words: &Words) -> String {
-    let says = match (packet.kind, packet.item, packet.granted) {
-        (MessageKind::Request | MessageKind::Redirect | MessageKind::Answer, ..) => said(packet, words),
+pub fn dialogue_line(packet: &Packet, words: &Words) -> String {
+    let line = match (packet.kind, packet.item, packet.granted) {
+        (MessageKind::Request | MessageKind::Redirect | MessageKind::Answer, ..) => {
+            bubble_text(packet, words)
+        }
         (MessageKind::Append, Some(item), _) => {
             words.fill("spoken.append-item", &args([("item", word(format!("item-short.{}", item.name())))]))
         }
         (kind, _, Some(false)) => words.text(&format!("spoken.{}-no", kind.name())).to_string(),
         (kind, ..) => words.text(&format!("spoken.{}", kind.name())).to_string(),
     };
-    let [from, to] = [packet.from, packet.to].map(|place| plain(caption::place(place, words)));
-    words.fill("spoken.line", &args([("from", from), ("to", to), ("says", plain(says))]))
+    let [from, to] = [packet.from, packet.to].map(|endpoint| plain(caption::place(endpoint, words)));
+    words.fill("spoken.line", &args([("from", from), ("to", to), ("says", plain(line))]))
 }
 
-fn said(packet: &Packet, words: &Words) -> String {
+fn bubble_text(packet: &Packet, words: &Words) -> String {
     match (packet.kind, packet.item, packet.number) {
         (MessageKind::Request, Some(item), Some(number)) => {
             let item = word(format!("item-short.{}", item.name()));
@@ -118,38 +124,38 @@ fn said(packet: &Packet, words: &Words) -> String {
 }
 
 /// Draws a cached reply as a paper receipt.
-pub fn receipt() -> Vec<Shape> {
-    let paper = drawn("saved", "M-10 -14 H10 V12 l-4 -4 -3 4 -3 -4 -3 4 -3 -4 -4 4 Z");
-    vec![paper, drawn("mark", "M-5 -5 L-1 -1 L6 -9")]
+pub fn cached_reply_icon() -> Vec<Shape> {
+    let paper = path_shape("saved", "M-10 -14 H10 V12 l-4 -4 -3 4 -3 -4 -3 4 -3 -4 -4 4 Z");
+    vec![paper, path_shape("mark", "M-5 -5 L-1 -1 L6 -9")]
 }
 
-/// Draws a speech bubble centred on the origin. `aside` shifts its tail horizontally, towards the
+/// Draws a speech bubble centred on the origin. `tail_offset` shifts its tail horizontally, towards the
 /// speaker.
-pub fn bubble(text: &str, aside: f64) -> Vec<Shape> {
-    let half = half_bubble(text);
-    let case = Shape::new("rect")
+pub fn bubble(text: &str, tail_offset: f64) -> Vec<Shape> {
+    let half = bubble_half_width(text);
+    let body = Shape::new("rect")
         .class("bubble")
         .with("x", units(-half))
         .with("y", -18)
         .with("width", units(2.0 * half))
         .with("height", 36)
         .with("rx", 14);
-    let point =
-        drawn("bubble", "M-16 14 L-22 30 L2 16 Z").with("transform", translate(Point::new(aside, 0.0)));
-    vec![point, case, Shape::new("text").class("said").with("y", 6).saying(text)]
+    let point = path_shape("bubble", "M-16 14 L-22 30 L2 16 Z")
+        .with("transform", translate(Point::new(tail_offset, 0.0)));
+    vec![point, body, Shape::new("text").class("said").with("y", 6).with_text(text)]
 }
 
-pub fn half_bubble(text: &str) -> f64 {
+pub fn bubble_half_width(text: &str) -> f64 {
     width_of(text) / 2.0 + 13.0
 }
 
 /// Estimates the width of bold text at a size of 16 units, because SVG text cannot be measured
 /// without a browser.
 fn width_of(text: &str) -> f64 {
-    let width = |letter: char| match letter {
+    let width = |character: char| match character {
         'i' | 'l' | 'j' | '.' | ',' | '!' | ' ' | '\'' | '’' => 4.8,
         'm' | 'w' | 'M' | 'W' => 13.5,
-        _ if letter.is_ascii() => 9.2,
+        _ if character.is_ascii() => 9.2,
         _ => 15.2,
     };
     text.chars().map(width).sum()

@@ -15,7 +15,7 @@ pub const GATE: f64 = 0.5;
 
 /// The position of a message.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Placed {
+pub struct PacketPosition {
     pub at: Point,
     /// The fraction of the route that the message has covered, from 0 to 1.
     pub fraction: f64,
@@ -24,32 +24,32 @@ pub struct Placed {
 }
 
 /// The position of a message at the time `now`.
-pub fn place(shape: &PacketShape, now: Time) -> Placed {
+pub fn packet_position(shape: &PacketShape, now: Time) -> PacketPosition {
     placed(shape, passed(shape.packet.sent, shape.packet.due, now))
 }
 
 /// The fraction of the route at which heartbeats and their responses are drawn when animations are off.
 /// This keeps them apart from other messages, which are drawn halfway.
-const BEAT_STILL: f64 = 0.26;
+const STILL_HEARTBEAT: f64 = 0.26;
 
 /// The position of a message when animations are off: half way, or at the wall that stops it.
-pub fn place_still(shape: &PacketShape) -> Placed {
+pub fn still_position(shape: &PacketShape) -> PacketPosition {
     let passed = match &shape.packet {
         Packet { cut: true, .. } => WALL,
-        Packet { held: false, kind, .. } if kind.is_heartbeat() => BEAT_STILL,
+        Packet { held: false, kind, .. } if kind.is_heartbeat() => STILL_HEARTBEAT,
         _ => GATE,
     };
     placed(shape, passed)
 }
 
-fn placed(shape: &PacketShape, passed: f64) -> Placed {
+fn placed(shape: &PacketShape, passed: f64) -> PacketPosition {
     let stop = match &shape.packet {
         Packet { cut: true, .. } => WALL,
         Packet { held: true, .. } => GATE,
         _ => 1.0,
     };
     let fraction = passed.min(stop);
-    Placed { at: shape.route.at(fraction), fraction, is_lost: shape.packet.cut && fraction >= WALL }
+    PacketPosition { at: shape.route.at(fraction), fraction, is_lost: shape.packet.cut && fraction >= WALL }
 }
 
 /// The remaining fraction of a server's election timeout, from 1 to 0. `None` if no timer is
@@ -74,12 +74,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_pace_is_even_and_stays_on_the_way() {
+    fn messages_move_at_constant_speed_along_the_route() {
         let packet = packet(1_000, 2_000);
         for (now, fraction) in
             [(500, 0.0), (1_000, 0.0), (1_250, 0.25), (1_500, 0.5), (2_000, 1.0), (9_000, 1.0)]
         {
-            let placed = place(&packet, Time::from_ms(now));
+            let placed = packet_position(&packet, Time::from_ms(now));
             assert_eq!(placed.fraction, fraction);
             assert_eq!(placed.at, packet.route.at(fraction));
         }
@@ -90,22 +90,22 @@ mod tests {
         let late = Time::from_ms(1_990);
         let mut packet = packet(1_000, 2_000);
         packet.packet.held = true;
-        assert_eq!(place(&packet, late).fraction, GATE);
+        assert_eq!(packet_position(&packet, late).fraction, GATE);
         packet.packet.cut = true;
-        assert_eq!(place(&packet, late).fraction, WALL);
+        assert_eq!(packet_position(&packet, late).fraction, WALL);
     }
 
     #[test]
-    fn without_motion_messages_stand_apart() {
+    fn still_messages_do_not_overlap() {
         let mut packet = packet(1_000, 2_000);
-        assert_eq!(place_still(&packet).fraction, BEAT_STILL);
-        assert_eq!(place_still(&request_to(0, 1_000, 2_000)).fraction, GATE);
+        assert_eq!(still_position(&packet).fraction, STILL_HEARTBEAT);
+        assert_eq!(still_position(&request_to(0, 1_000, 2_000)).fraction, GATE);
         packet.packet.cut = true;
-        assert_eq!(place_still(&packet).fraction, WALL);
+        assert_eq!(still_position(&packet).fraction, WALL);
     }
 
     #[test]
     fn a_message_without_delay_has_arrived() {
-        assert_eq!(place(&request_to(0, 700, 700), Time::from_ms(700)).fraction, 1.0);
+        assert_eq!(packet_position(&request_to(0, 700, 700), Time::from_ms(700)).fraction, 1.0);
     }
 }

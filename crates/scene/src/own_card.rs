@@ -15,9 +15,15 @@ pub const HEIGHT: f64 = 420.0;
 const PANEL: (Point, f64, f64) = (Point::new(30.0, 150.0), 580.0, 240.0);
 const COLUMNS: usize = 3;
 
-/// Draws the card. `shown` names the functions whose solutions the user has revealed, which are drawn in
+/// Draws the card. `revealed` names the functions whose solutions the user has revealed, which are drawn in
 /// grey.
-pub fn card(code: &str, shown: &[&str], servers: &[ServerShape], says: &str, words: &Words) -> Vec<Shape> {
+pub fn card(
+    code: &str,
+    revealed: &[&str],
+    servers: &[ServerShape],
+    title: &str,
+    words: &Words,
+) -> Vec<Shape> {
     let (corner, width, height) = PANEL;
     let rect = |class: &str, at: Point, width: f64, height: f64, round: f64| {
         let rect = Shape::new("rect").class(class).with("x", units(at.x)).with("y", units(at.y));
@@ -26,37 +32,39 @@ pub fn card(code: &str, shown: &[&str], servers: &[ServerShape], says: &str, wor
     let sheet = rect("sheet", Point::new(4.0, 4.0), WIDTH - 8.0, HEIGHT - 12.0, 22.0);
     let heads = servers.iter().enumerate().map(|(nth, server)| {
         let share = (nth as f64 + 0.5) / servers.len() as f64;
-        let place = translate(Point::new(corner.x + width * share, corner.y - 4.0));
-        group(&paint::server_class(server), paint::server(&server.clone().silent(), words))
-            .with("transform", place)
+        let transform = translate(Point::new(corner.x + width * share, corner.y - 4.0));
+        group(&paint::server_class(server), paint::server(&server.clone().without_text(), words))
+            .with("transform", transform)
     });
     let heads = group("heads", heads.collect());
     let mut shapes =
-        vec![sheet, text("says", 58.0, says).with("x", 34), rect("mind", corner, width, height, 16.0)];
-    shapes.extend(bars(code, shown).into_iter().map(|(class, at, length)| rect(class, at, length, 5.0, 2.5)));
+        vec![sheet, text("says", 58.0, title).with("x", 34), rect("mind", corner, width, height, 16.0)];
+    shapes.extend(
+        bars(code, revealed).into_iter().map(|(class, at, length)| rect(class, at, length, 5.0, 2.5)),
+    );
     shapes.push(heads);
     shapes
 }
 
 /// The CSS class, position and length of the bar for each word of the code.
-fn bars(code: &str, shown: &[&str]) -> Vec<(&'static str, Point, f64)> {
+fn bars(code: &str, revealed: &[&str]) -> Vec<(&'static str, Point, f64)> {
     let (corner, width, height) = PANEL;
     let lines: Vec<&str> = code.lines().filter(|line| !line.trim().is_empty()).collect();
     let in_column = lines.len().div_ceil(COLUMNS).max(1);
     let leading = ((height - 66.0) / in_column as f64).min(12.0);
     // The width of a character, chosen so that 60 fit in a column. Longer lines are truncated.
-    let letter = (width / COLUMNS as f64 - 24.0) / 60.0;
-    let (mut bars, mut is_shown) = (Vec::new(), false);
+    let character = (width / COLUMNS as f64 - 24.0) / 60.0;
+    let (mut bars, mut is_revealed) = (Vec::new(), false);
     for (nth, line) in lines.iter().enumerate() {
         let left = corner.x + 22.0 + (nth / in_column) as f64 * (width - 20.0) / COLUMNS as f64;
         let y = corner.y + 46.0 + (nth % in_column) as f64 * leading;
         let mut column = 0;
         let name = line.strip_prefix("fn ").and_then(|line| line.split('(').next());
-        is_shown = name.map_or(is_shown, |name| shown.contains(&name));
+        is_revealed = name.map_or(is_revealed, |name| revealed.contains(&name));
         for word in line.split_inclusive(' ') {
             let length = word.trim().chars().take(60 - column.min(60)).count();
-            let is_name = word.contains(|letter: char| letter.is_alphanumeric());
-            let class = if is_shown || name.is_some() {
+            let is_name = word.contains(|character: char| character.is_alphanumeric());
+            let class = if is_revealed || name.is_some() {
                 "looked-up"
             } else if is_name {
                 "written"
@@ -64,7 +72,11 @@ fn bars(code: &str, shown: &[&str]) -> Vec<(&'static str, Point, f64)> {
                 "golden"
             };
             if length > 0 {
-                bars.push((class, Point::new(left + letter * column as f64, y), letter * length as f64));
+                bars.push((
+                    class,
+                    Point::new(left + character * column as f64, y),
+                    character * length as f64,
+                ));
             }
             column += word.chars().count();
         }
@@ -77,7 +89,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_word_lies_on_the_panel() {
+    fn every_bar_fits_in_the_panel() {
         let long = "fn fits(previous, me) {\n".to_string() + &"word ".repeat(100) + "\n}\n";
         for code in ["", "fn may_commit(entry, me) {\nentry.term == me.term\n}", &long.repeat(40)] {
             let (corner, width, height) = PANEL;

@@ -6,16 +6,18 @@ use model::frame::{Entry, Role, Server};
 use model::words::{Words, plain};
 
 use super::caption::args;
-use super::message::{bubble, half_bubble, message, receipt, written};
-use super::motion::{self, Placed};
-use super::shape::{Shape, circle, drawn, generation_class, group, path, text, tile, translate, units};
+use super::message::{bubble, bubble_half_width, cached_reply_icon, entry_tile, message};
+use super::motion::{self, PacketPosition};
+use super::shape::{
+    Shape, circle, generation_class, group, path, path_shape, rounded_square, text, translate, units,
+};
 use super::{
-    Floor, LinkKind, LinkShape, Looks, Middle, PacketShape, Point, Route, Says, Scene, ServerShape, Speech,
-    customer, drawers, machines, orders, shelves, shopfront,
+    Center, CenterText, Floor, Gaze, LinkKind, LinkShape, PacketShape, Point, Route, Scene, ServerShape,
+    Speech, customer, drawers, machines, orders, shelves, shopfront,
 };
 
 /// Half the side length of a server.
-pub const HALF: f64 = 34.0;
+pub const SERVER_HALF_SIZE: f64 = 34.0;
 
 /// The CSS class of a server's group.
 pub fn server_class(server: &ServerShape) -> String {
@@ -26,21 +28,21 @@ pub fn server_class(server: &ServerShape) -> String {
 
 /// The contents of a server's group, with its centre at the origin.
 pub fn server(server: &ServerShape, words: &Words) -> Vec<Shape> {
-    let mut head = vec![tile("body", Point::default(), HALF, 22.0)];
-    head.extend(eyes(server.looks));
+    let mut head = vec![rounded_square("body", Point::default(), SERVER_HALF_SIZE, 22.0)];
+    head.extend(eyes(server.gaze));
     head.push(text("letter", 25.0, server.id.to_string()));
-    head.push(drawn("crown", "M-16 -45 L-8.5 -38.5 L0 -52 L8.5 -38.5 L16 -45 L12.5 -26 H-12.5 Z"));
-    let mut shapes = vec![tile("target", Point::default(), 48.0, 34.0)];
+    head.push(path_shape("crown", "M-16 -45 L-8.5 -38.5 L0 -52 L8.5 -38.5 L16 -45 L12.5 -26 H-12.5 Z"));
+    let mut shapes = vec![rounded_square("target", Point::default(), 48.0, 34.0)];
     shapes.push(group("head", head));
-    if server.is_alone {
-        shapes.push(tile("island", Point::default(), 56.0, 40.0));
+    if server.is_isolated {
+        shapes.push(rounded_square("island", Point::default(), 56.0, 40.0));
     }
-    shapes.extend(if server.hangs { Some(hourglass()) } else { pile(server) });
+    shapes.extend(if server.disk_hangs { Some(hourglass()) } else { pile(server) });
     shapes.extend(orders::paint(&server.orders));
-    if server.has_receipt {
+    if server.has_cached_reply {
         let corner =
             if server.role == Role::Leader { Point::new(-46.0, 38.0) } else { Point::new(-36.0, 28.0) };
-        shapes.push(group("receipt-kept", receipt()).with("transform", translate(corner)));
+        shapes.push(group("receipt-kept", cached_reply_icon()).with("transform", translate(corner)));
     }
     // Enlarge the badges of a small server, so that they stay legible.
     let larger = (0.95 / server.scale).clamp(1.0, 1.4);
@@ -49,39 +51,41 @@ pub fn server(server: &ServerShape, words: &Words) -> Vec<Shape> {
         let badge = vec![circle("badge", 12.0), text("number", 5.0, generation.to_string())];
         shapes.push(group("generation", badge).with("transform", at_corner(Point::new(-36.0, -34.0))));
     }
-    let waiting = if server.orders.open.is_empty() { server.queue + server.inbox } else { 0 };
+    let waiting = if server.orders.pending.is_empty() { server.queue + server.inbox } else { 0 };
     if waiting > 0 {
-        let badge =
-            vec![tile("badge", Point::default(), 13.0, 6.0), text("number", 5.0, waiting.to_string())];
+        let badge = vec![
+            rounded_square("badge", Point::default(), 13.0, 6.0),
+            text("number", 5.0, waiting.to_string()),
+        ];
         shapes.push(group("waiting-line", badge).with("transform", at_corner(Point::new(44.0, -36.0))));
     }
-    if let Some(speech) = &server.says {
+    if let Some(speech) = &server.speech {
         let text = speech.text(words);
         let class = if matches!(speech, Speech::Message(_)) { "saying" } else { "speech" };
         // A server at the top has no room above it, so its bubble goes to the right.
         let is_at_the_top = server.at.y < 100.0 * server.scale;
-        let place = match is_at_the_top {
-            true => Point::new(62.0 + larger * half_bubble(&text), -30.0),
+        let position = match is_at_the_top {
+            true => Point::new(62.0 + larger * bubble_half_width(&text), -30.0),
             false => Point::new(0.0, -34.0 - 36.0 * larger),
         };
-        shapes.push(group(class, bubble(&text, 0.0)).with("transform", at_corner(place)));
+        shapes.push(group(class, bubble(&text, 0.0)).with("transform", at_corner(position)));
     }
     vec![group("sized", shapes).with("transform", format!("scale({})", server.scale))]
 }
 
-pub fn eyes(looks: Looks) -> Vec<Shape> {
+pub fn eyes(gaze: Gaze) -> Vec<Shape> {
     [-11.5, 11.5]
         .into_iter()
-        .flat_map(|x| match looks {
-            Looks::Dead => vec![
-                drawn("dead eye", "M-5 -5 L5 5 M5 -5 L-5 5")
+        .flat_map(|x| match gaze {
+            Gaze::Dead => vec![
+                path_shape("dead eye", "M-5 -5 L5 5 M5 -5 L-5 5")
                     .with("transform", translate(Point::new(x, -9.0))),
             ],
-            Looks::Unknown => Vec::new(),
-            Looks::Asleep => {
-                vec![drawn("dead eye", "M-6 0 H6").with("transform", translate(Point::new(x, -9.0)))]
+            Gaze::Unknown => Vec::new(),
+            Gaze::Asleep => {
+                vec![path_shape("dead eye", "M-6 0 H6").with("transform", translate(Point::new(x, -9.0)))]
             }
-            Looks::Towards(direction) => {
+            Gaze::Towards(direction) => {
                 let (dx, dy) = (3.8 * direction.x, 3.8 * direction.y);
                 vec![
                     circle("white eye", 8.5).with("cx", x).with("cy", -9),
@@ -94,8 +98,8 @@ pub fn eyes(looks: Looks) -> Vec<Shape> {
 
 /// Draws the hourglass that replaces the pile of purchases while the disk hangs.
 fn hourglass() -> Shape {
-    let sign = "M-6 -8 H6 M-6 8 H6 M-5 -8 C-5 -2 5 2 5 8 M5 -8 C5 -2 -5 2 -5 8";
-    let shapes = vec![circle("badge", 17.0), drawn("sign", sign)];
+    let icon = "M-6 -8 H6 M-6 8 H6 M-5 -8 C-5 -2 5 2 5 8 M5 -8 C5 -2 -5 2 -5 8";
+    let shapes = vec![circle("badge", 17.0), path_shape("sign", icon)];
     group("hangs", shapes).with("transform", translate(Point::new(38.0, 36.0)))
 }
 
@@ -104,10 +108,10 @@ fn pile(server: &ServerShape) -> Option<Shape> {
     let newest = server.pile.first()?;
     let older = server.pile.iter().skip(1).enumerate().map(|(nth, _)| {
         let aside = 4.0 * (nth + 1) as f64;
-        tile("older", Point::new(aside, -aside), 15.0, 8.0)
+        rounded_square("older", Point::new(aside, -aside), 15.0, 8.0)
     });
     let class = if newest.durable { "tile on-disk" } else { "tile" };
-    let shapes = older.rev().chain([written(class, Some(newest.item), 15.0)]).collect();
+    let shapes = older.rev().chain([entry_tile(class, Some(newest.item), 15.0)]).collect();
     // The lower right corner is farther out for a leader, which is drawn larger.
     let corner = if server.role == Role::Leader { Point::new(44.0, 42.0) } else { Point::new(34.0, 32.0) };
     Some(group("pile", shapes).with("transform", translate(corner)))
@@ -116,7 +120,7 @@ fn pile(server: &ServerShape) -> Option<Shape> {
 /// The ring around a server that shows how much of its election timeout is left. Its `pathLength` is
 /// 100, so dash offsets are percentages.
 pub fn timer_ring(class: &str) -> Shape {
-    tile(class, Point::default(), 44.0, 32.0).with("pathLength", 100)
+    rounded_square(class, Point::default(), 44.0, 32.0).with("pathLength", 100)
 }
 
 fn timer(server: &ServerShape, left: f64) -> Shape {
@@ -149,45 +153,45 @@ fn floor(floor: &Floor) -> Shape {
         .with("stroke-width", units(124.0 * floor.scale))
 }
 
-pub fn middles(scene: &Scene, words: &Words) -> Vec<Shape> {
-    scene.middle.iter().map(|shape| middle(shape, words)).collect()
+pub fn center_shapes(scene: &Scene, words: &Words) -> Vec<Shape> {
+    scene.center.iter().map(|shape| center(shape, words)).collect()
 }
 
 /// Draws the text in the centre of the ring.
-fn middle(middle: &Middle, words: &Words) -> Shape {
-    let shapes = match &middle.says {
-        Says::Copies { have, of, needed } => {
+fn center(center: &Center, words: &Words) -> Shape {
+    let shapes = match &center.text {
+        CenterText::Copies { have, of, needed } => {
             tally(*have, *of, *needed, words.text("middle.confirmed"), words)
         }
-        Says::Votes { candidate, have, of, needed } => {
-            let says = words.fill("middle.votes", &args([("server", plain(candidate))]));
-            tally(*have, *of, *needed, &says, words)
+        CenterText::Votes { candidate, have, of, needed } => {
+            let label = words.fill("middle.votes", &args([("server", plain(candidate))]));
+            tally(*have, *of, *needed, &label, words)
         }
-        Says::Away { ping_ms, length } => away(*ping_ms, *length, words),
-        Says::Leads(leader) => {
-            let says = words.fill("middle.leads", &args([("server", plain(leader))]));
-            vec![text("fact", -6.0, says), text("detail", 20.0, words.text("middle.others-copy"))]
+        CenterText::Ping { ping_ms, length } => region_gap(*ping_ms, *length, words),
+        CenterText::Leads(leader) => {
+            let label = words.fill("middle.leads", &args([("server", plain(leader))]));
+            vec![text("fact", -6.0, label), text("detail", 20.0, words.text("middle.others-copy"))]
         }
-        Says::NobodyLeads => vec![
+        CenterText::NobodyLeads => vec![
             text("fact", -6.0, words.text("middle.nobody-leads")),
             text("detail", 20.0, words.text("middle.closed")),
         ],
     };
-    group("middle", shapes).with("transform", translate(middle.at))
+    group("middle", shapes).with("transform", translate(center.at))
 }
 
 /// Draws the line between two regions, labelled with their ping.
-fn away(ping_ms: u32, length: f64, words: &Words) -> Vec<Shape> {
+fn region_gap(ping_ms: u32, length: f64, words: &Words) -> Vec<Shape> {
     let label = words.fill("load.ms", &args([("number", plain(ping_ms))]));
-    let half = half_bubble(&label) + 6.0;
+    let half = bubble_half_width(&label) + 6.0;
     let frame = Shape::new("rect").class("label").with("x", units(-half)).with("y", -18);
     let frame = frame.with("width", units(2.0 * half)).with("height", 36).with("rx", 18);
-    let way = format!("M{} 0 H{}", units(-length / 2.0), units(length / 2.0));
-    vec![drawn("way", &way), frame, text("fact", 6.0, label)]
+    let path_data = format!("M{} 0 H{}", units(-length / 2.0), units(length / 2.0));
+    vec![path_shape("way", &path_data), frame, text("fact", 6.0, label)]
 }
 
 /// Draws a count such as "3 of 5", with a slot for each server and a line that marks the quorum.
-fn tally(have: u8, of: u8, needed: u8, what: &str, words: &Words) -> Vec<Shape> {
+fn tally(have: u8, of: u8, needed: u8, detail: &str, words: &Words) -> Vec<Shape> {
     const STEP: f64 = 27.0;
     let left = -(STEP * f64::from(of) - 5.0) / 2.0 - 2.0;
     let behind = |nth: u8| if nth >= needed { 4.0 } else { 0.0 };
@@ -207,35 +211,35 @@ fn tally(have: u8, of: u8, needed: u8, what: &str, words: &Words) -> Vec<Shape> 
     ];
     shapes.extend((0..of).map(slot));
     // Omit the line if the quorum is all servers, because no slot would follow it.
-    shapes.extend((needed < of).then(|| drawn("needed", &format!("M{} 9 V33", units(line)))));
-    shapes.push(text("detail", 54.0, what));
+    shapes.extend((needed < of).then(|| path_shape("needed", &format!("M{} 9 V33", units(line)))));
+    shapes.push(text("detail", 54.0, detail));
     shapes
 }
 
 /// Draws the parts that only some lessons have: wires between machines, logs, a lone server's disk and
 /// the queue of customers.
-pub fn props(scene: &Scene, words: &Words) -> Vec<Shape> {
-    let disk = scene.drawers.iter().map(|shown| drawers::paint(shown, words));
+pub fn lesson_shapes(scene: &Scene, words: &Words) -> Vec<Shape> {
+    let disk = scene.single_disk.iter().map(|single_disk| drawers::paint(single_disk, words));
     let shop = shopfront::paint(scene, words);
     machines::wires(scene).into_iter().chain(shelves::paint(scene)).chain(disk).chain(shop).collect()
 }
 
 /// All links, with their walls and gates.
 pub fn links(scene: &Scene, _: &Words) -> Vec<Shape> {
-    scene.links.iter().flat_map(link).chain(scene.links.iter().filter_map(reach)).collect()
+    scene.links.iter().flat_map(link).chain(scene.links.iter().filter_map(link_hit_area)).collect()
 }
 
 /// A broad invisible line over a link between servers, which makes it easier to click.
-fn reach(link: &LinkShape) -> Option<Shape> {
+fn link_hit_area(link: &LinkShape) -> Option<Shape> {
     let (one, other) = link.between?;
-    Some(drawn("reach", &path(&link.route)).with("data-link", format!("{one} {other}")))
+    Some(path_shape("reach", &path(&link.route)).with("data-link", format!("{one} {other}")))
 }
 
 fn link(link: &LinkShape) -> Vec<Shape> {
-    let line = |class: &str| drawn(class, &path(&link.route));
+    let line = |class: &str| path_shape(class, &path(&link.route));
     match link.kind {
         LinkKind::Working => Vec::new(),
-        LinkKind::Asks => vec![line("link asks")],
+        LinkKind::Client => vec![line("link asks")],
         LinkKind::Wall => vec![line("drawn-wall")],
         LinkKind::Cut => {
             let bricks = "M-4 -15 H4 V15 H-4 Z M-4 -5 H4 M-4 5 H4 M0 -15 V-5 M0 5 V15";
@@ -249,14 +253,14 @@ fn link(link: &LinkShape) -> Vec<Shape> {
 
 /// A wall or a gate across a route, at this fraction of it.
 fn barrier(class: &str, route: &Route, fraction: f64, data: &str) -> Shape {
-    let turned = format!("{} rotate({})", translate(route.at(fraction)), units(route.heading(fraction)));
-    drawn(class, data).with("transform", turned)
+    let transform = format!("{} rotate({})", translate(route.at(fraction)), units(route.heading(fraction)));
+    path_shape(class, data).with("transform", transform)
 }
 
-fn packet(shape: &PacketShape, placed: Placed) -> Shape {
-    let lost = if placed.is_lost { " lost" } else { "" };
+fn packet(shape: &PacketShape, position: PacketPosition) -> Shape {
+    let lost = if position.is_lost { " lost" } else { "" };
     group(&format!("{}{lost}", super::message::class(&shape.packet)), message(shape))
-        .with("transform", translate(placed.at))
+        .with("transform", translate(position.at))
 }
 
 /// The complete still picture. Later groups are drawn on top of earlier ones.
@@ -266,13 +270,13 @@ pub fn picture(scene: &Scene, words: &Words) -> Vec<Shape> {
     let servers = scene.servers.iter().map(|shape| {
         group(&server_class(shape), server(shape, words)).with("transform", translate(shape.at))
     });
-    let packets = scene.packets.iter().map(|shape| packet(shape, motion::place(shape, scene.at)));
+    let packets = scene.packets.iter().map(|shape| packet(shape, motion::packet_position(shape, scene.at)));
     vec![
         group("floors", floors(scene, words)),
-        group("props", props(scene, words)),
+        group("props", lesson_shapes(scene, words)),
         group("machines", machines::paint(scene)),
         group("links", links(scene, words)),
-        group("middles", middles(scene, words)),
+        group("middles", center_shapes(scene, words)),
         group("packets", packets.collect()),
         group("timers", timers.collect()),
         group("servers", servers.collect()),

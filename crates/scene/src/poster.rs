@@ -7,7 +7,7 @@ use super::qr::Code;
 use model::escape::Escaped;
 
 /// The margin, in units of the picture.
-const AROUND: f64 = 16.0;
+const MARGIN: f64 = 16.0;
 
 /// The width of a QR code module, in units of the picture.
 const MODULE: f64 = 2.0;
@@ -35,8 +35,8 @@ pub struct Poster<'a> {
     /// The link as a QR code.
     pub code: Option<&'a Code>,
     /// The background colour.
-    pub ground: &'a str,
-    pub ink: &'a str,
+    pub background: &'a str,
+    pub text_colour: &'a str,
     /// The font family.
     pub font: &'a str,
 }
@@ -45,12 +45,12 @@ impl Poster<'_> {
     /// The width and height of the whole poster.
     pub fn extent(&self) -> (f64, f64) {
         let text = LEADING * self.caption.len() as f64 + LINK_LEADING * self.link_lines().len() as f64;
-        (self.width() + 2.0 * AROUND, self.size.1 + text.max(self.code_width()) + 3.0 * AROUND)
+        (self.width() + 2.0 * MARGIN, self.size.1 + text.max(self.code_width()) + 3.0 * MARGIN)
     }
 
     /// The width without margins. It is at least enough for the QR code and 30 characters of the link.
     fn width(&self) -> f64 {
-        self.size.0.max(self.code_width() + AROUND + 30.0 * LINK_CHARACTER)
+        self.size.0.max(self.code_width() + MARGIN + 30.0 * LINK_CHARACTER)
     }
 
     fn code_width(&self) -> f64 {
@@ -59,19 +59,19 @@ impl Poster<'_> {
 
     /// The link, broken after a fixed number of characters, because it has no spaces.
     fn link_lines(&self) -> Vec<String> {
-        let width = self.width() - self.code_width() - AROUND;
+        let width = self.width() - self.code_width() - MARGIN;
         let characters: Vec<char> = self.link.unwrap_or_default().chars().collect();
         characters.chunks((width / LINK_CHARACTER) as usize).map(|line| line.iter().collect()).collect()
     }
 
     /// The poster as a complete SVG document.
     pub fn svg(&self) -> String {
-        let ((width, height), below) = (self.extent(), self.size.1 + 2.0 * AROUND);
+        let ((width, height), below) = (self.extent(), self.size.1 + 2.0 * MARGIN);
         let mut svg = format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\">\
              <rect width=\"{width}\" height=\"{height}\" fill=\"{}\"/>\
-             <svg x=\"{AROUND}\" y=\"{AROUND}\" width=\"{}\" height=\"{}\">{}</svg>",
-            Escaped(self.ground),
+             <svg x=\"{MARGIN}\" y=\"{MARGIN}\" width=\"{}\" height=\"{}\">{}</svg>",
+            Escaped(self.background),
             self.size.0,
             self.size.1,
             self.picture
@@ -90,7 +90,7 @@ impl Poster<'_> {
             svg.push_str("</a>");
         }
         if let Some(code) = self.code {
-            let x = width - AROUND - self.code_width();
+            let x = width - MARGIN - self.code_width();
             let _ = write!(
                 svg,
                 "<g transform=\"translate({x} {below}) scale({MODULE})\">{}</g>",
@@ -102,10 +102,10 @@ impl Poster<'_> {
     }
 
     fn write_line(&self, svg: &mut String, y: f64, size: f64, font: &str, line: &str) {
-        let (font, ink, line) = (Escaped(font), Escaped(self.ink), Escaped(line));
+        let (font, text_colour, line) = (Escaped(font), Escaped(self.text_colour), Escaped(line));
         let _ = write!(
             svg,
-            "<text x=\"{AROUND}\" y=\"{y}\" font-size=\"{size}\" font-family=\"{font}\" fill=\"{ink}\">{line}</text>"
+            "<text x=\"{MARGIN}\" y=\"{y}\" font-size=\"{size}\" font-family=\"{font}\" fill=\"{text_colour}\">{line}</text>"
         );
     }
 }
@@ -122,14 +122,14 @@ mod tests {
             caption: vec!["Lesson <5>".to_string(), "3.000 s".to_string()],
             link: Some(link),
             code,
-            ground: "#fff",
-            ink: "#000",
+            background: "#fff",
+            text_colour: "#000",
             font: "\"A\", sans-serif",
         }
     }
 
     #[test]
-    fn the_whole_link_stands_in_the_caption_beside_the_code() {
+    fn whole_link_fits_beside_the_qr_code() {
         let link = format!("https://example.org/en/#s=v1{}", "aB3_-".repeat(80));
         let code = qr::code(&link).unwrap();
         let poster = poster(&link, Some(&code));
@@ -137,18 +137,18 @@ mod tests {
         let widest = poster.link_lines().iter().map(|line| line.len()).max().unwrap();
         assert!(widest as f64 * LINK_CHARACTER <= 800.0 - poster.code_width(), "text and code do not touch");
         let (_, height) = poster.extent();
-        assert!(height >= 470.0 + poster.code_width() + 2.0 * AROUND, "the code lies on the poster");
+        assert!(height >= 470.0 + poster.code_width() + 2.0 * MARGIN, "the code lies on the poster");
         let svg = poster.svg();
         assert!(
             poster.link_lines().iter().all(|line| svg.contains(line.as_str())) && svg.contains(&code.path)
         );
         let narrow = Poster { size: (196.0, 900.0), ..poster };
         assert_eq!(narrow.link_lines().concat(), link);
-        assert!(narrow.extent().0 > 196.0 + 2.0 * AROUND, "the poster is wider than its picture");
+        assert!(narrow.extent().0 > 196.0 + 2.0 * MARGIN, "the poster is wider than its picture");
     }
 
     #[test]
-    fn what_is_written_on_it_stays_text() {
+    fn poster_text_is_escaped() {
         let svg = poster("https://example.org/", None).svg();
         assert!(svg.contains("Lesson &lt;5&gt;") && svg.contains("&quot;A&quot;"));
     }

@@ -22,11 +22,11 @@ pub fn worst(promises: &[Promise]) -> Option<&Promise> {
 /// The promise whose headline matches what the stage shows. "His sword is gone" is confusing if the
 /// customer still has other swords, and a customer who has read stale data is not visibly waiting. Both
 /// cases are reported as `LatestIsLatest`, because the customer got an untrue answer.
-pub fn as_seen(broken: PromiseId, clients: &[Client]) -> PromiseId {
-    let has_goods = |client: &Client| client.purse.items.values().any(|count| *count > 0);
-    let mut harmed = clients.iter().filter(|client| client.purse.is_harmed).peekable();
+pub fn visible_promise(broken: PromiseId, clients: &[Client]) -> PromiseId {
+    let has_goods = |client: &Client| client.account.items.values().any(|count| *count > 0);
+    let mut victims = clients.iter().filter(|client| client.account.has_violation).peekable();
     let is_untrue = match broken {
-        PromiseId::DoneIsKept => harmed.peek().is_some() && harmed.all(has_goods),
+        PromiseId::DoneIsKept => victims.peek().is_some() && victims.all(has_goods),
         PromiseId::WaitsLonger => clients.iter().any(|client| client.last_view.is_some()),
         _ => false,
     };
@@ -53,20 +53,21 @@ mod tests {
     }
 
     #[test]
-    fn nobody_is_said_to_have_lost_his_sword_or_to_wait_who_is_not_seen_so() {
+    fn visible_promise_matches_what_customers_show() {
         let mut clients = tests::frame().clients;
-        let both = |clients: &[Client]| [DoneIsKept, WaitsLonger].map(|broken| as_seen(broken, clients));
-        clients[0].purse.is_harmed = true;
-        clients[0].purse.items.clear();
+        let both =
+            |clients: &[Client]| [DoneIsKept, WaitsLonger].map(|broken| visible_promise(broken, clients));
+        clients[0].account.has_violation = true;
+        clients[0].account.items.clear();
         assert_eq!(both(&clients), [DoneIsKept, WaitsLonger]);
-        clients[0].purse.items.insert(Item::LegendarySword, 9);
-        let items = clients[0].purse.items.clone();
+        clients[0].account.items.insert(Item::LegendarySword, 9);
+        let items = clients[0].account.items.clone();
         clients[0].last_view = Some(View { server: ServerId::new(2), as_of: 1, money: 0, items });
         assert_eq!(both(&clients), [LatestIsLatest; 2]);
     }
 
     #[test]
-    fn machines_promise_nothing_about_logs_but_what_is_broken_is_shown() {
+    fn cluster_promises_are_hidden_for_machines_unless_broken() {
         assert_eq!(names(tests::frame(), None), [LogsMatch, SameOrder, DoneIsKept]);
         assert_eq!(names(tests::web_servers(), None), [DoneIsKept]);
         assert_eq!(names(tests::web_servers(), Some(SameOrder)), [SameOrder, DoneIsKept]);

@@ -12,7 +12,7 @@ pub fn sentence(frame: &Frame, words: &Words) -> Option<String> {
     let quorum = frame.quorum.as_ref()?;
     let commit = quorum.commit.as_ref()?;
     let leader = frame.servers.iter().find(|server| server.id == commit.leader)?;
-    let key = match commit.written_in {
+    let key = match commit.older_generation {
         Some(_) => "proof.waits",
         None if commit.held_upto < leader.high_water_mark => "proof.behind",
         None => "proof.proven",
@@ -22,7 +22,7 @@ pub fn sentence(frame: &Frame, words: &Words) -> Option<String> {
         ("servers", plain(frame.voters())),
         ("proven", plain(commit.held_upto)),
         ("mark", plain(leader.high_water_mark)),
-        ("written", plain(commit.written_in.unwrap_or(0))),
+        ("written", plain(commit.older_generation.unwrap_or(0))),
         ("leads", plain(leader.generation)),
     ]);
     Some(words.fill(key, &args))

@@ -47,13 +47,13 @@ fn dark_runs(code: &QrCode, y: i32) -> Vec<(i32, i32)> {
 impl Code {
     /// The QR code in a view box of `size` by `size`.
     pub fn shapes(&self) -> Vec<Shape> {
-        let ground =
+        let background =
             Shape::new("rect").with("width", self.size).with("height", self.size).with("fill", "#ffffff");
         let dark = Shape::new("path")
             .with("d", &self.path)
             .with("fill", "#000000")
             .with("shape-rendering", "crispEdges");
-        vec![ground, dark]
+        vec![background, dark]
     }
 }
 
@@ -85,7 +85,7 @@ mod tests {
     }
 
     #[test]
-    fn a_reader_finds_the_link_in_the_code() {
+    fn qr_code_decodes_to_the_link() {
         let short = "https://example.org/en/heartbeat/#s=v1AB".to_string();
         let long = format!("https://example.org/en/sandbox/#s=v1{}", "aB3_-".repeat(110));
         for link in [short, long] {
@@ -94,7 +94,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_too_long_for_a_code_has_none() {
+    fn overlong_text_has_no_qr_code() {
         assert_eq!([586, 587, 3_000].map(|length| code(&"x".repeat(length)).is_some()), [true, false, false]);
     }
 }

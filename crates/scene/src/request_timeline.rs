@@ -22,7 +22,7 @@ pub struct Row {
     /// The time from acceptance to commit, or to now if the request is not committed yet.
     pub took_ms: i64,
     /// The client got a response before the request was committed.
-    pub told_early: bool,
+    pub answered_early: bool,
     /// The left end of the bar, in percent.
     pub start: f64,
     /// The width of the bar, in percent.
@@ -38,23 +38,23 @@ pub fn rows(frame: &Frame) -> Vec<Row> {
         .filter_map(|(client, request)| Some((request.timeline.accepted_at?, client, request)))
         .collect();
     accepted.sort_by_key(|(at, client, request)| (*at, *client, request.number));
-    let story = &accepted[beginning(&accepted)..];
-    let Some(from) = story.first().map(|(at, ..)| *at) else { return Vec::new() };
-    let ends = story.iter().map(|(_, _, request)| request.timeline.committed_at.unwrap_or(frame.at));
+    let group = &accepted[newest_group_start(&accepted)..];
+    let Some(from) = group.first().map(|(at, ..)| *at) else { return Vec::new() };
+    let ends = group.iter().map(|(_, _, request)| request.timeline.committed_at.unwrap_or(frame.at));
     let to = ends.max().unwrap_or(frame.at);
-    story.iter().map(|(at, client, request)| row(*client, request, *at, (from, to), frame.at)).collect()
+    group.iter().map(|(at, client, request)| row(*client, request, *at, (from, to), frame.at)).collect()
 }
 
 /// The index at which the newest group starts. If the group has too many requests, the oldest ones
 /// are left out.
-fn beginning(accepted: &[(Time, ClientId, &Request)]) -> usize {
+fn newest_group_start(accepted: &[(Time, ClientId, &Request)]) -> usize {
     let pause = accepted.windows(2).rposition(|two| two[1].0.us() - two[0].0.us() > PAUSE_US);
     pause.map_or(0, |before| before + 1).max(accepted.len().saturating_sub(ROWS_MAX))
 }
 
 fn row(client: ClientId, request: &Request, accepted_at: Time, (from, to): (Time, Time), now: Time) -> Row {
     let whole = (to.us() - from.us()).max(1) as f64;
-    let RequestTimeline { committed_at, told_early, .. } = request.timeline;
+    let RequestTimeline { committed_at, replied_early: told_early, .. } = request.timeline;
     let end = committed_at.unwrap_or(now);
     let share = |since: Time, until: Time| (until.us() - since.us()).max(0) as f64 * 100.0 / whole;
     Row {
@@ -63,7 +63,7 @@ fn row(client: ClientId, request: &Request, accepted_at: Time, (from, to): (Time
         accepted_at,
         committed_at,
         took_ms: end.ms() - accepted_at.ms(),
-        told_early,
+        answered_early: told_early,
         start: share(from, accepted_at),
         width: share(accepted_at, end),
     }
@@ -81,13 +81,13 @@ mod tests {
         frame.at = Time::from_ms(now);
         let template = frame.clients[0].requests[0].clone();
         frame.clients.iter_mut().for_each(|client| client.requests.clear());
-        for (number, (customer, accepted, committed, told)) in (1..).zip(requests) {
+        for (number, (customer, accepted, committed, answered)) in (1..).zip(requests) {
             frame.clients[usize::from(*customer) - 1].requests.push(Request {
                 number,
                 timeline: RequestTimeline {
                     accepted_at: Some(Time::from_ms(*accepted)),
                     committed_at: committed.map(Time::from_ms),
-                    told_early: told.is_some(),
+                    replied_early: answered.is_some(),
                 },
                 ..template.clone()
             });
@@ -105,7 +105,7 @@ mod tests {
     }
 
     #[test]
-    fn a_pause_begins_another_story() {
+    fn a_pause_starts_a_new_group() {
         let of = |gap: i64| {
             let rows = rows(&frame(9_000, &[(1, 1, Some(201), None), (2, 1 + gap, None, None)]));
             rows.iter().map(|row| row.number).collect::<Vec<_>>()
@@ -116,12 +116,12 @@ mod tests {
 
     #[test]
     fn a_reply_before_the_commit_is_marked_early() {
-        let early = |committed, told| rows(&frame(500, &[(1, 1, committed, told)]))[0].told_early;
+        let early = |committed, answered| rows(&frame(500, &[(1, 1, committed, answered)]))[0].answered_early;
         assert!(early(None, Some(2)) && early(Some(201), Some(2)) && !early(Some(201), None));
     }
 
     #[test]
-    fn there_are_not_more_rows_than_buyers() {
+    fn row_count_is_limited() {
         let many: Vec<_> = (0..30).map(|nth| (1, nth, None, None)).collect();
         let rows = rows(&frame(100, &many));
         assert_eq!((rows.len(), rows[0].number), (20, 11));

@@ -1,5 +1,5 @@
 //! The model of the rulebook, which states the protocol in sentences with editable words. Each editable
-//! position is a slot, and each choice for a slot selects a rule or a simulation option. `Book` holds
+//! position is a slot, and each choice for a slot selects a rule or a simulation option. `RulebookState` holds
 //! the user's choices and converts them to text, a URL query or the start of a run. This module also
 //! picks the hidden wrong rules for the saboteur game.
 
@@ -14,7 +14,7 @@ use model::words::{Args, Words, particle_after, plain};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 
 use super::caption::args;
-use super::tasks::{Task, bodies, file};
+use super::tasks::{Task, bodies, source_file};
 
 /// An editable position in a sentence, and its choices. The first choice is the correct rule or the
 /// default option.
@@ -35,7 +35,7 @@ pub enum Change {
     Rule(Rule),
     /// A simulation option and its value. It changes the environment, and does not make the protocol
     /// wrong.
-    World(&'static str, u32),
+    Environment(&'static str, u32),
 }
 
 const fn rule(rule: Rule) -> Choice {
@@ -43,7 +43,7 @@ const fn rule(rule: Rule) -> Choice {
 }
 
 const fn world(name: &'static str, option: &'static str, value: u32) -> Choice {
-    Choice { name, change: Change::World(option, value) }
+    Choice { name, change: Change::Environment(option, value) }
 }
 
 const fn slot(name: &'static str, choices: &'static [Choice]) -> Slot {
@@ -184,7 +184,7 @@ pub fn decision(slot: &Slot) -> Option<Decision> {
 
 /// User code as it appears within a sentence: the body if it is a single line, otherwise the function's
 /// name.
-pub fn line(decision: Decision, body: &str) -> String {
+pub fn inline_code(decision: Decision, body: &str) -> String {
     match body.contains('\n') {
         true => format!("{}(…)", decision.signature().name),
         false => body.to_string(),
@@ -196,25 +196,25 @@ pub const SENTENCES: usize = 13;
 
 /// The rules and simulation options that the user has chosen.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Book {
+pub struct RulebookState {
     pub rules: Rules,
     /// The options that differ from their defaults.
-    pub world: Vec<(String, u32)>,
+    pub environment: Vec<(String, u32)>,
 }
 
-impl Book {
+impl RulebookState {
     /// The book for the start of a run. Options that no slot offers are dropped.
-    pub fn of(start: &Start) -> Book {
-        let mut book = Book::default();
+    pub fn of(start: &Start) -> RulebookState {
+        let mut book = RulebookState::default();
         book.rules.extend(start.rules.iter().copied());
-        let mut world = start.options.clone();
-        world.extend(start.servers.map(|servers| ("servers".to_string(), servers.into())));
-        let is_said = |choice: &&Choice| match choice.change {
-            Change::World(option, value) => world.contains(&(option.to_string(), value)),
+        let mut environment = start.options.clone();
+        environment.extend(start.servers.map(|servers| ("servers".to_string(), servers.into())));
+        let is_set = |choice: &&Choice| match choice.change {
+            Change::Environment(option, value) => environment.contains(&(option.to_string(), value)),
             Change::Rule(_) => false,
         };
         for slot in &SLOTS {
-            slot.choices.iter().find(is_said).into_iter().for_each(|choice| book.choose(slot, choice.name));
+            slot.choices.iter().find(is_set).into_iter().for_each(|choice| book.choose(slot, choice.name));
         }
         book
     }
@@ -222,7 +222,7 @@ impl Book {
     /// The start of a run that this book describes.
     pub fn start(&self, seed: u32) -> Start {
         let (servers, options): (Vec<_>, Vec<_>) =
-            self.world.iter().cloned().partition(|(name, _)| name == "servers");
+            self.environment.iter().cloned().partition(|(name, _)| name == "servers");
         let servers = servers.first().map(|(_, count)| *count as u8);
         Start { seed, servers, rules: self.rules.wrong(), options, ..Start::default() }
     }
@@ -235,48 +235,53 @@ impl Book {
             }
             _ => format!("rule={rule}"),
         });
-        let world = self.world.iter().map(|(name, value)| match name.as_str() {
+        let environment = self.environment.iter().map(|(name, value)| match name.as_str() {
             "servers" => format!("servers={value}"),
             _ => format!("option={name}:{value}"),
         });
-        rules.chain(world).collect::<Vec<_>>().join("&")
+        rules.chain(environment).collect::<Vec<_>>().join("&")
     }
 
-    fn holds(&self, choice: &Choice) -> bool {
+    fn is_active(&self, choice: &Choice) -> bool {
         match choice.change {
             Change::Rule(rule) => self.rules.has(rule),
-            Change::World(option, value) => self.world.contains(&(option.to_string(), value)),
+            Change::Environment(option, value) => self.environment.contains(&(option.to_string(), value)),
         }
     }
 
     /// The first sentence that `rule` changes, with the wording that it has in this book.
     fn sentence_with(&self, rule: Rule, words: &Words) -> Option<String> {
-        let (changed, right) = (Book { rules: rule.into(), ..Book::default() }, Book::default());
+        let (changed, right) =
+            (RulebookState { rules: rule.into(), ..RulebookState::default() }, RulebookState::default());
         (1..=SENTENCES).find_map(|number| {
-            let [changed, right, said] = [&changed, &right, self].map(|book| book.plain(number, words));
+            let [changed, right, current] =
+                [&changed, &right, self].map(|book| book.sentence_text(number, words));
             let pairs = changed.split_inclusive(". ").zip(right.split_inclusive(". "));
-            let mut sentences = pairs.zip(said.split_inclusive(". "));
+            let mut sentences = pairs.zip(current.split_inclusive(". "));
             let found = sentences.find(|((changed, right), _)| changed != right);
-            found.map(|(_, said)| said.trim_end().to_string())
+            found.map(|(_, current)| current.trim_end().to_string())
         })
     }
 
     /// The current choice of a slot.
     pub fn chosen(&self, slot: &Slot) -> Choice {
-        let changed = slot.choices[1..].iter().find(|choice| self.holds(choice));
+        let changed = slot.choices[1..].iter().find(|choice| self.is_active(choice));
         *changed.unwrap_or(&slot.choices[0])
     }
 
     /// The text of the user's code, if code replaces this slot's choice.
-    pub fn own(&self, slot: &Slot) -> Option<String> {
+    pub fn user_code(&self, slot: &Slot) -> Option<String> {
         let decision = decision(slot)?;
         let functions = bodies(self.rules.written?.text());
-        functions.into_iter().find(|function| function.0 == decision).map(|(_, body)| line(decision, &body))
+        functions
+            .into_iter()
+            .find(|function| function.0 == decision)
+            .map(|(_, body)| inline_code(decision, &body))
     }
 
     /// Sets the user's code for a decision. `None` removes the code, so that the slot's choice applies
     /// again.
-    pub fn write(&mut self, decision: Decision, body: Option<&str>) {
+    pub fn set_user_code(&mut self, decision: Decision, body: Option<&str>) {
         let mut functions = self.rules.written.map(|code| bodies(code.text())).unwrap_or_default();
         functions.retain(|(other, _)| *other != decision);
         functions.extend(body.map(|body| (decision, body.to_string())));
@@ -286,30 +291,30 @@ impl Book {
         self.rules.set(if functions.is_empty() {
             Rule::Written(None)
         } else {
-            Rule::written(&file(&functions))
+            Rule::written(&source_file(&functions))
         });
     }
 
     /// Selects a choice by name, and undoes the slot's previous choice or user code.
     pub fn choose(&mut self, slot: &Slot, name: &str) {
-        if let Some(decision) = decision(slot).filter(|_| self.own(slot).is_some()) {
-            self.write(decision, None);
+        if let Some(decision) = decision(slot).filter(|_| self.user_code(slot).is_some()) {
+            self.set_user_code(decision, None);
         }
-        for choice in slot.choices.iter().filter(|choice| self.holds(choice)).collect::<Vec<_>>() {
+        for choice in slot.choices.iter().filter(|choice| self.is_active(choice)).collect::<Vec<_>>() {
             match choice.change {
                 Change::Rule(rule) => self.rules.set(rule.right()),
-                Change::World(option, _) => self.world.retain(|(name, _)| name != option),
+                Change::Environment(option, _) => self.environment.retain(|(name, _)| name != option),
             }
         }
         match slot.choices[1..].iter().find(|choice| choice.name == name).map(|choice| choice.change) {
             Some(Change::Rule(rule)) => self.rules.set(rule),
-            Some(Change::World(option, value)) => self.world.push((option.to_string(), value)),
+            Some(Change::Environment(option, value)) => self.environment.push((option.to_string(), value)),
             None => {}
         }
     }
 
     pub fn servers(&self) -> u32 {
-        self.world.iter().find(|(name, _)| name == "servers").map_or(5, |(_, value)| *value)
+        self.environment.iter().find(|(name, _)| name == "servers").map_or(5, |(_, value)| *value)
     }
 
     /// The template arguments that depend on the cluster size, spelled out as words.
@@ -331,51 +336,55 @@ impl Book {
     }
 
     /// The text that a slot currently shows: the user's code, or else the current choice.
-    pub fn chosen_word(&self, slot: &Slot, words: &Words) -> String {
-        self.own(slot).unwrap_or_else(|| self.word(slot, self.chosen(slot), words))
+    pub fn slot_text(&self, slot: &Slot, words: &Words) -> String {
+        self.user_code(slot).unwrap_or_else(|| self.word(slot, self.chosen(slot), words))
     }
 
     /// The form of a Korean particle that agrees with the slot's current text.
     pub fn particle(&self, slot: usize, particle: &str, words: &Words) -> String {
-        particle_after(&self.chosen_word(&SLOTS[slot], words), particle).to_string()
+        particle_after(&self.slot_text(&SLOTS[slot], words), particle).to_string()
     }
 
     /// Splits a sentence into fixed text and slots. Sentences are numbered from 1.
-    pub fn sentence(&self, number: usize, words: &Words) -> Vec<Piece> {
+    pub fn sentence(&self, number: usize, words: &Words) -> Vec<Segment> {
         let numbers = self.numbers(words);
         let template = words.text(&format!("book.{number}")).to_string();
-        let mut pieces = Vec::new();
+        let mut segments = Vec::new();
         for (nth, part) in template.split(['{', '}']).enumerate() {
             let (name, particle) = part.split_once(':').unwrap_or((part, ""));
             let found = SLOTS.iter().position(|slot| slot.name == name).filter(|_| nth % 2 == 1);
             match found {
                 Some(slot) => {
-                    pieces.push(Piece::Slot { slot, particle: particle.to_string(), tail: String::new() });
+                    segments.push(Segment::Slot {
+                        slot,
+                        particle: particle.to_string(),
+                        tail: String::new(),
+                    });
                 }
-                None if nth % 2 == 1 => pieces.push(Piece::Text(match numbers.get(name) {
+                None if nth % 2 == 1 => segments.push(Segment::Text(match numbers.get(name) {
                     Some(model::words::Arg::Plain(text)) => text.clone(),
                     _ => part.to_string(),
                 })),
                 None => {
                     let mut text = part;
-                    if let Some(Piece::Slot { tail, .. }) = pieces.last_mut() {
+                    if let Some(Segment::Slot { tail, .. }) = segments.last_mut() {
                         let (first, others) = part.split_at(part.find(' ').unwrap_or(part.len()));
                         (*tail, text) = (first.to_string(), others);
                     }
-                    pieces.push(Piece::Text(text.to_string()));
+                    segments.push(Segment::Text(text.to_string()));
                 }
             }
         }
-        pieces.retain(|piece| !matches!(piece, Piece::Text(text) if text.is_empty()));
-        pieces
+        segments.retain(|segment| !matches!(segment, Segment::Text(text) if text.is_empty()));
+        segments
     }
 
     /// A sentence as plain text.
-    pub fn plain(&self, number: usize, words: &Words) -> String {
-        let text = |piece| match piece {
-            Piece::Text(text) => text,
-            Piece::Slot { slot, particle, tail } => {
-                [self.chosen_word(&SLOTS[slot], words), self.particle(slot, &particle, words), tail].concat()
+    pub fn sentence_text(&self, number: usize, words: &Words) -> String {
+        let text = |segment| match segment {
+            Segment::Text(text) => text,
+            Segment::Slot { slot, particle, tail } => {
+                [self.slot_text(&SLOTS[slot], words), self.particle(slot, &particle, words), tail].concat()
             }
         };
         self.sentence(number, words).into_iter().map(text).collect()
@@ -383,7 +392,7 @@ impl Book {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Piece {
+pub enum Segment {
     Text(String),
     Slot {
         /// The index of the slot in [`SLOTS`].
@@ -435,20 +444,20 @@ pub fn culprit(seed: u32, round: usize) -> Suspect {
     let steps = |(slot, choice): &Suspect| {
         SABOTAGE
             .iter()
-            .find(|(place, name, _)| (*place, *name) == (slot.name, choice.name))
+            .find(|(slot_name, name, _)| (*slot_name, *name) == (slot.name, choice.name))
             .map(|(.., steps)| *steps)
     };
     culprits.sort_by_key(steps);
     culprits[round % ROUNDS]
 }
 
-/// The culprit and three decoys, shuffled. Rules in `also_guilty` would explain the failure too, so they
+/// The culprit and three decoys, shuffled. Rules in `also_blamed` would explain the failure too, so they
 /// are never decoys.
-pub fn suspects(seed: u32, round: usize, also_guilty: &[Rule]) -> Vec<Suspect> {
+pub fn suspects(seed: u32, round: usize, also_blamed: &[Rule]) -> Vec<Suspect> {
     let culprit = culprit(seed, round);
     let is_innocent = |(_, choice): &Suspect| match choice.change {
-        Change::Rule(rule) => *choice != culprit.1 && !also_guilty.contains(&rule),
-        Change::World(..) => false,
+        Change::Rule(rule) => *choice != culprit.1 && !also_blamed.contains(&rule),
+        Change::Environment(..) => false,
     };
     let seed = seed.wrapping_mul(31).wrapping_add(round as u32);
     let innocent = shuffled(all_suspects(), seed).into_iter().filter(is_innocent).take(3);
@@ -456,8 +465,8 @@ pub fn suspects(seed: u32, round: usize, also_guilty: &[Rule]) -> Vec<Suspect> {
 }
 
 fn all_suspects() -> Vec<Suspect> {
-    let find = |(place, name, _): (&str, &str, u32)| {
-        let slot = SLOTS.iter().find(|slot| slot.name == place)?;
+    let find = |(slot_name, name, _): (&str, &str, u32)| {
+        let slot = SLOTS.iter().find(|slot| slot.name == slot_name)?;
         Some((slot, *slot.choices.iter().find(|choice| choice.name == name)?))
     };
     SABOTAGE.into_iter().filter_map(find).collect()
@@ -465,10 +474,10 @@ fn all_suspects() -> Vec<Suspect> {
 
 /// A Fisher-Yates shuffle, driven by a linear congruential generator.
 fn shuffled(mut items: Vec<Suspect>, seed: u32) -> Vec<Suspect> {
-    let mut chance = u64::from(seed).wrapping_mul(0x9e37_79b9_7f4a_7c15) | 1;
+    let mut rng = u64::from(seed).wrapping_mul(0x9e37_79b9_7f4a_7c15) | 1;
     for last in (1..items.len()).rev() {
-        chance = chance.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-        items.swap(last, (chance >> 33) as usize % (last + 1));
+        rng = rng.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        items.swap(last, (rng >> 33) as usize % (last + 1));
     }
     items
 }
@@ -480,24 +489,24 @@ pub fn changed_words(wrong: &[Rule], servers: usize, words: &Words) -> Vec<[Stri
     let changed = SLOTS.iter().map(|slot| (slot, book.chosen(slot), slot.choices[0]));
     let changed = changed.filter(|(_, now, right)| matches!(now.change, Change::Rule(..)) && now != right);
     let changed = changed.map(|(slot, now, right)| [right, now].map(|word| book.word(slot, word, words)));
-    let slips = slips().into_iter().filter(|slip| wrong.contains(slip));
-    let name = |slip: Rule| words.text(&format!("slip.{}.name", slip.value())).to_string();
-    let code = wrong.iter().filter_map(|rule| written_names(*rule));
-    let mistakes = slips.map(name).chain(code);
-    changed.chain(mistakes.map(|name| [words.text("comparison.right").to_string(), name])).collect()
+    let slips = slips().into_iter().filter(|bug| wrong.contains(bug));
+    let name = |bug: Rule| words.text(&format!("slip.{}.name", bug.value())).to_string();
+    let code = wrong.iter().filter_map(|rule| user_function_names(*rule));
+    let unslotted = slips.map(name).chain(code);
+    changed.chain(unslotted.map(|name| [words.text("comparison.right").to_string(), name])).collect()
 }
 
 /// The names of the functions in a user code rule, which has no sentence of its own. `None` for other
 /// rules.
-fn written_names(rule: Rule) -> Option<String> {
+fn user_function_names(rule: Rule) -> Option<String> {
     if let Rule::Written(Some(code)) = rule { Some(decisions::names(code)) } else { None }
 }
 
 /// The book for a run with these wrong rules. `servers` is 0 in lessons 1 and 2, which have no cluster,
 /// and the default size is then used.
-fn book_of(wrong: &[Rule], servers: usize) -> Book {
-    let world = (servers > 0).then(|| ("servers".to_string(), servers as u32));
-    Book { world: world.into_iter().collect(), rules: wrong.iter().copied().collect() }
+fn book_of(wrong: &[Rule], servers: usize) -> RulebookState {
+    let environment = (servers > 0).then(|| ("servers".to_string(), servers as u32));
+    RulebookState { environment: environment.into_iter().collect(), rules: wrong.iter().copied().collect() }
 }
 
 /// The rulebook sentences that state these wrong rules. A rule without a sentence contributes its
@@ -506,8 +515,9 @@ pub fn wrong_sentences(wrong: &[Rule], servers: usize, words: &Words) -> String 
     let book = book_of(wrong, servers);
     let mut sentences: Vec<String> = Vec::new();
     for rule in wrong {
-        let slip = || words.text(&format!("slip.{}.what", rule.value())).to_string();
-        let sentence = written_names(*rule).or_else(|| book.sentence_with(*rule, words)).unwrap_or_else(slip);
+        let bug = || words.text(&format!("slip.{}.what", rule.value())).to_string();
+        let sentence =
+            user_function_names(*rule).or_else(|| book.sentence_with(*rule, words)).unwrap_or_else(bug);
         // One sentence may contain two of the rules.
         if !sentences.contains(&sentence) {
             sentences.push(sentence);
@@ -541,7 +551,7 @@ mod tests {
     }
 
     #[test]
-    fn every_wrong_rule_is_a_word_or_a_slip() {
+    fn every_wrong_rule_is_a_choice_or_a_named_bug() {
         let changes = SLOTS.iter().flat_map(|slot| &slot.choices[1..]).map(|choice| choice.change);
         for rule in wrong_rules() {
             let is_word = changes.clone().any(|change| change == Change::Rule(rule));
@@ -562,21 +572,23 @@ mod tests {
                     }
                 }
             }
-            for slip in slips() {
-                ["name", "what"].into_iter().for_each(|part| has(format!("slip.{}.{part}", slip.value())));
+            for bug in slips() {
+                ["name", "what"].into_iter().for_each(|part| has(format!("slip.{}.{part}", bug.value())));
             }
-            let book = Book::default();
-            let used: Vec<Piece> = (1..=SENTENCES).flat_map(|number| book.sentence(number, &words)).collect();
-            for (slot, place) in SLOTS.iter().enumerate() {
-                let is_here = |piece: &&Piece| matches!(piece, Piece::Slot { slot: one, .. } if *one == slot);
-                assert_eq!(used.iter().filter(is_here).count(), 1, "{lang}: {}", place.name);
+            let book = RulebookState::default();
+            let used: Vec<Segment> =
+                (1..=SENTENCES).flat_map(|number| book.sentence(number, &words)).collect();
+            for (slot, definition) in SLOTS.iter().enumerate() {
+                let is_here =
+                    |segment: &&Segment| matches!(segment, Segment::Slot { slot: one, .. } if *one == slot);
+                assert_eq!(used.iter().filter(is_here).count(), 1, "{lang}: {}", definition.name);
             }
         }
     }
 
     #[test]
-    fn a_word_puts_back_the_other_words_of_its_place() {
-        let mut book = Book::default();
+    fn choosing_undoes_the_previous_choice_of_the_slot() {
+        let mut book = RulebookState::default();
         let slot = |name: &str| SLOTS.iter().find(|slot| slot.name == name).expect("a place");
         book.choose(slot("reply"), "off");
         book.choose(slot("reply"), "replay-anonymous");
@@ -586,11 +598,11 @@ mod tests {
         book.choose(slot("servers"), "4");
         assert_eq!((book.rules.wrong(), book.servers()), (vec![], 4));
         book.choose(slot("servers"), "5");
-        assert_eq!(book, Book::default());
+        assert_eq!(book, RulebookState::default());
     }
 
     #[test]
-    fn an_address_holds_every_changed_word() {
+    fn every_choice_round_trips_through_the_url() {
         let page = PageContext {
             lang: "en".to_string(),
             page: Page::Rulebook,
@@ -600,7 +612,7 @@ mod tests {
         };
         for slot in &SLOTS {
             for choice in slot.choices {
-                let mut book = Book::default();
+                let mut book = RulebookState::default();
                 book.choose(slot, choice.name);
                 let query = book.query();
                 let pairs = query.split('&').filter_map(|pair| pair.split_once('='));
@@ -608,30 +620,30 @@ mod tests {
                     pairs.map(|(name, value)| (name.to_string(), value.to_string())).collect();
                 let (Settings { servers, rules, options, .. }, warnings) = read(&pairs, &page);
                 let start = Start { servers, rules, options, ..Start::default() };
-                assert_eq!((Book::of(&start), warnings), (book.clone(), vec![]), "{query}");
-                assert_eq!(Book::of(&book.start(1)), book);
+                assert_eq!((RulebookState::of(&start), warnings), (book.clone(), vec![]), "{query}");
+                assert_eq!(RulebookState::of(&book.start(1)), book);
             }
         }
     }
 
     #[test]
-    fn a_visitors_own_line_stands_in_the_sentence_until_another_word_is_chosen() {
+    fn user_code_fills_a_slot_until_a_choice_replaces_it() {
         let words = tests::words("en");
         let [copies, vote] =
             ["copies", "vote"].map(|name| SLOTS.iter().find(|slot| slot.name == name).expect("a place"));
-        let mut book = Book::default();
-        book.write(Decision::GrantsVote, Some("if true {\n    return true;\n}\nfalse"));
-        book.write(Decision::Committed, Some("copies.sorted()[0]"));
-        let said = |book: &Book| [copies, vote].map(|slot| book.chosen_word(slot, &words));
-        assert_eq!(said(&book), ["copies.sorted()[0]", "grants_vote(…)"]);
+        let mut book = RulebookState::default();
+        book.set_user_code(Decision::GrantsVote, Some("if true {\n    return true;\n}\nfalse"));
+        book.set_user_code(Decision::Committed, Some("copies.sorted()[0]"));
+        let current = |book: &RulebookState| [copies, vote].map(|slot| book.slot_text(slot, &words));
+        assert_eq!(current(&book), ["copies.sorted()[0]", "grants_vote(…)"]);
         let query = book.query();
         let (_, code) = query.split_once("rule=").expect("one rule");
         assert!(!code.contains(['&', ' ', '+', '#']), "{code}");
         let code = percent_encoding::percent_decode_str(code).decode_utf8().expect("text");
         let start = Start { rules: vec![code.parse().expect("a rule")], ..Start::default() };
-        assert_eq!(said(&Book::of(&start)), said(&book));
+        assert_eq!(current(&RulebookState::of(&start)), current(&book));
         book.choose(copies, "one");
-        assert_eq!(said(&book), ["one of five", "grants_vote(…)"]);
+        assert_eq!(current(&book), ["one of five", "grants_vote(…)"]);
         book.choose(vote, vote.choices[0].name);
         assert_eq!(book.rules.wrong(), [Rule::Quorum(Quorum::One)]);
     }
@@ -642,8 +654,8 @@ mod tests {
             let culprits: BTreeSet<(&str, &str)> = (0..ROUNDS)
                 .map(|round| {
                     let culprit = culprit(seed, round);
-                    let guilty = [Rule::Dedupe(Dedupe::Off)];
-                    let suspects = suspects(seed, round, &guilty);
+                    let blamed = [Rule::Dedupe(Dedupe::Off)];
+                    let suspects = suspects(seed, round, &blamed);
                     assert_eq!(suspects.len(), 4);
                     assert_eq!(suspects.iter().filter(|(_, choice)| *choice == culprit.1).count(), 1);
                     let off =
@@ -657,26 +669,26 @@ mod tests {
     }
 
     #[test]
-    fn a_wrong_rule_is_told_as_its_sentence() {
+    fn a_wrong_rule_is_described_by_its_sentence() {
         let words = tests::words("ko");
-        let told = |rules: &[Rule]| wrong_sentences(rules, 5, &words);
-        assert_eq!(told(&[Rule::Dedupe(Dedupe::Off)]), "같은 번호로 다시 요청하면 새 검을 받는다.");
+        let describe = |rules: &[Rule]| wrong_sentences(rules, 5, &words);
+        assert_eq!(describe(&[Rule::Dedupe(Dedupe::Off)]), "같은 번호로 다시 요청하면 새 검을 받는다.");
         for rule in wrong_rules() {
-            assert!(told(&[rule]).contains(' '), "{rule}");
+            assert!(describe(&[rule]).contains(' '), "{rule}");
         }
         let (old, cut_off) =
             (Rule::GenerationRule(GenerationRule::Ignored), Rule::CheckQuorum(CheckQuorum::Off));
-        assert_eq!(told(&[old, cut_off]), told(&[cut_off, old]), "one sentence contains both");
+        assert_eq!(describe(&[old, cut_off]), describe(&[cut_off, old]), "one sentence contains both");
         for (servers, all) in (2..=9).zip(["두", "세", "네", "다섯", "여섯", "일곱", "여덟", "아홉"])
         {
-            let told = wrong_sentences(&[Rule::Quorum(Quorum::One)], servers, &words);
-            assert!(told.contains(&format!(" {all} 대 중 한 대가 ")), "{told}");
+            let describe = wrong_sentences(&[Rule::Quorum(Quorum::One)], servers, &words);
+            assert!(describe.contains(&format!(" {all} 대 중 한 대가 ")), "{describe}");
         }
         let alone = wrong_sentences(&[Rule::LogRule(LogRule::AckBeforeSync)], 1, &words);
         assert!(alone.contains(" 하나뿐인 서버가 "), "{alone}");
         let code = "fn may_buy(customer, price, shop) { true } fn is_majority(count, servers) { true }";
         let code = [Rule::read_from("written", code).unwrap()];
-        assert_eq!(told(&code), "is_majority, may_buy");
+        assert_eq!(describe(&code), "is_majority, may_buy");
         assert_eq!(changed_words(&code, 5, &words)[0][1], "is_majority, may_buy");
     }
 }

@@ -9,12 +9,12 @@ use super::{Point, Route, colour_of};
 pub struct Shape {
     pub tag: &'static str,
     pub attributes: Vec<(&'static str, String)>,
-    pub inside: Inside,
+    pub content: Content,
 }
 
 /// The content of an element.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Inside {
+pub enum Content {
     /// Child elements, possibly none.
     Shapes(Vec<Shape>),
     /// Plain text, not yet escaped.
@@ -23,7 +23,7 @@ pub enum Inside {
 
 impl Shape {
     pub fn new(tag: &'static str) -> Shape {
-        Shape { tag, attributes: Vec::new(), inside: Inside::Shapes(Vec::new()) }
+        Shape { tag, attributes: Vec::new(), content: Content::Shapes(Vec::new()) }
     }
 
     /// Adds an attribute.
@@ -38,14 +38,14 @@ impl Shape {
     }
 
     /// Sets the child elements.
-    pub fn holding(mut self, shapes: Vec<Shape>) -> Shape {
-        self.inside = Inside::Shapes(shapes);
+    pub fn with_children(mut self, shapes: Vec<Shape>) -> Shape {
+        self.content = Content::Shapes(shapes);
         self
     }
 
     /// Sets the text.
-    pub fn saying(mut self, text: impl Into<String>) -> Shape {
-        self.inside = Inside::Text(text.into());
+    pub fn with_text(mut self, text: impl Into<String>) -> Shape {
+        self.content = Content::Text(text.into());
         self
     }
 }
@@ -89,19 +89,19 @@ pub fn circle(class: &str, radius: f64) -> Shape {
 }
 
 pub fn text(class: &str, y: f64, text: impl Into<String>) -> Shape {
-    Shape::new("text").class(class).with("y", units(y)).saying(text)
+    Shape::new("text").class(class).with("y", units(y)).with_text(text)
 }
 
-pub fn drawn(class: &str, data: &str) -> Shape {
+pub fn path_shape(class: &str, data: &str) -> Shape {
     Shape::new("path").class(class).with("d", data)
 }
 
 pub fn group(class: &str, shapes: Vec<Shape>) -> Shape {
-    Shape::new("g").class(class).holding(shapes)
+    Shape::new("g").class(class).with_children(shapes)
 }
 
 /// A square with rounded corners and its centre at `at`.
-pub fn tile(class: &str, at: Point, half: f64, round: f64) -> Shape {
+pub fn rounded_square(class: &str, at: Point, half: f64, round: f64) -> Shape {
     Shape::new("rect")
         .class(class)
         .with("x", units(at.x - half))

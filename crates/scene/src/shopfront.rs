@@ -8,50 +8,50 @@ use model::words::{Words, plain};
 
 use super::caption::{args, grouped};
 use super::customer::{Mood, face};
-use super::layout::{Layout, Machine, Room};
+use super::layout::{Area, Layout, MachinePlacement};
 use super::machines::{self, duration};
-use super::shape::{Shape, drawn, group, translate, units};
+use super::shape::{Shape, group, path_shape, translate, units};
 use super::{Point, Scene};
 
 mod bet;
 mod curve;
 
-pub use bet::{answer, bets, ground, has_bets, nearest, takes_bets};
+pub use bet::{bet_area, bet_headline, bet_shapes, has_bets, nearest_position, takes_bets};
 use curve::{Plot, curve, plot};
 
 /// The arrangement of the stage, which depends on how long the queue is and where it forms.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum View {
+pub enum ShopView {
     /// A close-up with one large customer, for a load so light that no queue forms.
-    Close,
+    CloseUp,
     Line,
     /// A queue that reaches to the horizon.
     Endless,
     /// The queue is in front of the web servers.
-    Outside,
+    AtWebServers,
     /// The queue is between the web servers and the database.
-    Inside,
+    AtDatabase,
 }
 
 /// Up to this many users, requests hardly ever queue.
-const FEW: u32 = 10_000;
+const LIGHT_LOAD_USERS: u32 = 10_000;
 
 /// A longer queue is drawn as a crowd, because the individual figures would be too small.
-const COUNTED: u32 = 200;
+const MAX_INDIVIDUALS: u32 = 200;
 
-impl View {
-    pub fn of(frame: &Frame) -> Option<View> {
+impl ShopView {
+    pub fn of(frame: &Frame) -> Option<ShopView> {
         let load = frame.load.as_ref()?;
         let queue = |kind| frame.hosts.iter().filter(move |host| host.kind == kind).map(|host| host.queue);
         let is_down = is_closed(frame);
         Some(match load.web_servers {
-            0 if load.waiting > COUNTED || is_down && !has_balance(load) => View::Endless,
-            0 if load.users <= FEW && !is_down => View::Close,
-            0 => View::Line,
+            0 if load.waiting > MAX_INDIVIDUALS || is_down && !is_stable(load) => ShopView::Endless,
+            0 if load.users <= LIGHT_LOAD_USERS && !is_down => ShopView::CloseUp,
+            0 => ShopView::Line,
             _ if is_down || queue(HostKind::Database).sum::<u32>() > queue(HostKind::Web).sum() => {
-                View::Inside
+                ShopView::AtDatabase
             }
-            _ => View::Outside,
+            _ => ShopView::AtWebServers,
         })
     }
 }
@@ -63,7 +63,7 @@ fn is_closed(frame: &Frame) -> bool {
 }
 
 /// True if the server can keep up with the load, so that the queue has a steady-state length.
-fn has_balance(load: &Load) -> bool {
+fn is_stable(load: &Load) -> bool {
     load.service.as_ref().is_none_or(|service| load.users < service.users_max())
 }
 
@@ -94,7 +94,7 @@ impl Wait {
         let load = frame.load.as_ref()?;
         let last = load.p50_us.unwrap_or(0);
         Some(match load.web_servers {
-            0 if has_balance(load) => Wait::Time(measured(load).map_or(last, |point| point.mean_us)),
+            0 if is_stable(load) => Wait::Time(measured(load).map_or(last, |point| point.mean_us)),
             0 => Wait::Time(last),
             _ if is_closed(frame) => Wait::Forever,
             _ => Wait::Line(load.waiting),
@@ -102,16 +102,16 @@ impl Wait {
     }
 
     /// The label, the number and the unit to display.
-    pub fn says(self, client: &str, words: &Words) -> [String; 3] {
+    pub fn label_parts(self, client: &str, words: &Words) -> [String; 3] {
         let (key, number) = match self {
             Wait::Time(us) => ("client.waits", duration(us, words)),
             Wait::Line(people) => ("client.in-line", grouped(people.into())),
             Wait::Forever => ("middle.closed", String::new()),
         };
-        let end = number.find(|sign: char| !sign.is_ascii_digit() && !".,".contains(sign));
+        let end = number.find(|character: char| !character.is_ascii_digit() && !".,".contains(character));
         let (number, unit) = number.split_at(end.unwrap_or(number.len()));
-        let what = words.fill(key, &args([("client", plain(words.name(client)))]));
-        [what, number.to_string(), unit.trim().to_string()]
+        let label = words.fill(key, &args([("client", plain(words.name(client)))]));
+        [label, number.to_string(), unit.trim().to_string()]
     }
 }
 
@@ -128,8 +128,8 @@ pub struct Person {
 /// The view model of the queue and the latency plot. The machines are separate.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Shopfront {
-    pub view: View,
-    pub room: Room,
+    pub view: ShopView,
+    pub area: Area,
     pub people: Vec<Person>,
     /// Farthest row first, so that nearer rows are drawn on top.
     pub crowd: Vec<CrowdRow>,
@@ -137,56 +137,66 @@ pub struct Shopfront {
 }
 
 /// Positions the machines. `ids` is in frame order, with the database last.
-pub fn place_machines(view: View, room: Room, is_upright: bool, ids: &[ServerId]) -> Vec<Machine> {
+pub fn place_machines(
+    view: ShopView,
+    area: Area,
+    is_portrait: bool,
+    ids: &[ServerId],
+) -> Vec<MachinePlacement> {
     let webs = ids.len() - 1;
-    let place = |(nth, id): (usize, &ServerId)| {
+    let position = |(nth, id): (usize, &ServerId)| {
         let along = (nth as f64 + 0.5) / webs.max(1) as f64;
-        let (x, y, scale) = match (view, is_upright) {
-            (View::Close, true) => (0.24, 0.25, 1.6),
-            (View::Close, false) => (0.16, 0.22, 2.1),
-            (View::Line, true) => (0.1, 0.14, 0.9),
-            (View::Line, false) => (0.07, 0.15, 1.2),
-            (View::Endless, true) => (0.5, 0.09, 0.62),
-            (View::Endless, false) => (0.5, 0.1, 0.9),
+        let (x, y, scale) = match (view, is_portrait) {
+            (ShopView::CloseUp, true) => (0.24, 0.25, 1.6),
+            (ShopView::CloseUp, false) => (0.16, 0.22, 2.1),
+            (ShopView::Line, true) => (0.1, 0.14, 0.9),
+            (ShopView::Line, false) => (0.07, 0.15, 1.2),
+            (ShopView::Endless, true) => (0.5, 0.09, 0.62),
+            (ShopView::Endless, false) => (0.5, 0.1, 0.9),
             (_, true) if nth == webs => (0.5, 0.14, 0.95),
-            (View::Inside, true) => (along, 0.89, 0.72),
+            (ShopView::AtDatabase, true) => (along, 0.89, 0.72),
             (_, true) => (along, 0.47, 0.72),
             (_, false) if nth == webs => (0.92, 0.5, 1.25),
-            (View::Inside, false) => (0.06, along, 0.95),
+            (ShopView::AtDatabase, false) => (0.06, along, 0.95),
             (_, false) => (0.7, along, 0.95),
         };
         let (right, down) = (Point::new(1.0, 0.0), Point::new(0.0, 1.0));
-        let line = match (view, is_upright, nth == webs) {
-            (View::Close | View::Line, ..) | (View::Inside, false, false) => right,
-            (View::Inside, true, false) => Point::new(0.0, -1.0),
-            (View::Endless, ..) | (_, true, _) => down,
+        let line = match (view, is_portrait, nth == webs) {
+            (ShopView::CloseUp | ShopView::Line, ..) | (ShopView::AtDatabase, false, false) => right,
+            (ShopView::AtDatabase, true, false) => Point::new(0.0, -1.0),
+            (ShopView::Endless, ..) | (_, true, _) => down,
             _ => Point::new(-1.0, 0.0),
         };
-        Machine { id: *id, at: room.at(x, y), scale, line }
+        MachinePlacement { id: *id, at: area.at(x, y), scale, queue_direction: line }
     };
-    ids.iter().enumerate().map(place).collect()
+    ids.iter().enumerate().map(position).collect()
 }
 
 pub fn shopfront(frame: &Frame, layout: &Layout) -> Option<Shopfront> {
-    let (load, view, room) = (frame.load.as_ref()?, View::of(frame)?, layout.room);
+    let (load, view, area) = (frame.load.as_ref()?, ShopView::of(frame)?, layout.area);
     let is_down = is_closed(frame);
     let people = match view {
-        View::Close => vec![Person {
+        ShopView::CloseUp => vec![Person {
             id: ClientId::of_customer(2),
-            at: if layout.is_upright() { room.at(0.7, 0.27) } else { room.at(0.46, 0.24) },
-            scale: if layout.is_upright() { 1.05 } else { 1.5 },
+            at: if layout.is_portrait() { area.at(0.7, 0.27) } else { area.at(0.46, 0.24) },
+            scale: if layout.is_portrait() { 1.05 } else { 1.5 },
             mood: Mood::Happy,
         }],
-        View::Line if is_down => Vec::new(),
-        View::Line => line(layout, people(load)),
-        View::Endless => Vec::new(),
-        View::Outside | View::Inside => block(view, layout, load.waiting, is_down),
+        ShopView::Line if is_down => Vec::new(),
+        ShopView::Line => line(layout, people(load)),
+        ShopView::Endless => Vec::new(),
+        ShopView::AtWebServers | ShopView::AtDatabase => {
+            web_server_queue(view, layout, load.waiting, is_down)
+        }
     };
     let plot = (load.web_servers == 0).then(|| plot(layout));
     let waiting = if is_down { u32::MAX } else { load.waiting };
-    let crowd =
-        plot.iter().filter(|_| view == View::Endless).flat_map(|plot| crowd(room, plot, waiting)).collect();
-    Some(Shopfront { view, room, people, crowd, plot })
+    let crowd = plot
+        .iter()
+        .filter(|_| view == ShopView::Endless)
+        .flat_map(|plot| crowd(area, plot, waiting))
+        .collect();
+    Some(Shopfront { view, area, people, crowd, plot })
 }
 
 /// A grid of positions for the figures in a queue.
@@ -195,58 +205,58 @@ struct Rows {
     columns: u32,
     /// The distance between neighbours in a row. `deep` is the distance between rows.
     step: f64,
-    deep: f64,
+    row_depth: f64,
 }
 
 impl Rows {
     /// The grid with the largest cells, and at least six columns, that fits `count` figures. `depth` is
     /// a cell's height relative to its width.
-    fn holding(count: u32, corner: Point, width: f64, height: f64, depth: f64) -> Rows {
+    fn fitting(count: u32, corner: Point, width: f64, height: f64, depth: f64) -> Rows {
         let rows = |columns: u32| Rows {
             corner,
             columns,
             step: width / f64::from(columns),
-            deep: depth * width / f64::from(columns),
+            row_depth: depth * width / f64::from(columns),
         };
-        let fits = |rows: &Rows| rows.columns * (height / rows.deep) as u32 >= count;
+        let fits = |rows: &Rows| rows.columns * (height / rows.row_depth) as u32 >= count;
         (6..).map(rows).find(fits).expect("smaller people fit")
     }
 
     fn at(&self, row: u32, column: u32) -> Point {
         let middle = |nth: u32| f64::from(nth) + 0.5;
-        Point::new(self.corner.x + self.step * middle(column), self.corner.y + self.deep * middle(row))
+        Point::new(self.corner.x + self.step * middle(column), self.corner.y + self.row_depth * middle(row))
     }
 
     /// The position of the `nth` figure. The queue reverses direction at the end of each row.
-    fn place(&self, nth: u32) -> Point {
+    fn position(&self, nth: u32) -> Point {
         let (row, column) = (nth / self.columns, nth % self.columns);
         self.at(row, if row.is_multiple_of(2) { column } else { self.columns - 1 - column })
     }
 
     fn person(&self, nth: u32, at: Point, mood: Mood) -> Person {
-        Person { id: somebody(nth), at, scale: self.step / 66.0, mood }
+        Person { id: figure_id(nth), at, scale: self.step / 66.0, mood }
     }
 }
 
 /// A customer id for the `nth` figure, chosen so that the two hairstyles alternate irregularly.
-fn somebody(nth: u32) -> ClientId {
+fn figure_id(nth: u32) -> ClientId {
     ClientId::of_customer(1 + (nth * 7 % 5 % 2) as u8)
 }
 
 /// The minimum number of positions in the queue, and the highest possible bet.
-pub const PLACES: u32 = 24;
+pub const QUEUE_POSITIONS: u32 = 24;
 
 fn rows(layout: &Layout, count: u32) -> Rows {
-    let (room, left, height) = (
-        layout.room,
-        if layout.is_upright() { 0.2 } else { 0.15 },
-        if layout.is_upright() { 0.52 } else { 0.42 },
+    let (area, left, height) = (
+        layout.area,
+        if layout.is_portrait() { 0.2 } else { 0.15 },
+        if layout.is_portrait() { 0.52 } else { 0.42 },
     );
-    Rows::holding(
-        count.max(PLACES),
-        room.at(left, 0.03),
-        (1.0 - left) * room.width,
-        height * room.height,
+    Rows::fitting(
+        count.max(QUEUE_POSITIONS),
+        area.at(left, 0.03),
+        (1.0 - left) * area.width,
+        height * area.height,
         1.5,
     )
 }
@@ -258,14 +268,14 @@ fn line(layout: &Layout, count: u32) -> Vec<Person> {
         _ => Mood::Waiting,
     };
     let rows = rows(layout, count);
-    (0..count).map(|nth| rows.person(nth, rows.place(nth), mood)).collect()
+    (0..count).map(|nth| rows.person(nth, rows.position(nth), mood)).collect()
 }
 
 /// With web servers, each figure represents this many waiting users.
-const STANDS_FOR: u32 = 250;
+const USERS_PER_FIGURE: u32 = 250;
 
 /// The maximum number of figures with web servers. More would be too small.
-const FACES: u32 = 60;
+const MAX_FIGURES: u32 = 60;
 
 /// A row of a crowd that reaches to the horizon.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -274,55 +284,55 @@ pub struct CrowdRow {
     pub at: Point,
     pub scale: f64,
     /// True if the queue is long enough to reach this row.
-    pub is_there: bool,
+    pub is_occupied: bool,
 }
 
 /// The number of rows up to the horizon.
 const CROWD_ROWS: i32 = 12;
 
 /// The number of waiting users that each row of the crowd represents.
-const ROW_OF: u32 = 18_000;
+const USERS_PER_ROW: u32 = 18_000;
 
 /// The size of each row relative to the one in front of it.
-const FARTHER: f64 = 0.8;
+const ROW_SHRINK_FACTOR: f64 = 0.8;
 
 /// The rows of the crowd for this many waiting users, farthest first.
-fn crowd(room: Room, plot: &Plot, waiting: u32) -> Vec<CrowdRow> {
-    let horizon = room.top + 0.15 * room.height;
-    let first = (plot.top - horizon) * (1.0 - FARTHER) / (1.0 - FARTHER.powi(CROWD_ROWS));
+fn crowd(area: Area, plot: &Plot, waiting: u32) -> Vec<CrowdRow> {
+    let horizon = area.top + 0.15 * area.height;
+    let first = (plot.top - horizon) * (1.0 - ROW_SHRINK_FACTOR) / (1.0 - ROW_SHRINK_FACTOR.powi(CROWD_ROWS));
     let row = |nth: i32| {
-        let deep = first * FARTHER.powi(nth);
-        let nearer = (first - deep * FARTHER) / (1.0 - FARTHER) - first;
+        let deep = first * ROW_SHRINK_FACTOR.powi(nth);
+        let nearer = (first - deep * ROW_SHRINK_FACTOR) / (1.0 - ROW_SHRINK_FACTOR) - first;
         let scale = deep / 64.0;
         // Odd rows are offset by half a step.
-        let aside = if nth % 2 == 0 { 0.0 } else { 35.0 * scale };
+        let offset = if nth % 2 == 0 { 0.0 } else { 35.0 * scale };
         CrowdRow {
-            at: Point::new(room.left - aside, plot.top - 0.35 * first - nearer),
+            at: Point::new(area.left - offset, plot.top - 0.35 * first - nearer),
             scale,
-            is_there: nth as u32 <= 1 + waiting / ROW_OF,
+            is_occupied: nth as u32 <= 1 + waiting / USERS_PER_ROW,
         }
     };
     (0..CROWD_ROWS).rev().map(row).collect()
 }
 
-fn block(view: View, layout: &Layout, waiting: u32, is_down: bool) -> Vec<Person> {
-    let room = layout.room;
-    let (from, to) = match (view, layout.is_upright()) {
-        (View::Inside, true) => ((0.0, 0.29), (1.0, 0.78)),
+fn web_server_queue(view: ShopView, layout: &Layout, waiting: u32, is_down: bool) -> Vec<Person> {
+    let area = layout.area;
+    let (from, to) = match (view, layout.is_portrait()) {
+        (ShopView::AtDatabase, true) => ((0.0, 0.29), (1.0, 0.78)),
         (_, true) => ((0.0, 0.6), (1.0, 1.04)),
-        (View::Inside, false) => ((0.14, 0.0), (0.81, 1.0)),
+        (ShopView::AtDatabase, false) => ((0.14, 0.0), (0.81, 1.0)),
         (_, false) => ((0.0, 0.0), (0.6, 1.0)),
     };
-    let (corner, end) = (room.at(from.0, from.1), room.at(to.0, to.1));
-    let rows = Rows::holding(FACES, corner, end.x - corner.x, end.y - corner.y, 1.25);
+    let (corner, end) = (area.at(from.0, from.1), area.at(to.0, to.1));
+    let rows = Rows::fitting(MAX_FIGURES, corner, end.x - corner.x, end.y - corner.y, 1.25);
     let (mood, count) = match is_down {
-        true => (Mood::Shocked, FACES),
-        false => (Mood::Waiting, waiting.div_ceil(STANDS_FOR).min(FACES)),
+        true => (Mood::Shocked, MAX_FIGURES),
+        false => (Mood::Waiting, waiting.div_ceil(USERS_PER_FIGURE).min(MAX_FIGURES)),
     };
-    let deep = ((end.y - corner.y) / rows.deep) as u32;
+    let deep = ((end.y - corner.y) / rows.row_depth) as u32;
     let one = |nth: u32| {
-        let at = match layout.is_upright() {
-            true => rows.place(nth),
+        let at = match layout.is_portrait() {
+            true => rows.position(nth),
             // Fill columns from the right, next to the machine that the queue leads to.
             false => rows.at(nth % deep, rows.columns - 1 - nth / deep),
         };
@@ -338,33 +348,33 @@ fn person(person: &Person) -> Shape {
 }
 
 /// Below this scale, a row is drawn as a line of dots instead of faces.
-const FAR: f64 = 0.26;
+const MIN_FACE_SCALE: f64 = 0.26;
 
 /// Draws a row of the crowd across the whole area.
-fn row(row: &CrowdRow, room: Room) -> Shape {
-    let CrowdRow { at, scale, is_there } = *row;
+fn row(row: &CrowdRow, area: Area) -> Shape {
+    let CrowdRow { at, scale, is_occupied } = *row;
     let step = 70.0 * scale;
-    if !is_there {
+    if !is_occupied {
         return group("far", Vec::new());
     }
-    if scale < FAR {
+    if scale < MIN_FACE_SCALE {
         let heads = |class: &str, size: f64, lower: f64| {
             let path = format!(
                 "M{} {} H{}",
                 units(at.x),
                 units(at.y + lower * scale),
-                units(room.left + room.width)
+                units(area.left + area.width)
             );
-            drawn(class, &path)
+            path_shape(class, &path)
                 .with("stroke-width", format!("{:.2}", size * scale))
                 .with("stroke-dasharray", format!("0 {step:.2}"))
         };
         return group("far", vec![heads("hairs", 64.0, -7.0), heads("faces", 50.0, 8.0)]);
     }
-    let count = (room.width / step) as u32 + 2;
+    let count = (area.width / step) as u32 + 2;
     let one = |nth: u32| {
         let at = Point::new(at.x + step * f64::from(nth), at.y);
-        person(&Person { id: somebody(nth + (at.y as u32)), at, scale, mood: Mood::Waiting })
+        person(&Person { id: figure_id(nth + (at.y as u32)), at, scale, mood: Mood::Waiting })
     };
     group("near", (0..count).map(one).collect())
 }
@@ -372,8 +382,8 @@ fn row(row: &CrowdRow, room: Room) -> Shape {
 pub fn paint(scene: &Scene, words: &Words) -> Vec<Shape> {
     let Some(shop) = &scene.shopfront else { return Vec::new() };
     let mut shapes = Vec::new();
-    if let (View::Endless, Some(plot)) = (shop.view, shop.plot) {
-        let Room { left, top, width, .. } = shop.room;
+    if let (ShopView::Endless, Some(plot)) = (shop.view, shop.plot) {
+        let Area { left, top, width, .. } = shop.area;
         let height = plot.top - top;
         let placed = |shape: Shape| {
             let corner = shape.with("x", units(left)).with("y", units(top));
@@ -382,12 +392,12 @@ pub fn paint(scene: &Scene, words: &Words) -> Vec<Shape> {
         shapes.push(placed(Shape::new("rect").class("trouble").with("rx", 18)));
         // A nested `<svg>` clips the crowd to the area.
         let part = [left, top, width, height].map(units).join(" ");
-        let rows = shop.crowd.iter().map(|crowd| row(crowd, shop.room)).collect();
-        shapes.push(placed(Shape::new("svg").with("viewBox", part)).holding(rows));
+        let rows = shop.crowd.iter().map(|crowd| row(crowd, shop.area)).collect();
+        shapes.push(placed(Shape::new("svg").with("viewBox", part)).with_children(rows));
     }
     shapes.push(group("people", shop.people.iter().map(person).collect()));
     if let (Some(plot), Some(load)) = (&shop.plot, &scene.load) {
-        let class = if shop.view == View::Endless { "plot left" } else { "plot" };
+        let class = if shop.view == ShopView::Endless { "plot left" } else { "plot" };
         shapes.push(group(class, curve(plot, load, words)));
     }
     shapes.extend(machines::titles(scene, words));
@@ -435,33 +445,34 @@ mod tests {
             last_command: Time::ZERO,
             waits: true,
             ending: Some(name.to_string()),
-            percent: None,
+            speed_percent: None,
             pauses: false,
         };
         Frame { game: Some(game), ..nearly_full() }
     }
 
     #[test]
-    fn the_line_is_as_long_as_purchases_a_second_times_their_wait() {
+    fn queue_length_follows_littles_law() {
         let frame = nearly_full();
         let shop = draw(&frame, &Layout::of(&frame, Form::Narrow)).shopfront.expect("a shop");
-        assert_eq!((shop.view, shop.people.len()), (View::Line, 19));
+        assert_eq!((shop.view, shop.people.len()), (ShopView::Line, 19));
         let wait = Wait::of(&frame).expect("a load");
-        assert_eq!(wait.says("Cheolsu", &words("en")), ["Cheolsu waits", "20", "ms"]);
-        assert_eq!(wait.says("Cheolsu", &words("ko")), ["철수가 기다린 시간", "20", "밀리초"]);
+        assert_eq!(wait.label_parts("Cheolsu", &words("en")), ["Cheolsu waits", "20", "ms"]);
+        assert_eq!(wait.label_parts("Cheolsu", &words("ko")), ["철수가 기다린 시간", "20", "밀리초"]);
     }
 
     #[test]
-    fn a_bet_is_answered_with_people_when_the_line_has_come() {
-        let says =
-            |bet, ending| answer(bet, &with_ending(ending), &words("en")).map(Option::unwrap_or_default);
-        assert_eq!(says(3, "slow"), ["You bet on 3 in line. There are 19.", ""]);
-        assert_eq!(says(17, "slow"), ["19. You knew it.", ""]);
-        assert_eq!(says(3, "fine"), ["", "That’s your bet. Now let them in."]);
+    fn bet_is_compared_with_the_final_queue_length() {
+        let texts = |bet, ending| {
+            bet_headline(bet, &with_ending(ending), &words("en")).map(Option::unwrap_or_default)
+        };
+        assert_eq!(texts(3, "slow"), ["You bet on 3 in line. There are 19.", ""]);
+        assert_eq!(texts(17, "slow"), ["19. You knew it.", ""]);
+        assert_eq!(texts(3, "fine"), ["", "That’s your bet. Now let them in."]);
     }
 
     #[test]
-    fn everybody_stands_in_the_picture_and_a_finger_finds_each_place() {
+    fn figures_are_visible_and_every_position_can_be_tapped() {
         let (mut queue, mut many) = (web_servers(), nearly_full());
         queue.load.as_mut().expect("a load").waiting = 24_000;
         many.load.as_mut().expect("a load").waiting = 90_000;
@@ -470,19 +481,20 @@ mod tests {
                 let layout = Layout::of(frame, form);
                 let shop = draw(frame, &layout).shopfront.expect("a shop");
                 let people = shop.people;
-                assert!(people.len() >= 19 || shop.crowd.iter().filter(|row| row.is_there).count() == 7);
+                assert!(people.len() >= 19 || shop.crowd.iter().filter(|row| row.is_occupied).count() == 7);
                 // Only the centre must be inside, because a face at the edge may be half cut off.
                 let is_seen =
                     |at: Point| (0.0..=layout.width).contains(&at.x) && (0.0..=layout.height).contains(&at.y);
                 assert!(people.iter().all(|person| is_seen(person.at)), "{form:?}");
             }
             let layout = Layout::of(&nearly_full(), form);
-            for place in 1..=PLACES {
-                let at = rows(&layout, PLACES).place(place - 1);
-                let ground = ground(&layout);
-                let (x, y) = ((at.x - ground.left) / ground.width, (at.y - ground.top) / ground.height);
+            for position in 1..=QUEUE_POSITIONS {
+                let at = rows(&layout, QUEUE_POSITIONS).position(position - 1);
+                let bet_area = bet_area(&layout);
+                let (x, y) =
+                    ((at.x - bet_area.left) / bet_area.width, (at.y - bet_area.top) / bet_area.height);
                 assert!((0.0..1.0).contains(&x) && (0.0..1.0).contains(&y));
-                assert_eq!(nearest(&layout, ground.at(x, y)), Some(place));
+                assert_eq!(nearest_position(&layout, bet_area.at(x, y)), Some(position));
             }
         }
     }

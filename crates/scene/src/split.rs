@@ -8,7 +8,7 @@ use super::is_cut;
 use super::layout::{Layout, Route};
 
 /// How far the wall reaches beyond the ring.
-const BEYOND: f64 = 70.0;
+const OVERHANG: f64 = 70.0;
 
 pub struct Wall {
     pub route: Route,
@@ -40,7 +40,7 @@ pub fn wall(frame: &Frame, layout: &Layout) -> Option<Wall> {
     let at = |nth: usize| layout.at(Endpoint::Server(ids[nth % count]));
     let gap = |nth: usize| Some(at(nth - 1)?.middle(at(nth)?));
     let (start, end) = (gap(first)?, gap(last)?);
-    let (ahead, beyond) = (start.direction_to(end), BEYOND * layout.scale);
+    let (ahead, beyond) = (start.direction_to(end), OVERHANG * layout.scale);
     let route =
         Route { start: start.plus(ahead, -beyond), control: start.middle(end), end: end.plus(ahead, beyond) };
     Some(Wall { route, part: ids[first..last].to_vec() })

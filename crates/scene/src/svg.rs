@@ -8,7 +8,7 @@ use model::words::Words;
 
 use super::Scene;
 use super::paint;
-use super::shape::{Inside, Shape};
+use super::shape::{Content, Shape};
 
 /// The picture as an inline `<svg>` element. It needs the rules of `stage.css`. All text is
 /// escaped.
@@ -18,7 +18,7 @@ pub fn svg(scene: &Scene, words: &Words) -> String {
         .with("viewBox", format!("0 0 {} {}", scene.width, scene.height))
         .with("role", "img")
         .with("aria-label", words.text("stage.still"))
-        .holding(paint::picture(scene, words));
+        .with_children(paint::picture(scene, words));
     text(&picture)
 }
 
@@ -30,9 +30,9 @@ pub fn still(class: &str) -> Shape {
 
 /// Renders a shape and its children.
 pub fn text(shape: &Shape) -> String {
-    let mut text = String::new();
-    write_shape(&mut text, shape);
-    text
+    let mut markup = String::new();
+    write_shape(&mut markup, shape);
+    markup
 }
 
 fn write_shape(text: &mut String, shape: &Shape) {
@@ -42,11 +42,11 @@ fn write_shape(text: &mut String, shape: &Shape) {
         let _ = write!(text, " {name}=\"{}\"", Escaped(value));
     }
     text.push('>');
-    match &shape.inside {
-        Inside::Text(inside) => {
-            let _ = write!(text, "{}", Escaped(inside));
+    match &shape.content {
+        Content::Text(content) => {
+            let _ = write!(text, "{}", Escaped(content));
         }
-        Inside::Shapes(shapes) => shapes.iter().for_each(|shape| write_shape(text, shape)),
+        Content::Shapes(shapes) => shapes.iter().for_each(|shape| write_shape(text, shape)),
     }
     let _ = write!(text, "</{}>", shape.tag);
 }
@@ -60,7 +60,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_word_of_the_picture_exists() {
+    fn picture_has_no_missing_translations() {
         let frames = [tests::frame(), tests::one_machine(), tests::web_servers()];
         for (lang, frame) in
             ["en", "ko"].iter().flat_map(|lang| frames.iter().map(move |frame| (lang, frame)))
@@ -78,7 +78,7 @@ mod tests {
     }
 
     #[test]
-    fn hostile_words_stay_text() {
+    fn texts_are_escaped() {
         let hostile = "<script>\"&'</text>";
         let texts = ["stage.still", "role.leader", "role.follower", "name.Cheolsu", "say.request"];
         let words = Words::new(texts.map(|key| (key.to_string(), hostile.to_string())).into());

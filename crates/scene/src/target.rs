@@ -22,11 +22,11 @@ pub fn ids(frame: &Frame) -> Vec<ServerId> {
     servers.map(|server| server.id).chain(hosts.map(|host| host.id)).collect()
 }
 
-/// The id that is `places` positions after `id`, wrapping around at both ends. `None` if `ids` does not
+/// The id that is `offset` positions after `id`, wrapping around at both ends. `None` if `ids` does not
 /// contain `id`.
-pub fn neighbour(ids: &[ServerId], id: ServerId, places: isize) -> Option<ServerId> {
+pub fn neighbour(ids: &[ServerId], id: ServerId, offset: isize) -> Option<ServerId> {
     let here = ids.iter().position(|other| *other == id)? as isize;
-    ids.get((here + places).rem_euclid(ids.len() as isize) as usize).copied()
+    ids.get((here + offset).rem_euclid(ids.len() as isize) as usize).copied()
 }
 
 impl Target {
@@ -41,7 +41,7 @@ impl Target {
     pub fn at(&self) -> Point {
         match self {
             Target::Server(server) => server.at,
-            Target::Machine(machine) => machine.place.at,
+            Target::Machine(machine) => machine.placement.at,
         }
     }
 
@@ -76,7 +76,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_arrows_go_round_and_find_everybody() {
+    fn arrow_navigation_wraps_and_visits_every_target() {
         for frame in [tests::frame(), tests::web_servers()] {
             let (ids, scene) = (ids(&frame), draw(&frame, &Layout::of(&frame, Form::Wide)));
             assert_eq!(neighbour(&ids, ids[0], -1), ids.last().copied());

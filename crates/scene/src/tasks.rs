@@ -15,17 +15,17 @@ pub struct Task {
     /// The lesson that teaches this task's pattern.
     pub lesson: LessonId,
     /// The fixed code before and after the replaceable snippet.
-    around: [&'static str; 2],
+    surrounding_code: [&'static str; 2],
     /// The snippets to choose from. The starter code uses the first. An empty snippet stands for a
     /// missing line.
-    pub pieces: &'static [&'static str],
+    pub snippets: &'static [&'static str],
     /// The index of the correct snippet.
-    right: usize,
+    correct_index: usize,
 }
 
 impl Task {
     /// The first task about the pattern of a lesson.
-    pub fn about(lesson: LessonId) -> Option<&'static Task> {
+    pub fn for_lesson(lesson: LessonId) -> Option<&'static Task> {
         TASKS.iter().find(|task| task.lesson == lesson)
     }
 
@@ -34,25 +34,25 @@ impl Task {
     }
 
     /// The function body with the given snippet inserted.
-    pub fn with(&self, piece: &str) -> String {
-        let [before, after] = self.around;
-        [before, piece, after].concat()
+    pub fn body_with(&self, snippet: &str) -> String {
+        let [before, after] = self.surrounding_code;
+        [before, snippet, after].concat()
     }
 
-    pub fn begins(&self) -> String {
-        self.with(self.pieces[0])
+    pub fn starter_code(&self) -> String {
+        self.body_with(self.snippets[0])
     }
 
-    pub fn answer(&self) -> String {
-        self.with(self.pieces[self.right])
+    pub fn solution(&self) -> String {
+        self.body_with(self.snippets[self.correct_index])
     }
 
     /// The snippet in a body, and its byte offset. `None` if the body is not the task's code with one of
     /// its snippets.
-    pub fn piece<'a>(&self, body: &'a str) -> Option<(&'a str, usize)> {
-        let [before, after] = self.around;
-        let piece = body.strip_prefix(before)?.strip_suffix(after)?;
-        self.pieces.contains(&piece).then_some((piece, before.len()))
+    pub fn snippet<'a>(&self, body: &'a str) -> Option<(&'a str, usize)> {
+        let [before, after] = self.surrounding_code;
+        let snippet = body.strip_prefix(before)?.strip_suffix(after)?;
+        self.snippets.contains(&snippet).then_some((snippet, before.len()))
     }
 
     pub fn name(&self) -> &'static str {
@@ -73,7 +73,7 @@ impl Task {
 
     /// The signature line, including the opening brace and the newline.
     pub fn head(&self) -> String {
-        [&self.decision.signature().head(), " {\n"].concat()
+        [&self.decision.signature().header(), " {\n"].concat()
     }
 }
 
@@ -85,7 +85,7 @@ fn without_indent(body: &str) -> String {
 }
 
 /// Formats functions as a source file, with indented bodies. `bodies` is the inverse.
-pub fn file(functions: &[(&Task, String)]) -> String {
+pub fn source_file(functions: &[(&Task, String)]) -> String {
     let function = |(task, body): &(&Task, String)| {
         let lines =
             body.lines().map(|line| if line.is_empty() { String::new() } else { format!("    {line}") });
@@ -97,33 +97,33 @@ pub fn file(functions: &[(&Task, String)]) -> String {
 /// Extracts the body of each decision function from a saved or shared source file.
 pub fn bodies(text: &str) -> Vec<(Decision, String)> {
     let body = |decision: Decision| {
-        let begins = |name: &str| text.split_once(&format!("fn {name}"));
-        let (_, after) = begins(decision.signature().name)?;
+        let split_at_function = |name: &str| text.split_once(&format!("fn {name}"));
+        let (_, after) = split_at_function(decision.signature().name)?;
         let (head, after) = after.split_once('{')?;
         let mut depth = 1;
-        let end = after.find(|letter| {
-            depth += i32::from(letter == '{') - i32::from(letter == '}');
+        let end = after.find(|character| {
+            depth += i32::from(character == '{') - i32::from(character == '}');
             depth == 0
         })?;
         let body = without_indent(after[..end].trim_matches('\n').trim_end());
-        Some((decision, with_our_names(&body, head, decision)))
+        Some((decision, with_standard_names(&body, head, decision)))
     };
     Decision::ALL.into_iter().filter_map(body).collect()
 }
 
 /// Renames the parameters in a body to their standard names. A file may use any names, but the editor
 /// always shows the standard signature.
-fn with_our_names(body: &str, head: &str, decision: Decision) -> String {
+fn with_standard_names(body: &str, head: &str, decision: Decision) -> String {
     let theirs = head.trim().trim_start_matches('(').split([',', ')']);
     let theirs = theirs.map(|name| name.split(':').next().unwrap_or_default().trim());
     let names: Vec<(&str, &str)> =
         theirs.zip(decision.signature().parameters).map(|(theirs, ours)| (theirs, ours.0)).collect();
-    let is_letter = |letter: char| letter.is_alphanumeric() || letter == '_';
+    let is_identifier_char = |character: char| character.is_alphanumeric() || character == '_';
     let (mut renamed, mut rest) = (String::new(), body);
-    while let Some(letter) = rest.chars().next() {
-        let is_inside = renamed.ends_with(['.', '"']) || renamed.ends_with(is_letter);
-        let length = match rest.find(|letter| !is_letter(letter)) {
-            Some(0) => letter.len_utf8(),
+    while let Some(character) = rest.chars().next() {
+        let is_inside = renamed.ends_with(['.', '"']) || renamed.ends_with(is_identifier_char);
+        let length = match rest.find(|character| !is_identifier_char(character)) {
+            Some(0) => character.len_utf8(),
             length => length.unwrap_or(rest.len()),
         };
         let (word, after) = rest.split_at(length);
@@ -141,129 +141,129 @@ pub static TASKS: [Task; 12] = [
         breaks: PromiseId::DoneIsKept,
         seed: 50,
         lesson: LessonId::MajorityQuorum,
-        around: ["count ", " servers / 2"],
-        pieces: &[">=", ">", "==", "<"],
-        right: 1,
+        surrounding_code: ["count ", " servers / 2"],
+        snippets: &[">=", ">", "==", "<"],
+        correct_index: 1,
     },
     Task {
         decision: Decision::Confirmed,
         breaks: PromiseId::DoneIsKept,
         seed: 1,
         lesson: LessonId::WriteAheadLog,
-        around: ["log.", ""],
-        pieces: &["last_index", "last_index - 1", "synced_index"],
-        right: 2,
+        surrounding_code: ["log.", ""],
+        snippets: &["last_index", "last_index - 1", "synced_index"],
+        correct_index: 2,
     },
     Task {
         decision: Decision::OnRequest,
         breaks: PromiseId::DoneIsKept,
         seed: 53,
         lesson: LessonId::UpdateQueue,
-        around: ["if queue.waiting < queue.limit {\n  ", "\n} else {\n  \"busy\"\n}"],
-        pieces: &["\"done\"", "\"wait\"", "\"busy\""],
-        right: 1,
+        surrounding_code: ["if queue.waiting < queue.limit {\n  ", "\n} else {\n  \"busy\"\n}"],
+        snippets: &["\"done\"", "\"wait\"", "\"busy\""],
+        correct_index: 1,
     },
     Task {
         decision: Decision::AlreadyDone,
         breaks: PromiseId::AtMostOnce,
         seed: 48,
         lesson: LessonId::IdempotentReceiver,
-        around: ["", ""],
-        pieces: &[
+        surrounding_code: ["", ""],
+        snippets: &[
             "request.number == client.last",
             "request.number <= client.last",
             "client.done.contains(request.number)",
         ],
-        right: 2,
+        correct_index: 2,
     },
     Task {
         decision: Decision::MayBuy,
         breaks: PromiseId::MoneyAndGoods,
         seed: 12,
         lesson: LessonId::SingleServer,
-        around: ["", " && shop.stock > 0"],
-        pieces: &["customer.money > 0", "customer.money >= price", "price > 0"],
-        right: 1,
+        surrounding_code: ["", " && shop.stock > 0"],
+        snippets: &["customer.money > 0", "customer.money >= price", "price > 0"],
+        correct_index: 1,
     },
     Task {
         decision: Decision::ElectionTimeout,
         breaks: PromiseId::ServesAgain,
         seed: 7,
         lesson: LessonId::Heartbeat,
-        around: ["", ""],
-        pieces: &["shortest", "random", "shortest + random"],
-        right: 2,
+        surrounding_code: ["", ""],
+        snippets: &["shortest", "random", "shortest + random"],
+        correct_index: 2,
     },
     Task {
         decision: Decision::OnMessage,
         breaks: PromiseId::ServesAgain,
         seed: 1,
         lesson: LessonId::GenerationClock,
-        around: ["if message.term > me.term { return \"join\"; }\n", "\"obey\""],
-        pieces: &[
+        surrounding_code: ["if message.term > me.term { return \"join\"; }\n", "\"obey\""],
+        snippets: &[
             "",
             "if message.term == me.term { return \"refuse\"; }\n",
             "if message.term < me.term { return \"refuse\"; }\n",
             "if message.term < me.term { return \"join\"; }\n",
         ],
-        right: 2,
+        correct_index: 2,
     },
     Task {
         decision: Decision::GrantsVote,
         breaks: PromiseId::DoneIsKept,
         seed: 1,
         lesson: LessonId::LeaderAndFollowers,
-        around: [
+        surrounding_code: [
             "if me.voted_for != 0 {\n  return me.voted_for == candidate.id;\n}\n",
             "candidate.last_index >= me.last_index",
         ],
-        pieces: &[
+        snippets: &[
             "",
             "if candidate.last_term > me.last_term {\n  return true;\n}\n",
             "if candidate.last_term < me.last_term {\n  return false;\n}\n",
             "if candidate.last_term != me.last_term {\n  return candidate.last_term > me.last_term;\n}\n",
         ],
-        right: 3,
+        correct_index: 3,
     },
     Task {
         decision: Decision::Fits,
         breaks: PromiseId::SameAccounts,
         seed: 44,
         lesson: LessonId::LeaderAndFollowers,
-        around: ["", ""],
-        pieces: &[
+        surrounding_code: ["", ""],
+        snippets: &[
             "me.last_index >= previous.index",
             "me.last_index == previous.index",
             "me.term_there == previous.term",
         ],
-        right: 2,
+        correct_index: 2,
     },
     Task {
         decision: Decision::FollowerCommit,
         breaks: PromiseId::SameAccounts,
         seed: 1,
         lesson: LessonId::HighWaterMark,
-        around: ["min(leader_commit, ", ")"],
-        pieces: &["me.last_index", "leader_commit", "me.same_upto"],
-        right: 2,
+        surrounding_code: ["min(leader_commit, ", ")"],
+        snippets: &["me.last_index", "leader_commit", "me.same_upto"],
+        correct_index: 2,
     },
     Task {
         decision: Decision::Committed,
         breaks: PromiseId::DoneIsKept,
         seed: 1,
         lesson: LessonId::MajorityQuorum,
-        around: ["let sorted = copies.sorted();\nsorted[", "]"],
-        pieces: &["copies.len() / 2", "copies.len() / 2 + 1", "(copies.len() - 1) / 2"],
-        right: 2,
+        surrounding_code: ["let sorted = copies.sorted();\nsorted[", "]"],
+        snippets: &["copies.len() / 2", "copies.len() / 2 + 1", "(copies.len() - 1) / 2"],
+        correct_index: 2,
     },
     Task {
         decision: Decision::MayCommit,
         breaks: PromiseId::DoneIsKept,
         seed: 1,
         lesson: LessonId::Boss,
-        around: ["", ""],
-        pieces: &["true", "entry.term <= me.term", "entry.term == me.term"],
-        right: 2,
+        surrounding_code: ["", ""],
+        snippets: &["true", "entry.term <= me.term", "entry.term == me.term"],
+        correct_index: 2,
     },
 ];
 
@@ -274,17 +274,17 @@ mod tests {
     use model::rules::{Rule, WRITTEN};
 
     #[test]
-    fn the_functions_in_a_file_are_those_that_were_saved() {
-        let saved: Vec<(&Task, String)> = TASKS.iter().map(|task| (task, task.answer())).collect();
-        let bodies = bodies(&file(&saved));
+    fn function_bodies_round_trip_through_a_file() {
+        let saved: Vec<(&Task, String)> = TASKS.iter().map(|task| (task, task.solution())).collect();
+        let bodies = bodies(&source_file(&saved));
         assert_eq!(bodies.len(), TASKS.len());
         for (decision, body) in bodies {
-            assert_eq!(body, Task::of(decision).answer());
+            assert_eq!(body, Task::of(decision).solution());
         }
     }
 
     #[test]
-    fn parameters_with_other_names_get_ours() {
+    fn parameters_get_their_standard_names() {
         let text = "fn is_majority(servers, n: number) {\n  let m = servers;\n  m > n / 2\n}
 fn on_request(busy) { if busy.waiting < busy.limit { \"wait\" } else { \"busy\" } }";
         let bodies: Vec<String> = bodies(text).into_iter().map(|(_, body)| body).collect();
@@ -293,12 +293,13 @@ fn on_request(busy) { if busy.waiting < busy.limit { \"wait\" } else { \"busy\" 
     }
 
     #[test]
-    fn every_decision_has_a_task_whose_pieces_can_be_read() {
+    fn every_decision_has_a_task_whose_snippets_compile() {
         assert_eq!(TASKS.len(), SIGNATURES.len());
-        for (task, piece) in TASKS.iter().flat_map(|task| task.pieces.iter().map(move |piece| (task, piece)))
+        for (task, snippet) in
+            TASKS.iter().flat_map(|task| task.snippets.iter().map(move |snippet| (task, snippet)))
         {
-            let body = task.with(piece);
-            assert_eq!(task.piece(&body).map(|(piece, _)| piece), Some(*piece));
+            let body = task.body_with(snippet);
+            assert_eq!(task.snippet(&body).map(|(snippet, _)| snippet), Some(*snippet));
             Rule::read_from(WRITTEN, &task.function(&body)).unwrap_or_else(|why| panic!("{body}\n{why}"));
         }
     }

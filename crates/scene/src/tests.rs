@@ -2,15 +2,15 @@
 
 use super::*;
 use model::frame::{
-    Account, Answer, Client, DiskSpeed, Entry, EntryKind, Host, HostKind, Link, Load, Packet, Purse, Quorum,
-    Request, RequestTimeline, Server, View,
+    Account, Answer, Client, ClientAccount, DiskSpeed, Entry, EntryKind, Host, HostKind, Link, Load, Packet,
+    Quorum, Request, RequestTimeline, Server, View,
 };
 use model::ids::ClientId;
 use model::shop::Item;
 use model::words::Words;
 
-fn id(place: u8) -> ServerId {
-    ServerId::new(place)
+fn id(index: u8) -> ServerId {
+    ServerId::new(index)
 }
 
 fn entry(index: u64, generation: u64) -> Entry {
@@ -26,10 +26,10 @@ fn entry(index: u64, generation: u64) -> Entry {
     }
 }
 
-pub(crate) fn server(place: u8, role: Role, entries: u64, mark: u64) -> Server {
+pub(crate) fn server(index: u8, role: Role, entries: u64, mark: u64) -> Server {
     let waits = matches!(role, Role::Follower | Role::Candidate);
     Server {
-        id: id(place),
+        id: id(index),
         role,
         has_vote: true,
         paused: false,
@@ -39,7 +39,7 @@ pub(crate) fn server(place: u8, role: Role, entries: u64, mark: u64) -> Server {
         leader: Some(id(0)),
         last_index: entries,
         last_generation: 2,
-        durable_index: entries.saturating_sub(u64::from(place == 2)),
+        durable_index: entries.saturating_sub(u64::from(index == 2)),
         high_water_mark: mark,
         applied: mark,
         snapshot: 0,
@@ -47,8 +47,8 @@ pub(crate) fn server(place: u8, role: Role, entries: u64, mark: u64) -> Server {
         inbox: 0,
         sends_to: Vec::new(),
         timer: waits
-            .then(|| Timer { set: Time::from_ms(1_000), due: Time::from_ms(5_000 + 300 * i64::from(place)) }),
-        votes: vec![id(place)],
+            .then(|| Timer { set: Time::from_ms(1_000), due: Time::from_ms(5_000 + 300 * i64::from(index)) }),
+        votes: vec![id(index)],
         progress: Vec::new(),
         earlier: Vec::new(),
         disk_speed: DiskSpeed::Usual,
@@ -62,12 +62,12 @@ fn client(number: u8, requests: Vec<Request>) -> Client {
     Client {
         id,
         name: id.owner().name(),
-        asks: ServerId::new(0),
+        believed_leader: ServerId::new(0),
         requests,
         last_view: None,
-        purse: Purse::default(),
+        account: ClientAccount::default(),
         loses_next_answer: number == 2,
-        no_retry: None,
+        retry_refusal: None,
     }
 }
 
@@ -110,12 +110,12 @@ fn request(number: u64, answer: Option<Answer>) -> Request {
 /// Five servers: A leads generation 2, D is a candidate, and E is down. Most kinds of messages are
 /// in flight.
 pub(crate) fn frame() -> Frame {
-    let server_at = |place| Endpoint::Server(id(place));
+    let server_at = |index| Endpoint::Server(id(index));
     let cheolsu = Endpoint::Client(ClientId::of_customer(1));
     Frame {
         at: Time::from_ms(2_150),
         end: Time::from_ms(2_150),
-        happened: 40,
+        event_count: 40,
         servers: vec![
             server(0, Role::Leader, 6, 5),
             server(1, Role::Follower, 6, 4),
@@ -142,20 +142,20 @@ pub(crate) fn frame() -> Frame {
         answers: Vec::new(),
         promises: Vec::new(),
         rules: Default::default(),
-        story: None,
+        story_clock: None,
         headline: None,
         score: Default::default(),
         lines: Vec::new(),
         lines_reset: true,
-        columns: None,
+        first_column: None,
         game: None,
         goal: None,
         tasks: Vec::new(),
-        other: None,
+        comparison: None,
         recorded: None,
         what_if: None,
-        thought: None,
-        no_crash_leader: None,
+        evaluation: None,
+        crash_leader_refusal: None,
         can_undo: false,
         can_redo: false,
     }
@@ -218,8 +218,8 @@ pub(crate) fn web_servers() -> Frame {
     let hosts = vec![web(1), down, Host { queue: 12, ..web(3) }, database];
     let mut frame =
         Frame { servers: Vec::new(), quorum: None, packets: Vec::new(), hosts, load: Some(load), ..frame() };
-    frame.clients[0].asks = ServerId::web(3);
-    frame.clients[1].asks = ServerId::web(1);
+    frame.clients[0].believed_leader = ServerId::web(3);
+    frame.clients[1].believed_leader = ServerId::web(1);
     let items = [(Item::LegendarySword, 1)].into();
     frame.clients[0].last_view = Some(View { server: ServerId::web(3), as_of: 1, money: 90_000, items });
     frame
@@ -247,8 +247,8 @@ pub(crate) fn packet(sent_ms: i64, due_ms: i64) -> PacketShape {
 }
 
 /// A request from Cheolsu to the server with this index.
-pub(crate) fn request_to(place: u8, sent_ms: i64, due_ms: i64) -> PacketShape {
-    shape_of(MessageKind::Request, Endpoint::Client(ClientId::of_customer(1)), place, sent_ms, due_ms)
+pub(crate) fn request_to(index: u8, sent_ms: i64, due_ms: i64) -> PacketShape {
+    shape_of(MessageKind::Request, Endpoint::Client(ClientId::of_customer(1)), index, sent_ms, due_ms)
 }
 
 fn shape_of(kind: MessageKind, from: Endpoint, to: u8, sent_ms: i64, due_ms: i64) -> PacketShape {
@@ -270,37 +270,39 @@ fn the_newest_purchases_lie_beside_each_server() {
 }
 
 #[test]
-fn followers_look_at_their_leader_and_only_the_living_have_a_timer() {
+fn followers_look_at_the_leader_and_crashed_servers_have_no_timer() {
     let frame = frame();
     let scene = draw(&frame, &Layout::of(&frame, Form::Wide));
-    let Looks::Towards(direction) = scene.servers[1].looks else { panic!("B is awake") };
+    let Gaze::Towards(direction) = scene.servers[1].gaze else { panic!("B is awake") };
     assert!(direction.x < 0.0 && direction.y < 0.0, "A stands above B, to the left");
-    assert_eq!(scene.servers[4].looks, Looks::Dead);
+    assert_eq!(scene.servers[4].gaze, Gaze::Dead);
     let timed: Vec<bool> = scene.servers.iter().map(|server| server.timer.is_some()).collect();
     assert_eq!(timed, [false, true, true, true, false]);
 }
 
 #[test]
-fn the_middle_counts_copies_votes_or_says_that_nobody_leads() {
+fn center_shows_copies_votes_or_leadership() {
     let mut frame = frame();
-    let says = |frame: &Frame| middle(frame, &Layout::of(frame, Form::Wide)).expect("five servers").says;
-    let known = (0..5).map(|place| (id(place), if place < 3 { 6 } else { 5 })).collect();
-    let commit = frame::CommitQuorum { leader: id(0), known, held_upto: 6, written_in: None };
+    let center_text =
+        |frame: &Frame| center(frame, &Layout::of(frame, Form::Wide)).expect("five servers").text;
+    let known = (0..5).map(|index| (id(index), if index < 3 { 6 } else { 5 })).collect();
+    let commit =
+        frame::CommitQuorum { leader: id(0), match_indexes: known, held_upto: 6, older_generation: None };
     frame.quorum.as_mut().unwrap().commit = Some(commit);
-    assert_eq!(says(&frame), Says::Copies { have: 3, of: 5, needed: 3 });
-    frame.quorum.as_mut().unwrap().commit.as_mut().unwrap().known.truncate(1);
+    assert_eq!(center_text(&frame), CenterText::Copies { have: 3, of: 5, needed: 3 });
+    frame.quorum.as_mut().unwrap().commit.as_mut().unwrap().match_indexes.truncate(1);
     frame.servers[0].high_water_mark = 6;
-    assert_eq!(says(&frame), Says::Leads(id(0)), "a new leader does not know the copies yet");
+    assert_eq!(center_text(&frame), CenterText::Leads(id(0)), "a new leader does not know the copies yet");
     frame.servers[0].log.retain(|entry| entry.item.is_none());
-    assert_eq!(says(&frame), Says::Leads(id(0)));
+    assert_eq!(center_text(&frame), CenterText::Leads(id(0)));
     frame.servers[0].role = Role::Down;
-    assert_eq!(says(&frame), Says::Votes { candidate: id(3), have: 1, of: 5, needed: 3 });
+    assert_eq!(center_text(&frame), CenterText::Votes { candidate: id(3), have: 1, of: 5, needed: 3 });
     frame.servers[3].role = Role::Follower;
-    assert_eq!(says(&frame), Says::NobodyLeads);
+    assert_eq!(center_text(&frame), CenterText::NobodyLeads);
 }
 
 #[test]
-fn the_floor_is_dark_when_nobody_can_decide() {
+fn floor_is_dark_without_a_quorum() {
     let mut frame = frame();
     let generation = |frame: &Frame| floors(frame, &Layout::of(frame, Form::Wide))[0].generation;
     assert_eq!(generation(&frame), Some(2));
@@ -309,10 +311,10 @@ fn the_floor_is_dark_when_nobody_can_decide() {
 }
 
 #[test]
-fn harm_shows_in_the_face() {
+fn a_victim_looks_shocked() {
     use customer::Mood;
     let mut frame = frame();
-    frame.clients[0].purse.is_harmed = true;
+    frame.clients[0].account.has_violation = true;
     let scene = draw(&frame, &Layout::of(&frame, Form::Wide));
     assert_eq!((scene.clients[0].mood, scene.clients[1].mood), (Mood::Shocked, Mood::Happy));
 }
@@ -330,7 +332,7 @@ fn a_pair_that_is_cut_both_ways_loses_its_line_and_gets_two_walls() {
 }
 
 #[test]
-fn between_two_parts_of_the_network_stands_one_wall() {
+fn two_way_partition_has_one_wall() {
     let walls = |parts: &[[&[u8]; 2]]| {
         let mut frame = frame();
         for part in parts {
@@ -356,13 +358,13 @@ fn account(server: u8, money: i64) -> Account {
 }
 
 #[test]
-fn what_somebody_says_stands_beside_the_speaker_until_it_arrives() {
+fn client_messages_in_flight_show_as_speech_bubbles() {
     let frame = frame();
     let scene = draw(&frame, &Layout::of(&frame, Form::Wide));
-    let said = [&scene.clients[0].says, &scene.servers[1].says, &scene.servers[0].says];
-    let texts = said.map(|speech| speech.as_ref().map(|speech| speech.text(&words("en"))));
+    let bubbles = [&scene.clients[0].speech, &scene.servers[1].speech, &scene.servers[0].speech];
+    let texts = bubbles.map(|speech| speech.as_ref().map(|speech| speech.text(&words("en"))));
     assert_eq!(texts, ["Sword, please. #2", "Not the leader.", "Bought!"].map(|text| Some(text.to_string())));
-    assert_eq!((&scene.clients[1].says, &scene.servers[2].says), (&None, &None));
+    assert_eq!((&scene.clients[1].speech, &scene.servers[2].speech), (&None, &None));
 }
 
 #[test]
@@ -370,7 +372,7 @@ fn servers_that_disagree_on_a_balance_say_so() {
     let mut frame = frame();
     let balances = |frame: &Frame| {
         let scene = draw(frame, &Layout::of(frame, Form::Narrow));
-        scene.servers.iter().map(|server| server.says.clone()).collect::<Vec<_>>()
+        scene.servers.iter().map(|server| server.speech.clone()).collect::<Vec<_>>()
     };
     frame.accounts = vec![account(0, 90_000), account(1, 100_000), account(2, 100_000)];
     frame.clients.truncate(1);
@@ -385,7 +387,7 @@ fn servers_that_disagree_on_a_balance_say_so() {
 }
 
 #[test]
-fn what_a_customer_was_shown_is_old_as_soon_as_the_newest_server_has_something_else() {
+fn read_is_stale_if_the_most_current_server_differs() {
     let mut frame = frame();
     frame.accounts = vec![account(0, 90_000), account(1, 100_000)];
     let mut shown = |server: u8, money: i64| {
@@ -395,21 +397,31 @@ fn what_a_customer_was_shown_is_old_as_soon_as_the_newest_server_has_something_e
         scene.clients[0].view.clone().expect("it was shown something")
     };
     let (old, new) = (shown(1, 100_000), shown(1, 90_000));
-    assert!(old.is_old && !new.is_old, "A has applied most");
+    assert!(old.is_stale && !new.is_stale, "A has applied most");
     assert_eq!((old.server, old.as_of, old.money), (id(1), 4, 100_000));
     assert!(draw(&frame, &Layout::of(&frame, Form::Wide)).clients[1].view.is_none());
 }
 
 #[test]
-fn of_machines_the_one_with_the_data_keeps_the_accounts_or_each_web_server_for_itself() {
+fn accounts_are_in_the_database_or_in_each_web_server() {
     let mut frame = web_servers();
-    assert_eq!((keepers(&frame), newest(&frame)), (vec![ServerId::DATABASE], Some(ServerId::DATABASE)));
+    assert_eq!(
+        (servers_with_accounts(&frame), newest(&frame)),
+        (vec![ServerId::DATABASE], Some(ServerId::DATABASE))
+    );
     frame.hosts.iter_mut().for_each(|host| host.up = false);
-    assert_eq!((keepers(&frame), newest(&frame)), (vec![ServerId::DATABASE], None), "it is down");
+    assert_eq!(
+        (servers_with_accounts(&frame), newest(&frame)),
+        (vec![ServerId::DATABASE], None),
+        "it is down"
+    );
     frame.rules.web_state = WebState::InWebServers;
-    assert_eq!((keepers(&frame), newest(&frame)), ([1, 2, 3].map(ServerId::web).to_vec(), None));
-    assert_eq!(keepers(&one_machine()), [ServerId::SINGLE]);
-    assert_eq!(keepers(&self::frame()), target::ids(&self::frame()), "in a cluster everybody");
+    assert_eq!(
+        (servers_with_accounts(&frame), newest(&frame)),
+        ([1, 2, 3].map(ServerId::web).to_vec(), None)
+    );
+    assert_eq!(servers_with_accounts(&one_machine()), [ServerId::SINGLE]);
+    assert_eq!(servers_with_accounts(&self::frame()), target::ids(&self::frame()), "in a cluster everybody");
 }
 
 #[test]
@@ -424,20 +436,20 @@ fn neighbouring_generations_differ_in_colour_and_zero_has_its_own() {
 /// With only one symbol per customer, the refusal of a later request would look as if an earlier,
 /// successful one had failed.
 #[test]
-fn below_a_customer_of_a_crowd_stands_a_sign_for_each_request() {
+fn crowd_customer_shows_a_symbol_per_request() {
     let mut frame = frame();
     let refused = request(2, Some(Answer::NotEnoughMoney));
     let asked = vec![request(3, None), refused, request(1, Some(Answer::Done))];
     frame.clients =
         (1..=6).map(|number| client(number, if number == 4 { asked.clone() } else { vec![] })).collect();
     let scene = draw(&frame, &Layout::of(&frame, Form::Wide));
-    let signs = |place: usize| {
-        let group = customer::customers(&scene, &words("en")).remove(place);
-        let shape::Inside::Shapes(mut shapes) = group.inside else { panic!("a customer is a group") };
-        shapes.pop().expect("the sign comes last").inside
+    let symbols = |index: usize| {
+        let group = customer::customers(&scene, &words("en")).remove(index);
+        let shape::Content::Shapes(mut shapes) = group.content else { panic!("a customer is a group") };
+        shapes.pop().expect("the sign comes last").content
     };
-    assert_eq!(signs(3), shape::Inside::Text("✓✕?".to_string()));
-    assert_eq!(signs(0), shape::Inside::Text(String::new()));
+    assert_eq!(symbols(3), shape::Content::Text("✓✕?".to_string()));
+    assert_eq!(symbols(0), shape::Content::Text(String::new()));
 }
 
 pub fn words(lang: &str) -> Words {

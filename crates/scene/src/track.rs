@@ -78,17 +78,22 @@ pub fn bands(marks: &[Mark], end: Time, length: Time) -> Vec<Band> {
 /// Draws the track.
 pub fn draw(track: &Track, end: Time, length: Time) -> Vec<Shape> {
     let bands = bands(&track.run, end, length);
-    let signs = track.run.iter().filter_map(|mark| sign(mark, length));
+    let icons = track.run.iter().filter_map(|mark| icon(mark, length));
     let replaced = track.replaced.as_ref().map(|branch| replaced(&track.run, branch, length));
-    let parts = track.diverges_at.map(|at| parting(at, length));
-    std::iter::once(rail()).chain(replaced).chain(bands.iter().map(band)).chain(signs).chain(parts).collect()
+    let divergence = track.diverges_at.map(|at| parting(at, length));
+    std::iter::once(rail())
+        .chain(replaced)
+        .chain(bands.iter().map(band))
+        .chain(icons)
+        .chain(divergence)
+        .collect()
 }
 
 /// Draws a fork at the time when the comparison run diverges from this one.
 fn parting(at: Time, length: Time) -> Shape {
-    let place = Shape::new("svg").class("moment parts").with("x", format!("{}%", percent(at, length)));
+    let wrapper = Shape::new("svg").class("moment parts").with("x", format!("{}%", percent(at, length)));
     let fork = Shape::new("path").with("d", "M0 28 V14 L-4 2 M0 14 L4 2");
-    place.with("overflow", "visible").holding(vec![fork])
+    wrapper.with("overflow", "visible").with_children(vec![fork])
 }
 
 /// Draws the future that was discarded when the user rewound and gave a new command. It starts at the
@@ -102,9 +107,9 @@ fn replaced(run: &[Mark], branch: &Branch, length: Time) -> Shape {
     let bands = bands(&marks, branch.end, length).into_iter().filter(|band| band.to > from);
     let bars =
         bands.flat_map(|band| bars(&Band { from: band.from.max(from), ..band }, BRANCH_Y, BRANCH_HEIGHT));
-    let parting = bar((from, from), BANDS_Y, BRANCH_Y + BRANCH_HEIGHT - BANDS_Y);
-    let parting = parting.class("parting");
-    Shape::new("g").class("replaced").holding(bars.chain([parting]).collect())
+    let branch_line = bar((from, from), BANDS_Y, BRANCH_Y + BRANCH_HEIGHT - BANDS_Y);
+    let branch_line = branch_line.class("parting");
+    Shape::new("g").class("replaced").with_children(bars.chain([branch_line]).collect())
 }
 
 /// The part of the track that the run has not reached yet.
@@ -114,18 +119,18 @@ fn rail() -> Shape {
 }
 
 fn band(band: &Band) -> Shape {
-    Shape::new("g").class("band").holding(bars(band, BANDS_Y, BAND_HEIGHT))
+    Shape::new("g").class("band").with_children(bars(band, BANDS_Y, BAND_HEIGHT))
 }
 
 /// A bar for each leader, stacked, or a single empty bar if there was none.
 fn bars(band: &Band, y: u32, height: u32) -> Vec<Shape> {
-    let place = (band.from, band.to);
+    let range = (band.from, band.to);
     let share = height / (band.leaders.len() as u32).max(1);
     let of_leader = |(nth, (_, generation)): (usize, &(ServerId, u64))| {
-        bar(place, y + nth as u32 * share, share).class(generation_class(*generation))
+        bar(range, y + nth as u32 * share, share).class(generation_class(*generation))
     };
     match band.leaders.is_empty() {
-        true => vec![bar(place, y, height).class("nobody")],
+        true => vec![bar(range, y, height).class("nobody")],
         false => band.leaders.iter().enumerate().map(of_leader).collect(),
     }
 }
@@ -139,7 +144,7 @@ fn bar((from, to): (f64, f64), y: u32, height: u32) -> Shape {
 }
 
 /// The icon of a key event. `None` for the end of a leadership, which the bands show.
-fn sign(mark: &Mark, length: Time) -> Option<Shape> {
+fn icon(mark: &Mark, length: Time) -> Option<Shape> {
     let (class, path) = match mark.kind {
         MarkKind::Crash => ("crash", "M-4 2 L4 10 M4 2 L-4 10"),
         MarkKind::Leads { .. } => ("leads", "M-5 10 V3 L-2.5 6 L0 2 L2.5 6 L5 3 V10 Z"),
@@ -149,27 +154,27 @@ fn sign(mark: &Mark, length: Time) -> Option<Shape> {
         MarkKind::Ends { .. } => return None,
     };
     // A nested `<svg>` can be positioned in percent without being stretched.
-    let place = Shape::new("svg")
+    let wrapper = Shape::new("svg")
         .class(format!("moment {class}"))
         .with("x", format!("{}%", percent(mark.at, length)));
-    Some(place.with("overflow", "visible").holding(vec![Shape::new("path").with("d", path)]))
+    Some(wrapper.with("overflow", "visible").with_children(vec![Shape::new("path").with("d", path)]))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::shape::Inside;
+    use crate::shape::Content;
 
     fn mark(ms: i64, kind: MarkKind) -> Mark {
-        Mark { happened: ms as u64, at: Time::from_ms(ms), kind }
+        Mark { event_number: ms as u64, at: Time::from_ms(ms), kind }
     }
 
-    fn leads(ms: i64, place: u8, generation: u64) -> Mark {
-        mark(ms, MarkKind::Leads { server: ServerId::new(place), generation })
+    fn leads(ms: i64, index: u8, generation: u64) -> Mark {
+        mark(ms, MarkKind::Leads { server: ServerId::new(index), generation })
     }
 
-    fn ends(ms: i64, place: u8) -> Mark {
-        mark(ms, MarkKind::Ends { server: ServerId::new(place) })
+    fn ends(ms: i64, index: u8) -> Mark {
+        mark(ms, MarkKind::Ends { server: ServerId::new(index) })
     }
 
     fn value(bar: &Shape, wanted: &str) -> String {
@@ -199,9 +204,9 @@ mod tests {
         let leaders: Vec<_> = bands.iter().map(|band| band.leaders.clone()).collect();
         assert_eq!(leaders, [vec![a], vec![a, b], vec![b]]);
         let bars = bars(&bands[1], BANDS_Y, BAND_HEIGHT);
-        let places: Vec<_> = bars.iter().map(|bar| (value(bar, "y"), value(bar, "height"))).collect();
+        let extents: Vec<_> = bars.iter().map(|bar| (value(bar, "y"), value(bar, "height"))).collect();
         let place = |y: u32, height: u32| (y.to_string(), height.to_string());
-        assert_eq!(places, [place(BANDS_Y, 5), place(BANDS_Y + 5, 5)]);
+        assert_eq!(extents, [place(BANDS_Y, 5), place(BANDS_Y + 5, 5)]);
     }
 
     #[test]
@@ -211,16 +216,16 @@ mod tests {
     }
 
     #[test]
-    fn each_kind_of_moment_has_a_sign_of_its_own_form() {
+    fn each_kind_of_mark_has_a_distinct_icon() {
         let kinds = [MarkKind::Crash, MarkKind::Commits, MarkKind::Answers, MarkKind::Breaks];
         let marks: Vec<Mark> =
             kinds.into_iter().map(|kind| mark(1_000, kind)).chain([leads(1_000, 0, 1)]).collect();
-        let signs: Vec<Shape> = marks.iter().filter_map(|mark| sign(mark, Time::from_ms(10_000))).collect();
-        let mut forms: Vec<String> = signs.iter().map(|shape| format!("{:?}", shape.inside)).collect();
+        let icons: Vec<Shape> = marks.iter().filter_map(|mark| icon(mark, Time::from_ms(10_000))).collect();
+        let mut forms: Vec<String> = icons.iter().map(|shape| format!("{:?}", shape.content)).collect();
         forms.sort();
         forms.dedup();
         assert_eq!(forms.len(), 5);
-        assert!(signs.iter().all(|shape| shape.attributes.contains(&("x", "10%".to_string()))));
+        assert!(icons.iter().all(|shape| shape.attributes.contains(&("x", "10%".to_string()))));
     }
 
     #[test]
@@ -229,7 +234,7 @@ mod tests {
     }
 
     #[test]
-    fn a_replaced_future_lies_below_from_where_it_parted_with_whoever_led_then() {
+    fn discarded_future_starts_at_the_branch_with_its_leaders() {
         let branch = Branch {
             from: Time::from_ms(5_000),
             end: Time::from_ms(9_000),
@@ -237,10 +242,10 @@ mod tests {
         };
         let run = [leads(2_000, 0, 1), leads(5_500, 2, 2)];
         let group = replaced(&run, &branch, Time::from_ms(10_000));
-        let Inside::Shapes(bars) = &group.inside else { panic!("a group holds shapes") };
-        let places: Vec<String> =
+        let Content::Shapes(bars) = &group.content else { panic!("a group holds shapes") };
+        let extents: Vec<String> =
             bars.iter().map(|bar| format!("{} {}", value(bar, "x"), value(bar, "width"))).collect();
-        assert_eq!(places, ["50% 20%", "70% 20%", "50% 0%"]);
+        assert_eq!(extents, ["50% 20%", "70% 20%", "50% 0%"]);
     }
 
     #[test]

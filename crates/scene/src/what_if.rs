@@ -31,16 +31,16 @@ const WORDS: [(&str, Word); 5] = [
 ];
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Piece {
+pub enum Segment {
     Text(String),
     Word(Word),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Choice {
-    pub says: String,
-    pub is_now: bool,
-    pub named: Named,
+    pub label: String,
+    pub is_current: bool,
+    pub chosen_servers: ChosenServers,
     /// The commands that apply this choice, if it needs any. The last is a purchase, which shows the
     /// effect on latency.
     pub commands: Vec<Command>,
@@ -49,15 +49,15 @@ pub struct Choice {
 /// The server and the region that the user has selected. The page must remember them, because the
 /// simulation has no record of either until a fault is applied to it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Named {
+pub struct ChosenServers {
     pub server: Option<ServerId>,
     pub region: Option<Vec<ServerId>>,
 }
 
-impl Named {
+impl ChosenServers {
     /// Fills the unset fields from an earlier selection.
-    pub fn or(self, before: Named) -> Named {
-        Named { server: self.server.or(before.server), region: self.region.or(before.region) }
+    pub fn or(self, before: ChosenServers) -> ChosenServers {
+        ChosenServers { server: self.server.or(before.server), region: self.region.or(before.region) }
     }
 }
 
@@ -70,9 +70,9 @@ const PINGS_MS: [u32; 3] = [0, 70, 200];
 const LOSSES_PERCENT: [u8; 3] = [0, 1, 10];
 
 /// The current conditions of the sandbox, from which the sentences and their choices are derived.
-pub struct Wishes<'a> {
+pub struct Conditions<'a> {
     frame: &'a Frame,
-    now: &'a WhatIf,
+    sandbox: &'a WhatIf,
     words: &'a Words,
     /// The server whose disk the first sentence is about.
     server: ServerId,
@@ -80,77 +80,82 @@ pub struct Wishes<'a> {
     ping_ms: u32,
 }
 
-impl<'a> Wishes<'a> {
+impl<'a> Conditions<'a> {
     /// Reads the conditions from a frame, or returns `None` outside the sandbox. The first sentence is
     /// about a server with a slow or hanging disk if there is one, otherwise the selected server,
     /// otherwise the leader.
-    pub fn new(frame: &'a Frame, named: &Named, words: &'a Words) -> Option<Wishes<'a>> {
-        let now = frame.what_if.as_ref()?;
+    pub fn new(frame: &'a Frame, chosen_servers: &ChosenServers, words: &'a Words) -> Option<Conditions<'a>> {
+        let sandbox = frame.what_if.as_ref()?;
         let first = frame.servers.first()?;
-        let troubled = frame.servers.iter().find(|server| server.disk_speed != DiskSpeed::Usual);
-        let chosen = named.server.filter(|chosen| frame.servers.iter().any(|server| server.id == *chosen));
-        let server = troubled
+        let faulty = frame.servers.iter().find(|server| server.disk_speed != DiskSpeed::Usual);
+        let chosen =
+            chosen_servers.server.filter(|chosen| frame.servers.iter().any(|server| server.id == *chosen));
+        let server = faulty
             .map(|server| server.id)
             .or(chosen)
             .or(leader(frame).map(|leader| leader.id))
             .unwrap_or(first.id);
-        let usual = || named.region.clone().unwrap_or_else(|| last(frame, 2.min(frame.servers.len() - 1)));
-        let far = far(frame);
-        Some(Wishes {
+        let usual =
+            || chosen_servers.region.clone().unwrap_or_else(|| last(frame, 2.min(frame.servers.len() - 1)));
+        let remote_region = remote_region(frame);
+        Some(Conditions {
             frame,
-            now,
+            sandbox,
             words,
             server,
-            region: far.map_or_else(usual, |far| far.servers.clone()),
-            ping_ms: far.map_or(0, |far| far.ping_ms),
+            region: remote_region.map_or_else(usual, |remote_region| remote_region.servers.clone()),
+            ping_ms: remote_region.map_or(0, |remote_region| remote_region.ping_ms),
         })
     }
 
     /// The three sentences, split into fixed text and editable words.
-    pub fn sentences(&self) -> [Vec<Piece>; 3] {
+    pub fn sentences(&self) -> [Vec<Segment>; 3] {
         let distance = if self.region.len() == 1 { "what-if.distance-one" } else { "what-if.distance" };
         ["what-if.disk", distance, "what-if.loss"].map(|key| {
-            let pieces = self.words.text(key).split(['{', '}']).filter(|piece| !piece.is_empty());
+            let segments = self.words.text(key).split(['{', '}']).filter(|segment| !segment.is_empty());
             let of_name =
-                |name| WORDS.iter().find(|(known, _)| *known == name).map(|(_, word)| Piece::Word(*word));
-            pieces.map(|piece| of_name(piece).unwrap_or_else(|| Piece::Text(piece.to_string()))).collect()
+                |name| WORDS.iter().find(|(known, _)| *known == name).map(|(_, word)| Segment::Word(*word));
+            segments
+                .map(|segment| of_name(segment).unwrap_or_else(|| Segment::Text(segment.to_string())))
+                .collect()
         })
     }
 
     /// True if this word's condition adds to the latency of a purchase.
-    pub fn is_costly(&self, word: Word) -> bool {
+    pub fn adds_latency(&self, word: Word) -> bool {
         let condition = match word {
             Word::Disk => Condition::Disk,
             Word::Distance => Condition::Distance,
             Word::Loss => Condition::Loss,
             Word::Server | Word::Region => return false,
         };
-        self.now.costly.contains(&condition)
+        self.sandbox.delay_causes.contains(&condition)
     }
 
-    pub fn says(&self, word: Word) -> String {
-        let now = self.choices(word).into_iter().find(|choice| choice.is_now);
-        now.map_or_else(|| self.unusual(word), |choice| choice.says)
+    pub fn label(&self, word: Word) -> String {
+        let current = self.choices(word).into_iter().find(|choice| choice.is_current);
+        current.map_or_else(|| self.fallback_label(word), |choice| choice.label)
     }
 
     /// The text for a value that is not among the choices, such as one set by a host page, a script or a
     /// link.
-    fn unusual(&self, word: Word) -> String {
+    fn fallback_label(&self, word: Word) -> String {
         match word {
             Word::Server => self.server.to_string(),
             Word::Disk => self.words.text("what-if.slow").to_string(),
             Word::Region => self.list(&self.region),
-            Word::Distance => self.away(self.ping_ms),
-            Word::Loss => self.percent(self.now.loss_percent),
+            Word::Distance => self.distance_label(self.ping_ms),
+            Word::Loss => self.percent(self.sandbox.loss_percent),
         }
     }
 
     pub fn choices(&self, word: Word) -> Vec<Choice> {
-        let choice = |says: String, is_now, named: Named, mut commands: Vec<Command>| {
-            commands.extend((!commands.is_empty()).then(buy));
-            Choice { says, is_now, named, commands }
-        };
-        let about = |server| Named { server: Some(server), region: None };
+        let choice =
+            |label: String, is_current, chosen_servers: ChosenServers, mut commands: Vec<Command>| {
+                commands.extend((!commands.is_empty()).then(buy));
+                Choice { label, is_current, chosen_servers, commands }
+            };
+        let about = |server| ChosenServers { server: Some(server), region: None };
         match word {
             Word::Server => {
                 let of_server = |server: ServerId| {
@@ -188,15 +193,20 @@ impl<'a> Wishes<'a> {
                     let commands = moved.map(|(servers, ping_ms)| set_ping(servers, ping_ms)).into_iter();
                     let is_needed = self.ping_ms > 0 && servers != self.region;
                     let commands = commands.filter(|_| is_needed).collect();
-                    let named = Named { server: None, region: Some(servers.clone()) };
-                    choice(self.list(&servers), servers == self.region, named, commands)
+                    let chosen_servers = ChosenServers { server: None, region: Some(servers.clone()) };
+                    choice(self.list(&servers), servers == self.region, chosen_servers, commands)
                 };
                 (1..count.min(4)).map(of_size).collect()
             }
             Word::Distance => {
                 let of_ping = |ping_ms| {
                     let commands = vec![set_ping(&self.region, ping_ms)];
-                    choice(self.away(ping_ms), ping_ms == self.ping_ms, Named::default(), commands)
+                    choice(
+                        self.distance_label(ping_ms),
+                        ping_ms == self.ping_ms,
+                        ChosenServers::default(),
+                        commands,
+                    )
                 };
                 PINGS_MS.map(of_ping).into()
             }
@@ -206,8 +216,8 @@ impl<'a> Wishes<'a> {
                         Command::Option { name: "loss-percent".to_string(), value: u32::from(percent) };
                     choice(
                         self.percent(percent),
-                        percent == self.now.loss_percent,
-                        Named::default(),
+                        percent == self.sandbox.loss_percent,
+                        ChosenServers::default(),
                         vec![command],
                     )
                 };
@@ -221,7 +231,7 @@ impl<'a> Wishes<'a> {
         server.map_or(DiskSpeed::Usual, |server| server.disk_speed)
     }
 
-    fn away(&self, ping_ms: u32) -> String {
+    fn distance_label(&self, ping_ms: u32) -> String {
         match ping_ms {
             0 => self.words.text("what-if.next-door").to_string(),
             _ => self.words.fill("what-if.away", &args([("ms", plain(ping_ms))])),
@@ -246,7 +256,7 @@ impl<'a> Wishes<'a> {
 }
 
 /// The most distant region, which the picture and the sentences show.
-pub fn far(frame: &Frame) -> Option<&Region> {
+pub fn remote_region(frame: &Frame) -> Option<&Region> {
     frame.what_if.as_ref()?.regions.iter().max_by_key(|region| region.ping_ms)
 }
 
@@ -280,35 +290,37 @@ mod tests {
     use crate::price::tests::{id, sold_by};
     use crate::tests::words;
 
-    fn about(server: ServerId) -> Named {
-        Named { server: Some(server), region: None }
+    fn about(server: ServerId) -> ChosenServers {
+        ChosenServers { server: Some(server), region: None }
     }
 
     #[test]
-    fn every_word_has_its_place_in_every_language() {
+    fn every_editable_word_appears_in_every_language() {
         for lang in ["en", "ko"] {
             let words = words(lang);
             let frame = sold_by(["A", "B", "C"], &[], &[]);
-            let pieces =
-                Wishes::new(&frame, &Named::default(), &words).expect("the sandbox").sentences().concat();
-            let found = pieces.iter().filter(|piece| matches!(piece, Piece::Word(_))).count();
-            assert_eq!(found, WORDS.len(), "{lang}: {pieces:?}");
+            let segments = Conditions::new(&frame, &ChosenServers::default(), &words)
+                .expect("the sandbox")
+                .sentences()
+                .concat();
+            let found = segments.iter().filter(|segment| matches!(segment, Segment::Word(_))).count();
+            assert_eq!(found, WORDS.len(), "{lang}: {segments:?}");
         }
     }
 
     #[test]
-    fn another_word_takes_the_old_one_back() {
+    fn a_new_choice_undoes_the_previous_one() {
         let (words, mut frame) = (words("en"), sold_by(["A", "B", "C"], &["D", "E"], &[]));
         frame.servers[0].disk_speed = DiskSpeed::Hangs;
-        let wishes = Wishes::new(&frame, &about(id("B")), &words).expect("the sandbox");
+        let conditions = Conditions::new(&frame, &about(id("B")), &words).expect("the sandbox");
         assert_eq!(
             [Word::Server, Word::Disk, Word::Region, Word::Distance, Word::Loss]
-                .map(|word| wishes.says(word)),
+                .map(|word| conditions.label(word)),
             ["A", "hanging", "D and E", "70 ms away", "0 %"]
         );
-        let commands = |word, says: &str| {
-            let choice = wishes.choices(word).into_iter().find(|choice| choice.says == says);
-            choice.unwrap_or_else(|| panic!("no {says}")).commands
+        let commands = |word, label: &str| {
+            let choice = conditions.choices(word).into_iter().find(|choice| choice.label == label);
+            choice.unwrap_or_else(|| panic!("no {label}")).commands
         };
         let moved = [
             Command::SpeedUpDisk { server: id("A") },

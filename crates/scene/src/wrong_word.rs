@@ -5,11 +5,11 @@
 use model::wire::Start;
 use model::words::Words;
 
-use super::rulebook::{Book, SLOTS, Slot};
+use super::rulebook::{RulebookState, SLOTS, Slot};
 
 /// A wrong choice of quorum for the home page's rule.
 #[derive(Debug, PartialEq, Eq)]
-pub struct WrongWord {
+pub struct WrongChoice {
     /// The URL path segment of this choice's shareable page, and the prefix of its text keys.
     pub id: &'static str,
     /// The name of the choice in the rulebook.
@@ -19,9 +19,9 @@ pub struct WrongWord {
 }
 
 /// The wrong choices, in the order in which the user cycles through them.
-pub const WRONG_WORDS: [WrongWord; 2] = [
-    WrongWord { id: "one-of-five", choice: "one", seed: 757 },
-    WrongWord { id: "all-five", choice: "all", seed: 594 },
+pub const WRONG_CHOICES: [WrongChoice; 2] = [
+    WrongChoice { id: "one-of-five", choice: "one", seed: 757 },
+    WrongChoice { id: "all-five", choice: "all", seed: 594 },
 ];
 
 /// The rulebook slot that the home page's rule edits.
@@ -30,24 +30,24 @@ fn slot() -> &'static Slot {
 }
 
 /// The text of a wrong choice, or of the correct one for `None`.
-pub fn text(word: Option<&WrongWord>, words: &Words) -> String {
+pub fn text(word: Option<&WrongChoice>, words: &Words) -> String {
     let slot = slot();
     let choice = slot.choices.iter().find(|choice| Some(choice.name) == word.map(|word| word.choice));
-    Book::default().word(slot, *choice.unwrap_or(&slot.choices[0]), words)
+    RulebookState::default().word(slot, *choice.unwrap_or(&slot.choices[0]), words)
 }
 
-impl WrongWord {
+impl WrongChoice {
     /// The start configuration of the hunt for this choice's counterexample.
     pub fn start(&self) -> Start {
-        let mut book = Book::default();
+        let mut book = RulebookState::default();
         book.choose(slot(), self.choice);
         book.start(self.seed)
     }
 
     /// The next wrong choice, or `None` after the last.
-    pub fn next(&self) -> Option<&'static WrongWord> {
-        let here = WRONG_WORDS.iter().position(|word| word == self)?;
-        WRONG_WORDS.get(here + 1)
+    pub fn next(&self) -> Option<&'static WrongChoice> {
+        let here = WRONG_CHOICES.iter().position(|word| word == self)?;
+        WRONG_CHOICES.get(here + 1)
     }
 }
 
@@ -57,13 +57,13 @@ mod tests {
     use crate::tests::words;
 
     #[test]
-    fn one_press_after_the_other_leads_back_to_the_right_word() {
-        let mut said = vec![text(None, &words("en"))];
-        let mut word = WRONG_WORDS.first();
+    fn choices_cycle_in_order() {
+        let mut texts = vec![text(None, &words("en"))];
+        let mut word = WRONG_CHOICES.first();
         while let Some(wrong) = word {
-            said.push(text(Some(wrong), &words("en")));
+            texts.push(text(Some(wrong), &words("en")));
             word = wrong.next();
         }
-        assert_eq!(said, ["three of five", "one of five", "all five"]);
+        assert_eq!(texts, ["three of five", "one of five", "all five"]);
     }
 }

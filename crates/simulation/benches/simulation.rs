@@ -53,7 +53,7 @@ mod minute {
     fn idle(bencher: Bencher) {
         bencher.with_inputs(world).bench_values(|mut world| {
             run_to(&mut world, Time::from_ms(MINUTE_MS));
-            world.0.happened()
+            world.0.event_count()
         });
     }
 
@@ -71,7 +71,7 @@ mod minute {
                 world.0.execute(&command).expect("a client can always send a request");
             }
             run_to(&mut world, Time::from_ms(MINUTE_MS));
-            world.0.happened()
+            world.0.event_count()
         });
     }
 }
@@ -99,31 +99,31 @@ mod load {
         }
     }
 
-    fn a_second(bencher: Bencher, web_servers: u8, users: u32) {
-        let before = world(web_servers, users).0.happened();
+    fn bench_one_second(bencher: Bencher, web_servers: u8, users: u32) {
+        let before = world(web_servers, users).0.event_count();
         let (mut sim, mut promises) = world(web_servers, users);
         run_to(&mut sim, &mut promises, 6_000);
-        let events = sim.happened() - before;
+        let events = sim.event_count() - before;
         bencher
             .counter(divan::counter::ItemsCount::new(events))
             .with_inputs(|| world(web_servers, users))
             .bench_values(|(mut sim, mut promises)| {
                 run_to(&mut sim, &mut promises, 6_000);
-                sim.happened()
+                sim.event_count()
             });
     }
 
     /// One machine handles all requests.
     #[divan::bench]
     fn a_million_users(bencher: Bencher) {
-        a_second(bencher, 0, 1_000_000);
+        bench_one_second(bencher, 0, 1_000_000);
     }
 
     /// Eight web servers and a database. They receive the same load and serve three times as many
     /// requests.
     #[divan::bench]
     fn eight_web_servers(bencher: Bencher) {
-        a_second(bencher, 8, 1_000_000);
+        bench_one_second(bencher, 8, 1_000_000);
     }
 
     /// Measures the cost of a checkpoint by cloning a simulation with 45,000 queued requests.

@@ -8,7 +8,7 @@ use model::ids::{Generation, ServerId};
 use raft::Note;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Elections(BTreeMap<Generation, Election>);
+pub struct ElectionTracker(BTreeMap<Generation, Election>);
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Election {
@@ -16,7 +16,7 @@ struct Election {
     won: bool,
 }
 
-impl Elections {
+impl ElectionTracker {
     pub fn see(&mut self, event: &TraceEvent) {
         for detail in &event.details {
             let Detail::Noted { server, note } = detail else { continue };
@@ -31,7 +31,7 @@ impl Elections {
     }
 
     /// The generations with several candidates and no leader so far.
-    pub fn split(&self) -> impl Iterator<Item = Generation> {
+    pub fn split_votes(&self) -> impl Iterator<Item = Generation> {
         let is_split = |election: &Election| !election.won && election.candidates.len() > 1;
         self.0.iter().filter(move |(_, election)| is_split(election)).map(|(generation, _)| *generation)
     }
@@ -49,8 +49,8 @@ mod tests {
     use model::time::Time;
     use raft::TimerKind;
 
-    fn see(elections: &mut Elections, place: u8, note: Note) {
-        let server = ServerId::new(place);
+    fn see(elections: &mut ElectionTracker, index: u8, note: Note) {
+        let server = ServerId::new(index);
         let cause = Cause::TimerFired { server, kind: TimerKind::Election };
         let details = vec![Detail::Noted { server, note }];
         elections.see(&TraceEvent { number: 1, at: Time::ZERO, cause, details });
@@ -58,14 +58,14 @@ mod tests {
 
     #[test]
     fn a_vote_is_split_when_two_campaign_and_none_wins() {
-        let mut elections = Elections::default();
+        let mut elections = ElectionTracker::default();
         let campaigns = |generation| Note::Campaigns { generation: Generation(generation) };
         // In generation 1, one candidate campaigns twice. Generations 2 and 3 each have two candidates.
-        for (place, generation) in [(0, 1), (0, 1), (0, 2), (1, 2), (1, 3), (2, 3)] {
-            see(&mut elections, place, campaigns(generation));
+        for (index, generation) in [(0, 1), (0, 1), (0, 2), (1, 2), (1, 3), (2, 3)] {
+            see(&mut elections, index, campaigns(generation));
         }
-        assert_eq!(elections.split().collect::<Vec<_>>(), [Generation(2), Generation(3)]);
+        assert_eq!(elections.split_votes().collect::<Vec<_>>(), [Generation(2), Generation(3)]);
         see(&mut elections, 0, Note::Leads { generation: Generation(2), votes: 3 });
-        assert_eq!(elections.split().collect::<Vec<_>>(), [Generation(3)]);
+        assert_eq!(elections.split_votes().collect::<Vec<_>>(), [Generation(3)]);
     }
 }

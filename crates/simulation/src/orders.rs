@@ -23,7 +23,7 @@ pub struct Order {
     /// Set once a server has applied the request as a successful purchase.
     pub sale: Option<Sale>,
     /// Whether the client was told that the purchase succeeded.
-    pub is_told: bool,
+    pub is_acknowledged: bool,
     /// Whether the purchase was acknowledged but a later leader does not have it.
     pub is_lost: bool,
     pub is_paid_twice: bool,
@@ -44,7 +44,7 @@ pub struct Sale {
 
 /// Records when each request was first accepted and first committed, and whether it was answered before
 /// its commit.
-pub fn note_times(orders: &mut Orders, event: &TraceEvent) {
+pub fn record_times(orders: &mut Orders, event: &TraceEvent) {
     for detail in &event.details {
         match detail {
             Detail::Noted {
@@ -60,7 +60,7 @@ pub fn note_times(orders: &mut Orders, event: &TraceEvent) {
             }
             Detail::Learned { client, number, answer: Answer::Outcome(_), .. } => {
                 let timeline = timeline(orders, (*client, *number));
-                timeline.told_early |= timeline.committed_at.is_none();
+                timeline.replied_early |= timeline.committed_at.is_none();
             }
             _ => (),
         }

@@ -8,34 +8,34 @@
 use std::collections::BTreeMap;
 
 use model::command::Command;
-use model::frame::{CROWD, MessageKind, Moment, Purse, RequestTimeline, Score};
+use model::frame::{ClientAccount, DETAILED_CLIENTS_MAX, HeadlineKind, MessageKind, RequestTimeline, Score};
 use model::ids::{ClientId, Endpoint, Generation, Index, RequestNumber, ServerId};
 use model::rules::Writes;
 use model::time::{Span, Time};
 
-use crate::elections::Elections;
+use crate::elections::ElectionTracker;
 use crate::observe;
 use crate::orders::{self, Order, OrderId, Orders, Sale};
-use crate::promise::{has, keeps, knows};
+use crate::promise::{has_entry_or_request, has_request, retains_entry};
 use crate::sim::{self, Answer, Cause, Detail, Sim, TraceEvent};
 use raft::shop::{Goods, Outcome, Shop, Trade};
 use raft::{Entry, Note, Payload, TimerKind};
 
 /// How long a headline is protected from being replaced by a less important one.
-const STAYS: Span = Span::from_ms(500);
+const HEADLINE_HOLD: Span = Span::from_ms(500);
 
 /// How long a headline about a lost or double-charged purchase is protected, so that the next success
 /// does not hide it.
-const HARM_STAYS: Span = Span::from_ms(6_000);
+const VIOLATION_HEADLINE_HOLD: Span = Span::from_ms(6_000);
 
 /// Observes every event and tracks the state needed for headlines and the score.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Story {
-    headline: Option<(Moment, Time)>,
+    headline: Option<(HeadlineKind, Time)>,
     orders: Orders,
-    elections: Elections,
+    elections: ElectionTracker,
     /// Each account as displayed to its customer.
-    purses: BTreeMap<ClientId, Purse>,
+    client_accounts: BTreeMap<ClientId, ClientAccount>,
     leaders_crashed: u32,
     requests_repeated: u32,
     leader: Option<ServerId>,
@@ -43,14 +43,14 @@ pub struct Story {
 
 impl Story {
     /// The headline, and when it happened.
-    pub fn headline(&self) -> Option<(Moment, Time)> {
+    pub fn headline(&self) -> Option<(HeadlineKind, Time)> {
         self.headline
     }
 
     /// Each account as displayed to its customer. A customer appears only after the first update from
     /// the shop.
-    pub fn purses(&self) -> &BTreeMap<ClientId, Purse> {
-        &self.purses
+    pub fn client_accounts(&self) -> &BTreeMap<ClientId, ClientAccount> {
+        &self.client_accounts
     }
 
     pub fn score(&self) -> Score {
@@ -97,8 +97,8 @@ impl Story {
     }
 
     /// Whether the client has an acknowledged purchase that no server has applied.
-    pub fn waits_for_nothing(&self, client: ClientId) -> bool {
-        self.orders_of(client).any(|order| order.is_told && order.sale.is_none())
+    pub fn has_unapplied_acknowledgment(&self, client: ClientId) -> bool {
+        self.orders_of(client).any(|order| order.is_acknowledged && order.sale.is_none())
     }
 
     fn is_harmed(&self, client: ClientId) -> bool {
@@ -107,94 +107,97 @@ impl Story {
 
     /// Call this after every event, like [`crate::promise::Promises::see`].
     pub fn see(&mut self, sim: &Sim, event: &TraceEvent) {
-        orders::note_times(&mut self.orders, event);
+        orders::record_times(&mut self.orders, event);
         self.elections.see(event);
         if sim.machines().is_some() {
-            self.look_into_accounts(sim, event, false);
+            self.refresh_accounts(sim, event, false);
             return;
         }
-        let mut news = self.news_of_cause(sim, &event.cause);
+        let mut headlines = self.headlines_for_cause(sim, &event.cause);
         for detail in &event.details {
-            news.extend(self.news_of(sim, detail));
+            headlines.extend(self.headline_for_detail(sim, detail));
         }
         if sim.options().servers == 1 {
-            news.retain(|moment| !is_about_others(moment));
+            headlines.retain(|kind| !needs_peers(kind));
         }
         self.leader = sim.leader();
-        let stuck = sim::stuck(sim).map(Moment::Stuck);
-        news.extend(stuck);
+        let stuck = sim::stuck(sim).map(HeadlineKind::Stuck);
+        headlines.extend(stuck);
         let is_over = match self.headline {
-            Some((Moment::OldLeader { server }, _)) => !sim.leaders().any(|(leader, _)| leader == server),
-            Some((Moment::Stuck(_), _)) => stuck.is_none(),
+            Some((HeadlineKind::OldLeader { server }, _)) => {
+                !sim.leaders().any(|(leader, _)| leader == server)
+            }
+            Some((HeadlineKind::Stuck(_), _)) => stuck.is_none(),
             _ => false,
         };
         if is_over {
             self.headline = None;
         }
-        let has_harmed =
-            news.iter().any(|moment| matches!(moment, Moment::PaidTwice { .. } | Moment::SaleLost { .. }));
-        if let Some(most_important) = news.into_iter().max_by_key(importance) {
-            self.tell(most_important, event.at);
+        let has_violation = headlines
+            .iter()
+            .any(|kind| matches!(kind, HeadlineKind::PaidTwice { .. } | HeadlineKind::SaleLost { .. }));
+        if let Some(most_important) = headlines.into_iter().max_by_key(importance) {
+            self.offer_headline(most_important, event.at);
         }
-        self.look_into_accounts(sim, event, has_harmed);
+        self.refresh_accounts(sim, event, has_violation);
     }
 
     /// Refreshes the displayed accounts after a reply, an applied entry or a lost purchase. A client
     /// that is waiting for a reply keeps its previous display, unless it has lost a purchase or paid
     /// twice.
-    fn look_into_accounts(&mut self, sim: &Sim, event: &TraceEvent, has_harmed: bool) {
+    fn refresh_accounts(&mut self, sim: &Sim, event: &TraceEvent, has_violation: bool) {
         let may_change = |detail: &Detail| {
             matches!(detail, Detail::Learned { .. } | Detail::Noted { note: Note::Applies { .. }, .. })
         };
-        if !has_harmed && !event.details.iter().any(may_change) {
+        if !has_violation && !event.details.iter().any(may_change) {
             return;
         }
         // After a loss, use the new leader's state even if it has not caught up yet. Its log lacks the
         // lost purchase, whatever it applies later.
-        let of_leader = || sim.leader().filter(|_| has_harmed).and_then(|leader| sim.node(leader));
+        let of_leader = || sim.leader().filter(|_| has_violation).and_then(|leader| sim.node(leader));
         let Some(shop) = newest_shop(sim).or_else(|| Some(of_leader()?.shop())) else { return };
-        for client in sim.clients().iter().take(CROWD) {
+        for client in sim.clients().iter().take(DETAILED_CLIENTS_MAX) {
             let waits = client.requests.iter().any(|request| request.waiting.is_some());
             let is_harmed = self.is_harmed(client.id);
             let account = shop.accounts().get(&client.id.owner()).filter(|_| !waits || is_harmed);
             if let Some(account) = account {
-                self.purses.insert(client.id, observe::purse(account, is_harmed));
+                self.client_accounts.insert(client.id, observe::client_account(account, is_harmed));
             }
         }
     }
 
-    fn tell(&mut self, moment: Moment, now: Time) {
-        if let Moment::PaidTwice { client } | Moment::SaleLost { client } = moment
-            && let Some(purse) = self.purses.get_mut(&client)
+    fn offer_headline(&mut self, kind: HeadlineKind, now: Time) {
+        if let HeadlineKind::PaidTwice { client } | HeadlineKind::SaleLost { client } = kind
+            && let Some(displayed) = self.client_accounts.get_mut(&client)
         {
-            purse.is_harmed = true;
+            displayed.has_violation = true;
         }
-        let keeps_waiting = self.headline.is_some_and(|(before, since)| {
-            let stays = if is_harm(&before) { HARM_STAYS } else { STAYS };
-            importance(&before) > importance(&moment) && now.since(since) < stays
+        let keeps_current = self.headline.is_some_and(|(before, since)| {
+            let hold = if is_violation(&before) { VIOLATION_HEADLINE_HOLD } else { HEADLINE_HOLD };
+            importance(&before) > importance(&kind) && now.since(since) < hold
         });
-        if !keeps_waiting {
-            self.headline = Some((moment, now));
+        if !keeps_current {
+            self.headline = Some((kind, now));
         }
     }
 
-    fn news_of_cause(&mut self, sim: &Sim, cause: &Cause) -> Vec<Moment> {
+    fn headlines_for_cause(&mut self, sim: &Sim, cause: &Cause) -> Vec<HeadlineKind> {
         match cause {
             Cause::Lost { message, .. } if message.kind == MessageKind::Answer => {
                 let Endpoint::Client(client) = message.to else { return Vec::new() };
-                let is_untold = self.newest_sale(client).is_some_and(|order| !order.is_told);
-                is_untold.then_some(Moment::ReplyLost { client }).into_iter().collect()
+                let is_unacknowledged = self.newest_sale(client).is_some_and(|order| !order.is_acknowledged);
+                is_unacknowledged.then_some(HeadlineKind::ReplyLost { client }).into_iter().collect()
             }
             Cause::TimerFired { server, kind: TimerKind::Heartbeat } if sim.leader() != Some(*server) => {
                 let still_leads = sim.leaders().any(|(id, _)| id == *server);
-                still_leads.then_some(Moment::OldLeader { server: *server }).into_iter().collect()
+                still_leads.then_some(HeadlineKind::OldLeader { server: *server }).into_iter().collect()
             }
-            Cause::Command(command) => self.news_of_command(sim, command),
+            Cause::Command(command) => self.headlines_for_command(sim, command),
             _ => Vec::new(),
         }
     }
 
-    fn news_of_command(&mut self, sim: &Sim, command: &Command) -> Vec<Moment> {
+    fn headlines_for_command(&mut self, sim: &Sim, command: &Command) -> Vec<HeadlineKind> {
         match command {
             Command::CrashLeader => self.leaders_crashed += 1,
             Command::Crash { server } if self.leader == Some(*server) => self.leaders_crashed += 1,
@@ -203,60 +206,63 @@ impl Story {
         }
         let back = match command {
             Command::Restart { server } if sim.node(*server).is_some() => {
-                Some(Moment::Back { server: *server })
+                Some(HeadlineKind::Back { server: *server })
             }
             _ => None,
         };
         let leader = self.leader.filter(|_| sim.leader().is_none());
-        let silence = leader.map(|leader| Moment::Silence { leader });
+        let silence = leader.map(|leader| HeadlineKind::Silence { leader });
         [back, silence].into_iter().flatten().collect()
     }
 
-    fn news_of(&mut self, sim: &Sim, detail: &Detail) -> Option<Moment> {
+    fn headline_for_detail(&mut self, sim: &Sim, detail: &Detail) -> Option<HeadlineKind> {
         match detail {
-            Detail::Noted { server, note } => self.news_of_note(sim, *server, note),
+            Detail::Noted { server, note } => self.headline_for_note(sim, *server, note),
             Detail::Learned { client, answer: Answer::Unknown, from: None, .. } => {
-                Some(Moment::NoAnswer { client: *client })
+                Some(HeadlineKind::NoAnswer { client: *client })
             }
             Detail::Learned { client, number, trade, answer: Answer::Outcome(Outcome::Done), .. } => {
                 let Trade::Buy(goods) = trade else { return None };
-                self.on_told(sim, (*client, *number), *goods)
+                self.on_acknowledged(sim, (*client, *number), *goods)
             }
             _ => None,
         }
     }
 
     /// Handles a client receiving the acknowledgment of a purchase.
-    fn on_told(&mut self, sim: &Sim, id: OrderId, goods: Goods) -> Option<Moment> {
+    fn on_acknowledged(&mut self, sim: &Sim, id: OrderId, goods: Goods) -> Option<HeadlineKind> {
         let (client, _) = id;
-        let was_told = std::mem::replace(&mut self.orders.entry(id).or_default().is_told, true);
-        if !was_told && newest_shop(sim).is_none() {
-            self.trust(sim, client, goods);
+        let was_acknowledged =
+            std::mem::replace(&mut self.orders.entry(id).or_default().is_acknowledged, true);
+        if !was_acknowledged && newest_shop(sim).is_none() {
+            self.apply_reply_to_account(sim, client, goods);
         }
         let is_repeated = self.sale(id)?.is_repeated;
         let is_lost = sim.leaders().any(|(leader, _)| self.is_lost(sim, leader, id));
         let order = self.orders.get_mut(&id)?;
         if is_lost {
             order.is_lost = true;
-            return Some(Moment::SaleLost { client });
+            return Some(HeadlineKind::SaleLost { client });
         }
-        (is_repeated && !order.is_paid_twice).then_some(Moment::ChargedOnce { client })
+        (is_repeated && !order.is_paid_twice).then_some(HeadlineKind::ChargedOnce { client })
     }
 
     /// Updates the displayed account from the reply alone, for when no leader has an authoritative
     /// state.
-    fn trust(&mut self, sim: &Sim, client: ClientId, goods: Goods) {
-        let purse = self.purses.entry(client).or_insert_with(|| observe::opening_purse(sim, client));
-        purse.money -= sim.options().prices.of(goods.item) * i64::from(goods.count);
-        *purse.items.entry(goods.item).or_default() += i64::from(goods.count);
+    fn apply_reply_to_account(&mut self, sim: &Sim, client: ClientId, goods: Goods) {
+        let displayed =
+            self.client_accounts.entry(client).or_insert_with(|| observe::initial_account(sim, client));
+        displayed.money -= sim.options().prices.of(goods.item) * i64::from(goods.count);
+        *displayed.items.entry(goods.item).or_default() += i64::from(goods.count);
     }
 
-    fn news_of_note(&mut self, sim: &Sim, server: ServerId, note: &Note) -> Option<Moment> {
+    fn headline_for_note(&mut self, sim: &Sim, server: ServerId, note: &Note) -> Option<HeadlineKind> {
         match note {
             Note::Appends { first, last } if sim.leader() == Some(server) => {
                 let log = sim.node(server)?.log();
                 let mut new = (first.0..=last.0).filter_map(|index| log.get(Index(index)));
-                new.any(|entry| purchase_of(entry).is_some()).then_some(Moment::Copying { leader: server })
+                new.any(|entry| purchase_of(entry).is_some())
+                    .then_some(HeadlineKind::Copying { leader: server })
             }
             Note::Applies { entry, outcome: Some(Outcome::Done), duplicate } => {
                 self.on_applied(sim, server, entry, *duplicate)
@@ -279,29 +285,37 @@ impl Story {
                 }
                 None
             }
-            Note::Campaigns { .. } => Some(Moment::Campaign { server }),
-            Note::Votes { .. } | Note::RefusesVote { .. } => self.is_split(sim).then_some(Moment::SplitVote),
+            Note::Campaigns { .. } => Some(HeadlineKind::Campaign { server }),
+            Note::Votes { .. } | Note::RefusesVote { .. } => {
+                self.is_split(sim).then_some(HeadlineKind::SplitVote)
+            }
             // Late votes can elect a server when there is, or was, a newer leader.
             Note::Leads { generation, .. }
                 if sim.leader() != Some(server) || self.has_sales_after(*generation) =>
             {
-                Some(Moment::OldLeader { server })
+                Some(HeadlineKind::OldLeader { server })
             }
-            Note::Leads { .. } => Some(match self.note_losses(sim, server) {
-                Some(client) => Moment::SaleLost { client },
-                None => Moment::Elected { leader: server },
+            Note::Leads { .. } => Some(match self.record_losses(sim, server) {
+                Some(client) => HeadlineKind::SaleLost { client },
+                None => HeadlineKind::Elected { leader: server },
             }),
             _ => None,
         }
     }
 
     /// Handles a server applying a purchase. The leader is usually the first to do so.
-    fn on_applied(&mut self, sim: &Sim, server: ServerId, entry: &Entry, duplicate: bool) -> Option<Moment> {
+    fn on_applied(
+        &mut self,
+        sim: &Sim,
+        server: ServerId,
+        entry: &Entry,
+        duplicate: bool,
+    ) -> Option<HeadlineKind> {
         let order = purchase_of(entry)?;
         let node = sim.node(server)?;
         // If this server lacks the recorded entry, the earlier sale was lost and this counts as a new
         // one.
-        let Some(known) = self.sale_mut(order).filter(|known| keeps(sim, server, known.entry)) else {
+        let Some(known) = self.sale_mut(order).filter(|known| retains_entry(sim, server, known.entry)) else {
             let have = node.holders(entry.id.index).max(1);
             self.orders.entry(order).or_default().sale = Some(Sale {
                 entry: entry.id,
@@ -314,12 +328,12 @@ impl Story {
             // not know how many servers hold it, so there is no headline.
             let leads =
                 sim.leaders().any(|(leader, _)| leader == server) && node.has_committed_in_own_generation();
-            return leads.then_some(Moment::Sold { have, of: node.members().count() });
+            return leads.then_some(HeadlineKind::Sold { have, of: node.members().count() });
         };
         known.is_repeated |= duplicate;
         let is_second = !duplicate && known.entry != entry.id;
         self.orders.entry(order).or_default().is_paid_twice |= is_second;
-        is_second.then_some(Moment::PaidTwice { client: order.0 })
+        is_second.then_some(HeadlineKind::PaidTwice { client: order.0 })
     }
 
     fn has_sales_after(&self, generation: Generation) -> bool {
@@ -328,9 +342,9 @@ impl Story {
     }
 
     /// Marks the acknowledged purchases that a new leader lacks as lost. Returns one affected client.
-    fn note_losses(&mut self, sim: &Sim, leader: ServerId) -> Option<ClientId> {
-        let told = self.orders.iter().filter(|(_, order)| order.is_told).map(|(id, _)| *id);
-        let lost: Vec<OrderId> = told.filter(|id| self.is_lost(sim, leader, *id)).collect();
+    fn record_losses(&mut self, sim: &Sim, leader: ServerId) -> Option<ClientId> {
+        let acknowledged = self.orders.iter().filter(|(_, order)| order.is_acknowledged).map(|(id, _)| *id);
+        let lost: Vec<OrderId> = acknowledged.filter(|id| self.is_lost(sim, leader, *id)).collect();
         for id in &lost {
             self.orders.entry(*id).or_default().is_lost = true;
         }
@@ -342,10 +356,10 @@ impl Story {
         match self.sale(order) {
             Some(sale) => {
                 let is_later = sim.node(leader).is_some_and(|node| sale.generation < node.generation());
-                is_later && !has(sim, leader, sale.entry, order)
+                is_later && !has_entry_or_request(sim, leader, sale.entry, order)
             }
             // A wrong rule lets the leader say "done" before any server has applied the entry.
-            None => !knows(sim, leader, order),
+            None => !has_request(sim, leader, order),
         }
     }
 
@@ -392,32 +406,35 @@ fn purchase_of(entry: &Entry) -> Option<OrderId> {
 }
 
 /// Whether a headline only makes sense with more than one server.
-fn is_about_others(moment: &Moment) -> bool {
+fn needs_peers(kind: &HeadlineKind) -> bool {
     matches!(
-        moment,
-        Moment::Copying { .. } | Moment::Campaign { .. } | Moment::Elected { .. } | Moment::Back { .. }
+        kind,
+        HeadlineKind::Copying { .. }
+            | HeadlineKind::Campaign { .. }
+            | HeadlineKind::Elected { .. }
+            | HeadlineKind::Back { .. }
     )
 }
 
-fn is_harm(moment: &Moment) -> bool {
-    matches!(moment, Moment::PaidTwice { .. } | Moment::SaleLost { .. })
+fn is_violation(kind: &HeadlineKind) -> bool {
+    matches!(kind, HeadlineKind::PaidTwice { .. } | HeadlineKind::SaleLost { .. })
 }
 
-fn importance(moment: &Moment) -> u8 {
-    match moment {
-        Moment::PaidTwice { .. } | Moment::SaleLost { .. } => 7,
-        Moment::Stuck(_) => 6,
-        Moment::Back { .. } => 5,
+fn importance(kind: &HeadlineKind) -> u8 {
+    match kind {
+        HeadlineKind::PaidTwice { .. } | HeadlineKind::SaleLost { .. } => 7,
+        HeadlineKind::Stuck(_) => 6,
+        HeadlineKind::Back { .. } => 5,
         // These have equal priority and replace each other immediately, so that users see the effect of
         // each action.
-        Moment::Silence { .. }
-        | Moment::Sold { .. }
-        | Moment::ReplyLost { .. }
-        | Moment::NoAnswer { .. }
-        | Moment::Elected { .. }
-        | Moment::ChargedOnce { .. } => 4,
-        Moment::SplitVote => 3,
-        Moment::Campaign { .. } => 2,
-        Moment::Copying { .. } | Moment::OldLeader { .. } => 1,
+        HeadlineKind::Silence { .. }
+        | HeadlineKind::Sold { .. }
+        | HeadlineKind::ReplyLost { .. }
+        | HeadlineKind::NoAnswer { .. }
+        | HeadlineKind::Elected { .. }
+        | HeadlineKind::ChargedOnce { .. } => 4,
+        HeadlineKind::SplitVote => 3,
+        HeadlineKind::Campaign { .. } => 2,
+        HeadlineKind::Copying { .. } | HeadlineKind::OldLeader { .. } => 1,
     }
 }

@@ -14,15 +14,15 @@ use crate::sim::{self, Answer, Cause, Detail, Sim, TraceEvent};
 
 /// Observes every event and tracks the latest purchase and the cluster's downtime.
 #[derive(Clone, Debug, Default)]
-pub struct WhatIf {
+pub struct LatencyTracker {
     newest: Option<(OrderId, frame::Purchase)>,
-    before: Option<Span>,
+    previous_latency: Option<Span>,
     leaders: u32,
-    closed: Span,
-    closed_since: Option<Time>,
+    downtime: Span,
+    down_since: Option<Time>,
 }
 
-impl WhatIf {
+impl LatencyTracker {
     pub fn see(&mut self, sim: &Sim, event: &TraceEvent) {
         if let Cause::Command(Command::Buy { client, .. }) = &event.cause {
             self.begin(sim, *client, event.at);
@@ -33,18 +33,18 @@ impl WhatIf {
                 Detail::Learned { client, number, answer: Answer::Outcome(_), .. } => {
                     let newest = self.newest.as_mut().filter(|(id, _)| *id == (*client, *number));
                     if let Some((_, newest)) = newest {
-                        newest.told.get_or_insert(event.at);
+                        newest.replied_at.get_or_insert(event.at);
                     }
                 }
                 _ => {}
             }
         }
-        self.look_for_copies(sim, event.at);
-        match (self.leaders > 0 && !is_open(sim), self.closed_since) {
-            (true, None) => self.closed_since = Some(event.at),
+        self.record_copies(sim, event.at);
+        match (self.leaders > 0 && !is_available(sim), self.down_since) {
+            (true, None) => self.down_since = Some(event.at),
             (false, Some(since)) => {
-                self.closed = self.closed + event.at.since(since);
-                self.closed_since = None;
+                self.downtime = self.downtime + event.at.since(since);
+                self.down_since = None;
             }
             _ => {}
         }
@@ -53,12 +53,12 @@ impl WhatIf {
     fn begin(&mut self, sim: &Sim, id: model::ids::ClientId, at: Time) {
         let client = sim.clients().iter().find(|client| client.id == id);
         let Some(request) = client.and_then(|client| client.requests.last()) else { return };
-        let before = self.purchase().and_then(|before| Some(before.told?.since(before.asked)));
-        self.before = before.or(self.before);
+        let before = self.purchase().and_then(|before| Some(before.replied_at?.since(before.requested_at)));
+        self.previous_latency = before.or(self.previous_latency);
         let purchase = frame::Purchase {
             client: id,
-            asked: at,
-            told: None,
+            requested_at: at,
+            replied_at: None,
             leader: None,
             copies: Vec::new(),
             needed: 0,
@@ -70,7 +70,7 @@ impl WhatIf {
         self.newest.as_ref().map(|(_, purchase)| purchase)
     }
 
-    fn look_for_copies(&mut self, sim: &Sim, now: Time) {
+    fn record_copies(&mut self, sim: &Sim, now: Time) {
         let Some((id, purchase)) = &mut self.newest else { return };
         let Some((leader, node)) = sim.leader().and_then(|leader| Some((leader, sim.node(leader)?))) else {
             return;
@@ -80,12 +80,12 @@ impl WhatIf {
         }
         let mut entries = node.log().entries_from(model::ids::Index(1)).iter().rev();
         let Some(entry) = entries.find(|entry| entry.payload.request() == Some(*id)) else { return };
-        if purchase.told.is_none() {
+        if purchase.replied_at.is_none() {
             (purchase.leader, purchase.needed) = (Some(leader), node.copies_needed());
         }
         for (server, upto) in node.known_copies() {
             if upto >= entry.id.index && purchase.copies.iter().all(|(known, _)| *known != server) {
-                purchase.copies.push((server, now.since(purchase.asked)));
+                purchase.copies.push((server, now.since(purchase.requested_at)));
             }
         }
     }
@@ -96,14 +96,14 @@ impl WhatIf {
             servers: servers.iter().collect(),
             ping_ms: ping.ms() as u32,
         };
-        let current = self.closed_since.map_or(Span::ZERO, |since| sim.now().since(since));
+        let current = self.down_since.map_or(Span::ZERO, |since| sim.now().since(since));
         frame::WhatIf {
             purchase: self.purchase().cloned(),
-            before: self.before,
-            costly: Vec::new(),
+            previous_latency: self.previous_latency,
+            delay_causes: Vec::new(),
             elections: self.leaders.saturating_sub(1),
-            closed: self.closed + current,
-            is_closed: self.closed_since.is_some(),
+            downtime: self.downtime + current,
+            is_unavailable: self.down_since.is_some(),
             regions: options.regions.iter().map(region).collect(),
             loss_percent: options.loss_percent,
             heartbeat: options.heartbeat,
@@ -113,11 +113,11 @@ impl WhatIf {
 }
 
 /// Whether a leader could serve a new purchase now.
-fn is_open(sim: &Sim) -> bool {
+fn is_available(sim: &Sim) -> bool {
     // If the leader's disk hangs, queued requests are stuck behind the unfinished write.
-    let goes_on = |(id, node): (ServerId, &Node)| {
+    let can_progress = |(id, node): (ServerId, &Node)| {
         let Role::Leader(leader) = node.role() else { return false };
         leader.queue().is_empty() || sim.server(id).disk.speed != DiskSpeed::Hangs
     };
-    sim::stuck(sim).is_none() && serving(sim).any(goes_on)
+    sim::stuck(sim).is_none() && serving(sim).any(can_progress)
 }

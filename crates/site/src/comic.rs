@@ -11,9 +11,9 @@ use model::wire::{FromWorker, Start, ToWorker};
 use model::words::Words;
 use scene::customer::face;
 use scene::machines::{MachineShape, class, machine};
-use scene::message::{bubble, written};
-use scene::shape::{Shape, circle, drawn, group, translate};
-use scene::shelves::holders;
+use scene::message::{bubble, entry_tile};
+use scene::shape::{Shape, circle, group, path_shape, translate};
+use scene::shelves::servers_with_purchases;
 use scene::{Form, Layout, Point, Scene, draw, layout, paint, svg};
 use simulation::driver::Driver;
 
@@ -22,23 +22,23 @@ use super::html::Html;
 const WIDTH: u32 = 210;
 const HEIGHT: u32 = 126;
 
-/// One stage of a thumbnail's script: play `moves`, advance until `moment` holds, then draw `figures`.
+/// One stage of a thumbnail's script: play `moves`, advance until `until` holds, then draw `figures`.
 struct Shot {
     moves: &'static [&'static str],
-    moment: fn(&Frame) -> bool,
+    until: fn(&Frame) -> bool,
     figures: &'static [Figure],
 }
 
 /// The subject of a figure, its x and y position, and its scale.
-type Figure = (Who, f64, f64, f64);
+type Figure = (Subject, f64, f64, f64);
 
 #[derive(Clone, Copy)]
-enum Who {
+enum Subject {
     Server(u8),
     /// A machine of lessons 1 and 2.
     Machine(ServerId),
     /// The queue in front of a machine, with at most this many heads.
-    Line(ServerId, u32),
+    Queue(ServerId, u32),
     Cheolsu,
     /// Cheolsu's pending orders.
     Orders,
@@ -50,44 +50,44 @@ enum Who {
     Log,
 }
 
-use Who::{Cheolsu, Copies, Line, Log, Machine, Orders, Question, Server};
+use Subject::{Cheolsu, Copies, Log, Machine, Orders, Question, Queue, Server};
 
 const WEB: [ServerId; 3] = [ServerId::web(1), ServerId::web(2), ServerId::web(3)];
 
 /// The script of each thumbnail, in lesson order.
-const COMIC: [&[Shot]; LessonId::ALL.len()] = [
+const SCRIPTS: [&[Shot]; LessonId::ALL.len()] = [
     &[Shot {
         moves: &["more", "more", "more", "more", "few", "million"],
-        moment: |frame| frame.hosts[0].queue > 1_000,
+        until: |frame| frame.hosts[0].queue > 1_000,
         figures: &[
-            (Line(ServerId::SINGLE, 5), 14.0, 72.0, 1.0),
+            (Queue(ServerId::SINGLE, 5), 14.0, 72.0, 1.0),
             (Machine(ServerId::SINGLE), 156.0, 64.0, 1.0),
         ],
     }],
     &[Shot {
         moves: &["add", "add"],
-        moment: |frame| frame.hosts.last().is_some_and(|host| host.queue > 100),
+        until: |frame| frame.hosts.last().is_some_and(|host| host.queue > 100),
         figures: &[
             (Machine(WEB[0]), 28.0, 22.0, 0.48),
             (Machine(WEB[1]), 28.0, 62.0, 0.48),
             (Machine(WEB[2]), 28.0, 102.0, 0.48),
-            (Line(ServerId::DATABASE, 3), 68.0, 64.0, 1.0),
+            (Queue(ServerId::DATABASE, 3), 68.0, 64.0, 1.0),
             (Machine(ServerId::DATABASE), 164.0, 62.0, 0.98),
         ],
     }],
     // The crash comes when the payment is on disk but the sword is not.
     &[
-        Shot { moves: &[], moment: |frame| frame.at >= Time::from_ms(1_500), figures: &[] },
+        Shot { moves: &[], until: |frame| frame.at >= Time::from_ms(1_500), figures: &[] },
         Shot {
             moves: &["pull"],
-            moment: |frame| frame.servers[0].role == Role::Down,
+            until: |frame| frame.servers[0].role == Role::Down,
             figures: &[(Server(0), 52.0, 66.0, 0.95)],
         },
-        Shot { moves: &[], moment: has_ended, figures: &[(Cheolsu, 108.0, 18.0, 0.92)] },
+        Shot { moves: &[], until: has_ended, figures: &[(Cheolsu, 108.0, 18.0, 0.92)] },
     ],
     &[Shot {
         moves: &["at-once"],
-        moment: has_ended,
+        until: has_ended,
         figures: &[
             (Server(1), 36.0, 62.0, 0.84),
             (Cheolsu, 72.0, 36.0, 0.66),
@@ -96,7 +96,7 @@ const COMIC: [&[Shot]; LessonId::ALL.len()] = [
     }],
     &[Shot {
         moves: &["crash"],
-        moment: |frame| frame.servers[0].role == Role::Down,
+        until: |frame| frame.servers[0].role == Role::Down,
         figures: &[
             (Server(4), 32.0, 62.0, 0.74),
             (Server(1), 178.0, 62.0, 0.74),
@@ -105,28 +105,28 @@ const COMIC: [&[Shot]; LessonId::ALL.len()] = [
     }],
     &[Shot {
         moves: &[],
-        moment: |_| true,
+        until: |_| true,
         figures: &[(Server(0), 56.0, 74.0, 0.88), (Server(1), 154.0, 74.0, 0.88)],
     }],
     &[Shot {
         moves: &[],
-        moment: |frame| holders(frame, 1) > 2,
+        until: |frame| servers_with_purchases(frame, 1) > 2,
         figures: &[(Server(0), 105.0, 50.0, 0.8), (Copies, 105.0, 92.0, 1.0)],
     }],
-    &[Shot { moves: &[], moment: |_| true, figures: &[(Log, 25.0, 62.0, 1.25)] }],
+    &[Shot { moves: &[], until: |_| true, figures: &[(Log, 25.0, 62.0, 1.25)] }],
     &[Shot {
         moves: &["twice"],
-        moment: |frame| frame.clients[0].requests.len() == 2,
+        until: |frame| frame.clients[0].requests.len() == 2,
         figures: &[(Cheolsu, 6.0, 18.0, 0.8), (Orders, 108.0, 60.0, 1.1), (Server(0), 182.0, 64.0, 0.6)],
     }],
     &[Shot {
         moves: &["catch"],
-        moment: |_| true,
+        until: |_| true,
         figures: &[(Cheolsu, 26.0, 10.0, 1.0), (Question, 160.0, 42.0, 1.5)],
     }],
     &[Shot {
         moves: &["crash-a", "crash-b", "wake-e", "go"],
-        moment: |frame| frame.servers[4].role == Role::Leader,
+        until: |frame| frame.servers[4].role == Role::Leader,
         figures: &[
             (Server(0), 20.0, 88.0, 0.5),
             (Server(1), 60.0, 74.0, 0.5),
@@ -136,7 +136,7 @@ const COMIC: [&[Shot]; LessonId::ALL.len()] = [
     }],
     &[Shot {
         moves: &["join", "join", "join", "scrap"],
-        moment: has_ended,
+        until: has_ended,
         figures: &[
             (Server(3), 22.0, 62.0, 0.54),
             (Server(4), 64.0, 62.0, 0.54),
@@ -155,25 +155,25 @@ pub fn picture(lesson: LessonId) -> Result<Html> {
     let picture = svg::still("cluster still comic")
         .with("viewBox", format!("0 0 {WIDTH} {HEIGHT}"))
         .with("aria-hidden", "true")
-        .holding(shapes(lesson)?);
-    Ok(Html::drawn(svg::text(&picture)))
+        .with_children(shapes(lesson)?);
+    Ok(Html::raw(svg::text(&picture)))
 }
 
 pub fn shapes(lesson: LessonId) -> Result<Vec<Shape>> {
     let mut run = Run { driver: Driver::new(), now: Time::ZERO };
     let start = Start { lesson: Some(lesson), seed: LessonId::SEED, ..Start::default() };
-    let mut frame = run.ask(ToWorker::Load(start))?;
+    let mut frame = run.send(ToWorker::Load(start))?;
     let mut shapes = Vec::new();
-    for shot in COMIC[usize::from(lesson.number()) - 1] {
+    for shot in SCRIPTS[usize::from(lesson.number()) - 1] {
         for name in shot.moves {
             let is_possible = |frame: &Frame| {
                 frame.game.as_ref().is_some_and(|game| game.moves.iter().any(|one| one == name))
             };
-            run.go_on(&mut frame, is_possible)?;
-            frame = run.ask(ToWorker::Choose { name: name.to_string() })?;
+            run.advance_until(&mut frame, is_possible)?;
+            frame = run.send(ToWorker::Choose { name: name.to_string() })?;
         }
-        run.go_on(&mut frame, shot.moment)?;
-        shapes.extend(shot.figures.iter().filter_map(|figure| draw_one(&frame, figure)));
+        run.advance_until(&mut frame, shot.until)?;
+        shapes.extend(shot.figures.iter().filter_map(|figure| draw_figure(&frame, figure)));
     }
     Ok(shapes)
 }
@@ -184,7 +184,7 @@ struct Run {
 }
 
 impl Run {
-    fn ask(&mut self, request: ToWorker) -> Result<Frame> {
+    fn send(&mut self, request: ToWorker) -> Result<Frame> {
         let FromWorker::Done(done) = self.driver.receive(request) else {
             bail!("the simulation did not answer with a frame");
         };
@@ -193,20 +193,20 @@ impl Run {
     }
 
     /// Advances the simulation until the condition holds. Fails after 60 simulated seconds.
-    fn go_on(&mut self, frame: &mut Frame, has_come: impl Fn(&Frame) -> bool) -> Result<()> {
+    fn advance_until(&mut self, frame: &mut Frame, condition: impl Fn(&Frame) -> bool) -> Result<()> {
         let last = self.now + Span::from_ms(60_000);
-        while !has_come(frame) {
+        while !condition(frame) {
             if self.now > last {
                 bail!("a moment of the comic never comes: {:?}", frame.game);
             }
             self.driver.receive(ToWorker::Advance { to: self.now + Span::from_ms(20) });
-            *frame = self.ask(ToWorker::State)?;
+            *frame = self.send(ToWorker::State)?;
         }
         Ok(())
     }
 }
 
-fn draw_one(frame: &Frame, (who, x, y, scale): &Figure) -> Option<Shape> {
+fn draw_figure(frame: &Frame, (subject, x, y, scale): &Figure) -> Option<Shape> {
     let words = Words::default();
     let clients: Vec<_> = frame.clients.iter().map(|client| client.id).collect();
     // Always use the ring layout for a cluster, because the layout with logs omits the servers' piles of
@@ -216,25 +216,30 @@ fn draw_one(frame: &Frame, (who, x, y, scale): &Figure) -> Option<Shape> {
         false => Layout::of(frame, Form::Narrow),
     };
     let scene = draw(frame, &layout);
-    let (class, shapes) = match who {
+    let (class, shapes) = match subject {
         Server(nth) => {
             let mut server = scene.servers.get(usize::from(*nth))?.clone();
-            (server.scale, server.says, server.is_alone, server.shown_generation) = (1.0, None, false, None);
+            (server.scale, server.speech, server.is_isolated, server.shown_generation) =
+                (1.0, None, false, None);
             (paint::server_class(&server), paint::server(&server, &words))
         }
         Machine(id) => {
             let mut host = frame.hosts.iter().find(|host| host.id == *id)?.clone();
-            let looks = class(&host);
+            let css_class = class(&host);
             host.queue = 0;
-            let place =
-                layout::Machine { id: *id, at: Point::default(), scale: 1.0, line: Point::new(-1.0, 0.0) };
-            (looks.to_string(), machine(&MachineShape { host, place }))
+            let placement = layout::MachinePlacement {
+                id: *id,
+                at: Point::default(),
+                scale: 1.0,
+                queue_direction: Point::new(-1.0, 0.0),
+            };
+            (css_class.to_string(), machine(&MachineShape { host, placement }))
         }
-        Line(id, most) => {
+        Queue(id, most) => {
             let waiting = frame.hosts.iter().find(|host| host.id == *id)?.queue.min(*most);
             let head = |nth: u32| {
                 let at = Point::new(21.0 * f64::from(nth), if nth.is_multiple_of(2) { 0.0 } else { 6.0 });
-                let hair = drawn("hair", "M-10.5 0 a10.5 10.5 0 0 1 21 0 q-10.5 -7 -21 0Z");
+                let hair = path_shape("hair", "M-10.5 0 a10.5 10.5 0 0 1 21 0 q-10.5 -7 -21 0Z");
                 group("head", vec![circle("skin", 10.0), hair]).with("transform", translate(at))
             };
             ("line".to_string(), (0..waiting).map(head).collect())
@@ -247,7 +252,7 @@ fn draw_one(frame: &Frame, (who, x, y, scale): &Figure) -> Option<Shape> {
             let orders = frame.clients.first()?.requests.iter().filter(|request| request.waiting).enumerate();
             let order = |(nth, request): (usize, &model::frame::Request)| {
                 let at = Point::new(14.0 * nth as f64, 22.0 * nth as f64 - 11.0);
-                written("tile", Some(request.item), 15.0).with("transform", translate(at))
+                entry_tile("tile", Some(request.item), 15.0).with("transform", translate(at))
             };
             ("orders".to_string(), orders.map(order).collect())
         }
@@ -256,13 +261,13 @@ fn draw_one(frame: &Frame, (who, x, y, scale): &Figure) -> Option<Shape> {
             ("packet".to_string(), if waits { bubble("?", 0.0) } else { Vec::new() })
         }
         Copies => {
-            let middle = scene.middle.clone().map(|middle| scene::Middle { at: Point::default(), ..middle });
-            ("copies".to_string(), paint::middles(&Scene { middle, ..scene }, &words))
+            let middle = scene.center.clone().map(|middle| scene::Center { at: Point::default(), ..middle });
+            ("copies".to_string(), paint::center_shapes(&Scene { center: middle, ..scene }, &words))
         }
         Log => ("log".to_string(), log(frame)),
     };
-    let place = format!("{} scale({scale})", translate(Point::new(*x, *y)));
-    Some(group(&class, shapes).with("transform", place))
+    let placement = format!("{} scale({scale})", translate(Point::new(*x, *y)));
+    Some(group(&class, shapes).with("transform", placement))
 }
 
 /// Draws the purchases in the leader's log, with a line after the last committed one.
@@ -271,10 +276,10 @@ fn log(frame: &Frame) -> Vec<Shape> {
     let sold = leader.log.iter().filter(|entry| entry.item.is_some());
     let entry = |(nth, entry): (usize, &Entry)| {
         let class = if entry.index <= leader.high_water_mark { "tile on-disk" } else { "tile" };
-        written(class, entry.item, 14.0).with("transform", translate(Point::new(32.0 * nth as f64, 0.0)))
+        entry_tile(class, entry.item, 14.0).with("transform", translate(Point::new(32.0 * nth as f64, 0.0)))
     };
-    let final_ones = sold.clone().filter(|entry| entry.index <= leader.high_water_mark).count();
-    let line = drawn("upright", "M0 -32 V32")
-        .with("transform", translate(Point::new(32.0 * final_ones as f64 - 16.0, 0.0)));
+    let committed = sold.clone().filter(|entry| entry.index <= leader.high_water_mark).count();
+    let line = path_shape("upright", "M0 -32 V32")
+        .with("transform", translate(Point::new(32.0 * committed as f64 - 16.0, 0.0)));
     sold.enumerate().map(entry).chain([line]).collect()
 }

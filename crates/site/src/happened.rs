@@ -118,48 +118,48 @@ pub fn cards(words: &Words) -> Result<Html> {
         let link = Html::element("a", &[("href", &format!("../{}/", bug.id))], name);
         Html::element("li", &[], link)
     });
-    Ok(Html::all([
-        Html::element("ul", &[("class", "incidents")], Html::all(cards)),
+    Ok(Html::concat([
+        Html::element("ul", &[("class", "incidents")], Html::concat(cards)),
         Html::element("h2", &[("id", "bugs")], Html::text(words.text("happened.bugs"))),
         Html::element("p", &[], Html::text(words.text("happened.bugs-how"))),
-        Html::element("ul", &[("class", "symptoms")], Html::all(symptoms)),
+        Html::element("ul", &[("class", "symptoms")], Html::concat(symptoms)),
     ]))
 }
 
 /// The still picture of an incident.
 pub fn picture(id: LessonId, words: &Words) -> Result<Html> {
-    let moment = INCIDENTS.iter().find(|(one, _)| *one == id).map(|(_, moment)| Time::from_ms(*moment));
-    picture::of_incident(id, moment.with_context(|| format!("{id} has no telling moment"))?, words)
+    let time = INCIDENTS.iter().find(|(one, _)| *one == id).map(|(_, time)| Time::from_ms(*time));
+    picture::of_incident(id, time.with_context(|| format!("{id} has no telling moment"))?, words)
 }
 
 fn card(id: LessonId, words: &Words) -> Result<Html> {
-    let say = |part: &str| Html::text(words.text(&format!("{id}.{part}")));
-    let title = Html::element("a", &[("href", &format!("../{id}/"))], say("link"));
+    let text_of = |part: &str| Html::text(words.text(&format!("{id}.{part}")));
+    let title = Html::element("a", &[("href", &format!("../{id}/"))], text_of("link"));
     let play = Html::element("b", &[], Html::text(words.text("happened.play")));
-    let inside = Html::all([
+    let content = Html::concat([
         picture(id, words)?,
         Html::element("h2", &[], title),
-        Html::element("p", &[], say("description")),
-        Html::element("p", &[("class", "where")], Html::all([say("where"), play])),
+        Html::element("p", &[], text_of("description")),
+        Html::element("p", &[("class", "where")], Html::concat([text_of("where"), play])),
     ]);
-    Ok(Html::element("li", &[], inside))
+    Ok(Html::element("li", &[], content))
 }
 
 pub fn bug_page(bug: &Bug, words: &Words) -> Html {
     let part = |name: &str| {
         let heading = Html::element("h2", &[], Html::text(words.text(&format!("happened.{name}"))));
-        Html::all([heading, with_code(words.text(&format!("{}.{name}", bug.id)))])
+        Html::concat([heading, with_code(words.text(&format!("{}.{name}", bug.id)))])
     };
     let run = format!("../rulebook/?rule={}&seed={}&find=1", bug.rule, bug.seed);
     let watch =
         Html::element("a", &[("class", "big"), ("href", &run)], Html::text(words.text("happened.watch")));
-    let place = Html::text(words.text(&format!("{}.where", bug.id)));
+    let location = Html::text(words.text(&format!("{}.where", bug.id)));
     let others =
         Html::element("a", &[("href", "../happened/#bugs")], Html::text(words.text("happened.others")));
-    Html::all([
+    Html::concat([
         Html::element("p", &[], watch),
         part("missed"),
-        Html::element("p", &[("class", "where")], place),
+        Html::element("p", &[("class", "where")], location),
         part("log"),
         part("fix"),
         Html::element("p", &[], others),
@@ -168,43 +168,43 @@ pub fn bug_page(bug: &Bug, words: &Words) -> Html {
 
 /// A paragraph in which text between backticks becomes `<code>`.
 fn with_code(text: &str) -> Html {
-    let pieces = text.split('`').enumerate().map(|(nth, piece)| match nth % 2 {
-        1 => Html::element("code", &[], Html::text(piece)),
-        _ => Html::text(piece),
+    let segments = text.split('`').enumerate().map(|(nth, segment)| match nth % 2 {
+        1 => Html::element("code", &[], Html::text(segment)),
+        _ => Html::text(segment),
     });
-    Html::element("p", &[], Html::all(pieces))
+    Html::element("p", &[], Html::concat(segments))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use model::wire::{Disaster, Start, ToWorker};
+    use model::wire::{Counterexample, Start, ToWorker};
     use recording::{File, Recording};
     use simulation::driver::Driver;
     use simulation::hunt::Hunt;
 
     /// Exports a counterexample as a trace file and opens it as a recording.
-    fn written(found: &Disaster) -> Recording {
+    fn to_recording(found: &Counterexample) -> Recording {
         let mut driver = Driver::new();
         driver.receive(ToWorker::Load(Start { at: found.at, ..found.start.clone() }));
-        let file = File { name: "raft.ndjson".to_string(), bytes: driver.written().into_bytes() };
+        let file = File { name: "raft.ndjson".to_string(), bytes: driver.export_trace().into_bytes() };
         Recording::open(&[file]).expect("a run that was just written")
     }
 
     /// The page uses the same seeds, so it finds the same runs. For some of the bugs, the analysis of
     /// the run's trace file also links to the bug's page.
     #[test]
-    fn each_mistake_breaks_the_promise_that_its_page_is_about() {
+    fn each_bug_breaks_the_promise_that_its_page_is_about() {
         let mut named = Vec::new();
         for bug in BUGS {
             let mut hunt = Hunt::of(&Start { seed: bug.seed, rules: vec![bug.rule], ..Start::default() });
-            let found = std::iter::repeat_with(|| hunt.go_on()).find_map(|hunted| {
-                assert!(hunted.runs < 20_000, "{}: nothing found", bug.id);
-                hunted.disaster.filter(|disaster| disaster.is_smallest)
+            let found = std::iter::repeat_with(|| hunt.advance()).find_map(|status| {
+                assert!(status.runs < 20_000, "{}: nothing found", bug.id);
+                status.counterexample.filter(|counterexample| counterexample.is_minimal)
             });
             let found = found.expect("an endless search");
             assert_eq!(found.promise, bug.breaks, "{}", bug.id);
-            let recording = written(&found);
+            let recording = to_recording(&found);
             let page = recording.findings()[0].first().and_then(|finding| finding.page.clone());
             named.extend((page.as_deref() == Some(bug.id)).then_some(bug.id));
         }

@@ -14,16 +14,16 @@ impl Html {
     }
 
     /// Wraps trusted markup, such as rendered SVG, without escaping it.
-    pub fn drawn(markup: String) -> Html {
+    pub fn raw(markup: String) -> Html {
         Html(markup)
     }
 
-    pub fn all(pieces: impl IntoIterator<Item = Html>) -> Html {
-        Html(pieces.into_iter().map(|piece| piece.0).collect())
+    pub fn concat(parts: impl IntoIterator<Item = Html>) -> Html {
+        Html(parts.into_iter().map(|part| part.0).collect())
     }
 
-    pub fn element(name: &str, attributes: &[(&str, &str)], inside: Html) -> Html {
-        Html(format!("<{name}{}>{inside}</{name}>", Attributes(attributes)))
+    pub fn element(name: &str, attributes: &[(&str, &str)], content: Html) -> Html {
+        Html(format!("<{name}{}>{content}</{name}>", Attributes(attributes)))
     }
 
     /// An element without content or end tag, such as `meta`.
@@ -33,9 +33,9 @@ impl Html {
 
     /// A `<script>` element with JSON data. Every `<` is escaped, so that the data cannot close the
     /// element.
-    pub fn data(id: &str, json: &str) -> Html {
-        let harmless = json.replace('<', "\\u003c");
-        Html(format!("<script type=\"application/json\" id=\"{}\">{harmless}</script>", escaped(id)))
+    pub fn json_script(id: &str, json: &str) -> Html {
+        let safe = json.replace('<', "\\u003c");
+        Html(format!("<script type=\"application/json\" id=\"{}\">{safe}</script>", escaped(id)))
     }
 }
 
@@ -63,9 +63,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn markup_in_a_text_stays_text() {
+    fn markup_in_text_is_escaped() {
         let text = "</script><img src=\"x\">";
         assert_eq!(Html::text(text).to_string(), "&lt;/script&gt;&lt;img src=&quot;x&quot;&gt;");
-        assert!(!Html::data("words", text).to_string().contains("<img"));
+        assert!(!Html::json_script("words", text).to_string().contains("<img"));
     }
 }

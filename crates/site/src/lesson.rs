@@ -14,118 +14,118 @@ const HINTS: usize = 3;
 /// The source of the decision functions, from which lessons quote.
 const DECISIONS: &str = include_str!("../../raft/src/decisions/mod.rs");
 
-pub struct Text<'a> {
+pub struct LessonArticle<'a> {
     pub words: &'a Words,
     pub lesson: &'static Lesson,
     /// The relative URL of the site's root.
     pub root: &'a str,
 }
 
-impl Text<'_> {
+impl LessonArticle<'_> {
     pub fn article(&self) -> Html {
         if LessonId::INCIDENTS.contains(&self.lesson.id) {
-            return Html::all([
+            return Html::concat([
                 self.section("facts", self.p("why")),
                 self.section("sources", Html::element("ul", &[], self.sources())),
-                self.onward("happened"),
+                self.next_link("happened"),
             ]);
         }
         let next = LessonId::ALL.iter().find(|id| id.number() == self.lesson.id.number() + 1);
         let next = next.map_or_else(|| "happened".to_string(), LessonId::to_string);
-        Html::all([
+        Html::concat([
             self.lesson
                 .challenge
                 .as_ref()
                 .map_or_else(|| self.section("hints", self.hints()), |_| self.challenge()),
-            self.section("next", Html::all([self.p("next"), self.onward(&next), self.write()])),
-            self.more(),
+            self.section("next", Html::concat([self.p("next"), self.next_link(&next), self.editor_link()])),
+            self.further_reading(),
         ])
     }
 
     fn challenge(&self) -> Html {
         let take = [("type", "button"), ("id", "take-challenge"), ("class", "big live")];
-        let take = Html::element("button", &take, self.common("take"));
-        self.section("challenge", Html::all([self.p("game.task"), take, self.hints()]))
+        let take = Html::element("button", &take, self.common_text("take"));
+        self.section("challenge", Html::concat([self.p("game.task"), take, self.hints()]))
     }
 
     fn hints(&self) -> Html {
         let hint = |number: usize| {
             let title = format!("{} {number}", self.words.text("lesson.hint"));
             let summary = Html::element("summary", &[], Html::text(&title));
-            Html::element("details", &[], Html::all([summary, self.p(&format!("hint-{number}"))]))
+            Html::element("details", &[], Html::concat([summary, self.p(&format!("hint-{number}"))]))
         };
-        Html::all((1..=HINTS).map(hint))
+        Html::concat((1..=HINTS).map(hint))
     }
 
     fn code(&self) -> Html {
         let file = |path| {
-            let address = format!("{}{}", self.root, source_address(path));
-            Html::element("li", &[], Html::element("a", &[("href", &address)], Html::text(path)))
+            let url = format!("{}{}", self.root, source_path(path));
+            Html::element("li", &[], Html::element("a", &[("href", &url)], Html::text(path)))
         };
         // With `tabindex`, long lines can be scrolled by keyboard.
         let attributes = [("translate", "no"), ("tabindex", "0")];
-        let decision = |name: &&str| Html::element("pre", &attributes, Html::text(right_answer(name)));
-        let files = Html::element("ul", &[], Html::all(source_files(self.lesson).map(file)));
-        Html::all(self.lesson.decisions.iter().map(decision).chain([files]))
+        let decision = |name: &&str| Html::element("pre", &attributes, Html::text(decision_source(name)));
+        let files = Html::element("ul", &[], Html::concat(source_files(self.lesson).map(file)));
+        Html::concat(self.lesson.decisions.iter().map(decision).chain([files]))
     }
 
-    fn used(&self) -> Html {
-        let read = Html::element("li", &[], link(self.lesson.used, self.words.text("lesson.docs")));
-        Html::all([self.p("used"), Html::element("ul", &[], Html::all([read, self.sources()]))])
+    fn real_world_use(&self) -> Html {
+        let read = Html::element("li", &[], link(self.lesson.example_url, self.words.text("lesson.docs")));
+        Html::concat([self.p("used"), Html::element("ul", &[], Html::concat([read, self.sources()]))])
     }
 
     fn sources(&self) -> Html {
-        let source = |(title, address): &(&str, &str)| Html::element("li", &[], link(address, title));
-        Html::all(self.lesson.sources.iter().map(source))
+        let source = |(title, url): &(&str, &str)| Html::element("li", &[], link(url, title));
+        Html::concat(self.lesson.sources.iter().map(source))
     }
 
-    fn onward(&self, page: &str) -> Html {
+    fn next_link(&self, page: &str) -> Html {
         let title = Html::text(self.words.text(&format!("{page}.link")));
         let link = Html::element("a", &[("href", &format!("../{page}/"))], title);
         Html::element("p", &[("class", "onward")], link)
     }
 
     /// The link to the editor task for this lesson, if there is one.
-    fn write(&self) -> Html {
-        let Some(task) = Task::about(self.lesson.id) else { return Html::default() };
+    fn editor_link(&self) -> Html {
+        let Some(task) = Task::for_lesson(self.lesson.id) else { return Html::default() };
         let link = [("class", "now-write"), ("href", &*format!("../write/#{}", task.name()))];
-        Html::element("p", &[], Html::element("a", &link, self.common("write")))
+        Html::element("p", &[], Html::element("a", &link, self.common_text("write")))
     }
 
-    fn section(&self, id: &str, inside: Html) -> Html {
-        let heading = Html::element("h2", &[], self.common(id));
-        Html::element("section", &[("id", id)], Html::all([heading, inside]))
+    fn section(&self, id: &str, content: Html) -> Html {
+        let heading = Html::element("h2", &[], self.common_text(id));
+        Html::element("section", &[("id", id)], Html::concat([heading, content]))
     }
 
     /// The explanation, code and further reading. They are collapsed at first, because they give away
     /// the answer to the game.
-    fn more(&self) -> Html {
-        let heading = Html::element("h2", &[], self.common("more"));
-        let inside = [
+    fn further_reading(&self) -> Html {
+        let heading = Html::element("h2", &[], self.common_text("more"));
+        let content = [
             Html::element("summary", &[], heading),
-            self.section("why", Html::all([self.p("why"), self.myth()])),
+            self.section("why", Html::concat([self.p("why"), self.myth()])),
             self.section("code", self.code()),
-            self.section("used", self.used()),
+            self.section("used", self.real_world_use()),
         ];
-        Html::element("details", &[("id", "more")], Html::all(inside))
+        Html::element("details", &[("id", "more")], Html::concat(content))
     }
 
     /// A common misconception, struck out so that it is not mistaken for a fact.
     fn myth(&self) -> Html {
-        let label = Html::element("strong", &[], self.common("myth"));
-        let myth = Html::element("s", &[], self.say("myth"));
-        Html::element("p", &[("class", "myth")], Html::all([label, Html::text(" "), myth]))
+        let label = Html::element("strong", &[], self.common_text("myth"));
+        let myth = Html::element("s", &[], self.lesson_text("myth"));
+        Html::element("p", &[("class", "myth")], Html::concat([label, Html::text(" "), myth]))
     }
 
     fn p(&self, part: &str) -> Html {
-        Html::element("p", &[], self.say(part))
+        Html::element("p", &[], self.lesson_text(part))
     }
 
-    fn say(&self, part: &str) -> Html {
+    fn lesson_text(&self, part: &str) -> Html {
         Html::text(self.words.text(&format!("{}.{part}", self.lesson.id)))
     }
 
-    fn common(&self, name: &str) -> Html {
+    fn common_text(&self, name: &str) -> Html {
         Html::text(self.words.text(&format!("lesson.{name}")))
     }
 }
@@ -138,19 +138,19 @@ pub fn source_files(lesson: &Lesson) -> impl Iterator<Item = &'static str> {
 }
 
 /// The source of a decision function's correct implementation, including its doc comment.
-fn right_answer(decision: &str) -> &'static str {
+fn decision_source(decision: &str) -> &'static str {
     let declaration = format!("\npub fn {decision}(");
     let found = DECISIONS.split_inclusive("\n}\n").find(|item| item.contains(&declaration));
     found.expect("lessons name only questions that exist").trim()
 }
 
-fn link(address: &str, text: &str) -> Html {
-    Html::element("a", &[("href", address), ("rel", "external")], Html::text(text))
+fn link(url: &str, text: &str) -> Html {
+    Html::element("a", &[("href", url), ("rel", "external")], Html::text(text))
 }
 
 /// The path of a source file on the site. The `.txt` suffix makes browsers display it instead of
 /// downloading it.
-pub fn source_address(path: &str) -> String {
+pub fn source_path(path: &str) -> String {
     format!("source/{path}.txt")
 }
 
@@ -164,7 +164,7 @@ mod tests {
         shown.sort_unstable();
         shown.dedup();
         assert_eq!(shown.len(), DECISIONS.matches("\nimpl Question for ").count());
-        let text = right_answer("is_majority");
+        let text = decision_source("is_majority");
         assert!(
             text.starts_with("/// So many servers") && text.ends_with("count > servers / 2\n}"),
             "{text}"

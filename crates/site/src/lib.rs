@@ -27,11 +27,11 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context, Result, anyhow, bail};
-use harm::Harm;
+use harm::HomeCounterexample;
 use model::texts;
-use pages::{Address, Site};
+use pages::{Route, Site};
 use simulation::lesson::Lesson;
-use slides::Asked;
+use slides::ClassQuestion;
 use template::{Page, Template};
 
 /// File contents by file name.
@@ -45,7 +45,7 @@ const IN_ROOT: [&str; 5] = ["favicon.svg", "preview.png", "embed.js", "embed.d.t
 
 /// The `@supports` condition around all styles. Older browsers get no styles, because partial styling
 /// would be worse than plain text. `launch.js` shows their users a notice.
-const STYLES_NEED: &str = "selector(&) and selector(:has(a)) and (grid-template-rows: subgrid)";
+const REQUIRED_CSS_FEATURES: &str = "selector(&) and selector(:has(a)) and (grid-template-rows: subgrid)";
 
 /// Scripts of `www/` that only our own pages load.
 const SCRIPTS: [&str; 5] = ["start.js", "launch.js", "boot.js", "lecturers.js", "your-raft.js"];
@@ -53,7 +53,7 @@ const SCRIPTS: [&str; 5] = ["start.js", "launch.js", "boot.js", "lecturers.js", 
 #[derive(Default)]
 pub struct Settings {
     /// The URL at which the site will be published. Without it, pages have no absolute links.
-    pub address: Option<String>,
+    pub url: Option<String>,
     /// Adds a pseudo-language, which reveals what a new translation would break.
     pub pseudo: bool,
     /// Makes a missing translation an error. Otherwise the English text is used.
@@ -62,8 +62,8 @@ pub struct Settings {
 
 /// Writes the site into `folder`. If the folder already has an `index.html`, that is the page template
 /// instead of the repository's, because `trunk serve` adds its reload script there.
-pub fn write_site(folder: &Path, programs: Files, settings: &Settings) -> Result<()> {
-    let address = settings.address.as_deref().map(checked_address).transpose()?;
+pub fn write_site(folder: &Path, wasm_files: Files, settings: &Settings) -> Result<()> {
+    let address = settings.url.as_deref().map(checked_url).transpose()?;
     let mut languages = texts::load(&texts::folder()).map_err(anyhow::Error::msg)?;
     let untranslated = languages.iter().flat_map(|language| {
         language.untranslated.iter().map(|text| format!("\n  words/{}/{text}", language.lang))
@@ -82,11 +82,11 @@ pub fn write_site(folder: &Path, programs: Files, settings: &Settings) -> Result
         write(folder, name, read(&www.join(name))?)?;
     }
     write(folder, "_headers", with_origin(&read_text(&www.join("_headers"))?, address))?;
-    let mut app = programs;
+    let mut app = wasm_files;
     for name in SCRIPTS {
         app.insert(name.to_string(), read(&www.join(name))?);
     }
-    app.extend(languages.iter().map(words::shared).collect::<Result<Files>>()?);
+    app.extend(languages.iter().map(words::language_file).collect::<Result<Files>>()?);
     app.insert("style.css".to_string(), styles(&www.join("css"))?.into_bytes());
     let html = [folder, Path::new(ROOT)].iter().find_map(|folder| read_text(&folder.join("index.html")).ok());
     let html = html.context("there is no index.html")?;
@@ -99,9 +99,15 @@ pub fn write_site(folder: &Path, programs: Files, settings: &Settings) -> Result
     }
     // The next deployment downloads these files and keeps serving them (`.github/workflows/pages.yml`).
     write(folder, "build-files.txt", app_files)?;
-    let harms = Harm::of_all_words()?;
-    let asked = Asked::all()?;
-    let site = Site { template: &template, languages: &languages, address, harms: &harms, asked: &asked };
+    let counterexamples = HomeCounterexample::find_all()?;
+    let questions = ClassQuestion::all()?;
+    let site = Site {
+        template: &template,
+        languages: &languages,
+        url: address,
+        counterexamples: &counterexamples,
+        class_questions: &questions,
+    };
     let pages = site.pages()?;
     write(folder, "index.html", site.root()?)?;
     for (address, page) in &pages {
@@ -111,8 +117,8 @@ pub fn write_site(folder: &Path, programs: Files, settings: &Settings) -> Result
             write(folder, &format!("{path}{}", preview::OEMBED), preview.oembed())?;
         }
     }
-    for harm in harms.iter().filter(|_| address.is_some()) {
-        write(folder, &preview::picture_of(harm.word), harm.picture()?)?;
+    for example in counterexamples.iter().filter(|_| address.is_some()) {
+        write(folder, &preview::image_name(example.word), example.picture()?)?;
     }
     write_sources(folder)?;
     write(folder, single::NAME, single::file(&template, &pages, address)?)?;
@@ -131,8 +137,8 @@ fn styles(folder: &Path) -> Result<String> {
     let sheets: String = names.map(|name| read_text(&folder.join(name))).collect::<Result<_>>()?;
     let light = only_light(&read_text(&folder.join("tokens.css"))?);
     Ok(format!(
-        "@supports {STYLES_NEED} {{\n{sheets}}}\n\
-         @supports {STYLES_NEED} and (not (color: light-dark(red, red))) {{\n{light}}}\n"
+        "@supports {REQUIRED_CSS_FEATURES} {{\n{sheets}}}\n\
+         @supports {REQUIRED_CSS_FEATURES} and (not (color: light-dark(red, red))) {{\n{light}}}\n"
     ))
 }
 
@@ -149,19 +155,19 @@ fn only_light(sheet: &str) -> String {
 
 /// Adds the site's origin to every `'self'` in a content security policy. A strictly sandboxed iframe
 /// has an opaque origin, and in Safari `'self'` then matches nothing.
-fn with_origin(policy: &str, address: Option<&str>) -> String {
-    let Some(address) = address else { return policy.to_string() };
-    let origin = address.split('/').take(3).collect::<Vec<_>>().join("/");
+fn with_origin(policy: &str, url: Option<&str>) -> String {
+    let Some(url) = url else { return policy.to_string() };
+    let origin = url.split('/').take(3).collect::<Vec<_>>().join("/");
     policy.replace("'self'", &format!("'self' {origin}"))
 }
 
 /// Validates the site's URL and removes any trailing slash, so that paths can be appended.
-fn checked_address(address: &str) -> Result<&str> {
-    match address.split_once("://") {
+fn checked_url(url: &str) -> Result<&str> {
+    match url.split_once("://") {
         Some(("http" | "https", host)) if !host.is_empty() && !host.contains(['?', '#']) => {
-            Ok(address.trim_end_matches('/'))
+            Ok(url.trim_end_matches('/'))
         }
-        _ => Err(anyhow!("SITE_URL must be an address such as https://example.org/path, not {address:?}")),
+        _ => Err(anyhow!("SITE_URL must be an address such as https://example.org/path, not {url:?}")),
     }
 }
 
@@ -170,17 +176,17 @@ fn write_sources(folder: &Path) -> Result<()> {
     for path in Lesson::ALL.iter().flat_map(lesson::source_files) {
         let (package, file) = path.strip_prefix("raft/").map_or(("simulation", path), |file| ("raft", file));
         let file = Path::new(ROOT).join("crates").join(package).join("src").join(file);
-        write(folder, &lesson::source_address(path), read(&file)?)?;
+        write(folder, &lesson::source_path(path), read(&file)?)?;
     }
     Ok(())
 }
 
-fn robots(address: Option<&str>) -> String {
-    let sitemap = address.map(|address| format!("Sitemap: {address}/sitemap.xml\n")).unwrap_or_default();
+fn robots(url: Option<&str>) -> String {
+    let sitemap = url.map(|url| format!("Sitemap: {url}/sitemap.xml\n")).unwrap_or_default();
     format!("User-agent: *\nAllow: /\n{sitemap}")
 }
 
-fn sitemap(address: &str, pages: &[(Address, Page)]) -> String {
+fn sitemap(address: &str, pages: &[(Route, Page)]) -> String {
     let paths = std::iter::once(String::new()).chain(pages.iter().map(|(address, _)| address.path()));
     let urls: String = paths
         .map(|path| format!("  <url><loc>{}</loc></url>\n", html::escaped(&format!("{address}/{path}"))))

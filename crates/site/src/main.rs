@@ -28,7 +28,7 @@ fn run() -> Result<()> {
     let folder = env::var_os("TRUNK_STAGING_DIR").context("TRUNK_STAGING_DIR must name a folder")?;
     let is_release = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
     let settings = Settings {
-        address: env::var("SITE_URL").ok().filter(|address| !address.is_empty()),
+        url: env::var("SITE_URL").ok().filter(|address| !address.is_empty()),
         pseudo: env::var_os("PSEUDO").is_some(),
         complete: env::var_os("COMPLETE").is_some(),
     };

@@ -25,67 +25,72 @@ const PRINCIPLES: [(&str, LessonId, &str); 8] = [
 
 /// The ordered list of lessons, under a heading with a link to the "Look inside" panels.
 pub fn path(words: &Words, home: &str) -> Result<Html> {
-    let path = Path { words, home };
-    let stations = LessonId::ALL.iter().map(|lesson| path.station(*lesson)).collect::<Result<Vec<Html>>>()?;
-    let inside = Html::element("a", &[("href", "#panels")], path.say("table.inside"));
-    Ok(Html::all([
-        Html::element("header", &[], Html::all([path.heading("path.heading"), inside])),
-        Html::element("ol", &[], Html::all(stations)),
+    let path = LessonList { words, home };
+    let stations =
+        LessonId::ALL.iter().map(|lesson| path.lesson_item(*lesson)).collect::<Result<Vec<Html>>>()?;
+    let panels_link = Html::element("a", &[("href", "#panels")], path.text_of("table.inside"));
+    Ok(Html::concat([
+        Html::element("header", &[], Html::concat([path.heading("path.heading"), panels_link])),
+        Html::element("ol", &[], Html::concat(stations)),
     ]))
 }
 
 pub fn principles(words: &Words, home: &str) -> Html {
-    let path = Path { words, home };
+    let path = LessonList { words, home };
     let principles = PRINCIPLES.iter().map(|(key, lesson, promise)| path.principle(key, *lesson, promise));
-    let list = Html::element("ul", &[("class", "principles")], Html::all(principles));
-    Html::all([path.heading("path.principles"), list])
+    let list = Html::element("ul", &[("class", "principles")], Html::concat(principles));
+    Html::concat([path.heading("path.principles"), list])
 }
 
-struct Path<'a> {
+struct LessonList<'a> {
     words: &'a Words,
     /// The relative URL of the home page in this language.
     home: &'a str,
 }
 
-impl Path<'_> {
-    fn say(&self, key: &str) -> Html {
+impl LessonList<'_> {
+    fn text_of(&self, key: &str) -> Html {
         Html::text(self.words.text(key))
     }
 
     fn heading(&self, key: &str) -> Html {
-        Html::element("h2", &[], self.say(key))
+        Html::element("h2", &[], self.text_of(key))
     }
 
     /// One item of the lesson list. In the browser, the app marks completed lessons and the next one.
-    fn station(&self, lesson: LessonId) -> Result<Html> {
-        let address = format!("{}{lesson}/", self.home);
-        let says = Html::element("span", &[], self.say(&format!("path.{lesson}")));
-        let play = Html::element("b", &[("class", "gold")], self.say("path.play"));
-        let decision = Task::about(lesson).map_or("", Task::name);
-        let own = Html::element("code", &[("data-own", decision), ("hidden", "")], Html::default());
-        let link =
-            Html::element("a", &[("href", &address)], Html::all([comic::picture(lesson)?, says, play, own]));
+    fn lesson_item(&self, lesson: LessonId) -> Result<Html> {
+        let url = format!("{}{lesson}/", self.home);
+        let label = Html::element("span", &[], self.text_of(&format!("path.{lesson}")));
+        let play = Html::element("b", &[("class", "gold")], self.text_of("path.play"));
+        let decision = Task::for_lesson(lesson).map_or("", Task::name);
+        let user_code = Html::element("code", &[("data-own", decision), ("hidden", "")], Html::default());
+        let link = Html::element(
+            "a",
+            &[("href", &url)],
+            Html::concat([comic::picture(lesson)?, label, play, user_code]),
+        );
         let endings: Vec<&str> = Lesson::of(lesson).game.endings.iter().map(|ending| ending.name).collect();
         let endings = endings.join(" ");
         let found = [("class", "unseen"), ("data-found", lesson.name()), ("data-endings", &endings)];
         let found = Html::element("span", &found, Html::default());
         let attributes: &[(&str, &str)] = if lesson.number() == 1 { &[("class", "now")] } else { &[] };
-        Ok(Html::element("li", attributes, Html::all([link, found])))
+        Ok(Html::element("li", attributes, Html::concat([link, found])))
     }
 
     fn principle(&self, key: &str, lesson: LessonId, promise: &str) -> Html {
-        let name = Html::element("strong", &[], self.say(&format!("path.principle.{key}")));
-        let why = Html::element("span", &[("class", "line")], self.say(&format!("path.principle.{key}-why")));
-        let kept = Html::all([self.pattern(lesson), Html::text(" · "), self.promise(promise)]);
-        Html::element("li", &[], Html::all([name, why, Html::element("span", &[("class", "kept")], kept)]))
+        let name = Html::element("strong", &[], self.text_of(&format!("path.principle.{key}")));
+        let why =
+            Html::element("span", &[("class", "line")], self.text_of(&format!("path.principle.{key}-why")));
+        let kept = Html::concat([self.pattern(lesson), Html::text(" · "), self.promise(promise)]);
+        Html::element("li", &[], Html::concat([name, why, Html::element("span", &[("class", "kept")], kept)]))
     }
 
     fn pattern(&self, lesson: LessonId) -> Html {
-        let address = format!("{}{lesson}/", self.home);
-        Html::element("a", &[("href", &address)], self.say(&format!("pattern.{lesson}")))
+        let url = format!("{}{lesson}/", self.home);
+        Html::element("a", &[("href", &url)], self.text_of(&format!("pattern.{lesson}")))
     }
 
     fn promise(&self, name: &str) -> Html {
-        self.say(&format!("promise.{name}"))
+        self.text_of(&format!("promise.{name}"))
     }
 }

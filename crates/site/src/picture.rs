@@ -6,14 +6,14 @@ use anyhow::{Result, anyhow};
 use model::frame::Frame;
 use model::lesson::LessonId;
 use model::time::Time;
-use model::wire::{First, FromWorker, Start, ToWorker};
+use model::wire::{FromWorker, PrecomputedReplies, Start, ToWorker};
 use model::words::Words;
 use scene::rulebook::wrong_rule_note;
 use scene::{Form, Layout, draw, svg};
 use simulation::driver::Driver;
 
 use super::html::Html;
-use super::pages::Kind;
+use super::pages::PageKind;
 use super::slides;
 
 /// The seed of the still picture on pages whose live run gets a random seed.
@@ -26,38 +26,39 @@ pub fn of_incident(id: LessonId, at: Time, words: &Words) -> Result<Html> {
 }
 
 /// The start of a page's run.
-fn start(kind: Kind) -> Start {
+fn start(kind: PageKind) -> Start {
     let lesson = kind.lesson();
     match (lesson, kind) {
         (Some(_), _) => Start { lesson, seed: LessonId::SEED, ..Start::default() },
-        (None, Kind::Home | Kind::Write) => Start::home(Start::HOME_SEED),
-        (None, Kind::Sandbox) => Start::what_if(SEED),
+        (None, PageKind::Home | PageKind::Editor) => Start::home(Start::HOME_SEED),
+        (None, PageKind::Sandbox) => Start::what_if(SEED),
         (None, _) => Start { seed: SEED, ..Start::default() },
     }
 }
 
 /// The simulation's first responses, precomputed so that the app can draw before the worker has loaded.
 /// Only the home page and the lessons have them, because their runs start the same way on every visit.
-pub fn first(kind: Kind) -> Option<First> {
-    if kind.lesson().is_none() && kind != Kind::Home {
+pub fn first_responses(kind: PageKind) -> Option<PrecomputedReplies> {
+    if kind.lesson().is_none() && kind != PageKind::Home {
         return None;
     }
     let (mut run, start) = (Driver::new(), start(kind));
     let hello = run.hello();
     match run.receive(ToWorker::Load(start.clone())) {
-        FromWorker::Done(done) => Some(First { start, hello, done }),
+        FromWorker::Done(done) => Some(PrecomputedReplies { start, hello, done }),
         _ => None,
     }
 }
 
 /// The stage with the page's first frame, drawn once for wide windows and once for phones.
-pub fn still(kind: Kind, words: &Words) -> Result<Html> {
-    let form = if kind.lesson().is_some() || kind == Kind::Home { Form::Home } else { Form::Wide };
+pub fn still(kind: PageKind, words: &Words) -> Result<Html> {
+    let form = if kind.lesson().is_some() || kind == PageKind::Home { Form::Home } else { Form::Wide };
     let frame = first_frame(start(kind))?;
-    let place = |class: &str, form| Html::element("div", &[("class", class)], picture(&frame, form, words));
+    let container =
+        |class: &str, form| Html::element("div", &[("class", class)], picture(&frame, form, words));
     let banner = slides::banner(wrong_rule_note(&frame, words));
-    let inside = [banner, place("pictures", form), place("pictures for-phones", Form::Narrow)];
-    Ok(Html::element("div", &[("class", "stage")], Html::all(inside)))
+    let content = [banner, container("pictures", form), container("pictures for-phones", Form::Narrow)];
+    Ok(Html::element("div", &[("class", "stage")], Html::concat(content)))
 }
 
 fn first_frame(start: Start) -> Result<Frame> {
@@ -72,5 +73,5 @@ pub fn frame(run: &mut Driver, request: ToWorker) -> Result<Frame> {
 }
 
 pub fn picture(frame: &Frame, form: Form, words: &Words) -> Html {
-    Html::drawn(svg::svg(&draw(frame, &Layout::of(frame, form)), words))
+    Html::raw(svg::svg(&draw(frame, &Layout::of(frame, form)), words))
 }

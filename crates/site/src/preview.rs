@@ -1,13 +1,13 @@
 //! Generates the metadata with which other sites show a page: link previews (Open Graph and Twitter
 //! cards), and the oEmbed response that note-taking apps and wikis use to turn a URL into an iframe.
 
-use model::host::snippet::{EmbedCode, Place, SIZE};
+use model::host::snippet::{EmbedCode, EmbedTarget, SIZE};
 use model::words::Words;
-use scene::wrong_word::WrongWord;
+use scene::wrong_word::WrongChoice;
 use serde_json::json;
 
 use super::html::Html;
-use super::pages::Kind;
+use super::pages::PageKind;
 
 /// The default preview image, copied from `www/` to the root of the site.
 const PICTURE: &str = "preview.png";
@@ -16,7 +16,7 @@ pub const PICTURE_SIZE: (u32, u32) = (1200, 630);
 
 /// The file name of the preview image for a wrong choice of the home page's rule, in the root of the
 /// site.
-pub fn picture_of(word: &WrongWord) -> String {
+pub fn image_name(word: &WrongChoice) -> String {
     format!("{}.png", word.id)
 }
 
@@ -26,7 +26,7 @@ pub const OEMBED: &str = "oembed.json";
 pub struct Preview<'a> {
     pub words: &'a Words,
     pub lang: &'a str,
-    pub kind: Kind,
+    pub kind: PageKind,
     /// The URL of the site, without a trailing slash.
     pub site: &'a str,
     pub path: &'a str,
@@ -43,15 +43,15 @@ impl Preview<'_> {
         let answer = [
             ("rel", "alternate"),
             ("type", "application/json+oembed"),
-            ("href", &self.here(OEMBED)),
+            ("href", &self.url_of(OEMBED)),
             ("title", &self.title()),
         ];
-        Html::all([
-            meta("og:url", &self.here("")),
+        Html::concat([
+            meta("og:url", &self.url_of("")),
             meta("og:type", "website"),
             meta("og:site_name", self.words.text("site.name")),
             meta("og:locale", self.words.text("site.locale")),
-            meta("og:image", &self.picture()),
+            meta("og:image", &self.image_url()),
             meta("og:image:width", &width.to_string()),
             meta("og:image:height", &height.to_string()),
             card,
@@ -62,7 +62,7 @@ impl Preview<'_> {
     /// The oEmbed response. It contains the same iframe as the page's share dialog.
     pub fn oembed(&self) -> String {
         let (width, height) = SIZE;
-        let html = EmbedCode::new(self.here(""), self.title()).snippet(Place::Html);
+        let html = EmbedCode::new(self.url_of(""), self.title()).snippet(EmbedTarget::Html);
         let answer = json!({
             "version": "1.0",
             "type": "rich",
@@ -72,7 +72,7 @@ impl Preview<'_> {
             "width": width,
             "height": height,
             "html": html,
-            "thumbnail_url": self.picture(),
+            "thumbnail_url": self.image_url(),
             "thumbnail_width": PICTURE_SIZE.0,
             "thumbnail_height": PICTURE_SIZE.1,
         });
@@ -83,14 +83,14 @@ impl Preview<'_> {
         self.words.text(&format!("{}.title", self.kind.name())).to_string()
     }
 
-    fn picture(&self) -> String {
+    fn image_url(&self) -> String {
         match self.kind {
-            Kind::Broken(word) => format!("{}/{}", self.site, picture_of(word)),
+            PageKind::WrongRule(word) => format!("{}/{}", self.site, image_name(word)),
             _ => format!("{}/{PICTURE}", self.site),
         }
     }
 
-    fn here(&self, file: &str) -> String {
+    fn url_of(&self, file: &str) -> String {
         format!("{}/{}{file}", self.site, self.path)
     }
 }

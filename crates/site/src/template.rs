@@ -37,9 +37,9 @@ const BODY: &str = "<!--page:body-->";
 impl Template {
     pub fn new(html: &str, mut app: Files) -> Result<Template> {
         let html = without_trunk(html, &mut app)?;
-        for place in [HTML, HEAD, BODY] {
-            if html.matches(place).count() != 1 {
-                bail!("index.html must contain {place} once");
+        for placeholder in [HTML, HEAD, BODY] {
+            if html.matches(placeholder).count() != 1 {
+                bail!("index.html must contain {placeholder} once");
             }
         }
         let mut hasher = SipHasher13::new();
@@ -92,13 +92,13 @@ mod tests {
     const PAGE: &str = "<html lang=\"en\"><!--page:head--><body><!--page:body--></body>";
 
     #[test]
-    fn a_template_needs_a_place_for_each_part() {
+    fn template_needs_every_placeholder() {
         let error = Template::new(&PAGE.replace(BODY, ""), Files::new()).err();
         assert!(error.is_some_and(|error| error.to_string().contains(BODY)));
     }
 
     #[test]
-    fn the_script_with_which_trunk_reloads_a_page_becomes_a_file() {
+    fn trunk_reload_script_becomes_a_file() {
         let script = "<script>open('{{__TRUNK_ADDRESS__}}' + '{{__TRUNK_WS_BASE__}}')</script></body>";
         let template = Template::new(&PAGE.replace("</body>", script), Files::new()).unwrap();
         assert_eq!(template.text("reload.js"), "open(location.host + '/')");

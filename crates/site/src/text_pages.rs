@@ -4,18 +4,18 @@
 use std::collections::BTreeMap;
 
 use anyhow::{Context, Result};
-use model::host::snippet::{EmbedCode, Place, SIZE_BELOW_HEADING as SIZE};
+use model::host::snippet::{EmbedCode, EmbedTarget, SIZE_BELOW_HEADING as SIZE};
 use model::wire::VERSION;
 use model::words::{Args, Words, grouped, plain};
 use simulation::promise::Promises;
 
 use super::html::Html;
-use super::pages::{Address, Kind, heading};
-use super::slides::{self, Asked};
+use super::pages::{PageKind, Route, heading};
+use super::slides::{self, ClassQuestion};
 use super::{happened, homework};
 
 /// The placeholder in examples when the site's URL is unknown.
-const SOMEWHERE: &str = "https://example.org/playground";
+const PLACEHOLDER_URL: &str = "https://example.org/playground";
 
 /// The checks on the page "How do we know?": the text key of each, and the command that reproduces it.
 const CHECKS: [(&str, &str); 6] = [
@@ -30,14 +30,18 @@ const CHECKS: [(&str, &str); 6] = [
 type Parameters = &'static [(&'static str, &'static str)];
 
 /// The gallery's iframes: the text key, the page and the URL parameters of each.
-const EXAMPLES: [(&str, Kind, Parameters); 4] = [
-    ("plain", Kind::Lesson(model::lesson::LessonId::Heartbeat), &[]),
-    ("dark", Kind::Lesson(model::lesson::LessonId::MajorityQuorum), &[("theme", "dark"), ("speed", "0.25")]),
-    ("stage", Kind::Sandbox, &[("controls", "none"), ("seed", "7")]),
-    ("wrong", Kind::Sandbox, &[("rule", "dedupe:off"), ("seed", "7")]),
+const EXAMPLES: [(&str, PageKind, Parameters); 4] = [
+    ("plain", PageKind::Lesson(model::lesson::LessonId::Heartbeat), &[]),
+    (
+        "dark",
+        PageKind::Lesson(model::lesson::LessonId::MajorityQuorum),
+        &[("theme", "dark"), ("speed", "0.25")],
+    ),
+    ("stage", PageKind::Sandbox, &[("controls", "none"), ("seed", "7")]),
+    ("wrong", PageKind::Sandbox, &[("rule", "dedupe:off"), ("seed", "7")]),
 ];
 
-pub struct Text<'a> {
+pub struct TextPage<'a> {
     pub words: &'a Words,
     pub lang: &'static str,
     /// The relative URL of the site's root.
@@ -45,7 +49,7 @@ pub struct Text<'a> {
     /// The URL at which the site will be published.
     pub site: Option<&'a str>,
     /// The classroom questions.
-    pub asked: &'a [Asked],
+    pub class_questions: &'a [ClassQuestion],
 }
 
 /// Splits a glossary text such as `Quorum: the number of …` into the term and its definition.
@@ -54,52 +58,56 @@ pub fn term(text: &str) -> (String, String) {
     (name.to_string(), meaning.to_string())
 }
 
-impl Text<'_> {
-    pub fn main(&self, kind: Kind) -> Result<Html> {
+impl TextPage<'_> {
+    pub fn main(&self, kind: PageKind) -> Result<Html> {
         let parts = match kind {
-            Kind::Happened => happened::cards(self.words)?,
-            Kind::Bug(bug) => happened::bug_page(bug, self.words),
-            Kind::Gallery => self.gallery(),
-            Kind::Glossary => self.glossary(),
-            Kind::Evidence => self.evidence()?,
+            PageKind::Incidents => happened::cards(self.words)?,
+            PageKind::Bug(bug) => happened::bug_page(bug, self.words),
+            PageKind::Gallery => self.gallery(),
+            PageKind::Glossary => self.glossary(),
+            PageKind::Evidence => self.evidence()?,
             _ => self.lecturers()?,
         };
         // The lecturers' page renders its own heading, which contains a drop-down list.
-        let heading = if kind == Kind::Lecturers { Html::default() } else { heading(self.words, kind) };
-        let is_wide = matches!(kind, Kind::Happened | Kind::Lecturers);
+        let heading = if kind == PageKind::Lecturers { Html::default() } else { heading(self.words, kind) };
+        let is_wide = matches!(kind, PageKind::Incidents | PageKind::Lecturers);
         let class = if is_wide { "text wide" } else { "text" };
-        Ok(Html::element("main", &[("class", class)], Html::all([heading, parts])))
+        Ok(Html::element("main", &[("class", class)], Html::concat([heading, parts])))
     }
 
     fn text(&self, key: &str) -> String {
         self.words.text(key).to_string()
     }
 
-    fn say(&self, key: &str) -> Html {
+    fn html(&self, key: &str) -> Html {
         Html::text(self.words.text(key))
     }
 
     fn h2(&self, key: &str) -> Html {
-        Html::element("h2", &[], self.say(key))
+        Html::element("h2", &[], self.html(key))
     }
 
     fn p(&self, key: &str) -> Html {
-        Html::element("p", &[], self.say(key))
+        Html::element("p", &[], self.html(key))
     }
 
     /// An ordered list of the numbered texts under a key.
     fn list(&self, key: &str) -> Html {
         let prefix = format!("{key}.");
         let items = self.words.iter().filter(|(key, _)| key.starts_with(&prefix));
-        Html::element("ol", &[], Html::all(items.map(|(_, text)| Html::element("li", &[], Html::text(text)))))
+        Html::element(
+            "ol",
+            &[],
+            Html::concat(items.map(|(_, text)| Html::element("li", &[], Html::text(text)))),
+        )
     }
 
     fn lecturers(&self) -> Result<Html> {
         let mut version = Args::new();
         version.insert("version".to_string(), plain(VERSION));
         let cite = Html::element("p", &[], Html::text(&self.words.fill("lecturers.cite-text", &version)));
-        Ok(Html::all([
-            slides::shelf(self.asked, self.words, self.lang, self.site)?,
+        Ok(Html::concat([
+            slides::question_list(self.class_questions, self.words, self.lang, self.site)?,
             homework::section(self.words),
             self.h2("lecturers.slides"),
             self.list("lecturers.embed"),
@@ -118,23 +126,27 @@ impl Text<'_> {
             figures.into_iter().map(|(name, figure)| (name, plain(grouped(figure as i64)))).collect();
         let promises = Promises::default().verdicts().into_iter();
         let promises =
-            promises.map(|(name, _)| Html::element("li", &[], self.say(&format!("promise.{name}"))));
+            promises.map(|(name, _)| Html::element("li", &[], self.html(&format!("promise.{name}"))));
         let checks = CHECKS.iter().map(|(name, command)| {
             let command = Html::element("code", &[], Html::text(command));
-            Html::all([
+            Html::concat([
                 self.h2(&format!("evidence.{name}")),
                 Html::element(
                     "p",
                     &[],
                     Html::text(&self.words.fill(&format!("evidence.{name}-how"), &figures)),
                 ),
-                Html::element("p", &[], Html::all([self.say("evidence.repeat"), Html::text(" "), command])),
+                Html::element(
+                    "p",
+                    &[],
+                    Html::concat([self.html("evidence.repeat"), Html::text(" "), command]),
+                ),
             ])
         });
-        Ok(Html::all([
+        Ok(Html::concat([
             self.h2("evidence.promises"),
-            Html::element("ol", &[], Html::all(promises)),
-            Html::all(checks),
+            Html::element("ol", &[], Html::concat(promises)),
+            Html::concat(checks),
             self.h2("evidence.limits"),
             self.list("evidence.limit"),
         ]))
@@ -151,20 +163,20 @@ impl Text<'_> {
             let name = Html::element("dt", &[("id", key)], Html::text(&name));
             [name, Html::element("dd", &[], Html::text(&meaning))]
         });
-        Html::element("dl", &[], Html::all(entries))
+        Html::element("dl", &[], Html::concat(entries))
     }
 
     fn gallery(&self) -> Html {
         let examples = EXAMPLES.iter().map(|(name, kind, parameters)| self.example(name, *kind, parameters));
-        let places = Place::ALL.into_iter().map(|place| self.place(place));
-        Html::all(examples.chain([self.h2("gallery.places"), self.p("gallery.places-how")]).chain(places))
+        let formats = EmbedTarget::ALL.into_iter().map(|format| self.place(format));
+        Html::concat(examples.chain([self.h2("gallery.places"), self.p("gallery.places-how")]).chain(formats))
     }
 
-    fn example(&self, name: &str, kind: Kind, parameters: &[(&str, &str)]) -> Html {
-        let path = Address { lang: self.lang, kind }.path();
+    fn example(&self, name: &str, kind: PageKind, parameters: &[(&str, &str)]) -> Html {
+        let path = Route { lang: self.lang, kind }.path();
         let title = self.text(&format!("gallery.example.{name}"));
-        let here = self.wanted(format!("{}{path}", self.root), &title, parameters).address(Place::Html);
-        let elsewhere = self.wanted(self.absolute(&path), &title, parameters).snippet(Place::Html);
+        let here = self.embed_code(format!("{}{path}", self.root), &title, parameters).url(EmbedTarget::Html);
+        let elsewhere = self.embed_code(self.absolute(&path), &title, parameters).snippet(EmbedTarget::Html);
         let (width, height) = (SIZE.0.to_string(), SIZE.1.to_string());
         let frame = [
             ("src", here.as_str()),
@@ -174,36 +186,36 @@ impl Text<'_> {
             ("loading", "lazy"),
             ("allow", "fullscreen; clipboard-write; web-share"),
         ];
-        Html::all([
+        Html::concat([
             Html::element("h2", &[], Html::text(&title)),
             self.p(&format!("gallery.example.{name}-why")),
             Html::element("iframe", &frame, Html::default()),
-            self.to_be_copied(&elsewhere),
+            self.copyable_snippet(&elsewhere),
         ])
     }
 
-    fn place(&self, place: Place) -> Html {
+    fn place(&self, place: EmbedTarget) -> Html {
         let kind = EXAMPLES[0].1;
-        let path = self.absolute(&Address { lang: self.lang, kind }.path());
+        let path = self.absolute(&Route { lang: self.lang, kind }.path());
         let title = self.text(&format!("{}.title", kind.name()));
-        Html::all([
-            Html::element("h3", &[], self.say(&format!("share.place-{}", place.name()))),
+        Html::concat([
+            Html::element("h3", &[], self.html(&format!("share.place-{}", place.name()))),
             self.p(&format!("share.note-{}", place.name())),
-            Html::element("pre", &[], Html::text(&self.wanted(path, &title, &[]).snippet(place))),
+            Html::element("pre", &[], Html::text(&self.embed_code(path, &title, &[]).snippet(place))),
         ])
     }
 
-    fn to_be_copied(&self, snippet: &str) -> Html {
-        let summary = Html::element("summary", &[], self.say("gallery.copy"));
+    fn copyable_snippet(&self, snippet: &str) -> Html {
+        let summary = Html::element("summary", &[], self.html("gallery.copy"));
         let code = Html::element("pre", &[], Html::text(snippet));
-        Html::element("details", &[], Html::all([summary, code]))
+        Html::element("details", &[], Html::concat([summary, code]))
     }
 
     fn absolute(&self, path: &str) -> String {
-        format!("{}/{path}", self.site.unwrap_or(SOMEWHERE))
+        format!("{}/{path}", self.site.unwrap_or(PLACEHOLDER_URL))
     }
 
-    fn wanted(&self, page: String, title: &str, parameters: &[(&str, &str)]) -> EmbedCode {
+    fn embed_code(&self, page: String, title: &str, parameters: &[(&str, &str)]) -> EmbedCode {
         let kept = parameters.iter().map(|(name, value)| (name.to_string(), value.to_string())).collect();
         EmbedCode { parameters: kept, size: SIZE, ..EmbedCode::new(page, title.to_string()) }
     }

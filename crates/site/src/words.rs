@@ -8,14 +8,14 @@ use model::texts::Language;
 use model::words::CODE;
 
 use super::html::Html;
-use super::pages::Kind;
+use super::pages::PageKind;
 
 /// The texts to embed in a page. They are needed either on this page only, or before the file from
-/// `shared` has loaded.
-pub fn own(language: &Language, kind: Kind) -> Result<Html> {
+/// `language_file` has loaded.
+pub fn own(language: &Language, kind: PageKind) -> Result<Html> {
     let own = match kind {
-        Kind::Write => "write.",
-        Kind::YourRaft => "recording.",
+        PageKind::Editor => "write.",
+        PageKind::YourRaft => "recording.",
         _ => "card.",
     };
     let is_own =
@@ -23,14 +23,14 @@ pub fn own(language: &Language, kind: Kind) -> Result<Html> {
     let own = language.words.iter().filter(|(key, _)| is_own(key));
     let instead =
         language.words.iter().filter_map(|(key, text)| Some((key.strip_prefix("recording.instead.")?, text)));
-    let texts: BTreeMap<&str, &str> = own.chain(instead.filter(|_| kind == Kind::YourRaft)).collect();
+    let texts: BTreeMap<&str, &str> = own.chain(instead.filter(|_| kind == PageKind::YourRaft)).collect();
     let texts = serde_json::to_string(&texts)?;
-    Ok(Html::data("words", &texts))
+    Ok(Html::json_script("words", &texts))
 }
 
 /// The name and contents of a language's file of common texts. All pages share it, so browsers load it
 /// only once.
-pub fn shared(language: &Language) -> Result<(String, Vec<u8>)> {
+pub fn language_file(language: &Language) -> Result<(String, Vec<u8>)> {
     let texts = serde_json::to_vec(&language.live)?;
     Ok((format!("{}.json", language.lang), texts))
 }

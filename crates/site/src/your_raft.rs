@@ -8,11 +8,11 @@ use recording::Recording;
 use scene::Form;
 
 use super::html::Html;
-use super::pages::without_script;
+use super::pages::noscript_note;
 use super::picture;
 
 /// The tracing snippet for each programming language.
-const LINES: [(&str, &str); 4] = [
+const SNIPPETS: [(&str, &str); 4] = [
     ("Go", include_str!("../../../docs/your-raft/watch.go")),
     ("Python", include_str!("../../../docs/your-raft/watch.py")),
     ("Rust", include_str!("../../../docs/your-raft/watch.rs")),
@@ -20,22 +20,25 @@ const LINES: [(&str, &str); 4] = [
 ];
 
 pub fn main(words: &Words) -> Result<Html> {
-    let heading = Html::element("h1", &[("id", "heading")], say(words, "heading"));
-    let choice =
-        Html::element("div", &[("class", "choice-of-files")], Html::all([drop_zone(words)?, example(words)]));
-    let stage = Html::all([choice, lines(words)]);
+    let heading = Html::element("h1", &[("id", "heading")], text_of(words, "heading"));
+    let choice = Html::element(
+        "div",
+        &[("class", "choice-of-files")],
+        Html::concat([drop_zone(words)?, example(words)]),
+    );
+    let stage = Html::concat([choice, snippets(words)]);
     Ok(Html::element(
         "main",
         &[("class", "play")],
-        Html::all([
-            Html::element("section", &[("id", "lesson")], Html::all([heading, without_script(words)])),
+        Html::concat([
+            Html::element("section", &[("id", "lesson")], Html::concat([heading, noscript_note(words)])),
             Html::element("section", &[("id", "stage")], Html::element("div", &[("class", "yours")], stage)),
             Html::element("section", &[("id", "panels")], Html::default()),
         ]),
     ))
 }
 
-fn say(words: &Words, name: &str) -> Html {
+fn text_of(words: &Words, name: &str) -> Html {
     Html::text(words.text(&format!("your-raft.{name}")))
 }
 
@@ -45,51 +48,51 @@ fn drop_zone(words: &Words) -> Result<Html> {
         bail!("the example does not answer with a frame");
     };
     done.frame.packets.clear();
-    let words = words.clone().of_recordings();
+    let words = words.clone().with_recording_overrides();
     let input = [("type", "file"), ("id", "files"), ("class", "unseen"), ("multiple", "")];
-    let inside = Html::all([
+    let content = Html::concat([
         Html::void("input", &input),
         picture::picture(&done.frame, Form::Narrow, &words),
-        Html::element("b", &[], say(&words, "drop")),
-        Html::element("span", &[], say(&words, "reads")),
-        Html::element("span", &[("class", "quiet")], say(&words, "stays")),
+        Html::element("b", &[], text_of(&words, "drop")),
+        Html::element("span", &[], text_of(&words, "reads")),
+        Html::element("span", &[("class", "quiet")], text_of(&words, "stays")),
         Html::element("span", &[("id", "refused"), ("role", "status")], Html::default()),
     ]);
     Ok(Html::element(
         "label",
         &[("class", "drop"), ("data-reading", words.text("your-raft.reading"))],
-        inside,
+        content,
     ))
 }
 
 fn example(words: &Words) -> Html {
     let attributes = [("type", "button"), ("id", "example"), ("class", "big live")];
-    Html::element("button", &attributes, say(words, "example"))
+    Html::element("button", &attributes, text_of(words, "example"))
 }
 
-fn lines(words: &Words) -> Html {
+fn snippets(words: &Words) -> Html {
     let text = words.text("your-raft.paste");
     let (before, after) = text.split_once("{language}").unwrap_or((text, ""));
     let word = [("type", "button"), ("id", "language"), ("class", "gold")];
-    let sentence = Html::all([
+    let sentence = Html::concat([
         Html::text(before),
-        Html::element("button", &word, Html::text(LINES[0].0)),
+        Html::element("button", &word, Html::text(SNIPPETS[0].0)),
         Html::text(after),
     ]);
-    let code = LINES.iter().enumerate().map(|(nth, (language, lines))| {
+    let code = SNIPPETS.iter().enumerate().map(|(nth, (language, snippets))| {
         let attributes =
             [("data-language", *language), ("tabindex", "0"), ("translate", "no"), ("hidden", "")];
-        Html::element("pre", &attributes[..if nth == 0 { 3 } else { 4 }], Html::text(lines))
+        Html::element("pre", &attributes[..if nth == 0 { 3 } else { 4 }], Html::text(snippets))
     });
     let copy = [("type", "button"), ("id", "copy-lines"), ("data-copied", words.text("your-raft.copied"))];
-    let inside = Html::all([
+    let content = Html::concat([
         Html::element("p", &[("class", "sentence")], sentence),
         Html::element(
             "div",
             &[("class", "code")],
-            Html::all(code.chain([Html::element("button", &copy, say(words, "copy"))])),
+            Html::concat(code.chain([Html::element("button", &copy, text_of(words, "copy"))])),
         ),
-        Html::element("p", &[("class", "quiet")], say(words, "then")),
+        Html::element("p", &[("class", "quiet")], text_of(words, "then")),
     ]);
-    Html::element("div", &[("class", "lines")], inside)
+    Html::element("div", &[("class", "lines")], content)
 }

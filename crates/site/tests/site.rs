@@ -17,14 +17,14 @@ struct Site {
 
 impl Site {
     /// Writes the site into a temporary folder. Each test must use a different `name`.
-    fn write(name: &str, address: Option<&str>) -> anyhow::Result<Site> {
+    fn write(name: &str, url: Option<&str>) -> anyhow::Result<Site> {
         let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
         let _ = fs::remove_dir_all(&folder);
-        let programs =
+        let wasm_files =
             ["page", "worker", "reader"].map(|name| [format!("{name}.js"), format!("{name}_bg.wasm")]);
-        let programs = programs.into_iter().flatten().map(|name| (name.clone(), name.into())).collect();
-        let settings = site::Settings { address: address.map(str::to_string), pseudo: true, complete: false };
-        site::write_site(&folder, programs, &settings)?;
+        let wasm_files = wasm_files.into_iter().flatten().map(|name| (name.clone(), name.into())).collect();
+        let settings = site::Settings { url: url.map(str::to_string), pseudo: true, complete: false };
+        site::write_site(&folder, wasm_files, &settings)?;
         Ok(Site { folder })
     }
 
@@ -120,15 +120,15 @@ fn check_policy(name: &str, page: &str) {
 }
 
 #[test]
-fn a_site_with_an_address_can_be_found_and_embedded() {
-    let address = "https://example.org/some/path";
-    let site = Site::write("with-address", Some(&format!("{address}/"))).unwrap();
+fn a_site_with_a_url_can_be_found_and_embedded() {
+    let url = "https://example.org/some/path";
+    let site = Site::write("with-address", Some(&format!("{url}/"))).unwrap();
     let page = site.page("ko/heartbeat/index.html");
     for link in [
-        format!("rel=\"canonical\" href=\"{address}/ko/heartbeat/\""),
-        format!("hreflang=\"en\" href=\"{address}/en/heartbeat/\""),
-        format!("property=\"og:image\" content=\"{address}/preview.png\""),
-        format!("type=\"application/json+oembed\" href=\"{address}/ko/heartbeat/oembed.json\""),
+        format!("rel=\"canonical\" href=\"{url}/ko/heartbeat/\""),
+        format!("hreflang=\"en\" href=\"{url}/en/heartbeat/\""),
+        format!("property=\"og:image\" content=\"{url}/preview.png\""),
+        format!("type=\"application/json+oembed\" href=\"{url}/ko/heartbeat/oembed.json\""),
     ] {
         assert!(page.contains(&link), "{link} is missing");
     }
@@ -146,7 +146,7 @@ fn a_site_with_an_address_can_be_found_and_embedded() {
 /// Chrome 117 and Safari 16.5 ignore a nested rule that begins with an element name. Write `& p` instead
 /// of `p`.
 #[test]
-fn nested_rules_begin_with_a_sign() {
+fn nested_rules_do_not_begin_with_an_element_name() {
     for file in fs::read_dir(Path::new(ROOT).join("www/css")).unwrap() {
         let file = file.unwrap().path();
         if file.extension().is_none_or(|extension| extension != "css") {
@@ -156,9 +156,9 @@ fn nested_rules_begin_with_a_sign() {
         let sheet: String =
             sheet.split("/*").map(|part| part.split_once("*/").map_or(part, |(_, rest)| rest)).collect();
         let mut around: Vec<&str> = Vec::new();
-        for (end, sign) in sheet.match_indices(['{', '}']) {
+        for (end, brace) in sheet.match_indices(['{', '}']) {
             let rule = sheet[..end].rsplit(['{', '}', ';']).next().unwrap().trim();
-            if sign == "}" {
+            if brace == "}" {
                 around.pop();
                 continue;
             }
@@ -198,7 +198,7 @@ fn a_page_can_be_embedded_in_every_language() {
 }
 
 #[test]
-fn an_address_needs_a_scheme() {
+fn the_site_url_needs_a_scheme() {
     assert!(
         Site::write("bad-address", Some("example.org"))
             .is_err_and(|error| error.to_string().contains("SITE_URL"))

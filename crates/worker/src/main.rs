@@ -21,13 +21,13 @@ pub fn start(port: MessagePort) {
 
 /// How long a hunt runs before it reports progress, in milliseconds. Keep this short: where web workers
 /// are unavailable, the hunt runs on the main thread and blocks the page.
-const SEARCH_MS: f64 = 40.0;
+const HUNT_SLICE_MS: f64 = 40.0;
 
 fn answer(driver: &mut Driver, request: ToWorker) -> FromWorker {
-    let end = Date::now() + SEARCH_MS;
+    let end = Date::now() + HUNT_SLICE_MS;
     let mut answer = driver.receive(request);
-    while matches!(&answer, FromWorker::Hunted(hunted) if !hunted.is_over()) && Date::now() < end {
-        answer = driver.receive(ToWorker::HuntOn);
+    while matches!(&answer, FromWorker::HuntStatus(status) if !status.is_over()) && Date::now() < end {
+        answer = driver.receive(ToWorker::ContinueHunt);
     }
     answer
 }

@@ -17,14 +17,14 @@ mod signatures;
 #[cfg(not(target_arch = "wasm32"))]
 mod call {
     use divan::{Bencher, black_box};
-    use written::{Program, Slot};
+    use written::{Argument, Program};
 
-    use crate::signatures::{SIGNATURES, around, nth};
+    use crate::signatures::{SIGNATURES, nth, wrap_body};
 
-    fn measure(bencher: Bencher, name: &str, body: &str, given: &[Slot]) {
+    fn measure(bencher: Bencher, name: &str, body: &str, arguments: &[Argument]) {
         let (program, nth) =
-            (Program::read(&around(name, body), &SIGNATURES).expect("right code"), nth(name));
-        bencher.bench(|| program.call(nth, black_box(given)));
+            (Program::compile(&wrap_body(name, body), &SIGNATURES).expect("right code"), nth(name));
+        bencher.bench(|| program.call(nth, black_box(arguments)));
     }
 
     #[divan::bench]
@@ -32,13 +32,13 @@ mod call {
         let body = "if me.voted_for != 0 && me.voted_for != candidate.id { return false; }
             if candidate.last_term != me.last_term { return candidate.last_term > me.last_term; }
             candidate.last_index >= me.last_index";
-        measure(bencher, "grants_vote", body, &[2, 5, 17, 0, 5, 16].map(Slot::Number));
+        measure(bencher, "grants_vote", body, &[2, 5, 17, 0, 5, 16].map(Argument::Number));
     }
 
     #[divan::bench]
     fn committed(bencher: Bencher) {
         let body = "let sorted = copies.sorted(); sorted[(copies.len() - 1) / 2]";
-        measure(bencher, "committed", body, &[Slot::List(&[17, 17, 15, 12, 16])]);
+        measure(bencher, "committed", body, &[Argument::List(&[17, 17, 15, 12, 16])]);
     }
 
     #[divan::bench]
@@ -46,6 +46,6 @@ mod call {
         let body = r#"if message.term > me.term { return "join"; }
             if message.term < me.term { return "refuse"; }
             "obey""#;
-        measure(bencher, "on_message", body, &[5, 5].map(Slot::Number));
+        measure(bencher, "on_message", body, &[5, 5].map(Argument::Number));
     }
 }

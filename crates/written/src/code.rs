@@ -9,7 +9,7 @@ pub const LIST_MAX: usize = 1_000;
 
 /// An argument value. A record is passed as one argument per field.
 #[derive(Clone, Copy, Debug)]
-pub enum Slot<'a> {
+pub enum Argument<'a> {
     /// Also used for `true` (1) and `false` (0).
     Number(i64),
     List(&'a [i64]),
@@ -29,14 +29,14 @@ pub(crate) enum Step {
     And(Cell, Cell),
     Not(Cell),
     Equal(Cell, Cell),
-    Differs(Cell, Cell),
+    NotEqual(Cell, Cell),
     Less(Cell, Cell),
-    AtMost(Cell, Cell),
+    LessOrEqual(Cell, Cell),
     Plus(Cell, Cell),
     Minus(Cell, Cell),
     Times(Cell, Cell),
-    Divided(Cell, Cell),
-    Rest(Cell, Cell),
+    Divide(Cell, Cell),
+    Remainder(Cell, Cell),
     Min(Cell, Cell),
     Max(Cell, Cell),
     Sorted(Cell),
@@ -49,30 +49,30 @@ pub(crate) enum Step {
         otherwise: u16,
     },
     /// Ends a branch: copies `value` to `to`, the cell of the whole `if`, and jumps to `next`.
-    Leave {
+    EndBranch {
         value: Cell,
         to: Cell,
         next: u16,
     },
-    Answer(Cell),
+    Return(Cell),
 }
 
 #[derive(Debug, Default)]
-pub(crate) struct Code {
-    pub arguments: usize,
+pub(crate) struct Bytecode {
+    pub argument_count: usize,
     pub steps: Vec<Step>,
 }
 
-impl Code {
+impl Bytecode {
     pub fn cells(&self) -> usize {
-        self.arguments + self.steps.len()
+        self.argument_count + self.steps.len()
     }
 
     /// Executes the function and returns its result. `cells` must be zeroed and have at least
     /// `self.cells()` elements.
-    pub fn run(&self, given: &[Slot], cells: &mut [i64]) -> i64 {
-        for nth in 0..self.arguments.min(given.len()) {
-            cells[nth] = if let Slot::Number(number) = given[nth] { number } else { nth as i64 };
+    pub fn run(&self, args: &[Argument], cells: &mut [i64]) -> i64 {
+        for nth in 0..self.argument_count.min(args.len()) {
+            cells[nth] = if let Argument::Number(number) = args[nth] { number } else { nth as i64 };
         }
         let mut at = 0;
         while let Some(step) = self.steps.get(at) {
@@ -83,32 +83,32 @@ impl Code {
                 Step::And(a, b) => cell(a) & cell(b),
                 Step::Not(a) => cell(a) ^ 1,
                 Step::Equal(a, b) => i64::from(cell(a) == cell(b)),
-                Step::Differs(a, b) => i64::from(cell(a) != cell(b)),
+                Step::NotEqual(a, b) => i64::from(cell(a) != cell(b)),
                 Step::Less(a, b) => i64::from(cell(a) < cell(b)),
-                Step::AtMost(a, b) => i64::from(cell(a) <= cell(b)),
+                Step::LessOrEqual(a, b) => i64::from(cell(a) <= cell(b)),
                 Step::Plus(a, b) => cell(a).saturating_add(cell(b)),
                 Step::Minus(a, b) => cell(a).saturating_sub(cell(b)),
                 Step::Times(a, b) => cell(a).saturating_mul(cell(b)),
-                Step::Divided(a, b) => divided(cell(a), cell(b)),
-                Step::Rest(a, b) => cell(a).checked_rem(cell(b)).unwrap_or(0),
+                Step::Divide(a, b) => divided(cell(a), cell(b)),
+                Step::Remainder(a, b) => cell(a).checked_rem(cell(b)).unwrap_or(0),
                 Step::Min(a, b) => cell(a).min(cell(b)),
                 Step::Max(a, b) => cell(a).max(cell(b)),
                 Step::Sorted(list) => cell(list) | SORTED,
-                Step::Len(list) => items(given, cell(list)).len() as i64,
-                Step::Contains(list, item) => i64::from(items(given, cell(list)).contains(&cell(item))),
-                Step::Item(list, nth) => item(given, cell(list), cell(nth)),
+                Step::Len(list) => items(args, cell(list)).len() as i64,
+                Step::Contains(list, item) => i64::from(items(args, cell(list)).contains(&cell(item))),
+                Step::Item(list, nth) => item(args, cell(list), cell(nth)),
                 Step::Branch { condition, otherwise } => {
                     at = if cell(condition) == 0 { usize::from(otherwise) } else { at + 1 };
                     continue;
                 }
-                Step::Leave { value, to, next } => {
+                Step::EndBranch { value, to, next } => {
                     cells[usize::from(to)] = cell(value);
                     at = usize::from(next);
                     continue;
                 }
-                Step::Answer(a) => return cell(a),
+                Step::Return(a) => return cell(a),
             };
-            cells[self.arguments + at] = value;
+            cells[self.argument_count + at] = value;
             at += 1;
         }
         0
@@ -123,8 +123,8 @@ impl Code {
                 Step::Branch { condition, otherwise } if cells[usize::from(condition)] == 0 => {
                     otherwise.into()
                 }
-                Step::Leave { next, .. } => next.into(),
-                Step::Answer(_) => break,
+                Step::EndBranch { next, .. } => next.into(),
+                Step::Return(_) => break,
                 _ => at + 1,
             };
         }
@@ -136,16 +136,16 @@ fn divided(a: i64, b: i64) -> i64 {
     if b == 0 { 0 } else { a.saturating_div(b) }
 }
 
-fn items<'a>(given: &[Slot<'a>], list: i64) -> &'a [i64] {
-    match given.get((list & !SORTED) as usize) {
-        Some(Slot::List(items)) => &items[..items.len().min(LIST_MAX)],
+fn items<'a>(args: &[Argument<'a>], list: i64) -> &'a [i64] {
+    match args.get((list & !SORTED) as usize) {
+        Some(Argument::List(items)) => &items[..items.len().min(LIST_MAX)],
         _ => &[],
     }
 }
 
 /// The list item at an index, or 0 if the index is out of range.
-fn item(given: &[Slot], list: i64, nth: i64) -> i64 {
-    let items = items(given, list);
+fn item(args: &[Argument], list: i64, nth: i64) -> i64 {
+    let items = items(args, list);
     match usize::try_from(nth) {
         Ok(nth) if nth >= items.len() => 0,
         Ok(nth) if list & SORTED != 0 => nth_smallest(items, nth),
@@ -172,8 +172,8 @@ fn nth_smallest(items: &[i64], nth: usize) -> i64 {
 }
 
 /// The items of a list for display, sorted if its `SORTED` bit is set.
-pub(crate) fn shown_items(given: &[Slot], list: i64) -> Vec<i64> {
-    let mut shown = items(given, list).to_vec();
+pub(crate) fn display_items(args: &[Argument], list: i64) -> Vec<i64> {
+    let mut shown = items(args, list).to_vec();
     if list & SORTED != 0 {
         shown.sort_unstable();
     }

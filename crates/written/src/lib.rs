@@ -35,8 +35,8 @@ mod parser;
 mod program;
 mod signature;
 
-pub use code::{LIST_MAX, Slot};
-pub use mistake::{Mistake, Place, Repair};
+pub use code::{Argument, LIST_MAX};
+pub use mistake::{Diagnostic, Fix, TextRange};
 pub use parser::{DEPTH_MAX, SOURCE_MAX, STEPS_MAX};
-pub use program::{Part, Program};
+pub use program::{Program, TracedExpr};
 pub use signature::{Shape, Signature, Type};

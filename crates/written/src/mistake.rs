@@ -6,33 +6,33 @@ use std::ops::Range;
 
 /// A byte range in the source.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Place {
+pub struct TextRange {
     pub begin: u32,
     pub end: u32,
 }
 
-impl Place {
-    pub fn range(self) -> Range<usize> {
+impl TextRange {
+    pub fn to_range(self) -> Range<usize> {
         self.begin as usize..self.end as usize
     }
 
-    pub(crate) fn to(self, other: Place) -> Place {
-        Place { begin: self.begin, end: other.end }
+    pub(crate) fn to(self, other: TextRange) -> TextRange {
+        TextRange { begin: self.begin, end: other.end }
     }
 
-    pub(crate) fn before(self) -> Place {
-        Place { end: self.begin, ..self }
+    pub(crate) fn before(self) -> TextRange {
+        TextRange { end: self.begin, ..self }
     }
 
-    pub(crate) fn after(self) -> Place {
-        Place { begin: self.end, ..self }
+    pub(crate) fn after(self) -> TextRange {
+        TextRange { begin: self.end, ..self }
     }
 }
 
 /// A compile error. Its message is a template in `words/*/written.toml`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Mistake {
-    pub place: Place,
+pub struct Diagnostic {
+    pub range: TextRange,
     /// `line` and `column` give the start of the range. Both count from 1, and columns count characters,
     /// not bytes.
     pub line: u32,
@@ -41,45 +41,45 @@ pub struct Mistake {
     pub key: &'static str,
     /// The arguments of the message. If there is a fix, the template can also use `{repair}`.
     pub args: Vec<(&'static str, String)>,
-    pub repair: Option<Repair>,
+    pub fix: Option<Fix>,
 }
 
 /// A suggested fix, which replaces a range of the source. An empty `text` deletes the range.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Repair {
-    pub place: Place,
+pub struct Fix {
+    pub range: TextRange,
     pub text: String,
 }
 
-impl Repair {
+impl Fix {
     pub fn apply(&self, source: &str) -> String {
-        let Range { start, end } = self.place.range();
+        let Range { start, end } = self.range.to_range();
         [&source[..start], &self.text, &source[end..]].concat()
     }
 }
 
 /// The error is boxed to keep the result small, because almost every parser function returns it.
-pub(crate) type Read<T> = Result<T, Box<Mistake>>;
+pub(crate) type ParseResult<T> = Result<T, Box<Diagnostic>>;
 
-impl Mistake {
-    pub(crate) fn new(key: &'static str, place: Place) -> Box<Mistake> {
-        Box::new(Mistake { place, line: 0, column: 0, key, args: Vec::new(), repair: None })
+impl Diagnostic {
+    pub(crate) fn new(key: &'static str, range: TextRange) -> Box<Diagnostic> {
+        Box::new(Diagnostic { range, line: 0, column: 0, key, args: Vec::new(), fix: None })
     }
 
-    pub(crate) fn with(mut self: Box<Self>, name: &'static str, value: &str) -> Box<Mistake> {
+    pub(crate) fn with(mut self: Box<Self>, name: &'static str, value: &str) -> Box<Diagnostic> {
         self.args.push((name, value.to_string()));
         self
     }
 
-    pub(crate) fn repaired(mut self: Box<Self>, place: Place, text: &str) -> Box<Mistake> {
-        self.repair = Some(Repair { place, text: text.to_string() });
+    pub(crate) fn with_fix(mut self: Box<Self>, range: TextRange, text: &str) -> Box<Diagnostic> {
+        self.fix = Some(Fix { range, text: text.to_string() });
         self
     }
 
-    pub(crate) fn in_source(self, source: &str) -> Mistake {
-        let before = &source[..self.place.begin as usize];
+    pub(crate) fn with_line_and_column(self, source: &str) -> Diagnostic {
+        let before = &source[..self.range.begin as usize];
         let column = before.rsplit('\n').next().map_or(0, |line| line.chars().count());
-        Mistake { line: before.matches('\n').count() as u32 + 1, column: column as u32 + 1, ..self }
+        Diagnostic { line: before.matches('\n').count() as u32 + 1, column: column as u32 + 1, ..self }
     }
 }
 
@@ -92,15 +92,15 @@ fn english(key: &str) -> &'static str {
 }
 
 /// Formats the diagnostic in English as `line:column: message`.
-impl fmt::Display for Mistake {
+impl fmt::Display for Diagnostic {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut text = english(self.key.trim_start_matches("written.")).to_string();
         for (name, value) in &self.args {
             text = text.replace(&["{", name, "}"].concat(), value);
         }
-        if let Some(repair) = &self.repair {
-            let repair = if repair.text.is_empty() { english("remove") } else { repair.text.trim() };
-            text = text.replace("{repair}", repair);
+        if let Some(fix) = &self.fix {
+            let fix = if fix.text.is_empty() { english("remove") } else { fix.text.trim() };
+            text = text.replace("{repair}", fix);
         }
         write!(formatter, "{}:{}: {text}", self.line, self.column)
     }

@@ -1,10 +1,10 @@
 //! A recursive descent parser for functions and statements; `expression.rs` parses expressions. It calls
 //! the checker as it goes, so parsing a function also compiles it.
 
-use crate::checker::{Checker, Meaning, unknown};
+use crate::checker::{Binding, Checker, unknown};
 use crate::cursor::Cursor;
-use crate::lexer::{Kind, Plain, Token};
-use crate::mistake::{Mistake, Place, Read};
+use crate::lexer::{Kind, NormalizedSource, Token};
+use crate::mistake::{Diagnostic, ParseResult, TextRange};
 use crate::program::Function;
 use crate::signature::Signature;
 
@@ -23,107 +23,111 @@ pub(crate) struct Parser<'a, 'b> {
 
 /// Compiles the source. Returns one element per signature, which is `None` if that function is not
 /// defined.
-pub(crate) fn read(source: &str, signatures: &'static [Signature]) -> Read<Vec<Option<Function>>> {
+pub(crate) fn compile(source: &str, signatures: &'static [Signature]) -> ParseResult<Vec<Option<Function>>> {
     if source.len() > SOURCE_MAX {
         let begin = source.floor_char_boundary(SOURCE_MAX) as u32;
-        return Err(Mistake::new("written.too-much", Place { begin, end: source.len() as u32 }));
+        return Err(Diagnostic::new("written.too-much", TextRange { begin, end: source.len() as u32 }));
     }
-    let plain = Plain::new(source);
-    let tokens = plain.tokens();
+    let normalized = NormalizedSource::new(source);
+    let tokens = normalized.tokens();
     let mut cursor = Cursor { source, tokens: &tokens, next: 0 };
     let mut functions: Vec<Option<Function>> = signatures.iter().map(|_| None).collect();
     while !cursor.is_at_end() {
         let begin = begin_function(&mut cursor)?;
-        let name = cursor.name()?;
+        let name = cursor.expect_name()?;
         let Some(nth) = signatures.iter().position(|signature| signature.name == name.text) else {
             let known: Vec<&str> = signatures.iter().map(|signature| signature.name).collect();
-            return Err(unknown(name.text, name.place, &known));
+            return Err(unknown(name.text, name.range, &known));
         };
         let function = function(&mut cursor, begin, &signatures[nth])?;
         if functions[nth].replace(function).is_some() {
-            return Err(Mistake::new("written.twice", name.place).with("name", name.text));
+            return Err(Diagnostic::new("written.twice", name.range).with("name", name.text));
         }
     }
     Ok(functions)
 }
 
-fn begin_function(cursor: &mut Cursor) -> Read<Place> {
-    if cursor.takes("fn") {
-        return Ok(cursor.last());
+fn begin_function(cursor: &mut Cursor) -> ParseResult<TextRange> {
+    if cursor.eat("fn") {
+        return Ok(cursor.previous_range());
     }
-    let place = cursor.token().place;
+    let range = cursor.token().range;
     Err(match cursor.token().kind {
-        Kind::Strange | Kind::Unquoted => cursor.unexpected(),
+        Kind::NonAscii | Kind::UnterminatedQuote => cursor.unexpected(),
         // A stray `}` before this token has closed the function too early.
-        _ if cursor.next > 0 && !cursor.is("}") => {
-            Mistake::new("written.extra", cursor.last()).with("sign", "}").repaired(cursor.last(), "")
-        }
-        Kind::Name => Mistake::new("written.missing-sign", place).repaired(place.before(), "fn "),
+        _ if cursor.next > 0 && !cursor.is("}") => Diagnostic::new("written.extra", cursor.previous_range())
+            .with("sign", "}")
+            .with_fix(cursor.previous_range(), ""),
+        Kind::Name => Diagnostic::new("written.missing-sign", range).with_fix(range.before(), "fn "),
         _ => cursor.unexpected(),
     })
 }
 
-fn function<'a>(cursor: &mut Cursor<'a>, begin: Place, signature: &'static Signature) -> Read<Function> {
+fn function<'a>(
+    cursor: &mut Cursor<'a>,
+    begin: TextRange,
+    signature: &'static Signature,
+) -> ParseResult<Function> {
     let names = parameters(cursor, signature)?;
-    if cursor.takes("->") || cursor.takes(":") {
+    if cursor.eat("->") || cursor.eat(":") {
         skip_type(cursor);
     }
     let mut parser = Parser { cursor, checker: Checker::new(signature, &names), depth: 0 };
-    let open = parser.cursor.token().place;
-    let is_answered = parser.block()?;
+    let open = parser.cursor.token().range;
+    let always_returns = parser.block()?;
     let Parser { cursor, checker, .. } = parser;
-    let close = cursor.last();
-    if !is_answered {
-        return Err(Mistake::new("written.no-answer", close));
+    let close = cursor.previous_range();
+    if !always_returns {
+        return Err(Diagnostic::new("written.no-answer", close));
     }
-    let place = begin.to(close);
+    let range = begin.to(close);
     if checker.code.steps.len() > STEPS_MAX {
-        return Err(Mistake::new("written.too-much", place));
+        return Err(Diagnostic::new("written.too-much", range));
     }
-    let body = Place { begin: open.end, end: close.begin };
-    Ok(Function { place, body, code: checker.code, parts: checker.parts })
+    let body = TextRange { begin: open.end, end: close.begin };
+    Ok(Function { range, body, code: checker.code, expressions: checker.expressions })
 }
 
-fn parameters<'a>(cursor: &mut Cursor<'a>, signature: &Signature) -> Read<Vec<&'a str>> {
+fn parameters<'a>(cursor: &mut Cursor<'a>, signature: &Signature) -> ParseResult<Vec<&'a str>> {
     let open = cursor.expect("(")?;
     let mut names = Vec::new();
-    while !cursor.takes(")") {
-        names.push(cursor.name()?.text);
-        if cursor.takes(":") {
+    while !cursor.eat(")") {
+        names.push(cursor.expect_name()?.text);
+        if cursor.eat(":") {
             skip_type(cursor);
         }
         if cursor.token().kind == Kind::Name {
             cursor.expect(",")?;
         }
-        if !cursor.takes(",") && !cursor.is(")") {
-            cursor.close(open, ")")?;
+        if !cursor.eat(",") && !cursor.is(")") {
+            cursor.expect_closing(open, ")")?;
         }
     }
     if names.len() == signature.parameters.len() {
         return Ok(names);
     }
-    let place = open.to(cursor.last());
-    Err(Mistake::new("written.parameters", place).repaired(place, &signature.usual_parameters()))
+    let range = open.to(cursor.previous_range());
+    Err(Diagnostic::new("written.parameters", range).with_fix(range, &signature.parameter_list()))
 }
 
 /// Skips a type annotation. Types come from the signature, but pasted code often includes them.
 fn skip_type(cursor: &mut Cursor) {
     let is_part = |token: Token| match token.kind {
         Kind::Name => true,
-        Kind::Sign => matches!(token.text, "&" | "[" | "]" | "<" | ">" | ":"),
+        Kind::Symbol => matches!(token.text, "&" | "[" | "]" | "<" | ">" | ":"),
         _ => false,
     };
     while is_part(cursor.token()) {
-        cursor.take();
+        cursor.advance();
     }
 }
 
 impl<'a> Parser<'a, '_> {
     /// Increases the nesting depth and enforces its limit. The caller must call `unnest` afterwards.
-    pub fn nest(&mut self) -> Read<()> {
+    pub fn nest(&mut self) -> ParseResult<()> {
         self.depth += 1;
         match self.depth > DEPTH_MAX {
-            true => Err(Mistake::new("written.too-much", self.cursor.token().place)),
+            true => Err(Diagnostic::new("written.too-much", self.cursor.token().range)),
             false => Ok(()),
         }
     }
@@ -133,101 +137,101 @@ impl<'a> Parser<'a, '_> {
     }
 
     /// Parses a block. Returns whether every path through it returns a value.
-    fn block(&mut self) -> Read<bool> {
+    fn block(&mut self) -> ParseResult<bool> {
         let open = self.cursor.expect("{")?;
-        let (names, mut is_answered) = (self.checker.names.len(), false);
+        let (names, mut always_returns) = (self.checker.names.len(), false);
         loop {
-            while self.cursor.takes(";") {}
+            while self.cursor.eat(";") {}
             if self.cursor.is_at_end() || self.cursor.is("}") || self.cursor.is("fn") {
-                self.cursor.close(open, "}")?;
+                self.cursor.expect_closing(open, "}")?;
                 break;
             }
-            is_answered |= self.statement(false)?;
+            always_returns |= self.statement(false)?;
         }
         self.checker.names.truncate(names);
-        Ok(is_answered)
+        Ok(always_returns)
     }
 
-    /// Parses a statement, and returns whether it always returns a value. `is_alone` is true for the
+    /// Parses a statement, and returns whether it always returns a value. `is_braceless` is true for the
     /// body of a branch without braces.
-    fn statement(&mut self, is_alone: bool) -> Read<bool> {
+    fn statement(&mut self, is_braceless: bool) -> ParseResult<bool> {
         self.nest()?;
-        let is_answered = if self.cursor.takes("let") {
-            self.variable()?;
+        let always_returns = if self.cursor.eat("let") {
+            self.parse_let()?;
             false
-        } else if self.cursor.takes("if") {
-            self.branches()?
+        } else if self.cursor.eat("if") {
+            self.parse_if()?
         } else {
-            self.answer(is_alone)?;
+            self.parse_return(is_braceless)?;
             true
         };
         self.unnest();
-        Ok(is_answered)
+        Ok(always_returns)
     }
 
-    fn variable(&mut self) -> Read<()> {
-        let name = self.cursor.name()?;
-        if self.cursor.takes(":") {
+    fn parse_let(&mut self) -> ParseResult<()> {
+        let name = self.cursor.expect_name()?;
+        if self.cursor.eat(":") {
             skip_type(self.cursor);
         }
         self.cursor.expect("=")?;
         let value = self.value()?;
-        self.checker.names.push((name.text, Meaning::Value(value.kind, value.cell)));
+        self.checker.names.push((name.text, Binding::Value(value.kind, value.cell)));
         self.cursor.end_statement()
     }
 
-    fn branches(&mut self) -> Read<bool> {
+    fn parse_if(&mut self) -> ParseResult<bool> {
         let condition = self.value()?;
         let branch = self.checker.branch(condition)?;
-        let yes = self.one_branch()?;
-        let left = self.checker.leave(None, branch);
+        let yes = self.parse_branch()?;
+        let left = self.checker.end_branch(None, branch);
         self.checker.otherwise(branch);
-        let no = self.cursor.takes("else") && self.one_branch()?;
-        let also_left = self.checker.leave(None, branch);
+        let no = self.cursor.eat("else") && self.parse_branch()?;
+        let also_left = self.checker.end_branch(None, branch);
         self.checker.join([left, also_left]);
         Ok(yes && no)
     }
 
     /// Parses the body of an `if` or `else`: a block, or a single statement as in `if (a) return b;`.
     /// This also covers `else if`.
-    fn one_branch(&mut self) -> Read<bool> {
+    fn parse_branch(&mut self) -> ParseResult<bool> {
         if self.cursor.is("{") { self.block() } else { self.statement(true) }
     }
 
     /// Parses `return value;`, or a trailing expression at the end of a block.
-    fn answer(&mut self, is_alone: bool) -> Read<()> {
-        let is_said = self.cursor.takes("return");
-        if !is_said {
-            self.refuse_assignment()?;
-            if [")", "]", "else", ",", ":"].iter().any(|sign| self.cursor.is(sign)) {
+    fn parse_return(&mut self, is_braceless: bool) -> ParseResult<()> {
+        let has_return = self.cursor.eat("return");
+        if !has_return {
+            self.reject_assignment()?;
+            if [")", "]", "else", ",", ":"].iter().any(|symbol| self.cursor.is(symbol)) {
                 return Err(self.cursor.unexpected());
             }
         }
         let value = self.value()?;
         self.cursor.end_statement()?;
-        while !is_alone && self.cursor.takes(";") {}
-        if !is_said && !is_alone && !self.cursor.is("}") && !self.cursor.is_at_end() {
-            let place = value.place;
-            return Err(Mistake::new("written.idle", place).repaired(place.before(), "return "));
+        while !is_braceless && self.cursor.eat(";") {}
+        if !has_return && !is_braceless && !self.cursor.is("}") && !self.cursor.is_at_end() {
+            let range = value.range;
+            return Err(Diagnostic::new("written.idle", range).with_fix(range.before(), "return "));
         }
-        self.checker.answer(value)
+        self.checker.emit_return(value)
     }
 
     /// Rejects assignments such as `x = 5`. Variables are declared with `let` and are immutable.
-    fn refuse_assignment(&self) -> Read<()> {
-        let [name, sign, ..] = &self.cursor.tokens[self.cursor.next..] else { return Ok(()) };
-        if name.kind != Kind::Name || !matches!(sign.text, "=" | "+=" | "-=") {
+    fn reject_assignment(&self) -> ParseResult<()> {
+        let [name, symbol, ..] = &self.cursor.tokens[self.cursor.next..] else { return Ok(()) };
+        if name.kind != Kind::Name || !matches!(symbol.text, "=" | "+=" | "-=") {
             return Ok(());
         }
         let nth = self.checker.names.iter().position(|(known, _)| *known == name.text);
         match nth {
-            None if sign.text == "=" => Err(Mistake::new("written.new", name.place)
+            None if symbol.text == "=" => Err(Diagnostic::new("written.new", name.range)
                 .with("name", name.text)
-                .repaired(name.place.before(), "let ")),
+                .with_fix(name.range.before(), "let ")),
             // For a parameter, `count = 3` is probably a comparison. The expression parser will suggest
             // `==`.
-            Some(nth) if sign.text == "=" && nth < self.checker.signature.parameters.len() => Ok(()),
-            _ => Err(Mistake::new("written.fixed", name.place).with("name", name.text)),
+            Some(nth) if symbol.text == "=" && nth < self.checker.signature.parameters.len() => Ok(()),
+            _ => Err(Diagnostic::new("written.fixed", name.range).with("name", name.text)),
         }
     }
 }

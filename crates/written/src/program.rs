@@ -6,8 +6,8 @@ use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::sync::{Mutex, OnceLock, PoisonError};
 
-use crate::code::{Code, Slot, shown_items};
-use crate::mistake::{Mistake, Place};
+use crate::code::{Argument, Bytecode, display_items};
+use crate::mistake::{Diagnostic, TextRange};
 use crate::parser;
 use crate::signature::{Signature, Type};
 
@@ -17,30 +17,30 @@ use crate::signature::{Signature, Type};
 /// Each distinct text is leaked once, which costs a few kilobytes. In return, `Program` is `Copy`, and
 /// so are the rules that contain it.
 #[derive(Clone, Copy)]
-pub struct Program(&'static Kept);
+pub struct Program(&'static Interned);
 
-struct Kept {
+struct Interned {
     text: String,
     signatures: &'static [Signature],
     /// Compiled on first use, with one element per signature.
-    functions: OnceLock<Result<Vec<Option<Function>>, Mistake>>,
+    functions: OnceLock<Result<Vec<Option<Function>>, Diagnostic>>,
 }
 
 #[derive(Debug)]
 pub(crate) struct Function {
     /// From `fn` to the closing brace.
-    pub place: Place,
+    pub range: TextRange,
     /// The range between the braces.
-    pub body: Place,
-    pub code: Code,
-    pub parts: Vec<Known>,
+    pub body: TextRange,
+    pub code: Bytecode,
+    pub expressions: Vec<ExprInfo>,
 }
 
 /// Debug information for one expression: its value is in `cell` once execution reaches the instruction
 /// `step`.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Known {
-    pub place: Place,
+pub(crate) struct ExprInfo {
+    pub range: TextRange,
     pub cell: u16,
     pub kind: Type,
     pub step: u16,
@@ -48,40 +48,44 @@ pub(crate) struct Known {
 
 /// An expression and its value, formatted in the language's syntax: `3`, `true`, `"join"` or `[1, 2]`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Part {
-    pub place: Place,
+pub struct TracedExpr {
+    pub range: TextRange,
     pub value: String,
 }
 
 /// Calls keep up to this many cells on the stack. That is enough for most functions, so they do not
 /// allocate.
-const FEW: usize = 32;
+const STACK_CELLS: usize = 32;
 
 impl Program {
     /// Compiles the source, or returns the first error. The source need not define every function.
-    pub fn read(text: &str, signatures: &'static [Signature]) -> Result<Program, Mistake> {
-        let program = Program::unread(text, signatures);
-        program.functions().as_ref().map(|_| program).map_err(Mistake::clone)
+    pub fn compile(text: &str, signatures: &'static [Signature]) -> Result<Program, Diagnostic> {
+        let program = Program::intern(text, signatures);
+        program.functions().as_ref().map(|_| program).map_err(Diagnostic::clone)
     }
 
     /// Interns source code that was checked elsewhere, without compiling it yet. If it turns out to be
     /// invalid, the program has no functions. A binary that only forwards source code, such as the page,
     /// can use this to avoid linking the parser.
-    pub fn unread(text: &str, signatures: &'static [Signature]) -> Program {
-        static KEPT: Mutex<Vec<&'static Kept>> = Mutex::new(Vec::new());
-        let mut kept = KEPT.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(known) = kept.iter().find(|kept| kept.text == text && kept.signatures == signatures) {
+    pub fn intern(text: &str, signatures: &'static [Signature]) -> Program {
+        static INTERNED: Mutex<Vec<&'static Interned>> = Mutex::new(Vec::new());
+        let mut interned = INTERNED.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(known) =
+            interned.iter().find(|interned| interned.text == text && interned.signatures == signatures)
+        {
             return Program(known);
         }
         let functions = OnceLock::new();
-        let new = Box::leak(Box::new(Kept { text: text.to_string(), signatures, functions }));
-        kept.push(new);
+        let new = Box::leak(Box::new(Interned { text: text.to_string(), signatures, functions }));
+        interned.push(new);
         Program(new)
     }
 
-    fn functions(self) -> &'static Result<Vec<Option<Function>>, Mistake> {
-        let Kept { text, signatures, functions } = self.0;
-        functions.get_or_init(|| parser::read(text, signatures).map_err(|mistake| mistake.in_source(text)))
+    fn functions(self) -> &'static Result<Vec<Option<Function>>, Diagnostic> {
+        let Interned { text, signatures, functions } = self.0;
+        functions.get_or_init(|| {
+            parser::compile(text, signatures).map_err(|diagnostic| diagnostic.with_line_and_column(text))
+        })
     }
 
     pub const fn text(self) -> &'static str {
@@ -94,52 +98,52 @@ impl Program {
 
     /// The source of the function for the signature at this index.
     pub fn source(self, nth: usize) -> Option<&'static str> {
-        Some(&self.0.text[self.function(nth)?.place.range()])
+        Some(&self.0.text[self.function(nth)?.range.to_range()])
     }
 
     /// The body of the function for the signature at this index, without its braces.
     pub fn body(self, nth: usize) -> Option<&'static str> {
-        Some(&self.0.text[self.function(nth)?.body.range()])
+        Some(&self.0.text[self.function(nth)?.body.to_range()])
     }
 
     /// Calls the function for the signature at this index, or returns `None` if it is not defined. Pass
     /// one argument per parameter or record field, in signature order. The result is a number, 1 or 0
     /// for a boolean, or a word's index in the signature's list.
-    pub fn call(self, nth: usize, given: &[Slot]) -> Option<i64> {
+    pub fn call(self, nth: usize, arguments: &[Argument]) -> Option<i64> {
         let code = &self.function(nth)?.code;
-        let (mut few, mut many) = ([0; FEW], Vec::new());
-        let cells = if code.cells() <= FEW {
-            &mut few[..]
+        let (mut on_stack, mut on_heap) = ([0; STACK_CELLS], Vec::new());
+        let cells = if code.cells() <= STACK_CELLS {
+            &mut on_stack[..]
         } else {
-            many.resize(code.cells(), 0);
-            &mut many[..]
+            on_heap.resize(code.cells(), 0);
+            &mut on_heap[..]
         };
-        Some(code.run(given, cells))
+        Some(code.run(arguments, cells))
     }
 
     /// Calls the function and returns the value of each expression that it evaluated, in order. The last
     /// one is the return value.
-    pub fn explain(self, nth: usize, given: &[Slot]) -> Option<Vec<Part>> {
-        let Function { code, parts, .. } = self.function(nth)?;
+    pub fn explain(self, nth: usize, arguments: &[Argument]) -> Option<Vec<TracedExpr>> {
+        let Function { code, expressions, .. } = self.function(nth)?;
         let mut cells = vec![0; code.cells()];
-        code.run(given, &mut cells);
+        code.run(arguments, &mut cells);
         let reached = code.reached(&cells);
-        let is_reached = |part: &&Known| reached.get(usize::from(part.step)) == Some(&true);
-        let part = |part: &Known| Part {
-            place: part.place,
-            value: shown(cells[usize::from(part.cell)], part.kind, given),
+        let is_reached = |part: &&ExprInfo| reached.get(usize::from(part.step)) == Some(&true);
+        let part = |part: &ExprInfo| TracedExpr {
+            range: part.range,
+            value: format_value(cells[usize::from(part.cell)], part.kind, arguments),
         };
-        Some(parts.iter().filter(is_reached).map(part).collect())
+        Some(expressions.iter().filter(is_reached).map(part).collect())
     }
 }
 
-fn shown(value: i64, kind: Type, given: &[Slot]) -> String {
+fn format_value(value: i64, kind: Type, arguments: &[Argument]) -> String {
     match kind {
         Type::Number => value.to_string(),
         Type::Flag => (value != 0).to_string(),
         Type::Word(words) => ["\"", words.get(value as usize).unwrap_or(&""), "\""].concat(),
         Type::List => {
-            let items: Vec<String> = shown_items(given, value).iter().map(i64::to_string).collect();
+            let items: Vec<String> = display_items(arguments, value).iter().map(i64::to_string).collect();
             ["[", &items.join(", "), "]"].concat()
         }
     }

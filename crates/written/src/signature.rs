@@ -11,11 +11,11 @@ pub struct Signature {
 
 impl Signature {
     /// The line before the body, such as `fn is_majority(count, servers)`.
-    pub fn head(&self) -> String {
-        ["fn ", self.name, &self.usual_parameters()].concat()
+    pub fn header(&self) -> String {
+        ["fn ", self.name, &self.parameter_list()].concat()
     }
 
-    pub(crate) fn usual_parameters(&self) -> String {
+    pub(crate) fn parameter_list(&self) -> String {
         let names: Vec<&str> = self.parameters.iter().map(|(name, _)| *name).collect();
         ["(", &names.join(", "), ")"].concat()
     }

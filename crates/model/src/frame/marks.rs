@@ -10,7 +10,7 @@ use crate::time::Time;
 pub struct Mark {
     /// The event's sequence number in the run. Clicking the mark seeks to the state right after that
     /// event.
-    pub happened: u64,
+    pub event_number: u64,
     pub at: Time,
     pub kind: MarkKind,
 }

@@ -19,7 +19,7 @@ use strum::IntoStaticStr;
 
 use crate::command::Refusal;
 use crate::ids::{ClientId, Endpoint, ServerId};
-use crate::lesson::{LessonId, Sight};
+use crate::lesson::{LessonFocus, LessonId};
 use crate::promise::PromiseId;
 use crate::recording::Recorded;
 use crate::rules::{Rule, Rules};
@@ -34,9 +34,9 @@ pub use event_kind::EventKind;
 pub use hosts::{Host, HostKind, Load, Point, Service};
 pub use marks::{Branch, MARKS_MAX, Mark, MarkKind, Track};
 pub use message_kind::MessageKind;
-pub use moment::Moment;
+pub use moment::HeadlineKind;
 pub use quorum::{CommitQuorum, Quorum, Stuck};
-pub use thought::{Thought, Worth};
+pub use thought::{Evaluation, ExprValue};
 pub use what_if::{Condition, Purchase, Region, WhatIf};
 
 /// How many entries of each log a frame holds, counted from the end.
@@ -51,7 +51,7 @@ pub const TIMELINES_MAX: usize = 3;
 
 /// With more clients than this, a frame holds only [`TIMELINES_MAX`] requests per client, and the stage
 /// omits details.
-pub const CROWD: usize = 5;
+pub const DETAILED_CLIENTS_MAX: usize = 5;
 
 /// The size budget for a frame of a busy five-server cluster, in bytes.
 pub const FRAME_BYTES_MAX: usize = 16 * 1024;
@@ -66,14 +66,14 @@ pub struct Frame {
     /// How far this run has been simulated. After rewinding, `at` is earlier than this.
     pub end: Time,
     /// The number of events so far. It distinguishes two states with the same time.
-    pub happened: u64,
+    pub event_count: u64,
     /// The servers of the cluster, A first; empty in lessons 1 and 2.
     pub servers: Vec<Server>,
     /// Absent in lessons 1 and 2.
     pub quorum: Option<Quorum>,
     /// The index from which [`Server::earlier`] shows the logs; absent when only the newest entries
     /// are shown.
-    pub columns: Option<u64>,
+    pub first_column: Option<u64>,
     /// The machines of lessons 1 and 2, web servers before the database; empty with a cluster.
     pub hosts: Vec<Host>,
     /// Present only in lessons 1 and 2.
@@ -90,9 +90,9 @@ pub struct Frame {
     pub promises: Vec<Promise>,
     pub rules: Rules,
     /// The fictional time of day, if the lesson shows one.
-    pub story: Option<StoryClock>,
+    pub story_clock: Option<StoryClock>,
     /// The most important recent event, and its time.
-    pub headline: Option<(Moment, Time)>,
+    pub headline: Option<(HeadlineKind, Time)>,
     pub score: Score,
     /// The new lines of the event list, oldest first.
     pub lines: Vec<Line>,
@@ -105,15 +105,15 @@ pub struct Frame {
     /// The tasks of the challenge; empty outside a challenge, and once it is solved.
     pub tasks: Vec<Task>,
     /// While two rules are compared: the frame for the same time and commands under the other rule.
-    pub other: Option<Box<Frame>>,
+    pub comparison: Option<Box<Frame>>,
     /// Present only in a recording.
     pub recorded: Option<Recorded>,
     /// Latency figures and fault conditions for the sandbox; absent in lessons.
     pub what_if: Option<WhatIf>,
     /// The most recent call to user code.
-    pub thought: Option<Thought>,
+    pub evaluation: Option<Evaluation>,
     /// Why "Crash leader" is impossible now; absent when it is possible.
-    pub no_crash_leader: Option<Refusal>,
+    pub crash_leader_refusal: Option<Refusal>,
     pub can_undo: bool,
     pub can_redo: bool,
 }
@@ -125,8 +125,8 @@ impl Frame {
     }
 
     /// Whether the current lesson's game focuses on this part of the system.
-    pub fn shows(&self, sight: Sight) -> bool {
-        self.game.as_ref().is_some_and(|game| game.lesson.sights().contains(&sight))
+    pub fn focuses_on(&self, focus: LessonFocus) -> bool {
+        self.game.as_ref().is_some_and(|game| game.lesson.focuses().contains(&focus))
     }
 
     /// False in lessons 1 and 2, which show machines under load.
@@ -150,7 +150,7 @@ pub struct Task {
     pub name: Cow<'static, str>,
     pub is_done: bool,
     /// The current measured value, for texts that have a placeholder for it.
-    pub now: u32,
+    pub measured: u32,
 }
 
 /// The state of a lesson's game: the available moves and the endings.
@@ -176,7 +176,7 @@ pub struct Game {
     pub ending: Option<String>,
     /// The playback speed: simulated time as a percentage of real time. Absent if the speed is chosen
     /// automatically.
-    pub percent: Option<u16>,
+    pub speed_percent: Option<u16>,
     /// The run has just reached a choice or an ending, so playback should pause.
     pub pauses: bool,
 }
@@ -185,7 +185,7 @@ impl Game {
     /// Whether about 30 seconds of real time have passed since the last command. If the game plays
     /// faster than real time, that corresponds to more simulated time.
     pub fn is_overdue(&self, now: Time) -> bool {
-        let percent = u64::from(self.percent.unwrap_or(0).max(100));
+        let percent = u64::from(self.speed_percent.unwrap_or(0).max(100));
         now.since(self.last_command) > Span::from_ms(30_000 * percent / 100)
     }
 }
@@ -223,7 +223,7 @@ pub enum Hint {
 pub struct Slider {
     pub name: String,
     /// The selectable numbers, in ascending order.
-    pub places: Vec<u32>,
+    pub values: Vec<u32>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, IntoStaticStr)]
@@ -292,7 +292,7 @@ pub struct Server {
     pub progress: Vec<Progress>,
     /// The last [`LOG_COLUMNS`] entries of its log.
     pub log: Vec<Entry>,
-    /// The entries from [`Frame::columns`] on, if the page shows an earlier part of the logs.
+    /// The entries from [`Frame::first_column`] on, if the page shows an earlier part of the logs.
     pub earlier: Vec<Entry>,
     pub disk_speed: DiskSpeed,
     /// Present while the page shows this disk, and always in a cluster of one.
@@ -412,16 +412,16 @@ pub struct Client {
     /// The customer's name in host messages, such as `Cheolsu`. Its text key is `name.Cheolsu`.
     pub name: String,
     /// The server that the client believes is the leader.
-    pub asks: ServerId,
+    pub believed_leader: ServerId,
     /// Newest first.
     pub requests: Vec<Request>,
     /// The result of the client's most recent read.
     pub last_view: Option<View>,
-    pub purse: Purse,
+    pub account: ClientAccount,
     /// The next answer to this client will be lost.
     pub loses_next_answer: bool,
     /// Why "Retry request" is impossible now; absent when it is possible.
-    pub no_retry: Option<Refusal>,
+    pub retry_refusal: Option<Refusal>,
 }
 
 /// The result of a read: an account as one server reported it to a client.
@@ -447,13 +447,13 @@ pub struct Score {
 
 /// An account from the customer's point of view, as of the last reply that the client received.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Purse {
+pub struct ClientAccount {
     /// In won.
     pub money: i64,
     /// How many of each item, zeros included.
     pub items: BTreeMap<Item, i64>,
     /// The shop has charged this customer twice, or has lost a confirmed purchase.
-    pub is_harmed: bool,
+    pub has_violation: bool,
 }
 
 /// A client's request to trade.
@@ -484,7 +484,7 @@ pub struct RequestTimeline {
     pub committed_at: Option<Time>,
     /// The client received the result before any server had applied the request. This happens only under
     /// wrong rules.
-    pub told_early: bool,
+    pub replied_early: bool,
 }
 
 /// The reply that a client gets to its request.
@@ -565,7 +565,7 @@ pub struct Promise {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Line {
     /// The event's sequence number in the run.
-    pub happened: u64,
+    pub event_number: u64,
     pub at: Time,
     pub kind: EventKind,
     /// The server on which it happened; absent if it does not concern a single server.

@@ -11,7 +11,7 @@ use crate::ids::{ClientId, ServerId};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, IntoStaticStr)]
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
-pub enum Moment {
+pub enum HeadlineKind {
     /// The leader has sent a purchase to the other servers.
     Copying { leader: ServerId },
     /// The leader has committed a purchase that `have` out of `of` servers have on disk.
@@ -42,12 +42,12 @@ pub enum Moment {
     SaleLost { client: ClientId },
 }
 
-impl Moment {
+impl HeadlineKind {
     /// The last segment of its text key.
     pub fn name(self) -> &'static str {
         match self {
-            Moment::Stuck(why) => why.into(),
-            moment => moment.into(),
+            HeadlineKind::Stuck(why) => why.into(),
+            kind => kind.into(),
         }
     }
 }

@@ -43,11 +43,11 @@ pub struct CommitQuorum {
     pub leader: ServerId,
     /// For each server, the leader included, the last entry that it is known to have on disk. The
     /// highest comes first.
-    pub known: Vec<(ServerId, u64)>,
+    pub match_indexes: Vec<(ServerId, u64)>,
     /// The last entry that a quorum has on disk.
     pub held_upto: u64,
     /// The generation of the entry at `held_upto`, if that is why it is not committed yet: a leader
     /// commits entries from older generations only together with one of its own (Raft paper, section
     /// 5.4.2).
-    pub written_in: Option<u64>,
+    pub older_generation: Option<u64>,
 }

@@ -10,21 +10,21 @@ use crate::time::Time;
 
 /// One call to a user-defined decision function, with its arguments and intermediate values.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Thought {
+pub struct Evaluation {
     pub at: Time,
     pub server: ServerId,
     pub decision: Decision,
     /// The arguments by name, such as `servers` or `me.term`, each with its value.
-    pub knows: Vec<(String, String)>,
+    pub arguments: Vec<(String, String)>,
     /// The subexpressions that were evaluated, in order. The last one is the return value.
-    pub parts: Vec<Worth>,
+    pub expressions: Vec<ExprValue>,
     /// The logs that the function compares, the other server's first.
     pub logs: Vec<(ServerId, Vec<Entry>)>,
 }
 
 /// A subexpression and its value.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Worth {
+pub struct ExprValue {
     /// `begin..end` is the byte range in the source code.
     pub begin: u32,
     pub end: u32,
@@ -32,8 +32,8 @@ pub struct Worth {
     pub value: String,
 }
 
-impl Thought {
-    pub fn answer(&self) -> &str {
-        self.parts.last().map_or("", |part| &part.value)
+impl Evaluation {
+    pub fn return_value(&self) -> &str {
+        self.expressions.last().map_or("", |expression| &expression.value)
     }
 }

@@ -14,14 +14,14 @@ pub struct WhatIf {
     /// The latest purchase; absent before the first one.
     pub purchase: Option<Purchase>,
     /// The latency of the previous purchase.
-    pub before: Option<Span>,
+    pub previous_latency: Option<Span>,
     /// The conditions without which the latest purchase would have been much faster.
-    pub costly: Vec<Condition>,
+    pub delay_causes: Vec<Condition>,
     /// How many leaders have been elected after the first one.
     pub elections: u32,
     /// The total time for which the shop was unavailable.
-    pub closed: Span,
-    pub is_closed: bool,
+    pub downtime: Span,
+    pub is_unavailable: bool,
     /// Groups of servers that are far from all others.
     pub regions: Vec<Region>,
     pub loss_percent: u8,
@@ -33,9 +33,9 @@ pub struct WhatIf {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Purchase {
     pub client: ClientId,
-    pub asked: Time,
+    pub requested_at: Time,
     /// When the client received the reply; absent while it is waiting.
-    pub told: Option<Time>,
+    pub replied_at: Option<Time>,
     /// The last leader that handled the request.
     pub leader: Option<ServerId>,
     /// For each server, how long it took until a leader knew that the server had the entry, fastest
@@ -47,8 +47,8 @@ pub struct Purchase {
 
 impl Purchase {
     /// The latency of the purchase, or the time so far if the client is still waiting.
-    pub fn waited(&self, now: Time) -> Span {
-        self.told.unwrap_or(now).since(self.asked)
+    pub fn latency(&self, now: Time) -> Span {
+        self.replied_at.unwrap_or(now).since(self.requested_at)
     }
 }
 

@@ -93,9 +93,9 @@ pub fn read(query: &[(String, String)], context: &PageContext) -> (Settings, Vec
 
 /// Whether a URL, or just its query or fragment, contains a shared run. Also accepts `%3D` for `=` and
 /// `S` for `s`, because some apps rewrite links that way.
-pub fn names_run(address: &str) -> bool {
-    let plain = address.to_ascii_lowercase().replace("%3d", "=");
-    plain.split(['?', '&', '#']).skip(1).any(|part| part.starts_with("s="))
+pub fn contains_shared_run(url: &str) -> bool {
+    let normalized = url.to_ascii_lowercase().replace("%3d", "=");
+    normalized.split(['?', '&', '#']).skip(1).any(|part| part.starts_with("s="))
 }
 
 struct Reader<'a> {
@@ -134,12 +134,12 @@ impl Reader<'_> {
         // An incident does not play until the user triggers it.
         let is_incident = matches!(context.page, Page::Lesson(id) if LessonId::INCIDENTS.contains(&id));
         let plays_at_once = !waits && !is_incident && context.page != Page::Rulebook;
-        let has_own_world = matches!(context.page, Page::Sandbox | Page::Rulebook);
+        let is_configurable = matches!(context.page, Page::Sandbox | Page::Rulebook);
         let at = self.one("at", at);
         let seed = self.one("seed", |value| value.parse().ok());
-        let servers = self.one("servers", servers).filter(|_| has_own_world);
+        let servers = self.one("servers", servers).filter(|_| is_configurable);
         let rules = self.all("rule", |rule| rule.parse().ok());
-        let options = if has_own_world { self.all("option", option) } else { Vec::new() };
+        let options = if is_configurable { self.all("option", option) } else { Vec::new() };
         // Released links with any of these parameters rely on the defaults in `docs/contract.md`.
         let relies_on_defaults = embed
             || autosize.is_some()
@@ -290,7 +290,7 @@ mod tests {
     }
 
     #[test]
-    fn an_address_without_parameters_gives_the_defaults() {
+    fn a_url_without_parameters_gives_the_defaults() {
         let (settings, warnings) = home("");
         assert!(warnings.is_empty());
         assert_eq!((settings.speed, settings.at, settings.seed), (None, Start::HOME_AT, None));
@@ -332,7 +332,7 @@ mod tests {
     }
 
     #[test]
-    fn the_address_overrides_the_visitors_preference_for_less_motion() {
+    fn the_url_overrides_the_reduced_motion_preference() {
         let mut calm = context(Page::Home, false);
         calm.prefers_reduced_motion = true;
         assert!(read_at(&calm, "").0.reduced_motion);
@@ -341,7 +341,7 @@ mod tests {
     }
 
     #[test]
-    fn good_values_replace_the_defaults() {
+    fn valid_values_replace_the_defaults() {
         let (settings, warnings) =
             home("speed=0.25&at=1500&seed=4294967295&host=slides&links=0&present=1&autosize=1&theme=dark");
         assert_eq!(warnings, Vec::<String>::new());
@@ -353,7 +353,7 @@ mod tests {
     }
 
     #[test]
-    fn a_lecture_goes_on_without_the_lessons_that_are_unknown() {
+    fn a_deck_skips_unknown_lessons() {
         let (settings, warnings) = home("deck=heartbeat,of-a-later-release,boss");
         assert_eq!(settings.deck, [LessonId::Heartbeat, LessonId::Boss]);
         assert_eq!(warnings.len(), 1);
@@ -372,12 +372,12 @@ mod tests {
     }
 
     #[test]
-    fn a_run_may_stand_in_the_query_or_in_the_fragment() {
+    fn a_shared_run_may_be_in_the_query_or_the_fragment() {
         for part in ["#s=v4AB", "#S=v4AB", "#s%3Dv4AB", "?embed=1&s=v4AB", "https://example.org/en/#s="] {
-            assert!(names_run(part), "{part}");
+            assert!(contains_shared_run(part), "{part}");
         }
         for part in ["", "#stage", "?servers=3", "?utms=1", "https://s=1.example.org/en/"] {
-            assert!(!names_run(part), "{part}");
+            assert!(!contains_shared_run(part), "{part}");
         }
     }
 
@@ -388,7 +388,7 @@ mod tests {
     }
 
     #[test]
-    fn rules_and_options_may_repeat_and_only_the_sandbox_and_the_rulebook_take_another_world() {
+    fn rules_and_options_may_repeat_and_options_apply_only_to_sandbox_and_rulebook() {
         let query = "rule=dedupe:off&rule=mark:blind&servers=3&option=sync-ms:500&option=loss-percent:10";
         let (settings, warnings) = read_at(&context(Page::Sandbox, false), query);
         assert_eq!(warnings, Vec::<String>::new());

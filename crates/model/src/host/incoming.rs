@@ -6,7 +6,7 @@ use strum::IntoStaticStr;
 use super::address::{AT_MS_MAX, SPEEDS};
 use crate::command::{Command, Refusal};
 use crate::lesson::LessonId;
-use crate::plain::{Fields, Plain};
+use crate::plain::{FieldValue, Fields};
 use crate::time::Time;
 
 /// The maximum size of a message, as JSON.
@@ -19,16 +19,16 @@ const REF_CHARS_MAX: usize = 32;
 
 /// The signals that reveal.js posts to the iframes on a slide.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Slide {
+pub enum SlideSignal {
     Start,
     Stop,
 }
 
-impl Slide {
-    pub fn of(text: &str) -> Option<Slide> {
+impl SlideSignal {
+    pub fn of(text: &str) -> Option<SlideSignal> {
         match text {
-            "slide:start" => Some(Slide::Start),
-            "slide:stop" => Some(Slide::Stop),
+            "slide:start" => Some(SlideSignal::Start),
+            "slide:stop" => Some(SlideSignal::Stop),
             _ => None,
         }
     }
@@ -100,7 +100,7 @@ pub struct Rejection {
 }
 
 /// Checks the size and nesting depth of a message before it is parsed.
-pub fn admit(json: &str) -> Result<(), Rejection> {
+pub fn check_limits(json: &str) -> Result<(), Rejection> {
     if json.len() > BYTES_MAX {
         return Err(bad(format!("a message has at most {BYTES_MAX} bytes")));
     }
@@ -112,7 +112,7 @@ pub fn admit(json: &str) -> Result<(), Rejection> {
 
 /// Whether the message is for the playground. Other scripts of the host page may post messages too.
 pub fn is_ours(message: &Fields) -> bool {
-    message.0.get("playground") == Some(&Plain::Number(1))
+    message.0.get("playground") == Some(&FieldValue::Number(1))
 }
 
 /// The `ref` to echo in the reply. A `ref` that is not a short string is ignored.
@@ -237,7 +237,7 @@ mod tests {
     }
 
     #[test]
-    fn the_fields_of_an_action_stand_beside_its_name() {
+    fn action_fields_are_at_the_top_level_of_the_message() {
         let partition = r#""act","action":"partition","groups":[["A","B"],["C"]],"customers":"A""#;
         let Ok(Request::Act(Command::Partition { groups, customers })) = parsed(command(partition)) else {
             panic!("a partition was not understood");
@@ -304,17 +304,17 @@ mod tests {
 
     #[test]
     fn long_and_deep_messages_are_refused() {
-        assert_eq!(admit(r#"{"groups":[["A"],["B"]],"ref":"[[[[\"[[[["}"#), Ok(()));
-        assert!(admit(&"[".repeat(BYTES_MAX)).is_err());
-        assert!(admit(r#"{"a":[[[1]]]}"#).is_err());
-        assert!(admit("[1]").is_err(), "serde would take a list for the fields of a struct");
-        assert!(admit(&format!(r#"{{"ref":"{}"}}"#, "x".repeat(BYTES_MAX))).is_err());
+        assert_eq!(check_limits(r#"{"groups":[["A"],["B"]],"ref":"[[[[\"[[[["}"#), Ok(()));
+        assert!(check_limits(&"[".repeat(BYTES_MAX)).is_err());
+        assert!(check_limits(r#"{"a":[[[1]]]}"#).is_err());
+        assert!(check_limits("[1]").is_err(), "serde would take a list for the fields of a struct");
+        assert!(check_limits(&format!(r#"{{"ref":"{}"}}"#, "x".repeat(BYTES_MAX))).is_err());
     }
 
     #[test]
     fn a_deck_sends_two_signals() {
-        assert_eq!(Slide::of("slide:start"), Some(Slide::Start));
-        assert_eq!(Slide::of("slide:stop"), Some(Slide::Stop));
-        assert_eq!(Slide::of("slide:"), None);
+        assert_eq!(SlideSignal::of("slide:start"), Some(SlideSignal::Start));
+        assert_eq!(SlideSignal::of("slide:stop"), Some(SlideSignal::Stop));
+        assert_eq!(SlideSignal::of("slide:"), None);
     }
 }

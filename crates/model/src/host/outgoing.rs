@@ -17,7 +17,7 @@ use crate::words::{Arg, Args, Words, plain, word};
 use std::collections::BTreeMap;
 
 /// The protocol version, included in every message.
-const PLAYGROUND: u8 = 1;
+const PROTOCOL_VERSION: u8 = 1;
 
 /// Sent once, after the first frame is drawn. From then on the page accepts commands.
 #[derive(Debug, Serialize)]
@@ -29,7 +29,7 @@ pub struct Ready {
 
 impl Ready {
     pub fn new(version: &'static str) -> Ready {
-        Ready { playground: PLAYGROUND, ev: "ready", version }
+        Ready { playground: PROTOCOL_VERSION, ev: "ready", version }
     }
 }
 
@@ -47,7 +47,7 @@ pub struct Event {
 impl Event {
     pub fn new(line: &Line, words: &Words) -> Event {
         Event {
-            playground: PLAYGROUND,
+            playground: PROTOCOL_VERSION,
             ev: "event",
             at: line.at.round_up_to_ms().ms(),
             kind: line.kind,
@@ -70,7 +70,7 @@ pub struct Goal {
 impl Goal {
     pub fn new(lesson: LessonId, done: GoalDone) -> Goal {
         Goal {
-            playground: PLAYGROUND,
+            playground: PROTOCOL_VERSION,
             ev: "goal",
             lesson: lesson.name(),
             actions: done.actions,
@@ -91,13 +91,13 @@ pub struct Error {
 
 impl Error {
     pub fn new(reference: Option<String>, code: Refusal, text: String) -> Error {
-        Error { playground: PLAYGROUND, ev: "error", r#ref: reference, code: code.code(), text }
+        Error { playground: PROTOCOL_VERSION, ev: "error", r#ref: reference, code: code.code(), text }
     }
 }
 
 /// The parts of the `state` message that do not come from the frame.
 #[derive(Clone, Copy, Debug)]
-pub struct Facts<'a> {
+pub struct PageStatus<'a> {
     pub version: &'static str,
     /// The version of the simulation.
     pub engine: u32,
@@ -214,21 +214,21 @@ struct Promise {
 }
 
 impl State {
-    pub fn new(reference: Option<String>, facts: Facts, frame: &Frame, words: &Words) -> State {
+    pub fn new(reference: Option<String>, status: PageStatus, frame: &Frame, words: &Words) -> State {
         State {
-            playground: PLAYGROUND,
+            playground: PROTOCOL_VERSION,
             ev: "state",
             r#ref: reference,
-            version: facts.version,
-            engine: facts.engine,
-            lang: facts.lang.to_string(),
-            lesson: facts.lesson,
+            version: status.version,
+            engine: status.engine,
+            lang: status.lang.to_string(),
+            lesson: status.lesson,
             // Round up, so that a `seek` to this time includes the latest event.
             at: frame.at.round_up_to_ms().ms(),
             end: frame.end.round_up_to_ms().ms(),
-            playing: facts.playing,
-            speed: facts.speed,
-            hash: facts.hash.to_string(),
+            playing: status.playing,
+            speed: status.speed,
+            hash: status.hash.to_string(),
             rules: frame.rules.in_force().map(|rule| (rule.pattern(), rule.value())).collect(),
             wrong: frame.rules.wrong().iter().map(Rule::to_string).collect(),
             servers: frame.servers.iter().map(|server| Server::new(server, words)).collect(),

@@ -8,7 +8,7 @@ use crate::escape::Escaped;
 /// The kinds of document that can embed the playground.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
 #[strum(serialize_all = "kebab-case", const_into_str)]
-pub enum Place {
+pub enum EmbedTarget {
     Html,
     Reveal,
     /// A document or a presentation.
@@ -22,17 +22,17 @@ pub enum Place {
     Office,
 }
 
-impl Place {
+impl EmbedTarget {
     /// In the order in which the page offers them.
-    pub const ALL: [Place; 8] = [
-        Place::Html,
-        Place::Reveal,
-        Place::Quarto,
-        Place::Slidev,
-        Place::Marp,
-        Place::Jupyter,
-        Place::Address,
-        Place::Office,
+    pub const ALL: [EmbedTarget; 8] = [
+        EmbedTarget::Html,
+        EmbedTarget::Reveal,
+        EmbedTarget::Quarto,
+        EmbedTarget::Slidev,
+        EmbedTarget::Marp,
+        EmbedTarget::Jupyter,
+        EmbedTarget::Address,
+        EmbedTarget::Office,
     ];
 
     /// The last segment of its text keys.
@@ -42,24 +42,24 @@ impl Place {
 
     /// Whether the document can load a page from its own folder. The others need a public URL.
     pub const fn is_document(self) -> bool {
-        !matches!(self, Place::Address | Place::Office)
+        !matches!(self, EmbedTarget::Address | EmbedTarget::Office)
     }
 
     /// Whether this is a slide deck, which needs keyboard focus returned after each click in the iframe.
     const fn is_deck(self) -> bool {
-        matches!(self, Place::Reveal | Place::Quarto | Place::Slidev | Place::Marp)
+        matches!(self, EmbedTarget::Reveal | EmbedTarget::Quarto | EmbedTarget::Slidev | EmbedTarget::Marp)
     }
 
     /// Unlike reveal.js, these decks do not notify an iframe when its slide is shown.
     const fn is_silent_deck(self) -> bool {
-        matches!(self, Place::Slidev | Place::Marp)
+        matches!(self, EmbedTarget::Slidev | EmbedTarget::Marp)
     }
 }
 
 /// Appends query parameters to a URL that may already have some.
-pub fn with_parameters(address: &str, parameters: &str) -> String {
-    let sign = if address.contains('?') { '&' } else { '?' };
-    format!("{address}{sign}{parameters}")
+pub fn with_parameters(url: &str, parameters: &str) -> String {
+    let separator = if url.contains('?') { '&' } else { '?' };
+    format!("{url}{separator}{parameters}")
 }
 
 /// The settings of an iframe to embed.
@@ -91,76 +91,78 @@ impl EmbedCode {
     }
 
     /// The iframe's URL.
-    pub fn address(&self, place: Place) -> String {
+    pub fn url(&self, target: EmbedTarget) -> String {
         let mut parameters = vec!["embed=1".to_string()];
         parameters.extend(self.parameters.iter().map(|(name, value)| format!("{name}={value}")));
         parameters.extend(self.theme.map(|theme| format!("theme={theme}")));
-        if place.is_deck() {
+        if target.is_deck() {
             parameters.push("host=slides".to_string());
         }
-        if place.is_silent_deck() {
+        if target.is_silent_deck() {
             parameters.push("autoplay=1".to_string());
         }
         parameters.extend(self.share.as_ref().map(|share| format!("s={share}")));
         with_parameters(&self.page, &parameters.join("&"))
     }
 
-    /// The code to paste into a document. For [`Place::Address`] and [`Place::Office`] it is just the
+    /// The code to paste into a document. For [`EmbedTarget::Address`] and [`EmbedTarget::Office`] it is just the
     /// URL.
-    pub fn snippet(&self, place: Place) -> String {
+    pub fn snippet(&self, target: EmbedTarget) -> String {
         let (width, height) = self.size;
-        let address = self.address(place);
-        match place {
-            Place::Html | Place::Marp | Place::Slidev => self.frame("src", &address, "loading=\"lazy\" "),
-            Place::Reveal => {
-                format!("<section>\n  {}\n</section>", self.frame("data-src", &address, "data-preload "))
+        let url = self.url(target);
+        match target {
+            EmbedTarget::Html | EmbedTarget::Marp | EmbedTarget::Slidev => {
+                self.frame("src", &url, "loading=\"lazy\" ")
             }
-            Place::Quarto => {
-                format!("```{{=html}}\n{}\n```", self.frame("src", &address, "data-external=\"1\" "))
+            EmbedTarget::Reveal => {
+                format!("<section>\n  {}\n</section>", self.frame("data-src", &url, "data-preload "))
             }
-            Place::Jupyter => {
-                let quoted = address.replace('\\', "\\\\").replace('"', "\\\"");
+            EmbedTarget::Quarto => {
+                format!("```{{=html}}\n{}\n```", self.frame("src", &url, "data-external=\"1\" "))
+            }
+            EmbedTarget::Jupyter => {
+                let quoted = url.replace('\\', "\\\\").replace('"', "\\\"");
                 format!(
                     "from IPython.display import IFrame\nIFrame(\"{quoted}\", width={width}, height={height})"
                 )
             }
-            Place::Address | Place::Office => address,
+            EmbedTarget::Address | EmbedTarget::Office => url,
         }
     }
 
     /// The code for a slide that the iframe fills completely. Targets without slides get the same code
     /// as from [`EmbedCode::snippet`].
-    pub fn slide(&self, place: Place) -> String {
-        let address = self.address(place);
-        let (escaped, title) = (Escaped(&address), Escaped(&self.title));
+    pub fn slide(&self, target: EmbedTarget) -> String {
+        let url = self.url(target);
+        let (escaped, title) = (Escaped(&url), Escaped(&self.title));
         let frame = format!(
             "<iframe src=\"{escaped}\" loading=\"lazy\" title=\"{title}\" allow=\"fullscreen; clipboard-write; web-share\" \
              style=\"position: absolute; inset: 0; width: 100%; height: 100%; border: 0\"></iframe>"
         );
-        match place {
-            Place::Reveal => format!(
+        match target {
+            EmbedTarget::Reveal => format!(
                 "<section aria-label=\"{title}\" data-background-iframe=\"{escaped}\" \
                  data-background-interactive data-preload></section>"
             ),
             // Quarto turns a heading without text into the same kind of `<section>`.
-            Place::Quarto => format!(
+            EmbedTarget::Quarto => format!(
                 "## {{aria-label=\"{title}\" background-iframe=\"{escaped}\" \
                  background-interactive=\"true\" data-preload=\"true\"}}"
             ),
             // Render only on the slide itself, so that copies in the presenter view and the overview do
             // not capture the clicker.
-            Place::Slidev => format!("<RenderWhen context=\"slide\">\n{frame}\n</RenderWhen>"),
+            EmbedTarget::Slidev => format!("<RenderWhen context=\"slide\">\n{frame}\n</RenderWhen>"),
             // Without this option, Marp displays the HTML as text.
-            Place::Marp => format!("<!-- marp --html -->\n{frame}"),
-            _ => self.snippet(place),
+            EmbedTarget::Marp => format!("<!-- marp --html -->\n{frame}"),
+            _ => self.snippet(target),
         }
     }
 
-    fn frame(&self, attribute: &str, address: &str, more: &str) -> String {
+    fn frame(&self, attribute: &str, url: &str, more: &str) -> String {
         let (width, height) = self.size;
-        let (address, title) = (Escaped(address), Escaped(&self.title));
+        let (url, title) = (Escaped(url), Escaped(&self.title));
         format!(
-            "<iframe {attribute}=\"{address}\" {more}title=\"{title}\" width=\"{width}\" height=\"{height}\" \
+            "<iframe {attribute}=\"{url}\" {more}title=\"{title}\" width=\"{width}\" height=\"{height}\" \
              allow=\"fullscreen; clipboard-write; web-share\" style=\"border: 0; max-width: 100%\"></iframe>"
         )
     }
@@ -182,16 +184,16 @@ mod tests {
     }
 
     #[test]
-    fn the_address_has_the_parameters_and_the_run() {
+    fn the_url_has_the_parameters_and_the_run() {
         let page = "https://example.org/en/heartbeat/?embed=1&servers=3&theme=projector";
-        assert_eq!(embed(None).address(Place::Html), page);
-        assert_eq!(embed(Some("v2AB")).address(Place::Reveal), format!("{page}&host=slides&s=v2AB"));
-        assert_eq!(embed(None).address(Place::Marp), format!("{page}&host=slides&autoplay=1"));
+        assert_eq!(embed(None).url(EmbedTarget::Html), page);
+        assert_eq!(embed(Some("v2AB")).url(EmbedTarget::Reveal), format!("{page}&host=slides&s=v2AB"));
+        assert_eq!(embed(None).url(EmbedTarget::Marp), format!("{page}&host=slides&autoplay=1"));
     }
 
     #[test]
     fn html_is_escaped_once() {
-        let html = embed(Some("v2AB")).snippet(Place::Html);
+        let html = embed(Some("v2AB")).snippet(EmbedTarget::Html);
         assert!(html.contains(
             "src=\"https://example.org/en/heartbeat/?embed=1&amp;servers=3&amp;theme=projector&amp;s=v2AB\""
         ));
@@ -199,15 +201,15 @@ mod tests {
             html.contains("title=\"HeartBeat &quot;&amp; more&quot;\"")
                 && html.contains("width=\"960\" height=\"540\"")
         );
-        assert!(!embed(None).snippet(Place::Address).contains("&amp;"));
+        assert!(!embed(None).snippet(EmbedTarget::Address).contains("&amp;"));
     }
 
     #[test]
-    fn every_snippet_contains_the_address() {
-        for place in Place::ALL {
+    fn every_snippet_contains_the_url() {
+        for target in EmbedTarget::ALL {
             let embed = embed(Some("v2AB"));
-            for snippet in [embed.snippet(place), embed.slide(place)] {
-                assert!(snippet.replace("&amp;", "&").contains(&embed.address(place)), "{}", place.name());
+            for snippet in [embed.snippet(target), embed.slide(target)] {
+                assert!(snippet.replace("&amp;", "&").contains(&embed.url(target)), "{}", target.name());
             }
         }
     }

@@ -8,7 +8,7 @@ use model::ids::{EntryId, ServerId};
 
 /// A server's ID as a number, counted from 1. `None` becomes 0.
 pub fn number(server: Option<ServerId>) -> i64 {
-    server.map_or(0, |id| i64::from(id.place()) + 1)
+    server.map_or(0, |id| i64::from(id.index()) + 1)
 }
 
 /// A server that asks for votes, and the last entry of its log.
@@ -123,7 +123,7 @@ impl List {
 impl ops::Index<i64> for List {
     type Output = i64;
 
-    fn index(&self, place: i64) -> &i64 {
-        usize::try_from(place).ok().and_then(|place| self.0.get(place)).unwrap_or(&0)
+    fn index(&self, index: i64) -> &i64 {
+        usize::try_from(index).ok().and_then(|index| self.0.get(index)).unwrap_or(&0)
     }
 }

@@ -36,11 +36,11 @@ use model::rules::{
 
 use super::Node;
 use known::*;
-use visitors::Written;
+use visitors::UserDefined;
 
-pub use witness::{Heard, listen, unheard};
+pub use witness::{TracedCall, trace_calls, without_tracing};
 
-pub trait Question: Written {
+pub trait Question: UserDefined {
     /// The built-in result under these rules. It differs from the correct one only under a wrong rule.
     fn answer(&self, rules: &Rules) -> Self::Answer;
 }
@@ -48,11 +48,11 @@ pub trait Question: Written {
 /// Makes a decision, using user code if it defines the function and the built-in rules otherwise.
 /// Servers and observers must both call this, so that they get the same results.
 pub fn ask<Q: Question>(rules: &Rules, question: Q) -> Q::Answer {
-    let Some(written) = rules.written.and_then(|code| question.written(code)) else {
+    let Some(user_result) = rules.written.and_then(|code| question.run_user_code(code)) else {
         return question.answer(rules);
     };
-    witness::answered(&written, || question.answer(rules));
-    written
+    witness::record_result(&user_result, || question.answer(rules));
+    user_result
 }
 
 impl Node {
@@ -219,7 +219,7 @@ impl Question for Committed {
     fn answer(&self, rules: &Rules) -> i64 {
         let Committed { copies, living } = self;
         let (last, is_sorted) = (copies.len() - 1, rules.bug != Bug::UnsortedIndexes);
-        let place = match (rules.commit, rules.quorum) {
+        let index = match (rules.commit, rules.quorum) {
             (Commit::NthAscending, _) => copies.len() / 2,
             (_, Quorum::One) => last,
             (_, Quorum::All) => 0,
@@ -227,7 +227,7 @@ impl Question for Committed {
             (_, Quorum::Majority) if is_sorted => return committed(copies),
             (_, Quorum::Majority) => last / 2,
         };
-        if is_sorted { copies.sorted()[place] } else { copies[last - place] }
+        if is_sorted { copies.sorted()[index] } else { copies[last - index] }
     }
 }
 
@@ -343,12 +343,12 @@ mod tests {
     /// Compares `committed` with directly counting the servers that have each index, for all clusters of
     /// one to nine servers with small indexes.
     #[test]
-    fn what_is_committed_agrees_with_counting() {
+    fn committed_agrees_with_counting() {
         for servers in 1..=9 {
             let indexes: i64 = if servers <= 7 { 4 } else { 3 };
             for number in 0..indexes.pow(servers) {
-                let copies = List((0..servers).map(|place| number / indexes.pow(place) % indexes).collect());
-                let holders = |mark| (0..copies.len()).filter(|place| copies[*place] >= mark).count();
+                let copies = List((0..servers).map(|index| number / indexes.pow(index) % indexes).collect());
+                let holders = |mark| (0..copies.len()).filter(|index| copies[*index] >= mark).count();
                 let highest = (0..=3).rev().find(|mark| is_majority(holders(*mark) as i64, copies.len()));
                 assert_eq!(Some(committed(&copies)), highest, "{number} in base {indexes}, {servers} digits");
             }

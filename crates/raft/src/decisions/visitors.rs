@@ -8,7 +8,7 @@
 use std::fmt::Debug;
 
 use model::decisions::Decision;
-use written::{Program, Slot, Type};
+use written::{Argument, Program, Type};
 
 use super::known::*;
 use super::*;
@@ -17,55 +17,59 @@ use super::*;
 /// effectively forever.
 const TIMEOUT_MAX: i64 = 60_000;
 
-pub trait Written {
+pub trait UserDefined {
     type Answer: PartialEq + Debug;
 
     /// Runs the user's function. Returns `None` if the code does not define it.
-    fn written(&self, code: Program) -> Option<Self::Answer>;
+    fn run_user_code(&self, code: Program) -> Option<Self::Answer>;
 }
 
-fn call(code: Program, decision: Decision, given: &[Slot]) -> Option<i64> {
-    let answer = code.call(decision as usize, given)?;
-    witness::asked(decision, given);
+fn call(code: Program, decision: Decision, arguments: &[Argument]) -> Option<i64> {
+    let answer = code.call(decision as usize, arguments)?;
+    witness::record_call(decision, arguments);
     Some(answer)
 }
 
-fn number<const COUNT: usize>(code: Program, decision: Decision, given: [i64; COUNT]) -> Option<i64> {
-    call(code, decision, &given.map(Slot::Number))
+fn number<const COUNT: usize>(code: Program, decision: Decision, arguments: [i64; COUNT]) -> Option<i64> {
+    call(code, decision, &arguments.map(Argument::Number))
 }
 
-fn flag<const COUNT: usize>(code: Program, decision: Decision, given: [i64; COUNT]) -> Option<bool> {
-    number(code, decision, given).map(|answer| answer != 0)
+fn flag<const COUNT: usize>(code: Program, decision: Decision, arguments: [i64; COUNT]) -> Option<bool> {
+    number(code, decision, arguments).map(|answer| answer != 0)
 }
 
-fn word<const COUNT: usize>(code: Program, decision: Decision, given: [i64; COUNT]) -> Option<&'static str> {
+fn word<const COUNT: usize>(
+    code: Program,
+    decision: Decision,
+    arguments: [i64; COUNT],
+) -> Option<&'static str> {
     let Type::Word(words) = decision.signature().answer else { return None };
-    number(code, decision, given).and_then(|answer| words.get(answer as usize).copied())
+    number(code, decision, arguments).and_then(|answer| words.get(answer as usize).copied())
 }
 
-impl Written for GrantsVote {
+impl UserDefined for GrantsVote {
     type Answer = bool;
 
-    fn written(&self, code: Program) -> Option<bool> {
+    fn run_user_code(&self, code: Program) -> Option<bool> {
         let GrantsVote(Candidate { id, last_term, last_index }, me) = self;
-        let given = [*id, *last_term, *last_index, me.voted_for, me.last_term, me.last_index];
-        flag(code, Decision::GrantsVote, given)
+        let arguments = [*id, *last_term, *last_index, me.voted_for, me.last_term, me.last_index];
+        flag(code, Decision::GrantsVote, arguments)
     }
 }
 
-impl Written for OnMessage {
+impl UserDefined for OnMessage {
     type Answer = &'static str;
 
-    fn written(&self, code: Program) -> Option<&'static str> {
+    fn run_user_code(&self, code: Program) -> Option<&'static str> {
         let OnMessage(message, me) = self;
         word(code, Decision::OnMessage, [message.term, me.term])
     }
 }
 
-impl Written for ElectionTimeout {
+impl UserDefined for ElectionTimeout {
     type Answer = i64;
 
-    fn written(&self, code: Program) -> Option<i64> {
+    fn run_user_code(&self, code: Program) -> Option<i64> {
         let answer = number(code, Decision::ElectionTimeout, [self.shortest, self.random])?;
         // With a shorter timeout, vote requests would flood the network and the run would take too long
         // to simulate.
@@ -74,86 +78,86 @@ impl Written for ElectionTimeout {
     }
 }
 
-impl Written for IsMajority {
+impl UserDefined for IsMajority {
     type Answer = bool;
 
-    fn written(&self, code: Program) -> Option<bool> {
+    fn run_user_code(&self, code: Program) -> Option<bool> {
         flag(code, Decision::IsMajority, [self.count, self.servers])
     }
 }
 
-impl Written for Fits {
+impl UserDefined for Fits {
     type Answer = bool;
 
-    fn written(&self, code: Program) -> Option<bool> {
+    fn run_user_code(&self, code: Program) -> Option<bool> {
         let Fits(previous, me) = self;
         flag(code, Decision::Fits, [previous.index, previous.term, me.last_index, me.term_there])
     }
 }
 
-impl Written for Confirmed {
+impl UserDefined for Confirmed {
     type Answer = i64;
 
-    fn written(&self, code: Program) -> Option<i64> {
+    fn run_user_code(&self, code: Program) -> Option<i64> {
         let Confirmed(log) = self;
         let answer = number(code, Decision::Confirmed, [log.last_index, log.synced_index])?;
         Some(answer.clamp(0, log.last_index))
     }
 }
 
-impl Written for Committed {
+impl UserDefined for Committed {
     type Answer = i64;
 
-    fn written(&self, code: Program) -> Option<i64> {
+    fn run_user_code(&self, code: Program) -> Option<i64> {
         let List(copies) = &self.copies;
-        let answer = call(code, Decision::Committed, &[Slot::List(copies)])?;
+        let answer = call(code, Decision::Committed, &[Argument::List(copies)])?;
         Some(answer.clamp(0, copies.iter().copied().max().unwrap_or(0)))
     }
 }
 
-impl Written for MayCommit {
+impl UserDefined for MayCommit {
     type Answer = bool;
 
-    fn written(&self, code: Program) -> Option<bool> {
+    fn run_user_code(&self, code: Program) -> Option<bool> {
         let MayCommit(entry, me) = self;
         flag(code, Decision::MayCommit, [entry.index, entry.term, me.term])
     }
 }
 
-impl Written for FollowerCommit {
+impl UserDefined for FollowerCommit {
     type Answer = i64;
 
-    fn written(&self, code: Program) -> Option<i64> {
+    fn run_user_code(&self, code: Program) -> Option<i64> {
         let FollowerCommit(leader_commit, me) = self;
         let answer = number(code, Decision::FollowerCommit, [*leader_commit, me.last_index, me.same_upto])?;
         Some(answer.clamp(0, me.last_index))
     }
 }
 
-impl Written for OnRequest {
+impl UserDefined for OnRequest {
     type Answer = &'static str;
 
-    fn written(&self, code: Program) -> Option<&'static str> {
+    fn run_user_code(&self, code: Program) -> Option<&'static str> {
         let OnRequest(queue) = self;
         word(code, Decision::OnRequest, [queue.waiting, queue.limit])
     }
 }
 
-impl Written for AlreadyDone {
+impl UserDefined for AlreadyDone {
     type Answer = bool;
 
-    fn written(&self, code: Program) -> Option<bool> {
+    fn run_user_code(&self, code: Program) -> Option<bool> {
         let AlreadyDone(request, Client { done: List(done) }) = self;
         let last = done.iter().copied().max().unwrap_or(0);
-        let given = [Slot::Number(request.number), Slot::List(done), Slot::Number(last)];
-        call(code, Decision::AlreadyDone, &given).map(|answer| answer != 0)
+        let arguments = [Argument::Number(request.number), Argument::List(done), Argument::Number(last)];
+        call(code, Decision::AlreadyDone, &arguments).map(|answer| answer != 0)
     }
 }
 
-impl Written for MayBuy {
+impl UserDefined for MayBuy {
     type Answer = bool;
 
-    fn written(&self, code: Program) -> Option<bool> {
+    fn run_user_code(&self, code: Program) -> Option<bool> {
         let MayBuy(customer, price, shop) = self;
         flag(code, Decision::MayBuy, [customer.money, *price, shop.stock])
     }

@@ -6,92 +6,92 @@ use std::cell::RefCell;
 use std::fmt::Debug;
 
 use model::decisions::Decision;
-use written::{Part, Program, Shape, Slot};
+use written::{Argument, Program, Shape, TracedExpr};
 
 /// One recorded call to user code.
 #[derive(Clone, Debug)]
-pub struct Heard {
+pub struct TracedCall {
     pub decision: Decision,
-    given: Vec<Given>,
+    arguments: Vec<OwnedArgument>,
     /// The built-in result, if user code returned something else.
-    pub right: Option<String>,
+    pub expected: Option<String>,
 }
 
 #[derive(Clone, Debug)]
-enum Given {
+enum OwnedArgument {
     Number(i64),
     List(Vec<i64>),
 }
 
-impl Given {
-    fn slot(&self) -> Slot<'_> {
+impl OwnedArgument {
+    fn borrowed(&self) -> Argument<'_> {
         match self {
-            Given::Number(number) => Slot::Number(*number),
-            Given::List(items) => Slot::List(items),
+            OwnedArgument::Number(number) => Argument::Number(*number),
+            OwnedArgument::List(items) => Argument::List(items),
         }
     }
 
     fn text(&self) -> String {
         match self {
-            Given::Number(number) => number.to_string(),
-            Given::List(items) => items.iter().map(i64::to_string).collect::<Vec<_>>().join(", "),
+            OwnedArgument::Number(number) => number.to_string(),
+            OwnedArgument::List(items) => items.iter().map(i64::to_string).collect::<Vec<_>>().join(", "),
         }
     }
 }
 
-impl Heard {
+impl TracedCall {
     /// The arguments by name, such as `me.term`, each with its value.
-    pub fn knows(&self) -> Vec<(String, String)> {
+    pub fn named_arguments(&self) -> Vec<(String, String)> {
         let names = self.decision.signature().parameters.iter().flat_map(|(name, shape)| match shape {
             Shape::Value(_) => vec![name.to_string()],
             Shape::Record(fields) => fields.iter().map(|(field, _)| [name, ".", field].concat()).collect(),
         });
-        names.zip(self.given.iter().map(Given::text)).collect()
+        names.zip(self.arguments.iter().map(OwnedArgument::text)).collect()
     }
 
     /// Repeats the call and returns the value of each subexpression. The last one is the return value.
-    pub fn explain(&self, code: Program) -> Vec<Part> {
-        let given: Vec<Slot> = self.given.iter().map(Given::slot).collect();
-        code.explain(self.decision as usize, &given).unwrap_or_default()
+    pub fn explain(&self, code: Program) -> Vec<TracedExpr> {
+        let arguments: Vec<Argument> = self.arguments.iter().map(OwnedArgument::borrowed).collect();
+        code.explain(self.decision as usize, &arguments).unwrap_or_default()
     }
 }
 
 thread_local! {
     /// The calls recorded so far. `None` while tracing is off.
-    static HEARD: RefCell<Option<Vec<Heard>>> = const { RefCell::new(None) };
+    static TRACE: RefCell<Option<Vec<TracedCall>>> = const { RefCell::new(None) };
 }
 
 /// Runs `work`, and returns its result together with the calls that it made to user code.
-pub fn listen<T>(work: impl FnOnce() -> T) -> (T, Vec<Heard>) {
-    HEARD.set(Some(Vec::new()));
-    let done = work();
-    (done, HEARD.take().unwrap_or_default())
+pub fn trace_calls<T>(work: impl FnOnce() -> T) -> (T, Vec<TracedCall>) {
+    TRACE.set(Some(Vec::new()));
+    let result = work();
+    (result, TRACE.take().unwrap_or_default())
 }
 
 /// Runs `work` with tracing suspended. This is for hypothetical calls, whose results no server acts on.
-pub fn unheard<T>(work: impl FnOnce() -> T) -> T {
-    let heard = HEARD.take();
-    let done = work();
-    HEARD.set(heard);
-    done
+pub fn without_tracing<T>(work: impl FnOnce() -> T) -> T {
+    let calls = TRACE.take();
+    let result = work();
+    TRACE.set(calls);
+    result
 }
 
-pub(super) fn asked(decision: Decision, given: &[Slot]) {
-    HEARD.with_borrow_mut(|heard| {
-        let Some(heard) = heard else { return };
-        let given = given.iter().map(|slot| match slot {
-            Slot::Number(number) => Given::Number(*number),
-            Slot::List(items) => Given::List(items.to_vec()),
+pub(super) fn record_call(decision: Decision, arguments: &[Argument]) {
+    TRACE.with_borrow_mut(|calls| {
+        let Some(calls) = calls else { return };
+        let arguments = arguments.iter().map(|borrowed| match borrowed {
+            Argument::Number(number) => OwnedArgument::Number(*number),
+            Argument::List(items) => OwnedArgument::List(items.to_vec()),
         });
-        heard.push(Heard { decision, given: given.collect(), right: None });
+        calls.push(TracedCall { decision, arguments: arguments.collect(), expected: None });
     });
 }
 
-pub(super) fn answered<Answer: PartialEq + Debug>(answer: &Answer, right: impl FnOnce() -> Answer) {
-    HEARD.with_borrow_mut(|heard| {
-        if let Some(last) = heard.as_mut().and_then(|heard| heard.last_mut()) {
-            let right = right();
-            last.right = (right != *answer).then(|| format!("{right:?}"));
+pub(super) fn record_result<Answer: PartialEq + Debug>(answer: &Answer, expected: impl FnOnce() -> Answer) {
+    TRACE.with_borrow_mut(|calls| {
+        if let Some(last) = calls.as_mut().and_then(|calls| calls.last_mut()) {
+            let expected = expected();
+            last.expected = (expected != *answer).then(|| format!("{expected:?}"));
         }
     });
 }

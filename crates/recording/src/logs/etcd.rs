@@ -4,13 +4,13 @@
 
 use model::frame::{MessageKind, Role};
 
-use super::{Name, Passed, Said, after, lasts, number, words};
-use crate::event::{Trouble, TroubleKind};
+use super::{Name, ParsedLine, VoteMessage, after, duration_after, number, words};
+use crate::event::{Symptom, SymptomKind};
 
 /// Parses lines such as `8e9e05c52164 became leader at term 2`.
-pub fn read(line: &str) -> Option<Said<'_>> {
+pub fn read(line: &str) -> Option<ParsedLine<'_>> {
     // Most lines are irrelevant, so reject them cheaply before splitting into words.
-    const MARKS: [&str; 9] = [
+    const KEYWORDS: [&str; 9] = [
         "term",
         "voters",
         "MsgTimeoutNow",
@@ -21,92 +21,103 @@ pub fn read(line: &str) -> Option<Said<'_>> {
         "peer",
         "shutting down",
     ];
-    if !MARKS.iter().any(|mark| line.contains(mark)) {
+    if !KEYWORDS.iter().any(|keyword| line.contains(keyword)) {
         return None;
     }
     let words = words(line);
-    let said = (0..words.len()).find_map(|nth| election(&words, nth)).or_else(|| trouble(line, &words))?;
+    let parsed =
+        (0..words.len()).find_map(|nth| parse_election(&words, nth)).or_else(|| symptom(line, &words))?;
     // TiKV and CockroachDB run one Raft group per shard, written as `region_id=7` or `r7/3:/Table/53`.
     let range = words.iter().find_map(|word| {
         let (range, _) = word.split_once('/')?;
         range.strip_prefix('r')?.parse::<u64>().ok().map(|_| range)
     });
-    Some(Said { group: after(&words, &["region_id", "region"]).or(range), ..said })
+    Some(ParsedLine { group: after(&words, &["region_id", "region"]).or(range), ..parsed })
 }
 
 /// Parses an election message whose verb is the word at `nth`.
-fn election<'a>(words: &[&'a str], nth: usize) -> Option<Said<'a>> {
+fn parse_election<'a>(words: &[&'a str], nth: usize) -> Option<ParsedLine<'a>> {
     let (before, rest) = words.split_at(nth);
     let server = || subject(before).or_else(|| after(words, &["raft_id"]));
-    let about = |said: Said<'a>| Some(Said { server: Some(server()?.into()), ..said });
-    let at = |term: &str, said: Said<'a>| about(Said { term: Some(number(term)?), ..said });
-    let at_term = |said| at(rest.windows(3).find(|words| words[..2] == ["at", "term"])?[2], said);
-    let hears = |kind: &str, voter: &'a str, is_refused| {
+    let about = |parsed: ParsedLine<'a>| Some(ParsedLine { server: Some(server()?.into()), ..parsed });
+    let at = |term: &str, parsed: ParsedLine<'a>| about(ParsedLine { term: Some(number(term)?), ..parsed });
+    let at_term = |parsed| at(rest.windows(3).find(|words| words[..2] == ["at", "term"])?[2], parsed);
+    let received_reply = |kind: &str, voter: &'a str, is_refused| {
         let (is_sent, kind) = (false, kinds(kind.trim_end_matches("Resp"))?.1);
-        at_term(Said {
-            messages: vec![Passed { is_sent, kind, other: voter.into(), is_refused }],
-            ..Said::default()
+        at_term(ParsedLine {
+            messages: vec![VoteMessage { is_sent, kind, other: voter.into(), is_refused }],
+            ..ParsedLine::default()
         })
     };
     // A logged reply implies that the request was received.
-    let answers = |kind: &str, candidate: &'a str, is_refused| {
+    let sent_reply = |kind: &str, candidate: &'a str, is_refused| {
         let (request, answer) = kinds(kind)?;
-        let passed =
-            |is_sent, kind, is_refused| Passed { is_sent, kind, other: candidate.into(), is_refused };
-        let messages = vec![passed(false, request, false), passed(true, answer, is_refused)];
-        at_term(Said { messages, ..Said::default() })
+        let vote_message =
+            |is_sent, kind, is_refused| VoteMessage { is_sent, kind, other: candidate.into(), is_refused };
+        let messages = vec![vote_message(false, request, false), vote_message(true, answer, is_refused)];
+        at_term(ParsedLine { messages, ..ParsedLine::default() })
     };
-    let follows = |leader: &'a str| Said { leader: Some(leader.into()), ..Said::default() };
-    let is_troubled = |kind: TroubleKind, other: Option<&'a str>| {
-        let trouble = Trouble { kind, lasts: None, other: other.map(Name::from) };
-        about(Said { trouble: Some(trouble), ..Said::default() })
+    let follows = |leader: &'a str| ParsedLine { leader: Some(leader.into()), ..ParsedLine::default() };
+    let with_symptom = |kind: SymptomKind, other: Option<&'a str>| {
+        let symptom = Symptom { kind, duration_us: None, other: other.map(Name::from) };
+        about(ParsedLine { symptom: Some(symptom), ..ParsedLine::default() })
     };
     match *rest {
         ["became", role, "at", "term", term, ..] => {
-            at(term, Said { role: Some(self::role(role)?), ..Said::default() })
+            at(term, ParsedLine { role: Some(self::role(role)?), ..ParsedLine::default() })
         }
         ["newRaft", server, "peers", ref rest @ ..] => {
             let peers = rest.iter().take_while(|word| **word != "term").map(|peer| Name::from(*peer));
             let (term, voters) = (number(after(rest, &["term"])?), peers.collect());
             let role = Some(Role::Follower);
-            Some(Said { server: Some(server.into()), starts: true, role, term, voters, ..Said::default() })
+            Some(ParsedLine {
+                server: Some(server.into()),
+                starts: true,
+                role,
+                term,
+                voters,
+                ..ParsedLine::default()
+            })
         }
         ["sent", kind, "request", "to", other, ..] => {
             let kind = kinds(kind)?.0;
             let role = if kind == MessageKind::Vote { Role::Candidate } else { Role::PreCandidate };
-            let messages = vec![Passed { is_sent: true, kind, other: other.into(), is_refused: false }];
-            at_term(Said { role: Some(role), messages, ..Said::default() })
+            let messages = vec![VoteMessage { is_sent: true, kind, other: other.into(), is_refused: false }];
+            at_term(ParsedLine { role: Some(role), messages, ..ParsedLine::default() })
         }
-        ["cast", kind, "for", candidate, ..] => answers(kind, candidate, false),
-        ["voted", "for", candidate, ..] => answers("vote", candidate, false),
-        ["rejected", kind, "from", candidate, ..] => answers(kind, candidate, true),
-        ["received", "MsgTimeoutNow", "from", leader, ..] => is_troubled(TroubleKind::IsAsked, Some(leader)),
-        ["received", kind, "from", voter, ..] => hears(kind, voter, false),
-        ["received", kind, "rejection", "from", voter, ..] => hears(kind, voter, true),
+        ["cast", kind, "for", candidate, ..] => sent_reply(kind, candidate, false),
+        ["voted", "for", candidate, ..] => sent_reply("vote", candidate, false),
+        ["rejected", kind, "from", candidate, ..] => sent_reply(kind, candidate, true),
+        ["received", "MsgTimeoutNow", "from", leader, ..] => {
+            with_symptom(SymptomKind::AskedToLead, Some(leader))
+        }
+        ["received", kind, "from", voter, ..] => received_reply(kind, voter, false),
+        ["received", kind, "rejection", "from", voter, ..] => received_reply(kind, voter, true),
         // Only a leader sends these messages. Its term follows its ID.
         ["received", "a", "MsgApp" | "MsgHeartbeat" | "MsgSnap", "message", ..] => {
             let from = rest.iter().position(|word| *word == "from")?;
             let [_, leader, "term", term, ..] = rest[from..] else { return None };
-            at(term, Said { role: Some(Role::Follower), ..follows(leader) })
+            at(term, ParsedLine { role: Some(Role::Follower), ..follows(leader) })
         }
         ["elected", "leader", leader, "at", "term", term, ..] => at(term, follows(leader)),
         ["changed", "leader", "from", before, "to", leader, "at", "term", term, ..] => {
-            let trouble = Trouble { kind: TroubleKind::LosesLeader, lasts: None, other: Some(before.into()) };
-            at(term, Said { trouble: Some(trouble), ..follows(leader) })
+            let symptom =
+                Symptom { kind: SymptomKind::LosesLeader, duration_us: None, other: Some(before.into()) };
+            at(term, ParsedLine { symptom: Some(symptom), ..follows(leader) })
         }
-        ["lost", "leader", leader, "at", "term", ..] => is_troubled(TroubleKind::LosesLeader, Some(leader)),
-        ["is", "starting", "a", "new", "election", ..] => is_troubled(TroubleKind::Silence, None),
+        ["lost", "leader", leader, "at", "term", ..] => with_symptom(SymptomKind::LosesLeader, Some(leader)),
+        ["is", "starting", "a", "new", "election", ..] => with_symptom(SymptomKind::ElectionTimeout, None),
         ["starts", "to", "transfer", "leadership", "to", other, ..] => {
-            is_troubled(TroubleKind::HandsOver, Some(other))
+            with_symptom(SymptomKind::TransfersLeadership, Some(other))
         }
         ["stepped", "down", "to", "follower", "since", "quorum", ..] => {
-            is_troubled(TroubleKind::NoMajority, None)
+            with_symptom(SymptomKind::NoMajority, None)
         }
         // This message prints IDs in decimal; all others use hexadecimal.
         ["switched", "to", "configuration", "voters", ref rest @ ..] => {
             let voters =
                 rest.iter().map_while(|voter| Some(format!("{:x}", voter.parse::<u64>().ok()?).into()));
-            about(Said { voters: voters.collect(), ..Said::default() })
+            about(ParsedLine { voters: voters.collect(), ..ParsedLine::default() })
         }
         _ => None,
     }
@@ -114,26 +125,28 @@ fn election<'a>(words: &[&'a str], nth: usize) -> Option<Said<'a>> {
 
 /// Parses a line about disk or network problems or a shutdown. These rarely name the server that logs
 /// them.
-fn trouble<'a>(line: &str, words: &[&'a str]) -> Option<Said<'a>> {
+fn symptom<'a>(line: &str, words: &[&'a str]) -> Option<ParsedLine<'a>> {
     let has = |text: &str| line.contains(text);
-    let (kind, lasts) = match () {
+    let (kind, duration_us) = match () {
         () if has("heartbeat on time") => {
-            (TroubleKind::LateHeartbeat, Some(lasts(words, &["exceeded-duration", "for"])?))
+            (SymptomKind::LateHeartbeat, Some(duration_after(words, &["exceeded-duration", "for"])?))
         }
-        () if has("slow fdatasync") => (TroubleKind::SlowDisk, Some(lasts(words, &["took"])?)),
-        () if has("sync duration of") => (TroubleKind::SlowDisk, Some(lasts(words, &["of"])?)),
-        () if has("took too long") => (TroubleKind::SlowRequest, Some(lasts(words, &["took", "long"])?)),
+        () if has("slow fdatasync") => (SymptomKind::SlowDisk, Some(duration_after(words, &["took"])?)),
+        () if has("sync duration of") => (SymptomKind::SlowDisk, Some(duration_after(words, &["of"])?)),
+        () if has("took too long") => {
+            (SymptomKind::SlowRequest, Some(duration_after(words, &["took", "long"])?))
+        }
         () if has("lost TCP streaming") || has("lost the TCP streaming") || has("became inactive") => {
-            (TroubleKind::LosesPeer, None)
+            (SymptomKind::LosesPeer, None)
         }
-        () if has("signal; shutting down") || has("signal, shutting down") => (TroubleKind::Stops, None),
+        () if has("signal; shutting down") || has("signal, shutting down") => (SymptomKind::Stops, None),
         () => return None,
     };
     let peer =
-        after(words, &["remote-peer-id", "peer-id", "peer"]).filter(|_| kind == TroubleKind::LosesPeer);
+        after(words, &["remote-peer-id", "peer-id", "peer"]).filter(|_| kind == SymptomKind::LosesPeer);
     let server = after(words, &["local-member-id"]).map(Name::from);
-    let trouble = Some(Trouble { kind, lasts, other: peer.map(Name::from) });
-    Some(Said { server, trouble, ..Said::default() })
+    let symptom = Some(Symptom { kind, duration_us, other: peer.map(Name::from) });
+    Some(ParsedLine { server, symptom, ..ParsedLine::default() })
 }
 
 /// Returns the server ID before a verb, skipping fields such as `[logterm: 1, index: 9]`.
@@ -170,8 +183,8 @@ mod tests {
 
     /// Until 2016, `MsgVote` was logged as `vote`.
     #[test]
-    fn old_and_new_sentences_say_the_same() {
-        let said = |line| read(line).unwrap_or_else(|| panic!("{line}"));
+    fn old_and_new_messages_parse_alike() {
+        let parsed = |line| read(line).unwrap_or_else(|| panic!("{line}"));
         for (old, new) in [
             (
                 "raft: 1a [logterm: 1, index: 9] sent vote request to 2b at term 3",
@@ -191,14 +204,14 @@ mod tests {
                 r#""slow fdatasync","took":"3.2s","expected-duration":"1s""#,
             ),
         ] {
-            assert_eq!(said(old), said(new), "{old}");
+            assert_eq!(parsed(old), parsed(new), "{old}");
         }
     }
 
     #[test]
-    fn a_range_of_cockroachdb_is_a_raft() {
+    fn a_cockroachdb_range_is_a_raft_group() {
         let line = "I260301 10:00:00.123456 99 raft.go:890 [n1,s1,r5/2:/Table/53] 1 became leader at term 7";
-        let said = read(line).expect("a leader");
-        assert_eq!((said.server.as_deref(), said.group), (Some("1"), Some("r5")));
+        let parsed = read(line).expect("a leader");
+        assert_eq!((parsed.server.as_deref(), parsed.group), (Some("1"), Some("r5")));
     }
 }

@@ -5,36 +5,36 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use model::frame::{MessageKind, Role};
-use model::recording::Told;
+use model::recording::LocalizedText;
 use model::words::word;
 
-use super::{Kind as LogKind, Name, Passed, Said};
-use crate::event::{Event, Kind, Member, Members, Message, Trouble, TroubleKind};
-use crate::moment::{self, Moment};
+use super::{Kind as LogKind, Name, ParsedLine, VoteMessage};
+use crate::event::{Event, Kind, Member, Members, Message, Symptom, SymptomKind};
+use crate::moment::{self, Timestamp};
 use crate::names::Names;
-use crate::read::{told, turn};
+use crate::read::{localized, reverse_if_descending};
 
 /// Where a line comes from: the file's index, and the host or container if the line has such a prefix.
 type Source<'a> = (u16, &'a str);
 
 /// A repeated symptom is suppressed for this long, unless its duration is greater.
-const STILL_TRUE_US: i64 = 10_000_000;
+const REPEAT_SUPPRESSION_US: i64 = 10_000_000;
 
 pub struct Line<'a> {
     source: Source<'a>,
     number: u32,
-    time: Option<Moment>,
+    time: Option<Timestamp>,
     log: LogKind,
-    said: Said<'a>,
+    parsed: ParsedLine<'a>,
 }
 
 /// Parses a file and returns the lines that concern Raft.
 pub fn lines(file: u16, text: &str) -> Vec<Line<'_>> {
-    let said = |(number, line)| {
-        let (log, said) = super::read(line)?;
-        Some(Line { source: (file, source(line)), number, time: moment::find(line), log, said })
+    let parsed = |(number, line)| {
+        let (log, parsed) = super::read(line)?;
+        Some(Line { source: (file, source(line)), number, time: moment::find(line), log, parsed })
     };
-    (1..).zip(text.lines()).filter_map(said).collect()
+    (1..).zip(text.lines()).filter_map(parsed).collect()
 }
 
 /// Returns the container, pod or host name that tools prepend when they merge several logs, or an empty
@@ -59,22 +59,22 @@ fn source(line: &str) -> &str {
 }
 
 /// Properties of a vendor log as a whole.
-pub struct Facts {
+pub struct LogInfo {
     pub log: LogKind,
     /// The Raft group that was selected, if the files contain several.
     pub group: Option<String>,
     pub has_times: bool,
     /// The UTC offset of the timestamps, in microseconds.
-    pub zone: i64,
+    pub utc_offset: i64,
 }
 
-impl Facts {
+impl LogInfo {
     /// Notes for the user on the limits of this log.
-    pub fn remarks(&self) -> Vec<Told> {
+    pub fn remarks(&self) -> Vec<LocalizedText> {
         let log = ("log".to_string(), word(format!("recording.log.{}", self.log.name())));
-        let elections = Told { text: "recording.remark.elections".to_string(), args: [log].into() };
-        let group = self.group.iter().map(|group| told("remark.group", &[("group", group.clone())]));
-        let times = (!self.has_times).then(|| told("remark.no-times", &[]));
+        let elections = LocalizedText { text: "recording.remark.elections".to_string(), args: [log].into() };
+        let group = self.group.iter().map(|group| localized("remark.group", &[("group", group.clone())]));
+        let times = (!self.has_times).then(|| localized("remark.no-times", &[]));
         std::iter::once(elections).chain(group).chain(times).collect()
     }
 }
@@ -85,33 +85,39 @@ pub fn events(
     names: &mut Names,
     files: &[&str],
     mut lines: Vec<Line>,
-) -> Result<Option<(Vec<Event>, Facts)>, Told> {
-    let is_role = |line: &&Line| line.said.role.is_some() || line.said.leader.is_some();
-    let Some(log) = most(lines.iter().filter(is_role).map(|line| line.log)) else { return Ok(None) };
+) -> Result<Option<(Vec<Event>, LogInfo)>, LocalizedText> {
+    let is_role = |line: &&Line| line.parsed.role.is_some() || line.parsed.leader.is_some();
+    let Some(log) = most_frequent(lines.iter().filter(is_role).map(|line| line.log)) else { return Ok(None) };
     lines.retain(|line| line.log == log);
-    let group = most(lines.iter().filter(is_role).filter_map(|line| line.said.group));
-    let groups: BTreeSet<_> = lines.iter().filter_map(|line| line.said.group).collect();
+    let group = most_frequent(lines.iter().filter(is_role).filter_map(|line| line.parsed.group));
+    let groups: BTreeSet<_> = lines.iter().filter_map(|line| line.parsed.group).collect();
     let group = group.filter(|_| groups.len() > 1).map(str::to_string);
-    lines.retain(|line| group.is_none() || line.said.group == group.as_deref());
-    let facts = Facts {
+    lines.retain(|line| group.is_none() || line.parsed.group == group.as_deref());
+    let info = LogInfo {
         log,
         group,
         has_times: lines.iter().any(|line| line.time.is_some()),
-        zone: lines.iter().find_map(|line| line.time).map_or(0, |time| time.zone),
+        utc_offset: lines.iter().find_map(|line| line.time).map_or(0, |time| time.utc_offset),
     };
     let mut lines = in_order(lines);
     let writers = Writers::new(files, &lines, log);
     if log == LogKind::Hashicorp {
         correct_lost_pre_votes(&mut lines, &writers);
     }
-    let mut filler =
-        Filler { names, writers, log, known: BTreeMap::new(), troubles: BTreeMap::new(), events: Vec::new() };
+    let mut reconstructor = Reconstructor {
+        names,
+        writers,
+        log,
+        states: BTreeMap::new(),
+        symptoms: BTreeMap::new(),
+        events: Vec::new(),
+    };
     for (at, line) in &lines {
-        filler.see(*at, line)?;
+        reconstructor.add_line(*at, line)?;
     }
-    let mut events = filler.events;
-    forget_unheard_votes(&mut events);
-    Ok(Some((events, facts)))
+    let mut events = reconstructor.events;
+    drop_unreceived_votes(&mut events);
+    Ok(Some((events, info)))
 }
 
 /// Since version 1.7, HashiCorp's library logs "entering candidate state" with the next term before the pre-vote.
@@ -119,15 +125,15 @@ pub fn events(
 fn correct_lost_pre_votes<'a>(lines: &mut [(i64, Line<'a>)], writers: &Writers<'a>) {
     let mut next_roles = BTreeMap::new();
     for (_, line) in lines.iter_mut().rev() {
-        let (Some(server), Some(role)) = (writers.of(line), line.said.role) else { continue };
+        let (Some(server), Some(role)) = (writers.of(line), line.parsed.role) else { continue };
         if next_roles.insert(server, role) == Some(Role::PreCandidate) && role == Role::Candidate {
-            line.said.role = Some(Role::PreCandidate);
-            line.said.term = line.said.term.map(|term| term.saturating_sub(1));
+            line.parsed.role = Some(Role::PreCandidate);
+            line.parsed.term = line.parsed.term.map(|term| term.saturating_sub(1));
         }
     }
 }
 
-fn most<T: Ord + Copy>(all: impl Iterator<Item = T>) -> Option<T> {
+fn most_frequent<T: Ord + Copy>(all: impl Iterator<Item = T>) -> Option<T> {
     let mut counts = BTreeMap::new();
     all.for_each(|one| *counts.entry(one).or_insert(0) += 1);
     counts.into_iter().max_by_key(|(_, count)| *count).map(|(one, _)| one)
@@ -139,16 +145,16 @@ fn in_order(lines: Vec<Line>) -> Vec<(i64, Line)> {
     let (mut of_files, mut before): (Vec<Vec<(i64, Line)>>, _) = (Vec::new(), None);
     for line in lines {
         // A line without a timestamp is placed 1 ms after the previous one.
-        let at = line.time.map_or(before.unwrap_or(0) + 1_000, |time| time.after(before));
+        let at = line.time.map_or(before.unwrap_or(0) + 1_000, |time| time.resolve(before));
         before = Some(at);
         match of_files.last_mut().filter(|of_file| of_file[0].1.source.0 == line.source.0) {
             Some(of_file) => of_file.push((at, line)),
             None => of_files.push(vec![(at, line)]),
         }
     }
-    of_files
-        .iter_mut()
-        .for_each(|lines| turn(lines, |(_, line)| (line.source, line.said.server.clone()), |(at, _)| *at));
+    of_files.iter_mut().for_each(|lines| {
+        reverse_if_descending(lines, |(_, line)| (line.source, line.parsed.server.clone()), |(at, _)| *at)
+    });
     let mut of_files: Vec<_> = of_files.into_iter().map(older_first).collect();
     // A restarted server may have started a new file.
     of_files.sort_by_key(|lines| lines[0].0);
@@ -177,22 +183,28 @@ struct Writers<'a> {
     aliases: BTreeMap<Name<'a>, Name<'a>>,
     /// Some files do not name their server. Then a name that matches no writer cannot be trusted,
     /// because it may refer to one of those servers.
-    has_strangers: bool,
+    has_unnamed_writers: bool,
 }
 
 impl<'a> Writers<'a> {
     fn new(files: &[&'a str], lines: &[(i64, Line<'a>)], log: LogKind) -> Writers<'a> {
-        let aliases = lines.iter().flat_map(|(_, line)| line.said.aliases.iter().cloned());
+        let aliases = lines.iter().flat_map(|(_, line)| line.parsed.aliases.iter().cloned());
         let aliases = aliases.filter(|(alias, name)| !alias.is_empty() && alias != name).collect();
-        let mut writers = Writers { names: BTreeMap::new(), aliases, has_strangers: false };
+        let mut writers = Writers { names: BTreeMap::new(), aliases, has_unnamed_writers: false };
         let mut own: BTreeMap<Source, BTreeSet<Name>> = BTreeMap::new();
         for (_, line) in lines {
             let own = own.entry(line.source).or_default();
-            own.extend(line.said.server.iter().filter(|name| !is_any(name)).map(|name| writers.right(name)));
+            own.extend(
+                line.parsed
+                    .server
+                    .iter()
+                    .filter(|name| !is_wildcard(name))
+                    .map(|name| writers.canonical(name)),
+            );
         }
         for (source, own) in own {
             let is_nameless = own.is_empty() && matches!(log, LogKind::Hashicorp | LogKind::MongoDb);
-            writers.has_strangers |= is_nameless;
+            writers.has_unnamed_writers |= is_nameless;
             let name = match own.len() {
                 0 if !is_nameless => None,
                 0 if source.1.is_empty() => Some(name_of_file(files, source.0.into()).into()),
@@ -206,25 +218,26 @@ impl<'a> Writers<'a> {
         writers
     }
 
-    fn right(&self, name: &Name<'a>) -> Name<'a> {
+    fn canonical(&self, name: &Name<'a>) -> Name<'a> {
         self.aliases.get(name).unwrap_or(name).clone()
     }
 
     fn of(&self, line: &Line<'a>) -> Option<Name<'a>> {
-        let named = line.said.server.as_ref().filter(|name| !is_any(name)).map(|name| self.right(name));
+        let named =
+            line.parsed.server.as_ref().filter(|name| !is_wildcard(name)).map(|name| self.canonical(name));
         named.or_else(|| self.names.get(&line.source)?.clone())
     }
 
     /// Resolves the name of a peer. Returns `None` if it is ambiguous.
     fn other(&self, name: &Name<'a>) -> Option<Name<'a>> {
-        let right = self.right(name);
-        let writes = || self.names.values().flatten().any(|writer| *writer == right);
-        (!right.starts_with('#') && (!self.has_strangers || writes())).then_some(right)
+        let canonical = self.canonical(name);
+        let writes = || self.names.values().flatten().any(|writer| *writer == canonical);
+        (!canonical.starts_with('#') && (!self.has_unnamed_writers || writes())).then_some(canonical)
     }
 }
 
 /// Whether this is a wildcard address such as `0.0.0.0:8300`, which identifies no server.
-fn is_any(name: &str) -> bool {
+fn is_wildcard(name: &str) -> bool {
     ["0.0.0.0", "[::]", ":"].iter().any(|any| name.starts_with(any))
 }
 
@@ -238,56 +251,56 @@ fn name_of_file(files: &[&str], nth: usize) -> String {
     };
     let (folder, name) = parts(&files[nth]);
     let stem = name.split('.').next().filter(|stem| !stem.is_empty()).unwrap_or(&name);
-    let twins = |files: &[&str]| files.iter().filter(|file| parts(file).1 == name).count();
-    match (twins(files), folder) {
+    let same_name_count = |files: &[&str]| files.iter().filter(|file| parts(file).1 == name).count();
+    match (same_name_count(files), folder) {
         (1, _) => stem.to_string(),
         (_, Some(folder)) => folder,
-        (_, None) => format!("{stem} {}", twins(&files[..=nth])),
+        (_, None) => format!("{stem} {}", same_name_count(&files[..=nth])),
     }
 }
 
 /// A server's state after its latest line.
 #[derive(Clone, Debug, PartialEq)]
-struct Known {
+struct ElectionState {
     role: Role,
     term: u64,
     vote: Option<Member>,
     leader: Option<Member>,
     voters: Members,
-    patience: Option<i64>,
+    election_timeout: Option<i64>,
 }
 
-struct Filler<'a, 'n> {
+struct Reconstructor<'a, 'n> {
     names: &'n mut Names,
     writers: Writers<'a>,
     log: LogKind,
-    known: BTreeMap<Member, Known>,
+    states: BTreeMap<Member, ElectionState>,
     /// When each server last reported each symptom, and with what duration.
-    troubles: BTreeMap<(Member, TroubleKind), (i64, Option<i64>)>,
+    symptoms: BTreeMap<(Member, SymptomKind), (i64, Option<i64>)>,
     events: Vec<Event>,
 }
 
-impl<'a> Filler<'a, '_> {
-    fn see(&mut self, at: i64, line: &Line<'a>) -> Result<(), Told> {
+impl<'a> Reconstructor<'a, '_> {
+    fn add_line(&mut self, at: i64, line: &Line<'a>) -> Result<(), LocalizedText> {
         let Some(name) = self.writers.of(line) else { return Ok(()) };
-        let (said, server) = (&line.said, self.names.member(&name)?);
-        let before = self.known.get(&server).cloned();
-        let known = self.next(server, before.clone(), said)?;
-        let trouble = self.trouble(server, at, &known, said)?;
-        self.known.insert(server, known.clone());
-        if said.starts {
+        let (parsed, server) = (&line.parsed, self.names.member(&name)?);
+        let before = self.states.get(&server).cloned();
+        let current = self.next(server, before.clone(), parsed)?;
+        let symptom = self.symptom(server, at, &current, parsed)?;
+        self.states.insert(server, current.clone());
+        if parsed.starts {
             self.forget_first_state(server, at);
         }
-        let kind = match known.role {
-            _ if said.starts => Kind::Starts,
-            Role::Candidate | Role::PreCandidate => Kind::Begins,
-            _ => Kind::Knows,
+        let kind = match current.role {
+            _ if parsed.starts => Kind::Starts,
+            Role::Candidate | Role::PreCandidate => Kind::LocalEvent,
+            _ => Kind::StateChange,
         };
-        let Known { role, term, vote, leader, voters, .. } = known;
-        let place = (line.source.0, line.number);
+        let ElectionState { role, term, vote, leader, voters, .. } = current;
+        let position = (line.source.0, line.number);
         let state = Event {
             at,
-            place,
+            position,
             server,
             kind,
             role,
@@ -295,34 +308,34 @@ impl<'a> Filler<'a, '_> {
             vote,
             leader,
             voters,
-            trouble,
+            symptom,
             commit: None,
             last: None,
             message: None,
-            is_hearsay: false,
+            is_inferred: false,
         };
         let voted = before.as_ref().filter(|before| before.term == term).and_then(|before| before.vote);
         let first = self.events.len();
-        for Passed { is_sent, kind, other, is_refused } in &said.messages {
+        for VoteMessage { is_sent, kind, other, is_refused } in &parsed.messages {
             // Skip a candidate's messages to itself.
             let Some(other) = self.writers.other(other).filter(|other| *other != name) else { continue };
             let other = self.names.member(&other)?;
             let (from, to) = if *is_sent { (server, other) } else { (other, server) };
-            let (id, index, entries, term) = (0, 0, 0, said.term.unwrap_or(term));
+            let (id, index, entries, term) = (0, 0, 0, parsed.term.unwrap_or(term));
             let message =
                 Message { from, to, id, kind: *kind, term, index, entries, is_refused: *is_refused };
             // On receipt, the server has not handled the message yet, so it still has its previous vote.
             let (kind, vote) = if *is_sent { (Kind::Sends, vote) } else { (Kind::Receives, voted) };
             self.events.push(Event { kind, vote, message: Some(message), ..state.clone() });
         }
-        let is_news =
-            said.starts || trouble.is_some() || before.is_none_or(|before| before != self.known[&server]);
-        if self.events.len() == first && is_news {
+        let has_changed =
+            parsed.starts || symptom.is_some() || before.is_none_or(|before| before != self.states[&server]);
+        if self.events.len() == first && has_changed {
             self.events.push(state);
         }
         // Timestamps have a resolution of milliseconds or even seconds, so break ties by the order of an
         // election.
-        self.events[first..].iter_mut().for_each(|event| event.at += 100 * step(event));
+        self.events[first..].iter_mut().for_each(|event| event.at += 100 * election_phase(event));
         Ok(())
     }
 
@@ -330,7 +343,8 @@ impl<'a> Filler<'a, '_> {
     /// log the role before the start itself.
     fn forget_first_state(&mut self, server: Member, at: i64) {
         let is_first = |event: &Event| {
-            let is_state = event.kind == Kind::Knows && event.message.is_none() && event.trouble.is_none();
+            let is_state =
+                event.kind == Kind::StateChange && event.message.is_none() && event.symptom.is_none();
             is_state && event.role == Role::Follower && event.at + 1_000_000 > at
         };
         let latest = self.events.iter().rposition(|event| event.server == server);
@@ -339,102 +353,117 @@ impl<'a> Filler<'a, '_> {
         }
     }
 
-    fn next(&mut self, server: Member, before: Option<Known>, said: &Said<'a>) -> Result<Known, Told> {
-        let (vote, leader, voters, patience) = (None, None, Members::default(), None);
-        let before = before.unwrap_or(Known { role: Role::Unknown, term: 0, vote, leader, voters, patience });
+    fn next(
+        &mut self,
+        server: Member,
+        before: Option<ElectionState>,
+        parsed: &ParsedLine<'a>,
+    ) -> Result<ElectionState, LocalizedText> {
+        let (vote, leader, voters, election_timeout) = (None, None, Members::default(), None);
+        let before = before.unwrap_or(ElectionState {
+            role: Role::Unknown,
+            term: 0,
+            vote,
+            leader,
+            voters,
+            election_timeout,
+        });
         let mut member = |name: &Name<'a>| {
             let name = self.writers.other(name);
             name.map(|name| self.names.member(&name)).transpose()
         };
         let [mut vote, leader] =
-            [&said.vote, &said.leader].map(|name| name.as_ref().map(&mut member).transpose());
+            [&parsed.vote, &parsed.leader].map(|name| name.as_ref().map(&mut member).transpose());
         let leader = leader?.flatten();
-        let is_own = said.role.is_some() || said.starts || leader.is_some();
-        let term = said.term.map_or(before.term, |term| if is_own { term } else { term.max(before.term) });
+        let is_own = parsed.role.is_some() || parsed.starts || leader.is_some();
+        let term = parsed.term.map_or(before.term, |term| if is_own { term } else { term.max(before.term) });
         let is_new = term != before.term;
-        let role = match (said.role, leader) {
+        let role = match (parsed.role, leader) {
             (Some(role), _) => role,
             (None, Some(leader)) if leader == server => Role::Leader,
             (None, Some(_)) => Role::Follower,
-            (None, None) if is_new || said.starts => Role::Follower,
+            (None, None) if is_new || parsed.starts => Role::Follower,
             (None, None) => before.role,
         };
         // A candidate may log its campaign before its own vote is on disk. Assume the vote only once a
         // reply arrives, because requests are sent after the write.
-        let is_heard =
-            said.messages.iter().any(|passed| !passed.is_sent && passed.kind == MessageKind::VoteAnswer);
+        let has_reply =
+            parsed.messages.iter().any(|message| !message.is_sent && message.kind == MessageKind::VoteAnswer);
         let votes_for_itself =
-            role == Role::Leader || role == Role::Candidate && (is_heard || self.log == LogKind::Kafka);
-        let grants = said.messages.iter().find(|passed| {
-            passed.is_sent
-                && passed.kind == MessageKind::VoteAnswer
-                && !passed.is_refused
-                && said.term == Some(term)
+            role == Role::Leader || role == Role::Candidate && (has_reply || self.log == LogKind::Kafka);
+        let grants = parsed.messages.iter().find(|message| {
+            message.is_sent
+                && message.kind == MessageKind::VoteAnswer
+                && !message.is_refused
+                && parsed.term == Some(term)
         });
-        if let Some(passed) = grants {
-            vote = member(&passed.other).map(Some);
+        if let Some(message) = grants {
+            vote = member(&message.other).map(Some);
         }
         let vote = vote?.flatten().or(votes_for_itself.then_some(server));
         let mut voters = Members::default();
-        for voter in &said.voters {
+        for voter in &parsed.voters {
             member(voter)?.into_iter().for_each(|voter| voters.add(voter));
         }
         let keeps = |value: Option<Member>| value.filter(|_| !is_new);
-        Ok(Known {
+        Ok(ElectionState {
             role,
             term,
             vote: vote.or(keeps(before.vote)),
             leader: leader.or(keeps(before.leader)).filter(|_| role == Role::Follower),
             voters: if voters.count() > 0 { voters } else { before.voters },
-            patience: said.patience.or(before.patience),
+            election_timeout: parsed.election_timeout.or(before.election_timeout),
         })
     }
 
-    fn trouble(
+    fn symptom(
         &mut self,
         server: Member,
         at: i64,
-        known: &Known,
-        said: &Said<'a>,
-    ) -> Result<Option<Trouble>, Told> {
-        let Some(Trouble { kind, lasts, other }) = &said.trouble else { return Ok(None) };
-        let lasts = lasts.or(known.patience.filter(|_| *kind == TroubleKind::Silence));
-        let latest = self.troubles.get(&(server, *kind));
-        if latest.is_some_and(|(before, lasted)| at < before + STILL_TRUE_US && lasts <= *lasted) {
+        current: &ElectionState,
+        parsed: &ParsedLine<'a>,
+    ) -> Result<Option<Symptom>, LocalizedText> {
+        let Some(Symptom { kind, duration_us, other }) = &parsed.symptom else { return Ok(None) };
+        let duration_us =
+            duration_us.or(current.election_timeout.filter(|_| *kind == SymptomKind::ElectionTimeout));
+        let latest = self.symptoms.get(&(server, *kind));
+        if latest.is_some_and(|(before, previous_us)| {
+            at < before + REPEAT_SUPPRESSION_US && duration_us <= *previous_us
+        }) {
             return Ok(None);
         }
-        self.troubles.insert((server, *kind), (at, lasts));
+        self.symptoms.insert((server, *kind), (at, duration_us));
         let other = other.as_ref().and_then(|other| self.writers.other(other));
         let other = other.map(|other| self.names.member(&other)).transpose()?;
-        Ok(Some(Trouble { kind: *kind, lasts, other }))
+        Ok(Some(Symptom { kind: *kind, duration_us, other }))
     }
 }
 
 /// Returns the event's position in the sequence of an election, to order lines with equal timestamps.
-fn step(event: &Event) -> i64 {
+fn election_phase(event: &Event) -> i64 {
     let is_request = |kind| matches!(kind, MessageKind::Vote | MessageKind::PreVote);
     match (event.kind, event.message.is_some_and(|message| is_request(message.kind))) {
-        (Kind::Starts | Kind::Begins, _) => 0,
+        (Kind::Starts | Kind::LocalEvent, _) => 0,
         (Kind::Sends, true) => 1,
         (Kind::Receives, true) => 2,
         (Kind::Sends, false) => 3,
         (Kind::Receives, false) => 4,
-        (Kind::Knows, _) if event.role == Role::Leader => 5,
-        (Kind::Knows, _) => 2,
+        (Kind::StateChange, _) if event.role == Role::Leader => 5,
+        (Kind::StateChange, _) => 2,
     }
 }
 
 /// Removes vote replies that no server logged as received. A candidate does not log votes that arrive
 /// after its election is decided, so they must not be shown as lost.
-fn forget_unheard_votes(events: &mut [Event]) {
+fn drop_unreceived_votes(events: &mut [Event]) {
     let answers =
         events.iter().filter(|event| event.kind == Kind::Receives).filter_map(|event| event.message);
-    let heard: BTreeSet<Message> = answers.collect();
+    let received: BTreeSet<Message> = answers.collect();
     for event in events.iter_mut().filter(|event| event.kind == Kind::Sends) {
         let is_answer =
             |message: &Message| matches!(message.kind, MessageKind::VoteAnswer | MessageKind::PreVoteAnswer);
-        if event.message.filter(is_answer).is_some_and(|answer| !heard.contains(&answer)) {
-            (event.kind, event.message) = (Kind::Knows, None);
+        if event.message.filter(is_answer).is_some_and(|answer| !received.contains(&answer)) {
+            (event.kind, event.message) = (Kind::StateChange, None);
         }
     }
 }

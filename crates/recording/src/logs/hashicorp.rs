@@ -4,29 +4,30 @@
 
 use model::frame::{MessageKind, Role};
 
-use super::{Name, Passed, Said, after, number, words};
-use crate::event::{Trouble, TroubleKind};
+use super::{Name, ParsedLine, VoteMessage, after, number, words};
+use crate::event::{Symptom, SymptomKind};
 
 /// Parses lines such as `raft: entering candidate state: node="Node at 10.0.0.1:8300 [Candidate]"
 /// term=12`.
-pub fn read(line: &str) -> Option<Said<'_>> {
-    const MARKS: [&str; 4] = ["raft", "hutting down server", "shutdown triggered", "from active operation"];
-    if !MARKS.iter().any(|mark| line.contains(mark)) {
+pub fn read(line: &str) -> Option<ParsedLine<'_>> {
+    const KEYWORDS: [&str; 4] =
+        ["raft", "hutting down server", "shutdown triggered", "from active operation"];
+    if !KEYWORDS.iter().any(|keyword| line.contains(keyword)) {
         return None;
     }
     let words = words(line);
     // Take the address in "Node at 10.0.0.1:8300 [Leader]" from the raw line, because an IPv6 address
     // contains brackets.
     let server = line.split_once("Node at ").and_then(|(_, rest)| Some(rest.split_once(" [")?.0.into()));
-    let said = (0..words.len()).find_map(|nth| sentence(line, &words[nth..]))?;
-    Some(Said { server, ..said })
+    let parsed = (0..words.len()).find_map(|nth| parse_message(line, &words[nth..]))?;
+    Some(ParsedLine { server, ..parsed })
 }
 
-fn sentence<'a>(line: &str, words: &[&'a str]) -> Option<Said<'a>> {
+fn parse_message<'a>(line: &str, words: &[&'a str]) -> Option<ParsedLine<'a>> {
     let term = || after(words, &["term"]).and_then(number);
-    let is_troubled = |kind, other: Option<&'a str>| {
-        let trouble = Trouble { kind, lasts: None, other: other.map(Name::from) };
-        Some(Said { trouble: Some(trouble), ..Said::default() })
+    let with_symptom = |kind, other: Option<&'a str>| {
+        let symptom = Symptom { kind, duration_us: None, other: other.map(Name::from) };
+        Some(ParsedLine { symptom: Some(symptom), ..ParsedLine::default() })
     };
     match *words {
         ["entering", role, "state", ..] => {
@@ -36,40 +37,44 @@ fn sentence<'a>(line: &str, words: &[&'a str]) -> Option<Said<'a>> {
                 "follower" => Role::Follower,
                 _ => return None,
             };
-            Some(Said {
+            Some(ParsedLine {
                 role: Some(role),
                 term: term().filter(|_| role == Role::Candidate),
-                ..Said::default()
+                ..ParsedLine::default()
             })
         }
         // The term in this line is that of a voter's answer, not the server's own.
         ["pre-vote", "campaign", "failed", ..] => {
-            Some(Said { role: Some(Role::PreCandidate), ..Said::default() })
+            Some(ParsedLine { role: Some(Role::PreCandidate), ..ParsedLine::default() })
         }
-        ["election", "won", "term", term, ..] => Some(Said { term: number(term), ..Said::default() }),
+        ["election", "won", "term", term, ..] => {
+            Some(ParsedLine { term: number(term), ..ParsedLine::default() })
+        }
         ["vote" | "Vote", "granted", "from", voter, ..] => {
             let (is_sent, kind, is_refused) = (false, MessageKind::VoteAnswer, false);
-            let messages = vec![Passed { is_sent, kind, other: voter.into(), is_refused }];
-            Some(Said { term: Some(term()?), messages, ..Said::default() })
+            let messages = vec![VoteMessage { is_sent, kind, other: voter.into(), is_refused }];
+            Some(ParsedLine { term: Some(term()?), messages, ..ParsedLine::default() })
         }
-        ["initial" | "Initial", "configuration", ..] => Some(Said { starts: true, ..members(words) }),
+        ["initial" | "Initial", "configuration", ..] => Some(ParsedLine { starts: true, ..members(words) }),
         ["updating" | "Updating", "configuration", ..] => Some(members(words)),
         ["heartbeat" | "Heartbeat", "timeout", ..] if line.contains("starting election") => {
-            is_troubled(TroubleKind::Silence, None)
+            with_symptom(SymptomKind::ElectionTimeout, None)
         }
-        ["failed" | "Failed", "to", "contact", "quorum", ..] => is_troubled(TroubleKind::NoMajority, None),
+        ["failed" | "Failed", "to", "contact", "quorum", ..] => with_symptom(SymptomKind::NoMajority, None),
         ["failed" | "Failed", "to", "contact", "server-id", peer, ..] => {
-            is_troubled(TroubleKind::LosesPeer, Some(peer))
+            with_symptom(SymptomKind::LosesPeer, Some(peer))
         }
         ["failed" | "Failed", "to", "contact", peer, "in", ..] => {
-            is_troubled(TroubleKind::LosesPeer, Some(peer))
+            with_symptom(SymptomKind::LosesPeer, Some(peer))
         }
         ["starting", "leadership", "transfer", "id", other, ..] => {
-            is_troubled(TroubleKind::HandsOver, Some(other).filter(|other| *other != "<nil>"))
+            with_symptom(SymptomKind::TransfersLeadership, Some(other).filter(|other| *other != "<nil>"))
         }
-        ["stepping", "down", "from", "active", "operation", ..] => is_troubled(TroubleKind::HandsOver, None),
+        ["stepping", "down", "from", "active", "operation", ..] => {
+            with_symptom(SymptomKind::TransfersLeadership, None)
+        }
         ["shutting" | "Shutting", "down", "server", ..] | ["Vault", "shutdown", "triggered", ..] => {
-            is_troubled(TroubleKind::Stops, None)
+            with_symptom(SymptomKind::Stops, None)
         }
         _ => None,
     }
@@ -77,8 +82,8 @@ fn sentence<'a>(line: &str, words: &[&'a str]) -> Option<Said<'a>> {
 
 /// Parses a configuration. Votes name a server by ID and other lines by address, so each ID becomes an
 /// alias.
-fn members<'a>(words: &[&'a str]) -> Said<'a> {
-    let mut said = Said::default();
+fn members<'a>(words: &[&'a str]) -> ParsedLine<'a> {
+    let mut parsed = ParsedLine::default();
     let mut has_vote = false;
     let mut id = "";
     for &word in words {
@@ -87,11 +92,11 @@ fn members<'a>(words: &[&'a str]) -> Said<'a> {
         } else if let Some(word) = word.strip_prefix("ID:") {
             id = word;
         } else if let Some(address) = word.strip_prefix("Address:") {
-            said.aliases.push((id.into(), address.into()));
-            said.voters.extend(has_vote.then(|| Name::from(address)));
+            parsed.aliases.push((id.into(), address.into()));
+            parsed.voters.extend(has_vote.then(|| Name::from(address)));
         }
     }
-    said
+    parsed
 }
 
 #[cfg(test)]
@@ -99,12 +104,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_sentences_have_changed_but_say_the_same() {
-        let role = |role, term| Said {
+    fn old_and_new_messages_parse_alike() {
+        let role = |role, term| ParsedLine {
             server: Some("10.0.0.1:8300".into()),
             role: Some(role),
             term,
-            ..Said::default()
+            ..ParsedLine::default()
         };
         for (line, expected) in [
             (
@@ -130,8 +135,8 @@ mod tests {
             "[DEBUG] raft: Vote granted from n2 in term 3. Tally: 2",
             "[DEBUG] raft: vote granted: from=n2 term=3 tally=2",
         ] {
-            let said = read(line).expect("a vote");
-            assert_eq!((said.term, said.messages[0].other.as_ref()), (Some(3), "n2"), "{line}");
+            let parsed = read(line).expect("a vote");
+            assert_eq!((parsed.term, parsed.messages[0].other.as_ref()), (Some(3), "n2"), "{line}");
         }
         assert_eq!(
             read(r#"[ERROR] agent.http: Request error: url=/v1/status/leader error="No cluster leader""#),
@@ -140,11 +145,11 @@ mod tests {
     }
 
     #[test]
-    fn a_configuration_says_which_id_has_which_address() {
+    fn a_configuration_maps_ids_to_addresses() {
         let line = r#"raft: initial configuration: index=1 servers="[{Suffrage:Voter ID:n1 Address:10.0.0.1:8300} {Suffrage:Nonvoter ID:n2 Address:10.0.0.2:8300}]""#;
-        let said = read(line).expect("a start");
-        assert!(said.starts);
-        assert_eq!(said.voters, ["10.0.0.1:8300"]);
-        assert_eq!(said.aliases[1], ("n2".into(), "10.0.0.2:8300".into()));
+        let parsed = read(line).expect("a start");
+        assert!(parsed.starts);
+        assert_eq!(parsed.voters, ["10.0.0.1:8300"]);
+        assert_eq!(parsed.aliases[1], ("n2".into(), "10.0.0.2:8300".into()));
     }
 }

@@ -3,38 +3,41 @@
 
 use model::frame::Role;
 
-use super::{Name, Said, after, lasts, number, words};
-use crate::event::{Trouble, TroubleKind};
+use super::{Name, ParsedLine, after, duration_after, number, words};
+use crate::event::{Symptom, SymptomKind};
 
 /// Parses lines such as `[RaftManager id=1] Completed transition to Leader(localId=1, epoch=2, …) from
 /// CandidateState(…)`.
-pub fn read(line: &str) -> Option<Said<'_>> {
+pub fn read(line: &str) -> Option<ParsedLine<'_>> {
     if !line.contains("RaftManager") {
         return None;
     }
     let words = words(line);
     let about = &words[words.iter().position(|word| *word == "RaftManager")?..];
     let [_, "id" | "nodeId", server, rest @ ..] = about else { return None };
-    let said = match rest {
+    let parsed = match rest {
         ["Completed", "transition", "to", state, rest @ ..] => {
             let ends = rest.iter().position(|word| *word == "from").unwrap_or(rest.len());
             let starts = rest.get(ends + 1) == Some(&"null");
-            Said { starts, ..transition(server, state, &rest[..ends])? }
+            ParsedLine { starts, ..transition(server, state, &rest[..ends])? }
         }
         _ => {
             let kind = match () {
-                () if line.contains("due to fetch timeout") => TroubleKind::Silence,
-                () if line.contains("request to resign") => TroubleKind::HandsOver,
-                () if line.contains("Beginning graceful shutdown") => TroubleKind::Stops,
+                () if line.contains("due to fetch timeout") => SymptomKind::ElectionTimeout,
+                () if line.contains("request to resign") => SymptomKind::TransfersLeadership,
+                () if line.contains("Beginning graceful shutdown") => SymptomKind::Stops,
                 () => return None,
             };
-            Said { trouble: Some(Trouble { kind, lasts: None, other: None }), ..Said::default() }
+            ParsedLine {
+                symptom: Some(Symptom { kind, duration_us: None, other: None }),
+                ..ParsedLine::default()
+            }
         }
     };
-    Some(Said { server: Some((*server).into()), ..said })
+    Some(ParsedLine { server: Some((*server).into()), ..parsed })
 }
 
-fn transition<'a>(server: &'a str, state: &str, facts: &[&'a str]) -> Option<Said<'a>> {
+fn transition<'a>(server: &'a str, state: &str, fields: &[&'a str]) -> Option<ParsedLine<'a>> {
     let name = |found: &&'a str| number(found).map(|_| Name::from(*found));
     let role = match state.trim_end_matches("State") {
         "Leader" => Role::Leader,
@@ -43,37 +46,45 @@ fn transition<'a>(server: &'a str, state: &str, facts: &[&'a str]) -> Option<Sai
         "Follower" | "Unattached" | "Voted" | "Resigned" => Role::Follower,
         _ => return None,
     };
-    let voters = facts.iter().skip_while(|word| **word != "voters").skip(1);
+    let voters = fields.iter().skip_while(|word| **word != "voters").skip(1);
     let voters: Vec<Name> = voters.map_while(name).collect();
     // Skip brokers, which replicate the log but do not vote.
     if !voters.is_empty() && voters.iter().all(|voter| voter != server) {
         return None;
     }
     let find = |patterns: &dyn Fn(&[&'a str]) -> Option<&'a str>| {
-        (0..facts.len()).find_map(|nth| patterns(&facts[nth..])).as_ref().and_then(name)
+        (0..fields.len()).find_map(|nth| patterns(&fields[nth..])).as_ref().and_then(name)
     };
-    let vote = find(&|facts| match *facts {
+    let vote = find(&|fields| match *fields {
         ["votedId", vote, ..]
         | ["votedKey", "ReplicaKey", "id", vote, ..]
         | ["votedKey", _, "ReplicaKey", "id", vote, ..] => Some(vote),
         _ => None,
     });
-    let leader = find(&|facts| match *facts {
+    let leader = find(&|fields| match *fields {
         // Some versions put the leader's address before its ID.
         ["leader", _, "id", leader, ..] | ["leaderId", "OptionalInt", leader, ..] => Some(leader),
         ["leader" | "leaderId", leader, ..] if number(leader).is_some() => Some(leader),
         _ => None,
     });
-    let term = number(after(facts, &["epoch"])?);
-    let patience = lasts(facts, &["fetchTimeoutMs"]).map(|ms| ms / 1_000);
-    Some(Said { role: Some(role), term, vote, leader, voters, patience, ..Said::default() })
+    let term = number(after(fields, &["epoch"])?);
+    let election_timeout = duration_after(fields, &["fetchTimeoutMs"]).map(|ms| ms / 1_000);
+    Some(ParsedLine {
+        role: Some(role),
+        term,
+        vote,
+        leader,
+        voters,
+        election_timeout,
+        ..ParsedLine::default()
+    })
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn said(state: &str) -> Option<Said<'_>> {
+    fn parsed(state: &str) -> Option<ParsedLine<'_>> {
         read(state)
     }
 
@@ -146,13 +157,13 @@ mod tests {
             ),
         ] {
             let line = line(state);
-            let said = said(&line).unwrap_or_else(|| panic!("{state}"));
-            assert_eq!((said.role, said.term), (Some(role), Some(5)), "{state}");
-            assert_eq!((said.vote.as_deref(), said.leader.as_deref()), (vote, leader), "{state}");
-            assert_eq!(said.starts, state.ends_with("null"), "{state}");
+            let parsed = parsed(&line).unwrap_or_else(|| panic!("{state}"));
+            assert_eq!((parsed.role, parsed.term), (Some(role), Some(5)), "{state}");
+            assert_eq!((parsed.vote.as_deref(), parsed.leader.as_deref()), (vote, leader), "{state}");
+            assert_eq!(parsed.starts, state.ends_with("null"), "{state}");
         }
         assert_eq!(
-            said(&line("Unattached(epoch=5, votedKey=null, voters=[1, 3]) from null")),
+            parsed(&line("Unattached(epoch=5, votedKey=null, voters=[1, 3]) from null")),
             None,
             "a broker"
         );

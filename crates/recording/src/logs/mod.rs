@@ -1,5 +1,5 @@
 //! Parsers for vendor logs: the ordinary logs of products that embed Raft. Each vendor has a module that
-//! turns a line into a [`Said`]. [`fill`] then adds the state that the lines omit. This module holds the
+//! turns a line into a [`ParsedLine`]. [`fill`] then adds the state that the lines omit. This module holds the
 //! shared types and tokenizing helpers.
 
 mod etcd;
@@ -12,7 +12,7 @@ use std::borrow::Cow;
 
 use model::frame::{MessageKind, Role};
 
-use crate::event::Trouble;
+use crate::event::Symptom;
 
 /// A server's name as it appears in a line.
 pub type Name<'a> = Cow<'a, str>;
@@ -42,7 +42,7 @@ impl Kind {
 
 /// The facts that one line gives about one server. Empty fields mean "unchanged".
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Said<'a> {
+pub struct ParsedLine<'a> {
     /// `None` if the line does not name its server, which is then the file's writer.
     pub server: Option<Name<'a>>,
     /// The server has just started.
@@ -54,10 +54,10 @@ pub struct Said<'a> {
     /// The leader that the server follows in this term.
     pub leader: Option<Name<'a>>,
     pub voters: Vec<Name<'a>>,
-    pub messages: Vec<Passed<'a>>,
-    pub trouble: Option<Trouble<Name<'a>>>,
+    pub messages: Vec<VoteMessage<'a>>,
+    pub symptom: Option<Symptom<Name<'a>>>,
     /// The server's election timeout, in microseconds.
-    pub patience: Option<i64>,
+    pub election_timeout: Option<i64>,
     /// Pairs of an alias and the server's canonical name.
     pub aliases: Vec<(Name<'a>, Name<'a>)>,
     /// The Raft group, if several write to the same file.
@@ -66,25 +66,25 @@ pub struct Said<'a> {
 
 /// A vote request or reply.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Passed<'a> {
+pub struct VoteMessage<'a> {
     pub is_sent: bool,
     pub kind: MessageKind,
     pub other: Name<'a>,
     pub is_refused: bool,
 }
 
-pub fn read(line: &str) -> Option<(Kind, Said<'_>)> {
-    let said = |kind, said: Option<_>| said.map(|said| (kind, said));
-    said(Kind::Etcd, etcd::read(line))
-        .or_else(|| said(Kind::Kafka, kafka::read(line)))
-        .or_else(|| said(Kind::Hashicorp, hashicorp::read(line)))
-        .or_else(|| said(Kind::MongoDb, mongodb::read(line)))
+pub fn read(line: &str) -> Option<(Kind, ParsedLine<'_>)> {
+    let parsed = |kind, parsed: Option<_>| parsed.map(|parsed| (kind, parsed));
+    parsed(Kind::Etcd, etcd::read(line))
+        .or_else(|| parsed(Kind::Kafka, kafka::read(line)))
+        .or_else(|| parsed(Kind::Hashicorp, hashicorp::read(line)))
+        .or_else(|| parsed(Kind::MongoDb, mongodb::read(line)))
 }
 
 /// Detects an unsupported product and returns its name. These log the elections of hundreds of Raft
 /// groups and rarely identify the server.
-pub fn with_too_many_rafts(text: &str) -> Option<&'static str> {
-    let has = |signs: &[&str]| text.lines().any(|line| signs.iter().all(|sign| line.contains(sign)));
+pub fn unsupported_product(text: &str) -> Option<&'static str> {
+    let has = |markers: &[&str]| text.lines().any(|line| markers.iter().all(|marker| line.contains(marker)));
     match () {
         () if has(&["queue '", " -> ", " in term: "]) => Some("RabbitMQ"),
         () if has(&["[group_id:", "raft"]) => Some("Redpanda"),
@@ -95,9 +95,10 @@ pub fn with_too_many_rafts(text: &str) -> Option<&'static str> {
 /// Splits a line into words and drops the punctuation, so that plain text, JSON and text embedded in
 /// JSON parse alike.
 fn words(line: &str) -> Vec<&str> {
-    let is_between =
-        |letter: char| letter.is_whitespace() || letter.is_control() || "\"',;=\\()[]{}".contains(letter);
-    let words = line.split(is_between).map(|word| word.trim_matches(':'));
+    let is_separator = |character: char| {
+        character.is_whitespace() || character.is_control() || "\"',;=\\()[]{}".contains(character)
+    };
+    let words = line.split(is_separator).map(|word| word.trim_matches(':'));
     words.filter(|word| !word.is_empty()).collect()
 }
 
@@ -107,7 +108,7 @@ fn after<'a>(words: &[&'a str], names: &[&str]) -> Option<&'a str> {
 }
 
 /// Returns the duration that follows one of `names`, in microseconds.
-fn lasts(words: &[&str], names: &[&str]) -> Option<i64> {
+fn duration_after(words: &[&str], names: &[&str]) -> Option<i64> {
     words.windows(2).filter(|words| names.contains(&words[0])).find_map(|words| duration(words[1]))
 }
 
@@ -129,8 +130,9 @@ fn duration(text: &str) -> Option<i64> {
     ];
     let (mut rest, mut us) = (text, 0.0);
     while !rest.is_empty() {
-        let digits =
-            rest.find(|letter: char| !letter.is_ascii_digit() && letter != '.').unwrap_or(rest.len());
+        let digits = rest
+            .find(|character: char| !character.is_ascii_digit() && character != '.')
+            .unwrap_or(rest.len());
         let value: f64 = rest[..digits].parse().ok()?;
         let (unit, scale) = UNITS.iter().find(|(unit, _)| rest[digits..].starts_with(unit))?;
         us += value * scale;

@@ -9,25 +9,25 @@ const B: &str = "b7c8d9e0f1a20324";
 const C: &str = "c9d0e1f2a3b40536";
 
 /// Builds an etcd log with one line per second.
-fn etcd(says: &[&str]) -> String {
-    let line = |(second, says): (usize, &&str)| {
+fn etcd(message: &[&str]) -> String {
+    let line = |(second, message): (usize, &&str)| {
         format!(
             "{{\"level\":\"info\",\"ts\":\"2026-03-01T10:00:{second:02}.100Z\",\"msg\":\"{}\"}}\n",
-            named(says)
+            named(message)
         )
     };
-    says.iter().enumerate().map(line).collect()
+    message.iter().enumerate().map(line).collect()
 }
 
 /// Replaces the words A, B and C with server IDs.
-fn named(says: &str) -> String {
+fn named(message: &str) -> String {
     let name = |word: &str| match word {
         "A" => A.to_string(),
         "B" => B.to_string(),
         "C" => C.to_string(),
         _ => word.to_string(),
     };
-    says.split(' ').map(name).collect::<Vec<_>>().join(" ")
+    message.split(' ').map(name).collect::<Vec<_>>().join(" ")
 }
 
 fn files(texts: &[&str]) -> Recording {
@@ -38,15 +38,15 @@ fn files(texts: &[&str]) -> Recording {
 /// Returns each leader change as seconds since the first line, server name and term.
 fn leaders(recording: &Recording) -> Vec<(f64, String, u64)> {
     let run = recording.run();
-    let turn = |turn: &turns::Turn| {
-        let event = &run.events[turn.nth];
+    let change = |change: &turns::LeaderChange| {
+        let event = &run.events[change.nth];
         (
-            run.time(turn.nth).us() as f64 / 1e6,
+            run.time(change.nth).us() as f64 / 1e6,
             recording.log.names[usize::from(event.server)].clone(),
             event.term,
         )
     };
-    run.turns.iter().map(turn).collect()
+    run.leader_changes.iter().map(change).collect()
 }
 
 fn headline(recording: &mut Recording) -> String {
@@ -57,34 +57,34 @@ fn headline(recording: &mut Recording) -> String {
 const WINS: [&str; 2] = ["A became candidate at term 2", "A became leader at term 2"];
 
 #[test]
-fn tools_put_much_around_a_line() {
-    let line = |says: &str| format!("raft2026/03/01 10:00:00 INFO: {}", named(says));
-    let json = |says: &str| format!("{{\"ts\":1772359200.5,\"msg\":\"{}\"}}", named(says));
+fn prefixes_and_wrappers_from_log_tools_are_ignored() {
+    let line = |message: &str| format!("raft2026/03/01 10:00:00 INFO: {}", named(message));
+    let json = |message: &str| format!("{{\"ts\":1772359200.5,\"msg\":\"{}\"}}", named(message));
     type Form<'a> = &'a dyn Fn(&str) -> String;
     let forms: [(&str, Form); 9] = [
-        ("Docker", &|says| {
+        ("Docker", &|message| {
             format!(
                 "{{\"log\":\"{}\\n\",\"stream\":\"stderr\",\"time\":\"2026-03-01T10:00:00.1Z\"}}",
-                line(says)
+                line(message)
             )
         }),
-        ("Docker, JSON", &|says| {
-            format!("{{\"log\":\"{}\\n\",\"stream\":\"stderr\"}}", json(says).replace('"', "\\\""))
+        ("Docker, JSON", &|message| {
+            format!("{{\"log\":\"{}\\n\",\"stream\":\"stderr\"}}", json(message).replace('"', "\\\""))
         }),
-        ("journalctl -o json", &|says| {
-            format!("{{\"__REALTIME_TIMESTAMP\":\"1772359200100000\",\"MESSAGE\":\"{}\"}}", line(says))
+        ("journalctl -o json", &|message| {
+            format!("{{\"__REALTIME_TIMESTAMP\":\"1772359200100000\",\"MESSAGE\":\"{}\"}}", line(message))
         }),
-        ("Grafana", &|says| format!("1772359200100\t2026-03-01T10:00:00.100Z\t{}", json(says))),
-        ("a host named like a container", &|says| {
-            format!("Mar 01 10:00:00 0123456789ab etcd[7]: {}", named(says))
+        ("Grafana", &|message| format!("1772359200100\t2026-03-01T10:00:00.100Z\t{}", json(message))),
+        ("a host named like a container", &|message| {
+            format!("Mar 01 10:00:00 0123456789ab etcd[7]: {}", named(message))
         }),
-        ("compose", &|says| format!("etcd1  | {}", line(says))),
-        ("kubectl --prefix", &|says| format!("[pod/etcd-0/etcd] {}", json(says))),
-        ("CSV", &|says| format!("2026-03-01T10:00:00Z,\"{}\"", json(says).replace('"', "\"\""))),
-        ("old", &|says| format!("2015/03/01 10:00:00 raft: {}", named(says))),
+        ("compose", &|message| format!("etcd1  | {}", line(message))),
+        ("kubectl --prefix", &|message| format!("[pod/etcd-0/etcd] {}", json(message))),
+        ("CSV", &|message| format!("2026-03-01T10:00:00Z,\"{}\"", json(message).replace('"', "\"\""))),
+        ("old", &|message| format!("2015/03/01 10:00:00 raft: {}", named(message))),
     ];
     for (tool, form) in forms {
-        let recording = open(WINS.map(|says| form(says) + "\n").concat());
+        let recording = open(WINS.map(|message| form(message) + "\n").concat());
         assert_eq!(recording.names(), [A], "{tool}");
         assert_eq!(leaders(&recording).len(), 1, "{tool}");
     }
@@ -122,14 +122,14 @@ fn old_dates_have_no_year() {
 }
 
 #[test]
-fn lines_without_a_time_are_no_secret() {
-    let recording = open(WINS.map(|says| named(says) + "\n").concat());
+fn missing_timestamps_are_reported() {
+    let recording = open(WINS.map(|message| named(message) + "\n").concat());
     assert_eq!(remarks(&recording), ["elections", "no-times"]);
 }
 
 /// Two separate clusters can each have a leader in the same term.
 #[test]
-fn servers_that_never_name_each_other_are_no_cluster() {
+fn servers_that_never_mention_each_other_are_separate_clusters() {
     let asks = "A [logterm: 1, index: 3] sent MsgVote request to B at term 2";
     let one = etcd(&[WINS[0], asks, WINS[1]]);
     let other = one.replace(A, "d1").replace(B, "d2");
@@ -153,7 +153,7 @@ fn a_server_that_starts_again_and_again_has_one_run() {
 
 /// Only A's log is available. It shows that B voted, and nothing about C.
 #[test]
-fn the_log_of_one_member_says_what_it_knows_and_no_more() {
+fn a_single_log_yields_only_the_state_it_shows() {
     let text = etcd(&[
         "A became candidate at term 5",
         "A [logterm: 4, index: 9] sent MsgVote request to B at term 5",
@@ -192,10 +192,10 @@ fn followers_name_their_leader() {
 }
 
 #[test]
-fn of_many_rafts_in_a_log_one_is_played() {
-    let line = |says: &str, region: u32| {
+fn one_raft_group_is_selected_from_many() {
+    let line = |message: &str, region: u32| {
         format!(
-            "[2026/03/01 10:00:00.123 +00:00] [INFO] [raft.rs:1177] [\"{says}\"] [raft_id={region}1] [region_id={region}]\n"
+            "[2026/03/01 10:00:00.123 +00:00] [INFO] [raft.rs:1177] [\"{message}\"] [raft_id={region}1] [region_id={region}]\n"
         )
     };
     let text = line("became leader at term 6", 4)
@@ -211,7 +211,7 @@ fn of_many_rafts_in_a_log_one_is_played() {
 /// The evidence can be in the old or the new leader's log, and the explanation claims no more than it
 /// shows.
 #[test]
-fn a_new_leader_has_a_reason_as_far_as_the_log_tells() {
+fn leader_changes_are_explained_from_the_logs() {
     let before =
         ["A became leader at term 2", "A [logterm: 1, index: 3] sent MsgVote request to B at term 2"];
     let after = ["B [logterm: 2, index: 9] sent MsgVote request to A at term 3", "B became leader at term 3"];
@@ -247,24 +247,25 @@ fn a_new_leader_has_a_reason_as_far_as_the_log_tells() {
         let old = etcd(&[before[1], before[0], of_old]);
         let new = etcd(&["", "", "", "", of_new, after[0], after[1]]).replace("\"A\"", &format!("\"{A}\""));
         let recording = files(&[&old, &new]);
-        let told = recording.turns()[0].last().expect("B leads").told.clone();
-        assert_eq!(told.text, format!("recording.turn.{expected}"));
-        assert_eq!(told.args["clock"], model::words::plain("10:00:06"));
-        let lasts = told.args.get("seconds").cloned();
-        assert_eq!(lasts.is_some(), expected.ends_with("-for"));
+        let explanation = recording.leader_changes()[0].last().expect("B leads").message.clone();
+        assert_eq!(explanation.text, format!("recording.turn.{expected}"));
+        assert_eq!(explanation.args["clock"], model::words::plain("10:00:06"));
+        let duration = explanation.args.get("seconds").cloned();
+        assert_eq!(duration.is_some(), expected.ends_with("-for"));
     }
     let old =
         etcd(&[before[1], before[0], "", "", "", "", "", "", "newRaft A [peers: [], term: 2, commit: 9]"]);
     let new = etcd(&["", "", "", "", "B is starting a new election at term 2", after[0], after[1]]);
-    assert_eq!(files(&[&old, &new]).turns()[0][1].told.text, "recording.turn.restarted");
+    assert_eq!(files(&[&old, &new]).leader_changes()[0][1].message.text, "recording.turn.restarted");
 }
 
 #[test]
 fn a_consul_server_that_loses_the_pre_vote_stays_in_its_term() {
-    let log = |says: &[&str]| -> String {
-        let line =
-            |(second, says)| format!("2026-03-01T10:00:{second:02}.000Z [INFO]  agent.server.raft: {says}\n");
-        says.iter().enumerate().map(line).collect()
+    let log = |message: &[&str]| -> String {
+        let line = |(second, message)| {
+            format!("2026-03-01T10:00:{second:02}.000Z [INFO]  agent.server.raft: {message}\n")
+        };
+        message.iter().enumerate().map(line).collect()
     };
     let winner = log(&[
         r#"entering candidate state: node="Node at 10.0.0.1:8300 [Candidate]" term=4"#,

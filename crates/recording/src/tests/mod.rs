@@ -53,7 +53,7 @@ fn frame(recording: &mut Recording, request: ToWorker) -> Frame {
 
 /// Returns the text keys of the remarks, without their common prefix.
 fn remarks(recording: &Recording) -> Vec<String> {
-    let name = |told: Told| told.text.rsplit('.').next().unwrap_or_default().to_string();
+    let name = |remark: LocalizedText| remark.text.rsplit('.').next().unwrap_or_default().to_string();
     recording.remarks().into_iter().map(name).collect()
 }
 
@@ -82,12 +82,12 @@ fn the_example_opens_at_the_second_leader_and_names_who_voted_for_both() {
         .collect();
     assert_eq!(leaders, ["A 1", "C 1"]);
     let finding = frame.recorded.unwrap().finding.unwrap();
-    assert_eq!(finding.why.unwrap().args["server"], model::words::plain("D"));
+    assert_eq!(finding.cause.unwrap().args["server"], model::words::plain("D"));
     assert_eq!(finding.proof.iter().map(|proof| proof.number).collect::<Vec<_>>(), [21, 29, 34, 39]);
 }
 
 #[test]
-fn each_mistake_breaks_its_promise_and_no_other() {
+fn each_bug_breaks_only_its_promise() {
     use PromiseId::*;
     for (states, broken) in [
         (&["B candidate 1 B 0 0"][..], Some(OneVotePerGeneration)),
@@ -145,21 +145,21 @@ fn an_old_leader_may_replace_what_a_later_one_has_committed() {
 
 /// Rust's debug output wraps IDs in parentheses.
 #[test]
-fn names_may_stand_in_brackets() {
+fn names_may_contain_parentheses() {
     for vote in ["Id(1)", "Some(Id(1))"] {
         assert_eq!(open(line(0, &format!("Id(1) leader 1 {vote} 0 0"))).names(), ["Id(1)"]);
     }
 }
 
 #[test]
-fn what_no_line_shows_is_not_called_kept() {
+fn unchecked_promises_are_not_reported_as_kept() {
     let verdicts = |text: String| {
         let promises = open(text).promises();
         let kept = promises.iter().filter(|promise| promise.verdict == Verdict::Kept);
         kept.map(|promise| promise.name).collect::<Vec<_>>()
     };
     let committed = ["A leader 1 A 1 0", "A leader 1 A 1 1"];
-    assert_eq!(verdicts(after_election(&committed)), judge::JUDGED[..5], "the others need messages");
+    assert_eq!(verdicts(after_election(&committed)), judge::CHECKED[..5], "the others need messages");
     assert_eq!(verdicts(lines(&ELECTION[..3]).replace("\"-\"", "\"\"")), []);
     // C receives a vote, but its file is missing.
     let without_c: String = after_election(&["B follower 1 C 0 0"])
@@ -171,7 +171,7 @@ fn what_no_line_shows_is_not_called_kept() {
 }
 
 #[test]
-fn files_are_read_as_people_have_them() {
+fn compressed_wrapped_and_truncated_files_are_read() {
     let whole = after_election(&["A leader 1 A 1 0"]);
     let packed = |text: &str| {
         let mut packer = GzEncoder::new(Vec::new(), Compression::default());
@@ -185,7 +185,7 @@ fn files_are_read_as_people_have_them() {
     let cut = whole[..whole.len() - 9].to_string();
     let mut cut_archive = packed(&whole);
     cut_archive.truncate(cut_archive.len() - 10);
-    for (bytes, events, says) in [
+    for (bytes, events, expected_remarks) in [
         (whole.clone().into_bytes(), 7, &[][..]),
         (packed(&whole), 7, &[]),
         (utf16, 7, &[]),
@@ -209,7 +209,7 @@ fn files_are_read_as_people_have_them() {
     ] {
         let recording = open(bytes);
         assert_eq!(recording.run().events.len(), events);
-        assert_eq!(remarks(&recording), says);
+        assert_eq!(remarks(&recording), expected_remarks);
     }
     let recording = open(cut_archive);
     assert!(recording.run().events.len() > 1 && remarks(&recording) == ["cut-off"]);
@@ -265,7 +265,7 @@ fn tests_write_several_runs_into_one_file() {
 }
 
 #[test]
-fn ten_servers_are_judged_though_nine_have_a_place() {
+fn ten_servers_are_checked_and_nine_are_shown() {
     let states: Vec<String> = (1..=10).map(|name| format!("{name} follower 1 2 0 0")).collect();
     let states: Vec<&str> =
         states.iter().map(String::as_str).chain(["2 leader 1 2 0 0", "10 leader 1 10 0 0"]).collect();
@@ -291,14 +291,14 @@ fn clocks_are_compared_by_their_messages() {
 }
 
 #[test]
-fn what_happens_long_after_a_message_is_not_its_effect() {
+fn a_late_change_is_not_attributed_to_a_message() {
     let heartbeat =
         message(0, "A", "Send", "MsgApp", "A", "B") + &message(5, "B", "Receive", "MsgApp", "A", "B");
     for (later, ms) in [(6, 5), (200, 200)] {
         let mut recording = open(format!("{heartbeat}{}", line(later, "B candidate 2 B 0 0")));
         let FromWorker::History(history) = recording.receive(ToWorker::History) else { panic!() };
-        let told = history.steps.iter().find(|step| step.line.is_some()).expect("B campaigns");
-        assert_eq!(told.at, Time::from_ms(ms));
+        let step_with_line = history.steps.iter().find(|step| step.line.is_some()).expect("B campaigns");
+        assert_eq!(step_with_line.at, Time::from_ms(ms));
     }
 }
 
@@ -307,7 +307,7 @@ fn what_happens_long_after_a_message_is_not_its_effect() {
 fn an_answer_shows_who_got_the_vote() {
     let answers = ["A", "B"].map(|candidate| message(10, "C", "Send", "MsgVoteResp", "C", candidate));
     let findings = open(answers.concat()).findings().concat();
-    let candidates = findings[0].proof.iter().map(|proof| proof.shows.args["candidate"].clone());
+    let candidates = findings[0].proof.iter().map(|proof| proof.event.args["candidate"].clone());
     assert_eq!(candidates.collect::<Vec<_>>(), ["A", "B"].map(model::words::plain));
 }
 
@@ -317,12 +317,12 @@ fn the_run_can_be_followed_line_by_line() {
     let leads = |server: &Server| server.role == Role::Leader;
     assert!(frame(&mut recording, ToWorker::State).servers.iter().any(leads), "nothing broke");
     frame(&mut recording, ToWorker::Seek { at: Time::ZERO });
-    let mut told = Vec::new();
+    let mut keys = Vec::new();
     for _ in 0..4 {
-        told.extend(frame(&mut recording, ToWorker::Step).lines.pop().map(|line| line.text));
+        keys.extend(frame(&mut recording, ToWorker::Step).lines.pop().map(|line| line.text));
     }
     let names = ["campaigns", "votes", "leads", "appends-one"].map(|name| format!("recording.event.{name}"));
-    assert_eq!(told, names);
+    assert_eq!(keys, names);
     assert_eq!(
         frame(&mut recording, ToWorker::PreviousKey).lines.pop().map(|line| line.text),
         Some(names[2].clone())
@@ -332,7 +332,7 @@ fn the_run_can_be_followed_line_by_line() {
 }
 
 #[test]
-fn nobody_waits_through_a_silence() {
+fn playback_skips_idle_periods() {
     let mut recording = open(line(0, "A follower 0 A 0 0") + &line(60_000, "A candidate 1 A 0 0"));
     frame(&mut recording, ToWorker::Step);
     let answer = recording.receive(ToWorker::Advance { to: Time::from_ms(800) });
@@ -342,11 +342,11 @@ fn nobody_waits_through_a_silence() {
 /// etcd's timestamps have a resolution of milliseconds or even seconds, so the order of many lines
 /// follows only from their messages.
 #[test]
-fn the_ordinary_log_of_etcd_tells_of_elections() {
-    let text = |says: &str| format!("raft2026/12/22 08:59:03 INFO: {says}\n");
-    let json = |says: &str| {
+fn etcd_logs_yield_elections() {
+    let text = |message: &str| format!("raft2026/12/22 08:59:03 INFO: {message}\n");
+    let json = |message: &str| {
         format!(
-            "{{\"level\":\"info\",\"ts\":\"2026-12-22T08:59:03.275Z\",\"caller\":\"raft/raft.go:706\",\"msg\":\"{says}\"}}\n"
+            "{{\"level\":\"info\",\"ts\":\"2026-12-22T08:59:03.275Z\",\"caller\":\"raft/raft.go:706\",\"msg\":\"{message}\"}}\n"
         )
     };
     let one = [
@@ -371,7 +371,7 @@ fn the_ordinary_log_of_etcd_tells_of_elections() {
         ["aaaaaaaaaaaa0003 [logterm: 2, index: 9, vote: 0] cast MsgVote for aaaaaaaaaaaa0001 at term 3"];
     for form in [&text as &dyn Fn(&str) -> String, &json] {
         let files = [&one[..], &other, &third]
-            .map(|lines| file(lines.iter().map(|says| form(says)).collect::<String>()));
+            .map(|lines| file(lines.iter().map(|message| form(message)).collect::<String>()));
         let mut recording = Recording::open(&files).unwrap();
         assert_eq!(remarks(&recording), ["files", "elections"]);
         let kept = recording.promises().into_iter().filter(|promise| promise.verdict == Verdict::Kept);
@@ -381,8 +381,8 @@ fn the_ordinary_log_of_etcd_tells_of_elections() {
         );
         let at = recording.run().end();
         let lines = frame(&mut recording, ToWorker::Seek { at }).lines;
-        let told: Vec<&str> = lines.iter().filter_map(|line| line.text.rsplit('.').next()).collect();
-        assert_eq!(told, ["campaigns", "loses-leader-with", "votes", "votes", "leads", "restart"]);
+        let keys: Vec<&str> = lines.iter().filter_map(|line| line.text.rsplit('.').next()).collect();
+        assert_eq!(keys, ["campaigns", "loses-leader-with", "votes", "votes", "leads", "restart"]);
         let FromWorker::History(history) = recording.receive(ToWorker::History) else { panic!() };
         assert!(history.messages.iter().all(|message| !message.is_lost));
     }

@@ -29,12 +29,12 @@ pub enum Entry {
 
 /// Reads a folder or a zip file.
 pub fn open(path: &str) -> Result<Folder> {
-    let mut reader = Reader { left: UNPACKED_MAX };
+    let mut reader = Reader { bytes_left: UNPACKED_MAX };
     let entry = reader.read(Path::new(path), 0).with_context(|| path.to_string())?;
     let Entry::Folder(mut entries) = entry else {
         bail!("{path} is neither a folder nor a zip file");
     };
-    ensure!(reader.left > 0, "{path} is too large. Remove the files that contain no code.");
+    ensure!(reader.bytes_left > 0, "{path} is too large. Remove the files that contain no code.");
     // Some platforms wrap everything in an extra folder.
     while entries.len() == 1 && matches!(entries.values().next(), Some(Entry::Folder(_))) {
         let Some((_, Entry::Folder(inner))) = entries.pop_first() else { break };
@@ -45,7 +45,7 @@ pub fn open(path: &str) -> Result<Folder> {
 
 struct Reader {
     /// The remaining byte budget.
-    left: u64,
+    bytes_left: u64,
 }
 
 impl Reader {
@@ -59,7 +59,7 @@ impl Reader {
             let entry = entry?;
             let name = entry.file_name().to_string_lossy().into_owned();
             // Skip symbolic links, which could form a cycle.
-            if is_of_author(&name) && !entry.file_type()?.is_symlink() && depth < DEPTH_MAX {
+            if is_user_file(&name) && !entry.file_type()?.is_symlink() && depth < DEPTH_MAX {
                 entries.insert(name, self.read(&entry.path(), depth + 1)?);
             }
         }
@@ -68,8 +68,8 @@ impl Reader {
 
     fn bytes(&mut self, file: impl Read) -> std::io::Result<Vec<u8>> {
         let mut bytes = Vec::new();
-        file.take(self.left).read_to_end(&mut bytes)?;
-        self.left -= bytes.len() as u64;
+        file.take(self.bytes_left).read_to_end(&mut bytes)?;
+        self.bytes_left -= bytes.len() as u64;
         Ok(bytes)
     }
 
@@ -88,7 +88,7 @@ impl Reader {
             let Ok(file) = archive.by_index(nth) else { continue };
             let path = name(file.name_raw()).replace('\\', "/");
             let names: Vec<&str> = path.split('/').filter(|name| !name.is_empty()).collect();
-            if !file.is_dir() && names.iter().all(|name| is_of_author(name)) {
+            if !file.is_dir() && names.iter().all(|name| is_user_file(name)) {
                 let bytes = self.bytes(file).unwrap_or_default();
                 insert(&mut entries, &names, self.unpacked(bytes, depth + 1));
             }
@@ -98,15 +98,15 @@ impl Reader {
 }
 
 /// Returns false for hidden files and for metadata that operating systems add.
-fn is_of_author(name: &str) -> bool {
+fn is_user_file(name: &str) -> bool {
     !name.starts_with('.') && name != "__MACOSX" && name != "Thumbs.db"
 }
 
 /// Decodes a file name. Old zip tools use a local encoding; such names are read as Latin-1, which
 /// garbles them but keeps them distinct.
 fn name(bytes: &[u8]) -> String {
-    let strange = || bytes.iter().map(|byte| char::from(*byte)).collect();
-    std::str::from_utf8(bytes).map_or_else(|_| strange(), str::to_string)
+    let as_latin1 = || bytes.iter().map(|byte| char::from(*byte)).collect();
+    std::str::from_utf8(bytes).map_or_else(|_| as_latin1(), str::to_string)
 }
 
 fn insert(entries: &mut Folder, path: &[&str], entry: Entry) {

@@ -8,50 +8,50 @@ use written::Program;
 
 use super::files::Entry;
 use super::text::functions;
-use crate::run::text_of;
+use crate::run::decode_text;
 
-pub struct HandIn {
+pub struct Submission {
     pub name: String,
     /// The source of each function, in the order of `SIGNATURES`. `None` if it is missing, duplicated or
     /// does not compile.
     pub functions: Vec<Option<&'static str>>,
     /// The first error message.
-    pub mistake: Option<String>,
+    pub error: Option<String>,
 }
 
-impl HandIn {
+impl Submission {
     /// Returns `None` if the entry contains no code.
-    pub fn read(name: &str, entry: &Entry) -> Option<HandIn> {
-        let files = entry.files(name).into_iter().map(|(file, bytes)| (file, text_of(bytes)));
+    pub fn read(name: &str, entry: &Entry) -> Option<Submission> {
+        let files = entry.files(name).into_iter().map(|(file, bytes)| (file, decode_text(bytes)));
         let files: Vec<(&str, String)> = files.collect();
         let mut codes = read(&files);
         if codes.is_empty() {
-            codes.push(files.iter().find_map(|(_, text)| linked(text))?);
+            codes.push(files.iter().find_map(|(_, text)| code_from_link(text))?);
         }
-        let mut mistake = codes.iter().find_map(|code| code.clone().err());
+        let mut error = codes.iter().find_map(|code| code.clone().err());
         let mut functions = Vec::new();
         for (nth, signature) in SIGNATURES.iter().enumerate() {
             let sources = codes.iter().flatten().filter_map(|program| program.source(nth));
             let sources: Vec<&str> = sources.collect();
             if sources.len() > 1 {
-                mistake.get_or_insert(format!("{} is here twice. Which one counts?", signature.name));
+                error.get_or_insert(format!("{} is here twice. Which one counts?", signature.name));
             }
             functions.push(if let [source] = sources[..] { Some(source) } else { None });
         }
-        Some(HandIn { name: author(name, entry), functions, mistake })
+        Some(Submission { name: author(name, entry), functions, error })
     }
 }
 
 /// Compiles each function separately. If several files contain functions, errors are prefixed with the
 /// file name.
 fn read(files: &[(&str, String)]) -> Vec<Result<Program, String>> {
-    let written = files.iter().map(|(file, text)| (file, functions(text)));
-    let written: Vec<_> = written.filter(|(_, functions)| !functions.is_empty()).collect();
+    let extracted = files.iter().map(|(file, text)| (file, functions(text)));
+    let extracted: Vec<_> = extracted.filter(|(_, functions)| !functions.is_empty()).collect();
     let mut codes = Vec::new();
-    for (file, functions) in &written {
-        let file = if written.len() > 1 { format!("{file}:") } else { String::new() };
+    for (file, functions) in &extracted {
+        let file = if extracted.len() > 1 { format!("{file}:") } else { String::new() };
         let read = |function: &String| {
-            Program::read(function, &SIGNATURES).map_err(|mistake| format!("{file}{mistake}"))
+            Program::compile(function, &SIGNATURES).map_err(|error| format!("{file}{error}"))
         };
         codes.extend(functions.iter().map(read));
     }
@@ -59,10 +59,10 @@ fn read(files: &[(&str, String)]) -> Vec<Result<Program, String>> {
 }
 
 /// Extracts the user code from a share link in `text`.
-fn linked(text: &str) -> Option<Result<Program, String>> {
+fn code_from_link(text: &str) -> Option<Result<Program, String>> {
     let shared = match share::open(text) {
         Ok(shared) => shared,
-        Err(Unreadable::Mistake(mistake)) => return Some(Err(mistake.to_string())),
+        Err(Unreadable::Mistake(error)) => return Some(Err(error.to_string())),
         Err(Unreadable::NoShare) => return None,
         // Unrelated text can resemble a share string, so report the error only for an actual link.
         Err(why) => return text.contains("?s=v").then(|| Err(why.to_string())),

@@ -20,13 +20,13 @@ use clap::Args;
 use model::promise::PromiseId;
 use model::rules::{Rule, Rules, WRITTEN};
 use model::wire::Start;
-use simulation::hunt::{Hunt, Progress, for_each};
+use simulation::hunt::{Hunt, Progress, parallel_for_each};
 
 use crate::embedded::english;
 use crate::progress::start_bar;
-use crate::{Ending, print, print_stderr};
-use hand_in::HandIn;
-use table::Line;
+use crate::{Outcome, print, print_stderr};
+use hand_in::Submission;
+use table::Grade;
 
 pub const EXAMPLES: &str = "\
 Examples:
@@ -39,7 +39,7 @@ const RUNS: u32 = 5_000;
 /// The result for one function.
 #[derive(Clone)]
 pub enum Verdict {
-    Holds,
+    Passes,
     Breaks {
         promise: PromiseId,
         /// The share string of the shrunk counterexample.
@@ -59,42 +59,43 @@ pub struct JudgeArgs {
     csv: Option<PathBuf>,
 }
 
-pub fn judge(JudgeArgs { folder, csv }: JudgeArgs) -> Result<Ending> {
-    let mut hand_ins = Vec::new();
+pub fn judge(JudgeArgs { folder, csv }: JudgeArgs) -> Result<Outcome> {
+    let mut submissions = Vec::new();
     for (name, entry) in files::open(&folder)? {
-        match HandIn::read(&name, &entry) {
-            Some(hand_in) => hand_ins.push(hand_in),
-            None => print_stderr(&format!("{}: there is no function and no link in it", table::plain(&name))),
+        match Submission::read(&name, &entry) {
+            Some(submission) => submissions.push(submission),
+            None => {
+                print_stderr(&format!("{}: there is no function and no link in it", table::sanitize(&name)))
+            }
         }
     }
-    ensure!(!hand_ins.is_empty(), "{folder} contains no submissions");
-    let lines = lines(hand_ins);
-    let ending = if lines.iter().all(Line::holds) { Ending::Kept } else { Ending::Broken };
+    ensure!(!submissions.is_empty(), "{folder} contains no submissions");
+    let grades = grades(submissions);
+    let outcome = if grades.iter().all(Grade::passes) { Outcome::Kept } else { Outcome::Broken };
     let words = english()?;
     match csv {
-        None => print(&table::text(&lines, &words), ending),
-        Some(file) if file.as_os_str() == "-" => print(&table::csv(&lines, &words), ending),
+        None => print(&table::text(&grades, &words), outcome),
+        Some(file) if file.as_os_str() == "-" => print(&table::csv(&grades, &words), outcome),
         Some(file) => {
             // Without a byte order mark, Excel misreads Korean names.
-            let text = format!("\u{feff}{}", table::csv(&lines, &words));
+            let text = format!("\u{feff}{}", table::csv(&grades, &words));
             fs::write(&file, text).with_context(|| file.display().to_string())?;
-            print(&table::text(&lines, &words), ending)
+            print(&table::text(&grades, &words), outcome)
         }
     }
 }
 
-fn lines(hand_ins: Vec<HandIn>) -> Vec<Line> {
+fn grades(submissions: Vec<Submission>) -> Vec<Grade> {
     // Many submissions contain identical functions, so test each distinct source once.
-    let sources = hand_ins.iter().flat_map(|hand_in| hand_in.functions.iter().copied().flatten());
-    let mut verdicts: BTreeMap<&str, Verdict> = sources.map(|source| (source, Verdict::Holds)).collect();
+    let sources = submissions.iter().flat_map(|submission| submission.functions.iter().copied().flatten());
+    let mut verdicts: BTreeMap<&str, Verdict> = sources.map(|source| (source, Verdict::Passes)).collect();
     let all: Vec<&str> = verdicts.keys().copied().collect();
-    let (submissions, functions) = (hand_ins.len(), all.len());
-    let heading = format!(
-        "Testing {functions} distinct functions from {submissions} submissions, up to {RUNS} runs each"
-    );
+    let (count, functions) = (submissions.len(), all.len());
+    let heading =
+        format!("Testing {functions} distinct functions from {count} submissions, up to {RUNS} runs each");
     let bar = start_bar(&heading, functions as u64);
     let found = Mutex::new(Vec::new());
-    for_each(0..all.len() as u32, |nth| {
+    parallel_for_each(0..all.len() as u32, |nth| {
         let source = all[nth as usize];
         let verdict = verdict(source);
         found.lock().expect("no thread panics while it adds a verdict").push((source, verdict));
@@ -102,12 +103,12 @@ fn lines(hand_ins: Vec<HandIn>) -> Vec<Line> {
     });
     bar.finish_and_clear();
     verdicts.extend(found.into_inner().expect("all threads have ended"));
-    let line = |HandIn { name, functions, mistake }| Line {
+    let grade = |Submission { name, functions, error }| Grade {
         name,
         functions: functions.into_iter().map(|source| verdicts.get(source?).cloned()).collect(),
-        mistake,
+        error,
     };
-    hand_ins.into_iter().map(line).collect()
+    submissions.into_iter().map(grade).collect()
 }
 
 fn verdict(source: &str) -> Verdict {
@@ -118,5 +119,5 @@ fn verdict(source: &str) -> Verdict {
             return Verdict::Breaks { promise: found.promise, run: found.link().unwrap_or_default() };
         }
     }
-    Verdict::Holds
+    Verdict::Passes
 }

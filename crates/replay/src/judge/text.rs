@@ -17,12 +17,12 @@ pub fn functions(text: &str) -> Vec<String> {
 }
 
 fn next_function(text: &str, from: usize) -> Option<usize> {
-    let mut places = text[from..].char_indices().map(|(at, _)| from + at);
-    places.find(|at| begins_function(text, *at))
+    let mut offsets = text[from..].char_indices().map(|(at, _)| from + at);
+    offsets.find(|at| begins_function(text, *at))
 }
 
 fn begins_function(text: &str, at: usize) -> bool {
-    let is_part = |letter: char| letter.is_alphanumeric() || letter == '_';
+    let is_part = |character: char| character.is_alphanumeric() || character == '_';
     let named = |head: &str| {
         let (name, parameters) = text[at..].strip_prefix(head)?.trim_start().split_once('(')?;
         let name = name.trim_end();
@@ -37,8 +37,8 @@ fn begins_function(text: &str, at: usize) -> bool {
 /// Returns the length up to the matching closing brace or, if there is none, up to the next function.
 fn length(function: &str) -> usize {
     let mut depth = 0;
-    for (at, letter) in function.char_indices() {
-        match letter {
+    for (at, character) in function.char_indices() {
+        match character {
             '{' => depth += 1,
             '}' if depth <= 1 => return at + 1,
             '}' => depth -= 1,
@@ -73,9 +73,9 @@ fn without_tags(page: &str) -> String {
             text += after;
         }
     }
-    let letters =
+    let entities =
         [("&lt;", "<"), ("&gt;", ">"), ("&quot;", "\""), ("&#39;", "'"), ("&nbsp;", " "), ("&amp;", "&")];
-    letters.iter().fold(text, |text, (written, letter)| text.replace(written, letter))
+    entities.iter().fold(text, |text, (entity, character)| text.replace(entity, character))
 }
 
 #[cfg(test)]
@@ -83,7 +83,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn whatever_stands_around_the_functions_does_no_harm() {
+    fn text_around_functions_is_ignored() {
         let code = "fn fits(previous, me) { if me.last_index < 3 { true } else { false } }";
         for text in [
             code.to_string(),
@@ -105,7 +105,7 @@ mod tests {
     }
 
     #[test]
-    fn each_function_keeps_its_place() {
+    fn each_function_keeps_its_position() {
         let text = "Hello,\n  my answer: fn fits(previous, me) { tru\nfn committed(copies) { 1 }";
         let [first, second] = &functions(text)[..] else { panic!("two functions") };
         assert_eq!(first, "\n             fn fits(previous, me) { tru\n");

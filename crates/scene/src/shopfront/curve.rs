@@ -8,7 +8,7 @@ use crate::Point;
 use crate::caption::{args, grouped};
 use crate::layout::Layout;
 use crate::machines::duration;
-use crate::shape::{self, Shape, circle, drawn, text, units};
+use crate::shape::{self, Shape, circle, path_shape, text, units};
 
 /// The plot area. It covers 0 to 100,000 users, and response times from 0 to [`MS_MAX`].
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -24,9 +24,9 @@ const BUYERS_MAX: f64 = 100_000.0;
 const MS_MAX: f64 = 20.0;
 
 pub fn plot(layout: &Layout) -> Plot {
-    let (room, top) = (layout.room, if layout.is_upright() { 0.6 } else { 0.52 });
-    let corner = room.at(0.01, top);
-    Plot { left: corner.x, top: corner.y, width: 0.97 * room.width, height: (1.0 - top) * room.height - 24.0 }
+    let (area, top) = (layout.area, if layout.is_portrait() { 0.6 } else { 0.52 });
+    let corner = area.at(0.01, top);
+    Plot { left: corner.x, top: corner.y, width: 0.97 * area.width, height: (1.0 - top) * area.height - 24.0 }
 }
 
 impl Plot {
@@ -47,25 +47,25 @@ pub fn curve(plot: &Plot, load: &Load, words: &Words) -> Vec<Shape> {
     let mut points: Vec<&Measured> = load.point.iter().chain(load.points.iter().rev()).collect();
     points.sort_by_key(|point| point.users);
     points.dedup_by_key(|point| point.users);
-    let places: Vec<Point> =
+    let positions: Vec<Point> =
         points.iter().map(|point| plot.at(point.users, point.mean_us as f64 / 1_000.0)).collect();
-    let inside = places.iter().filter(|at| at.y > top - 0.5 * height);
+    let inside = positions.iter().filter(|at| at.y > top - 0.5 * height);
     let dots = inside.map(|at| circle("dot", 6.0).with("cx", units(at.x)).with("cy", units(at.y)));
-    let label = |class: &str, x: f64, y: f64, says: String| text(class, y, says).with("x", units(x));
+    let label = |class: &str, x: f64, y: f64, content: String| text(class, y, content).with("x", units(x));
     let tick = |buyers: u32| {
         let at = plot.at(buyers, 0.0);
-        drawn("axis", &format!("M{} {} v6", units(at.x), units(at.y)))
+        path_shape("axis", &format!("M{} {} v6", units(at.x), units(at.y)))
     };
     let buyers = |count: u32| args([("count", plain(grouped(count.into())))]);
     let mut shapes = vec![
-        drawn("most", &format!("M{} {} h{}", units(left), units(top), units(width))),
+        path_shape("most", &format!("M{} {} h{}", units(left), units(top), units(width))),
         label("begins", left, top - 6.0, duration(1_000 * MS_MAX as u64, words)),
-        drawn("axis", &format!("M{} {} h{}", units(left), units(bottom), units(width))),
+        path_shape("axis", &format!("M{} {} h{}", units(left), units(bottom), units(width))),
         tick(50_000),
         tick(100_000),
         label("", left + width / 2.0, bottom + 21.0, grouped(50_000)),
         label("ends", left + width, bottom + 21.0, words.fill("load.users", &buyers(100_000))),
-        drawn("curve", &shape::line(&places)),
+        path_shape("curve", &shape::line(&positions)),
     ];
     shapes.extend(dots);
     shapes

@@ -8,7 +8,7 @@ use model::shop::Owner;
 use model::time::Time;
 use model::wire::Start;
 
-use super::run::{Run, Shown};
+use super::run::{EventOutput, Run};
 use super::{COMMANDS_MAX, Driver};
 
 const UNDO_MAX: usize = 50;
@@ -18,7 +18,7 @@ pub(super) struct Version {
     commands: Vec<Timed>,
     /// The playback position, as an event count and a time. Both are needed because several events may
     /// share a timestamp.
-    happened: u64,
+    event_count: u64,
     at: Time,
     /// How far this version had been simulated.
     end: Time,
@@ -28,11 +28,11 @@ pub(super) struct Version {
 
 impl Driver {
     fn version(&self) -> Version {
-        let happened = self.run.sim.happened();
-        let ahead = self.marks.iter().filter(|mark| mark.happened > happened);
+        let event_count = self.run.sim.event_count();
+        let ahead = self.marks.iter().filter(|mark| mark.event_number > event_count);
         Version {
             commands: self.commands.clone(),
-            happened,
+            event_count,
             at: self.run.sim.now(),
             end: self.end,
             marks: ahead.cloned().collect(),
@@ -67,17 +67,17 @@ impl Driver {
 
     /// Replays a version as far as it had been simulated, then returns to its playback position.
     fn restore(&mut self, version: Version) {
-        self.replace(version.commands);
+        self.replace_commands(version.commands);
         self.end = version.end;
         self.run_to(version.end);
-        self.go_back(|run| run.sim.happened() <= version.happened && run.sim.now() <= version.at);
-        while self.run.sim.happened() < version.happened && self.next(version.at).is_some() {}
+        self.rewind(|run| run.sim.event_count() <= version.event_count && run.sim.now() <= version.at);
+        while self.run.sim.event_count() < version.event_count && self.next(version.at).is_some() {}
         self.run.sim.advance_to(version.at);
     }
 
     /// Replaces the run's commands. Checkpoints, lines and marks before the first differing command are
     /// kept, and the run rewinds to the last remaining checkpoint.
-    pub(super) fn replace(&mut self, commands: Vec<Timed>) {
+    pub(super) fn replace_commands(&mut self, commands: Vec<Timed>) {
         let same = self.commands.iter().zip(&commands).take_while(|(one, other)| one == other).count();
         let differing = [&self.commands, &commands].into_iter().filter_map(|commands| commands.get(same));
         let first = differing.map(|timed| timed.at).min().unwrap_or(self.run.sim.now());
@@ -85,8 +85,8 @@ impl Driver {
         self.lines.retain(|line| line.at < first);
         self.marks.retain(|mark| mark.at < first);
         self.commands = commands;
-        self.judged = None;
-        self.go_back(|_| true);
+        self.latency_causes = None;
+        self.rewind(|_| true);
     }
 
     /// Executes a command at the current time, rounded up to a whole millisecond.
@@ -95,9 +95,9 @@ impl Driver {
     /// already happened, we therefore rewind and execute the command before them. That fails if the
     /// command depends on them, for example if it drops a message that was just sent. In that case it is
     /// executed one millisecond later.
-    pub(super) fn act(&mut self, command: Command) -> Result<(), Refusal> {
-        if let Some(mut joined) = self.joined_by(&command) {
-            joined.act(command)?;
+    pub(super) fn execute(&mut self, command: Command) -> Result<(), Refusal> {
+        if let Some(mut joined) = self.with_customer_of(&command) {
+            joined.execute(command)?;
             *self = joined;
             return Ok(());
         }
@@ -108,18 +108,18 @@ impl Driver {
         if self.run.commands_done >= COMMANDS_MAX {
             return Err(Refusal::TooMany);
         }
-        let (at, next) = (self.run.sim.now().round_up_to_ms(), self.run.sim.next_moment());
+        let (at, next) = (self.run.sim.now().round_up_to_ms(), self.run.sim.next_command_time());
         if at == next {
-            return self.act_at(self.run.clone(), at, command);
+            return self.execute_at(self.run.clone(), at, command);
         }
         let before = self.checkpoint(|run| run.sim.now() < at);
-        let first_try = self.act_at(before, at, command.clone());
-        first_try.or_else(|_| self.act_at(self.run.clone(), next, command))
+        let first_try = self.execute_at(before, at, command.clone());
+        first_try.or_else(|_| self.execute_at(self.run.clone(), next, command))
     }
 
-    pub(super) fn act_together(&mut self, commands: Vec<Command>) -> Result<(), Refusal> {
+    pub(super) fn execute_all(&mut self, commands: Vec<Command>) -> Result<(), Refusal> {
         let mut before = std::mem::take(&mut self.undo);
-        let done = commands.into_iter().try_for_each(|command| self.act(command));
+        let done = commands.into_iter().try_for_each(|command| self.execute(command));
         before.extend(self.undo.drain(..).next());
         self.undo = before;
         done
@@ -129,7 +129,7 @@ impl Driver {
     /// present from the start. The home page and most lessons have one customer, but a host page may
     /// name others. Extra customers change nothing until they act, because each network link has its own
     /// random stream.
-    fn joined_by(&self, command: &Command) -> Option<Driver> {
+    fn with_customer_of(&self, command: &Command) -> Option<Driver> {
         let Owner::Customer(number) = command.client()?.owner() else { return None };
         let mut options = self.run.sim.options().clone();
         if number <= options.customers || options.set("customers", number.into()).is_err() {
@@ -145,28 +145,28 @@ impl Driver {
 
     /// Advances `run` to `at` and executes the command there. If the command is accepted, `run` becomes
     /// the current run.
-    fn act_at(&mut self, mut run: Run, at: Time, command: Command) -> Result<(), Refusal> {
-        let base = run.sim.happened();
+    fn execute_at(&mut self, mut run: Run, at: Time, command: Command) -> Result<(), Refusal> {
+        let base = run.sim.event_count();
         let done_before = &self.commands[..self.run.commands_done];
-        let mut shown = run.advance_before(done_before, at);
+        let mut outputs = run.advance_before(done_before, at);
         while let Some(timed) = done_before.get(run.commands_done).filter(|timed| timed.at <= at) {
             run.commands_done += 1;
             if let Ok(event) = run.sim.execute(&timed.command) {
-                shown.push(run.see(&event));
+                outputs.push(run.see(&event));
             }
         }
         let event = run.sim.execute(&command)?;
-        shown.push(run.see(&event));
-        self.remember_for_undo();
+        outputs.push(run.see(&event));
+        self.push_undo();
         self.commands.truncate(run.commands_done);
         self.commands.push(Timed { at, command });
         run.commands_done += 1;
-        self.fork(run, base, shown);
+        self.fork(run, base, outputs);
         self.run_to(at);
         Ok(())
     }
 
-    pub(super) fn remember_for_undo(&mut self) {
+    pub(super) fn push_undo(&mut self) {
         let current = self.version();
         self.undo.push(current);
         self.redo.clear();
@@ -174,16 +174,16 @@ impl Driver {
         self.undo.drain(..surplus);
     }
 
-    /// Discards everything after event number `base` and continues from `run`. `shown` holds the lines
+    /// Discards everything after event number `base` and continues from `run`. `outputs` holds the lines
     /// and marks of the events in `run` after `base`.
-    pub(super) fn fork(&mut self, run: Run, base: u64, shown: Vec<Shown>) {
-        self.lines_reset |= self.seen > base;
+    pub(super) fn fork(&mut self, run: Run, base: u64, outputs: Vec<EventOutput>) {
+        self.lines_reset |= self.last_sent_event > base;
         // A checkpoint at or after the time of the new command would be missing that command.
-        let is_before = |at: &Run| at.sim.happened() <= base && at.sim.now() < run.sim.now();
+        let is_before = |at: &Run| at.sim.event_count() <= base && at.sim.now() < run.sim.now();
         self.checkpoints.retain(is_before);
-        self.lines.retain(|line| line.happened <= base);
-        self.marks.retain(|mark| mark.happened <= base);
-        shown.into_iter().for_each(|shown| self.keep(shown));
+        self.lines.retain(|line| line.event_number <= base);
+        self.marks.retain(|mark| mark.event_number <= base);
+        outputs.into_iter().for_each(|outputs| self.keep(outputs));
         self.end = run.sim.now();
         self.run = run;
     }

@@ -20,17 +20,17 @@ impl Driver {
         Situation { sim, done: &self.commands[..*commands_done], promises, story }
     }
 
-    pub(super) fn possible(&self) -> impl Iterator<Item = &'static Move> {
+    pub(super) fn possible_moves(&self) -> impl Iterator<Item = &'static Move> {
         let now = self.situation();
         // A move discards all later commands, so none is offered until the opening has finished.
-        let game = self.game().filter(|_| now.sim.now() >= self.opens);
+        let game = self.game().filter(|_| now.sim.now() >= self.opens_at);
         let moves = game.map(|game| game.moves).unwrap_or_default();
         moves.iter().filter(move |chosen| (chosen.is_possible)(&now))
     }
 
     /// Whether a move with this name is possible now.
-    pub(super) fn knows(&self, name: &str) -> bool {
-        self.possible().any(|chosen| chosen.choices().iter().any(|(known, _)| known == name))
+    pub(super) fn is_move_possible(&self, name: &str) -> bool {
+        self.possible_moves().any(|chosen| chosen.choices().iter().any(|(known, _)| known == name))
     }
 
     pub(super) fn ending(&self) -> Option<&'static str> {
@@ -45,8 +45,8 @@ impl Driver {
     }
 
     /// Returns whether playback should pause for a move, and the ending reached so far, if any.
-    fn decision(&self) -> (bool, Option<&'static str>) {
-        (self.possible().any(|chosen| !chosen.is_live), self.ending())
+    fn pause_state(&self) -> (bool, Option<&'static str>) {
+        (self.possible_moves().any(|chosen| !chosen.is_live), self.ending())
     }
 
     /// Advances to `to`, stopping early at the next decision point or ending. Returns whether it stopped
@@ -56,13 +56,13 @@ impl Driver {
             self.run_to(to);
             return false;
         }
-        let before = self.decision();
+        let before = self.pause_state();
         loop {
             let has_more = self.next(to).is_some();
             if !has_more {
                 self.run_to(to);
             }
-            let now = self.decision();
+            let now = self.pause_state();
             if now != before && (now.0 || now.1.is_some()) {
                 self.end = self.end.max(self.run.sim.now());
                 return true;
@@ -76,10 +76,11 @@ impl Driver {
     pub(super) fn game_frame(&self) -> Option<frame::Game> {
         let game = self.game()?;
         let ending = self.ending().map(str::to_string);
-        let moves: Vec<&Move> = self.possible().filter(|chosen| chosen.stays || ending.is_none()).collect();
-        let slider = moves.iter().find(|chosen| !chosen.places.is_empty());
-        let slider =
-            slider.map(|chosen| Slider { name: chosen.name.to_string(), places: chosen.places.to_vec() });
+        let moves: Vec<&Move> =
+            self.possible_moves().filter(|chosen| chosen.outlasts_ending || ending.is_none()).collect();
+        let slider = moves.iter().find(|chosen| !chosen.slider_values.is_empty());
+        let slider = slider
+            .map(|chosen| Slider { name: chosen.name.to_string(), values: chosen.slider_values.to_vec() });
         let is_switched = game.switch.is_some_and(|rule| self.run.sim.rules().has(rule));
         let endings = game.endings.iter().map(|ending| frame::Ending {
             name: ending.name.to_string(),
@@ -99,25 +100,25 @@ impl Driver {
                 .collect(),
             slider,
             ending,
-            percent: (game.percent)(&self.situation()),
+            speed_percent: (game.speed_percent)(&self.situation()),
             pauses: false,
         })
     }
 
     /// Makes the named move. Its commands replace all later commands of the run, and a single undo
     /// reverts all of them.
-    pub(super) fn choose(&mut self, name: &str) -> Result<(), Refusal> {
-        let chosen = self.possible().find_map(|chosen| {
+    pub(super) fn make_move(&mut self, name: &str) -> Result<(), Refusal> {
+        let chosen = self.possible_moves().find_map(|chosen| {
             let choice = chosen.choices().into_iter().find(|(known, _)| known == name);
-            choice.map(|(_, place)| (chosen.steps, place))
+            choice.map(|(_, position)| (chosen.steps, position))
         });
-        let (steps, place) = chosen.ok_or(Refusal::NotInThisLesson)?;
-        let Resolved { commands, .. } = resolve(self.run.sim.clone(), steps(&self.run.sim, place));
+        let (steps, position) = chosen.ok_or(Refusal::NotInThisLesson)?;
+        let Resolved { commands, .. } = resolve(self.run.sim.clone(), steps(&self.run.sim, position));
         let Some(first) = commands.first().map(|timed| timed.at) else { return Ok(()) };
-        self.remember_for_undo();
+        self.push_undo();
         self.commands.truncate(self.run.commands_done);
         self.commands.extend(commands);
-        self.fork(self.run.clone(), self.run.sim.happened(), Vec::new());
+        self.fork(self.run.clone(), self.run.sim.event_count(), Vec::new());
         self.run_to(first);
         Ok(())
     }

@@ -15,9 +15,9 @@ mod writing;
 
 use crate::hunt::Hunt;
 use crate::lesson::{Lesson, Setup};
-use crate::observe::{self, Focus, Recorder, Writer};
+use crate::observe::{self, Focus, TimelineRecorder, TraceWriter};
 use crate::script::{self, Script};
-use crate::share::{self, Shared, Unreadable};
+use crate::share::{self, SharedRun, Unreadable};
 use crate::sim::ENGINE;
 use model::command::{Command, Refusal, Timed};
 use model::frame::{Frame, GoalDone, Line, Mark};
@@ -25,12 +25,12 @@ use model::history::History;
 use model::ids::SERVERS_MAX;
 use model::rules::{Rule, Rules};
 use model::time::{Span, StoryClock, Time};
-use model::wire::{Abilities, Disaster, Done, FromWorker, Start, ToWorker};
+use model::wire::{Abilities, Counterexample, Done, FromWorker, Start, ToWorker};
 
 use branches::Version;
 pub(crate) use run::Run;
-use what_if::Judged;
-use writing::misread;
+use what_if::LatencyCauses;
+use writing::code_error;
 
 /// The maximum number of event list lines that are resent to the page after a jump in time.
 const LINES_AFTER_JUMP: usize = 80;
@@ -58,19 +58,19 @@ pub struct Driver {
     marks: Vec<Mark>,
     /// The earliest time at which a loaded run is shown, which is after the game's opening if it has
     /// one.
-    opens: Time,
+    opens_at: Time,
     /// How far the run has been simulated.
     end: Time,
     undo: Vec<Version>,
     redo: Vec<Version>,
     /// In comparison mode, the same run under the correct rules.
-    other: Option<Box<Driver>>,
+    comparison: Option<Box<Driver>>,
     /// The search for a counterexample. It is independent of the current run.
     hunt: Option<Hunt>,
     focus: Focus,
-    judged: Option<Judged>,
+    latency_causes: Option<LatencyCauses>,
     /// The number of the last event sent to the page.
-    seen: u64,
+    last_sent_event: u64,
     /// Whether the page must clear its event list, because the run was rewound or its later events were
     /// discarded.
     lines_reset: bool,
@@ -91,8 +91,8 @@ impl Driver {
     fn of(start: &Start) -> Driver {
         let setup = Setup::of(start);
         let run = Run::new(&setup, start);
-        let marks = run.status.first_marks(run.sim.happened());
-        let (commands, opens) = match game::opening(start, &run) {
+        let marks = run.status.first_marks(run.sim.event_count());
+        let (commands, opens_at) = match game::opening(start, &run) {
             Some(opening) => (opening.commands, opening.opens),
             None => (start.commands.iter().take(COMMANDS_MAX).cloned().collect(), Time::ZERO),
         };
@@ -107,12 +107,12 @@ impl Driver {
             end: Time::ZERO,
             undo: Vec::new(),
             redo: Vec::new(),
-            opens,
-            other: None,
+            opens_at,
+            comparison: None,
             hunt: None,
             focus: Focus::default(),
-            judged: None,
-            seen: 0,
+            latency_causes: None,
+            last_sent_event: 0,
             lines_reset: true,
         }
     }
@@ -135,26 +135,28 @@ impl Driver {
             ToWorker::OpenFile { text } if script::is_script(&text) => return self.open_script(&text),
             ToWorker::OpenFile { text } => return self.open(share::open(&text)),
             ToWorker::Share => return self.share(),
-            ToWorker::ShareDisaster(Disaster { start, at, .. }) => return shared(start, at),
+            ToWorker::ShareCounterexample(Counterexample { start, at, .. }) => return shared(start, at),
             ToWorker::History => return FromWorker::History(self.history()),
             ToWorker::Marks => return FromWorker::Marks(self.track()),
-            ToWorker::Decide { code, before } => return self.decide(&code, before),
+            ToWorker::RunUserCode { code, counterexample: before } => {
+                return self.apply_user_code(&code, before);
+            }
             ToWorker::Hunt(start) => {
                 self.hunt = Some(Hunt::of(&start));
-                return self.hunt_on();
+                return self.continue_hunt();
             }
-            ToWorker::HuntOn => return self.hunt_on(),
+            ToWorker::ContinueHunt => return self.continue_hunt(),
             ToWorker::Load(start) => {
                 *self = Driver::of(&start);
-                self.seek(start.at.max(self.opens));
+                self.seek(start.at.max(self.opens_at));
             }
-            ToWorker::Do(command) => refused = self.act(command).err(),
-            ToWorker::Together(commands) => refused = self.act_together(commands).err(),
-            ToWorker::Choose { name } => refused = self.choose(&name).err(),
+            ToWorker::Do(command) => refused = self.execute(command).err(),
+            ToWorker::DoAll(commands) => refused = self.execute_all(commands).err(),
+            ToWorker::Choose { name } => refused = self.make_move(&name).err(),
             ToWorker::Step => self.next_line(STEP_MAX, |_| true),
             ToWorker::Back => self.previous_line(|_| true),
             ToWorker::Seek { at } => self.seek(at),
-            ToWorker::SeekLine { happened } => self.seek_line(happened),
+            ToWorker::SeekLine { event_number: happened } => self.seek_line(happened),
             ToWorker::NextKey => self.next_line(KEY_MAX, |line| line.key),
             ToWorker::PreviousKey => self.previous_line(|line| line.key),
             ToWorker::Undo => self.undo(),
@@ -162,7 +164,7 @@ impl Driver {
             ToWorker::Columns { first } => self.focus.columns = first.map(|first| first.max(1)),
             ToWorker::Disk { of } => self.focus.disk_of = of,
             ToWorker::CompareRight => {
-                self.other = Some(Box::new(self.under(Rules::default().in_force().collect())));
+                self.comparison = Some(Box::new(self.with_rules(Rules::default().in_force().collect())));
             }
             // Only a recording has several runs.
             ToWorker::State | ToWorker::Recorded { .. } => (),
@@ -175,8 +177,8 @@ impl Driver {
         // While a game's opening or a move is still playing, include its pending commands. If the user
         // has rewound to a decision point, leave them out.
         let is_newest = self.run.sim.now() >= self.end;
-        let goes_on = self.game().is_some() && (is_newest || self.possible().next().is_none());
-        let count = if goes_on { self.commands.len() } else { self.run.commands_done };
+        let include_pending = self.game().is_some() && (is_newest || self.possible_moves().next().is_none());
+        let count = if include_pending { self.commands.len() } else { self.run.commands_done };
         let start =
             Start { commands: self.commands[..count].to_vec(), at: self.run.sim.now(), ..self.start.clone() };
         shared(start, self.run.sim.now())
@@ -184,10 +186,10 @@ impl Driver {
 
     /// Opens a shared run at its saved time. If it could not be decoded, the current run is left
     /// unchanged.
-    fn open(&mut self, read: Result<Shared, Unreadable>) -> FromWorker {
+    fn open(&mut self, read: Result<SharedRun, Unreadable>) -> FromWorker {
         let shared = match read {
             Ok(shared) => shared,
-            Err(Unreadable::Mistake(mistake)) => return FromWorker::Misread(misread(mistake)),
+            Err(Unreadable::Mistake(error)) => return FromWorker::CodeError(code_error(error)),
             Err(reason) => return FromWorker::Unreadable { reason: reason.name().to_string() },
         };
         let (plays_alike, start) = (shared.plays_alike(), shared.start);
@@ -196,18 +198,18 @@ impl Driver {
         let done = self.done(None);
         FromWorker::Opened {
             start: Start { commands: Vec::new(), at: Time::ZERO, ..start },
-            plays_alike,
+            replays_identically: plays_alike,
             done,
         }
     }
 
     fn open_script(&mut self, text: &str) -> FromWorker {
         match Script::read(text) {
-            Err(mistake) => FromWorker::Mistake(mistake),
-            Ok(script) if script.passes() > share::TIME_MAX.since(Time::ZERO) => {
-                FromWorker::Mistake("here, a run may last one simulated hour".to_string())
+            Err(error) => FromWorker::FileError(error),
+            Ok(script) if script.min_duration() > share::TIME_MAX.since(Time::ZERO) => {
+                FromWorker::FileError("here, a run may last one simulated hour".to_string())
             }
-            Ok(script) => self.open(Ok(Shared { engine: ENGINE, start: script.run() })),
+            Ok(script) => self.open(Ok(SharedRun { engine: ENGINE, start: script.run() })),
         }
     }
 
@@ -217,7 +219,7 @@ impl Driver {
         let joins =
             |timed: &&Timed| matches!(timed.command, Command::AddServer | Command::ReplaceServer { .. });
         let joining = self.commands.iter().filter(joins).count().min(usize::from(SERVERS_MAX)) as u8;
-        run.recorder = Some(Recorder::new(&run.sim, joining));
+        run.recorder = Some(TimelineRecorder::new(&run.sim, joining));
         while run.next(&self.commands, self.end).is_some() {}
         run.sim.advance_to(self.end);
         let recorder = run.recorder.take();
@@ -225,27 +227,27 @@ impl Driver {
     }
 
     /// Replays the run and exports it as a trace file in the format of `docs/your-raft.md`.
-    pub fn written(&self) -> String {
+    pub fn export_trace(&self) -> String {
         let mut run = Run::new(&Setup::of(&self.start), &self.start);
-        run.writer = Some(Writer::new(&run.sim));
+        run.writer = Some(TraceWriter::new(&run.sim));
         while run.next(&self.commands, self.end).is_some() {}
-        run.writer.map(Writer::finish).unwrap_or_default()
+        run.writer.map(TraceWriter::finish).unwrap_or_default()
     }
 
     fn done(&mut self, refused: Option<Refusal>) -> Done {
         Done { refused, hash: format!("{:016x}", self.run.sim.hash()), frame: self.frame() }
     }
 
-    fn hunt_on(&mut self) -> FromWorker {
-        FromWorker::Hunted(self.hunt.as_mut().map(Hunt::go_on).unwrap_or_default())
+    fn continue_hunt(&mut self) -> FromWorker {
+        FromWorker::HuntStatus(self.hunt.as_mut().map(Hunt::advance).unwrap_or_default())
     }
 
     /// Advances to `to`, stopping early at a lesson's next decision point. The page polls many times a
     /// second, so no frame is sent if nothing has happened.
     fn advance(&mut self, to: Time) -> FromWorker {
-        let before = self.run.sim.happened();
+        let before = self.run.sim.event_count();
         let pauses = self.play_to(to);
-        let quiet = !pauses && self.run.sim.happened() == before && self.advance_other();
+        let quiet = !pauses && self.run.sim.event_count() == before && self.advance_comparison();
         if quiet && !self.lines_reset {
             return FromWorker::Unchanged { at: self.run.sim.now() };
         }
@@ -257,31 +259,31 @@ impl Driver {
     }
 
     /// Creates a driver at time zero with the same start and commands but different rules.
-    fn under(&self, rules: Vec<Rule>) -> Driver {
+    fn with_rules(&self, rules: Vec<Rule>) -> Driver {
         let commands = self.commands.clone();
         Driver::of(&Start { rules, commands, ..self.start.clone() })
     }
 
     /// Syncs a comparison run with the main run by adopting its commands and seeking to its time.
-    fn follow(&mut self, commands: &[Timed], now: Time) {
+    fn sync_with(&mut self, commands: &[Timed], now: Time) {
         if self.commands != commands {
-            self.replace(commands.to_vec());
+            self.replace_commands(commands.to_vec());
         }
         self.seek(now);
     }
 
     /// Brings the comparison run to the current time. Returns true if no event happened in it.
-    fn advance_other(&mut self) -> bool {
-        let Some(other) = &mut self.other else { return true };
-        let before = other.run.sim.happened();
-        other.follow(&self.commands, self.run.sim.now());
-        other.run.sim.happened() == before
+    fn advance_comparison(&mut self) -> bool {
+        let Some(other) = &mut self.comparison else { return true };
+        let before = other.run.sim.event_count();
+        other.sync_with(&self.commands, self.run.sim.now());
+        other.run.sim.event_count() == before
     }
 
     /// The time at which the event lists of the two compared runs first differ, or `None` if they match
     /// so far.
     fn diverges_at(&self) -> Option<Time> {
-        let (other, now) = (self.other.as_ref()?, self.run.sim.now());
+        let (other, now) = (self.comparison.as_ref()?, self.run.sim.now());
         let up_to_now = |lines: &'_ [Line]| lines.partition_point(|line| line.at <= now);
         let ours = &self.lines[..up_to_now(&self.lines)];
         let theirs = &other.lines[..up_to_now(&other.lines)];
@@ -291,20 +293,20 @@ impl Driver {
     }
 
     fn frame(&mut self) -> Frame {
-        let (now, reset) = (self.run.sim.happened(), self.lines_reset);
-        let first = if reset { 0 } else { self.seen + 1 };
-        let new = self.lines.iter().filter(|line| (first..=now).contains(&line.happened));
+        let (now, reset) = (self.run.sim.event_count(), self.lines_reset);
+        let first = if reset { 0 } else { self.last_sent_event + 1 };
+        let new = self.lines.iter().filter(|line| (first..=now).contains(&line.event_number));
         let mut lines: Vec<Line> = new.cloned().collect();
         if reset {
             lines.drain(..lines.len().saturating_sub(LINES_AFTER_JUMP));
         }
-        self.seen = now;
+        self.last_sent_event = now;
         self.lines_reset = false;
         let what_if = self.what_if();
         let Run { sim, promises, story, goal, .. } = &self.run;
         let mut frame = Frame {
             end: self.end,
-            story: self.story_clock,
+            story_clock: self.story_clock,
             lines,
             lines_reset: reset,
             game: self.game_frame(),
@@ -312,14 +314,14 @@ impl Driver {
             tasks: goal.as_ref().map(|goal| goal.tasks(sim)).unwrap_or_default(),
             can_undo: !self.undo.is_empty(),
             can_redo: !self.redo.is_empty(),
-            thought: self.run.thought(),
+            evaluation: self.run.evaluation(),
             what_if,
             ..observe::frame(sim, promises, story, self.focus)
         };
         if let Some(customer) = frame.clients.first_mut() {
-            customer.purse.is_harmed |= self.has_ended_badly();
+            customer.account.has_violation |= self.has_ended_badly();
         }
-        frame.other = self.other_frame();
+        frame.comparison = self.comparison_frame();
         frame
     }
 
@@ -334,17 +336,17 @@ impl Driver {
 
     /// The comparison run's frame at the current time. It has no lines, because the page shows only one
     /// event list.
-    fn other_frame(&mut self) -> Option<Box<Frame>> {
-        self.advance_other();
-        let frame = self.other.as_mut()?.frame();
+    fn comparison_frame(&mut self) -> Option<Box<Frame>> {
+        self.advance_comparison();
+        let frame = self.comparison.as_mut()?.frame();
         Some(Box::new(Frame { lines: Vec::new(), ..frame }))
     }
 }
 
 /// Encodes a run as a link, a file and a script. The script plays up to `end`.
 fn shared(start: Start, end: Time) -> FromWorker {
-    let shared = Shared { engine: ENGINE, start };
+    let shared = SharedRun { engine: ENGINE, start };
     let (share, file) = (share::encode(&shared), share::save(&shared));
     let start = Start { at: end, ..shared.start };
-    FromWorker::Shared { share, file, script: script::write(&Shared { start, ..shared }) }
+    FromWorker::Shared { share, file, script: script::write(&SharedRun { start, ..shared }) }
 }

@@ -4,16 +4,16 @@
 
 use crate::lesson::{Goal, Lesson, Setup};
 use crate::observe;
-use crate::observe::{Logs, Recorder, Status, Writer};
+use crate::observe::{Logs, Status, TimelineRecorder, TraceWriter};
 use crate::promise::Promises;
 use crate::sim::{Sim, TraceEvent};
 use crate::story::Story;
-use crate::what_if::WhatIf;
+use crate::what_if::LatencyTracker;
 use model::command::Timed;
-use model::frame::{Line, Mark, Thought};
+use model::frame::{Evaluation, Line, Mark};
 use model::time::{Span, Time};
 use model::wire::{Part, Start};
-use raft::decisions::{Heard, listen};
+use raft::decisions::{TracedCall, trace_calls};
 
 /// The state of a run at one point in time. A clone serves as a checkpoint.
 #[derive(Clone)]
@@ -21,7 +21,7 @@ pub(crate) struct Run {
     pub(crate) sim: Sim,
     pub(crate) promises: Promises,
     pub(super) story: Story,
-    pub(super) what_if: WhatIf,
+    pub(super) latency: LatencyTracker,
     /// How many of the run's commands have been executed.
     pub(super) commands_done: usize,
     /// Compared before and after each event to derive the slider marks.
@@ -29,17 +29,17 @@ pub(crate) struct Run {
     /// Tracks progress in the lesson's challenge, if one is being played.
     pub(super) goal: Option<Goal>,
     /// Set only while the timeline is being recorded, because recording uses a lot of memory.
-    pub(super) recorder: Option<Recorder>,
+    pub(super) recorder: Option<TimelineRecorder>,
     /// Set only while the run is being exported as a trace file.
-    pub(super) writer: Option<Writer>,
+    pub(super) writer: Option<TraceWriter>,
     /// The most recent call to user code, with the event that triggered it and the relevant logs at that
     /// time.
-    heard: Option<(TraceEvent, Heard, Logs)>,
+    last_call: Option<(TraceEvent, TracedCall, Logs)>,
 }
 
 /// The event list line and slider marks produced by one event. A refused command produces neither.
 #[derive(Default)]
-pub(crate) struct Shown {
+pub(crate) struct EventOutput {
     pub(crate) line: Option<Line>,
     pub(super) marks: Vec<Mark>,
 }
@@ -72,44 +72,44 @@ impl Run {
             sim,
             promises,
             story,
-            what_if: WhatIf::default(),
+            latency: LatencyTracker::default(),
             commands_done: 0,
             status,
             goal,
             recorder: None,
             writer: None,
-            heard: None,
+            last_call: None,
         }
     }
 
     /// Executes the next command or event. Returns `None` if nothing is due by `limit`.
-    pub(super) fn next(&mut self, commands: &[Timed], limit: Time) -> Option<Shown> {
+    pub(super) fn next(&mut self, commands: &[Timed], limit: Time) -> Option<EventOutput> {
         let mut left = &commands[self.commands_done..];
-        let (event, heard) = match self.sim.rules().written {
-            Some(_) => listen(|| self.sim.play(&mut left, limit)),
+        let (event, traced) = match self.sim.rules().written {
+            Some(_) => trace_calls(|| self.sim.play(&mut left, limit)),
             None => (self.sim.play(&mut left, limit), Vec::new()),
         };
         self.commands_done = commands.len() - left.len();
         let event = event?;
-        if let Some(heard) = heard.into_iter().next_back() {
-            let logs = observe::logs(&self.sim, &event, &heard);
-            self.heard = Some((event.clone(), heard, logs));
+        if let Some(traced) = traced.into_iter().next_back() {
+            let logs = observe::logs(&self.sim, &event, &traced);
+            self.last_call = Some((event.clone(), traced, logs));
         }
         Some(self.see(&event))
     }
 
-    pub(super) fn thought(&self) -> Option<Thought> {
-        let (event, heard, logs) = self.heard.as_ref()?;
-        observe::thought(self.sim.rules().written?, event, heard, logs.clone())
+    pub(super) fn evaluation(&self) -> Option<Evaluation> {
+        let (event, call, logs) = self.last_call.as_ref()?;
+        observe::evaluation(self.sim.rules().written?, event, call, logs.clone())
     }
 
     /// Passes an event to every observer and returns its line and marks.
-    pub(crate) fn see(&mut self, event: &TraceEvent) -> Shown {
+    pub(crate) fn see(&mut self, event: &TraceEvent) -> EventOutput {
         self.promises.see(&self.sim, event);
         self.story.see(&self.sim, event);
-        self.what_if.see(&self.sim, event);
+        self.latency.see(&self.sim, event);
         if let Some(goal) = &mut self.goal {
-            goal.see(&self.sim, event);
+            goal.observe(&self.sim, event);
         }
         let before = std::mem::replace(&mut self.status, Status::of(&self.sim, &self.promises));
         let line = observe::line(&self.sim, event);
@@ -119,15 +119,15 @@ impl Run {
         if let Some(recorder) = &mut self.recorder {
             recorder.see(&self.sim, event, line.clone());
         }
-        Shown { line, marks: observe::marks(event, &before, &self.status) }
+        EventOutput { line, marks: observe::marks(event, &before, &self.status) }
     }
 
-    /// Plays everything strictly before `moment`, which must be a whole millisecond. A command can then
-    /// still be executed at `moment`, ahead of the events due at that time.
-    pub(super) fn advance_before(&mut self, commands: &[Timed], moment: Time) -> Vec<Shown> {
-        let last = moment - Span::from_us(1);
-        let shown = std::iter::from_fn(|| self.next(commands, last)).collect();
-        self.sim.advance_to(moment);
-        shown
+    /// Plays everything strictly before `time`, which must be a whole millisecond. A command can then
+    /// still be executed at `time`, ahead of the events due at that time.
+    pub(super) fn advance_before(&mut self, commands: &[Timed], time: Time) -> Vec<EventOutput> {
+        let last = time - Span::from_us(1);
+        let outputs = std::iter::from_fn(|| self.next(commands, last)).collect();
+        self.sim.advance_to(time);
+        outputs
     }
 }

@@ -6,7 +6,7 @@ use model::frame::Line;
 use model::time::{Span, Time};
 
 use super::Driver;
-use super::run::{Run, Shown};
+use super::run::{EventOutput, Run};
 
 /// Simulated time between two checkpoints.
 const CHECKPOINT_EVERY: Span = Span::from_ms(2_000);
@@ -24,31 +24,31 @@ impl Driver {
     /// Executes the next command or event and returns its event list line, if it has one. The outer
     /// `None` means that nothing is due by `limit`.
     pub(super) fn next(&mut self, limit: Time) -> Option<Option<Line>> {
-        let shown = self.run.next(&self.commands, limit)?;
-        let line = shown.line.clone();
-        self.keep(shown);
-        self.keep_checkpoint();
+        let output = self.run.next(&self.commands, limit)?;
+        let line = output.line.clone();
+        self.keep(output);
+        self.checkpoint_if_due();
         Some(line)
     }
 
     /// Stores an event's line and marks unless they are already stored. They are when events up to `end`
     /// are replayed after a rewind.
-    pub(super) fn keep(&mut self, shown: Shown) {
-        let known = self.lines.last().map_or(0, |line| line.happened);
-        self.lines.extend(shown.line.filter(|line| line.happened > known));
-        let known = self.marks.last().map_or(0, |mark| mark.happened);
-        self.marks.extend(shown.marks.into_iter().filter(|mark| mark.happened > known));
+    pub(super) fn keep(&mut self, output: EventOutput) {
+        let known = self.lines.last().map_or(0, |line| line.event_number);
+        self.lines.extend(output.line.filter(|line| line.event_number > known));
+        let known = self.marks.last().map_or(0, |mark| mark.event_number);
+        self.marks.extend(output.marks.into_iter().filter(|mark| mark.event_number > known));
     }
 
-    fn keep_checkpoint(&mut self) {
+    fn checkpoint_if_due(&mut self) {
         let last = self.checkpoints.last().map_or(Time::ZERO, |run| run.sim.now());
         if self.run.sim.now() < last + CHECKPOINT_EVERY {
             return;
         }
         self.checkpoints.push(self.run.clone());
         let has_machines = self.run.sim.machines().is_some();
-        let most = if has_machines { MACHINE_CHECKPOINTS_MAX } else { CLUSTER_CHECKPOINTS_MAX };
-        if self.checkpoints.len() > most {
+        let limit = if has_machines { MACHINE_CHECKPOINTS_MAX } else { CLUSTER_CHECKPOINTS_MAX };
+        if self.checkpoints.len() > limit {
             let mut keep = false;
             self.checkpoints.retain(|_| {
                 keep = !keep;
@@ -70,36 +70,36 @@ impl Driver {
     pub(super) fn seek(&mut self, at: Time) {
         let at = at.max(Time::ZERO);
         if at < self.run.sim.now() {
-            self.go_back(|run| run.sim.now() <= at);
+            self.rewind(|run| run.sim.now() <= at);
         }
         self.run_to(at);
     }
 
-    pub(super) fn seek_line(&mut self, happened: u64) {
-        if happened < self.run.sim.happened() {
-            self.go_back(|run| run.sim.happened() <= happened);
+    pub(super) fn seek_line(&mut self, event_number: u64) {
+        if event_number < self.run.sim.event_count() {
+            self.rewind(|run| run.sim.event_count() <= event_number);
         }
         let end = self.end;
-        while self.run.sim.happened() < happened && self.next(end).is_some() {}
+        while self.run.sim.event_count() < event_number && self.next(end).is_some() {}
     }
 
-    /// Rewinds to the latest checkpoint that satisfies `fits`, or to the start of the run.
-    pub(super) fn go_back(&mut self, fits: impl Fn(&Run) -> bool) {
-        self.run = self.checkpoint(fits);
+    /// Rewinds to the latest checkpoint that satisfies `predicate`, or to the start of the run.
+    pub(super) fn rewind(&mut self, predicate: impl Fn(&Run) -> bool) {
+        self.run = self.checkpoint(predicate);
         self.lines_reset = true;
     }
 
-    /// Clones the latest checkpoint that satisfies `fits`, or creates a fresh run if there is none.
-    pub(super) fn checkpoint(&self, fits: impl Fn(&Run) -> bool) -> Run {
-        let checkpoint = self.checkpoints.iter().rev().find(|run| fits(run)).cloned();
+    /// Clones the latest checkpoint that satisfies `predicate`, or creates a fresh run if there is none.
+    pub(super) fn checkpoint(&self, predicate: impl Fn(&Run) -> bool) -> Run {
+        let checkpoint = self.checkpoints.iter().rev().find(|run| predicate(run)).cloned();
         checkpoint.unwrap_or_else(|| Run::new(&Setup::of(&self.start), &self.start))
     }
 
-    /// Advances to the next line that satisfies `fits`, but by no more than `most`.
-    pub(super) fn next_line(&mut self, most: Span, fits: impl Fn(&Line) -> bool) {
-        let limit = self.run.sim.now() + most;
+    /// Advances to the next line that satisfies `predicate`, but by no more than `limit`.
+    pub(super) fn next_line(&mut self, max_span: Span, predicate: impl Fn(&Line) -> bool) {
+        let limit = self.run.sim.now() + max_span;
         while let Some(line) = self.next(limit) {
-            if line.is_some_and(|line| fits(&line)) {
+            if line.is_some_and(|line| predicate(&line)) {
                 self.end = self.end.max(self.run.sim.now());
                 return;
             }
@@ -107,12 +107,12 @@ impl Driver {
         self.run_to(limit);
     }
 
-    /// Rewinds to the previous line that satisfies `fits`, or to the start of the run.
-    pub(super) fn previous_line(&mut self, fits: impl Fn(&Line) -> bool) {
-        let now = self.run.sim.happened();
-        match self.lines.iter().rev().find(|line| line.happened < now && fits(line)) {
-            Some(line) => self.seek_line(line.happened),
-            None => self.go_back(|_| false),
+    /// Rewinds to the previous line that satisfies `predicate`, or to the start of the run.
+    pub(super) fn previous_line(&mut self, predicate: impl Fn(&Line) -> bool) {
+        let now = self.run.sim.event_count();
+        match self.lines.iter().rev().find(|line| line.event_number < now && predicate(line)) {
+            Some(line) => self.seek_line(line.event_number),
+            None => self.rewind(|_| false),
         }
     }
 }

@@ -9,13 +9,13 @@ use model::wire::{Start, ToWorker};
 use super::Driver;
 
 /// How much simulated time to wait for a move to become possible or for an ending to be reached.
-const PATIENCE: Span = Span::from_ms(60_000);
+const TIMEOUT: Span = Span::from_ms(60_000);
 
 impl Driver {
-    /// Plays a lesson to its ending by following a walkthrough. See [`crate::lesson::Ending::way`] for
+    /// Plays a lesson to its ending by following a walkthrough. See [`crate::lesson::Ending::walkthrough`] for
     /// the format.
-    pub fn play(lesson: LessonId, way: &str, seed: u32) -> Driver {
-        let switched = way.strip_prefix("switch");
+    pub fn play(lesson: LessonId, walkthrough: &str, seed: u32) -> Driver {
+        let switched = walkthrough.strip_prefix("switch");
         let rules = Lesson::of(lesson).game.switch.filter(|_| switched.is_some());
         let mut driver = Driver::new();
         driver.receive(ToWorker::Load(Start {
@@ -24,15 +24,15 @@ impl Driver {
             rules: rules.into_iter().collect(),
             ..Start::default()
         }));
-        driver.follow_way(switched.unwrap_or(way));
+        driver.follow_walkthrough(switched.unwrap_or(walkthrough));
         driver.play_to_ending();
         driver
     }
 
     /// Follows a walkthrough. A number waits that many milliseconds, and a move name makes that move as
     /// soon as it is possible.
-    pub fn follow_way(&mut self, way: &str) {
-        for word in way.split_whitespace() {
+    pub fn follow_walkthrough(&mut self, walkthrough: &str) {
+        for word in walkthrough.split_whitespace() {
             match word.parse() {
                 Ok(ms) => {
                     let to = self.run.sim.now() + Span::from_ms(ms);
@@ -40,15 +40,15 @@ impl Driver {
                 }
                 // If the move never becomes possible, it is skipped, which shows up as the wrong ending.
                 Err(_) => {
-                    self.play_until(self.run.sim.now() + PATIENCE, |driver| driver.knows(word));
-                    let _ = self.choose(word);
+                    self.play_until(self.run.sim.now() + TIMEOUT, |driver| driver.is_move_possible(word));
+                    let _ = self.make_move(word);
                 }
             }
         }
     }
 
     pub fn play_to_ending(&mut self) {
-        self.play_until(self.run.sim.now() + PATIENCE, |driver| driver.ending().is_some());
+        self.play_until(self.run.sim.now() + TIMEOUT, |driver| driver.ending().is_some());
     }
 
     /// Advances until `to` or until `is_over` holds, without pausing at decision points.

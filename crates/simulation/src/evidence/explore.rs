@@ -65,51 +65,51 @@ pub enum Step {
 }
 
 #[derive(Clone, Debug)]
-pub struct Explored {
+pub struct Exploration {
     /// The number of distinct states found.
     pub states: usize,
     /// Whether the whole state space was explored.
     pub is_complete: bool,
     /// A broken promise and the shortest sequence of steps that breaks it.
-    pub disaster: Option<(&'static str, Vec<(ServerId, Step)>)>,
+    pub counterexample: Option<(&'static str, Vec<(ServerId, Step)>)>,
 }
 
-/// Explores the state space breadth-first, stopping at the first violation or after `most` states.
-pub fn explore(limits: Limits, rules: Rules, most: usize) -> Explored {
+/// Explores the state space breadth-first, stopping at the first violation or after `max_states` states.
+pub fn explore(limits: Limits, rules: Rules, max_states: usize) -> Exploration {
     let mut explorer = Explorer { rules, limits, ..Explorer::default() };
-    let mut states = vec![Visited { state: explorer.opening(), from: None }];
+    let mut states = vec![Visited { state: explorer.initial_state(), parent: None }];
     let mut seen = BTreeSet::from([stable_hash(&states[0].state)]);
     let mut here = 0;
-    while here < states.len() && states.len() < most {
+    while here < states.len() && states.len() < max_states {
         let state = states[here].state.clone();
         for (server, step) in explorer.steps(&state) {
             match explorer.after(&state, server, step) {
                 Ok(Some(after)) if seen.insert(stable_hash(&after)) => {
-                    states.push(Visited { state: after, from: Some((here, server, step)) });
+                    states.push(Visited { state: after, parent: Some((here, server, step)) });
                 }
                 Ok(_) => {}
                 Err(promise) => {
                     let last = Some((here, server, step));
-                    let way = std::iter::successors(last, |(before, ..)| states[*before].from);
-                    let mut way: Vec<_> = way.map(|(_, server, step)| (server, step)).collect();
-                    way.reverse();
-                    return Explored {
+                    let path = std::iter::successors(last, |(before, ..)| states[*before].parent);
+                    let mut path: Vec<_> = path.map(|(_, server, step)| (server, step)).collect();
+                    path.reverse();
+                    return Exploration {
                         states: states.len(),
                         is_complete: false,
-                        disaster: Some((promise, way)),
+                        counterexample: Some((promise, path)),
                     };
                 }
             }
         }
         here += 1;
     }
-    Explored { states: states.len(), is_complete: here == states.len(), disaster: None }
+    Exploration { states: states.len(), is_complete: here == states.len(), counterexample: None }
 }
 
 struct Visited {
     state: State,
     /// The index of the parent state, and the step that led from it to this one.
-    from: Option<(usize, ServerId, Step)>,
+    parent: Option<(usize, ServerId, Step)>,
 }
 
 /// The global state. Servers, messages and logs are stored as IDs interned by [`Explorer`].
@@ -118,7 +118,7 @@ struct State {
     servers: [usize; MACHINES],
     /// All messages that were ever sent.
     network: BTreeSet<usize>,
-    left: Limits,
+    remaining: Limits,
     /// The leader of each generation.
     leaders: BTreeMap<u64, ServerId>,
     /// The ID of the longest log prefix that any server has considered committed. These entries must
@@ -156,26 +156,26 @@ struct Reaction {
     server: usize,
     sent: Vec<usize>,
     /// The requests whose outcome the server sent to the client.
-    told: Vec<RequestNumber>,
+    answered: Vec<RequestNumber>,
     refuses_to_start: bool,
 }
 
 /// Interns values: each distinct value gets an integer ID, which keeps states small and fast to compare.
-struct Numbered<T> {
+struct Interner<T> {
     all: Vec<T>,
     numbers: BTreeMap<u64, usize>,
 }
 
-impl<T> Default for Numbered<T> {
+impl<T> Default for Interner<T> {
     fn default() -> Self {
-        Numbered { all: Vec::new(), numbers: BTreeMap::new() }
+        Interner { all: Vec::new(), numbers: BTreeMap::new() }
     }
 }
 
-impl<T: Hash> Numbered<T> {
-    fn number(&mut self, thing: T) -> usize {
-        *self.numbers.entry(stable_hash(&thing)).or_insert_with(|| {
-            self.all.push(thing);
+impl<T: Hash> Interner<T> {
+    fn intern(&mut self, value: T) -> usize {
+        *self.numbers.entry(stable_hash(&value)).or_insert_with(|| {
+            self.all.push(value);
             self.all.len() - 1
         })
     }
@@ -185,23 +185,23 @@ impl<T: Hash> Numbered<T> {
 struct Explorer {
     rules: Rules,
     limits: Limits,
-    servers: Numbered<Server>,
-    messages: Numbered<Sent>,
-    logs: Numbered<Vec<Entry>>,
+    servers: Interner<Server>,
+    messages: Interner<Sent>,
+    logs: Interner<Vec<Entry>>,
     reactions: BTreeMap<(usize, Step, bool), Rc<Reaction>>,
 }
 
 impl Explorer {
     /// Builds the initial state, in which A is the leader and no messages are in flight.
-    fn opening(&mut self) -> State {
+    fn initial_state(&mut self) -> State {
         let limits = self.limits;
         let server = |id| Server::down(Disk::new(id));
         let mut state = State {
-            servers: std::array::from_fn(|id| self.servers.number(server(ServerId::new(id as u8)))),
+            servers: std::array::from_fn(|id| self.servers.intern(server(ServerId::new(id as u8)))),
             network: BTreeSet::new(),
-            left: Limits { elections: 1, slow_disks: false, slow_answers: true, ..limits },
+            remaining: Limits { elections: 1, slow_disks: false, slow_answers: true, ..limits },
             leaders: BTreeMap::new(),
-            committed: self.logs.number(Vec::new()),
+            committed: self.logs.intern(Vec::new()),
         };
         let begins = self.machines().map(|id| (id, Step::Restart));
         let mut next: VecDeque<_> =
@@ -216,7 +216,7 @@ impl Explorer {
                 sent.into_iter().map(|message| (self.messages.all[message].to, Step::Receive(message))),
             );
         }
-        State { left: limits, ..state }
+        State { remaining: limits, ..state }
     }
 
     /// The initial members, plus the server that may join.
@@ -234,35 +234,35 @@ impl Explorer {
                 continue;
             };
             let may_fire = |timer: &&TimerKind| match timer {
-                TimerKind::Election => state.left.elections > 0,
-                _ => state.left.heartbeats > 0,
+                TimerKind::Election => state.remaining.elections > 0,
+                _ => state.remaining.heartbeats > 0,
             };
             steps.extend(server.timers.iter().filter(may_fire).map(|timer| (id, Step::TimeOut(*timer))));
             steps.extend((!server.unsynced.is_empty()).then_some((id, Step::Sync)));
-            steps.extend((state.left.crashes > 0).then_some((id, Step::Crash)));
-            if matches!(node.role(), Role::Leader(_)) && state.left.requests > 0 {
+            steps.extend((state.remaining.crashes > 0).then_some((id, Step::Crash)));
+            if matches!(node.role(), Role::Leader(_)) && state.remaining.requests > 0 {
                 steps.extend(Item::ALL.map(|item| (id, Step::Buy(item))));
             }
             if matches!(node.role(), Role::Leader(_)) {
-                steps.extend(self.changes(node, &state.left).map(|change| (id, Step::Change(change))));
+                steps.extend(self.changes(node, &state.remaining).map(|change| (id, Step::Change(change))));
             }
         }
         steps
     }
 
     /// The membership changes that can still be requested from this leader.
-    fn changes(&self, leader: &Node, left: &Limits) -> impl Iterator<Item = Change> {
-        let newcomer = (left.joins > 0).then_some(Change::Add(ServerId::new(self.limits.servers)));
-        let leaves = left.leaves > 0;
+    fn changes(&self, leader: &Node, remaining: &Limits) -> impl Iterator<Item = Change> {
+        let newcomer = (remaining.joins > 0).then_some(Change::Add(ServerId::new(self.limits.servers)));
+        let leaves = remaining.leaves > 0;
         newcomer.into_iter().chain(leader.members().iter().filter(move |_| leaves).map(Change::Remove))
     }
 
     /// Returns the state after a step, or `None` if the step changes nothing. The error describes a
     /// broken promise.
     fn after(&mut self, state: &State, id: ServerId, step: Step) -> Result<Option<State>, &'static str> {
-        let mut next = self.take(state.clone(), id, step)?;
+        let mut next = self.apply_step(state.clone(), id, step)?;
         if let Step::Receive(message) = step
-            && !state.left.slow_answers
+            && !state.remaining.slow_answers
         {
             let asked = self.messages.all[message].from;
             let is_answer = |message: &&usize| self.messages.all[**message].to == asked;
@@ -270,16 +270,16 @@ impl Explorer {
                 next.network.difference(&state.network).filter(is_answer).copied().collect();
             for answer in answers {
                 next.network.remove(&answer);
-                next = self.take(next, asked, Step::Receive(answer))?;
+                next = self.apply_step(next, asked, Step::Receive(answer))?;
             }
         }
         Ok((next != *state).then_some(next))
     }
 
     /// Applies one step to a server, charges it against the limits and checks the promises.
-    fn take(&mut self, mut state: State, id: ServerId, step: Step) -> Result<State, &'static str> {
-        let place = usize::from(id.place());
-        let key = (state.servers[place], step, state.left.slow_disks);
+    fn apply_step(&mut self, mut state: State, id: ServerId, step: Step) -> Result<State, &'static str> {
+        let index = usize::from(id.index());
+        let key = (state.servers[index], step, state.remaining.slow_disks);
         let reaction = match self.reactions.get(&key) {
             Some(known) => Rc::clone(known),
             None => {
@@ -289,22 +289,22 @@ impl Explorer {
             }
         };
         match step {
-            Step::TimeOut(TimerKind::Election) => state.left.elections -= 1,
-            Step::TimeOut(_) => state.left.heartbeats -= 1,
-            Step::Crash => state.left.crashes -= 1,
-            Step::Buy(_) => state.left.requests -= 1,
-            Step::Change(Change::Add(_)) => state.left.joins -= 1,
-            Step::Change(Change::Remove(_)) => state.left.leaves -= 1,
+            Step::TimeOut(TimerKind::Election) => state.remaining.elections -= 1,
+            Step::TimeOut(_) => state.remaining.heartbeats -= 1,
+            Step::Crash => state.remaining.crashes -= 1,
+            Step::Buy(_) => state.remaining.requests -= 1,
+            Step::Change(Change::Add(_)) => state.remaining.joins -= 1,
+            Step::Change(Change::Remove(_)) => state.remaining.leaves -= 1,
             Step::Receive(_) | Step::Sync | Step::Restart => {}
         }
         state.network.extend(&reaction.sent);
-        if state.servers[place] != reaction.server {
-            state.servers[place] = reaction.server;
+        if state.servers[index] != reaction.server {
+            state.servers[index] = reaction.server;
             self.check(&mut state, id)?;
         }
         let committed = &self.logs.all[state.committed];
         let is_committed = |number| committed.iter().any(|entry| entry.payload.is_request(CUSTOMER, number));
-        if !reaction.told.iter().copied().all(is_committed) {
+        if !reaction.answered.iter().copied().all(is_committed) {
             return Err("a customer was told of a purchase that was not committed");
         }
         if reaction.refuses_to_start {
@@ -315,7 +315,7 @@ impl Explorer {
 
     /// Checks the promises that this server's last step could have broken.
     fn check(&mut self, state: &mut State, id: ServerId) -> Result<(), &'static str> {
-        let server = &self.servers.all[state.servers[usize::from(id.place())]];
+        let server = &self.servers.all[state.servers[usize::from(id.index())]];
         let Some(node) = &server.node else { return Ok(()) };
         let log = node.log().entries_from(node.log().start().index.next());
         let known = &self.logs.all[state.committed];
@@ -340,7 +340,7 @@ impl Explorer {
             return Err("a committed entry was lost");
         }
         if let Some(own) = own.filter(|own| own.len() > known.len()) {
-            state.committed = self.logs.number(own.to_vec());
+            state.committed = self.logs.intern(own.to_vec());
         }
         Ok(())
     }
@@ -387,7 +387,7 @@ impl Explorer {
             server.disk.end_sync(write);
             self.handle(id, &mut server, Event::Durable(write), &mut reaction);
         }
-        reaction.server = self.servers.number(server);
+        reaction.server = self.servers.intern(server);
         reaction
     }
 
@@ -402,7 +402,7 @@ impl Explorer {
                     server.unsynced.push_back(id);
                 }
                 Effect::Send { to, message } => {
-                    reaction.sent.push(self.messages.number(Sent { from: id, to, message }));
+                    reaction.sent.push(self.messages.intern(Sent { from: id, to, message }));
                 }
                 // Fire this timer immediately, so that a server never refuses a vote because it recently
                 // heard from a leader. That is the worst case.
@@ -412,7 +412,7 @@ impl Explorer {
                 Effect::SetTimer { kind, .. } => _ = server.timers.insert(kind),
                 Effect::StopTimer(kind) => _ = server.timers.remove(&kind),
                 Effect::Reply { ask: Ask::Request(number), reply: Reply::Outcome(_), .. } => {
-                    reaction.told.push(number);
+                    reaction.answered.push(number);
                 }
                 Effect::Reply { .. } | Effect::Note(_) => {}
                 Effect::Halt => reaction.refuses_to_start = true,

@@ -89,19 +89,19 @@ struct Search<'a> {
     history: &'a [Operation],
     /// Hashes of the search states already visited, each a set of completed operations and the resulting
     /// shop. None of them led to a valid order.
-    hopeless: BTreeSet<u64>,
+    visited: BTreeSet<u64>,
     trials: u32,
 }
 
 impl Search<'_> {
     /// Whether the remaining operations can be linearized after those in `done`. `None` if the search
     /// gives up.
-    fn goes_on(&mut self, done: &mut BTreeSet<usize>, shop: &Shop) -> Option<bool> {
+    fn can_linearize(&mut self, done: &mut BTreeSet<usize>, shop: &Shop) -> Option<bool> {
         let rest = || (0..self.history.len()).filter(|nth| !done.contains(nth));
         let Some(first_end) = rest().filter_map(|nth| self.history[nth].ends).min() else {
             return Some(true);
         };
-        if !self.hopeless.insert(stable_hash(&(&*done, shop))) {
+        if !self.visited.insert(stable_hash(&(&*done, shop))) {
             return Some(false);
         }
         self.trials += 1;
@@ -118,9 +118,9 @@ impl Search<'_> {
             tried.insert(stable_hash(&(trade, outcome, account)))
         });
         for nth in next {
-            let Some(shop) = after(&self.history[nth], shop) else { continue };
+            let Some(shop) = apply(&self.history[nth], shop) else { continue };
             done.insert(nth);
-            if self.goes_on(done, &shop)? {
+            if self.can_linearize(done, &shop)? {
                 return Some(true);
             }
             done.remove(&nth);
@@ -131,12 +131,12 @@ impl Search<'_> {
 
 /// Applies an operation to the shop. Returns `None` if the result differs from the response that the
 /// client received.
-fn after(operation: &Operation, shop: &Shop) -> Option<Shop> {
+fn apply(operation: &Operation, shop: &Shop) -> Option<Shop> {
     let (owner, mut shop) = (operation.client.owner(), shop.clone());
     let is_right = match operation.trade {
         Some(trade) => {
             let outcome = shop.apply(owner, trade);
-            operation.outcome.is_none_or(|told| told == outcome)
+            operation.outcome.is_none_or(|reported| reported == outcome)
         }
         None => operation.account.as_ref() == shop.accounts().get(&owner),
     };
@@ -154,8 +154,8 @@ pub fn is_linearizable(seed: u32, rules: Rules) -> Option<bool> {
     // be checked separately.
     let shop = Options { stock: u64::MAX / 2, ..run.plan.options.clone() }.shop();
     let histories = by_client.into_values().map(|history| {
-        Search { history: &history, hopeless: BTreeSet::new(), trials: 0 }
-            .goes_on(&mut BTreeSet::new(), &shop)
+        Search { history: &history, visited: BTreeSet::new(), trials: 0 }
+            .can_linearize(&mut BTreeSet::new(), &shop)
     });
     let verdicts: Vec<Option<bool>> = histories.collect();
     match verdicts.contains(&Some(false)) {

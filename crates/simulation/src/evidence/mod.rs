@@ -11,11 +11,11 @@ use model::rules::{
     Rule, Rules, Votes,
 };
 
-pub use explore::{Explored, Limits, explore};
+pub use explore::{Exploration, Limits, explore};
 pub use history::is_linearizable;
 
 /// The baseline configuration: one election, one purchase, and immediate responses between servers.
-const CALM: Limits = Limits {
+const BASELINE: Limits = Limits {
     servers: 3,
     joins: 0,
     leaves: 0,
@@ -32,30 +32,30 @@ const CALM: Limits = Limits {
 ///
 /// Only the first one uses pre-vote. Without pre-vote a server can campaign at any time, so more can go
 /// wrong in fewer steps.
-pub fn worlds() -> [(Limits, Rules); 7] {
-    let late = Limits { slow_answers: true, entries_per_append: 64, ..CALM };
-    let bold = without_pre_votes(None);
+pub fn configurations() -> [(Limits, Rules); 7] {
+    let late = Limits { slow_answers: true, entries_per_append: 64, ..BASELINE };
+    let no_pre_vote = without_pre_votes(None);
     [
         (late, Rules::default()),
-        (Limits { crashes: 1, ..late }, bold),
-        (Limits { crashes: 1, slow_disks: true, ..late }, bold),
+        (Limits { crashes: 1, ..late }, no_pre_vote),
+        (Limits { crashes: 1, slow_disks: true, ..late }, no_pre_vote),
         // Covers votes that arrive during a later election.
-        (Limits { elections: 3, requests: 0, ..late }, bold),
-        (Limits { elections: 2, requests: 2, ..CALM }, bold),
-        (Limits { elections: 2, crashes: 1, heartbeats: 1, ..CALM }, bold),
-        (Limits { elections: 2, requests: 0, joins: 1, leaves: 1, ..CALM }, bold),
+        (Limits { elections: 3, requests: 0, ..late }, no_pre_vote),
+        (Limits { elections: 2, requests: 2, ..BASELINE }, no_pre_vote),
+        (Limits { elections: 2, crashes: 1, heartbeats: 1, ..BASELINE }, no_pre_vote),
+        (Limits { elections: 2, requests: 0, joins: 1, leaves: 1, ..BASELINE }, no_pre_vote),
     ]
 }
 
 /// A wrong rule that the model checker must catch, with the smallest limits that expose it and the
 /// expected violation.
-pub struct Danger {
+pub struct ExpectedViolation {
     pub rule: Rule,
     pub limits: Limits,
     pub breaks: &'static str,
 }
 
-impl Danger {
+impl ExpectedViolation {
     pub fn rules(&self) -> Rules {
         without_pre_votes(Some(self.rule))
     }
@@ -65,34 +65,38 @@ fn without_pre_votes(wrong: Option<Rule>) -> Rules {
     [Rule::PreVote(PreVote::Off)].into_iter().chain(wrong).collect()
 }
 
-pub fn dangers() -> Vec<Danger> {
+pub fn expected_violations() -> Vec<ExpectedViolation> {
     let [lost, twice, rivals] =
         ["a committed entry was lost", "one order was applied twice", "two leaders in one generation"];
-    let danger = |rule, limits, breaks| Danger { rule, limits, breaks };
+    let expect = |rule, limits, breaks| ExpectedViolation { rule, limits, breaks };
     vec![
-        danger(Rule::Votes(Votes::Many), Limits { elections: 2, requests: 0, ..CALM }, rivals),
-        danger(
+        expect(Rule::Votes(Votes::Many), Limits { elections: 2, requests: 0, ..BASELINE }, rivals),
+        expect(
             Rule::Votes(Votes::ForgottenByCrash),
-            Limits { elections: 2, crashes: 1, requests: 0, ..CALM },
+            Limits { elections: 2, crashes: 1, requests: 0, ..BASELINE },
             rivals,
         ),
-        danger(Rule::LogCheck(LogCheck::Off), CALM, lost),
-        danger(Rule::LogCheck(LogCheck::LengthOnly), Limits { elections: 2, requests: 2, ..CALM }, lost),
-        danger(Rule::GenerationRule(GenerationRule::Ignored), CALM, lost),
-        danger(Rule::Quorum(Quorum::One), CALM, lost),
-        danger(Rule::Quorum(Quorum::OfTheLiving), Limits { heartbeats: 2, ..CALM }, lost),
-        danger(Rule::Mark(Mark::Blind), Limits { requests: 2, heartbeats: 1, ..CALM }, lost),
-        danger(Rule::Mark(Mark::ApplyOnAppend), CALM, lost),
-        danger(Rule::LogRule(LogRule::AckBeforeSync), Limits { crashes: 1, slow_disks: true, ..CALM }, lost),
-        danger(Rule::Dedupe(Dedupe::Off), Limits { requests: 2, ..CALM }, twice),
-        danger(Rule::Dedupe(Dedupe::LeaderMemory), Limits { requests: 2, ..CALM }, twice),
-        danger(Rule::Dedupe(Dedupe::AtPropose), Limits { requests: 2, ..CALM }, twice),
-        danger(Rule::Bug(Bug::AlwaysTruncates), Limits { slow_answers: true, ..CALM }, lost),
-        danger(Rule::MemberRule(MemberRule::Several), Limits { leaves: 2, requests: 0, ..CALM }, lost),
+        expect(Rule::LogCheck(LogCheck::Off), BASELINE, lost),
+        expect(Rule::LogCheck(LogCheck::LengthOnly), Limits { elections: 2, requests: 2, ..BASELINE }, lost),
+        expect(Rule::GenerationRule(GenerationRule::Ignored), BASELINE, lost),
+        expect(Rule::Quorum(Quorum::One), BASELINE, lost),
+        expect(Rule::Quorum(Quorum::OfTheLiving), Limits { heartbeats: 2, ..BASELINE }, lost),
+        expect(Rule::Mark(Mark::Blind), Limits { requests: 2, heartbeats: 1, ..BASELINE }, lost),
+        expect(Rule::Mark(Mark::ApplyOnAppend), BASELINE, lost),
+        expect(
+            Rule::LogRule(LogRule::AckBeforeSync),
+            Limits { crashes: 1, slow_disks: true, ..BASELINE },
+            lost,
+        ),
+        expect(Rule::Dedupe(Dedupe::Off), Limits { requests: 2, ..BASELINE }, twice),
+        expect(Rule::Dedupe(Dedupe::LeaderMemory), Limits { requests: 2, ..BASELINE }, twice),
+        expect(Rule::Dedupe(Dedupe::AtPropose), Limits { requests: 2, ..BASELINE }, twice),
+        expect(Rule::Bug(Bug::AlwaysTruncates), Limits { slow_answers: true, ..BASELINE }, lost),
+        expect(Rule::MemberRule(MemberRule::Several), Limits { leaves: 2, requests: 0, ..BASELINE }, lost),
         // Removing two of four servers concurrently lets two disjoint pairs each form a majority.
-        danger(
+        expect(
             Rule::FirstChange(FirstChange::AtOnce),
-            Limits { servers: 4, leaves: 2, elections: 2, requests: 0, ..CALM },
+            Limits { servers: 4, leaves: 2, elections: 2, requests: 0, ..BASELINE },
             lost,
         ),
         FIGURE_8,
@@ -100,8 +104,8 @@ pub fn dangers() -> Vec<Danger> {
 }
 
 /// Figure 8 of the Raft paper. It needs three elections, so it has more states than any other case.
-pub const FIGURE_8: Danger = Danger {
+pub const FIGURE_8: ExpectedViolation = ExpectedViolation {
     rule: Rule::Commit(Commit::IndexOnly),
-    limits: Limits { elections: 3, ..CALM },
+    limits: Limits { elections: 3, ..BASELINE },
     breaks: "a committed entry was lost",
 };

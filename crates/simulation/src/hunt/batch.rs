@@ -13,7 +13,7 @@ use model::time::Time;
 
 use super::counters::{Counters, Row};
 use super::shrink::{Shrunk, shrink};
-use super::{Run, run};
+use super::{RunResult, run};
 
 /// One random run for each seed in a range.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,31 +42,31 @@ impl fmt::Display for Batch {
 
 impl Batch {
     pub fn run(&self) -> Report {
-        self.run_and_tell(|_| ())
+        self.run_with_progress(|_| ())
     }
 
-    /// Runs the batch and calls `tell` with the partial report after each run.
-    pub fn run_and_tell(&self, tell: impl Fn(&Report) + Sync) -> Report {
+    /// Runs the batch and calls `on_progress` with the partial report after each run.
+    pub fn run_with_progress(&self, on_progress: impl Fn(&Report) + Sync) -> Report {
         let report = Mutex::new(Report::new(self.events));
-        for_each(self.seeds.clone(), |seed| {
-            let name_on_panic = NameOnPanic { batch: self, seed };
+        parallel_for_each(self.seeds.clone(), |seed| {
+            let panic_guard = PrintSeedOnPanic { batch: self, seed };
             let run = run(seed, self.events, self.rules);
-            drop(name_on_panic);
+            drop(panic_guard);
             let mut report = report.lock().expect("no thread panics while it adds a run");
             report.add(run);
-            tell(&report);
+            on_progress(&report);
         });
         report.into_inner().expect("all threads have ended")
     }
 }
 
 /// A drop guard that prints the command line to reproduce a run if that run panics.
-struct NameOnPanic<'a> {
+struct PrintSeedOnPanic<'a> {
     batch: &'a Batch,
     seed: u32,
 }
 
-impl Drop for NameOnPanic<'_> {
+impl Drop for PrintSeedOnPanic<'_> {
     fn drop(&mut self) {
         if std::thread::panicking() {
             let seeds = self.seed..self.seed.saturating_add(1);
@@ -76,7 +76,7 @@ impl Drop for NameOnPanic<'_> {
 }
 
 /// Calls `work` with each number, on as many threads as there are cores.
-pub fn for_each(numbers: Range<u32>, work: impl Fn(u32) + Sync) {
+pub fn parallel_for_each(numbers: Range<u32>, work: impl Fn(u32) + Sync) {
     let next = Mutex::new(numbers);
     let take = || next.lock().expect("no thread panics while it takes a number").next();
     std::thread::scope(|scope| {
@@ -91,10 +91,10 @@ pub fn for_each(numbers: Range<u32>, work: impl Fn(u32) + Sync) {
 }
 
 /// A group of runs that failed in the same way.
-pub struct Case {
+pub struct FailureGroup {
     pub runs: u32,
     /// The run that failed at the earliest simulated time. Ties go to the lowest seed.
-    pub earliest: Run,
+    pub earliest: RunResult,
     /// The time at which that run failed.
     pub at: Time,
 }
@@ -103,9 +103,9 @@ pub struct Report {
     pub runs: u32,
     events: u64,
     pub counters: Counters,
-    pub broken: BTreeMap<PromiseId, Case>,
+    pub broken: BTreeMap<PromiseId, FailureGroup>,
     /// The runs in which the cluster did not recover.
-    pub stuck: Option<Case>,
+    pub stuck: Option<FailureGroup>,
 }
 
 impl Report {
@@ -113,7 +113,7 @@ impl Report {
         Report { runs: 0, events, counters: Counters::default(), broken: BTreeMap::new(), stuck: None }
     }
 
-    fn add(&mut self, run: Run) {
+    fn add(&mut self, run: RunResult) {
         self.runs += 1;
         self.counters.add(&run.counters);
         if run.stuck.is_some() {
@@ -157,19 +157,19 @@ impl Report {
         lines.iter().map(|line| format!("{line}\n")).collect()
     }
 
-    fn describe_stuck(&self, case: &Case) -> String {
-        let Case { runs, earliest: Run { plan, stuck, .. }, .. } = case;
+    fn describe_stuck(&self, case: &FailureGroup) -> String {
+        let FailureGroup { runs, earliest: RunResult { plan, stuck, .. }, .. } = case;
         let why = stuck.as_deref().unwrap_or_default();
         format!("stuck: {runs} of {} runs, such as seed {}: {why}", self.runs, plan.seed)
     }
 
-    fn describe_broken(&self, case: &Case, shrunk: &Shrunk) -> [String; 3] {
+    fn describe_broken(&self, case: &FailureGroup, shrunk: &Shrunk) -> [String; 3] {
         let (found, Shrunk { plan, promise, at, trials }) = (&case.earliest.plan, shrunk);
         [
             format!("broken: {promise} in {} of {} runs, such as seed {}", case.runs, self.runs, found.seed),
             format!(
                 "  shrunk in {trials} trials from {} actions and {} servers to {} and {}; broken at {at}:",
-                found.actions_up_to(case.at),
+                found.commands_up_to(case.at),
                 found.options.servers,
                 plan.commands.len(),
                 plan.options.servers,
@@ -184,9 +184,9 @@ impl Report {
     }
 }
 
-fn add_to(case: &mut Option<Case>, run: &Run, at: Time) {
+fn add_to(case: &mut Option<FailureGroup>, run: &RunResult, at: Time) {
     let Some(case) = case else {
-        *case = Some(Case { runs: 1, earliest: run.clone(), at });
+        *case = Some(FailureGroup { runs: 1, earliest: run.clone(), at });
         return;
     };
     case.runs += 1;

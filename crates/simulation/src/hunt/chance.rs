@@ -1,16 +1,16 @@
 //! The random number generator (Marsaglia's xorshift64) with which hunts pick options and faults. The
 //! simulator's own generator would work too, but switching would change the runs of published seeds.
 
-pub struct Chance(u64);
+pub struct Rng(u64);
 
-impl Chance {
+impl Rng {
     /// Creates a generator. Each `purpose` gives a separate sequence for the same seed.
-    pub fn new(seed: u32, purpose: u64) -> Chance {
-        let mut chance = Chance(((u64::from(seed) << 8) | purpose).wrapping_mul(0x9e37_79b9_7f4a_7c15) | 1);
+    pub fn new(seed: u32, purpose: u64) -> Rng {
+        let mut rng = Rng(((u64::from(seed) << 8) | purpose).wrapping_mul(0x9e37_79b9_7f4a_7c15) | 1);
         for _ in 0..8 {
-            chance.below(2);
+            rng.below(2);
         }
-        chance
+        rng
     }
 
     /// A random number below `bound`, or 0 if `bound` is 0.

@@ -11,7 +11,7 @@ use model::ids::{ClientId, ServerId};
 use model::shop::Item;
 use model::time::Span;
 
-use super::chance::Chance;
+use super::chance::Rng;
 use super::world::World;
 
 /// The server whose disk is slower than the others, if any.
@@ -23,75 +23,75 @@ pub fn slow_disk(sim: &Sim) -> Option<ServerId> {
 /// How many disks the cluster can lose and still have a majority. This is zero during a membership
 /// change, because the majority is ambiguous then. Switched-off servers are excluded, since `members`
 /// can be out of date while the servers that know of the latest change are down.
-pub fn spare(sim: &Sim) -> usize {
+pub fn spare_disks(sim: &Sim) -> usize {
     let members = sim.members();
     let there = sim.server_ids().into_iter().filter(|id| members.contains(*id)).count();
-    if sim.wishes().is_empty() { there.saturating_sub(1) / 2 } else { 0 }
+    if sim.pending_changes().is_empty() { there.saturating_sub(1) / 2 } else { 0 }
 }
 
-pub struct Faults {
-    chance: Chance,
+pub struct FaultGenerator {
+    rng: Rng,
     /// The percentage of draws that are client requests rather than faults.
     clients_percent: u64,
     /// Whether the last draw isolated the leader.
     has_cut_off: bool,
     /// The generator for membership changes. `None` keeps the membership fixed.
-    changes: Option<Chance>,
+    membership_rng: Option<Rng>,
     /// Draws leadership transfers. `None`: there are none.
-    transfers: Option<Chance>,
+    transfers: Option<Rng>,
 }
 
-impl Faults {
-    pub fn new(seed: u32, clients_percent: u64) -> Faults {
-        Faults {
-            chance: Chance::new(seed, 2),
+impl FaultGenerator {
+    pub fn new(seed: u32, clients_percent: u64) -> FaultGenerator {
+        FaultGenerator {
+            rng: Rng::new(seed, 2),
             clients_percent,
             has_cut_off: false,
-            changes: None,
+            membership_rng: None,
             transfers: None,
         }
     }
 
     /// Enables random membership changes.
-    pub fn with_changes(self, seed: u32) -> Faults {
-        Faults { changes: Some(Chance::new(seed, 5)), ..self }
+    pub fn with_membership_changes(self, seed: u32) -> FaultGenerator {
+        FaultGenerator { membership_rng: Some(Rng::new(seed, 5)), ..self }
     }
 
     /// Also draws leadership transfers.
-    pub fn with_transfers(self, seed: u32) -> Faults {
-        Faults { transfers: Some(Chance::new(seed, 6)), ..self }
+    pub fn with_transfers(self, seed: u32) -> FaultGenerator {
+        FaultGenerator { transfers: Some(Rng::new(seed, 6)), ..self }
     }
 
     /// Returns how long to pause if the last draw isolated the leader. Logs cannot diverge until the
     /// other servers have had time to elect a new one.
-    pub fn calm(&mut self, sim: &Sim) -> Option<Span> {
-        let calm = Span::from_ms(sim.options().election.ms() * 4);
-        std::mem::take(&mut self.has_cut_off).then_some(calm)
+    pub fn pause_after_isolation(&mut self, sim: &Sim) -> Option<Span> {
+        let pause_after_isolation = Span::from_ms(sim.options().election.ms() * 4);
+        std::mem::take(&mut self.has_cut_off).then_some(pause_after_isolation)
     }
 
     /// Draws the next command, or several simultaneous ones. The simulator may refuse some of them.
     pub fn draw(&mut self, world: &World) -> Vec<Command> {
         let sim = &world.sim;
-        if let Some(chance) = &mut self.changes
-            && sim.wishes().is_empty()
-            && chance.below(10) == 0
+        if let Some(rng) = &mut self.membership_rng
+            && sim.pending_changes().is_empty()
+            && rng.below(10) == 0
         {
-            return change(chance, world);
+            return membership_change(rng, world);
         }
-        if let Some(chance) = &mut self.transfers
-            && chance.below(20) == 0
+        if let Some(rng) = &mut self.transfers
+            && rng.below(20) == 0
         {
-            return vec![Command::TransferLeadership { server: chance.pick(&sim.server_ids()) }];
+            return vec![Command::TransferLeadership { server: rng.pick(&sim.server_ids()) }];
         }
-        if self.chance.below(100) < self.clients_percent {
+        if self.rng.below(100) < self.clients_percent {
             return self.client_commands(sim);
         }
-        let server = match (self.chance.below(4), world.decider, sim.leader()) {
+        let server = match (self.rng.below(4), world.decider, sim.leader()) {
             (0 | 1, Some(decider), _) => decider,
             (2, _, Some(leader)) => leader,
             _ => self.any_server(sim),
         };
-        match self.chance.below(100) {
+        match self.rng.below(100) {
             0..=34 => self.server_fault(world, server),
             35..=77 => self.network_fault(world, server),
             78..=84 => self.disk_fault(world, server),
@@ -101,15 +101,15 @@ impl Faults {
     }
 
     fn any_server(&mut self, sim: &Sim) -> ServerId {
-        self.chance.pick(&sim.server_ids())
+        self.rng.pick(&sim.server_ids())
     }
 
     fn client_commands(&mut self, sim: &Sim) -> Vec<Command> {
-        let client = ClientId::of_customer(1 + self.chance.below(u64::from(sim.options().customers)) as u8);
-        let (item, count) = (self.chance.pick(&Item::ALL), Some(1 + self.chance.below(3) as u32));
-        let server = (self.chance.below(5) == 0).then(|| self.any_server(sim));
+        let client = ClientId::of_customer(1 + self.rng.below(u64::from(sim.options().customers)) as u8);
+        let (item, count) = (self.rng.pick(&Item::ALL), Some(1 + self.rng.below(3) as u32));
+        let server = (self.rng.below(5) == 0).then(|| self.any_server(sim));
         let buy = Command::Buy { client, item, count, server };
-        match self.chance.below(24) {
+        match self.rng.below(24) {
             0..=9 => vec![buy],
             // A burst of six purchases.
             10 => vec![buy; 6],
@@ -123,7 +123,7 @@ impl Faults {
 
     fn server_fault(&mut self, world: &World, server: ServerId) -> Vec<Command> {
         let sim = &world.sim;
-        match self.chance.below(32) {
+        match self.rng.below(32) {
             0..=3 => vec![Command::Crash { server }],
             4 => self.power_cut(sim),
             5..=16 => vec![Command::Crash { server }, Command::Restart { server }],
@@ -139,8 +139,8 @@ impl Faults {
 
     /// Crashes some or all servers simultaneously.
     fn power_cut(&mut self, sim: &Sim) -> Vec<Command> {
-        let spared = self.chance.below(3);
-        let hit = sim.server_ids().into_iter().filter(|_| spared == 0 || self.chance.below(3) > 0);
+        let spared = self.rng.below(3);
+        let hit = sim.server_ids().into_iter().filter(|_| spared == 0 || self.rng.below(3) > 0);
         hit.map(|server| Command::Crash { server }).collect()
     }
 
@@ -151,11 +151,11 @@ impl Faults {
         let is_down = |server: &ServerId| sim.node(*server).is_none();
         let may_start = |server: &ServerId| !world.lost_disks.contains(server);
         let mut down: Vec<ServerId> = sim.server_ids().into_iter().filter(is_down).collect();
-        if self.chance.below(10) > 0 {
+        if self.rng.below(10) > 0 {
             down.retain(may_start);
         }
-        if !down.is_empty() && self.chance.below(2) == 0 {
-            down = vec![self.chance.pick(&down)];
+        if !down.is_empty() && self.rng.below(2) == 0 {
+            down = vec![self.rng.pick(&down)];
         }
         down.into_iter().map(|server| Command::Restart { server }).collect()
     }
@@ -164,11 +164,11 @@ impl Faults {
         let sim = &world.sim;
         let to = self.any_server(sim);
         let flights = sim.network().flights().len() as u64;
-        let index = self.chance.below(flights) as usize;
+        let index = self.rng.below(flights) as usize;
         let message = sim.network().flights().nth(index).map_or(0, |(id, _)| id.0);
-        let late = Command::Delay { message, ms: Some(self.chance.below(9_000) as u32) };
-        match self.chance.below(20) {
-            0 => vec![Command::Cut { from, to, both: self.chance.below(2) == 0 }],
+        let late = Command::Delay { message, ms: Some(self.rng.below(9_000) as u32) };
+        match self.rng.below(20) {
+            0 => vec![Command::Cut { from, to, both: self.rng.below(2) == 0 }],
             1 | 2 => vec![Command::Heal { from, to, both: true }],
             3 => vec![Command::Hold { from, to }],
             4 => vec![Command::Release { from, to }],
@@ -185,10 +185,10 @@ impl Faults {
 
     /// Partitions a server from the rest, alone or together with some others.
     fn partition(&mut self, sim: &Sim, server: ServerId) -> Command {
-        let friends = self.chance.pick(&[0, 0, 3, 5]);
-        let stays = |other: &ServerId| *other == server || self.chance.below(10) < friends;
+        let same_side_tenths = self.rng.pick(&[0, 0, 3, 5]);
+        let stays = |other: &ServerId| *other == server || self.rng.below(10) < same_side_tenths;
         let (few, many): (Vec<ServerId>, Vec<ServerId>) = sim.server_ids().into_iter().partition(stays);
-        let customers = self.chance.pick(&[None, Some(server), many.first().copied()]);
+        let customers = self.rng.pick(&[None, Some(server), many.first().copied()]);
         // Omit empty groups, which have no effect.
         let groups = [few, many].into_iter().filter(|group| !group.is_empty()).collect();
         Command::Partition { groups, customers }
@@ -205,9 +205,9 @@ impl Faults {
         let restarts = others.iter().filter(is_down).map(|other| Command::Restart { server: *other });
         let mut commands: Vec<Command> = restarts.collect();
         commands.push(Command::Partition { groups: vec![vec![server], others], customers: Some(server) });
-        let client = ClientId::of_customer(1 + self.chance.below(u64::from(sim.options().customers)) as u8);
+        let client = ClientId::of_customer(1 + self.rng.below(u64::from(sim.options().customers)) as u8);
         let buy = Command::Buy { client, item: Item::LegendarySword, count: None, server: Some(server) };
-        commands.extend(match self.chance.below(3) {
+        commands.extend(match self.rng.below(3) {
             0 => vec![Command::View { client, server: None }],
             1 => vec![buy.clone(), buy],
             _ => vec![buy],
@@ -220,18 +220,18 @@ impl Faults {
     fn slow_disk(&mut self, sim: &Sim, server: ServerId) -> Command {
         match slow_disk(sim) {
             Some(server) => Command::SpeedUpDisk { server },
-            None => Command::SlowDisk { server, ms: self.chance.pick(&[None, None, Some(500), Some(5_000)]) },
+            None => Command::SlowDisk { server, ms: self.rng.pick(&[None, None, Some(500), Some(5_000)]) },
         }
     }
 
     /// Damages a disk. At most a minority of disks is ever damaged, because otherwise the cluster could
     /// not recover.
     fn disk_fault(&mut self, world: &World, server: ServerId) -> Vec<Command> {
-        if world.lost_disks.len() >= spare(&world.sim) && !world.lost_disks.contains(&server) {
+        if world.lost_disks.len() >= spare_disks(&world.sim) && !world.lost_disks.contains(&server) {
             return vec![Command::Tear { server, index: None }];
         }
-        let damage = Command::Damage { server, index: self.chance.pick(&[None, Some(0), Some(0), Some(1)]) };
-        match self.chance.below(2) {
+        let damage = Command::Damage { server, index: self.rng.pick(&[None, Some(0), Some(0), Some(1)]) };
+        match self.rng.below(2) {
             0 => vec![damage],
             _ => vec![Command::Crash { server }, damage, Command::Restart { server }],
         }
@@ -241,14 +241,14 @@ impl Faults {
 /// Draws a membership change. A server with a damaged disk is replaced first, because removing healthy
 /// servers instead could leave the cluster unable to recover. At least three servers remain, since a
 /// cluster of two tolerates no failure.
-fn change(chance: &mut Chance, world: &World) -> Vec<Command> {
+fn membership_change(rng: &mut Rng, world: &World) -> Vec<Command> {
     let sim = &world.sim;
     let servers = sim.server_ids();
     if let Some(server) = servers.iter().copied().find(|server| world.lost_disks.contains(server)) {
         return vec![Command::ReplaceServer { server }];
     }
-    let server = chance.pick(&servers);
-    match chance.below(4) {
+    let server = rng.pick(&servers);
+    match rng.below(4) {
         0 => vec![Command::AddServer],
         // Two concurrent changes.
         1 => vec![Command::AddServer; 2],

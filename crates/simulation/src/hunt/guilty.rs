@@ -3,21 +3,21 @@
 
 use std::ops::Range;
 
-use raft::decisions::listen;
+use raft::decisions::trace_calls;
 
-use crate::observe::{logs, thought};
+use crate::observe::{evaluation, logs};
 use crate::promise::Promises;
-use model::frame::Thought;
+use model::frame::Evaluation;
 use model::promise::PromiseId;
 use model::rules::Rules;
 
 use super::shrink::Shrunk;
 
 /// A call in which user code returned the wrong answer.
-pub struct Guilty {
-    pub thought: Thought,
+pub struct Blame {
+    pub evaluation: Evaluation,
     /// The correct answer.
-    pub right: String,
+    pub correct_answer: String,
 }
 
 /// Returns the wrong answer that caused the violation.
@@ -27,39 +27,42 @@ pub struct Guilty {
 /// liveness promises, that rule would only find the last call before the deadline, so we pick the first
 /// wrong answer whose correction alone restores service. If no correction helps, the first wrong answer
 /// is returned.
-pub fn guilty(run: &Shrunk) -> Option<Guilty> {
+pub fn blame(run: &Shrunk) -> Option<Blame> {
     let mut wrong = wrong_answers(run);
-    let stays_closed = matches!(run.promise, PromiseId::ServesAgain | PromiseId::WaitsLonger);
-    let place = match stays_closed {
-        true => wrong.iter().position(|(event, _)| is_saved(run, *event..*event + 1)),
-        false => wrong.iter().rposition(|(event, _)| is_saved(run, *event..u64::MAX)),
+    let is_liveness = matches!(run.promise, PromiseId::ServesAgain | PromiseId::WaitsLonger);
+    let index = match is_liveness {
+        true => wrong.iter().position(|(event, _)| holds_if_corrected(run, *event..*event + 1)),
+        false => wrong.iter().rposition(|(event, _)| holds_if_corrected(run, *event..u64::MAX)),
     };
-    let place = place.unwrap_or(0);
-    (place < wrong.len()).then(|| wrong.swap_remove(place).1)
+    let index = index.unwrap_or(0);
+    (index < wrong.len()).then(|| wrong.swap_remove(index).1)
 }
 
 /// The first wrong answer in each event, with the number of the event.
-fn wrong_answers(run: &Shrunk) -> Vec<(u64, Guilty)> {
+fn wrong_answers(run: &Shrunk) -> Vec<(u64, Blame)> {
     let Some(code) = run.plan.rules.written else { return Vec::new() };
     let (mut sim, mut commands, mut wrong) = (run.plan.sim(), &run.plan.commands[..], Vec::new());
     loop {
-        let (event, heard) = listen(|| sim.play(&mut commands, run.at));
+        let (event, traced) = trace_calls(|| sim.play(&mut commands, run.at));
         let Some(event) = event else { return wrong };
-        let answer = heard.iter().find_map(|heard| {
-            Some((heard.right.clone()?, thought(code, &event, heard, logs(&sim, &event, heard))?))
+        let answer = traced.iter().find_map(|traced| {
+            Some((traced.expected.clone()?, evaluation(code, &event, traced, logs(&sim, &event, traced))?))
         });
-        wrong.extend(answer.map(|(right, thought)| (event.number, Guilty { thought, right })));
+        wrong.extend(
+            answer.map(|(correct_answer, evaluation)| (event.number, Blame { evaluation, correct_answer })),
+        );
     }
 }
 
 /// Whether the promise holds if the correct decisions replace the user code during this range of event
 /// numbers.
-fn is_saved(run: &Shrunk, right: Range<u64>) -> bool {
+fn holds_if_corrected(run: &Shrunk, corrected_events: Range<u64>) -> bool {
     let (mut sim, mut commands, mut promises) = (run.plan.sim(), &run.plan.commands[..], Promises::default());
     loop {
-        let written = run.plan.rules.written.filter(|_| !right.contains(&(sim.happened() + 1)));
-        if sim.rules().written != written {
-            sim.decide_by(Rules { written, ..run.plan.rules });
+        let user_code =
+            run.plan.rules.written.filter(|_| !corrected_events.contains(&(sim.event_count() + 1)));
+        if sim.rules().written != user_code {
+            sim.replace_rules(Rules { written: user_code, ..run.plan.rules });
         }
         let Some(event) = sim.play(&mut commands, run.at) else { break };
         promises.see(&sim, &event);

@@ -2,7 +2,9 @@
 //! scripts in `known/`, except for figure 8 of the Raft paper, which is built here. A hunt falls back on
 //! them and shrinks them like any other failing run.
 
-use crate::lesson::{A, B, CHEOLSU, Step, beats, buy, last_is_durable, learned, resolve, sword};
+use crate::lesson::{
+    A, B, CHEOLSU, Step, buy, client_got_reply, heartbeat_fired, last_is_durable, resolve, sword,
+};
 use crate::script::Script;
 use crate::sim::{Options, Sim};
 use model::command::Command;
@@ -13,9 +15,9 @@ use model::rules::{Commit, Rule, Rules};
 use model::shop::Item;
 use model::time::Span;
 
-use super::Asked;
+use super::RequestedOptions;
 use super::plan::Plan;
-use super::search::{Broken, OPENING};
+use super::search::{FailingRun, OPENING};
 
 macro_rules! scripts {
     ($($name:literal)*) => {
@@ -34,23 +36,23 @@ const SCRIPTS: &[&str] = scripts![
 
 /// Returns the known counterexample for a single wrong rule, provided that it still fails with the
 /// requested options.
-pub fn known(rules: &Rules, asked: &Asked) -> Option<Broken> {
+pub fn known(rules: &Rules, requested: &RequestedOptions) -> Option<FailingRun> {
     let [rule] = rules.wrong()[..] else { return None };
     let (promise, plan) = match rule {
-        FIGURE_8 => (PromiseId::DoneIsKept, figure_8(asked)),
+        FIGURE_8 => (PromiseId::DoneIsKept, figure_8(requested)),
         _ => {
-            let script = disaster(rule)?;
-            (script.breaks(rule)?, Plan::of(&script.with(rules, &asked.chosen).run()))
+            let script = script_for(rule)?;
+            (script.breaks(rule)?, Plan::of(&script.with_overrides(rules, &requested.chosen).run()))
         }
     };
     let end = plan.commands.last()?.at;
     // Whether a customer waits longer depends on when we check, so try a series of deadlines.
-    let mut moments = (1..=80).map(|s| end + Span::from_ms(s * 1_000));
-    let (promise, at) = moments.find_map(|last| plan.breaks(&[promise], last))?;
-    Some(Broken { plan, promise, at })
+    let mut deadlines = (1..=80).map(|s| end + Span::from_ms(s * 1_000));
+    let (promise, at) = deadlines.find_map(|last| plan.breaks(&[promise], last))?;
+    Some(FailingRun { plan, promise, at })
 }
 
-fn disaster(rule: Rule) -> Option<Script> {
+fn script_for(rule: Rule) -> Option<Script> {
     let mut scripts = SCRIPTS.iter().map(|text| Script::read(text).expect("our own scripts make sense"));
     scripts.find(|script| script.breaks(rule).is_some())
 }
@@ -64,7 +66,7 @@ const FIGURE_8: Rule = Rule::Commit(Commit::IndexOnly);
 /// log and overwrites the entry.
 ///
 /// This is not a script because scripts cannot express "all other servers".
-fn figure_8(asked: &Asked) -> Plan {
+fn figure_8(requested: &RequestedOptions) -> Plan {
     let time_out = |server| Step::Do(Command::TimeOut { server });
     let steps = vec![
         Step::Do(OPENING),
@@ -72,8 +74,8 @@ fn figure_8(asked: &Asked) -> Plan {
         // This sale is refused, but it opens Cheolsu's session, so the purchase below takes only one
         // entry.
         Step::Do(Command::Sell { client: CHEOLSU, item: Item::LegendarySword, count: None, server: Some(A) }),
-        Step::After(learned),
-        Step::After(beats),
+        Step::After(client_got_reply),
+        Step::After(heartbeat_fired),
         Step::Later(250),
         Step::Choose(|sim| cut_off(A, sim)),
         Step::Do(buy(Item::LegendarySword, Some(A))),
@@ -104,7 +106,7 @@ fn figure_8(asked: &Asked) -> Plan {
         time_out(B),
     ];
     let options = Options { servers: 3, customers: 1, jitter: Span::ZERO, ..Options::default() };
-    let options = asked.keep(Options { entries_per_append: 1, ..options });
+    let options = requested.apply_chosen(Options { entries_per_append: 1, ..options });
     let plan = Plan { seed: LessonId::SEED, options, rules: FIGURE_8.into(), commands: Vec::new() };
     Plan { commands: resolve(plan.sim(), steps).commands, ..plan }
 }
@@ -125,10 +127,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_known_disaster_needs_its_wrong_rule() {
-        for rule in Rule::all_wrong().filter(|rule| *rule == FIGURE_8 || disaster(*rule).is_some()) {
-            let asked = Asked { options: Options::default(), chosen: Vec::new() };
-            let known = known(&rule.into(), &asked).unwrap_or_else(|| panic!("{rule}"));
+    fn each_known_counterexample_needs_its_wrong_rule() {
+        for rule in Rule::all_wrong().filter(|rule| *rule == FIGURE_8 || script_for(*rule).is_some()) {
+            let requested = RequestedOptions { options: Options::default(), chosen: Vec::new() };
+            let known = known(&rule.into(), &requested).unwrap_or_else(|| panic!("{rule}"));
             let right = Plan { rules: Rules::default(), ..known.plan };
             assert_eq!(right.breaks(&[known.promise], known.at), None, "{rule}");
         }

@@ -25,23 +25,23 @@ mod search;
 mod shrink;
 mod world;
 
-use crate::share::{self, Shared};
+use crate::share::{self, SharedRun};
 use crate::sim::{ENGINE, Options};
 use model::promise::PromiseId;
 use model::rules::{Rule, Rules};
 use model::time::Time;
-use model::wire::{Disaster, Hunted, Start};
+use model::wire::{Counterexample, HuntStatus, Start};
 
 use known::known;
-use search::{Broken, Search, WORLDS};
+use search::{FailingRun, Search, WORLDS};
 
 #[cfg(not(target_arch = "wasm32"))]
-pub use batch::{Batch, Case, Report, for_each};
-pub use chance::Chance;
+pub use batch::{Batch, FailureGroup, Report, parallel_for_each};
+pub use chance::Rng;
 pub use counters::{Counters, Row};
-pub use guilty::{Guilty, guilty};
+pub use guilty::{Blame, blame};
 pub use plan::{Plan, play};
-pub use random::{Run, options, run};
+pub use random::{RunResult, options, run};
 pub use shrink::{Shrinker, Shrunk, shrink};
 
 /// The default number of trace events per run, which is enough to exercise everything in [`Counters`].
@@ -49,15 +49,15 @@ pub const EVENTS: u64 = 2_000;
 
 /// The options under which the user wants a counterexample.
 #[derive(Clone, Debug)]
-struct Asked {
+struct RequestedOptions {
     options: Options,
     /// The options that the user set explicitly. The search may vary all others.
     chosen: Vec<(String, u32)>,
 }
 
-impl Asked {
+impl RequestedOptions {
     /// Overrides `options` with the explicitly chosen values.
-    fn keep(&self, mut options: Options) -> Options {
+    fn apply_chosen(&self, mut options: Options) -> Options {
         for (name, value) in &self.chosen {
             // Ignore unknown or out-of-range options.
             let _ = options.set(name, *value);
@@ -68,7 +68,7 @@ impl Asked {
 
 /// An incremental search for a run in which wrong rules break a promise, followed by shrinking that run.
 pub struct Hunt {
-    asked: Asked,
+    requested: RequestedOptions,
     rules: Rules,
     /// The seed of the next search.
     seed: u32,
@@ -76,12 +76,12 @@ pub struct Hunt {
     /// The total number of runs played.
     runs: u32,
     counters: Counters,
-    /// The number of runs that broke no promise. See [`Hunted`].
-    fine: u32,
+    /// The number of runs that broke no promise. See [`HuntStatus`].
+    passed: u32,
     swords: Vec<u8>,
-    found: Option<Shrinker>,
+    shrinker: Option<Shrinker>,
     /// The most severe failing run so far, and whether it is a known counterexample.
-    best: Option<(Broken, bool)>,
+    best: Option<(FailingRun, bool)>,
     /// Whether the run being shrunk came from `known.rs` rather than from the random search.
     is_known: bool,
 }
@@ -108,14 +108,14 @@ const RUNS_PER_SEARCH: u32 = 1_000;
 
 /// After this many runs, the search may also vary the options that the user chose. The result then lists
 /// the options that differ from the requested ones.
-const RUNS_BEFORE_ELSEWHERE: u32 = 10_000;
+const RUNS_BEFORE_OTHER_OPTIONS: u32 = 10_000;
 
 /// The maximum size in bytes of the `swords` bitset, which has one bit per run for the editor's crowd of
 /// figures.
-const SWORDS_MAX: usize = 2_500;
+const SWORD_BYTES_MAX: usize = 2_500;
 
 /// The number of runs played per progress report.
-const RUNS_AT_ONCE: u32 = 10;
+const RUNS_PER_REPORT: u32 = 10;
 
 impl Hunt {
     /// Creates a hunt with the seed, cluster size, rules and options of `start`. The same start always
@@ -123,120 +123,122 @@ impl Hunt {
     pub fn of(start: &Start) -> Hunt {
         let mut chosen = start.options.clone();
         chosen.extend(start.servers.map(|servers| ("servers".to_string(), servers.into())));
-        let mut asked = Asked { options: Options { customers: 1, ..Options::default() }, chosen };
-        asked.options = asked.keep(asked.options.clone());
+        let mut requested =
+            RequestedOptions { options: Options { customers: 1, ..Options::default() }, chosen };
+        requested.options = requested.apply_chosen(requested.options.clone());
         let rules = start.rules.iter().copied().collect();
         Hunt {
-            search: Search::new(start.seed, &asked, rules),
-            asked,
+            search: Search::new(start.seed, &requested, rules),
+            requested,
             rules,
             seed: start.seed.wrapping_add(WORLDS),
             runs: 0,
             counters: Counters::default(),
-            fine: 0,
+            passed: 0,
             swords: Vec::new(),
-            found: None,
+            shrinker: None,
             best: None,
             is_known: false,
         }
     }
 
     /// Plays a few runs, which takes a few milliseconds, and reports the progress.
-    pub fn go_on(&mut self) -> Hunted {
+    pub fn advance(&mut self) -> HuntStatus {
         let mut progress = Progress::Searching;
-        for _ in 0..RUNS_AT_ONCE {
+        for _ in 0..RUNS_PER_REPORT {
             progress = self.step();
             if matches!(progress, Progress::Done(_)) {
                 break;
             }
         }
-        let disaster = match progress {
+        let counterexample = match progress {
             Progress::Searching => None,
-            Progress::Shrinking(smallest) => self.disaster(&smallest, false),
+            Progress::Shrinking(smallest) => self.counterexample(&smallest, false),
             Progress::Done(smallest) => {
-                let disaster = self.disaster(&smallest, true);
-                if disaster.is_none() {
+                let counterexample = self.counterexample(&smallest, true);
+                if counterexample.is_none() {
                     // The shrunk run does not fit in a link, so resume the search.
-                    self.found = None;
+                    self.shrinker = None;
                 }
-                disaster
+                counterexample
             }
         };
         let Counters { crashes, cuts, losses, .. } = self.counters;
-        Hunted {
+        HuntStatus {
             runs: self.runs,
             crashes,
             cuts,
             losses,
-            fine: self.fine,
+            passed: self.passed,
             swords: self.swords.clone(),
-            disaster,
+            counterexample,
         }
     }
 
     /// Converts a shrunk run to a counterexample for the page. `None` if it is still too long for a
     /// link.
-    fn disaster(&self, run: &Shrunk, is_smallest: bool) -> Option<Disaster> {
+    fn counterexample(&self, run: &Shrunk, is_smallest: bool) -> Option<Counterexample> {
         let first = run.plan.commands.get(1).map_or(Time::ZERO, |timed| timed.at);
         let start = run.plan.start(Time::from_ms((first.ms() - 500).max(0)));
-        share::encode(&Shared { engine: ENGINE, start: start.clone() })?;
-        Some(Disaster {
+        share::encode(&SharedRun { engine: ENGINE, start: start.clone() })?;
+        Some(Counterexample {
             start,
             promise: run.promise,
             at: run.at,
-            world: run.plan.options.differences(&self.asked.options),
-            is_smallest,
-            is_known: self.is_known,
-            also_guilty: if is_smallest { also_guilty(run) } else { Vec::new() },
+            changed_options: run.plan.options.differences(&self.requested.options),
+            is_minimal: is_smallest,
+            is_scripted: self.is_known,
+            also_blamed: if is_smallest { other_failing_rules(run) } else { Vec::new() },
         })
     }
 
     /// Plays one more run, which takes less than a millisecond. Once a violation has been found, each
     /// step tries a smaller version of the failing run instead.
     pub fn step(&mut self) -> Progress {
-        if let Some(shrinker) = &mut self.found {
-            let goes_on = shrinker.step();
+        if let Some(shrinker) = &mut self.shrinker {
+            let can_shrink = shrinker.step();
             let smallest = shrinker.smallest();
-            return if goes_on { Progress::Shrinking(smallest) } else { Progress::Done(smallest) };
+            return if can_shrink { Progress::Shrinking(smallest) } else { Progress::Done(smallest) };
         }
         self.runs += 1;
-        let goes_elsewhere = self.runs == RUNS_BEFORE_ELSEWHERE && !self.asked.chosen.is_empty();
-        if goes_elsewhere {
-            self.asked.chosen.clear();
+        let relaxes_options = self.runs == RUNS_BEFORE_OTHER_OPTIONS && !self.requested.chosen.is_empty();
+        if relaxes_options {
+            self.requested.chosen.clear();
         }
-        let is_due = self.runs == RUNS_BEFORE_KNOWN || goes_elsewhere;
-        let known = is_due.then(|| known(&self.rules, &self.asked)).flatten();
+        let is_due = self.runs == RUNS_BEFORE_KNOWN || relaxes_options;
+        let known = is_due.then(|| known(&self.rules, &self.requested)).flatten();
         self.is_known = known.is_some();
         if let Some(known) = known {
             return self.shrink(known);
         }
         if self.runs.is_multiple_of(RUNS_PER_SEARCH) {
-            self.search = Search::new(self.seed, &self.asked, self.rules);
+            self.search = Search::new(self.seed, &self.requested, self.rules);
             self.seed = self.seed.wrapping_add(WORLDS);
         }
-        let known = self.next_known_for_written().map(|broken| (broken, true));
+        let known = self.try_next_known_with_user_code().map(|broken| (broken, true));
         let found = known.or_else(|| Some((self.search.step(&mut self.counters)?, false)));
         if found.is_none() {
-            self.count_fine();
+            self.count_passed();
         }
         let best = self.best.take().into_iter().chain(found);
-        self.best = best.min_by_key(|(broken, _)| patience(broken.promise, &self.rules));
-        let is_worth_showing =
-            |(broken, _): &mut (Broken, bool)| self.runs >= patience(broken.promise, &self.rules);
+        self.best = best.min_by_key(|(broken, _)| runs_before_reporting(broken.promise, &self.rules));
+        let is_worth_showing = |(broken, _): &mut (FailingRun, bool)| {
+            self.runs >= runs_before_reporting(broken.promise, &self.rules)
+        };
         let Some((broken, is_known)) = self.best.take_if(is_worth_showing) else {
             return Progress::Searching;
         };
-        if broken.promise == PromiseId::WaitsLonger && !broken.plan.lets_somebody_wait(broken.at) {
+        if broken.promise == PromiseId::WaitsLonger && !broken.plan.delays_a_customer(broken.at) {
             return Progress::Searching;
         }
         self.is_known = is_known;
         self.shrink(broken)
     }
 
-    fn count_fine(&mut self) {
-        let run = self.fine as usize;
-        self.fine += 1;
-        if run < 8 * SWORDS_MAX {
+    fn count_passed(&mut self) {
+        let run = self.passed as usize;
+        self.passed += 1;
+        if run < 8 * SWORD_BYTES_MAX {
             self.swords.resize(run / 8 + 1, 0);
             self.swords[run / 8] |= u8::from(self.search.has_sold) << (run % 8);
         }
@@ -244,21 +246,21 @@ impl Hunt {
 
     /// Runs the user code against the known counterexample of the next wrong rule, if that rule has one,
     /// and returns any violation.
-    fn next_known_for_written(&self) -> Option<Broken> {
+    fn try_next_known_with_user_code(&self) -> Option<FailingRun> {
         self.rules.written?;
         let nth = self.runs.checked_sub(RUNS_BEFORE_ALL_KNOWN)?;
-        let known = known(&Rule::all_wrong().nth(nth as usize)?.into(), &self.asked)?;
+        let known = known(&Rule::all_wrong().nth(nth as usize)?.into(), &self.requested)?;
         let plan = Plan { rules: self.rules, ..known.plan };
-        plan.harm(known.at).or_else(|| {
-            let waits = known.promise == PromiseId::WaitsLonger && plan.lets_somebody_wait(known.at);
-            waits.then_some(Broken { plan, ..known })
+        plan.find_violation(known.at).or_else(|| {
+            let waits = known.promise == PromiseId::WaitsLonger && plan.delays_a_customer(known.at);
+            waits.then_some(FailingRun { plan, ..known })
         })
     }
 
-    fn shrink(&mut self, broken: Broken) -> Progress {
-        let shrinker = Shrinker::new(broken, &PromiseId::COSTLY, self.asked.options.clone());
+    fn shrink(&mut self, broken: FailingRun) -> Progress {
+        let shrinker = Shrinker::new(broken, &PromiseId::COSTLY, self.requested.options.clone());
         let smallest = shrinker.smallest();
-        self.found = Some(shrinker);
+        self.shrinker = Some(shrinker);
         Progress::Shrinking(smallest)
     }
 
@@ -275,16 +277,16 @@ impl Hunt {
 
 /// The number of runs to play before reporting a violation of this promise, in case a worse one turns
 /// up. For user code, the search spends longer looking for a violation that directly affects a customer.
-fn patience(promise: PromiseId, rules: &Rules) -> u32 {
-    let is_untold = rules.written.is_some() && promise.needs_cluster();
-    promise.patience().max(if is_untold { RUNS_PER_SEARCH } else { 0 })
+fn runs_before_reporting(promise: PromiseId, rules: &Rules) -> u32 {
+    let is_internal = rules.written.is_some() && promise.needs_cluster();
+    promise.runs_before_reporting().max(if is_internal { RUNS_PER_SEARCH } else { 0 })
 }
 
 /// The other wrong rules under which the same commands break the same promise.
-fn also_guilty(run: &Shrunk) -> Vec<Rule> {
-    let is_guilty = |rule: &Rule| {
+fn other_failing_rules(run: &Shrunk) -> Vec<Rule> {
+    let also_fails = |rule: &Rule| {
         let other = Plan { rules: Rules::from(*rule), ..run.plan.clone() };
         other.rules != run.plan.rules && other.breaks(&[run.promise], run.at).is_some()
     };
-    Rule::all_wrong().filter(is_guilty).collect()
+    Rule::all_wrong().filter(also_fails).collect()
 }

@@ -56,9 +56,9 @@ impl Plan {
         }
     }
 
-    /// The number of commands at or before `moment`.
-    pub fn actions_up_to(&self, moment: Time) -> usize {
-        self.commands.partition_point(|timed| timed.at <= moment)
+    /// The number of commands at or before `time`.
+    pub fn commands_up_to(&self, time: Time) -> usize {
+        self.commands.partition_point(|timed| timed.at <= time)
     }
 
     /// Replays the plan through `until`. Returns the first promise in `promises` that it breaks, and
@@ -69,7 +69,7 @@ impl Plan {
             seen.see(sim, event);
             seen.broken_at(*promises.first()?)
         });
-        let waits = || promises.contains(&PromiseId::WaitsLonger) && self.lets_somebody_wait(until);
+        let waits = || promises.contains(&PromiseId::WaitsLonger) && self.delays_a_customer(until);
         let broken = promises.iter().find_map(|promise| Some((*promise, seen.broken_at(*promise)?)));
         broken.or_else(|| waits().then_some((PromiseId::WaitsLonger, until)))
     }
@@ -77,52 +77,52 @@ impl Plan {
 
 /// Some wrong rules only cause delays. It counts as a violation if a customer gets a response at least
 /// this much later than under the correct rules.
-pub const LONGER: Span = Span::from_ms(1_500);
+pub const DELAY_THRESHOLD: Span = Span::from_ms(1_500);
 
 /// How many additional seeds must confirm a delay. With a single seed the delay may be random, because
 /// some elections take longer than others.
-const WITNESSES: u32 = 7;
+const CONFIRMING_SEEDS: u32 = 7;
 
 impl Plan {
-    pub fn lets_somebody_wait(&self, until: Time) -> bool {
-        (0..=WITNESSES).all(|nth| {
+    pub fn delays_a_customer(&self, until: Time) -> bool {
+        (0..=CONFIRMING_SEEDS).all(|nth| {
             let now = Plan { seed: self.seed.wrapping_add(nth), ..self.clone() };
-            let right = Plan { rules: Rules::default(), ..now.clone() };
-            waits_longer(&now.played(until), &right.played(until - LONGER))
+            let correct = Plan { rules: Rules::default(), ..now.clone() };
+            waits_longer(&now.sim_at(until), &correct.sim_at(until - DELAY_THRESHOLD))
         })
     }
 
-    fn played(&self, until: Time) -> Sim {
+    fn sim_at(&self, until: Time) -> Sim {
         let mut sim = self.sim();
-        follow(&mut sim, &self.commands, until);
+        play_unobserved(&mut sim, &self.commands, until);
         sim
     }
 }
 
-/// Whether a customer in `now` is still waiting for a response that has already arrived in `right`, the
+/// Whether a customer in `now` is still waiting for a response that has already arrived in `correct`, the
 /// run under the correct rules. For a customer who reads from any replica, it also counts if the balance
-/// is staler than in `right`.
-fn waits_longer(now: &Sim, right: &Sim) -> bool {
+/// is staler than in `correct`.
+fn waits_longer(now: &Sim, correct: &Sim) -> bool {
     let is_decided = |request: &Request| matches!(request.answer, Some(Answer::Outcome(_)));
-    let pairs = now.clients().iter().zip(right.clients());
-    pairs.into_iter().any(|(now, right)| {
-        let mut requests = now.requests.iter().zip(&right.requests);
+    let pairs = now.clients().iter().zip(correct.clients());
+    pairs.into_iter().any(|(now, correct)| {
+        let mut requests = now.requests.iter().zip(&correct.requests);
         let reads_copy = now.viewing.is_some_and(|viewing| !viewing.latest);
-        let views = now.last_view.as_ref().zip(right.last_view.as_ref()).filter(|_| reads_copy);
-        requests.any(|(now, right)| now.number == right.number && !is_decided(now) && is_decided(right))
-            || views.is_some_and(|((_, now), (_, right))| {
-                now.as_of < right.as_of && now.account.money != right.account.money
+        let views = now.last_view.as_ref().zip(correct.last_view.as_ref()).filter(|_| reads_copy);
+        requests.any(|(now, correct)| now.number == correct.number && !is_decided(now) && is_decided(correct))
+            || views.is_some_and(|((_, now), (_, correct))| {
+                now.as_of < correct.as_of && now.account.money != correct.account.money
             })
     })
 }
 
-/// Whether a customer in `run` lags behind `right`, the same run under the correct rules, and still does
-/// after `LONGER`.
-pub fn is_slower(run: &Sim, right: &Sim) -> bool {
-    waits_longer(run, right) && {
+/// Whether a customer in `run` lags behind `correct`, the same run under the correct rules, and still does
+/// after `DELAY_THRESHOLD`.
+pub fn is_slower(run: &Sim, correct: &Sim) -> bool {
+    waits_longer(run, correct) && {
         let mut later = run.clone();
-        follow(&mut later, &[], run.now() + LONGER);
-        waits_longer(&later, right)
+        play_unobserved(&mut later, &[], run.now() + DELAY_THRESHOLD);
+        waits_longer(&later, correct)
     }
 }
 
@@ -132,10 +132,10 @@ pub fn play<T>(
     sim: &mut Sim,
     mut commands: &[Timed],
     until: Time,
-    mut see: impl FnMut(&Sim, &TraceEvent) -> Option<T>,
+    mut on_event: impl FnMut(&Sim, &TraceEvent) -> Option<T>,
 ) -> Option<T> {
     while let Some(event) = sim.play(&mut commands, until) {
-        if let Some(found) = see(sim, &event) {
+        if let Some(found) = on_event(sim, &event) {
             return Some(found);
         }
     }
@@ -143,7 +143,7 @@ pub fn play<T>(
 }
 
 /// Like [`play`], but ignores the events.
-pub fn follow(sim: &mut Sim, commands: &[Timed], until: Time) {
+pub fn play_unobserved(sim: &mut Sim, commands: &[Timed], until: Time) {
     play(sim, commands, until, |_, _| None::<()>);
 }
 

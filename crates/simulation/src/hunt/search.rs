@@ -24,11 +24,11 @@ use raft::Role;
 use raft::shop::Outcome;
 use raft::stable_hash::stable_hash;
 
-use super::Asked;
-use super::chance::Chance;
+use super::RequestedOptions;
+use super::chance::Rng;
 use super::counters::Counters;
-use super::faults::Faults;
-use super::plan::{LONGER, Plan, follow, is_slower};
+use super::faults::FaultGenerator;
+use super::plan::{DELAY_THRESHOLD, Plan, is_slower, play_unobserved};
 use super::world::World;
 
 /// The first command of every run. It makes A the leader, as on the home page.
@@ -38,7 +38,7 @@ pub const OPENING: Command = Command::TimeOut { server: ServerId::new(0) };
 const CLIENTS_PERCENT: u64 = 30;
 
 /// A failing run, with the promise that it breaks and when.
-pub struct Broken {
+pub struct FailingRun {
     pub plan: Plan,
     pub promise: PromiseId,
     pub at: Time,
@@ -46,22 +46,22 @@ pub struct Broken {
 
 /// A saved run that the search can extend.
 #[derive(Clone)]
-struct Start {
+struct SavedRun {
     world: World,
     /// The same run under the correct rules.
-    right: Sim,
+    correct: Sim,
     /// Whether the two runs have diverged.
-    differs: bool,
+    has_diverged: bool,
 }
 
 /// A search across several configurations, each with its own seed and options.
 pub struct Search {
     /// The saved runs of each configuration.
-    worlds: Vec<Vec<Start>>,
+    worlds: Vec<Vec<SavedRun>>,
     /// Fingerprints of the states reached so far.
-    situations: BTreeSet<u64>,
-    faults: Faults,
-    chance: Chance,
+    fingerprints: BTreeSet<u64>,
+    faults: FaultGenerator,
+    rng: Rng,
     /// Whether Cheolsu completed a trade in the last run.
     pub has_sold: bool,
 }
@@ -71,47 +71,51 @@ pub const WORLDS: u32 = 5;
 
 impl Search {
     /// The configurations use consecutive seeds starting at `seed`.
-    pub fn new(seed: u32, asked: &Asked, rules: Rules) -> Search {
+    pub fn new(seed: u32, requested: &RequestedOptions, rules: Rules) -> Search {
         Search {
-            worlds: (0..WORLDS).map(|nth| vec![opening(seed.wrapping_add(nth), asked, rules)]).collect(),
-            situations: BTreeSet::new(),
+            worlds: (0..WORLDS).map(|nth| vec![opening(seed.wrapping_add(nth), requested, rules)]).collect(),
+            fingerprints: BTreeSet::new(),
             faults: match rules.members == MemberRule::OneByOne
                 && rules.first_change == FirstChange::AfterOwnEntry
             {
-                true => Faults::new(seed, CLIENTS_PERCENT),
+                true => FaultGenerator::new(seed, CLIENTS_PERCENT),
                 // Wrong membership rules have no effect unless the membership changes.
-                false => Faults::new(seed, CLIENTS_PERCENT).with_changes(seed),
+                false => FaultGenerator::new(seed, CLIENTS_PERCENT).with_membership_changes(seed),
             },
-            chance: Chance::new(seed, 3),
+            rng: Rng::new(seed, 3),
             has_sold: false,
         }
     }
 
     /// Extends one saved run with a few faults and adds its events to `counters`. Returns the violation,
     /// if any.
-    pub fn step(&mut self, counters: &mut Counters) -> Option<Broken> {
-        let nth = self.chance.below(u64::from(WORLDS)) as usize;
-        let Start { mut world, mut right, mut differs } = self.choose(nth);
+    pub fn step(&mut self, counters: &mut Counters) -> Option<FailingRun> {
+        let nth = self.rng.below(u64::from(WORLDS)) as usize;
+        let SavedRun { mut world, mut correct, mut has_diverged } = self.choose(nth);
         world.counters = Counters::default();
         let mut found = None;
-        for _ in 0..self.chance.pick(&[1, 2, 3]) {
-            let strike = Time::from_ms(world.sim.now().ms() + 1);
-            world.advance_before(strike);
+        for _ in 0..self.rng.pick(&[1, 2, 3]) {
+            let fault_time = Time::from_ms(world.sim.now().ms() + 1);
+            world.advance_before(fault_time);
             let done = world.plan.commands.len();
-            self.faults.draw(&world).into_iter().for_each(|command| world.act(command));
-            self.go_on(&mut world);
+            self.faults.draw(&world).into_iter().for_each(|command| world.execute(command));
+            self.advance(&mut world);
             if let Some(broken) = broken(&mut world) {
                 found = Some(broken);
                 break;
             }
-            follow(&mut right, &world.plan.commands[done..], world.sim.now());
-            differs |= situation(&right) != situation(&world.sim);
-            if differs && is_slower(&world.sim, &right) {
-                let (plan, at) = (world.plan.clone(), world.sim.now() + LONGER);
-                found = Some(Broken { plan, promise: PromiseId::WaitsLonger, at });
+            play_unobserved(&mut correct, &world.plan.commands[done..], world.sim.now());
+            has_diverged |= fingerprint(&correct) != fingerprint(&world.sim);
+            if has_diverged && is_slower(&world.sim, &correct) {
+                let (plan, at) = (world.plan.clone(), world.sim.now() + DELAY_THRESHOLD);
+                found = Some(FailingRun { plan, promise: PromiseId::WaitsLonger, at });
             }
-            if self.situations.insert(stable_hash(&(situation(&world.sim), differs))) {
-                self.worlds[nth].push(Start { world: world.clone(), right: right.clone(), differs });
+            if self.fingerprints.insert(stable_hash(&(fingerprint(&world.sim), has_diverged))) {
+                self.worlds[nth].push(SavedRun {
+                    world: world.clone(),
+                    correct: correct.clone(),
+                    has_diverged,
+                });
             }
         }
         counters.add(&world.counters);
@@ -122,26 +126,26 @@ impl Search {
 
     /// Picks a saved run to extend. Diverged runs are preferred, and so are newer runs, because they
     /// build on older ones.
-    fn choose(&mut self, world: usize) -> Start {
+    fn choose(&mut self, world: usize) -> SavedRun {
         let starts = &self.worlds[world];
-        let mut runs: Vec<&Start> = starts.iter().filter(|start| start.differs).collect();
-        if runs.is_empty() || self.chance.below(3) == 0 {
+        let mut runs: Vec<&SavedRun> = starts.iter().filter(|start| start.has_diverged).collect();
+        if runs.is_empty() || self.rng.below(3) == 0 {
             runs = starts.iter().collect();
         }
-        let [one, other] = [(); 2].map(|()| self.chance.below(runs.len() as u64));
+        let [one, other] = [(); 2].map(|()| self.rng.below(runs.len() as u64));
         runs[one.max(other) as usize].clone()
     }
 
     /// Advances until the servers have made a few decisions or, occasionally, until service resumes or a
     /// long timeout passes.
-    fn go_on(&mut self, world: &mut World) {
-        if self.chance.below(10) == 0 {
+    fn advance(&mut self, world: &mut World) {
+        if self.rng.below(10) == 0 {
             let end = world.sim.now() + Span::from_ms(70_000);
             while !nothing_waits(&world.sim) && world.step(end).is_some() {}
             return;
         }
-        let mut decisions = self.chance.pick(&[0, 1, 1, 2, 3, 5, 8, 12, 20]);
-        let end = world.sim.now() + Span::from_ms(self.chance.pick(&[300, 3_000, 8_000]));
+        let mut decisions = self.rng.pick(&[0, 1, 1, 2, 3, 5, 8, 12, 20]);
+        let end = world.sim.now() + Span::from_ms(self.rng.pick(&[300, 3_000, 8_000]));
         while decisions > 0 {
             let Some(decided) = world.step(end) else { return };
             decisions -= u32::from(decided);
@@ -150,44 +154,44 @@ impl Search {
 }
 
 /// The initial run of a configuration: A is elected and Cheolsu requests a sword.
-fn opening(seed: u32, asked: &Asked, rules: Rules) -> Start {
-    let mut options = options(seed, &asked.options);
+fn opening(seed: u32, requested: &RequestedOptions, rules: Rules) -> SavedRun {
+    let mut options = options(seed, &requested.options);
     if rules.written.is_some() {
-        give_more_to_decide(seed, &mut options);
+        add_edge_case(seed, &mut options);
     }
-    let plan = Plan { seed, options: asked.keep(options), rules, commands: Vec::new() };
+    let plan = Plan { seed, options: requested.apply_chosen(options), rules, commands: Vec::new() };
     let mut world = World::new(plan);
-    let mut right = Plan { rules: Rules::default(), ..world.plan.clone() }.sim();
-    world.act(OPENING);
+    let mut correct = Plan { rules: Rules::default(), ..world.plan.clone() }.sim();
+    world.execute(OPENING);
     world.advance_before(Time::from_ms(1_000));
     let (client, item) = (ClientId::of_customer(1), Item::LegendarySword);
-    world.act(Command::Buy { client, item, count: None, server: None });
-    follow(&mut right, &world.plan.commands, world.sim.now());
-    Start { world, right, differs: false }
+    world.execute(Command::Buy { client, item, count: None, server: None });
+    play_unobserved(&mut correct, &world.plan.commands, world.sim.now());
+    SavedRun { world, correct, has_diverged: false }
 }
 
 /// Generates the options of a configuration. Most keep their value from `usual`, and the rest are varied
 /// to exercise particular rules.
 fn options(seed: u32, usual: &Options) -> Options {
-    let mut chance = Chance::new(seed, 4);
+    let mut rng = Rng::new(seed, 4);
     let ms = Span::from_ms;
     Options {
         // Small clusters are faster to search.
-        servers: usual.servers.min(chance.pick(&[9, 3, 3, 3])),
-        customers: chance.pick(&[1, 2]),
-        money: chance.pick(&[usual.money, usual.money, 10_000]),
-        sync: chance.pick(&[usual.sync, ms(200)]),
-        duplicate_percent: chance.pick(&[usual.duplicate_percent, usual.duplicate_percent, 50]),
-        entries_per_append: chance.pick(&[usual.entries_per_append, usual.entries_per_append, 1]),
-        snapshot_every: chance.pick(&[usual.snapshot_every, usual.snapshot_every, 2, 3]),
-        session: if chance.below(5) == 0 { ms(8_000) } else { usual.session },
+        servers: usual.servers.min(rng.pick(&[9, 3, 3, 3])),
+        customers: rng.pick(&[1, 2]),
+        money: rng.pick(&[usual.money, usual.money, 10_000]),
+        sync: rng.pick(&[usual.sync, ms(200)]),
+        duplicate_percent: rng.pick(&[usual.duplicate_percent, usual.duplicate_percent, 50]),
+        entries_per_append: rng.pick(&[usual.entries_per_append, usual.entries_per_append, 1]),
+        snapshot_every: rng.pick(&[usual.snapshot_every, usual.snapshot_every, 2, 3]),
+        session: if rng.below(5) == 0 { ms(8_000) } else { usual.session },
         ..usual.clone()
     }
 }
 
 /// Adds an edge case for user code. Some code is wrong only with an even number of servers, the last
 /// item in stock, or a full queue, so each search has one configuration for each case.
-fn give_more_to_decide(seed: u32, options: &mut Options) {
+fn add_edge_case(seed: u32, options: &mut Options) {
     match seed % WORLDS {
         0 => options.servers = 4,
         1 => options.stock = 1,
@@ -198,11 +202,11 @@ fn give_more_to_decide(seed: u32, options: &mut Options) {
 
 impl Plan {
     /// Replays the plan through `until` and returns its worst violation, if any.
-    pub fn harm(&self, until: Time) -> Option<Broken> {
+    pub fn find_violation(&self, until: Time) -> Option<FailingRun> {
         let mut world = World::new(Plan { commands: Vec::new(), ..self.clone() });
         for timed in &self.commands {
             world.advance_before(timed.at);
-            world.act(timed.command.clone());
+            world.execute(timed.command.clone());
         }
         while world.step(until).is_some() {}
         broken(&mut world)
@@ -210,18 +214,18 @@ impl Plan {
 }
 
 /// Returns the run's violation, if any. Of several, it picks the one that is worst for a customer.
-fn broken(world: &mut World) -> Option<Broken> {
+fn broken(world: &mut World) -> Option<FailingRun> {
     world.promises.broken().next()?;
     // An internal violation often affects a customer shortly afterwards, so play a little longer.
     let end = world.sim.now() + Span::from_ms(5_000);
     while world.step(end).is_some() {}
     let (promise, at) = world.promises.broken().min_by_key(|(promise, at)| (promise.rank(), *at))?;
-    Some(Broken { plan: world.plan.clone(), promise, at })
+    Some(FailingRun { plan: world.plan.clone(), promise, at })
 }
 
 /// A fingerprint of the servers' roles, votes and logs and the clients' responses. Timers and messages
 /// in flight are excluded.
-fn situation(sim: &Sim) -> u64 {
+fn fingerprint(sim: &Sim) -> u64 {
     let servers = sim.servers().map(|(_, server)| {
         let node = server.node.as_ref()?;
         let log = node.log();

@@ -20,12 +20,12 @@ use model::promise::PromiseId;
 use model::shop::Item;
 use model::time::{Span, Time};
 
-use crate::share::{self, Shared};
+use crate::share::{self, SharedRun};
 use crate::sim::{ENGINE, Options};
 
-use super::Run;
+use super::RunResult;
 use super::plan::Plan;
-use super::search::{Broken, OPENING};
+use super::search::{FailingRun, OPENING};
 
 /// The trial budget. When it is spent, the smallest run so far is the result.
 const TRIALS_MAX: u32 = 800;
@@ -34,10 +34,10 @@ const TRIALS_MAX: u32 = 800;
 const TRIALS_FOR_POLISHING: u32 = 150;
 
 /// A run with at most this many commands is small enough to stop trying other seeds.
-const FEW: usize = 4;
+const SMALL_RUN_COMMANDS: usize = 4;
 
 /// How many other seeds we try in a round.
-const SEEDS_AT_ONCE: u32 = 20;
+const SEEDS_PER_ROUND: u32 = 20;
 
 /// A small run that breaks a promise.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -62,15 +62,15 @@ impl Shrunk {
         share::save(&self.shared())
     }
 
-    fn shared(&self) -> Shared {
-        Shared { engine: ENGINE, start: self.plan.start(self.at) }
+    fn shared(&self) -> SharedRun {
+        SharedRun { engine: ENGINE, start: self.plan.start(self.at) }
     }
 }
 
 /// Shrinks a run as far as possible. `None` if the run did not break `promise`.
-pub fn shrink(run: &Run, promise: PromiseId) -> Option<Shrunk> {
+pub fn shrink(run: &RunResult, promise: PromiseId) -> Option<Shrunk> {
     let (_, at) = *run.broken.iter().find(|(name, _)| *name == promise)?;
-    let broken = Broken { plan: run.plan.clone(), promise, at };
+    let broken = FailingRun { plan: run.plan.clone(), promise, at };
     let mut shrinker = Shrinker::new(broken, &[], Options::default());
     while shrinker.step() {}
     Some(shrinker.smallest())
@@ -83,7 +83,7 @@ pub struct Shrinker {
     /// Promises that a smaller run may break instead of the original one, worst first.
     worse: &'static [PromiseId],
     /// The baseline options, to which the shrinker tries to reset each option.
-    usual: Options,
+    baseline: Options,
     /// When the original run broke the promise. Smaller runs must break it by then.
     until: Time,
     /// The alternative seeds to try in this round. Empty in the first round.
@@ -97,15 +97,15 @@ pub struct Shrinker {
 }
 
 /// One way to make a run smaller.
-enum Simpler {
+enum Reduction {
     /// Resets an option to its baseline value.
-    Usual(String),
+    ResetOption(String),
     /// Removes some commands.
-    Without(Range<usize>),
+    RemoveCommands(Range<usize>),
     /// Replaces the command at this index with one that is easier to understand.
-    Plainer(usize, Command),
+    ReplaceCommand(usize, Command),
     /// Moves a command, and all commands after it, to an earlier time.
-    Sooner(usize, Span),
+    MoveEarlier(usize, Span),
 }
 
 /// Adds the servers that a partition command does not mention to its largest group.
@@ -123,7 +123,7 @@ fn buyer(timed: &Timed) -> Option<ClientId> {
     if let Command::Buy { client, .. } = timed.command { Some(client) } else { None }
 }
 
-fn let_the_first_customer_do(command: &mut Command) {
+fn assign_to_first_customer(command: &mut Command) {
     match command {
         Command::Buy { client, .. }
         | Command::Sell { client, .. }
@@ -136,9 +136,9 @@ fn let_the_first_customer_do(command: &mut Command) {
 }
 
 /// Simpler commands that might cause the same violation as this one, simplest first.
-fn plainer(command: &Command) -> Vec<Command> {
+fn simpler(command: &Command) -> Vec<Command> {
     let sword = |client, server| Command::Buy { client, item: Item::LegendarySword, count: None, server };
-    let plainer = match *command {
+    let simpler = match *command {
         Command::Buy { client, server, .. } | Command::Sell { client, server, .. } => {
             vec![sword(client, None), sword(client, server)]
         }
@@ -152,16 +152,24 @@ fn plainer(command: &Command) -> Vec<Command> {
         _ => Vec::new(),
     };
     // Only offer strictly simpler replacements, so that shrinking terminates.
-    plainer.into_iter().take_while(|other| other != command).collect()
+    simpler.into_iter().take_while(|other| other != command).collect()
 }
 
 impl Shrinker {
-    pub fn new(run: Broken, worse: &'static [PromiseId], usual: Options) -> Shrinker {
-        let Broken { plan, promise, at } = run;
+    pub fn new(run: FailingRun, worse: &'static [PromiseId], baseline: Options) -> Shrinker {
+        let FailingRun { plan, promise, at } = run;
         let smallest = Shrunk { plan, promise, at, trials: 0 };
-        let mut shrinker =
-            Shrinker { smallest, worse, usual, until: at, seeds: 0..0, polishing: false, next: 0, failed: 0 };
-        shrinker.drop_the_rest();
+        let mut shrinker = Shrinker {
+            smallest,
+            worse,
+            baseline,
+            until: at,
+            seeds: 0..0,
+            polishing: false,
+            next: 0,
+            failed: 0,
+        };
+        shrinker.truncate_after_violation();
         shrinker
     }
 
@@ -172,28 +180,28 @@ impl Shrinker {
 
     /// Tries one smaller run. Returns false when shrinking is finished.
     pub fn step(&mut self) -> bool {
-        let ways = self.ways();
+        let reductions = self.reductions();
         let seeds = 1 + self.seeds.len();
-        if self.failed >= ways.len() * seeds || self.trials_left() == 0 {
+        if self.failed >= reductions.len() * seeds || self.trials_left() == 0 {
             return self.next_round();
         }
-        let (way, nth_seed) = (self.next / seeds % ways.len(), self.next % seeds);
-        let mut plan = self.apply(&ways[way]);
+        let (reduction, nth_seed) = (self.next / seeds % reductions.len(), self.next % seeds);
+        let mut plan = self.apply(&reductions[reduction]);
         if let Some(other) = nth_seed.checked_sub(1) {
             plan.seed = self.seeds.start + other as u32;
         }
         self.smallest.trials += 1;
-        let must_be_sooner = matches!(ways[way], Simpler::Sooner(..));
+        let must_be_sooner = matches!(reductions[reduction], Reduction::MoveEarlier(..));
         // `WaitsLonger` is evaluated at a single deadline, which must move with the commands.
-        let until = match ways[way] {
+        let until = match reductions[reduction] {
             _ if self.smallest.promise != PromiseId::WaitsLonger => self.until,
-            Simpler::Sooner(_, by) => self.smallest.at - by,
+            Reduction::MoveEarlier(_, by) => self.smallest.at - by,
             _ => self.smallest.at,
         };
         match plan.breaks(&self.promises(), until) {
             Some((promise, at)) if !must_be_sooner || at < self.smallest.at => {
                 self.smallest = Shrunk { plan, promise, at, trials: self.smallest.trials };
-                self.drop_the_rest();
+                self.truncate_after_violation();
                 self.failed = 0;
             }
             _ => (self.next, self.failed) = (self.next + 1, self.failed + 1),
@@ -219,82 +227,86 @@ impl Shrinker {
             return false;
         }
         let is_first = self.seeds.is_empty();
-        let goes_on = self.trials_left() > 0 && (is_first || self.smallest.plan.commands.len() > FEW);
-        self.polishing = !goes_on;
-        self.seeds = if goes_on { self.seeds.end..self.seeds.end + SEEDS_AT_ONCE } else { 0..0 };
+        let tries_more_seeds =
+            self.trials_left() > 0 && (is_first || self.smallest.plan.commands.len() > SMALL_RUN_COMMANDS);
+        self.polishing = !tries_more_seeds;
+        self.seeds = if tries_more_seeds { self.seeds.end..self.seeds.end + SEEDS_PER_ROUND } else { 0..0 };
         (self.next, self.failed) = (0, 0);
         true
     }
 
     /// Removes the commands that come after the violation.
-    fn drop_the_rest(&mut self) {
-        let actions = self.smallest.plan.actions_up_to(self.smallest.at);
+    fn truncate_after_violation(&mut self) {
+        let actions = self.smallest.plan.commands_up_to(self.smallest.at);
         self.smallest.plan.commands.truncate(actions);
     }
 
-    fn ways(&self) -> Vec<Simpler> {
+    fn reductions(&self) -> Vec<Reduction> {
         let Plan { options, commands, .. } = &self.smallest.plan;
-        let unusual = options.differences(&self.usual).into_iter();
+        let unusual = options.differences(&self.baseline).into_iter();
         // Do not merge several buyers into one, or turn a buyer's sale into another purchase. If a
         // customer buys several things, it is hard to see which one was lost.
         let buyers: BTreeSet<ClientId> = commands.iter().filter_map(buyer).collect();
         let unusual = unusual.filter(|(name, _)| *name != "customers" || buyers.len() < 2);
         let buys_another =
             |command: &Command| matches!(command, Command::Sell { client, .. } if buyers.contains(client));
-        let mut ways: Vec<Simpler> = unusual.map(|(name, _)| Simpler::Usual(name)).collect();
-        let first = self.opening();
+        let mut reductions: Vec<Reduction> = unusual.map(|(name, _)| Reduction::ResetOption(name)).collect();
+        let first = self.setup_len();
         let mut size = commands.len() - first;
         while size > 0 {
             let ends = (first + 1..=commands.len()).rev().step_by(size);
-            ways.extend(ends.map(|to| Simpler::Without(to.saturating_sub(size).max(first)..to)));
+            reductions
+                .extend(ends.map(|to| Reduction::RemoveCommands(to.saturating_sub(size).max(first)..to)));
             size /= 2;
         }
-        let plainer = |place: usize| {
-            plainer(&commands[place].command).into_iter().map(move |other| Simpler::Plainer(place, other))
+        let simpler = |index: usize| {
+            simpler(&commands[index].command)
+                .into_iter()
+                .map(move |other| Reduction::ReplaceCommand(index, other))
         };
-        let places = (first..commands.len()).filter(|place| !buys_another(&commands[*place].command));
-        ways.extend(places.flat_map(plainer));
+        let indexes = (first..commands.len()).filter(|index| !buys_another(&commands[*index].command));
+        reductions.extend(indexes.flat_map(simpler));
         if self.polishing {
-            ways.extend((first..commands.len()).flat_map(|place| self.sooner(place)));
+            reductions.extend((first..commands.len()).flat_map(|index| self.gap_reductions(index)));
         }
-        ways
+        reductions
     }
 
     /// The number of leading commands that are setup and must be kept: 1 if the run starts with
     /// `OPENING`, otherwise 0.
-    fn opening(&self) -> usize {
+    fn setup_len(&self) -> usize {
         let first = self.smallest.plan.commands.first();
         usize::from(first.is_some_and(|timed| timed.at == Time::ZERO && timed.command == OPENING))
     }
 
     /// Ways to shorten the gap before a command: by all of it, by half of it, and so on down to a
     /// millisecond.
-    fn sooner(&self, place: usize) -> impl Iterator<Item = Simpler> + use<> {
-        let moment = |place: usize| self.smallest.plan.commands.get(place).map(|timed: &Timed| timed.at);
-        let before = place.checked_sub(1).and_then(moment).unwrap_or(Time::ZERO);
-        let gap = moment(place).map_or(0, |at| at.since(before).ms());
+    fn gap_reductions(&self, index: usize) -> impl Iterator<Item = Reduction> + use<> {
+        let time_of = |index: usize| self.smallest.plan.commands.get(index).map(|timed: &Timed| timed.at);
+        let before = index.checked_sub(1).and_then(time_of).unwrap_or(Time::ZERO);
+        let gap = time_of(index).map_or(0, |at| at.since(before).ms());
         let halves = std::iter::successors(Some(gap), |ms| Some(ms / 2)).take_while(|ms| *ms > 0);
-        halves.map(move |ms| Simpler::Sooner(place, Span::from_ms(ms)))
+        halves.map(move |ms| Reduction::MoveEarlier(index, Span::from_ms(ms)))
     }
 
-    fn apply(&self, way: &Simpler) -> Plan {
+    fn apply(&self, reduction: &Reduction) -> Plan {
         let mut plan = self.smallest.plan.clone();
-        match way {
-            Simpler::Usual(name) => {
-                let usual = self.usual.get(name).expect("it is in the table");
-                plan.options.set(name, usual).expect("a usual value is within bounds");
+        match reduction {
+            Reduction::ResetOption(name) => {
+                let baseline = self.baseline.get(name).expect("it is in the table");
+                plan.options.set(name, baseline).expect("a usual value is within bounds");
                 let servers = plan.options.servers;
                 let commands = plan.commands.iter_mut().map(|timed| &mut timed.command);
                 match name.as_str() {
-                    "customers" => commands.for_each(let_the_first_customer_do),
+                    "customers" => commands.for_each(assign_to_first_customer),
                     "servers" => commands.for_each(|command| add_to_the_majority(command, servers)),
                     _ => {}
                 }
             }
-            Simpler::Without(commands) => drop(plan.commands.drain(commands.clone())),
-            Simpler::Plainer(place, command) => plan.commands[*place].command = command.clone(),
-            Simpler::Sooner(place, by) => {
-                plan.commands.iter_mut().skip(*place).for_each(|timed| timed.at = timed.at - *by);
+            Reduction::RemoveCommands(commands) => drop(plan.commands.drain(commands.clone())),
+            Reduction::ReplaceCommand(index, command) => plan.commands[*index].command = command.clone(),
+            Reduction::MoveEarlier(index, by) => {
+                plan.commands.iter_mut().skip(*index).for_each(|timed| timed.at = timed.at - *by);
             }
         }
         plan

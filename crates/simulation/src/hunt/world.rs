@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::elections::Elections;
+use crate::elections::ElectionTracker;
 use crate::promise::Promises;
 use crate::sim::{Detail, Sim, TraceEvent};
 use model::command::{Command, Timed};
@@ -19,7 +19,7 @@ pub struct World {
     pub sim: Sim,
     pub promises: Promises,
     pub counters: Counters,
-    pub elections: Elections,
+    pub elections: ElectionTracker,
     pub plan: Plan,
     /// The server that most recently voted, wrote or acknowledged something. Faults often target it.
     pub decider: Option<ServerId>,
@@ -33,7 +33,7 @@ impl World {
             sim: plan.sim(),
             promises: Promises::default(),
             counters: Counters::default(),
-            elections: Elections::default(),
+            elections: ElectionTracker::default(),
             plan,
             decider: None,
             lost_disks: BTreeSet::new(),
@@ -59,15 +59,15 @@ impl World {
         Some(decider(&event).is_some())
     }
 
-    /// Advances to `moment` without playing the events due at exactly that time, because on replay
+    /// Advances to `time` without playing the events due at exactly that time, because on replay
     /// commands precede them.
-    pub fn advance_before(&mut self, moment: Time) {
-        while self.step(moment - Span::from_us(1)).is_some() {}
-        self.sim.advance_to(moment);
+    pub fn advance_before(&mut self, time: Time) {
+        while self.step(time - Span::from_us(1)).is_some() {}
+        self.sim.advance_to(time);
     }
 
     /// Executes a command and adds it to the plan, unless it is refused.
-    pub fn act(&mut self, command: Command) {
+    pub fn execute(&mut self, command: Command) {
         let at = self.sim.now();
         assert_eq!(at, at.round_up_to_ms(), "share strings store whole milliseconds");
         if let Command::Damage { server, .. } = command {

@@ -13,13 +13,13 @@ use model::time::Span;
 use raft::Payload;
 use raft::shop::Trade;
 
-use super::game::{breaks, harmless};
-use super::shared::{A, B, C, CHEOLSU, D, E, beats, buy, learned};
+use super::game::{breaks, good_ending};
+use super::shared::{A, B, C, CHEOLSU, D, E, buy, client_got_reply, heartbeat_fired};
 use super::{Game, Lesson, Move, Question, Setup, Situation, Step};
 
 pub const LESSON: Lesson = Lesson {
     id: LessonId::Boss,
-    question: Some(Question { right: 3, way: "crash-a crash-b wake-e", minutes: 5 }),
+    question: Some(Question { right: 3, walkthrough: "crash-a crash-b wake-e", minutes: 5 }),
     game: Game {
         setup: || Setup { rules: Rules { commit: Commit::IndexOnly, ..Rules::default() }, ..setup() },
         opening,
@@ -40,17 +40,17 @@ pub const LESSON: Lesson = Lesson {
             decision("wake-e", E, |now| !now.is_up(E), |_, _| vec![Step::Do(Command::Restart { server: E })]),
         ],
         endings: &[
-            harmless("still", "crash-a"),
+            good_ending("still", "crash-a"),
             breaks(PromiseId::CommittedStays, "overwritten", "crash-a crash-b wake-e"),
-            harmless("nobody-lied", "switch crash-a crash-b wake-e"),
+            good_ending("nobody-lied", "switch crash-a crash-b wake-e"),
         ],
         ending,
-        percent: |_| None,
+        speed_percent: |_| None,
     },
     challenge: None,
     decisions: &["may_commit"],
     code: &["raft/high_water_mark.rs", "raft/election.rs"],
-    used: "https://raft.github.io/raft.pdf",
+    example_url: "https://raft.github.io/raft.pdf",
     sources: &[(
         "A model of Raft that believed the bare number",
         "https://github.com/ongardie/runway-model-raft/issues/4",
@@ -70,7 +70,8 @@ const fn decision(
 /// client timeout keeps Cheolsu on A.
 fn setup() -> Setup {
     let patience = Span::from_ms(10_000);
-    let options = Options { customers: 1, entries_per_append: 1, patience, ..Options::default() };
+    let options =
+        Options { customers: 1, entries_per_append: 1, client_timeout: patience, ..Options::default() };
     Setup { options, ..Setup::default() }
 }
 
@@ -85,8 +86,8 @@ fn opening() -> Vec<Step> {
         Step::After(|sim, _| sim.leader() == Some(A)),
         // The sale is refused, but it registers Cheolsu's session, so the purchase needs only one entry.
         Step::Do(Command::Sell { client: CHEOLSU, item: Item::LegendarySword, count: None, server: Some(A) }),
-        Step::After(learned),
-        Step::After(beats),
+        Step::After(client_got_reply),
+        Step::After(heartbeat_fired),
         Step::Later(250),
         partition(vec![vec![A, B], vec![C, D, E]]),
         Step::Do(buy(Item::LegendarySword, Some(A))),
@@ -144,7 +145,7 @@ fn knows_three_copies(sim: &Sim) -> bool {
 }
 
 fn ending(now: &Situation) -> Option<&'static str> {
-    let leader = now.settled_leader().filter(|_| now.has_rested(1_500))?;
+    let leader = now.settled_leader().filter(|_| now.idle_for(1_500))?;
     let node = now.sim.node(leader)?;
     let is_old = |sword| node.log().id_at(sword).is_some_and(|id| id.generation < node.generation());
     match now.sim.rules().commit {

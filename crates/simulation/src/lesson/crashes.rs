@@ -15,20 +15,20 @@ use super::goal::task;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Stage {
     /// The request is in the leader's log, but not committed.
-    Written,
+    Appended,
     /// A server has applied the request, but the client has no reply yet. On a single server, this stage
     /// begins as soon as the entry is on disk, even before the server learns that.
-    Final,
+    Committed,
     /// The client has received the reply.
     Answered,
 }
 
 impl Stage {
-    const ALL: [Stage; 3] = [Stage::Written, Stage::Final, Stage::Answered];
+    const ALL: [Stage; 3] = [Stage::Appended, Stage::Committed, Stage::Answered];
 }
 
 #[derive(Clone, Default)]
-pub struct Crashes {
+pub struct CrashChallenge {
     stages: BTreeMap<OrderId, Stage>,
     /// The last request that a leader has appended.
     newest: Option<OrderId>,
@@ -41,8 +41,8 @@ pub struct Crashes {
     applied: BTreeMap<OrderId, BTreeSet<Index>>,
 }
 
-impl Crashes {
-    pub fn see(&mut self, sim: &Sim, event: &TraceEvent) {
+impl CrashChallenge {
+    pub fn observe(&mut self, sim: &Sim, event: &TraceEvent) {
         let is_alone = sim.options().servers == 1;
         for detail in &event.details {
             match detail {
@@ -50,7 +50,7 @@ impl Crashes {
                     let newest = self.newest.and_then(|id| Some((*self.stages.get(&id)?, id)));
                     self.crashed_at.extend(newest);
                 }
-                Detail::Durable { entry, .. } if is_alone => self.reaches(entry, Stage::Final),
+                Detail::Durable { entry, .. } if is_alone => self.advance_to(entry, Stage::Committed),
                 Detail::Learned { client, number, answer: Answer::Outcome(_), .. } => {
                     self.stages.insert((*client, *number), Stage::Answered);
                 }
@@ -60,14 +60,14 @@ impl Crashes {
                     for entry in
                         sim.node(*server).into_iter().flat_map(|node| node.log().entries_from(*first))
                     {
-                        self.reaches(entry, Stage::Written);
+                        self.advance_to(entry, Stage::Appended);
                         self.newest = entry.payload.request().or(self.newest);
                     }
                 }
                 Detail::Noted {
                     note: Note::Applies { entry, outcome: Some(_), duplicate: false }, ..
                 } => {
-                    self.reaches(entry, Stage::Final);
+                    self.advance_to(entry, Stage::Committed);
                     if let Some(id) = entry.payload.request() {
                         self.applied.entry(id).or_default().insert(entry.id.index);
                     }
@@ -82,7 +82,7 @@ impl Crashes {
         self.leader = sim.leader();
     }
 
-    fn reaches(&mut self, entry: &Entry, stage: Stage) {
+    fn advance_to(&mut self, entry: &Entry, stage: Stage) {
         if let Some(id) = entry.payload.request() {
             let known = self.stages.entry(id).or_insert(stage);
             *known = (*known).max(stage);
@@ -111,8 +111,8 @@ impl Crashes {
 
     /// Returns the task that is done once a crash was survived and no request was lost or applied twice.
     pub fn sold_once_task(&self) -> Task {
-        let is_harmless = Stage::ALL.into_iter().any(|stage| self.survived(stage)) && self.sold_once();
-        let waits = !is_harmless && self.crashed_at.iter().any(|(_, id)| !self.is_answered(id));
-        task(if waits { "sold-once-waits" } else { "sold-once" }, is_harmless)
+        let is_done = Stage::ALL.into_iter().any(|stage| self.survived(stage)) && self.sold_once();
+        let waits = !is_done && self.crashed_at.iter().any(|(_, id)| !self.is_answered(id));
+        task(if waits { "sold-once-waits" } else { "sold-once" }, is_done)
     }
 }

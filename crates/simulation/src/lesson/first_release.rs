@@ -33,7 +33,8 @@ pub(super) fn setup(lesson: LessonId) -> Setup {
         }
         LessonId::GenerationClock => {
             let rules = Rules { check_quorum: CheckQuorum::Off, ..Rules::default() };
-            let options = Options { money: 50_000, patience: Span::from_ms(9_000), ..Options::default() };
+            let options =
+                Options { money: 50_000, client_timeout: Span::from_ms(9_000), ..Options::default() };
             Setup { rules, story_clock: Some(CLOCK), ..led_by_a(options) }
         }
         LessonId::MajorityQuorum => majority_quorum(),
@@ -43,8 +44,13 @@ pub(super) fn setup(lesson: LessonId) -> Setup {
         LessonId::Cloudflare2020 => {
             let rules = Rules { check_quorum: CheckQuorum::Off, ..Rules::default() };
             let (latency, patience) = (Span::from_ms(50), Span::from_ms(2_000));
-            let options =
-                Options { customers: 1, latency, jitter: Span::ZERO, patience, ..Options::default() };
+            let options = Options {
+                customers: 1,
+                latency,
+                jitter: Span::ZERO,
+                client_timeout: patience,
+                ..Options::default()
+            };
             Setup { rules, ..led_by_a(options) }
         }
         _ => led_by_a(Options::default()),
@@ -56,8 +62,8 @@ fn two_customers(setup: Setup) -> Setup {
 }
 
 fn write_ahead_log() -> Setup {
-    let way = Span::from_us(100_400);
-    let ways = [CHEOLSU, YEONGHUI].map(|id| delays(Endpoint::Client(id), Endpoint::Server(A), way, way));
+    let delay = Span::from_us(100_400);
+    let links = [CHEOLSU, YEONGHUI].map(|id| delays(Endpoint::Client(id), Endpoint::Server(A), delay, delay));
     let begin = Time::from_ms(-3_000);
     Setup {
         options: Options {
@@ -68,7 +74,7 @@ fn write_ahead_log() -> Setup {
             election: Span::from_ms(1_000),
             ..Options::default()
         },
-        delays: ways.concat(),
+        delays: links.concat(),
         begin,
         prelude: vec![Timed { at: begin, command: Command::TimeOut { server: A } }],
         sessions: vec![CHEOLSU, YEONGHUI],

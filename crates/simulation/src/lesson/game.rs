@@ -28,24 +28,24 @@ pub struct Game {
     /// Returns the name of the ending that has been reached, if any.
     pub ending: fn(&Situation) -> Option<&'static str>,
     /// The playback speed, in percent of real time. With `None`, the story determines it.
-    pub percent: fn(&Situation) -> Option<u16>,
+    pub speed_percent: fn(&Situation) -> Option<u16>,
 }
 
 impl Game {
     /// Returns a hint for reaching `ending`. `is_switched` says whether the lesson's rule is switched
     /// on.
     pub fn hint(&self, ending: &Ending, is_switched: bool) -> Hint {
-        let Some(way) = ending.way else { return Hint::Chance };
-        if way.starts_with("switch") != is_switched {
+        let Some(walkthrough) = ending.walkthrough else { return Hint::Chance };
+        if walkthrough.starts_with("switch") != is_switched {
             return Hint::Switch;
         }
         // The same moves can lead to different endings, depending on timing or the slider position.
-        let (moves, number) = split(way);
-        let others = self.endings.iter().filter_map(|other| Some(split(other.way?)));
+        let (moves, number) = split(walkthrough);
+        let others = self.endings.iter().filter_map(|other| Some(split(other.walkthrough?)));
         let others: Vec<u32> = others.filter(|other| other.0 == moves).map(|other| other.1).collect();
         let is_first = others.iter().all(|other| number <= *other);
         let is_last = others.iter().all(|other| number >= *other);
-        let by_slider = way.ends_with(|letter: char| letter.is_ascii_digit());
+        let by_slider = walkthrough.ends_with(|character: char| character.is_ascii_digit());
         match (is_first, is_last) {
             (false, false) => Hint::Between,
             (true, false) if by_slider => Hint::Left,
@@ -61,8 +61,8 @@ impl Game {
 }
 
 /// Splits a walkthrough into its text without digits and the number that the digits form.
-fn split(way: &str) -> (String, u32) {
-    let (digits, moves): (String, String) = way.chars().partition(char::is_ascii_digit);
+fn split(walkthrough: &str) -> (String, u32) {
+    let (digits, moves): (String, String) = walkthrough.chars().partition(char::is_ascii_digit);
     (moves, digits.parse().unwrap_or_default())
 }
 
@@ -71,13 +71,13 @@ pub struct Move {
     pub name: &'static str,
     /// The slider's values, in ascending order, or empty for a button. Each value is a separate choice,
     /// such as `final-3`.
-    pub places: &'static [u32],
+    pub slider_values: &'static [u32],
     /// The server that the user taps to make this move. If `None`, the move has a button.
     pub server: Option<ServerId>,
     /// Whether time keeps running while this move is on offer.
     pub is_live: bool,
     /// Whether the move remains available after an ending, so that it can lead to another.
-    pub stays: bool,
+    pub outlasts_ending: bool,
     pub is_possible: fn(&Situation) -> bool,
     /// Returns the steps that carry out the move. The number is the slider's value, or 0 for a button.
     pub steps: fn(&Sim, u32) -> Vec<Step>,
@@ -87,19 +87,21 @@ impl Move {
     /// The defaults: a button that does nothing, and pauses time until it is pressed.
     pub const BUTTON: Move = Move {
         name: "",
-        places: &[],
+        slider_values: &[],
         server: None,
         is_live: false,
-        stays: false,
+        outlasts_ending: false,
         is_possible: |_| true,
         steps: |_, _| Vec::new(),
     };
 
     /// Returns the names by which the move can be chosen, each with its slider value.
     pub fn choices(&self) -> Vec<(String, u32)> {
-        match self.places {
+        match self.slider_values {
             [] => vec![(self.name.to_string(), 0)],
-            places => places.iter().map(|place| (format!("{}-{place}", self.name), *place)).collect(),
+            slider_values => {
+                slider_values.iter().map(|value| (format!("{}-{value}", self.name), *value)).collect()
+            }
         }
     }
 }
@@ -110,28 +112,28 @@ pub struct Ending {
     pub name: &'static str,
     /// The walkthrough that reaches this ending: move names, and milliseconds to wait between them. A
     /// leading `switch` turns on `Game::switch`. `None` if the ending depends on randomness.
-    pub way: Option<&'static str>,
+    pub walkthrough: Option<&'static str>,
     /// The promise that this ending breaks.
     pub breaks: Option<PromiseId>,
     /// Whether this is a bad outcome, with or without a broken promise.
-    pub is_harmful: bool,
+    pub is_bad: bool,
 }
 
-pub const fn harmless(name: &'static str, way: &'static str) -> Ending {
-    Ending { name, way: Some(way), breaks: None, is_harmful: false }
+pub const fn good_ending(name: &'static str, walkthrough: &'static str) -> Ending {
+    Ending { name, walkthrough: Some(walkthrough), breaks: None, is_bad: false }
 }
 
-pub const fn breaks(promise: PromiseId, name: &'static str, way: &'static str) -> Ending {
-    Ending { name, way: Some(way), breaks: Some(promise), is_harmful: true }
+pub const fn breaks(promise: PromiseId, name: &'static str, walkthrough: &'static str) -> Ending {
+    Ending { name, walkthrough: Some(walkthrough), breaks: Some(promise), is_bad: true }
 }
 
 /// A bad ending that breaks no promise. Promises cover clusters and customers, not machines under load.
-pub const fn harmful(name: &'static str, way: &'static str) -> Ending {
-    Ending { name, way: Some(way), breaks: None, is_harmful: true }
+pub const fn bad_ending(name: &'static str, walkthrough: &'static str) -> Ending {
+    Ending { name, walkthrough: Some(walkthrough), breaks: None, is_bad: true }
 }
 
-pub const fn by_chance(name: &'static str) -> Ending {
-    Ending { name, way: None, breaks: None, is_harmful: false }
+pub const fn random_ending(name: &'static str) -> Ending {
+    Ending { name, walkthrough: None, breaks: None, is_bad: false }
 }
 
 /// A read-only view of the run, from which moves and endings are determined.
@@ -144,8 +146,8 @@ pub struct Situation<'a> {
 }
 
 impl Situation<'_> {
-    pub fn did(&self, is_meant: fn(&Command) -> bool) -> bool {
-        self.done.iter().any(|timed| is_meant(&timed.command))
+    pub fn did(&self, predicate: fn(&Command) -> bool) -> bool {
+        self.done.iter().any(|timed| predicate(&timed.command))
     }
 
     pub fn is_broken(&self, promise: PromiseId) -> bool {
@@ -153,7 +155,7 @@ impl Situation<'_> {
     }
 
     /// Whether the last command was at least this many milliseconds ago.
-    pub fn has_rested(&self, ms: u64) -> bool {
+    pub fn idle_for(&self, ms: u64) -> bool {
         self.done.last().is_some_and(|last| self.sim.now().since(last.at) >= Span::from_ms(ms))
     }
 

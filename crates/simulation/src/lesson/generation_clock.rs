@@ -16,17 +16,17 @@ use raft::{Note, TimerKind};
 use std::cmp::Ordering;
 use std::collections::BTreeSet;
 
-use super::game::{breaks, harmless};
+use super::game::{breaks, good_ending};
 use super::goal::task;
-use super::shared::{A, B, C, CHEOLSU, D, E, buy_at, learned};
+use super::shared::{A, B, C, CHEOLSU, D, E, buy_at, client_got_reply};
 use super::{Challenge, Game, Goal, Lesson, Move, Question, Setup, Situation, Step, led_by_a};
 
 /// The story clock reads 10:00 at time zero. One story minute lasts six simulated seconds.
-pub(super) const CLOCK: StoryClock = StoryClock { opens: 10 * 60, minute: Span::from_ms(6_000) };
+pub(super) const CLOCK: StoryClock = StoryClock { start_minute: 10 * 60, minute: Span::from_ms(6_000) };
 
 pub const LESSON: Lesson = Lesson {
     id: LessonId::GenerationClock,
-    question: Some(Question { right: 2, way: "switch ask-a", minutes: 5 }),
+    question: Some(Question { right: 2, walkthrough: "switch ask-a", minutes: 5 }),
     game: Game {
         setup: || {
             let setup = two_leaders();
@@ -52,21 +52,21 @@ pub const LESSON: Lesson = Lesson {
         ],
         endings: &[
             breaks(PromiseId::SameOrder, "two-truths", "ask-a"),
-            harmless("lucky", "ask-b"),
-            harmless("stepped-down", "switch ask-a"),
+            good_ending("lucky", "ask-b"),
+            good_ending("stepped-down", "switch ask-a"),
         ],
         ending,
-        percent: |_| None,
+        speed_percent: |_| None,
     },
     challenge: Some(Challenge {
         setup: two_leaders,
-        goal: || Goal::new(HealedWell::see, HealedWell::tasks),
+        goal: || Goal::new(TwoLeadersChallenge::observe, TwoLeadersChallenge::tasks),
         solution: || {
             vec![
                 cut_off_a(),
                 Step::After(|sim, _| sim.leader().is_some_and(|leader| leader != A)),
                 Step::Do(buy_at(B, Item::LegendarySword, 1)),
-                Step::After(learned),
+                Step::After(client_got_reply),
                 Step::Do(buy_at(A, Item::LegendarySword, 1)),
                 Step::Later(1_000),
                 Step::Do(Command::HealAll),
@@ -76,7 +76,7 @@ pub const LESSON: Lesson = Lesson {
     }),
     decisions: &["on_message"],
     code: &["raft/generation_clock.rs"],
-    used: "https://raft.github.io/raft.pdf",
+    example_url: "https://raft.github.io/raft.pdf",
     sources: &[
         (
             "Patterns of Distributed Systems: Generation Clock",
@@ -94,7 +94,7 @@ fn two_leaders() -> Setup {
         money: 50_000,
         // Without jitter, B's vote requests are sent first and also arrive first.
         jitter: Span::ZERO,
-        patience: Span::from_ms(9_000),
+        client_timeout: Span::from_ms(9_000),
         ..Options::default()
     };
     let rules = Rules { check_quorum: CheckQuorum::Off, ..Rules::default() };
@@ -120,7 +120,7 @@ fn opening() -> Vec<Step> {
         Step::Do(Command::TimeOut { server: B }),
         at(3),
         Step::Do(buy_at(B, Item::LegendarySword, 1)),
-        Step::After(learned),
+        Step::After(client_got_reply),
         at(4),
     ]
 }
@@ -150,12 +150,12 @@ fn ending(now: &Situation) -> Option<&'static str> {
     }
 }
 
-type Asked = (ClientId, RequestNumber);
+type RequestId = (ClientId, RequestNumber);
 
 /// The challenge: make two leaders accept a purchase each. The older leader must then step down, and
 /// every server must apply all requests that were answered with "done".
 #[derive(Clone, Default)]
-struct HealedWell {
+struct TwoLeadersChallenge {
     /// Leaders that accepted a request while another server already led a newer generation.
     outdated: BTreeSet<ServerId>,
     /// One of the `outdated` leaders has stepped down.
@@ -165,15 +165,15 @@ struct HealedWell {
     /// A server has crashed. The task then explains that a crashed server cannot accept an order.
     crashed: bool,
     /// Requests that were answered with "done".
-    answered: BTreeSet<Asked>,
+    answered: BTreeSet<RequestId>,
 }
 
-impl HealedWell {
-    fn see(&mut self, sim: &Sim, event: &TraceEvent) -> bool {
+impl TwoLeadersChallenge {
+    fn observe(&mut self, sim: &Sim, event: &TraceEvent) -> bool {
         for detail in &event.details {
             match detail {
                 Detail::Noted { server, note: Note::Queues { .. } }
-                    if leads_beside(sim, *server, Ordering::Greater) =>
+                    if has_rival_leader(sim, *server, Ordering::Greater) =>
                 {
                     self.outdated.insert(*server);
                 }
@@ -187,17 +187,17 @@ impl HealedWell {
                 Detail::Learned { client, number, answer: Answer::Outcome(Outcome::Done), from, .. } => {
                     self.answered.insert((*client, *number));
                     self.newer_has_answered |=
-                        from.is_some_and(|from| leads_beside(sim, from, Ordering::Less));
+                        from.is_some_and(|from| has_rival_leader(sim, from, Ordering::Less));
                 }
                 _ => (),
             }
         }
-        self.stepped_down && self.newer_has_answered && self.is_whole(sim)
+        self.stepped_down && self.newer_has_answered && self.has_converged(sim)
     }
 
     /// Whether all servers are up and have applied the same entries, among them every request that
     /// was answered with "done".
-    fn is_whole(&self, sim: &Sim) -> bool {
+    fn has_converged(&self, sim: &Sim) -> bool {
         let Some(nodes) = sim.servers().map(|(_, server)| server.node.as_ref()).collect::<Option<Vec<_>>>()
         else {
             return false;
@@ -206,9 +206,9 @@ impl HealedWell {
         nodes.iter().all(|node| {
             let entries = node.log().entries_from(Index(1)).iter();
             let applied = entries.take_while(|entry| entry.id.index <= first);
-            let applied: Vec<Asked> = applied.filter_map(|entry| entry.payload.request()).collect();
+            let applied: Vec<RequestId> = applied.filter_map(|entry| entry.payload.request()).collect();
             // The entry may have been compacted, but the snapshot keeps its cached reply.
-            let is_there = |(client, number): &Asked| {
+            let is_there = |(client, number): &RequestId| {
                 applied.contains(&(*client, *number))
                     || node.sessions().saved_reply(*client, *number).is_some()
             };
@@ -221,14 +221,16 @@ impl HealedWell {
         vec![
             task(if !is_old && self.crashed { "old-crashed" } else { "old" }, is_old),
             task("new", self.newer_has_answered),
-            task("whole", self.stepped_down && self.is_whole(sim)),
+            task("whole", self.stepped_down && self.has_converged(sim)),
         ]
     }
 }
 
 /// Whether `server` is a leader while another server leads a newer (`Greater`) or older (`Less`)
 /// generation.
-fn leads_beside(sim: &Sim, server: ServerId, other: Ordering) -> bool {
-    let mine = sim.leaders().find(|(id, _)| *id == server).map(|(_, node)| node.generation());
-    mine.is_some_and(|mine| sim.leaders().any(|(_, node)| node.generation().cmp(&mine) == other))
+fn has_rival_leader(sim: &Sim, server: ServerId, other: Ordering) -> bool {
+    let own_generation = sim.leaders().find(|(id, _)| *id == server).map(|(_, node)| node.generation());
+    own_generation.is_some_and(|own_generation| {
+        sim.leaders().any(|(_, node)| node.generation().cmp(&own_generation) == other)
+    })
 }

@@ -11,29 +11,32 @@ use model::time::Time;
 /// A challenge's progress. It is part of each checkpoint, so rewinding also undoes the progress.
 #[derive(Clone)]
 pub struct Goal {
-    watch: Box<dyn Watch>,
+    tracker: Box<dyn Tracker>,
     done_at: Option<Time>,
 }
 
 impl Goal {
-    /// `see` is called after each event and returns whether the challenge is solved. `tasks` returns the
+    /// `observe` is called after each event and returns whether the challenge is solved. `tasks` returns the
     /// checklist that the user sees.
     pub(super) fn new<Progress: Clone + Default + 'static>(
-        see: See<Progress>,
-        tasks: Tasks<Progress>,
+        observe: ObserveFn<Progress>,
+        tasks: TasksFn<Progress>,
     ) -> Goal {
-        Goal { watch: Box::new(Watched { progress: Progress::default(), see, tasks }), done_at: None }
+        Goal {
+            tracker: Box::new(TypedTracker { progress: Progress::default(), observe, tasks }),
+            done_at: None,
+        }
     }
 
-    pub fn see(&mut self, sim: &Sim, event: &TraceEvent) {
-        if self.watch.see(sim, event) && self.done_at.is_none() {
+    pub fn observe(&mut self, sim: &Sim, event: &TraceEvent) {
+        if self.tracker.observe(sim, event) && self.done_at.is_none() {
             self.done_at = Some(event.at);
         }
     }
 
     /// Returns the checklist of open and completed tasks, or an empty list once the challenge is solved.
     pub fn tasks(&self, sim: &Sim) -> Vec<Task> {
-        if self.done_at.is_some() { Vec::new() } else { self.watch.tasks(sim) }
+        if self.done_at.is_some() { Vec::new() } else { self.tracker.tasks(sim) }
     }
 
     /// The time at which the challenge was solved.
@@ -42,50 +45,50 @@ impl Goal {
     }
 }
 
-type See<Progress> = fn(&mut Progress, &Sim, &TraceEvent) -> bool;
+type ObserveFn<Progress> = fn(&mut Progress, &Sim, &TraceEvent) -> bool;
 
-type Tasks<Progress> = fn(&Progress, &Sim) -> Vec<Task>;
+type TasksFn<Progress> = fn(&Progress, &Sim) -> Vec<Task>;
 
 pub(super) const fn task(name: &'static str, is_done: bool) -> Task {
-    counted(name, is_done, 0)
+    task_with_count(name, is_done, 0)
 }
 
 /// Returns a task whose text shows the current value of a counter.
-pub(super) const fn counted(name: &'static str, is_done: bool, now: u32) -> Task {
-    Task { name: Cow::Borrowed(name), is_done, now }
+pub(super) const fn task_with_count(name: &'static str, is_done: bool, now: u32) -> Task {
+    Task { name: Cow::Borrowed(name), is_done, measured: now }
 }
 
 #[derive(Clone)]
-struct Watched<Progress> {
+struct TypedTracker<Progress> {
     progress: Progress,
-    see: See<Progress>,
-    tasks: Tasks<Progress>,
+    observe: ObserveFn<Progress>,
+    tasks: TasksFn<Progress>,
 }
 
-trait Watch {
-    fn see(&mut self, sim: &Sim, event: &TraceEvent) -> bool;
+trait Tracker {
+    fn observe(&mut self, sim: &Sim, event: &TraceEvent) -> bool;
 
     fn tasks(&self, sim: &Sim) -> Vec<Task>;
 
-    fn copy(&self) -> Box<dyn Watch>;
+    fn clone_box(&self) -> Box<dyn Tracker>;
 }
 
-impl<Progress: Clone + 'static> Watch for Watched<Progress> {
-    fn see(&mut self, sim: &Sim, event: &TraceEvent) -> bool {
-        (self.see)(&mut self.progress, sim, event)
+impl<Progress: Clone + 'static> Tracker for TypedTracker<Progress> {
+    fn observe(&mut self, sim: &Sim, event: &TraceEvent) -> bool {
+        (self.observe)(&mut self.progress, sim, event)
     }
 
     fn tasks(&self, sim: &Sim) -> Vec<Task> {
         (self.tasks)(&self.progress, sim)
     }
 
-    fn copy(&self) -> Box<dyn Watch> {
+    fn clone_box(&self) -> Box<dyn Tracker> {
         Box::new(self.clone())
     }
 }
 
-impl Clone for Box<dyn Watch> {
-    fn clone(&self) -> Box<dyn Watch> {
-        self.as_ref().copy()
+impl Clone for Box<dyn Tracker> {
+    fn clone(&self) -> Box<dyn Tracker> {
+        self.as_ref().clone_box()
     }
 }

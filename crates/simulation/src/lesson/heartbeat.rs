@@ -2,7 +2,7 @@
 //! or makes several servers campaign at once. That splits the vote or, if servers may vote more than
 //! once, elects two leaders.
 
-use crate::elections::Elections;
+use crate::elections::ElectionTracker;
 use crate::sim::{Cause, Detail, Options, Sim, TraceEvent};
 use model::command::Command;
 use model::frame::Task;
@@ -14,14 +14,14 @@ use model::time::Span;
 use raft::{Note, TimerKind};
 use std::collections::BTreeSet;
 
-use super::game::{breaks, by_chance, harmless};
+use super::game::{breaks, good_ending, random_ending};
 use super::goal::task;
 use super::shared::{A, B, C, D, E};
 use super::{Challenge, Game, Goal, Lesson, Move, Question, Setup, Situation, Step, led_by_a};
 
 pub const LESSON: Lesson = Lesson {
     id: LessonId::Heartbeat,
-    question: Some(Question { right: 2, way: "crash 2000 b", minutes: 10 }),
+    question: Some(Question { right: 2, walkthrough: "crash 2000 b", minutes: 10 }),
     game: Game {
         setup,
         opening: || vec![Step::At(1_400)],
@@ -40,17 +40,17 @@ pub const LESSON: Lesson = Lesson {
             bet("together", together),
         ],
         endings: &[
-            by_chance("missed"),
-            by_chance("guessed"),
-            harmless("split", "crash 2000 together"),
+            random_ending("missed"),
+            random_ending("guessed"),
+            good_ending("split", "crash 2000 together"),
             breaks(PromiseId::OneLeaderPerGeneration, "two-winners", "switch crash 2000 together"),
         ],
         ending,
-        percent: |_| None,
+        speed_percent: |_| None,
     },
     challenge: Some(Challenge {
         setup,
-        goal: || Goal::new(SplitVote::see, SplitVote::tasks),
+        goal: || Goal::new(SplitVoteChallenge::observe, SplitVoteChallenge::tasks),
         solution: || {
             vec![
                 Step::Do(Command::CrashLeader),
@@ -64,7 +64,7 @@ pub const LESSON: Lesson = Lesson {
     }),
     decisions: &["election_timeout"],
     code: &["raft/heartbeat.rs", "raft/election.rs", "raft/candidate.rs"],
-    used: "https://blog.cloudflare.com/a-byzantine-failure-in-the-real-world/",
+    example_url: "https://blog.cloudflare.com/a-byzantine-failure-in-the-real-world/",
     sources: &[
         (
             "Patterns of Distributed Systems: HeartBeat",
@@ -87,18 +87,18 @@ fn setup() -> Setup {
 const fn bet(name: &'static str, steps: fn(&Sim, u32) -> Vec<Step>) -> Move {
     Move {
         name,
-        is_possible: |now| now.sim.leader().is_none() && !has_bet(now) && now.has_rested(2_000),
+        is_possible: |now| now.sim.leader().is_none() && !has_bet(now) && now.idle_for(2_000),
         steps,
         ..Move::BUTTON
     }
 }
 
 fn has_bet(now: &Situation) -> bool {
-    ran_together(now) || now.did(|command| matches!(command, Command::Bet { .. }))
+    campaigned_together(now) || now.did(|command| matches!(command, Command::Bet { .. }))
 }
 
 /// Whether several timeouts were forced. A single one may have come from a server's menu.
-fn ran_together(now: &Situation) -> bool {
+fn campaigned_together(now: &Situation) -> bool {
     now.done.iter().filter(|timed| matches!(timed.command, Command::TimeOut { .. })).count() > 1
 }
 
@@ -116,7 +116,7 @@ fn together(_: &Sim, _: u32) -> Vec<Step> {
 }
 
 fn ending(now: &Situation) -> Option<&'static str> {
-    if now.sim.rules().votes == Votes::Many && ran_together(now) {
+    if now.sim.rules().votes == Votes::Many && campaigned_together(now) {
         return now.is_broken(PromiseId::OneLeaderPerGeneration).then_some("two-winners");
     }
     if now.is_up(A) || !has_bet(now) {
@@ -137,35 +137,37 @@ fn ending(now: &Situation) -> Option<&'static str> {
 /// The challenge: cause a split vote, then let a later generation elect a leader without changing a
 /// timer again.
 #[derive(Clone, Default)]
-struct SplitVote {
-    elections: Elections,
+struct SplitVoteChallenge {
+    elections: ElectionTracker,
     /// Split votes that do not count, because the user changed a timer afterwards.
-    spoilt: BTreeSet<Generation>,
+    disqualified: BTreeSet<Generation>,
     /// The number of candidates in the latest successful election.
     candidates: Option<usize>,
 }
 
-impl SplitVote {
-    fn see(&mut self, _: &Sim, event: &TraceEvent) -> bool {
+impl SplitVoteChallenge {
+    fn observe(&mut self, _: &Sim, event: &TraceEvent) -> bool {
         if let Cause::Command(Command::TimeOut { .. } | Command::Pace { .. }) = event.cause {
-            self.spoilt.extend(self.elections.split());
+            self.disqualified.extend(self.elections.split_votes());
         }
         self.elections.see(event);
         event.details.iter().any(|detail| match detail {
             Detail::Noted { note: Note::Leads { generation, .. }, .. } => {
                 self.candidates = self.elections.newest().map(|(_, candidates)| candidates.len());
-                self.elections.split().any(|split| split < *generation && !self.spoilt.contains(&split))
+                self.elections
+                    .split_votes()
+                    .any(|split| split < *generation && !self.disqualified.contains(&split))
             }
             _ => false,
         })
     }
 
     fn tasks(&self, _: &Sim) -> Vec<Task> {
-        let is_split = self.elections.split().any(|split| !self.spoilt.contains(&split));
+        let is_split = self.elections.split_votes().any(|split| !self.disqualified.contains(&split));
         // After a failed attempt, the task explains what was missing.
         let split = match self.candidates {
             _ if is_split => "split",
-            _ if !self.spoilt.is_empty() => "split-helped",
+            _ if !self.disqualified.is_empty() => "split-helped",
             None => "split",
             Some(1) => "split-one",
             Some(_) => "split-slow",

@@ -15,19 +15,19 @@ use raft::Note;
 use raft::shop::Outcome;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::game::{breaks, harmless};
+use super::game::{breaks, good_ending};
 use super::goal::task;
-use super::shared::{A, C, CHEOLSU, D, E, YEONGHUI, beats, buy, learned, rack_fails};
+use super::shared::{A, C, CHEOLSU, D, E, YEONGHUI, buy, client_got_reply, heartbeat_fired, rack_fails};
 use super::{Challenge, Game, Goal, Lesson, Move, Question, Setup, Situation, Step, led_by_a};
 
 pub const LESSON: Lesson = Lesson {
     id: LessonId::HighWaterMark,
-    question: Some(Question { right: 2, way: "switch final-4", minutes: 5 }),
+    question: Some(Question { right: 2, walkthrough: "switch final-4", minutes: 5 }),
     game: Game {
         setup: || {
             // A short timeout, so that clients soon try the next server.
             let patience = Span::from_ms(2_500);
-            let options = Options { jitter: Span::ZERO, patience, ..Options::default() };
+            let options = Options { jitter: Span::ZERO, client_timeout: patience, ..Options::default() };
             let rules = Rules { quorum: Quorum::All, ..Rules::default() };
             Setup { rules, sessions: vec![CHEOLSU, YEONGHUI], ..led_by_a(options) }
         },
@@ -35,28 +35,28 @@ pub const LESSON: Lesson = Lesson {
         switch: Some(Rule::Mark(Mark::ApplyOnAppend)),
         moves: &[Move {
             name: "final",
-            places: &[2, 3, 4, 5],
+            slider_values: &[2, 3, 4, 5],
             is_possible: |now| !has_declared(now),
             steps: declare,
             ..Move::BUTTON
         }],
         endings: &[
             breaks(PromiseId::DoneIsKept, "too-far", "final-5"),
-            harmless("stingy", "final-3"),
-            harmless("announced", "final-4"),
+            good_ending("stingy", "final-3"),
+            good_ending("announced", "final-4"),
             breaks(PromiseId::SameOrder, "impatient", "switch final-4"),
         ],
         ending,
         // After the move there is nothing left to do, so play at double speed.
-        percent: |now| has_declared(now).then_some(200),
+        speed_percent: |now| has_declared(now).then_some(200),
     },
     challenge: Some(Challenge {
         setup: || led_by_a(Options { customers: 1, ..Options::default() }),
-        goal: || Goal::new(OnlyTheLeaderKnew::see, OnlyTheLeaderKnew::tasks),
+        goal: || Goal::new(UnannouncedCommitChallenge::observe, UnannouncedCommitChallenge::tasks),
         solution: || {
             vec![
                 Step::Do(buy(Item::LegendarySword, None)),
-                Step::After(learned),
+                Step::After(client_got_reply),
                 Step::Do(Command::CrashLeader),
                 Step::Later(15_000),
             ]
@@ -64,7 +64,7 @@ pub const LESSON: Lesson = Lesson {
     }),
     decisions: &["may_commit", "follower_commit"],
     code: &["raft/high_water_mark.rs", "raft/majority_quorum.rs"],
-    used: "https://kafka.apache.org/documentation/#replication",
+    example_url: "https://kafka.apache.org/documentation/#replication",
     sources: &[
         (
             "Patterns of Distributed Systems: High-Water Mark",
@@ -83,7 +83,7 @@ fn opening() -> Vec<Step> {
     let buy = |client, item| Step::Do(Command::Buy { client, item, count: None, server: Some(A) });
     let cut = |server| Step::Do(Command::Cut { from: A, to: server, both: true });
     vec![
-        Step::After(beats),
+        Step::After(heartbeat_fired),
         Step::Later(10),
         buy(YEONGHUI, Item::LegendarySword),
         buy(CHEOLSU, Item::MagicShield),
@@ -121,14 +121,14 @@ fn has_declared(now: &Situation) -> bool {
 fn declare(sim: &Sim, purchase: u32) -> Vec<Step> {
     let upto = sale(sim, A, purchase as usize);
     let declare = upto.map(|upto| Step::Do(Command::DeclareFinal { server: A, index: upto.0 }));
-    let told = vec![
-        Step::After(beats),
+    let announce = vec![
+        Step::After(heartbeat_fired),
         Step::Later(990),
         Step::Do(Command::HealAll),
-        Step::After(beats),
+        Step::After(heartbeat_fired),
         Step::Later(125),
     ];
-    [declare.into_iter().collect(), told, rack_fails()].concat()
+    [declare.into_iter().collect(), announce, rack_fails()].concat()
 }
 
 /// Determines the ending once another server leads. It depends on which purchases were confirmed to the
@@ -141,11 +141,11 @@ fn ending(now: &Situation) -> Option<&'static str> {
         return now.is_broken(PromiseId::SameOrder).then_some("impatient");
     }
     now.settled_leader()?;
-    let was_told = |id: ClientId| {
+    let was_confirmed = |id: ClientId| {
         let newest = now.requests(id).last();
         newest.is_some_and(|request| request.answer == Some(Answer::Outcome(Outcome::Done)))
     };
-    Some(match was_told(YEONGHUI) {
+    Some(match was_confirmed(YEONGHUI) {
         _ if now.is_broken(PromiseId::DoneIsKept) => "too-far",
         // Wait until Cheolsu has retried and received his sword from the new leader.
         true => return now.answers(CHEOLSU).filter(|_| all_know(now.sim, 4)).map(|_| "announced"),
@@ -161,7 +161,7 @@ fn all_know(sim: &Sim, nth: usize) -> bool {
 /// The challenge: a leader confirms a purchase and crashes before any other server knows that it is
 /// committed. A later leader must apply it.
 #[derive(Clone, Default)]
-struct OnlyTheLeaderKnew {
+struct UnannouncedCommitChallenge {
     leader: Option<ServerId>,
     applied: BTreeMap<(ClientId, RequestNumber), EntryId>,
     answered: BTreeSet<EntryId>,
@@ -172,8 +172,8 @@ struct OnlyTheLeaderKnew {
     missed: Option<&'static str>,
 }
 
-impl OnlyTheLeaderKnew {
-    fn see(&mut self, sim: &Sim, event: &TraceEvent) -> bool {
+impl UnannouncedCommitChallenge {
+    fn observe(&mut self, sim: &Sim, event: &TraceEvent) -> bool {
         let mut survives = false;
         for detail in &event.details {
             match detail {

@@ -13,15 +13,15 @@ use model::rules::{Dedupe, Rule, Rules};
 use model::shop::Item;
 use raft::Note;
 
-use super::crashes::{Crashes, Stage};
-use super::game::{breaks, harmless};
+use super::crashes::{CrashChallenge, Stage};
+use super::game::{breaks, good_ending};
 use super::goal::task;
-use super::shared::{A, CHEOLSU, appended, beats, buy, learned};
+use super::shared::{A, CHEOLSU, appended, buy, client_got_reply, heartbeat_fired};
 use super::{Challenge, Game, Goal, Lesson, Move, Question, Setup, Situation, Step, led_by_a};
 
 pub const LESSON: Lesson = Lesson {
     id: LessonId::IdempotentReceiver,
-    question: Some(Question { right: 3, way: "switch catch crash-first", minutes: 10 }),
+    question: Some(Question { right: 3, walkthrough: "switch catch crash-first", minutes: 10 }),
     game: Game {
         setup: || Setup {
             rules: Rules { dedupe: Dedupe::LeaderMemory, ..Rules::default() },
@@ -29,7 +29,7 @@ pub const LESSON: Lesson = Lesson {
         },
         opening: || {
             vec![
-                Step::After(beats),
+                Step::After(heartbeat_fired),
                 Step::Later(200),
                 Step::Do(buy(Item::LegendarySword, None)),
                 Step::After(|sim, _| reply_in_flight(sim).is_some()),
@@ -59,22 +59,26 @@ pub const LESSON: Lesson = Lesson {
                 // Wait for a heartbeat, so that the followers apply the sale too. Cheolsu then retries
                 // on his own until a server replies.
                 steps: |_, _| {
-                    vec![Step::After(beats), Step::Later(400), Step::Do(Command::Crash { server: A })]
+                    vec![
+                        Step::After(heartbeat_fired),
+                        Step::Later(400),
+                        Step::Do(Command::Crash { server: A }),
+                    ]
                 },
                 ..Move::BUTTON
             },
         ],
         endings: &[
-            harmless("remembered", "catch ask-again"),
+            good_ending("remembered", "catch ask-again"),
             breaks(PromiseId::AtMostOnce, "twice", "catch crash-first"),
-            harmless("receipt", "switch catch crash-first"),
+            good_ending("receipt", "switch catch crash-first"),
         ],
         ending,
-        percent: |_| None,
+        speed_percent: |_| None,
     },
     challenge: Some(Challenge {
         setup: one_customer,
-        goal: || Goal::new(OneSwordEach::see, OneSwordEach::tasks),
+        goal: || Goal::new(ExactlyOnceChallenge::observe, ExactlyOnceChallenge::tasks),
         solution: || {
             let buy = || Step::Do(buy(Item::LegendarySword, None));
             let restart = || {
@@ -91,15 +95,15 @@ pub const LESSON: Lesson = Lesson {
                 buy(),
                 Step::After(appended),
                 Step::Do(Command::CrashLeader),
-                Step::After(learned),
+                Step::After(client_got_reply),
                 buy(),
                 Step::After(is_sold),
                 Step::Do(Command::CrashLeader),
                 restart(),
                 restart(),
-                Step::After(learned),
+                Step::After(client_got_reply),
                 buy(),
-                Step::After(learned),
+                Step::After(client_got_reply),
                 Step::Do(Command::CrashLeader),
                 Step::Later(500),
             ]
@@ -107,7 +111,7 @@ pub const LESSON: Lesson = Lesson {
     }),
     decisions: &["already_done"],
     code: &["raft/idempotent_receiver.rs"],
-    used: "https://docs.stripe.com/api/idempotent_requests",
+    example_url: "https://docs.stripe.com/api/idempotent_requests",
     sources: &[
         (
             "Patterns of Distributed Systems: Idempotent Receiver",
@@ -150,14 +154,14 @@ fn ending(now: &Situation) -> Option<&'static str> {
 /// The challenge: crash the leader at each stage of a purchase. No purchase may be applied twice, and at
 /// least one retry must be answered from the reply cache.
 #[derive(Clone, Default)]
-struct OneSwordEach {
-    crashes: Crashes,
+struct ExactlyOnceChallenge {
+    crashes: CrashChallenge,
     cache_hit: bool,
 }
 
-impl OneSwordEach {
-    fn see(&mut self, sim: &Sim, event: &TraceEvent) -> bool {
-        self.crashes.see(sim, event);
+impl ExactlyOnceChallenge {
+    fn observe(&mut self, sim: &Sim, event: &TraceEvent) -> bool {
+        self.crashes.observe(sim, event);
         let is_hit =
             |detail: &Detail| matches!(detail, Detail::Noted { note: Note::AnswersFromCache { .. }, .. });
         self.cache_hit |= event.details.iter().any(is_hit);
@@ -166,8 +170,8 @@ impl OneSwordEach {
 
     fn tasks(&self, _: &Sim) -> Vec<Task> {
         vec![
-            task("before-final", self.crashes.survived(Stage::Written)),
-            task("after-final", self.crashes.survived(Stage::Final)),
+            task("before-final", self.crashes.survived(Stage::Appended)),
+            task("after-final", self.crashes.survived(Stage::Committed)),
             task("after-bought", self.crashes.survived(Stage::Answered)),
             task("receipt", self.cache_hit),
             self.crashes.sold_once_task(),

@@ -12,17 +12,17 @@ use model::rules::{Bug, FirstChange, LogRule, PreVote, Quorum, Rule, Rules, Vote
 use model::shop::Item;
 use model::time::{Span, Time};
 
-use super::game::{breaks, harmless};
-use super::shared::{A, B, C, CHEOLSU, D, E, YEONGHUI, beats, learned};
+use super::game::{breaks, good_ending};
+use super::shared::{A, B, C, CHEOLSU, D, E, YEONGHUI, client_got_reply, heartbeat_fired};
 use super::{Ending, Game, Lesson, Question, Setup, Situation, Step, led_by_a};
 
 pub const ALL: &[Lesson] = &[
-    asking(3, CLOUDFLARE),
-    asking(2, GITHUB),
+    with_question(3, CLOUDFLARE),
+    with_question(2, GITHUB),
     ZEEBE,
     KAFKA,
     ETCD,
-    asking(2, MONGODB),
+    with_question(2, MONGODB),
     ROBUSTIRC,
     NURAFT,
     RAFT,
@@ -33,31 +33,31 @@ const fn incident(
     id: LessonId,
     setup: fn() -> Setup,
     opening: fn() -> Vec<Step>,
-    cure: Rule,
+    fix: Rule,
     endings: &'static [Ending],
     ending: fn(&Situation) -> Option<&'static str>,
     sources: &'static [(&'static str, &'static str)],
 ) -> Lesson {
-    let game = Game { setup, opening, switch: Some(cure), moves: &[], endings, ending, percent };
-    Lesson { id, question: None, game, challenge: None, decisions: &[], code: &[], used: "", sources }
+    let game = Game { setup, opening, switch: Some(fix), moves: &[], endings, ending, speed_percent };
+    Lesson { id, question: None, game, challenge: None, decisions: &[], code: &[], example_url: "", sources }
 }
 
 /// Adds a classroom question about how the incident ends.
-const fn asking(right: u8, incident: Lesson) -> Lesson {
-    Lesson { question: Some(Question { right, way: "", minutes: 5 }), ..incident }
+const fn with_question(right: u8, incident: Lesson) -> Lesson {
+    Lesson { question: Some(Question { right, walkthrough: "", minutes: 5 }), ..incident }
 }
 
 /// Fast-forwards while only heartbeats are in flight, after leaving time to read the last caption.
-fn percent(now: &Situation) -> Option<u16> {
+fn speed_percent(now: &Situation) -> Option<u16> {
     let mut flights = now.sim.network().flights();
     let is_silent = flights.all(|(_, flight)| flight.content.kind().is_heartbeat());
-    is_silent.then_some(if now.has_rested(2_500) { 500 } else { 100 })
+    is_silent.then_some(if now.idle_for(2_500) { 500 } else { 100 })
 }
 
 /// Returns the ending once all `commands` have run and `ms` milliseconds have passed since the last.
-fn ends(now: &Situation, commands: usize, ms: u64, does_harm: bool) -> Option<&'static str> {
-    let is_over = now.done.len() == commands && now.has_rested(ms);
-    is_over.then_some(if does_harm { "happened" } else { "cured" })
+fn ends(now: &Situation, commands: usize, ms: u64, has_failed: bool) -> Option<&'static str> {
+    let is_over = now.done.len() == commands && now.idle_for(ms);
+    is_over.then_some(if has_failed { "happened" } else { "cured" })
 }
 
 fn options(customers: u8) -> Options {
@@ -89,10 +89,10 @@ const SWORD: Item = Item::LegendarySword;
 const CLOUDFLARE: Lesson = incident(
     LessonId::Cloudflare2020,
     || {
-        let (election, patience) = (Span::from_ms(6_000), Span::from_ms(1_500));
+        let (election, timeout) = (Span::from_ms(6_000), Span::from_ms(1_500));
         Setup {
             rules: Rules { pre_vote: PreVote::Off, ..Rules::default() },
-            ..led_by_a(Options { servers: 3, election, patience, ..options(1) })
+            ..led_by_a(Options { servers: 3, election, client_timeout: timeout, ..options(1) })
         }
     },
     || {
@@ -102,7 +102,7 @@ const CLOUDFLARE: Lesson = incident(
             cut(A, C),
             // By now, C has campaigned at least once. Let only A's next heartbeat and its reply through.
             Step::At(14_000),
-            Step::After(beats),
+            Step::After(heartbeat_fired),
             Step::Later(900),
             Step::Do(Command::Heal { from: A, to: C, both: true }),
             Step::Later(250),
@@ -112,7 +112,7 @@ const CLOUDFLARE: Lesson = incident(
         ]
     },
     Rule::PreVote(PreVote::On),
-    &[harmless("happened", ""), harmless("cured", "switch")],
+    &[good_ending("happened", ""), good_ending("cured", "switch")],
     |now| {
         let has_sword = now.bought(CHEOLSU)? == 1;
         ends(now, 4, 1_000, !has_sword)
@@ -155,7 +155,7 @@ const GITHUB: Lesson = incident(
         ]
     },
     Rule::Quorum(Quorum::Majority),
-    &[breaks(PromiseId::DoneIsKept, "happened", ""), harmless("cured", "switch")],
+    &[breaks(PromiseId::DoneIsKept, "happened", ""), good_ending("cured", "switch")],
     |now| ends(now, 4, 6_000, now.is_broken(PromiseId::DoneIsKept)),
     &[(
         "October 21 post-incident analysis (GitHub, 30 October 2018)",
@@ -169,7 +169,7 @@ const ROBUSTIRC: Lesson = incident(
     LessonId::RobustIrc2022,
     || Setup {
         rules: Rules { bug: Bug::LeadsWithoutDisk, ..Rules::default() },
-        ..led_by_a(Options { patience: Span::from_ms(3_000), tries: 5, ..options(2) })
+        ..led_by_a(Options { client_timeout: Span::from_ms(3_000), tries: 5, ..options(2) })
     },
     || {
         vec![
@@ -183,7 +183,7 @@ const ROBUSTIRC: Lesson = incident(
         ]
     },
     Rule::Bug(Bug::None),
-    &[harmless("happened", ""), harmless("cured", "switch")],
+    &[good_ending("happened", ""), good_ending("cured", "switch")],
     |now| {
         let has_shield = now.bought(YEONGHUI)? == 1;
         ends(now, 3, 1_000, !has_shield)
@@ -227,7 +227,7 @@ const ZEEBE: Lesson = incident(
         ]
     },
     Rule::Votes(Votes::OneDurable),
-    &[breaks(PromiseId::OneLeaderPerGeneration, "happened", ""), harmless("cured", "switch")],
+    &[breaks(PromiseId::OneLeaderPerGeneration, "happened", ""), good_ending("cured", "switch")],
     |now| ends(now, 5, 4_000, now.is_broken(PromiseId::OneLeaderPerGeneration)),
     &[
         (
@@ -272,7 +272,7 @@ const KAFKA: Lesson = incident(
             partition(&[&[A, B, C], &[D, E]]),
             Step::Later(2_500),
             buy(CHEOLSU, SWORD, None),
-            Step::After(learned),
+            Step::After(client_got_reply),
             // The delayed duplicate arrives. Cut A off before it can resend the purchase to B.
             Step::After(|sim, _| append_to_b(sim, 0).is_none()),
             partition(&[&[A, C], &[B, D, E]]),
@@ -285,7 +285,7 @@ const KAFKA: Lesson = incident(
         ]
     },
     Rule::Bug(Bug::None),
-    &[breaks(PromiseId::DoneIsKept, "happened", ""), harmless("cured", "switch")],
+    &[breaks(PromiseId::DoneIsKept, "happened", ""), good_ending("cured", "switch")],
     |now| ends(now, 8, 6_000, now.is_broken(PromiseId::DoneIsKept)),
     &[(
         "KIP-101: Alter Replication Protocol to use Leader Epoch rather than High Watermark for Truncation",
@@ -316,7 +316,7 @@ const ETCD: Lesson = incident(
         ]
     },
     Rule::LogRule(LogRule::Ahead),
-    &[breaks(PromiseId::MoneyAndGoods, "happened", ""), harmless("cured", "switch")],
+    &[breaks(PromiseId::MoneyAndGoods, "happened", ""), good_ending("cured", "switch")],
     |now| ends(now, 5, 2_500, now.is_broken(PromiseId::MoneyAndGoods)),
     &[
         (
@@ -345,7 +345,7 @@ const NURAFT: Lesson = incident(
             partition(&[&[A, B], &[C]]),
             Step::Later(2_500),
             buy(CHEOLSU, SWORD, None),
-            Step::After(learned),
+            Step::After(client_got_reply),
             Step::Later(2_000),
             Step::Do(Command::Crash { server: B }),
             Step::Do(Command::Damage { server: B, index: None }),
@@ -358,7 +358,7 @@ const NURAFT: Lesson = incident(
         ]
     },
     Rule::Bug(Bug::None),
-    &[breaks(PromiseId::DoneIsKept, "happened", ""), harmless("cured", "switch")],
+    &[breaks(PromiseId::DoneIsKept, "happened", ""), good_ending("cured", "switch")],
     |now| ends(now, 7, 6_000, now.is_broken(PromiseId::DoneIsKept)),
     &[
         (
@@ -388,7 +388,7 @@ const MONGODB: Lesson = incident(
         ]
     },
     Rule::Quorum(Quorum::Majority),
-    &[breaks(PromiseId::DoneIsKept, "happened", ""), harmless("cured", "switch")],
+    &[breaks(PromiseId::DoneIsKept, "happened", ""), good_ending("cured", "switch")],
     |now| ends(now, 3, 5_000, now.is_broken(PromiseId::DoneIsKept)),
     &[
         ("Jepsen: MongoDB (Kyle Kingsbury, May 2013)", "https://aphyr.com/posts/284-jepsen-mongodb"),
@@ -428,7 +428,7 @@ const RAFT: Lesson = incident(
         ]
     },
     Rule::FirstChange(FirstChange::AfterOwnEntry),
-    &[breaks(PromiseId::DoneIsKept, "happened", ""), harmless("cured", "switch")],
+    &[breaks(PromiseId::DoneIsKept, "happened", ""), good_ending("cured", "switch")],
     |now| ends(now, 8, 6_000, now.is_broken(PromiseId::DoneIsKept)),
     &[
         (

@@ -15,14 +15,14 @@ use raft::shop::{Account, Outcome};
 use raft::{Note, View};
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::game::{breaks, harmless};
+use super::game::{breaks, good_ending};
 use super::goal::task;
-use super::shared::{A, B, CHEOLSU, D, E, buy, learned};
+use super::shared::{A, B, CHEOLSU, D, E, buy, client_got_reply};
 use super::{Challenge, Game, Goal, Lesson, Move, Question, Setup, Situation, Step, led_by_a};
 
 pub const LESSON: Lesson = Lesson {
     id: LessonId::LeaderAndFollowers,
-    question: Some(Question { right: 2, way: "at-once", minutes: 5 }),
+    question: Some(Question { right: 2, walkthrough: "at-once", minutes: 5 }),
     game: Game {
         setup: || Setup { rules: Rules { writes: Writes::AnyServer, ..Rules::default() }, ..poor_cheolsu() },
         opening: || vec![Step::At(500)],
@@ -37,17 +37,17 @@ pub const LESSON: Lesson = Lesson {
             Move {
                 name: "in-turn",
                 is_possible: has_not_bought,
-                steps: |_, _| vec![sword(), Step::After(|sim, _| knows_a_sale(sim, D)), shield()],
+                steps: |_, _| vec![sword(), Step::After(|sim, _| has_purchase(sim, D)), shield()],
                 ..Move::BUTTON
             },
         ],
         endings: &[
             breaks(PromiseId::SameOrder, "two-sold", "at-once"),
-            harmless("too-slow", "in-turn"),
-            harmless("ask-a", "switch at-once"),
+            good_ending("too-slow", "in-turn"),
+            good_ending("ask-a", "switch at-once"),
         ],
         ending,
-        percent: |_| None,
+        speed_percent: |_| None,
     },
     challenge: Some(Challenge {
         setup: || {
@@ -55,16 +55,16 @@ pub const LESSON: Lesson = Lesson {
             let late = (Endpoint::Server(A), Endpoint::Server(E), Span::from_ms(700));
             Setup { delays: vec![late], ..poor_cheolsu() }
         },
-        goal: || Goal::new(OldThenCurrent::see, OldThenCurrent::tasks),
+        goal: || Goal::new(StaleReadChallenge::observe, StaleReadChallenge::tasks),
         solution: || {
             let look = || Step::Do(Command::View { client: CHEOLSU, server: Some(E) });
             let buy = Step::Do(buy(Item::LegendarySword, None));
-            vec![buy, Step::After(learned), look(), Step::Later(3_000), look(), Step::Later(1_000)]
+            vec![buy, Step::After(client_got_reply), look(), Step::Later(3_000), look(), Step::Later(1_000)]
         },
     }),
     decisions: &["grants_vote", "fits"],
     code: &["raft/writes.rs", "raft/reads.rs"],
-    used: "https://kafka.apache.org/documentation/#replication",
+    example_url: "https://kafka.apache.org/documentation/#replication",
     sources: &[
         (
             "Patterns of Distributed Systems: Leader and Followers",
@@ -93,7 +93,7 @@ fn has_not_bought(now: &Situation) -> bool {
 }
 
 /// Whether the server's log contains a purchase.
-fn knows_a_sale(sim: &Sim, server: ServerId) -> bool {
+fn has_purchase(sim: &Sim, server: ServerId) -> bool {
     let entries = sim.node(server).map(|node| node.log().entries_from(Index(1))).unwrap_or_default();
     entries.iter().any(|entry| entry.payload.request().is_some())
 }
@@ -112,7 +112,7 @@ fn ending(now: &Situation) -> Option<&'static str> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Age {
     /// The account has changed since.
-    Old,
+    Stale,
     /// It includes the last entry that any server has applied.
     Current,
     /// Only other accounts have changed since. This counts as neither stale nor current.
@@ -121,7 +121,7 @@ enum Age {
 
 /// The challenge: make a server show a customer a stale value, and later the current one.
 #[derive(Clone, Default)]
-struct OldThenCurrent {
+struct StaleReadChallenge {
     /// The highest index that any server has applied. `accounts` is the state at that index.
     newest: Index,
     accounts: BTreeMap<Owner, Account>,
@@ -131,8 +131,8 @@ struct OldThenCurrent {
     old: BTreeSet<(ClientId, ServerId)>,
 }
 
-impl OldThenCurrent {
-    fn see(&mut self, sim: &Sim, event: &TraceEvent) -> bool {
+impl StaleReadChallenge {
+    fn observe(&mut self, sim: &Sim, event: &TraceEvent) -> bool {
         self.learn_newest(sim);
         let mut done = false;
         for detail in &event.details {
@@ -143,7 +143,7 @@ impl OldThenCurrent {
                 }
                 Detail::Saw { client, number, server, latest: false, view: View { as_of, .. } } => {
                     match self.shown.get(&(*client, *number, *server, *as_of)) {
-                        Some(Age::Old) => drop(self.old.insert((*client, *server))),
+                        Some(Age::Stale) => drop(self.old.insert((*client, *server))),
                         Some(Age::Current) => done |= self.old.contains(&(*client, *server)),
                         _ => (),
                     }
@@ -168,7 +168,7 @@ impl OldThenCurrent {
         let shown = node.and_then(|node| node.shop().accounts().get(&owner));
         match () {
             () if as_of == self.newest => Age::Current,
-            () if shown != self.accounts.get(&owner) => Age::Old,
+            () if shown != self.accounts.get(&owner) => Age::Stale,
             () => Age::Between,
         }
     }

@@ -14,14 +14,14 @@ use model::time::Span;
 use raft::Note;
 use std::collections::BTreeSet;
 
-use super::game::{breaks, harmless};
+use super::game::{breaks, good_ending};
 use super::goal::task;
-use super::shared::{A, B, C, CHEOLSU, D, E, buy, learned, rack_fails};
+use super::shared::{A, B, C, CHEOLSU, D, E, buy, client_got_reply, rack_fails};
 use super::{Challenge, Game, Goal, Lesson, Move, Question, Setup, Situation, Step, led_by_a};
 
 pub const LESSON: Lesson = Lesson {
     id: LessonId::MajorityQuorum,
-    question: Some(Question { right: 2, way: "700 bought", minutes: 10 }),
+    question: Some(Question { right: 2, walkthrough: "700 bought", minutes: 10 }),
     game: Game {
         setup,
         opening: || {
@@ -45,22 +45,22 @@ pub const LESSON: Lesson = Lesson {
             steps: |_, _| {
                 let declare =
                     Step::Choose(|sim| Some(Command::DeclareFinal { server: A, index: newest_sale(sim)?.0 }));
-                [vec![declare, Step::After(learned)], rack_fails()].concat()
+                [vec![declare, Step::After(client_got_reply)], rack_fails()].concat()
             },
             ..Move::BUTTON
         }],
         endings: &[
             breaks(PromiseId::DoneIsKept, "too-early", "150 bought"),
-            harmless("lucky", "450 bought"),
-            harmless("safe", "700 bought"),
-            harmless("forever", ""),
+            good_ending("lucky", "450 bought"),
+            good_ending("safe", "700 bought"),
+            good_ending("forever", ""),
         ],
         ending,
-        percent: |now| (!has_declared(now)).then_some(if now.is_up(E) { 10 } else { 200 }),
+        speed_percent: |now| (!has_declared(now)).then_some(if now.is_up(E) { 10 } else { 200 }),
     },
     challenge: Some(Challenge {
         setup: || led_by_a(Options { customers: 1, ..Options::default() }),
-        goal: || Goal::new(GhostSale::see, GhostSale::tasks),
+        goal: || Goal::new(LateCommitChallenge::observe, LateCommitChallenge::tasks),
         solution: || {
             vec![
                 Step::Do(Command::Crash { server: C }),
@@ -68,7 +68,7 @@ pub const LESSON: Lesson = Lesson {
                 Step::Do(Command::Crash { server: E }),
                 Step::Do(buy(Item::LegendarySword, None)),
                 // Wait until Cheolsu gives up.
-                Step::After(learned),
+                Step::After(client_got_reply),
                 Step::Do(Command::Restart { server: C }),
                 Step::Later(15_000),
             ]
@@ -76,7 +76,7 @@ pub const LESSON: Lesson = Lesson {
     }),
     decisions: &["is_majority", "committed"],
     code: &["raft/majority_quorum.rs", "raft/high_water_mark.rs"],
-    used: "https://etcd.io/docs/v3.5/faq/",
+    example_url: "https://etcd.io/docs/v3.5/faq/",
     sources: &[
         (
             "Patterns of Distributed Systems: Majority Quorum",
@@ -95,7 +95,7 @@ fn setup() -> Setup {
     let options = Options {
         customers: 1,
         jitter: Span::ZERO,
-        patience: Span::from_ms(6_000),
+        client_timeout: Span::from_ms(6_000),
         tries: 1,
         ..Options::default()
     };
@@ -139,13 +139,13 @@ fn ending(now: &Situation) -> Option<&'static str> {
 
 /// The challenge: a client gives up, and its request is applied later.
 #[derive(Clone, Default)]
-struct GhostSale {
+struct LateCommitChallenge {
     given_up: BTreeSet<(ClientId, RequestNumber)>,
     answered: bool,
 }
 
-impl GhostSale {
-    fn see(&mut self, _: &Sim, event: &TraceEvent) -> bool {
+impl LateCommitChallenge {
+    fn observe(&mut self, _: &Sim, event: &TraceEvent) -> bool {
         event.details.iter().any(|detail| match detail {
             Detail::Learned { client, number, answer: Answer::Unknown, .. } => {
                 self.given_up.insert((*client, *number));

@@ -35,7 +35,7 @@ use model::wire::{Part, Start};
 pub(crate) use boss::{last_is_durable, sword};
 pub use game::{Ending, Game, Move, Situation};
 pub use goal::Goal;
-pub(crate) use shared::{A, B, CHEOLSU, beats, buy, learned};
+pub(crate) use shared::{A, B, CHEOLSU, buy, client_got_reply, heartbeat_fired};
 pub use steps::{Resolved, Step, resolve};
 
 /// Everything about a lesson except its texts.
@@ -52,7 +52,7 @@ pub struct Lesson {
     /// this one.
     pub code: &'static [&'static str],
     /// The URL of documentation for a real system that uses the pattern.
-    pub used: &'static str,
+    pub example_url: &'static str,
     /// Further reading, as title and URL.
     pub sources: &'static [(&'static str, &'static str)],
 }
@@ -62,8 +62,8 @@ pub struct Lesson {
 pub struct Question {
     /// The number of the right answer, counted from 1.
     pub right: u8,
-    /// The walkthrough that demonstrates the answer, in the format of [`Ending::way`].
-    pub way: &'static str,
+    /// The walkthrough that demonstrates the answer, in the format of [`Ending::walkthrough`].
+    pub walkthrough: &'static str,
     /// The lecture time to plan for the question.
     pub minutes: u8,
 }
@@ -103,7 +103,7 @@ impl Lesson {
     pub const INCIDENTS: &'static [Lesson] = incidents::ALL;
 
     /// Returns the lessons and incidents that have a classroom question, in lecture order.
-    pub fn asking() -> impl Iterator<Item = (&'static Lesson, &'static Question)> {
+    pub fn with_questions() -> impl Iterator<Item = (&'static Lesson, &'static Question)> {
         let all = Lesson::ALL.iter().chain(Lesson::INCIDENTS);
         all.filter_map(|lesson| Some((lesson, lesson.question.as_ref()?)))
     }
@@ -161,13 +161,13 @@ impl Setup {
         }
     }
 
-    /// Simulates the prelude and returns the simulation at time zero. Calls `see` for each event.
+    /// Simulates the prelude and returns the simulation at time zero. Calls `observe` for each event.
     pub fn world(
         &self,
         options: Options,
         rules: Rules,
         seed: u32,
-        mut see: impl FnMut(&Sim, &TraceEvent),
+        mut observe: impl FnMut(&Sim, &TraceEvent),
     ) -> Sim {
         let mut sim = Sim::new(options, rules, seed, self.begin);
         for (from, to, delay) in &self.delays {
@@ -175,24 +175,29 @@ impl Setup {
         }
         let mut prelude = &self.prelude[..];
         if !self.sessions.is_empty() {
-            run_before(&mut sim, &mut prelude, SESSIONS_OPEN, &mut see);
+            run_before(&mut sim, &mut prelude, SESSIONS_OPEN, &mut observe);
         }
         for client in &self.sessions {
             if let Some(event) = sim.open_session(*client) {
-                see(&sim, &event);
+                observe(&sim, &event);
             }
         }
-        run_before(&mut sim, &mut prelude, Time::ZERO, &mut see);
+        run_before(&mut sim, &mut prelude, Time::ZERO, &mut observe);
         sim
     }
 }
 
 /// Advances to the given time, without processing the events that are due exactly then.
-fn run_before(sim: &mut Sim, commands: &mut &[Timed], moment: Time, see: &mut impl FnMut(&Sim, &TraceEvent)) {
-    while let Some(event) = sim.play(commands, moment - Span::from_us(1)) {
-        see(sim, &event);
+fn run_before(
+    sim: &mut Sim,
+    commands: &mut &[Timed],
+    time: Time,
+    observe: &mut impl FnMut(&Sim, &TraceEvent),
+) {
+    while let Some(event) = sim.play(commands, time - Span::from_us(1)) {
+        observe(sim, &event);
     }
-    sim.advance_to(moment);
+    sim.advance_to(time);
 }
 
 /// Returns a setup in which server A campaigns first and leads from about -2.5 seconds on.

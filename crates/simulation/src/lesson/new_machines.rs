@@ -10,7 +10,7 @@ use model::shop::Item;
 use model::time::Span;
 use raft::decisions::is_majority;
 
-use super::game::{harmful, harmless};
+use super::game::{bad_ending, good_ending};
 use super::shared::{A, B, C, CHEOLSU, buy};
 use super::{Game, Lesson, Move, Question, Situation, Step, led_by_a};
 
@@ -20,12 +20,18 @@ const NEW: usize = 3;
 
 pub const LESSON: Lesson = Lesson {
     id: LessonId::NewMachines,
-    question: Some(Question { right: 3, way: "join 5000 join 5000 join 5000 scrap", minutes: 5 }),
+    question: Some(Question { right: 3, walkthrough: "join 5000 join 5000 join 5000 scrap", minutes: 5 }),
     game: Game {
         setup: || {
             // Cheolsu tries the next server quickly, and retries long enough to outlast an election.
             let (patience, tries) = (Span::from_ms(1_000), 8);
-            led_by_a(Options { servers: 3, customers: 1, patience, tries, ..Options::default() })
+            led_by_a(Options {
+                servers: 3,
+                customers: 1,
+                client_timeout: patience,
+                tries,
+                ..Options::default()
+            })
         },
         opening: Vec::new,
         switch: None,
@@ -33,14 +39,14 @@ pub const LESSON: Lesson = Lesson {
             Move {
                 name: "join",
                 is_possible: |now| is_quiet(now) && new(now.sim).count() < NEW,
-                steps: |_, _| while_he_buys(Command::AddServer),
+                steps: |_, _| with_purchase(Command::AddServer),
                 ..Move::BUTTON
             },
             Move {
                 name: "leave",
                 is_possible: |now| is_quiet(now) && now.sim.members().count() > 1,
                 steps: |sim, _| {
-                    let leave = |server| while_he_buys(Command::RemoveServer { server });
+                    let leave = |server| with_purchase(Command::RemoveServer { server });
                     old(sim).next().map(leave).unwrap_or_default()
                 },
                 ..Move::BUTTON
@@ -48,17 +54,17 @@ pub const LESSON: Lesson = Lesson {
             Move { name: "scrap", is_possible: is_quiet, steps: scrap, ..Move::BUTTON },
         ],
         endings: &[
-            harmful("closed", "join 5000 join 5000 join 5000 scrap"),
-            harmless("edge", "join 5000 join 5000 join 5000 leave 5000 scrap"),
-            harmless("moved", "join 5000 join 5000 join 5000 leave 5000 leave 5000 leave"),
+            bad_ending("closed", "join 5000 join 5000 join 5000 scrap"),
+            good_ending("edge", "join 5000 join 5000 join 5000 leave 5000 scrap"),
+            good_ending("moved", "join 5000 join 5000 join 5000 leave 5000 leave 5000 leave"),
         ],
         ending,
-        percent: |_| None,
+        speed_percent: |_| None,
     },
     challenge: None,
     decisions: &[],
     code: &["raft/members.rs", "sim/operator.rs"],
-    used: "https://etcd.io/docs/v3.5/faq/",
+    example_url: "https://etcd.io/docs/v3.5/faq/",
     sources: &[],
 };
 
@@ -74,10 +80,10 @@ fn new(sim: &Sim) -> impl Iterator<Item = ServerId> {
 /// Whether the next move is allowed: no membership change or request is pending, and an old machine
 /// remains.
 fn is_quiet(now: &Situation) -> bool {
-    now.sim.wishes().is_empty() && now.answers(CHEOLSU).is_some() && old(now.sim).next().is_some()
+    now.sim.pending_changes().is_empty() && now.answers(CHEOLSU).is_some() && old(now.sim).next().is_some()
 }
 
-fn while_he_buys(change: Command) -> Vec<Step> {
+fn with_purchase(change: Command) -> Vec<Step> {
     vec![Step::Do(change), Step::Do(buy(Item::MagicShield, None))]
 }
 
@@ -91,7 +97,7 @@ fn scrap(sim: &Sim, _: u32) -> Vec<Step> {
 
 /// The ending depends on how many of the voters are still running.
 fn ending(now: &Situation) -> Option<&'static str> {
-    if old(now.sim).next().is_some() || !now.sim.wishes().is_empty() {
+    if old(now.sim).next().is_some() || !now.sim.pending_changes().is_empty() {
         return None;
     }
     let last = now.answers(CHEOLSU)?.pop()?;

@@ -21,7 +21,7 @@ pub const D: ServerId = ServerId::new(3);
 pub const E: ServerId = ServerId::new(4);
 
 /// A client has learned the outcome of a request.
-pub fn learned(_: &Sim, event: &TraceEvent) -> bool {
+pub fn client_got_reply(_: &Sim, event: &TraceEvent) -> bool {
     event.details.iter().any(|detail| matches!(detail, Detail::Learned { .. }))
 }
 
@@ -33,7 +33,7 @@ pub fn appended(sim: &Sim, event: &TraceEvent) -> bool {
 }
 
 /// A leader's heartbeat timer has fired.
-pub fn beats(_: &Sim, event: &TraceEvent) -> bool {
+pub fn heartbeat_fired(_: &Sim, event: &TraceEvent) -> bool {
     matches!(event.cause, Cause::TimerFired { kind: TimerKind::Heartbeat, .. })
 }
 

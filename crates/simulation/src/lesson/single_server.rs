@@ -11,13 +11,13 @@ use model::shop::Item;
 use model::time::{Span, Time};
 use std::ops::RangeInclusive;
 
-use super::game::{harmful, harmless};
-use super::goal::{counted, task};
+use super::game::{bad_ending, good_ending};
+use super::goal::{task, task_with_count};
 use super::{Challenge, Game, Goal, Lesson, Move, Question, Setup, Situation, Step, buy};
 
 pub const LESSON: Lesson = Lesson {
     id: LessonId::SingleServer,
-    question: Some(Question { right: 3, way: "more more more more few", minutes: 5 }),
+    question: Some(Question { right: 3, walkthrough: "more more more more few", minutes: 5 }),
     game: Game {
         setup,
         opening: Vec::new,
@@ -26,19 +26,19 @@ pub const LESSON: Lesson = Lesson {
         moves: &[
             Move {
                 name: "more",
-                is_possible: |now| have_come(now, 0..=70_000),
-                steps: |sim, _| let_in(sim.options().users + 20_000),
+                is_possible: |now| is_measured(now, 0..=70_000),
+                steps: |sim, _| set_users(sim.options().users + 20_000),
                 ..PRESS
             },
             Move {
                 name: "few",
-                is_possible: |now| have_come(now, 70_001..=94_999),
-                steps: |_, _| let_in(95_000),
+                is_possible: |now| is_measured(now, 70_001..=94_999),
+                steps: |_, _| set_users(95_000),
                 ..PRESS
             },
             Move {
                 name: "million",
-                is_possible: |now| have_come(now, 95_000..=999_999),
+                is_possible: |now| is_measured(now, 95_000..=999_999),
                 // Let a queue build up before Cheolsu orders.
                 steps: |_, _| {
                     vec![Step::Do(Command::Users { count: 1_000_000 }), Step::Later(3_000), Step::Do(order())]
@@ -47,13 +47,13 @@ pub const LESSON: Lesson = Lesson {
             },
         ],
         endings: &[
-            harmless("fine", "more more"),
-            harmless("slow", "more more more more few"),
-            harmful("fire", "more more more more few million"),
+            good_ending("fine", "more more"),
+            good_ending("slow", "more more more more few"),
+            bad_ending("fire", "more more more more few million"),
         ],
         ending,
         // Play faster when the measurement takes longer.
-        percent: |now| {
+        speed_percent: |now| {
             Some(match now.sim.options().users {
                 ..95_000 => 1_500,
                 95_000..100_000 => 3_000,
@@ -63,12 +63,12 @@ pub const LESSON: Lesson = Lesson {
     },
     challenge: Some(Challenge {
         setup: || machines(0, 1_000),
-        goal: || Goal::new(HighestLoad::see, HighestLoad::tasks),
+        goal: || Goal::new(HighestLoadChallenge::observe, HighestLoadChallenge::tasks),
         solution: || vec![Step::Do(Command::Users { count: USERS_WANTED }), Step::Later(10_100)],
     }),
     decisions: &["may_buy"],
     code: &["load/machine.rs", "load/route.rs"],
-    used: "https://sre.google/sre-book/handling-overload/",
+    example_url: "https://sre.google/sre-book/handling-overload/",
     sources: &[
         ("Little: A Proof for the Queuing Formula (1961)", "https://doi.org/10.1287/opre.9.3.383"),
         (
@@ -90,7 +90,7 @@ pub(super) fn machines(web_servers: u8, users: u32) -> Setup {
 /// Starts early enough to have a first measurement at time zero, and for Cheolsu to have bought a sword.
 fn setup() -> Setup {
     Setup {
-        begin: Time::ZERO - MEASURED,
+        begin: Time::ZERO - MEASURING_TIME,
         prelude: vec![Timed { at: Time::from_ms(-1_000), command: order() }],
         ..machines(0, 10_000)
     }
@@ -100,23 +100,23 @@ fn order() -> Command {
     buy(Item::LegendarySword, None)
 }
 
-const PRESS: Move = Move { stays: true, ..Move::BUTTON };
+const PRESS: Move = Move { outlasts_ending: true, ..Move::BUTTON };
 
 /// How long it takes to measure a stable mean response time.
-const MEASURED: Span = Span::from_ms(10_000);
+const MEASURING_TIME: Span = Span::from_ms(10_000);
 
 /// Near full utilization the queue fluctuates more slowly, so the measurement takes longer.
-const MEASURED_NEARLY_FULL: Span = Span::from_ms(60_000);
+const MEASURING_TIME_NEARLY_FULL: Span = Span::from_ms(60_000);
 
-fn let_in(count: u32) -> Vec<Step> {
+fn set_users(count: u32) -> Vec<Step> {
     vec![Step::Do(Command::Users { count }), Step::Do(order())]
 }
 
 /// Whether the number of users is in this range, and has been constant long enough for a measurement.
-fn have_come(now: &Situation, buyers: RangeInclusive<u32>) -> bool {
+fn is_measured(now: &Situation, buyers: RangeInclusive<u32>) -> bool {
     now.sim.machines().is_some_and(|machines| {
         let measure = machines.measurement();
-        let takes = if measure.users < 95_000 { MEASURED } else { MEASURED_NEARLY_FULL };
+        let takes = if measure.users < 95_000 { MEASURING_TIME } else { MEASURING_TIME_NEARLY_FULL };
         let is_known = now.sim.now().since(measure.since) >= takes;
         machines.serves() && is_known && buyers.contains(&measure.users)
     })
@@ -127,42 +127,44 @@ fn ending(now: &Situation) -> Option<&'static str> {
     let is_up = now.sim.machines()?.is_up(ServerId::SINGLE);
     match now.sim.options().users {
         100_000.. if !is_up => Some("fire"),
-        50_000..=70_000 if have_come(now, 0..=70_000) => Some("fine"),
-        95_000..=99_999 if have_come(now, 95_000..=99_999) => Some("slow"),
+        50_000..=70_000 if is_measured(now, 0..=70_000) => Some("fine"),
+        95_000..=99_999 if is_measured(now, 95_000..=99_999) => Some("slow"),
         _ => None,
     }
 }
 
 /// The minimum number of users that solves the challenge. With slightly more, the 99th percentile
-/// reaches [`P99_MOST`].
+/// reaches [`P99_MAX`].
 const USERS_WANTED: u32 = 60_000;
 
 /// About three times the 99th percentile of an idle server, which is just over 4 ms.
-const P99_MOST: Span = Span::from_ms(13);
+const P99_MAX: Span = Span::from_ms(13);
 
 /// How long the server must sustain the load.
-const HELD: Span = Span::from_ms(10_000);
+const HOLD_TIME: Span = Span::from_ms(10_000);
 
 /// The challenge: find a high load at which the 99th percentile stays low. The server must sustain it
 /// for ten seconds without losing a request.
 #[derive(Clone, Default)]
-struct HighestLoad;
+struct HighestLoadChallenge;
 
-impl HighestLoad {
-    fn see(&mut self, sim: &Sim, _: &TraceEvent) -> bool {
+impl HighestLoadChallenge {
+    fn observe(&mut self, sim: &Sim, _: &TraceEvent) -> bool {
         let Some(measure) = sim.machines().map(|hosts| hosts.measurement()) else { return false };
-        let long_enough = sim.now().since(measure.since) >= HELD && measure.users >= USERS_WANTED;
-        long_enough && measure.failed == 0 && measure.took.percentile(99).is_some_and(|p99| p99 < P99_MOST)
+        let long_enough = sim.now().since(measure.since) >= HOLD_TIME && measure.users >= USERS_WANTED;
+        long_enough
+            && measure.failed == 0
+            && measure.response_times.percentile(99).is_some_and(|p99| p99 < P99_MAX)
     }
 
     fn tasks(&self, sim: &Sim) -> Vec<Task> {
         let Some(measure) = sim.machines().map(|hosts| hosts.measurement()) else { return Vec::new() };
-        let (held, p99) = (sim.now().since(measure.since), measure.took.percentile(99));
+        let (held, p99) = (sim.now().since(measure.since), measure.response_times.percentile(99));
         let ms = |span: Span| span.us().div_ceil(1_000) as u32;
         vec![
             task("buyers", measure.users >= USERS_WANTED),
-            counted("quick", p99.is_some_and(|p99| p99 < P99_MOST), p99.map_or(0, ms)),
-            counted("held", held >= HELD, ms(held).min(ms(HELD)) / 1_000),
+            task_with_count("quick", p99.is_some_and(|p99| p99 < P99_MAX), p99.map_or(0, ms)),
+            task_with_count("held", held >= HOLD_TIME, ms(held).min(ms(HOLD_TIME)) / 1_000),
         ]
     }
 }

@@ -10,14 +10,14 @@ use model::ids::ServerId;
 use model::lesson::LessonId;
 use model::time::{Span, Time};
 
-use super::game::{harmful, harmless};
+use super::game::{bad_ending, good_ending};
 use super::goal::task;
 use super::single_server::machines;
 use super::{Challenge, Game, Goal, Lesson, Move, Question, Situation, Step};
 
 pub const LESSON: Lesson = Lesson {
     id: LessonId::StatelessWebServers,
-    question: Some(Question { right: 3, way: "add add add", minutes: 5 }),
+    question: Some(Question { right: 3, walkthrough: "add add add", minutes: 5 }),
     game: Game {
         // This gives 4,000 purchases per second. A web server can handle 2,000, and the database 3,000.
         setup: || machines(1, 400_000),
@@ -27,7 +27,7 @@ pub const LESSON: Lesson = Lesson {
             Move {
                 name: "add",
                 is_live: true,
-                is_possible: |now| web_servers(now) < ENOUGH,
+                is_possible: |now| web_servers(now) < WEB_SERVERS_MAX,
                 steps: |sim, _| vec![Step::Do(Command::WebServers { count: sim.options().web_servers + 1 })],
                 ..Move::BUTTON
             },
@@ -41,16 +41,16 @@ pub const LESSON: Lesson = Lesson {
             },
         ],
         endings: &[
-            harmless("still-a-line", "add add add"),
-            harmless("web-server", "add add add crash-web-1"),
-            harmful("database", "add add add crash-database"),
+            good_ending("still-a-line", "add add add"),
+            good_ending("web-server", "add add add crash-web-1"),
+            bad_ending("database", "add add add crash-database"),
         ],
         ending,
-        percent: |_| Some(100),
+        speed_percent: |_| Some(100),
     },
     challenge: Some(Challenge {
         setup: || machines(5, 100_000),
-        goal: || Goal::new(FewestWebServers::see, FewestWebServers::tasks),
+        goal: || Goal::new(FewestWebServersChallenge::observe, FewestWebServersChallenge::tasks),
         solution: || {
             vec![
                 Step::Do(Command::Users { count: 400_000 }),
@@ -63,7 +63,7 @@ pub const LESSON: Lesson = Lesson {
     }),
     decisions: &[],
     code: &["load/route.rs", "load/lifecycle.rs"],
-    used: "https://12factor.net/processes",
+    example_url: "https://12factor.net/processes",
     sources: &[(
         "Site Reliability Engineering: Addressing Cascading Failures",
         "https://sre.google/sre-book/addressing-cascading-failures/",
@@ -71,13 +71,13 @@ pub const LESSON: Lesson = Lesson {
 };
 
 /// With four web servers, it is evident that more do not help.
-const ENOUGH: u8 = 4;
+const WEB_SERVERS_MAX: u8 = 4;
 
 /// A move that crashes the server that the user taps. It is available once adding web servers has
 /// stopped helping.
 const fn crash(name: &'static str, server: ServerId, steps: fn(&Sim, u32) -> Vec<Step>) -> Move {
     let is_possible: fn(&Situation) -> bool = |now| ending(now) == Some("still-a-line");
-    Move { name, server: Some(server), stays: true, is_possible, steps, ..Move::BUTTON }
+    Move { name, server: Some(server), outlasts_ending: true, is_possible, steps, ..Move::BUTTON }
 }
 
 fn crashes(server: ServerId) -> Step {
@@ -92,10 +92,10 @@ fn ending(now: &Situation) -> Option<&'static str> {
     let database_is_up = now.sim.machines()?.is_up(ServerId::DATABASE);
     let has_crashed = now.did(|command| matches!(command, Command::Crash { .. }));
     match web_servers(now) {
-        _ if !database_is_up => now.has_rested(1_500).then_some("database"),
+        _ if !database_is_up => now.idle_for(1_500).then_some("database"),
         // With fewer web servers, the rest could not take over, so the game continues.
-        3.. if has_crashed => now.has_rested(2_500).then_some("web-server"),
-        ENOUGH.. => now.has_rested(3_000).then_some("still-a-line"),
+        3.. if has_crashed => now.idle_for(2_500).then_some("web-server"),
+        WEB_SERVERS_MAX.. => now.idle_for(3_000).then_some("still-a-line"),
         _ => None,
     }
 }
@@ -104,18 +104,18 @@ fn ending(now: &Situation) -> Option<&'static str> {
 const FEWEST: u8 = 2;
 
 /// The throughput, per second, at which the database counts as saturated. Its capacity is 3,000.
-const HIGHEST: u32 = 2_850;
+const SATURATED_PER_SECOND: u32 = 2_850;
 
 /// How long that throughput must last.
-const MEASURED: Span = Span::from_ms(3_000);
+const MEASURING_TIME: Span = Span::from_ms(3_000);
 
 /// How long no request may be lost after the crash.
-const SURVIVED: Span = Span::from_ms(2_000);
+const SURVIVAL_TIME: Span = Span::from_ms(2_000);
 
 /// The challenge: find the fewest web servers that saturate the database. Then crash one of them without
 /// losing a request.
 #[derive(Clone, Default)]
-struct FewestWebServers {
+struct FewestWebServersChallenge {
     /// The number of failed requests when two web servers proved sufficient. One more failure restarts
     /// the challenge.
     failed_before: Option<u64>,
@@ -124,12 +124,12 @@ struct FewestWebServers {
     has_lost: bool,
 }
 
-impl FewestWebServers {
-    fn see(&mut self, sim: &Sim, event: &TraceEvent) -> bool {
+impl FewestWebServersChallenge {
+    fn observe(&mut self, sim: &Sim, event: &TraceEvent) -> bool {
         let Some(hosts) = sim.machines() else { return false };
         let failed = hosts.totals().failed;
         if self.failed_before.is_some_and(|before| before < failed) {
-            *self = FewestWebServers { has_lost: true, ..FewestWebServers::default() };
+            *self = FewestWebServersChallenge { has_lost: true, ..FewestWebServersChallenge::default() };
         }
         if self.failed_before.is_some() && crashes_a_web_server(event) {
             self.crashed_at.get_or_insert(event.at);
@@ -137,7 +137,7 @@ impl FewestWebServers {
         if self.failed_before.is_none() && busy_with(hosts, event.at) == Some(FEWEST) {
             self.failed_before = Some(failed);
         }
-        self.crashed_at.is_some_and(|crashed| event.at.since(crashed) >= SURVIVED)
+        self.crashed_at.is_some_and(|crashed| event.at.since(crashed) >= SURVIVAL_TIME)
     }
 
     fn tasks(&self, sim: &Sim) -> Vec<Task> {
@@ -156,8 +156,8 @@ impl FewestWebServers {
 /// Returns the number of web servers, if they have saturated the database for long enough.
 fn busy_with(hosts: &Machines, now: Time) -> Option<u8> {
     let measure = hosts.measurement();
-    let point = measure.point(now).filter(|_| now.since(measure.since) >= MEASURED)?;
-    (point.answered >= HIGHEST).then_some(measure.web_servers)
+    let point = measure.point(now).filter(|_| now.since(measure.since) >= MEASURING_TIME)?;
+    (point.answered >= SATURATED_PER_SECOND).then_some(measure.web_servers)
 }
 
 fn crashes_a_web_server(event: &TraceEvent) -> bool {

@@ -9,7 +9,7 @@ use model::command::{Command, Timed};
 use model::time::{Span, Time};
 
 /// A step that waits for an event gives up after this time.
-const PATIENCE: Span = Span::from_ms(60_000);
+const WAIT_TIMEOUT: Span = Span::from_ms(60_000);
 
 /// Matches the event that a step waits for.
 pub type Predicate = fn(&Sim, &TraceEvent) -> bool;
@@ -47,8 +47,8 @@ pub fn resolve(mut sim: Sim, steps: Vec<Step>) -> Resolved {
         match step {
             Step::At(ms) => wait_before(&mut sim, Time::from_ms(ms)),
             Step::Later(ms) => {
-                let moment = sim.now().round_up_to_ms() + Span::from_ms(ms);
-                wait_before(&mut sim, moment);
+                let time = sim.now().round_up_to_ms() + Span::from_ms(ms);
+                wait_before(&mut sim, time);
             }
             Step::After(predicate) => {
                 if !wait_for(&mut sim, predicate) {
@@ -65,13 +65,13 @@ pub fn resolve(mut sim: Sim, steps: Vec<Step>) -> Resolved {
 
 /// Advances to the given time, without processing the events that are due exactly then. Does nothing if
 /// the time has passed.
-fn wait_before(sim: &mut Sim, moment: Time) {
-    while sim.step_before(moment).is_some() {}
-    sim.advance_to(moment);
+fn wait_before(sim: &mut Sim, time: Time) {
+    while sim.step_before(time).is_some() {}
+    sim.advance_to(time);
 }
 
 fn wait_for(sim: &mut Sim, predicate: Predicate) -> bool {
-    let latest = sim.now() + PATIENCE;
+    let latest = sim.now() + WAIT_TIMEOUT;
     while let Some(event) = sim.step_until(latest) {
         if predicate(sim, &event) {
             return true;
@@ -82,7 +82,7 @@ fn wait_for(sim: &mut Sim, predicate: Predicate) -> bool {
 
 /// Executes a command at the earliest time at which a user could.
 fn act(sim: &mut Sim, command: impl FnOnce(&Sim) -> Option<Command>, commands: &mut Vec<Timed>) {
-    let at = sim.next_moment();
+    let at = sim.next_command_time();
     wait_before(sim, at);
     if let Some(command) = command(sim).filter(|command| sim.execute(command).is_ok()) {
         commands.push(Timed { at, command });

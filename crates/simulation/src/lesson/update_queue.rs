@@ -15,8 +15,8 @@ use raft::shop::{Outcome, Shop};
 use raft::{Note, Payload};
 use std::collections::BTreeSet;
 
-use super::game::{breaks, harmless};
-use super::goal::{counted, task};
+use super::game::{breaks, good_ending};
+use super::goal::{task, task_with_count};
 use super::shared::{CHEOLSU, buy};
 use super::{Challenge, Game, Goal, Lesson, Move, Question, Setup, Situation, Step, led_by_a};
 
@@ -24,11 +24,11 @@ use super::{Challenge, Game, Goal, Lesson, Move, Question, Setup, Situation, Ste
 pub(super) const BUYERS: u8 = 20;
 
 /// How many requests may wait in the leader's queue.
-const LIMIT: u32 = 5;
+const QUEUE_LIMIT: u32 = 5;
 
 pub const LESSON: Lesson = Lesson {
     id: LessonId::UpdateQueue,
-    question: Some(Question { right: 2, way: "buy 150 buy", minutes: 5 }),
+    question: Some(Question { right: 2, walkthrough: "buy 150 buy", minutes: 5 }),
     game: Game {
         setup: || Setup { rules: Rules { queue: Queue::ManyWriters, ..Rules::default() }, ..shop_with(1) },
         opening: || vec![Step::At(300)],
@@ -51,20 +51,20 @@ pub const LESSON: Lesson = Lesson {
         ],
         endings: &[
             breaks(PromiseId::MoneyAndGoods, "debt", "buy 150 buy"),
-            harmless("too-slow", "buy 600 buy"),
-            harmless("one-line", "switch twice"),
+            good_ending("too-slow", "buy 600 buy"),
+            good_ending("one-line", "switch twice"),
         ],
         ending,
-        percent: |_| Some(25),
+        speed_percent: |_| Some(25),
     },
     challenge: Some(Challenge {
         setup: || shop_with(BUYERS),
-        goal: || Goal::new(EverybodyServed::see, EverybodyServed::tasks),
+        goal: || Goal::new(ServeAllChallenge::observe, ServeAllChallenge::tasks),
         solution: || vec![[Step::Do(Command::Burst { count: BUYERS.into() }), Step::Later(450)]; 4].concat(),
     }),
     decisions: &["on_request"],
     code: &["raft/update_queue.rs"],
-    used: "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/",
+    example_url: "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/",
     sources: &[
         (
             "Patterns of Distributed Systems: Singular Update Queue",
@@ -87,7 +87,7 @@ pub(super) fn shop_with(customers: u8) -> Setup {
         latency: Span::from_ms(50),
         jitter: Span::ZERO,
         entries_per_append: 64,
-        queue_limit: LIMIT,
+        queue_limit: QUEUE_LIMIT,
         tells_accepted: customers > 1,
         ..Options::default()
     };
@@ -115,10 +115,10 @@ fn ending(now: &Situation) -> Option<&'static str> {
     })
 }
 
-/// The challenge: serve all buyers with a queue of at most [`LIMIT`] requests. A "done" reply counts
+/// The challenge: serve all buyers with a queue of at most [`QUEUE_LIMIT`] requests. A "done" reply counts
 /// only if the purchase had been applied by then, and no account may be overdrawn.
 #[derive(Clone, Default)]
-struct EverybodyServed {
+struct ServeAllChallenge {
     /// Requests that were queued while the queue was within the limit.
     accepted: BTreeSet<(ClientId, RequestNumber)>,
     applied: BTreeSet<(ClientId, RequestNumber)>,
@@ -126,12 +126,12 @@ struct EverybodyServed {
     overdrawn: bool,
 }
 
-impl EverybodyServed {
-    fn see(&mut self, sim: &Sim, event: &TraceEvent) -> bool {
+impl ServeAllChallenge {
+    fn observe(&mut self, sim: &Sim, event: &TraceEvent) -> bool {
         for detail in &event.details {
             match detail {
                 Detail::Noted { note: Note::Queues { client, number, waiting }, .. }
-                    if sim.options().queue_limit <= LIMIT && *waiting <= LIMIT =>
+                    if sim.options().queue_limit <= QUEUE_LIMIT && *waiting <= QUEUE_LIMIT =>
                 {
                     self.accepted.insert((*client, *number));
                 }
@@ -157,8 +157,8 @@ impl EverybodyServed {
 
     fn tasks(&self, sim: &Sim) -> Vec<Task> {
         vec![
-            task("room", sim.options().queue_limit <= LIMIT),
-            counted("served", false, self.served.len() as u32),
+            task("room", sim.options().queue_limit <= QUEUE_LIMIT),
+            task_with_count("served", false, self.served.len() as u32),
             task("no-debt", !self.overdrawn),
         ]
     }

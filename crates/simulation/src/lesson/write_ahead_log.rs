@@ -11,15 +11,15 @@ use model::rules::{LogRule, Rule, Rules};
 use model::shop::Item;
 use model::time::{Span, Time};
 
-use super::crashes::{Crashes, Stage};
-use super::game::{breaks, harmless};
+use super::crashes::{CrashChallenge, Stage};
+use super::game::{breaks, good_ending};
 use super::goal::task;
-use super::shared::{A, CHEOLSU, appended, buy, learned};
+use super::shared::{A, CHEOLSU, appended, buy, client_got_reply};
 use super::{Challenge, Game, Goal, Lesson, Move, Question, Setup, Situation, Step};
 
 pub const LESSON: Lesson = Lesson {
     id: LessonId::WriteAheadLog,
-    question: Some(Question { right: 2, way: "1600 pull", minutes: 5 }),
+    question: Some(Question { right: 2, walkthrough: "1600 pull", minutes: 5 }),
     game: Game {
         setup: || Setup { rules: Rules { log: LogRule::InPlace, ..Rules::default() }, ..slow_disk(500) },
         opening: || vec![Step::Open, Step::At(700), Step::Do(buy(Item::LegendarySword, None))],
@@ -38,17 +38,17 @@ pub const LESSON: Lesson = Lesson {
             ..Move::BUTTON
         }],
         endings: &[
-            harmless("too-early", "1000 pull"),
+            good_ending("too-early", "1000 pull"),
             breaks(PromiseId::MoneyAndGoods, "half", "1600 pull"),
-            harmless("too-late", "3500 pull"),
-            harmless("all-or-nothing", "switch 1200 pull"),
+            good_ending("too-late", "3500 pull"),
+            good_ending("all-or-nothing", "switch 1200 pull"),
         ],
         ending,
-        percent: |now| (!has_crashed(now)).then_some(50),
+        speed_percent: |now| (!has_crashed(now)).then_some(50),
     },
     challenge: Some(Challenge {
         setup: || slow_disk(100),
-        goal: || Goal::new(see, tasks),
+        goal: || Goal::new(observe, tasks),
         solution: || {
             let pull = [Step::Do(Command::Crash { server: A }), Step::Do(Command::Restart { server: A })];
             let is_saved = |_: &Sim, event: &TraceEvent| {
@@ -56,13 +56,14 @@ pub const LESSON: Lesson = Lesson {
                 event.details.iter().any(is_sale)
             };
             let buy = vec![Step::Do(buy(Item::LegendarySword, None)), Step::After(appended)];
-            let stages = [vec![Step::After(is_saved)], vec![Step::After(learned)], vec![Step::Later(4_000)]];
+            let stages =
+                [vec![Step::After(is_saved)], vec![Step::After(client_got_reply)], vec![Step::Later(4_000)]];
             stages.into_iter().fold(buy, |steps, then| [steps, pull.to_vec(), then].concat())
         },
     }),
     decisions: &["confirmed"],
     code: &["raft/write_ahead_log.rs", "raft/in_place.rs"],
-    used: "https://www.postgresql.org/docs/current/wal-intro.html",
+    example_url: "https://www.postgresql.org/docs/current/wal-intro.html",
     sources: &[
         (
             "Patterns of Distributed Systems: Write-Ahead Log",
@@ -121,16 +122,16 @@ fn ending(now: &Situation) -> Option<&'static str> {
 
 /// The challenge: crash the only server at each stage of a purchase. In the end it must be running, and
 /// every answered purchase must have been applied exactly once.
-fn see(crashes: &mut Crashes, sim: &Sim, event: &TraceEvent) -> bool {
-    crashes.see(sim, event);
+fn observe(crashes: &mut CrashChallenge, sim: &Sim, event: &TraceEvent) -> bool {
+    crashes.observe(sim, event);
     let is_alone_and_up = sim.options().servers == 1 && sim.node(A).is_some();
     is_alone_and_up && crashes.survived_all()
 }
 
-fn tasks(crashes: &Crashes, _: &Sim) -> Vec<Task> {
+fn tasks(crashes: &CrashChallenge, _: &Sim) -> Vec<Task> {
     vec![
-        task("before-saving", crashes.survived(Stage::Written)),
-        task("after-saving", crashes.survived(Stage::Final)),
+        task("before-saving", crashes.survived(Stage::Appended)),
+        task("after-saving", crashes.survived(Stage::Committed)),
         task("after-bought", crashes.survived(Stage::Answered)),
         crashes.sold_once_task(),
     ]

@@ -14,23 +14,23 @@ impl Machines {
     pub fn crash(&mut self, id: ServerId, context: &mut Context) {
         let Some(machine) = self.machines.get_mut(&id).filter(|machine| machine.up) else { return };
         machine.up = false;
-        let (kind, line) = (machine.kind, std::mem::take(&mut machine.line));
-        machine.busy.take().into_iter().for_each(|(_, end)| context.agenda.cancel(end));
+        let (kind, backlog) = (machine.kind, std::mem::take(&mut machine.backlog));
+        machine.busy.take().into_iter().for_each(|(_, end)| context.event_queue.cancel(end));
         context.details.push(Detail::Crashed { server: id });
         self.restart_measurement(context.now, context.options);
         let failed_before = self.totals.failed;
         let is_replaced = kind == Kind::Web && self.web_servers_up() > 0;
-        for request in line.iter() {
+        for request in backlog.iter() {
             match is_replaced {
                 true => {
                     let next = self.round_robin();
-                    self.arrive(next, *request, context);
+                    self.enqueue(next, *request, context);
                 }
                 false => self.fail(*request, None, context),
             }
         }
         let lost = self.totals.failed - failed_before;
-        let moved = if is_replaced { (line.len() + self.at_database(id)) as u64 } else { 0 };
+        let moved = if is_replaced { (backlog.len() + self.at_database(id)) as u64 } else { 0 };
         context.details.push(Detail::Requests { server: id, moved: moved - lost.min(moved), lost });
     }
 
@@ -38,7 +38,7 @@ impl Machines {
     /// yet.
     fn at_database(&self, via: ServerId) -> usize {
         let database = self.get(ServerId::DATABASE);
-        database.map_or(0, |database| database.line.iter().filter(|request| request.via == via).count())
+        database.map_or(0, |database| database.backlog.iter().filter(|request| request.via == via).count())
     }
 
     /// Restarts a machine. The single server and the database recover their ledger from disk. A web

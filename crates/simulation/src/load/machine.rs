@@ -62,7 +62,7 @@ pub struct Machine {
     pub kind: Kind,
     pub up: bool,
     /// The queued requests. The first is being served.
-    pub(super) line: Queue<Request>,
+    pub(super) backlog: Queue<Request>,
     /// The service time of the current request, and the slot of its completion in the event queue.
     pub(super) busy: Option<(Span, Slot)>,
     pub(super) rng: Stream,
@@ -74,17 +74,17 @@ pub struct Machine {
 impl Machine {
     pub(super) fn new(seed: u32, id: ServerId, kind: Kind, ledger: Option<Ledger>) -> Machine {
         let rng = Stream::of_work(seed, id);
-        let (line, meter) = (Queue::default(), Meter::default());
-        Machine { id, kind, up: true, line, busy: None, rng, ledger, meter }
+        let (backlog, meter) = (Queue::default(), Meter::default());
+        Machine { id, kind, up: true, backlog, busy: None, rng, ledger, meter }
     }
 
     /// The number of waiting requests, excluding the one being served.
     pub fn queue(&self) -> usize {
-        self.line.len().saturating_sub(1)
+        self.backlog.len().saturating_sub(1)
     }
 
     /// The number of requests in memory, including the one being served.
     pub fn requests(&self) -> usize {
-        self.line.len()
+        self.backlog.len()
     }
 }

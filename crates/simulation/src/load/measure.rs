@@ -24,7 +24,7 @@ pub struct Measurement {
     /// Requests that failed or were refused.
     pub failed: u64,
     /// The response times of the requests that were answered.
-    pub took: Histogram,
+    pub response_times: Histogram,
 }
 
 impl Measurement {
@@ -40,11 +40,11 @@ impl Measurement {
             web_servers: self.web_servers,
             ms: span.ms(),
             arrived: per_second(self.arrived),
-            answered: per_second(self.took.count()),
+            answered: per_second(self.response_times.count()),
             failed: self.failed,
-            mean_us: self.took.mean().us(),
-            p50_us: self.took.percentile(50)?.us(),
-            p99_us: self.took.percentile(99)?.us(),
+            mean_us: self.response_times.mean().us(),
+            p50_us: self.response_times.percentile(50)?.us(),
+            p99_us: self.response_times.percentile(99)?.us(),
         })
     }
 }
@@ -54,9 +54,16 @@ mod tests {
     use super::*;
 
     fn measure() -> Measurement {
-        let mut took = Histogram::default();
-        (0..500).for_each(|_| took.add(Span::from_ms(3)));
-        Measurement { since: Time::ZERO, users: 10_000, web_servers: 0, arrived: 510, failed: 2, took }
+        let mut response_times = Histogram::default();
+        (0..500).for_each(|_| response_times.add(Span::from_ms(3)));
+        Measurement {
+            since: Time::ZERO,
+            users: 10_000,
+            web_servers: 0,
+            arrived: 510,
+            failed: 2,
+            response_times,
+        }
     }
 
     #[test]
@@ -65,7 +72,7 @@ mod tests {
         assert_eq!((point.arrived, point.answered, point.failed), (102, 100, 2));
         assert_eq!(point.mean_us, 3_000);
         assert_eq!(measure().point(Time::from_ms(1_999)), None, "too short");
-        let idle = Measurement { took: Histogram::default(), ..measure() };
+        let idle = Measurement { response_times: Histogram::default(), ..measure() };
         assert_eq!(idle.point(Time::from_ms(5_000)), None, "no request was answered");
     }
 }

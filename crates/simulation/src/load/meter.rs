@@ -28,7 +28,7 @@ struct Bucket {
     answered: u32,
     failed: u32,
     busy_us: u64,
-    took: Histogram,
+    response_times: Histogram,
 }
 
 /// A meter's values at one point in time.
@@ -43,7 +43,7 @@ pub struct Reading {
     /// The utilization, in percent.
     pub busy: u8,
     /// The response times of the requests that were answered.
-    pub took: Histogram,
+    pub response_times: Histogram,
 }
 
 impl Meter {
@@ -55,7 +55,7 @@ impl Meter {
     pub fn answered(&mut self, now: Time, took: Span) {
         let bucket = self.bucket(now);
         bucket.answered += 1;
-        bucket.took.add(took);
+        bucket.response_times.add(took);
     }
 
     /// Records a failed or refused request.
@@ -79,7 +79,7 @@ impl Meter {
             sum.arrived += bucket.arrived;
             sum.answered += bucket.answered;
             sum.failed += bucket.failed;
-            sum.took.merge(&bucket.took);
+            sum.response_times.merge(&bucket.response_times);
             sum.busy_us += bucket.busy_us;
         }
         let per_second = |count: u32| ((u64::from(count) * 1_000_000 + window / 2) / window) as u32;
@@ -89,7 +89,7 @@ impl Meter {
             failed: per_second(sum.failed),
             // Cap at 100: work is recorded when it completes, so it may have started before the window.
             busy: ((sum.busy_us * 100 + window / 2) / window).min(100) as u8,
-            took: sum.took,
+            response_times: sum.response_times,
         }
     }
 

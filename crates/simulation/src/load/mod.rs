@@ -49,7 +49,7 @@ use model::time::{Span, Time};
 use raft::{Reply, Request as Purchase};
 use std::collections::BTreeMap;
 
-use crate::sim::agenda::{Agenda, Scheduled, Slot};
+use crate::sim::agenda::{EventQueue, Scheduled, Slot};
 use crate::sim::options::Options;
 use crate::sim::rng::Stream;
 use crate::sim::trace::Detail;
@@ -100,7 +100,7 @@ pub struct CustomerReply {
 pub struct Context<'a> {
     pub now: Time,
     pub options: &'a Options,
-    pub agenda: &'a mut Agenda,
+    pub event_queue: &'a mut EventQueue,
     /// The details of the current trace event.
     pub details: &'a mut Vec<Detail>,
     /// Output: the replies to send.
@@ -252,7 +252,7 @@ impl Machines {
     /// Schedules the next request. Call this at the start and whenever the number of users changes.
     pub fn users_changed(&mut self, context: &mut Context) {
         if let Some(slot) = self.next_user_request.take() {
-            context.agenda.cancel(slot);
+            context.event_queue.cancel(slot);
         }
         self.schedule_next_user(context);
         self.restart_measurement(context.now, context.options);
@@ -270,7 +270,7 @@ impl Machines {
         }
         let one_user = self.rng.exponential(THINK_TIME).us();
         let due = context.now + Span::from_us((one_user + users / 2) / users);
-        self.next_user_request = Some(context.agenda.add(due, Scheduled::UserRequest));
+        self.next_user_request = Some(context.event_queue.add(due, Scheduled::UserRequest));
     }
 
     /// Handles a request from an anonymous user, and schedules the next.
@@ -308,7 +308,7 @@ impl Machines {
         self.totals.arrived += 1;
         self.measurement.arrived += 1;
         self.meter.arrived(now);
-        self.arrive(at, Request { arrived: now, arrived_here: now, customer_request, via: at }, context);
+        self.enqueue(at, Request { arrived: now, arrived_here: now, customer_request, via: at }, context);
     }
 
     /// Picks the machine for the next request: the next running web server in turn. If all are down, it

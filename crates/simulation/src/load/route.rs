@@ -13,7 +13,7 @@ use crate::sim::trace::Detail;
 impl Machines {
     /// Adds a request to a machine's queue. The request fails if the machine is down or the queue is
     /// full, and the machine crashes if it runs out of memory.
-    pub(super) fn arrive(&mut self, id: ServerId, request: Request, context: &mut Context) {
+    pub(super) fn enqueue(&mut self, id: ServerId, request: Request, context: &mut Context) {
         let Some(machine) = self.machines.get_mut(&id).filter(|machine| machine.up) else {
             return self.fail(request, None, context);
         };
@@ -24,7 +24,7 @@ impl Machines {
             return self.fail(request, Some(refused_by), context);
         }
         machine.meter.arrived(context.now);
-        machine.line.push(Request { arrived_here: context.now, ..request });
+        machine.backlog.push(Request { arrived_here: context.now, ..request });
         let machine = &self.machines[&id];
         if self.memory_kb(machine, context.options) > MEMORY_KB {
             context.details.push(Detail::OutOfMemory { server: id });
@@ -36,28 +36,28 @@ impl Machines {
     /// Starts serving the first queued request if the machine is idle.
     fn serve(&mut self, id: ServerId, context: &mut Context) {
         let Some(machine) = self.machines.get_mut(&id) else { return };
-        if machine.busy.is_none() && machine.line.len() > 0 {
+        if machine.busy.is_none() && machine.backlog.len() > 0 {
             let span = machine.rng.exponential(machine.kind.work().slowest());
-            machine.busy = Some((span, context.agenda.add(context.now + span, Scheduled::Served(id))));
+            machine.busy = Some((span, context.event_queue.add(context.now + span, Scheduled::Served(id))));
         }
     }
 
     /// Completes the request that a machine was serving, and starts the next.
     pub fn served(&mut self, id: ServerId, context: &mut Context) {
         let Some(machine) = self.machines.get_mut(&id) else { return };
-        let (Some((span, _)), Some(request)) = (machine.busy.take(), machine.line.pop()) else { return };
+        let (Some((span, _)), Some(request)) = (machine.busy.take(), machine.backlog.pop()) else { return };
         machine.meter.worked(context.now, span);
         self.serve(id, context);
-        self.leave(id, request, context);
+        self.route_served(id, request, context);
     }
 
     /// Routes a served request. A stateless web server forwards it to the database; other machines apply
     /// it and reply.
-    fn leave(&mut self, id: ServerId, request: Request, context: &mut Context) {
+    fn route_served(&mut self, id: ServerId, request: Request, context: &mut Context) {
         let Some(machine) = self.machines.get_mut(&id) else { return };
         match machine.kind {
             Kind::Web if self.web_state == WebState::None => {
-                self.arrive(ServerId::DATABASE, Request { via: id, ..request }, context);
+                self.enqueue(ServerId::DATABASE, Request { via: id, ..request }, context);
             }
             Kind::AllInOne | Kind::Web => {
                 let reply = self.apply(id, request, context);
@@ -96,7 +96,7 @@ impl Machines {
         let (now, took) = (context.now, context.now.since(request.arrived));
         self.totals.answered += 1;
         self.meter.answered(now, took);
-        self.measurement.took.add(took);
+        self.measurement.response_times.add(took);
         if let Some(machine) = self.machines.get_mut(&at) {
             machine.meter.answered(now, took);
         }

@@ -21,9 +21,9 @@ use super::disk::disk;
 use super::machines;
 use crate::story::Story;
 use model::frame::{
-    Account, Answer, CROWD, Client, Entry, EntryKind, Frame, LOG_COLUMNS, Link, PACKETS_MAX, Packet,
-    Progress, Promise, Purse, REQUESTS_MAX, Request, RequestTimeline, Role, SavedAnswer, Server,
-    TIMELINES_MAX, Timer, Verdict, View,
+    Account, Answer, Client, ClientAccount, DETAILED_CLIENTS_MAX, Entry, EntryKind, Frame, LOG_COLUMNS, Link,
+    PACKETS_MAX, Packet, Progress, Promise, REQUESTS_MAX, Request, RequestTimeline, Role, SavedAnswer,
+    Server, TIMELINES_MAX, Timer, Verdict, View,
 };
 
 /// The optional details that the page has asked to see.
@@ -40,14 +40,14 @@ pub struct Focus {
 pub fn frame(sim: &Sim, promises: &Promises, story: &Story, focus: Focus) -> Frame {
     let flights = sim.network().flights();
     let older = flights.len().saturating_sub(PACKETS_MAX);
-    let crowded = sim.clients().len() > CROWD;
+    let crowded = sim.clients().len() > DETAILED_CLIENTS_MAX;
     Frame {
         at: sim.now(),
-        happened: sim.happened(),
+        event_count: sim.event_count(),
         servers: sim.servers().map(|(id, server)| self::server(sim, id, server, focus)).collect(),
         quorum: quorum(sim),
-        columns: focus.columns,
-        hosts: machines::hosts(sim),
+        first_column: focus.columns,
+        hosts: machines::machine_views(sim),
         load: machines::load(sim),
         packets: flights.skip(older).map(|(id, flight)| packet(sim, story, id, flight)).collect(),
         links: sim
@@ -59,7 +59,7 @@ pub fn frame(sim: &Sim, promises: &Promises, story: &Story, focus: Focus) -> Fra
             .clients()
             .iter()
             .map(|client| Client {
-                purse: purse_of(sim, promises, story, client.id),
+                account: displayed_account(sim, promises, story, client.id),
                 ..self::client(client, story, crowded)
             })
             .collect(),
@@ -78,7 +78,7 @@ pub fn frame(sim: &Sim, promises: &Promises, story: &Story, focus: Focus) -> Fra
         rules: *sim.rules(),
         headline: story.headline(),
         score: story.score(),
-        no_crash_leader: sim.leader().is_none().then_some(Refusal::NoLeader),
+        crash_leader_refusal: sim.leader().is_none().then_some(Refusal::NoLeader),
         ..Frame::default()
     }
 }
@@ -111,7 +111,7 @@ fn running_server(sim: &Sim, id: ServerId, server: &SimServer, node: &Node, colu
         applied: node.applied().0,
         snapshot: node.log().start().index.0,
         queue: queue(node),
-        inbox: server.waiting() as u32,
+        inbox: server.backlog_len() as u32,
         sends_to: sim.server_ids().into_iter().filter(|peer| *peer != id).filter(open).collect(),
         timer: server.election_timer().map(|timer| Timer { set: timer.set, due: timer.slot.due }),
         votes: node.votes().into_iter().collect(),
@@ -290,29 +290,31 @@ fn reply_answer(reply: &Reply) -> Option<Answer> {
     }
 }
 
-fn purse_of(sim: &Sim, promises: &Promises, story: &Story, client: ClientId) -> Purse {
-    let purse = story.purses().get(&client).cloned().unwrap_or_else(|| opening_purse(sim, client));
-    let is_cheated = promises.broken_at(PromiseId::DoneIsKept).is_some() && story.waits_for_nothing(client);
-    Purse { is_harmed: purse.is_harmed || is_cheated, ..purse }
+fn displayed_account(sim: &Sim, promises: &Promises, story: &Story, client: ClientId) -> ClientAccount {
+    let client_account =
+        story.client_accounts().get(&client).cloned().unwrap_or_else(|| initial_account(sim, client));
+    let is_cheated =
+        promises.broken_at(PromiseId::DoneIsKept).is_some() && story.has_unapplied_acknowledgment(client);
+    ClientAccount { has_violation: client_account.has_violation || is_cheated, ..client_account }
 }
 
 /// A customer's initial account.
-pub fn opening_purse(sim: &Sim, client: ClientId) -> Purse {
+pub fn initial_account(sim: &Sim, client: ClientId) -> ClientAccount {
     let shop = sim.options().shop();
-    shop.accounts().get(&client.owner()).map(|account| purse(account, false)).unwrap_or_default()
+    shop.accounts().get(&client.owner()).map(|account| client_account(account, false)).unwrap_or_default()
 }
 
-pub fn purse(account: &ShopAccount, is_harmed: bool) -> Purse {
-    Purse { money: account.money, items: account.counts(), is_harmed }
+pub fn client_account(account: &ShopAccount, is_harmed: bool) -> ClientAccount {
+    ClientAccount { money: account.money, items: account.counts(), has_violation: is_harmed }
 }
 
 fn client(client: &SimClient, story: &Story, crowded: bool) -> Client {
-    let most = if crowded { TIMELINES_MAX } else { REQUESTS_MAX };
-    let newest = client.requests.iter().rev().take(most);
+    let limit = if crowded { TIMELINES_MAX } else { REQUESTS_MAX };
+    let newest = client.requests.iter().rev().take(limit);
     Client {
         id: client.id,
         name: client.id.owner().name(),
-        asks: client.asks,
+        believed_leader: client.presumed_leader,
         requests: newest
             .enumerate()
             .map(|(nth, sent)| match nth {
@@ -321,9 +323,9 @@ fn client(client: &SimClient, story: &Story, crowded: bool) -> Client {
             })
             .collect(),
         last_view: client.last_view.as_ref().map(|(server, shown)| view(*server, shown)),
-        purse: Purse::default(),
+        account: ClientAccount::default(),
         loses_next_answer: client.loses_next_answer,
-        no_retry: client.requests.is_empty().then_some(Refusal::NothingToRetry),
+        retry_refusal: client.requests.is_empty().then_some(Refusal::NothingToRetry),
     }
 }
 

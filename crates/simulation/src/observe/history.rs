@@ -16,24 +16,26 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::frame::{role, verdicts};
 
 #[derive(Clone, Debug, Default)]
-pub struct Recorder {
+pub struct TimelineRecorder {
     history: History,
     /// Maps each message in flight to its index in `history.messages`.
-    on_their_way: BTreeMap<MessageId, usize>,
+    in_flight: BTreeMap<MessageId, usize>,
 }
 
-impl Recorder {
+impl TimelineRecorder {
     /// Creates one lane per client and server, each with an initial step that represents everything
     /// before the recording. `joining` is the number of extra lanes for servers that join later.
-    pub fn new(sim: &Sim, joining: u8) -> Recorder {
+    pub fn new(sim: &Sim, joining: u8) -> TimelineRecorder {
         let clients = sim.clients().iter().map(|client| Endpoint::Client(client.id));
         let count = (sim.options().servers + joining).min(SERVERS_MAX);
         let lanes: Vec<Endpoint> = clients.chain(ServerId::all(count).map(Endpoint::Server)).collect();
-        let mut recorder =
-            Recorder { history: History { lanes, ..History::default() }, ..Recorder::default() };
+        let mut recorder = TimelineRecorder {
+            history: History { lanes, ..History::default() },
+            ..TimelineRecorder::default()
+        };
         for lane in 0..recorder.history.lanes.len() {
-            let knows = vec![0; recorder.history.lanes.len()];
-            recorder.add_step(sim, sim.now(), lane, None, knows);
+            let clock = vec![0; recorder.history.lanes.len()];
+            recorder.add_step(sim, sim.now(), lane, None, clock);
         }
         recorder.add_messages(sim, None);
         recorder
@@ -41,7 +43,7 @@ impl Recorder {
 
     pub fn finish(mut self, sim: &Sim, promises: &Promises) -> History {
         // Update the arrival times, because a message may have been delayed or held since it was sent.
-        for (id, nth) in &self.on_their_way {
+        for (id, nth) in &self.in_flight {
             if let Some(flight) = sim.network().flight(*id) {
                 self.history.messages[*nth].ends = flight.due.max(sim.now());
             }
@@ -54,7 +56,7 @@ impl Recorder {
         let ended = self.end_message(sim, event);
         let copied = match event.cause {
             Cause::Command(Command::Duplicate { message }) => {
-                self.on_their_way.get(&MessageId(message)).copied()
+                self.in_flight.get(&MessageId(message)).copied()
             }
             _ => None,
         };
@@ -62,27 +64,33 @@ impl Recorder {
         let endpoints = of_details.chain(endpoint_of_cause(&event.cause));
         let lanes: BTreeSet<usize> = endpoints.filter_map(|endpoint| self.lane(endpoint)).collect();
         for lane in lanes {
-            let mut knows = self.history.steps[self.latest(lane)].knows.clone();
+            let mut clock = self.history.steps[self.latest(lane)].vector_clock.clone();
             if let Some(message) = ended.map(|ended| &mut self.history.messages[ended]) {
                 message.caused = Some(self.history.steps.len());
-                let heard = &self.history.steps[message.from].knows;
-                knows.iter_mut().zip(heard).for_each(|(known, heard)| *known = (*known).max(*heard));
+                let sender_clock = &self.history.steps[message.from].vector_clock;
+                clock
+                    .iter_mut()
+                    .zip(sender_clock)
+                    .for_each(|(known, sender_clock)| *known = (*known).max(*sender_clock));
             }
             // Only the first lane gets the line, even if the event involves several customers.
-            self.add_step(sim, event.at, lane, line.take(), knows);
+            self.add_step(sim, event.at, lane, line.take(), clock);
             if let Some(step) = self.history.steps.last_mut() {
-                step.item = event.details.iter().find_map(|detail| saved(detail, self.history.lanes[lane]));
+                step.item = event
+                    .details
+                    .iter()
+                    .find_map(|detail| durable_purchase(detail, self.history.lanes[lane]));
             }
         }
-        self.history.outside.extend(line.filter(|_| matches!(event.cause, Cause::Command(_))));
+        self.history.global_events.extend(line.filter(|_| matches!(event.cause, Cause::Command(_))));
         self.add_messages(sim, copied);
     }
 
     /// Records the end of the message that this event delivered or lost, if any. Returns its index in
     /// the history if it was delivered.
     fn end_message(&mut self, sim: &Sim, event: &TraceEvent) -> Option<usize> {
-        let gone = self.on_their_way.keys().copied().find(|id| sim.network().flight(*id).is_none())?;
-        let nth = self.on_their_way.remove(&gone)?;
+        let gone = self.in_flight.keys().copied().find(|id| sim.network().flight(*id).is_none())?;
+        let nth = self.in_flight.remove(&gone)?;
         let message = &mut self.history.messages[nth];
         message.ends = event.at;
         message.is_lost = !matches!(event.cause, Cause::Arrived(_));
@@ -93,25 +101,25 @@ impl Recorder {
     /// shares the origin of the message at index `copied`.
     fn add_messages(&mut self, sim: &Sim, copied: Option<usize>) {
         let flights = sim.network().flights().rev();
-        let new: Vec<_> = flights.take_while(|(id, _)| !self.on_their_way.contains_key(id)).collect();
+        let new: Vec<_> = flights.take_while(|(id, _)| !self.in_flight.contains_key(id)).collect();
         for (id, flight) in new.into_iter().rev() {
             let (Some(from), Some(to)) = (self.lane(flight.from), self.lane(flight.to)) else { continue };
             let from = copied.map_or_else(|| self.latest(from), |copied| self.history.messages[copied].from);
             let (kind, ends) = (flight.content.kind(), flight.due);
-            self.on_their_way.insert(id, self.history.messages.len());
+            self.in_flight.insert(id, self.history.messages.len());
             self.history.messages.push(Message { kind, from, to, ends, caused: None, is_lost: false });
         }
     }
 
-    fn add_step(&mut self, sim: &Sim, at: Time, lane: usize, line: Option<Line>, mut knows: Vec<u32>) {
-        knows[lane] += 1;
+    fn add_step(&mut self, sim: &Sim, at: Time, lane: usize, line: Option<Line>, mut clock: Vec<u32>) {
+        clock[lane] += 1;
         let state = match self.history.lanes[lane] {
             Endpoint::Server(id) => {
                 Some(sim.node(id).map_or((Role::Down, 0), |node| (role(node.role()), node.generation().0)))
             }
             Endpoint::Client(_) => None,
         };
-        self.history.steps.push(Step { at, lane, line, item: None, knows, state });
+        self.history.steps.push(Step { at, lane, line, item: None, vector_clock: clock, state });
     }
 
     fn lane(&self, endpoint: Endpoint) -> Option<usize> {
@@ -125,7 +133,7 @@ impl Recorder {
 }
 
 /// The purchased item, if this detail says that a purchase became durable at `endpoint`.
-fn saved(detail: &Detail, endpoint: Endpoint) -> Option<Item> {
+fn durable_purchase(detail: &Detail, endpoint: Endpoint) -> Option<Item> {
     match detail {
         Detail::Durable { server, entry } if Endpoint::Server(*server) == endpoint => match entry.payload {
             Payload::Request { trade: Trade::Buy(goods), .. } => Some(goods.item),

@@ -24,7 +24,7 @@ pub fn line(sim: &Sim, event: &TraceEvent) -> Option<Line> {
     let journal = is_alone.then(|| journal::text(sim, event)).flatten();
     let text = journal.or_else(|| event_text(sim, event))?;
     Some(Line {
-        happened: event.number,
+        event_number: event.number,
         at: event.at,
         kind: text.kind,
         server: text.server,

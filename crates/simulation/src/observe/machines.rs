@@ -11,7 +11,7 @@ use super::frame::shop_answer;
 use model::frame::{Host, HostKind, Load, REQUESTS_MAX, SavedAnswer, Service};
 
 /// All machines, web servers before the database.
-pub fn hosts(sim: &Sim) -> Vec<Host> {
+pub fn machine_views(sim: &Sim) -> Vec<Host> {
     let Some(machines) = sim.machines() else { return Vec::new() };
     let (database, others): (Vec<&Machine>, Vec<&Machine>) =
         machines.iter().partition(|host| host.kind == Kind::Database);
@@ -105,6 +105,6 @@ fn host(sim: &Sim, machines: &Machines, host: &Machine) -> Host {
 }
 
 fn percentiles(reading: &Reading) -> (Option<u64>, Option<u64>) {
-    let of = |percent| reading.took.percentile(percent).map(Span::us);
+    let of = |percent| reading.response_times.percentile(percent).map(Span::us);
     (of(50), of(99))
 }

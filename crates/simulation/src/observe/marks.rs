@@ -28,9 +28,9 @@ impl Status {
     }
 
     /// The marks at the beginning of a run. A lesson may begin with a leader.
-    pub fn first_marks(&self, happened: u64) -> Vec<Mark> {
+    pub fn first_marks(&self, event_number: u64) -> Vec<Mark> {
         let leads = self.leaders.iter().map(|&(server, generation)| MarkKind::Leads { server, generation });
-        leads.map(|kind| Mark { happened, at: Time::ZERO, kind }).collect()
+        leads.map(|kind| Mark { event_number, at: Time::ZERO, kind }).collect()
     }
 }
 
@@ -47,7 +47,7 @@ pub fn marks(event: &TraceEvent, before: &Status, after: &Status) -> Vec<Mark> {
         _ => None,
     });
     let kinds: BTreeSet<MarkKind> = of_details.chain(ended).chain(began).chain(breaks).collect();
-    kinds.into_iter().map(|kind| Mark { happened: event.number, at: event.at, kind }).collect()
+    kinds.into_iter().map(|kind| Mark { event_number: event.number, at: event.at, kind }).collect()
 }
 
 /// Drops marks that would overlap on the slider. Of several commit marks close together, only the first

@@ -13,10 +13,10 @@ mod notes;
 mod thought;
 mod written;
 
-pub use frame::{Focus, frame, opening_purse, purse};
-pub use history::Recorder;
+pub use frame::{Focus, client_account, frame, initial_account};
+pub use history::TimelineRecorder;
 pub use lines::line;
 pub use machines::{service, shops as machine_shops};
 pub use marks::{Status, marks, thinned};
-pub use thought::{Logs, logs, thought};
-pub use written::Writer;
+pub use thought::{Logs, evaluation, logs};
+pub use written::TraceWriter;

@@ -70,7 +70,7 @@ pub(super) fn note_text(server: ServerId, note: &Note) -> EventText {
         Note::RefusesChange { why } => EventText::at(EventKind::RefusesChange, server).variant(match why {
             ChangeRefusal::NoLeader => ".no-leader",
             ChangeRefusal::AnotherChange => ".another",
-            ChangeRefusal::NothingFinalYet => ".nothing-final",
+            ChangeRefusal::NothingCommittedYet => ".nothing-final",
             ChangeRefusal::LastMember => ".last",
             ChangeRefusal::Transfer => ".transfer",
         }),

@@ -1,27 +1,30 @@
 //! Converts a traced call to user code into an evaluation for the editor: which server called which
 //! function, with what inputs, and the value of each subexpression.
 
-use raft::decisions::Heard;
+use raft::decisions::TracedCall;
 use written::Program;
 
 use super::frame::last_entries;
 use crate::sim::{Cause, Detail, Sim, TraceEvent};
 use model::decisions::Decision;
-use model::frame::{Entry, Thought, Worth};
+use model::frame::{Entry, Evaluation, ExprValue};
 use model::ids::{Endpoint, Index, ServerId};
 
 /// Describes one call to user code during an event. `None` if the event cannot be attributed to a
 /// server.
-pub fn thought(code: Program, event: &TraceEvent, heard: &Heard, logs: Logs) -> Option<Thought> {
-    let parts = heard.explain(code).into_iter();
-    let worth =
-        |part: written::Part| Worth { begin: part.place.begin, end: part.place.end, value: part.value };
-    Some(Thought {
+pub fn evaluation(code: Program, event: &TraceEvent, call: &TracedCall, logs: Logs) -> Option<Evaluation> {
+    let parts = call.explain(code).into_iter();
+    let expr_value = |part: written::TracedExpr| ExprValue {
+        begin: part.range.begin,
+        end: part.range.end,
+        value: part.value,
+    };
+    Some(Evaluation {
         at: event.at,
         server: decider(event)?,
-        decision: heard.decision,
-        knows: heard.knows(),
-        parts: parts.map(worth).collect(),
+        decision: call.decision,
+        arguments: call.named_arguments(),
+        expressions: parts.map(expr_value).collect(),
         logs,
     })
 }
@@ -31,9 +34,9 @@ pub type Logs = Vec<(ServerId, Vec<Entry>)>;
 
 /// For decisions that compare logs, captures the logs of the candidate and voter, or of the leader and
 /// follower. Call this right after the event, before the logs change.
-pub fn logs(sim: &Sim, event: &TraceEvent, heard: &Heard) -> Logs {
+pub fn logs(sim: &Sim, event: &TraceEvent, call: &TracedCall) -> Logs {
     let Cause::Arrived(message) = &event.cause else { return Vec::new() };
-    let compares = matches!(heard.decision, Decision::GrantsVote | Decision::FollowerCommit);
+    let compares = matches!(call.decision, Decision::GrantsVote | Decision::FollowerCommit);
     let ends = [message.from, message.to].into_iter().filter(|_| compares);
     let log = |end| match end {
         Endpoint::Server(server) => {

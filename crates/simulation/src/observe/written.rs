@@ -50,20 +50,20 @@ impl State {
 
 /// Builds a trace file from the events of a run, which must be passed in order.
 #[derive(Clone, Debug, Default)]
-pub struct Writer {
+pub struct TraceWriter {
     text: String,
-    shown: BTreeMap<ServerId, State>,
+    last_state: BTreeMap<ServerId, State>,
     /// The server-to-server messages in flight, each with its receiver and its JSON form.
-    on_their_way: BTreeMap<MessageId, (ServerId, String)>,
+    in_flight: BTreeMap<MessageId, (ServerId, String)>,
     last_sent: Option<MessageId>,
 }
 
-impl Writer {
-    pub fn new(sim: &Sim) -> Writer {
-        let mut writer = Writer::default();
+impl TraceWriter {
+    pub fn new(sim: &Sim) -> TraceWriter {
+        let mut writer = TraceWriter::default();
         for (id, server) in sim.servers() {
             let state = State::of(server, None);
-            writer.shown.insert(id, state);
+            writer.last_state.insert(id, state);
             writer.line(sim.now(), "InitState", id, state, None);
         }
         writer.send(sim);
@@ -77,7 +77,7 @@ impl Writer {
     pub fn see(&mut self, sim: &Sim, event: &TraceEvent) {
         self.receive(sim, event);
         for (id, server) in sim.servers() {
-            let before = self.shown.get(&id).copied();
+            let before = self.last_state.get(&id).copied();
             let state = State::of(server, before);
             if before == Some(state) {
                 continue;
@@ -96,7 +96,7 @@ impl Writer {
                 let last = first_appended(event, id).map_or(state.last, |first| first.before().0);
                 self.line(event.at, "BecomeLeader", id, State { last, ..state }, None);
             }
-            self.shown.insert(id, state);
+            self.last_state.insert(id, state);
             self.line(event.at, name, id, state, None);
         }
         self.send(sim);
@@ -105,9 +105,9 @@ impl Writer {
     /// Writes a `Receive` line if the event delivered a message. The line shows the receiver's state
     /// before it handled the message.
     fn receive(&mut self, sim: &Sim, event: &TraceEvent) {
-        let gone = self.on_their_way.keys().copied().find(|id| sim.network().flight(*id).is_none());
-        let Some((to, message)) = gone.and_then(|id| self.on_their_way.remove(&id)) else { return };
-        if let (Cause::Arrived(_), Some(state)) = (&event.cause, self.shown.get(&to)) {
+        let gone = self.in_flight.keys().copied().find(|id| sim.network().flight(*id).is_none());
+        let Some((to, message)) = gone.and_then(|id| self.in_flight.remove(&id)) else { return };
+        if let (Cause::Arrived(_), Some(state)) = (&event.cause, self.last_state.get(&to)) {
             self.line(event.at, "Receive", to, *state, Some(&message));
         }
     }
@@ -120,8 +120,8 @@ impl Writer {
             if let (Endpoint::Server(from), Endpoint::Server(to)) = (flight.from, flight.to)
                 && let Some(message) = message(id, from, to, flight)
             {
-                self.line(flight.sent, "Send", from, self.shown[&from], Some(&message));
-                self.on_their_way.insert(id, (to, message));
+                self.line(flight.sent, "Send", from, self.last_state[&from], Some(&message));
+                self.in_flight.insert(id, (to, message));
             }
         }
     }

@@ -29,7 +29,7 @@ impl Check for AtMostOnce {
         match note {
             Note::Recovers { snapshot, .. } => {
                 self.applied_upto.insert(*server, *snapshot);
-                self.forget_what_it_lost(*server, *snapshot);
+                self.forget_unpersisted(*server, *snapshot);
             }
             Note::OverwritesInPlace { client, number, step: 1 } => {
                 self.paid.insert((*server, *client, *number));
@@ -61,7 +61,7 @@ impl Check for AtMostOnce {
 impl AtMostOnce {
     /// Forgets the requests whose effects a restart has erased. The server keeps only the state on its
     /// disk and reapplies the rest of its log, which may have been lost or replaced in the meantime.
-    fn forget_what_it_lost(&mut self, server: ServerId, snapshot: Index) {
+    fn forget_unpersisted(&mut self, server: ServerId, snapshot: Index) {
         if !server.is_in_a_cluster() {
             return;
         }
@@ -78,7 +78,7 @@ impl AtMostOnce {
 mod tests {
     use super::*;
     use crate::promise::example::{
-        CHEOLSU, FIRST, YEONGHUI, applies, entry, example, id, judge, noted, request,
+        CHEOLSU, FIRST, YEONGHUI, applies, entry, fixture, id, noted, request, run_check,
     };
 
     /// The server applies Cheolsu's first request at this index.
@@ -93,7 +93,7 @@ mod tests {
 
     #[test]
     fn a_server_applies_a_request_at_one_index_only() {
-        let sim = example().sim;
+        let sim = fixture().sim;
         let hers = vec![applies(ServerId::new(0), entry(4, request(YEONGHUI, FIRST)))];
         let his_second = vec![applies(ServerId::new(0), entry(4, request(CHEOLSU, FIRST.next())))];
         for (now, verdict) in [
@@ -108,13 +108,13 @@ mod tests {
             (his_with(0, 4, Some(Outcome::SoldOut), false), Ok(())),
             (his_with(0, 4, None, false), Ok(())),
         ] {
-            assert_eq!(judge::<AtMostOnce>(&sim, &[his(0, 3), now.clone()]), verdict, "{now:?}");
+            assert_eq!(run_check::<AtMostOnce>(&sim, &[his(0, 3), now.clone()]), verdict, "{now:?}");
         }
     }
 
     #[test]
     fn after_a_restart_only_what_is_on_disk_has_been_applied() {
-        let (sim, a) = (example().sim, ServerId::new(0));
+        let (sim, a) = (fixture().sim, ServerId::new(0));
         let recovers = |snapshot| noted(a, Note::Recovers { snapshot: Index(snapshot), last: Index(0) });
         let charges = noted(a, Note::OverwritesInPlace { client: CHEOLSU, number: FIRST, step: 1 });
         let again = applies(a, Entry { id: id(2, 4), ..entry(4, request(CHEOLSU, FIRST)) });
@@ -123,48 +123,48 @@ mod tests {
             (vec![recovers(3)], Err(Broken)),
             (vec![charges, recovers(0)], Err(Broken)),
         ] {
-            let story = [his(0, 3), then, vec![again.clone()]];
-            assert_eq!(judge::<AtMostOnce>(&sim, &story), verdict, "{story:?}");
+            let events = [his(0, 3), then, vec![again.clone()]];
+            assert_eq!(run_check::<AtMostOnce>(&sim, &events), verdict, "{events:?}");
         }
     }
 
     #[test]
     fn a_snapshot_contains_what_others_have_applied() {
-        let sim = example().sim;
+        let sim = fixture().sim;
         for (upto, verdict) in [(3, Err(Broken)), (2, Ok(()))] {
             let note = Note::InstallsSnapshot { upto: id(1, upto), state: 0 };
-            let story = [his(0, 3), vec![noted(ServerId::new(1), note)], his(1, 4)];
-            assert_eq!(judge::<AtMostOnce>(&sim, &story), verdict, "{upto}");
+            let events = [his(0, 3), vec![noted(ServerId::new(1), note)], his(1, 4)];
+            assert_eq!(run_check::<AtMostOnce>(&sim, &events), verdict, "{upto}");
         }
     }
 
     #[test]
     fn without_a_common_log_only_one_machine_may_apply_a_request() {
-        let sim = example().sim;
+        let sim = fixture().sim;
         let at = |machine| vec![applies(machine, entry(1, request(CHEOLSU, FIRST)))];
         for (machine, verdict) in [(ServerId::DATABASE, Ok(())), (ServerId::web(1), Err(Broken))] {
-            let story = [
+            let events = [
                 at(ServerId::DATABASE),
                 vec![noted(machine, Note::Recovers { snapshot: Index(0), last: Index(0) })],
                 at(machine),
             ];
-            assert_eq!(judge::<AtMostOnce>(&sim, &story), verdict, "{machine}");
+            assert_eq!(run_check::<AtMostOnce>(&sim, &events), verdict, "{machine}");
         }
     }
 
     #[test]
     fn a_server_applies_an_entry_once_between_restarts() {
-        let (sim, a) = (example().sim, ServerId::new(0));
+        let (sim, a) = (fixture().sim, ServerId::new(0));
         let starts = |snapshot| vec![noted(a, Note::Recovers { snapshot: Index(snapshot), last: Index(3) })];
         let installs = |index| vec![noted(a, Note::InstallsSnapshot { upto: id(1, index), state: 0 })];
-        for (story, verdict) in [
+        for (events, verdict) in [
             (vec![his(0, 3), his(0, 3)], Err(Broken)),
             (vec![his(0, 3), starts(0), his(0, 3)], Ok(())),
             (vec![his(0, 3), starts(3), his(0, 3)], Err(Broken)),
             (vec![his(1, 3), installs(3), his(0, 3)], Err(Broken)),
             (vec![his(1, 3), installs(2), his(0, 3)], Ok(())),
         ] {
-            assert_eq!(judge::<AtMostOnce>(&sim, &story), verdict, "{story:?}");
+            assert_eq!(run_check::<AtMostOnce>(&sim, &events), verdict, "{events:?}");
         }
     }
 }

@@ -78,8 +78,8 @@ impl CommittedStays {
 mod tests {
     use super::*;
     use crate::promise::example::{
-        CHEOLSU, Example, FIRST, PURCHASE, YEONGHUI, applies, entry, example, example_with_snapshot, id,
-        judge, leads, noted, request, without_log,
+        CHEOLSU, FIRST, Fixture, PURCHASE, YEONGHUI, applies, entry, fixture, fixture_with_snapshot, id,
+        leads, noted, request, run_check, without_log,
     };
 
     fn commits(server: ServerId, entry: Entry) -> Vec<Detail> {
@@ -93,25 +93,25 @@ mod tests {
         vec![noted(server, Note::Truncates { from, to: Index(from.index.0 + 2), generation })]
     }
 
-    fn judge_after_purchase(example: &Example, now: Vec<Detail>) -> Result<(), Broken> {
-        let committed = commits(example.leader, example.entry(PURCHASE));
-        judge::<CommittedStays>(&example.sim, &[committed, now])
+    fn check_after_purchase(fixture: &Fixture, now: Vec<Detail>) -> Result<(), Broken> {
+        let committed = commits(fixture.leader, fixture.entry(PURCHASE));
+        run_check::<CommittedStays>(&fixture.sim, &[committed, now])
     }
 
     #[test]
     fn nothing_else_is_committed_at_its_index() {
-        let example = example();
-        let purchase = example.entry(PURCHASE);
+        let fixture = fixture();
+        let purchase = fixture.entry(PURCHASE);
         let another = Entry { stamp: purchase.stamp + model::time::Span::from_ms(1), ..purchase };
         for (now, verdict) in [
-            (commits(example.follower, another), Err(Broken)),
-            (commits(example.follower, purchase), Ok(())),
+            (commits(fixture.follower, another), Err(Broken)),
+            (commits(fixture.follower, purchase), Ok(())),
             // A follower does not decide commits. `same-order` checks the entries that it applies.
-            (vec![applies(example.follower, another)], Ok(())),
+            (vec![applies(fixture.follower, another)], Ok(())),
             // The leader raised its high-water mark in the previous event, not in this one.
-            (vec![applies(example.leader, another)], Ok(())),
+            (vec![applies(fixture.leader, another)], Ok(())),
         ] {
-            assert_eq!(judge_after_purchase(&example, now.clone()), verdict, "{now:?}");
+            assert_eq!(check_after_purchase(&fixture, now.clone()), verdict, "{now:?}");
         }
     }
 
@@ -120,34 +120,38 @@ mod tests {
         let a = ServerId::new(0);
         let [his, hers] = [CHEOLSU, YEONGHUI].map(|client| entry(3, request(client, FIRST)));
         let starts = vec![noted(a, Note::Recovers { snapshot: Index(0), last: Index(0) })];
-        let story = [commits(a, his), starts, commits(a, hers)];
+        let events = [commits(a, his), starts, commits(a, hers)];
         for (servers, verdict) in [(1, Ok(())), (3, Err(Broken))] {
-            assert_eq!(judge::<CommittedStays>(&without_log(servers), &story), verdict, "{servers} servers");
+            assert_eq!(
+                run_check::<CommittedStays>(&without_log(servers), &events),
+                verdict,
+                "{servers} servers"
+            );
         }
     }
 
     #[test]
     fn a_leader_of_a_later_generation_holds_it() {
-        let example = example();
-        let (this, later) = example.generations();
+        let fixture = fixture();
+        let (this, later) = fixture.generations();
         for (server, generation, verdict) in [
-            (example.lagging, later, Err(Broken)),
-            (example.follower, later, Ok(())),
+            (fixture.lagging, later, Err(Broken)),
+            (fixture.follower, later, Ok(())),
             // Elected by late votes, in a generation that was over before the commit.
-            (example.lagging, this, Ok(())),
+            (fixture.lagging, this, Ok(())),
         ] {
             let leads = vec![leads(server, generation)];
-            assert_eq!(judge_after_purchase(&example, leads), verdict, "{server} in {generation}");
+            assert_eq!(check_after_purchase(&fixture, leads), verdict, "{server} in {generation}");
         }
     }
 
     #[test]
     fn a_server_that_holds_it_does_not_truncate_it() {
-        let example = example();
-        let committed = example.entry(PURCHASE).id;
+        let fixture = fixture();
+        let committed = fixture.entry(PURCHASE).id;
         let of_another_generation = EntryId { generation: committed.generation.next(), ..committed };
         let after_it = id(committed.generation.0, PURCHASE + 1);
-        let (this, later) = example.generations();
+        let (this, later) = fixture.generations();
         for (from, generation, verdict) in [
             (committed, this, Err(Broken)),
             (committed, later, Err(Broken)),
@@ -158,38 +162,42 @@ mod tests {
             (of_another_generation, later, Ok(())),
             (after_it, later, Ok(())),
         ] {
-            let cut = truncates(example.follower, from, generation);
-            assert_eq!(judge_after_purchase(&example, cut), verdict, "{from:?} in {generation}");
+            let cut = truncates(fixture.follower, from, generation);
+            assert_eq!(check_after_purchase(&fixture, cut), verdict, "{from:?} in {generation}");
         }
     }
 
     #[test]
     fn no_committed_entry_may_be_truncated_wherever_it_is_in_the_log() {
-        let example = example();
-        let committed = (1..=PURCHASE).map(|index| commits(example.leader, example.entry(index)));
+        let fixture = fixture();
+        let committed = (1..=PURCHASE).map(|index| commits(fixture.leader, fixture.entry(index)));
         for first in 1..=PURCHASE {
-            let cut = truncates(example.follower, example.entry(first).id, example.generations().1);
+            let cut = truncates(fixture.follower, fixture.entry(first).id, fixture.generations().1);
             let events: Vec<Vec<Detail>> = committed.clone().chain([cut]).collect();
-            assert_eq!(judge::<CommittedStays>(&example.sim, &events), Err(Broken), "from entry {first} on");
+            assert_eq!(
+                run_check::<CommittedStays>(&fixture.sim, &events),
+                Err(Broken),
+                "from entry {first} on"
+            );
         }
     }
 
     #[test]
     fn an_uncommitted_entry_may_be_truncated() {
-        let example = example();
-        let purchase = example.entry(PURCHASE);
-        let applied = vec![applies(example.follower, purchase)];
-        let cut = truncates(example.follower, purchase.id, example.generations().1);
-        assert_eq!(judge::<CommittedStays>(&example.sim, &[applied, cut]), Ok(()));
+        let fixture = fixture();
+        let purchase = fixture.entry(PURCHASE);
+        let applied = vec![applies(fixture.follower, purchase)];
+        let cut = truncates(fixture.follower, purchase.id, fixture.generations().1);
+        assert_eq!(run_check::<CommittedStays>(&fixture.sim, &[applied, cut]), Ok(()));
     }
 
     #[test]
     fn a_snapshot_holds_the_entries_that_it_covers() {
-        let (plain, compact) = (example(), example_with_snapshot());
+        let (plain, compact) = (fixture(), fixture_with_snapshot());
         let committed = commits(plain.leader, plain.entry(PURCHASE));
         let log = compact.sim.server(compact.leader).node.as_ref().map(|node| node.log().start().index);
         assert_eq!(log, Some(Index(PURCHASE)), "the entry itself is gone");
         let leads = vec![leads(compact.leader, compact.generations().1)];
-        assert_eq!(judge::<CommittedStays>(&compact.sim, &[committed, leads]), Ok(()));
+        assert_eq!(run_check::<CommittedStays>(&compact.sim, &[committed, leads]), Ok(()));
     }
 }

@@ -32,7 +32,7 @@ pub struct DoneIsKept {
     acknowledged: BTreeMap<EntryId, (Generation, OrderId)>,
     /// Requests that were answered before any server had applied them, each with the reported outcome
     /// and the generation of the server that replied.
-    told_early: BTreeMap<(ClientId, RequestNumber), (Outcome, Generation)>,
+    answered_early: BTreeMap<(ClientId, RequestNumber), (Outcome, Generation)>,
     /// The generation in which a server queued a request. With `queue=answer-on-enqueue` it replies
     /// then, and may be in a newer generation by the time the client receives the reply.
     queued: BTreeMap<(ClientId, RequestNumber, ServerId), Generation>,
@@ -52,9 +52,11 @@ impl Check for DoneIsKept {
             Detail::Noted { server, note: Note::Queues { client, number, .. } } => {
                 self.queued.insert((*client, *number, *server), generation_of(sim, *server));
             }
-            Detail::Learned { client, number, answer: Answer::Outcome(told), from: Some(server), .. } => {
+            Detail::Learned {
+                client, number, answer: Answer::Outcome(reported), from: Some(server), ..
+            } => {
                 let Some((entry, committed_by)) = self.entry_of_reply(*client, *number, *server) else {
-                    return self.on_early_reply(sim, (*client, *number), *told, *server);
+                    return self.on_early_reply(sim, (*client, *number), *reported, *server);
                 };
                 if sim.machines().is_some() {
                     self.in_ledger.insert(*server, entry.index);
@@ -67,10 +69,11 @@ impl Check for DoneIsKept {
             Detail::Noted { server, note: Note::Leads { generation, .. } } => {
                 let mut before =
                     self.acknowledged.iter().filter(|(_, (committed_by, _))| committed_by < generation);
-                let mut early = self.told_early.iter().filter(|(_, (_, told_by))| told_by < generation);
+                let mut early =
+                    self.answered_early.iter().filter(|(_, (_, answered_in))| answered_in < generation);
                 return ensure(
-                    before.all(|(entry, (_, request))| has(sim, *server, *entry, *request))
-                        && early.all(|(request, _)| knows(sim, *server, *request)),
+                    before.all(|(entry, (_, request))| has_entry_or_request(sim, *server, *entry, *request))
+                        && early.all(|(request, _)| has_request(sim, *server, *request)),
                 );
             }
             _ => {}
@@ -95,8 +98,10 @@ impl DoneIsKept {
         if outcome.is_some() {
             self.applied.entry(request).or_default().insert(server, (entry, committed_by));
         }
-        match self.told_early.remove(&request) {
-            Some((told, _)) if outcome == Some(told) => self.on_reply(sim, entry, committed_by, request),
+        match self.answered_early.remove(&request) {
+            Some((reported, _)) if outcome == Some(reported) => {
+                self.on_reply(sim, entry, committed_by, request)
+            }
             Some(_) => Err(Broken),
             None => Ok(()),
         }
@@ -114,7 +119,9 @@ impl DoneIsKept {
         // A later leader may have repeated the reply, so keep the earliest generation.
         let (first, _) = self.acknowledged.entry(entry).or_insert((committed_by, request));
         *first = committed_by.min(*first);
-        ensure(leaders_after(sim, committed_by).all(|leader| has(sim, leader, entry, request)))
+        ensure(
+            leaders_after(sim, committed_by).all(|leader| has_entry_or_request(sim, leader, entry, request)),
+        )
     }
 
     /// Handles a client receiving an outcome before any server has applied the request. Leaders of later
@@ -123,13 +130,13 @@ impl DoneIsKept {
         &mut self,
         sim: &Sim,
         request: (ClientId, RequestNumber),
-        told: Outcome,
+        reported: Outcome,
         by: ServerId,
     ) -> Result<(), Broken> {
         let queued_in = self.queued.get(&(request.0, request.1, by));
-        let told_by = queued_in.copied().unwrap_or_else(|| generation_of(sim, by));
-        self.told_early.insert(request, (told, told_by));
-        ensure(leaders_after(sim, told_by).all(|leader| knows(sim, leader, request)))
+        let answered_in = queued_in.copied().unwrap_or_else(|| generation_of(sim, by));
+        self.answered_early.insert(request, (reported, answered_in));
+        ensure(leaders_after(sim, answered_in).all(|leader| has_request(sim, leader, request)))
     }
 
     /// The entry behind a server's reply. If the server got the outcome from a snapshot, it never
@@ -150,12 +157,12 @@ fn leaders_after(sim: &Sim, generation: Generation) -> impl Iterator<Item = Serv
 }
 
 /// Whether a server holds an entry, or the same request in another one.
-pub fn has(sim: &Sim, server: ServerId, entry: EntryId, request: OrderId) -> bool {
-    keeps(sim, server, entry) || logs(sim, server, request)
+pub fn has_entry_or_request(sim: &Sim, server: ServerId, entry: EntryId, request: OrderId) -> bool {
+    retains_entry(sim, server, entry) || has_request_in_log(sim, server, request)
 }
 
 /// Whether a server holds an entry. Always true under `log=in-place`, where there is no log.
-pub fn keeps(sim: &Sim, server: ServerId, entry: EntryId) -> bool {
+pub fn retains_entry(sim: &Sim, server: ServerId, entry: EntryId) -> bool {
     sim.rules().log == LogRule::InPlace || holds(sim, server, entry)
 }
 
@@ -166,14 +173,14 @@ fn generation_of(sim: &Sim, server: ServerId) -> Generation {
 }
 
 /// Whether a running server has a request in its log or its reply cache.
-pub fn knows(sim: &Sim, server: ServerId, request: OrderId) -> bool {
+pub fn has_request(sim: &Sim, server: ServerId, request: OrderId) -> bool {
     let (client, number) = request;
     let node = sim.node(server);
     node.is_some_and(|node| node.sessions().saved_reply(client, number).is_some())
-        || logs(sim, server, request)
+        || has_request_in_log(sim, server, request)
 }
 
-fn logs(sim: &Sim, server: ServerId, (client, number): OrderId) -> bool {
+fn has_request_in_log(sim: &Sim, server: ServerId, (client, number): OrderId) -> bool {
     sim.node(server).is_some_and(|node| {
         let mut entries = node.log().entries_from(node.log().start().index.next()).iter();
         entries.any(|entry| entry.payload.is_request(client, number))
@@ -184,8 +191,8 @@ fn logs(sim: &Sim, server: ServerId, (client, number): OrderId) -> bool {
 mod tests {
     use super::*;
     use crate::promise::example::{
-        BUY, CHEOLSU, Example, PURCHASE, act, applies, example, example_with_snapshot, gave_up, judge, leads,
-        learned, noted, until_served,
+        BUY, CHEOLSU, Fixture, PURCHASE, applies, execute, fixture, fixture_with_snapshot, gave_up, leads,
+        learned, noted, run_check, until_served,
     };
     use model::command::Command;
     use model::rules::{Queue, Rules};
@@ -199,77 +206,77 @@ mod tests {
 
     /// Checks three events in order: the leader applies Cheolsu's purchase, he receives `reply`, and
     /// `now` happens.
-    fn judge_after_reply(example: &Example, reply: Vec<Detail>, now: Detail) -> Result<(), Broken> {
-        let applied = vec![applies(example.leader, example.entry(PURCHASE))];
-        judge::<DoneIsKept>(&example.sim, &[applied, reply, vec![now]])
+    fn check_after_reply(fixture: &Fixture, reply: Vec<Detail>, now: Detail) -> Result<(), Broken> {
+        let applied = vec![applies(fixture.leader, fixture.entry(PURCHASE))];
+        run_check::<DoneIsKept>(&fixture.sim, &[applied, reply, vec![now]])
     }
 
     #[test]
     fn a_later_leader_holds_an_acknowledged_entry() {
-        let example = example();
-        let (this, later) = example.generations();
+        let fixture = fixture();
+        let (this, later) = fixture.generations();
         let done = vec![learned(CHEOLSU, Answer::Outcome(Outcome::Done))];
         for (server, generation, verdict) in [
-            (example.lagging, later, Err(Broken)),
-            (example.follower, later, Ok(())),
+            (fixture.lagging, later, Err(Broken)),
+            (fixture.follower, later, Ok(())),
             // Elected by late votes, in a generation that was over before the reply.
-            (example.lagging, this, Ok(())),
+            (fixture.lagging, this, Ok(())),
         ] {
             let leads = leads(server, generation);
-            assert_eq!(judge_after_reply(&example, done.clone(), leads), verdict, "{server} in {generation}");
+            assert_eq!(check_after_reply(&fixture, done.clone(), leads), verdict, "{server} in {generation}");
         }
     }
 
     #[test]
     fn a_refused_purchase_counts_as_acknowledged() {
-        let example = example();
+        let fixture = fixture();
         let refused = vec![learned(CHEOLSU, Answer::Outcome(Outcome::SoldOut))];
-        let later = leads(example.lagging, example.generations().1);
-        assert_eq!(judge_after_reply(&example, refused, later), Err(Broken));
+        let later = leads(fixture.lagging, fixture.generations().1);
+        assert_eq!(check_after_reply(&fixture, refused, later), Err(Broken));
     }
 
     #[test]
     fn after_an_early_reply_every_later_leader_has_the_request_in_its_log() {
-        let example = example();
-        let (this, later) = example.generations();
-        let told = || vec![learned(CHEOLSU, Answer::Outcome(Outcome::Done))];
+        let fixture = fixture();
+        let (this, later) = fixture.generations();
+        let reported = || vec![learned(CHEOLSU, Answer::Outcome(Outcome::Done))];
         for (server, generation, verdict) in [
-            (example.lagging, later, Err(Broken)),
-            (example.follower, later, Ok(())),
-            (example.lagging, this, Ok(())),
+            (fixture.lagging, later, Err(Broken)),
+            (fixture.follower, later, Ok(())),
+            (fixture.lagging, this, Ok(())),
         ] {
-            let story = [told(), vec![leads(server, generation)]];
-            assert_eq!(judge::<DoneIsKept>(&example.sim, &story), verdict, "{server} in {generation}");
+            let events = [reported(), vec![leads(server, generation)]];
+            assert_eq!(run_check::<DoneIsKept>(&fixture.sim, &events), verdict, "{server} in {generation}");
         }
         // Once it is applied, it is an acknowledged entry like any other.
-        let applied = vec![applies(example.leader, example.entry(PURCHASE))];
-        let story = [told(), applied, vec![leads(example.lagging, later)]];
-        assert_eq!(judge::<DoneIsKept>(&example.sim, &story), Err(Broken));
+        let applied = vec![applies(fixture.leader, fixture.entry(PURCHASE))];
+        let events = [reported(), applied, vec![leads(fixture.lagging, later)]];
+        assert_eq!(run_check::<DoneIsKept>(&fixture.sim, &events), Err(Broken));
         // The leader that has replied may still have the request in its queue.
-        let early = vec![learned_of(RequestNumber(2), example.leader)];
-        assert_eq!(judge::<DoneIsKept>(&example.sim, &[early]), Ok(()));
+        let early = vec![learned_of(RequestNumber(2), fixture.leader)];
+        assert_eq!(run_check::<DoneIsKept>(&fixture.sim, &[early]), Ok(()));
     }
 
     #[test]
     fn a_saved_reply_in_a_snapshot_is_as_good_as_the_request_in_the_log() {
-        let example = example_with_snapshot();
-        let told = vec![learned(CHEOLSU, Answer::Outcome(Outcome::Done))];
-        let story = [told, vec![leads(example.leader, example.generations().1)]];
-        assert_eq!(judge::<DoneIsKept>(&example.sim, &story), Ok(()));
+        let fixture = fixture_with_snapshot();
+        let reported = vec![learned(CHEOLSU, Answer::Outcome(Outcome::Done))];
+        let events = [reported, vec![leads(fixture.leader, fixture.generations().1)]];
+        assert_eq!(run_check::<DoneIsKept>(&fixture.sim, &events), Ok(()));
     }
 
     #[test]
     fn an_early_reply_counts_for_the_generation_that_queued_the_request() {
         let rules = Rules { queue: Queue::AnswerOnEnqueue, ..Rules::default() };
-        let Example { mut sim, leader, .. } = Example::under(rules);
+        let Fixture { mut sim, leader, .. } = Fixture::with_rules(rules);
         let (client, number) = (CHEOLSU, RequestNumber(2));
         let mut check = DoneIsKept::default();
         let queued = noted(leader, Note::Queues { client, number, waiting: 1 });
         assert_eq!(check.see(&sim, &queued), Ok(()));
         // Before the reply arrives, another server that does not have the request becomes leader.
-        act(&mut sim, Command::Crash { server: leader });
+        execute(&mut sim, Command::Crash { server: leader });
         let later = until_served(&mut sim);
-        act(&mut sim, Command::Restart { server: leader });
+        execute(&mut sim, Command::Restart { server: leader });
         while generation_of(&sim, leader) < generation_of(&sim, later) {
             sim.step();
         }
@@ -279,12 +286,12 @@ mod tests {
     /// The reply arrives when another server already leads a later generation.
     #[test]
     fn a_leader_is_checked_when_the_reply_arrives() {
-        let Example { mut sim, leader, .. } = example();
-        act(&mut sim, Command::Crash { server: leader });
+        let Fixture { mut sim, leader, .. } = fixture();
+        execute(&mut sim, Command::Crash { server: leader });
         let later = until_served(&mut sim);
         let generation = generation_of(&sim, later);
         let (client, number) = (CHEOLSU, RequestNumber(2));
-        let told = learned_of(number, leader);
+        let reported = learned_of(number, leader);
         let last = sim.node(later).expect("it leads").log().last().index;
         for (entry, verdict) in [
             (EntryId { generation, index: last }, Ok(())),
@@ -293,23 +300,23 @@ mod tests {
             let mut check = DoneIsKept::default();
             let before = Generation(generation.0 - 1);
             check.applied.entry((client, number)).or_default().insert(leader, (entry, before));
-            assert_eq!(check.see(&sim, &told), verdict, "{entry:?}");
+            assert_eq!(check.see(&sim, &reported), verdict, "{entry:?}");
         }
     }
 
     #[test]
     fn an_early_reply_must_tell_the_true_outcome() {
-        let example = example();
-        let entry = example.entry(PURCHASE);
-        for (told, outcome, verdict) in [
+        let fixture = fixture();
+        let entry = fixture.entry(PURCHASE);
+        for (reported, outcome, verdict) in [
             (Outcome::Done, Some(Outcome::Done), Ok(())),
             (Outcome::NotEnoughMoney, Some(Outcome::Done), Err(Broken)),
             // Its session had expired by then, so it was never applied.
             (Outcome::Done, None, Err(Broken)),
         ] {
-            let told = vec![learned(CHEOLSU, Answer::Outcome(told))];
-            let applied = vec![noted(example.leader, Note::Applies { entry, outcome, duplicate: false })];
-            assert_eq!(judge::<DoneIsKept>(&example.sim, &[told, applied]), verdict);
+            let reported = vec![learned(CHEOLSU, Answer::Outcome(reported))];
+            let applied = vec![noted(fixture.leader, Note::Applies { entry, outcome, duplicate: false })];
+            assert_eq!(run_check::<DoneIsKept>(&fixture.sim, &[reported, applied]), verdict);
         }
     }
 
@@ -317,33 +324,33 @@ mod tests {
     fn without_a_log_no_leader_needs_the_entry() {
         let rules = Rules { log: LogRule::InPlace, ..Rules::default() };
         for (rules, verdict) in [(Rules::default(), Err(Broken)), (rules, Ok(()))] {
-            let example = Example::under(rules);
+            let fixture = Fixture::with_rules(rules);
             let done = vec![learned(CHEOLSU, Answer::Outcome(Outcome::Done))];
-            let leads = leads(example.lagging, example.generations().1);
-            assert_eq!(judge_after_reply(&example, done, leads), verdict);
+            let leads = leads(fixture.lagging, fixture.generations().1);
+            assert_eq!(check_after_reply(&fixture, done, leads), verdict);
         }
     }
 
     #[test]
     fn an_unacknowledged_entry_may_be_lost() {
-        let example = example();
+        let fixture = fixture();
         for reply in [
             vec![],
             vec![learned(CHEOLSU, Answer::Busy)],
             vec![learned(CHEOLSU, Answer::Accepted)],
             vec![gave_up()],
         ] {
-            let later = leads(example.lagging, example.generations().1);
-            assert_eq!(judge_after_reply(&example, reply.clone(), later), Ok(()), "{reply:?}");
+            let later = leads(fixture.lagging, fixture.generations().1);
+            assert_eq!(check_after_reply(&fixture, reply.clone(), later), Ok(()), "{reply:?}");
         }
     }
 
     #[test]
     fn a_server_is_checked_only_when_it_leads() {
-        let example = example();
+        let fixture = fixture();
         let done = vec![learned(CHEOLSU, Answer::Outcome(Outcome::Done))];
         let why = StartRefusal::NoIdentity;
-        let refuses = noted(example.lagging, Note::RefusesToStart { why });
-        assert_eq!(judge_after_reply(&example, done, refuses), Ok(()));
+        let refuses = noted(fixture.lagging, Note::RefusesToStart { why });
+        assert_eq!(check_after_reply(&fixture, done, refuses), Ok(()));
     }
 }

@@ -20,7 +20,7 @@ pub const BUY: Trade = Trade::Buy(Goods { item: Item::LegendarySword, count: 1 }
 
 /// Three servers: a leader, a follower, and one that was down from the beginning and has just
 /// started with an empty log.
-pub struct Example {
+pub struct Fixture {
     pub sim: Sim,
     pub leader: ServerId,
     pub follower: ServerId,
@@ -28,13 +28,13 @@ pub struct Example {
 }
 
 /// A cluster in which Cheolsu has bought a sword.
-pub fn example() -> Example {
-    Example::under(Rules::default())
+pub fn fixture() -> Fixture {
+    Fixture::with_rules(Rules::default())
 }
 
 /// A cluster in which Cheolsu has bought a sword and a snapshot has replaced the log.
-pub fn example_with_snapshot() -> Example {
-    Example::new(Options { snapshot_every: 3, ..Options::default() }, Rules::default(), 1)
+pub fn fixture_with_snapshot() -> Fixture {
+    Fixture::new(Options { snapshot_every: 3, ..Options::default() }, Rules::default(), 1)
 }
 
 /// A fresh cluster whose servers overwrite their accounts in place instead of keeping a log.
@@ -43,24 +43,24 @@ pub fn without_log(servers: u8) -> Sim {
     Sim::new(Options { servers, ..Options::default() }, rules, 1, Time::ZERO)
 }
 
-impl Example {
-    pub fn under(rules: Rules) -> Example {
-        Example::new(Options::default(), rules, 1)
+impl Fixture {
+    pub fn with_rules(rules: Rules) -> Fixture {
+        Fixture::new(Options::default(), rules, 1)
     }
 
-    pub fn new(options: Options, rules: Rules, seed: u32) -> Example {
+    pub fn new(options: Options, rules: Rules, seed: u32) -> Fixture {
         let mut sim = Sim::new(Options { servers: 3, ..options }, rules, seed, Time::ZERO);
         let lagging = ServerId::new(2);
-        act(&mut sim, Command::Crash { server: lagging });
+        execute(&mut sim, Command::Crash { server: lagging });
         let leader = until_served(&mut sim);
         let item = Item::LegendarySword;
-        act(&mut sim, Command::Buy { client: CHEOLSU, item, count: None, server: Some(leader) });
-        let follower = ServerId::new(1 - leader.place());
+        execute(&mut sim, Command::Buy { client: CHEOLSU, item, count: None, server: Some(leader) });
+        let follower = ServerId::new(1 - leader.index());
         while applied(&sim, follower) < Index(3) {
             sim.step();
         }
-        act(&mut sim, Command::Restart { server: lagging });
-        Example { sim, leader, follower, lagging }
+        execute(&mut sim, Command::Restart { server: lagging });
+        Fixture { sim, leader, follower, lagging }
     }
 
     /// An entry of the leader's log.
@@ -79,7 +79,7 @@ impl Example {
 /// The index of Cheolsu's purchase, after the leader's first entry and the opening of his session.
 pub const PURCHASE: u64 = 3;
 
-pub fn act(sim: &mut Sim, command: Command) {
+pub fn execute(sim: &mut Sim, command: Command) {
     assert!(sim.execute(&command).is_ok(), "{command:?}");
 }
 
@@ -103,7 +103,7 @@ pub fn until_served(sim: &mut Sim) -> ServerId {
 }
 
 /// Feeds events to a fresh check and returns its verdict on the last one. All others must pass.
-pub fn judge<C: Check + Default>(sim: &Sim, events: &[Vec<Detail>]) -> Result<(), Broken> {
+pub fn run_check<C: Check + Default>(sim: &Sim, events: &[Vec<Detail>]) -> Result<(), Broken> {
     let mut check = C::default();
     let (last, before) = events.split_last().expect("there are events");
     for event in before {

@@ -24,25 +24,25 @@ use std::collections::{BTreeMap, BTreeSet};
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LatestIsLatest {
     /// All effects that clients have observed so far.
-    known: Known,
-    /// The value of `known` when each request was first sent. The reply must reflect all of it.
-    floors: BTreeMap<(ClientId, Ask), Known>,
+    observed: ObservedEffects,
+    /// The value of `observed` when each request was first sent. The reply must reflect all of it.
+    floors: BTreeMap<(ClientId, Ask), ObservedEffects>,
     /// The index at which each request was first applied, and its true outcome there.
     applied: BTreeMap<(ClientId, RequestNumber), (Index, Outcome)>,
-    witness: Witness,
+    reference: ReferenceShop,
 }
 
 /// The effects that clients have observed: the log up to `upto`, plus the requests in `early`, which
 /// were answered before any server had applied them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-struct Known {
+struct ObservedEffects {
     upto: Index,
     early: BTreeSet<(ClientId, RequestNumber)>,
 }
 
 /// A reference shop that applies the log in order and keeps the history of every account.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-struct Witness {
+struct ReferenceShop {
     applied: Index,
     shop: Option<Shop>,
     history: BTreeMap<(Owner, Index), Account>,
@@ -52,14 +52,14 @@ impl Check for LatestIsLatest {
     fn see(&mut self, sim: &Sim, detail: &Detail) -> Result<(), Broken> {
         match detail {
             Detail::Asked { client, number, attempt: 1, .. } => {
-                self.floors.insert((*client, Ask::Request(*number)), self.known.clone());
+                self.floors.insert((*client, Ask::Request(*number)), self.observed.clone());
             }
             Detail::AskedView { client, number, latest: true, attempt: 1, .. } => {
-                self.floors.insert((*client, Ask::View(*number)), self.known.clone());
+                self.floors.insert((*client, Ask::View(*number)), self.observed.clone());
             }
             Detail::Noted { server, note: Note::Recovers { .. } } if sim.keeps_only_accounts() => {
                 *self = LatestIsLatest::default();
-                self.witness.shop = sim.shop(*server).cloned();
+                self.reference.shop = sim.shop(*server).cloned();
             }
             Detail::Noted { note: Note::Applies { entry, outcome, duplicate }, .. } => {
                 // A duplicate changes nothing, but the reference shop must not skip an index.
@@ -80,11 +80,11 @@ impl Check for LatestIsLatest {
 impl LatestIsLatest {
     fn apply(&mut self, sim: &Sim, entry: Entry, outcome: Option<Outcome>) {
         let options = sim.options();
-        let ours = self.witness.apply(entry, outcome, || options.shop());
+        let ours = self.reference.apply(entry, outcome, || options.shop());
         if let (Payload::Request { client, number, .. }, Some(outcome)) = (entry.payload, ours.or(outcome)) {
             let (index, _) = *self.applied.entry((client, number)).or_insert((entry.id.index, outcome));
-            if self.known.early.remove(&(client, number)) {
-                self.known.upto = self.known.upto.max(index);
+            if self.observed.early.remove(&(client, number)) {
+                self.observed.upto = self.observed.upto.max(index);
             }
         }
     }
@@ -93,23 +93,23 @@ impl LatestIsLatest {
         &mut self,
         sim: &Sim,
         request: (ClientId, RequestNumber),
-        told: Outcome,
+        reported: Outcome,
     ) -> Result<(), Broken> {
         let Some((index, outcome)) = self.applied.get(&request).copied() else {
             // Without a log, the request may have been applied before this check was reset.
             if !sim.keeps_only_accounts() {
-                self.known.early.insert(request);
+                self.observed.early.insert(request);
             }
             return Ok(());
         };
-        self.known.upto = self.known.upto.max(index);
+        self.observed.upto = self.observed.upto.max(index);
         let (client, number) = request;
-        ensure(self.reflects_floor(client, Ask::Request(number), index.before()) && outcome == told)
+        ensure(self.reflects_floor(client, Ask::Request(number), index.before()) && outcome == reported)
     }
 
     fn check_view(&mut self, client: ClientId, ask: Ask, view: &View) -> Result<(), Broken> {
-        self.known.upto = self.known.upto.max(view.as_of);
-        let shown = self.witness.account(client.owner(), view.as_of);
+        self.observed.upto = self.observed.upto.max(view.as_of);
+        let shown = self.reference.account(client.owner(), view.as_of);
         let fits = shown.is_none_or(|account| *account == view.account);
         ensure(self.reflects_floor(client, ask, view.as_of) && fits)
     }
@@ -123,7 +123,7 @@ impl LatestIsLatest {
     }
 }
 
-impl Witness {
+impl ReferenceShop {
     /// Applies the next log entry and returns its true outcome. Entries that have already been applied
     /// are skipped.
     ///
@@ -140,13 +140,14 @@ impl Witness {
             return None;
         }
         self.applied = entry.id.index;
-        let (Payload::Request { client, trade, decided, .. }, Some(told)) = (entry.payload, outcome) else {
+        let (Payload::Request { client, trade, decided, .. }, Some(reported)) = (entry.payload, outcome)
+        else {
             return None;
         };
         let owner = client.owner();
         let shop = self.shop.get_or_insert_with(start);
         let ours = shop.check(owner, trade, &Rules::default());
-        if decided.map_or(ours, |_| told) == Outcome::Done {
+        if decided.map_or(ours, |_| reported) == Outcome::Done {
             shop.transfer(owner, trade);
             let account = shop.accounts().get(&owner).cloned().unwrap_or_default();
             self.history.insert((owner, self.applied), account);
@@ -165,7 +166,8 @@ impl Witness {
 mod tests {
     use super::*;
     use crate::promise::example::{
-        CHEOLSU, FIRST, YEONGHUI, applies, asked, entry, example, judge, learned, noted, request, without_log,
+        CHEOLSU, FIRST, YEONGHUI, applies, asked, entry, fixture, learned, noted, request, run_check,
+        without_log,
     };
     use model::ids::{ServerId, ViewNumber};
     use model::shop::Item;
@@ -185,9 +187,9 @@ mod tests {
         ]
     }
 
-    fn judge_after(story: Vec<Vec<Detail>>, then: &[Detail]) -> Result<(), Broken> {
+    fn check_after(events: Vec<Vec<Detail>>, then: &[Detail]) -> Result<(), Broken> {
         let then = then.iter().map(|detail| vec![detail.clone()]);
-        judge::<LatestIsLatest>(&example().sim, &story.into_iter().chain(then).collect::<Vec<_>>())
+        run_check::<LatestIsLatest>(&fixture().sim, &events.into_iter().chain(then).collect::<Vec<_>>())
     }
 
     fn asks_view(client: ClientId, latest: bool, attempt: u32) -> Detail {
@@ -207,7 +209,7 @@ mod tests {
             [(1, 100_000, 0, Err(Broken)), (2, 90_000, 1, Ok(())), (3, 90_000, 1, Ok(()))]
         {
             let then = [asks_view(CHEOLSU, true, 1), saw(CHEOLSU, true, as_of, money, swords)];
-            assert_eq!(judge_after(purchase(), &then), verdict, "as of {as_of}");
+            assert_eq!(check_after(purchase(), &then), verdict, "as of {as_of}");
         }
     }
 
@@ -215,14 +217,14 @@ mod tests {
     fn a_restart_changes_nothing_about_earlier_replies() {
         let starts = noted(ServerId::new(0), Note::Recovers { snapshot: Index(0), last: Index(2) });
         let then = [starts, asks_view(CHEOLSU, true, 1), saw(CHEOLSU, true, 1, 100_000, 0)];
-        assert_eq!(judge_after(purchase(), &then), Err(Broken));
+        assert_eq!(check_after(purchase(), &then), Err(Broken));
     }
 
     #[test]
     fn a_view_reflects_replies_to_other_clients() {
         for (as_of, verdict) in [(1, Err(Broken)), (2, Ok(()))] {
             let then = [asks_view(YEONGHUI, true, 1), saw(YEONGHUI, true, as_of, 100_000, 0)];
-            assert_eq!(judge_after(purchase(), &then), verdict, "as of {as_of}");
+            assert_eq!(check_after(purchase(), &then), verdict, "as of {as_of}");
         }
     }
 
@@ -231,24 +233,24 @@ mod tests {
         let seen = vec![vec![asks_view(YEONGHUI, true, 1)], vec![saw(YEONGHUI, true, 5, 100_000, 0)]];
         for (as_of, verdict) in [(4, Err(Broken)), (5, Ok(()))] {
             let then = [asks_view(CHEOLSU, true, 1), saw(CHEOLSU, true, as_of, 100_000, 0)];
-            assert_eq!(judge_after(seen.clone(), &then), verdict, "as of {as_of}");
+            assert_eq!(check_after(seen.clone(), &then), verdict, "as of {as_of}");
         }
     }
 
     /// The view was in flight when the reply came, so it may or may not show the purchase.
     #[test]
     fn a_view_requested_before_the_reply_may_be_older() {
-        let mut story = purchase();
-        story.insert(0, vec![asks_view(YEONGHUI, true, 1)]);
+        let mut events = purchase();
+        events.insert(0, vec![asks_view(YEONGHUI, true, 1)]);
         // A retry does not make it a later request.
         let then = [asks_view(YEONGHUI, true, 2), saw(YEONGHUI, true, 1, 100_000, 0)];
-        assert_eq!(judge_after(story, &then), Ok(()));
+        assert_eq!(check_after(events, &then), Ok(()));
     }
 
     #[test]
     fn a_client_that_accepts_an_old_balance_may_get_one() {
         let then = [asks_view(CHEOLSU, false, 1), saw(CHEOLSU, false, 0, 100_000, 0)];
-        assert_eq!(judge_after(purchase(), &then), Ok(()));
+        assert_eq!(check_after(purchase(), &then), Ok(()));
     }
 
     #[test]
@@ -260,7 +262,7 @@ mod tests {
             (80_000, 1, Err(Broken)),
         ] {
             let then = [asks_view(CHEOLSU, true, 1), saw(CHEOLSU, true, 2, money, swords)];
-            assert_eq!(judge_after(purchase(), &then), verdict, "{money} won and {swords} swords");
+            assert_eq!(check_after(purchase(), &then), verdict, "{money} won and {swords} swords");
         }
     }
 
@@ -277,42 +279,42 @@ mod tests {
                 asks_view(CHEOLSU, true, 1),
                 saw(CHEOLSU, true, 4, money, swords),
             ];
-            assert_eq!(judge_after(purchase(), &then), verdict, "{money} won and {swords} swords");
+            assert_eq!(check_after(purchase(), &then), verdict, "{money} won and {swords} swords");
         }
     }
 
     #[test]
     fn a_request_sent_after_a_reply_comes_later_in_the_log() {
         let hers = |index| applies(ServerId::new(0), entry(index, request(YEONGHUI, FIRST)));
-        let told = learned(YEONGHUI, Answer::Outcome(Outcome::Done));
+        let reported = learned(YEONGHUI, Answer::Outcome(Outcome::Done));
         for (index, verdict) in [(1, Err(Broken)), (3, Ok(()))] {
-            let then = [asked(YEONGHUI, 1), hers(index), told.clone()];
-            assert_eq!(judge_after(purchase(), &then), verdict, "at index {index}");
+            let then = [asked(YEONGHUI, 1), hers(index), reported.clone()];
+            assert_eq!(check_after(purchase(), &then), verdict, "at index {index}");
         }
-        let mut story = purchase();
-        story.insert(0, vec![asked(YEONGHUI, 1)]);
-        let then = [asked(YEONGHUI, 2), hers(1), told];
-        assert_eq!(judge_after(story, &then), Ok(()), "both were under way at once");
+        let mut events = purchase();
+        events.insert(0, vec![asked(YEONGHUI, 1)]);
+        let then = [asked(YEONGHUI, 2), hers(1), reported];
+        assert_eq!(check_after(events, &then), Ok(()), "both were under way at once");
     }
 
     /// Cheolsu is told that his purchase is done before any server has applied it (at index 2).
     #[test]
     fn an_early_reply_counts_from_the_moment_it_arrives() {
-        let story = vec![
+        let events = vec![
             vec![asked(CHEOLSU, 1)],
             vec![learned(CHEOLSU, Answer::Outcome(Outcome::Done))],
             vec![asks_view(YEONGHUI, true, 1)],
             vec![applies(ServerId::new(0), entry(1, Payload::Empty))],
         ];
-        assert_eq!(judge_after(story.clone(), &[saw(YEONGHUI, true, 1, 100_000, 0)]), Err(Broken));
+        assert_eq!(check_after(events.clone(), &[saw(YEONGHUI, true, 1, 100_000, 0)]), Err(Broken));
         let purchase = applies(ServerId::new(0), entry(2, request(CHEOLSU, FIRST)));
         for (as_of, verdict) in [(1, Err(Broken)), (2, Ok(()))] {
             let then = [purchase.clone(), saw(YEONGHUI, true, as_of, 100_000, 0)];
-            assert_eq!(judge_after(story.clone(), &then), verdict, "as of {as_of}");
+            assert_eq!(check_after(events.clone(), &then), verdict, "as of {as_of}");
         }
         // Once the purchase is applied, later views must reflect it like any other.
         let then = [purchase, asks_view(CHEOLSU, true, 1), saw(CHEOLSU, true, 1, 100_000, 0)];
-        assert_eq!(judge_after(story, &then), Err(Broken));
+        assert_eq!(check_after(events, &then), Err(Broken));
     }
 
     /// The server restarts, repeats a saved reply, and counts its indexes from 1 again.
@@ -320,7 +322,7 @@ mod tests {
     fn without_a_log_the_check_starts_over_after_a_restart() {
         let starts = Note::Recovers { snapshot: Index(0), last: Index(0) };
         for (sim, verdict) in
-            [(example().sim, Err(Broken)), (without_log(3), Err(Broken)), (without_log(1), Ok(()))]
+            [(fixture().sim, Err(Broken)), (without_log(3), Err(Broken)), (without_log(1), Ok(()))]
         {
             let then = [
                 noted(ServerId::new(0), starts.clone()),
@@ -328,8 +330,8 @@ mod tests {
                 asks_view(CHEOLSU, true, 1),
                 saw(CHEOLSU, true, 1, 90_000, 1),
             ];
-            let story: Vec<_> = purchase().into_iter().chain(then.map(|detail| vec![detail])).collect();
-            assert_eq!(judge::<LatestIsLatest>(&sim, &story), verdict);
+            let events: Vec<_> = purchase().into_iter().chain(then.map(|detail| vec![detail])).collect();
+            assert_eq!(run_check::<LatestIsLatest>(&sim, &events), verdict);
         }
     }
 
@@ -344,7 +346,7 @@ mod tests {
                 Payload::Request { client, number, trade: ten_swords, first_outstanding, dedupe, decided };
             applies(ServerId::new(0), entry(index, payload))
         };
-        let told = |number| Detail::Learned {
+        let reported = |number| Detail::Learned {
             client: CHEOLSU,
             number,
             trade: ten_swords,
@@ -353,20 +355,20 @@ mod tests {
         };
         let both = vec![vec![decided_before(1, FIRST), decided_before(2, FIRST.next())]];
         for (number, verdict) in [(FIRST, Ok(())), (FIRST.next(), Err(Broken))] {
-            assert_eq!(judge_after(both.clone(), &[told(number)]), verdict, "{number}");
+            assert_eq!(check_after(both.clone(), &[reported(number)]), verdict, "{number}");
         }
     }
 
     #[test]
     fn a_client_is_told_the_true_outcome() {
         let again = |outcome| learned(CHEOLSU, Answer::Outcome(outcome));
-        for (told, verdict) in [
+        for (reported, verdict) in [
             (again(Outcome::Done), Ok(())),
             (again(Outcome::NotEnoughMoney), Err(Broken)),
             (learned(CHEOLSU, Answer::Unknown), Ok(())),
             (learned(CHEOLSU, Answer::Expired), Ok(())),
         ] {
-            assert_eq!(judge_after(purchase(), std::slice::from_ref(&told)), verdict, "{told:?}");
+            assert_eq!(check_after(purchase(), std::slice::from_ref(&reported)), verdict, "{reported:?}");
         }
     }
 }

@@ -19,18 +19,18 @@ impl Check for LeaderAppendsOnly {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::promise::example::{example, id, judge, noted};
+    use crate::promise::example::{fixture, id, noted, run_check};
     use model::ids::Index;
 
     #[test]
     fn a_follower_may_truncate_its_log_and_a_leader_may_not() {
-        let example = example();
-        let generation = example.generations().0;
+        let fixture = fixture();
+        let generation = fixture.generations().0;
         let truncates =
             |server| [vec![noted(server, Note::Truncates { from: id(1, 3), to: Index(3), generation })]];
-        assert_eq!(judge::<LeaderAppendsOnly>(&example.sim, &truncates(example.leader)), Err(Broken));
-        assert_eq!(judge::<LeaderAppendsOnly>(&example.sim, &truncates(example.follower)), Ok(()));
-        let appends = noted(example.leader, Note::Appends { first: Index(3), last: Index(3) });
-        assert_eq!(judge::<LeaderAppendsOnly>(&example.sim, &[vec![appends]]), Ok(()));
+        assert_eq!(run_check::<LeaderAppendsOnly>(&fixture.sim, &truncates(fixture.leader)), Err(Broken));
+        assert_eq!(run_check::<LeaderAppendsOnly>(&fixture.sim, &truncates(fixture.follower)), Ok(()));
+        let appends = noted(fixture.leader, Note::Appends { first: Index(3), last: Index(3) });
+        assert_eq!(run_check::<LeaderAppendsOnly>(&fixture.sim, &[vec![appends]]), Ok(()));
     }
 }

@@ -39,7 +39,7 @@ impl LogsMatch {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::promise::example::{Example, example, noted};
+    use crate::promise::example::{Fixture, fixture, noted};
     use crate::sim::Options;
     use model::rules::Rules;
 
@@ -49,15 +49,15 @@ mod tests {
 
     #[test]
     fn equal_logs_match() {
-        let (example, mut check) = (example(), LogsMatch::default());
+        let (fixture, mut check) = (fixture(), LogsMatch::default());
         for detail in [
-            appends(example.leader, 1, 2),
-            appends(example.leader, 3, 3),
-            appends(example.follower, 1, 3),
+            appends(fixture.leader, 1, 2),
+            appends(fixture.leader, 3, 3),
+            appends(fixture.follower, 1, 3),
             // Its log is empty, so there is nothing to compare.
-            appends(example.lagging, 1, 3),
+            appends(fixture.lagging, 1, 3),
         ] {
-            assert_eq!(check.see(&example.sim, &detail), Ok(()), "{detail:?}");
+            assert_eq!(check.see(&fixture.sim, &detail), Ok(()), "{detail:?}");
         }
     }
 
@@ -65,7 +65,7 @@ mod tests {
     /// entries share their id but not their content.
     #[test]
     fn one_id_with_two_contents_breaks_it() {
-        let (one, other) = (example(), Example::new(Options::default(), Rules::default(), 2));
+        let (one, other) = (fixture(), Fixture::new(Options::default(), Rules::default(), 2));
         assert_eq!(one.entry(1).id, other.entry(1).id, "same id");
         assert_ne!(one.entry(1), other.entry(1));
         let mut check = LogsMatch::default();
@@ -75,13 +75,13 @@ mod tests {
 
     #[test]
     fn one_entry_after_two_different_entries_breaks_it() {
-        let example = example();
-        let (first, second) = (example.entry(1).id, example.entry(2));
+        let fixture = fixture();
+        let (first, second) = (fixture.entry(1).id, fixture.entry(2));
         let elsewhere = EntryId { generation: first.generation.next(), ..first };
         for (before, verdict) in [(first, Ok(())), (elsewhere, Err(Broken))] {
             let mut check = LogsMatch::default();
             check.appended.insert(second.id, (before, stable_hash(&second)));
-            assert_eq!(check.see(&example.sim, &appends(example.leader, 2, 2)), verdict, "{before:?}");
+            assert_eq!(check.see(&fixture.sim, &appends(fixture.leader, 2, 2)), verdict, "{before:?}");
         }
     }
 }

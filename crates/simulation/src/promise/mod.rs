@@ -29,7 +29,7 @@ use model::time::Time;
 use at_most_once::AtMostOnce;
 use committed_stays::CommittedStays;
 use done_is_kept::DoneIsKept;
-pub(crate) use done_is_kept::{has, keeps, knows};
+pub(crate) use done_is_kept::{has_entry_or_request, has_request, retains_entry};
 use latest_is_latest::LatestIsLatest;
 use leader_appends_only::LeaderAppendsOnly;
 use logs_match::LogsMatch;
@@ -83,12 +83,12 @@ pub enum Verdict {
 
 /// A check, and when its promise first broke.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-struct Watched<C> {
+struct TrackedCheck<C> {
     check: C,
     broken_at: Option<Time>,
 }
 
-impl<C: Check> Watched<C> {
+impl<C: Check> TrackedCheck<C> {
     fn see(&mut self, sim: &Sim, event: &TraceEvent) {
         for detail in &event.details {
             if self.check.see(sim, detail).is_err() {
@@ -114,7 +114,7 @@ macro_rules! promises {
         /// All promises, and whether they have been kept so far.
         #[derive(Clone, Debug, Default, PartialEq, Eq)]
         pub struct Promises {
-            $($field: Watched<$check>,)*
+            $($field: TrackedCheck<$check>,)*
         }
 
         impl Promises {

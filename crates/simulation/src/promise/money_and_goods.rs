@@ -32,7 +32,7 @@ fn totals_at_start(options: &Options) -> (i64, [i64; 2]) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::promise::example::{CHEOLSU, act, example, judge, noted, until_served};
+    use crate::promise::example::{CHEOLSU, execute, fixture, noted, run_check, until_served};
     use model::command::Command;
     use model::ids::{Index, ServerId};
     use model::rules::{LogRule, Rules};
@@ -40,11 +40,11 @@ mod tests {
 
     #[test]
     fn a_purchase_moves_money_and_keeps_the_totals() {
-        let example = example();
+        let fixture = fixture();
         let recovers = Note::Recovers { snapshot: Index(0), last: Index(3) };
-        for server in [example.leader, example.follower, example.lagging] {
+        for server in [fixture.leader, fixture.follower, fixture.lagging] {
             let seen = vec![noted(server, recovers.clone())];
-            assert_eq!(judge::<MoneyAndGoods>(&example.sim, &[seen]), Ok(()), "{server}");
+            assert_eq!(run_check::<MoneyAndGoods>(&fixture.sim, &[seen]), Ok(()), "{server}");
         }
     }
 
@@ -53,7 +53,7 @@ mod tests {
         let rules = Rules { log: LogRule::InPlace, ..Rules::default() };
         let mut sim = Sim::new(Options { servers: 1, ..Options::default() }, rules, 1, Time::ZERO);
         let server = until_served(&mut sim);
-        act(
+        execute(
             &mut sim,
             Command::Buy { client: CHEOLSU, item: Item::LegendarySword, count: None, server: None },
         );
@@ -61,8 +61,8 @@ mod tests {
             matches!(detail, Detail::Noted { note: Note::OverwritesInPlace { step: 1, .. }, .. })
         };
         while !sim.step().expect("something happens").details.iter().any(first_step) {}
-        act(&mut sim, Command::Crash { server });
-        act(&mut sim, Command::Restart { server });
+        execute(&mut sim, Command::Crash { server });
+        execute(&mut sim, Command::Restart { server });
         sim
     }
 
@@ -70,10 +70,10 @@ mod tests {
     fn lost_money_breaks_it() {
         let (sim, a) = (half_a_purchase(), ServerId::new(0));
         let recovers = noted(a, Note::Recovers { snapshot: Index(0), last: Index(0) });
-        assert_eq!(judge::<MoneyAndGoods>(&sim, &[vec![recovers]]), Err(Broken));
+        assert_eq!(run_check::<MoneyAndGoods>(&sim, &[vec![recovers]]), Err(Broken));
         let unrelated = noted(a, Note::StartsPreVote);
         assert_eq!(
-            judge::<MoneyAndGoods>(&sim, &[vec![unrelated]]),
+            run_check::<MoneyAndGoods>(&sim, &[vec![unrelated]]),
             Ok(()),
             "checked only when accounts may have changed"
         );

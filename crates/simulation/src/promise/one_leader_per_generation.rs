@@ -22,11 +22,11 @@ impl Check for OneLeaderPerGeneration {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::promise::example::{example, judge, leads};
+    use crate::promise::example::{fixture, leads, run_check};
 
     #[test]
     fn a_generation_has_one_leader_and_the_next_may_have_another() {
-        let sim = example().sim;
+        let sim = fixture().sim;
         let [a, b] = [0, 1].map(ServerId::new);
         let [first, second] = [1, 2].map(Generation);
         for (before, now, verdict) in [
@@ -36,8 +36,8 @@ mod tests {
             (leads(a, second), leads(b, first), Ok(())),
             (leads(a, first), leads(a, first), Ok(())),
         ] {
-            let story = [vec![before], vec![now]];
-            assert_eq!(judge::<OneLeaderPerGeneration>(&sim, &story), verdict, "{story:?}");
+            let events = [vec![before], vec![now]];
+            assert_eq!(run_check::<OneLeaderPerGeneration>(&sim, &events), verdict, "{events:?}");
         }
     }
 }

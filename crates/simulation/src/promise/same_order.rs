@@ -42,7 +42,7 @@ impl Check for SameOrder {
 mod tests {
     use super::*;
     use crate::promise::example::{
-        CHEOLSU, FIRST, YEONGHUI, entry, example, id, judge, noted, request, without_log,
+        CHEOLSU, FIRST, YEONGHUI, entry, fixture, id, noted, request, run_check, without_log,
     };
     use model::ids::ServerId;
 
@@ -52,7 +52,7 @@ mod tests {
 
     #[test]
     fn every_server_applies_the_same_entry_with_the_same_outcome() {
-        let sim = example().sim;
+        let sim = fixture().sim;
         let (hers, his) = (entry(3, request(YEONGHUI, FIRST)), entry(3, request(CHEOLSU, FIRST)));
         let done = Some(Outcome::Done);
         for (now, verdict) in [
@@ -63,8 +63,8 @@ mod tests {
             (applies(1, his, done, true), Err(Broken)),
             (applies(1, Entry { id: id(1, 4), ..hers }, done, false), Ok(())),
         ] {
-            let story = [vec![applies(0, his, done, false)], vec![now]];
-            assert_eq!(judge::<SameOrder>(&sim, &story), verdict, "{story:?}");
+            let events = [vec![applies(0, his, done, false)], vec![now]];
+            assert_eq!(run_check::<SameOrder>(&sim, &events), verdict, "{events:?}");
         }
     }
 
@@ -73,15 +73,15 @@ mod tests {
         let starts = noted(ServerId::new(0), Note::Recovers { snapshot: Index(0), last: Index(0) });
         let [his, hers] = [CHEOLSU, YEONGHUI].map(|client| entry(3, request(client, FIRST)));
         let applies = |entry| vec![applies(0, entry, Some(Outcome::Done), false)];
-        let story = [applies(his), vec![starts], applies(hers)];
+        let events = [applies(his), vec![starts], applies(hers)];
         for (servers, verdict) in [(1, Ok(())), (3, Err(Broken))] {
-            assert_eq!(judge::<SameOrder>(&without_log(servers), &story), verdict, "{servers} servers");
+            assert_eq!(run_check::<SameOrder>(&without_log(servers), &events), verdict, "{servers} servers");
         }
     }
 
     #[test]
     fn snapshots_of_the_same_entry_hold_the_same_state() {
-        let sim = example().sim;
+        let sim = fixture().sim;
         let takes = |index, state| noted(ServerId::new(0), Note::TakesSnapshot { upto: id(1, index), state });
         let installs = |index, state| {
             vec![noted(ServerId::new(1), Note::InstallsSnapshot { upto: id(1, index), state })]
@@ -89,7 +89,7 @@ mod tests {
         for (now, verdict) in
             [(installs(3, 7), Ok(())), (installs(3, 8), Err(Broken)), (installs(4, 8), Ok(()))]
         {
-            assert_eq!(judge::<SameOrder>(&sim, &[vec![takes(3, 7)], now.clone()]), verdict, "{now:?}");
+            assert_eq!(run_check::<SameOrder>(&sim, &[vec![takes(3, 7)], now.clone()]), verdict, "{now:?}");
         }
     }
 }

@@ -185,7 +185,7 @@ impl Links {
         let running: Members = sim.nodes().map(|(id, _)| id).filter(|id| !sim.server(*id).paused).collect();
         let mut reaches = [running; SERVERS_MAX as usize];
         for (from, to) in faulty_server_links(sim) {
-            let reached = &mut reaches[usize::from(from.place())];
+            let reached = &mut reaches[usize::from(from.index())];
             *reached = reached.after(Change::Remove(to));
         }
         Links { running, reaches }
@@ -193,7 +193,7 @@ impl Links {
 
     /// The group of `server`, if its servers all reach each other and exchange no messages with others.
     fn clean_partition_of(&self, server: ServerId) -> Option<Members> {
-        let reached_by = |id: ServerId| self.reaches[usize::from(id.place())];
+        let reached_by = |id: ServerId| self.reaches[usize::from(id.index())];
         let group = reached_by(server);
         let is_clean = self.running.iter().all(|id| match group.contains(id) {
             true => reached_by(id) == group,
@@ -206,7 +206,7 @@ impl Links {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::promise::{Verdict, Watched};
+    use crate::promise::{TrackedCheck, Verdict};
     use crate::sim::Options;
     use model::ids::ClientId;
     use model::rules::{Bug, CheckQuorum, PreVote, Quorum, Rule, Rules};
@@ -218,13 +218,13 @@ mod tests {
 
     struct World {
         sim: Sim,
-        watched: Watched<ServesAgain>,
+        watched: TrackedCheck<ServesAgain>,
     }
 
     impl World {
         fn new(options: Options, rules: Rules) -> World {
             let sim = Sim::new(Options { servers: 3, ..options }, rules, 1, Time::ZERO);
-            World { sim, watched: Watched::default() }
+            World { sim, watched: TrackedCheck::default() }
         }
 
         fn act(&mut self, command: Command) {

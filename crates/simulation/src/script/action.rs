@@ -3,24 +3,27 @@
 
 use model::command::Command;
 use model::ids::ClientId;
-use model::plain::{Fields, Plain};
+use model::plain::{FieldValue, Fields};
 
 use super::{Line, Result};
 
 pub fn fields(line: &Line) -> Result<Fields> {
-    if let Some(word) = line.subject().next() {
-        return Err(format!("{word:?} has no name: write name=value"));
+    if let Some(format_value) = line.subject().next() {
+        return Err(format!("{format_value:?} has no name: write name=value"));
     }
-    Ok(Fields(line.pairs().into_iter().map(|(name, value)| (name.to_string(), plain(name, value))).collect()))
+    Ok(Fields(
+        line.pairs().into_iter().map(|(name, value)| (name.to_string(), parse_value(name, value))).collect(),
+    ))
 }
 
-fn plain(name: &str, value: &str) -> Plain {
-    let text = |value: &str| Plain::Text(value.to_string());
-    let letters = |group: &str| Plain::List(group.chars().map(|letter| text(&letter.to_string())).collect());
+fn parse_value(name: &str, value: &str) -> FieldValue {
+    let text = |value: &str| FieldValue::Text(value.to_string());
+    let letters =
+        |group: &str| FieldValue::List(group.chars().map(|letter| text(&letter.to_string())).collect());
     match (name, value.parse::<u32>()) {
-        ("groups", _) => Plain::List(value.split('/').map(letters).collect()),
-        (_, Ok(number)) => Plain::Number(number.into()),
-        _ if ["true", "false"].contains(&value) => Plain::Flag(value == "true"),
+        ("groups", _) => FieldValue::List(value.split('/').map(letters).collect()),
+        (_, Ok(number)) => FieldValue::Number(number.into()),
+        _ if ["true", "false"].contains(&value) => FieldValue::Flag(value == "true"),
         ("client" | "from" | "to", _) => {
             client(value).map_or(text(value), |client| text(&client.to_string()))
         }
@@ -48,24 +51,25 @@ pub fn command(action: &str, fields: &Fields) -> Result<Command> {
 /// command. That can happen for an invalid command from an untrusted link, which has no effect anyway.
 pub fn write(command: &Command) -> Option<String> {
     let fields = command.fields().into_iter().filter_map(|(name, value)| Some((name, value?)));
-    let text = fields
-        .fold(command.name().to_string(), |text, (name, value)| format!("{text} {name}={}", word(&value)));
+    let text = fields.fold(command.name().to_string(), |text, (name, value)| {
+        format!("{text} {name}={}", format_value(&value))
+    });
     let line = Line::read(0, &text)?;
     let again = self::fields(&line).and_then(|fields| self::command(line.name(), &fields));
     (again.as_ref() == Ok(command)).then_some(text)
 }
 
-fn word(value: &Plain) -> String {
+fn format_value(value: &FieldValue) -> String {
     match value {
-        Plain::Text(text) => text.parse().map_or(text.clone(), |client: ClientId| client.owner().name()),
-        Plain::List(groups) => groups.iter().map(letters).collect::<Vec<_>>().join("/"),
+        FieldValue::Text(text) => text.parse().map_or(text.clone(), |client: ClientId| client.owner().name()),
+        FieldValue::List(groups) => groups.iter().map(letters).collect::<Vec<_>>().join("/"),
         other => other.to_string(),
     }
 }
 
-fn letters(group: &Plain) -> String {
+fn letters(group: &FieldValue) -> String {
     match group {
-        Plain::List(servers) => servers.iter().map(word).collect(),
-        other => word(other),
+        FieldValue::List(servers) => servers.iter().map(format_value).collect(),
+        other => format_value(other),
     }
 }

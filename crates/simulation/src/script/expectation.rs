@@ -44,7 +44,7 @@ enum Subject {
     Client(ClientId),
 }
 
-const OF_A_SERVER: [&str; 11] = [
+const SERVER_KEYS: [&str; 11] = [
     "role",
     "generation",
     "voted",
@@ -65,8 +65,8 @@ impl Expectation {
     pub fn read(line: &Line) -> Result<Vec<Expectation>> {
         let subject = Subject::read(&line.subject().collect::<Vec<_>>())?;
         let expectation = |(key, value): (&str, &str)| {
-            subject.check(key)?;
-            subject.check_word(key, value)?;
+            subject.check_key(key)?;
+            subject.check_value(key, value)?;
             Ok(Expectation { subject, key: key.to_string(), value: value.to_string() })
         };
         match line.pairs() {
@@ -105,13 +105,13 @@ impl Subject {
     }
 
     /// Checks that `key` is valid for this subject.
-    fn check(self, key: &str) -> Result<()> {
+    fn check_key(self, key: &str) -> Result<()> {
         let (name, known) = match self {
             Subject::World => ("the world", ["leader"].into_iter().chain(promises()).collect()),
             Subject::Events => {
-                return super::named::<EventKind>(key).map(drop);
+                return super::parse_variant::<EventKind>(key).map(drop);
             }
-            Subject::Server(_) => ("a server", OF_A_SERVER.to_vec()),
+            Subject::Server(_) => ("a server", SERVER_KEYS.to_vec()),
             Subject::Account(..) => {
                 ("an account", ["money"].into_iter().chain(Item::ALL.map(Item::name)).collect())
             }
@@ -126,7 +126,7 @@ impl Subject {
     }
 
     /// Checks the value of a key that takes a fixed set of words. A misspelled word would never match.
-    fn check_word(self, key: &str, value: &str) -> Result<()> {
+    fn check_value(self, key: &str, value: &str) -> Result<()> {
         let known: &[&str] = match (self, key) {
             (Subject::Server(_), "role") => &ROLES,
             (Subject::World | Subject::Server(_), "leader" | "voted") => {

@@ -68,9 +68,9 @@ impl Script {
                 start.rules.push(line.code()?);
                 Ok(Step::Begin)
             }
-            Some(_) => Step::read(line).map_err(|why| line.mistake(&why)),
+            Some(_) => Step::read(line).map_err(|why| line.error_message(&why)),
             None => {
-                start = Some(step::world(line).map_err(|why| line.mistake(&why))?);
+                start = Some(step::world(line).map_err(|why| line.error_message(&why))?);
                 Ok(Step::Begin)
             }
         };
@@ -84,7 +84,7 @@ impl Script {
 
     /// The total duration of the `pass` lines. This is a lower bound, because the script may also wait
     /// for events.
-    pub fn passes(&self) -> Span {
+    pub fn min_duration(&self) -> Span {
         self.steps().fold(Span::ZERO, |sum, step| if let Step::Pass(span) = step { sum + *span } else { sum })
     }
 
@@ -107,7 +107,7 @@ impl Script {
     }
 
     /// Replaces the script's rules and overrides some of its options.
-    pub fn with(mut self, rules: &Rules, options: &[(String, u32)]) -> Script {
+    pub fn with_overrides(mut self, rules: &Rules, options: &[(String, u32)]) -> Script {
         self.start.rules = rules.wrong();
         self.start.options.extend_from_slice(options);
         let servers = options.iter().find(|(name, _)| name == "servers").map(|(_, number)| *number as u8);
@@ -133,9 +133,9 @@ pub fn is_script(text: &str) -> bool {
 }
 
 /// Parses an enum variant from its serde name, and rewords the error for script authors.
-fn named<T: DeserializeOwned>(name: &str) -> Result<T> {
-    let named = T::deserialize(StrDeserializer::<serde::de::value::Error>::new(name));
-    named.map_err(|error| {
+fn parse_variant<T: DeserializeOwned>(name: &str) -> Result<T> {
+    let parse_variant = T::deserialize(StrDeserializer::<serde::de::value::Error>::new(name));
+    parse_variant.map_err(|error| {
         let text = error.to_string().replace("unknown variant", "there is no");
         text.replace(", expected one of", ", only")
     })
@@ -161,7 +161,7 @@ mod tests {
             }
             let script = Script::read(&fs::read_to_string(&path).expect("a text")).expect("it makes sense");
             let player = Player::new(&script, &[], true).play();
-            let missed: Vec<&str> = player.missed.iter().map(|(_, missed)| missed.as_str()).collect();
+            let missed: Vec<&str> = player.failures.iter().map(|(_, missed)| missed.as_str()).collect();
             assert_eq!(missed, Vec::<&str>::new(), "{}", path.display());
             let mut played = player.run.sim;
             while played.step_until(played.now()).is_some() {}
@@ -174,7 +174,7 @@ mod tests {
     }
 
     #[test]
-    fn a_mistake_is_explained_with_its_line() {
+    fn an_error_is_reported_with_its_line_number() {
         for (line, why) in [
             ("world seed=1", "there is a world already; a script has only one"),
             ("wait ms=5", "there is no `wait`, only `crash`, "),

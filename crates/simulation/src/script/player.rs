@@ -10,32 +10,32 @@ use model::rules::Rule;
 use model::time::{Span, Time};
 
 use super::expectation::{Expectation, View};
-use super::step::{Step, Wanted};
+use super::step::{MessagePattern, Step};
 use super::{Line, Script};
 
 /// How much simulated time a script waits for a condition or a message.
-const PATIENCE: Span = Span::from_ms(60_000);
+const TIMEOUT: Span = Span::from_ms(60_000);
 
 pub struct Player<'a> {
     script: &'a Script,
     /// Whether commands must precede the events of their timestamp, as they do when a run is replayed.
-    in_runs_order: bool,
+    commands_first: bool,
     pub run: Run,
     /// The event list.
     pub lines: Vec<frame::Line>,
     /// The commands that had an effect.
     pub commands: Vec<Timed>,
     /// The expectations that did not hold, with the actual value.
-    pub missed: Vec<(&'a Line, String)>,
+    pub failures: Vec<(&'a Line, String)>,
 }
 
 impl<'a> Player<'a> {
     /// Creates a player that applies `rules` on top of the script's own rules.
-    pub fn new(script: &'a Script, rules: &[Rule], in_runs_order: bool) -> Player<'a> {
+    pub fn new(script: &'a Script, rules: &[Rule], commands_first: bool) -> Player<'a> {
         let mut start = script.start.clone();
         start.rules.extend_from_slice(rules);
         let run = Run::new(&Setup::of(&start), &start);
-        Player { script, in_runs_order, run, lines: Vec::new(), commands: Vec::new(), missed: Vec::new() }
+        Player { script, commands_first, run, lines: Vec::new(), commands: Vec::new(), failures: Vec::new() }
     }
 
     /// Plays the whole script.
@@ -65,16 +65,16 @@ impl<'a> Player<'a> {
                 self.expect(line, expectations);
                 Ok(())
             }
-            Step::UntilSent(wanted) => {
-                self.run_until(|player| player.find(wanted).is_some());
-                self.find(wanted).map(drop).ok_or(Refusal::NoSuchMessage)
+            Step::UntilSent(pattern) => {
+                self.run_until(|player| player.find(pattern).is_some());
+                self.find(pattern).map(drop).ok_or(Refusal::NoSuchMessage)
             }
             Step::Expect(expectations) => {
                 self.expect(line, expectations);
                 Ok(())
             }
-            Step::Act(command) => self.act(self.next_moment(), command.clone()),
-            Step::ActOn(wanted, command) => self.act_on(wanted, command.clone()),
+            Step::Act(command) => self.execute(self.next_command_time(), command.clone()),
+            Step::ActOn(pattern, command) => self.execute_on_message(pattern, command.clone()),
         }
     }
 
@@ -82,17 +82,17 @@ impl<'a> Player<'a> {
         self.lines.extend(self.run.see(event).line);
     }
 
-    /// Plays all events strictly before `moment`.
-    fn run_to(&mut self, moment: Time) {
-        while let Some(event) = self.run.sim.step_before(moment) {
+    /// Plays all events strictly before `time`.
+    fn run_to(&mut self, time: Time) {
+        while let Some(event) = self.run.sim.step_before(time) {
             self.see(&event);
         }
-        self.run.sim.advance_to(moment);
+        self.run.sim.advance_to(time);
     }
 
-    /// Plays events until the condition holds or [`PATIENCE`] has elapsed.
+    /// Plays events until the condition holds or [`TIMEOUT`] has elapsed.
     fn run_until(&mut self, condition: impl Fn(&Player) -> bool) {
-        let end = self.run.sim.now() + PATIENCE;
+        let end = self.run.sim.now() + TIMEOUT;
         while !condition(self) {
             let Some(event) = self.run.sim.step_until(end) else { break };
             self.see(&event);
@@ -107,17 +107,21 @@ impl<'a> Player<'a> {
 
     fn expect(&mut self, line: &'a Line, expectations: &[Expectation]) {
         let actual = self.mismatch(expectations);
-        self.missed.extend(actual.map(|actual| (line, format!("{line}: got {actual}"))));
+        self.failures.extend(actual.map(|actual| (line, format!("{line}: got {actual}"))));
     }
 
-    /// The earliest time for the next command. This is a whole millisecond and, with `in_runs_order`,
+    /// The earliest time for the next command. This is a whole millisecond and, with `commands_first`,
     /// one at which no event has happened yet.
-    fn next_moment(&self) -> Time {
-        if self.in_runs_order { self.run.sim.next_moment() } else { self.run.sim.now().round_up_to_ms() }
+    fn next_command_time(&self) -> Time {
+        if self.commands_first {
+            self.run.sim.next_command_time()
+        } else {
+            self.run.sim.now().round_up_to_ms()
+        }
     }
 
     /// Advances to `at` and executes a command, as a user would.
-    fn act(&mut self, at: Time, command: Command) -> Result<(), Refusal> {
+    fn execute(&mut self, at: Time, command: Command) -> Result<(), Refusal> {
         self.run_to(at);
         let event = self.run.sim.execute(&command)?;
         self.see(&event);
@@ -126,30 +130,30 @@ impl<'a> Player<'a> {
     }
 
     /// Waits for a matching message, then drops, duplicates or delays it.
-    fn act_on(&mut self, wanted: &Wanted, mut command: Command) -> Result<(), Refusal> {
-        self.run_until(|player| player.find(wanted).is_some());
-        let (MessageId(id), arrives) = self.find(wanted).ok_or(Refusal::NoSuchMessage)?;
+    fn execute_on_message(&mut self, pattern: &MessagePattern, mut command: Command) -> Result<(), Refusal> {
+        self.run_until(|player| player.find(pattern).is_some());
+        let (MessageId(id), arrives) = self.find(pattern).ok_or(Refusal::NoSuchMessage)?;
         if let Command::Drop { message } | Command::Duplicate { message } | Command::Delay { message, .. } =
             &mut command
         {
             *message = id;
         }
-        let mut at = self.next_moment();
+        let mut at = self.next_command_time();
         // The message would already have arrived at `at`, so act one millisecond earlier. That is safe
         // because it was sent before the events of that timestamp.
         if arrives.is_some_and(|arrives| arrives < at) {
             at = at - Span::from_ms(1);
         }
-        self.act(at, command)
+        self.execute(at, command)
     }
 
     /// Finds a matching message in flight. Returns its ID and, unless it is held, its arrival time.
-    fn find(&self, wanted: &Wanted) -> Option<(MessageId, Option<Time>)> {
-        let moment = self.run.sim.now().round_up_to_ms();
-        let flights = self.run.sim.network().flights().filter(|(_, flight)| wanted.fits(&flight.info()));
+    fn find(&self, pattern: &MessagePattern) -> Option<(MessageId, Option<Time>)> {
+        let time = self.run.sim.now().round_up_to_ms();
+        let flights = self.run.sim.network().flights().filter(|(_, flight)| pattern.matches(&flight.info()));
         let flights = flights.map(|(id, flight)| (id, (!flight.is_held()).then_some(flight.due)));
-        let mut flights = flights.filter(|(_, arrives)| arrives.is_none_or(|arrives| arrives >= moment));
-        flights.nth(wanted.nth.saturating_sub(1))
+        let mut flights = flights.filter(|(_, arrives)| arrives.is_none_or(|arrives| arrives >= time));
+        flights.nth(pattern.nth.saturating_sub(1))
     }
 
     /// Describes the broken promises, earliest first.

@@ -1,5 +1,5 @@
 //! Plays a script and prints it with the resulting events below each block, which is the format of the
-//! golden files. It also handles `under` lines by replaying the script under a wrong rule.
+//! golden files. It also handles `replay_under` lines by replaying the script under a wrong rule.
 
 use model::promise::PromiseId;
 use model::rules::Rule;
@@ -21,7 +21,7 @@ pub fn print(script: &Script, words: &Words) -> Played {
             (false, _) => format!("{source}---\n{happened}"),
         });
     }
-    let missed = player.missed.iter().map(|(line, missed)| line.mistake(missed));
+    let missed = player.failures.iter().map(|(line, missed)| line.error_message(missed));
     Played { text: texts.join("\n"), failures: missed.chain(player.broken()).collect() }
 }
 
@@ -34,7 +34,7 @@ fn happened<'a>(
     step: &Step,
 ) -> String {
     if let Step::Under { rule, breaks } = step {
-        return under(script, player, line, *rule, *breaks);
+        return replay_under(script, player, line, *rule, *breaks);
     }
     let known = player.lines.len();
     let refused = player.step(line, step).err();
@@ -47,7 +47,7 @@ fn happened<'a>(
 
 /// Replays the whole script under a wrong rule and describes the effects. Records a failure if the rule
 /// makes no difference or the expected promise holds.
-fn under<'a>(
+fn replay_under<'a>(
     script: &Script,
     player: &mut Player<'a>,
     line: &'a Line,
@@ -57,12 +57,12 @@ fn under<'a>(
     let other = Player::new(script, &[rule], false).play();
     let broken = other.broken();
     if breaks.is_some_and(|promise| !broken.iter().any(|broken| broken.starts_with(promise.into_str()))) {
-        player.missed.push((line, format!("{line}: got {broken:?}")));
+        player.failures.push((line, format!("{line}: got {broken:?}")));
     }
-    let missed = other.missed.into_iter().map(|(_, missed)| missed).take(1);
+    let missed = other.failures.into_iter().map(|(_, missed)| missed).take(1);
     let effects: Vec<String> = broken.into_iter().chain(missed).collect();
     if effects.is_empty() {
-        player.missed.push((line, format!("{line}: it makes no difference")));
+        player.failures.push((line, format!("{line}: it makes no difference")));
     }
     effects.iter().map(|effect| format!("{}={}: {effect}\n", rule.pattern(), rule.value())).collect()
 }

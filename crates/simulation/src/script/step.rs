@@ -6,7 +6,7 @@ use crate::sim::{MessageInfo, Options};
 use model::command::Command;
 use model::frame::MessageKind;
 use model::ids::Endpoint;
-use model::plain::{Fields, Plain};
+use model::plain::{FieldValue, Fields};
 use model::promise::PromiseId;
 use model::rules::Rule;
 use model::time::Span;
@@ -20,7 +20,7 @@ pub enum Step {
     Begin,
     Pass(Span),
     Until(Vec<Expectation>),
-    UntilSent(Wanted),
+    UntilSent(MessagePattern),
     Expect(Vec<Expectation>),
     Under {
         /// The wrong rule under which to replay the script.
@@ -30,11 +30,11 @@ pub enum Step {
     },
     Act(Command),
     /// Waits for a message, and then acts on it.
-    ActOn(Wanted, Command),
+    ActOn(MessagePattern, Command),
 }
 
 /// A pattern for messages in flight. Omitted fields match anything.
-pub struct Wanted {
+pub struct MessagePattern {
     kind: Option<MessageKind>,
     from: Option<Endpoint>,
     to: Option<Endpoint>,
@@ -42,26 +42,26 @@ pub struct Wanted {
     pub nth: usize,
 }
 
-impl Wanted {
+impl MessagePattern {
     const NAMES: [&str; 4] = ["kind", "from", "to", "nth"];
 
     fn is_named(line: &Line) -> bool {
         let pairs = line.pairs();
-        !pairs.is_empty() && pairs.iter().all(|(name, _)| Wanted::NAMES.contains(name))
+        !pairs.is_empty() && pairs.iter().all(|(name, _)| MessagePattern::NAMES.contains(name))
     }
 
-    fn read(fields: &Fields) -> Result<Wanted> {
+    fn read(fields: &Fields) -> Result<MessagePattern> {
         let text = |name| fields.get::<Option<String>>(name);
         let end = |name| text(name)?.map(Endpoint::try_from).transpose();
-        Ok(Wanted {
-            kind: text("kind")?.map(|kind| super::named(&kind)).transpose()?,
+        Ok(MessagePattern {
+            kind: text("kind")?.map(|kind| super::parse_variant(&kind)).transpose()?,
             from: end("from")?,
             to: end("to")?,
             nth: fields.get::<Option<u32>>("nth")?.unwrap_or(1) as usize,
         })
     }
 
-    pub fn fits(&self, message: &MessageInfo) -> bool {
+    pub fn matches(&self, message: &MessageInfo) -> bool {
         self.kind.is_none_or(|kind| kind == message.kind)
             && self.from.is_none_or(|from| from == message.from)
             && self.to.is_none_or(|to| to == message.to)
@@ -74,7 +74,9 @@ impl Step {
         match line.name() {
             "world" => Err("there is a world already; a script has only one".to_string()),
             "pass" => pass(line),
-            "until" if Wanted::is_named(line) => Wanted::read(&action::fields(line)?).map(Step::UntilSent),
+            "until" if MessagePattern::is_named(line) => {
+                MessagePattern::read(&action::fields(line)?).map(Step::UntilSent)
+            }
             "until" => Expectation::read(line).map(Step::Until),
             "expect" => Expectation::read(line).map(Step::Expect),
             "under" => under(line),
@@ -110,10 +112,10 @@ fn act(line: &Line) -> Result<Step> {
     if !["drop", "duplicate", "delay"].contains(&line.name()) || fields.0.contains_key("message") {
         return action::command(line.name(), &fields).map(Step::Act);
     }
-    let wanted = Wanted::read(&fields)?;
-    fields.0.retain(|name, _| !Wanted::NAMES.contains(&name.as_str()));
-    fields.0.insert("message".to_string(), Plain::Number(0));
-    Ok(Step::ActOn(wanted, action::command(line.name(), &fields)?))
+    let pattern = MessagePattern::read(&fields)?;
+    fields.0.retain(|name, _| !MessagePattern::NAMES.contains(&name.as_str()));
+    fields.0.insert("message".to_string(), FieldValue::Number(0));
+    Ok(Step::ActOn(pattern, action::command(line.name(), &fields)?))
 }
 
 /// Parses the `world` line. Without a lesson, jitter defaults to zero.
@@ -129,7 +131,7 @@ pub fn world(line: &Line) -> Result<Start> {
             ("lesson", _) => start.lesson = Some(value.parse()?),
             ("part", _) => start.part = part(value)?,
             (_, Ok(number)) => {
-                Options::default().set(name, number).map_err(|_| Options::why_not(name))?;
+                Options::default().set(name, number).map_err(|_| Options::error_message(name))?;
                 start.options.push((name.to_string(), number));
             }
             (_, Err(_)) => {

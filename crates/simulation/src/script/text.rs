@@ -10,11 +10,11 @@ pub struct Line {
     text: String,
     /// Whether the line is in parentheses, which suppresses its events in the output.
     pub is_silent: bool,
-    /// For a `written` line, the indented user code that follows it.
-    below: Vec<String>,
+    /// For a `format_user_code` line, the indented user code that follows it.
+    code_lines: Vec<String>,
 }
 
-/// The indentation of user code below a `written` line.
+/// The indentation of user code below a `format_user_code` line.
 const INDENT: &str = "    ";
 
 /// Splits a script into blocks, each with its source text and its lines. `---` ends a block. The text
@@ -34,7 +34,7 @@ pub fn blocks(script: &str) -> Vec<(String, Vec<Line>)> {
                 *source += &format!("{text}\n");
                 match lines.last_mut().filter(|line| line.name() == "written") {
                     Some(line) if text.is_empty() || text.starts_with([' ', '\t']) => {
-                        line.below.push(text.to_string());
+                        line.code_lines.push(text.to_string());
                     }
                     _ => lines.extend(Line::read(nth + 1, text)),
                 }
@@ -50,7 +50,7 @@ impl Line {
         let text = line.split('#').next().unwrap_or_default().trim();
         let inner = text.strip_prefix('(').and_then(|text| text.strip_suffix(')'));
         let (is_silent, text) = (inner.is_some(), inner.unwrap_or(text).trim().to_string());
-        (!text.is_empty()).then_some(Line { number, text, is_silent, below: Vec::new() })
+        (!text.is_empty()).then_some(Line { number, text, is_silent, code_lines: Vec::new() })
     }
 
     pub fn name(&self) -> &str {
@@ -72,25 +72,25 @@ impl Line {
         pairs.map(|(name, value)| (name, value.trim_matches('"'))).collect()
     }
 
-    /// Compiles the user code below a `written` line.
+    /// Compiles the user code below a `format_user_code` line.
     pub fn code(&self) -> Result<Rule, String> {
-        let lines = self.below.iter().map(|line| line.strip_prefix(INDENT).unwrap_or(line));
+        let lines = self.code_lines.iter().map(|line| line.strip_prefix(INDENT).unwrap_or(line));
         let text = lines.collect::<Vec<_>>().join("\n");
         // On failure, compile again with the original line offset and indentation, so that the error
         // position refers to the script.
-        let in_script = || "\n".repeat(self.number) + &self.below.join("\n");
+        let in_script = || "\n".repeat(self.number) + &self.code_lines.join("\n");
         Rule::read_from(WRITTEN, &text)
             .or_else(|_| Rule::read_from(WRITTEN, &in_script()).map_err(|why| format!("line {why}")))
     }
 
     /// Prefixes an error message with the line number.
-    pub fn mistake(&self, why: &str) -> String {
+    pub fn error_message(&self, why: &str) -> String {
         format!("line {}: {why}", self.number)
     }
 }
 
-/// Formats user code as a `written` block.
-pub fn written(code: &str) -> String {
+/// Formats user code as a `format_user_code` block.
+pub fn format_user_code(code: &str) -> String {
     let line = |line: &str| if line.is_empty() { "\n".to_string() } else { format!("{INDENT}{line}\n") };
     "written\n".to_string() + &code.lines().map(line).collect::<String>()
 }

@@ -1,7 +1,7 @@
 //! Converts a run to a script, so that a shared run can be read and edited as text. This is the inverse
 //! of `Script::run`.
 
-use crate::share::Shared;
+use crate::share::SharedRun;
 use crate::sim::Options;
 use model::rules::Rule;
 use model::time::Time;
@@ -10,7 +10,7 @@ use model::wire::Part;
 use super::{PARTS, action, text};
 
 /// Formats a run as a script that issues the same commands at the same times.
-pub fn write(Shared { engine, start }: &Shared) -> String {
+pub fn write(SharedRun { engine, start }: &SharedRun) -> String {
     let mut world = format!("world seed={}", start.seed);
     let mut add = |name: &str, value: &str| world += &format!(" {name}={value}");
     if let Some(lesson) = start.lesson {
@@ -28,7 +28,7 @@ pub fn write(Shared { engine, start }: &Shared) -> String {
     named.iter().for_each(|rule| add(rule.pattern(), rule.value()));
 
     let mut text = format!("# Engine {engine}. Another one may play it differently.\n{world}\n");
-    code.iter().for_each(|rule| text += &text::written(rule.value()));
+    code.iter().for_each(|rule| text += &text::format_user_code(rule.value()));
     let mut now = Time::ZERO;
     let mut pass = |text: &mut String, to: Time| {
         if to > now {

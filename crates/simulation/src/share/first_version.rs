@@ -5,7 +5,7 @@
 use model::command::Command;
 use model::ids::{ClientId, ServerId};
 use model::lesson::LessonId;
-use model::rules::{FIRST_BUGS, Rule};
+use model::rules::{LEGACY_BUG_IDS, Rule};
 use model::shop::Item;
 use model::time::Time;
 use model::wire::Part;
@@ -47,7 +47,7 @@ const FIELDS: [usize; 32] =
 /// Decodes a run and returns it with the remaining bytes. `None` if the bytes are invalid.
 pub(super) fn read(bytes: &[u8]) -> Option<(Link, &[u8])> {
     type Head = (u32, u8, u32, u32, Vec<(u8, u8)>, Vec<(u8, u32)>, u32);
-    let mut rest = Rest(bytes);
+    let mut rest = Reader(bytes);
     let (engine, lesson, seed, at_ms, rules, options, count): Head = rest.take()?;
     if engine > ENGINE_MAX {
         return None;
@@ -59,7 +59,7 @@ pub(super) fn read(bytes: &[u8]) -> Option<(Link, &[u8])> {
     let options = options.into_iter().map(|(row, value)| Some((option(row)?, value)));
     let mut options: Vec<(String, u32)> = options.collect::<Option<_>>()?;
     let servers = options.iter().position(|(name, _)| name == "servers");
-    let servers = servers.map(|place| options.remove(place).1);
+    let servers = servers.map(|index| options.remove(index).1);
     let (mut commands, mut waited) = (Vec::new(), 0_u32);
     for _ in 0..count {
         waited = waited.checked_add(rest.take()?)?;
@@ -88,7 +88,7 @@ fn rule((pattern, value): (u8, u8)) -> Option<(String, String)> {
     let (pattern, value) = match PATTERNS.get(pattern) {
         Some((pattern, values)) => (*pattern, values.split(' ').nth(value)?),
         None if pattern > PATTERNS.len() => return None,
-        None => ("bug", value.checked_sub(1).map_or(Some("none"), |row| Some(FIRST_BUGS.get(row)?.1))?),
+        None => ("bug", value.checked_sub(1).map_or(Some("none"), |row| Some(LEGACY_BUG_IDS.get(row)?.1))?),
     };
     Some((pattern.to_string(), value.to_string()))
 }
@@ -97,9 +97,9 @@ fn option(row: u8) -> Option<String> {
     OPTIONS.split_whitespace().nth(row.into()).map(str::to_string)
 }
 
-struct Rest<'a>(&'a [u8]);
+struct Reader<'a>(&'a [u8]);
 
-impl<'a> Rest<'a> {
+impl<'a> Reader<'a> {
     /// Reads the next value. The format encodes numbers exactly as postcard does.
     fn take<T: Deserialize<'a>>(&mut self) -> Option<T> {
         let (value, rest) = postcard::take_from_bytes(self.0).ok()?;
@@ -139,46 +139,46 @@ impl<'a> Rest<'a> {
             9 => Command::Release { from: server(a)?, to: server(b)? },
             10 => {
                 let (groups, customers): (Vec<u32>, u64) = self.take()?;
-                let members = |group: u32| ServerId::all(9).filter(move |id| group >> id.place() & 1 == 1);
+                let members = |group: u32| ServerId::all(9).filter(move |id| group >> id.index() & 1 == 1);
                 let groups = groups.into_iter().map(|group| members(group).collect()).collect();
-                Command::Partition { groups, customers: maybe(customers, server)? }
+                Command::Partition { groups, customers: optional(customers, server)? }
             }
             11 => Command::HealAll,
             12 => Command::Drop { message: a },
             13 => Command::Duplicate { message: a },
-            14 => Command::Delay { message: a, ms: maybe(b, number)? },
+            14 => Command::Delay { message: a, ms: optional(b, number)? },
             15 => Command::LoseAnswer { client: client(a)? },
             16 => Command::Buy {
                 client: client(a)?,
                 item: item(b)?,
-                count: maybe(c, number)?,
-                server: maybe(d, server)?,
+                count: optional(c, number)?,
+                server: optional(d, server)?,
             },
             17 => Command::Sell {
                 client: client(a)?,
                 item: item(b)?,
-                count: maybe(c, number)?,
-                server: maybe(d, server)?,
+                count: optional(c, number)?,
+                server: optional(d, server)?,
             },
-            18 => Command::View { client: client(a)?, server: maybe(b, server)? },
+            18 => Command::View { client: client(a)?, server: optional(b, server)? },
             19 => Command::Retry { client: client(a)? },
             20 => Command::RetryAsNew { client: client(a)? },
-            21 => Command::Tear { server: server(a)?, index: maybe(b, Some)? },
-            22 => Command::Damage { server: server(a)?, index: maybe(b, Some)? },
+            21 => Command::Tear { server: server(a)?, index: optional(b, Some)? },
+            22 => Command::Damage { server: server(a)?, index: optional(b, Some)? },
             23 => {
                 let (pattern, value) = rule(self.take()?)?;
                 Command::Rule(Rule::named(&pattern, &value).ok()?)
             }
             24 => Command::Network {
-                loss_percent: maybe(a, number)?,
-                latency_ms: maybe(b, number)?,
-                jitter_ms: maybe(c, number)?,
-                reorder: maybe(d, |on| Some(on == 1))?,
+                loss_percent: optional(a, number)?,
+                latency_ms: optional(b, number)?,
+                jitter_ms: optional(c, number)?,
+                reorder: optional(d, |on| Some(on == 1))?,
             },
             25 => Command::Pace {
-                heartbeat_ms: maybe(a, number)?,
-                election_ms: maybe(b, number)?,
-                sync_ms: maybe(c, number)?,
+                heartbeat_ms: optional(a, number)?,
+                election_ms: optional(b, number)?,
+                sync_ms: optional(c, number)?,
             },
             26 => {
                 let (row, value) = self.take()?;
@@ -196,19 +196,19 @@ fn number<T: TryFrom<u64>>(number: u64) -> Option<T> {
     number.try_into().ok()
 }
 
-fn server(place: u64) -> Option<ServerId> {
-    ServerId::of_place(number(place)?)
+fn server(index: u64) -> Option<ServerId> {
+    ServerId::from_index(number(index)?)
 }
 
-fn client(place: u64) -> Option<ClientId> {
-    Some(ClientId::of_customer(number::<u8>(place)?.checked_add(1)?))
+fn client(index: u64) -> Option<ClientId> {
+    Some(ClientId::of_customer(number::<u8>(index)?.checked_add(1)?))
 }
 
-fn item(place: u64) -> Option<Item> {
-    Item::ALL.get(number::<usize>(place)?).copied()
+fn item(index: u64) -> Option<Item> {
+    Item::ALL.get(number::<usize>(index)?).copied()
 }
 
 /// Decodes an optional field, which is 0 if absent and otherwise its value plus one.
-fn maybe<T>(field: u64, read: impl FnOnce(u64) -> Option<T>) -> Option<Option<T>> {
+fn optional<T>(field: u64, read: impl FnOnce(u64) -> Option<T>) -> Option<Option<T>> {
     field.checked_sub(1).map_or(Some(None), |value| read(value).map(Some))
 }

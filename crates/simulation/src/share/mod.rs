@@ -30,7 +30,7 @@ use model::wire::{Part, Start};
 use percent_encoding::percent_decode;
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
-use written::Mistake;
+use written::Diagnostic;
 
 use crate::sim::{ENGINE, Options};
 
@@ -44,22 +44,22 @@ pub const TIME_MAX: Time = Time::from_ms(AT_MS_MAX as i64);
 const VERSION: &str = "v4";
 
 /// Allows trailing bits, because unrelated characters may follow the share string.
-const LETTERS: GeneralPurpose = GeneralPurpose::new(&URL_SAFE, NO_PAD.with_decode_allow_trailing_bits(true));
+const BASE64: GeneralPurpose = GeneralPurpose::new(&URL_SAFE, NO_PAD.with_decode_allow_trailing_bits(true));
 
-const CHECK: Crc<u16> = Crc::<u16>::new(&CRC_16_IBM_SDLC);
+const CHECKSUM: Crc<u16> = Crc::<u16>::new(&CRC_16_IBM_SDLC);
 
 /// The maximum number of candidate positions tried in a text, so that an unrelated file is rejected
 /// quickly. Few texts contain `v4` by accident.
-const PLACES_MAX: usize = 100;
+const CANDIDATES_MAX: usize = 100;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Shared {
+pub struct SharedRun {
     /// The engine version that saved the run. Other versions may play it differently.
     pub engine: u32,
     pub start: Start,
 }
 
-impl Shared {
+impl SharedRun {
     /// Whether the current engine plays the run exactly as the engine that saved it did.
     pub fn plays_alike(&self) -> bool {
         let Start { lesson, rules, commands, .. } = &self.start;
@@ -101,31 +101,31 @@ struct Link {
 
 /// Encodes a run for a link. `None` if it exceeds the length or time limit, in which case it can still
 /// be saved as a file.
-pub fn encode(shared: &Shared) -> Option<String> {
+pub fn encode(shared: &SharedRun) -> Option<String> {
     let text = save(shared);
-    (text.len() <= CHARACTERS_MAX && last_moment(&shared.start) <= TIME_MAX).then_some(text)
+    (text.len() <= CHARACTERS_MAX && end_time(&shared.start) <= TIME_MAX).then_some(text)
 }
 
 /// Decodes a run from a link, enforcing the length and time limits.
-pub fn decode(text: &str) -> Result<Shared, Unreadable> {
+pub fn decode(text: &str) -> Result<SharedRun, Unreadable> {
     let (shared, length) = find(text)?;
     if length > CHARACTERS_MAX {
         return Err(Unreadable::TooLong);
     }
-    if last_moment(&shared.start) > TIME_MAX { Err(Unreadable::TooLate) } else { Ok(shared) }
+    if end_time(&shared.start) > TIME_MAX { Err(Unreadable::TooLate) } else { Ok(shared) }
 }
 
 /// Decodes a run from a file, without the limits of a link.
-pub fn open(text: &str) -> Result<Shared, Unreadable> {
+pub fn open(text: &str) -> Result<SharedRun, Unreadable> {
     find(text).map(|(shared, _)| shared)
 }
 
-fn last_moment(start: &Start) -> Time {
+fn end_time(start: &Start) -> Time {
     start.commands.last().map_or(start.at, |timed| timed.at.max(start.at))
 }
 
 /// Encodes a run for a file. The format is the same as for a link, without the limits.
-pub fn save(Shared { engine, start }: &Shared) -> String {
+pub fn save(SharedRun { engine, start }: &SharedRun) -> String {
     let mut before = Time::ZERO;
     let commands = start.commands.iter().map(|timed| {
         let ms = timed.at.since(before).ms() as u32;
@@ -144,22 +144,22 @@ pub fn save(Shared { engine, start }: &Shared) -> String {
         at: start.at,
     };
     let mut bytes = postcard::to_allocvec(&link).expect("plain values of known length");
-    let check = CHECK.checksum(&bytes);
+    let check = CHECKSUM.checksum(&bytes);
     bytes.extend(check.to_le_bytes());
-    format!("{VERSION}{}", LETTERS.encode(&bytes))
+    format!("{VERSION}{}", BASE64.encode(&bytes))
 }
 
 /// Finds and decodes a run anywhere in a text. Returns it with the length of its share string.
 ///
 /// All characters outside the base64url alphabet are dropped first. Other text may remain before and
 /// after the run, because the encoding is self-delimiting and is followed by a checksum.
-fn find(text: &str) -> Result<(Shared, usize), Unreadable> {
-    let letters = letters(text);
+fn find(text: &str) -> Result<(SharedRun, usize), Unreadable> {
+    let base64_chars = base64_chars(text);
     let marks =
-        letters.windows(2).enumerate().filter(|(_, mark)| mark[0] == b'v' && mark[1].is_ascii_digit());
+        base64_chars.windows(2).enumerate().filter(|(_, mark)| mark[0] == b'v' && mark[1].is_ascii_digit());
     let mut reason = Unreadable::NoShare;
-    for (place, mark) in marks.take(PLACES_MAX) {
-        let body = &letters[place + mark.len()..];
+    for (position, mark) in marks.take(CANDIDATES_MAX) {
+        let body = &base64_chars[position + mark.len()..];
         let read = match mark {
             b"v4" => read(body, parse),
             b"v1" => read(body, first_version::read),
@@ -174,7 +174,7 @@ fn find(text: &str) -> Result<(Shared, usize), Unreadable> {
 }
 
 /// Percent-decodes a text and keeps only its base64url characters.
-fn letters(text: &str) -> Vec<u8> {
+fn base64_chars(text: &str) -> Vec<u8> {
     let mut bytes = text.as_bytes().to_vec();
     // The URL may have been percent-encoded several times in transit.
     for _ in 0..3 {
@@ -191,32 +191,32 @@ fn parse(bytes: &[u8]) -> Option<(Link, &[u8])> {
     postcard::take_from_bytes(bytes).ok()
 }
 
-/// Decodes the run at the start of `letters`. Returns it with the number of characters that it occupies.
-fn read(letters: &[u8], parse: Parse) -> Result<(Shared, usize), Unreadable> {
+/// Decodes the run at the start of `base64_chars`. Returns it with the number of characters that it occupies.
+fn read(base64_chars: &[u8], parse: Parse) -> Result<(SharedRun, usize), Unreadable> {
     // A base64 string is never one character longer than a multiple of four, so drop that character.
-    let usable = letters.len() - usize::from(letters.len() % 4 == 1);
-    let bytes = LETTERS.decode(&letters[..usable]).expect("all of them are letters of the alphabet");
+    let usable = base64_chars.len() - usize::from(base64_chars.len() % 4 == 1);
+    let bytes = BASE64.decode(&base64_chars[..usable]).expect("all of them are letters of the alphabet");
     let Some((link, rest)) = parse(&bytes) else {
-        let whole = bytes.split_last_chunk().is_some_and(|(run, check)| is_checked(run, check));
+        let whole = bytes.split_last_chunk().is_some_and(|(run, check)| checksum_matches(run, check));
         return Err(if whole { Unreadable::Unknown } else { Unreadable::Damaged });
     };
     let length = bytes.len() - rest.len();
-    if !rest.first_chunk().is_some_and(|check| is_checked(&bytes[..length], check)) {
+    if !rest.first_chunk().is_some_and(|check| checksum_matches(&bytes[..length], check)) {
         return Err(Unreadable::Damaged);
     }
     let shared = link.shared()?;
-    Ok((shared, ((length + CHECK_BYTES) * 4).div_ceil(3)))
+    Ok((shared, ((length + CHECKSUM_BYTES) * 4).div_ceil(3)))
 }
 
-const CHECK_BYTES: usize = 2;
+const CHECKSUM_BYTES: usize = 2;
 
-fn is_checked(run: &[u8], check: &[u8; CHECK_BYTES]) -> bool {
-    CHECK.checksum(run) == u16::from_le_bytes(*check)
+fn checksum_matches(run: &[u8], check: &[u8; CHECKSUM_BYTES]) -> bool {
+    CHECKSUM.checksum(run) == u16::from_le_bytes(*check)
 }
 
 impl Link {
     /// Validates the decoded link. Fails if it contains anything that this release does not know.
-    fn shared(self) -> Result<Shared, Unreadable> {
+    fn shared(self) -> Result<SharedRun, Unreadable> {
         let Link { engine, lesson, part, seed, servers, rules, options, commands, at } = self;
         let lesson = lesson.map(|name| name.parse()).transpose().map_err(|_| Unreadable::Unknown)?;
         // This incident's setup and story changed after engine 10, so older links use the original
@@ -224,7 +224,7 @@ impl Link {
         let is_old = engine <= 10 && lesson == Some(LessonId::Cloudflare2020);
         let part = if is_old { Part::FirstRelease } else { part };
         let rules = rules.iter().map(|(pattern, value)| match pattern.as_str() {
-            WRITTEN => Rule::read_written(value).map_err(Unreadable::Mistake),
+            WRITTEN => Rule::compile_user_code(value).map_err(Unreadable::Mistake),
             _ => Rule::named(pattern, value).map_err(|_| Unreadable::Unknown),
         });
         let rules = rules.collect::<Result<_, _>>()?;
@@ -239,7 +239,7 @@ impl Link {
             Timed { at: now, command }
         });
         let commands = commands.collect();
-        Ok(Shared { engine, start: Start { lesson, part, seed, servers, rules, options, commands, at } })
+        Ok(SharedRun { engine, start: Start { lesson, part, seed, servers, rules, options, commands, at } })
     }
 }
 
@@ -262,7 +262,7 @@ pub enum Unreadable {
     TooLate,
     /// The run contains user code that does not compile.
     #[strum(serialize = "unknown")]
-    Mistake(Mistake),
+    Mistake(Diagnostic),
 }
 
 impl Unreadable {

@@ -37,12 +37,12 @@ pub struct Slot {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Agenda {
+pub struct EventQueue {
     entries: BTreeMap<Slot, Scheduled>,
     last_number: u64,
 }
 
-impl Agenda {
+impl EventQueue {
     /// Schedules an event after any others that are due at the same time.
     pub fn add(&mut self, due: Time, event: Scheduled) -> Slot {
         self.last_number += 1;
@@ -82,14 +82,14 @@ mod tests {
 
     #[test]
     fn items_come_out_by_time_and_then_in_the_order_in_which_they_were_added() {
-        let mut agenda = Agenda::default();
+        let mut queue = EventQueue::default();
         let later = Time::from_ms(2);
-        let cancelled = agenda.add(Time::from_ms(1), Scheduled::Deliver(MessageId(0)));
-        agenda.add(later, Scheduled::Deliver(MessageId(1)));
-        agenda.add(Time::from_ms(1), Scheduled::Deliver(MessageId(2)));
-        agenda.add(later, Scheduled::Deliver(MessageId(3)));
-        agenda.cancel(cancelled);
-        let order: Vec<Scheduled> = std::iter::from_fn(|| agenda.pop()).map(|(_, event)| event).collect();
+        let cancelled = queue.add(Time::from_ms(1), Scheduled::Deliver(MessageId(0)));
+        queue.add(later, Scheduled::Deliver(MessageId(1)));
+        queue.add(Time::from_ms(1), Scheduled::Deliver(MessageId(2)));
+        queue.add(later, Scheduled::Deliver(MessageId(3)));
+        queue.cancel(cancelled);
+        let order: Vec<Scheduled> = std::iter::from_fn(|| queue.pop()).map(|(_, event)| event).collect();
         assert_eq!(order, [2, 1, 3].map(|id| Scheduled::Deliver(MessageId(id))));
     }
 }

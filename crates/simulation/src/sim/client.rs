@@ -15,7 +15,7 @@ use super::trace::Detail;
 pub struct Client {
     pub id: ClientId,
     /// The presumed leader, which receives the next request.
-    pub asks: ServerId,
+    pub presumed_leader: ServerId,
     /// Oldest first.
     pub requests: Vec<Request>,
     pub next_number: RequestNumber,
@@ -89,7 +89,7 @@ impl Client {
     pub fn new(id: ClientId) -> Client {
         Client {
             id,
-            asks: ServerId::new(0),
+            presumed_leader: ServerId::new(0),
             requests: Vec::new(),
             next_number: RequestNumber(1),
             viewing: None,
@@ -178,7 +178,8 @@ impl Sim {
         details: &mut Vec<Detail>,
     ) {
         self.stop_waiting(id, ask);
-        let slot = self.agenda.add(self.now + self.options.patience, Scheduled::ClientTimeout(id, ask));
+        let slot =
+            self.event_queue.add(self.now + self.options.client_timeout, Scheduled::ClientTimeout(id, ask));
         let Some(client) = self.client_mut(id) else { return };
         if let Some(waiting) = client.waiting(ask) {
             *waiting = Some(Waiting { asked: server, slot });
@@ -190,7 +191,7 @@ impl Sim {
 
     pub(super) fn stop_waiting(&mut self, id: ClientId, ask: Ask) -> Option<Waiting> {
         let waiting = self.client_mut(id)?.waiting(ask)?.take()?;
-        self.agenda.cancel(waiting.slot);
+        self.event_queue.cancel(waiting.slot);
         Some(waiting)
     }
 
@@ -252,7 +253,7 @@ impl Sim {
             _ => return,
         }
         if matches!(content, Content::Request(_)) || matches!(content, Content::View { latest: true, .. }) {
-            client.asks = leader;
+            client.presumed_leader = leader;
         }
         self.send(Endpoint::Client(id), Endpoint::Server(leader), content);
     }
@@ -327,7 +328,7 @@ impl Client {
         let client = self.id;
         match ask {
             Ask::Request(number) => {
-                self.asks = server;
+                self.presumed_leader = server;
                 let request = self.request(number)?;
                 let inconclusive = request.answer.is_none_or(Answer::is_inconclusive);
                 request.maybe_accepted |= request.tries > 0 && inconclusive;

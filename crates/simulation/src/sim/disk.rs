@@ -113,8 +113,8 @@ impl Disk {
         };
         let target = index.or_else(|| unsynced.iter().rev().find_map(|(_, write)| last_record(write)))?;
         let reaches = |write: &Write| last_record(write).is_some_and(|last| last >= target);
-        let place = unsynced.iter().position(|(_, write)| reaches(write))?;
-        for (_, write) in unsynced.into_iter().take(place + 1) {
+        let position = unsynced.iter().position(|(_, write)| reaches(write))?;
+        for (_, write) in unsynced.into_iter().take(position + 1) {
             apply(&mut self.stored, write);
         }
         let torn = target.max(self.stored.synced.next());

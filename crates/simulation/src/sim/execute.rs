@@ -28,7 +28,7 @@ impl Sim {
     pub fn execute(&mut self, command: &Command) -> Result<TraceEvent, Refusal> {
         let mut details = Vec::new();
         self.dispatch(command, &mut details)?;
-        self.operate(&mut details);
+        self.drive_membership_changes(&mut details);
         Ok(self.record(Cause::Command(command.clone()), details))
     }
 
@@ -48,23 +48,23 @@ impl Sim {
             Command::Release { from, to } => self.set_hold(*from, *to, false),
             Command::Partition { groups, customers } => self.partition(groups, *customers),
             Command::HealAll => {
-                self.network.heal_all(self.now, &mut self.agenda);
+                self.network.heal_all(self.now, &mut self.event_queue);
                 Ok(())
             }
             Command::Drop { message } => {
                 self.intercept(*message, details)?;
-                self.network.take(MessageId(*message), &mut self.agenda);
+                self.network.take(MessageId(*message), &mut self.event_queue);
                 Ok(())
             }
             Command::Duplicate { message } => {
                 self.intercept(*message, details)?;
-                self.network.duplicate(self.now, MessageId(*message), &mut self.agenda);
+                self.network.duplicate(self.now, MessageId(*message), &mut self.event_queue);
                 Ok(())
             }
             Command::Delay { message, ms } => {
                 self.intercept(*message, details)?;
                 let by = Span::from_ms(u64::from(ms.unwrap_or(1_000).min(MS_MAX)));
-                self.network.delay(self.now, MessageId(*message), by, &mut self.agenda);
+                self.network.delay(self.now, MessageId(*message), by, &mut self.event_queue);
                 Ok(())
             }
             Command::LoseAnswer { client } => {
@@ -88,10 +88,10 @@ impl Sim {
             Command::Burst { count } => self.burst(*count, details),
             Command::DeclareFinal { server, index } => {
                 self.check_up(*server)?;
-                self.tell(*server, Event::DeclareFinal(Index(*index)), details);
+                self.deliver_event(*server, Event::DeclareFinal(Index(*index)), details);
                 Ok(())
             }
-            Command::Bet { server } => self.check(*server),
+            Command::Bet { server } => self.check_server(*server),
             Command::SlowDisk { server, ms: None } => self.set_disk_speed(*server, DiskSpeed::Hangs),
             Command::SlowDisk { server, ms: Some(ms) } if *ms <= MS_MAX => {
                 self.set_disk_speed(*server, DiskSpeed::Slow(Span::from_ms(u64::from(*ms))))
@@ -122,13 +122,13 @@ impl Sim {
         Ok(())
     }
 
-    pub(super) fn check(&self, server: ServerId) -> Result<(), Refusal> {
-        let found = self.servers.get(usize::from(server.place()));
+    pub(super) fn check_server(&self, server: ServerId) -> Result<(), Refusal> {
+        let found = self.servers.get(usize::from(server.index()));
         if found.is_some_and(|found| !found.has_left) { Ok(()) } else { Err(Refusal::NoSuchServer) }
     }
 
     fn check_up(&self, server: ServerId) -> Result<(), Refusal> {
-        self.check(server)?;
+        self.check_server(server)?;
         if self.server(server).node.is_some() { Ok(()) } else { Err(Refusal::AlreadyDown) }
     }
 
@@ -137,7 +137,7 @@ impl Sim {
         match server {
             None => Ok(()),
             Some(ServerId::DATABASE) => Err(Refusal::NoSuchServer),
-            Some(server) if server.is_in_a_cluster() => self.check(server),
+            Some(server) if server.is_in_a_cluster() => self.check_server(server),
             Some(server) => self.check_machine(server),
         }
     }
@@ -158,8 +158,8 @@ impl Sim {
             self.check_machine(server)?;
             return self.restart_machine(server, details);
         }
-        // Skip `check` here, because a server that has left the cluster may be switched on again.
-        let found = self.servers.get(usize::from(server.place())).ok_or(Refusal::NoSuchServer)?;
+        // Skip `check_server` here, because a server that has left the cluster may be switched on again.
+        let found = self.servers.get(usize::from(server.index())).ok_or(Refusal::NoSuchServer)?;
         if found.node.is_some() {
             return Err(Refusal::NotDown);
         }
@@ -179,13 +179,13 @@ impl Sim {
     }
 
     fn damage(&mut self, id: ServerId, index: Option<Index>) -> Result<(), Refusal> {
-        self.check(id)?;
+        self.check_server(id)?;
         let found = self.server_mut(id).disk.damage(index);
         if found { Ok(()) } else { Err(Refusal::BadMessage) }
     }
 
     fn set_disk_speed(&mut self, id: ServerId, speed: DiskSpeed) -> Result<(), Refusal> {
-        self.check(id)?;
+        self.check_server(id)?;
         self.server_mut(id).disk.speed = speed;
         self.restart_sync(id);
         Ok(())
@@ -225,7 +225,7 @@ impl Sim {
         let latest = server.is_none() || self.machines.is_some();
         let client = self.client_mut(id).ok_or(Refusal::NoSuchServer)?;
         let number = client.new_view(latest);
-        let believed = client.asks;
+        let believed = client.presumed_leader;
         let asked = server.unwrap_or_else(|| self.server_to_ask(believed));
         self.ask(id, Ask::View(number), asked, true, details);
         Ok(())
@@ -241,13 +241,13 @@ impl Sim {
     }
 
     fn resume(&mut self, server: ServerId) -> Result<(), Refusal> {
-        self.check(server)?;
+        self.check_server(server)?;
         if !self.server(server).paused {
             return Err(Refusal::NotDown);
         }
         self.server_mut(server).paused = false;
         for _ in 0..self.server(server).backlog.len() {
-            self.agenda.add(self.now, Scheduled::CatchUp(server));
+            self.event_queue.add(self.now, Scheduled::CatchUp(server));
         }
         Ok(())
     }
@@ -259,8 +259,8 @@ impl Sim {
     }
 
     fn check_pair(&self, from: ServerId, to: ServerId) -> Result<(), Refusal> {
-        self.check(from)?;
-        self.check(to)?;
+        self.check_server(from)?;
+        self.check_server(to)?;
         if from == to { Err(Refusal::BadMessage) } else { Ok(()) }
     }
 
@@ -279,7 +279,7 @@ impl Sim {
         if hold {
             self.network.hold(from, to);
         } else {
-            self.network.release(self.now, from, to, &mut self.agenda);
+            self.network.release(self.now, from, to, &mut self.event_queue);
         }
         Ok(())
     }
@@ -292,7 +292,7 @@ impl Sim {
         if named.len() < mentioned {
             return Err(Refusal::BadMessage);
         }
-        named.into_iter().chain(customers).try_for_each(|server| self.check(server))?;
+        named.into_iter().chain(customers).try_for_each(|server| self.check_server(server))?;
         let together = |one: ServerId, other: ServerId| {
             one == other || groups.iter().any(|group| group.contains(&one) && group.contains(&other))
         };
@@ -321,7 +321,7 @@ impl Sim {
         self.check_target(server)?;
         let client = self.client_mut(id).ok_or(Refusal::NoSuchServer)?;
         let number = client.new_request(trade);
-        let believed = client.asks;
+        let believed = client.presumed_leader;
         let server = server.unwrap_or_else(|| self.server_to_ask(believed));
         self.ask(id, Ask::Request(number), server, true, details);
         Ok(())
@@ -330,7 +330,7 @@ impl Sim {
     fn retry(&mut self, id: ClientId, details: &mut Vec<Detail>) -> Result<(), Refusal> {
         let client = self.client_mut(id).ok_or(Refusal::NoSuchServer)?;
         let number = client.requests.last().ok_or(Refusal::NothingToRetry)?.number;
-        let believed = client.asks;
+        let believed = client.presumed_leader;
         let server = self.server_to_ask(believed);
         self.ask(id, Ask::Request(number), server, false, details);
         Ok(())
@@ -355,11 +355,11 @@ impl Sim {
     fn customers_buy(&mut self, count: u32, details: &mut Vec<Detail>) -> Result<(), Refusal> {
         let sword = Trade::Buy(Goods { item: Item::LegendarySword, count: 1 });
         let buyer = |client: &Client| match client.requests.last() {
-            None => Some((client.id, client.asks, None)),
+            None => Some((client.id, client.presumed_leader, None)),
             Some(last)
                 if last.waiting.is_none() && matches!(last.answer, Some(Answer::Busy | Answer::Unknown)) =>
             {
-                Some((client.id, client.asks, Some(last.number)))
+                Some((client.id, client.presumed_leader, Some(last.number)))
             }
             Some(_) => None,
         };
@@ -457,7 +457,7 @@ impl Sim {
 
     /// Replaces all rules in the middle of a run. This is not available as a command, because some rules
     /// must stay fixed from the start.
-    pub fn decide_by(&mut self, rules: Rules) {
+    pub fn replace_rules(&mut self, rules: Rules) {
         self.rules = rules;
         self.configure_servers();
     }

@@ -21,8 +21,8 @@ impl Sim {
         act: impl FnOnce(&mut Machines, &mut Context),
     ) {
         let Some(machines) = &mut self.machines else { return };
-        let (now, options, agenda) = (self.now, &self.options, &mut self.agenda);
-        let mut context = Context { now, options, agenda, details, replies: Vec::new() };
+        let (now, options, event_queue) = (self.now, &self.options, &mut self.event_queue);
+        let mut context = Context { now, options, event_queue, details, replies: Vec::new() };
         act(machines, &mut context);
         for CustomerReply { from, client, ask, reply } in context.replies {
             self.send(Endpoint::Server(from), Endpoint::Client(client), Content::Reply { ask, reply });
@@ -41,12 +41,12 @@ impl Sim {
             return machines.round_robin();
         }
         // Clients are assumed to know when a server has left the cluster.
-        let has_left = self.check(believed).is_err();
+        let has_left = self.check_server(believed).is_err();
         if has_left { Client::next_server(believed, &self.server_ids()) } else { believed }
     }
 
     /// Delivers a client's request to a machine.
-    pub(super) fn tell_machine(&mut self, id: ServerId, event: Event, details: &mut Vec<Detail>) {
+    pub(super) fn deliver_to_machine(&mut self, id: ServerId, event: Event, details: &mut Vec<Detail>) {
         let (client, request) = match event {
             Event::Request { client, request } => (client, CustomerRequest::Trade(request)),
             Event::View { client, number, .. } => (client, CustomerRequest::View(number)),

@@ -38,7 +38,7 @@ use raft::stable_hash::stable_hash;
 use raft::{Change, Effect, Event, Node, Outbox, Reply, Role, TimerKind};
 
 use crate::load::Machines;
-use agenda::{Agenda, Scheduled};
+use agenda::{EventQueue, Scheduled};
 use server::RunningTimer;
 
 pub use client::{Answer, Client, Request, Viewing, Waiting};
@@ -57,17 +57,17 @@ pub const ENGINE: u32 = 15;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Sim {
     now: Time,
-    happened: u64,
+    event_count: u64,
     /// The time of the last scheduled event. Commands do not count.
     last_event: Option<Time>,
     options: Options,
     rules: Rules,
-    agenda: Agenda,
+    event_queue: EventQueue,
     servers: Vec<Server>,
     network: Network,
     clients: Vec<Client>,
     /// The requested membership changes that are still pending, oldest first.
-    wishes: Vec<Change>,
+    pending_changes: Vec<Change>,
     /// `Some` only if there is no cluster (lessons 1 and 2).
     machines: Option<Machines>,
 }
@@ -88,13 +88,13 @@ impl Sim {
         let machines = (options.servers == 0).then(|| Machines::new(&options, rules.web_state, seed, start));
         let mut sim = Sim {
             now: start,
-            happened: 0,
+            event_count: 0,
             last_event: None,
-            agenda: Agenda::default(),
+            event_queue: EventQueue::default(),
             servers,
             network: Network::new(seed),
             clients,
-            wishes: Vec::new(),
+            pending_changes: Vec::new(),
             machines,
             options,
             rules,
@@ -114,8 +114,8 @@ impl Sim {
     }
 
     /// The number of trace events so far.
-    pub fn happened(&self) -> u64 {
-        self.happened
+    pub fn event_count(&self) -> u64 {
+        self.event_count
     }
 
     /// The time of the last scheduled event. Commands do not count.
@@ -125,7 +125,7 @@ impl Sim {
 
     /// The time of the event that [`Sim::step`] will process next, unless a command intervenes.
     pub fn next_due(&self) -> Option<Time> {
-        self.agenda.next_due()
+        self.event_queue.next_due()
     }
 
     pub fn options(&self) -> &Options {
@@ -148,7 +148,7 @@ impl Sim {
 
     /// A server of the cluster. Panics if there is no such server.
     pub fn server(&self, id: ServerId) -> &Server {
-        &self.servers[usize::from(id.place())]
+        &self.servers[usize::from(id.index())]
     }
 
     /// The running servers of the cluster.
@@ -158,7 +158,7 @@ impl Sim {
 
     /// The running Raft process of a server. `None` if the server is down or is not in a cluster.
     pub fn node(&self, id: ServerId) -> Option<&Node> {
-        self.servers.get(usize::from(id.place()))?.node.as_ref()
+        self.servers.get(usize::from(id.index()))?.node.as_ref()
     }
 
     /// The machines, if this simulation has no cluster.
@@ -212,24 +212,24 @@ impl Sim {
     pub fn open_session(&mut self, client: ClientId) -> Option<TraceEvent> {
         let leader = self.leader()?;
         let mut details = Vec::new();
-        self.tell(leader, Event::OpenSession { client }, &mut details);
+        self.deliver_event(leader, Event::OpenSession { client }, &mut details);
         Some(self.record(Cause::SessionOpened { client }, details))
     }
 
-    /// Advances the clock to `moment`. Panics if an event is due before that.
-    pub fn advance_to(&mut self, moment: Time) {
-        assert!(self.next_due().is_none_or(|due| due >= moment), "an item of the agenda would be skipped");
-        self.now = self.now.max(moment);
+    /// Advances the clock to `time`. Panics if an event is due before that.
+    pub fn advance_to(&mut self, time: Time) {
+        assert!(self.next_due().is_none_or(|due| due >= time), "an item of the agenda would be skipped");
+        self.now = self.now.max(time);
     }
 
     /// Processes the next scheduled event. Returns `None` if the event queue is empty.
     pub fn step(&mut self) -> Option<TraceEvent> {
-        let (at, scheduled) = self.agenda.pop()?;
+        let (at, scheduled) = self.event_queue.pop()?;
         self.now = at;
         self.last_event = Some(at);
         let mut details = Vec::new();
         let cause = self.fire(scheduled, &mut details);
-        self.operate(&mut details);
+        self.drive_membership_changes(&mut details);
         Some(self.record(cause, details))
     }
 
@@ -239,10 +239,10 @@ impl Sim {
         self.step()
     }
 
-    /// Like [`Sim::step_until`], but excludes events due at exactly `moment`, because a command at that
+    /// Like [`Sim::step_until`], but excludes events due at exactly `time`, because a command at that
     /// time comes first.
-    pub fn step_before(&mut self, moment: Time) -> Option<TraceEvent> {
-        self.step_until(moment - Span::from_us(1))
+    pub fn step_before(&mut self, time: Time) -> Option<TraceEvent> {
+        self.step_until(time - Span::from_us(1))
     }
 
     /// Executes the next command or the next scheduled event, whichever is earlier. A command wins a tie
@@ -267,21 +267,21 @@ impl Sim {
 
     /// The earliest time at which a command can be executed: a whole millisecond at which no event has
     /// happened yet. Otherwise [`Sim::play`] could not reproduce the run.
-    pub fn next_moment(&self) -> Time {
+    pub fn next_command_time(&self) -> Time {
         let at = self.now.round_up_to_ms();
         if self.last_event == Some(at) { at + Span::from_ms(1) } else { at }
     }
 
     fn record(&mut self, cause: Cause, details: Vec<Detail>) -> TraceEvent {
-        self.happened += 1;
-        TraceEvent { number: self.happened, at: self.now, cause, details }
+        self.event_count += 1;
+        TraceEvent { number: self.event_count, at: self.now, cause, details }
     }
 
     fn fire(&mut self, scheduled: Scheduled, details: &mut Vec<Detail>) -> Cause {
         match scheduled {
             Scheduled::Deliver(id) => self.deliver(id, details),
             Scheduled::Timer(server, kind) => {
-                self.tell(server, Event::Timer(kind), details);
+                self.deliver_event(server, Event::Timer(kind), details);
                 Cause::TimerFired { server, kind }
             }
             Scheduled::CatchUp(server) => {
@@ -290,7 +290,7 @@ impl Sim {
             }
             Scheduled::SyncDone(server, upto) => self.synced(server, upto, details),
             Scheduled::SyncReport(server, upto) => {
-                self.tell(server, Event::Durable(upto), details);
+                self.deliver_event(server, Event::Durable(upto), details);
                 Cause::SyncReported { server }
             }
             Scheduled::ClientTimeout(client, ask) => {
@@ -309,7 +309,7 @@ impl Sim {
     }
 
     fn server_mut(&mut self, id: ServerId) -> &mut Server {
-        &mut self.servers[usize::from(id.place())]
+        &mut self.servers[usize::from(id.index())]
     }
 
     fn client_mut(&mut self, id: ClientId) -> Option<&mut Client> {
@@ -326,7 +326,7 @@ impl Sim {
         let server = self.server_mut(id);
         server.node = Some(node);
         let recovered = server.disk.stored().clone();
-        self.tell(id, Event::Restart(recovered), details);
+        self.deliver_event(id, Event::Restart(recovered), details);
     }
 
     /// Ends a server's process as a crash does: memory, timers and unsynced writes are lost.
@@ -337,30 +337,30 @@ impl Sim {
 
     /// Ends a server's process but leaves its disk to the caller.
     fn kill_process(&mut self, id: ServerId) {
-        let server = &mut self.servers[usize::from(id.place())];
+        let server = &mut self.servers[usize::from(id.index())];
         for timer in std::mem::take(&mut server.timers).into_values() {
-            self.agenda.cancel(timer.slot);
+            self.event_queue.cancel(timer.slot);
         }
         server.node = None;
         server.paused = false;
         server.backlog.clear();
-        self.agenda.cancel_sync(id);
-        self.agenda.cancel_sync_report(id);
+        self.event_queue.cancel_sync(id);
+        self.event_queue.cancel_sync_report(id);
     }
 
     /// Delivers an event to a server. If its process is paused or still catching up, the event is
     /// appended to the backlog. If the server is down, the event is lost.
-    fn tell(&mut self, id: ServerId, event: Event, details: &mut Vec<Detail>) {
+    fn deliver_event(&mut self, id: ServerId, event: Event, details: &mut Vec<Detail>) {
         if !id.is_in_a_cluster() {
-            return self.tell_machine(id, event, details);
+            return self.deliver_to_machine(id, event, details);
         }
-        let server = &mut self.servers[usize::from(id.place())];
+        let server = &mut self.servers[usize::from(id.index())];
         if !server.paused && server.backlog.is_empty() {
             return self.handle(id, event, details);
         }
         server.backlog.push_back(event);
         if !server.paused {
-            self.agenda.add(self.now, Scheduled::CatchUp(id));
+            self.event_queue.add(self.now, Scheduled::CatchUp(id));
         }
     }
 
@@ -414,30 +414,30 @@ impl Sim {
     }
 
     fn send(&mut self, from: Endpoint, to: Endpoint, content: Content) {
-        self.network.send(self.now, (from, to), content, &self.options, &mut self.agenda);
+        self.network.send(self.now, (from, to), content, &self.options, &mut self.event_queue);
     }
 
     fn set_timer(&mut self, id: ServerId, kind: TimerKind, (shortest, longest): (Span, Span)) {
         self.stop_timer(id, kind);
-        let server = &mut self.servers[usize::from(id.place())];
+        let server = &mut self.servers[usize::from(id.index())];
         let span = if shortest == longest { shortest } else { server.rng.between(shortest, longest) };
-        let slot = self.agenda.add(self.now + span, Scheduled::Timer(id, kind));
+        let slot = self.event_queue.add(self.now + span, Scheduled::Timer(id, kind));
         server.timers.insert(kind, RunningTimer { set: self.now, slot });
     }
 
     fn stop_timer(&mut self, id: ServerId, kind: TimerKind) {
         if let Some(timer) = self.server_mut(id).timers.remove(&kind) {
-            self.agenda.cancel(timer.slot);
+            self.event_queue.cancel(timer.slot);
         }
     }
 
     fn shorten_timer(&mut self, id: ServerId, kind: TimerKind, longest: Span) {
-        let server = &mut self.servers[usize::from(id.place())];
+        let server = &mut self.servers[usize::from(id.index())];
         let Some(timer) = server.timers.get_mut(&kind) else { return };
         let latest = self.now + longest;
         if timer.slot.due > latest {
-            self.agenda.cancel(timer.slot);
-            timer.slot = self.agenda.add(latest, Scheduled::Timer(id, kind));
+            self.event_queue.cancel(timer.slot);
+            timer.slot = self.event_queue.add(latest, Scheduled::Timer(id, kind));
         }
     }
 
@@ -450,14 +450,14 @@ impl Sim {
     /// Restarts the running sync after the disk's speed has changed.
     fn restart_sync(&mut self, id: ServerId) {
         if let Some(upto) = self.server(id).disk.syncing() {
-            self.agenda.cancel_sync(id);
+            self.event_queue.cancel_sync(id);
             self.schedule_sync(id, upto);
         }
     }
 
     fn schedule_sync(&mut self, id: ServerId, upto: WriteId) {
         if let Some(span) = self.server(id).disk.sync_time(self.options.sync) {
-            self.agenda.add(self.now + span, Scheduled::SyncDone(id, upto));
+            self.event_queue.add(self.now + span, Scheduled::SyncDone(id, upto));
         }
     }
 
@@ -468,9 +468,9 @@ impl Sim {
         let after = server.disk.synced();
         details.extend(durable.into_iter().map(|entry| Detail::Durable { server: id, entry }));
         if self.options.sync_report == Span::ZERO {
-            self.tell(id, Event::Durable(upto), details);
+            self.deliver_event(id, Event::Durable(upto), details);
         } else {
-            self.agenda.add(self.now + self.options.sync_report, Scheduled::SyncReport(id, upto));
+            self.event_queue.add(self.now + self.options.sync_report, Scheduled::SyncReport(id, upto));
         }
         self.begin_sync(id);
         Cause::Synced { server: id, upto: (after != before).then_some(after) }
@@ -487,13 +487,13 @@ impl Sim {
         }
         match (flight.from, flight.to, flight.content) {
             (Endpoint::Server(from), Endpoint::Server(to), Content::Message(message)) => {
-                self.tell(to, Event::Receive { from, message }, details);
+                self.deliver_event(to, Event::Receive { from, message }, details);
             }
             (Endpoint::Client(client), Endpoint::Server(to), Content::Request(request)) => {
-                self.tell(to, Event::Request { client, request }, details);
+                self.deliver_event(to, Event::Request { client, request }, details);
             }
             (Endpoint::Client(client), Endpoint::Server(to), Content::View { number, latest }) => {
-                self.tell(to, Event::View { client, number, latest }, details);
+                self.deliver_event(to, Event::View { client, number, latest }, details);
             }
             (Endpoint::Server(server), Endpoint::Client(client), Content::Reply { ask, reply }) => {
                 self.client_receives(client, server, ask, reply, details);

@@ -14,7 +14,7 @@ use model::time::{Span, Time};
 use raft::{AppendAnswer, Body, Message, Reply, Request};
 use std::collections::BTreeMap;
 
-use super::agenda::{Agenda, Scheduled, Slot};
+use super::agenda::{EventQueue, Scheduled, Slot};
 use super::options::Options;
 use super::rng::Stream;
 use super::trace::MessageInfo;
@@ -184,14 +184,14 @@ impl Network {
         (from, to): (Endpoint, Endpoint),
         content: Content,
         options: &Options,
-        agenda: &mut Agenda,
+        event_queue: &mut EventQueue,
     ) {
         let link = self.link(from, to);
         let mut rng = link.rng.fork();
         let delay = rng.between(options.latency, options.latency + options.jitter);
         let lost = rng.up_to(99) < u64::from(options.loss_percent);
-        let doubled = rng.up_to(99) < u64::from(options.duplicate_percent);
-        let mut due = now + link.delay.unwrap_or(delay) + options.regions.way(from, to);
+        let duplicated = rng.up_to(99) < u64::from(options.duplicate_percent);
+        let mut due = now + link.delay.unwrap_or(delay) + options.regions.extra_delay(from, to);
         if !options.reorder {
             due = due.max(link.last_due);
         }
@@ -202,16 +202,16 @@ impl Network {
             _ => lost.then_some(Loss::Chance),
         };
         let flight = Flight { from, to, content, sent: now, due, loss, slot: None };
-        if doubled {
-            self.launch(flight.clone(), agenda);
+        if duplicated {
+            self.launch(flight.clone(), event_queue);
         }
-        self.launch(flight, agenda);
+        self.launch(flight, event_queue);
     }
 
-    fn launch(&mut self, mut flight: Flight, agenda: &mut Agenda) {
+    fn launch(&mut self, mut flight: Flight, event_queue: &mut EventQueue) {
         self.last_id = MessageId(self.last_id.0 + 1);
         self.link(flight.from, flight.to).in_flight += 1;
-        flight.slot = Some(agenda.add(flight.due, Scheduled::Deliver(self.last_id)));
+        flight.slot = Some(event_queue.add(flight.due, Scheduled::Deliver(self.last_id)));
         self.flights.insert(self.last_id, flight);
     }
 
@@ -249,7 +249,7 @@ impl Network {
 
     /// Releases a held link and delivers its queued messages now, in order. Other messages on the link
     /// that are due right now arrive after them.
-    pub fn release(&mut self, now: Time, from: Endpoint, to: Endpoint, agenda: &mut Agenda) {
+    pub fn release(&mut self, now: Time, from: Endpoint, to: Endpoint, event_queue: &mut EventQueue) {
         let link = self.link(from, to);
         if !std::mem::take(&mut link.held) {
             return;
@@ -261,44 +261,44 @@ impl Network {
         let due = self.flights.iter().filter(|(_, flight)| is_due(flight)).map(|(id, _)| *id);
         for id in waited.into_iter().chain(due.collect::<Vec<_>>()) {
             if let Some(flight) = self.flights.get_mut(&id) {
-                flight.slot.take().into_iter().for_each(|slot| agenda.cancel(slot));
+                flight.slot.take().into_iter().for_each(|slot| event_queue.cancel(slot));
                 flight.due = now;
-                flight.slot = Some(agenda.add(now, Scheduled::Deliver(id)));
+                flight.slot = Some(event_queue.add(now, Scheduled::Deliver(id)));
             }
         }
     }
 
     /// Heals every cut link and releases every held one.
-    pub fn heal_all(&mut self, now: Time, agenda: &mut Agenda) {
+    pub fn heal_all(&mut self, now: Time, event_queue: &mut EventQueue) {
         let faulty: Vec<(Endpoint, Endpoint)> = self.faulty_links().map(|(from, to, _)| (from, to)).collect();
         for (from, to) in faulty {
             self.set_cut(from, to, false);
-            self.release(now, from, to, agenda);
+            self.release(now, from, to, event_queue);
         }
     }
 
     /// Removes a message from the network.
-    pub fn take(&mut self, id: MessageId, agenda: &mut Agenda) -> Option<Flight> {
+    pub fn take(&mut self, id: MessageId, event_queue: &mut EventQueue) -> Option<Flight> {
         let flight = self.remove(id)?;
         match flight.slot {
-            Some(slot) => agenda.cancel(slot),
+            Some(slot) => event_queue.cancel(slot),
             None => self.link(flight.from, flight.to).waiting.retain(|waiting| *waiting != id),
         }
         Some(flight)
     }
 
     /// Duplicates a message. The copy arrives right after the original.
-    pub fn duplicate(&mut self, now: Time, id: MessageId, agenda: &mut Agenda) {
+    pub fn duplicate(&mut self, now: Time, id: MessageId, event_queue: &mut EventQueue) {
         if let Some(mut copy) = self.flights.get(&id).cloned() {
             copy.due = copy.due.max(now);
-            self.launch(copy, agenda);
+            self.launch(copy, event_queue);
         }
     }
 
-    pub fn delay(&mut self, now: Time, id: MessageId, by: Span, agenda: &mut Agenda) {
-        if let Some(mut flight) = self.take(id, agenda) {
+    pub fn delay(&mut self, now: Time, id: MessageId, by: Span, event_queue: &mut EventQueue) {
+        if let Some(mut flight) = self.take(id, event_queue) {
             flight.due = flight.due.max(now) + by;
-            flight.slot = Some(agenda.add(flight.due, Scheduled::Deliver(id)));
+            flight.slot = Some(event_queue.add(flight.due, Scheduled::Deliver(id)));
             self.link(flight.from, flight.to).in_flight += 1;
             self.flights.insert(id, flight);
         }

@@ -64,7 +64,7 @@ pub struct Options {
     /// The delay between the end of a sync and the moment at which the server learns about it.
     pub sync_report: Span,
     /// How long a client waits for a reply before it retries at the next server.
-    pub patience: Span,
+    pub client_timeout: Span,
     /// How many times a client tries before it gives up.
     pub tries: u32,
     /// Whether the leader sends "accepted" as soon as a request is in its queue. The outcome
@@ -98,7 +98,7 @@ impl Default for Options {
             snapshot_every: 0,
             session: Span::from_ms(24 * 60 * 60 * 1_000),
             sync_report: Span::ZERO,
-            patience: Span::from_ms(4_000),
+            client_timeout: Span::from_ms(4_000),
             tries: 3,
             tells_accepted: false,
         }
@@ -143,7 +143,7 @@ impl Options {
     }
 
     /// The error message for an option name or value that [`Options::set`] rejects.
-    pub fn why_not(name: &str) -> String {
+    pub fn error_message(name: &str) -> String {
         let is_region = regions::servers(name).is_some();
         let range = Options::table().find(|(known, _)| *known == name).map(|(_, range)| range);
         match range.or(is_region.then_some(0..=MS_MAX)) {
@@ -196,7 +196,7 @@ impl Options {
     /// The maximum delay of a message between two servers, not counting time spent behind earlier
     /// messages.
     pub fn slowest_message(&self) -> Span {
-        self.latency + self.jitter + self.regions.longest_way()
+        self.latency + self.jitter + self.regions.max_extra_delay()
     }
 }
 
@@ -261,7 +261,7 @@ const TABLE: &[Row] = rows! {
     "session-ms" 1..=86_400_000, session: ms;
     "sync-report-ms" 0..=MS_MAX, sync_report: ms;
     "duplicate-percent" 0..=100, duplicate_percent: number;
-    "patience-ms" 10..=MS_MAX, patience: ms;
+    "patience-ms" 10..=MS_MAX, client_timeout: ms;
     "tries" 1..=100, tries: number;
     "customers" 1..=20, customers: number;
     "money" 0..=100_000_000, money: number;

@@ -33,22 +33,23 @@ pub fn quorum(sim: &Sim) -> Option<Quorum> {
 /// can prevent an election in other ways.
 pub fn stuck(sim: &Sim) -> Option<Stuck> {
     let (of, rules) = (sim.members().count(), sim.rules());
-    let circles = circles(sim);
+    let neighborhoods = neighborhoods(sim);
     // An existing leader needs only a replication quorum, not votes. If any server may accept writes, no
     // quorum is needed.
-    let can_sell = |circle: &Circle| {
-        let is_leader = matches!(circle.node.role(), Role::Leader(_));
-        sim.rules().writes == Writes::AnyServer || is_leader && circle.size() >= circle.node.copies_needed()
+    let can_sell = |neighborhood: &Neighborhood| {
+        let is_leader = matches!(neighborhood.node.role(), Role::Leader(_));
+        sim.rules().writes == Writes::AnyServer
+            || is_leader && neighborhood.size() >= neighborhood.node.copies_needed()
     };
-    if circles.iter().any(can_sell) {
+    if neighborhoods.iter().any(can_sell) {
         return None;
     }
     let leader = sim.leader().and_then(|id| sim.node(id));
     let votes = |size: u8| votes_needed(of, size, rules);
     let copies = |size: u8| leader.map_or_else(|| copies_needed(of, size, rules), Node::copies_needed);
     let is_enough = |size: u8| size >= votes(size).max(copies(size));
-    let running = circles.len() as u8;
-    let together = circles.iter().map(|circle| circle.reaches).max().unwrap_or(0);
+    let running = neighborhoods.len() as u8;
+    let together = neighborhoods.iter().map(|neighborhood| neighborhood.reachable).max().unwrap_or(0);
     if !is_enough(running) {
         return Some(Stuck::FewRunning { running, of });
     }
@@ -57,12 +58,14 @@ pub fn stuck(sim: &Sim) -> Option<Stuck> {
     }
     // Votes and entries must be durable before they are acknowledged, so servers with a hanging disk do
     // not count.
-    if !is_enough(circles.iter().map(Circle::size).max().unwrap_or(0)) {
+    if !is_enough(neighborhoods.iter().map(Neighborhood::size).max().unwrap_or(0)) {
         return Some(Stuck::DisksHang);
     }
-    let can_campaign = |circle: &&Circle| circle.saves && circle.size() >= votes(circle.size());
-    let mut candidates = circles.iter().filter(can_campaign);
-    let can_win = |circle: &Circle| circle.willing() >= votes(circle.size());
+    let can_campaign = |neighborhood: &&Neighborhood| {
+        neighborhood.disk_works && neighborhood.size() >= votes(neighborhood.size())
+    };
+    let mut candidates = neighborhoods.iter().filter(can_campaign);
+    let can_win = |neighborhood: &Neighborhood| neighborhood.likely_votes() >= votes(neighborhood.size());
     if leader.is_some() || candidates.clone().any(can_win) {
         return None;
     }
@@ -71,30 +74,30 @@ pub fn stuck(sim: &Sim) -> Option<Stuck> {
 }
 
 /// A running server and the servers that it can reach.
-struct Circle<'a> {
+struct Neighborhood<'a> {
     id: ServerId,
     node: &'a Node,
     /// Whether its own disk works, that is, does not hang.
-    saves: bool,
+    disk_works: bool,
     /// The number of running servers that it can reach, including itself.
-    reaches: u8,
+    reachable: u8,
     /// The reachable servers whose disks do not hang.
     members: Vec<&'a Node>,
 }
 
-impl Circle<'_> {
+impl Neighborhood<'_> {
     fn size(&self) -> u8 {
         self.members.len() as u8
     }
 
     /// How many of `members` would vote for this server, based on its log.
-    fn willing(&self) -> u8 {
+    fn likely_votes(&self) -> u8 {
         let last = self.node.log().last();
         self.members.iter().filter(|voter| voter.vote_refusal(self.id, last, None).is_none()).count() as u8
     }
 }
 
-fn circles(sim: &Sim) -> Vec<Circle<'_>> {
+fn neighborhoods(sim: &Sim) -> Vec<Neighborhood<'_>> {
     let faulty: Vec<(Endpoint, Endpoint)> =
         sim.network().faulty_links().map(|(from, to, _)| (from, to)).collect();
     // A request needs a response, so both directions must work.
@@ -102,13 +105,13 @@ fn circles(sim: &Sim) -> Vec<Circle<'_>> {
         let (one, other) = (Endpoint::Server(one), Endpoint::Server(other));
         !faulty.contains(&(one, other)) && !faulty.contains(&(other, one))
     };
-    let saves = |id: ServerId| sim.server(id).disk.speed != DiskSpeed::Hangs;
-    let circle = |(id, node)| {
+    let disk_works = |id: ServerId| sim.server(id).disk.speed != DiskSpeed::Hangs;
+    let neighborhood = |(id, node)| {
         let reached: Vec<_> = running(sim).filter(|(other, _)| can_talk(id, *other)).collect();
-        let members = reached.iter().filter(|(other, _)| saves(*other)).map(|(_, node)| *node).collect();
-        Circle { id, node, saves: saves(id), reaches: reached.len() as u8, members }
+        let members = reached.iter().filter(|(other, _)| disk_works(*other)).map(|(_, node)| *node).collect();
+        Neighborhood { id, node, disk_works: disk_works(id), reachable: reached.len() as u8, members }
     };
-    running(sim).map(circle).collect()
+    running(sim).map(neighborhood).collect()
 }
 
 fn running(sim: &Sim) -> impl Iterator<Item = (ServerId, &Node)> {
@@ -126,8 +129,8 @@ fn commit(leader: ServerId, node: &Node) -> Option<CommitQuorum> {
     let waits = held > node.mark() && written_in.is_some_and(|written| written < node.generation());
     Some(CommitQuorum {
         leader,
-        known,
+        match_indexes: known,
         held_upto: held.0,
-        written_in: written_in.filter(|_| waits).map(|generation| generation.0),
+        older_generation: written_in.filter(|_| waits).map(|generation| generation.0),
     })
 }

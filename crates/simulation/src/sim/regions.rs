@@ -50,14 +50,14 @@ impl Regions {
     }
 
     /// The extra one-way delay between two endpoints.
-    pub fn way(&self, from: Endpoint, to: Endpoint) -> Span {
+    pub fn extra_delay(&self, from: Endpoint, to: Endpoint) -> Span {
         let (Endpoint::Server(from), Endpoint::Server(to)) = (from, to) else { return Span::ZERO };
         let between = self.iter().filter(|(servers, _)| servers.contains(from) != servers.contains(to));
         between.map(|(_, ping)| ping.halved()).max().unwrap_or_default()
     }
 
     /// The largest extra one-way delay between any two servers.
-    pub fn longest_way(&self) -> Span {
+    pub fn max_extra_delay(&self) -> Span {
         self.iter().map(|(_, ping)| ping.halved()).max().unwrap_or_default()
     }
 }
@@ -80,14 +80,14 @@ mod tests {
         for (name, ms) in [("region-DE", 30), ("region-E", 180)] {
             regions.set(servers(name).expect("a region"), Span::from_ms(ms));
         }
-        let way = |from: &str, to: &str| {
+        let extra_delay = |from: &str, to: &str| {
             let [from, to] = [from, to].map(|end| Endpoint::try_from(end.to_string()).expect("an endpoint"));
-            assert_eq!(regions.way(from, to), regions.way(to, from));
-            regions.way(from, to).ms()
+            assert_eq!(regions.extra_delay(from, to), regions.extra_delay(to, from));
+            regions.extra_delay(from, to).ms()
         };
         let pairs = [("A", "B"), ("A", "D"), ("C", "E"), ("D", "E"), ("client-123", "E")];
-        assert_eq!(pairs.map(|(from, to)| way(from, to)), [0, 15, 90, 90, 0]);
-        assert_eq!(regions.longest_way().ms(), 90);
+        assert_eq!(pairs.map(|(from, to)| extra_delay(from, to)), [0, 15, 90, 90, 0]);
+        assert_eq!(regions.max_extra_delay().ms(), 90);
     }
 
     #[test]

@@ -28,7 +28,7 @@ impl Stream {
 
     /// The stream for one server's timeouts.
     pub fn of_election_timer(seed: u32, server: ServerId) -> Stream {
-        Stream::named(seed, 2, u64::from(server.place()))
+        Stream::named(seed, 2, u64::from(server.index()))
     }
 
     /// The stream for the intervals between user requests.
@@ -38,7 +38,7 @@ impl Stream {
 
     /// The stream for one machine's service times.
     pub fn of_work(seed: u32, machine: ServerId) -> Stream {
-        Stream::named(seed, 4, u64::from(machine.place()))
+        Stream::named(seed, 4, u64::from(machine.index()))
     }
 
     fn named(seed: u32, kind: u64, member: u64) -> Stream {
@@ -57,9 +57,9 @@ impl Stream {
         Stream { state: self.draw() }
     }
 
-    /// An integer from 0 to `most`, uniformly distributed (with a bias below 2^-32).
-    pub fn up_to(&mut self, most: u64) -> u64 {
-        ((u128::from(self.draw()) * (u128::from(most) + 1)) >> 64) as u64
+    /// An integer from 0 to `max`, uniformly distributed (with a bias below 2^-32).
+    pub fn up_to(&mut self, max: u64) -> u64 {
+        ((u128::from(self.draw()) * (u128::from(max) + 1)) >> 64) as u64
     }
 
     /// An exponentially distributed time with this mean.
@@ -163,7 +163,7 @@ fn minus_ln(draw: u64) -> u64 {
 
 fn endpoint_number(endpoint: Endpoint) -> u64 {
     match endpoint {
-        Endpoint::Server(id) => u64::from(id.place()),
+        Endpoint::Server(id) => u64::from(id.index()),
         Endpoint::Client(id) => match id.owner() {
             model::shop::Owner::Customer(number) => 0x100 + u64::from(number),
             model::shop::Owner::Shop => 0x100,
@@ -237,7 +237,7 @@ mod tests {
 
     #[test]
     fn streams_with_different_names_differ() {
-        let [a, b] = [0, 1].map(|place| Endpoint::Server(ServerId::new(place)));
+        let [a, b] = [0, 1].map(|index| Endpoint::Server(ServerId::new(index)));
         let mut draws = vec![
             Stream::of_link(1, a, b).draw(),
             Stream::of_link(1, b, a).draw(),
@@ -253,7 +253,7 @@ mod tests {
 
     /// The election timeouts of a cluster of five, drawn again in each round.
     fn timeouts(rounds: usize) -> Vec<[Span; 5]> {
-        let mut streams = [0, 1, 2, 3, 4].map(|place| Stream::of_election_timer(1, ServerId::new(place)));
+        let mut streams = [0, 1, 2, 3, 4].map(|index| Stream::of_election_timer(1, ServerId::new(index)));
         let mut round = || streams.each_mut().map(|stream| stream.between(SHORTEST, SHORTEST.doubled()));
         (0..rounds).map(|_| round()).collect()
     }

@@ -51,7 +51,7 @@ impl Server {
     }
 
     /// The number of events in the backlog of a process that is paused, or has just resumed.
-    pub fn waiting(&self) -> usize {
+    pub fn backlog_len(&self) -> usize {
         self.backlog.len()
     }
 

@@ -1,11 +1,11 @@
 //! A seeded random number generator, and random arguments for calls. The fixed seeds make the randomized
 //! tests reproducible.
 
-use written::{Shape, Signature, Slot, Type};
+use written::{Argument, Shape, Signature, Type};
 
-pub struct Chance(pub u64);
+pub struct Rng(pub u64);
 
-impl Chance {
+impl Rng {
     /// SplitMix64.
     pub fn next(&mut self) -> u64 {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
@@ -18,7 +18,7 @@ impl Chance {
         (self.next() % end as u64) as usize
     }
 
-    pub fn of<'a, T: ?Sized>(&mut self, all: &[&'a T]) -> &'a T {
+    pub fn choose<'a, T: ?Sized>(&mut self, all: &[&'a T]) -> &'a T {
         all[self.below(all.len())]
     }
 
@@ -32,12 +32,13 @@ impl Chance {
     }
 
     /// Random arguments for a call. Every list parameter gets `list`.
-    pub fn slots<'a>(&mut self, signature: &Signature, list: &'a [i64]) -> Vec<Slot<'a>> {
+    pub fn arguments<'a>(&mut self, signature: &Signature, list: &'a [i64]) -> Vec<Argument<'a>> {
         let parameters = signature.parameters.iter().flat_map(|(_, shape)| match shape {
             Shape::Value(kind) => vec![*kind],
             Shape::Record(fields) => fields.iter().map(|(_, kind)| *kind).collect(),
         });
-        let slot = |kind| if kind == Type::List { Slot::List(list) } else { Slot::Number(self.small()) };
+        let slot =
+            |kind| if kind == Type::List { Argument::List(list) } else { Argument::Number(self.small()) };
         parameters.map(slot).collect()
     }
 }

@@ -3,13 +3,13 @@
 
 use written::Program;
 
-use crate::chance::Chance;
+use crate::chance::Rng;
 use crate::signatures::{SIGNATURES, nth};
-use crate::twins::{Given, twins};
+use crate::twins::{Arguments, twins};
 
 /// The name and source of each function in `right.txt` and `decisions.toml`.
-pub fn codes() -> Vec<(String, String)> {
-    let right = Program::read(include_str!("../right.txt"), &SIGNATURES).expect("a right program");
+pub fn sample_solutions() -> Vec<(String, String)> {
+    let right = Program::compile(include_str!("../right.txt"), &SIGNATURES).expect("a right program");
     let right = SIGNATURES.iter().enumerate().map(|(nth, signature)| {
         (signature.name.to_string(), right.source(nth).expect(signature.name).to_string())
     });
@@ -28,22 +28,27 @@ fn without_space(text: &str) -> String {
 }
 
 #[test]
-fn every_answer_computes_what_it_computes_in_rust() {
-    let codes = codes();
-    assert!(codes.len() > 40, "{}", codes.len());
-    for (name, code) in codes {
-        let program = Program::read(&code, &SIGNATURES).unwrap_or_else(|mistake| panic!("{code}\n{mistake}"));
+fn every_sample_solution_matches_its_rust_version() {
+    let sample_solutions = sample_solutions();
+    assert!(sample_solutions.len() > 40, "{}", sample_solutions.len());
+    for (name, code) in sample_solutions {
+        let program =
+            Program::compile(&code, &SIGNATURES).unwrap_or_else(|diagnostic| panic!("{code}\n{diagnostic}"));
         let body = format!("{{{}}}", program.body(nth(&name)).expect("a body"));
-        let same = |twin: &str| without_space(twin) == without_space(&body);
+        let same = |reference: &str| without_space(reference) == without_space(&body);
         let twins = twins(&name);
-        let (_, twin) =
-            twins.iter().find(|(twin, _)| same(twin)).unwrap_or_else(|| panic!("no twin: {code}"));
-        let mut chance = Chance(1);
+        let (_, reference) =
+            twins.iter().find(|(reference, _)| same(reference)).unwrap_or_else(|| panic!("no twin: {code}"));
+        let mut rng = Rng(1);
         for _ in 0..1_000 {
-            let list = chance.list();
-            let given = chance.slots(&SIGNATURES[nth(&name)], &list);
-            let parts = program.explain(nth(&name), &given).expect("the function");
-            assert_eq!(parts.last().expect("an answer").value, twin(Given::new(&given)), "{code}\n{given:?}");
+            let list = rng.list();
+            let arguments = rng.arguments(&SIGNATURES[nth(&name)], &list);
+            let parts = program.explain(nth(&name), &arguments).expect("the function");
+            assert_eq!(
+                parts.last().expect("an answer").value,
+                reference(Arguments::new(&arguments)),
+                "{code}\n{arguments:?}"
+            );
         }
     }
 }

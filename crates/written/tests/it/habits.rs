@@ -3,11 +3,11 @@
 
 use written::Program;
 
-use crate::chance::Chance;
-use crate::signatures::{SIGNATURES, around, nth};
+use crate::chance::Rng;
+use crate::signatures::{SIGNATURES, nth, wrap_body};
 
 /// Each case is a function name, a body that must compile as it is, and the equivalent in plain Rust.
-const HABITS: &[(&str, &str, &str)] = &[
+const FOREIGN_BODIES: &[(&str, &str, &str)] = &[
     // JavaScript
     ("is_majority", "return count === servers", "count == servers"),
     ("is_majority", "return count !== servers;", "count != servers"),
@@ -47,7 +47,7 @@ const HABITS: &[(&str, &str, &str)] = &[
 ];
 
 /// Complete functions, all equivalent to `count > servers`.
-const HEADS: &[&str] = &[
+const FOREIGN_FUNCTIONS: &[&str] = &[
     "\u{feff}fn is_majority(count, servers) { count > servers }",
     "pub fn is_majority(count: i64, servers: i64) -> bool { count > servers }",
     "function is_majority(count, servers) { return count > servers; }",
@@ -56,24 +56,29 @@ const HEADS: &[&str] = &[
     "/* Is that enough? */ fn is_majority(yes, all,) { yes > all }",
 ];
 
-fn assert_same(name: &str, written: &str, usual: &str) {
-    let program =
-        |text: &str| Program::read(text, &SIGNATURES).unwrap_or_else(|mistake| panic!("{text}\n{mistake}"));
-    let (written, usual) = (program(written), program(usual));
-    let mut chance = Chance(7);
+fn assert_same(name: &str, foreign: &str, rust: &str) {
+    let program = |text: &str| {
+        Program::compile(text, &SIGNATURES).unwrap_or_else(|diagnostic| panic!("{text}\n{diagnostic}"))
+    };
+    let (foreign, rust) = (program(foreign), program(rust));
+    let mut rng = Rng(7);
     for _ in 0..200 {
-        let list = chance.list();
-        let given = chance.slots(&SIGNATURES[nth(name)], &list);
-        assert_eq!(written.call(nth(name), &given), usual.call(nth(name), &given), "{written:?} {given:?}");
+        let list = rng.list();
+        let arguments = rng.arguments(&SIGNATURES[nth(name)], &list);
+        assert_eq!(
+            foreign.call(nth(name), &arguments),
+            rust.call(nth(name), &arguments),
+            "{foreign:?} {arguments:?}"
+        );
     }
 }
 
 #[test]
-fn habits_are_understood() {
-    for (name, written, usual) in HABITS {
-        assert_same(name, &around(name, written), &around(name, usual));
+fn foreign_syntax_is_accepted() {
+    for (name, foreign, rust) in FOREIGN_BODIES {
+        assert_same(name, &wrap_body(name, foreign), &wrap_body(name, rust));
     }
-    for head in HEADS {
-        assert_same("is_majority", head, &around("is_majority", "count > servers"));
+    for head in FOREIGN_FUNCTIONS {
+        assert_same("is_majority", head, &wrap_body("is_majority", "count > servers"));
     }
 }

@@ -3,7 +3,7 @@
 
 use written::Program;
 
-use crate::signatures::{SIGNATURES, around};
+use crate::signatures::{SIGNATURES, wrap_body};
 
 /// Marks a case that has no suggested fix.
 const NONE: &str = "";
@@ -103,7 +103,7 @@ const BODIES: &[(&str, &str, &str, &str)] = &[
 
 /// Cases with complete sources: the invalid source, the expected message, and the source after applying
 /// the fix.
-const TEXTS: &[(&str, &str, &str)] = &[
+const SOURCES: &[(&str, &str, &str)] = &[
     ("fn is_majority(count servers) { true }", "Missing here: ,", "fn is_majority(count, servers) { true }"),
     (
         "fn is_majority(count) { true }",
@@ -141,47 +141,48 @@ const TEXTS: &[(&str, &str, &str)] = &[
 ];
 
 /// Compiles the source, and returns the error message and the source with the suggested fix applied.
-fn told(source: &str) -> (String, String) {
-    let Err(mistake) = Program::read(source, &SIGNATURES) else { return Default::default() };
-    let said = mistake.to_string().split_once(": ").map(|(_, said)| said.to_string());
-    (said.unwrap_or_default(), mistake.repair.map(|repair| repair.apply(source)).unwrap_or_default())
+fn diagnosis(source: &str) -> (String, String) {
+    let Err(diagnostic) = Program::compile(source, &SIGNATURES) else { return Default::default() };
+    let message = diagnostic.to_string().split_once(": ").map(|(_, message)| message.to_string());
+    (message.unwrap_or_default(), diagnostic.fix.map(|fix| fix.apply(source)).unwrap_or_default())
 }
 
 #[test]
-fn one_sentence_and_one_repair() {
-    let bodies = BODIES.iter().map(|(name, body, sentence, repaired)| {
-        let repaired = if *repaired == NONE { NONE.to_string() } else { around(name, repaired) };
-        (around(name, body), *sentence, repaired)
+fn each_error_has_the_expected_message_and_fix() {
+    let bodies = BODIES.iter().map(|(name, body, expected_message, fixed)| {
+        let fixed = if *fixed == NONE { NONE.to_string() } else { wrap_body(name, fixed) };
+        (wrap_body(name, body), *expected_message, fixed)
     });
-    let texts =
-        TEXTS.iter().map(|(text, sentence, repaired)| (text.to_string(), *sentence, repaired.to_string()));
+    let texts = SOURCES
+        .iter()
+        .map(|(text, expected_message, fixed)| (text.to_string(), *expected_message, fixed.to_string()));
     let mut wrong = String::new();
-    for (source, sentence, repaired) in bodies.chain(texts) {
-        let told = told(&source);
-        if told != (sentence.to_string(), repaired.clone()) {
-            wrong += &format!("{source}\n  {}\n  {}\n", told.0, told.1);
+    for (source, expected_message, fixed) in bodies.chain(texts) {
+        let diagnosis = diagnosis(&source);
+        if diagnosis != (expected_message.to_string(), fixed.clone()) {
+            wrong += &format!("{source}\n  {}\n  {}\n", diagnosis.0, diagnosis.1);
         }
-        if let Err(mistake) = Program::read(&repaired, &SIGNATURES) {
-            wrong += &format!("{repaired}\n  {mistake}\n");
+        if let Err(diagnostic) = Program::compile(&fixed, &SIGNATURES) {
+            wrong += &format!("{fixed}\n  {diagnostic}\n");
         }
     }
     assert!(wrong.is_empty(), "\n{wrong}");
 }
 
 #[test]
-fn a_mistake_says_where_it_is() {
-    let mistake =
-        Program::read("fn committed(목록) {\n  // 정렬\n  copeis[0]\n}", &SIGNATURES).expect_err("a typo");
-    assert_eq!((mistake.line, mistake.column), (1, 14));
+fn a_diagnostic_has_a_line_and_column() {
+    let diagnostic =
+        Program::compile("fn committed(목록) {\n  // 정렬\n  copeis[0]\n}", &SIGNATURES).expect_err("a typo");
+    assert_eq!((diagnostic.line, diagnostic.column), (1, 14));
     let source = "fn committed(copies) {\r\n  /* 정렬 */ copeis[0]\r\n}";
-    let mistake = Program::read(source, &SIGNATURES).expect_err("a typo");
-    assert_eq!((mistake.line, mistake.column, &source[mistake.place.range()]), (2, 12, "copeis"));
+    let diagnostic = Program::compile(source, &SIGNATURES).expect_err("a typo");
+    assert_eq!((diagnostic.line, diagnostic.column, &source[diagnostic.range.to_range()]), (2, 12, "copeis"));
 }
 
 #[test]
-fn whoever_passes_a_text_on_does_not_hide_its_mistake() {
+fn interning_invalid_source_does_not_hide_its_error() {
     let text = "fn is_majority(count, servers) { coumt > 1 }";
-    let unread = Program::unread(text, &SIGNATURES);
-    assert_eq!(unread.call(0, &[]), None);
-    assert!(Program::read(text, &SIGNATURES).is_err());
+    let interned = Program::intern(text, &SIGNATURES);
+    assert_eq!(interned.call(0, &[]), None);
+    assert!(Program::compile(text, &SIGNATURES).is_err());
 }

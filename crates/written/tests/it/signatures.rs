@@ -7,6 +7,6 @@ pub fn nth(name: &str) -> usize {
 }
 
 /// Wraps a body in the header and braces of the named function.
-pub fn around(name: &str, body: &str) -> String {
-    format!("{} {{ {body} }}", SIGNATURES[nth(name)].head())
+pub fn wrap_body(name: &str, body: &str) -> String {
+    format!("{} {{ {body} }}", SIGNATURES[nth(name)].header())
 }

@@ -6,23 +6,23 @@
 use std::cmp::{max, min};
 use std::ops::Index;
 
-use written::Slot;
+use written::Argument;
 
 /// An iterator over the arguments of a call.
-pub struct Given<'a>(std::slice::Iter<'a, Slot<'a>>);
+pub struct Arguments<'a>(std::slice::Iter<'a, Argument<'a>>);
 
-impl<'a> Given<'a> {
-    pub fn new(slots: &'a [Slot<'a>]) -> Given<'a> {
-        Given(slots.iter())
+impl<'a> Arguments<'a> {
+    pub fn new(slots: &'a [Argument<'a>]) -> Arguments<'a> {
+        Arguments(slots.iter())
     }
 
     fn number(&mut self) -> i64 {
-        let Some(Slot::Number(number)) = self.0.next() else { panic!("a number") };
+        let Some(Argument::Number(number)) = self.0.next() else { panic!("a number") };
         *number
     }
 
     fn list(&mut self) -> List {
-        let Some(Slot::List(items)) = self.0.next() else { panic!("a list") };
+        let Some(Argument::List(items)) = self.0.next() else { panic!("a list") };
         List(items.to_vec())
     }
 }
@@ -70,7 +70,7 @@ macro_rules! take {
 
 /// A function's body as text, and its compiled version, which formats its result in the language's
 /// syntax.
-pub type Twin = (&'static str, fn(Given) -> String);
+pub type Twin = (&'static str, fn(Arguments) -> String);
 
 macro_rules! twin {
     (($($parameter:ident: $shape:tt),*) $body:block) => {

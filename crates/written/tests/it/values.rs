@@ -3,12 +3,13 @@
 
 use std::collections::BTreeSet;
 
-use written::{Program, Slot};
+use written::{Argument, Program};
 
-use crate::signatures::{SIGNATURES, around, nth};
+use crate::signatures::{SIGNATURES, nth, wrap_body};
 
 fn program(name: &str, body: &str) -> Program {
-    Program::read(&around(name, body), &SIGNATURES).unwrap_or_else(|mistake| panic!("{body}\n{mistake}"))
+    Program::compile(&wrap_body(name, body), &SIGNATURES)
+        .unwrap_or_else(|diagnostic| panic!("{body}\n{diagnostic}"))
 }
 
 /// Arithmetic saturates instead of overflowing, and division by zero yields 0.
@@ -32,9 +33,9 @@ fn every_operation_has_a_result() {
         ("if shortest > 3 { 1_000 } else if random > 3 { 2 } else { 3 }", 3, 3, 3),
         ("let x = if shortest > 3 { random } else { 0 }; x + 1", 4, 1, 2),
     ] {
-        let given = [Slot::Number(shortest), Slot::Number(random)];
+        let arguments = [Argument::Number(shortest), Argument::Number(random)];
         assert_eq!(
-            program("election_timeout", body).call(nth("election_timeout"), &given),
+            program("election_timeout", body).call(nth("election_timeout"), &arguments),
             Some(expected),
             "{body}"
         );
@@ -58,36 +59,36 @@ fn lists_can_be_read_but_not_changed() {
         ("copies.sorted()[6]", 0),
         ("let sorted = copies.sorted(); copies[1] + sorted.len()", 4),
     ] {
-        let answer = program("committed", body).call(nth("committed"), &[Slot::List(&copies)]);
+        let answer = program("committed", body).call(nth("committed"), &[Argument::List(&copies)]);
         assert_eq!(answer, Some(expected), "{body}");
     }
     assert_eq!(
-        program("committed", "copies.sorted()[0]").call(nth("committed"), &[Slot::List(&[])]),
+        program("committed", "copies.sorted()[0]").call(nth("committed"), &[Argument::List(&[])]),
         Some(0)
     );
 }
 
 /// If the caller passes too few arguments, the rest default to 0 or an empty list.
 #[test]
-fn missing_arguments_do_no_harm() {
+fn missing_arguments_get_default_values() {
     assert_eq!(
         program("election_timeout", "shortest + random + 1").call(nth("election_timeout"), &[]),
         Some(1)
     );
-    assert_eq!(program("committed", "copies.len()").call(nth("committed"), &[Slot::Number(3)]), Some(0));
+    assert_eq!(program("committed", "copies.len()").call(nth("committed"), &[Argument::Number(3)]), Some(0));
     assert_eq!(program("committed", "1").call(nth("confirmed"), &[]), None);
     assert_eq!(program("committed", "1").call(99, &[]), None);
 }
 
-fn explained(name: &str, body: &str, given: &[Slot]) -> Vec<String> {
+fn explained(name: &str, body: &str, arguments: &[Argument]) -> Vec<String> {
     let program = program(name, body);
-    let parts = program.explain(nth(name), given).expect("the function");
-    parts.iter().map(|part| format!("{} = {}", &program.text()[part.place.range()], part.value)).collect()
+    let parts = program.explain(nth(name), arguments).expect("the function");
+    parts.iter().map(|part| format!("{} = {}", &program.text()[part.range.to_range()], part.value)).collect()
 }
 
 #[test]
-fn each_part_that_was_reached_has_a_value() {
-    let (two, five) = (Slot::Number(2), Slot::Number(5));
+fn each_evaluated_expression_has_a_value() {
+    let (two, five) = (Argument::Number(2), Argument::Number(5));
     assert_eq!(
         explained("is_majority", "count > servers / 2", &[two, five]),
         ["count = 2", "servers = 5", "2 = 2", "servers / 2 = 2", "count > servers / 2 = false"]
@@ -109,7 +110,7 @@ fn each_part_that_was_reached_has_a_value() {
         explained(
             "committed",
             "let sorted = copies.sorted(); sorted[(1 + 1) / 2]",
-            &[Slot::List(&[3, 1, 2])]
+            &[Argument::List(&[3, 1, 2])]
         ),
         [
             "copies = [3, 1, 2]",
@@ -135,7 +136,7 @@ fn each_part_that_was_reached_has_a_value() {
 }
 
 #[test]
-fn a_program_is_its_text() {
+fn programs_are_compared_by_their_text() {
     let (one, other) = (program("committed", "1"), program("committed", "2"));
     assert_eq!(one, program("committed", "1"));
     assert_eq!(BTreeSet::from([other, one, program("committed", "2")]).len(), 2);
