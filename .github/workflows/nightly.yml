@@ -35,7 +35,7 @@ jobs:
             options: --rule pre-vote=off --rule check-quorum=off
           # The same decisions, but written in the language of visitors.
           - part: 8
-            options: --code crates/written/tests/right.txt
+            options: --code crates/dsl/tests/right.txt
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:

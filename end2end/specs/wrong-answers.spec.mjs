@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { test, expect } from '../support/test.mjs';
 
-const table = readFileSync(new URL('../../crates/written/tests/decisions.toml', import.meta.url), 'utf8');
+const table = readFileSync(new URL('../../crates/dsl/tests/decisions.toml', import.meta.url), 'utf8');
 
 /** Every headline that may come, and the customer in the picture who fits it. Other harm is not seen on people. */
 const SEEN = {

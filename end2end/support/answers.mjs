@@ -1,7 +1,7 @@
 // "Write it yourself": the right answers, in the order of the tasks.
 import { readFileSync } from 'node:fs';
 
-const file = readFileSync(new URL('../../crates/written/tests/right.txt', import.meta.url), 'utf8');
+const file = readFileSync(new URL('../../crates/dsl/tests/right.txt', import.meta.url), 'utf8');
 const functions = file.matchAll(/^fn (\w+).*\n([^]*?)\n}/gm);
 
 /** By the names of their functions. */

@@ -1,6 +1,7 @@
 //! Tests user code on simulated clusters. Correct code must behave like the built-in decisions, no code
 //! may cause a panic, and the hunt must find typical bugs and blame the right call.
 
+use dsl::{Shape, Signature, Type};
 use model::decisions::SIGNATURES;
 use model::rules::{Rule, Rules};
 use model::wire::{FromWorker, Start, ToWorker};
@@ -11,9 +12,8 @@ use simulation::script::{self, Script};
 use simulation::share::{self, SharedRun};
 use simulation::sim::{ENGINE, TraceEvent};
 use tests::World;
-use written::{Shape, Signature, Type};
 
-const RIGHT: &str = include_str!("../../crates/written/tests/right.txt");
+const RIGHT: &str = include_str!("../../crates/dsl/tests/right.txt");
 
 fn user_code(text: &str) -> Rules {
     Rule::read_from("written", text).unwrap().into()

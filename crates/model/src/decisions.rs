@@ -6,12 +6,12 @@
 //! Fields and return values may be added, but existing names must not change, because shared links
 //! contain user code.
 
+use dsl::Shape::{Record, Value};
+use dsl::Type::{Flag, List, Number, Word};
+use dsl::{Program, Signature};
 use serde::{Deserialize, Serialize};
-use written::Shape::{Record, Value};
-use written::Type::{Flag, List, Number, Word};
-use written::{Program, Signature};
 
-pub use written::{Shape, Type};
+pub use dsl::{Shape, Type};
 
 /// Identifies a decision function. The variants are in the same order as [`SIGNATURES`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

@@ -6,9 +6,9 @@ use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::str::FromStr;
 
+use dsl::{Diagnostic, Program};
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
-use written::{Diagnostic, Program};
 
 use crate::decisions::SIGNATURES;
 use crate::plain::{FieldValue, Fields};

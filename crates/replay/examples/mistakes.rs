@@ -1,5 +1,5 @@
 //! Generates `docs/written.md`, a report on which bugs in user code the hunt finds and how long it
-//! takes. The wrong answers come from `crates/written/tests/decisions.toml`. Run it with `cargo run -p
+//! takes. The wrong answers come from `crates/dsl/tests/decisions.toml`. Run it with `cargo run -p
 //! replay --example mistakes > docs/written.md`.
 
 use std::time::Instant;
@@ -22,7 +22,7 @@ column. To regenerate this page, run `cargo run -p replay --example mistakes > d
 
 fn main() {
     let table: toml::Table =
-        include_str!("../../written/tests/decisions.toml").parse().expect("the table of mistakes");
+        include_str!("../../dsl/tests/decisions.toml").parse().expect("the table of mistakes");
     print!("{HEAD}");
     for function in table["function"].as_array().expect("functions") {
         let name = function["name"].as_str().expect("a name");

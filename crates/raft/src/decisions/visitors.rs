@@ -7,8 +7,8 @@
 
 use std::fmt::Debug;
 
+use dsl::{Argument, Program, Type};
 use model::decisions::Decision;
-use written::{Argument, Program, Type};
 
 use super::known::*;
 use super::*;

@@ -5,8 +5,8 @@
 use std::cell::RefCell;
 use std::fmt::Debug;
 
+use dsl::{Argument, Program, Shape, TracedExpr};
 use model::decisions::Decision;
-use written::{Argument, Program, Shape, TracedExpr};
 
 /// One recorded call to user code.
 #[derive(Clone, Debug)]

@@ -1,10 +1,10 @@
 //! Collects the functions that one student or team submitted. They are extracted from the submission's
 //! files or, if there are none, from a share link.
 
+use dsl::Program;
 use model::decisions::SIGNATURES;
 use model::rules::Rule;
 use simulation::share::{self, Unreadable};
-use written::Program;
 
 use super::files::Entry;
 use super::text::functions;

@@ -2,7 +2,7 @@
 //! request carries an earlier counterexample, that run is replayed instead, to check whether the new
 //! code still breaks a promise.
 
-use written::{Diagnostic, Fix, Program, TextRange};
+use dsl::{Diagnostic, Fix, Program, TextRange};
 
 use super::Driver;
 use crate::hunt::{Plan, Shrunk, blame};

@@ -1,8 +1,8 @@
 //! Converts a traced call to user code into an evaluation for the editor: which server called which
 //! function, with what inputs, and the value of each subexpression.
 
+use dsl::Program;
 use raft::decisions::TracedCall;
-use written::Program;
 
 use super::frame::last_entries;
 use crate::sim::{Cause, Detail, Sim, TraceEvent};
@@ -14,11 +14,8 @@ use model::ids::{Endpoint, Index, ServerId};
 /// server.
 pub fn evaluation(code: Program, event: &TraceEvent, call: &TracedCall, logs: Logs) -> Option<Evaluation> {
     let parts = call.explain(code).into_iter();
-    let expr_value = |part: written::TracedExpr| ExprValue {
-        begin: part.range.begin,
-        end: part.range.end,
-        value: part.value,
-    };
+    let expr_value =
+        |part: dsl::TracedExpr| ExprValue { begin: part.range.begin, end: part.range.end, value: part.value };
     Some(Evaluation {
         at: event.at,
         server: decider(event)?,

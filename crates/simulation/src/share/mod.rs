@@ -21,6 +21,7 @@ use base64::Engine as _;
 use base64::alphabet::URL_SAFE;
 use base64::engine::general_purpose::{GeneralPurpose, NO_PAD};
 use crc::{CRC_16_IBM_SDLC, Crc};
+use dsl::Diagnostic;
 use model::command::{Command, Timed};
 use model::host::address::AT_MS_MAX;
 use model::lesson::LessonId;
@@ -30,7 +31,6 @@ use model::wire::{Part, Start};
 use percent_encoding::percent_decode;
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
-use written::Diagnostic;
 
 use crate::sim::{ENGINE, Options};
 

@@ -6,7 +6,7 @@
 use std::cmp::{max, min};
 use std::ops::Index;
 
-use written::Argument;
+use dsl::Argument;
 
 /// An iterator over the arguments of a call.
 pub struct Arguments<'a>(std::slice::Iter<'a, Argument<'a>>);

@@ -1,7 +1,7 @@
 //! Fuzz tests: no input may make the compiler or the interpreter panic, suggested fixes must not loop,
 //! and the size limits must hold.
 
-use written::{Argument, DEPTH_MAX, LIST_MAX, Program, SOURCE_MAX, STEPS_MAX};
+use dsl::{Argument, DEPTH_MAX, LIST_MAX, Program, SOURCE_MAX, STEPS_MAX};
 
 use crate::chance::Rng;
 use crate::decisions::sample_solutions;

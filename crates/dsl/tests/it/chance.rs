@@ -1,7 +1,7 @@
 //! A seeded random number generator, and random arguments for calls. The fixed seeds make the randomized
 //! tests reproducible.
 
-use written::{Argument, Shape, Signature, Type};
+use dsl::{Argument, Shape, Signature, Type};
 
 pub struct Rng(pub u64);
 

@@ -1,5 +1,5 @@
 //! Benchmarks calls to compiled decision functions. Their speed matters because a hunt calls them in
-//! every run. Run with `cargo bench -p written`.
+//! every run. Run with `cargo bench -p dsl`.
 
 // Benchmarks run natively only.
 #[cfg(target_arch = "wasm32")]
@@ -17,7 +17,7 @@ mod signatures;
 #[cfg(not(target_arch = "wasm32"))]
 mod call {
     use divan::{Bencher, black_box};
-    use written::{Argument, Program};
+    use dsl::{Argument, Program};
 
     use crate::signatures::{SIGNATURES, nth, wrap_body};
 

@@ -1,7 +1,7 @@
 //! Checks that syntax from other languages, and typographic characters, are accepted and behave like
 //! their Rust equivalents.
 
-use written::Program;
+use dsl::Program;
 
 use crate::chance::Rng;
 use crate::signatures::{SIGNATURES, nth, wrap_body};

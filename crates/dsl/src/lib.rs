@@ -5,7 +5,7 @@
 //! calls the functions by index:
 //!
 //! ```
-//! use written::{Program, Shape, Signature, Slot, Type};
+//! use dsl::{Program, Shape, Signature, Slot, Type};
 //!
 //! static QUESTIONS: [Signature; 1] = [Signature {
 //!     name: "is_majority",

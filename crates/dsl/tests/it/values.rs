@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use written::{Argument, Program};
+use dsl::{Argument, Program};
 
 use crate::signatures::{SIGNATURES, nth, wrap_body};
 

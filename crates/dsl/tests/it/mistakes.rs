@@ -1,7 +1,7 @@
 //! Checks the message and position of diagnostics, and that applying a suggested fix yields code that
 //! compiles.
 
-use written::Program;
+use dsl::Program;
 
 use crate::signatures::{SIGNATURES, wrap_body};
 

@@ -1,7 +1,7 @@
 //! Checks that every right and wrong sample solution gives the same results in the interpreter as when
 //! it is compiled as Rust.
 
-use written::Program;
+use dsl::Program;
 
 use crate::chance::Rng;
 use crate::signatures::{SIGNATURES, nth};
