@@ -14,6 +14,8 @@ use anyhow::{Context, Result, bail};
 use lexopt::Arg::Long;
 use lexopt::ValueExt;
 
+use test::Scope;
+
 const HELP: &str = "\
 cargo xtask <command>
 
@@ -21,6 +23,7 @@ cargo xtask <command>
                         --no-open. With Trunk, build it again after each change.
   test [--all]          Run every check. --all adds half an hour of random runs, Safari's engine on
                         Debian, and Firefox, which must be installed (or named in FIREFOX).
+  test --quick          Run only the format check, the lints and the native tests. Needs no Node.js.
   update                Renew what tests can write themselves: the event lists in tests/scripts/, the
                         known runs, and tables of docs/contract.md.
   dist [--site URL]     Write the site into dist/ and print its sizes. URL is the address at which it
@@ -48,8 +51,9 @@ fn run() -> Result<()> {
     let arguments: Vec<&str> = arguments.iter().map(String::as_str).collect();
     match arguments[..] {
         ["serve", ref options @ ..] => serve::run(options),
-        ["test"] => test::run(false),
-        ["test", "--all"] => test::run(true),
+        ["test", "--quick"] => test::run(Scope::Quick),
+        ["test"] => test::run(Scope::Default),
+        ["test", "--all"] => test::run(Scope::All),
         ["update"] => test::update(),
         ["dist", ref options @ ..] => dist::build(site(options)?.as_deref()),
         ["release", ref options @ ..] => dist::release(site(options)?.as_deref()),

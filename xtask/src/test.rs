@@ -32,8 +32,19 @@ impl Checks {
     }
 }
 
-/// With `all`, the random runs try more combinations of rules, and other browsers are tested, too.
-pub fn run(all: bool) -> Result<()> {
+/// How much `cargo xtask test` checks.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Scope {
+    /// Format, lints and native tests.
+    Quick,
+    /// Also the release build and the tests in Chromium.
+    Default,
+    /// Also many more random runs, and the other browsers.
+    All,
+}
+
+pub fn run(scope: Scope) -> Result<()> {
+    let all = scope == Scope::All;
     let mut checks = Checks::default();
     checks.run("format", || cargo(&["fmt", "--all", "--check"]));
     checks.run("lints", || {
@@ -57,7 +68,7 @@ pub fn run(all: bool) -> Result<()> {
         }
         tools::run(&mut tests)
     });
-    if checks.run("release build", || dist::build(None)) {
+    if scope != Scope::Quick && checks.run("release build", || dist::build(None)) {
         checks.run("scripts", scripts);
         checks.run("browser tests", || browser_tests(all));
         if all {
