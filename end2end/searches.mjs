@@ -1,4 +1,4 @@
-// Measures how long "Break it for me" takes, in Chromium, and writes the table docs/searches.md.
+// Measures how long "Break it for me" takes, in Chromium, and writes the table docs/reports/searches.md.
 //
 //   cargo xtask dist && node end2end/searches.mjs [searches for each word, 20 by default]
 import { writeFileSync } from 'node:fs';
@@ -30,7 +30,7 @@ try {
     tasks.push(`| \`${task}\` | ${(all.sort((one, other) => one - other)[1] / 1_000).toFixed(1)} |`);
     console.log(tasks.at(-1));
   }
-  writeFileSync(new URL('../docs/searches.md', import.meta.url), text(rows, tasks));
+  writeFileSync(new URL('../docs/reports/searches.md', import.meta.url), text(rows, tasks));
 } finally {
   await browser.close();
   stop();

@@ -3,11 +3,11 @@
 
 use model::command::{Command, Refusal, Timed};
 use model::frame::{Account, Frame, Line, Mark, MessageKind, Track};
-use model::history::History;
 use model::ids::{ClientId, ServerId};
 use model::rules::Rule;
 use model::shop::Item;
 use model::time::Time;
+use model::timeline::History;
 use model::wire::{Done, FromWorker, Start, ToWorker};
 use model::words::Words;
 use simulation::driver::Driver;
@@ -194,7 +194,7 @@ pub fn rule(text: &str) -> Rule {
 }
 
 pub fn words(lang: &str) -> Words {
-    let languages = model::texts::load(&model::texts::folder()).expect("the folder of the words");
+    let languages = model::words::load::load(&model::words::load::folder()).expect("the folder of the words");
     languages.into_iter().find(|language| language.lang == lang).expect("a folder for each language").words
 }
 

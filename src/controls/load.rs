@@ -3,13 +3,13 @@
 
 use leptos::prelude::*;
 
-use super::choices::Choice;
-use super::parts::{BigButton, frame_memo};
-use crate::state::{Store, UiAction};
+use super::dropdowns::Choice;
+use crate::store::{Store, UiAction};
+use crate::widgets::{BigButton, frame_memo};
 use model::command::Command;
 use model::words::plain;
-use scene::caption;
-use scene::load::{BURST, LIMITS, STEPS_MAX, limit_of, step_of, users_at};
+use scene::panels::load_chart::{BURST, LIMITS, STEPS_MAX, limit_of, step_of, users_at};
+use scene::text::labels;
 
 #[component]
 pub fn LoadControls(store: Store) -> impl IntoView {
@@ -38,7 +38,7 @@ fn Users(store: Store) -> impl IntoView {
     let users = frame_memo(store, |frame| frame.load.as_ref().map_or(0, |load| load.users));
     let users = move || users.get().unwrap_or(0);
     let value_text = move || {
-        let count = caption::args([("count", plain(caption::grouped(users().into())))]);
+        let count = labels::args([("count", plain(labels::grouped(users().into())))]);
         store.fill("load.users", &count)
     };
     let choose = move |step: String| {
@@ -82,7 +82,7 @@ fn QueueLimit(store: Store) -> impl IntoView {
     let limit = frame_memo(store, |frame| frame.load.as_ref().map_or(0, |load| limit_of(load.queue_limit)));
     let name = |number: u32| match number {
         _ if Some(&number) == LIMITS.last() => store.text("choice.no-limit"),
-        _ => caption::grouped(number.into()),
+        _ => labels::grouped(number.into()),
     };
     let options = LIMITS.map(|number| (number.to_string(), name(number))).to_vec();
     let value = Signal::derive(move || limit.get().unwrap_or(0).to_string());

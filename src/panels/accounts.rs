@@ -6,12 +6,12 @@ use std::cmp::Reverse;
 
 use leptos::prelude::*;
 
-use crate::controls::parts::frame_memo;
-use crate::state::Store;
+use crate::store::Store;
+use crate::widgets::frame_memo;
 use model::frame::{Account, Client, DETAILED_CLIENTS_MAX, Frame};
 use model::ids::ServerId;
 use model::shop::Item;
-use scene::{self, caption};
+use scene::text::labels;
 
 use super::logs::EntryIcon;
 
@@ -46,7 +46,7 @@ fn owners(frame: &Frame) -> Vec<String> {
 }
 
 fn rows(frame: &Frame) -> Vec<Row> {
-    let newest = scene::newest(frame);
+    let newest = scene::stage::newest(frame);
     let account = |server: ServerId, owner: &str| {
         frame.accounts.iter().find(|account| account.server == server && account.owner == owner)
     };
@@ -57,10 +57,10 @@ fn rows(frame: &Frame) -> Vec<Row> {
     };
     let row = |server: ServerId| Row {
         server,
-        down: scene::is_down(frame, server),
+        down: scene::stage::is_down(frame, server),
         cells: owners(frame).iter().map(|owner| cell(server, owner)).collect(),
     };
-    scene::servers_with_accounts(frame).into_iter().map(row).collect()
+    scene::stage::servers_with_accounts(frame).into_iter().map(row).collect()
 }
 
 /// Whether `server` has the same money and items for this account, or `None` if it has no such account.
@@ -116,7 +116,7 @@ fn AccountRow(
     });
     view! {
         <tr class:is-down=down>
-            <th scope="row">{store.words.with_value(|words| caption::title(server, words))}</th>
+            <th scope="row">{store.words.with_value(|words| labels::title(server, words))}</th>
             {cells.collect_view()}
         </tr>
     }
@@ -130,9 +130,9 @@ fn AccountCell(
     cell: Memo<Option<(Account, bool)>>,
 ) -> impl IntoView {
     let money = Memo::new(move |_| cell.with(|cell| cell.as_ref().map(|(account, _)| account.money)));
-    let amount = move || money.get().map_or_else(|| store.text("table.is-down"), caption::grouped);
+    let amount = move || money.get().map_or_else(|| store.text("table.is-down"), labels::grouped);
     let in_full =
-        move || money.get().map(|won| store.words.with_value(|words| caption::money(won, words) + " "));
+        move || money.get().map(|won| store.words.with_value(|words| labels::money(won, words) + " "));
     let item_counts = Item::ALL.map(|item| {
         let count = Memo::new(move |_| {
             cell.with(|cell| cell.as_ref().map(|(account, _)| account.items.get(&item).copied().unwrap_or(0)))

@@ -4,15 +4,15 @@
 
 use leptos::prelude::*;
 
-use crate::controls::parts::frame_memo;
-use crate::state::{Store, UiAction};
+use crate::store::{Store, UiAction};
+use crate::widgets::frame_memo;
 use model::ids::ServerId;
 use model::words::plain;
-use scene::caption::args;
-use scene::disk::{DiskView, Row, actions, disk_view};
-use scene::inspect::InspectTarget;
-use scene::menu::MenuAction;
-use scene::shape;
+use scene::graphics::shape;
+use scene::panels::disk::{DiskView, Row, actions, disk_view};
+use scene::panels::inspector::InspectTarget;
+use scene::panels::server_menu::MenuAction;
+use scene::text::labels::args;
 
 use super::inspector::CommandButton;
 

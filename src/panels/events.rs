@@ -5,11 +5,11 @@ use leptos::prelude::*;
 use leptos::web_sys::{Element, KeyboardEvent};
 use wasm_bindgen::JsCast;
 
-use crate::controls::keys::focus;
-use crate::controls::parts::frame_memo;
-use crate::state::{Store, UiAction};
+use crate::store::{Store, UiAction};
+use crate::widgets::focus::focus;
+use crate::widgets::frame_memo;
 use model::frame::{Frame, Line};
-use scene::caption;
+use scene::text::labels;
 
 /// The list shows only the newest lines.
 const LINES_SHOWN: usize = 200;
@@ -69,7 +69,7 @@ pub fn Events(store: Store) -> impl IntoView {
 #[component]
 fn Event(store: Store, line: Line) -> impl IntoView {
     let (time, class) = (
-        store.words.with_value(|words| caption::time(line.at, words)),
+        store.words.with_value(|words| labels::time(line.at, words)),
         if line.key { "event key" } else { "event" },
     );
     let text = store.fill(&line.text, &line.args);

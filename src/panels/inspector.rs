@@ -1,18 +1,18 @@
 //! The inspector shows details of the selected server, link, message or log index: its state with an
 //! explanation, the available actions, and its latest events. It appears above the open panel while
-//! `Store::selected` is set. `scene::inspect` produces the content.
+//! `Store::selected` is set. `scene::panels::inspector` produces the content.
 
 use leptos::prelude::*;
 use leptos::web_sys::{KeyboardEvent, ScrollIntoViewOptions, ScrollLogicalPosition};
 
-use crate::controls::keys::{focus_server, focus_without_scroll};
-use crate::controls::parts::Icon;
-use crate::state::{Store, UiAction};
+use crate::store::{Store, UiAction};
+use crate::widgets::Icon;
+use crate::widgets::focus::{focus_server, focus_without_scroll};
 use model::frame::{Frame, Line};
 use model::ids::ServerId;
-use scene::caption;
-use scene::inspect::{InspectTarget, Inspection, inspect};
-use scene::menu::MenuAction;
+use scene::panels::inspector::{InspectTarget, Inspection, inspect};
+use scene::panels::server_menu::MenuAction;
+use scene::text::labels;
 
 use super::disk::{DiskFaults, DiskTable, selected_server};
 
@@ -204,7 +204,7 @@ pub fn CommandButton(
 /// A button that seeks to a recent event of the inspected server.
 #[component]
 fn RecentEvent(store: Store, line: Line) -> impl IntoView {
-    let time = store.words.with_value(|words| caption::time(line.at, words));
+    let time = store.words.with_value(|words| labels::time(line.at, words));
     let text = store.fill(&line.text, &line.args);
     view! {
         <li>

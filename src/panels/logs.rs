@@ -9,13 +9,15 @@
 use leptos::prelude::*;
 use leptos::web_sys::KeyboardEvent;
 
-use super::proof::HighWaterMarkExplanation;
-use crate::controls::parts::frame_memo;
-use crate::state::{Store, UiAction};
+use super::high_water_mark::HighWaterMarkExplanation;
+use crate::store::{Store, UiAction};
+use crate::widgets::frame_memo;
 use model::frame::{Entry, Frame, LOG_COLUMNS, Progress, Server};
 use model::ids::ServerId;
-use scene::inspect::InspectTarget;
-use scene::{caption, icons, leader, paint};
+use scene::graphics::icons;
+use scene::panels::inspector::InspectTarget;
+use scene::stage::{leader, paint};
+use scene::text::labels;
 
 /// The last index of the longest log.
 fn max_last_index(frame: &Frame) -> u64 {
@@ -200,8 +202,8 @@ fn cell(store: Store, server: &Server, found: &Entry) -> Cell {
     Cell {
         class: paint::entry_class(server, found),
         generation: found.generation,
-        icon: caption::entry_icon(found),
-        text: store.words.with_value(|words| caption::cell(server, found, words)),
+        icon: labels::entry_icon(found),
+        text: store.words.with_value(|words| labels::cell(server, found, words)),
     }
 }
 

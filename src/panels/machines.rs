@@ -4,20 +4,22 @@
 
 use leptos::prelude::*;
 
-use crate::controls::parts::frame_memo;
-use crate::stage::ShapeGroup;
-use crate::state::{Store, UiAction};
+use crate::store::{Store, UiAction};
+use crate::widgets::frame_memo;
+use crate::widgets::shapes::ShapeGroup;
 use model::command::Command;
 use model::frame::Host;
 use model::ids::ServerId;
-use scene::caption::{self, grouped};
-use scene::{chart, load, machines};
+use scene::graphics::chart;
+use scene::panels::load_chart;
+use scene::stage::machines;
+use scene::text::labels::{self, grouped};
 
 /// The text key of the heading, and the cell's text for a machine.
 type Column = (&'static str, fn(Store, &Host) -> String);
 
 fn percent(store: Store, percent: u8) -> String {
-    store.words.with_value(|words| caption::percent(percent, words))
+    store.words.with_value(|words| labels::percent(percent, words))
 }
 
 const COLUMNS: [Column; 7] = [
@@ -91,7 +93,7 @@ fn MachineRow(
         COLUMNS.map(|(_, select)| view! { <td prop:textContent=Memo::new(move |_| of(select))></td> });
     view! {
         <tr class:down=move || !up.get()>
-            <th scope="row">{store.words.with_value(|words| caption::title(id, words))}</th>
+            <th scope="row">{store.words.with_value(|words| labels::title(id, words))}</th>
             <td>
                 <button
                     type="button"
@@ -108,14 +110,14 @@ fn MachineRow(
 fn Chart(store: Store) -> impl IntoView {
     let measured = frame_memo(store, |frame| frame.load.clone());
     let now = move || measured.get().flatten();
-    let title = Memo::new(move |_| now().map(|now| store.text(load::title(&now))));
-    let hint = Memo::new(move |_| now().map(|now| store.text(load::hint(&now))));
+    let title = Memo::new(move |_| now().map(|now| store.text(load_chart::title(&now))));
+    let hint = Memo::new(move |_| now().map(|now| store.text(load_chart::hint(&now))));
     let picture = Signal::derive(move || {
-        let shapes = now().map(|now| store.words.with_value(|words| load::chart(&now, words).shapes()));
+        let shapes = now().map(|now| store.words.with_value(|words| load_chart::chart(&now, words).shapes()));
         shapes.unwrap_or_default()
     });
     let table = Memo::new(move |_| {
-        let table = now().map(|now| store.words.with_value(|words| load::table(&now, words)));
+        let table = now().map(|now| store.words.with_value(|words| load_chart::table(&now, words)));
         table.unwrap_or_default()
     });
     let headings = move || {

@@ -2,25 +2,25 @@
 //! open at a time, and the lesson determines the default. They are loaded lazily when the user scrolls
 //! near them.
 
-mod accounts;
-mod answers;
+pub mod accounts;
 pub mod disk;
-mod events;
+pub mod events;
+mod high_water_mark;
 pub mod inspector;
-mod logs;
-mod machines;
-mod promises;
-mod proof;
-mod request_timeline;
-mod servers;
+pub mod logs;
+pub mod machines;
+pub mod promises;
+mod reply_cache;
+pub mod request_timeline;
+pub mod servers;
 
 use leptos::prelude::*;
 
-use super::controls::parts::frame_memo;
-use super::settings::is_home;
-use super::state::Store;
+use crate::browser::settings::is_home;
+use crate::store::Store;
+use crate::store::types::Panel;
+use crate::widgets::frame_memo;
 use accounts::Accounts;
-use answers::ReplyCache;
 use events::Events;
 use inspector::Inspector;
 use logs::Logs;
@@ -28,20 +28,9 @@ use machines::Machines;
 use model::frame::Frame;
 use model::lesson::{LessonFocus, LessonId};
 use promises::Promises;
+use reply_cache::ReplyCache;
 use request_timeline::RequestTimeline;
 use servers::Servers;
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Panel {
-    Events,
-    Accounts,
-    Logs,
-    Answers,
-    RequestTimeline,
-    Servers,
-    Machines,
-    Promises,
-}
 
 impl Panel {
     /// The text key of the panel's name.

@@ -3,13 +3,13 @@
 
 use leptos::prelude::*;
 
-use crate::controls::parts::frame_memo;
-use crate::state::Store;
+use crate::store::Store;
+use crate::widgets::frame_memo;
 use model::frame::{Promise, Verdict};
 use model::promise::PromiseId;
 use model::words::plain;
-use scene::caption;
-use scene::promises::shown;
+use scene::text::labels;
+use scene::text::promises::shown;
 
 #[component]
 pub fn Promises(store: Store) -> impl IntoView {
@@ -78,8 +78,8 @@ fn icon_path(verdict: Verdict) -> &'static str {
 fn verdict(store: Store, promise: &Promise) -> String {
     match promise.broken_at.filter(|_| promise.verdict == Verdict::Broken) {
         Some(at) => {
-            let time = store.words.with_value(|words| caption::time(at, words));
-            store.fill("verdict.broken-at", &caption::args([("time", plain(time))]))
+            let time = store.words.with_value(|words| labels::time(at, words));
+            store.fill("verdict.broken-at", &labels::args([("time", plain(time))]))
         }
         None => store.text(&format!("verdict.{}", verdict_name(promise.verdict))),
     }

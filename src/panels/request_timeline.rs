@@ -1,14 +1,14 @@
 //! The request timeline panel of "Look inside". It draws a bar for each request, from its acceptance by
-//! the leader to its commit. `scene::request_timeline` computes the rows.
+//! the leader to its commit. `scene::panels::request_timeline` computes the rows.
 
 use leptos::prelude::*;
 
-use crate::controls::parts::frame_memo;
-use crate::state::Store;
+use crate::store::Store;
+use crate::widgets::frame_memo;
 use model::ids::ClientId;
 use model::words::plain;
-use scene::caption;
-use scene::request_timeline::{Row, rows};
+use scene::panels::request_timeline::{Row, rows};
+use scene::text::labels;
 
 /// While two rules are compared, each run has its own table.
 #[component]
@@ -76,7 +76,7 @@ fn RequestRow(
     let (client, number) = row_key;
     let who = store.words.with_value(|words| words.name(&client.owner().name()));
     let name =
-        store.fill("table.kept-answer", &caption::args([("who", plain(who)), ("number", plain(number))]));
+        store.fill("table.kept-answer", &labels::args([("who", plain(who)), ("number", plain(number))]));
     let of = move |select: fn(&Row, Store) -> String| {
         Memo::new(move |_| row.with(|row| row.as_ref().map(|row| select(row, store))))
     };
@@ -100,13 +100,13 @@ fn RequestRow(
 }
 
 fn format_time(at: model::time::Time, store: Store) -> String {
-    store.words.with_value(|words| caption::time(at, words))
+    store.words.with_value(|words| labels::time(at, words))
 }
 
 /// The time from acceptance to commit, or to now.
 fn duration_text(row: &Row, store: Store) -> String {
-    let ms = plain(caption::grouped(row.took_ms));
-    store.fill("request-timeline.ms", &caption::args([("ms", ms)]))
+    let ms = plain(labels::grouped(row.took_ms));
+    store.fill("request-timeline.ms", &labels::args([("ms", ms)]))
 }
 
 /// The commit time. For an uncommitted request, a text that says so, and whether the client was already

@@ -3,18 +3,19 @@
 
 use leptos::prelude::*;
 
-use crate::controls::parts::frame_memo;
-use crate::state::Store;
+use crate::store::Store;
+use crate::widgets::frame_memo;
 use model::frame::Server;
 use model::ids::ServerId;
-use scene::{caption, shape};
+use scene::graphics::shape;
+use scene::text::labels;
 
 /// The text key of the heading, and the cell's text for a server.
 type Column = (&'static str, fn(Store, &Server) -> String);
 
 const COLUMNS: [Column; 7] = [
     ("table.role", |store, server| {
-        store.words.with_value(|words| caption::role(server.role, server.paused, words))
+        store.words.with_value(|words| labels::role(server.role, server.paused, words))
     }),
     ("table.generation", |_, server| server.generation.to_string()),
     ("table.voted-for", |store, server| {

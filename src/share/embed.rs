@@ -1,16 +1,17 @@
 //! The embed tab of the share dialog. The user picks a target (a web page or a kind of slide deck), a
-//! size and a theme, and gets a snippet to copy and a live preview. `model::host::snippet` generates the
+//! size and a theme, and gets a snippet to copy and a live preview. `model::host::embed_code` generates the
 //! snippet.
 
 use leptos::html;
 use leptos::prelude::*;
 
 use super::dialog::{StatusMessage, copy_text};
-use super::{SharedRun, is_on_disk, local_page_url, public_page_url};
-use crate::settings::{attribute, is_framed};
-use crate::state::Store;
-use model::host::incoming::Theme;
-use model::host::snippet::{EmbedCode, EmbedTarget, SIZE, SIZE_BELOW_HEADING};
+use super::{is_on_disk, local_page_url, public_page_url};
+use crate::browser::settings::{attribute, is_framed};
+use crate::store::Store;
+use crate::store::types::SharedRun;
+use model::host::embed_code::{EmbedCode, EmbedTarget, SIZE, SIZE_BELOW_HEADING};
+use model::host::url_params::Theme;
 
 const SIZES: [(u32, u32); 4] = [SIZE, SIZE_BELOW_HEADING, (480, 270), (1280, 720)];
 

@@ -3,14 +3,14 @@
 
 use leptos::prelude::*;
 
-use crate::controls::parts::frame_memo;
-use crate::settings::is_embedded;
-use crate::slide::Step;
-use crate::state::Store;
+use crate::browser::settings::is_embedded;
+use crate::store::Store;
+use crate::store::types::Step;
+use crate::widgets::frame_memo;
 use model::frame::{Frame, Verdict};
 use model::words::{plain, word};
-use scene::caption;
 use scene::rulebook::{named_wrong_rule_note, wrong_rule_note};
+use scene::text::labels;
 
 #[component]
 pub fn Banners(store: Store) -> impl IntoView {
@@ -54,8 +54,8 @@ fn BrokenPromise(store: Store) -> impl IntoView {
     });
     let sentence = move || {
         let (at, name) = first.get().flatten()?;
-        let time = store.words.with_value(|words| caption::time(at, words));
-        let args = caption::args([("time", plain(time)), ("promise", word(format!("promise.{name}")))]);
+        let time = store.words.with_value(|words| labels::time(at, words));
+        let args = labels::args([("time", plain(time)), ("promise", word(format!("promise.{name}")))]);
         Some(view! { <p prop:textContent=store.fill("alert.broken", &args)></p> })
     };
     view! { <div class="broken" role="alert">{sentence}</div> }

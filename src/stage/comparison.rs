@@ -7,9 +7,9 @@ use leptos::html::Div;
 use leptos::prelude::*;
 
 use super::{Picture, layout, ratio, scene_of};
-use crate::controls::parts::frame_memo;
-use crate::home::ComparisonWord;
-use crate::state::Store;
+use crate::pages::home::ComparisonWord;
+use crate::store::Store;
+use crate::widgets::frame_memo;
 use scene::rulebook::changed_words;
 
 #[component]

@@ -4,16 +4,17 @@
 
 use leptos::prelude::*;
 
-use crate::controls::parts::frame_memo;
-use crate::lesson::LessonProgress;
-use crate::settings::is_embedded;
-use crate::slide::{self, Step};
-use crate::state::Store;
+use crate::browser::settings::is_embedded;
+use crate::pages::lesson::LessonProgress;
+use crate::player::question_slide;
+use crate::store::Store;
+use crate::store::types::Step;
+use crate::widgets::frame_memo;
 use model::frame::Frame;
 use model::lesson::LessonId;
 use model::words::{Words, plain};
-use scene::caption::args;
-use scene::headline::{HeadlineText, sentences};
+use scene::text::headline::{HeadlineText, sentences};
+use scene::text::labels::args;
 
 /// With `is_heading`, the headline is the page's `<h1>`. Otherwise it is a subtitle below the picture.
 #[component]
@@ -23,11 +24,13 @@ pub fn Headline(store: Store, #[prop(optional)] is_heading: bool) -> impl IntoVi
     let predict = store.settings.with_value(|settings| settings.predict);
     let card = frame_memo(store, move |frame| {
         let game = frame.game.as_ref()?;
-        let card = || store.words.with_value(|words| scene::card::prompt(frame, words));
+        let card = || store.words.with_value(|words| scene::lesson_prompt::prompt(frame, words));
         match (store.slide_step.get(), &game.ending) {
             // While the answer plays, the user has no moves to make, so keep showing the question.
-            (Some(Step::Answer), _) if !slide::is_over(frame) => Some([slide::question(), String::new()]),
-            (Some(Step::Fix), _) if !slide::is_over(frame) => {
+            (Some(Step::Answer), _) if !question_slide::is_over(frame) => {
+                Some([question_slide::question(), String::new()])
+            }
+            (Some(Step::Fix), _) if !question_slide::is_over(frame) => {
                 Some([store.text("slide.fix-plays"), String::new()])
             }
             // An ending with moves left suggests what to try next. Omit that suggestion in the answer.
@@ -44,7 +47,7 @@ pub fn Headline(store: Store, #[prop(optional)] is_heading: bool) -> impl IntoVi
         frame_memo(store, move |frame| store.words.with_value(|words| describe_rule(frame, words)));
     let tasks = frame_memo(store, move |frame| {
         let lesson = store.lesson.get();
-        lesson.map(|lesson| store.words.with_value(|words| scene::card::tasks(frame, lesson, words)))
+        lesson.map(|lesson| store.words.with_value(|words| scene::lesson_prompt::tasks(frame, lesson, words)))
     });
     let part = |(text, is_done): (String, bool)| view! { <li class:done=is_done>{text}</li> };
     // An embedded page has no other heading.
@@ -63,12 +66,12 @@ pub fn Headline(store: Store, #[prop(optional)] is_heading: bool) -> impl IntoVi
         (None, false, title) => [title.clone().unwrap_or_default(), String::new()],
     };
     let solved = frame_memo(store, move |frame| {
-        frame.goal.map(|goal| store.words.with_value(|words| scene::card::solved(goal, words)))
+        frame.goal.map(|goal| store.words.with_value(|words| scene::lesson_prompt::solved(goal, words)))
     });
     let solved = move || solved.get().flatten();
     let bet = frame_memo(store, move |frame| {
         let bet = store.bet.get()?;
-        Some(store.words.with_value(|words| scene::shopfront::bet_headline(bet, frame, words)))
+        Some(store.words.with_value(|words| scene::stage::shopfront::bet_headline(bet, frame, words)))
     });
     let texts = Memo::new(move |_| {
         let [sentence, explained] = match (card.get().flatten(), solved(), headline.get().flatten()) {

@@ -4,18 +4,19 @@
 use leptos::prelude::*;
 use leptos::web_sys::KeyboardEvent;
 
-use super::more::OverflowMenu;
-use super::painted::ShapeGroup;
-use crate::controls::keys::{self, play_pause_action};
-use crate::controls::parts::{Icon, frame_memo};
-use crate::settings::is_home;
+use super::overflow_menu::OverflowMenu;
+use crate::browser::settings::is_home;
+use crate::controls::shortcuts::{self, play_pause_action};
 use crate::share::ShareButton;
-use crate::state::{Store, UiAction};
+use crate::store::{Store, UiAction};
+use crate::widgets::shapes::ShapeGroup;
+use crate::widgets::{Icon, frame_memo};
 use model::frame::Frame;
 use model::time::Time;
 use model::words::plain;
-use scene::tempo::auto_speed;
-use scene::{caption, track};
+use scene::playback::auto_speed::auto_speed;
+use scene::playback::slider;
+use scene::text::labels;
 
 #[component]
 pub fn Playback(store: Store) -> impl IntoView {
@@ -89,7 +90,7 @@ fn Slider(store: Store) -> impl IntoView {
     let end = Signal::derive(move || Time::from_ms(end.get().unwrap_or_default()));
     let length = Memo::new(move |_| match is_complete {
         true => end.get(),
-        false => track::length(store.marks.with(|marks| marks.end(end.get()))),
+        false => slider::length(store.marks.with(|marks| marks.end(end.get()))),
     });
     Effect::new(move |_| {
         let (Some(input), Some(now)) = (input.get(), now.get()) else { return };
@@ -97,17 +98,18 @@ fn Slider(store: Store) -> impl IntoView {
         input.set_max(&length.get().ms().to_string());
         input.set_value(&now.to_string());
     });
-    let strip = Signal::derive(move || store.marks.with(|marks| track::draw(marks, end.get(), length.get())));
+    let strip =
+        Signal::derive(move || store.marks.with(|marks| slider::draw(marks, end.get(), length.get())));
     let texts = move || {
         let now = Time::from_ms(now.get().unwrap_or_default());
-        store.words.with_value(|words| [now, end.get()].map(|time| caption::time_short(time, words)))
+        store.words.with_value(|words| [now, end.get()].map(|time| labels::time_short(time, words)))
     };
     let story = frame_memo(store, |frame| frame.story_clock.map(|clock| clock.time_of_day(frame.at)));
     let story = move || story.get().flatten();
     let position = move || {
         let [now, end] = texts();
         let now = story().map_or(now.clone(), |reads| format!("{reads}, {now}"));
-        store.fill("time.position", &caption::args([("now", plain(now)), ("end", plain(end))]))
+        store.fill("time.position", &labels::args([("now", plain(now)), ("end", plain(end))]))
     };
     let seek = move |text: String| {
         if let Ok(ms) = text.parse() {
@@ -118,13 +120,13 @@ fn Slider(store: Store) -> impl IntoView {
     let to_the_end = move |event: KeyboardEvent| {
         if event.key() == "End" {
             event.prevent_default();
-            keys::go_to_end(store);
+            shortcuts::go_to_end(store);
         }
     };
     view! {
         <label class="time">
             <span class="unseen">{store.text("choice.time")}</span>
-            <svg class="track" height=track::HEIGHT aria-hidden="true"><ShapeGroup class="run" shapes=strip/></svg>
+            <svg class="track" height=slider::HEIGHT aria-hidden="true"><ShapeGroup class="run" shapes=strip/></svg>
             <input
                 type="range"
                 min="0"
@@ -149,7 +151,7 @@ fn Slider(store: Store) -> impl IntoView {
 pub fn Clock(store: Store) -> impl IntoView {
     let now = frame_memo(store, |frame| frame.at);
     let clock = move || {
-        let format_time = if store.playing.get() { caption::time_short } else { caption::time };
+        let format_time = if store.playing.get() { labels::time_short } else { labels::time };
         store.words.with_value(|words| format_time(now.get().unwrap_or_default(), words))
     };
     view! { <output class="clock" aria-hidden="true" translate="no">{clock}</output> }

@@ -5,17 +5,18 @@ use leptos::prelude::*;
 use leptos::web_sys::{KeyboardEvent, PointerEvent};
 use wasm_bindgen::JsCast;
 
-use super::painted::ShapeGroup;
-use crate::controls::keys::{focus_server, server_element_id};
-use crate::controls::parts::frame_memo;
-use crate::settings::is_home;
-use crate::state::{Store, UiAction};
+use crate::browser::settings::is_home;
+use crate::store::{Store, UiAction};
+use crate::widgets::focus::{focus_server, server_element_id};
+use crate::widgets::frame_memo;
+use crate::widgets::shapes::ShapeGroup;
 use model::command::Command;
 use model::frame::Role;
 use model::ids::ServerId;
 use model::words::Words;
-use scene::target::{Target, neighbour};
-use scene::{Scene, shape};
+use scene::graphics::shape;
+use scene::stage::Scene;
+use scene::stage::focus_target::{Target, neighbour};
 
 /// The element is kept while its appearance changes, so that it does not lose the focus.
 #[component]

@@ -12,8 +12,8 @@ use raft::shop::Outcome;
 use raft::{Reply, Role};
 use simulation::sim::{Answer, Content, Options, Sim};
 
-use crate::paper::heartbeat;
-use crate::server::{Server, entry_id};
+use crate::raft_paper::heartbeat;
+use crate::single_node_harness::{Server, entry_id};
 use tests::CHEOLSU;
 
 fn step_down(leader: &mut Server) {

@@ -10,8 +10,8 @@ use model::wire::Start;
 use raft::Node;
 use raft::shop::{Goods, Trade};
 use simulation::hunt::{self, Plan};
+use simulation::observe::story::Story;
 use simulation::sim::{Answer, Cause, Detail, Options, Sim, TraceEvent};
-use simulation::story::Story;
 use tests::{CHEOLSU, World, leader, rule};
 
 /// Returns a cluster of five that has had a leader for two seconds.

@@ -1,6 +1,7 @@
 //! The integration tests, built as one binary. Most use the simulation through the driver, as the page
-//! does; those based on `server.rs` test a single Raft server in isolation.
+//! does; those based on `single_node_harness.rs` test a single Raft server in isolation.
 
+mod basic_scenarios;
 mod challenges;
 mod clients;
 mod colours;
@@ -12,28 +13,27 @@ mod games;
 mod golden;
 mod hashes;
 mod headlines;
-mod history;
 mod home;
 mod host;
 mod hunt;
 mod log_repair;
 mod machines;
 mod network;
-mod paper;
+mod partition_recovery;
 mod quorums;
+mod raft_paper;
 mod recordings;
 mod released;
+mod sandbox_latency;
 mod scripts;
-mod sentences;
-mod server;
 mod share;
 mod shrink;
+mod single_node_harness;
 mod snapshots;
-mod story;
 mod texts;
 mod time_travel;
-mod topologies;
+mod timeline;
+mod user_code;
+mod vendor_logs;
 mod votes;
-mod what_if;
-mod written;
 mod wrong_rules;

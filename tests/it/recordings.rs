@@ -11,7 +11,7 @@ use simulation::hunt::{self, parallel_for_each};
 use simulation::observe::TraceWriter;
 
 use crate::hunt::from_env;
-use crate::sentences::{VENDORS, files};
+use crate::vendor_logs::{VENDORS, files};
 
 /// Exports a run as a trace.
 fn trace_of(run: &hunt::RunResult) -> String {

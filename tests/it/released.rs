@@ -4,7 +4,7 @@
 use std::fs;
 
 use model::frame::Frame;
-use model::host::address::{self, Page, PageContext, contains_shared_run};
+use model::host::url_params::{self, Page, PageContext, contains_shared_run};
 use model::rules::Rule;
 use model::time::Time;
 use model::wire::{FromWorker, Start, ToWorker};
@@ -105,7 +105,7 @@ fn every_parameter_of_a_released_url_takes_effect() {
             shared: false,
             prefers_reduced_motion: false,
         };
-        let (settings, warnings) = address::read(&pairs, &context);
+        let (settings, warnings) = url_params::read(&pairs, &context);
         assert_eq!(warnings, Vec::<String>::new(), "{url}");
 
         let tasks: Vec<&str> = settings.tasks.iter().map(|task| task.signature().name).collect();

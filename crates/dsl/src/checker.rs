@@ -1,11 +1,11 @@
 //! Name resolution, type checking and code generation for one function. There is no syntax tree: the
 //! parser calls the checker as it reads, and the checker either emits bytecode or returns a diagnostic.
 
-use crate::code::{Bytecode, Cell, Step};
-use crate::guess::nearest;
-use crate::mistake::{Diagnostic, ParseResult, TextRange};
+use crate::bytecode::{Bytecode, Cell, Step};
+use crate::diagnostic::{Diagnostic, ParseResult, TextRange};
 use crate::program::ExprInfo;
 use crate::signature::{Shape, Signature, Type};
+use crate::suggest::nearest;
 
 /// A compiled expression. At runtime its value is in `cell`.
 #[derive(Clone, Copy)]

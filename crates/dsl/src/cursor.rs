@@ -2,8 +2,8 @@
 //! builds the diagnostics for missing or unexpected ones.
 
 use crate::checker::unknown_with_suggestion;
+use crate::diagnostic::{Diagnostic, ParseResult, TextRange};
 use crate::lexer::{Kind, Token};
-use crate::mistake::{Diagnostic, ParseResult, TextRange};
 
 pub(crate) struct Cursor<'a> {
     pub source: &'a str,

@@ -1,10 +1,10 @@
 //! Parses expressions by precedence climbing. These methods extend the `Parser` from `parser.rs`, and
 //! emit bytecode through the checker as they go.
 
+use crate::bytecode::{Cell, Step};
 use crate::checker::{Binding, Value, check_type, unknown, unknown_with_suggestion};
-use crate::code::{Cell, Step};
+use crate::diagnostic::{Diagnostic, ParseResult, TextRange};
 use crate::lexer::{Kind, Token};
-use crate::mistake::{Diagnostic, ParseResult, TextRange};
 use crate::parser::Parser;
 use crate::signature::Type;
 

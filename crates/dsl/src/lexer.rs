@@ -1,7 +1,7 @@
 //! Splits source code into tokens. Spellings from other languages, such as `===`, `and` or `def`, and
 //! typographic characters are normalized to their Rust equivalents here, so the parser never sees them.
 
-use crate::mistake::TextRange;
+use crate::diagnostic::TextRange;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Kind {

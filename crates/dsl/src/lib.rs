@@ -24,19 +24,19 @@
 //! There are no loops, and no operation can fail. Every call therefore returns a value, after executing
 //! each instruction at most once.
 
+mod bytecode;
 mod checker;
-mod code;
 mod cursor;
+mod diagnostic;
 mod expression;
-mod guess;
 mod lexer;
-mod mistake;
 mod parser;
 mod program;
 mod signature;
+mod suggest;
 
-pub use code::{Argument, LIST_MAX};
-pub use mistake::{Diagnostic, Fix, TextRange};
+pub use bytecode::{Argument, LIST_MAX};
+pub use diagnostic::{Diagnostic, Fix, TextRange};
 pub use parser::{DEPTH_MAX, SOURCE_MAX, STEPS_MAX};
 pub use program::{Program, TracedExpr};
 pub use signature::{Shape, Signature, Type};

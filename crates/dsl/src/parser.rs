@@ -3,8 +3,8 @@
 
 use crate::checker::{Binding, Checker, unknown};
 use crate::cursor::Cursor;
+use crate::diagnostic::{Diagnostic, ParseResult, TextRange};
 use crate::lexer::{Kind, NormalizedSource, Token};
-use crate::mistake::{Diagnostic, ParseResult, TextRange};
 use crate::program::Function;
 use crate::signature::Signature;
 

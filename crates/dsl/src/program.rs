@@ -6,8 +6,8 @@ use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::sync::{Mutex, OnceLock, PoisonError};
 
-use crate::code::{Argument, Bytecode, display_items};
-use crate::mistake::{Diagnostic, TextRange};
+use crate::bytecode::{Argument, Bytecode, display_items};
+use crate::diagnostic::{Diagnostic, TextRange};
 use crate::parser;
 use crate::signature::{Signature, Type};
 

@@ -7,8 +7,8 @@
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
+use crate::fields::{Field, FieldValue, Fields};
 use crate::ids::{ClientId, ServerId};
-use crate::plain::{Field, FieldValue, Fields};
 use crate::rules::Rule;
 use crate::shop::Item;
 use crate::time::Time;

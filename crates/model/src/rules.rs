@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
 use crate::decisions::SIGNATURES;
-use crate::plain::{FieldValue, Fields};
+use crate::fields::{FieldValue, Fields};
 
 /// Defines all rules. The first value of each pattern is the correct one. Messages, URLs and texts
 /// refer to a value by its name in kebab-case.

@@ -13,13 +13,13 @@ use serde::{Deserialize, Serialize};
 
 use crate::command::{Command, Refusal, Timed};
 use crate::frame::{Evaluation, Frame, Track};
-use crate::history::History;
 use crate::ids::{ClientId, ServerId};
 use crate::lesson::LessonId;
 use crate::promise::PromiseId;
 use crate::rules::Rule;
 use crate::shop::Item;
 use crate::time::Time;
+use crate::timeline::History;
 
 /// The version of this release.
 pub const VERSION: &str = env!("CARGO_PKG_VERSION");

@@ -11,11 +11,11 @@ use model::ids::{EntryId, Generation, ServerId};
 use model::rules::Bug;
 
 use super::decisions::GrantsVote;
-use super::decisions::known::{Candidate, Entry, Voter, number};
 use super::effect::Outbox;
 use super::message::Body;
 use super::note::{Note, VoteRefusal};
 use super::{Node, Role};
+use crate::decisions::inputs::{Candidate, Entry, Voter, number};
 
 impl Node {
     /// Handles a pre-vote request. It is granted unless a leader is alive or the peer's log is not up to

@@ -13,11 +13,11 @@ use model::ids::{Generation, ServerId};
 use model::rules::{Bug, CheckQuorum, Votes};
 
 use super::decisions::OnMessage;
-use super::decisions::known::{self, Server};
 use super::effect::{Effect, Outbox, Write};
 use super::message::{AppendAnswer, Body, Message};
 use super::note::{Note, StepDown, VoteRefusal};
 use super::{Node, Role};
+use crate::decisions::inputs::{self, Server};
 
 impl Node {
     /// Compares a message's generation with this server's. Adopts a newer one, and answers an older
@@ -28,7 +28,7 @@ impl Node {
         }
         let is_about_log = is_replication(&message.body);
         let term = message.generation.0 as i64;
-        match self.ask(OnMessage(known::Message { term, is_about_log }, self.decision_input())) {
+        match self.ask(OnMessage(inputs::Message { term, is_about_log }, self.decision_input())) {
             "refuse" => {
                 self.reject_old_generation(from, message, out);
                 return false;

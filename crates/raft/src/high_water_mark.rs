@@ -12,13 +12,13 @@
 use model::ids::{Ask, ClientId, Index, RequestNumber, SERVERS_MAX, ServerId};
 use model::rules::{Dedupe, Mark};
 
-use super::decisions::known::{Entry as KnownEntry, List, Replica};
 use super::decisions::{Committed, FollowerCommit, MayCommit};
 use super::effect::{Effect, Outbox, Reply};
 use super::event::Request;
 use super::note::Note;
 use super::write_ahead_log::{Entry, Payload};
 use super::{Node, Role};
+use crate::decisions::inputs::{Entry as KnownEntry, List, Replica};
 
 /// The leader decides what is committed.
 impl Node {

@@ -20,10 +20,10 @@ use model::ids::{ClientId, RequestNumber};
 use model::rules::{Bug, Dedupe, Expiry, Rules};
 use model::time::{Span, Time};
 
-use super::decisions::known::{self, List};
 use super::decisions::{AlreadyDone, ask};
 use super::event::Request;
 use super::{Node, Role};
+use crate::decisions::inputs::{self, List};
 use crate::shop::{Outcome, Shop};
 
 /// How many replies to each client the wrong rule `dedupe=last-five` saves.
@@ -190,7 +190,7 @@ fn already_done(
     is_in_log: bool,
 ) -> AlreadyDone {
     let done = List(replies.keys().map(|number| number.0 as i64).collect());
-    AlreadyDone(known::Request { number: number.0 as i64, is_in_log }, known::Client { done })
+    AlreadyDone(inputs::Request { number: number.0 as i64, is_in_log }, inputs::Client { done })
 }
 
 /// The leader also checks for duplicates when a request arrives. That avoids a log entry, but is only an

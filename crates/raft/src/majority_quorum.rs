@@ -11,9 +11,9 @@ use std::collections::BTreeSet;
 use model::ids::ServerId;
 use model::rules::{Bug, Rules};
 
-use super::decisions::known::List;
 use super::decisions::{Committed, IsMajority, ask, without_tracing};
 use super::{Node, Role};
+use crate::decisions::inputs::List;
 
 /// The number of votes needed among `servers`, of which `living` are responding.
 pub fn votes_needed(servers: u8, living: u8, rules: &Rules) -> u8 {

@@ -13,8 +13,8 @@ use model::rules::Rules;
 use model::shop::{Item, Owner, Prices};
 use serde::{Deserialize, Serialize};
 
-use super::decisions::known::{Customer, Stock};
 use super::decisions::{MayBuy, ask};
+use crate::decisions::inputs::{Customer, Stock};
 
 /// The money and the items of one owner.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

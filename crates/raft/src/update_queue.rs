@@ -25,13 +25,14 @@ use model::ids::{Ask, ClientId, Index, RequestNumber, ServerId};
 use model::rules::Queue;
 use model::time::Span;
 
-use super::decisions::{OnRequest, known::QueueLength};
 use super::effect::{Effect, Outbox, Reply};
 use super::event::{Request, TimerKind};
 use super::leader::Leader;
 use super::note::Note;
 use super::write_ahead_log::Payload;
 use super::{Node, Role};
+use crate::decisions::OnRequest;
+use crate::decisions::inputs::QueueLength;
 use crate::shop::Outcome;
 
 /// The maximum number of requests in one batch.

@@ -25,12 +25,12 @@ use model::rules::{Bug, Dedupe, DiskRule, LogRule, Mark};
 use model::time::Time;
 
 use super::Node;
-use super::decisions::{Confirmed, known};
 use super::effect::{Effect, Outbox, Write};
 use super::event::Recovered;
 use super::members::Members;
 use super::note::{Note, StartRefusal};
 use super::snapshot::Snapshot;
+use crate::decisions::{Confirmed, inputs};
 use crate::shop::{Outcome, Trade};
 use crate::stable_hash::stable_hash;
 
@@ -303,7 +303,7 @@ impl Node {
     /// The last index that this server may acknowledge, or count as its own copy if it is the leader.
     pub(super) fn confirmed(&self, is_leaders: bool) -> Index {
         let (last_index, synced_index) = (self.log.last().index.0 as i64, self.log.durable().0 as i64);
-        Index(self.ask(Confirmed(known::Log { last_index, synced_index, is_leaders })) as u64)
+        Index(self.ask(Confirmed(inputs::Log { last_index, synced_index, is_leaders })) as u64)
     }
 
     /// Allocates the ID of a new disk write.

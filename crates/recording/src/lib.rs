@@ -12,33 +12,22 @@
 //!
 //! This crate says *term*, as the files do. The rest of the project says *generation*.
 
-mod change;
-mod clocks;
+mod analysis;
 mod event;
-mod format;
-mod frame;
-mod hearsay;
-mod history;
-mod judge;
-mod known;
-mod logs;
-mod moment;
-mod names;
-mod read;
-mod run;
-mod runs;
-mod states;
-mod terms;
-mod turns;
+mod parse;
+mod text;
+mod view;
 
+use model::frame::recording::{Finding, LeaderChange, LocalizedText};
 use model::frame::{MARKS_MAX, Mark, MarkKind, Promise, Track, Verdict};
-use model::recording::{Finding, LeaderChange, LocalizedText};
 use model::time::Time;
 use model::wire::{Done, FromWorker, HuntStatus, ToWorker};
 
-use change::Change;
-use read::Log;
-use run::Run;
+use analysis::Run;
+use analysis::state_change::Change;
+use parse::Log;
+use view::frame;
+use view::timeline;
 
 /// The built-in example: a trace with two leaders in one term, from an implementation that passed all
 /// its tests.
@@ -81,7 +70,7 @@ impl Recording {
     ///
     /// Fails if the files contain no usable line. The message gives the reason and what to do.
     pub fn open(files: &[File]) -> Result<Recording, LocalizedText> {
-        let mut log = read::read(files)?;
+        let mut log = parse::read(files)?;
         let servers = log.names.len();
         let kind = log.info.as_ref().map(|facts| facts.log);
         let runs = log.runs().into_iter().map(|events| Run::analyze(events, servers, kind));
@@ -91,7 +80,7 @@ impl Recording {
         if runs.len() > 1 {
             let broken = findings.iter().filter(|findings| is_broken(findings)).count();
             let args = [("count", runs.len().to_string()), ("broken", broken.to_string())];
-            log.remarks.push(read::localized("remark.runs", &args));
+            log.remarks.push(text::localized("remark.runs", &args));
         }
         // Show the first run with a broken promise, or else the longest.
         let longest = (0..runs.len()).max_by_key(|nth| runs[*nth].events.len());
@@ -160,7 +149,7 @@ impl Recording {
             ToWorker::PreviousKey => self.go_to_previous(true),
             ToWorker::Columns { first } => self.columns = first,
             ToWorker::Marks => return FromWorker::Marks(Track { run: self.marks(), ..Track::default() }),
-            ToWorker::History => return FromWorker::History(history::history(self.run())),
+            ToWorker::History => return FromWorker::History(timeline::history(self.run())),
             ToWorker::Hunt(_) | ToWorker::ContinueHunt => {
                 return FromWorker::HuntStatus(HuntStatus::default());
             }

@@ -1,6 +1,6 @@
-//! Generates `docs/written.md`, a report on which bugs in user code the hunt finds and how long it
+//! Generates `docs/reports/written.md`, a report on which bugs in user code the hunt finds and how long it
 //! takes. The wrong answers come from `crates/dsl/tests/decisions.toml`. Run it with `cargo run -p
-//! replay --example mistakes > docs/written.md`.
+//! replay --example mistakes > docs/reports/written.md`.
 
 use std::time::Instant;
 
@@ -14,7 +14,7 @@ const HEAD: &str = "# Which bugs the search finds
 
 This table lists typical bugs in a server's [decision functions](language.md), and the result of searching for a failing run for each.
 The search is the same as `replay hunt --code`, with seed 1. The time includes shrinking the run to the number of steps in the last
-column. To regenerate this page, run `cargo run -p replay --example mistakes > docs/written.md`.
+column. To regenerate this page, run `cargo run -p replay --example mistakes > docs/reports/written.md`.
 
 | function | the mistake | what breaks | runs | ms | steps |
 |---|---|---|---|---|---|

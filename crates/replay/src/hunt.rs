@@ -17,7 +17,7 @@ use simulation::hunt::{Batch, Blame, EVENTS, Hunt, Progress, Report, blame};
 use simulation::sim::Options;
 
 use crate::progress::start_bar;
-use crate::run::decode_text;
+use crate::report::decode_text;
 use crate::{Outcome, print, print_stderr};
 
 pub const EXAMPLES: &str = "\

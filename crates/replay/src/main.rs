@@ -19,12 +19,12 @@
 
 mod embedded;
 mod evidence;
+mod export;
 mod hunt;
 mod judge;
 mod picture;
 mod progress;
-mod run;
-mod timeline;
+mod report;
 
 use std::io::{self, ErrorKind, Write as _};
 use std::process::ExitCode;
@@ -72,7 +72,7 @@ struct Cli {
     /// Export the run instead of printing a report, as in `--as svg`. Traces and logs support only
     /// svg, mermaid and shiviz
     #[arg(long = "as", value_name = "FORMAT")]
-    form: Option<timeline::ExportFormat>,
+    form: Option<export::ExportFormat>,
 }
 
 #[derive(Subcommand)]
@@ -123,8 +123,8 @@ fn command() -> Result<Outcome> {
         None => {
             ensure!(!sources.is_empty(), "expected a share string, a link or a file. See `replay --help`.");
             match form {
-                Some(form) => timeline::print_as(form, &sources),
-                None => run::replay(&sources),
+                Some(form) => export::print_as(form, &sources),
+                None => report::replay(&sources),
             }
         }
     }

@@ -1,10 +1,10 @@
 //! Renders the timeline as a standalone SVG file with a white background, for `replay --as svg`.
 
 use model::words::Words;
-use scene::history::Diagram;
-use scene::looks::inline;
-use scene::shape::{Shape, group, units};
-use scene::svg::text;
+use scene::export::svg::text;
+use scene::graphics::inline_styles::inline;
+use scene::graphics::shape::{Shape, group, units};
+use scene::timeline::Diagram;
 
 /// Renders the whole timeline in the page's light theme.
 pub fn svg(picture: &Diagram, words: &Words) -> String {

@@ -18,16 +18,15 @@
 //! - [`evidence`]: a model checker and a linearizability checker, independent of the promise checkers.
 
 pub mod driver;
-mod elections;
+mod election_tracker;
 pub mod evidence;
 pub mod hunt;
 pub mod lesson;
 pub mod load;
 pub mod observe;
-mod orders;
+mod order_tracker;
 pub mod promise;
+mod run;
 pub mod script;
 pub mod share;
 pub mod sim;
-pub mod story;
-pub mod what_if;

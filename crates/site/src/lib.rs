@@ -1,37 +1,31 @@
-//! Builds the site: compiles the three wasm modules (`programs.rs`) and writes the pages around them.
+//! Builds the site: compiles the three wasm modules (`wasm.rs`) and writes the pages around them.
 //!
 //! Every page is ordinary HTML that is readable without scripts. Pages with a simulation show a still
 //! picture until the app has loaded.
 
-mod card;
-mod comic;
-mod happened;
-mod harm;
-mod homework;
 mod html;
-mod lesson;
 mod pages;
-mod path;
-mod picture;
 mod preview;
-pub mod programs;
-mod single;
-mod slides;
+mod routes;
+mod single_file;
+mod stills;
 mod template;
-mod text_pages;
+mod thumbnails;
+pub mod wasm;
 mod words;
-mod your_raft;
 
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
 use anyhow::{Context, Result, anyhow, bail};
-use harm::HomeCounterexample;
-use model::texts;
-use pages::{Route, Site};
+use model::words::load;
+use pages::Site;
+use pages::home_counterexample::HomeCounterexample;
+use pages::lesson;
+use pages::slides::ClassQuestion;
+use routes::Route;
 use simulation::lesson::Lesson;
-use slides::ClassQuestion;
 use template::{Page, Template};
 
 /// File contents by file name.
@@ -64,7 +58,7 @@ pub struct Settings {
 /// instead of the repository's, because `trunk serve` adds its reload script there.
 pub fn write_site(folder: &Path, wasm_files: Files, settings: &Settings) -> Result<()> {
     let address = settings.url.as_deref().map(checked_url).transpose()?;
-    let mut languages = texts::load(&texts::folder()).map_err(anyhow::Error::msg)?;
+    let mut languages = load::load(&load::folder()).map_err(anyhow::Error::msg)?;
     let untranslated = languages.iter().flat_map(|language| {
         language.untranslated.iter().map(|text| format!("\n  words/{}/{text}", language.lang))
     });
@@ -75,7 +69,7 @@ pub fn write_site(folder: &Path, wasm_files: Files, settings: &Settings) -> Resu
         texts => eprintln!("site: these texts are in English, because they are not translated:{texts}"),
     }
     if settings.pseudo {
-        languages.push(texts::pseudo(&languages[0]).map_err(anyhow::Error::msg)?);
+        languages.push(load::pseudo(&languages[0]).map_err(anyhow::Error::msg)?);
     }
     let www = Path::new(ROOT).join("www");
     for name in IN_ROOT {
@@ -121,7 +115,7 @@ pub fn write_site(folder: &Path, wasm_files: Files, settings: &Settings) -> Resu
         write(folder, &preview::image_name(example.word), example.picture()?)?;
     }
     write_sources(folder)?;
-    write(folder, single::NAME, single::file(&template, &pages, address)?)?;
+    write(folder, single_file::NAME, single_file::file(&template, &pages, address)?)?;
     write(folder, "404.html", site.not_found())?;
     write(folder, "robots.txt", robots(address))?;
     match address {

@@ -12,7 +12,7 @@ use std::path::Path;
 use std::process::ExitCode;
 
 use anyhow::{Context, Result};
-use site::{Settings, programs, write_site};
+use site::{Settings, wasm, write_site};
 
 fn main() -> ExitCode {
     match run() {
@@ -32,5 +32,5 @@ fn run() -> Result<()> {
         pseudo: env::var_os("PSEUDO").is_some(),
         complete: env::var_os("COMPLETE").is_some(),
     };
-    write_site(Path::new(&folder), programs::build(is_release)?, &settings)
+    write_site(Path::new(&folder), wasm::build(is_release)?, &settings)
 }

@@ -1,13 +1,13 @@
 //! Generates the metadata with which other sites show a page: link previews (Open Graph and Twitter
 //! cards), and the oEmbed response that note-taking apps and wikis use to turn a URL into an iframe.
 
-use model::host::snippet::{EmbedCode, EmbedTarget, SIZE};
+use model::host::embed_code::{EmbedCode, EmbedTarget, SIZE};
 use model::words::Words;
-use scene::wrong_word::WrongChoice;
+use scene::rulebook::home_rule::WrongChoice;
 use serde_json::json;
 
 use super::html::Html;
-use super::pages::PageKind;
+use crate::routes::PageKind;
 
 /// The default preview image, copied from `www/` to the root of the site.
 const PICTURE: &str = "preview.png";

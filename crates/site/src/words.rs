@@ -4,11 +4,11 @@
 use std::collections::BTreeMap;
 
 use anyhow::Result;
-use model::texts::Language;
 use model::words::CODE;
+use model::words::load::Language;
 
 use super::html::Html;
-use super::pages::PageKind;
+use crate::routes::PageKind;
 
 /// The texts to embed in a page. They are needed either on this page only, or before the file from
 /// `language_file` has loaded.

@@ -3,9 +3,9 @@
 
 use dsl::Program;
 
-use crate::chance::Rng;
+use crate::rng::Rng;
+use crate::rust_reference::{Arguments, twins};
 use crate::signatures::{SIGNATURES, nth};
-use crate::twins::{Arguments, twins};
 
 /// The name and source of each function in `right.txt` and `decisions.toml`.
 pub fn sample_solutions() -> Vec<(String, String)> {

@@ -1,11 +1,11 @@
 //! Integration tests of the language through its public API: evaluation, foreign syntax, diagnostics and
 //! fuzzing.
 
-mod chance;
 mod decisions;
-mod habits;
-mod mistakes;
-mod nonsense;
+mod diagnostics;
+mod foreign_syntax;
+mod fuzz;
+mod rng;
+mod rust_reference;
 mod signatures;
-mod twins;
 mod values;

@@ -5,14 +5,15 @@
 //! [`PACKETS_MAX`] messages in flight, and the new lines of the event list.
 
 mod disk;
+mod evaluation;
 mod event_kind;
-mod hosts;
+mod headline;
+mod machines;
 mod marks;
 mod message_kind;
-mod moment;
 mod quorum;
-mod thought;
-mod what_if;
+pub mod recording;
+mod sandbox;
 
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
@@ -21,23 +22,23 @@ use crate::command::Refusal;
 use crate::ids::{ClientId, Endpoint, ServerId};
 use crate::lesson::{LessonFocus, LessonId};
 use crate::promise::PromiseId;
-use crate::recording::Recorded;
 use crate::rules::{Rule, Rules};
 use crate::shop::Item;
 use crate::time::{Span, StoryClock, Time};
 use crate::words::Args;
+use recording::Recorded;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 pub use disk::{Disk, DiskSpeed, InPlace, Record, RecordState};
+pub use evaluation::{Evaluation, ExprValue};
 pub use event_kind::EventKind;
-pub use hosts::{Host, HostKind, Load, Point, Service};
+pub use headline::HeadlineKind;
+pub use machines::{Host, HostKind, Load, Point, Service};
 pub use marks::{Branch, MARKS_MAX, Mark, MarkKind, Track};
 pub use message_kind::MessageKind;
-pub use moment::HeadlineKind;
 pub use quorum::{CommitQuorum, Quorum, Stuck};
-pub use thought::{Evaluation, ExprValue};
-pub use what_if::{Condition, Purchase, Region, WhatIf};
+pub use sandbox::{Condition, Purchase, Region, WhatIf};
 
 /// How many entries of each log a frame holds, counted from the end.
 pub const LOG_COLUMNS: usize = 24;

@@ -1,12 +1,11 @@
 //! Parses the messages that a host page posts to the embedded playground. Any page may send them, so
 //! they are untrusted: an invalid message gets an error reply and changes nothing.
 
-use strum::IntoStaticStr;
-
-use super::address::{AT_MS_MAX, SPEEDS};
+use super::url_params::Theme;
+use super::url_params::{AT_MS_MAX, SPEEDS};
 use crate::command::{Command, Refusal};
+use crate::fields::{FieldValue, Fields};
 use crate::lesson::LessonId;
-use crate::plain::{FieldValue, Fields};
 use crate::time::Time;
 
 /// The maximum size of a message, as JSON.
@@ -31,31 +30,6 @@ impl SlideSignal {
             "slide:stop" => Some(SlideSignal::Stop),
             _ => None,
         }
-    }
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
-#[strum(serialize_all = "kebab-case", const_into_str)]
-pub enum Theme {
-    /// Light or dark, following the system preference.
-    Auto,
-    Light,
-    Dark,
-    Contrast,
-    Projector,
-}
-
-impl Theme {
-    /// In the order in which the page offers them.
-    pub const ALL: [Theme; 5] = [Theme::Auto, Theme::Light, Theme::Dark, Theme::Contrast, Theme::Projector];
-
-    pub fn of(name: &str) -> Option<Theme> {
-        Theme::ALL.into_iter().find(|theme| theme.name() == name)
-    }
-
-    /// The name used in URLs, host messages and stylesheets.
-    pub const fn name(self) -> &'static str {
-        self.into_str()
     }
 }
 

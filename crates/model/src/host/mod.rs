@@ -3,7 +3,7 @@
 //!
 //! Nothing here uses browser APIs, so the contract can be tested natively.
 
-pub mod address;
+pub mod embed_code;
 pub mod incoming;
 pub mod outgoing;
-pub mod snippet;
+pub mod url_params;

@@ -24,9 +24,9 @@
 //! This module uses the Raft paper's vocabulary: a *term* is what the rest of the code calls a
 //! generation.
 
-pub mod known;
-mod visitors;
-mod witness;
+mod call_trace;
+pub mod inputs;
+mod user_code;
 
 use std::cmp::min;
 
@@ -35,10 +35,10 @@ use model::rules::{
 };
 
 use super::Node;
-use known::*;
-use visitors::UserDefined;
+use inputs::*;
+use user_code::UserDefined;
 
-pub use witness::{TracedCall, trace_calls, without_tracing};
+pub use call_trace::{TracedCall, trace_calls, without_tracing};
 
 pub trait Question: UserDefined {
     /// The built-in result under these rules. It differs from the correct one only under a wrong rule.
@@ -51,7 +51,7 @@ pub fn ask<Q: Question>(rules: &Rules, question: Q) -> Q::Answer {
     let Some(user_result) = rules.written.and_then(|code| question.run_user_code(code)) else {
         return question.answer(rules);
     };
-    witness::record_result(&user_result, || question.answer(rules));
+    call_trace::record_result(&user_result, || question.answer(rules));
     user_result
 }
 

@@ -38,7 +38,7 @@ fn files(texts: &[&str]) -> Recording {
 /// Returns each leader change as seconds since the first line, server name and term.
 fn leaders(recording: &Recording) -> Vec<(f64, String, u64)> {
     let run = recording.run();
-    let change = |change: &turns::LeaderChange| {
+    let change = |change: &analysis::leader_changes::LeaderChange| {
         let event = &run.events[change.nth];
         (
             run.time(change.nth).us() as f64 / 1e6,

@@ -159,7 +159,11 @@ fn unchecked_promises_are_not_reported_as_kept() {
         kept.map(|promise| promise.name).collect::<Vec<_>>()
     };
     let committed = ["A leader 1 A 1 0", "A leader 1 A 1 1"];
-    assert_eq!(verdicts(after_election(&committed)), judge::CHECKED[..5], "the others need messages");
+    assert_eq!(
+        verdicts(after_election(&committed)),
+        analysis::checker::CHECKED[..5],
+        "the others need messages"
+    );
     assert_eq!(verdicts(lines(&ELECTION[..3]).replace("\"-\"", "\"\"")), []);
     // C receives a vote, but its file is missing.
     let without_c: String = after_election(&["B follower 1 C 0 0"])

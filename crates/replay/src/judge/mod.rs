@@ -4,10 +4,10 @@
 //!
 //! Each function is tested by its own hunt, in a cluster that makes all other decisions correctly.
 
+mod extract;
 mod files;
-mod hand_in;
+mod submission;
 mod table;
-mod text;
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -25,7 +25,7 @@ use simulation::hunt::{Hunt, Progress, parallel_for_each};
 use crate::embedded::english;
 use crate::progress::start_bar;
 use crate::{Outcome, print, print_stderr};
-use hand_in::Submission;
+use submission::Submission;
 use table::Grade;
 
 pub const EXAMPLES: &str = "\

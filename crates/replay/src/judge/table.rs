@@ -5,7 +5,7 @@ use unicode_width::UnicodeWidthStr;
 
 use model::decisions::{Decision, SIGNATURES};
 use model::words::Words;
-use scene::tasks::Task;
+use scene::editor::tasks::Task;
 
 use super::Verdict;
 

@@ -5,32 +5,31 @@
 //! restores the nearest earlier checkpoint and simulates forward from there. A command issued in the
 //! past discards the rest of the run, and undo restores it.
 
-mod branches;
 mod game;
-mod run;
-mod travel;
-mod way;
-mod what_if;
-mod writing;
+mod latency_causes;
+mod seek;
+mod undo;
+mod user_code;
+mod walkthrough;
 
 use crate::hunt::Hunt;
 use crate::lesson::{Lesson, Setup};
 use crate::observe::{self, Focus, TimelineRecorder, TraceWriter};
+use crate::run::Run;
 use crate::script::{self, Script};
 use crate::share::{self, SharedRun, Unreadable};
 use crate::sim::ENGINE;
 use model::command::{Command, Refusal, Timed};
 use model::frame::{Frame, GoalDone, Line, Mark};
-use model::history::History;
 use model::ids::SERVERS_MAX;
 use model::rules::{Rule, Rules};
 use model::time::{Span, StoryClock, Time};
+use model::timeline::History;
 use model::wire::{Abilities, Counterexample, Done, FromWorker, Start, ToWorker};
 
-use branches::Version;
-pub(crate) use run::Run;
-use what_if::LatencyCauses;
-use writing::code_error;
+use latency_causes::LatencyCauses;
+use undo::Version;
+use user_code::code_error;
 
 /// The maximum number of event list lines that are resent to the page after a jump in time.
 const LINES_AFTER_JUMP: usize = 80;

@@ -3,16 +3,16 @@
 //! violations that the checker must find. `replay evidence` and the tests run these checks; the page
 //! does not.
 
-mod explore;
-mod history;
+mod linearizability;
+mod model_check;
 
 use model::rules::{
     Bug, Commit, Dedupe, FirstChange, GenerationRule, LogCheck, LogRule, Mark, MemberRule, PreVote, Quorum,
     Rule, Rules, Votes,
 };
 
-pub use explore::{Exploration, Limits, explore};
-pub use history::is_linearizable;
+pub use linearizability::is_linearizable;
+pub use model_check::{Exploration, Limits, explore};
 
 /// The baseline configuration: one election, one purchase, and immediate responses between servers.
 const BASELINE: Limits = Limits {

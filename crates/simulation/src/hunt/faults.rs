@@ -11,7 +11,7 @@ use model::ids::{ClientId, ServerId};
 use model::shop::Item;
 use model::time::Span;
 
-use super::chance::Rng;
+use super::rng::Rng;
 use super::world::World;
 
 /// The server whose disk is slower than the others, if any.

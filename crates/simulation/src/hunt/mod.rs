@@ -4,7 +4,7 @@
 //!   it works in small steps and can be stopped at any time. For violations that random search rarely
 //!   finds, it falls back on known counterexamples (`known.rs`). The bug in user code is not known in
 //!   advance, so user code is tried against all of them.
-//! - [`Batch`] plays long random runs (`random.rs`) on all cores, mostly under the correct rules, to
+//! - [`Batch`] plays long random runs (`random_run.rs`) on all cores, mostly under the correct rules, to
 //!   show that they keep every promise. A seed determines the cluster, the network and the clients
 //!   ([`options`]). At the end of each [`run`] the faults stop and the cluster must recover.
 //!
@@ -14,15 +14,15 @@
 
 #[cfg(not(target_arch = "wasm32"))]
 mod batch;
-mod chance;
+pub mod blame;
 mod counters;
 mod faults;
-mod guilty;
 mod known;
 mod plan;
-mod random;
+mod random_run;
+mod rng;
 mod search;
-mod shrink;
+pub mod shrink;
 mod world;
 
 use crate::share::{self, SharedRun};
@@ -37,11 +37,11 @@ use search::{FailingRun, Search, WORLDS};
 
 #[cfg(not(target_arch = "wasm32"))]
 pub use batch::{Batch, FailureGroup, Report, parallel_for_each};
-pub use chance::Rng;
+pub use blame::{Blame, blame};
 pub use counters::{Counters, Row};
-pub use guilty::{Blame, blame};
 pub use plan::{Plan, play};
-pub use random::{RunResult, options, run};
+pub use random_run::{RunResult, options, run};
+pub use rng::Rng;
 pub use shrink::{Shrinker, Shrunk, shrink};
 
 /// The default number of trace events per run, which is enough to exercise everything in [`Counters`].

@@ -25,10 +25,10 @@ use raft::shop::Outcome;
 use raft::stable_hash::stable_hash;
 
 use super::RequestedOptions;
-use super::chance::Rng;
 use super::counters::Counters;
 use super::faults::FaultGenerator;
 use super::plan::{DELAY_THRESHOLD, Plan, is_slower, play_unobserved};
+use super::rng::Rng;
 use super::world::World;
 
 /// The first command of every run. It makes A the leader, as on the home page.

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::elections::ElectionTracker;
+use crate::election_tracker::ElectionTracker;
 use crate::promise::Promises;
 use crate::sim::{Detail, Sim, TraceEvent};
 use model::command::{Command, Timed};

@@ -14,7 +14,7 @@ use raft::Payload;
 use raft::shop::Trade;
 
 use super::game::{breaks, good_ending};
-use super::shared::{A, B, C, CHEOLSU, D, E, buy, client_got_reply, heartbeat_fired};
+use super::helpers::{A, B, C, CHEOLSU, D, E, buy, client_got_reply, heartbeat_fired};
 use super::{Game, Lesson, Move, Question, Setup, Situation, Step};
 
 pub const LESSON: Lesson = Lesson {

@@ -10,7 +10,7 @@ use model::shop::{Item, Prices};
 use model::time::{Span, Time};
 
 use super::generation_clock::CLOCK;
-use super::shared::{A, B, C, CHEOLSU, D, E, YEONGHUI, buy};
+use super::helpers::{A, B, C, CHEOLSU, D, E, YEONGHUI, buy};
 use super::single_server::machines;
 use super::update_queue::{BUYERS, shop_with};
 use super::{Setup, led_by_a};

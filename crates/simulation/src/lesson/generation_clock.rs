@@ -18,7 +18,7 @@ use std::collections::BTreeSet;
 
 use super::game::{breaks, good_ending};
 use super::goal::task;
-use super::shared::{A, B, C, CHEOLSU, D, E, buy_at, client_got_reply};
+use super::helpers::{A, B, C, CHEOLSU, D, E, buy_at, client_got_reply};
 use super::{Challenge, Game, Goal, Lesson, Move, Question, Setup, Situation, Step, led_by_a};
 
 /// The story clock reads 10:00 at time zero. One story minute lasts six simulated seconds.

@@ -2,7 +2,7 @@
 //! or makes several servers campaign at once. That splits the vote or, if servers may vote more than
 //! once, elects two leaders.
 
-use crate::elections::ElectionTracker;
+use crate::election_tracker::ElectionTracker;
 use crate::sim::{Cause, Detail, Options, Sim, TraceEvent};
 use model::command::Command;
 use model::frame::Task;
@@ -16,7 +16,7 @@ use std::collections::BTreeSet;
 
 use super::game::{breaks, good_ending, random_ending};
 use super::goal::task;
-use super::shared::{A, B, C, D, E};
+use super::helpers::{A, B, C, D, E};
 use super::{Challenge, Game, Goal, Lesson, Move, Question, Setup, Situation, Step, led_by_a};
 
 pub const LESSON: Lesson = Lesson {

@@ -17,7 +17,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::game::{breaks, good_ending};
 use super::goal::task;
-use super::shared::{A, C, CHEOLSU, D, E, YEONGHUI, buy, client_got_reply, heartbeat_fired, rack_fails};
+use super::helpers::{A, C, CHEOLSU, D, E, YEONGHUI, buy, client_got_reply, heartbeat_fired, rack_fails};
 use super::{Challenge, Game, Goal, Lesson, Move, Question, Setup, Situation, Step, led_by_a};
 
 pub const LESSON: Lesson = Lesson {

@@ -13,10 +13,10 @@ use model::rules::{Dedupe, Rule, Rules};
 use model::shop::Item;
 use raft::Note;
 
-use super::crashes::{CrashChallenge, Stage};
+use super::crash_challenge::{CrashChallenge, Stage};
 use super::game::{breaks, good_ending};
 use super::goal::task;
-use super::shared::{A, CHEOLSU, appended, buy, client_got_reply, heartbeat_fired};
+use super::helpers::{A, CHEOLSU, appended, buy, client_got_reply, heartbeat_fired};
 use super::{Challenge, Game, Goal, Lesson, Move, Question, Setup, Situation, Step, led_by_a};
 
 pub const LESSON: Lesson = Lesson {

@@ -13,7 +13,7 @@ use model::shop::Item;
 use model::time::{Span, Time};
 
 use super::game::{breaks, good_ending};
-use super::shared::{A, B, C, CHEOLSU, D, E, YEONGHUI, client_got_reply, heartbeat_fired};
+use super::helpers::{A, B, C, CHEOLSU, D, E, YEONGHUI, client_got_reply, heartbeat_fired};
 use super::{Ending, Game, Lesson, Question, Setup, Situation, Step, led_by_a};
 
 pub const ALL: &[Lesson] = &[

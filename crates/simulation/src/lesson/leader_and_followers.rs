@@ -17,7 +17,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::game::{breaks, good_ending};
 use super::goal::task;
-use super::shared::{A, B, CHEOLSU, D, E, buy, client_got_reply};
+use super::helpers::{A, B, CHEOLSU, D, E, buy, client_got_reply};
 use super::{Challenge, Game, Goal, Lesson, Move, Question, Setup, Situation, Step, led_by_a};
 
 pub const LESSON: Lesson = Lesson {

@@ -16,7 +16,7 @@ use std::collections::BTreeSet;
 
 use super::game::{breaks, good_ending};
 use super::goal::task;
-use super::shared::{A, B, C, CHEOLSU, D, E, buy, client_got_reply, rack_fails};
+use super::helpers::{A, B, C, CHEOLSU, D, E, buy, client_got_reply, rack_fails};
 use super::{Challenge, Game, Goal, Lesson, Move, Question, Setup, Situation, Step, led_by_a};
 
 pub const LESSON: Lesson = Lesson {

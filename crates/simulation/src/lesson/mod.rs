@@ -5,19 +5,19 @@
 //! what happens, and the game only recognizes the ending.
 
 mod boss;
-mod crashes;
+mod crash_challenge;
 mod first_release;
 mod game;
 mod generation_clock;
 mod goal;
 mod heartbeat;
+mod helpers;
 mod high_water_mark;
 mod idempotent_receiver;
 mod incidents;
 mod leader_and_followers;
 mod majority_quorum;
-mod new_machines;
-mod shared;
+mod membership_change;
 mod single_server;
 mod stateless_web_servers;
 mod steps;
@@ -35,7 +35,7 @@ use model::wire::{Part, Start};
 pub(crate) use boss::{last_is_durable, sword};
 pub use game::{Ending, Game, Move, Situation};
 pub use goal::Goal;
-pub(crate) use shared::{A, B, CHEOLSU, buy, client_got_reply, heartbeat_fired};
+pub(crate) use helpers::{A, B, CHEOLSU, buy, client_got_reply, heartbeat_fired};
 pub use steps::{Resolved, Step, resolve};
 
 /// Everything about a lesson except its texts.
@@ -97,7 +97,7 @@ impl Lesson {
         update_queue::LESSON,
         idempotent_receiver::LESSON,
         boss::LESSON,
-        new_machines::LESSON,
+        membership_change::LESSON,
     ];
 
     pub const INCIDENTS: &'static [Lesson] = incidents::ALL;

@@ -17,7 +17,7 @@ use std::collections::BTreeSet;
 
 use super::game::{breaks, good_ending};
 use super::goal::{task, task_with_count};
-use super::shared::{CHEOLSU, buy};
+use super::helpers::{CHEOLSU, buy};
 use super::{Challenge, Game, Goal, Lesson, Move, Question, Setup, Situation, Step, led_by_a};
 
 /// The number of customers in the challenge. The game has only one.

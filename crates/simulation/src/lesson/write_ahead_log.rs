@@ -11,10 +11,10 @@ use model::rules::{LogRule, Rule, Rules};
 use model::shop::Item;
 use model::time::{Span, Time};
 
-use super::crashes::{CrashChallenge, Stage};
+use super::crash_challenge::{CrashChallenge, Stage};
 use super::game::{breaks, good_ending};
 use super::goal::task;
-use super::shared::{A, CHEOLSU, appended, buy, client_got_reply};
+use super::helpers::{A, CHEOLSU, appended, buy, client_got_reply};
 use super::{Challenge, Game, Goal, Lesson, Move, Question, Setup, Situation, Step};
 
 pub const LESSON: Lesson = Lesson {

@@ -8,7 +8,7 @@ use super::Request;
 use super::ledger::Ledger;
 use super::meter::Meter;
 use super::queue::Queue;
-use crate::sim::agenda::Slot;
+use crate::sim::event_queue::Slot;
 use crate::sim::rng::Stream;
 
 /// The memory of a machine, in KB.

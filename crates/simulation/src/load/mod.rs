@@ -49,7 +49,7 @@ use model::time::{Span, Time};
 use raft::{Reply, Request as Purchase};
 use std::collections::BTreeMap;
 
-use crate::sim::agenda::{EventQueue, Scheduled, Slot};
+use crate::sim::event_queue::{EventQueue, Scheduled, Slot};
 use crate::sim::options::Options;
 use crate::sim::rng::Stream;
 use crate::sim::trace::Detail;

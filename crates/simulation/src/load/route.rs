@@ -7,7 +7,7 @@ use raft::Reply;
 
 use super::machine::{Kind, MEMORY_KB};
 use super::{Context, CustomerReply, CustomerRequest, Machines, Request};
-use crate::sim::agenda::Scheduled;
+use crate::sim::event_queue::Scheduled;
 use crate::sim::trace::Detail;
 
 impl Machines {

@@ -19,7 +19,7 @@ use raft::{
 
 use super::disk::disk;
 use super::machines;
-use crate::story::Story;
+use super::story::Story;
 use model::frame::{
     Account, Answer, Client, ClientAccount, DETAILED_CLIENTS_MAX, Entry, EntryKind, Frame, LOG_COLUMNS, Link,
     PACKETS_MAX, Packet, Progress, Promise, REQUESTS_MAX, Request, RequestTimeline, Role, SavedAnswer,

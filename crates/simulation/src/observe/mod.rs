@@ -3,20 +3,20 @@
 //! simulation.
 
 mod disk;
+pub mod evaluation;
+mod event_list;
 mod frame;
-mod history;
-mod journal;
-mod lines;
+pub mod latency;
 mod machines;
-mod marks;
-mod notes;
-mod thought;
-mod written;
+pub mod marks;
+pub mod story;
+mod timeline;
+mod trace_writer;
 
+pub use evaluation::{Logs, evaluation, logs};
+pub use event_list::line;
 pub use frame::{Focus, client_account, frame, initial_account};
-pub use history::TimelineRecorder;
-pub use lines::line;
 pub use machines::{service, shops as machine_shops};
 pub use marks::{Status, marks, thinned};
-pub use thought::{Logs, evaluation, logs};
-pub use written::TraceWriter;
+pub use timeline::TimelineRecorder;
+pub use trace_writer::TraceWriter;

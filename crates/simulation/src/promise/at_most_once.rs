@@ -77,7 +77,7 @@ impl AtMostOnce {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::promise::example::{
+    use crate::promise::fixture::{
         CHEOLSU, FIRST, YEONGHUI, applies, entry, fixture, id, noted, request, run_check,
     };
 

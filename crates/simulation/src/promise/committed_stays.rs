@@ -77,7 +77,7 @@ impl CommittedStays {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::promise::example::{
+    use crate::promise::fixture::{
         CHEOLSU, FIRST, Fixture, PURCHASE, YEONGHUI, applies, entry, fixture, fixture_with_snapshot, id,
         leads, noted, request, run_check, without_log,
     };

@@ -14,7 +14,7 @@
 //! their accounts instead.
 
 use super::{Broken, Check, ensure, holds};
-use crate::orders::OrderId;
+use crate::order_tracker::OrderId;
 use crate::sim::{Answer, Detail, Sim};
 use model::ids::{ClientId, EntryId, Generation, Index, RequestNumber, ServerId};
 use model::rules::LogRule;
@@ -190,7 +190,7 @@ fn has_request_in_log(sim: &Sim, server: ServerId, (client, number): OrderId) ->
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::promise::example::{
+    use crate::promise::fixture::{
         BUY, CHEOLSU, Fixture, PURCHASE, applies, execute, fixture, fixture_with_snapshot, gave_up, leads,
         learned, noted, run_check, until_served,
     };

@@ -165,7 +165,7 @@ impl ReferenceShop {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::promise::example::{
+    use crate::promise::fixture::{
         CHEOLSU, FIRST, YEONGHUI, applies, asked, entry, fixture, learned, noted, request, run_check,
         without_log,
     };

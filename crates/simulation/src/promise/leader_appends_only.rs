@@ -19,7 +19,7 @@ impl Check for LeaderAppendsOnly {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::promise::example::{fixture, id, noted, run_check};
+    use crate::promise::fixture::{fixture, id, noted, run_check};
     use model::ids::Index;
 
     #[test]

@@ -39,7 +39,7 @@ impl LogsMatch {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::promise::example::{Fixture, fixture, noted};
+    use crate::promise::fixture::{Fixture, fixture, noted};
     use crate::sim::Options;
     use model::rules::Rules;
 

@@ -11,7 +11,7 @@ mod at_most_once;
 mod committed_stays;
 mod done_is_kept;
 #[cfg(test)]
-mod example;
+mod fixture;
 mod latest_is_latest;
 mod leader_appends_only;
 mod logs_match;

@@ -32,7 +32,7 @@ fn totals_at_start(options: &Options) -> (i64, [i64; 2]) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::promise::example::{CHEOLSU, execute, fixture, noted, run_check, until_served};
+    use crate::promise::fixture::{CHEOLSU, execute, fixture, noted, run_check, until_served};
     use model::command::Command;
     use model::ids::{Index, ServerId};
     use model::rules::{LogRule, Rules};

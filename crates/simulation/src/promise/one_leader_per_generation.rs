@@ -22,7 +22,7 @@ impl Check for OneLeaderPerGeneration {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::promise::example::{fixture, leads, run_check};
+    use crate::promise::fixture::{fixture, leads, run_check};
 
     #[test]
     fn a_generation_has_one_leader_and_the_next_may_have_another() {

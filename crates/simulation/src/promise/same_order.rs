@@ -41,7 +41,7 @@ impl Check for SameOrder {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::promise::example::{
+    use crate::promise::fixture::{
         CHEOLSU, FIRST, YEONGHUI, entry, fixture, id, noted, request, run_check, without_log,
     };
     use model::ids::ServerId;

@@ -20,7 +20,8 @@ use model::shop::{Item, Owner};
 use raft::shop::Outcome;
 use raft::{Node, Role, View as Seen};
 
-use super::{Line, Result, action};
+use super::lines::Line;
+use super::{Result, command};
 
 /// The state that expectations are evaluated against.
 pub struct View<'a> {
@@ -89,14 +90,14 @@ impl Subject {
             [] => Ok(Subject::World),
             ["events"] => Ok(Subject::Events),
             [name] if server(name).is_ok() => Ok(Subject::Server(server(name)?)),
-            [name] => match action::client(name) {
+            [name] => match command::client(name) {
                 Some(client) => Ok(Subject::Client(client)),
                 None => {
                     Err(format!("{name:?} is neither a server, such as A, nor a customer, such as Cheolsu"))
                 }
             },
             [name, "shop"] => Ok(Subject::Account(server(name)?, Owner::Shop)),
-            [name, owner] => match action::client(owner) {
+            [name, owner] => match command::client(owner) {
                 Some(client) => Ok(Subject::Account(server(name)?, client.owner())),
                 None => Err(format!("{owner:?} has no account; Cheolsu and the shop have one")),
             },

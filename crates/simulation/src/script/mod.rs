@@ -5,13 +5,13 @@
 //! which must print the same text when it is played again. [`Script::run`] converts a script to an
 //! ordinary run, and [`write`] does the reverse.
 
-mod action;
+mod command;
 mod expectation;
+mod lines;
 mod player;
 mod print;
 mod step;
-mod text;
-mod write;
+pub mod write;
 
 use model::promise::PromiseId;
 use model::rules::{Rule, Rules};
@@ -21,9 +21,9 @@ use model::words::Words;
 use serde::de::DeserializeOwned;
 use serde::de::value::StrDeserializer;
 
+use lines::Line;
 use player::Player;
 use step::Step;
-use text::Line;
 
 pub use write::write;
 
@@ -75,7 +75,7 @@ impl Script {
             }
         };
         let mut blocks = Vec::new();
-        for (source, lines) in text::blocks(script) {
+        for (source, lines) in lines::blocks(script) {
             let steps = lines.into_iter().map(|line| read(&line).map(|step| (line, step)));
             blocks.push(Block { source, lines: steps.collect::<Result<_>>()? });
         }
@@ -128,7 +128,7 @@ impl Script {
 /// Whether a text is a script, meaning that its first non-comment line is `world` followed only by
 /// `name=value` pairs.
 pub fn is_script(text: &str) -> bool {
-    let first = text::blocks(text).into_iter().flat_map(|(_, lines)| lines).next();
+    let first = lines::blocks(text).into_iter().flat_map(|(_, lines)| lines).next();
     first.is_some_and(|line| line.name() == "world" && line.subject().next().is_none())
 }
 
@@ -144,9 +144,9 @@ fn parse_variant<T: DeserializeOwned>(name: &str) -> Result<T> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::driver::Run;
     use crate::hunt;
     use crate::lesson::Setup;
+    use crate::run::Run;
     use std::fs;
 
     /// Converting a script to a run delays some commands by a millisecond. Its expectations must still

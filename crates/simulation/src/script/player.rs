@@ -1,17 +1,18 @@
 //! Executes the steps of a script against a simulation. It collects the event list, the accepted
 //! commands and the failed expectations, which are used to print the script or to convert it to a run.
 
-use crate::driver::Run;
 use crate::lesson::Setup;
+use crate::run::Run;
 use crate::sim::{MessageId, TraceEvent};
 use model::command::{Command, Refusal, Timed};
 use model::frame;
 use model::rules::Rule;
 use model::time::{Span, Time};
 
+use super::Script;
 use super::expectation::{Expectation, View};
+use super::lines::Line;
 use super::step::{MessagePattern, Step};
-use super::{Line, Script};
 
 /// How much simulated time a script waits for a condition or a message.
 const TIMEOUT: Span = Span::from_ms(60_000);

@@ -5,9 +5,10 @@ use model::promise::PromiseId;
 use model::rules::Rule;
 use model::words::Words;
 
+use super::lines::Line;
 use super::player::Player;
 use super::step::Step;
-use super::{Block, Line, Played, Script};
+use super::{Block, Played, Script};
 
 pub fn print(script: &Script, words: &Words) -> Played {
     let mut player = Player::new(script, &[], false);

@@ -4,16 +4,17 @@
 use crate::lesson::Setup;
 use crate::sim::{MessageInfo, Options};
 use model::command::Command;
+use model::fields::{FieldValue, Fields};
 use model::frame::MessageKind;
 use model::ids::Endpoint;
-use model::plain::{FieldValue, Fields};
 use model::promise::PromiseId;
 use model::rules::Rule;
 use model::time::Span;
 use model::wire::{Part, Start};
 
 use super::expectation::{Expectation, promise};
-use super::{Line, PARTS, Result, action};
+use super::lines::Line;
+use super::{PARTS, Result, command};
 
 pub enum Step {
     /// The `world` line or a `written` block of user code. Both only configure the run.
@@ -75,7 +76,7 @@ impl Step {
             "world" => Err("there is a world already; a script has only one".to_string()),
             "pass" => pass(line),
             "until" if MessagePattern::is_named(line) => {
-                MessagePattern::read(&action::fields(line)?).map(Step::UntilSent)
+                MessagePattern::read(&command::fields(line)?).map(Step::UntilSent)
             }
             "until" => Expectation::read(line).map(Step::Until),
             "expect" => Expectation::read(line).map(Step::Expect),
@@ -108,14 +109,14 @@ fn under(line: &Line) -> Result<Step> {
 }
 
 fn act(line: &Line) -> Result<Step> {
-    let mut fields = action::fields(line)?;
+    let mut fields = command::fields(line)?;
     if !["drop", "duplicate", "delay"].contains(&line.name()) || fields.0.contains_key("message") {
-        return action::command(line.name(), &fields).map(Step::Act);
+        return command::command(line.name(), &fields).map(Step::Act);
     }
     let pattern = MessagePattern::read(&fields)?;
     fields.0.retain(|name, _| !MessagePattern::NAMES.contains(&name.as_str()));
     fields.0.insert("message".to_string(), FieldValue::Number(0));
-    Ok(Step::ActOn(pattern, action::command(line.name(), &fields)?))
+    Ok(Step::ActOn(pattern, command::command(line.name(), &fields)?))
 }
 
 /// Parses the `world` line. Without a lesson, jitter defaults to zero.

@@ -7,7 +7,7 @@ use model::rules::Rule;
 use model::time::Time;
 use model::wire::Part;
 
-use super::{PARTS, action, text};
+use super::{PARTS, command, lines};
 
 /// Formats a run as a script that issues the same commands at the same times.
 pub fn write(SharedRun { engine, start }: &SharedRun) -> String {
@@ -28,7 +28,7 @@ pub fn write(SharedRun { engine, start }: &SharedRun) -> String {
     named.iter().for_each(|rule| add(rule.pattern(), rule.value()));
 
     let mut text = format!("# Engine {engine}. Another one may play it differently.\n{world}\n");
-    code.iter().for_each(|rule| text += &text::format_user_code(rule.value()));
+    code.iter().for_each(|rule| text += &lines::format_user_code(rule.value()));
     let mut now = Time::ZERO;
     let mut pass = |text: &mut String, to: Time| {
         if to > now {
@@ -37,7 +37,7 @@ pub fn write(SharedRun { engine, start }: &SharedRun) -> String {
         }
     };
     for timed in &start.commands {
-        if let Some(line) = action::write(&timed.command) {
+        if let Some(line) = command::write(&timed.command) {
             pass(&mut text, timed.at);
             text += &format!("{line}\n");
         }

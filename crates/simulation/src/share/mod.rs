@@ -23,7 +23,7 @@ use base64::engine::general_purpose::{GeneralPurpose, NO_PAD};
 use crc::{CRC_16_IBM_SDLC, Crc};
 use dsl::Diagnostic;
 use model::command::{Command, Timed};
-use model::host::address::AT_MS_MAX;
+use model::host::url_params::AT_MS_MAX;
 use model::lesson::LessonId;
 use model::rules::{Rule, WRITTEN};
 use model::time::{Span, Time};

@@ -7,7 +7,7 @@ use raft::shop::{Outcome, Trade};
 use raft::{Reply, Request as RequestMessage, View};
 
 use super::Sim;
-use super::agenda::{Scheduled, Slot};
+use super::event_queue::{Scheduled, Slot};
 use super::network::Content;
 use super::trace::Detail;
 

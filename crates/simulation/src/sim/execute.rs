@@ -12,8 +12,8 @@ use raft::{Event, TimerKind};
 use std::collections::BTreeSet;
 
 use super::Sim;
-use super::agenda::Scheduled;
 use super::client::{Answer, Client};
+use super::event_queue::Scheduled;
 use super::machines::check_users;
 use super::network::MessageId;
 use super::options::{MS_MAX, NEEDS_RESET, PACE_MS_MIN};

@@ -14,15 +14,15 @@
 //! servers' effects: it delivers, delays or loses their messages, makes writes durable when a sync
 //! completes, and fires their timers. Servers communicate only through the [`network`].
 
-pub(crate) mod agenda;
 mod client;
 mod disk;
+pub mod event_queue;
 mod execute;
 mod machines;
 mod network;
 mod operator;
 pub(crate) mod options;
-mod quorum;
+pub mod quorum;
 pub(crate) mod regions;
 pub(crate) mod rng;
 mod server;
@@ -38,7 +38,7 @@ use raft::stable_hash::stable_hash;
 use raft::{Change, Effect, Event, Node, Outbox, Reply, Role, TimerKind};
 
 use crate::load::Machines;
-use agenda::{EventQueue, Scheduled};
+use event_queue::{EventQueue, Scheduled};
 use server::RunningTimer;
 
 pub use client::{Answer, Client, Request, Viewing, Waiting};

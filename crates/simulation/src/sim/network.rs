@@ -14,7 +14,7 @@ use model::time::{Span, Time};
 use raft::{AppendAnswer, Body, Message, Reply, Request};
 use std::collections::BTreeMap;
 
-use super::agenda::{EventQueue, Scheduled, Slot};
+use super::event_queue::{EventQueue, Scheduled, Slot};
 use super::options::Options;
 use super::rng::Stream;
 use super::trace::MessageInfo;

@@ -8,8 +8,8 @@ use model::time::Time;
 use raft::{Event, Node, TimerKind};
 use std::collections::BTreeMap;
 
-use super::agenda::Slot;
 use super::disk::Disk;
+use super::event_queue::Slot;
 use super::rng::Stream;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

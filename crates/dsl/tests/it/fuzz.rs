@@ -1,0 +1,165 @@
+//! Fuzz tests: no input may make the compiler or the interpreter panic, suggested fixes must not loop,
+//! and the size limits must hold.
+
+use dsl::{Argument, DEPTH_MAX, LIST_MAX, Program, SOURCE_MAX, STEPS_MAX};
+
+use crate::decisions::sample_solutions;
+use crate::rng::Rng;
+use crate::signatures::{SIGNATURES, nth, wrap_body};
+
+const FRAGMENTS: &[&str] = &[
+    "fn",
+    "let",
+    "if",
+    "else",
+    "elif",
+    "return",
+    "true",
+    "not",
+    "while",
+    "count",
+    "servers",
+    "copies",
+    "me",
+    "min",
+    "sorted",
+    "len",
+    "x",
+    "0",
+    "1",
+    "9999999999999999999999",
+    "\"join\"",
+    "'",
+    "“",
+    "(",
+    ")",
+    "{",
+    "}",
+    "[",
+    "]",
+    ",",
+    ";",
+    ".",
+    ":",
+    "?",
+    "<",
+    ">",
+    "=",
+    "==",
+    "+",
+    "-",
+    "*",
+    "/",
+    "%",
+    "!",
+    "&",
+    "||",
+    "->",
+    "\n",
+    " ",
+    "//",
+    "/*",
+    "*/",
+    "#",
+    "\u{feff}",
+    "＝",
+    "；",
+    "과",
+    "🙂",
+    "@",
+    "\\",
+    "\0",
+    "_",
+    "0.5",
+];
+
+/// Applies suggested fixes until the source compiles, and then calls its functions. Returns false if it
+/// reaches an error without a fix.
+fn compiles_after_fixes(mut source: String, rng: &mut Rng) -> bool {
+    let mut already_fixed = Vec::new();
+    loop {
+        let diagnostic = match Program::compile(&source, &SIGNATURES) {
+            Ok(program) => {
+                call_all_functions(program, rng);
+                return true;
+            }
+            Err(diagnostic) => diagnostic,
+        };
+        assert!(source.get(diagnostic.range.to_range()).is_some(), "{source:?} {diagnostic:?}");
+        assert!(!diagnostic.to_string().ends_with(": "), "{diagnostic:?} has no text");
+        let Some(fix) = diagnostic.fix else { return false };
+        // A fix never changes the text after the error, so the distance from the end identifies an error
+        // across fixes.
+        let rest = source.len() - diagnostic.range.end as usize;
+        source = fix.apply(&source);
+        let diagnostic = (rest, diagnostic.key, fix.text);
+        assert!(!already_fixed.contains(&diagnostic), "{diagnostic:?} is not repaired: {source:?}");
+        already_fixed.push(diagnostic);
+    }
+}
+
+fn call_all_functions(program: Program, rng: &mut Rng) {
+    let extremes = [i64::MIN, -1, 0, 1, 2, i64::MAX];
+    for nth in 0..SIGNATURES.len() {
+        let arguments: Vec<Argument> = (0..8)
+            .map(|_| match rng.below(4) {
+                0 => Argument::List(&extremes[..rng.below(7)]),
+                _ => Argument::Number(extremes[rng.below(6)]),
+            })
+            .collect();
+        assert_eq!(program.call(nth, &arguments).is_some(), program.explain(nth, &arguments).is_some());
+    }
+}
+
+#[test]
+fn random_sources_do_not_panic() {
+    let mut rng = Rng(3);
+    for _ in 0..20_000 {
+        let soup: Vec<&str> = (0..rng.below(30)).map(|_| rng.choose(FRAGMENTS)).collect();
+        compiles_after_fixes(wrap_body("is_majority", &soup.join(" ")), &mut rng);
+        compiles_after_fixes(soup.concat(), &mut rng);
+    }
+}
+
+/// Many edits mangle a name beyond recognition, so only about half of the edited sources can be fixed.
+#[test]
+fn random_edits_do_not_panic_and_are_often_fixed() {
+    let (mut rng, codes, mut right) = (Rng(4), sample_solutions(), 0);
+    let edits = 40_000;
+    for _ in 0..edits {
+        let (_, code) = &codes[rng.below(codes.len())];
+        let (begin, end) = (rng.below(code.len()), rng.below(code.len()));
+        let mut edited = code.clone();
+        match rng.below(4) {
+            0 => drop(edited.remove(begin)),
+            1 => edited.insert_str(begin, rng.choose(FRAGMENTS)),
+            2 => edited.insert_str(begin, &code[end..(end + 5).min(code.len())]),
+            _ => edited.replace_range(begin..(begin + 3).min(code.len()), ""),
+        }
+        right += usize::from(compiles_after_fixes(edited, &mut rng));
+    }
+    assert!(right > edits * 2 / 5, "{right} of {edits}");
+}
+
+#[test]
+fn limits_hold() {
+    let read = |text: &str| Program::compile(text, &SIGNATURES).map_err(|diagnostic| diagnostic.key);
+    let too_much = Err("written.too-much");
+    assert_eq!(read(&"과".repeat(SOURCE_MAX)), too_much);
+    for (open, close) in
+        [("(", ")"), ("!", ""), ("- ", ""), ("min(1, ", ")"), ("true ? ", ": 1"), ("if true {", "}")]
+    {
+        let deep = |count: usize| {
+            read(&wrap_body("is_majority", &[&open.repeat(count), "1", &close.repeat(count)].concat()))
+        };
+        assert_eq!(deep(SOURCE_MAX / 8), too_much, "{open}");
+        assert_ne!(deep(DEPTH_MAX as usize / 2), too_much, "{open}");
+    }
+    let sum = |count: usize| wrap_body("committed", &["0", &" + 1".repeat(count)].concat());
+    assert_eq!(read(&sum(STEPS_MAX)), too_much);
+    let program = read(&sum(STEPS_MAX / 2 - 1)).expect("just short enough");
+    assert_eq!(program.call(nth("committed"), &[]), Some(STEPS_MAX as i64 / 2 - 1));
+    let (long, program) =
+        (vec![1; 2 * LIST_MAX], read(&wrap_body("committed", "copies.len()")).expect("right"));
+    assert_eq!(program.call(nth("committed"), &[Argument::List(&long)]), Some(LIST_MAX as i64));
+}

@@ -1,0 +1,72 @@
+//! The parts of a frame that exist only for recordings, which replay trace or log files from real Raft
+//! servers. The `recording` crate derives them from those files, and the page shows them next to the
+//! stage.
+
+use serde::{Deserialize, Serialize};
+
+use super::Line;
+use crate::promise::PromiseId;
+use crate::time::Time;
+use crate::words::Args;
+
+/// A text key and its arguments, to be localized by the page.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LocalizedText {
+    /// The key of the text.
+    pub text: String,
+    pub args: Args,
+}
+
+/// The recording-specific part of a frame. A recording is read-only, so it accepts no commands.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Recorded {
+    /// The names of the servers in their files, A first.
+    pub names: Vec<String>,
+    /// The factor by which time is stretched, because real messages are too fast to see.
+    pub slowdown: u32,
+    /// A summary of each run in the files: which promise broke, that none did, or that there is too
+    /// little information.
+    pub runs: Vec<LocalizedText>,
+    /// The run being shown, as an index into `runs`.
+    pub run: u32,
+    /// The headline: what broke, or why the leader changed.
+    pub headline: LocalizedText,
+    /// The worst violation in this run.
+    pub finding: Option<Finding>,
+    /// The leader changes in this run, if the files are ordinary server logs.
+    pub leader_changes: Vec<LeaderChange>,
+    /// Notes on what the parser had to skip or assume.
+    pub remarks: Vec<LocalizedText>,
+}
+
+/// A change of leader.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LeaderChange {
+    pub at: Time,
+    /// A sentence that describes the change, including its cause if the files show it.
+    pub message: LocalizedText,
+    /// The source lines that show the change.
+    pub proof: Vec<SourceLine>,
+}
+
+/// A broken promise.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Finding {
+    pub promise: PromiseId,
+    pub message: LocalizedText,
+    /// The cause, if the files show it.
+    pub cause: Option<LocalizedText>,
+    /// The source lines that prove the violation, in order. The last one broke the promise.
+    pub proof: Vec<SourceLine>,
+    /// The name of the page that explains a bug that commonly causes this violation.
+    pub page: Option<String>,
+}
+
+/// The position of a line in a file, and the event that it records.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SourceLine {
+    pub file: String,
+    /// Counted from 1.
+    pub number: u32,
+    pub event: Line,
+}

@@ -1,0 +1,427 @@
+//! Parses the page's URL parameters, such as `?embed=1&speed=0.5`, into the settings that it starts
+//! with. Unknown parameters are ignored. An invalid value falls back to the default and produces a
+//! warning for the console.
+
+use crate::decisions::Decision;
+use crate::ids::SERVERS_MAX;
+use crate::lesson::LessonId;
+use crate::rules::Rule;
+use crate::time::Time;
+use crate::wire::Start;
+use strum::IntoStaticStr;
+
+/// The available playback speeds, in simulated seconds per second.
+pub const SPEEDS: [f64; 7] = [0.1, 0.25, 0.5, 1.0, 2.0, 4.0, 10.0];
+
+/// The latest time that a URL or a host page may request: one simulated hour.
+pub const AT_MS_MAX: u32 = 3_600_000;
+
+/// The maximum number of answers to a lecturer's custom question.
+const ANSWERS_MAX: usize = 5;
+
+/// The validated URL parameters, with defaults for those that are absent.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Settings {
+    /// Such as `ko` or `en`.
+    pub lang: String,
+    /// None on the home page and in the sandbox.
+    pub lesson: Option<LessonId>,
+    /// Play as soon as the page is visible.
+    pub autoplay: bool,
+    /// One of [`SPEEDS`]. `None` selects the speed automatically, slowing down for important events.
+    pub speed: Option<f64>,
+    /// Whether the host page is a slide deck. `None` detects this from the slide signals that decks
+    /// send.
+    pub slides: Option<bool>,
+    pub reduced_motion: bool,
+    /// Show the lesson's prediction question on screen. Otherwise the lecturer asks it aloud.
+    pub predict: bool,
+    /// Only in the rulebook: start a hunt immediately.
+    pub find: bool,
+    /// Show the timeline instead of the ring.
+    pub timeline: bool,
+    /// The simulated time to open at.
+    pub at: Time,
+    /// `None` uses the lesson's seed, or a random one.
+    pub seed: Option<u32>,
+    /// `None` uses the lesson's cluster size, or five servers.
+    pub servers: Option<u8>,
+    /// The rules to start with.
+    pub rules: Vec<Rule>,
+    /// The simulation options to start with, as name and value.
+    pub options: Vec<(String, u32)>,
+    /// The sandbox opens with [`Start::what_if`] instead of the default options.
+    pub running_shop: bool,
+    /// The lessons of a lecture.
+    pub deck: Vec<LessonId>,
+    /// The decision functions that the editor offers as tasks. Empty means all of them.
+    pub tasks: Vec<Decision>,
+    /// The key under which the browser tab stores the state of this embedded page.
+    pub id: Option<String>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Page {
+    Home,
+    Sandbox,
+    Rulebook,
+    Write,
+    Lesson(LessonId),
+}
+
+/// The inputs, other than the URL parameters, that the defaults depend on.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PageContext {
+    /// Such as `ko` or `en`.
+    pub lang: String,
+    pub page: Page,
+    /// The page is embedded in an iframe.
+    pub framed: bool,
+    /// The URL contains a shared run. It starts paused, so that the user can look at the shared state
+    /// first.
+    pub shared: bool,
+    pub prefers_reduced_motion: bool,
+}
+
+/// Parses decoded query parameters, given as pairs of name and value. Also returns one warning per
+/// invalid value.
+pub fn read(query: &[(String, String)], context: &PageContext) -> (Settings, Vec<String>) {
+    let mut reader = Reader { query, warnings: Vec::new() };
+    let settings = reader.settings(context);
+    (settings, reader.warnings)
+}
+
+/// Whether a URL, or just its query or fragment, contains a shared run. Also accepts `%3D` for `=` and
+/// `S` for `s`, because some apps rewrite links that way.
+pub fn contains_shared_run(url: &str) -> bool {
+    let normalized = url.to_ascii_lowercase().replace("%3d", "=");
+    normalized.split(['?', '&', '#']).skip(1).any(|part| part.starts_with("s="))
+}
+
+struct Reader<'a> {
+    query: &'a [(String, String)],
+    warnings: Vec<String>,
+}
+
+/// Parses the `view` parameter. Returns `Some(true)` for the timeline.
+fn view(value: &str) -> Option<bool> {
+    match value {
+        "ring" => Some(false),
+        "timeline" => Some(true),
+        _ => None,
+    }
+}
+
+impl Reader<'_> {
+    fn settings(&mut self, context: &PageContext) -> Settings {
+        let asks = self.values("ask").next().is_some_and(|ask| !["", "0"].contains(&ask));
+        let embed = self.switch("embed", false) || asks;
+        // The start script applies these parameters. They are read here only to warn about invalid
+        // values.
+        self.one("theme", Theme::of);
+        self.one("controls", |value| ["full", "min", "none"].contains(&value).then_some(()));
+        self.switch("present", false);
+        self.switch("links", true);
+        let autosize = self.one("autosize", flag);
+        self.switch("faces", true);
+        self.switch("ctl", false);
+        self.one("step", |value| ["question", "game", "answer", "fix"].contains(&value).then_some(()));
+        let answers = self.values("answers").next().unwrap_or_default().split('|');
+        let answers = answers.filter(|answer| !answer.trim().is_empty()).count().min(ANSWERS_MAX);
+        self.one("right", |value| value.parse().ok().filter(|right| (1..=answers).contains(right)));
+        let reduced_motion = self.reduced_motion(context.prefers_reduced_motion);
+        let waits = embed || context.framed || context.shared || reduced_motion;
+        // An incident does not play until the user triggers it.
+        let is_incident = matches!(context.page, Page::Lesson(id) if LessonId::INCIDENTS.contains(&id));
+        let plays_at_once = !waits && !is_incident && context.page != Page::Rulebook;
+        let is_configurable = matches!(context.page, Page::Sandbox | Page::Rulebook);
+        let at = self.one("at", at);
+        let seed = self.one("seed", |value| value.parse().ok());
+        let servers = self.one("servers", servers).filter(|_| is_configurable);
+        let rules = self.all("rule", |rule| rule.parse().ok());
+        let options = if is_configurable { self.all("option", option) } else { Vec::new() };
+        // Released links with any of these parameters rely on the defaults in `docs/contract.md`.
+        let relies_on_defaults = embed
+            || autosize.is_some()
+            || at.is_some()
+            || seed.is_some()
+            || servers.is_some()
+            || !rules.is_empty()
+            || !options.is_empty();
+        Settings {
+            lang: context.lang.clone(),
+            lesson: match context.page {
+                Page::Lesson(lesson) => Some(lesson),
+                Page::Home | Page::Sandbox | Page::Rulebook | Page::Write => None,
+            },
+            autoplay: self.switch("autoplay", plays_at_once),
+            speed: self.one("speed", speed),
+            slides: self.one("host", slides).flatten(),
+            reduced_motion,
+            predict: self.switch("predict", true),
+            find: self.switch("find", false),
+            timeline: self.one("view", view).unwrap_or(false),
+            at: at.unwrap_or(match context.page {
+                Page::Home => Start::HOME_AT,
+                _ => Time::ZERO,
+            }),
+            seed,
+            servers,
+            rules,
+            options,
+            running_shop: context.page == Page::Sandbox && !relies_on_defaults,
+            deck: self.list("deck", |name| name.parse().ok()),
+            tasks: self.list("task", Decision::named),
+            id: self.one("id", id).filter(|_| embed),
+        }
+    }
+
+    fn reduced_motion(&mut self, preferred: bool) -> bool {
+        let chosen = self.one("motion", |value| match value {
+            "auto" => Some(preferred),
+            "reduce" => Some(true),
+            "full" => Some(false),
+            _ => None,
+        });
+        chosen.unwrap_or(preferred)
+    }
+
+    /// All valid values of a parameter that may be repeated.
+    fn all<T>(&mut self, name: &str, parse: impl Fn(&str) -> Option<T>) -> Vec<T> {
+        let given: Vec<String> = self.values(name).map(str::to_string).collect();
+        given.iter().filter_map(|value| self.checked(name, value, &parse)).collect()
+    }
+
+    /// Parses a comma-separated list. Unknown names are skipped, since they may come from a later
+    /// release.
+    fn list<T>(&mut self, name: &str, parse: impl Fn(&str) -> Option<T>) -> Vec<T> {
+        let values = self.values(name).next().unwrap_or_default().to_string();
+        let values = values.split(',').filter(|value| !value.is_empty());
+        values.filter_map(|value| self.checked(name, value, &parse)).collect()
+    }
+
+    fn switch(&mut self, name: &str, default: bool) -> bool {
+        self.one(name, flag).unwrap_or(default)
+    }
+
+    /// The first value of a parameter, if it is valid.
+    fn one<T>(&mut self, name: &str, parse: impl Fn(&str) -> Option<T>) -> Option<T> {
+        let value = self.values(name).next()?.to_string();
+        self.checked(name, &value, parse)
+    }
+
+    fn checked<T>(&mut self, name: &str, value: &str, parse: impl Fn(&str) -> Option<T>) -> Option<T> {
+        let parsed = parse(value);
+        if parsed.is_none() {
+            let start: String = value.chars().take(40).collect();
+            self.warnings.push(format!("{name}={start} is not known and has no effect"));
+        }
+        parsed
+    }
+
+    fn values(&self, name: &str) -> impl Iterator<Item = &str> {
+        self.query.iter().filter(move |(given, _)| given == name).map(|(_, value)| value.as_str())
+    }
+}
+
+fn flag(value: &str) -> Option<bool> {
+    match value {
+        "1" => Some(true),
+        "0" => Some(false),
+        _ => None,
+    }
+}
+
+/// Parses one of [`SPEEDS`].
+pub fn speed(value: &str) -> Option<f64> {
+    value.parse().ok().filter(|speed| SPEEDS.contains(speed))
+}
+
+/// Parses the `host` parameter. `auto` is valid but leaves the choice open, so it yields `Some(None)`.
+fn slides(value: &str) -> Option<Option<bool>> {
+    match value {
+        "auto" => Some(None),
+        "slides" => Some(Some(true)),
+        "page" => Some(Some(false)),
+        _ => None,
+    }
+}
+
+fn at(value: &str) -> Option<Time> {
+    let ms: u32 = value.parse().ok()?;
+    (ms <= AT_MS_MAX).then(|| Time::from_ms(i64::from(ms)))
+}
+
+fn id(value: &str) -> Option<String> {
+    let good = |byte: u8| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-');
+    ((1..=32).contains(&value.len()) && value.bytes().all(good)).then(|| value.to_string())
+}
+
+fn servers(value: &str) -> Option<u8> {
+    value.parse().ok().filter(|count| (1..=SERVERS_MAX).contains(count))
+}
+
+/// Parses `name:value`. Only the syntax is checked here; the simulation validates the name.
+fn option(value: &str) -> Option<(String, u32)> {
+    let (name, value) = value.split_once(':')?;
+    Some((name.to_string(), value.parse().ok()?))
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case", const_into_str)]
+pub enum Theme {
+    /// Light or dark, following the system preference.
+    Auto,
+    Light,
+    Dark,
+    Contrast,
+    Projector,
+}
+
+impl Theme {
+    /// In the order in which the page offers them.
+    pub const ALL: [Theme; 5] = [Theme::Auto, Theme::Light, Theme::Dark, Theme::Contrast, Theme::Projector];
+
+    pub fn of(name: &str) -> Option<Theme> {
+        Theme::ALL.into_iter().find(|theme| theme.name() == name)
+    }
+
+    /// The name used in URLs, host messages and stylesheets.
+    pub const fn name(self) -> &'static str {
+        self.into_str()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::rules::{Dedupe, Mark};
+
+    fn context(page: Page, framed: bool) -> PageContext {
+        PageContext { lang: "en".to_string(), page, framed, shared: false, prefers_reduced_motion: false }
+    }
+
+    fn read_at(context: &PageContext, query: &str) -> (Settings, Vec<String>) {
+        let pairs: Vec<(String, String)> = query
+            .split('&')
+            .filter_map(|pair| pair.split_once('='))
+            .map(|(name, value)| (name.to_string(), value.to_string()))
+            .collect();
+        read(&pairs, context)
+    }
+
+    fn home(query: &str) -> (Settings, Vec<String>) {
+        read_at(&context(Page::Home, false), query)
+    }
+
+    #[test]
+    fn a_url_without_parameters_gives_the_defaults() {
+        let (settings, warnings) = home("");
+        assert!(warnings.is_empty());
+        assert_eq!((settings.speed, settings.at, settings.seed), (None, Start::HOME_AT, None));
+        assert_eq!(settings.slides, None);
+    }
+
+    #[test]
+    fn a_page_plays_at_once_unless_it_is_in_a_frame() {
+        let plays = |context: &PageContext, query| read_at(context, query).0.autoplay;
+        let lesson = Page::Lesson(LessonId::Heartbeat);
+        assert!(plays(&context(Page::Home, false), ""));
+        assert!(plays(&context(Page::Sandbox, false), ""));
+        assert!(plays(&context(lesson, false), ""));
+        assert!(!plays(&context(Page::Rulebook, false), ""));
+        let incident = Page::Lesson(LessonId::GitHub2018);
+        assert_eq!(["", "autoplay=1"].map(|query| plays(&context(incident, false), query)), [false, true]);
+        assert!(!plays(&context(Page::Home, true), ""));
+        assert!(!plays(&context(Page::Home, false), "embed=1"));
+        assert!(!plays(&context(Page::Home, false), "motion=reduce"));
+        assert!(plays(&context(lesson, true), "autoplay=1"));
+        assert!(!plays(&context(Page::Home, false), "autoplay=0"));
+        let shared = PageContext { shared: true, ..context(lesson, false) };
+        assert!(!plays(&shared, ""));
+        assert!(plays(&shared, "autoplay=1"));
+    }
+
+    #[test]
+    fn the_sandbox_opens_with_a_running_shop_unless_the_url_relies_on_the_defaults() {
+        let running_shop = |query| read_at(&context(Page::Sandbox, false), query).0.running_shop;
+        for query in ["", "theme=dark&autoplay=0", "fbclid=abc", "seed=invalid"] {
+            assert!(running_shop(query), "{query}");
+        }
+        let parameters =
+            "seed=7 option=latency-ms:500 rule=dedupe:off servers=5 at=0 autosize=1 embed=1 ask=Why";
+        for query in parameters.split(' ') {
+            assert!(!running_shop(query), "{query}");
+        }
+        assert!(!home("").0.running_shop);
+    }
+
+    #[test]
+    fn the_url_overrides_the_reduced_motion_preference() {
+        let mut calm = context(Page::Home, false);
+        calm.prefers_reduced_motion = true;
+        assert!(read_at(&calm, "").0.reduced_motion);
+        assert!(!read_at(&calm, "").0.autoplay);
+        assert!(!read_at(&calm, "motion=full").0.reduced_motion);
+    }
+
+    #[test]
+    fn valid_values_replace_the_defaults() {
+        let (settings, warnings) =
+            home("speed=0.25&at=1500&seed=4294967295&host=slides&links=0&present=1&autosize=1&theme=dark");
+        assert_eq!(warnings, Vec::<String>::new());
+        assert_eq!((settings.speed, settings.at), (Some(0.25), Time::from_ms(1500)));
+        assert_eq!((settings.seed, settings.slides), (Some(u32::MAX), Some(true)));
+        assert_eq!(home("embed=1&id=slide-3").0.id.as_deref(), Some("slide-3"));
+        assert_eq!(home("id=slide-3").0.id, None, "only embedded pages remember their state");
+        assert!(home("answers=A|B&right=2").1.is_empty());
+    }
+
+    #[test]
+    fn a_deck_skips_unknown_lessons() {
+        let (settings, warnings) = home("deck=heartbeat,of-a-later-release,boss");
+        assert_eq!(settings.deck, [LessonId::Heartbeat, LessonId::Boss]);
+        assert_eq!(warnings.len(), 1);
+    }
+
+    #[test]
+    fn a_bad_value_gives_the_default_and_one_warning() {
+        let bad = "speed=3 speed=NaN at=-1 at=3600001 seed=-1 seed=x host=deck embed=yes autoplay=2 motion=slow theme=pink \
+                   controls=all rule=dedupe rule=Dedupe:off rule=dedupe:of servers=0 servers=10 id=A id=a_b \
+                   step=four deck=nonsense right=0 right=1&answers=| right=3&answers=A|B right=6&answers=A|B|C|D|E|F";
+        for query in bad.split(' ') {
+            let (settings, warnings) = home(query);
+            assert_eq!(settings, home("").0, "{query}");
+            assert_eq!(warnings.len(), 1, "{query}");
+        }
+    }
+
+    #[test]
+    fn a_shared_run_may_be_in_the_query_or_the_fragment() {
+        for part in ["#s=v4AB", "#S=v4AB", "#s%3Dv4AB", "?embed=1&s=v4AB", "https://example.org/en/#s="] {
+            assert!(contains_shared_run(part), "{part}");
+        }
+        for part in ["", "#stage", "?servers=3", "?utms=1", "https://s=1.example.org/en/"] {
+            assert!(!contains_shared_run(part), "{part}");
+        }
+    }
+
+    #[test]
+    fn unknown_parameters_are_ignored_and_the_first_of_two_values_counts() {
+        assert_eq!(home("fbclid=abc&speed=2&speed=nonsense").0.speed, Some(2.0));
+        assert!(home("fbclid=abc&speed=2&speed=nonsense").1.is_empty());
+    }
+
+    #[test]
+    fn rules_and_options_may_repeat_and_options_apply_only_to_sandbox_and_rulebook() {
+        let query = "rule=dedupe:off&rule=mark:blind&servers=3&option=sync-ms:500&option=loss-percent:10";
+        let (settings, warnings) = read_at(&context(Page::Sandbox, false), query);
+        assert_eq!(warnings, Vec::<String>::new());
+        assert_eq!(settings.rules, [Rule::Dedupe(Dedupe::Off), Rule::Mark(Mark::Blind)]);
+        assert_eq!(settings.servers, Some(3));
+        let expected = [("sync-ms", 500), ("loss-percent", 10)];
+        assert_eq!(settings.options, expected.map(|(name, value)| (name.to_string(), value)));
+        let (home, _) = home(query);
+        assert_eq!((home.rules, home.servers, home.options), (settings.rules, None, Vec::new()));
+    }
+}

@@ -1,0 +1,380 @@
+//! Analyzes one recorded run in a single pass: it pairs messages, reconstructs server states and runs
+//! the checker. The resulting `Run` can be queried at any event, so frames and the timeline need no
+//! replay.
+
+pub mod checker;
+pub mod leader_changes;
+pub mod log_terms;
+pub mod server_state;
+pub mod state_change;
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use model::frame::recording::{Finding, LocalizedText, SourceLine};
+use model::frame::{Line, Mark, MarkKind, MessageKind, Promise, Role, Verdict};
+use model::ids::{SERVERS_MAX, ServerId};
+use model::promise::PromiseId;
+use model::time::{Span, Time};
+
+use crate::event::{Event, Kind, Member, Members, Message};
+use crate::parse::Log;
+use crate::parse::logs::Kind as LogKind;
+use crate::text::localized;
+use checker::{CHECKED, Checker, UNCHECKABLE, Violation, ViolationKind};
+use leader_changes::{LeaderChange, leader_changes};
+use server_state::{ServerState, StateTracker};
+use state_change::Change;
+
+/// The servers shown on the stage, which has room for nine.
+pub struct ShownServers(Vec<Member>);
+
+impl ShownServers {
+    /// Selects the servers in `needed`, then those with the most events. Servers that appear only in
+    /// other runs are left out.
+    fn new(events: &[Event], servers: usize, needed: Members) -> ShownServers {
+        let mut wrote = vec![0usize; servers];
+        events.iter().for_each(|event| wrote[usize::from(event.server)] += 1);
+        let is_here = |member: &Member| wrote[usize::from(*member)] > 0 || needed.has(*member);
+        let mut shown: Vec<Member> = (0..servers as Member).filter(is_here).collect();
+        shown.sort_by_key(|member| (!needed.has(*member), std::cmp::Reverse(wrote[usize::from(*member)])));
+        shown.truncate(SERVERS_MAX.into());
+        shown.sort_unstable();
+        ShownServers(shown)
+    }
+
+    pub fn len(&self) -> u8 {
+        self.0.len() as u8
+    }
+
+    pub fn id(&self, member: Member) -> Option<ServerId> {
+        self.0.iter().position(|shown| *shown == member).map(|index| ServerId::new(index as u8))
+    }
+
+    pub fn members(&self) -> impl Iterator<Item = (ServerId, Member)> {
+        ServerId::all(self.len()).zip(self.0.iter().copied())
+    }
+
+    /// Returns the server's letter, or its number if it is not shown.
+    pub fn name(&self, member: Member) -> String {
+        self.id(member).map_or_else(|| format!("#{}", member + 1), |id| id.to_string())
+    }
+
+    pub fn names(&self, of_log: &[String]) -> Vec<String> {
+        self.0.iter().map(|member| of_log[usize::from(*member)].clone()).collect()
+    }
+}
+
+pub struct Run {
+    pub events: Vec<Event>,
+    /// For each receive event, the index of the matching send.
+    pub sent_by: Vec<Option<usize>>,
+    /// For each send event, the index of the first matching receipt.
+    pub received_by: Vec<Option<usize>>,
+    pub changes: Vec<Option<Change>>,
+    /// For each server, its successive states, each with the index of the event that produced it.
+    states: Vec<Vec<(usize, ServerState)>>,
+    violations: Vec<Violation>,
+    /// The promises that this run has enough information to check.
+    checked: Vec<PromiseId>,
+    pub shown_servers: ShownServers,
+    /// The median message delay.
+    pub median_delay: Option<Span>,
+    /// The leader changes and their reasons. Only for vendor logs, because tests force leader changes on
+    /// purpose.
+    pub leader_changes: Vec<LeaderChange>,
+    /// Servers that are mentioned but wrote no lines.
+    silent: Vec<Member>,
+    /// The first and last event that each server wrote itself.
+    wrote: Vec<Option<(usize, usize)>>,
+}
+
+impl Run {
+    pub fn analyze(events: Vec<Event>, servers: usize, log: Option<LogKind>) -> Run {
+        let sent_by = senders(&events);
+        let mut received_by = vec![None; events.len()];
+        for (nth, sent) in sent_by.iter().enumerate().rev() {
+            sent.iter().for_each(|sent| received_by[*sent] = Some(nth));
+        }
+        let is_append = |message: &Message| message.kind == MessageKind::Append;
+        let shows_appends = events.iter().any(|event| event.message.as_ref().is_some_and(is_append));
+        let mut now: Vec<StateTracker> = (0..servers).map(|_| StateTracker::new(shows_appends)).collect();
+        let mut states: Vec<Vec<(usize, ServerState)>> = vec![Vec::new(); servers];
+        let mut checker = Checker::new(log.is_none());
+        let mut changes = Vec::with_capacity(events.len());
+        for (nth, event) in events.iter().enumerate() {
+            let server = usize::from(event.server);
+            let before = now[server].state.clone();
+            let after = now[server].apply(event);
+            let is_paired = sent_by[nth].or(received_by[nth]).is_some();
+            checker.check_event(nth, event, is_paired, before.as_ref(), after);
+            changes.push(before.as_ref().and_then(|before| Change::between(before, after, event)));
+            if before.as_ref() != Some(after) {
+                states[server].push((nth, after.clone()));
+            }
+            if let (Kind::Receives, Some(message)) = (event.kind, event.message) {
+                let log = sent_by[nth].and_then(|sent| latest(&states[usize::from(message.from)], sent + 1));
+                let log = log.map(|sender| Rc::clone(&sender.log)).unwrap_or_default();
+                now[server].receive(message, log);
+            }
+        }
+        let (found, mut checked) = checker.finish();
+        // In HashiCorp logs only candidates log votes, and not always, so double votes can go unseen.
+        checked
+            .retain(|promise| log != Some(LogKind::Hashicorp) || *promise != PromiseId::OneVotePerGeneration);
+        let (median_delay, silent) = (median_message_delay(&events, &sent_by), silent(&events, servers));
+        let proof = found.iter().flat_map(|found| &found.proof).map(|nth| events[*nth].server);
+        let shown_servers =
+            ShownServers::new(&events, servers, proof.chain(silent.iter().copied()).collect());
+        let wrote = spans(&events, servers);
+        let leader_changes = log.map_or_else(Vec::new, |_| leader_changes(&events));
+        // A single server's vendor log may not mention its peers, so they can be missing without
+        // appearing in `silent`.
+        let is_alone = log.is_some() && wrote.iter().flatten().count() < 2;
+        let checked = if silent.is_empty() && !is_alone { checked } else { Vec::new() };
+        Run {
+            events,
+            sent_by,
+            received_by,
+            changes,
+            states,
+            violations: found,
+            checked,
+            shown_servers,
+            median_delay,
+            leader_changes,
+            silent,
+            wrote,
+        }
+    }
+
+    pub fn time(&self, nth: usize) -> Time {
+        Time::from_us(self.events[nth].at - self.events[0].at)
+    }
+
+    pub fn end(&self) -> Time {
+        self.time(self.events.len() - 1)
+    }
+
+    /// Returns the number of events up to and including the time `at`.
+    pub fn upto(&self, at: Time) -> usize {
+        self.events.partition_point(|event| event.at - self.events[0].at <= at.us())
+    }
+
+    /// Whether a message was never received although the receiver's file covers the time when it was
+    /// sent.
+    pub fn is_lost(&self, sent: usize) -> bool {
+        let to = self.events[sent].message.and_then(|message| self.wrote[usize::from(message.to)]);
+        self.received_by[sent].is_none() && to.is_some_and(|(first, last)| first < sent && sent < last)
+    }
+
+    /// Returns a server's state after the first `upto` events.
+    pub fn known(&self, member: Member, upto: usize) -> Option<&ServerState> {
+        latest(&self.states[usize::from(member)], upto)
+    }
+
+    pub fn is_step_target(&self, nth: usize, is_key: bool) -> bool {
+        self.changes[nth].is_some_and(|change| !is_key || change.is_key())
+    }
+
+    pub fn line(&self, nth: usize) -> Option<Line> {
+        Some(self.changes[nth]?.line(nth + 1, self.time(nth), self.events[nth].server, &self.shown_servers))
+    }
+
+    /// Returns the last `limit` lines of the event list for a range of events.
+    pub fn lines(&self, events: std::ops::Range<usize>, limit: usize) -> Vec<Line> {
+        let mut lines: Vec<Line> = events.rev().filter_map(|nth| self.line(nth)).take(limit).collect();
+        lines.reverse();
+        lines
+    }
+
+    /// The violations, worst first.
+    pub fn found(&self) -> &[Violation] {
+        &self.violations
+    }
+
+    pub fn promises(&self) -> Vec<Promise> {
+        let broken = |name| self.violations.iter().find(|found| found.kind.promise() == name);
+        let promise = |name| match broken(name) {
+            Some(found) => Promise {
+                name,
+                verdict: Verdict::Broken,
+                broken_at: found.proof.last().map(|nth| self.time(*nth)),
+            },
+            None if self.checked.contains(&name) => Promise { name, verdict: Verdict::Kept, broken_at: None },
+            None => Promise { name, verdict: Verdict::NotVisible, broken_at: None },
+        };
+        CHECKED.into_iter().chain(UNCHECKABLE).map(promise).collect()
+    }
+
+    /// Describes the violations. One whose proof is contained in that of a worse one is omitted, such as
+    /// the double vote behind two leaders.
+    pub fn findings(&self, log: &Log) -> Vec<Finding> {
+        let is_redundant = |nth: usize, found: &Violation| {
+            let worse = &self.violations[..nth];
+            worse.iter().any(|worse| found.proof.iter().all(|line| worse.proof.contains(line)))
+        };
+        let new = self.violations.iter().enumerate().filter(|(nth, found)| !is_redundant(*nth, found));
+        new.map(|(_, found)| self.finding(found, log)).collect()
+    }
+
+    /// Describes the worst violation or, if there is none, whether anything could be checked.
+    pub fn verdict(&self) -> LocalizedText {
+        match self.violations.first() {
+            Some(found) => found.kind.describe(|member| self.shown_servers.name(member)),
+            None if self.checked.is_empty() => localized("unjudged", &[]),
+            None => localized("fine", &[]),
+        }
+    }
+
+    pub fn describe_leader_changes(&self, log: &Log) -> Vec<model::frame::recording::LeaderChange> {
+        let name = |member| self.shown_servers.name(member);
+        let describe = |change: &LeaderChange| model::frame::recording::LeaderChange {
+            at: self.time(change.nth),
+            message: change.describe(log.clock(self, change.nth), name),
+            proof: change
+                .shown_by
+                .into_iter()
+                .chain([change.nth])
+                .map(|nth| self.proof(nth, None, log))
+                .collect(),
+        };
+        self.leader_changes.iter().map(describe).collect()
+    }
+
+    fn finding(&self, found: &Violation, log: &Log) -> Finding {
+        let name = |member| self.shown_servers.name(member);
+        let why = match found.kind {
+            ViolationKind::TwoLeaders { witness: Some(witness), .. } => {
+                Some(localized("broken.witness", &[("server", name(witness))]))
+            }
+            _ => None,
+        };
+        let proof = found.proof.iter().map(|nth| self.proof(*nth, Some(found.kind), log));
+        Finding {
+            promise: found.kind.promise(),
+            message: found.kind.describe(name),
+            cause: why,
+            proof: proof.collect(),
+            page: found.kind.page().map(str::to_string),
+        }
+    }
+
+    fn proof(&self, nth: usize, kind: Option<ViolationKind>, log: &Log) -> SourceLine {
+        let (file, number) = self.events[nth].position;
+        SourceLine { file: log.files[usize::from(file)].clone(), number, event: self.proof_line(nth, kind) }
+    }
+
+    /// Describes an event as part of a proof. The relevant change may not be the one in the event list:
+    /// an event that shows a vote may also enter a new term.
+    fn proof_line(&self, nth: usize, kind: Option<ViolationKind>) -> Line {
+        let event = &self.events[nth];
+        let change = match (kind, event.votes_for()) {
+            (Some(ViolationKind::TwoLeaders { .. } | ViolationKind::TwoVotes { .. }), Some(candidate))
+                if event.role != Role::Leader =>
+            {
+                Change::Votes { candidate }
+            }
+            (_, _) if event.role == Role::Leader && self.changes[nth].is_none() => {
+                Change::Leads { term: event.term }
+            }
+            _ => self.changes[nth].unwrap_or(Change::EntersTerm { term: event.term }),
+        };
+        change.line(nth + 1, self.time(nth), event.server, &self.shown_servers)
+    }
+
+    /// Returns slider marks for the start and end of each leadership.
+    pub fn marks(&self) -> Vec<Mark> {
+        let mut marks = Vec::new();
+        for (server, member) in self.shown_servers.members() {
+            let mut led = None;
+            for (nth, state) in &self.states[usize::from(member)] {
+                let leads = (state.role == Role::Leader).then_some(state.term);
+                let mut mark =
+                    |kind| marks.push(Mark { event_number: *nth as u64 + 1, at: self.time(*nth), kind });
+                if led != leads && led.is_some() {
+                    mark(MarkKind::Ends { server });
+                }
+                if let Some(generation) = leads.filter(|_| led != leads) {
+                    mark(MarkKind::Leads { server, generation });
+                }
+                led = leads;
+            }
+        }
+        marks.sort_by_key(|mark| (mark.event_number, mark.kind));
+        marks
+    }
+
+    /// Notes for the user on missing or hidden servers, and on a recording that starts in the middle of
+    /// a run.
+    pub fn remarks(&self, names: &[String]) -> Vec<LocalizedText> {
+        let mut remarks = Vec::new();
+        if !self.silent.is_empty() {
+            let list: Vec<&str> =
+                self.silent.iter().map(|member| names[usize::from(*member)].as_str()).collect();
+            remarks.push(localized("remark.silent", &[("servers", list.join(", "))]));
+        }
+        let hidden = (0..names.len() as Member).filter(|member| self.shown_servers.id(*member).is_none());
+        let hidden = hidden.filter(|member| !self.states[usize::from(*member)].is_empty()).count();
+        if hidden > 0 {
+            remarks.push(localized("remark.hidden", &[("count", hidden.to_string())]));
+        }
+        let first = &self.events[0];
+        let before = first.last.filter(|last| first.kind != Kind::Starts && *last > 0);
+        remarks.extend(before.map(|last| localized("remark.middle", &[("entry", last.to_string())])));
+        remarks
+    }
+}
+
+fn latest(states: &[(usize, ServerState)], upto: usize) -> Option<&ServerState> {
+    let after = states.partition_point(|(nth, _)| *nth < upto);
+    after.checked_sub(1).map(|last| &states[last].1)
+}
+
+/// Pairs each receipt with its send. Among identical messages it picks the latest, assuming that the
+/// delay is shorter than the retry interval.
+fn senders(events: &[Event]) -> Vec<Option<usize>> {
+    let mut in_flight: BTreeMap<Message, Vec<usize>> = BTreeMap::new();
+    let sender = |(nth, event): (usize, &Event)| {
+        let message = event.message?.pairing_key();
+        match event.kind {
+            Kind::Sends => in_flight.entry(message).or_default().push(nth),
+            // A message with a sequence number may be delivered twice.
+            Kind::Receives if message.id > 0 => return in_flight.get(&message)?.last().copied(),
+            Kind::Receives => return in_flight.get_mut(&message)?.pop(),
+            _ => {}
+        }
+        None
+    };
+    events.iter().enumerate().map(sender).collect()
+}
+
+/// Returns the median delay of messages between different servers.
+fn median_message_delay(events: &[Event], sent_by: &[Option<usize>]) -> Option<Span> {
+    let arrived = sent_by.iter().enumerate().filter_map(|(nth, sent)| Some((nth, (*sent)?)));
+    let apart = arrived.filter(|(nth, sent)| events[*nth].server != events[*sent].server);
+    let mut delays: Vec<i64> = apart.map(|(nth, sent)| events[nth].at - events[sent].at).collect();
+    let middle = delays.len() / 2;
+    (!delays.is_empty()).then(|| Span::from_us(*delays.select_nth_unstable(middle).1 as u64))
+}
+
+/// The first and the last event that each server wrote itself.
+fn spans(events: &[Event], servers: usize) -> Vec<Option<(usize, usize)>> {
+    let mut spans = vec![None; servers];
+    for (nth, event) in events.iter().enumerate().filter(|(_, event)| !event.is_inferred) {
+        spans[usize::from(event.server)].get_or_insert((nth, nth)).1 = nth;
+    }
+    spans
+}
+
+/// Returns the servers that events mention but that wrote no lines.
+fn silent(events: &[Event], servers: usize) -> Vec<Member> {
+    let (mut wrote, mut named) = (Members::default(), Members::default());
+    for event in events {
+        if !event.is_inferred {
+            wrote.add(event.server);
+        }
+        named.join(event.mentioned_servers());
+    }
+    (0..servers as Member).filter(|member| named.has(*member) && !wrote.has(*member)).collect()
+}

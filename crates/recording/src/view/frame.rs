@@ -1,0 +1,167 @@
+//! Builds the `Frame` for the current playback position. It is the same type that the simulation sends,
+//! so the page draws a recording with the same code. Fields that the files do not provide get neutral
+//! values.
+
+use model::frame::recording::{LeaderChange, LocalizedText, Recorded};
+use model::frame::{
+    DiskSpeed, Entry, EntryKind, Frame, LOG_COLUMNS, Line, MessageKind, PACKETS_MAX, Packet, Quorum, Role,
+    Server,
+};
+use model::ids::{Endpoint, ServerId};
+use model::time::{Span, Time};
+
+use crate::Recording;
+use crate::analysis::Run;
+use crate::analysis::log_terms::LogTerms;
+use crate::analysis::server_state::ServerState;
+use crate::event::{Kind, Member};
+
+/// The typical message delay in the simulation, for which the stage animation is tuned.
+const SIMULATED_DELAY_US: u64 = 150_000;
+
+/// How far to search back for messages in flight and for the voters.
+const LOOKBACK: usize = 1_000;
+
+pub fn frame(recording: &Recording, lines: Vec<Line>, lines_reset: bool) -> Frame {
+    let Recording { upto, at, columns, .. } = recording;
+    let run = recording.run();
+    let server = |(id, member)| server(run, (id, member), *upto, *columns);
+    let majority = majority(run, *upto);
+    let leader_changes = run.describe_leader_changes(&recording.log);
+    Frame {
+        at: *at,
+        end: run.end(),
+        event_count: *upto as u64,
+        servers: run.shown_servers.members().map(server).collect(),
+        quorum: Some(Quorum { votes: majority, copies: majority, commit: None, stuck: None }),
+        first_column: *columns,
+        packets: packets(run, *upto, *at),
+        promises: run.promises(),
+        lines,
+        lines_reset,
+        recorded: Some(Recorded {
+            names: recording.names(),
+            slowdown: slowdown(run),
+            runs: recording.runs.iter().map(Run::verdict).collect(),
+            run: recording.shown as u32,
+            headline: headline(recording, &leader_changes),
+            finding: recording.findings[recording.shown].first().cloned(),
+            leader_changes,
+            remarks: recording.remarks(),
+        }),
+        ..Frame::default()
+    }
+}
+
+/// Returns the worst violation or, if there is none, the explanation of the latest leader change.
+fn headline(recording: &Recording, leader_changes: &[LeaderChange]) -> LocalizedText {
+    let run = recording.run();
+    let latest = leader_changes.iter().rfind(|change| change.at <= recording.at).or(leader_changes.first());
+    let change = latest.filter(|_| run.found().is_empty());
+    change.map_or_else(|| run.verdict(), |change| change.message.clone())
+}
+
+/// Returns the factor by which playback is slowed down so that messages are visible.
+pub fn slowdown(run: &Run) -> u32 {
+    run.median_delay.map_or(1, |delay| (SIMULATED_DELAY_US / delay.us().max(1_000)).max(1) as u32)
+}
+
+/// Returns the majority of the most recently listed voters, or of the shown servers if no recent event
+/// lists any.
+fn majority(run: &Run, upto: usize) -> u8 {
+    let voters = run.events[..upto].iter().rev().take(LOOKBACK).map(|event| event.voters.count());
+    let voters = voters.into_iter().find(|count| *count > 0).unwrap_or(run.shown_servers.len().into());
+    (voters / 2 + 1) as u8
+}
+
+fn server(run: &Run, (id, member): (ServerId, Member), upto: usize, columns: Option<u64>) -> Server {
+    let (log, voters) = Default::default();
+    let unknown =
+        ServerState { role: Role::Unknown, term: 0, vote: None, commit: 0, log, voters, leader: None };
+    let state = run.known(member, upto).unwrap_or(&unknown);
+    let others = || run.shown_servers.members().filter(|(other, _)| *other != id);
+    let in_its_term = |member| run.known(member, upto).filter(|other| other.term == state.term);
+    let leads = |member| in_its_term(member).is_some_and(|other| other.role == Role::Leader);
+    let votes_for_it = |voter| in_its_term(voter).is_some_and(|other| other.vote == Some(member));
+    let leader = if state.role == Role::Leader {
+        Some(id)
+    } else {
+        let named = state.leader.and_then(|leader| run.shown_servers.id(leader));
+        named.or_else(|| others().find(|(_, other)| leads(*other)).map(|(leader, _)| leader))
+    };
+    Server {
+        id,
+        role: state.role,
+        paused: false,
+        stays_down: false,
+        generation: state.term,
+        voted_for: state.vote.and_then(|vote| run.shown_servers.id(vote)),
+        leader,
+        last_index: state.log.last,
+        last_generation: state.log.at(state.log.last),
+        durable_index: state.log.last,
+        high_water_mark: state.commit,
+        applied: state.commit,
+        snapshot: 0,
+        queue: 0,
+        inbox: 0,
+        has_vote: true,
+        sends_to: others().map(|(other, _)| other).collect(),
+        timer: None,
+        votes: run
+            .shown_servers
+            .members()
+            .filter(|(_, voter)| votes_for_it(*voter))
+            .map(|(voter, _)| voter)
+            .collect(),
+        progress: Vec::new(),
+        log: entries(&state.log, (state.log.last + 1).saturating_sub(LOG_COLUMNS as u64)),
+        earlier: columns.map(|first| entries(&state.log, first)).unwrap_or_default(),
+        disk_speed: DiskSpeed::Usual,
+        disk: None,
+    }
+}
+
+fn entries(log: &LogTerms, first: u64) -> Vec<Entry> {
+    let entry = |index| Entry {
+        index,
+        generation: log.at(index),
+        kind: EntryKind::Unknown,
+        client: None,
+        number: None,
+        item: None,
+        count: None,
+    };
+    (first.max(1)..=log.last).take(LOG_COLUMNS).map(entry).collect()
+}
+
+/// Returns the messages in flight. A message that never arrives is shown for the median delay.
+fn packets(run: &Run, upto: usize, at: Time) -> Vec<Packet> {
+    let recent = (0..upto).rev().filter(|nth| run.events[*nth].kind == Kind::Sends).take(LOOKBACK);
+    let packet = |nth: usize| {
+        let (sent, message) = (run.time(nth), run.events[nth].message?);
+        let arrived = run.received_by[nth].map(|arrived| run.time(arrived));
+        let due = arrived.unwrap_or(sent + run.median_delay.unwrap_or(Span::ZERO));
+        let answers = matches!(message.kind, MessageKind::VoteAnswer | MessageKind::AppendAnswer);
+        (due > at && message.from != message.to).then_some(Packet {
+            id: nth as u64,
+            kind: message.kind,
+            generation: Some(message.term),
+            from: Endpoint::Server(run.shown_servers.id(message.from)?),
+            to: Endpoint::Server(run.shown_servers.id(message.to)?),
+            sent,
+            due,
+            held: false,
+            cut: run.is_lost(nth),
+            granted: answers.then_some(!message.is_refused),
+            entries: message.entries as u32,
+            item: None,
+            number: None,
+            answer: None,
+            is_saved: false,
+        })
+    };
+    let mut packets: Vec<Packet> = recent.filter_map(packet).take(PACKETS_MAX).collect();
+    packets.reverse();
+    packets
+}

@@ -1,0 +1,90 @@
+//! Implements `replay --as`, which exports a run as a timeline (SVG, Mermaid or ShiViz), a script, a
+//! share string or a trace. A recording can be exported only as a timeline.
+
+use std::sync::Arc;
+
+use anyhow::{Context, Result, bail};
+use clap::ValueEnum;
+
+use model::timeline::History;
+use model::wire::{FromWorker, Start, ToWorker};
+use model::words::Words;
+use scene::timeline::Diagram;
+use scene::timeline::text_formats::{self, MERMAID_MAX};
+use simulation::driver::Driver;
+use simulation::script;
+use simulation::share::{self, SharedRun};
+use simulation::sim::ENGINE;
+
+use crate::embedded::english;
+use crate::report::{Source, read};
+use crate::{Outcome, picture, print, print_stderr};
+
+#[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
+pub enum ExportFormat {
+    /// The timeline as an image
+    Svg,
+    /// The timeline as a Mermaid sequence diagram
+    Mermaid,
+    /// The timeline as a log for ShiViz
+    Shiviz,
+    /// A script that reproduces the run
+    Script,
+    /// The share string
+    Run,
+    /// The servers' events, one JSON object per line
+    Trace,
+}
+
+pub fn print_as(form: ExportFormat, sources: &[String]) -> Result<Outcome> {
+    let words = english()?;
+    let (shared, mut driver) = match read(sources)? {
+        Source::Run(shared) => (shared, Driver::new()),
+        // A script is exported as the run that it plays.
+        Source::Script(script) => (SharedRun { engine: ENGINE, start: script.run() }, Driver::new()),
+        Source::Recording(mut recording) => {
+            let FromWorker::History(history) = recording.receive(ToWorker::History) else {
+                bail!("the recording has no history");
+            };
+            let text = picture_as(form, history, &words.with_recording_overrides());
+            return print_text(form, &text.context("a recording can be printed as svg, mermaid or shiviz")?);
+        }
+    };
+    driver.receive(ToWorker::Load(shared.start.clone()));
+    let text = match form {
+        // Take the commands from the driver, because they include a game's opening.
+        ExportFormat::Script => {
+            let start = Start { commands: driver.commands().to_vec(), ..shared.start };
+            script::write(&SharedRun { start, ..shared })
+        }
+        ExportFormat::Run => share::encode(&shared).unwrap_or_else(|| share::save(&shared)) + "\n",
+        ExportFormat::Trace => driver.export_trace(),
+        ExportFormat::Svg | ExportFormat::Mermaid | ExportFormat::Shiviz => {
+            let FromWorker::History(history) = driver.receive(ToWorker::History) else {
+                bail!("the simulation has no history");
+            };
+            picture_as(form, history, &words).expect("these formats are timelines")
+        }
+    };
+    print_text(form, &text)
+}
+
+fn picture_as(form: ExportFormat, history: History, words: &Words) -> Option<String> {
+    Some(match form {
+        ExportFormat::Mermaid => text_formats::mermaid(&history, words),
+        ExportFormat::Shiviz => text_formats::shiviz(&history, words),
+        ExportFormat::Svg => picture::svg(&Diagram::new(Arc::new(history), false, None, words), words),
+        ExportFormat::Script | ExportFormat::Run | ExportFormat::Trace => return None,
+    })
+}
+
+fn print_text(form: ExportFormat, text: &str) -> Result<Outcome> {
+    let length = text.chars().count();
+    if form == ExportFormat::Mermaid && length > MERMAID_MAX {
+        print_stderr(&format!(
+            "replay: Mermaid draws at most {MERMAID_MAX} characters, and this diagram has {length}. \
+             Raise `maxTextSize` in Mermaid's configuration, or share an earlier moment of the run."
+        ));
+    }
+    print(text, Outcome::Kept)
+}

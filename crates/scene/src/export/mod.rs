@@ -1,0 +1,4 @@
+//! Standalone SVG pictures, for still pages, downloads and `replay`.
+
+pub mod poster;
+pub mod svg;

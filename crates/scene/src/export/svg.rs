@@ -1,0 +1,89 @@
+//! Serializes shapes and scenes as SVG text. The site generator uses it for the still pictures that
+//! pages show before any script has run, and `replay` for exported timelines.
+
+use std::fmt::Write;
+
+use model::escape::Escaped;
+use model::words::Words;
+
+use crate::graphics::shape::{Content, Shape};
+use crate::stage::Scene;
+use crate::stage::paint;
+
+/// The picture as an inline `<svg>` element. It needs the rules of `stage.css`. All text is
+/// escaped.
+pub fn svg(scene: &Scene, words: &Words) -> String {
+    let picture = still("cluster still")
+        .with("xmlns", "http://www.w3.org/2000/svg")
+        .with("viewBox", format!("0 0 {} {}", scene.width, scene.height))
+        .with("role", "img")
+        .with("aria-label", words.text("stage.still"))
+        .with_children(paint::picture(scene, words));
+    text(&picture)
+}
+
+/// An `<svg>` element for a still picture. Without the page's styles it would be all black, so it has
+/// `display="none"`, which the style sheet overrides.
+pub fn still(class: &str) -> Shape {
+    Shape::new("svg").class(class).with("display", "none")
+}
+
+/// Renders a shape and its children.
+pub fn text(shape: &Shape) -> String {
+    let mut markup = String::new();
+    write_shape(&mut markup, shape);
+    markup
+}
+
+fn write_shape(text: &mut String, shape: &Shape) {
+    text.push('<');
+    text.push_str(shape.tag);
+    for (name, value) in &shape.attributes {
+        let _ = write!(text, " {name}=\"{}\"", Escaped(value));
+    }
+    text.push('>');
+    match &shape.content {
+        Content::Text(content) => {
+            let _ = write!(text, "{}", Escaped(content));
+        }
+        Content::Shapes(shapes) => shapes.iter().for_each(|shape| write_shape(text, shape)),
+    }
+    let _ = write!(text, "</{}>", shape.tag);
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::stage::draw;
+    use crate::stage::layout::{Form, Layout};
+    use crate::stage::tests::{self, words};
+
+    #[test]
+    fn picture_has_no_missing_translations() {
+        let frames = [tests::frame(), tests::one_machine(), tests::web_servers()];
+        for (lang, frame) in
+            ["en", "ko"].iter().flat_map(|lang| frames.iter().map(move |frame| (lang, frame)))
+        {
+            let text = svg(&draw(frame, &Layout::of(frame, Form::Wide)), &words(lang));
+            let missing = text.split(['>', '<', '"']).find(|part| {
+                part.contains('.') && part.starts_with(char::is_alphabetic) && !part.contains(' ')
+            });
+            assert_eq!(
+                missing.filter(|part| !part.starts_with("http") && !part.starts_with(['M', 'A'])),
+                None,
+                "{lang}"
+            );
+        }
+    }
+
+    #[test]
+    fn texts_are_escaped() {
+        let hostile = "<script>\"&'</text>";
+        let texts = ["stage.still", "role.leader", "role.follower", "name.Cheolsu", "say.request"];
+        let words = Words::new(texts.map(|key| (key.to_string(), hostile.to_string())).into());
+        let frame = tests::frame();
+        let text = svg(&draw(&frame, &Layout::of(&frame, Form::Wide)), &words);
+        assert!(!text.contains("<script"), "{text}");
+        assert!(text.contains("&lt;script&gt;&quot;&amp;'&lt;/text&gt;"));
+    }
+}

@@ -1,0 +1,153 @@
+//! Converts CSS classes to SVG presentation attributes, with the colours of the light theme. Exported
+//! timelines, slides and link previews need this, because they are shown without the page's style
+//! sheets.
+
+use std::collections::BTreeMap;
+
+use super::shape::{Content, Shape};
+
+/// The style sheet that defines the page's colours and other design tokens.
+const TOKENS: &str = include_str!("../../../../www/css/tokens.css");
+
+/// A copy of the relevant rules of `stage.css` and `history.css`, as pairs of classes and declarations.
+/// The first class must be on the shape itself, and the others may be on an ancestor. Later rules
+/// override earlier ones.
+const STYLE_RULES: [(&str, &str); 45] = [
+    ("cluster", "fill: var(--ink); font-family: var(--font); text-anchor: middle"),
+    ("band", "fill: none; stroke: var(--gen); stroke-width: 6"),
+    ("band customer", "stroke: var(--ink); stroke-width: 4"),
+    ("band down", "stroke: var(--quiet); stroke-width: 2; stroke-dasharray: 6 6"),
+    ("ground", "fill: var(--page)"),
+    ("edge", "fill: none; stroke: var(--quiet); stroke-width: 1.5"),
+    ("time", "font-size: 16px; font-weight: 700"),
+    ("way", "fill: none; stroke: var(--ink); stroke-width: 2"),
+    ("way disaster", "stroke: var(--harm); stroke-width: 3"),
+    ("says", "fill: var(--harm); font-size: 16px; font-weight: 800"),
+    ("end", "fill: var(--ink)"),
+    ("end lost", "fill: none; stroke: var(--harm); stroke-width: 3"),
+    ("dot", "fill: var(--page); stroke: var(--ink); stroke-width: 2.5"),
+    ("cross", "fill: none; stroke: var(--harm); stroke-width: 5; stroke-linecap: round"),
+    ("crown", "fill: var(--gold); stroke: var(--hair); stroke-width: 2; stroke-linejoin: round"),
+    ("paper", "fill: var(--ink); stroke: var(--page); stroke-width: 2.5"),
+    ("goods", "stroke-linecap: round; stroke-linejoin: round"),
+    ("blade", "fill: var(--steel); stroke: var(--ink); stroke-width: 2.2"),
+    ("blade tile", "fill: none"),
+    ("blade on-disk", "stroke: var(--page)"),
+    ("grip", "fill: none; stroke: var(--ink); stroke-width: 3.8"),
+    ("grip on-disk", "stroke: var(--page)"),
+    ("label", "font-size: 15px; font-weight: 700"),
+    ("halo", "stroke: var(--page); stroke-width: 5; stroke-linejoin: round"),
+    // On a white background, this opacity gives the same tint as on the page.
+    ("body", "fill: var(--gen); fill-opacity: 0.2; stroke: var(--ink); stroke-width: var(--stroke)"),
+    ("body leader", "fill: var(--gen); fill-opacity: 1"),
+    ("body down", "fill: var(--soft); fill-opacity: 1; stroke: var(--edge); stroke-dasharray: 7 5"),
+    ("head leader", "transform: scale(1.28)"),
+    ("head down", "transform: rotate(-9deg)"),
+    (
+        "island",
+        "fill: none; stroke: var(--harm); stroke-width: 4; stroke-dasharray: 3 9; stroke-linecap: round",
+    ),
+    ("dead", "fill: none; stroke: var(--quiet); stroke-width: 3; stroke-linecap: round"),
+    ("older", "fill: var(--ink); stroke: var(--page)"),
+    ("floor", "stroke-linejoin: round"),
+    ("floor two", "fill: var(--page); stroke: var(--page)"),
+    ("floor dark", "fill: var(--dark-floor); stroke: var(--dark-floor)"),
+    ("empty", "fill: none; stroke: var(--edge); stroke-width: 2; stroke-dasharray: 5 4"),
+    ("letter", "font-size: 24px; font-weight: 700"),
+    ("white", "fill: var(--white); stroke: var(--hair); stroke-width: 2"),
+    ("pupil", "fill: var(--hair)"),
+    ("shirt", "fill: var(--soft); stroke: var(--ink); stroke-width: 2.8"),
+    ("shirt two", "fill: var(--page)"),
+    ("collar", "fill: none; stroke: var(--ink); stroke-width: 2.6"),
+    ("skin", "fill: var(--skin); stroke: var(--ink); stroke-width: 2.8"),
+    ("hair", "fill: var(--hair); stroke: var(--ink); stroke-width: 1.5"),
+    ("line", "fill: none; stroke: var(--hair); stroke-width: 3.2; stroke-linecap: round"),
+];
+
+/// Replaces the classes of a shape and its descendants with presentation attributes.
+pub fn inline(shape: &Shape) -> Shape {
+    inline_within(shape, "")
+}
+
+/// `ancestor_classes` holds the classes of the shape's ancestors.
+fn inline_within(shape: &Shape, ancestor_classes: &str) -> Shape {
+    let classes = format!("{} {ancestor_classes}", class(shape));
+    let kept = shape.attributes.iter().filter(|(name, _)| !["class", "data-step"].contains(name)).cloned();
+    let declarations = declarations(class(shape), &classes)
+        .into_iter()
+        .map(|(name, value)| (name, resolve_variable(value, &classes)));
+    let inside = match &shape.content {
+        Content::Shapes(shapes) => {
+            // Drop shapes that the page's CSS makes invisible: pointer targets, and the crown of a
+            // server that is not the leader.
+            let has_crown = !classes.contains("server") || classes.contains("leader");
+            let drawn = shapes.iter().filter(|shape| match class(shape) {
+                "target" => false,
+                "crown" => has_crown,
+                _ => true,
+            });
+            Content::Shapes(drawn.map(|shape| inline_within(shape, &classes)).collect())
+        }
+        text => text.clone(),
+    };
+    Shape { tag: shape.tag, attributes: kept.chain(declarations).collect(), content: inside }
+}
+
+fn class(shape: &Shape) -> &str {
+    shape.attributes.iter().find(|(name, _)| *name == "class").map_or("", |(_, class)| class)
+}
+
+/// The declarations that apply to a shape. `own` holds its own classes, and `classes` also those of its
+/// ancestors.
+fn declarations(own: &str, classes: &str) -> BTreeMap<&'static str, &'static str> {
+    let has = |classes: &str, class| classes.split(' ').any(|one| one == class);
+    let matching = STYLE_RULES.iter().filter(|(wanted, _)| {
+        let first = wanted.split(' ').next().unwrap_or_default();
+        has(own, first) && wanted.split(' ').all(|class| has(classes, class))
+    });
+    matching
+        .flat_map(|(_, declarations)| declarations.split("; "))
+        .filter_map(|css| css.split_once(": "))
+        .collect()
+}
+
+/// Resolves a CSS variable for the light theme, such as `var(--ink)` to `#12161d`. Other values are
+/// returned unchanged.
+fn resolve_variable(value: &str, classes: &str) -> String {
+    let Some(token) = value.strip_prefix("var(").and_then(|rest| rest.strip_suffix(')')) else {
+        return value.to_string();
+    };
+    let generation = classes.split(' ').find(|class| class.starts_with("gen-")).unwrap_or_default();
+    light(&if token == "--gen" { format!("--{generation}") } else { token.to_string() })
+}
+
+/// The light theme's value of a token such as `--ink`.
+pub fn light(token: &str) -> String {
+    let (_, rest) = TOKENS.split_once(&format!(" {token}: ")).expect("tokens.css has every token");
+    let value = rest.split(';').next().unwrap_or_default();
+    let pair = value.strip_prefix("light-dark(").and_then(|pair| pair.split_once(','));
+    pair.map_or(value, |(light_value, _)| light_value).to_string()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn style_rules_match_the_style_sheets() {
+        let stage = include_str!("../../../../www/css/stage.css");
+        let history = include_str!("../../../../www/css/history.css");
+        let rules = || stage.split('}').chain(history.split('}')).filter_map(|rule| rule.rsplit_once('{'));
+        for (classes, declarations) in STYLE_RULES {
+            for declaration in
+                declarations.split("; ").filter(|declaration| !declaration.starts_with("fill-opacity"))
+            {
+                let is_declared = rules().any(|(selectors, css)| {
+                    classes.split(' ').all(|class| selectors.contains(&format!(".{class}")))
+                        && css.split(';').any(|css| css.trim() == declaration)
+                });
+                assert!(is_declared, "the style sheets no longer say \"{declaration}\" of {classes}");
+            }
+        }
+    }
+}

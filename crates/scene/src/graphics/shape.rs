@@ -1,0 +1,129 @@
+//! SVG elements as plain values, and helpers to build them. The live page turns them into DOM elements
+//! and still pictures serialize them as text, so that both look the same. Shapes get their colours from
+//! CSS classes.
+
+use super::geometry::{Point, Route};
+
+/// An SVG element.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Shape {
+    pub tag: &'static str,
+    pub attributes: Vec<(&'static str, String)>,
+    pub content: Content,
+}
+
+/// The content of an element.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Content {
+    /// Child elements, possibly none.
+    Shapes(Vec<Shape>),
+    /// Plain text, not yet escaped.
+    Text(String),
+}
+
+impl Shape {
+    pub fn new(tag: &'static str) -> Shape {
+        Shape { tag, attributes: Vec::new(), content: Content::Shapes(Vec::new()) }
+    }
+
+    /// Adds an attribute.
+    pub fn with(mut self, name: &'static str, value: impl ToString) -> Shape {
+        self.attributes.push((name, value.to_string()));
+        self
+    }
+
+    /// Sets the CSS class.
+    pub fn class(self, class: impl ToString) -> Shape {
+        self.with("class", class)
+    }
+
+    /// Sets the child elements.
+    pub fn with_children(mut self, shapes: Vec<Shape>) -> Shape {
+        self.content = Content::Shapes(shapes);
+        self
+    }
+
+    /// Sets the text.
+    pub fn with_text(mut self, text: impl Into<String>) -> Shape {
+        self.content = Content::Text(text.into());
+        self
+    }
+}
+
+/// Formats a length with at most one decimal.
+pub fn units(length: f64) -> String {
+    let text = format!("{length:.1}");
+    text.strip_suffix(".0").map_or(text.clone(), str::to_string)
+}
+
+/// The value of a `transform` attribute that moves a shape to `at`.
+pub fn translate(at: Point) -> String {
+    format!("translate({} {})", units(at.x), units(at.y))
+}
+
+/// The path data of a route.
+pub fn path(route: &Route) -> String {
+    let Route { start, control, end } = route;
+    format!(
+        "M{} {} Q{} {} {} {}",
+        units(start.x),
+        units(start.y),
+        units(control.x),
+        units(control.y),
+        units(end.x),
+        units(end.y)
+    )
+}
+
+/// The path data of a line through these points.
+pub fn line(points: &[Point]) -> String {
+    let steps = points.iter().enumerate();
+    let step = |(nth, at): (usize, &Point)| {
+        format!("{}{} {}", if nth == 0 { "M" } else { " L" }, units(at.x), units(at.y))
+    };
+    steps.map(step).collect()
+}
+
+pub fn circle(class: &str, radius: f64) -> Shape {
+    Shape::new("circle").class(class).with("r", units(radius))
+}
+
+pub fn text(class: &str, y: f64, text: impl Into<String>) -> Shape {
+    Shape::new("text").class(class).with("y", units(y)).with_text(text)
+}
+
+pub fn path_shape(class: &str, data: &str) -> Shape {
+    Shape::new("path").class(class).with("d", data)
+}
+
+pub fn group(class: &str, shapes: Vec<Shape>) -> Shape {
+    Shape::new("g").class(class).with_children(shapes)
+}
+
+/// A square with rounded corners and its centre at `at`.
+pub fn rounded_square(class: &str, at: Point, half: f64, round: f64) -> Shape {
+    Shape::new("rect")
+        .class(class)
+        .with("x", units(at.x - half))
+        .with("y", units(at.y - half))
+        .with("width", units(2.0 * half))
+        .with("height", units(2.0 * half))
+        .with("rx", units(round))
+}
+
+/// The CSS class that sets the colour of a generation.
+pub fn generation_class(generation: u64) -> String {
+    format!("gen-{}", colour_of(generation))
+}
+
+/// The number of colours that generations cycle through.
+pub const GENERATION_COLOURS: u64 = 6;
+
+/// The colour number of a generation: 0 before the first election, then cycling from 1 to
+/// [`GENERATION_COLOURS`].
+pub fn colour_of(generation: u64) -> u64 {
+    match generation {
+        0 => 0,
+        _ => (generation - 1) % GENERATION_COLOURS + 1,
+    }
+}

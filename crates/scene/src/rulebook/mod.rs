@@ -1,0 +1,696 @@
+//! The model of the rulebook, which states the protocol in sentences with editable words. Each editable
+//! position is a slot, and each choice for a slot selects a rule or a simulation option. `RulebookState` holds
+//! the user's choices and converts them to text, a URL query or the start of a run. This module also
+//! picks the hidden wrong rules for the saboteur game.
+
+pub mod home_rule;
+
+use model::decisions::{self, Decision};
+use model::frame::Frame;
+use model::rules::{
+    Bug, CheckQuorum, Commit, Dedupe, DiskRule, Expiry, FirstChange, GenerationRule, LogCheck, LogRule, Mark,
+    MemberRule, PreVote, Queue, Quorum, Reads, Rule, Rules, Votes, WRITTEN, Writes,
+};
+use model::wire::Start;
+use model::words::{Args, Words, particle_after, plain};
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
+
+use crate::editor::tasks::{Task, bodies, source_file};
+use crate::text::labels::args;
+
+/// An editable position in a sentence, and its choices. The first choice is the correct rule or the
+/// default option.
+pub struct Slot {
+    pub name: &'static str,
+    pub choices: &'static [Choice],
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Choice {
+    /// The suffix of the choice's text key.
+    pub name: &'static str,
+    pub change: Change,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Change {
+    Rule(Rule),
+    /// A simulation option and its value. It changes the environment, and does not make the protocol
+    /// wrong.
+    Environment(&'static str, u32),
+}
+
+const fn rule(rule: Rule) -> Choice {
+    Choice { name: rule.value(), change: Change::Rule(rule) }
+}
+
+const fn world(name: &'static str, option: &'static str, value: u32) -> Choice {
+    Choice { name, change: Change::Environment(option, value) }
+}
+
+const fn slot(name: &'static str, choices: &'static [Choice]) -> Slot {
+    Slot { name, choices }
+}
+
+/// All slots, in the order of the sentences. Several slots may set the same kind of rule.
+pub const SLOTS: [Slot; 23] = [
+    slot(
+        "servers",
+        &[
+            world("5", "servers", 5),
+            world("3", "servers", 3),
+            world("4", "servers", 4),
+            world("7", "servers", 7),
+        ],
+    ),
+    slot("wiped", &[rule(Rule::DiskRule(DiskRule::Identity)), rule(Rule::DiskRule(DiskRule::Amnesia))]),
+    slot("record", &[rule(Rule::LogRule(LogRule::Ahead)), rule(Rule::LogRule(LogRule::InPlace))]),
+    slot("writers", &[rule(Rule::Writes(Writes::LeaderOnly)), rule(Rule::Writes(Writes::AnyServer))]),
+    slot("asks", &[rule(Rule::PreVote(PreVote::On)), rule(Rule::PreVote(PreVote::Off))]),
+    slot(
+        "votes",
+        &[
+            rule(Rule::Quorum(Quorum::Majority)),
+            rule(Rule::Quorum(Quorum::OfTheLiving)),
+            rule(Rule::Bug(Bug::DuplicateVotesCount)),
+        ],
+    ),
+    slot(
+        "vote",
+        &[
+            rule(Rule::Votes(Votes::OneDurable)),
+            rule(Rule::Votes(Votes::Many)),
+            rule(Rule::Votes(Votes::ForgottenByCrash)),
+        ],
+    ),
+    slot(
+        "log",
+        &[
+            rule(Rule::LogCheck(LogCheck::GenerationThenIndex)),
+            rule(Rule::LogCheck(LogCheck::LengthOnly)),
+            rule(Rule::LogCheck(LogCheck::Off)),
+        ],
+    ),
+    slot(
+        "old",
+        &[
+            rule(Rule::GenerationRule(GenerationRule::Checked)),
+            rule(Rule::GenerationRule(GenerationRule::Ignored)),
+        ],
+    ),
+    slot("cut-off", &[rule(Rule::CheckQuorum(CheckQuorum::On)), rule(Rule::CheckQuorum(CheckQuorum::Off))]),
+    slot("since", &[rule(Rule::Commit(Commit::OwnGeneration)), rule(Rule::Commit(Commit::IndexOnly))]),
+    slot(
+        "copies",
+        &[
+            rule(Rule::Quorum(Quorum::Majority)),
+            rule(Rule::Quorum(Quorum::One)),
+            rule(Rule::Quorum(Quorum::All)),
+            rule(Rule::Quorum(Quorum::OfTheLiving)),
+        ],
+    ),
+    slot("disk", &[rule(Rule::LogRule(LogRule::Ahead)), rule(Rule::LogRule(LogRule::AckBeforeSync))]),
+    slot(
+        "applies",
+        &[
+            rule(Rule::Mark(Mark::Matched)),
+            rule(Rule::Mark(Mark::Blind)),
+            rule(Rule::Mark(Mark::ApplyOnAppend)),
+            rule(Rule::Mark(Mark::NeverTold)),
+        ],
+    ),
+    slot(
+        "served",
+        &[
+            rule(Rule::Queue(Queue::Batched)),
+            rule(Rule::Queue(Queue::OneAtATime)),
+            rule(Rule::Queue(Queue::ManyWriters)),
+        ],
+    ),
+    slot("told", &[rule(Rule::Queue(Queue::Batched)), rule(Rule::Queue(Queue::AnswerOnEnqueue))]),
+    slot(
+        "reads",
+        &[
+            rule(Rule::Reads(Reads::Confirmed)),
+            rule(Rule::Reads(Reads::Unconfirmed)),
+            rule(Rule::Reads(Reads::AnyServer)),
+        ],
+    ),
+    slot(
+        "reply",
+        &[
+            rule(Rule::Dedupe(Dedupe::Replicated)),
+            rule(Rule::Dedupe(Dedupe::Off)),
+            rule(Rule::Dedupe(Dedupe::LeaderMemory)),
+            rule(Rule::Dedupe(Dedupe::AtPropose)),
+            rule(Rule::Dedupe(Dedupe::LastFive)),
+            rule(Rule::LogRule(LogRule::ReplayAnonymous)),
+        ],
+    ),
+    slot("expiry", &[rule(Rule::Expiry(Expiry::LoggedTime)), rule(Rule::Expiry(Expiry::LocalClock))]),
+    slot(
+        "joins",
+        &[rule(Rule::MemberRule(MemberRule::OneByOne)), rule(Rule::MemberRule(MemberRule::Several))],
+    ),
+    slot(
+        "first-change",
+        &[rule(Rule::FirstChange(FirstChange::AfterOwnEntry)), rule(Rule::FirstChange(FirstChange::AtOnce))],
+    ),
+    slot(
+        "network",
+        &[
+            world("good", "loss-percent", 0),
+            world("loses", "loss-percent", 10),
+            world("repeats", "duplicate-percent", 30),
+            world("reorders", "reorder", 1),
+        ],
+    ),
+    slot("disks", &[world("quick", "sync-ms", 20), world("slow", "sync-ms", 500)]),
+];
+
+/// The decision function that the user can write instead of picking a choice for this slot.
+pub fn decision(slot: &Slot) -> Option<Decision> {
+    Some(match slot.name {
+        "votes" => Decision::IsMajority,
+        "vote" | "log" => Decision::GrantsVote,
+        "old" => Decision::OnMessage,
+        "since" => Decision::MayCommit,
+        "copies" => Decision::Committed,
+        "disk" => Decision::Confirmed,
+        "applies" => Decision::FollowerCommit,
+        "told" => Decision::OnRequest,
+        "reply" => Decision::AlreadyDone,
+        _ => return None,
+    })
+}
+
+/// User code as it appears within a sentence: the body if it is a single line, otherwise the function's
+/// name.
+pub fn inline_code(decision: Decision, body: &str) -> String {
+    match body.contains('\n') {
+        true => format!("{}(…)", decision.signature().name),
+        false => body.to_string(),
+    }
+}
+
+/// The number of sentences in the rulebook.
+pub const SENTENCES: usize = 13;
+
+/// The rules and simulation options that the user has chosen.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct RulebookState {
+    pub rules: Rules,
+    /// The options that differ from their defaults.
+    pub environment: Vec<(String, u32)>,
+}
+
+impl RulebookState {
+    /// The book for the start of a run. Options that no slot offers are dropped.
+    pub fn of(start: &Start) -> RulebookState {
+        let mut book = RulebookState::default();
+        book.rules.extend(start.rules.iter().copied());
+        let mut environment = start.options.clone();
+        environment.extend(start.servers.map(|servers| ("servers".to_string(), servers.into())));
+        let is_set = |choice: &&Choice| match choice.change {
+            Change::Environment(option, value) => environment.contains(&(option.to_string(), value)),
+            Change::Rule(_) => false,
+        };
+        for slot in &SLOTS {
+            slot.choices.iter().find(is_set).into_iter().for_each(|choice| book.choose(slot, choice.name));
+        }
+        book
+    }
+
+    /// The start of a run that this book describes.
+    pub fn start(&self, seed: u32) -> Start {
+        let (servers, options): (Vec<_>, Vec<_>) =
+            self.environment.iter().cloned().partition(|(name, _)| name == "servers");
+        let servers = servers.first().map(|(_, count)| *count as u8);
+        Start { seed, servers, rules: self.rules.wrong(), options, ..Start::default() }
+    }
+
+    /// All non-default choices as a URL query string.
+    pub fn query(&self) -> String {
+        let rules = self.rules.wrong().into_iter().map(|rule| match rule {
+            Rule::Written(_) => {
+                format!("rule={WRITTEN}:{}", utf8_percent_encode(rule.value(), NON_ALPHANUMERIC))
+            }
+            _ => format!("rule={rule}"),
+        });
+        let environment = self.environment.iter().map(|(name, value)| match name.as_str() {
+            "servers" => format!("servers={value}"),
+            _ => format!("option={name}:{value}"),
+        });
+        rules.chain(environment).collect::<Vec<_>>().join("&")
+    }
+
+    fn is_active(&self, choice: &Choice) -> bool {
+        match choice.change {
+            Change::Rule(rule) => self.rules.has(rule),
+            Change::Environment(option, value) => self.environment.contains(&(option.to_string(), value)),
+        }
+    }
+
+    /// The first sentence that `rule` changes, with the wording that it has in this book.
+    fn sentence_with(&self, rule: Rule, words: &Words) -> Option<String> {
+        let (changed, right) =
+            (RulebookState { rules: rule.into(), ..RulebookState::default() }, RulebookState::default());
+        (1..=SENTENCES).find_map(|number| {
+            let [changed, right, current] =
+                [&changed, &right, self].map(|book| book.sentence_text(number, words));
+            let pairs = changed.split_inclusive(". ").zip(right.split_inclusive(". "));
+            let mut sentences = pairs.zip(current.split_inclusive(". "));
+            let found = sentences.find(|((changed, right), _)| changed != right);
+            found.map(|(_, current)| current.trim_end().to_string())
+        })
+    }
+
+    /// The current choice of a slot.
+    pub fn chosen(&self, slot: &Slot) -> Choice {
+        let changed = slot.choices[1..].iter().find(|choice| self.is_active(choice));
+        *changed.unwrap_or(&slot.choices[0])
+    }
+
+    /// The text of the user's code, if code replaces this slot's choice.
+    pub fn user_code(&self, slot: &Slot) -> Option<String> {
+        let decision = decision(slot)?;
+        let functions = bodies(self.rules.written?.text());
+        functions
+            .into_iter()
+            .find(|function| function.0 == decision)
+            .map(|(_, body)| inline_code(decision, &body))
+    }
+
+    /// Sets the user's code for a decision. `None` removes the code, so that the slot's choice applies
+    /// again.
+    pub fn set_user_code(&mut self, decision: Decision, body: Option<&str>) {
+        let mut functions = self.rules.written.map(|code| bodies(code.text())).unwrap_or_default();
+        functions.retain(|(other, _)| *other != decision);
+        functions.extend(body.map(|body| (decision, body.to_string())));
+        functions.sort();
+        let functions: Vec<_> =
+            functions.into_iter().map(|(decision, body)| (Task::of(decision), body)).collect();
+        self.rules.set(if functions.is_empty() {
+            Rule::Written(None)
+        } else {
+            Rule::written(&source_file(&functions))
+        });
+    }
+
+    /// Selects a choice by name, and undoes the slot's previous choice or user code.
+    pub fn choose(&mut self, slot: &Slot, name: &str) {
+        if let Some(decision) = decision(slot).filter(|_| self.user_code(slot).is_some()) {
+            self.set_user_code(decision, None);
+        }
+        for choice in slot.choices.iter().filter(|choice| self.is_active(choice)).collect::<Vec<_>>() {
+            match choice.change {
+                Change::Rule(rule) => self.rules.set(rule.right()),
+                Change::Environment(option, _) => self.environment.retain(|(name, _)| name != option),
+            }
+        }
+        match slot.choices[1..].iter().find(|choice| choice.name == name).map(|choice| choice.change) {
+            Some(Change::Rule(rule)) => self.rules.set(rule),
+            Some(Change::Environment(option, value)) => self.environment.push((option.to_string(), value)),
+            None => {}
+        }
+    }
+
+    pub fn servers(&self) -> u32 {
+        self.environment.iter().find(|(name, _)| name == "servers").map_or(5, |(_, value)| *value)
+    }
+
+    /// The template arguments that depend on the cluster size, spelled out as words.
+    fn numbers(&self, words: &Words) -> Args {
+        let number = |kind: &str| {
+            let key = format!("{kind}.{}", self.servers());
+            (kind.to_string(), plain(words.text(&key)))
+        };
+        ["all", "majority", "spare"].map(number).into()
+    }
+
+    /// The localized text of a choice.
+    pub fn word(&self, slot: &Slot, choice: Choice, words: &Words) -> String {
+        // A lone server has its own wording, because "one of one" would be meaningless.
+        if slot.name == "copies" && self.servers() == 1 {
+            return words.text("word.copies.alone").to_string();
+        }
+        words.fill(&format!("word.{}.{}", slot.name, choice.name), &self.numbers(words))
+    }
+
+    /// The text that a slot currently shows: the user's code, or else the current choice.
+    pub fn slot_text(&self, slot: &Slot, words: &Words) -> String {
+        self.user_code(slot).unwrap_or_else(|| self.word(slot, self.chosen(slot), words))
+    }
+
+    /// The form of a Korean particle that agrees with the slot's current text.
+    pub fn particle(&self, slot: usize, particle: &str, words: &Words) -> String {
+        particle_after(&self.slot_text(&SLOTS[slot], words), particle).to_string()
+    }
+
+    /// Splits a sentence into fixed text and slots. Sentences are numbered from 1.
+    pub fn sentence(&self, number: usize, words: &Words) -> Vec<Segment> {
+        let numbers = self.numbers(words);
+        let template = words.text(&format!("book.{number}")).to_string();
+        let mut segments = Vec::new();
+        for (nth, part) in template.split(['{', '}']).enumerate() {
+            let (name, particle) = part.split_once(':').unwrap_or((part, ""));
+            let found = SLOTS.iter().position(|slot| slot.name == name).filter(|_| nth % 2 == 1);
+            match found {
+                Some(slot) => {
+                    segments.push(Segment::Slot {
+                        slot,
+                        particle: particle.to_string(),
+                        tail: String::new(),
+                    });
+                }
+                None if nth % 2 == 1 => segments.push(Segment::Text(match numbers.get(name) {
+                    Some(model::words::Arg::Plain(text)) => text.clone(),
+                    _ => part.to_string(),
+                })),
+                None => {
+                    let mut text = part;
+                    if let Some(Segment::Slot { tail, .. }) = segments.last_mut() {
+                        let (first, others) = part.split_at(part.find(' ').unwrap_or(part.len()));
+                        (*tail, text) = (first.to_string(), others);
+                    }
+                    segments.push(Segment::Text(text.to_string()));
+                }
+            }
+        }
+        segments.retain(|segment| !matches!(segment, Segment::Text(text) if text.is_empty()));
+        segments
+    }
+
+    /// A sentence as plain text.
+    pub fn sentence_text(&self, number: usize, words: &Words) -> String {
+        let text = |segment| match segment {
+            Segment::Text(text) => text,
+            Segment::Slot { slot, particle, tail } => {
+                [self.slot_text(&SLOTS[slot], words), self.particle(slot, &particle, words), tail].concat()
+            }
+        };
+        self.sentence(number, words).into_iter().map(text).collect()
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Segment {
+    Text(String),
+    Slot {
+        /// The index of the slot in [`SLOTS`].
+        slot: usize,
+        /// The Korean particle that follows the slot, or an empty string.
+        particle: String,
+        /// Punctuation after the word.
+        tail: String,
+    },
+}
+
+/// The wrong rules that no slot offers. The rulebook lists them by name instead.
+pub fn slips() -> Vec<Rule> {
+    let bugs = Rule::all_wrong().filter(|rule| matches!(rule, Rule::Bug(_)));
+    let choices = || SLOTS.iter().flat_map(|slot| slot.choices);
+    let is_word = |rule: &Rule| choices().any(|choice| choice.change == Change::Rule(*rule));
+    bugs.filter(|rule| !is_word(rule)).chain([Rule::Commit(Commit::NthAscending)]).collect()
+}
+
+/// The choices that the saboteur can make, as slot name, choice name and number of steps. Each soon
+/// causes a violation that a customer notices. The number is the length of its counterexample, as
+/// measured in `docs/reports/searches.md`.
+const SABOTAGE: [(&str, &str, u32); 12] = [
+    ("reply", "off", 2),
+    ("copies", "one", 2),
+    ("copies", "all", 1),
+    ("record", "in-place", 2),
+    ("served", "many-writers", 1),
+    ("reads", "any-server", 4),
+    ("log", "off", 4),
+    ("told", "answer-on-enqueue", 2),
+    ("applies", "apply-on-append", 2),
+    ("reply", "at-propose", 1),
+    ("reply", "leader-memory", 2),
+    ("writers", "any-server", 2),
+];
+
+/// The number of rounds in a saboteur game.
+pub const ROUNDS: usize = 10;
+
+/// A wrong choice that the saboteur may have made, with its slot.
+pub type Suspect = (&'static Slot, Choice);
+
+/// The saboteur's choice in a round. The seed determines the whole game, and rounds with shorter
+/// counterexamples come first.
+pub fn culprit(seed: u32, round: usize) -> Suspect {
+    let mut culprits = shuffled(all_suspects(), seed);
+    culprits.truncate(ROUNDS);
+    let steps = |(slot, choice): &Suspect| {
+        SABOTAGE
+            .iter()
+            .find(|(slot_name, name, _)| (*slot_name, *name) == (slot.name, choice.name))
+            .map(|(.., steps)| *steps)
+    };
+    culprits.sort_by_key(steps);
+    culprits[round % ROUNDS]
+}
+
+/// The culprit and three decoys, shuffled. Rules in `also_blamed` would explain the failure too, so they
+/// are never decoys.
+pub fn suspects(seed: u32, round: usize, also_blamed: &[Rule]) -> Vec<Suspect> {
+    let culprit = culprit(seed, round);
+    let is_innocent = |(_, choice): &Suspect| match choice.change {
+        Change::Rule(rule) => *choice != culprit.1 && !also_blamed.contains(&rule),
+        Change::Environment(..) => false,
+    };
+    let seed = seed.wrapping_mul(31).wrapping_add(round as u32);
+    let innocent = shuffled(all_suspects(), seed).into_iter().filter(is_innocent).take(3);
+    shuffled(innocent.chain([culprit]).collect(), seed.wrapping_add(7))
+}
+
+fn all_suspects() -> Vec<Suspect> {
+    let find = |(slot_name, name, _): (&str, &str, u32)| {
+        let slot = SLOTS.iter().find(|slot| slot.name == slot_name)?;
+        Some((slot, *slot.choices.iter().find(|choice| choice.name == name)?))
+    };
+    SABOTAGE.into_iter().filter_map(find).collect()
+}
+
+/// A Fisher-Yates shuffle, driven by a linear congruential generator.
+fn shuffled(mut items: Vec<Suspect>, seed: u32) -> Vec<Suspect> {
+    let mut rng = u64::from(seed).wrapping_mul(0x9e37_79b9_7f4a_7c15) | 1;
+    for last in (1..items.len()).rev() {
+        rng = rng.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        items.swap(last, (rng >> 33) as usize % (last + 1));
+    }
+    items
+}
+
+/// The correct and the current wording for each wrong rule. Rules without a slot, and user code, are
+/// given by name.
+pub fn changed_words(wrong: &[Rule], servers: usize, words: &Words) -> Vec<[String; 2]> {
+    let book = book_of(wrong, servers);
+    let changed = SLOTS.iter().map(|slot| (slot, book.chosen(slot), slot.choices[0]));
+    let changed = changed.filter(|(_, now, right)| matches!(now.change, Change::Rule(..)) && now != right);
+    let changed = changed.map(|(slot, now, right)| [right, now].map(|word| book.word(slot, word, words)));
+    let slips = slips().into_iter().filter(|bug| wrong.contains(bug));
+    let name = |bug: Rule| words.text(&format!("slip.{}.name", bug.value())).to_string();
+    let code = wrong.iter().filter_map(|rule| user_function_names(*rule));
+    let unslotted = slips.map(name).chain(code);
+    changed.chain(unslotted.map(|name| [words.text("comparison.right").to_string(), name])).collect()
+}
+
+/// The names of the functions in a user code rule, which has no sentence of its own. `None` for other
+/// rules.
+fn user_function_names(rule: Rule) -> Option<String> {
+    if let Rule::Written(Some(code)) = rule { Some(decisions::names(code)) } else { None }
+}
+
+/// The book for a run with these wrong rules. `servers` is 0 in lessons 1 and 2, which have no cluster,
+/// and the default size is then used.
+fn book_of(wrong: &[Rule], servers: usize) -> RulebookState {
+    let environment = (servers > 0).then(|| ("servers".to_string(), servers as u32));
+    RulebookState { environment: environment.into_iter().collect(), rules: wrong.iter().copied().collect() }
+}
+
+/// The rulebook sentences that state these wrong rules. A rule without a sentence contributes its
+/// description, and user code its function names.
+pub fn wrong_sentences(wrong: &[Rule], servers: usize, words: &Words) -> String {
+    let book = book_of(wrong, servers);
+    let mut sentences: Vec<String> = Vec::new();
+    for rule in wrong {
+        let bug = || words.text(&format!("slip.{}.what", rule.value())).to_string();
+        let sentence =
+            user_function_names(*rule).or_else(|| book.sentence_with(*rule, words)).unwrap_or_else(bug);
+        // One sentence may contain two of the rules.
+        if !sentences.contains(&sentence) {
+            sentences.push(sentence);
+        }
+    }
+    sentences.join(" ")
+}
+
+/// The note that a run has a wrong rule, without naming it. `None` if all rules are right.
+pub fn wrong_rule_note(frame: &Frame, words: &Words) -> Option<String> {
+    (!frame.rules.wrong().is_empty()).then(|| words.text("alert.wrong-unnamed").to_string())
+}
+
+/// The note that names the wrong rules of a run. `None` if all rules are right.
+pub fn named_wrong_rule_note(frame: &Frame, words: &Words) -> Option<String> {
+    let wrong = frame.rules.wrong();
+    let rules = (!wrong.is_empty()).then(|| wrong_sentences(&wrong, frame.servers.len(), words))?;
+    Some(words.fill("alert.wrong", &args([("rules", plain(rules))])))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::stage::tests;
+    use model::host::url_params::{Page, PageContext, Settings, read};
+    use std::collections::BTreeSet;
+
+    /// All wrong rules except the one for web servers, which does not apply to a cluster.
+    fn wrong_rules() -> impl Iterator<Item = Rule> {
+        Rule::all_wrong().filter(|rule| !matches!(rule, Rule::WebState(_)))
+    }
+
+    #[test]
+    fn every_wrong_rule_is_a_choice_or_a_named_bug() {
+        let changes = SLOTS.iter().flat_map(|slot| &slot.choices[1..]).map(|choice| choice.change);
+        for rule in wrong_rules() {
+            let is_word = changes.clone().any(|change| change == Change::Rule(rule));
+            assert!(is_word != slips().contains(&rule), "{rule}");
+        }
+    }
+
+    #[test]
+    fn every_word_has_its_texts_in_both_languages() {
+        for lang in ["en", "ko"] {
+            let words = tests::words(lang);
+            let has = |key: String| assert_ne!(words.text(&key), key, "{lang}");
+            for slot in &SLOTS {
+                slot.choices.iter().for_each(|choice| has(format!("word.{}.{}", slot.name, choice.name)));
+                for choice in &slot.choices[1..] {
+                    if let Change::Rule(..) = choice.change {
+                        has(format!("harm.{}.{}", slot.name, choice.name));
+                    }
+                }
+            }
+            for bug in slips() {
+                ["name", "what"].into_iter().for_each(|part| has(format!("slip.{}.{part}", bug.value())));
+            }
+            let book = RulebookState::default();
+            let used: Vec<Segment> =
+                (1..=SENTENCES).flat_map(|number| book.sentence(number, &words)).collect();
+            for (slot, definition) in SLOTS.iter().enumerate() {
+                let is_here =
+                    |segment: &&Segment| matches!(segment, Segment::Slot { slot: one, .. } if *one == slot);
+                assert_eq!(used.iter().filter(is_here).count(), 1, "{lang}: {}", definition.name);
+            }
+        }
+    }
+
+    #[test]
+    fn choosing_undoes_the_previous_choice_of_the_slot() {
+        let mut book = RulebookState::default();
+        let slot = |name: &str| SLOTS.iter().find(|slot| slot.name == name).expect("a place");
+        book.choose(slot("reply"), "off");
+        book.choose(slot("reply"), "replay-anonymous");
+        assert_eq!(book.rules.wrong(), [Rule::LogRule(LogRule::ReplayAnonymous)]);
+        assert_eq!(book.chosen(slot("record")).name, "ahead", "other places with this pattern stay right");
+        book.choose(slot("reply"), "replicated");
+        book.choose(slot("servers"), "4");
+        assert_eq!((book.rules.wrong(), book.servers()), (vec![], 4));
+        book.choose(slot("servers"), "5");
+        assert_eq!(book, RulebookState::default());
+    }
+
+    #[test]
+    fn every_choice_round_trips_through_the_url() {
+        let page = PageContext {
+            lang: "en".to_string(),
+            page: Page::Rulebook,
+            framed: false,
+            shared: false,
+            prefers_reduced_motion: false,
+        };
+        for slot in &SLOTS {
+            for choice in slot.choices {
+                let mut book = RulebookState::default();
+                book.choose(slot, choice.name);
+                let query = book.query();
+                let pairs = query.split('&').filter_map(|pair| pair.split_once('='));
+                let pairs: Vec<_> =
+                    pairs.map(|(name, value)| (name.to_string(), value.to_string())).collect();
+                let (Settings { servers, rules, options, .. }, warnings) = read(&pairs, &page);
+                let start = Start { servers, rules, options, ..Start::default() };
+                assert_eq!((RulebookState::of(&start), warnings), (book.clone(), vec![]), "{query}");
+                assert_eq!(RulebookState::of(&book.start(1)), book);
+            }
+        }
+    }
+
+    #[test]
+    fn user_code_fills_a_slot_until_a_choice_replaces_it() {
+        let words = tests::words("en");
+        let [copies, vote] =
+            ["copies", "vote"].map(|name| SLOTS.iter().find(|slot| slot.name == name).expect("a place"));
+        let mut book = RulebookState::default();
+        book.set_user_code(Decision::GrantsVote, Some("if true {\n    return true;\n}\nfalse"));
+        book.set_user_code(Decision::Committed, Some("copies.sorted()[0]"));
+        let current = |book: &RulebookState| [copies, vote].map(|slot| book.slot_text(slot, &words));
+        assert_eq!(current(&book), ["copies.sorted()[0]", "grants_vote(…)"]);
+        let query = book.query();
+        let (_, code) = query.split_once("rule=").expect("one rule");
+        assert!(!code.contains(['&', ' ', '+', '#']), "{code}");
+        let code = percent_encoding::percent_decode_str(code).decode_utf8().expect("text");
+        let start = Start { rules: vec![code.parse().expect("a rule")], ..Start::default() };
+        assert_eq!(current(&RulebookState::of(&start)), current(&book));
+        book.choose(copies, "one");
+        assert_eq!(current(&book), ["one of five", "grants_vote(…)"]);
+        book.choose(vote, vote.choices[0].name);
+        assert_eq!(book.rules.wrong(), [Rule::Quorum(Quorum::One)]);
+    }
+
+    #[test]
+    fn a_game_has_ten_culprits_and_each_hides_among_innocent_words() {
+        for seed in 0..50 {
+            let culprits: BTreeSet<(&str, &str)> = (0..ROUNDS)
+                .map(|round| {
+                    let culprit = culprit(seed, round);
+                    let blamed = [Rule::Dedupe(Dedupe::Off)];
+                    let suspects = suspects(seed, round, &blamed);
+                    assert_eq!(suspects.len(), 4);
+                    assert_eq!(suspects.iter().filter(|(_, choice)| *choice == culprit.1).count(), 1);
+                    let off =
+                        suspects.iter().any(|(slot, choice)| (slot.name, choice.name) == ("reply", "off"));
+                    assert_eq!(off, (culprit.0.name, culprit.1.name) == ("reply", "off"));
+                    (culprit.0.name, culprit.1.name)
+                })
+                .collect();
+            assert_eq!(culprits.len(), ROUNDS);
+        }
+    }
+
+    #[test]
+    fn a_wrong_rule_is_described_by_its_sentence() {
+        let words = tests::words("ko");
+        let describe = |rules: &[Rule]| wrong_sentences(rules, 5, &words);
+        assert_eq!(describe(&[Rule::Dedupe(Dedupe::Off)]), "같은 번호로 다시 요청하면 새 검을 받는다.");
+        for rule in wrong_rules() {
+            assert!(describe(&[rule]).contains(' '), "{rule}");
+        }
+        let (old, cut_off) =
+            (Rule::GenerationRule(GenerationRule::Ignored), Rule::CheckQuorum(CheckQuorum::Off));
+        assert_eq!(describe(&[old, cut_off]), describe(&[cut_off, old]), "one sentence contains both");
+        for (servers, all) in (2..=9).zip(["두", "세", "네", "다섯", "여섯", "일곱", "여덟", "아홉"])
+        {
+            let describe = wrong_sentences(&[Rule::Quorum(Quorum::One)], servers, &words);
+            assert!(describe.contains(&format!(" {all} 대 중 한 대가 ")), "{describe}");
+        }
+        let alone = wrong_sentences(&[Rule::LogRule(LogRule::AckBeforeSync)], 1, &words);
+        assert!(alone.contains(" 하나뿐인 서버가 "), "{alone}");
+        let code = "fn may_buy(customer, price, shop) { true } fn is_majority(count, servers) { true }";
+        let code = [Rule::read_from("written", code).unwrap()];
+        assert_eq!(describe(&code), "is_majority, may_buy");
+        assert_eq!(changed_words(&code, 5, &words)[0][1], "is_majority, may_buy");
+    }
+}

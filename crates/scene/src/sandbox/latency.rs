@@ -1,0 +1,249 @@
+//! The results shown in the sandbox: the latency of the newest purchase, the time that each replica
+//! took, and a headline that names the cause of any delay. The user sets the conditions through the
+//! sentences in `conditions.rs`.
+
+use model::frame::{Condition, DiskSpeed, Frame, HeadlineKind, Purchase, Role, Server, WhatIf};
+use model::ids::{ClientId, ServerId};
+use model::words::{Args, Words, plain, word};
+
+use crate::stage::customer::Mood;
+use crate::stage::layout::remote_region;
+use crate::text::headline::HeadlineText;
+use crate::text::labels::args;
+
+/// The sandbox's headline and its explanation. `None` outside the sandbox, and while a purchase is in
+/// progress.
+pub fn headline(frame: &Frame, words: &Words) -> Option<[String; 2]> {
+    let sandbox = frame.what_if.as_ref()?;
+    let localize = |kind| HeadlineText::about(kind).localize(words);
+    let (kind, since) = frame.headline.unzip();
+    if let Some(violation @ (HeadlineKind::PaidTwice { .. } | HeadlineKind::SaleLost { .. })) = kind {
+        return Some(localize(violation));
+    }
+    if sandbox.is_unavailable && !matches!(kind, Some(HeadlineKind::Elected { .. })) {
+        let [why, _] = kind.map(localize).unwrap_or_default();
+        return Some([words.text("what-if.closed").to_string(), why]);
+    }
+    let Some(purchase) = &sandbox.purchase else {
+        return Some(kind.map_or_else(|| quiet(words), localize));
+    };
+    purchase.replied_at?;
+    if let Some(event @ (HeadlineKind::Elected { .. } | HeadlineKind::Back { .. })) = kind
+        && since > purchase.replied_at
+    {
+        return Some(localize(event));
+    }
+    // Do not report "A quiet day" while a server is down or its disk hangs.
+    let usual = if frame.servers.iter().all(is_healthy) { None } else { kind.map(localize) };
+    Some(explain_latency(frame, sandbox, purchase, words).or(usual).unwrap_or_else(|| quiet(words)))
+}
+
+fn quiet(words: &Words) -> [String; 2] {
+    ["what-if.quiet", "what-if.quiet-more"].map(|key| words.text(key).to_string())
+}
+
+/// Explains how distance, packet loss or a slow disk affected the purchase. `None` if none of them
+/// applies.
+fn explain_latency(
+    frame: &Frame,
+    sandbox: &WhatIf,
+    purchase: &Purchase,
+    words: &Words,
+) -> Option<[String; 2]> {
+    let number = |count: usize| word(format!("number.{count}"));
+    let fill = |key: &str, args: &Args| capitalize(&words.fill(&format!("what-if.{key}"), args));
+    let needed = usize::from(purchase.needed);
+    let far = remote_region(frame).map(|far| far.servers.as_slice()).unwrap_or_default();
+    let is_beside_leader =
+        |id: &ServerId| purchase.leader.is_some_and(|leader| far.contains(&leader) == far.contains(id));
+    let working: Vec<ServerId> =
+        frame.servers.iter().filter(|server| is_healthy(server)).map(|server| server.id).collect();
+    let near = working.iter().filter(|id| is_beside_leader(id)).count();
+    let sold_by = needed.checked_sub(1).and_then(|nth| purchase.copies.get(nth));
+    let faulty = frame.servers.iter().find(|server| server.disk_speed != DiskSpeed::Usual);
+    let disk = |key: &str, server: &Server| {
+        let args = args([("server", plain(server.id)), ("needed", number(needed))]);
+        [fill(key, &args), fill(&format!("{key}-more"), &args)]
+    };
+    let costs = |condition| sandbox.delay_causes.contains(&condition);
+    Some(match (sold_by, faulty) {
+        (Some((last_needed, _)), _) if !is_beside_leader(last_needed) => {
+            let leader = purchase.leader.map(|leader| leader.to_string()).unwrap_or_default();
+            let args = args([("needed", number(needed)), ("near", number(near)), ("leader", plain(leader))]);
+            // With an even split, neither region has a quorum, so a different leader would not help.
+            let key = if near * 2 == working.len() { "long-more" } else { "long-side" };
+            [fill("long", &args), fill(key, &args)]
+        }
+        _ if costs(Condition::Loss) => ["lost", "lost-more"].map(|key| fill(key, &Args::new())),
+        (_, Some(server)) if costs(Condition::Disk) => disk("waits", server),
+        (_, Some(server)) => disk("unnoticed", server),
+        _ if !far.is_empty() => {
+            let args = args([("far", number(far.len())), ("needed", number(needed)), ("near", number(near))]);
+            [if far.len() == 1 { "far-one" } else { "far" }, "far-more"].map(|key| fill(key, &args))
+        }
+        _ => return None,
+    })
+}
+
+fn is_healthy(server: &Server) -> bool {
+    server.disk_speed != DiskSpeed::Hangs && server.role != Role::Down
+}
+
+/// Capitalizes the first character, because a sentence may begin with a number word.
+fn capitalize(text: &str) -> String {
+    let mut characters = text.chars();
+    characters.next().into_iter().flat_map(char::to_uppercase).chain(characters).collect()
+}
+
+/// The totals since the start of the run: elections, downtime and lost sales.
+pub fn since(frame: &Frame, words: &Words) -> Option<[String; 3]> {
+    let sandbox = frame.what_if.as_ref()?;
+    let count = |key: &str, count: u32| match count {
+        0 => words.text(&format!("what-if.no-{key}")).to_string(),
+        _ => words.fill(&format!("what-if.{key}"), &args([("count", plain(count))])),
+    };
+    let tenths = sandbox.downtime.ms() / 100;
+    let closed = match tenths {
+        0 => words.text("what-if.no-closed").to_string(),
+        _ => {
+            let seconds = format!("{}.{}", tenths / 10, tenths % 10);
+            words.fill("what-if.closed-for", &args([("seconds", plain(seconds))]))
+        }
+    };
+    Some([count("election", sandbox.elections), closed, count("sale-lost", frame.score.sales_lost)])
+}
+
+/// The latency of the newest purchase, formatted for display, with a bar for each replica.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Latency {
+    pub client: ClientId,
+    pub mood: Mood,
+    pub number: String,
+    pub unit: String,
+    pub is_delayed: bool,
+    /// The latency of the previous purchase, if it was different.
+    pub before: Option<String>,
+    pub bars: Vec<Bar>,
+    /// The number of copies needed to commit.
+    pub needed: usize,
+    /// The time at which the quorum was reached, in percent of the longest duration.
+    pub quorum_percent: Option<u32>,
+}
+
+/// The replication time of the purchase on one server.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Bar {
+    pub server: ServerId,
+    /// The time until the leader knew of this copy, in percent of the longest duration and as text.
+    /// `None` if the copy is not acknowledged.
+    pub took: Option<(u32, String)>,
+    /// The server is down, or its disk hangs.
+    pub is_stuck: bool,
+}
+
+pub fn latency(frame: &Frame, words: &Words) -> Option<Latency> {
+    let sandbox = frame.what_if.as_ref()?;
+    let purchase = sandbox.purchase.as_ref()?;
+    let waited = purchase.latency(frame.at);
+    let split_unit = |ms: u64| match ms {
+        0..1_000 => ("ms", ms.to_string()),
+        _ => ("s", format!("{}.{}", ms / 1_000, ms % 1_000 / 100)),
+    };
+    let format_ms = |ms| {
+        let (unit, number) = split_unit(ms);
+        words.fill(&format!("load.{unit}"), &args([("number", plain(number))]))
+    };
+    let (unit, number) = split_unit(waited.ms());
+    let longest =
+        purchase.copies.iter().map(|(_, took)| took.us()).max().unwrap_or_default().max(waited.us()).max(1);
+    let percent = |us: u64| (us * 100 / longest) as u32;
+    let known = purchase.copies.iter().map(|(server, took)| Bar {
+        server: *server,
+        took: Some((percent(took.us()).max(4), format_ms(took.ms()))),
+        is_stuck: false,
+    });
+    let is_known = |server: &&Server| purchase.copies.iter().any(|(known, _)| *known == server.id);
+    let voters = frame.servers.iter().filter(|server| server.has_vote);
+    let unknown = voters.filter(|server| !is_known(server)).map(|server| Bar {
+        server: server.id,
+        took: None,
+        is_stuck: !is_healthy(server),
+    });
+    let needed = usize::from(purchase.needed);
+    let before =
+        sandbox.previous_latency.filter(|before| purchase.replied_at.is_some() && before.ms() != waited.ms());
+    let is_delayed = !sandbox.delay_causes.is_empty() && purchase.replied_at.is_some();
+    Some(Latency {
+        client: purchase.client,
+        mood: match purchase.replied_at {
+            _ if sandbox.is_unavailable => Mood::Shocked,
+            Some(_) if !is_delayed => Mood::Happy,
+            _ => Mood::Waiting,
+        },
+        number,
+        unit: words.text(&format!("what-if.{unit}")).to_string(),
+        is_delayed,
+        before: before
+            .map(|before| words.fill("what-if.before", &args([("time", plain(format_ms(before.ms())))]))),
+        bars: known.chain(unknown).collect(),
+        needed,
+        quorum_percent: needed
+            .checked_sub(1)
+            .and_then(|nth| purchase.copies.get(nth))
+            .map(|(_, took)| percent(took.us()).max(4)),
+    })
+}
+
+#[cfg(test)]
+pub(crate) mod tests {
+    use super::*;
+    use crate::stage::tests::{frame, words};
+    use model::frame::Region;
+    use model::time::{Span, Time};
+
+    pub fn id(letter: &str) -> ServerId {
+        letter.parse().expect("a server")
+    }
+
+    /// A sandbox frame in which leader A has committed a purchase with copies on `servers`.
+    pub fn sold_by(servers: [&str; 3], far: &[&str], costly: &[Condition]) -> Frame {
+        let purchase = Purchase {
+            client: ClientId::of_customer(1),
+            requested_at: Time::ZERO,
+            replied_at: Some(Time::from_ms(79)),
+            leader: Some(id("A")),
+            copies: servers.map(|server| (id(server), Span::from_ms(8))).into(),
+            needed: 3,
+        };
+        let region = Region { servers: far.iter().map(|server| id(server)).collect(), ping_ms: 70 };
+        let what_if = WhatIf {
+            purchase: Some(purchase),
+            regions: if far.is_empty() { Vec::new() } else { vec![region] },
+            delay_causes: costly.to_vec(),
+            ..WhatIf::default()
+        };
+        let mut frame = Frame { what_if: Some(what_if), ..frame() };
+        frame.servers[4].role = Role::Follower;
+        frame
+    }
+
+    #[test]
+    fn the_headline_says_where_the_last_needed_copy_was() {
+        let words = words("en");
+        let sentence_of = |frame: &Frame| headline(frame, &words).expect("it is over")[0].clone();
+        assert_eq!(sentence_of(&sold_by(["A", "B", "C"], &[], &[])), "A quiet day.");
+        assert_eq!(sentence_of(&sold_by(["A", "B", "C"], &["D", "E"], &[])), "Two far servers cost nothing.");
+        let mut frame = sold_by(["A", "B", "C"], &[], &[]);
+        frame.servers[3].role = Role::Down;
+        frame.headline = Some((HeadlineKind::Sold { have: 4, of: 5 }, Time::ZERO));
+        assert_eq!(sentence_of(&frame), "Four of five is enough. Sold.", "not a quiet day");
+        let mut frame = sold_by(["B", "C", "D"], &["D", "E"], &[Condition::Disk, Condition::Distance]);
+        frame.servers[0].disk_speed = DiskSpeed::Hangs;
+        let [sentence, why] = headline(&frame, &words).expect("it is over");
+        assert_eq!(sentence, "Now every sale takes the long way.");
+        assert_eq!(why, "A sale needs three copies, but each side has only two working disks.");
+        frame.what_if.as_mut().expect("the sandbox").regions.clear();
+        frame.what_if.as_mut().expect("the sandbox").delay_causes.clear();
+        assert_eq!(sentence_of(&frame), "A’s disk is in trouble. Nobody notices.");
+    }
+}

@@ -1,0 +1,4 @@
+//! View models for the sandbox: the editable conditions and the latency that results from them.
+
+pub mod conditions;
+pub mod latency;

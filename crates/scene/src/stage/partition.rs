@@ -1,0 +1,48 @@
+//! Detects a network partition with two sides and positions a single wall between them. On the stage,
+//! one wall is easier to read than a wall on every cut link.
+
+use model::frame::Frame;
+use model::ids::{Endpoint, ServerId};
+
+use super::is_cut;
+use super::layout::Layout;
+use crate::graphics::geometry::Route;
+
+/// How far the wall reaches beyond the ring.
+const OVERHANG: f64 = 70.0;
+
+pub struct Wall {
+    pub route: Route,
+    /// The servers on one side.
+    part: Vec<ServerId>,
+}
+
+impl Wall {
+    pub fn is_between(&self, one: ServerId, other: ServerId) -> bool {
+        self.part.contains(&one) != self.part.contains(&other)
+    }
+}
+
+/// The wall between two groups of servers that cannot reach each other. `None` if there are no such
+/// groups, if one of them is a single server, or if a group's servers are not adjacent on the ring.
+pub fn wall(frame: &Frame, layout: &Layout) -> Option<Wall> {
+    let ids: Vec<ServerId> = frame.servers.iter().map(|server| server.id).collect();
+    let count = ids.len();
+    let is_apart = |(first, last): &(usize, usize)| {
+        let (part, others) = (&ids[*first..*last], ids[..*first].iter().chain(&ids[*last..]));
+        others.clone().count() > 1
+            && others
+                .flat_map(|a| part.iter().map(move |b| (*a, *b)))
+                .all(|(a, b)| is_cut(frame, a, b) && is_cut(frame, b, a))
+    };
+    // Try only ranges that exclude the first server, so that none has to wrap around the ring.
+    let mut parts = (1..count).flat_map(|first| (first + 2..=count).map(move |last| (first, last)));
+    let (first, last) = parts.find(is_apart)?;
+    let at = |nth: usize| layout.at(Endpoint::Server(ids[nth % count]));
+    let gap = |nth: usize| Some(at(nth - 1)?.middle(at(nth)?));
+    let (start, end) = (gap(first)?, gap(last)?);
+    let (ahead, beyond) = (start.direction_to(end), OVERHANG * layout.scale);
+    let route =
+        Route { start: start.plus(ahead, -beyond), control: start.middle(end), end: end.plus(ahead, beyond) };
+    Some(Wall { route, part: ids[first..last].to_vec() })
+}

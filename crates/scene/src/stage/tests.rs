@@ -1,0 +1,464 @@
+//! Hand-made frames that the unit tests of this crate share, and tests of `draw` as a whole.
+
+use super::layout::Form;
+use super::*;
+use crate::graphics::shape::{self, colour_of};
+use model::frame::{
+    Account, Answer, Client, ClientAccount, DiskSpeed, Entry, EntryKind, Host, HostKind, Link, Load, Packet,
+    Quorum, Request, RequestTimeline, Server, View,
+};
+use model::ids::ClientId;
+use model::shop::Item;
+use model::words::Words;
+
+fn id(index: u8) -> ServerId {
+    ServerId::new(index)
+}
+
+fn entry(index: u64, generation: u64) -> Entry {
+    let buys = index > 1;
+    Entry {
+        index,
+        generation,
+        kind: if buys { EntryKind::Buy } else { EntryKind::Empty },
+        client: buys.then(|| ClientId::of_customer(1)),
+        number: buys.then_some(index - 1),
+        item: buys.then_some(Item::LegendarySword),
+        count: buys.then_some(1),
+    }
+}
+
+pub(crate) fn server(index: u8, role: Role, entries: u64, mark: u64) -> Server {
+    let waits = matches!(role, Role::Follower | Role::Candidate);
+    Server {
+        id: id(index),
+        role,
+        has_vote: true,
+        paused: false,
+        stays_down: false,
+        generation: 2,
+        voted_for: Some(id(0)),
+        leader: Some(id(0)),
+        last_index: entries,
+        last_generation: 2,
+        durable_index: entries.saturating_sub(u64::from(index == 2)),
+        high_water_mark: mark,
+        applied: mark,
+        snapshot: 0,
+        queue: 0,
+        inbox: 0,
+        sends_to: Vec::new(),
+        timer: waits
+            .then(|| Timer { set: Time::from_ms(1_000), due: Time::from_ms(5_000 + 300 * i64::from(index)) }),
+        votes: vec![id(index)],
+        progress: Vec::new(),
+        earlier: Vec::new(),
+        disk_speed: DiskSpeed::Usual,
+        disk: None,
+        log: (1..=entries).map(|index| entry(index, if index < 4 { 1 } else { 2 })).collect(),
+    }
+}
+
+fn client(number: u8, requests: Vec<Request>) -> Client {
+    let id = ClientId::of_customer(number);
+    Client {
+        id,
+        name: id.owner().name(),
+        believed_leader: ServerId::new(0),
+        requests,
+        last_view: None,
+        account: ClientAccount::default(),
+        loses_next_answer: number == 2,
+        retry_refusal: None,
+    }
+}
+
+fn in_flight(id: u64, kind: MessageKind, from: Endpoint, to: Endpoint) -> Packet {
+    let granted =
+        matches!(kind, MessageKind::AppendAnswer | MessageKind::VoteAnswer).then_some(id.is_multiple_of(2));
+    let between_servers = matches!((from, to), (Endpoint::Server(_), Endpoint::Server(_)));
+    Packet {
+        id,
+        kind,
+        generation: between_servers.then_some(2),
+        from,
+        to,
+        sent: Time::from_ms(2_000),
+        due: Time::from_ms(2_300 + 10 * id as i64),
+        held: false,
+        cut: false,
+        granted,
+        entries: u32::from(kind == MessageKind::Append),
+        item: matches!(kind, MessageKind::Append | MessageKind::Request).then_some(Item::LegendarySword),
+        number: (kind == MessageKind::Request).then_some(2),
+        answer: (kind == MessageKind::Answer).then_some(Answer::Done),
+        is_saved: false,
+    }
+}
+
+fn request(number: u64, answer: Option<Answer>) -> Request {
+    Request {
+        number,
+        kind: EntryKind::Buy,
+        item: Item::LegendarySword,
+        count: 1,
+        waiting: answer.is_none(),
+        tries: 1,
+        answer,
+        timeline: RequestTimeline::default(),
+    }
+}
+
+/// Five servers: A leads generation 2, D is a candidate, and E is down. Most kinds of messages are
+/// in flight.
+pub(crate) fn frame() -> Frame {
+    let server_at = |index| Endpoint::Server(id(index));
+    let cheolsu = Endpoint::Client(ClientId::of_customer(1));
+    Frame {
+        at: Time::from_ms(2_150),
+        end: Time::from_ms(2_150),
+        event_count: 40,
+        servers: vec![
+            server(0, Role::Leader, 6, 5),
+            server(1, Role::Follower, 6, 4),
+            server(2, Role::Follower, 6, 4),
+            server(3, Role::Candidate, 5, 4),
+            server(4, Role::Down, 3, 3),
+        ],
+        quorum: Some(Quorum { votes: 3, copies: 3, commit: None, stuck: None }),
+        packets: vec![
+            in_flight(1, MessageKind::Heartbeat, server_at(0), server_at(1)),
+            in_flight(2, MessageKind::Append, server_at(0), server_at(2)),
+            in_flight(3, MessageKind::AppendAnswer, server_at(2), server_at(0)),
+            in_flight(4, MessageKind::Vote, server_at(3), server_at(1)),
+            in_flight(5, MessageKind::VoteAnswer, server_at(1), server_at(3)),
+            in_flight(6, MessageKind::Request, cheolsu, server_at(1)),
+            in_flight(7, MessageKind::Redirect, server_at(1), cheolsu),
+            in_flight(8, MessageKind::Answer, server_at(0), cheolsu),
+        ],
+        hosts: Vec::new(),
+        load: None,
+        links: Vec::new(),
+        clients: vec![client(1, vec![request(2, None)]), client(2, vec![request(1, Some(Answer::Done))])],
+        accounts: Vec::new(),
+        answers: Vec::new(),
+        promises: Vec::new(),
+        rules: Default::default(),
+        story_clock: None,
+        headline: None,
+        score: Default::default(),
+        lines: Vec::new(),
+        lines_reset: true,
+        first_column: None,
+        game: None,
+        goal: None,
+        tasks: Vec::new(),
+        comparison: None,
+        recorded: None,
+        what_if: None,
+        evaluation: None,
+        crash_leader_refusal: None,
+        can_undo: false,
+        can_redo: false,
+    }
+}
+
+/// An idle machine.
+fn host(id: ServerId, kind: HostKind) -> Host {
+    Host {
+        id,
+        kind,
+        up: true,
+        users: 0,
+        cpu: 0,
+        memory: 0,
+        disk: 0,
+        network: 0,
+        queue: 0,
+        arrived: 0,
+        answered: 0,
+        p50_us: None,
+        p99_us: None,
+    }
+}
+
+/// A single server close to saturation: its CPU is fully used, and requests are queueing.
+pub(crate) fn one_machine() -> Frame {
+    let server = Host {
+        users: 95_000,
+        cpu: 97,
+        memory: 3,
+        disk: 48,
+        network: 4,
+        queue: 1_234,
+        arrived: 951,
+        answered: 948,
+        p50_us: Some(21_400),
+        p99_us: Some(130_000),
+        ..host(ServerId::SINGLE, HostKind::Server)
+    };
+    let load = Load { users: 95_000, arrived: 951, answered: 948, ..Load::default() };
+    Frame {
+        servers: Vec::new(),
+        quorum: None,
+        packets: Vec::new(),
+        hosts: vec![server],
+        load: Some(load),
+        ..frame()
+    }
+}
+
+/// Three web servers and a database. The second web server is down, and Cheolsu has viewed his
+/// account through the third.
+pub(crate) fn web_servers() -> Frame {
+    let web =
+        |number| Host { cpu: 48, users: 50_000, memory: 2, ..host(ServerId::web(number), HostKind::Web) };
+    let down = Host { up: false, cpu: 0, users: 0, memory: 0, ..web(2) };
+    let database = Host { disk: 65, cpu: 20, ..host(ServerId::DATABASE, HostKind::Database) };
+    let load =
+        Load { users: 100_000, web_servers: 3, arrived: 1_004, answered: 990, failed: 3, ..Load::default() };
+    let hosts = vec![web(1), down, Host { queue: 12, ..web(3) }, database];
+    let mut frame =
+        Frame { servers: Vec::new(), quorum: None, packets: Vec::new(), hosts, load: Some(load), ..frame() };
+    frame.clients[0].believed_leader = ServerId::web(3);
+    frame.clients[1].believed_leader = ServerId::web(1);
+    let items = [(Item::LegendarySword, 1)].into();
+    frame.clients[0].last_view = Some(View { server: ServerId::web(3), as_of: 1, money: 90_000, items });
+    frame
+}
+
+/// Cuts every link between two groups, in both directions.
+pub(crate) fn cut_between(frame: &mut Frame, one: &[ServerId], other: &[ServerId]) {
+    for a in one {
+        for b in other {
+            for (from, to) in [(*a, *b), (*b, *a)] {
+                frame.links.push(Link {
+                    from: Endpoint::Server(from),
+                    to: Endpoint::Server(to),
+                    cut: true,
+                    held: false,
+                });
+            }
+        }
+    }
+}
+
+/// A heartbeat from A to B.
+pub(crate) fn packet(sent_ms: i64, due_ms: i64) -> PacketShape {
+    shape_of(MessageKind::Heartbeat, Endpoint::Server(id(0)), 1, sent_ms, due_ms)
+}
+
+/// A request from Cheolsu to the server with this index.
+pub(crate) fn request_to(index: u8, sent_ms: i64, due_ms: i64) -> PacketShape {
+    shape_of(MessageKind::Request, Endpoint::Client(ClientId::of_customer(1)), index, sent_ms, due_ms)
+}
+
+fn shape_of(kind: MessageKind, from: Endpoint, to: u8, sent_ms: i64, due_ms: i64) -> PacketShape {
+    let frame = frame();
+    let packet = Packet {
+        sent: Time::from_ms(sent_ms),
+        due: Time::from_ms(due_ms),
+        ..in_flight(1, kind, from, Endpoint::Server(id(to)))
+    };
+    packet_shape(&packet, &Layout::of(&frame, Form::Wide)).unwrap()
+}
+
+#[test]
+fn the_newest_purchases_lie_beside_each_server() {
+    let frame = frame();
+    let scene = draw(&frame, &Layout::of(&frame, Form::Wide));
+    assert_eq!(scene.servers.iter().map(|server| server.pile.len()).collect::<Vec<_>>(), [3, 3, 3, 3, 2]);
+    assert!(scene.servers[1].pile[0].durable && !scene.servers[2].pile[0].durable, "C still writes");
+}
+
+#[test]
+fn followers_look_at_the_leader_and_crashed_servers_have_no_timer() {
+    let frame = frame();
+    let scene = draw(&frame, &Layout::of(&frame, Form::Wide));
+    let Gaze::Towards(direction) = scene.servers[1].gaze else { panic!("B is awake") };
+    assert!(direction.x < 0.0 && direction.y < 0.0, "A stands above B, to the left");
+    assert_eq!(scene.servers[4].gaze, Gaze::Dead);
+    let timed: Vec<bool> = scene.servers.iter().map(|server| server.timer.is_some()).collect();
+    assert_eq!(timed, [false, true, true, true, false]);
+}
+
+#[test]
+fn center_shows_copies_votes_or_leadership() {
+    let mut frame = frame();
+    let center_text =
+        |frame: &Frame| center(frame, &Layout::of(frame, Form::Wide)).expect("five servers").text;
+    let known = (0..5).map(|index| (id(index), if index < 3 { 6 } else { 5 })).collect();
+    let commit =
+        frame::CommitQuorum { leader: id(0), match_indexes: known, held_upto: 6, older_generation: None };
+    frame.quorum.as_mut().unwrap().commit = Some(commit);
+    assert_eq!(center_text(&frame), CenterText::Copies { have: 3, of: 5, needed: 3 });
+    frame.quorum.as_mut().unwrap().commit.as_mut().unwrap().match_indexes.truncate(1);
+    frame.servers[0].high_water_mark = 6;
+    assert_eq!(center_text(&frame), CenterText::Leads(id(0)), "a new leader does not know the copies yet");
+    frame.servers[0].log.retain(|entry| entry.item.is_none());
+    assert_eq!(center_text(&frame), CenterText::Leads(id(0)));
+    frame.servers[0].role = Role::Down;
+    assert_eq!(center_text(&frame), CenterText::Votes { candidate: id(3), have: 1, of: 5, needed: 3 });
+    frame.servers[3].role = Role::Follower;
+    assert_eq!(center_text(&frame), CenterText::NobodyLeads);
+}
+
+#[test]
+fn floor_is_dark_without_a_quorum() {
+    let mut frame = frame();
+    let generation = |frame: &Frame| floors(frame, &Layout::of(frame, Form::Wide))[0].generation;
+    assert_eq!(generation(&frame), Some(2));
+    frame.quorum.as_mut().unwrap().stuck = Some(frame::Stuck::NoMajority { together: 2 });
+    assert_eq!(generation(&frame), None);
+}
+
+#[test]
+fn a_victim_looks_shocked() {
+    use customer::Mood;
+    let mut frame = frame();
+    frame.clients[0].account.has_violation = true;
+    let scene = draw(&frame, &Layout::of(&frame, Form::Wide));
+    assert_eq!((scene.clients[0].mood, scene.clients[1].mood), (Mood::Shocked, Mood::Happy));
+}
+
+#[test]
+fn a_pair_that_is_cut_both_ways_loses_its_line_and_gets_two_walls() {
+    let mut frame = frame();
+    let layout = Layout::of(&frame, Form::Wide);
+    let of_kind = |scene: &Scene, kind| scene.links.iter().filter(|link| link.kind == kind).count();
+    assert_eq!(of_kind(&draw(&frame, &layout), LinkKind::Working), 10);
+    cut_between(&mut frame, &[id(0)], &[id(1), id(2)]);
+    let scene = draw(&frame, &layout);
+    assert_eq!(of_kind(&scene, LinkKind::Working), 8);
+    assert_eq!(of_kind(&scene, LinkKind::Cut), 4);
+}
+
+#[test]
+fn two_way_partition_has_one_wall() {
+    let walls = |parts: &[[&[u8]; 2]]| {
+        let mut frame = frame();
+        for part in parts {
+            let [one, other] = part.map(|part| part.iter().copied().map(id).collect::<Vec<_>>());
+            cut_between(&mut frame, &one, &other);
+        }
+        let scene = draw(&frame, &Layout::of(&frame, Form::Wide));
+        let of_kind = |kind| scene.links.iter().filter(|link| link.kind == kind).count();
+        (of_kind(LinkKind::Wall), of_kind(LinkKind::Cut))
+    };
+    assert_eq!(walls(&[[&[0, 1], &[2, 3, 4]]]), (1, 0));
+    assert_eq!(walls(&[[&[0, 1], &[2, 3, 4]], [&[2], &[3]]]), (1, 2), "C and D are on the same side");
+    // E is down, so it needs no walls of its own.
+    assert_eq!(walls(&[[&[0, 2], &[1, 3, 4]]]), (0, 8), "they do not stand side by side");
+    assert_eq!(walls(&[[&[0, 1], &[2, 3]]]), (0, 8), "E reaches both");
+    assert_eq!(walls(&[[&[0], &[1, 2, 3, 4]]]), (0, 0), "A is an island");
+}
+
+/// Cheolsu's account on a server.
+fn account(server: u8, money: i64) -> Account {
+    let items = [(Item::LegendarySword, 0)].into();
+    Account { server: id(server), owner: "Cheolsu".to_string(), money, items }
+}
+
+#[test]
+fn client_messages_in_flight_show_as_speech_bubbles() {
+    let frame = frame();
+    let scene = draw(&frame, &Layout::of(&frame, Form::Wide));
+    let bubbles = [&scene.clients[0].speech, &scene.servers[1].speech, &scene.servers[0].speech];
+    let texts = bubbles.map(|speech| speech.as_ref().map(|speech| speech.text(&words("en"))));
+    assert_eq!(texts, ["Sword, please. #2", "Not the leader.", "Bought!"].map(|text| Some(text.to_string())));
+    assert_eq!((&scene.clients[1].speech, &scene.servers[2].speech), (&None, &None));
+}
+
+#[test]
+fn servers_that_disagree_on_a_balance_say_so() {
+    let mut frame = frame();
+    let balances = |frame: &Frame| {
+        let scene = draw(frame, &Layout::of(frame, Form::Narrow));
+        scene.servers.iter().map(|server| server.speech.clone()).collect::<Vec<_>>()
+    };
+    frame.accounts = vec![account(0, 90_000), account(1, 100_000), account(2, 100_000)];
+    frame.clients.truncate(1);
+    frame.packets.clear();
+    frame.servers.iter_mut().for_each(|server| server.applied = 4);
+    let disputed = [90_000, 100_000, 100_000].map(|won| Some(Speech::Balance(won)));
+    assert_eq!(balances(&frame)[..3], disputed);
+    frame.servers[0].applied = 5;
+    assert_eq!(balances(&frame)[..3], [None, None, None], "B and C are merely behind");
+    frame.promises = vec![Promise { name: PromiseId::SameOrder, verdict: Verdict::Broken, broken_at: None }];
+    assert_eq!(balances(&frame)[..3], disputed, "they went different ways");
+}
+
+#[test]
+fn read_is_stale_if_the_most_current_server_differs() {
+    let mut frame = frame();
+    frame.accounts = vec![account(0, 90_000), account(1, 100_000)];
+    let mut shown = |server: u8, money: i64| {
+        let view = View { server: id(server), as_of: 4, money, items: [(Item::LegendarySword, 0)].into() };
+        frame.clients[0].last_view = Some(view);
+        let scene = draw(&frame, &Layout::of(&frame, Form::Wide));
+        scene.clients[0].view.clone().expect("it was shown something")
+    };
+    let (old, new) = (shown(1, 100_000), shown(1, 90_000));
+    assert!(old.is_stale && !new.is_stale, "A has applied most");
+    assert_eq!((old.server, old.as_of, old.money), (id(1), 4, 100_000));
+    assert!(draw(&frame, &Layout::of(&frame, Form::Wide)).clients[1].view.is_none());
+}
+
+#[test]
+fn accounts_are_in_the_database_or_in_each_web_server() {
+    let mut frame = web_servers();
+    assert_eq!(
+        (servers_with_accounts(&frame), newest(&frame)),
+        (vec![ServerId::DATABASE], Some(ServerId::DATABASE))
+    );
+    frame.hosts.iter_mut().for_each(|host| host.up = false);
+    assert_eq!(
+        (servers_with_accounts(&frame), newest(&frame)),
+        (vec![ServerId::DATABASE], None),
+        "it is down"
+    );
+    frame.rules.web_state = WebState::InWebServers;
+    assert_eq!(
+        (servers_with_accounts(&frame), newest(&frame)),
+        ([1, 2, 3].map(ServerId::web).to_vec(), None)
+    );
+    assert_eq!(servers_with_accounts(&one_machine()), [ServerId::SINGLE]);
+    assert_eq!(
+        servers_with_accounts(&self::frame()),
+        focus_target::ids(&self::frame()),
+        "in a cluster everybody"
+    );
+}
+
+#[test]
+fn neighbouring_generations_differ_in_colour_and_zero_has_its_own() {
+    assert_eq!(colour_of(0), 0);
+    for generation in 1..20 {
+        assert_ne!(colour_of(generation), 0);
+        assert_ne!(colour_of(generation), colour_of(generation + 1));
+    }
+}
+
+/// With only one symbol per customer, the refusal of a later request would look as if an earlier,
+/// successful one had failed.
+#[test]
+fn crowd_customer_shows_a_symbol_per_request() {
+    let mut frame = frame();
+    let refused = request(2, Some(Answer::NotEnoughMoney));
+    let asked = vec![request(3, None), refused, request(1, Some(Answer::Done))];
+    frame.clients =
+        (1..=6).map(|number| client(number, if number == 4 { asked.clone() } else { vec![] })).collect();
+    let scene = draw(&frame, &Layout::of(&frame, Form::Wide));
+    let symbols = |index: usize| {
+        let group = customer::customers(&scene, &words("en")).remove(index);
+        let shape::Content::Shapes(mut shapes) = group.content else { panic!("a customer is a group") };
+        shapes.pop().expect("the sign comes last").content
+    };
+    assert_eq!(symbols(3), shape::Content::Text("✓✕?".to_string()));
+    assert_eq!(symbols(0), shape::Content::Text(String::new()));
+}
+
+pub fn words(lang: &str) -> Words {
+    let languages = model::words::load::load(&model::words::load::folder()).unwrap();
+    languages.into_iter().find(|language| language.lang == lang).unwrap().words
+}

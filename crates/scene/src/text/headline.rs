@@ -1,0 +1,132 @@
+//! The text of the headline above the stage: one sentence about the most important recent event, and one
+//! that explains it. The simulation picks the event, and this module picks the wording.
+
+use model::frame::{Answer, Frame, HeadlineKind, Score, Stuck};
+use model::ids::ClientId;
+use model::shop::Item;
+use model::time::Time;
+use model::words::{Arg, Words, plain, word};
+
+use super::labels::args;
+
+/// The headline's event, and the context that affects its wording.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct HeadlineText {
+    kind: HeadlineKind,
+    /// True once any request has been answered.
+    has_sold: bool,
+    /// Set if there is only one customer and that customer has just received a sword.
+    served: Option<ClientId>,
+}
+
+impl HeadlineText {
+    /// The headline for an event, without context from a frame.
+    pub fn about(kind: HeadlineKind) -> HeadlineText {
+        HeadlineText { kind, has_sold: true, served: None }
+    }
+
+    /// The frame's headline, unless it is older than `opened`, the simulated time at which the page
+    /// opened. Replication of the home page's first purchase is part of the intro, so it gets no
+    /// headline.
+    pub fn of(frame: &Frame, opened: Time) -> Option<HeadlineText> {
+        let (kind, _) = frame.headline.filter(|(_, at)| *at >= opened)?;
+        let requests = || frame.clients.iter().flat_map(|client| &client.requests);
+        let is_first = requests().count() == 1 && frame.score == Score::default();
+        let has_sold = requests().any(|request| request.answer.is_some());
+        let opens = opened > Time::ZERO && is_first && matches!(kind, HeadlineKind::Copying { .. });
+        let served = match (kind, frame.clients.as_slice()) {
+            (HeadlineKind::Sold { .. }, [client]) => {
+                let newest = client.requests.first();
+                let is_served = |answer, item| answer == Some(Answer::Done) && item == Item::LegendarySword;
+                newest.is_some_and(|request| is_served(request.answer, request.item)).then_some(client.id)
+            }
+            _ => None,
+        };
+        (!opens).then_some(HeadlineText { kind, has_sold, served })
+    }
+
+    /// The sentence and its explanation.
+    pub fn localize(&self, words: &Words) -> [String; 2] {
+        match self.served {
+            Some(client) => {
+                let args = args([("client", name(client, words))]);
+                ["moment.served", "moment-more.sold"].map(|key| words.fill(key, &args))
+            }
+            None => headline(self.kind, self.has_sold, words),
+        }
+    }
+}
+
+/// Splits a text into sentences, so that the page can break lines between sentences instead of within
+/// them.
+pub fn sentences(text: &str) -> Vec<&str> {
+    let is_end = |at: &usize| text[..*at].ends_with(['.', '?', '!']);
+    let spaces = text.match_indices(' ').map(|(at, _)| at).filter(is_end);
+    let starts = std::iter::once(0).chain(spaces.clone().map(|at| at + 1));
+    let all = starts.zip(spaces.chain([text.len()])).map(|(start, end)| &text[start..end]);
+    all.filter(|sentence| !sentence.is_empty()).collect()
+}
+
+/// The sentence and explanation for an event. `has_sold` is true once any request has been answered.
+fn headline(kind: HeadlineKind, has_sold: bool, words: &Words) -> [String; 2] {
+    let number = |count: u8| word(format!("number.{count}"));
+    let number_first = |count: u8| word(format!("number-first.{count}"));
+    let (key, args) = match kind {
+        HeadlineKind::Elected { leader } if !has_sold => ("first-leader", args([("server", plain(leader))])),
+        HeadlineKind::Copying { leader: server }
+        | HeadlineKind::Silence { leader: server }
+        | HeadlineKind::Elected { leader: server }
+        | HeadlineKind::Campaign { server }
+        | HeadlineKind::Back { server }
+        | HeadlineKind::OldLeader { server } => (kind.name(), args([("server", plain(server))])),
+        HeadlineKind::Sold { have: 1, .. } => ("sold-alone", args([])),
+        HeadlineKind::Sold { have, of } => {
+            (kind.name(), args([("have", number_first(have)), ("of", number(of))]))
+        }
+        HeadlineKind::ReplyLost { client }
+        | HeadlineKind::NoAnswer { client }
+        | HeadlineKind::ChargedOnce { client }
+        | HeadlineKind::PaidTwice { client }
+        | HeadlineKind::SaleLost { client } => (kind.name(), args([("client", name(client, words))])),
+        HeadlineKind::Stuck(Stuck::FewRunning { running: 0, .. }) => ("none-running", args([])),
+        HeadlineKind::Stuck(Stuck::FewRunning { running, of }) => {
+            (kind.name(), args([("running", number_first(running)), ("of", number(of))]))
+        }
+        HeadlineKind::Stuck(Stuck::NoMajority { together }) => {
+            (kind.name(), args([("together", number(together))]))
+        }
+        HeadlineKind::Stuck(Stuck::LogBehind { only: Some(server) }) => {
+            (kind.name(), args([("server", plain(server))]))
+        }
+        HeadlineKind::Stuck(Stuck::LogBehind { only: None }) => ("logs-behind", args([])),
+        HeadlineKind::SplitVote | HeadlineKind::Stuck(Stuck::DisksHang) => (kind.name(), args([])),
+    };
+    [format!("moment.{key}"), format!("moment-more.{key}")].map(|key| words.fill(&key, &args))
+}
+
+fn name(client: ClientId, words: &Words) -> Arg {
+    plain(words.name(&client.owner().name()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::stage::tests::words;
+
+    #[test]
+    fn headline_includes_names_and_counts() {
+        let sentence_of = |kind, lang| headline(kind, true, &words(lang))[0].clone();
+        let sold = HeadlineKind::Sold { have: 3, of: 5 };
+        assert_eq!(sentence_of(sold, "en"), "Three of five is enough. Sold.");
+        assert_eq!(sentence_of(sold, "ko"), "다섯 중 셋으로 충분합니다. 구매 완료.");
+        let twice = HeadlineKind::PaidTwice { client: ClientId::of_customer(1) };
+        assert_eq!(sentence_of(twice, "en"), "Cheolsu paid more than once for one order.");
+    }
+
+    #[test]
+    fn text_splits_into_sentences() {
+        assert_eq!(sentences("“Not me. Ask A.”"), ["“Not me.", "Ask A.”"]);
+        assert_eq!(sentences("99 of 100 within 1.5 ms"), ["99 of 100 within 1.5 ms"]);
+        assert!(sentences("").is_empty());
+    }
+}

@@ -1,0 +1,163 @@
+//! Localized labels and screen reader descriptions for servers, messages, requests, log entries, times
+//! and money. The stage and the panels share them, so that both use the same wording.
+
+use model::frame::{Answer, Entry, EntryKind, Packet, Request, Role, Server};
+use model::ids::{Endpoint, ServerId};
+use model::time::Time;
+use model::words::{Args, Words, plain, word};
+
+pub use model::words::grouped;
+
+/// The label of a role: "leader", or "leader, paused".
+pub fn role(role: Role, paused: bool, words: &Words) -> String {
+    let name = words.text(&format!("role.{}", role.name())).to_string();
+    if paused && role != Role::Down { format!("{name}, {}", words.text("role.paused")) } else { name }
+}
+
+/// A server's letter or a machine's name by itself, as in a heading: "A", "Web server 1".
+pub fn title(id: ServerId, words: &Words) -> String {
+    match id.is_in_a_cluster() {
+        true => id.to_string(),
+        false => words.text(&format!("machine-title.{id}")).to_string(),
+    }
+}
+
+/// The accessible name of a server's menu: "Server A: actions", "Web server 1: actions".
+pub fn menu(id: ServerId, words: &Words) -> String {
+    let key = if id.is_in_a_cluster() { "server.menu" } else { "server.machine-menu" };
+    words.fill(key, &args([("server", plain(title(id, words)))]))
+}
+
+/// The display name of an endpoint: a server's letter, a machine's name or a customer's name.
+pub fn place(endpoint_name: Endpoint, words: &Words) -> String {
+    match endpoint_name {
+        Endpoint::Server(id) if id.is_in_a_cluster() => id.to_string(),
+        Endpoint::Server(id) => words.text(&format!("machine.{id}")).to_string(),
+        Endpoint::Client(id) => words.name(&id.owner().name()),
+    }
+}
+
+/// A message in the list of those in flight: "append, generation 2, from A to B", or "append from A
+/// to B, held".
+pub fn packet(packet: &Packet, words: &Words) -> String {
+    match (packet.held, packet.cut) {
+        (true, _) => fill_packet("message.held", packet, words),
+        (_, true) => fill_packet("message.cut", packet, words),
+        _ => packet_name(packet, words),
+    }
+}
+
+/// Describes a message without its held or cut state: "append, generation 2, from A to B".
+pub fn packet_name(packet: &Packet, words: &Words) -> String {
+    let key = if packet.generation.is_some() { "message.between-servers" } else { "message.with-client" };
+    fill_packet(key, packet, words)
+}
+
+fn fill_packet(key: &str, packet: &Packet, words: &Words) -> String {
+    let kind = match packet.granted {
+        Some(false) => format!("kind.{}-no", packet.kind.name()),
+        _ => format!("kind.{}", packet.kind.name()),
+    };
+    let args = args([
+        ("kind", word(kind)),
+        ("generation", plain(packet.generation.unwrap_or(0))),
+        ("from", plain(place(packet.from, words))),
+        ("to", plain(place(packet.to, words))),
+    ]);
+    words.fill(key, &args)
+}
+
+/// The subject of a request: "#1 Legendary Sword".
+pub fn request(request: &Request, words: &Words) -> String {
+    let args = args([
+        ("number", plain(request.number)),
+        ("item", word(format!("item.{}", request.item.name()))),
+        ("count", plain(request.count)),
+    ]);
+    let many = if request.count == 1 { "one" } else { "many" };
+    words.fill(&format!("request.{}-{many}", request.kind.name()), &args)
+}
+
+/// The state of a request: "waiting, try 2 of 3", "done".
+pub fn request_status(request: &Request, words: &Words) -> String {
+    match request.answer {
+        Some(Answer::Done) if !request.waiting && request.kind == EntryKind::Sell => {
+            words.text("answer.sold").to_string()
+        }
+        Some(answer) if !request.waiting || answer == Answer::Accepted => {
+            words.text(&format!("answer.{}", answer.name())).to_string()
+        }
+        _ => words.fill("request.waiting", &args([("try", plain(request.tries))])),
+    }
+}
+
+/// The content of a log entry: "Cheolsu: buys 1 Legendary Sword (#1)".
+pub fn entry(entry: &Entry, words: &Words) -> String {
+    let args = args([
+        ("who", plain(entry.client.map(|id| words.name(&id.owner().name())).unwrap_or_default())),
+        ("number", plain(entry.number.unwrap_or(0))),
+        ("count", plain(entry.count.unwrap_or(1))),
+        ("item", word(entry.item.map_or(String::new(), |item| format!("item.{}", item.name())))),
+    ]);
+    words.fill(&format!("entry.{}", entry.kind.name()), &args)
+}
+
+/// The full description of a cell in the log table: "generation 2, Cheolsu: buys 1 Legendary Sword
+/// (#1), committed".
+pub fn cell(server: &Server, log_entry: &Entry, words: &Words) -> String {
+    let state = match log_entry.index {
+        index if index <= server.high_water_mark => "log.committed",
+        index if index <= server.durable_index => "log.uncommitted",
+        _ => "log.not-durable",
+    };
+    let args = args([
+        ("generation", plain(log_entry.generation)),
+        ("entry", plain(entry(log_entry, words))),
+        ("state", word(state)),
+    ]);
+    words.fill("log.cell", &args)
+}
+
+/// The name of the icon for a log entry.
+pub fn entry_icon(entry: &Entry) -> &'static str {
+    match (entry.kind, entry.item) {
+        (EntryKind::Buy | EntryKind::Sell, Some(item)) => item.name(),
+        (EntryKind::Open, _) => "open",
+        _ => "empty",
+    }
+}
+
+/// Formats a time with millisecond precision: "12.345 s".
+pub fn time(time: Time, words: &Words) -> String {
+    seconds(time, 3, words)
+}
+
+/// Formats a time with one decimal, for values that change while the user watches: "12.3 s".
+pub fn time_short(time: Time, words: &Words) -> String {
+    seconds(time, 1, words)
+}
+
+fn seconds(time: Time, decimals: usize, words: &Words) -> String {
+    let seconds = time.ms() as f64 / 1_000.0;
+    words.fill("time.seconds", &args([("seconds", plain(format!("{seconds:.decimals$}")))]))
+}
+
+/// Formats a percentage: "95 %".
+pub fn percent(percent: u8, words: &Words) -> String {
+    words.fill("gauge.percent", &args([("percent", plain(percent))]))
+}
+
+/// Formats an amount of money: "90,000 won".
+pub fn money(won: i64, words: &Words) -> String {
+    words.fill("money.won", &args([("amount", plain(grouped(won)))]))
+}
+
+/// Builds the arguments of a text template.
+pub fn args<const N: usize>(args: [(&str, model::words::Arg); N]) -> Args {
+    let mut all = Args::new();
+    // `collect` sorts its input, which would add a copy of the sorting code to the binary for each `N`.
+    for (name, value) in args {
+        all.insert(name.to_string(), value);
+    }
+    all
+}

@@ -1,0 +1,6 @@
+//! Localized labels and sentences that describe frames, commands and promises.
+
+pub mod commands;
+pub mod headline;
+pub mod labels;
+pub mod promises;

@@ -1,0 +1,439 @@
+//! Picks the page's headline, the most important recent event, and keeps the score and the account that
+//! each customer sees.
+//!
+//! Like the promise checkers, it observes the cluster from outside. It reports a sale when the leader
+//! commits it, not when some number of servers has it on disk. It reports that nothing was lost only
+//! after checking every acknowledged purchase.
+
+use std::collections::BTreeMap;
+
+use model::command::Command;
+use model::frame::{ClientAccount, DETAILED_CLIENTS_MAX, HeadlineKind, MessageKind, RequestTimeline, Score};
+use model::ids::{ClientId, Endpoint, Generation, Index, RequestNumber, ServerId};
+use model::rules::Writes;
+use model::time::{Span, Time};
+
+use crate::election_tracker::ElectionTracker;
+use crate::order_tracker::{self, Order, OrderId, Orders, Sale};
+use crate::promise::{has_entry_or_request, has_request, retains_entry};
+use crate::sim::{self, Answer, Cause, Detail, Sim, TraceEvent};
+use raft::shop::{Goods, Outcome, Shop, Trade};
+use raft::{Entry, Note, Payload, TimerKind};
+
+/// How long a headline is protected from being replaced by a less important one.
+const HEADLINE_HOLD: Span = Span::from_ms(500);
+
+/// How long a headline about a lost or double-charged purchase is protected, so that the next success
+/// does not hide it.
+const VIOLATION_HEADLINE_HOLD: Span = Span::from_ms(6_000);
+
+/// Observes every event and tracks the state needed for headlines and the score.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Story {
+    headline: Option<(HeadlineKind, Time)>,
+    orders: Orders,
+    elections: ElectionTracker,
+    /// Each account as displayed to its customer.
+    client_accounts: BTreeMap<ClientId, ClientAccount>,
+    leaders_crashed: u32,
+    requests_repeated: u32,
+    leader: Option<ServerId>,
+}
+
+impl Story {
+    /// The headline, and when it happened.
+    pub fn headline(&self) -> Option<(HeadlineKind, Time)> {
+        self.headline
+    }
+
+    /// Each account as displayed to its customer. A customer appears only after the first update from
+    /// the shop.
+    pub fn client_accounts(&self) -> &BTreeMap<ClientId, ClientAccount> {
+        &self.client_accounts
+    }
+
+    pub fn score(&self) -> Score {
+        let count =
+            |is_so: fn(&Order) -> bool| self.orders.values().filter(|order| is_so(order)).count() as u32;
+        Score {
+            leaders_crashed: self.leaders_crashed,
+            requests_repeated: self.requests_repeated,
+            sales_lost: count(|order| order.is_lost),
+            paid_twice: count(|order| order.is_paid_twice),
+        }
+    }
+
+    /// Whether a client retried this purchase and the server answered from its reply cache.
+    pub fn is_repeated(&self, client: ClientId, number: RequestNumber) -> bool {
+        self.sale((client, number)).is_some_and(|sale| sale.is_repeated)
+    }
+
+    /// When a request was accepted and committed. Empty if no leader has accepted it.
+    pub fn timeline(&self, client: ClientId, number: RequestNumber) -> RequestTimeline {
+        self.orders.get(&(client, number)).map(|order| order.timeline).unwrap_or_default()
+    }
+
+    /// How many servers were known to hold a client's latest purchase when it was applied.
+    pub fn confirmed(&self, client: ClientId) -> Option<u8> {
+        self.newest_sale(client)?.sale.as_ref().map(|sale| sale.confirmed)
+    }
+
+    fn sale(&self, order: OrderId) -> Option<&Sale> {
+        self.orders.get(&order)?.sale.as_ref()
+    }
+
+    fn sale_mut(&mut self, order: OrderId) -> Option<&mut Sale> {
+        self.orders.get_mut(&order)?.sale.as_mut()
+    }
+
+    fn newest_sale(&self, client: ClientId) -> Option<&Order> {
+        self.orders_of(client).rfind(|order| order.sale.is_some())
+    }
+
+    fn orders_of(&self, client: ClientId) -> impl DoubleEndedIterator<Item = &Order> {
+        let of = self.orders.range((client, RequestNumber(0))..=(client, RequestNumber(u64::MAX)));
+        of.map(|(_, order)| order)
+    }
+
+    /// Whether the client has an acknowledged purchase that no server has applied.
+    pub fn has_unapplied_acknowledgment(&self, client: ClientId) -> bool {
+        self.orders_of(client).any(|order| order.is_acknowledged && order.sale.is_none())
+    }
+
+    fn is_harmed(&self, client: ClientId) -> bool {
+        self.orders_of(client).any(|order| order.is_lost || order.is_paid_twice)
+    }
+
+    /// Call this after every event, like [`crate::promise::Promises::see`].
+    pub fn see(&mut self, sim: &Sim, event: &TraceEvent) {
+        order_tracker::record_times(&mut self.orders, event);
+        self.elections.see(event);
+        if sim.machines().is_some() {
+            self.refresh_accounts(sim, event, false);
+            return;
+        }
+        let mut headlines = self.headlines_for_cause(sim, &event.cause);
+        for detail in &event.details {
+            headlines.extend(self.headline_for_detail(sim, detail));
+        }
+        if sim.options().servers == 1 {
+            headlines.retain(|kind| !needs_peers(kind));
+        }
+        self.leader = sim.leader();
+        let stuck = sim::stuck(sim).map(HeadlineKind::Stuck);
+        headlines.extend(stuck);
+        let is_over = match self.headline {
+            Some((HeadlineKind::OldLeader { server }, _)) => {
+                !sim.leaders().any(|(leader, _)| leader == server)
+            }
+            Some((HeadlineKind::Stuck(_), _)) => stuck.is_none(),
+            _ => false,
+        };
+        if is_over {
+            self.headline = None;
+        }
+        let has_violation = headlines
+            .iter()
+            .any(|kind| matches!(kind, HeadlineKind::PaidTwice { .. } | HeadlineKind::SaleLost { .. }));
+        if let Some(most_important) = headlines.into_iter().max_by_key(importance) {
+            self.offer_headline(most_important, event.at);
+        }
+        self.refresh_accounts(sim, event, has_violation);
+    }
+
+    /// Refreshes the displayed accounts after a reply, an applied entry or a lost purchase. A client
+    /// that is waiting for a reply keeps its previous display, unless it has lost a purchase or paid
+    /// twice.
+    fn refresh_accounts(&mut self, sim: &Sim, event: &TraceEvent, has_violation: bool) {
+        let may_change = |detail: &Detail| {
+            matches!(detail, Detail::Learned { .. } | Detail::Noted { note: Note::Applies { .. }, .. })
+        };
+        if !has_violation && !event.details.iter().any(may_change) {
+            return;
+        }
+        // After a loss, use the new leader's state even if it has not caught up yet. Its log lacks the
+        // lost purchase, whatever it applies later.
+        let of_leader = || sim.leader().filter(|_| has_violation).and_then(|leader| sim.node(leader));
+        let Some(shop) = newest_shop(sim).or_else(|| Some(of_leader()?.shop())) else { return };
+        for client in sim.clients().iter().take(DETAILED_CLIENTS_MAX) {
+            let waits = client.requests.iter().any(|request| request.waiting.is_some());
+            let is_harmed = self.is_harmed(client.id);
+            let account = shop.accounts().get(&client.id.owner()).filter(|_| !waits || is_harmed);
+            if let Some(account) = account {
+                self.client_accounts.insert(client.id, super::client_account(account, is_harmed));
+            }
+        }
+    }
+
+    fn offer_headline(&mut self, kind: HeadlineKind, now: Time) {
+        if let HeadlineKind::PaidTwice { client } | HeadlineKind::SaleLost { client } = kind
+            && let Some(displayed) = self.client_accounts.get_mut(&client)
+        {
+            displayed.has_violation = true;
+        }
+        let keeps_current = self.headline.is_some_and(|(before, since)| {
+            let hold = if is_violation(&before) { VIOLATION_HEADLINE_HOLD } else { HEADLINE_HOLD };
+            importance(&before) > importance(&kind) && now.since(since) < hold
+        });
+        if !keeps_current {
+            self.headline = Some((kind, now));
+        }
+    }
+
+    fn headlines_for_cause(&mut self, sim: &Sim, cause: &Cause) -> Vec<HeadlineKind> {
+        match cause {
+            Cause::Lost { message, .. } if message.kind == MessageKind::Answer => {
+                let Endpoint::Client(client) = message.to else { return Vec::new() };
+                let is_unacknowledged = self.newest_sale(client).is_some_and(|order| !order.is_acknowledged);
+                is_unacknowledged.then_some(HeadlineKind::ReplyLost { client }).into_iter().collect()
+            }
+            Cause::TimerFired { server, kind: TimerKind::Heartbeat } if sim.leader() != Some(*server) => {
+                let still_leads = sim.leaders().any(|(id, _)| id == *server);
+                still_leads.then_some(HeadlineKind::OldLeader { server: *server }).into_iter().collect()
+            }
+            Cause::Command(command) => self.headlines_for_command(sim, command),
+            _ => Vec::new(),
+        }
+    }
+
+    fn headlines_for_command(&mut self, sim: &Sim, command: &Command) -> Vec<HeadlineKind> {
+        match command {
+            Command::CrashLeader => self.leaders_crashed += 1,
+            Command::Crash { server } if self.leader == Some(*server) => self.leaders_crashed += 1,
+            Command::Retry { .. } => self.requests_repeated += 1,
+            _ => {}
+        }
+        let back = match command {
+            Command::Restart { server } if sim.node(*server).is_some() => {
+                Some(HeadlineKind::Back { server: *server })
+            }
+            _ => None,
+        };
+        let leader = self.leader.filter(|_| sim.leader().is_none());
+        let silence = leader.map(|leader| HeadlineKind::Silence { leader });
+        [back, silence].into_iter().flatten().collect()
+    }
+
+    fn headline_for_detail(&mut self, sim: &Sim, detail: &Detail) -> Option<HeadlineKind> {
+        match detail {
+            Detail::Noted { server, note } => self.headline_for_note(sim, *server, note),
+            Detail::Learned { client, answer: Answer::Unknown, from: None, .. } => {
+                Some(HeadlineKind::NoAnswer { client: *client })
+            }
+            Detail::Learned { client, number, trade, answer: Answer::Outcome(Outcome::Done), .. } => {
+                let Trade::Buy(goods) = trade else { return None };
+                self.on_acknowledged(sim, (*client, *number), *goods)
+            }
+            _ => None,
+        }
+    }
+
+    /// Handles a client receiving the acknowledgment of a purchase.
+    fn on_acknowledged(&mut self, sim: &Sim, id: OrderId, goods: Goods) -> Option<HeadlineKind> {
+        let (client, _) = id;
+        let was_acknowledged =
+            std::mem::replace(&mut self.orders.entry(id).or_default().is_acknowledged, true);
+        if !was_acknowledged && newest_shop(sim).is_none() {
+            self.apply_reply_to_account(sim, client, goods);
+        }
+        let is_repeated = self.sale(id)?.is_repeated;
+        let is_lost = sim.leaders().any(|(leader, _)| self.is_lost(sim, leader, id));
+        let order = self.orders.get_mut(&id)?;
+        if is_lost {
+            order.is_lost = true;
+            return Some(HeadlineKind::SaleLost { client });
+        }
+        (is_repeated && !order.is_paid_twice).then_some(HeadlineKind::ChargedOnce { client })
+    }
+
+    /// Updates the displayed account from the reply alone, for when no leader has an authoritative
+    /// state.
+    fn apply_reply_to_account(&mut self, sim: &Sim, client: ClientId, goods: Goods) {
+        let displayed =
+            self.client_accounts.entry(client).or_insert_with(|| super::initial_account(sim, client));
+        displayed.money -= sim.options().prices.of(goods.item) * i64::from(goods.count);
+        *displayed.items.entry(goods.item).or_default() += i64::from(goods.count);
+    }
+
+    fn headline_for_note(&mut self, sim: &Sim, server: ServerId, note: &Note) -> Option<HeadlineKind> {
+        match note {
+            Note::Appends { first, last } if sim.leader() == Some(server) => {
+                let log = sim.node(server)?.log();
+                let mut new = (first.0..=last.0).filter_map(|index| log.get(Index(index)));
+                new.any(|entry| purchase_of(entry).is_some())
+                    .then_some(HeadlineKind::Copying { leader: server })
+            }
+            Note::Applies { entry, outcome: Some(Outcome::Done), duplicate } => {
+                self.on_applied(sim, server, entry, *duplicate)
+            }
+            Note::AnswersFromCache { client, number } => {
+                if let Some(sale) = self.sale_mut((*client, *number)) {
+                    sale.is_repeated = true;
+                }
+                None
+            }
+            Note::OverwritesInPlace { client, number, step: 1 } => {
+                if let Some(sale) = self.sale_mut((*client, *number)) {
+                    sale.is_charged = true;
+                }
+                None
+            }
+            Note::Recovers { .. } if sim.keeps_only_accounts() => {
+                for order in self.orders.values_mut() {
+                    order.sale.take_if(|sale| !sale.is_charged);
+                }
+                None
+            }
+            Note::Campaigns { .. } => Some(HeadlineKind::Campaign { server }),
+            Note::Votes { .. } | Note::RefusesVote { .. } => {
+                self.is_split(sim).then_some(HeadlineKind::SplitVote)
+            }
+            // Late votes can elect a server when there is, or was, a newer leader.
+            Note::Leads { generation, .. }
+                if sim.leader() != Some(server) || self.has_sales_after(*generation) =>
+            {
+                Some(HeadlineKind::OldLeader { server })
+            }
+            Note::Leads { .. } => Some(match self.record_losses(sim, server) {
+                Some(client) => HeadlineKind::SaleLost { client },
+                None => HeadlineKind::Elected { leader: server },
+            }),
+            _ => None,
+        }
+    }
+
+    /// Handles a server applying a purchase. The leader is usually the first to do so.
+    fn on_applied(
+        &mut self,
+        sim: &Sim,
+        server: ServerId,
+        entry: &Entry,
+        duplicate: bool,
+    ) -> Option<HeadlineKind> {
+        let order = purchase_of(entry)?;
+        let node = sim.node(server)?;
+        // If this server lacks the recorded entry, the earlier sale was lost and this counts as a new
+        // one.
+        let Some(known) = self.sale_mut(order).filter(|known| retains_entry(sim, server, known.entry)) else {
+            let have = node.holders(entry.id.index).max(1);
+            self.orders.entry(order).or_default().sale = Some(Sale {
+                entry: entry.id,
+                generation: node.generation(),
+                confirmed: have,
+                is_repeated: false,
+                is_charged: false,
+            });
+            // Occasionally a follower or a newly elected leader is the first to apply the entry. It does
+            // not know how many servers hold it, so there is no headline.
+            let leads =
+                sim.leaders().any(|(leader, _)| leader == server) && node.has_committed_in_own_generation();
+            return leads.then_some(HeadlineKind::Sold { have, of: node.members().count() });
+        };
+        known.is_repeated |= duplicate;
+        let is_second = !duplicate && known.entry != entry.id;
+        self.orders.entry(order).or_default().is_paid_twice |= is_second;
+        is_second.then_some(HeadlineKind::PaidTwice { client: order.0 })
+    }
+
+    fn has_sales_after(&self, generation: Generation) -> bool {
+        let mut sales = self.orders.values().filter_map(|order| order.sale.as_ref());
+        sales.any(|sale| sale.generation > generation)
+    }
+
+    /// Marks the acknowledged purchases that a new leader lacks as lost. Returns one affected client.
+    fn record_losses(&mut self, sim: &Sim, leader: ServerId) -> Option<ClientId> {
+        let acknowledged = self.orders.iter().filter(|(_, order)| order.is_acknowledged).map(|(id, _)| *id);
+        let lost: Vec<OrderId> = acknowledged.filter(|id| self.is_lost(sim, leader, *id)).collect();
+        for id in &lost {
+            self.orders.entry(*id).or_default().is_lost = true;
+        }
+        lost.first().map(|(client, _)| *client)
+    }
+
+    /// Whether a leader lacks a purchase that an earlier leader applied or acknowledged.
+    fn is_lost(&self, sim: &Sim, leader: ServerId, order: OrderId) -> bool {
+        match self.sale(order) {
+            Some(sale) => {
+                let is_later = sim.node(leader).is_some_and(|node| sale.generation < node.generation());
+                is_later && !has_entry_or_request(sim, leader, sale.entry, order)
+            }
+            // A wrong rule lets the leader say "done" before any server has applied the entry.
+            None => !has_request(sim, leader, order),
+        }
+    }
+
+    /// Whether every running server has voted in the newest election, and no candidate has enough
+    /// votes.
+    pub fn is_split(&self, sim: &Sim) -> bool {
+        let Some((generation, candidates)) = self.elections.newest() else { return false };
+        let running: Vec<_> = sim.nodes().map(|(_, node)| node).collect();
+        let all_voted =
+            running.iter().all(|node| node.generation() == generation && node.voted_for().is_some());
+        let votes = |candidate: &ServerId| {
+            running.iter().filter(|node| node.voted_for() == Some(*candidate)).count() as u8
+        };
+        let needed = sim::quorum(sim).map_or(0, |quorum| quorum.votes);
+        candidates.len() > 1 && all_voted && candidates.iter().all(|candidate| votes(candidate) < needed)
+    }
+}
+
+/// The authoritative accounts: those of the newest leader or, in lessons 1 and 2, of a machine. `None`
+/// if any server may accept writes, if two servers won the same election, or if the leader has not yet
+/// applied an entry of its own generation and so may still be missing its predecessor's sales.
+pub(crate) fn newest_shop(sim: &Sim) -> Option<&Shop> {
+    if sim.rules().writes == Writes::AnyServer {
+        return None;
+    }
+    let newest = sim.leaders().map(|(_, node)| node.generation()).max();
+    if sim.leaders().filter(|(_, node)| Some(node.generation()) == newest).count() > 1 {
+        return None;
+    }
+    let Some(leader) = sim.leader() else {
+        return super::machine_shops(sim).last().map(|(_, shop)| shop);
+    };
+    let node = sim.node(leader)?;
+    let applied = node.log().id_at(node.applied())?;
+    (applied.generation == node.generation()).then(|| node.shop())
+}
+
+/// The request ID of an entry, if the entry is a purchase.
+fn purchase_of(entry: &Entry) -> Option<OrderId> {
+    match entry.payload {
+        Payload::Request { client, number, trade: Trade::Buy(_), .. } => Some((client, number)),
+        _ => None,
+    }
+}
+
+/// Whether a headline only makes sense with more than one server.
+fn needs_peers(kind: &HeadlineKind) -> bool {
+    matches!(
+        kind,
+        HeadlineKind::Copying { .. }
+            | HeadlineKind::Campaign { .. }
+            | HeadlineKind::Elected { .. }
+            | HeadlineKind::Back { .. }
+    )
+}
+
+fn is_violation(kind: &HeadlineKind) -> bool {
+    matches!(kind, HeadlineKind::PaidTwice { .. } | HeadlineKind::SaleLost { .. })
+}
+
+fn importance(kind: &HeadlineKind) -> u8 {
+    match kind {
+        HeadlineKind::PaidTwice { .. } | HeadlineKind::SaleLost { .. } => 7,
+        HeadlineKind::Stuck(_) => 6,
+        HeadlineKind::Back { .. } => 5,
+        // These have equal priority and replace each other immediately, so that users see the effect of
+        // each action.
+        HeadlineKind::Silence { .. }
+        | HeadlineKind::Sold { .. }
+        | HeadlineKind::ReplyLost { .. }
+        | HeadlineKind::NoAnswer { .. }
+        | HeadlineKind::Elected { .. }
+        | HeadlineKind::ChargedOnce { .. } => 4,
+        HeadlineKind::SplitVote => 3,
+        HeadlineKind::Campaign { .. } => 2,
+        HeadlineKind::Copying { .. } | HeadlineKind::OldLeader { .. } => 1,
+    }
+}

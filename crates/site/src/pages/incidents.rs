@@ -1,0 +1,144 @@
+//! Generates the "It really happened" page, which lists playable real-world incidents and common Raft
+//! implementation bugs. Each bug also gets its own page, which links to a run in the rulebook that
+//! reproduces it.
+
+use anyhow::{Context, Result};
+use model::lesson::LessonId;
+use model::time::Time;
+use model::words::Words;
+
+use crate::html::Html;
+use crate::routes::{BUGS, Bug};
+use crate::stills;
+
+/// Each incident, with the simulated time of its still picture in milliseconds.
+const INCIDENTS: [(LessonId, i64); LessonId::INCIDENTS.len()] = [
+    // A has stepped down, and Cheolsu finds no leader.
+    (LessonId::Cloudflare2020, 18_200),
+    // Each coast has its own leader, and both have sold the same sword.
+    (LessonId::GitHub2018, 17_000),
+    // A is the leader, but cannot write Yeonghui's order to disk.
+    (LessonId::RobustIrc2022, 12_000),
+    // Two servers have won the same election.
+    (LessonId::Zeebe5356, 13_000),
+    // The new leader has no entry for a purchase that A and C still have.
+    (LessonId::KafkaKip101, 21_000),
+    // The leader has crashed between two writes.
+    (LessonId::Etcd35, 4_000),
+    // B has restarted without the purchase, and asks C for its vote.
+    (LessonId::NuRaft185, 15_000),
+    // Only the old leader, which is cut off, has the purchase.
+    (LessonId::MongoDbW1, 6_000),
+    // Two leaders, each with a majority of its own configuration.
+    (LessonId::Raft2015, 19_500),
+];
+
+/// The page's content: a card for each incident, and a link for each bug.
+pub fn cards(words: &Words) -> Result<Html> {
+    let cards = INCIDENTS.iter().map(|(id, _)| card(*id, words));
+    let cards = cards.collect::<Result<Vec<Html>>>()?;
+    let symptoms = BUGS.iter().map(|bug| {
+        let name = Html::text(words.text(&format!("{}.link", bug.id)));
+        let link = Html::element("a", &[("href", &format!("../{}/", bug.id))], name);
+        Html::element("li", &[], link)
+    });
+    Ok(Html::concat([
+        Html::element("ul", &[("class", "incidents")], Html::concat(cards)),
+        Html::element("h2", &[("id", "bugs")], Html::text(words.text("happened.bugs"))),
+        Html::element("p", &[], Html::text(words.text("happened.bugs-how"))),
+        Html::element("ul", &[("class", "symptoms")], Html::concat(symptoms)),
+    ]))
+}
+
+/// The still picture of an incident.
+pub fn picture(id: LessonId, words: &Words) -> Result<Html> {
+    let time = INCIDENTS.iter().find(|(one, _)| *one == id).map(|(_, time)| Time::from_ms(*time));
+    stills::of_incident(id, time.with_context(|| format!("{id} has no telling moment"))?, words)
+}
+
+fn card(id: LessonId, words: &Words) -> Result<Html> {
+    let text_of = |part: &str| Html::text(words.text(&format!("{id}.{part}")));
+    let title = Html::element("a", &[("href", &format!("../{id}/"))], text_of("link"));
+    let play = Html::element("b", &[], Html::text(words.text("happened.play")));
+    let content = Html::concat([
+        picture(id, words)?,
+        Html::element("h2", &[], title),
+        Html::element("p", &[], text_of("description")),
+        Html::element("p", &[("class", "where")], Html::concat([text_of("where"), play])),
+    ]);
+    Ok(Html::element("li", &[], content))
+}
+
+pub fn bug_page(bug: &Bug, words: &Words) -> Html {
+    let part = |name: &str| {
+        let heading = Html::element("h2", &[], Html::text(words.text(&format!("happened.{name}"))));
+        Html::concat([heading, with_code(words.text(&format!("{}.{name}", bug.id)))])
+    };
+    let run = format!("../rulebook/?rule={}&seed={}&find=1", bug.rule, bug.seed);
+    let watch =
+        Html::element("a", &[("class", "big"), ("href", &run)], Html::text(words.text("happened.watch")));
+    let location = Html::text(words.text(&format!("{}.where", bug.id)));
+    let others =
+        Html::element("a", &[("href", "../happened/#bugs")], Html::text(words.text("happened.others")));
+    Html::concat([
+        Html::element("p", &[], watch),
+        part("missed"),
+        Html::element("p", &[("class", "where")], location),
+        part("log"),
+        part("fix"),
+        Html::element("p", &[], others),
+    ])
+}
+
+/// A paragraph in which text between backticks becomes `<code>`.
+fn with_code(text: &str) -> Html {
+    let segments = text.split('`').enumerate().map(|(nth, segment)| match nth % 2 {
+        1 => Html::element("code", &[], Html::text(segment)),
+        _ => Html::text(segment),
+    });
+    Html::element("p", &[], Html::concat(segments))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use model::wire::{Counterexample, Start, ToWorker};
+    use recording::{File, Recording};
+    use simulation::driver::Driver;
+    use simulation::hunt::Hunt;
+
+    /// Exports a counterexample as a trace file and opens it as a recording.
+    fn to_recording(found: &Counterexample) -> Recording {
+        let mut driver = Driver::new();
+        driver.receive(ToWorker::Load(Start { at: found.at, ..found.start.clone() }));
+        let file = File { name: "raft.ndjson".to_string(), bytes: driver.export_trace().into_bytes() };
+        Recording::open(&[file]).expect("a run that was just written")
+    }
+
+    /// The page uses the same seeds, so it finds the same runs. For some of the bugs, the analysis of
+    /// the run's trace file also links to the bug's page.
+    #[test]
+    fn each_bug_breaks_the_promise_that_its_page_is_about() {
+        let mut named = Vec::new();
+        for bug in BUGS {
+            let mut hunt = Hunt::of(&Start { seed: bug.seed, rules: vec![bug.rule], ..Start::default() });
+            let found = std::iter::repeat_with(|| hunt.advance()).find_map(|status| {
+                assert!(status.runs < 20_000, "{}: nothing found", bug.id);
+                status.counterexample.filter(|counterexample| counterexample.is_minimal)
+            });
+            let found = found.expect("an endless search");
+            assert_eq!(found.promise, bug.breaks, "{}", bug.id);
+            let recording = to_recording(&found);
+            let page = recording.findings()[0].first().and_then(|finding| finding.page.clone());
+            named.extend((page.as_deref() == Some(bug.id)).then_some(bug.id));
+        }
+        let by_file = [
+            "two-leaders-in-one-term",
+            "old-leader-keeps-leading-after-a-partition",
+            "new-leader-is-missing-committed-entries",
+            "committed-entries-disappear-after-a-restart",
+            "servers-apply-different-commands-at-one-index",
+        ];
+        assert_eq!(named, by_file);
+    }
+}

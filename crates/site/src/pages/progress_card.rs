@@ -1,0 +1,67 @@
+//! Generates the shareable progress card on the boss lesson's page. The card contains every lesson's
+//! thumbnail and is hidden at first. In the browser, `src/pages/lesson/progress_card.rs` reveals the thumbnails of the lessons
+//! in which the user has broken a promise.
+
+use anyhow::Result;
+use model::lesson::LessonId;
+use model::words::Words;
+use scene::export::svg;
+use scene::graphics::geometry::Point;
+use scene::graphics::shape::{Shape, group, text, translate};
+use simulation::lesson::Lesson;
+
+use crate::html::Html;
+use crate::thumbnails;
+
+const COLUMNS: usize = 4;
+const WIDTH: f64 = 1000.0;
+const HEIGHT: f64 = 600.0;
+
+pub fn card(words: &Words) -> Result<Html> {
+    let pictures = LessonId::ALL.iter().enumerate().map(|(nth, lesson)| {
+        let frame = Shape::new("rect").class("frame").with("width", 224).with("height", 136).with("rx", 18);
+        let thumbnail = group("comic", thumbnails::shapes(*lesson)?).with("transform", "translate(7 5)");
+        let thumbnail_group =
+            group("harm", vec![frame, thumbnail]).with("transform", translate(position(nth)));
+        Ok(thumbnail_group
+            .with("data-lesson", lesson)
+            .with("data-harm", violating_endings(*lesson).join(" ")))
+    });
+    let background = Shape::new("rect").class("ground").with("width", WIDTH).with("height", HEIGHT);
+    let name = text("says small", HEIGHT - 18.0, words.text("site.name")).with("x", WIDTH / 2.0);
+    let title = text("says", 62.0, "").with("x", WIDTH / 2.0);
+    let shapes = [background, title].into_iter().map(Ok).chain(pictures).chain([Ok(name)]);
+    let picture = svg::still("cluster still")
+        .with("viewBox", format!("0 0 {WIDTH} {HEIGHT}"))
+        .with("width", WIDTH)
+        .with("height", HEIGHT)
+        .with("role", "img")
+        .with("aria-labelledby", "finale")
+        .with_children(shapes.collect::<Result<Vec<Shape>>>()?);
+    let heading = Html::element("h2", &[("id", "finale")], Html::text(words.text("finale.heading")));
+    let send = [("type", "button"), ("id", "send-card"), ("class", "big live")];
+    let send = Html::element("button", &send, Html::text(words.text("finale.send")));
+    let content = Html::concat([heading, Html::raw(svg::text(&picture)), send]);
+    Ok(Html::element("section", &[("id", "card"), ("class", "path own-card"), ("hidden", "")], content))
+}
+
+fn position(nth: usize) -> Point {
+    Point::new(24.0 + 242.0 * (nth % COLUMNS) as f64, 96.0 + 156.0 * (nth / COLUMNS) as f64)
+}
+
+fn violating_endings(lesson: LessonId) -> Vec<&'static str> {
+    let endings = Lesson::of(lesson).game.endings.iter();
+    endings.filter(|ending| ending.is_bad).map(|ending| ending.name).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_lesson_can_be_broken() {
+        for lesson in LessonId::ALL {
+            assert!(!violating_endings(*lesson).is_empty(), "{lesson}");
+        }
+    }
+}

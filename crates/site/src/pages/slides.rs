@@ -1,0 +1,465 @@
+//! Generates the classroom questions in four forms: a slide before the lesson's game (`?ask=1`), a card
+//! on the lecturers' page, a printed handout, and an image for presentation software that cannot embed
+//! web pages.
+
+use anyhow::{Result, anyhow};
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use model::frame::Frame;
+use model::host::embed_code::{EmbedCode, EmbedTarget};
+use model::ids::ClientId;
+use model::lesson::LessonId;
+use model::wire::{FromWorker, ToWorker};
+use model::words::{Words, plain};
+use scene::export::svg;
+use scene::graphics::geometry::Point;
+use scene::graphics::inline_styles::{self, light};
+use scene::graphics::qr;
+use scene::graphics::shape::{Shape, group, translate};
+use scene::rulebook::{named_wrong_rule_note, wrong_rule_note};
+use scene::stage::customer::{Mood, face};
+use scene::stage::layout::Form;
+use scene::text::headline::sentences;
+use scene::text::labels::args;
+use simulation::driver::Driver;
+use simulation::lesson::{Lesson, Question};
+
+use crate::html::Html;
+use crate::{stills, thumbnails};
+
+/// The presentation software on offer, each with its embedding format.
+const PRESENTATION_APPS: [(&str, EmbedTarget); 7] = [
+    ("PowerPoint", EmbedTarget::Office),
+    ("Google Slides", EmbedTarget::Office),
+    ("Keynote", EmbedTarget::Office),
+    ("reveal.js", EmbedTarget::Reveal),
+    ("Quarto", EmbedTarget::Quarto),
+    ("Slidev", EmbedTarget::Slidev),
+    ("Marp", EmbedTarget::Marp),
+];
+
+/// The lessons of a 45-minute lecture. All questions together take 90 minutes.
+const SHORT_LECTURE: [LessonId; 6] = [
+    LessonId::WriteAheadLog,
+    LessonId::LeaderAndFollowers,
+    LessonId::Heartbeat,
+    LessonId::MajorityQuorum,
+    LessonId::IdempotentReceiver,
+    LessonId::GitHub2018,
+];
+
+/// A question, and the run that answers it.
+pub struct ClassQuestion {
+    pub lesson: &'static Lesson,
+    question: &'static Question,
+    /// The run as a share string.
+    pub answer: String,
+    /// The last frame of the run.
+    last_frame: Frame,
+    /// The same run under the right rule, as a share string. The answer of the boss level needs it: on its own,
+    /// it seems to show that Raft loses an acknowledged write.
+    pub fix: Option<String>,
+}
+
+impl ClassQuestion {
+    pub fn all() -> Result<Vec<ClassQuestion>> {
+        let class_questions = Lesson::with_questions().map(|(lesson, question)| {
+            let mut run = Driver::play(lesson.id, question.walkthrough, LessonId::SEED);
+            let last_frame = stills::frame(&mut run, ToWorker::State)?;
+            let share = |mut run: Driver| match run.receive(ToWorker::Share) {
+                FromWorker::Shared { share: Some(share), .. } => Ok(share),
+                _ => Err(anyhow!("the answer of {} is too long for a link", lesson.id)),
+            };
+            let fixed = (lesson.id == LessonId::Boss).then(|| {
+                Driver::play(lesson.id, &format!("switch {}", question.walkthrough), LessonId::SEED)
+            });
+            Ok(ClassQuestion {
+                lesson,
+                question,
+                answer: share(run)?,
+                last_frame,
+                fix: fixed.map(share).transpose()?,
+            })
+        });
+        class_questions.collect()
+    }
+}
+
+/// The question section of a page with a simulation. If the page has no question of its own, the section
+/// is left empty for one given in the URL. `site` and `path` form the page's public URL, which is shown
+/// to the class.
+pub fn place(class_question: Option<&ClassQuestion>, words: &Words, site: Option<&str>, path: &str) -> Html {
+    let slide = class_question.map(|class_question| Slide { class_question, words });
+    let (question, answers) =
+        slide.map(|slide| (question(&slide.text("aloud")), slide.answers())).unwrap_or_default();
+    let cheolsu = svg::still("cluster still")
+        .with("viewBox", "-6 -4 104 112")
+        .with("aria-hidden", "true")
+        .with_children(vec![cheolsu()]);
+    let attempt = [("type", "button"), ("id", "try"), ("class", "big live")];
+    Html::element(
+        "section",
+        &[("id", "question"), ("aria-label", words.text("slide.question"))],
+        Html::concat([
+            Html::element("div", &[("id", "question-note"), ("class", "banners")], Html::default()),
+            Html::element("h2", &[], question),
+            Html::raw(svg::text(&cheolsu)),
+            Html::element("ol", &[], answers),
+            Html::element("button", &attempt, Html::text(words.text("slide.try"))),
+            Html::raw(join_link(site, path).as_ref().map(svg::text).unwrap_or_default()),
+        ]),
+    )
+}
+
+/// Marks up a question with line breaks between sentences, provided that each sentence fits on one line.
+fn question(text: &str) -> Html {
+    let sentences = sentences(text);
+    match sentences.iter().all(|sentence| width(sentence) <= 21.0) {
+        true => super::sentence_spans(&sentences),
+        false => Html::text(text),
+    }
+}
+
+/// The static version of the note that the page shows above a run with a wrong rule.
+pub fn banner(note: Option<String>) -> Html {
+    let note =
+        note.map(|note| Html::element("p", &[("class", "wrong"), ("role", "note")], Html::text(&note)));
+    note.map(|note| Html::element("div", &[("class", "banners")], note)).unwrap_or_default()
+}
+
+fn cheolsu() -> Shape {
+    face(ClientId::of_customer(1), Mood::Waiting, 1.0)
+}
+
+/// The main part of the lecturers' page: a card for each question, and the controls to assemble a
+/// lecture.
+pub fn question_list(
+    class_questions: &[ClassQuestion],
+    words: &Words,
+    lang: &str,
+    site: Option<&str>,
+) -> Result<Html> {
+    let cards = class_questions.iter().map(|class_questions| {
+        Slide { class_question: class_questions, words }
+            .card(join_link(site, &format!("{lang}/{}/", class_questions.lesson.id)))
+    });
+    let cards = cards.collect::<Result<Vec<Html>>>()?;
+    Ok(Html::concat([
+        heading(words),
+        Html::element("ul", &[("class", "shelf")], Html::concat(cards)),
+        lecture(words),
+        Html::json_script("snippets", &snippets()),
+    ]))
+}
+
+/// The heading, with a drop-down list of presentation software: "Copy a question. Paste it into
+/// PowerPoint."
+fn heading(words: &Words) -> Html {
+    let text = words.text("lecturers.heading");
+    let (before, after) = text.split_once("{program}").unwrap_or((text, ""));
+    let option = |(name, format): (&str, EmbedTarget)| {
+        Html::element("option", &[("value", format.name())], Html::text(name))
+    };
+    let options =
+        PRESENTATION_APPS.into_iter().chain([(words.text("lecturers.anything"), EmbedTarget::Address)]);
+    let program = [("id", "program"), ("class", "gold"), ("aria-label", words.text("lecturers.program"))];
+    let program = Html::element("select", &program, Html::concat(options.map(option)));
+    // Keep a Korean particle on the same line as the drop-down list that it follows.
+    let (ending, after) = after.split_at(after.find(' ').unwrap_or(after.len()));
+    let program = Html::element("span", &[("class", "one")], Html::concat([program, Html::text(ending)]));
+    Html::element("h1", &[("id", "heading")], Html::concat([Html::text(before), program, Html::text(after)]))
+}
+
+/// The embed code for each format, as JSON. `lecturers.js` replaces the placeholders with the page's URL
+/// and the question.
+fn snippets() -> String {
+    let code = EmbedCode {
+        parameters: vec![("ask".to_string(), "1".to_string())],
+        ..EmbedCode::new("PAGE".to_string(), "TITLE".to_string())
+    };
+    let codes = EmbedTarget::ALL.map(|format| (format.name().to_string(), code.slide(format).into()));
+    serde_json::Value::Object(codes.into_iter().collect()).to_string()
+}
+
+/// The controls that assemble questions into a lecture, and play, save or print it.
+fn lecture(words: &Words) -> Html {
+    let text_of = |key: &str| Html::text(words.text(&format!("lecturers.{key}")));
+    let preset_button = |is_wanted: &dyn Fn(LessonId) -> bool| {
+        let wanted = Lesson::with_questions().filter(|(lesson, _)| is_wanted(lesson.id));
+        let (names, minutes): (Vec<&str>, Vec<u32>) =
+            wanted.map(|(lesson, question)| (lesson.id.name(), u32::from(question.minutes))).unzip();
+        let minutes = args([("minutes", plain(minutes.iter().sum::<u32>()))]);
+        let button = [("type", "button"), ("class", "big"), ("data-lecture", &names.join(" "))];
+        Html::element("button", &button, Html::text(&words.fill("lecturers.minutes", &minutes)))
+    };
+    let buttons = Html::concat([preset_button(&|id| SHORT_LECTURE.contains(&id)), preset_button(&|_| true)]);
+    let output_attributes = [("data-says", words.text("lecturers.chosen"))];
+    let play = [("id", "play-lecture"), ("class", "big")];
+    let missing = ("data-missing", words.text("card.missing"));
+    let save = [("type", "button"), ("id", "save-lecture"), ("class", "big"), missing];
+    let print = [("type", "button"), ("id", "print-lecture"), ("class", "big")];
+    let answers = Html::void("input", &[("type", "checkbox"), ("id", "with-answers")]);
+    let content = Html::concat([
+        Html::element("h2", &[], text_of("lecture")),
+        buttons,
+        Html::element("output", &output_attributes, Html::default()),
+        Html::element("a", &play, text_of("play")),
+        Html::element("button", &save, text_of("save")),
+        Html::element("button", &print, text_of("print")),
+        Html::element("label", &[], Html::concat([answers, text_of("answers")])),
+    ]);
+    Html::element("section", &[("class", "lecture live")], content)
+}
+
+/// A question in one language.
+#[derive(Clone, Copy)]
+struct Slide<'a> {
+    class_question: &'a ClassQuestion,
+    words: &'a Words,
+}
+
+impl Slide<'_> {
+    fn text(&self, part: &str) -> String {
+        self.words.text(&format!("{}.{part}", self.class_question.lesson.id)).to_string()
+    }
+
+    fn html(&self, part: &str) -> Html {
+        Html::text(&self.text(part))
+    }
+
+    fn answer_texts(&self) -> [String; 3] {
+        [1, 2, 3].map(|number| self.text(&format!("slide.answer-{number}")))
+    }
+
+    fn answers(&self) -> Html {
+        let answer = |(number, text): (u8, String)| {
+            let right: &[(&str, &str)] = &[("class", "right")];
+            let class = if number == self.class_question.question.right { right } else { &[] };
+            Html::element("li", class, Html::text(&text))
+        };
+        Html::concat((1..).zip(self.answer_texts()).map(answer))
+    }
+
+    /// The question's card on the lecturers' page, which prints as a one-page handout.
+    fn card(&self, join_link: Option<Shape>) -> Result<Html> {
+        let id = self.class_question.lesson.id;
+        let text_of = |key: &str| Html::text(self.words.text(&format!("lecturers.{key}")));
+        let is_incident = LessonId::INCIDENTS.contains(&id);
+        let thumbnail = match is_incident {
+            true => super::incidents::picture(id, self.words)?,
+            false => thumbnails::picture(id)?,
+        };
+        let page = format!("../{id}/?ask=1");
+        let title = Html::element("a", &[("href", &page)], self.html("aloud"));
+        let minutes = args([("minutes", plain(self.class_question.question.minutes))]);
+        // Lecturers look for the name of the pattern.
+        let subject = match is_incident {
+            true => self.text("where"),
+            false => self.words.text(&format!("pattern.{id}")).to_string(),
+        };
+        let mut about =
+            vec![Html::text(&format!("{} · {subject}", self.words.fill("lecturers.minutes", &minutes)))];
+        if !is_incident {
+            let myth = args([("myth", plain(self.text("myth")))]);
+            about.push(Html::element("span", &[], Html::text(&self.words.fill("lecturers.myth", &myth))));
+        }
+        let slide = format!("data:image/svg+xml;base64,{}", STANDARD.encode(self.picture(join_link.clone())));
+        let copy = [
+            ("type", "button"),
+            ("class", "copy live"),
+            ("data-picture", &slide),
+            ("data-copied", self.words.text("share.copied")),
+        ];
+        let choose = Html::concat([
+            Html::void("input", &[("type", "checkbox"), ("value", id.name())]),
+            text_of("choose"),
+        ]);
+        let answer = Html::concat([
+            banner(named_wrong_rule_note(&self.class_question.last_frame, self.words)),
+            stills::picture(&self.class_question.last_frame, Form::Wide, self.words),
+            Html::element("p", &[], self.html("slide.short")),
+        ]);
+        let content = Html::concat([
+            Html::element("h2", &[], title),
+            thumbnail,
+            Html::element("ol", &[], self.answers()),
+            Html::element("p", &[("class", "about")], Html::concat(about)),
+            Html::element("label", &[("class", "live")], choose),
+            Html::element("button", &copy, text_of("copy")),
+            Html::element("div", &[("class", "answer")], answer),
+            Html::raw(join_link.as_ref().map(svg::text).unwrap_or_default()),
+        ]);
+        let minutes = self.class_question.question.minutes.to_string();
+        let attributes = [("id", id.name()), ("data-minutes", &minutes)];
+        Ok(Html::element("li", &attributes, content))
+    }
+
+    /// The question as a standalone SVG image.
+    fn picture(&self, join_link: Option<Shape>) -> String {
+        let mut shapes =
+            vec![Shape::new("rect").with("width", WIDTH).with("height", HEIGHT).with("fill", "#ffffff")];
+        let note = wrong_rule_note(&self.class_question.last_frame, self.words);
+        shapes.extend(
+            note.map(|note| text_shape(&note, Point::new(90.0, 58.0), 36.0).with("fill", light("--harm"))),
+        );
+        let question = lines(&self.text("aloud"), 1740.0 / 92.0);
+        for (nth, line) in question.iter().enumerate() {
+            shapes.push(text_shape(line, Point::new(90.0, 160.0 + 112.0 * nth as f64), 92.0));
+        }
+        let cheolsu = group("man", vec![cheolsu()]).with("transform", "translate(90 592) scale(4.6)");
+        shapes.push(cheolsu);
+        let answers = self.answer_texts();
+        let widest = answers.iter().map(|answer| width(answer)).fold(0.0, f64::max);
+        let size = (980.0 / widest).min(60.0);
+        for (nth, answer) in answers.iter().enumerate() {
+            let y = 430.0 + 132.0 * nth as f64;
+            shapes.push(
+                Shape::new("rect")
+                    .with("x", 640)
+                    .with("y", y)
+                    .with("width", 1190)
+                    .with("height", 114)
+                    .with("rx", 30)
+                    .with("fill", light("--soft")),
+            );
+            shapes.push(text_shape(&(nth + 1).to_string(), Point::new(690.0, y + 84.0), 76.0));
+            shapes.push(text_shape(answer, Point::new(800.0, y + 57.0 + 0.36 * size), size));
+        }
+        shapes.extend(
+            join_link
+                .map(|shape| shape.with("x", 1110).with("y", 822).with("width", 750).with("height", 250)),
+        );
+        let picture = Shape::new("svg")
+            .with("xmlns", "http://www.w3.org/2000/svg")
+            .with("viewBox", format!("0 0 {WIDTH} {HEIGHT}"))
+            .with("width", WIDTH)
+            .with("height", HEIGHT)
+            .with("font-family", light("--font"))
+            .with("font-weight", 700)
+            .with("fill", light("--ink"))
+            .with_children(shapes);
+        svg::text(&inline_styles::inline(&picture))
+    }
+}
+
+const WIDTH: u32 = 1920;
+const HEIGHT: u32 = 1080;
+
+fn text_shape(content: &str, at: Point, size: f64) -> Shape {
+    Shape::new("text").with("transform", translate(at)).with("font-size", size).with_text(content)
+}
+
+/// Estimates the width of bold text in ems, erring on the wide side.
+fn width(text: &str) -> f64 {
+    let width = |character: char| match character {
+        ' ' => 0.3,
+        'a'..='z' | '0'..='9' | '!'..='/' => 0.58,
+        character if character.is_ascii() => 0.7,
+        _ => 0.94,
+    };
+    text.chars().map(width).sum()
+}
+
+/// Wraps a text into as few lines as possible, and then balances their widths.
+fn lines(text: &str, widest: f64) -> Vec<String> {
+    let count = wrap_greedy(text, widest).len();
+    let narrower = (1..).map(|step| wrap_greedy(text, widest * (1.0 - 0.05 * f64::from(step))));
+    narrower
+        .take(10)
+        .take_while(|lines| lines.len() == count)
+        .last()
+        .unwrap_or_else(|| wrap_greedy(text, widest))
+}
+
+fn wrap_greedy(text: &str, widest: f64) -> Vec<String> {
+    let mut lines = vec![String::new()];
+    for word in text.split(' ') {
+        let line = lines.last_mut().expect("there is always a line");
+        if !line.is_empty() && width(line) + width(word) + 0.3 > widest {
+            lines.push(word.to_string());
+        } else {
+            *line = format!("{line} {word}").trim_start().to_string();
+        }
+    }
+    lines
+}
+
+/// Draws the page's URL and its QR code, so that the class can open the game. `None` if the site's URL
+/// is unknown.
+fn join_link(site: Option<&str>, path: &str) -> Option<Shape> {
+    let link = format!("{}/{path}", site?);
+    let code = qr::code(&link)?;
+    let scale = 100.0 / f64::from(code.size);
+    // Split the URL into short lines, which allows a larger font.
+    let (_, url) = site?.split_once("://")?;
+    let (host, folder) = url.split_at(url.find('/').unwrap_or(url.len()));
+    let path = format!("/{path}");
+    let lines: Vec<&str> = [host, folder, &path].into_iter().filter(|line| !line.is_empty()).collect();
+    let widest = lines.iter().map(|line| width(line)).fold(0.0, f64::max);
+    let size = (190.0 / widest).min(17.0);
+    // Align the last line with the bottom of the QR code, excluding its quiet zone.
+    let lines = lines.iter().rev().enumerate().map(|(nth, line)| {
+        let at = Point::new(194.0, 87.0 - 1.3 * size * nth as f64);
+        text_shape(line, at, size).with("text-anchor", "end")
+    });
+    let code = group("", code.shapes()).with("transform", format!("translate(200 0) scale({scale})"));
+    let all = Shape::new("svg").class("way-back").with("viewBox", "0 0 300 100").with("aria-hidden", "true");
+    Some(all.with_children(lines.chain([code]).collect()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use model::words::load;
+
+    #[test]
+    fn a_lecture_takes_45_minutes_or_90() {
+        let minutes = |is_wanted: fn(LessonId) -> bool| -> u32 {
+            let wanted = Lesson::with_questions().filter(|(lesson, _)| is_wanted(lesson.id));
+            wanted.map(|(_, question)| u32::from(question.minutes)).sum()
+        };
+        assert_eq!([minutes(|id| SHORT_LECTURE.contains(&id)), minutes(|_| true)], [45, 90]);
+    }
+
+    #[test]
+    fn slide_image_and_handout_show_the_url_if_it_is_known() {
+        let (asked, words) =
+            (&ClassQuestion::all().unwrap()[..1], &load::load(&load::folder()).unwrap()[0].words);
+        let places = |site: Option<&str>| {
+            let path = "en/single-server/";
+            let slide = place(asked.first(), words, site, path).to_string();
+            let picture = Slide { class_question: &asked[0], words }.picture(join_link(site, path));
+            [slide, picture, question_list(asked, words, "en", site).unwrap().to_string()]
+        };
+        let show_url = |site| places(site).map(|place| place.contains(">/en/single-server/<"));
+        assert_eq!([None, Some("https://example.org/raft")].map(show_url), [[false; 3], [true; 3]]);
+    }
+
+    #[test]
+    fn picture_and_handout_say_whether_the_answer_has_a_wrong_rule() {
+        let (asked, words) = (ClassQuestion::all().unwrap(), &load::load(&load::folder()).unwrap()[0].words);
+        for (lesson, is_wrong) in [(LessonId::Boss, true), (LessonId::Heartbeat, false)] {
+            let slide = Slide {
+                class_question: asked.iter().find(|asked| asked.lesson.id == lesson).unwrap(),
+                words,
+            };
+            for text in [slide.picture(None), slide.card(None).unwrap().to_string()] {
+                assert_eq!(text.contains("on purpose"), is_wrong, "{lesson}");
+            }
+        }
+    }
+
+    #[test]
+    fn every_question_fits_on_its_slide() {
+        let asked = ClassQuestion::all().unwrap();
+        for language in load::load(&load::folder()).unwrap() {
+            for asked in &asked {
+                let slide = Slide { class_question: asked, words: &language.words };
+                assert!(lines(&slide.text("aloud"), 1740.0 / 92.0).len() < 4, "{}", asked.lesson.id);
+                for answer in slide.answer_texts() {
+                    assert!(width(&answer) < 980.0 / 40.0, "{}: {answer}", language.lang);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,71 @@
+//! Bundles the whole site into one HTML file, for lecture halls without a network. A page that is opened
+//! from disk cannot fetch other files, so this one embeds the compressed wasm modules, and every page as
+//! a `<template>`. `start.js` shows the one that `?page=` names. Only the gallery is left out, because
+//! its iframes load separate pages.
+
+use std::fmt::Write as _;
+use std::io::Write as _;
+
+use anyhow::Result;
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use flate2::Compression;
+use flate2::write::GzEncoder;
+
+use crate::html::escaped;
+use crate::routes::{PageKind, Route};
+use crate::template::{Page, Template};
+
+/// The file's name in the root of the site.
+pub const NAME: &str = "playground.html";
+
+/// The content security policy. It allows the file's embedded resources and nothing external.
+const POLICY: &str = "default-src 'none'; script-src 'unsafe-inline' 'wasm-unsafe-eval' blob:; \
+    style-src 'unsafe-inline'; img-src data: blob:; worker-src blob:; connect-src data: blob:; \
+    base-uri 'none'; form-action 'none'";
+
+/// The files that are inlined uncompressed, because the browser needs them at startup.
+const INLINED: [&str; 5] = ["style.css", "start.js", "launch.js", "lecturers.js", "your-raft.js"];
+
+/// Builds the file. The first of `pages` is the start page, and `site` is the URL at which the site will
+/// be published.
+pub fn file(template: &Template, pages: &[(Route, Page)], site: Option<&str>) -> Result<String> {
+    let site = site.map(|site| format!(" data-site=\"{}\"", escaped(site))).unwrap_or_default();
+    let mut html = format!(
+        "<!DOCTYPE html>\n<html lang=\"en\" data-root=\"./\" data-build=\"{}\" data-single{site}>\n<head>\n\
+         <meta charset=\"utf-8\">\n<meta http-equiv=\"Content-Security-Policy\" content=\"{POLICY}\">\n\
+         <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
+         <link rel=\"icon\" href=\"data:,\">\n\
+         <title>Consensus Playground</title>\n<style>\n{}</style>\n",
+        template.build,
+        template.text("style.css")
+    );
+    // Embed the other files as compressed data, which `launch.js` unpacks.
+    for (name, content) in template.app.iter().filter(|(name, _)| !INLINED.contains(&name.as_str())) {
+        let encoded = gzip_base64(content)?;
+        let _ = writeln!(html, "<script type=\"text/plain\" data-file=\"{name}\">{encoded}</script>");
+    }
+    for name in INLINED.iter().filter(|name| name.ends_with(".js")) {
+        let _ = writeln!(html, "<script>{}</script>", template.text(name));
+    }
+    html.push_str("</head>\n<body>\n");
+    for (route, page) in pages.iter().filter(|(route, _)| route.kind != PageKind::Gallery) {
+        let (path, title) = (route.path(), escaped(&page.title));
+        let _ = write!(html, "<template data-path=\"{path}\" data-title=\"{title}\"");
+        for (name, value) in &page.attributes {
+            if !["data-root", "data-build"].contains(name) {
+                let _ = write!(html, " {name}=\"{}\"", escaped(value));
+            }
+        }
+        let _ = writeln!(html, ">{}</template>", page.body);
+    }
+    html.push_str("</body>\n</html>\n");
+    Ok(html)
+}
+
+/// Compresses a file with gzip and encodes it as Base64.
+fn gzip_base64(content: &[u8]) -> Result<String> {
+    let mut packer = GzEncoder::new(Vec::new(), Compression::default());
+    let packed = packer.write_all(content).and_then(|()| packer.finish());
+    Ok(STANDARD.encode(packed?))
+}

@@ -1,0 +1,163 @@
+//! Builds the three wasm modules and their JavaScript glue: the app (`page`), the simulation (`worker`)
+//! and the recording reader (`reader`). It runs Cargo, splits the app into lazily loaded parts, and then
+//! runs `wasm-bindgen` and, for a release, `wasm-opt`. The resulting files go to `write_site`.
+
+use std::collections::BTreeMap;
+use std::env;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+use std::thread;
+
+use anyhow::{Context, Result, anyhow, bail};
+use serde_json::Value;
+use wasm_bindgen_cli_support::Bindgen;
+use wasm_split_cli_support::SplitWasm;
+
+use crate::{Files, ROOT, read};
+
+struct WasmModule {
+    name: &'static str,
+    /// True if the glue is an ES module. `launch.js` imports the app as one, but not all browsers
+    /// support modules in workers.
+    is_es_module: bool,
+    /// The `wasm-opt` level for a release: speed for the simulation, size for the others.
+    opt_level: &'static str,
+}
+
+const MODULES: [WasmModule; 3] = [
+    WasmModule { name: "page", is_es_module: true, opt_level: "-Oz" },
+    WasmModule { name: "worker", is_es_module: false, opt_level: "-O3" },
+    WasmModule { name: "reader", is_es_module: false, opt_level: "-Oz" },
+];
+
+pub fn build(is_release: bool) -> Result<Files> {
+    let compiled = compile(is_release)?;
+    thread::scope(|scope| {
+        let compiled = &compiled;
+        let threads = MODULES.map(|module| scope.spawn(move || module.post_process(compiled, is_release)));
+        let files = threads.map(|thread| thread.join().expect("a program is finished or an error"));
+        Ok(files.into_iter().collect::<Result<Vec<_>>>()?.into_iter().flatten().collect())
+    })
+}
+
+/// Runs Cargo, and returns the folder that contains the compiled wasm modules.
+fn compile(is_release: bool) -> Result<PathBuf> {
+    let mut cargo = Command::new("cargo");
+    cargo.args(["build", "--locked", "--target", "wasm32-unknown-unknown"]);
+    cargo.args(MODULES.iter().flat_map(|module| ["--bin", module.name]));
+    cargo.args(is_release.then_some("--release"));
+    // Panic messages include source paths, which must not reveal the folders of the build machine.
+    let home = env::home_dir().context("there is no home folder")?;
+    let registry = env::var_os("CARGO_HOME").map_or_else(|| home.join(".cargo"), PathBuf::from);
+    let flag = format!("--remap-path-prefix={}=cargo", registry.display());
+    // A JSON string is also a TOML string, whatever quotes and backslashes the path contains.
+    cargo.args(["--config", &format!("target.wasm32-unknown-unknown.rustflags=[{}]", Value::from(flag))]);
+    // These variables would replace this flag and those in `.cargo/config.toml`.
+    cargo.env_remove("RUSTFLAGS").env_remove("CARGO_ENCODED_RUSTFLAGS");
+    // Cargo's JSON messages give the location of the output.
+    cargo.args(["--message-format", "json-render-diagnostics"]).stderr(Stdio::inherit());
+    let output = cargo.current_dir(ROOT).output().context("cannot run cargo")?;
+    if !output.status.success() {
+        bail!("the programs do not compile");
+    }
+    let mut messages = output.stdout.split(|byte| *byte == b'\n');
+    let folder = messages.find_map(|message| {
+        let message: Value = serde_json::from_slice(message).ok()?;
+        Some(Path::new(message["executable"].as_str()?).parent()?.to_path_buf())
+    });
+    folder.context("cargo built no wasm module")
+}
+
+impl WasmModule {
+    /// Post-processes a compiled module, and returns its JavaScript glue and wasm files. The app has
+    /// additional wasm files for the lazy parts declared in `src/later.rs`.
+    fn post_process(&self, folder: &Path, is_release: bool) -> Result<Files> {
+        let (name, out) = (self.name, folder.join("site"));
+        let mut input = folder.join(format!("{name}.wasm"));
+        let mut parts = None;
+        let mut bindgen = Bindgen::new();
+        let target = if self.is_es_module {
+            let rest = out.join("first.wasm");
+            parts = Some(split(&input, &out, &rest)?);
+            input = rest;
+            // Keep the linker's exports, because the lazy parts import functions from the main module by
+            // name.
+            bindgen.keep_lld_exports(true).out_name(name).web(true)
+        } else {
+            bindgen.no_modules(true)
+        };
+        target.and_then(|bindgen| bindgen.input_path(input).generate(&out)).context(name)?;
+        let script = format!("{name}.js");
+        let mut all = Files::from([(script.clone(), read(&out.join(&script))?)]);
+        if let Some(parts) = &parts {
+            let text = merge_scripts(&all[&script], &read(&out.join(LOADER_SCRIPT))?, parts)?;
+            all.insert(script, text.into_bytes());
+        }
+        let parts = parts.iter().flat_map(|parts| &parts.split_modules);
+        for wasm in parts.chain([&out.join(format!("{name}_bg.wasm"))]) {
+            if is_release {
+                optimize(wasm, self.opt_level)?;
+            }
+            all.insert(file_name(wasm), read(wasm)?);
+        }
+        Ok(all)
+    }
+}
+
+/// The script that `split` writes to load the parts.
+const LOADER_SCRIPT: &str = "split.js";
+
+/// Splits the app's wasm module. Writes the lazy parts into the folder `out`, and the main module to
+/// `rest`.
+fn split(page: &Path, out: &Path, rest: &Path) -> Result<SplitWasm> {
+    let wasm = read(page)?;
+    let mut options = wasm_split_cli_support::Options::new(&wasm);
+    (options.output_dir, options.main_out_path) = (out, rest);
+    (options.main_module, options.link_name) = ("./page.js", "./split.js");
+    wasm_split_cli_support::transform(options).map_err(|error| anyhow!("page: {error:#}"))
+}
+
+/// Merges the app's glue with the loader script for the lazy parts. The two import each other, which
+/// would not work in the single-file build. The merged script loads parts through `launch.js`, like all
+/// other files, and exports the list of files that each part needs.
+fn merge_scripts(page: &[u8], link: &[u8], parts: &SplitWasm) -> Result<String> {
+    let [page, link] = [page, link].map(String::from_utf8_lossy);
+    let replaced = |text: String, old: &str, new: &str| match text.contains(old) {
+        true => Ok(text.replace(old, new)),
+        false => Err(anyhow!("the script of the page has no place with {old}")),
+    };
+    // The glue imports `split.js` once for each part.
+    let imported = |line: &&str| line.starts_with("import * as ") && line.contains("\"./split.js\"");
+    let (imports, page): (Vec<&str>, Vec<&str>) = page.lines().partition(imported);
+    let names: Vec<&str> = imports.iter().filter_map(|line| line.split(' ').nth(3)).collect();
+    let mut link = replaced(link.into_owned(), "import { initSync } from \"./page.js\";", "")?;
+    for file in parts.split_modules.iter().map(|path| file_name(path)) {
+        let old = format!("fetch(new URL(\"./{file}\", import.meta.url))");
+        link = replaced(link, &old, &format!("compilePart(\"{}\")", file.trim_end_matches(".wasm")))?;
+    }
+    let link = replaced(link, "instantiateStreaming(src, imports)", "instantiate(await src, imports)")?;
+    // The page reports a failed load to the user, so it need not be a console error.
+    let link = replaced(link, "console.error(e);", "console.info(String(e));")?;
+    let link = replaced(link, "export const ", "const ")?;
+    let needed: BTreeMap<_, _> = parts.prefetch_map.iter().collect();
+    let loaders: Vec<String> = needed.keys().map(|part| format!("__wasm_split_load_{part}")).collect();
+    let loaders = format!("{{ {} }}", loaders.join(", "));
+    let names: String = names.iter().map(|name| format!("const {name} = {loaders};\n")).collect();
+    let needed = serde_json::to_string(&needed)?;
+    Ok(format!("{}\n{link}\n{names}export const parts = {needed};\n", page.join("\n")))
+}
+
+fn file_name(path: &Path) -> String {
+    path.file_name().unwrap_or_default().to_string_lossy().into_owned()
+}
+
+/// Runs `wasm-opt`, which is installed with the npm packages of the browser tests.
+fn optimize(wasm: &Path, opt_level: &str) -> Result<()> {
+    let wasm_opt = Path::new(ROOT).join("end2end/node_modules/binaryen/bin/wasm-opt");
+    let mut node = Command::new("node");
+    node.arg(wasm_opt).arg(wasm).arg(opt_level).arg("--output").arg(wasm);
+    match node.status() {
+        Ok(status) if status.success() => Ok(()),
+        _ => Err(anyhow!("wasm-opt failed; `cargo xtask setup` installs it")),
+    }
+}

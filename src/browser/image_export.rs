@@ -1,0 +1,178 @@
+//! Exports an on-screen picture as a standalone SVG, or as a PNG at twice the resolution. The live SVG
+//! depends on the page's style sheets, so the export inlines the computed styles as attributes. The
+//! share dialog, the timeline and the shareable cards use this.
+
+use leptos::prelude::*;
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{Blob, CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlImageElement, XmlSerializer};
+
+use scene::export::poster::Poster;
+use scene::graphics::qr;
+
+/// Inherited properties. They are written only where an element differs from its parent.
+const INHERITED: [&str; 12] = [
+    "fill",
+    "stroke",
+    "stroke-width",
+    "stroke-dasharray",
+    "stroke-linecap",
+    "stroke-linejoin",
+    "font-family",
+    "font-size",
+    "font-weight",
+    "text-anchor",
+    "dominant-baseline",
+    "visibility",
+];
+
+/// Properties that are not inherited, each with the default that need not be written.
+const NOT_INHERITED: [(&str, &str); 3] = [("opacity", "1"), ("transform", "none"), ("display", "inline")];
+
+/// Elements that exist only for pointer interaction, and are omitted from exports.
+const OMITTED: &str = ".reach, .target, .canvas, .drawn-wall";
+
+/// Pixels of the PNG per unit of the picture.
+const PNG_SCALE: f64 = 2.0;
+
+/// Builds an SVG poster from the first displayed picture that matches `selector`, with a caption, the
+/// link and a QR code. Returns it with its size, or `None` if no such picture is displayed.
+pub fn poster(selector: &str, caption: Vec<String>, link: Option<&str>) -> Option<(String, (f64, f64))> {
+    let all = document().query_selector_all(selector).ok()?;
+    let live = (0..all.length())
+        .filter_map(|nth| all.item(nth)?.dyn_into::<Element>().ok())
+        .find(|svg| svg.get_bounding_client_rect().width() > 0.0)?;
+    let picture = standalone(&live)?;
+    let code = link.and_then(qr::code);
+    let body = document().query_selector("body").ok()??;
+    let page = window().get_computed_style(&body).ok()??;
+    let style = |name: &str| page.get_property_value(name).unwrap_or_default();
+    let (ground, ink, font) = (style("background-color"), style("color"), style("font-family"));
+    let poster = Poster {
+        picture: &picture,
+        size: view_box(&live)?,
+        caption,
+        link,
+        code: code.as_ref(),
+        background: &ground,
+        text_colour: &ink,
+        font: &font,
+    };
+    Some((poster.svg(), poster.extent()))
+}
+
+/// Exports an SVG element without a caption, and returns it with its size.
+pub fn export_svg(svg: &Element) -> Option<(String, (f64, f64))> {
+    Some((standalone(svg)?, view_box(svg)?))
+}
+
+fn view_box(svg: &Element) -> Option<(f64, f64)> {
+    let numbers = svg.get_attribute("viewBox")?;
+    let mut numbers = numbers.split(' ').skip(2).map(js_sys::parse_float);
+    Some((numbers.next()?, numbers.next()?))
+}
+
+/// Serializes a picture with its styles inlined. Only elements in the document have computed styles, so
+/// a copy is inserted, read, and removed again before the browser paints.
+fn standalone(live: &Element) -> Option<String> {
+    let copy: Element = live.clone_node_with_deep(true).ok()?.unchecked_into();
+    copy_lane_labels(live, &copy);
+    for_each_match(&copy, OMITTED, |element| element.remove());
+    // Pictures in the static page have a `display` attribute that hides them unless a style sheet
+    // overrides it.
+    copy.remove_attribute("display").ok()?;
+    live.parent_element()?.append_child(&copy).ok()?;
+    inline_styles(&copy, &[]);
+    copy.remove();
+    for_each_match(&copy, "*", |element| strip_page_attributes(&element));
+    strip_page_attributes(&copy);
+    XmlSerializer::new().ok()?.serialize_to_string(&copy).ok()
+}
+
+/// Adds the timeline's lane labels to the copy. On screen they are in a separate SVG, so that they do
+/// not scroll.
+fn copy_lane_labels(live: &Element, copy: &Element) {
+    let heads = live.parent_element().and_then(|run| run.query_selector(".heads > g").ok().flatten());
+    let Some(heads) = heads.and_then(|heads| heads.clone_node_with_deep(true).ok()) else { return };
+    let heads: Element = heads.unchecked_into();
+    let corner = live.get_attribute("viewBox").unwrap_or_default();
+    let corner = corner.split(' ').take(2).collect::<Vec<_>>().join(" ");
+    // Neither call can fail, because both elements were just created.
+    let _ = heads.set_attribute("transform", &format!("translate({corner})"));
+    let _ = copy.append_child(&heads);
+}
+
+fn for_each_match(below: &Element, selector: &str, act: impl Fn(Element)) {
+    let Ok(found) = below.query_selector_all(selector) else { return };
+    // The list is static, so removing elements does not change it.
+    (0..found.length()).filter_map(|nth| found.item(nth)).for_each(|node| act(node.unchecked_into()));
+}
+
+/// Writes the computed styles of an element and its descendants into attributes.
+fn inline_styles(element: &Element, parent_values: &[String]) {
+    let Ok(Some(style)) = window().get_computed_style(element) else { return };
+    let value = |name: &str| to_rgb(style.get_property_value(name).unwrap_or_default());
+    let inherited: Vec<String> = INHERITED.iter().map(|name| value(name)).collect();
+    for (nth, name) in INHERITED.iter().enumerate() {
+        if parent_values.get(nth) != Some(&inherited[nth]) {
+            let _ = element.set_attribute(name, &inherited[nth]);
+        }
+    }
+    for (name, default_value) in NOT_INHERITED {
+        let value = value(name);
+        let is_default = value == default_value || (name == "display" && value != "none");
+        if !is_default {
+            let _ = element.set_attribute(name, &value);
+        }
+    }
+    for nth in 0..element.children().length() {
+        if let Some(child) = element.children().item(nth) {
+            inline_styles(&child, &inherited);
+        }
+    }
+}
+
+/// Converts a color to `rgb()` notation. `color-mix()` computes to `color(srgb 0.8 0.89 0.94)`, which
+/// drawing programs render as black.
+fn to_rgb(value: String) -> String {
+    let Some(channels) = value.strip_prefix("color(srgb ") else { return value };
+    let channels = channels.split(' ').take(3).map(|share| 255.0 * js_sys::parse_float(share));
+    let channels: Vec<String> = channels.map(|channel| (channel.round() as u8).to_string()).collect();
+    format!("rgb({})", channels.join(", "))
+}
+
+/// Removes classes, IDs, ARIA attributes and the like, which have no meaning outside the page.
+fn strip_page_attributes(element: &Element) {
+    for name in element.get_attribute_names().iter().filter_map(|name| name.as_string()) {
+        let is_page_only = ["class", "role", "tabindex", "id", "focusable", "style"].contains(&name.as_str());
+        if is_page_only || name.starts_with("aria-") || name.starts_with("data-") {
+            let _ = element.remove_attribute(&name);
+        }
+    }
+}
+
+/// Renders an SVG document as a PNG.
+pub async fn png(svg: &str, (width, height): (f64, f64)) -> Result<Blob, JsValue> {
+    let image = HtmlImageElement::new()?;
+    image.set_src(&format!("data:image/svg+xml;charset=utf-8,{}", js_sys::encode_uri_component(svg)));
+    JsFuture::from(image.decode()).await?;
+    let canvas: HtmlCanvasElement = document().create_element("canvas")?.unchecked_into();
+    canvas.set_width((width * PNG_SCALE) as u32);
+    canvas.set_height((height * PNG_SCALE) as u32);
+    let context = canvas.get_context("2d")?.ok_or("there is no canvas")?;
+    let context: CanvasRenderingContext2d = context.unchecked_into();
+    context.draw_image_with_html_image_element_and_dw_and_dh(
+        &image,
+        0.0,
+        0.0,
+        width * PNG_SCALE,
+        height * PNG_SCALE,
+    )?;
+    let made = js_sys::Promise::new(&mut |resolve, reject| {
+        let done = Closure::once_into_js(move |blob: JsValue| {
+            let _ = if blob.is_null() { reject.call0(&blob) } else { resolve.call1(&JsValue::NULL, &blob) };
+        });
+        canvas.to_blob(done.unchecked_ref()).expect("the callback is a function");
+    });
+    JsFuture::from(made).await?.dyn_into()
+}

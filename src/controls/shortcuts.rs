@@ -1,0 +1,163 @@
+//! Keyboard shortcuts for the stage and its controls. Each stage passes its `keydown` events to
+//! `on_key`, so the shortcuts work only while the focus is inside it.
+
+use leptos::prelude::*;
+use leptos::web_sys::{Element, KeyboardEvent};
+use wasm_bindgen::JsCast;
+
+use super::buttons;
+use crate::browser::toggle_full_screen;
+use crate::store::{Store, UiAction};
+use crate::widgets::focus::focus_server;
+use model::frame::Frame;
+use model::host::url_params::SPEEDS;
+use model::time::Time;
+use scene::stage::focus_target;
+
+/// Runs the shortcut, unless the focused element needs the key itself.
+pub fn on_key(store: Store, event: &KeyboardEvent) {
+    if event.default_prevented() || is_needed_by_target(event) {
+        return;
+    }
+    let key = normalize_key(event.key(), &event.code());
+    let command = event.ctrl_key() || event.meta_key();
+    let shortcut = match (command, event.alt_key(), event.shift_key()) {
+        (true, false, shift) => command_shortcut(store, &key, shift),
+        (false, false, true) => shift_shortcut(store, &key).or_else(|| plain_shortcut(store, &key)),
+        (false, false, false) => plain_shortcut(store, &key),
+        _ => None,
+    };
+    if let Some(shortcut) = shortcut {
+        event.prevent_default();
+        shortcut();
+    }
+}
+
+/// Normalizes a key name. With a Korean input method active, the C key may report "ㅊ", "Process" or
+/// "Unidentified", so fall back to the physical key code.
+fn normalize_key(key: String, code: &str) -> String {
+    match code.strip_prefix("Key") {
+        Some(letter) if key.len() != 1 => letter.to_lowercase(),
+        _ => key,
+    }
+}
+
+/// Whether the focused element needs this key. Form fields and dialogs need every key; sliders and
+/// buttons need only those that move or press them.
+fn is_needed_by_target(event: &KeyboardEvent) -> bool {
+    const MOVE: [&str; 8] =
+        ["ArrowLeft", "ArrowRight", "ArrowUp", "ArrowDown", "Home", "End", "PageUp", "PageDown"];
+    let key = event.key();
+    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+    let is_in = |selector: &str| {
+        target.as_ref().is_some_and(|target| matches!(target.closest(selector), Ok(Some(_))))
+    };
+    is_in("dialog, select, input:not([type=range])")
+        || is_in("input") && MOVE.contains(&key.as_str())
+        || is_in("button, summary") && [" ", "Enter"].contains(&key.as_str())
+}
+
+type Shortcut = Option<Box<dyn Fn()>>;
+
+fn dispatching(store: Store, action: UiAction) -> Shortcut {
+    Some(Box::new(move || store.dispatch(action.clone())))
+}
+
+fn command_shortcut(store: Store, key: &str, shift: bool) -> Shortcut {
+    match (key, shift) {
+        ("z", false) => dispatching(store, UiAction::Undo),
+        ("z" | "Z", true) => dispatching(store, UiAction::Redo),
+        _ => None,
+    }
+}
+
+fn shift_shortcut(store: Store, key: &str) -> Shortcut {
+    match key {
+        "ArrowRight" => dispatching(store, UiAction::NextKeyEvent),
+        "ArrowLeft" => dispatching(store, UiAction::PreviousKeyEvent),
+        _ => None,
+    }
+}
+
+fn plain_shortcut(store: Store, key: &str) -> Shortcut {
+    let action = move |action: UiAction| dispatching(store, action);
+    match key {
+        " " => action(play_pause_action(store)),
+        "ArrowRight" => action(UiAction::Step),
+        "ArrowLeft" => action(UiAction::Back),
+        "Home" => action(UiAction::Seek(Time::ZERO)),
+        "End" => Some(Box::new(move || go_to_end(store))),
+        "+" | "=" => action(UiAction::SetSpeed(Some(next_speed(store.speed.get_untracked(), true)))),
+        "-" => action(UiAction::SetSpeed(Some(next_speed(store.speed.get_untracked(), false)))),
+        letter if letter.len() == 1 && letter.chars().all(|c| c.is_ascii_alphabetic()) => {
+            store.letter_shortcuts.get_untracked().then(|| letter_shortcut(store, letter)).flatten()
+        }
+        "?" => Some(Box::new(move || store.overflow_open.set(true))),
+        "Escape" if store.overflow_open.get_untracked() => {
+            Some(Box::new(move || store.overflow_open.set(false)))
+        }
+        digit => {
+            let index = digit.parse::<usize>().ok().filter(|index| (1..=9).contains(index))?;
+            Some(Box::new(move || focus_nth(store, index - 1)))
+        }
+    }
+}
+
+/// Seeks to the furthest time that has been simulated.
+pub fn go_to_end(store: Store) {
+    if let Some(end) = store.frame.with_untracked(|frame| frame.as_ref().map(|frame| frame.end)) {
+        store.dispatch(UiAction::Seek(end));
+    }
+}
+
+/// The single-letter shortcuts. Users can turn them off, because speech input types whole words and
+/// would trigger them.
+fn letter_shortcut(store: Store, letter: &str) -> Shortcut {
+    match letter {
+        "c" | "C" if has_cluster(store) => Some(Box::new(move || buttons::crash_leader(store))),
+        "r" | "R" => Some(Box::new(move || buttons::retry(store))),
+        "b" | "B" => Some(Box::new(move || buttons::buy(store))),
+        "f" | "F" => Some(Box::new(toggle_full_screen)),
+        _ => None,
+    }
+}
+
+/// Whether the run has a cluster, and therefore a leader that can be crashed.
+fn has_cluster(store: Store) -> bool {
+    store.frame.with_untracked(|frame| frame.as_ref().is_none_or(Frame::has_cluster))
+}
+
+pub fn play_pause_action(store: Store) -> UiAction {
+    if store.playing.get_untracked() { UiAction::Pause } else { UiAction::Play }
+}
+
+/// The next faster or slower preset speed, or the current speed if there is none. Automatic speed counts
+/// as 1.
+fn next_speed(speed: Option<f64>, faster: bool) -> f64 {
+    let speed = speed.unwrap_or(1.0);
+    let found = match faster {
+        true => SPEEDS.into_iter().find(|offered| *offered > speed),
+        false => SPEEDS.into_iter().rev().find(|offered| *offered < speed),
+    };
+    found.unwrap_or(speed)
+}
+
+/// Focuses the server or machine with this zero-based index, if there is one.
+fn focus_nth(store: Store, index: usize) {
+    let ids = store.frame.with_untracked(|frame| frame.as_ref().map(focus_target::ids).unwrap_or_default());
+    ids.get(index).copied().into_iter().for_each(focus_server);
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn letters_work_while_an_input_method_is_on() {
+        for key in ["c", "ㅊ", "Process", "Unidentified"] {
+            assert_eq!(normalize_key(key.to_string(), "KeyC"), "c");
+        }
+        assert_eq!(normalize_key("z".to_string(), "KeyW"), "z", "a French keyboard has its Z there");
+        assert_eq!(normalize_key("ArrowLeft".to_string(), "ArrowLeft"), "ArrowLeft");
+    }
+}

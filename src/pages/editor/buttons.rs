@@ -1,0 +1,138 @@
+//! The buttons below the editor. The main button depends on the `Outcome`: it starts a hunt ("Break it
+//! for me"), stops it, goes to the next task, or shares the finished code. Hints appear beside it after
+//! a failure.
+
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+
+use super::completion::{CompletionButtons, SaveCode};
+use super::state::FAILURES_BEFORE_ANSWER;
+use super::{EditorState, Outcome};
+use crate::widgets::focus::focus_stage_if_lost;
+use crate::widgets::{BigButton, Icon};
+use model::words::plain;
+use scene::text::labels::{args, grouped};
+
+#[component]
+pub fn Buttons(editor: EditorState) -> impl IntoView {
+    let store = editor.store;
+    let kind = Memo::new(move |_| match editor.outcome.get() {
+        Outcome::Searching => 0,
+        Outcome::Passed(_) => 1,
+        Outcome::AllPassed => 3,
+        _ => 2,
+    });
+    // Changing the buttons may remove the focused one, so move the focus to the stage.
+    Effect::new(move |before: Option<()>| {
+        kind.track();
+        if before.is_some() {
+            spawn_local(async {
+                leptos::task::tick().await;
+                focus_stage_if_lost();
+            });
+        }
+    });
+    let is_useless = move || {
+        // While the code still fails in this run, a hunt would find nothing new.
+        editor.code_error.with(Option::is_some)
+            || editor.outcome.with(|outcome| matches!(outcome, Outcome::Violated(..)))
+    };
+    view! {
+        <div class="dock" class:useless=is_useless role="group" aria-label=store.text("controls.actions")>
+            {move || match kind.get() {
+                0 => {
+                    let stop = Callback::new(move |()| editor.stop_hunt());
+                    view! { <BigButton id="stop".to_string() icon="pause" name=store.text("break.stop") press=stop/> }.into_any()
+                }
+                1 => view! { <Next editor/><KeepTrying editor/> }.into_any(),
+                3 => view! { <CompletionButtons editor/> }.into_any(),
+                _ => {
+                    let search = Callback::new(move |()| editor.start_hunt());
+                    view! {
+                        <BigButton id="break".to_string() icon="crash" name=store.text("break.button") press=search/>
+                        <Hint editor/>
+                        <Show when=move || editor.save_failed.get()><SaveCode editor/></Show>
+                        <Show when=move || editor.is_imported.get()>
+                            <a class="link" href="./">{store.text("write.back-to-mine")}</a>
+                        </Show>
+                    }.into_any()
+                }
+            }}
+        </div>
+    }
+}
+
+#[component]
+fn Next(editor: EditorState) -> impl IntoView {
+    let store = editor.store;
+    let next = editor.next_task();
+    let name = match next {
+        Some(next) => {
+            let title = store.text(&format!("{}.link", next.lesson));
+            store.fill("write.next", &args([("title", plain(title))]))
+        }
+        None => store.text(if editor.is_homework() { "write.homework-end" } else { "write.end" }),
+    };
+    let press = move |_| match next {
+        Some(next) => editor.open_task(next, None),
+        None => editor.finish(),
+    };
+    view! {
+        <button type="button" class="big next" id="next" on:click=press>
+            <span>{name}</span><Icon name="on"/>
+        </button>
+    }
+}
+
+/// Offers to keep hunting in the background, since passing a finite number of runs proves nothing.
+#[component]
+fn KeepTrying(editor: EditorState) -> impl IntoView {
+    let store = editor.store;
+    let press = move |_| {
+        if let Outcome::Passed(runs) = editor.outcome.get_untracked() {
+            let task = editor.task.get_untracked();
+            editor.background_hunt.begin(
+                &editor.body.with_untracked(|body| task.function(body)),
+                Some(task),
+                runs,
+            );
+        }
+    };
+    move || {
+        match editor.background_hunt.runs_passed(Some(editor.task.get())) {
+        Some(runs) => {
+            let text = store.fill("write.trying", &args([("runs", plain(grouped(runs.into())))]));
+            view! { <p class="trying" translate="no">{text}</p> }.into_any()
+        }
+        None => view! { <button type="button" class="link" id="more" on:click=press>{store.text("write.more")}</button> }.into_any(),
+    }
+    }
+}
+
+/// Offers a hint once the code has failed, and the answer after several failures. Homework never offers
+/// the answer.
+#[component]
+fn Hint(editor: EditorState) -> impl IntoView {
+    let store = editor.store;
+    let has_failed = move || editor.counterexample.with(Option::is_some);
+    let offers_answer = move || editor.failures.get() >= FAILURES_BEFORE_ANSWER && !editor.is_homework();
+    let hint = move || {
+        match editor.has_hint.get() {
+        true => view! { <p class="tip" aria-live="polite">{store.text(&format!("write.tip.{}", editor.task.get().name()))}</p> }.into_any(),
+        false => {
+            let press = move |_| editor.has_hint.set(true);
+            view! { <button type="button" class="link" id="hint" on:click=press>{store.text("write.hint")}</button> }.into_any()
+        }
+    }
+    };
+    view! {
+        <Show when=has_failed>
+            {hint}
+            <Show when=offers_answer>
+                <button type="button" class="link" id="answer" on:click=move |_| editor.show_answer()>
+                    {store.text("write.answer")}
+                </button>
+            </Show>
+        </Show>
+    }
+}

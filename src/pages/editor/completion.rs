@@ -1,0 +1,101 @@
+//! The editor's completion screen, shown once every task has passed. It draws a card with the user's
+//! code, and has buttons to share the card, download the code, or submit it as homework.
+
+use leptos::prelude::*;
+use wasm_bindgen_futures::spawn_local;
+
+use super::EditorState;
+use crate::browser::{files, image_export};
+use crate::share::{public_url_of, share_or_copy};
+use crate::widgets::BigButton;
+use crate::widgets::shapes::ShapeGroup;
+use model::words::plain;
+use scene::editor::share_card;
+use scene::editor::tasks::TASKS;
+use scene::stage::layout::{Form, Layout};
+use scene::text::labels::{args, grouped};
+
+#[component]
+pub fn Completion(editor: EditorState) -> impl IntoView {
+    let store = editor.store;
+    let code = editor.program();
+    let revealed = editor.revealed_names();
+    let shapes = Signal::derive(move || {
+        let card_caption = card_caption(editor);
+        store.frame.with(|frame| {
+            let Some(frame) = frame else { return Vec::new() };
+            let servers = scene::stage::draw(frame, &Layout::of(frame, Form::Home)).servers;
+            store.words.with_value(|words| share_card::card(&code, &revealed, &servers, &card_caption, words))
+        })
+    });
+    view! {
+        <div class="own" node_ref=editor.card>
+            <svg class="cluster still" viewBox=format!("0 0 {} {}", share_card::WIDTH, share_card::HEIGHT) role="img" aria-label=move || card_caption(editor)>
+                <ShapeGroup class="my-code" shapes=shapes/>
+            </svg>
+            // Omit this link in homework, because the first task may not be part of the assignment.
+            {(!editor.is_homework()).then(|| view! { <a class="gold" href=format!("#{}", TASKS[0].name())>{store.text("write.yours")}</a> })}
+        </div>
+    }
+}
+
+/// The card's caption, with the live number of runs that the background hunt has completed.
+fn card_caption(editor: EditorState) -> String {
+    let runs = editor.background_hunt.runs_passed(None).unwrap_or(0);
+    editor.store.fill("write.survived", &args([("runs", plain(grouped(runs.into())))]))
+}
+
+/// Downloads all functions as a file.
+fn save(editor: EditorState) {
+    let saved = files::text_blob(&editor.program(), "text/plain")
+        .and_then(|blob| files::download("my-raft.txt", &blob));
+    if saved.is_ok() && editor.is_homework() {
+        editor.store.notice.set(Some(editor.store.text("write.saved")));
+    }
+}
+
+#[component]
+pub fn SaveCode(editor: EditorState) -> impl IntoView {
+    let name = editor.store.text("write.save");
+    view! { <button type="button" class="link" id="save-code" on:click=move |_| save(editor)>{name}</button> }
+}
+
+#[component]
+pub fn CompletionButtons(editor: EditorState) -> impl IntoView {
+    let store = editor.store;
+    let send = Callback::new(move |()| {
+        let svg = editor.card.get_untracked().and_then(|card| card.query_selector("svg").ok().flatten());
+        let Some(svg) = svg else { return };
+        let text = untrack(|| card_caption(editor));
+        spawn_local(async move {
+            let picture = match image_export::export_svg(&svg) {
+                Some((svg, size)) => image_export::png(&svg, size).await.ok(),
+                None => None,
+            };
+            // The link does not contain the code, which would give the answers away.
+            share_or_copy(store, text, public_url_of("write/"), picture).await;
+        });
+    });
+    let copy = move |_| {
+        editor.share(move |shared| {
+            let link = shared.link().unwrap_or(shared.file);
+            spawn_local(async move {
+                let is_copied = files::copy_text(link.clone()).await.is_ok();
+                store.notice.set(Some(if is_copied { store.text("share.copied") } else { link }));
+            });
+        })
+    };
+    let copy = view! { <button type="button" class="link" id="copy-code" on:click=copy>{store.text("write.copy-code")}</button> };
+    match editor.is_homework() {
+        true => {
+            let submit = Callback::new(move |()| save(editor));
+            view! { <BigButton id="hand-in".to_string() icon="share" name=store.text("write.hand-in") press=submit/>{copy} }.into_any()
+        }
+        false => view! {
+            <BigButton id="send".to_string() icon="share" name=store.text("write.send") press=send/>
+            <SaveCode editor/>
+            {copy}
+        }
+        .into_any(),
+    }
+}

@@ -1,0 +1,98 @@
+//! The heading of the editor page. It describes the current `Outcome`, such as the progress of a hunt or
+//! the promise that the code broke, with a goal or the failing steps below it.
+
+use leptos::prelude::*;
+
+use super::text::with_bold;
+use super::{EditorState, Outcome};
+use crate::store::hunt::HuntState;
+use model::time::Time;
+use model::wire::{HuntStatus, Violation};
+use model::words::plain;
+use scene::text::commands;
+use scene::text::labels::{args, grouped};
+use scene::text::promises::visible_promise;
+
+#[component]
+pub fn Heading(editor: EditorState) -> impl IntoView {
+    let store = editor.store;
+    let hunt_state = store.hunt_client.with_value(|client| client.state);
+    let text = move |key: &str| store.text(key);
+    let runs = move |key: &str, runs: u32| store.fill(key, &args([("runs", plain(grouped(runs.into())))]));
+    let headline = Memo::new(move |_| match editor.outcome.get() {
+        _ if editor.code_error.with(Option::is_some) => text("write.your-turn"),
+        Outcome::Running => text("write.heading"),
+        Outcome::Searching => match hunt_state.get() {
+            HuntState::Running(HuntStatus { counterexample: Some(_), passed, .. })
+            | HuntState::Ended(HuntStatus { counterexample: Some(_), passed, .. }) => match passed {
+                0 => text("write.found-at-once"),
+                _ => runs("write.found", passed),
+            },
+            HuntState::Running(HuntStatus { passed, .. }) => runs("write.searching", passed),
+            _ => runs("write.searching", 0),
+        },
+        Outcome::Violated(Violation { promise, .. }) => {
+            let task = editor.task.get();
+            // The expected failure of a task's starter code has its own headline.
+            let is_first = editor.body.with(|body| *body == task.starter_code()) && promise == task.breaks;
+            text(&if is_first {
+                format!("write.cost.{}", task.name())
+            } else if let Some(key) = task.specific_verdict(promise) {
+                key.to_string()
+            } else {
+                // Read the frame untracked: it is at the violation now, and the headline must not change
+                // when the user rewinds.
+                let seen = store
+                    .frame
+                    .with_untracked(|frame| Some(visible_promise(promise, &frame.as_ref()?.clients)));
+                format!("write.harmed.{}", seen.unwrap_or(promise))
+            })
+        }
+        Outcome::Fixed => text("write.mended"),
+        Outcome::Passed(so_far) => runs("write.held", so_far),
+        Outcome::AllPassed => text(if editor.is_homework() { "write.homework-done" } else { "write.mine" }),
+    });
+    let below = move || match editor.outcome.get() {
+        _ if editor.code_error.with(Option::is_some) => {
+            view! { <p class="goal">{text("write.waiting")}</p> }.into_any()
+        }
+        Outcome::Running => {
+            let (nth, of) = editor.task_position();
+            let position = args([("nth", plain(nth)), ("of", plain(of))]);
+            let goal =
+                if editor.is_homework() { store.fill("write.place", &position) } else { text("write.goal") };
+            view! { <p class="goal">{goal}</p> }.into_any()
+        }
+        Outcome::Searching => ().into_any(),
+        Outcome::AllPassed => {
+            let all =
+                (!editor.is_homework()).then(|| view! { <p class="goal">{text("write.all-yours")}</p> });
+            all.into_any()
+        }
+        Outcome::Violated(..) => view! { <Steps editor/> }.into_any(),
+        Outcome::Fixed => view! { <p class="goal">{text("write.and-the-others")}</p> }.into_any(),
+        Outcome::Passed(_) => {
+            let called = text(&format!("write.called.{}", editor.task.get().name()));
+            view! { <p class="called">{with_bold(&called)}</p> }.into_any()
+        }
+    };
+    view! {
+        <div class="outcome" class:wide=move || editor.outcome.with(|outcome| *outcome == Outcome::Searching)>
+            <div role="status"><h1 id="heading" prop:textContent=headline></h1></div>
+            {below}
+        </div>
+    }
+}
+
+/// The steps of the counterexample.
+#[component]
+fn Steps(editor: EditorState) -> impl IntoView {
+    let commands = editor
+        .counterexample
+        .get_untracked()
+        .map(|counterexample| counterexample.steps().to_vec())
+        .unwrap_or_default();
+    let steps = editor.store.words.with_value(|words| commands::told(&commands, words));
+    let step = |(_, text): (Time, String)| view! { <li class="done" prop:textContent=text></li> };
+    view! { <ol>{steps.into_iter().map(step).collect_view()}</ol> }
+}

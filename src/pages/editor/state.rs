@@ -1,0 +1,598 @@
+//! The state and logic of the editor page: the current task, the user's code with its undo history, and
+//! the outcome of testing it. All editor components share one `EditorState`.
+//!
+//! Each edit is saved and sent to the simulation. A hunt then either finds a counterexample, against
+//! which further edits are tested, or finds none, which passes the task.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+use std::time::Duration;
+
+use leptos::html::{Div, Textarea};
+use leptos::leptos_dom::helpers::TimeoutHandle;
+use leptos::prelude::*;
+use wasm_bindgen::JsValue;
+
+use super::background_hunt::BackgroundHunt;
+use super::storage::{self, StoredItem};
+use crate::browser::settings::{Settings, is_embedded};
+use crate::browser::shared_run;
+use crate::player::Player;
+use crate::store::Store;
+use crate::store::hunt::{HuntBudget, HuntState};
+use crate::store::types::SharedRun;
+use crate::widgets::frame_memo;
+use model::decisions::Decision;
+use model::frame::Evaluation;
+use model::rules::Rule;
+use model::time::Time;
+use model::wire::{CodeError, Counterexample, HuntStatus, Start, Violation};
+use scene::editor::tasks::{TASKS, Task, bodies, source_file};
+use scene::text::promises::worst;
+
+/// The debounce delay before typed code is compiled, so that errors do not appear in the middle of a
+/// word.
+const DEBOUNCE: Duration = Duration::from_millis(600);
+
+/// How long the crowd shows the affected customer before the counterexample opens.
+const COUNTEREXAMPLE_DELAY: Duration = Duration::from_millis(1_200);
+
+const HUNT_BUDGET: HuntBudget = HuntBudget { runs: 20_000, ms: 6_000.0 };
+
+pub const FAILURES_BEFORE_ANSWER: u32 = 3;
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum Outcome {
+    /// The cluster is running the code, and no violation has been found.
+    Running,
+    Searching,
+    /// The code breaks a promise in the run that is shown.
+    Violated(Violation),
+    /// The code was edited after a failure, and now passes that counterexample.
+    Fixed,
+    /// A hunt of this many runs found no violation.
+    Passed(u32),
+    /// Every task has passed, and the cluster runs all of the user's functions together.
+    AllPassed,
+}
+
+#[derive(Clone, Copy)]
+pub struct EditorState {
+    pub store: Store,
+    player: StoredValue<Rc<Player>, LocalStorage>,
+    pub task: RwSignal<&'static Task>,
+    /// The body of the function that is being edited.
+    pub body: RwSignal<String>,
+    /// The body that the servers are running. It lags behind `body` while the user types.
+    running_body: RwSignal<String>,
+    /// The bodies of all functions that the user has edited.
+    bodies: StoredValue<BTreeMap<Decision, String>>,
+    /// For each function, the last body that passed a hunt.
+    passed: StoredValue<BTreeMap<Decision, String>>,
+    /// The functions whose answers the user has revealed.
+    revealed: StoredValue<BTreeSet<Decision>>,
+    /// The code came from a link or a file. It is never saved, so that it cannot overwrite the user's
+    /// own.
+    pub is_imported: RwSignal<bool>,
+    /// Saving to `localStorage` failed, so the page offers a download instead.
+    pub save_failed: RwSignal<bool>,
+    pub code_error: RwSignal<Option<CodeError>>,
+    pub outcome: RwSignal<Outcome>,
+    /// The counterexample for the current task. Every edit is tested against it.
+    pub counterexample: RwSignal<Option<Counterexample>>,
+    /// The body that failed in the counterexample.
+    failed_body: StoredValue<String>,
+    pub failures: RwSignal<u32>,
+    pub has_hint: RwSignal<bool>,
+    /// The undo stack of bodies.
+    pub undo_stack: RwSignal<Vec<String>>,
+    /// The redo stack of bodies.
+    redo_stack: StoredValue<Vec<String>>,
+    /// Keeps testing code that has passed.
+    pub background_hunt: BackgroundHunt,
+    /// The text area that holds the code.
+    pub textarea: NodeRef<Textarea>,
+    /// The completion card.
+    pub card: NodeRef<Div>,
+    /// The debounce timer, which is set while the user types.
+    debounce_timer: StoredValue<Option<TimeoutHandle>>,
+    /// Incremented on every change of the code or the task, so that stale worker responses can be
+    /// ignored.
+    revision: StoredValue<u32>,
+}
+
+impl EditorState {
+    pub fn new(store: Store, player: Rc<Player>) -> EditorState {
+        // If the link was unreadable, the page has fallen back to the user's own code, which must not be
+        // treated as imported.
+        let rules = player.start().rules;
+        let own = store.settings.with_value(|settings| initial_start(settings, 0).rules);
+        let imported =
+            if shared_run().is_some() && rules != own { bodies_in_rules(&rules) } else { BTreeMap::new() };
+        let is_imported = !imported.is_empty();
+        let task = imported.keys().next().map(|decision| Task::of(*decision));
+        let task = task.unwrap_or_else(|| store.settings.with_value(first_task));
+        let all = |text| {
+            let stored = Decision::ALL
+                .into_iter()
+                .filter_map(move |decision| Some((decision, storage::read(text, decision)?)));
+            if is_imported { BTreeMap::new() } else { stored.collect::<BTreeMap<_, _>>() }
+        };
+        let bodies = if is_imported { imported } else { all(StoredItem::Body) };
+        let body = bodies.get(&task.decision).cloned().unwrap_or_else(|| task.starter_code());
+        EditorState {
+            store,
+            player: StoredValue::new_local(player),
+            task: RwSignal::new(task),
+            body: RwSignal::new(body),
+            running_body: RwSignal::default(),
+            bodies: StoredValue::new(bodies),
+            passed: StoredValue::new(all(StoredItem::Passed)),
+            revealed: StoredValue::new(all(StoredItem::Revealed).into_keys().collect()),
+            is_imported: RwSignal::new(is_imported),
+            save_failed: RwSignal::new(false),
+            code_error: RwSignal::new(None),
+            outcome: RwSignal::new(Outcome::Running),
+            counterexample: RwSignal::new(None),
+            failed_body: StoredValue::default(),
+            failures: RwSignal::new(0),
+            has_hint: RwSignal::new(false),
+            undo_stack: RwSignal::new(Vec::new()),
+            redo_stack: StoredValue::default(),
+            background_hunt: BackgroundHunt::new(),
+            textarea: NodeRef::new(),
+            card: NodeRef::new(),
+            debounce_timer: StoredValue::new(None),
+            revision: StoredValue::new(0),
+        }
+    }
+
+    /// Installs the effects and listeners that react to hunts, violations and URL changes. Call this
+    /// after the views are mounted.
+    pub fn install_effects(&self) {
+        self.watch_hunt();
+        self.background_hunt.watch(*self);
+        self.pause_at_violation();
+        self.watch_for_violations();
+        if self.is_imported.get_untracked() {
+            self.store.notice.set(Some(self.store.text("write.opened")));
+        }
+        let editor = *self;
+        window_event_listener_untyped("hashchange", move |_| {
+            let is_shown = |task: &Task| {
+                editor.task.get_untracked().decision == task.decision
+                    && editor.outcome.get_untracked() != Outcome::AllPassed
+            };
+            let task = task_in_url().filter(|task| !is_shown(task));
+            task.into_iter().for_each(|task| editor.open_task(task, None));
+        });
+    }
+
+    /// Starts running the code. A user who has passed every task sees the completion card, unless the
+    /// URL names a task or the page is embedded.
+    pub fn begin(&self) {
+        let is_done = !is_embedded() && task_in_url().is_none() && self.next_task().is_none();
+        if is_done { self.finish() } else { self.recompile() }
+    }
+
+    /// Imports the functions from a saved file.
+    pub fn import_file(&self, text: Option<String>) {
+        let imported = BTreeMap::from_iter(bodies(&text.unwrap_or_default()));
+        let Some(decision) = imported.keys().next().copied() else {
+            return self.store.notice.set(Some(self.store.text("share.no-file")));
+        };
+        self.bodies.set_value(imported);
+        self.passed.set_value(BTreeMap::new());
+        self.revealed.set_value(BTreeSet::new());
+        self.is_imported.set(true);
+        self.store.notice.set(Some(self.store.text("write.opened")));
+        self.open_task(Task::of(decision), None);
+    }
+
+    fn body_of(&self, task: &Task) -> String {
+        self.bodies
+            .with_value(|bodies| bodies.get(&task.decision).cloned())
+            .unwrap_or_else(|| task.starter_code())
+    }
+
+    /// The source code of all tasks on this page.
+    pub fn program(&self) -> String {
+        let all = self.tasks().into_iter().map(|task| (task, self.body_of(task)));
+        source_file(&all.collect::<Vec<_>>())
+    }
+
+    /// The names of the functions whose answers the user has revealed.
+    pub fn revealed_names(&self) -> Vec<&'static str> {
+        self.revealed
+            .with_value(|revealed| revealed.iter().map(|decision| decision.signature().name).collect())
+    }
+
+    /// The current function with its signature, as it is sent to the simulation.
+    fn code(&self) -> String {
+        self.body.with_untracked(|body| self.task.get_untracked().function(body))
+    }
+
+    /// The evaluation to show: the one that caused the violation, or else the newest. `None` until the
+    /// servers have run the latest code.
+    pub fn evaluation(&self) -> Memo<Option<Evaluation>> {
+        let (editor, newest) = (*self, frame_memo(self.store, |frame| (frame.at, frame.evaluation.clone())));
+        Memo::new(move |_| {
+            let (now, newest) = newest.get()?;
+            let evaluation = match editor.outcome.get() {
+                Outcome::Violated(violation) if now >= violation.at => violation.evaluation.or(newest),
+                _ => newest,
+            };
+            let is_current =
+                editor.body.with(|body| editor.running_body.with(|running_body| body == running_body));
+            evaluation.filter(|evaluation| is_current && evaluation.decision == editor.task.get().decision)
+        })
+    }
+
+    /// Cancels the debounce timer and the hunt, and returns a new revision, which makes all pending
+    /// responses stale.
+    fn invalidate_pending(&self) -> u32 {
+        if let Some(timer) = self.debounce_timer.try_update_value(Option::take).flatten() {
+            timer.clear();
+        }
+        self.store.hunt_client.with_value(|client| client.reset());
+        self.revision.update_value(|revision| *revision += 1);
+        self.revision.get_value()
+    }
+
+    fn set_body(&self, body: String) {
+        self.invalidate_pending();
+        let decision = self.task.get_untracked().decision;
+        self.bodies.update_value(|bodies| drop(bodies.insert(decision, body.clone())));
+        if !self.is_imported.get_untracked() && !storage::write(StoredItem::Body, decision, &body) {
+            self.save_failed.set(true);
+            self.store.notice.set(Some(self.store.text("write.not-kept")));
+        }
+        self.code_error.set(None);
+        self.body.set(body);
+    }
+
+    /// Saves the edit and recompiles after a debounce.
+    pub fn on_input(&self, body: String) {
+        if self.debounce_timer.with_value(Option::is_none) {
+            self.redo_stack.set_value(Vec::new());
+            self.push_undo();
+        }
+        self.set_body(body);
+        let editor = *self;
+        self.debounce_timer.set_value(set_timeout_with_handle(move || editor.recompile(), DEBOUNCE).ok());
+    }
+
+    /// Replaces the body and recompiles immediately. Used for edits made with a button.
+    pub fn replace_body(&self, body: String) {
+        if self.body.with_untracked(|before| *before != body) {
+            self.redo_stack.set_value(Vec::new());
+            self.push_undo();
+            self.set_body(body);
+            self.recompile();
+        }
+    }
+
+    /// Inserts a name at the caret.
+    pub fn insert(&self, name: &str) {
+        let Some(textarea) = self.textarea.get_untracked() else { return };
+        let caret = textarea.selection_start().ok().flatten().unwrap_or(0);
+        let end = textarea.selection_end().ok().flatten().unwrap_or(caret);
+        if textarea.set_range_text_with_start_and_end_and_mode(name, caret, end, "end").is_ok() {
+            let _ = textarea.focus();
+            self.on_input(textarea.value());
+        }
+    }
+
+    /// Pushes the current body onto the undo stack.
+    fn push_undo(&self) {
+        self.undo_stack.update(|undo_stack| undo_stack.push(self.body.get_untracked()));
+    }
+
+    pub fn undo(&self) {
+        if let Some(before) = self.undo_stack.try_update(Vec::pop).flatten() {
+            self.redo_stack.update_value(|redo_stack| redo_stack.push(self.body.get_untracked()));
+            self.set_body(before);
+            self.recompile();
+        }
+    }
+
+    pub fn redo(&self) {
+        if let Some(after) = self.redo_stack.try_update_value(Vec::pop).flatten() {
+            self.push_undo();
+            self.set_body(after);
+            self.recompile();
+        }
+    }
+
+    /// Resets the body to the task's starter code. This can be undone.
+    pub fn reset_to_starter(&self) {
+        self.replace_body(self.task.get_untracked().starter_code());
+    }
+
+    pub fn show_answer(&self) {
+        let task = self.task.get_untracked();
+        self.revealed.update_value(|revealed| {
+            revealed.insert(task.decision);
+        });
+        if !self.is_imported.get_untracked() {
+            storage::write(StoredItem::Revealed, task.decision, "1");
+        }
+        self.replace_body(task.solution());
+    }
+
+    /// Compiles the code and has the servers run it, in the counterexample if there is one and otherwise
+    /// in the current run.
+    pub fn recompile(&self) {
+        let (editor, revision) = (*self, self.invalidate_pending());
+        let (player, before) = (self.player.get_value(), self.counterexample.get_untracked());
+        let handle = Rc::clone(&player);
+        player.run_user_code(self.code(), before, move |result| {
+            if editor.revision.get_value() != revision {
+                return;
+            }
+            let violation = match result {
+                Ok(violation) => violation,
+                Err(code_error) => {
+                    handle.pause();
+                    return editor.code_error.set(Some(code_error));
+                }
+            };
+            let body = editor.body.get_untracked();
+            let is_fixed = editor.counterexample.with_untracked(Option::is_some)
+                && editor.failed_body.get_value() != body;
+            editor.code_error.set(None);
+            editor.running_body.set(body);
+            if violation.is_some() {
+                handle.pause()
+            } else {
+                handle.play()
+            }
+            editor.outcome.set(match violation {
+                Some(violation) => Outcome::Violated(violation),
+                None if is_fixed => Outcome::Fixed,
+                None => Outcome::Running,
+            });
+        });
+    }
+
+    /// Starts a hunt for a counterexample, provided that the code compiles.
+    pub fn start_hunt(&self) {
+        let (editor, revision, code) = (*self, self.invalidate_pending(), self.code());
+        let player = self.player.get_value();
+        player.pause();
+        player.run_user_code(code.clone(), None, move |result| match result {
+            _ if editor.revision.get_value() != revision => {}
+            Err(code_error) => editor.code_error.set(Some(code_error)),
+            Ok(_) => {
+                let seed = editor.task.get_untracked().seed;
+                let start = Start { seed, rules: vec![Rule::written(&code)], ..Start::default() };
+                editor.outcome.set(Outcome::Searching);
+                editor.store.hunt_client.with_value(|client| client.begin(start, HUNT_BUDGET));
+            }
+        });
+    }
+
+    fn watch_hunt(&self) {
+        let editor = *self;
+        let hunt_state = self.store.hunt_client.with_value(|client| client.state);
+        Effect::new(move |_| match hunt_state.get() {
+            HuntState::Ended(HuntStatus { counterexample: Some(_), .. }) => {
+                let reduced_motion = editor.store.settings.with_value(|settings| settings.reduced_motion);
+                set_timeout(
+                    move || editor.open_found_counterexample(),
+                    if reduced_motion { Duration::ZERO } else { COUNTEREXAMPLE_DELAY },
+                );
+            }
+            HuntState::Ended(HuntStatus { runs, counterexample: None, .. }) => {
+                let (decision, body) = (editor.task.get_untracked().decision, editor.body.get_untracked());
+                if !editor.is_imported.get_untracked() {
+                    storage::write(StoredItem::Passed, decision, &body);
+                }
+                editor.passed.update_value(|passed| drop(passed.insert(decision, body)));
+                editor.outcome.set(Outcome::Passed(runs));
+            }
+            _ => {}
+        });
+    }
+
+    /// Opens the counterexample that the hunt found. Called after a short delay, or immediately on a
+    /// click.
+    pub fn open_found_counterexample(&self) {
+        let hunt_state = self.store.hunt_client.with_value(|client| client.state);
+        if let HuntState::Ended(HuntStatus { counterexample: Some(counterexample), .. }) =
+            hunt_state.get_untracked()
+        {
+            self.failures.update(|failures| *failures += 1);
+            self.load_counterexample(counterexample);
+        }
+    }
+
+    /// Stops the hunt, but keeps any counterexample that it has found.
+    pub fn stop_hunt(&self) {
+        let hunt_state = self.store.hunt_client.with_value(|client| client.state);
+        match hunt_state.get_untracked() {
+            HuntState::Ended(HuntStatus { counterexample: Some(_), .. }) => self.open_found_counterexample(),
+            // The counterexample is being shrunk and will open shortly.
+            HuntState::Running(HuntStatus { counterexample: Some(_), .. }) => {}
+            _ => self.recompile(),
+        }
+    }
+
+    fn load_counterexample(&self, counterexample: Counterexample) {
+        self.failed_body.set_value(self.body.get_untracked());
+        self.counterexample.set(Some(counterexample));
+        self.recompile();
+    }
+
+    /// Pauses a replayed counterexample when it reaches the violation.
+    fn pause_at_violation(&self) {
+        let (editor, now) = (*self, frame_memo(self.store, |frame| frame.at));
+        Effect::new(move |before: Option<Option<Time>>| {
+            let now = now.get();
+            if let Outcome::Violated(Violation { at, .. }) = editor.outcome.get_untracked()
+                && before.flatten() < Some(at)
+                && now >= Some(at)
+            {
+                editor.player.with_value(Player::pause);
+            }
+            now
+        });
+    }
+
+    /// Reports a violation that occurs during ordinary playback, outside a hunt.
+    fn watch_for_violations(&self) {
+        let (editor, worst) =
+            (*self, frame_memo(self.store, |frame| Some((worst(&frame.promises)?.name, frame.at))));
+        Effect::new(move |_| {
+            let Some((promise, now)) = worst.get().flatten() else { return };
+            if matches!(editor.outcome.get_untracked(), Outcome::Running | Outcome::Fixed) {
+                let violation = Violation { promise, at: now + promise.display_delay(), evaluation: None };
+                editor.outcome.set(Outcome::Violated(violation));
+            }
+        });
+    }
+
+    /// Switches to a task. Pass a counterexample to reopen a task that had passed but failed in the
+    /// background hunt.
+    pub fn open_task(&self, task: &'static Task, counterexample: Option<Counterexample>) {
+        let (editor, revision) = (*self, self.invalidate_pending());
+        self.task.set(task);
+        self.body.set(self.body_of(task));
+        self.code_error.set(None);
+        self.counterexample.set(None);
+        self.failures.set(0);
+        self.has_hint.set(false);
+        self.undo_stack.set(Vec::new());
+        self.redo_stack.set_value(Vec::new());
+        self.outcome.set(Outcome::Running);
+        set_url_fragment(task.name());
+        if let Some(counterexample) = counterexample {
+            return self.load_counterexample(counterexample);
+        }
+        let player = self.player.get_value();
+        let start = Start { rules: vec![Rule::written(&self.code())], ..Start::home(player.start().seed) };
+        player.load_from(start, move |_| {
+            if editor.revision.get_value() == revision {
+                editor.recompile();
+            }
+        });
+    }
+
+    /// Runs all functions together, starts a background hunt on them, and shows the completion card.
+    pub fn finish(&self) {
+        let (editor, revision, code) = (*self, self.invalidate_pending(), self.program());
+        let player = self.player.get_value();
+        let start = Start { rules: vec![Rule::written(&code)], ..Start::home(player.start().seed) };
+        let handle = Rc::clone(&player);
+        set_url_fragment("");
+        player.load_from(start, move |_| {
+            let playing = Rc::clone(&handle);
+            handle.run_user_code(code.clone(), None, move |result| match result {
+                _ if editor.revision.get_value() != revision => {}
+                Err(code_error) => editor.open_task(task_at(&code, code_error.range.0 as usize), None),
+                Ok(_) => {
+                    editor.background_hunt.begin(&code, None, 0);
+                    editor.outcome.set(Outcome::AllPassed);
+                    playing.play();
+                }
+            });
+        });
+    }
+
+    /// Replays a counterexample for the combined functions, and opens the task whose function caused the
+    /// violation.
+    pub fn open_failing_task(&self, counterexample: Counterexample) {
+        let (editor, revision, run) = (*self, self.invalidate_pending(), counterexample.clone());
+        self.player.get_value().run_user_code(self.program(), Some(counterexample), move |result| {
+            let evaluation = result.ok().flatten().and_then(|violation| violation.evaluation);
+            if let Some(evaluation) = evaluation.filter(|_| editor.revision.get_value() == revision) {
+                editor.open_task(Task::of(evaluation.decision), Some(run));
+            }
+        });
+    }
+
+    /// Exports the current run, which includes the code.
+    pub fn share(&self, then: impl FnOnce(SharedRun) + 'static) {
+        self.player.with_value(|player| player.share(then));
+    }
+
+    fn tasks(&self) -> Vec<&'static Task> {
+        self.store.settings.with_value(assigned_tasks)
+    }
+
+    /// The first task, starting from the current one, whose code has not passed. `None` if all have
+    /// passed.
+    pub fn next_task(&self) -> Option<&'static Task> {
+        let (all, here) = (self.tasks(), self.task.get_untracked().decision);
+        let is_open = |task: &&&Task| {
+            self.passed.with_value(|passed| passed.get(&task.decision) != Some(&self.body_of(task)))
+        };
+        let index = all.iter().position(|task| task.decision == here).unwrap_or(0);
+        all[index..].iter().chain(&all[..index]).find(is_open).copied()
+    }
+
+    /// The one-based number of the current task, and the number of tasks.
+    pub fn task_position(&self) -> (usize, usize) {
+        let (all, here) = (self.tasks(), self.task.get().decision);
+        (
+            all.iter().position(|task| task.decision == here).map_or(1, |task_position| task_position + 1),
+            all.len(),
+        )
+    }
+
+    /// Whether a lecturer has selected the tasks in the URL. Answers cannot be revealed then.
+    pub fn is_homework(&self) -> bool {
+        self.store.settings.with_value(|settings| !settings.tasks.is_empty())
+    }
+}
+
+/// Extracts the function bodies from a shared run's rules.
+fn bodies_in_rules(rules: &[Rule]) -> BTreeMap<Decision, String> {
+    let code = rules.iter().find(|rule| matches!(rule, Rule::Written(_)));
+    code.map(|rule| bodies(rule.value())).into_iter().flatten().collect()
+}
+
+/// All tasks, unless a lecturer has chosen some.
+fn assigned_tasks(settings: &Settings) -> Vec<&'static Task> {
+    let assigned_tasks = &settings.tasks;
+    TASKS.iter().filter(|task| assigned_tasks.is_empty() || assigned_tasks.contains(&task.decision)).collect()
+}
+
+/// The task named by the URL fragment.
+fn task_in_url() -> Option<&'static Task> {
+    let hash = window().location().hash().ok()?;
+    Decision::named(hash.trim_start_matches('#')).map(Task::of)
+}
+
+/// Writes the task's name into the URL fragment, so that a reload returns to it. An empty name returns
+/// to the completion card.
+fn set_url_fragment(name: &str) {
+    if let Ok(history) = window().history() {
+        // This fails in a sandboxed iframe without an origin.
+        let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&format!("#{name}")));
+    }
+}
+
+/// The task named in the URL, or else the first one that has not passed.
+fn first_task(settings: &Settings) -> &'static Task {
+    let all = assigned_tasks(settings);
+    let named = task_in_url().filter(|named| all.iter().any(|task| task.decision == named.decision));
+    let is_open = |task: &&&'static Task| {
+        let passed = storage::read(StoredItem::Passed, task.decision);
+        passed.is_none() || passed != storage::read(StoredItem::Body, task.decision)
+    };
+    named.or_else(|| all.iter().find(is_open).or(all.first()).copied()).unwrap_or(&TASKS[0])
+}
+
+/// The task whose function contains this byte offset of `code`.
+fn task_at(code: &str, at: usize) -> &'static Task {
+    let begins = |task: &&Task| code.find(&task.decision.signature().header()).filter(|begin| *begin <= at);
+    TASKS.iter().filter(|task| begins(task).is_some()).max_by_key(begins).unwrap_or(&TASKS[0])
+}
+
+/// The run with which the page opens.
+pub fn initial_start(settings: &Settings, seed: u32) -> Start {
+    let task = first_task(settings);
+    let body = storage::read(StoredItem::Body, task.decision).unwrap_or_else(|| task.starter_code());
+    Start { rules: vec![Rule::written(&task.function(&body))], ..Start::home(seed) }
+}

@@ -1,0 +1,163 @@
+//! The editable rule on the home page. Pressing its highlighted word swaps in a wrong one and starts a
+//! hunt. The counterexample then plays beside the correct run, with a button to share it.
+
+use leptos::prelude::*;
+use wasm_bindgen_futures::spawn_local;
+
+use crate::browser::fresh_saboteur_seed;
+use crate::browser::history::go_back;
+use crate::browser::settings::{attribute, language_root};
+use crate::share::{public_url_of, share_or_copy};
+use crate::store::hunt::HuntState;
+use crate::store::types::ChangedWord;
+use crate::store::{Store, UiAction};
+use crate::widgets::{BigButton, Icon, frame_memo};
+use model::frame::{Answer, Frame};
+use model::wire::HuntStatus;
+use scene::rulebook::home_rule::{self, WRONG_CHOICES, WrongChoice};
+
+impl ChangedWord {
+    /// The wrong word preset by a shared page, such as `/one-of-five/`.
+    pub fn from_page() -> Option<ChangedWord> {
+        let id = attribute("data-word")?;
+        let word = WRONG_CHOICES.iter().find(|word| word.id == id)?;
+        Some(ChangedWord { word, is_from_link: true })
+    }
+
+    /// The text key of the headline, which depends on whether a promise has been broken yet.
+    pub fn key(&self, has_violation: bool) -> String {
+        match (self.is_from_link, has_violation) {
+            (true, _) => format!("{}.friend", self.word.id),
+            (false, true) => format!("{}.you", self.word.id),
+            (false, false) => "home.changed".to_string(),
+        }
+    }
+}
+
+/// The next word in the cycle. `None` stands for the correct word.
+fn next_word(word: Option<ChangedWord>) -> Option<&'static WrongChoice> {
+    word.map_or(WRONG_CHOICES.first(), |changed| changed.word.next())
+}
+
+/// Shows the rule, "Sold, once saved by three of five servers." Until the first purchase completes, it
+/// shows an introduction instead.
+#[component]
+pub fn EditableRule(store: Store) -> impl IntoView {
+    let hunt_state = store.hunt_client.with_value(|client| client.state);
+    Effect::new(move |_| {
+        if let HuntState::Ended(HuntStatus { counterexample: Some(counterexample), .. }) = hunt_state.get() {
+            store.dispatch(UiAction::PlayCounterexample(counterexample));
+        }
+    });
+    window_event_listener_untyped("popstate", move |_| {
+        // Following a link to an anchor also fires `popstate`, but must not leave the counterexample.
+        if store.counterexample.with_untracked(Option::is_some)
+            && window().location().hash().unwrap_or_default().is_empty()
+        {
+            store.dispatch(UiAction::ChangeWord(None));
+        }
+    });
+    let has_bought = frame_memo(store, |frame| {
+        let mut requests = frame.clients.iter().flat_map(|client| &client.requests);
+        requests.any(|request| request.answer == Some(Answer::Done))
+    });
+    // The URL may have set wrong rules, in which case the sentence would be false.
+    let is_right = frame_memo(store, |frame| frame.rules.wrong().is_empty());
+    let is_free_play = move || store.counterexample.with(Option::is_none) && store.lesson.get().is_none();
+    let is_shown = Memo::new(move |_| is_free_play() && is_right.get() == Some(true));
+    move || {
+        is_shown.get().then(|| match has_bought.get() {
+            Some(true) => view! { <Sentence store/> }.into_any(),
+            _ => view! { <div class="rule"><p class="goal">{store.text("home.goal")}</p></div> }.into_any(),
+        })
+    }
+}
+
+#[component]
+fn Sentence(store: Store) -> impl IntoView {
+    let text = store.text("home.rule");
+    let (before, after) = text.split_once("{word}").unwrap_or((&text, ""));
+    // Keep a Korean particle on the same line as the word that it follows.
+    let (ending, after) = after.split_at(after.find(' ').unwrap_or(after.len()));
+    let [before, ending, after] = [before, ending, after].map(str::to_string);
+    let press = move |_| store.dispatch(UiAction::ChangeWord(next_word(store.changed_word.get_untracked())));
+    let has_survived = frame_memo(store, |frame: &Frame| {
+        frame.score.leaders_crashed > 0 && frame.score.requests_repeated > 0
+    });
+    let hint = move || match (store.changed_word.get(), has_survived.get()) {
+        (Some(_), _) => "home.searching",
+        (None, Some(true)) => "button.switch-rule-off",
+        (None, _) => "home.change",
+    };
+    view! {
+        <div class="rule">
+            <p>
+                <span>{before}</span>
+                <span class="one">
+                    <Word store word=store.changed_word press=Callback::new(press)/>
+                    <span>{ending}</span>
+                </span>
+                <span>{after}</span>
+            </p>
+            <button type="button" class="hint" on:click=press>
+                <Icon name="up"/>
+                <span aria-live="polite" prop:textContent=move || store.text(hint())></span>
+            </button>
+        </div>
+    }
+}
+
+/// The button that shows the editable word.
+#[component]
+fn Word(
+    store: Store,
+    #[prop(into)] word: Signal<Option<ChangedWord>>,
+    press: Callback<leptos::ev::MouseEvent>,
+) -> impl IntoView {
+    let label = move || {
+        let word = word.get().map(|changed| changed.word);
+        store.words.with_value(|words| home_rule::text(word, words))
+    };
+    view! {
+        <button
+            type="button"
+            class="gold"
+            class:wrong=move || word.with(Option::is_some)
+            on:click=move |event| press.run(event)
+            prop:textContent=label
+        ></button>
+    }
+}
+
+/// Labels one side of the comparison with its word. Pressing the correct word leaves the comparison;
+/// pressing the wrong one tries the next word.
+#[component]
+pub fn ComparisonWord(store: Store, is_wrong: bool) -> impl IntoView {
+    let word = Signal::derive(move || store.changed_word.get().filter(|_| is_wrong));
+    let press = move |_| match next_word(store.changed_word.get_untracked()).filter(|_| is_wrong) {
+        Some(next_word) => store.dispatch(UiAction::ChangeWord(Some(next_word))),
+        None => go_back(|| store.dispatch(UiAction::ChangeWord(None))),
+    };
+    view! { <Word store word press=Callback::new(press)/> }
+}
+
+/// The share button and the links below the comparison.
+#[component]
+pub fn ShareButtons(store: Store) -> impl IntoView {
+    let press = Callback::new(move |()| {
+        if let Some(ChangedWord { word, .. }) = store.changed_word.get_untracked() {
+            let text = store.text(&format!("{}.title", word.id));
+            let link = public_url_of(&format!("{}/", word.id));
+            spawn_local(share_or_copy(store, text, link, None));
+        }
+    });
+    let rulebook = format!("{}rulebook/", language_root());
+    let case = format!("{rulebook}?saboteur={}", fresh_saboteur_seed());
+    view! {
+        <BigButton id="tell-friend".to_string() icon="share" name=store.text("home.tell") press/>
+        <div class="onwards">
+            <a href=rulebook>{store.text("home.another")}</a>
+            <a href=case>{store.text("saboteur.name")}</a>
+        </div>
+    }
+}

@@ -1,0 +1,196 @@
+//! The stage for a recording of the user's own servers. It shows the main finding, the ring, the
+//! timeline and the verdict on each promise. A recording is read-only, so there are playback controls
+//! but no command buttons.
+
+use leptos::prelude::*;
+
+use crate::controls::shortcuts;
+use crate::stage::playback::Playback;
+use crate::stage::timeline::Timeline;
+use crate::stage::{Picture, layout, ratio, scene_of};
+use crate::store::{Store, UiAction};
+use crate::widgets::aspect_ratio;
+use crate::widgets::frame_memo;
+use model::frame::recording::{Finding, LeaderChange, LocalizedText, Recorded as Facts};
+use model::frame::{Promise, Verdict};
+use model::words::plain;
+use scene::stage::layout::Form;
+use scene::text::labels::args;
+
+#[component]
+pub fn RecordingStage(store: Store) -> impl IntoView {
+    let ring = NodeRef::new();
+    let layout = layout(store, aspect_ratio::ratio(ring));
+    let scene = scene_of(store, layout);
+    let list = NodeRef::new();
+    let has_history = Memo::new(move |_| store.history.with(Option::is_some));
+    let is_upright = Signal::derive(move || layout.with(|layout| layout.form == Form::Narrow));
+    view! {
+        <div class="stage recorded" tabindex="-1" on:keydown=move |event| shortcuts::on_key(store, &event)>
+            <MainFinding store/>
+            <div class="ring" node_ref=ring>
+                <div class="picture" style=("--ratio", move || layout.with(ratio))>
+                    <Picture store scene layout menu=None list cluster_label="stage.name" machines_label="stage.machines"/>
+                </div>
+            </div>
+            <Verdicts store/>
+            <ul class="unseen" aria-label=store.text("stage.messages") node_ref=list></ul>
+            // Mount the timeline only once the history has arrived, because it picks its scroll position
+            // on mount.
+            <div class="history">
+                <Show when=move || has_history.get()><Timeline store is_upright/></Show>
+            </div>
+            <Playback store/>
+        </div>
+    }
+}
+
+/// The recording's metadata, memoized because it rarely changes during playback.
+fn facts(store: Store) -> Memo<Option<Facts>> {
+    let facts = frame_memo(store, |frame| frame.recorded.clone());
+    Memo::new(move |_| facts.get().flatten())
+}
+
+/// The localized headline of the current run, which states its main finding.
+pub fn headline(store: Store) -> String {
+    let headline =
+        store.frame.with_untracked(|frame| Some(frame.as_ref()?.recorded.as_ref()?.headline.clone()));
+    headline.map(|headline| localize(store, &headline)).unwrap_or_default()
+}
+
+fn localize(store: Store, text: &LocalizedText) -> String {
+    store.fill(&text.text, &text.args)
+}
+
+/// The main finding: what went wrong, why, and which lines of the files show it.
+#[component]
+fn MainFinding(store: Store) -> impl IntoView {
+    let facts = facts(store);
+    let finding = Memo::new(move |_| facts.with(|facts| facts.as_ref()?.finding.clone()));
+    let heading = move || {
+        facts.with(|facts| facts.as_ref().map(|facts| localize(store, &facts.headline)).unwrap_or_default())
+    };
+    let why = move || finding.with(|finding| Some(localize(store, finding.as_ref()?.cause.as_ref()?)));
+    let cite_lines =
+        move || finding.with(|finding| finding.as_ref().map(|finding| cite_lines(store, finding)));
+    let page = move || {
+        let page = finding.with(|finding| finding.as_ref()?.page.clone())?;
+        Some(view! { <a href=format!("../{page}/")>{store.text("recording.cause")}</a> })
+    };
+    let remarks = move || {
+        facts.with(|facts| {
+            let facts = facts.as_ref()?;
+            let names = args([("names", plain(facts.names.join(", ")))]);
+            let names = store.fill("recording.servers", &names);
+            let remarks =
+                std::iter::once(names).chain(facts.remarks.iter().map(|text| localize(store, text)));
+            Some(remarks.map(|remark| view! { <li>{remark}</li> }).collect_view())
+        })
+    };
+    view! {
+        <div class="found">
+            <RunPicker store/>
+            <h1 id="heading" prop:textContent=heading></h1>
+            <p class="why" prop:textContent=why></p>
+            <p class="quiet" prop:textContent=cite_lines></p>
+            <p>{page}</p>
+            <LeaderChanges store/>
+            <ul class="quiet">{remarks}</ul>
+            // Reloading the page discards the files and everything derived from them.
+            <p><a href="">{store.text("recording.another")}</a></p>
+        </div>
+    }
+}
+
+/// Lists the leader changes. Pressing one seeks to it.
+#[component]
+fn LeaderChanges(store: Store) -> impl IntoView {
+    let facts = facts(store);
+    let changes =
+        Memo::new(move |_| facts.with(|facts| facts.as_ref().map(|facts| facts.leader_changes.clone())));
+    let change = move |change: LeaderChange| {
+        let seek = move |_| store.dispatch(UiAction::Seek(change.at));
+        view! { <li><button type="button" on:click=seek>{localize(store, &change.message)}</button></li> }
+    };
+    move || {
+        // If there is only one, the heading already describes it.
+        let changes = changes.get().filter(|changes| changes.len() > 1)?;
+        Some(view! {
+            <ol class="turns" aria-label=store.text("recording.turns")>{changes.into_iter().map(change).collect_view()}</ol>
+        })
+    }
+}
+
+/// A dropdown for files that contain several runs, as test output often does. Each option shows that
+/// run's verdict.
+#[component]
+fn RunPicker(store: Store) -> impl IntoView {
+    let facts = facts(store);
+    let runs = Memo::new(move |_| facts.with(|facts| facts.as_ref().map(|facts| facts.runs.clone())));
+    let shown = Memo::new(move |_| facts.with(|facts| facts.as_ref().map_or(0, |facts| facts.run)));
+    let option = move |(nth, verdict): (u32, LocalizedText)| {
+        let what = plain(localize(store, &verdict));
+        let text = store.fill("recording.run", &args([("number", plain(nth + 1)), ("what", what)]));
+        view! { <option value=nth.to_string() prop:selected=move || shown.get() == nth>{text}</option> }
+    };
+    move || {
+        let runs = runs.get().filter(|runs| runs.len() > 1)?;
+        let choose = move |run: String| {
+            run.parse().into_iter().for_each(|run| store.dispatch(UiAction::ShowRecordedRun(run)))
+        };
+        Some(view! {
+            <select
+                aria-label=store.text("recording.choose-run")
+                on:change:target=move |event| choose(event.target().value())
+            >
+                {(0..).zip(runs).map(option).collect_view()}
+            </select>
+        })
+    }
+}
+
+/// Cites the evidence for a finding, such as "Lines 21, 29 and 34 of raft.ndjson".
+fn cite_lines(store: Store, finding: &Finding) -> String {
+    let lines = finding.proof.iter().map(|proof| proof.number.to_string()).collect::<Vec<_>>().join(", ");
+    let file = finding.proof.last().map(|proof| proof.file.clone()).unwrap_or_default();
+    store.fill("recording.where", &args([("lines", plain(lines)), ("file", plain(file))]))
+}
+
+/// Lists the verdict on each promise. Pressing a broken one seeks to the violation.
+#[component]
+fn Verdicts(store: Store) -> impl IntoView {
+    let promises = frame_memo(store, |frame| frame.promises.clone());
+    let promises = move |is_visible: bool| {
+        let all = promises.get().unwrap_or_default().into_iter();
+        all.filter(|promise| (promise.verdict != Verdict::NotVisible) == is_visible).collect::<Vec<_>>()
+    };
+    let name = move |promise: &Promise| store.text(&format!("recording.promise.{}", promise.name));
+    let verdict_item = move |promise: Promise| {
+        match promise.broken_at {
+        Some(at) => view! {
+            <li class="broken">
+                <button type="button" on:click=move |_| store.dispatch(UiAction::Seek(at))>{name(&promise)}</button>
+            </li>
+        }
+        .into_any(),
+        None => view! { <li class="kept">{name(&promise)}</li> }.into_any(),
+    }
+    };
+    let hidden =
+        move || {
+            let hidden = promises(false);
+            let count = args([("count", plain(hidden.len()))]);
+            (!hidden.is_empty()).then(|| view! {
+            <details>
+                <summary>{store.fill("recording.unseen", &count)}</summary>
+                <ul>{hidden.iter().map(|promise| view! { <li>{name(promise)}</li> }).collect_view()}</ul>
+            </details>
+        })
+        };
+    view! {
+        <section class="verdicts" aria-label=store.text("recording.verdicts")>
+            <ul>{move || promises(true).into_iter().map(verdict_item).collect_view()}</ul>
+            {hidden}
+        </section>
+    }
+}

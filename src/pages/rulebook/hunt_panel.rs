@@ -1,0 +1,243 @@
+//! The panel beside the rulebook's sentences. It starts and stops the hunt, shows its progress, and
+//! presents the counterexample with buttons to play or share it.
+
+use leptos::prelude::*;
+
+use super::saboteur::Game;
+use crate::store::hunt::{HuntBudget, HuntState};
+use crate::store::{Store, UiAction};
+use crate::widgets::BigButton;
+use crate::widgets::shapes::StaticPicture;
+use model::ids::ClientId;
+use model::lesson::LessonId;
+use model::promise::PromiseId;
+use model::wire::{Counterexample, HuntStatus};
+use model::words::plain;
+use scene::rulebook::{RulebookState, SLOTS, slips};
+use scene::stage::customer::{Mood, face};
+use scene::text::commands;
+use scene::text::labels::{args, grouped};
+
+#[component]
+pub fn HuntPanel(store: Store, book: RwSignal<RulebookState>, game: RwSignal<Option<Game>>) -> impl IntoView {
+    let client = store.hunt_client;
+    let hunt_state = client.with_value(|client| client.state);
+    let begin = Callback::new(move |()| {
+        // Use a fixed seed, so that the same rules always give the same counterexample.
+        let seed = store.settings.with_value(|settings| settings.seed).unwrap_or(LessonId::SEED);
+        let start = book.with_untracked(|book| book.start(seed));
+        client.with_value(|client| client.begin(start, HuntBudget::default()));
+    });
+    // Pages about a bug link here with `find=1`, which starts the hunt immediately and plays the result.
+    if store.settings.with_value(|settings| settings.find) {
+        // Clear the flag, because this panel is mounted again after a saboteur game.
+        store.settings.update_value(|settings| settings.find = false);
+        begin.run(());
+        // Play only the result of this first hunt automatically.
+        Effect::new(move |has_ended: Option<bool>| match hunt_state.get() {
+            HuntState::Ended(status) if has_ended != Some(true) => {
+                if let Some(counterexample) = status.counterexample {
+                    store.dispatch(UiAction::PlayCounterexample(counterexample));
+                }
+                true
+            }
+            HuntState::Idle => true,
+            _ => has_ended == Some(true),
+        });
+    }
+    let content = move || match hunt_state.get() {
+        HuntState::Idle => view! { <Idle store book/> }.into_any(),
+        HuntState::Running(status) => view! { <Running store status/> }.into_any(),
+        HuntState::Stopped(status) => {
+            let text = store.fill("break.stopped", &args([("runs", plain(grouped(status.runs.into())))]));
+            view! { <h2>{text}</h2> }.into_any()
+        }
+        HuntState::Ended(HuntStatus { runs, counterexample: Some(counterexample), .. }) => {
+            view! { <Found store book runs counterexample/> }.into_any()
+        }
+        HuntState::Ended(status) => view! { <NothingFound store book runs=status.runs/> }.into_any(),
+    };
+    let next = Memo::new(move |_| match hunt_state.get() {
+        HuntState::Idle => Some(("break.button", "crash")),
+        HuntState::Running(_) => Some(("break.stop", "pause")),
+        HuntState::Ended(status) if status.counterexample.is_some() => None,
+        HuntState::Stopped(_) | HuntState::Ended(_) => Some(("break.go-on", "crash")),
+    });
+    let press = Callback::new(move |()| match hunt_state.get_untracked() {
+        HuntState::Idle => begin.run(()),
+        HuntState::Running(_) => client.with_value(|client| client.stop()),
+        HuntState::Stopped(_) | HuntState::Ended(_) => client.with_value(|client| client.resume()),
+    });
+    let button = move || {
+        next.get().map(|(key, icon)| {
+            view! { <BigButton id="break".to_string() icon name=store.text(key) press/> }
+        })
+    };
+    let sandbox = move || format!("../sandbox/?{}", book.with(RulebookState::query));
+    let play_game = move |_| {
+        book.set(RulebookState::default());
+        game.set(Some(Game::new()));
+    };
+    view! {
+        <section class="machine-says" aria-live="polite">
+            <div class="says">{content}</div>
+            {button}
+            <p class="yourself">
+                <a href=sandbox>{store.text("break.yourself")}</a>
+                <button type="button" class="link" on:click=play_game>{store.text("saboteur.name")}</button>
+            </p>
+        </section>
+    }
+}
+
+/// The changed words in sentence order, followed by the named bugs, each with a description of its
+/// consequence.
+fn changed(store: Store, book: &RulebookState) -> Vec<(String, String)> {
+    store.words.with_value(|words| {
+        // User code has no prepared description.
+        let own = SLOTS.iter().filter_map(|slot| Some((book.user_code(slot)?, String::new())));
+        let slots = SLOTS.iter().map(|slot| (slot, book.chosen(slot)));
+        let changed = slots.filter(|(slot, choice)| *choice != slot.choices[0]);
+        let changed = changed.filter_map(|(slot, choice)| {
+            let key = format!("harm.{}.{}", slot.name, choice.name);
+            let consequence = words.text(&key);
+            (consequence != key).then(|| (book.word(slot, choice, words), consequence.to_string()))
+        });
+        let mut descriptions: Vec<(String, String)> = own.chain(changed).collect();
+        // Two words may map to the same function.
+        descriptions.dedup();
+        let slips = slips().into_iter().filter(|slip| book.rules.has(*slip));
+        descriptions.extend(slips.map(|slip| {
+            let text = |part: &str| words.text(&format!("slip.{}.{part}", slip.value())).to_string();
+            (text("name"), text("what"))
+        }));
+        descriptions
+    })
+}
+
+fn quoted(store: Store, key: &str, word: String) -> String {
+    store.fill(key, &args([("word", plain(word))]))
+}
+
+#[component]
+fn Idle(store: Store, book: RwSignal<RulebookState>) -> impl IntoView {
+    move || {
+        match book.with(|book| changed(store, book)).first() {
+        Some((word, _)) => view! {
+            <h2 prop:textContent=quoted(store, "break.changed", word.clone())></h2>
+            <Face mood=Mood::Waiting/>
+        }
+        .into_any(),
+        None => view! {
+            <h2>{store.text("break.idle")}</h2>
+            <p>{store.text("break.idle-more")}</p>
+            <Face mood=Mood::Calm/>
+            <p class="must"><b>{store.text("break.must-stay")}</b><br/>{store.text("break.must-1")}<br/>{store.text("break.must-2")}</p>
+        }
+        .into_any(),
+    }
+    }
+}
+
+#[component]
+fn Face(mood: Mood) -> impl IntoView {
+    view! { <div class="face-of" aria-hidden="true"><StaticPicture size=(100, 116) shapes=vec![face(ClientId::of_customer(1), mood, 1.0)]/></div> }
+}
+
+#[component]
+fn Running(store: Store, status: HuntStatus) -> impl IntoView {
+    let fault_counts = args([
+        ("crashes", plain(grouped(status.crashes as i64))),
+        ("cuts", plain(grouped(status.cuts as i64))),
+        ("losses", plain(grouped(status.losses as i64))),
+    ]);
+    view! {
+        // Screen readers should announce the result, but not every update of the counters.
+        <p class="huge" aria-live="off" translate="no">{grouped(status.runs.into())}</p>
+        <p>{store.text("break.runs")}</p>
+        <p aria-live="off" translate="no">{store.fill("break.struck", &fault_counts)}</p>
+        {status.counterexample.is_some().then(|| view! { <h2>{store.text("break.shrinking")}</h2> })}
+    }
+}
+
+#[component]
+fn Found(
+    store: Store,
+    book: RwSignal<RulebookState>,
+    runs: u32,
+    counterexample: Counterexample,
+) -> impl IntoView {
+    let words = book.with_untracked(|book| changed(store, book));
+    let words = words.into_iter().map(|(word, _)| view! { <li>{word}</li> }).collect_view();
+    let play = counterexample.clone();
+    let shared = counterexample.clone();
+    let share = move |()| store.dispatch(UiAction::ShareCounterexample(shared.clone()));
+    let found = if counterexample.is_scripted { "break.known" } else { "break.found" };
+    let found = store.fill(found, &args([("runs", plain(grouped(runs.into())))]));
+    let restore_defaults = move |_| book.update(|book| book.rules = Default::default());
+    let why = store.text(&format!("disaster-why.{}", counterexample.promise));
+    view! {
+        <ul class="changed-words">{words}</ul>
+        <p>{found}</p>
+        <CounterexampleSteps store counterexample chosen_options=book.with_untracked(|book| book.environment.clone())/>
+        <p>{why}</p>
+        <div class="two-buttons">
+            <BigButton id="play-disaster".to_string() icon="play" name=store.text("break.play")
+                press=Callback::new(move |()| store.dispatch(UiAction::PlayCounterexample(play.clone())))/>
+            <BigButton id="share-disaster".to_string() icon="share" name=store.text("break.share") press=Callback::new(share)/>
+        </div>
+        <button type="button" class="link" on:click=restore_defaults>{store.text("break.put-back")}</button>
+    }
+}
+
+/// The steps of a counterexample, and the violation that they lead to.
+#[component]
+pub fn CounterexampleSteps(
+    store: Store,
+    counterexample: Counterexample,
+    /// The options that the user chose. The hunt may have needed different ones to find a violation.
+    #[prop(optional)]
+    chosen_options: Vec<(String, u32)>,
+) -> impl IntoView {
+    let steps = store.words.with_value(|words| commands::told(counterexample.steps(), words));
+    let steps: Vec<_> = steps.into_iter().map(|(_, text)| view! { <li>{text}</li> }).collect();
+    let nothing_to_do = steps.is_empty().then(|| view! { <p><b>{store.text("break.nothing-to-do")}</b></p> });
+    let world = store.words.with_value(|words| {
+        commands::describe_options(&counterexample.changed_options, &chosen_options, words)
+    });
+    // Higher latency is not a safety violation, so present it less dramatically.
+    let is_slower = counterexample.promise == PromiseId::WaitsLonger;
+    let mood = if is_slower { Mood::Waiting } else { Mood::Shocked };
+    view! {
+        {world.map(|world| view! { <p class="small">{world}</p> })}
+        <ol class="steps">{steps}</ol>
+        {nothing_to_do}
+        <div class="disaster" class:slower=is_slower>
+            <Face mood/>
+            <h2>{store.text(&format!("disaster.{}", counterexample.promise))}</h2>
+        </div>
+    }
+}
+
+#[component]
+fn NothingFound(store: Store, book: RwSignal<RulebookState>, runs: u32) -> impl IntoView {
+    let runs = plain(grouped(runs.into()));
+    match book.with_untracked(|book| changed(store, book)).into_iter().next() {
+        None => view! {
+            <h2>{store.text("break.held")}</h2>
+            <p>{store.fill("break.search", &args([("runs", runs)]))}</p>
+            <Face mood=Mood::Happy/>
+        }
+        .into_any(),
+        Some((word, consequence)) => {
+            let not_right = store.fill("break.not-right", &args([("runs", runs), ("word", plain(word))]));
+            view! {
+                <h2>{store.text("break.survived")}</h2>
+                <p>{not_right}</p>
+                {(!consequence.is_empty()).then(|| view! { <p>{store.fill("break.could", &args([("harm", plain(consequence))]))}</p> })}
+                <Face mood=Mood::Waiting/>
+            }
+            .into_any()
+        }
+    }
+}

@@ -1,0 +1,311 @@
+//! The rulebook page, which states the protocol as sentences whose key words are dropdowns. The user
+//! changes a word, and a hunt searches for a run that breaks a promise as a result. `scene::rulebook`
+//! maps words to rules; this module renders the sentences and keeps the URL in sync with them.
+
+mod hunt_panel;
+mod saboteur;
+
+use leptos::prelude::*;
+use leptos::web_sys::HtmlAnchorElement;
+use wasm_bindgen::JsCast;
+
+use super::editor::saved_body;
+use crate::browser::history::go_back;
+use crate::browser::settings::show_run;
+use crate::share::ShareDialog;
+use crate::stage::counterexample::Outcome;
+use crate::store::{Store, UiAction};
+use crate::widgets::notice::Notice;
+use hunt_panel::HuntPanel;
+use model::decisions::Decision;
+use model::rules::Rule;
+use model::wire::Start;
+use model::words::plain;
+use saboteur::{Game, Saboteur};
+use scene::rulebook::{Change, RulebookState, SENTENCES, SLOTS, Segment, decision, inline_code, slips};
+use scene::text::labels::args;
+
+#[component]
+pub fn Rulebook(
+    store: Store,
+    /// Supplies the initial rules and options.
+    start: Start,
+) -> impl IntoView {
+    let book = RwSignal::new(RulebookState::of(&start));
+    let game = RwSignal::new(Game::from_url());
+    Effect::new(move |before: Option<()>| {
+        book.track();
+        if before.is_some() {
+            // A rule change invalidates the hunt, except in the saboteur game, which hunts with its own
+            // rules.
+            if game.with_untracked(Option::is_none) {
+                store.hunt_client.with_value(|client| client.reset());
+            }
+            update_url(&book.get_untracked());
+        }
+    });
+    apply_edited_code(book);
+    // The Back button may restore this page from the browser's cache without running the setup again.
+    window_event_listener_untyped("pageshow", move |_| apply_edited_code(book));
+    let sentence = move |number: usize| view! { <Sentence store book number/> };
+    let rules = move || {
+        view! {
+            <p class="goal">{store.text("rulebook.goal")}</p>
+            <ol>{(1..=SENTENCES).map(sentence).collect_view()}</ol>
+            <NamedBugs store book/>
+            <p class="left-out">{store.text("rulebook.left-out")}</p>
+        }
+    };
+    let is_game = Memo::new(move |_| game.with(Option::is_some));
+    let shown = move || match is_game.get() {
+        // The game shows each suspect as a whole sentence, so the rules start collapsed.
+        true => view! {
+            <div class="rulebook case">
+                {move || game.get().map(|_| view! { <Saboteur store game/> })}
+                <details class="rules">
+                    <summary>{store.text("rulebook.heading")}</summary>
+                    {rules()}
+                </details>
+            </div>
+        }
+        .into_any(),
+        false => view! {
+            <div class="rulebook">
+                <div class="rules">
+                    <h1 id="heading">{store.text("rulebook.heading")}</h1>
+                    {rules()}
+                </div>
+                <HuntPanel store book game/>
+            </div>
+        }
+        .into_any(),
+    };
+    view! {
+        {shown}
+        <RunHeader store book/>
+        <ShareDialog store/>
+        <Notice store/>
+    }
+}
+
+/// The header above the comparison: a back button, and the effect of the changed words.
+#[component]
+fn RunHeader(store: Store, book: RwSignal<RulebookState>) -> impl IntoView {
+    let show_rules = move || {
+        store.dispatch(UiAction::Pause);
+        show_run(false);
+    };
+    window_event_listener_untyped("popstate", move |_| show_rules());
+    let back = move |_| {
+        go_back(|| {
+            show_rules();
+            // The URL of a shared run does not list its rules, so write them now.
+            update_url(&book.get_untracked());
+        });
+    };
+    view! {
+        <div class="playing">
+            <button type="button" on:click=back>"← "{store.text("rulebook.back")}</button>
+            <Outcome store/>
+        </div>
+    }
+}
+
+/// Writes the current rules and options into the URL, so that it can be shared. Unrelated parameters are
+/// kept.
+fn update_url(book: &RulebookState) {
+    let (window, query) = (window(), book.query());
+    let search = window.location().search().unwrap_or_default();
+    let old = ["rule=", "servers=", "option=", "find=", "saboteur=", "s="];
+    let is_old = |pair: &&str| old.iter().any(|name| pair.starts_with(name));
+    let others = search.trim_start_matches('?').split('&').filter(|pair| !is_old(pair));
+    let all: Vec<&str> = others.chain([query.as_str()]).filter(|part| !part.is_empty()).collect();
+    let path = window.location().pathname().unwrap_or_default();
+    let url = if all.is_empty() { path } else { format!("{path}?{}", all.join("&")) };
+    if let Ok(history) = window.history() {
+        // This fails in a sandboxed iframe without an origin.
+        let _ = history.replace_state_with_url(&wasm_bindgen::JsValue::NULL, "", Some(&url));
+    }
+}
+
+#[component]
+fn Sentence(store: Store, book: RwSignal<RulebookState>, number: usize) -> impl IntoView {
+    let is_open = RwSignal::new(false);
+    // Build the structure from the default rules, so that changing a word does not recreate its dropdown
+    // and lose the focus.
+    let pieces = Memo::new(move |_| {
+        let mut default_book = RulebookState::default();
+        book.with(|book| default_book.environment.clone_from(&book.environment));
+        store.words.with_value(|words| default_book.sentence(number, words))
+    });
+    let piece = move |piece: Segment| match piece {
+        Segment::Text(text) => view! { <span prop:textContent=text></span> }.into_any(),
+        Segment::Slot { slot, particle, tail } => {
+            view! { <Word store book slot_index=slot number particle tail/> }.into_any()
+        }
+    };
+    let why = store.fill("rulebook.small", &args([("number", plain(number))]));
+    view! {
+        <li>
+            <button
+                type="button"
+                class="number"
+                aria-label=why
+                aria-expanded=move || is_open.get().to_string()
+                on:click=move |_| is_open.update(|open| *open = !*open)
+            >
+                {if number == SENTENCES { "·".to_string() } else { number.to_string() }}
+            </button>
+            <p id=format!("rule-{number}")>{move || pieces.get().into_iter().map(piece).collect_view()}</p>
+            {move || is_open.get().then(|| view! { <small>{store.text(&format!("book-small.{number}"))}</small> })}
+        </li>
+    }
+}
+
+/// The value of the "write your own…" option in a word's dropdown.
+const WRITE: &str = "write";
+
+/// The value of the option that selects the user's own code.
+const OWN: &str = "own";
+
+/// Opens the editor for a decision, and notes the decision in the history entry for `apply_edited_code`. It
+/// navigates by clicking a link, so that `start.js` can rewrite the URL in the single-file build.
+fn open_editor(decision: Decision) {
+    let name = decision.signature().name;
+    if let Ok(history) = window().history() {
+        let _ = history.replace_state(&name.into(), "");
+    }
+    let link = document().create_element("a").ok().and_then(|link| link.dyn_into::<HtmlAnchorElement>().ok());
+    let (Some(link), Some(body)) = (link, document().body()) else { return };
+    link.set_href(&format!("../write/#{name}"));
+    if body.append_child(&link).is_ok() {
+        link.click();
+        link.remove();
+    }
+}
+
+/// Puts the user's code into its sentence when they return from the editor.
+fn apply_edited_code(book: RwSignal<RulebookState>) {
+    let edited_name = window().history().ok().and_then(|history| history.state().ok()?.as_string());
+    let Some(decision) = edited_name.and_then(|name| Decision::named(&name)) else { return };
+    if let Some(body) = saved_body(decision) {
+        book.update(|book| book.set_user_code(decision, Some(&body)));
+    }
+}
+
+/// The dropdown for one word. If the word is changed, the correct one is shown beside it, struck out.
+#[component]
+fn Word(
+    store: Store,
+    book: RwSignal<RulebookState>,
+    slot_index: usize,
+    /// The number of the sentence, which serves as the dropdown's accessible label.
+    number: usize,
+    particle: String,
+    tail: String,
+) -> impl IntoView {
+    let slot = &SLOTS[slot_index];
+    let is_world = matches!(slot.choices[0].change, Change::Environment(..));
+    let text = move |choice| book.with(|book| store.words.with_value(|words| book.word(slot, choice, words)));
+    let chosen = Memo::new(move |_| book.with(|book| book.chosen(slot)));
+    let label = move || book.with(|book| store.words.with_value(|words| book.slot_text(slot, words)));
+    let decision = decision(slot);
+    let own = Memo::new(move |_| book.with(|book| book.user_code(slot)));
+    // Offer the code from the URL if there is any, and otherwise the code saved in this browser.
+    let any_own =
+        move || own.get().or_else(|| decision.and_then(|it| Some(inline_code(it, &saved_body(it)?))));
+    let is_changed = move || !is_world && (own.get().is_some() || chosen.get() != slot.choices[0]);
+    let restore_default = move |_| book.update(|book| book.choose(slot, slot.choices[0].name));
+    let old = move || {
+        is_changed().then(|| {
+            let name = store.fill("rulebook.put-back", &args([("word", plain(text(slot.choices[0])))]));
+            view! {
+                <button type="button" class="old" title=name.clone() aria-label=name on:click=restore_default>
+                    <s prop:textContent=text(slot.choices[0])></s>
+                </button>
+            }
+        })
+    };
+    let option = move |choice: &'static scene::rulebook::Choice| {
+        view! {
+            <option
+                value=choice.name
+                prop:selected=move || own.get().is_none() && chosen.get() == *choice
+                prop:textContent=move || text(*choice)
+            ></option>
+        }
+    };
+    let after = move || {
+        let fitting =
+            book.with(|book| store.words.with_value(|words| book.particle(slot_index, &particle, words)));
+        fitting + &tail
+    };
+    view! {
+        {old}
+        <span class="whole">
+            <span class="fit" data-says=label>
+            <select
+                class="word"
+                class:changed=is_changed
+                class:coded=move || own.get().is_some()
+                aria-labelledby=format!("rule-{number}")
+                on:change:target=move |event| match (event.target().value().as_str(), decision) {
+                    (WRITE, Some(decision)) => {
+                        // Restore the previous selection, in case the user comes back without writing
+                        // any code.
+                        let old = if own.get_untracked().is_some() { OWN } else { chosen.get_untracked().name };
+                        event.target().set_value(old);
+                        open_editor(decision);
+                    }
+                    (OWN, Some(decision)) => {
+                        let body = saved_body(decision).unwrap_or_default();
+                        book.update(|book| book.set_user_code(decision, Some(&body)));
+                    }
+                    (name, _) => book.update(|book| book.choose(slot, name)),
+                }
+            >
+                {slot.choices.iter().map(option).collect_view()}
+                {move || any_own().map(|line| view! {
+                    <option value=OWN prop:selected=move || own.get().is_some()>{line}</option>
+                })}
+                {decision.map(|_| view! { <option value=WRITE>{store.text("rulebook.own")}</option> })}
+            </select>
+            </span>
+            <span prop:textContent=after></span>
+        </span>
+    }
+}
+
+/// "More ways to get it wrong": a list of named bugs, of which at most one can be on.
+#[component]
+fn NamedBugs(store: Store, book: RwSignal<RulebookState>) -> impl IntoView {
+    let slip = move |slip: Rule| {
+        let (value, is_on) = (slip.value(), move || book.with(|book| book.rules.has(slip)));
+        let toggle = move |_| {
+            let was_on = untrack(is_on);
+            book.update(|book| {
+                let others = slips().into_iter().filter(|slip| book.rules.has(*slip));
+                others.collect::<Vec<_>>().into_iter().for_each(|other| book.rules.set(other.right()));
+                if !was_on {
+                    book.rules.set(slip);
+                }
+            });
+        };
+        view! {
+            <li>
+                <button type="button" aria-pressed=move || is_on().to_string() on:click=toggle>
+                    <strong>{store.text(&format!("slip.{value}.name"))}</strong>
+                    <span>{store.text(&format!("slip.{value}.what"))}</span>
+                </button>
+            </li>
+        }
+    };
+    let has_one = book.with_untracked(|book| slips().into_iter().any(|slip| book.rules.has(slip)));
+    view! {
+        <details class="slips" open=has_one>
+            <summary>{store.text("rulebook.slips")}</summary>
+            <p>{store.text("rulebook.slips-hint")}</p>
+            <ul>{slips().into_iter().map(slip).collect_view()}</ul>
+        </details>
+    }
+}

@@ -1,0 +1,277 @@
+//! Handles each `UiAction` that a component dispatches through the store. Most become a request to the
+//! worker; the rest change playback or page state.
+
+use std::rc::Rc;
+
+use leptos::prelude::*;
+
+use super::Player;
+use super::question_slide;
+use crate::browser::history::push_run_entry;
+use crate::browser::session_state::{self, SessionState};
+use crate::browser::settings::{is_editor, is_embedded, is_home, set_attribute, show_run};
+use crate::browser::{fresh_seed, shared_run};
+use crate::store::UiAction;
+use crate::store::hunt::HuntBudget;
+use crate::store::types::ChangedWord;
+use crate::store::types::SharedRun;
+use model::frame::Frame;
+use model::time::Time;
+use model::wire::{Counterexample, Part, Start, ToWorker};
+use scene::rulebook::home_rule::WrongChoice;
+
+impl Player {
+    pub(super) fn register_action_handler(self: &Rc<Self>) {
+        let player = StoredValue::new_local(Rc::clone(self));
+        self.store
+            .action_handler
+            .set_value(Some(Callback::new(move |action| player.get_value().handle_action(action))));
+    }
+
+    fn handle_action(self: &Rc<Self>, action: UiAction) {
+        if !self.worker.is_ready()
+            && matches!(action, UiAction::Command(_) | UiAction::MakeMove(_) | UiAction::SkipToNextCommand)
+        {
+            // The worker is still loading, so the user sees no effect yet. Drop repeats of an action
+            // that is already queued.
+            if self.early_actions.borrow().contains(&action) {
+                return;
+            }
+            self.early_actions.borrow_mut().push(action.clone());
+            set_attribute("data-waits", Some(""));
+        }
+        match action {
+            UiAction::Play => self.play(),
+            UiAction::Pause => self.pause(),
+            UiAction::Step => self.pause_and_request(ToWorker::Step),
+            UiAction::Back => self.pause_and_request(ToWorker::Back),
+            UiAction::NextKeyEvent => self.pause_and_request(ToWorker::NextKey),
+            UiAction::PreviousKeyEvent => self.pause_and_request(ToWorker::PreviousKey),
+            UiAction::Undo => self.pause_and_request(ToWorker::Undo),
+            UiAction::Redo => self.pause_and_request(ToWorker::Redo),
+            UiAction::GoToEvent(event_number) => self.pause_and_request(ToWorker::SeekLine { event_number }),
+            UiAction::Seek(at) => self.seek_coalesced(at),
+            UiAction::ScrollLogs(first) => self.send(ToWorker::Columns { first }, |_| ()),
+            UiAction::ShowRecordedRun(run) => self.show_recorded_run(run),
+            UiAction::ShowDisk(of) => self.send(ToWorker::Disk { of }, |_| ()),
+            UiAction::SetSpeed(speed) => self.set_speed(speed),
+            // A comparison, or a run in the editor, must keep its commands, so rewind it instead of
+            // reloading it.
+            UiAction::StartOver if is_editor() || self.store.comparison.with_untracked(Option::is_some) => {
+                let player = Rc::clone(self);
+                self.send(ToWorker::Seek { at: Time::ZERO }, move |_| player.play());
+            }
+            UiAction::StartOver => {
+                if is_home() && self.store.settings.with_value(|settings| settings.seed.is_none()) {
+                    self.start.borrow_mut().seed = fresh_seed();
+                }
+                self.load(|_| ());
+            }
+            UiAction::PlayCounterexample(counterexample) => self.play_counterexample(counterexample),
+            UiAction::ChangeWord(word) => self.change(word),
+            UiAction::MakeMove(name) => self.make_move(name),
+            UiAction::SkipToNextCommand => self.skip_to_next_command(),
+            UiAction::PlayAgain => self.restart_lesson(|start| start.part = Part::Game),
+            UiAction::SwitchRule => {
+                let switch = self.store.frame.with_untracked(|frame| frame.as_ref()?.game.as_ref()?.switch);
+                let Some(switch) = switch else { return };
+                // Toggle only this rule, and keep any others that the URL has set.
+                self.restart_lesson(|start| match start.rules.iter().position(|rule| *rule == switch) {
+                    Some(index) => drop(start.rules.remove(index)),
+                    None => start.rules.push(switch),
+                });
+            }
+            UiAction::Challenge => self.restart_lesson(|start| {
+                start.part = Part::Challenge;
+                start.rules.clear();
+            }),
+            UiAction::ShowTimeline(true) => self.refresh_history(),
+            UiAction::ShowTimeline(false) => self.store.history.set(None),
+            UiAction::GoToSlideStep(step) => question_slide::show(self, step, || ()),
+            UiAction::Share => self.open_share_dialog(),
+            UiAction::ShareCounterexample(counterexample) => {
+                let store = self.store;
+                store.plays_after_share.set(false);
+                self.request_share(&ToWorker::ShareCounterexample(counterexample), move |shared| {
+                    store.shared.set(Some(shared))
+                });
+            }
+            UiAction::PreparePrint => self.prepare_print(),
+            UiAction::OpenFile(text) => self.open_file(text),
+            UiAction::Command(command) => self.send_command(ToWorker::Do(command)),
+            UiAction::Commands(commands) => self.send_command(ToWorker::DoAll(commands)),
+        }
+    }
+
+    /// Skips ahead until the incident's next command has run, then resumes playback.
+    fn skip_to_next_command(self: &Rc<Self>) {
+        let commands = |frame: &Frame| frame.game.as_ref().map(|game| game.commands);
+        let before = self.store.frame.with_untracked(|frame| frame.as_ref().and_then(commands));
+        let player = Rc::clone(self);
+        self.send(ToWorker::NextKey, move |done| match commands(&done.frame) > before {
+            true => player.play(),
+            false => player.skip_to_next_command(),
+        });
+    }
+
+    /// Switches to another run of the recording. The timeline is rebuilt, so that it opens at that run's
+    /// most important event.
+    fn show_recorded_run(self: &Rc<Self>, run: u32) {
+        self.pause();
+        self.store.history.set(None);
+        let player = Rc::clone(self);
+        self.send(ToWorker::Recorded { run }, move |_| player.refresh_history());
+    }
+
+    fn play_counterexample(self: &Rc<Self>, counterexample: Counterexample) {
+        self.pause();
+        if is_home() && self.store.counterexample.with_untracked(Option::is_none) {
+            let player = Rc::clone(self);
+            self.share(move |own| drop(player.own_run.replace(Some(own.file))));
+        }
+        let start = counterexample.start.clone();
+        let player = Rc::clone(self);
+        self.show_counterexample(start, move || {
+            player.store.counterexample.set(Some(counterexample));
+            push_run_entry();
+            player.play();
+        });
+    }
+
+    fn change(self: &Rc<Self>, word: Option<&'static WrongChoice>) {
+        let store = self.store;
+        store.changed_word.set(word.map(|word| ChangedWord { word, is_from_link: false }));
+        match word {
+            Some(word) => {
+                store.hunt_client.with_value(|client| client.begin(word.start(), HuntBudget::default()))
+            }
+            None => store.hunt_client.with_value(|client| client.reset()),
+        }
+        if word.is_none() && store.counterexample.with_untracked(Option::is_some) {
+            store.counterexample.set(None);
+            show_run(false);
+            let player = Rc::clone(self);
+            match self.own_run.take() {
+                Some(text) => {
+                    self.open_run(&ToWorker::OpenFile { text }, move |_| player.play(), |_| ());
+                }
+                // The page was opened from a shared link, so there is no earlier run to restore.
+                None => {
+                    let seed = self.start.borrow().seed;
+                    self.load_from(Start::home(seed), move |_| player.play());
+                }
+            }
+        }
+    }
+
+    /// Prepares the print-only footer. The same response also updates the saved session state of an
+    /// iframe with an `id`.
+    fn prepare_print(self: &Rc<Self>) {
+        let (store, asked) = (self.store, self.newest.get());
+        let player = Rc::clone(self);
+        self.share(move |shared| {
+            player.save_session(&shared);
+            if player.newest.get() == asked && !store.playing.get_untracked() {
+                store.print_run.set(Some(shared));
+            }
+        });
+    }
+
+    fn save_session(&self, shared: &SharedRun) {
+        let state = SessionState { run: shared.file.clone(), speed: self.store.speed.get_untracked() };
+        self.store.settings.with_value(|settings| session_state::write(settings, &state));
+    }
+
+    /// Saves the session state during playback, because a slide deck may unload the iframe without
+    /// notice.
+    pub(super) fn autosave_session(self: &Rc<Self>) {
+        if self.store.settings.with_value(|settings| settings.id.is_some()) {
+            let player = Rc::clone(self);
+            self.share(move |shared| player.save_session(&shared));
+        }
+    }
+
+    /// Pauses the run and opens the share dialog.
+    fn open_share_dialog(self: &Rc<Self>) {
+        let store = self.store;
+        store.plays_after_share.set(store.playing.get_untracked());
+        self.pause();
+        self.share(move |shared| store.shared.set(Some(shared)));
+    }
+
+    /// Restarts the lesson with `change` applied to its start. Each attempt gets a different seed.
+    fn restart_lesson(self: &Rc<Self>, change: impl FnOnce(&mut Start)) {
+        self.pause();
+        self.store.selected.set(None);
+        let mut start = self.start.borrow().clone();
+        // A run opened from a file may have no lesson, so fall back to the page's.
+        if start.lesson.is_none() {
+            let lesson = self.store.settings.with_value(|settings| settings.lesson);
+            start = Start { lesson, seed: start.seed, ..Start::default() };
+        }
+        start.seed = start.seed.wrapping_add(1);
+        start.at = Time::ZERO;
+        change(&mut start);
+        let reduced_motion = self.store.settings.with_value(|settings| settings.reduced_motion);
+        let player = Rc::clone(self);
+        self.load_from(start, move |_| {
+            if !reduced_motion {
+                player.play_unless_waiting();
+            }
+        });
+    }
+
+    /// Makes a move, then resumes playback unless the game is waiting for another move. The move "go"
+    /// always resumes it.
+    fn make_move(self: &Rc<Self>, name: String) {
+        let (player, always_resumes) = (Rc::clone(self), name == "go");
+        // Dismiss any hint that is still showing.
+        self.store.notice.set(None);
+        self.send(ToWorker::Choose { name }, move |_| match always_resumes {
+            true => player.play(),
+            false => player.play_unless_waiting(),
+        });
+    }
+
+    fn pause_and_request(self: &Rc<Self>, request: ToWorker) {
+        self.pause();
+        self.send(request, |_| ());
+    }
+
+    fn send_command(self: &Rc<Self>, request: ToWorker) {
+        let store = self.store;
+        // Embedded pages, shared runs and pages with reduced motion start paused. Start playback after
+        // the first action there, and after any action in a game, so that the user sees its effect.
+        let reduced_motion = store.settings.with_value(|settings| settings.reduced_motion);
+        let is_game =
+            store.frame.with_untracked(|frame| frame.as_ref().is_some_and(|frame| frame.game.is_some()));
+        let began_paused = is_embedded() || reduced_motion || shared_run().is_some();
+        let waits = is_game || began_paused && self.newest.get() == self.opened_at.get();
+        let player = Rc::clone(self);
+        self.send(request, move |done| {
+            if waits && done.refused.is_none() {
+                player.play();
+            }
+            let why = done.refused.map(|refusal| store.text(&refusal.key()));
+            store.notice.set(why);
+        });
+    }
+
+    /// Seeks while the slider is dragged. The slider moves faster than a long run can be replayed, so
+    /// only one seek is in flight and intermediate positions are dropped.
+    fn seek_coalesced(self: &Rc<Self>, at: Time) {
+        self.pending_seek.set(Some(at));
+        if self.is_seeking.get() {
+            return;
+        }
+        let Some(at) = self.pending_seek.take() else { return };
+        self.is_seeking.set(true);
+        let player = Rc::clone(self);
+        self.send(ToWorker::Seek { at }, move |_| {
+            player.is_seeking.set(false);
+            if let Some(next) = player.pending_seek.take() {
+                player.seek_coalesced(next);
+            }
+        });
+    }
+}

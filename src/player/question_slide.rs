@@ -1,0 +1,293 @@
+//! Question slides for lectures (`?ask=1`). A lesson is shown in three steps: a question for the audience,
+//! the game, and a prepared run that reveals the answer. The boss level has a fourth step, the same run
+//! under the correct rule. A presenter's clicker moves through the steps, and on to the next question.
+
+use std::rc::Rc;
+use std::time::Duration;
+
+use leptos::prelude::*;
+use leptos::web_sys::{Element, KeyboardEvent, Url};
+use wasm_bindgen::JsCast;
+
+use super::Player;
+use crate::browser::settings::{attribute, is_framed, set_attribute};
+use crate::browser::{mount, shared_run};
+use crate::initial_start;
+use crate::stage::WrongRules;
+use crate::store::types::Step;
+use crate::store::{Store, UiAction};
+use crate::widgets::{BigButton, frame_memo};
+use model::frame::Frame;
+use model::lesson::LessonId;
+use model::time::Time;
+use model::wire::ToWorker;
+use model::words::plain;
+use scene::text::labels::args;
+
+/// While the answer plays, it pauses at each decision of the game for this long.
+const DECISION_PAUSE: Duration = Duration::from_millis(1_500);
+
+impl Step {
+    /// The current step, or `None` if this is not a question slide. The start script sets the first step
+    /// from the URL.
+    pub fn from_page() -> Option<Step> {
+        match attribute("data-step")?.as_str() {
+            "question" => Some(Step::Question),
+            "game" => Some(Step::Game),
+            "fix" if fix().is_some() => Some(Step::Fix),
+            _ => Some(Step::Answer),
+        }
+    }
+
+    const fn name(self) -> &'static str {
+        match self {
+            Step::Question => "question",
+            Step::Game => "game",
+            Step::Answer => "answer",
+            Step::Fix => "fix",
+        }
+    }
+
+    /// Whether this step plays a prepared run, in which the class has nothing to decide.
+    pub const fn is_replay(self) -> bool {
+        matches!(self, Step::Answer | Step::Fix)
+    }
+}
+
+/// The prepared run that answers the question. `None` if the URL supplies the lecturer's own run, which
+/// serves as the answer instead.
+fn answer_run() -> Option<String> {
+    attribute("data-answer").filter(|_| shared_run().is_none())
+}
+
+/// The run of the answer with its wrong rule corrected, as a share string.
+fn fix() -> Option<String> {
+    answer_run().and(attribute("data-fix"))
+}
+
+/// Goes to a step. `then` is called with its first frame.
+pub fn show(player: &Rc<Player>, step: Step, then: impl FnOnce() + 'static) {
+    player.pause();
+    set_attribute("data-step", Some(step.name()));
+    player.store().slide_step.set(Some(step));
+    let handle = Rc::clone(player);
+    let prepared = if step == Step::Fix { fix() } else { answer_run() };
+    match (prepared, shared_run()) {
+        // Open the answer run behind the question, so that a printout shows its final state below the
+        // question.
+        (Some(run), _) if step == Step::Question => player.open(run, move |_| then()),
+        (Some(run), _) if step.is_replay() => player.open(run, move |_| {
+            then();
+            let playing = Rc::clone(&handle);
+            handle.send(ToWorker::Seek { at: Time::ZERO }, move |_| playing.play());
+        }),
+        (_, Some(run)) => player.open(run, move |_| {
+            then();
+            if step != Step::Question {
+                handle.play();
+            }
+        }),
+        (_, None) => {
+            let start = handle.store().settings.with_value(initial_start);
+            player.load_from(start, move |_| {
+                then();
+                if step != Step::Question {
+                    handle.play_unless_waiting();
+                }
+            });
+        }
+    }
+}
+
+/// On a question slide, installs the listeners for the clicker and the buttons.
+pub fn install_listeners(store: Store) {
+    if store.slide_step.with_untracked(Option::is_none) {
+        return;
+    }
+    mount("question-note", move || view! { <WrongRules store/> });
+    window_event_listener(leptos::ev::keydown, move |event| {
+        if let Some(is_forward) = direction(store, &event)
+            && navigate(store, is_forward)
+        {
+            event.prevent_default();
+        }
+    });
+    window_event_listener(leptos::ev::click, move |event| {
+        let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+        if target.is_some_and(|target| matches!(target.closest("#try"), Ok(Some(_)))) {
+            navigate(store, true);
+        }
+    });
+    // The answer run already contains its moves, so resume automatically whenever the game pauses for
+    // one.
+    let is_waiting = |frame: &Frame| !is_over(frame) && frame.game.as_ref().is_some_and(|game| game.pauses);
+    Effect::new(move |_| {
+        let waits = store.frame.with(|frame| frame.as_ref().is_some_and(is_waiting));
+        if waits && store.slide_step.get_untracked().is_some_and(Step::is_replay) {
+            set_timeout(move || store.dispatch(UiAction::Play), DECISION_PAUSE);
+        }
+    });
+}
+
+/// Maps a key to forward (`true`) or back (`false`). Clickers send PageUp and PageDown. During the
+/// question, the arrows, Space and Enter also navigate, since they have no other use yet.
+fn direction(store: Store, event: &KeyboardEvent) -> Option<bool> {
+    let is_asked = store.slide_step.get_untracked() == Some(Step::Question);
+    let on_button =
+        event.target().is_some_and(|target| target.has_type::<leptos::web_sys::HtmlButtonElement>());
+    match event.key().as_str() {
+        "PageDown" => Some(true),
+        "PageUp" => Some(false),
+        "ArrowRight" if is_asked => Some(true),
+        "ArrowLeft" if is_asked => Some(false),
+        " " | "Enter" if is_asked && !on_button => Some(true),
+        _ => None,
+    }
+}
+
+/// Whether the answer run has reached its final ending. Some lessons pass through other endings first.
+pub fn is_over(frame: &Frame) -> bool {
+    frame.at >= frame.end && frame.game.as_ref().is_some_and(|game| game.ending.is_some())
+}
+
+/// The text of the question, which the lecturer may have replaced.
+pub fn question() -> String {
+    let heading = document().query_selector("#question h2").ok().flatten();
+    heading.and_then(|heading| heading.text_content()).unwrap_or_default().trim().to_string()
+}
+
+fn next_step_callback(store: Store) -> Callback<()> {
+    Callback::new(move |()| {
+        navigate(store, true);
+    })
+}
+
+fn steps() -> Vec<Step> {
+    let steps = [
+        Some(Step::Question),
+        Some(Step::Game),
+        answer_run().map(|_| Step::Answer),
+        fix().map(|_| Step::Fix),
+    ];
+    steps.into_iter().flatten().collect()
+}
+
+/// Goes to the next or previous step, continuing into the adjacent question. Returns false at either end
+/// of the lecture.
+fn navigate(store: Store, is_forward: bool) -> bool {
+    let steps = steps();
+    let here =
+        steps.iter().position(|step| store.slide_step.get_untracked() == Some(*step)).unwrap_or_default();
+    match (adjacent(&steps, here, is_forward), adjacent_lesson(store, is_forward)) {
+        (Some(step), _) => store.dispatch(UiAction::GoToSlideStep(step)),
+        (None, Some(lesson)) => {
+            // A page without a fix opens at its answer instead.
+            let url = lesson_url(lesson, if is_forward { Step::Question } else { Step::Fix });
+            return url.is_some_and(|url| window().location().assign(&url).is_ok());
+        }
+        (None, None) => return false,
+    }
+    true
+}
+
+fn adjacent<T: Copy>(all: &[T], here: usize, is_forward: bool) -> Option<T> {
+    let there = if is_forward { here.checked_add(1) } else { here.checked_sub(1) };
+    all.get(there?).copied()
+}
+
+/// The next or the previous question of the lecture.
+fn adjacent_lesson(store: Store, is_forward: bool) -> Option<LessonId> {
+    store.settings.with_value(|settings| {
+        let here = settings.deck.iter().position(|lesson| Some(*lesson) == settings.lesson)?;
+        adjacent(&settings.deck, here, is_forward)
+    })
+}
+
+/// The current URL, changed to another lesson and step. In the single-file build, the `page` parameter
+/// selects the lesson.
+fn lesson_url(lesson: LessonId, step: Step) -> Option<String> {
+    let here = Url::new(&window().location().href().ok()?).ok()?;
+    let there = match here.search_params().has("page") {
+        true => here,
+        false => {
+            let there = Url::new_with_base(&format!("../{lesson}/"), &here.href()).ok()?;
+            there.set_search(&here.search());
+            there
+        }
+    };
+    if there.search_params().has("page") {
+        there.search_params().set("page", &format!("{}/{lesson}/", attribute("lang")?));
+    }
+    there.search_params().set("step", step.name());
+    Some(there.href())
+}
+
+/// Whether the host is a deck that never reports the current slide, such as Slidev or Marp. Our snippets
+/// for those decks include `autoplay`, unlike the one for reveal.js.
+pub fn is_silent_deck(store: Store) -> bool {
+    store.settings.with_value(|settings| settings.slides == Some(true) && settings.autoplay)
+}
+
+/// Whether this iframe must keep the focus to receive the clicker's keys. A deck that reports its slides
+/// also accepts forwarded keys, so the iframe can keep the focus throughout. Other decks must get it
+/// back at the last step.
+pub fn needs_clicker(store: Store) -> bool {
+    let is_last = |step| steps().last() == Some(&step);
+    store.slide_step.get_untracked().is_some_and(|step| !is_silent_deck(store) || !is_last(step))
+}
+
+/// Takes the focus if the clicker is needed here. Does nothing in a speaker view, where the deck is
+/// itself in an iframe.
+pub fn take_clicker(store: Store) {
+    if is_framed() && window().parent() == window().top() && needs_clicker(store) {
+        let _ = window().focus();
+    }
+}
+
+/// The button below the game that goes to the answer.
+#[component]
+pub fn AnswerButton(store: Store) -> impl IntoView {
+    let press = next_step_callback(store);
+    answer_run()
+        .map(|_| view! { <BigButton id="answer".to_string() icon="" name=store.text("slide.answer") press/> })
+}
+
+/// Shows the correct answer once the answer run has ended, and a button for the next question.
+#[component]
+pub fn CorrectAnswer(store: Store) -> impl IntoView {
+    let has_ended = frame_memo(store, is_over);
+    let right = document().query_selector("#question .right").ok().flatten().map(|right| {
+        let before =
+            std::iter::successors(right.previous_element_sibling(), Element::previous_element_sibling);
+        (before.count() + 1, right.text_content().unwrap_or_default())
+    });
+    let right = StoredValue::new(right);
+    let revealed = move || right.get_value().filter(|_| has_ended.get() == Some(true));
+    view! {
+        {move || revealed().map(|(number, text)| view! { <p class="right"><b>{number}</b> {text}</p> })}
+        {match fix() {
+            Some(_) => view! { <BigButton id="answer".to_string() icon="" name=store.text("slide.fix") press=next_step_callback(store)/> }.into_any(),
+            None => view! { <NextQuestion store/> }.into_any(),
+        }}
+    }
+}
+
+/// Names the rule that has been corrected.
+#[component]
+pub fn Fix(store: Store) -> impl IntoView {
+    let text = move || {
+        let rule = store.text(&format!("{}.game.rule", store.lesson.get()?));
+        Some(store.fill("slide.fix-rule", &args([("rule", plain(rule))])))
+    };
+    view! {
+        <p class="right" prop:textContent=text></p>
+        <NextQuestion store/>
+    }
+}
+
+#[component]
+fn NextQuestion(store: Store) -> impl IntoView {
+    let press = next_step_callback(store);
+    adjacent_lesson(store, true)
+        .map(|_| view! { <BigButton id="answer".to_string() icon="" name=store.text("slide.next") press/> })
+}

@@ -1,0 +1,95 @@
+//! Suspends playback while the page cannot be seen: in a hidden tab, or with less than a tenth of it on
+//! screen, as in an iframe that is scrolled away or on another slide. It also detects when a section
+//! nears the viewport, so that the panels can load lazily.
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use leptos::prelude::*;
+use wasm_bindgen::prelude::*;
+use web_sys::{IntersectionObserver, IntersectionObserverEntry, IntersectionObserverInit};
+
+use super::Player;
+use super::question_slide::{is_silent_deck, take_clicker};
+
+/// The page counts as visible if this fraction of its width and height is on screen. If the page is
+/// taller than the window, the window's height is used instead.
+const MIN_VISIBLE_FRACTION: f64 = 0.1;
+
+/// The `IntersectionObserver` fires when the visible fraction of the page crosses one of these
+/// thresholds.
+const THRESHOLDS: [f64; 8] = [0.0, 0.005, 0.01, 0.02, 0.04, 0.06, 0.08, 0.1];
+
+/// Reports the page's visibility to the player, now and after every change.
+pub fn watch(player: Rc<Player>) {
+    let on_screen = Rc::new(Cell::new(true));
+    let report = {
+        let (player, on_screen) = (Rc::clone(&player), Rc::clone(&on_screen));
+        Rc::new(move || player.set_visible(on_screen.get() && !document().hidden()))
+    };
+    report();
+    watch_screen(player, on_screen, Rc::clone(&report));
+    let changed = Closure::<dyn FnMut()>::new(move || report());
+    let added =
+        document().add_event_listener_with_callback("visibilitychange", changed.as_ref().unchecked_ref());
+    added.expect("documents have listeners");
+    changed.forget();
+}
+
+fn watch_screen(player: Rc<Player>, on_screen: Rc<Cell<bool>>, report: Rc<impl Fn() + 'static>) {
+    let on_intersection = Closure::<dyn FnMut(js_sys::Array)>::new(move |entries: js_sys::Array| {
+        let Some(newest) = entries.iter().last() else { return };
+        on_screen.set(is_on_screen(&newest.unchecked_into()));
+        let store = player.store();
+        let is_slide = store.settings.with_value(|settings| settings.slides) == Some(true);
+        if on_screen.get() && is_slide && (is_silent_deck(store) || is_painted()) {
+            take_clicker(store);
+        }
+        report();
+    });
+    let options = IntersectionObserverInit::new();
+    options.set_threshold(
+        &THRESHOLDS.iter().map(|fraction| JsValue::from_f64(*fraction)).collect::<js_sys::Array>(),
+    );
+    let observer = IntersectionObserver::new_with_options(on_intersection.as_ref().unchecked_ref(), &options);
+    let main = document().query_selector("main").ok().flatten();
+    if let (Ok(observer), Some(main)) = (observer, main) {
+        observer.observe(&main);
+    }
+    on_intersection.forget();
+}
+
+/// Calls `then` once, when the element with this ID comes within 40% of a screen of the viewport.
+pub fn when_near(id: &str, then: impl FnOnce() + 'static) {
+    let mut then = Some(then);
+    let on_intersection = move |entries: js_sys::Array, observer: IntersectionObserver| {
+        let is_near = |entry: JsValue| entry.unchecked_into::<IntersectionObserverEntry>().is_intersecting();
+        if entries.iter().any(is_near) {
+            observer.disconnect();
+            then.take().into_iter().for_each(|then| then());
+        }
+    };
+    let on_intersection = Closure::<dyn FnMut(js_sys::Array, IntersectionObserver)>::new(on_intersection);
+    let options = IntersectionObserverInit::new();
+    options.set_root_margin("40%");
+    let observer = IntersectionObserver::new_with_options(on_intersection.as_ref().unchecked_ref(), &options);
+    if let (Ok(observer), Some(element)) = (observer, document().get_element_by_id(id)) {
+        observer.observe(&element);
+    }
+    on_intersection.forget();
+}
+
+/// Whether the browser has painted this page. A deck preloads the iframes of upcoming slides, but only
+/// the visible one is painted.
+fn is_painted() -> bool {
+    let paints = window().performance().map(|performance| performance.get_entries_by_type("paint"));
+    paints.is_some_and(|paints| paints.length() > 0)
+}
+
+fn is_on_screen(entry: &IntersectionObserverEntry) -> bool {
+    let (whole, visible) = (entry.bounding_client_rect(), entry.intersection_rect());
+    let window_height =
+        window().inner_height().ok().and_then(|height| height.as_f64()).unwrap_or(whole.height());
+    let enough = |visible: f64, whole: f64| visible > 0.0 && visible >= MIN_VISIBLE_FRACTION * whole;
+    enough(visible.height(), whole.height().min(window_height)) && enough(visible.width(), whole.width())
+}

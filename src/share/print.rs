@@ -1,0 +1,54 @@
+//! A footer that appears only in print. It gives the simulated time of the printed picture, and a link
+//! and QR code that reopen the run at that time. The link comes from the worker, so it is prepared in
+//! advance whenever playback pauses.
+
+use leptos::prelude::*;
+
+use super::public_page_url;
+use crate::later::{Part, later};
+use crate::store::types::SharedRun;
+use crate::store::{Store, UiAction};
+use crate::widgets::frame_memo;
+use crate::widgets::shapes::StaticPicture;
+use scene::graphics::qr;
+use scene::text::labels;
+
+/// Prepare the footer only after the run has been paused for this many milliseconds, so that stepping
+/// through a run does not export it at every step.
+const PREPARE_DELAY_MS: u64 = 250;
+
+#[component]
+pub fn PrintFooter(store: Store) -> impl IntoView {
+    let position = frame_memo(store, |frame| (frame.event_count, frame.at));
+    Effect::new(move |pending: Option<Option<TimeoutHandle>>| {
+        if let Some(Some(pending)) = pending {
+            pending.clear();
+        }
+        // Read the memo instead of only tracking it: a memo that is never read notifies only of its
+        // first change.
+        let _ = position.get();
+        if store.print_run.with_untracked(Option::is_some) {
+            store.print_run.set(None);
+        }
+        if store.playing.get() {
+            return None;
+        }
+        let prepare = move || store.dispatch(UiAction::PreparePrint);
+        set_timeout_with_handle(prepare, std::time::Duration::from_millis(PREPARE_DELAY_MS)).ok()
+    });
+    view! { <aside class="on-paper" aria-hidden="true" translate="no">{move || later(store, Part::Print(store.print_run.get()))}</aside> }
+}
+
+pub fn footer_content(store: Store, shared: Option<SharedRun>) -> impl IntoView {
+    // While the run plays there is no prepared link, so link to the page instead.
+    let link = shared.and_then(|shared| shared.link()).or_else(public_page_url);
+    let at = store.frame.with_untracked(|frame| frame.as_ref().map(|frame| frame.at).unwrap_or_default());
+    let moment = store.words.with_value(|words| labels::time_short(at, words));
+    let code = link.as_deref().and_then(qr::code);
+    view! {
+        <p>{format!("{} · {moment}", document().title())} <br/> <a tabindex="-1" href=link.clone()>{link.clone()}</a></p>
+        {code.map(|code| view! {
+            <div style=("--modules", code.size.to_string())><StaticPicture size=(code.size, code.size) shapes=code.shapes()/></div>
+        })}
+    }
+}

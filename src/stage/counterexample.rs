@@ -1,0 +1,64 @@
+//! Presents a counterexample: a run in which a wrong rule breaks a promise, played beside the same run
+//! under the correct rules. The home page and the rulebook both use `Outcome` as its heading.
+
+use leptos::prelude::*;
+
+use crate::browser::settings::has_heading;
+use crate::store::{Store, UiAction};
+use crate::widgets::frame_memo;
+use model::time::Time;
+use scene::playback::counterexample::{explain_cause, is_violation_shown};
+use scene::text::commands;
+use scene::text::promises::worst;
+
+/// Pauses playback once the violation has been shown. The user can resume it.
+fn pause_after_violation(store: Store, now: Memo<Option<Time>>) {
+    let is_over = Memo::new(move |_| {
+        let Some(now) = now.get() else { return false };
+        store.counterexample.with(|counterexample| {
+            let counterexample = counterexample.as_ref();
+            store
+                .comparison
+                .with(|right| counterexample.is_some_and(|it| is_violation_shown(it, now, right.as_ref())))
+        })
+    });
+    Effect::new(move |before: Option<bool>| {
+        let is_over = is_over.get();
+        if is_over && before == Some(false) {
+            store.dispatch(UiAction::Pause);
+        }
+        is_over
+    });
+}
+
+/// The effect of the wrong rule, and the steps that led to it.
+#[component]
+pub fn Outcome(store: Store) -> impl IntoView {
+    let now = frame_memo(store, |frame| frame.at);
+    pause_after_violation(store, now);
+    let broken = frame_memo(store, |frame| worst(&frame.promises).map(|promise| promise.name));
+    let headline = move || match (store.changed_word.get(), broken.get().flatten()) {
+        (Some(changed), broken) => store.text(&changed.key(broken.is_some())),
+        (None, Some(promise)) => store.text(&format!("disaster.{promise}")),
+        (None, None) => store.text("comparison.before"),
+    };
+    let steps = move || {
+        let counterexample = store.counterexample.get();
+        let commands =
+            counterexample.map(|counterexample| counterexample.steps().to_vec()).unwrap_or_default();
+        store.words.with_value(|words| commands::told(&commands, words))
+    };
+    let why = frame_memo(store, move |frame| store.words.with_value(|words| explain_cause(frame, words)));
+    let why = move || why.get().flatten();
+    let step = move |(at, text): (Time, String)| {
+        let is_done = move || now.get().is_some_and(|now| now >= at);
+        view! { <li class:done=is_done prop:textContent=text></li> }
+    };
+    view! {
+        <div class="outcome">
+            <div role="status"><h1 id=has_heading().then_some("heading") prop:textContent=headline></h1></div>
+            <ol>{move || steps().into_iter().map(step).collect_view()}</ol>
+            <p class="goal" aria-live="polite" prop:textContent=why></p>
+        </div>
+    }
+}

@@ -1,0 +1,142 @@
+//! The overflow menu ("···") beside the time slider. It holds the less common controls: stepping, undo,
+//! speed, display options and the list of shortcuts. Its contents are loaded lazily.
+
+use leptos::prelude::*;
+use leptos::web_sys::KeyboardEvent;
+
+use super::ViewSwitch;
+use super::playback::{Clock, IconButton};
+use crate::browser::settings::{
+    attribute, is_embedded, is_full_sandbox, is_home, is_rulebook, matches_media, set_attribute,
+};
+use crate::browser::toggle_full_screen;
+use crate::controls::AddServer;
+use crate::controls::dropdowns::{Customer, ItemChoice, Speed};
+use crate::later::{Part, later};
+use crate::store::{Store, UiAction};
+use crate::widgets::focus::focus;
+use crate::widgets::{Icon, on_press_outside};
+use model::host::url_params::Theme;
+
+const KEYS: [&str; 7] = ["play", "step", "undo", "servers", "actions", "speed", "more"];
+
+/// Whether the switch between ring and timeline goes into this menu. It does on small screens and on
+/// pages that have no room for it beside the picture.
+pub fn contains_view_switch() -> bool {
+    is_home()
+        || is_rulebook()
+        || is_full_sandbox()
+        || matches_media("(max-width: 700px), (max-height: 599px)")
+}
+
+#[component]
+pub fn OverflowMenu(store: Store) -> impl IntoView {
+    let name = store.text("button.more");
+    let open = store.overflow_open;
+    let button = NodeRef::<leptos::html::Button>::new();
+    let close_on_escape = move |event: KeyboardEvent| {
+        if event.key() == "Escape" && open.get_untracked() {
+            event.prevent_default();
+            event.stop_propagation();
+            open.set(false);
+            // Closing the menu removes the focused element, so focus the menu button.
+            if let Some(button) = button.get_untracked() {
+                focus(&button);
+            }
+        }
+    };
+    view! {
+        <div class="view" on:keydown=close_on_escape>
+            <button
+                type="button"
+                class="press"
+                node_ref=button
+                aria-label=name.clone()
+                title=name
+                aria-expanded=move || open.get().to_string()
+                on:click=move |_| open.update(|open| *open = !*open)
+            >
+                <Icon name="more"/>
+            </button>
+            {move || open.get().then(|| later(store, Part::OverflowMenu))}
+        </div>
+    }
+}
+
+#[component]
+pub fn Opened(store: Store) -> impl IntoView {
+    on_press_outside(move |_| store.overflow_open.set(false));
+    let theme = attribute("data-theme").unwrap_or_else(|| "auto".to_string());
+    let options = Theme::ALL.map(Theme::name).map(|name| {
+        let chosen = name == theme;
+        view! { <option value=name prop:selected=chosen>{store.text(&format!("view.{name}"))}</option> }
+    });
+    let choose_theme = |name: &str| set_attribute("data-theme", (name != "auto").then_some(name));
+    let keys = KEYS
+        .into_iter()
+        .filter(move |name| store.abilities().act || ["play", "step", "speed"].contains(name));
+    let lines = keys.map(|name| view! { <li>{store.text(&format!("view.key-{name}"))}</li> });
+    let attribute_switch = move |name: &'static str, on: &'static str, key: &str| {
+        let is_on = attribute(name).as_deref() == Some(on);
+        view! {
+            <label class="switch">
+                <input
+                    type="checkbox"
+                    prop:checked=is_on
+                    on:change:target=move |event| set_attribute(name, event.target().checked().then_some(on))
+                />
+                <span>{store.text(key)}</span>
+            </label>
+        }
+    };
+    view! {
+        <div class="popup">
+            <div class="steps">
+                <IconButton store key="button.back" icon="back" action=|_| UiAction::Back/>
+                <IconButton store key="button.step" icon="step" action=|_| UiAction::Step/>
+                {store.abilities().act.then(|| view! {
+                    <IconButton store key="button.undo" icon="undo" action=|_| UiAction::Undo possible=|frame| frame.can_undo/>
+                    <IconButton store key="button.redo" icon="redo" action=|_| UiAction::Redo possible=|frame| frame.can_redo/>
+                    <IconButton store key="button.start-over" icon="start-over" action=|_| UiAction::StartOver/>
+                })}
+                <FullScreen store/>
+                {is_home().then(|| view! { <Clock store/> })}
+            </div>
+            {contains_view_switch().then(|| view! { <ViewSwitch store/> })}
+            {is_embedded().then(|| view! { <AddServer store/> })}
+            <Speed store/>
+            // The choices for a word of the sandbox take its place below the picture.
+            <Show when=move || store.open_condition.with(Option::is_some)><Customer store/></Show>
+            {store.abilities().customers.then(|| view! { <ItemChoice store/> })}
+            <label>
+                <span>{store.text("view.theme")}</span>
+                <select on:change:target=move |event| choose_theme(&event.target().value())>
+                    {options.collect_view()}
+                </select>
+            </label>
+            {attribute_switch("data-present", "1", "view.present")}
+            {attribute_switch("data-faces", "0", "view.plain")}
+            <label class="switch">
+                <input
+                    type="checkbox"
+                    prop:checked=move || store.letter_shortcuts.get()
+                    on:change:target=move |event| store.letter_shortcuts.set(event.target().checked())
+                />
+                <span>{store.text("view.letters")}</span>
+            </label>
+            <p class="title">{store.text("view.keys")}</p>
+            <ul>{lines.collect_view()}</ul>
+        </div>
+    }
+}
+
+#[component]
+fn FullScreen(store: Store) -> impl IntoView {
+    let name = store.text("button.full-screen");
+    // Full screen is unavailable on iPhones and in iframes without permission.
+    document().fullscreen_enabled().then(|| view! {
+        <button type="button" class="press" aria-label=name.clone() title=name on:click=|_| toggle_full_screen()>
+            <Icon name="full-screen"/>
+        </button>
+    })
+}

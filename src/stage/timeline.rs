@@ -1,0 +1,344 @@
+//! The timeline view, an alternative to the ring of servers. It draws a lane per server with the
+//! messages between them, and shows the causes and effects of a selected event. `scene::timeline`
+//! computes the shapes; this module handles scrolling, selection and export.
+
+use std::ops::Range;
+
+use leptos::html;
+use leptos::prelude::*;
+use leptos::web_sys::{Element, KeyboardEvent, MouseEvent};
+use wasm_bindgen::JsCast;
+
+use crate::browser::{files, image_export};
+use crate::pages::recording::headline;
+use crate::store::{Store, UiAction};
+use crate::widgets::frame_memo;
+use crate::widgets::shapes::ShapeGroup;
+use model::frame::Line;
+use model::timeline::History;
+use model::words::{Words, plain};
+use scene::graphics::shape::Shape;
+use scene::text::labels::{self, args};
+use scene::timeline::text_formats;
+use scene::timeline::{Diagram, HEADER_LENGTH};
+
+/// The timeline is rendered in chunks of this length, and only the chunks near the viewport are drawn.
+const CHUNK_LENGTH: f64 = 600.0;
+
+/// The lists of causes and effects name at most this many events, the closest ones.
+const MAX_LISTED: usize = 100;
+
+/// Chooses between the ring and the timeline.
+#[component]
+pub fn ViewSwitch(store: Store) -> impl IntoView {
+    let shows_timeline = move || store.history.with(Option::is_some);
+    let view = move |key: &'static str, is_timeline: bool| {
+        view! {
+            <button
+                type="button"
+                aria-pressed=move || (shows_timeline() == is_timeline).to_string()
+                on:click=move |_| store.dispatch(UiAction::ShowTimeline(is_timeline))
+            >
+                {store.text(key)}
+            </button>
+        }
+    };
+    let has_cluster = frame_memo(store, |frame| frame.servers.len() > 1);
+    move || {
+        (has_cluster.get() == Some(true)).then(|| {
+            view! {
+                <div class="views" role="group" aria-label=store.text("history.views")>
+                    {view("history.ring", false)}
+                    {view("history.timeline", true)}
+                </div>
+            }
+        })
+    }
+}
+
+#[component]
+pub fn Timeline(
+    store: Store,
+    /// Whether time runs downwards rather than to the right.
+    is_upright: Signal<bool>,
+) -> impl IntoView {
+    let selected = RwSignal::new(None);
+    // Clear the selection when the history gets shorter, which means that the run was replaced.
+    Effect::new(move |before: Option<usize>| {
+        let count = store.history.with(|history| history.as_ref().map_or(0, |history| history.steps.len()));
+        if before.is_some_and(|before| count < before) {
+            selected.set(None);
+        }
+        count
+    });
+    let picture = Memo::new(move |_| {
+        let history = store.history.get()?;
+        Some(store.words.with_value(|words| Diagram::new(history, is_upright.get(), selected.get(), words)))
+    });
+    let with = move |look: fn(&Diagram) -> f64| {
+        picture.with(|picture| picture.as_ref().map(look).unwrap_or_default())
+    };
+    let (length, breadth) =
+        (Memo::new(move |_| with(|picture| picture.axis.length)), Memo::new(move |_| with(Diagram::breadth)));
+    let frame = NodeRef::<html::Div>::new();
+    // The visible range of the time axis.
+    let visible_range = RwSignal::new(0.0..1_200.0);
+    let look = move || {
+        if let Some(frame) = frame.get_untracked() {
+            let (from, size) = match is_upright.get_untracked() {
+                true => (frame.scroll_top(), frame.client_height()),
+                false => (frame.scroll_left(), frame.client_width()),
+            };
+            visible_range.set(f64::from(from)..f64::from(from + size));
+        }
+    };
+    let scroll_to = move |along: f64| {
+        if let Some(frame) = frame.get_untracked() {
+            let to = along as i32;
+            if is_upright.get_untracked() { frame.set_scroll_top(to) } else { frame.set_scroll_left(to) }
+        }
+        look();
+    };
+    let resized = window_event_listener(leptos::ev::resize, move |_| look());
+    on_cleanup(move || resized.remove());
+    let now = frame_memo(store, |frame| frame.at);
+    // Scrolls a position into view: initially the violation if there is one, and later the current time
+    // or the event selected with the keyboard.
+    let show = move |along: f64| {
+        let Range { start, end } = visible_range.get_untracked();
+        if !(start + HEADER_LENGTH + 20.0..end - 40.0).contains(&along) {
+            scroll_to((along - 0.7 * (end - start)).max(0.0));
+        }
+    };
+    Effect::new(move |before: Option<()>| {
+        let now = now.get();
+        if before.is_none() || store.playing.get_untracked() {
+            let along = picture.with_untracked(|picture| {
+                let picture = picture.as_ref()?;
+                let violation_at = picture.broken_at().filter(|_| before.is_none());
+                Some(picture.axis.at(violation_at.or(now)?))
+            });
+            request_animation_frame(move || {
+                // The timeline may have been unmounted before this callback runs.
+                if frame.try_get_untracked().flatten().is_some() {
+                    look();
+                    along.into_iter().for_each(show);
+                }
+            });
+        }
+    });
+    // The chunks to draw, and the range of the time axis that they cover. Scrolling within that range
+    // redraws nothing.
+    let covered = Memo::new(move |_| {
+        let (length, Range { start, end }) = (length.get(), visible_range.get());
+        let last = (end.min(length) / CHUNK_LENGTH) as usize;
+        // Include the previous chunk, because its messages can extend into this one.
+        let parts = ((start / CHUNK_LENGTH) as usize).saturating_sub(1)..last + 1;
+        let stretch = CHUNK_LENGTH * parts.start as f64..(CHUNK_LENGTH * parts.end as f64).min(length);
+        (parts, stretch)
+    });
+    let drawn_from = move || covered.with(|(_, stretch)| stretch.start);
+    let drawn_length = move || covered.with(|(_, stretch)| stretch.end - stretch.start);
+    let view_box = move || match is_upright.get() {
+        true => format!("0 {} {} {}", drawn_from(), breadth.get(), drawn_length()),
+        false => format!("{} 0 {} {}", drawn_from(), drawn_length(), breadth.get()),
+    };
+    let part = move |nth: usize| {
+        let span = CHUNK_LENGTH * nth as f64..CHUNK_LENGTH * (nth + 1) as f64;
+        view! { <ShapeGroup class="part" shapes=drawn(picture, move |picture| picture.draw_range(&span))/> }
+    };
+    let lanes = drawn(picture, move |picture| store.words.with_value(|words| picture.lanes(words)));
+    let heads = drawn(picture, move |picture| store.words.with_value(|words| picture.lane_headers(words)));
+    // Lengths along the time axis: heights on a phone, widths elsewhere.
+    let along =
+        move |is_height: bool, length: f64| (is_upright.get() == is_height).then(|| format!("{length}px"));
+    let size = move |is_height: bool| along(is_height, length.get());
+    let heads_box = move || match is_upright.get() {
+        true => format!("0 0 {} 52", breadth.get()),
+        false => format!("0 0 {} {}", HEADER_LENGTH - 12.0, breadth.get()),
+    };
+    let line_of_now = move || picture.with(|picture| Some(picture.as_ref()?.now(now.get()?)));
+    let pick = move |event: MouseEvent| {
+        let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+        let step = target.and_then(|target| target.closest("[data-step]").ok().flatten());
+        store.dispatch(UiAction::Pause);
+        selected.set(step.and_then(|step| step.get_attribute("data-step")?.parse().ok()));
+    };
+    let on_key = move |event: KeyboardEvent| {
+        let (along, across) = match event.key().as_str() {
+            "ArrowRight" => (1, 0),
+            "ArrowLeft" => (-1, 0),
+            "ArrowDown" => (0, 1),
+            "ArrowUp" => (0, -1),
+            "Home" | "End" => {
+                event.prevent_default();
+                event.stop_propagation();
+                return scroll_to(if event.key() == "Home" { 0.0 } else { length.get_untracked() });
+            }
+            "Escape" if selected.get_untracked().is_some() => {
+                event.stop_propagation();
+                return selected.set(None);
+            }
+            _ => return,
+        };
+        event.prevent_default();
+        event.stop_propagation();
+        let (along, across) = if is_upright.get_untracked() { (across, along) } else { (along, across) };
+        let next = picture.with_untracked(|picture| {
+            let picture = picture.as_ref()?;
+            let Some(here) = selected.get_untracked() else { return picture.latest(now.get_untracked()?) };
+            if across == 0 {
+                picture.adjacent_in_lane(here, along > 0)
+            } else {
+                picture.nearest_in_adjacent_lane(here, across)
+            }
+        });
+        if let Some(next) = next {
+            selected.set(Some(next));
+            show(picture.with_untracked(|picture| {
+                picture.as_ref().map_or(0.0, |picture| picture.axis_position(next))
+            }));
+        }
+    };
+    view! {
+        <div class="picture long" class:downwards=is_upright style=("--breadth", move || format!("{}px", breadth.get()))>
+            <div
+                class="lanes"
+                tabindex="0"
+                role="application"
+                aria-label=store.text("history.name")
+                aria-describedby="told-step"
+                node_ref=frame
+                on:scroll=move |_| look()
+                on:keydown=on_key
+            >
+                <div class="run" style:width=move || size(false) style:height=move || size(true)>
+                    <svg class="heads" viewBox=heads_box aria-hidden="true">
+                        <ShapeGroup class="names" shapes=heads/>
+                    </svg>
+                    <svg
+                        class="cluster"
+                        viewBox=view_box
+                        style:left=move || along(false, drawn_from())
+                        style:width=move || along(false, drawn_length())
+                        style:top=move || along(true, drawn_from())
+                        style:height=move || along(true, drawn_length())
+                        on:click=pick
+                        aria-hidden="true"
+                    >
+                        <ShapeGroup class="all" shapes=lanes/>
+                        <For each=move || covered.get().0 key=|nth| *nth children=part/>
+                        <path class="now" d=line_of_now></path>
+                    </svg>
+                </div>
+            </div>
+            <div class="told">
+                <EventDetails store picture selected/>
+                <ExportButtons store/>
+            </div>
+        </div>
+    }
+}
+
+/// Derives a layer of shapes that is recomputed whenever the picture changes.
+fn drawn(
+    picture: Memo<Option<Diagram>>,
+    draw: impl Fn(&Diagram) -> Vec<Shape> + Send + Sync + 'static,
+) -> Signal<Vec<Shape>> {
+    Signal::derive(move || picture.with(|picture| picture.as_ref().map(&draw).unwrap_or_default()))
+}
+
+/// The file name of the Mermaid export.
+const MERMAID: &str = "run.mmd";
+
+/// Buttons that export the timeline as an image, or for Mermaid or ShiViz.
+#[component]
+fn ExportButtons(store: Store) -> impl IntoView {
+    let save = move |name: &'static str, write: fn(&History, &Words) -> String| {
+        let text = store.history.with_untracked(|history| {
+            history.as_ref().map(|history| store.words.with_value(|words| write(history, words)))
+        });
+        let is_too_long = text.as_ref().is_some_and(|text| text.chars().count() > text_formats::MERMAID_MAX);
+        if is_too_long && name == MERMAID {
+            store.notice.set(Some(store.text("history.mermaid-long")));
+        }
+        let saved = text.and_then(|text| files::text_blob(&text, "text/plain").ok());
+        if let Some(blob) = saved {
+            // Ignore the error if the browser forbids downloads.
+            let _ = files::download(name, &blob);
+        }
+    };
+    // A recording has no share dialog, so download the image directly.
+    let export_image = move |_| match store.abilities().share {
+        false => {
+            let poster =
+                image_export::poster(".long svg.cluster", vec![headline(store), document().title()], None);
+            let saved = poster.and_then(|(svg, _)| files::text_blob(&svg, "image/svg+xml").ok());
+            saved.into_iter().for_each(|blob| drop(files::download("run.svg", &blob)));
+        }
+        true => store.dispatch(UiAction::Share),
+    };
+    view! {
+        <p class="take">
+            <span>{store.text("history.take")}</span>
+            <button type="button" on:click=export_image>{store.text("history.picture")}</button>
+            <button type="button" on:click=move |_| save(MERMAID, text_formats::mermaid)>"Mermaid"</button>
+            <button type="button" on:click=move |_| save("run.log", text_formats::shiviz)>"ShiViz"</button>
+        </p>
+    }
+}
+
+/// Describes the selected event, and lists its causes and effects.
+#[component]
+fn EventDetails(
+    store: Store,
+    picture: Memo<Option<Diagram>>,
+    selected: RwSignal<Option<usize>>,
+) -> impl IntoView {
+    let describe = move |line: &Line| {
+        let at = store.words.with_value(|words| labels::time(line.at, words));
+        format!("{at} {}", store.fill(&line.text, &line.args))
+    };
+    let line = Memo::new(move |_| picture.with(|picture| picture.as_ref()?.selected().cloned()));
+    let sentence =
+        move || line.with(|line| line.as_ref().map_or_else(|| store.text("history.hint"), describe));
+    let heard = Memo::new(move |_| {
+        picture.with(|picture| store.words.with_value(|words| picture.as_ref()?.describe_trigger(words)))
+    });
+    let causes_and_effects = Memo::new(move |_| {
+        picture.with(|picture| {
+            let lists = picture.as_ref().map(Diagram::causes_and_effects).unwrap_or_default();
+            lists.map(|list| list.into_iter().map(|(step, line)| (step, describe(line))).collect::<Vec<_>>())
+        })
+    });
+    let lists = move || {
+        let [causes, effects] = causes_and_effects.get();
+        // The closest events: the last causes and the first effects.
+        let (before, after) = (causes.len().saturating_sub(MAX_LISTED), effects.len().min(MAX_LISTED));
+        let list = move |key: &'static str, count: usize, events: &[(usize, String)]| {
+            let event = |(step, describe): &(usize, String)| {
+                let step = *step;
+                view! { <li><button type="button" on:click=move |_| selected.set(Some(step)) prop:textContent=describe.clone()></button></li> }
+            };
+            view! {
+                <details>
+                    <summary prop:textContent=store.fill(key, &args([("count", plain(count))]))></summary>
+                    <ol>{events.iter().map(event).collect_view()}</ol>
+                </details>
+            }
+        };
+        view! {
+            {list("history.causes", causes.len(), &causes[before..])}
+            {list("history.effects", effects.len(), &effects[..after])}
+        }
+    };
+    view! {
+        <p id="told-step" role="status" prop:textContent=sentence></p>
+        {move || heard.get().map(|heard| view! { <p><b prop:textContent=heard></b></p> })}
+        {move || line.get().map(|line| view! {
+            <p class="quiet">{store.text("history.bold")}</p>
+            <button type="button" on:click=move |_| store.dispatch(UiAction::GoToEvent(line.event_number))>{store.text("history.go")}</button>
+            {lists()}
+        })}
+    }
+}

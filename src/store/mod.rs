@@ -1,0 +1,238 @@
+//! The state of the page, as a `Store` of signals that every component receives. Anything that affects
+//! the run is dispatched as a [`UiAction`] and handled by the player, which writes the worker's frames back
+//! to the store. Components write view state, such as the selection, the open panel or the notice,
+//! directly to its signals.
+
+pub mod hunt;
+pub mod types;
+
+use std::collections::BTreeSet;
+use std::rc::Rc;
+use std::sync::Arc;
+
+use leptos::prelude::*;
+
+use model::command::Command;
+use model::frame::{Frame, Line, Track};
+use model::ids::{ClientId, ServerId};
+use model::lesson::LessonId;
+use model::shop::Item;
+use model::time::Time;
+use model::timeline::History;
+use model::wire::{Abilities, Counterexample};
+use model::words::{Args, Words};
+use scene::panels::inspector::InspectTarget;
+use scene::rulebook::home_rule::WrongChoice;
+use scene::sandbox::conditions::{ChosenServers, Word};
+
+use crate::browser::settings::Settings;
+use hunt::HuntClient;
+use types::ChangedWord;
+use types::Panel;
+use types::SharedRun;
+use types::Step;
+
+/// A user action, from a click, key, touch or dropped file. The player handles it.
+#[derive(Clone, Debug, PartialEq)]
+pub enum UiAction {
+    Play,
+    Pause,
+    /// Goes to the next line of the event list and pauses.
+    Step,
+    /// Goes to the previous line of the event list and pauses.
+    Back,
+    /// Goes to the next key event and pauses.
+    NextKeyEvent,
+    /// Goes to the previous key event and pauses.
+    PreviousKeyEvent,
+    Undo,
+    Redo,
+    Seek(Time),
+    /// Goes to the position right after this line of the event list.
+    GoToEvent(u64),
+    /// Sets the first log index to show. `None` follows the newest entries.
+    ScrollLogs(Option<u64>),
+    /// Switches to the run of a recording with this zero-based index.
+    ShowRecordedRun(u32),
+    /// Selects the server whose disk contents frames should include, if any.
+    ShowDisk(Option<ServerId>),
+    /// Sets the speed in simulated seconds per real second. `None` selects automatic speed.
+    SetSpeed(Option<f64>),
+    /// Restarts the run from the beginning.
+    StartOver,
+    /// Plays a counterexample beside the same run under the correct rules, up to the violation.
+    PlayCounterexample(Counterexample),
+    /// Runs several commands as a single undo step.
+    Commands(Vec<Command>),
+    ShareCounterexample(Counterexample),
+    /// Makes the named move in the lesson's game.
+    MakeMove(String),
+    /// Skips to the incident's next command and resumes playback.
+    SkipToNextCommand,
+    /// Restarts the lesson's game with a new seed.
+    PlayAgain,
+    /// Restarts the lesson's game with its switchable rule toggled.
+    SwitchRule,
+    /// Starts the lesson's challenge.
+    Challenge,
+    /// Puts a wrong word into the home page's rule and hunts for a counterexample. `None` restores the
+    /// correct word and the user's own run.
+    ChangeWord(Option<&'static WrongChoice>),
+    /// Shows the timeline (`true`) or the ring (`false`).
+    ShowTimeline(bool),
+    /// Goes to a step of a question slide.
+    GoToSlideStep(Step),
+    /// Pauses and opens the share dialog.
+    Share,
+    /// Prepares the print-only footer.
+    PreparePrint,
+    /// Opens a saved run from a file's contents. `None` means that the file was unreadable or too large.
+    OpenFile(Option<String>),
+    Command(Command),
+}
+
+/// The signals behind everything on screen. It is cheap to copy, so components get it as a prop.
+#[derive(Clone, Copy)]
+pub struct Store {
+    pub words: StoredValue<Words>,
+    /// The settings from the page's URL.
+    pub settings: StoredValue<Settings>,
+    /// The actions that this run allows. Known before the stage is shown.
+    pub abilities: StoredValue<Abilities>,
+    /// The lesson of the current run, which may differ from the one in the URL.
+    pub lesson: RwSignal<Option<LessonId>>,
+    /// `None` until the worker has sent the first frame.
+    pub frame: RwSignal<Option<Frame>>,
+    /// The event list, oldest first.
+    pub lines: RwSignal<Vec<Line>>,
+    /// During a comparison, the frame of the other run at the same time.
+    pub comparison: RwSignal<Option<Frame>>,
+    /// The history of the run while the timeline shows it.
+    pub history: RwSignal<Option<Arc<History>>>,
+    /// The marks on the slider, for the whole run.
+    pub marks: RwSignal<Track>,
+    /// Whether playback is on. It stays true while playback is suspended because the page is hidden.
+    pub playing: RwSignal<bool>,
+    /// Simulated seconds per real second. `None` means automatic speed.
+    pub speed: RwSignal<Option<f64>>,
+    pub panel: RwSignal<Option<Panel>>,
+    /// The customer that Buy and Retry act for.
+    pub client: RwSignal<ClientId>,
+    /// The item that Buy orders.
+    pub item: RwSignal<Item>,
+    /// The object selected in the inspector.
+    pub selected: RwSignal<Option<InspectTarget>>,
+    /// The counterexample that is being shown.
+    pub counterexample: RwSignal<Option<Counterexample>>,
+    /// The wrong word in the home page's rule, if any.
+    pub changed_word: RwSignal<Option<ChangedWord>>,
+    /// The current step of a question slide. `None` on other pages.
+    pub slide_step: RwSignal<Option<Step>>,
+    /// The client that hunts for counterexamples.
+    pub hunt_client: StoredValue<Rc<HuntClient>, LocalStorage>,
+    /// The content of the share dialog while it is open.
+    pub shared: RwSignal<Option<SharedRun>>,
+    /// Whether to resume playback when the share dialog closes.
+    pub plays_after_share: RwSignal<bool>,
+    /// The exported run for the print-only footer. `None` while the run plays.
+    pub print_run: RwSignal<Option<SharedRun>>,
+    /// Whether the overflow menu is open.
+    pub overflow_open: RwSignal<bool>,
+    /// The names of the endings that the user has found in the current lesson.
+    pub found_endings: RwSignal<BTreeSet<String>>,
+    /// The queue length that the user has bet on in lesson 1.
+    pub bet: RwSignal<Option<u32>>,
+    /// The word of the sandbox's conditions whose choices are open.
+    pub open_condition: RwSignal<Option<Word>>,
+    pub condition_targets: RwSignal<ChosenServers>,
+    /// The value of the lesson's slider.
+    pub slider_value: RwSignal<u32>,
+    /// Whether the single-letter shortcuts are enabled.
+    pub letter_shortcuts: RwSignal<bool>,
+    /// A message to the user, for example why an action was refused.
+    pub notice: RwSignal<Option<String>>,
+    /// The handler for user actions, set once by [`crate::player`].
+    pub(super) action_handler: StoredValue<Option<Callback<UiAction>>>,
+    /// Moves messages and timers on each animation frame while the run plays, and once after each
+    /// new frame. Set by the stage.
+    pub(super) animator: StoredValue<Option<Callback<Time>>>,
+    /// Like `animator`, for the second picture of a comparison.
+    pub(super) comparison_animator: StoredValue<Option<Callback<Time>>>,
+}
+
+impl Store {
+    pub fn new(words: Words, settings: Settings) -> Store {
+        let (speed, lesson) = (settings.speed, settings.lesson);
+        Store {
+            words: StoredValue::new(words),
+            settings: StoredValue::new(settings),
+            abilities: StoredValue::new(Abilities::default()),
+            lesson: RwSignal::new(lesson),
+            frame: RwSignal::new(None),
+            lines: RwSignal::new(Vec::new()),
+            comparison: RwSignal::new(None),
+            history: RwSignal::new(None),
+            marks: RwSignal::default(),
+            playing: RwSignal::new(false),
+            speed: RwSignal::new(speed),
+            panel: RwSignal::new(None),
+            client: RwSignal::new(ClientId::of_customer(1)),
+            item: RwSignal::new(Item::LegendarySword),
+            selected: RwSignal::new(None),
+            counterexample: RwSignal::new(None),
+            changed_word: RwSignal::new(None),
+            slide_step: RwSignal::new(None),
+            hunt_client: StoredValue::new_local(HuntClient::new()),
+            shared: RwSignal::new(None),
+            plays_after_share: RwSignal::new(false),
+            print_run: RwSignal::new(None),
+            overflow_open: RwSignal::new(false),
+            found_endings: RwSignal::default(),
+            bet: RwSignal::new(None),
+            open_condition: RwSignal::new(None),
+            condition_targets: RwSignal::default(),
+            slider_value: RwSignal::new(0),
+            letter_shortcuts: RwSignal::new(true),
+            notice: RwSignal::new(None),
+            action_handler: StoredValue::new(None),
+            animator: StoredValue::new(None),
+            comparison_animator: StoredValue::new(None),
+        }
+    }
+
+    pub fn abilities(&self) -> Abilities {
+        self.abilities.get_value()
+    }
+
+    pub fn text(&self, key: &str) -> String {
+        self.words.with_value(|words| words.text(key).to_string())
+    }
+
+    /// The text of a key, with its arguments filled in.
+    pub fn fill(&self, key: &str, args: &Args) -> String {
+        self.words.with_value(|words| words.fill(key, args))
+    }
+
+    pub fn dispatch(&self, action: UiAction) {
+        if let Some(handler) = self.action_handler.get_value() {
+            handler.run(action);
+        }
+    }
+
+    /// A store for the other run of a comparison, so that the same components can render it. It ignores
+    /// actions.
+    pub fn comparison_store(&self) -> Store {
+        Store {
+            frame: self.comparison,
+            animator: self.comparison_animator,
+            selected: RwSignal::new(None),
+            action_handler: StoredValue::new(None),
+            ..*self
+        }
+    }
+
+    /// Registers the callback that moves messages and timers to their positions at a given time.
+    pub fn set_animator(&self, animator: Callback<Time>) {
+        self.animator.set_value(Some(animator));
+    }
+}

@@ -1,0 +1,41 @@
+//! Types that the store holds on behalf of views. Defining them here keeps the store from importing views.
+
+use scene::rulebook::home_rule::WrongChoice;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Step {
+    Question,
+    Game,
+    Answer,
+    Fix,
+}
+
+/// A wrong word in the rule.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct ChangedWord {
+    pub word: &'static WrongChoice,
+    pub is_from_link: bool,
+}
+
+/// A run as the worker exports it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SharedRun {
+    /// The share string for a URL, or `None` if the run is too long for one.
+    pub share: Option<String>,
+    /// The content of a saved file.
+    pub file: String,
+    /// The run as a human-readable, editable script.
+    pub script: String,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Panel {
+    Events,
+    Accounts,
+    Logs,
+    Answers,
+    RequestTimeline,
+    Servers,
+    Machines,
+    Promises,
+}

@@ -1,0 +1,180 @@
+//! Tests user code on simulated clusters. Correct code must behave like the built-in decisions, no code
+//! may cause a panic, and the hunt must find typical bugs and blame the right call.
+
+use dsl::{Shape, Signature, Type};
+use model::decisions::SIGNATURES;
+use model::rules::{Rule, Rules};
+use model::wire::{FromWorker, Start, ToWorker};
+use scene::editor::tasks::{TASKS, Task};
+use simulation::driver::Driver;
+use simulation::hunt::{self, Hunt, Progress, Rng, RunResult, Shrunk, parallel_for_each};
+use simulation::script::{self, Script};
+use simulation::share::{self, SharedRun};
+use simulation::sim::{ENGINE, TraceEvent};
+use tests::World;
+
+const RIGHT: &str = include_str!("../../crates/dsl/tests/right.txt");
+
+fn user_code(text: &str) -> Rules {
+    Rule::read_from("written", text).unwrap().into()
+}
+
+/// Returns all events of a run's plan, played under these rules.
+fn events(run: &RunResult, rules: Rules) -> Vec<TraceEvent> {
+    let (plan, mut events) = (hunt::Plan { rules, ..run.plan.clone() }, Vec::new());
+    hunt::play(&mut plan.sim(), &plan.commands, run.end, |_, event| {
+        events.push(event.clone());
+        None::<()>
+    });
+    events
+}
+
+#[test]
+fn right_answers_change_nothing() {
+    let rules = user_code(RIGHT);
+    for seed in 0..40 {
+        let run = hunt::run(seed, 2_000, Rules::default());
+        let (built_in, user_code) = (events(&run, Rules::default()), events(&run, rules));
+        let same = built_in.iter().zip(&user_code).take_while(|(one, other)| one == other).count();
+        assert_eq!(built_in.get(same), user_code.get(same), "seed {seed}, event {same}");
+    }
+}
+
+/// Generates a function that returns an extreme value, or one that depends on its input.
+fn any_answer(signature: &Signature, rng: &mut Rng) -> String {
+    let (name, shape) = signature.parameters[0];
+    let number = match shape {
+        Shape::Value(Type::List) => format!("{name}.len()"),
+        Shape::Value(_) => name.to_string(),
+        Shape::Record(fields) => format!("{name}.{}", fields[0].0),
+    };
+    let answers = match signature.answer {
+        Type::Flag => vec!["true".into(), "false".into(), format!("{number} % 2 == 0")],
+        Type::Number | Type::List => {
+            vec![
+                "0".into(),
+                "-1".into(),
+                i64::MAX.to_string(),
+                (-i64::MAX).to_string(),
+                format!("{number} * 3 - 7"),
+            ]
+        }
+        Type::Word(words) => words
+            .iter()
+            .map(|word| format!("{word:?}"))
+            .chain([format!("if {number} % 2 == 0 {{ {:?} }} else {{ {:?} }}", words[0], words[1])])
+            .collect(),
+    };
+    format!("{} {{ {} }}\n", signature.header(), answers[rng.below(answers.len() as u64) as usize])
+}
+
+#[test]
+fn whatever_the_code_answers_no_assertion_fails() {
+    parallel_for_each(0..100, |seed| {
+        let mut rng = Rng::new(seed, 9);
+        let all = SIGNATURES.iter().filter_map(|signature| {
+            let answer = any_answer(signature, &mut rng);
+            (rng.below(3) == 0).then_some(answer)
+        });
+        let code: String = all.collect();
+        let run = std::panic::catch_unwind(|| hunt::run(seed, 400, user_code(&code)));
+        assert!(run.is_ok(), "seed {seed} with {code}");
+    });
+}
+
+const HALF: &str = "// Half is enough.\n\nfn is_majority(count, servers) {\n    count >= servers / 2\n}";
+
+#[test]
+fn links_files_and_scripts_contain_the_code_of_a_run() {
+    let start = Start { rules: user_code(HALF).wrong(), ..Start::home(1) };
+    let mut world = World::start(start.clone());
+    assert_ne!(world.hash(), World::start(Start::home(1)).hash(), "the state depends on the code");
+    let shared = SharedRun { engine: ENGINE, start };
+    assert_eq!(share::decode(&share::encode(&shared).expect("a short run")), Ok(shared.clone()));
+    let text = script::write(&shared);
+    assert!(text.contains("\nwritten\n    // Half is enough.\n\n    fn is_majority"), "{text}");
+    assert_eq!(Script::read(&text).expect("it was just written").run().rules, shared.start.rules);
+    // An action and its undo leave the code unchanged.
+    let before = world.hash();
+    world.buy();
+    assert_eq!(world.ask(ToWorker::Undo).hash, before);
+}
+
+#[test]
+fn a_code_error_in_a_script_reports_its_position() {
+    let text = "world seed=7\n\nwritten\n    fn is_majority(count, servers) {\n        cuont > 1\n    }\n";
+    let refused = Driver::new().receive(ToWorker::OpenFile { text: text.to_string() });
+    assert_eq!(refused, FromWorker::FileError("line 5:9: cuont? You mean count?".to_string()));
+}
+
+/// The hunt finds the violation from the code alone, without a hint about the bug.
+#[test]
+fn the_search_finds_bugs_in_user_code() {
+    for (code, promise) in [
+        (HALF, "done-is-kept"),
+        // Only the built-in counterexamples reveal this bug.
+        ("fn may_commit(entry, me) { true }", "done-is-kept"),
+        ("fn grants_vote(candidate, me) { candidate.last_index >= me.last_index }", "done-is-kept"),
+        ("fn fits(previous, me) { me.term_there == previous.term || me.term_there == -1 }", "done-is-kept"),
+        ("fn is_majority(count, servers) { count >= (servers + 1) / 2 }", "one-leader-per-generation"),
+        // These two need a stock of one sword and a full queue, respectively.
+        ("fn may_buy(customer, price, shop) { customer.money >= price }", "money-and-goods"),
+        (
+            r#"fn on_request(queue) { if queue.waiting < queue.limit { "wait" } else { "done" } }"#,
+            "done-is-kept",
+        ),
+    ] {
+        assert_eq!(found(code).promise.to_string(), promise, "{code}");
+    }
+}
+
+/// Returns the counterexample for this code. It must be found before the page would give up.
+fn found(code: &str) -> Shrunk {
+    let mut hunt = Hunt::of(&Start { seed: 1, rules: user_code(code).wrong(), ..Start::default() });
+    loop {
+        match hunt.step() {
+            Progress::Done(found) => return found,
+            _ => assert!(hunt.runs() < 3_000, "{code}"),
+        }
+    }
+}
+
+/// In figure 8, most of A's calls commit nothing or its own entry. Only one commits an old entry, and
+/// that call must be blamed.
+#[test]
+fn blame_falls_on_the_call_that_makes_the_violation_inevitable() {
+    for (code, server, answer, right) in [
+        ("fn may_commit(entry, me) { entry.index > 0 }", "A", "true", "false"),
+        ("fn grants_vote(candidate, me) { candidate.last_index >= me.last_index }", "D", "true", "false"),
+    ] {
+        let blamed = hunt::blame(&found(code)).expect("a wrong answer");
+        assert_eq!(
+            (
+                blamed.evaluation.server.to_string(),
+                blamed.evaluation.return_value().to_string(),
+                blamed.correct_answer
+            ),
+            (server.into(), answer.into(), right.into())
+        );
+    }
+}
+
+/// Otherwise a task would be impossible to fail or to solve.
+#[test]
+fn in_each_task_only_the_right_snippet_passes() {
+    let snippets: Vec<(&Task, &str)> =
+        TASKS.iter().flat_map(|task| task.snippets.iter().map(move |snippet| (task, *snippet))).collect();
+    parallel_for_each(0..snippets.len() as u32, |nth| {
+        let (task, snippet) = snippets[nth as usize];
+        let body = task.body_with(snippet);
+        let rules = user_code(&task.function(&body)).wrong();
+        let mut hunt = Hunt::of(&Start { seed: task.seed, rules, ..Start::default() });
+        // The page may stop after this many runs.
+        let mut found = None;
+        while hunt.runs() < 3_000 && found.is_none() {
+            found = if let Progress::Done(found) = hunt.step() { Some(found.promise) } else { None };
+        }
+        assert_eq!(found.is_none(), body == task.solution(), "{body}");
+        assert!(body != task.starter_code() || found == Some(task.breaks), "{body} breaks {found:?}");
+    });
+}
