@@ -108,7 +108,36 @@ for (const { name, path, params, isChallenge, viewport } of SCREENS) {
   }
 }
 
+/** Runs in the page. Lists the parts of a lesson that overlap each other or leave the window. */
+function findOverlaps() {
+  scrollTo(0, 0);
+  const parts = ['.kicker', '.stage > .banners', '#lesson .headline', '.tasks', '.picture', '.playback', '.dock :is(button, label)']
+    .flatMap(selector => [...document.querySelectorAll(selector)])
+    .map(part => ({ name: part.id || part.className, box: part.getBoundingClientRect() }))
+    .filter(({ box }) => box.height > 1);
+  const overlap = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1
+    && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
+  return parts.flatMap(({ name, box }, index) => [
+    ...box.top < -1 || box.right > innerWidth + 1 || box.bottom > innerHeight + 1 ? [`${name} is cut off`] : [],
+    ...parts.slice(index + 1).filter(other => overlap(box, other.box)).map(other => `${name} overlaps ${other.name}`),
+  ]);
+}
+
 for (const lang of ['en', 'ko']) {
+  test(`notes, goals and load controls overlap nothing on a phone (${lang})`, async ({ page }) => {
+    await page.setViewportSize(PHONE);
+    await Playground.open(page, `${lang}/boss/`);
+    await expect(page.locator('.stage .wrong')).toBeVisible();
+    expect(await page.evaluate(findOverlaps), 'boss').toEqual([]);
+    for (const lesson of ['single-server', 'stateless-web-servers', 'idempotent-receiver']) {
+      await Playground.open(page, `${lang}/${lesson}/`);
+      await page.locator('#take-challenge').click();
+      await page.locator('.tasks li').first().waitFor();
+      await page.locator('#button-crash-leader, .load-controls').waitFor();
+      expect(await page.evaluate(findOverlaps), lesson).toEqual([]);
+    }
+  });
+
   test(`no page is wider than a phone with all its sections open (${lang})`, async ({ browser, baseURL }) => {
     // The sections are static HTML. Without scripts, all pages load in a few seconds.
     const page = await browser.newPage({ baseURL, viewport: { width: 360, height: 664 }, javaScriptEnabled: false });
