@@ -1,13 +1,17 @@
-// Every lesson, played to all its endings: by mouse in English, by touch in Korean, and by keyboard.
+// Plays every lesson to all its endings by mouse in English, and a sample by touch in Korean and by keyboard.
 import { HANDS, LESSONS, play } from '../support/lessons.mjs';
 import { Playground } from '../support/page.mjs';
+import { sample } from '../support/sample.mjs';
 import { test, expect } from '../support/test.mjs';
+
+// Together these use every kind of control: buttons, servers and the slider.
+const SAMPLE = ['generation-clock', 'high-water-mark'];
 
 for (const [hand, lang] of [['mouse', 'en'], ['touch', 'ko'], ['keyboard', 'en']]) {
   test.describe(`by ${hand}`, () => {
     test.use({ hasTouch: hand === 'touch', viewport: hand === 'touch' ? { width: 390, height: 844 } : undefined });
     test.skip(({ browserName }) => hand === 'touch' && browserName === 'firefox', 'Playwright cannot tap in Firefox');
-    for (const [lesson, tries] of Object.entries(LESSONS)) {
+    for (const [lesson, tries] of sample(Object.entries(LESSONS), ([id]) => hand === 'mouse' || SAMPLE.includes(id))) {
       test(`${lesson}: all endings`, async ({ page }) => {
         await Playground.open(page, `${lang}/${lesson}/`, { motion: 'reduce', speed: 10 });
         const dots = page.locator('.dots i.found');

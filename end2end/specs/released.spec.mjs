@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { HOSTS, SITE } from '../support/addresses.mjs';
 import { Host } from '../support/host.mjs';
 import { Playground } from '../support/page.mjs';
+import { sample } from '../support/sample.mjs';
 import { test, expect } from '../support/test.mjs';
 
 const path = name => fileURLToPath(new URL(`../../tests/released/${name}`, import.meta.url));
@@ -22,7 +23,7 @@ test('every released page is there', async ({ request }) => {
   }
 });
 
-for (const address of addresses.filter(address => address.includes('?'))) {
+for (const address of sample(addresses.filter(address => address.includes('?')), (_, index) => index % 3 === 0)) {
   test(`/${address} opens without a complaint`, async ({ page }) => {
     const complaints = [];
     page.on('console', message => { if (message.type() === 'info') complaints.push(message.text()); });

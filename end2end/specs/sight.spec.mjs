@@ -1,6 +1,7 @@
 // What is in sight, on every screen: nothing lies on anything else, and nothing moves.
 import { HANDS, LESSONS, play } from '../support/lessons.mjs';
 import { Playground } from '../support/page.mjs';
+import { sample } from '../support/sample.mjs';
 import { test, expect } from '../support/test.mjs';
 
 /** A phone, the same with its browser's bars, a small one, one held sideways, a laptop, and that at 200 %. */
@@ -104,7 +105,8 @@ for (const lang of ['en', 'ko']) {
     await lookOnEveryScreen(page, 'two worlds');
   });
 
-  for (const [lesson, [steps]] of Object.entries(LESSONS)) {
+  // The sample has each lesson in one of the two languages.
+  for (const [lesson, [steps]] of sample(Object.entries(LESSONS), (_, index) => index % 2 === (lang === 'en' ? 0 : 1))) {
     test(`${lesson} (${lang})`, async ({ page }) => {
       await Playground.open(page, `${lang}/${lesson}/`, { motion: 'reduce', speed: 10 });
       await lookOnEveryScreen(page, 'at first');

@@ -21,8 +21,9 @@ cargo xtask <command>
 
   serve                 Build the site and open it in a browser. Takes --port 9000, --release and
                         --no-open. With Trunk, build it again after each change.
-  test [--all]          Run every check. --all adds half an hour of random runs, Safari's engine on
-                        Debian, and Firefox, which must be installed (or named in FIREFOX).
+  test [--all]          Run every check. --all adds half an hour of random runs, every lesson with
+                        every input device and language, Safari's engine on Debian, and Firefox,
+                        which must be installed (or named in FIREFOX).
   test --quick          Run only the format check, the lints and the native tests. Needs no Node.js.
   update                Renew what tests can write themselves: the event lists in tests/scripts/, the
                         known runs, and tables of docs/contract.md.
