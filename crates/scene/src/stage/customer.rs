@@ -133,7 +133,8 @@ fn in_a_row(client: &ClientShape, words: &Words) -> Vec<Shape> {
     let item_count = client.account.items.values().sum::<i64>().clamp(1, DRAWN_MAX) as f64;
     let size = f64::min(50.0, 108.0 / item_count);
     // Leave room for the receipt, or for the count that follows a large number of items.
-    let width = if has_only_a_receipt(client) { 84.0 } else { 1.1 * size * item_count };
+    let receipt_width = 2.2 * bubble_half_width(words.text("say.answer-done"));
+    let width = if has_only_a_receipt(client) { receipt_width } else { 1.1 * size * item_count };
     let left = END_OF_ROW - width - if item_count < DRAWN_MAX as f64 { 0.0 } else { 30.0 };
     let texts = vec![
         line("name", 0.0, 22.0, name(client, words)),
