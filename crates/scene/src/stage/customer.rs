@@ -7,10 +7,12 @@ use model::promise::PromiseId;
 use model::shop::{Item, Owner};
 use model::words::Words;
 
+use super::Scene;
+use super::account_view::{ViewShape, view_shape};
 use super::layout::{CustomerStyle, Layout, Seat};
 use super::message::{bubble, bubble_half_width};
 use super::shopfront::Wait;
-use super::{Scene, Speech, ViewShape, message_of, view_shape};
+use super::speech::{Speech, message_of};
 use crate::graphics::geometry::Point;
 use crate::graphics::items::draw_item;
 use crate::graphics::shape::{Shape, circle, group, path_shape, rounded_square, text, translate, units};

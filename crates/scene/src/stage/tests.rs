@@ -4,10 +4,12 @@ use super::layout::Form;
 use super::*;
 use crate::graphics::shape::{self, colour_of};
 use model::frame::{
-    Account, Answer, Client, ClientAccount, DiskSpeed, Entry, EntryKind, Host, HostKind, Link, Load, Packet,
-    Quorum, Request, RequestTimeline, Server, View,
+    self, Account, Answer, Client, ClientAccount, DiskSpeed, Entry, EntryKind, Host, HostKind, Link, Load,
+    MessageKind, Packet, Promise, Quorum, Request, RequestTimeline, Role, Server, Timer, Verdict, View,
 };
-use model::ids::ClientId;
+use model::ids::{ClientId, Endpoint, ServerId};
+use model::promise::PromiseId;
+use model::rules::WebState;
 use model::shop::Item;
 use model::words::Words;
 

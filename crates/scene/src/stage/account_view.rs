@@ -1,0 +1,28 @@
+//! What a customer saw when last reading the account, and whether that result is now stale.
+
+use model::frame::{self, Frame};
+use model::ids::ServerId;
+
+use super::cluster_state::newest;
+
+/// The result of a customer's read of the account.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ViewShape {
+    /// The server that answered.
+    pub server: ServerId,
+    /// The last log index that the server had applied.
+    pub as_of: u64,
+    /// The balance, in won.
+    pub money: i64,
+    /// The view is stale: the most up-to-date server has a different balance or other items.
+    pub is_stale: bool,
+}
+
+pub(super) fn view_shape(frame: &Frame, client: &frame::Client) -> Option<ViewShape> {
+    let view = client.last_view.as_ref()?;
+    let newest = newest(frame);
+    let now =
+        frame.accounts.iter().find(|account| account.owner == client.name && Some(account.server) == newest);
+    let is_stale = now.is_some_and(|now| (now.money, &now.items) != (view.money, &view.items));
+    Some(ViewShape { server: view.server, as_of: view.as_of, money: view.money, is_stale })
+}

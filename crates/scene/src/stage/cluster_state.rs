@@ -1,0 +1,68 @@
+//! Queries about the cluster in a frame: which server leads, which are down, and which links are cut.
+//! They need no layout, so the panels use them too.
+
+use model::frame::{self, Frame, HostKind, Role};
+use model::ids::{Endpoint, ServerId};
+use model::rules::{WebState, Writes};
+
+/// True under the wrong rule `writes=any-server`. Every server then accepts writes, so none is drawn as
+/// the leader.
+pub(super) fn all_accept_writes(frame: &Frame) -> bool {
+    frame.rules.writes == Writes::AnyServer
+}
+
+/// The leader of the highest generation.
+pub fn leader(frame: &Frame) -> Option<&frame::Server> {
+    let leaders = frame.servers.iter().filter(|server| server.role == Role::Leader);
+    leaders.max_by_key(|server| server.generation)
+}
+
+/// True if this server or machine is down.
+pub fn is_down(frame: &Frame, id: ServerId) -> bool {
+    frame.servers.iter().any(|server| server.id == id && server.role == Role::Down)
+        || frame.hosts.iter().any(|host| host.id == id && !host.up)
+}
+
+/// The servers that keep the accounts: every server of a cluster; otherwise the single server or
+/// the database. Under the wrong rule `web-state=in-web-servers`, each web server keeps its own.
+pub fn servers_with_accounts(frame: &Frame) -> Vec<ServerId> {
+    let in_web_servers = frame.rules.web_state == WebState::InWebServers;
+    let keeps = |host: &&frame::Host| match host.kind {
+        HostKind::Server => true,
+        HostKind::Web => in_web_servers,
+        HostKind::Database => !in_web_servers,
+    };
+    let machines = frame.hosts.iter().filter(keeps).map(|host| host.id);
+    frame.servers.iter().map(|server| server.id).chain(machines).collect()
+}
+
+/// The server with the newest state: the one that has applied the most entries, or the only machine
+/// that keeps the accounts. `None` if several machines keep accounts of their own, because none of
+/// them is authoritative.
+pub fn newest(frame: &Frame) -> Option<ServerId> {
+    let up = frame.servers.iter().filter(|server| server.role != Role::Down);
+    let server = up.max_by_key(|server| server.applied).map(|server| server.id);
+    let sole_holder = || match servers_with_accounts(frame).as_slice() {
+        [keeper] if !is_down(frame, *keeper) => Some(*keeper),
+        _ => None,
+    };
+    server.or_else(sole_holder)
+}
+
+/// True if a server is cut off from all others.
+pub(super) fn is_isolated(frame: &Frame, id: ServerId) -> bool {
+    let mut others = frame.servers.iter().map(|server| server.id).filter(|other| *other != id).peekable();
+    others.peek().is_some() && others.all(|other| is_cut(frame, id, other) && is_cut(frame, other, id))
+}
+
+/// True if messages from `from` to `to` are lost.
+pub fn is_cut(frame: &Frame, from: ServerId, to: ServerId) -> bool {
+    let (from, to) = (Endpoint::Server(from), Endpoint::Server(to));
+    frame.links.iter().any(|link| link.cut && link.from == from && link.to == to)
+}
+
+/// True if messages from `from` to `to` are delayed until the link is released.
+pub fn is_held(frame: &Frame, from: ServerId, to: ServerId) -> bool {
+    let (from, to) = (Endpoint::Server(from), Endpoint::Server(to));
+    frame.links.iter().any(|link| link.held && link.from == from && link.to == to)
+}

@@ -1,0 +1,63 @@
+//! The overall arrangement of the picture, and how it divides the space between servers and customers.
+
+use model::frame::DETAILED_CLIENTS_MAX;
+
+use crate::graphics::geometry::Point;
+
+/// The arrangement of the picture, which depends on the page and the shape of the window.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Form {
+    /// Leaves the corner above the customers free for the headline.
+    Home,
+    /// Customers on the left.
+    #[default]
+    Wide,
+    /// For a phone held upright: customers below.
+    Narrow,
+    /// One of two compared runs, side by side. The run's name goes in the corner above the customers.
+    SideBySide,
+    /// One of two compared runs on a phone. They share the space for the ring, and each has its
+    /// customers in its own half below.
+    Stacked,
+}
+
+impl Form {
+    /// True for a comparison of two runs. It omits most text and numbers, which would distract from the
+    /// difference.
+    pub fn is_comparison(self) -> bool {
+        matches!(self, Form::SideBySide | Form::Stacked)
+    }
+}
+
+/// A rectangle within the picture.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Area {
+    pub left: f64,
+    pub top: f64,
+    pub width: f64,
+    pub height: f64,
+}
+
+impl Area {
+    /// The point at these fractions of the width and the height.
+    pub fn at(&self, x: f64, y: f64) -> Point {
+        Point::new(self.left + x * self.width, self.top + y * self.height)
+    }
+}
+
+/// A crowd of customers forms columns of this length in a wide picture, and rows in a narrow one.
+pub(super) const CROWD_COLUMN: usize = 5;
+pub(super) const CROWD_ROW: usize = 10;
+/// The height of the label that names each of two compared runs on a phone.
+pub const RUN_LABEL_HEIGHT: f64 = 44.0;
+
+/// The height of the rows of customers below the ring.
+pub(super) fn customer_rows_height(form: Form, clients: usize) -> f64 {
+    match (form, clients) {
+        (Form::Narrow, 1) => 92.0,
+        (Form::Narrow, few @ ..=DETAILED_CLIENTS_MAX) => 12.0 + 78.0 * few.div_ceil(2) as f64,
+        (Form::Narrow, many) => 24.0 + 52.0 * many.div_ceil(CROWD_ROW) as f64,
+        (Form::Stacked, few) => RUN_LABEL_HEIGHT + 92.0 * few.min(2) as f64,
+        _ => 0.0,
+    }
+}

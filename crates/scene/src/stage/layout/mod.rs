@@ -1,0 +1,239 @@
+//! Computes where servers, machines and customers go on the stage, and the routes of messages between
+//! them. Servers form a ring, with the customers outside it. `draw` combines a `Layout` with a frame to
+//! build the scene.
+//!
+//! Lengths are in view box units. One unit is about one CSS pixel on an ordinary screen.
+
+mod form;
+mod ring;
+mod routes;
+mod seats;
+
+use model::frame::{DETAILED_CLIENTS_MAX, Frame, Region};
+use model::ids::{ClientId, Endpoint, ServerId};
+use model::lesson::LessonFocus;
+
+use super::shopfront::{self, ShopView};
+use super::single_disk::records;
+use crate::graphics::geometry::Point;
+use form::customer_rows_height;
+pub use form::{Area, Form, RUN_LABEL_HEIGHT};
+use ring::{Ring, on_ring, separate_regions};
+pub use routes::Lane;
+use seats::seat;
+pub use seats::{CustomerStyle, Seat};
+
+/// The positions of everything in the picture.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Layout {
+    pub form: Form,
+    /// The size of the view box.
+    pub width: f64,
+    pub height: f64,
+    /// The centre of the ring.
+    pub middle: Point,
+    /// The scale factor of the servers, where 1 is the default size.
+    pub scale: f64,
+    /// The midpoint and width of the gap between two regions.
+    pub gap: Option<(Point, f64)>,
+    servers: Vec<(ServerId, Point)>,
+    machines: Vec<MachinePlacement>,
+    clients: Vec<(ClientId, Seat)>,
+    pub log_area: Option<LogArea>,
+    pub(crate) area: Area,
+    /// The bend of the route between two endpoints, which keeps it clear of other servers. The
+    /// lower endpoint comes first.
+    bends: Vec<((Endpoint, Endpoint), f64)>,
+}
+
+/// The position of a machine in lessons 1 and 2.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct MachinePlacement {
+    pub id: ServerId,
+    pub at: Point,
+    /// The scale factor, where 1 is the default size of a server.
+    pub scale: f64,
+    /// The direction in which the machine's queue of customers extends.
+    pub queue_direction: Point,
+}
+
+/// The positions of the logs, when they are shown beside the servers.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LogArea {
+    /// The centre of the first entry of each log.
+    pub positions: Vec<Point>,
+    /// The distance between two entries.
+    pub step: f64,
+}
+
+/// The radius of a server of the usual size, including the ring of its timer.
+const SERVER_RADIUS: f64 = 46.0;
+
+impl Layout {
+    /// Arranges a cluster of this size and its customers.
+    pub fn new(form: Form, servers: u8, clients: &[ClientId]) -> Layout {
+        let ids: Vec<ServerId> = ServerId::all(servers).collect();
+        Layout::of_cluster(&Ring::new(form, servers, clients.len(), None), &ids, &[], clients, false)
+    }
+
+    /// Arranges the servers on the ring. `far` lists the servers of a remote region, which go on the
+    /// left.
+    fn of_cluster(
+        ring: &Ring,
+        ids: &[ServerId],
+        far: &[ServerId],
+        clients: &[ClientId],
+        has_disk: bool,
+    ) -> Layout {
+        let servers = ids.len() as u8;
+        let places = (0..servers).map(|place| match servers {
+            1 if has_disk => ring.area().at(0.14, 0.5),
+            1 => ring.middle,
+            _ => on_ring(ring, place, servers),
+        });
+        let mut servers: Vec<(ServerId, Point)> = ids.iter().copied().zip(places).collect();
+        let gap = separate_regions(ring, &mut servers, far);
+        let mut layout = Layout { scale: ring.scale, gap, servers, ..Layout::without_servers(ring, clients) };
+        let places: Vec<Endpoint> = layout.places().collect();
+        let pairs = places.iter().flat_map(|a| places.iter().filter(move |b| a < *b).map(move |b| (*a, *b)));
+        // Customers do not talk to each other.
+        let pairs = pairs.filter(|pair| !matches!(pair, (Endpoint::Client(_), Endpoint::Client(_))));
+        layout.bends = pairs.map(|(a, b)| ((a, b), layout.bend_between(a, b))).collect();
+        layout
+    }
+
+    /// Arranges a cluster so that there is room for the log beside each server.
+    fn with_logs(ring: &Ring, ids: &[ServerId], clients: &[ClientId]) -> Layout {
+        let (area, servers) = (ring.area(), ids.len() as u8);
+        let height = area.height / f64::from(servers);
+        let row = |index: u8| area.top + height * (f64::from(index) + 0.5);
+        let (column, first) = (area.left + 0.08 * area.width, area.left + 0.24 * area.width);
+        let mut layout = Layout {
+            scale: (0.0077 * height).min(0.68),
+            servers: ids
+                .iter()
+                .copied()
+                .zip((0..servers).map(|index| Point::new(column, row(index))))
+                .collect(),
+            log_area: Some(LogArea {
+                positions: (0..servers).map(|index| Point::new(first, row(index))).collect(),
+                step: (0.135 * area.width).min(1.1 * height),
+            }),
+            ..Layout::without_servers(ring, clients)
+        };
+        // Bend routes to the left, so that they pass the servers in between without crossing the logs.
+        let pairs = (0..servers).flat_map(|a| (a + 1..servers).map(move |b| (a, b)));
+        let bend = |(a, b): (u8, u8)| {
+            let ends = [a, b].map(|index| Endpoint::Server(ids[usize::from(index)]));
+            ((ends[0], ends[1]), 0.13 * area.width * f64::from(b - a).sqrt())
+        };
+        layout.bends = pairs.map(bend).collect();
+        layout
+    }
+
+    /// Arranges the machines of lessons 1 and 2, which have no cluster, and their customers.
+    fn of_machines(ring: &Ring, view: ShopView, ids: &[ServerId], clients: &[ClientId]) -> Layout {
+        let layout = Layout::without_servers(ring, clients);
+        Layout { machines: shopfront::place_machines(view, layout.area, layout.is_portrait(), ids), ..layout }
+    }
+
+    /// True if the customers are below the servers, as on a phone.
+    pub fn is_portrait(&self) -> bool {
+        matches!(self.form, Form::Narrow | Form::Stacked)
+    }
+
+    /// The upper left corner and the width of the disk beside a lone server.
+    pub fn disk(&self) -> (Point, f64) {
+        (self.area.at(0.31, 0.34), 0.67 * self.area.width)
+    }
+
+    /// The height of the picture without the customers below.
+    pub fn height_above_customers(&self) -> f64 {
+        self.area.height + 2.0 * self.area.top
+    }
+
+    fn without_servers(ring: &Ring, clients: &[ClientId]) -> Layout {
+        let seats = clients.iter().enumerate().map(|(nth, id)| (*id, seat(ring, nth, clients.len())));
+        Layout {
+            form: ring.form,
+            width: ring.width,
+            height: ring.height + customer_rows_height(ring.form, clients.len()),
+            middle: ring.middle,
+            scale: 1.0,
+            gap: None,
+            servers: Vec::new(),
+            machines: Vec::new(),
+            clients: seats.collect(),
+            log_area: None,
+            area: ring.area(),
+            bends: Vec::new(),
+        }
+    }
+
+    /// Arranges the servers or machines of a frame and its customers.
+    pub fn of(frame: &Frame, form: Form) -> Layout {
+        let clients: Vec<ClientId> = frame.clients.iter().map(|client| client.id).collect();
+        Layout::fitting(frame, &clients, form, None)
+    }
+
+    /// Like `of`, but only with the given customers, and fitted to a space whose width is `ratio` times
+    /// its height.
+    pub fn fitting(frame: &Frame, clients: &[ClientId], form: Form, ratio: Option<f64>) -> Layout {
+        let far = remote_region(frame).map(|far| far.servers.as_slice()).unwrap_or_default();
+        let machines: Vec<ServerId> = frame.hosts.iter().map(|host| host.id).collect();
+        let servers: Vec<ServerId> = frame.servers.iter().map(|server| server.id).collect();
+        let ring = Ring::new(form, servers.len() as u8, clients.len(), ratio);
+        match ShopView::of(frame) {
+            Some(view) => Layout::of_machines(&ring, view, &machines, clients),
+            None if frame.focuses_on(LessonFocus::StageLogs) => Layout::with_logs(&ring, &servers, clients),
+            None => Layout::of_cluster(&ring, &servers, far, clients, records(frame).is_some()),
+        }
+    }
+
+    pub fn machine(&self, id: ServerId) -> Option<MachinePlacement> {
+        self.machines.iter().find(|machine| machine.id == id).copied()
+    }
+
+    /// True if the ring is too small to hold sentences.
+    pub fn is_narrow(&self) -> bool {
+        self.form == Form::Narrow || self.form.is_comparison()
+    }
+
+    /// True if there are so many customers that they are drawn small.
+    pub fn has_crowd(&self) -> bool {
+        self.clients.len() > DETAILED_CLIENTS_MAX
+    }
+
+    /// The position of an endpoint. `None` if it is not part of this layout.
+    pub fn at(&self, endpoint: Endpoint) -> Option<Point> {
+        match endpoint {
+            Endpoint::Server(id) if id.is_in_a_cluster() => {
+                self.servers.iter().find(|(server, _)| *server == id).map(|(_, at)| *at)
+            }
+            Endpoint::Server(id) => self.machine(id).map(|machine| machine.at),
+            Endpoint::Client(id) => self.seat(id).map(|seat| seat.anchor),
+        }
+    }
+
+    /// True if the circle overlaps no server.
+    pub(crate) fn is_free(&self, at: Point, radius: f64) -> bool {
+        self.servers.iter().all(|(_, server)| server.distance(at) >= SERVER_RADIUS * self.scale + radius)
+    }
+
+    pub fn seat(&self, id: ClientId) -> Option<Seat> {
+        self.clients.iter().find(|(client, _)| *client == id).map(|(_, seat)| *seat)
+    }
+
+    fn places(&self) -> impl Iterator<Item = Endpoint> {
+        let servers = self.servers.iter().map(|(id, _)| Endpoint::Server(*id));
+        servers.chain(self.clients.iter().map(|(id, _)| Endpoint::Client(*id)))
+    }
+}
+
+/// The most distant region, which the picture and the sentences show.
+pub fn remote_region(frame: &Frame) -> Option<&Region> {
+    frame.what_if.as_ref()?.regions.iter().max_by_key(|region| region.ping_ms)
+}
+
+#[cfg(test)]
+mod tests;

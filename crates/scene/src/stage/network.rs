@@ -1,0 +1,98 @@
+//! The network in the scene: chooses which links to draw, and assigns a route to each link and to each
+//! message in flight.
+
+use model::frame::{self, Frame, MessageKind};
+use model::ids::{Endpoint, ServerId};
+
+use super::cluster_state::{is_cut, is_down, is_isolated};
+use super::layout::{Lane, Layout};
+use super::partition;
+use crate::graphics::geometry::Route;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct LinkShape {
+    pub kind: LinkKind,
+    pub route: Route,
+    /// The two servers, the lower one first. `None` if one end is a customer.
+    pub between: Option<(ServerId, ServerId)>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LinkKind {
+    /// Two servers that can communicate in at least one direction.
+    Working,
+    /// A customer and the server that it believes to be the leader.
+    Client,
+    /// Messages in this direction are lost. A wall marks the link.
+    Cut,
+    /// Not a link, but the single wall between the two sides of a partition.
+    Wall,
+    /// Messages in this direction are delayed until the link is released. A gate marks the link.
+    Held,
+}
+
+/// A message in flight.
+#[derive(Clone, Debug, PartialEq)]
+pub struct PacketShape {
+    pub packet: frame::Packet,
+    pub route: Route,
+}
+
+/// Adds the route to a message. `None` if the layout does not contain both of its endpoints.
+pub fn packet_shape(packet: &frame::Packet, layout: &Layout) -> Option<PacketShape> {
+    let route = layout.route(packet.from, packet.to, lane_of(packet.kind))?;
+    Some(PacketShape { packet: packet.clone(), route })
+}
+
+fn lane_of(kind: MessageKind) -> Lane {
+    if kind.is_heartbeat() { Lane::Inner } else { Lane::Outer }
+}
+
+/// The links to draw. Cut and held links come last, so that their walls and gates are drawn on top.
+pub(super) fn links(frame: &Frame, layout: &Layout) -> Vec<LinkShape> {
+    // The layout with logs has no room for walls.
+    if layout.log_area.is_some() {
+        return Vec::new();
+    }
+    // Omit the customers' links in a narrow layout, where they would cross the centre text, and for a
+    // crowd, where they would cover everything.
+    let has_room = !layout.is_narrow() && !layout.has_crowd();
+    let is_talking = |client: &&frame::Client| {
+        let client = Endpoint::Client(client.id);
+        frame.packets.iter().any(|packet| packet.from == client || packet.to == client)
+    };
+    let asking = frame.clients.iter().filter(move |client| has_room && is_talking(client));
+    let asks = asking.filter_map(|client| {
+        let route = layout.line(Endpoint::Client(client.id), Endpoint::Server(client.believed_leader))?;
+        Some(LinkShape { kind: LinkKind::Client, route, between: None })
+    });
+    // An isolated server gets one outline instead of a wall on each link, and a crashed server needs no
+    // walls.
+    let needs_wall = |id| !is_isolated(frame, id) && !is_down(frame, id);
+    let wall = partition::wall(frame, layout);
+    let is_shown = |link: &&frame::Link| match (link.from, link.to, &wall) {
+        (Endpoint::Server(from), Endpoint::Server(to), Some(wall)) if wall.is_between(from, to) => false,
+        (Endpoint::Server(from), Endpoint::Server(to), _) => needs_wall(from) && needs_wall(to),
+        _ => true,
+    };
+    let faulty = frame.links.iter().filter(is_shown).filter_map(|link| {
+        let kind = if link.cut { LinkKind::Cut } else { LinkKind::Held };
+        let between = match (link.from, link.to) {
+            (Endpoint::Server(from), Endpoint::Server(to)) => Some((from.min(to), from.max(to))),
+            _ => None,
+        };
+        Some(LinkShape { kind, route: layout.route(link.from, link.to, Lane::Middle)?, between })
+    });
+    let whole = wall.iter().map(|wall| LinkShape { kind: LinkKind::Wall, route: wall.route, between: None });
+    working_links(frame, layout).chain(asks).chain(faulty).chain(whole).collect()
+}
+
+/// The pairs of servers that can communicate in at least one direction.
+fn working_links<'a>(frame: &'a Frame, layout: &'a Layout) -> impl Iterator<Item = LinkShape> + 'a {
+    let ids = frame.servers.iter().map(|server| server.id);
+    let pairs = ids.clone().flat_map(move |a| ids.clone().filter(move |b| a < *b).map(move |b| (a, b)));
+    pairs.filter(|(a, b)| !(is_cut(frame, *a, *b) && is_cut(frame, *b, *a))).filter_map(|(a, b)| {
+        let route = layout.line(Endpoint::Server(a), Endpoint::Server(b))?;
+        Some(LinkShape { kind: LinkKind::Working, route, between: Some((a, b)) })
+    })
+}

@@ -1,0 +1,110 @@
+//! The parts of the scene that describe the cluster as a whole: the floor, which shows whether it can
+//! commit, and the text in the centre of the ring, which counts votes or copies.
+
+use model::frame::{self, Frame, Role};
+use model::ids::{Endpoint, ServerId};
+
+use super::cluster_state::{all_accept_writes, leader};
+use super::layout::{self, Layout};
+use super::partition;
+use crate::graphics::geometry::Point;
+
+/// The background shape under the cluster, coloured by the generation that can commit.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Floor {
+    pub corners: Vec<Point>,
+    /// The leader's generation. `None` if nothing can be committed, which makes the floor dark.
+    pub generation: Option<u64>,
+    pub scale: f64,
+}
+
+/// The text in the centre of the ring.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Center {
+    pub at: Point,
+    pub text: CenterText,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum CenterText {
+    /// The copies of the newest purchase that are on disk, as far as the leader knows.
+    Copies {
+        have: u8,
+        of: u8,
+        needed: u8,
+    },
+    /// The votes of the candidate that has the most.
+    Votes {
+        candidate: ServerId,
+        have: u8,
+        of: u8,
+        needed: u8,
+    },
+    Leads(ServerId),
+    NobodyLeads,
+    /// The ping between two regions, and the length of the line drawn between them.
+    Ping {
+        ping_ms: u32,
+        length: f64,
+    },
+}
+
+pub(super) fn floors(frame: &Frame, layout: &Layout) -> Vec<Floor> {
+    let far = layout::remote_region(frame).map(|far| far.servers.as_slice()).unwrap_or_default();
+    let corners = |is_far: bool| -> Vec<Point> {
+        let there = frame.servers.iter().filter(|server| far.contains(&server.id) == is_far);
+        there.filter_map(|server| layout.at(Endpoint::Server(server.id))).collect()
+    };
+    let can_decide = frame.quorum.as_ref().is_some_and(|quorum| quorum.stuck.is_none());
+    let generation = leader(frame).filter(|_| can_decide).map(|leader| leader.generation);
+    let regions = [false, true].map(corners).into_iter().filter(|corners| !corners.is_empty());
+    let floor = |corners| Floor { corners, generation, scale: layout.scale };
+    regions.map(floor).filter(|_| frame.servers.len() > 1).collect()
+}
+
+pub(super) fn center(frame: &Frame, layout: &Layout) -> Option<Center> {
+    // During a two-way partition, the wall occupies the centre.
+    let is_split = partition::wall(frame, layout).is_some();
+    if let Some((at, length)) = layout.gap.filter(|_| !is_split) {
+        let ping_ms = layout::remote_region(frame)?.ping_ms;
+        return Some(Center { at, text: CenterText::Ping { ping_ms, length } });
+    }
+    let has_room =
+        layout.log_area.is_none() && !is_split && !all_accept_writes(frame) && !layout.form.is_comparison();
+    let quorum = frame.quorum.as_ref().filter(|_| has_room)?;
+    let of = frame.voters();
+    let leader = leader(frame);
+    let candidates = frame.servers.iter().filter(|server| server.role == Role::Candidate);
+    let strongest = candidates
+        .filter(|candidate| leader.is_none_or(|leader| leader.generation < candidate.generation))
+        .max_by_key(|candidate| candidate.votes.len());
+    let text = match (strongest, leader) {
+        (Some(candidate), _) => CenterText::Votes {
+            candidate: candidate.id,
+            have: candidate.votes.len() as u8,
+            of,
+            needed: quorum.votes,
+        },
+        (None, Some(leader)) => match copies(quorum, leader) {
+            Some(have) => CenterText::Copies { have, of, needed: quorum.copies },
+            None => CenterText::Leads(leader.id),
+        },
+        (None, None) => CenterText::NobodyLeads,
+    };
+    // Under the wrong rule `votes=many`, an election can have two winners.
+    let winners = frame.servers.iter().filter(|server| {
+        server.role == Role::Leader && leader.is_some_and(|leader| leader.generation == server.generation)
+    });
+    (of > 1 && winners.count() < 2).then_some(Center { at: layout.middle, text })
+}
+
+/// The number of servers that have the newest purchase on disk, as far as the leader knows.
+fn copies(quorum: &frame::Quorum, leader: &frame::Server) -> Option<u8> {
+    let newest = leader.log.iter().rev().find(|entry| entry.item.is_some())?;
+    let known = &quorum.commit.as_ref()?.match_indexes;
+    let have = known.iter().filter(|(_, upto)| *upto >= newest.index).count() as u8;
+    // A new leader does not yet know the followers' match indexes, so its count would be too low for an
+    // entry that is already committed.
+    let is_sold = newest.index <= leader.high_water_mark;
+    (have >= quorum.copies || !is_sold).then_some(have)
+}

@@ -1,0 +1,148 @@
+//! Builds the view model of one server: its role, eyes, badges and pile of purchases. `paint.rs` draws it.
+
+use model::frame::{self, Answer, DiskSpeed, Frame, Role, Timer};
+use model::ids::{Endpoint, ServerId};
+use model::lesson::LessonFocus;
+use model::rules::GenerationRule;
+use model::shop::Item;
+
+use super::cluster_state::{all_accept_writes, is_isolated};
+use super::layout::Layout;
+use super::speech::{Speech, disputed_balance, message_of};
+use super::update_queue::{self, Orders};
+use crate::graphics::geometry::Point;
+
+/// A server shows its newest purchases as a pile of at most this many.
+const PILE_MAX: usize = 3;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct ServerShape {
+    pub id: ServerId,
+    pub at: Point,
+    /// The scale factor, where 1 is the default size.
+    pub scale: f64,
+    pub role: Role,
+    pub has_vote: bool,
+    pub paused: bool,
+    pub generation: u64,
+    /// `None` unless the server is behind the newest generation, or one of several leaders.
+    pub shown_generation: Option<u64>,
+    pub gaze: Gaze,
+    pub speech: Option<Speech>,
+    /// True if the server is cut off from all others in both directions.
+    pub is_isolated: bool,
+    pub timer: Option<Timer>,
+    /// The number of requests in a leader's update queue.
+    pub queue: u32,
+    pub orders: Orders,
+    /// True if the server has a cached reply. Only set in the lesson that shows the reply cache.
+    pub has_cached_reply: bool,
+    /// The number of messages and timers that wait because the process is paused.
+    pub inbox: u32,
+    /// The newest purchases in the log, newest first.
+    pub pile: Vec<PileEntry>,
+    pub entries_total: u64,
+    pub committed: u64,
+    /// True if the server's disk hangs.
+    pub disk_hangs: bool,
+}
+
+impl ServerShape {
+    /// Removes the speech bubble and the number badges, for pictures without text.
+    pub fn without_text(self) -> ServerShape {
+        ServerShape { speech: None, shown_generation: None, queue: 0, inbox: 0, ..self }
+    }
+}
+
+/// How a server's eyes are drawn.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Gaze {
+    /// A unit vector, or zero to look straight ahead.
+    Towards(Point),
+    Asleep,
+    Dead,
+    /// The server's state is unknown, so it has no eyes.
+    Unknown,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct PileEntry {
+    pub item: Item,
+    pub durable: bool,
+}
+
+pub(super) fn server_shape(frame: &Frame, server: &frame::Server, layout: &Layout) -> Option<ServerShape> {
+    let is_running = |server: &frame::Server| !matches!(server.role, Role::Down | Role::Unknown);
+    let running = frame.servers.iter().filter(|server| is_running(server));
+    let newest = running.map(|server| server.generation).max();
+    let is_behind = is_running(server) && newest != Some(server.generation);
+    let leaders = frame.servers.iter().filter(|server| server.role == Role::Leader).count();
+    // With several leaders, the generation shows which one is current. It is hidden under the wrong rule
+    // that ignores generations.
+    let is_rival = server.role == Role::Leader && leaders > 1;
+    let counts = frame.rules.generation != GenerationRule::Ignored;
+    let sold = server.log.iter().rev().filter(|entry| !is_refused(frame, server, entry));
+    let purchases = sold.filter_map(|entry| {
+        Some(PileEntry { item: entry.item?, durable: entry.index <= server.durable_index })
+    });
+    Some(ServerShape {
+        id: server.id,
+        at: layout.at(Endpoint::Server(server.id))?,
+        scale: layout.scale,
+        role: if all_accept_writes(frame) && server.role == Role::Leader {
+            Role::Follower
+        } else {
+            server.role
+        },
+        has_vote: server.has_vote,
+        paused: server.paused,
+        generation: server.generation,
+        shown_generation: ((is_behind || is_rival) && counts && !layout.form.is_comparison())
+            .then_some(server.generation),
+        gaze: gaze(server, layout),
+        speech: match (server.role, message_of(frame, Endpoint::Server(server.id), layout)) {
+            (Role::Down | Role::Unknown, _) => None,
+            (_, Some(message)) => Some(message),
+            // In a narrow layout, a long text would cover the text in the centre.
+            (Role::PreCandidate | Role::Candidate, _) if layout.is_narrow() => None,
+            (Role::PreCandidate, _) => Some(Speech::Campaign("say.anyone")),
+            (Role::Candidate, _) => Some(Speech::Campaign("say.vote")),
+            _ => disputed_balance(frame, server, layout.form.is_comparison()).map(Speech::Balance),
+        },
+        is_isolated: is_isolated(frame, server.id),
+        timer: server.timer.clone().filter(|_| server.role != Role::Down),
+        queue: server.queue,
+        orders: update_queue::orders(frame, server),
+        has_cached_reply: frame.focuses_on(LessonFocus::Answers)
+            && frame.answers.iter().any(|saved| saved.server == server.id),
+        inbox: server.inbox,
+        pile: purchases.take(if layout.log_area.is_some() { 0 } else { PILE_MAX }).collect(),
+        entries_total: server.last_index,
+        committed: server.high_water_mark,
+        disk_hangs: server.disk_speed == DiskSpeed::Hangs,
+    })
+}
+
+/// True if the server's reply cache shows that this entry's request was refused. If the server has not
+/// applied the entry yet, the caches of all servers are checked.
+fn is_refused(frame: &Frame, server: &frame::Server, entry: &frame::Entry) -> bool {
+    frame.answers.iter().any(|saved| {
+        let counts = saved.server == server.id || server.applied < entry.index;
+        let is_same_client = counts && Some(saved.client) == entry.client;
+        is_same_client && Some(saved.number) == entry.number && saved.answer != Answer::Done
+    })
+}
+
+/// A follower looks at its leader. A leader looks down and to the left, towards the customers.
+fn gaze(server: &frame::Server, layout: &Layout) -> Gaze {
+    let at = |id: ServerId| layout.at(Endpoint::Server(id));
+    let followed = server.leader.filter(|leader| *leader != server.id).and_then(at);
+    match (server.role, at(server.id), followed) {
+        (Role::Down, ..) => Gaze::Dead,
+        (Role::Unknown, ..) => Gaze::Unknown,
+        _ if server.paused => Gaze::Asleep,
+        (Role::Leader, ..) => Gaze::Towards(Point::new(-0.8, 0.6)),
+        (_, Some(here), Some(there)) => Gaze::Towards(here.direction_to(there)),
+        _ => Gaze::Towards(Point::default()),
+    }
+}
