@@ -25,6 +25,7 @@ use model::wire::{Done, FromWorker, HuntStatus, ToWorker};
 
 use analysis::Run;
 use analysis::state_change::Change;
+pub use parse::File;
 use parse::Log;
 use view::frame;
 use view::timeline;
@@ -39,11 +40,6 @@ const IDLE_US: i64 = 700_000;
 
 /// The maximum length of the page's event list.
 const LINES_MAX: usize = 1_000;
-
-pub struct File {
-    pub name: String,
-    pub bytes: Vec<u8>,
-}
 
 /// An analyzed recording and the current playback position.
 pub struct Recording {

@@ -18,8 +18,8 @@ use model::promise::PromiseId;
 use model::time::{Span, Time};
 
 use crate::event::{Event, Kind, Member, Members, Message};
-use crate::parse::Log;
 use crate::parse::logs::Kind as LogKind;
+use crate::parse::{Log, format_clock};
 use crate::text::localized;
 use checker::{CHECKED, Checker, UNCHECKABLE, Violation, ViolationKind};
 use leader_changes::{LeaderChange, leader_changes};
@@ -377,4 +377,17 @@ fn silent(events: &[Event], servers: usize) -> Vec<Member> {
         named.join(event.mentioned_servers());
     }
     (0..servers as Member).filter(|member| named.has(*member) && !wrote.has(*member)).collect()
+}
+
+impl Log {
+    /// Formats an event's time of day in the files' time zone or, without one, its time since the start
+    /// of the run.
+    pub fn clock(&self, run: &Run, nth: usize) -> String {
+        let info = self.info.as_ref().filter(|info| info.has_times);
+        let is_long = run.end() > Time::from_ms(86_400_000);
+        info.map_or_else(
+            || run.time(nth).to_string(),
+            |info| format_clock(run.events[nth].at + info.utc_offset, is_long),
+        )
+    }
 }

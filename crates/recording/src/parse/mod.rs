@@ -16,18 +16,21 @@ use std::io::Read as _;
 
 use flate2::read::MultiGzDecoder;
 use model::frame::recording::LocalizedText;
-use model::time::Time;
 
-use crate::File;
-use crate::analysis::Run;
 use crate::event::Event;
 use crate::text::localized;
 use clock_skew::reverse_if_descending;
 use logs::reconstruct;
 use logs::reconstruct::LogInfo;
 use server_names::Names;
-use timestamp::format_clock;
+pub(crate) use timestamp::format_clock;
 use trace::Trace;
+
+/// One input file. Its contents may be compressed.
+pub struct File {
+    pub name: String,
+    pub bytes: Vec<u8>,
+}
 
 /// The merged contents of all files.
 pub struct Log {
@@ -40,19 +43,6 @@ pub struct Log {
     pub info: Option<LogInfo>,
     /// Sorted by time.
     pub events: Vec<Event>,
-}
-
-impl Log {
-    /// Formats an event's time of day in the files' time zone or, without one, its time since the start
-    /// of the run.
-    pub fn clock(&self, run: &Run, nth: usize) -> String {
-        let info = self.info.as_ref().filter(|info| info.has_times);
-        let is_long = run.end() > Time::from_ms(86_400_000);
-        info.map_or_else(
-            || run.time(nth).to_string(),
-            |info| format_clock(run.events[nth].at + info.utc_offset, is_long),
-        )
-    }
 }
 
 pub fn read(files: &[File]) -> Result<Log, LocalizedText> {
