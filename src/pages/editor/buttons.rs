@@ -51,8 +51,8 @@ pub fn Buttons(editor: EditorState) -> impl IntoView {
                     view! {
                         <BigButton id="break".to_string() icon="crash" name=store.text("break.button") press=search/>
                         <Hint editor/>
-                        <Show when=move || editor.save_failed.get()><SaveCode editor/></Show>
-                        <Show when=move || editor.is_imported.get()>
+                        <Show when=move || editor.progress.save_failed.get()><SaveCode editor/></Show>
+                        <Show when=move || editor.progress.is_imported.get()>
                             <a class="link" href="./">{store.text("write.back-to-mine")}</a>
                         </Show>
                     }.into_any()
@@ -114,8 +114,8 @@ fn KeepTrying(editor: EditorState) -> impl IntoView {
 #[component]
 fn Hint(editor: EditorState) -> impl IntoView {
     let store = editor.store;
-    let has_failed = move || editor.counterexample.with(Option::is_some);
-    let offers_answer = move || editor.failures.get() >= FAILURES_BEFORE_ANSWER && !editor.is_homework();
+    let has_failed = move || editor.hunt.counterexample.with(Option::is_some);
+    let offers_answer = move || editor.hunt.failures.get() >= FAILURES_BEFORE_ANSWER && !editor.is_homework();
     let hint = move || {
         match editor.has_hint.get() {
         true => view! { <p class="tip" aria-live="polite">{store.text(&format!("write.tip.{}", editor.task.get().name()))}</p> }.into_any(),

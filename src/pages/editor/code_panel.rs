@@ -98,7 +98,7 @@ fn Undo(editor: EditorState) -> impl IntoView {
     let name = editor.store.text("write.undo");
     let title = editor.store.text("write.undo-more");
     view! {
-        <Show when=move || editor.undo_stack.with(|earlier| !earlier.is_empty())>
+        <Show when=move || editor.history.can_undo()>
             <button
                 type="button"
                 class="undo"

@@ -19,7 +19,7 @@ use scene::text::labels::{args, grouped};
 pub fn Completion(editor: EditorState) -> impl IntoView {
     let store = editor.store;
     let code = editor.program();
-    let revealed = editor.revealed_names();
+    let revealed = editor.progress.revealed_names();
     let shapes = Signal::derive(move || {
         let card_caption = card_caption(editor);
         store.frame.with(|frame| {

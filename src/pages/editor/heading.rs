@@ -88,6 +88,7 @@ pub fn Heading(editor: EditorState) -> impl IntoView {
 #[component]
 fn Steps(editor: EditorState) -> impl IntoView {
     let commands = editor
+        .hunt
         .counterexample
         .get_untracked()
         .map(|counterexample| counterexample.steps().to_vec())

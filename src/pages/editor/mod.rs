@@ -9,11 +9,14 @@ mod code_panel;
 mod completion;
 mod heading;
 mod layout;
+mod progress;
 mod run_crowd;
 mod snippets;
 mod state;
 mod storage;
+mod task_hunt;
 mod text;
+mod undo;
 
 use std::rc::Rc;
 

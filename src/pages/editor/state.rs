@@ -1,10 +1,10 @@
-//! The state and logic of the editor page: the current task, the user's code with its undo history, and
-//! the outcome of testing it. All editor components share one `EditorState`.
+//! The state and logic of the editor page: the current task, its code, and the outcome of testing it.
+//! All editor components share one `EditorState`, which coordinates the `UndoHistory`, the saved
+//! `Progress` and the `TaskHunt`.
 //!
 //! Each edit is saved and sent to the simulation. A hunt then either finds a counterexample, against
 //! which further edits are tested, or finds none, which passes the task.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::time::Duration;
 
@@ -14,12 +14,15 @@ use leptos::prelude::*;
 use wasm_bindgen::JsValue;
 
 use super::background_hunt::BackgroundHunt;
+use super::progress::{Bodies, Progress};
 use super::storage::{self, StoredItem};
+use super::task_hunt::TaskHunt;
+use super::undo::UndoHistory;
 use crate::browser::settings::{Settings, is_embedded};
 use crate::browser::shared_run;
 use crate::player::Player;
 use crate::store::Store;
-use crate::store::hunt::{HuntBudget, HuntState};
+use crate::store::hunt::HuntState;
 use crate::store::types::SharedRun;
 use crate::widgets::frame_memo;
 use model::decisions::Decision;
@@ -33,11 +36,6 @@ use scene::text::promises::worst;
 /// The debounce delay before typed code is compiled, so that errors do not appear in the middle of a
 /// word.
 const DEBOUNCE: Duration = Duration::from_millis(600);
-
-/// How long the crowd shows the affected customer before the counterexample opens.
-const COUNTEREXAMPLE_DELAY: Duration = Duration::from_millis(1_200);
-
-const HUNT_BUDGET: HuntBudget = HuntBudget { runs: 20_000, ms: 6_000.0 };
 
 pub const FAILURES_BEFORE_ANSWER: u32 = 3;
 
@@ -65,29 +63,12 @@ pub struct EditorState {
     pub body: RwSignal<String>,
     /// The body that the servers are running. It lags behind `body` while the user types.
     running_body: RwSignal<String>,
-    /// The bodies of all functions that the user has edited.
-    bodies: StoredValue<BTreeMap<Decision, String>>,
-    /// For each function, the last body that passed a hunt.
-    passed: StoredValue<BTreeMap<Decision, String>>,
-    /// The functions whose answers the user has revealed.
-    revealed: StoredValue<BTreeSet<Decision>>,
-    /// The code came from a link or a file. It is never saved, so that it cannot overwrite the user's
-    /// own.
-    pub is_imported: RwSignal<bool>,
-    /// Saving to `localStorage` failed, so the page offers a download instead.
-    pub save_failed: RwSignal<bool>,
+    pub history: UndoHistory,
+    pub progress: Progress,
     pub code_error: RwSignal<Option<CodeError>>,
     pub outcome: RwSignal<Outcome>,
-    /// The counterexample for the current task. Every edit is tested against it.
-    pub counterexample: RwSignal<Option<Counterexample>>,
-    /// The body that failed in the counterexample.
-    failed_body: StoredValue<String>,
-    pub failures: RwSignal<u32>,
     pub has_hint: RwSignal<bool>,
-    /// The undo stack of bodies.
-    pub undo_stack: RwSignal<Vec<String>>,
-    /// The redo stack of bodies.
-    redo_stack: StoredValue<Vec<String>>,
+    pub hunt: TaskHunt,
     /// Keeps testing code that has passed.
     pub background_hunt: BackgroundHunt,
     /// The text area that holds the code.
@@ -108,37 +89,22 @@ impl EditorState {
         let rules = player.start().rules;
         let own = store.settings.with_value(|settings| initial_start(settings, 0).rules);
         let imported =
-            if shared_run().is_some() && rules != own { bodies_in_rules(&rules) } else { BTreeMap::new() };
-        let is_imported = !imported.is_empty();
+            if shared_run().is_some() && rules != own { bodies_in_rules(&rules) } else { Bodies::new() };
         let task = imported.keys().next().map(|decision| Task::of(*decision));
         let task = task.unwrap_or_else(|| store.settings.with_value(first_task));
-        let all = |text| {
-            let stored = Decision::ALL
-                .into_iter()
-                .filter_map(move |decision| Some((decision, storage::read(text, decision)?)));
-            if is_imported { BTreeMap::new() } else { stored.collect::<BTreeMap<_, _>>() }
-        };
-        let bodies = if is_imported { imported } else { all(StoredItem::Body) };
-        let body = bodies.get(&task.decision).cloned().unwrap_or_else(|| task.starter_code());
+        let progress = Progress::new(imported);
         EditorState {
             store,
             player: StoredValue::new_local(player),
             task: RwSignal::new(task),
-            body: RwSignal::new(body),
+            body: RwSignal::new(progress.body_of(task)),
             running_body: RwSignal::default(),
-            bodies: StoredValue::new(bodies),
-            passed: StoredValue::new(all(StoredItem::Passed)),
-            revealed: StoredValue::new(all(StoredItem::Revealed).into_keys().collect()),
-            is_imported: RwSignal::new(is_imported),
-            save_failed: RwSignal::new(false),
+            history: UndoHistory::new(),
+            progress,
             code_error: RwSignal::new(None),
             outcome: RwSignal::new(Outcome::Running),
-            counterexample: RwSignal::new(None),
-            failed_body: StoredValue::default(),
-            failures: RwSignal::new(0),
             has_hint: RwSignal::new(false),
-            undo_stack: RwSignal::new(Vec::new()),
-            redo_stack: StoredValue::default(),
+            hunt: TaskHunt::new(store),
             background_hunt: BackgroundHunt::new(),
             textarea: NodeRef::new(),
             card: NodeRef::new(),
@@ -150,14 +116,14 @@ impl EditorState {
     /// Installs the effects and listeners that react to hunts, violations and URL changes. Call this
     /// after the views are mounted.
     pub fn install_effects(&self) {
-        self.watch_hunt();
-        self.background_hunt.watch(*self);
+        let editor = *self;
+        self.hunt.watch(move |runs| editor.pass_task(runs), move || editor.open_found_counterexample());
+        self.background_hunt.watch(editor);
         self.pause_at_violation();
         self.watch_for_violations();
-        if self.is_imported.get_untracked() {
+        if self.progress.is_imported.get_untracked() {
             self.store.notice.set(Some(self.store.text("write.opened")));
         }
-        let editor = *self;
         window_event_listener_untyped("hashchange", move |_| {
             let is_shown = |task: &Task| {
                 editor.task.get_untracked().decision == task.decision
@@ -177,34 +143,19 @@ impl EditorState {
 
     /// Imports the functions from a saved file.
     pub fn import_file(&self, text: Option<String>) {
-        let imported = BTreeMap::from_iter(bodies(&text.unwrap_or_default()));
+        let imported = Bodies::from_iter(bodies(&text.unwrap_or_default()));
         let Some(decision) = imported.keys().next().copied() else {
             return self.store.notice.set(Some(self.store.text("share.no-file")));
         };
-        self.bodies.set_value(imported);
-        self.passed.set_value(BTreeMap::new());
-        self.revealed.set_value(BTreeSet::new());
-        self.is_imported.set(true);
+        self.progress.import(imported);
         self.store.notice.set(Some(self.store.text("write.opened")));
         self.open_task(Task::of(decision), None);
     }
 
-    fn body_of(&self, task: &Task) -> String {
-        self.bodies
-            .with_value(|bodies| bodies.get(&task.decision).cloned())
-            .unwrap_or_else(|| task.starter_code())
-    }
-
     /// The source code of all tasks on this page.
     pub fn program(&self) -> String {
-        let all = self.tasks().into_iter().map(|task| (task, self.body_of(task)));
+        let all = self.tasks().into_iter().map(|task| (task, self.progress.body_of(task)));
         source_file(&all.collect::<Vec<_>>())
-    }
-
-    /// The names of the functions whose answers the user has revealed.
-    pub fn revealed_names(&self) -> Vec<&'static str> {
-        self.revealed
-            .with_value(|revealed| revealed.iter().map(|decision| decision.signature().name).collect())
     }
 
     /// The current function with its signature, as it is sent to the simulation.
@@ -234,7 +185,7 @@ impl EditorState {
         if let Some(timer) = self.debounce_timer.try_update_value(Option::take).flatten() {
             timer.clear();
         }
-        self.store.hunt_client.with_value(|client| client.reset());
+        self.hunt.cancel();
         self.revision.update_value(|revision| *revision += 1);
         self.revision.get_value()
     }
@@ -242,9 +193,7 @@ impl EditorState {
     fn set_body(&self, body: String) {
         self.invalidate_pending();
         let decision = self.task.get_untracked().decision;
-        self.bodies.update_value(|bodies| drop(bodies.insert(decision, body.clone())));
-        if !self.is_imported.get_untracked() && !storage::write(StoredItem::Body, decision, &body) {
-            self.save_failed.set(true);
+        if !self.progress.set_body(decision, &body) {
             self.store.notice.set(Some(self.store.text("write.not-kept")));
         }
         self.code_error.set(None);
@@ -254,8 +203,7 @@ impl EditorState {
     /// Saves the edit and recompiles after a debounce.
     pub fn on_input(&self, body: String) {
         if self.debounce_timer.with_value(Option::is_none) {
-            self.redo_stack.set_value(Vec::new());
-            self.push_undo();
+            self.history.record(self.body.get_untracked());
         }
         self.set_body(body);
         let editor = *self;
@@ -265,8 +213,7 @@ impl EditorState {
     /// Replaces the body and recompiles immediately. Used for edits made with a button.
     pub fn replace_body(&self, body: String) {
         if self.body.with_untracked(|before| *before != body) {
-            self.redo_stack.set_value(Vec::new());
-            self.push_undo();
+            self.history.record(self.body.get_untracked());
             self.set_body(body);
             self.recompile();
         }
@@ -283,22 +230,15 @@ impl EditorState {
         }
     }
 
-    /// Pushes the current body onto the undo stack.
-    fn push_undo(&self) {
-        self.undo_stack.update(|undo_stack| undo_stack.push(self.body.get_untracked()));
-    }
-
     pub fn undo(&self) {
-        if let Some(before) = self.undo_stack.try_update(Vec::pop).flatten() {
-            self.redo_stack.update_value(|redo_stack| redo_stack.push(self.body.get_untracked()));
+        if let Some(before) = self.history.undo(self.body.get_untracked()) {
             self.set_body(before);
             self.recompile();
         }
     }
 
     pub fn redo(&self) {
-        if let Some(after) = self.redo_stack.try_update_value(Vec::pop).flatten() {
-            self.push_undo();
+        if let Some(after) = self.history.redo(self.body.get_untracked()) {
             self.set_body(after);
             self.recompile();
         }
@@ -311,12 +251,7 @@ impl EditorState {
 
     pub fn show_answer(&self) {
         let task = self.task.get_untracked();
-        self.revealed.update_value(|revealed| {
-            revealed.insert(task.decision);
-        });
-        if !self.is_imported.get_untracked() {
-            storage::write(StoredItem::Revealed, task.decision, "1");
-        }
+        self.progress.mark_revealed(task.decision);
         self.replace_body(task.solution());
     }
 
@@ -324,7 +259,7 @@ impl EditorState {
     /// in the current run.
     pub fn recompile(&self) {
         let (editor, revision) = (*self, self.invalidate_pending());
-        let (player, before) = (self.player.get_value(), self.counterexample.get_untracked());
+        let (player, before) = (self.player.get_value(), self.hunt.counterexample.get_untracked());
         let handle = Rc::clone(&player);
         player.run_user_code(self.code(), before, move |result| {
             if editor.revision.get_value() != revision {
@@ -338,8 +273,7 @@ impl EditorState {
                 }
             };
             let body = editor.body.get_untracked();
-            let is_fixed = editor.counterexample.with_untracked(Option::is_some)
-                && editor.failed_body.get_value() != body;
+            let is_fixed = editor.hunt.is_edited_since_failure(&body);
             editor.code_error.set(None);
             editor.running_body.set(body);
             if violation.is_some() {
@@ -364,53 +298,30 @@ impl EditorState {
             _ if editor.revision.get_value() != revision => {}
             Err(code_error) => editor.code_error.set(Some(code_error)),
             Ok(_) => {
-                let seed = editor.task.get_untracked().seed;
-                let start = Start { seed, rules: vec![Rule::written(&code)], ..Start::default() };
                 editor.outcome.set(Outcome::Searching);
-                editor.store.hunt_client.with_value(|client| client.begin(start, HUNT_BUDGET));
+                editor.hunt.begin(&code, editor.task.get_untracked().seed);
             }
         });
     }
 
-    fn watch_hunt(&self) {
-        let editor = *self;
-        let hunt_state = self.store.hunt_client.with_value(|client| client.state);
-        Effect::new(move |_| match hunt_state.get() {
-            HuntState::Ended(HuntStatus { counterexample: Some(_), .. }) => {
-                let reduced_motion = editor.store.settings.with_value(|settings| settings.reduced_motion);
-                set_timeout(
-                    move || editor.open_found_counterexample(),
-                    if reduced_motion { Duration::ZERO } else { COUNTEREXAMPLE_DELAY },
-                );
-            }
-            HuntState::Ended(HuntStatus { runs, counterexample: None, .. }) => {
-                let (decision, body) = (editor.task.get_untracked().decision, editor.body.get_untracked());
-                if !editor.is_imported.get_untracked() {
-                    storage::write(StoredItem::Passed, decision, &body);
-                }
-                editor.passed.update_value(|passed| drop(passed.insert(decision, body)));
-                editor.outcome.set(Outcome::Passed(runs));
-            }
-            _ => {}
-        });
+    /// Records that the current body has passed a hunt of this many runs.
+    fn pass_task(&self, runs: u32) {
+        self.progress.mark_passed(self.task.get_untracked().decision, self.body.get_untracked());
+        self.outcome.set(Outcome::Passed(runs));
     }
 
     /// Opens the counterexample that the hunt found. Called after a short delay, or immediately on a
     /// click.
     pub fn open_found_counterexample(&self) {
-        let hunt_state = self.store.hunt_client.with_value(|client| client.state);
-        if let HuntState::Ended(HuntStatus { counterexample: Some(counterexample), .. }) =
-            hunt_state.get_untracked()
-        {
-            self.failures.update(|failures| *failures += 1);
+        if let HuntState::Ended(HuntStatus { counterexample: Some(counterexample), .. }) = self.hunt.state() {
+            self.hunt.failures.update(|failures| *failures += 1);
             self.load_counterexample(counterexample);
         }
     }
 
     /// Stops the hunt, but keeps any counterexample that it has found.
     pub fn stop_hunt(&self) {
-        let hunt_state = self.store.hunt_client.with_value(|client| client.state);
-        match hunt_state.get_untracked() {
+        match self.hunt.state() {
             HuntState::Ended(HuntStatus { counterexample: Some(_), .. }) => self.open_found_counterexample(),
             // The counterexample is being shrunk and will open shortly.
             HuntState::Running(HuntStatus { counterexample: Some(_), .. }) => {}
@@ -419,8 +330,7 @@ impl EditorState {
     }
 
     fn load_counterexample(&self, counterexample: Counterexample) {
-        self.failed_body.set_value(self.body.get_untracked());
-        self.counterexample.set(Some(counterexample));
+        self.hunt.set_counterexample(counterexample, self.body.get_untracked());
         self.recompile();
     }
 
@@ -457,13 +367,11 @@ impl EditorState {
     pub fn open_task(&self, task: &'static Task, counterexample: Option<Counterexample>) {
         let (editor, revision) = (*self, self.invalidate_pending());
         self.task.set(task);
-        self.body.set(self.body_of(task));
+        self.body.set(self.progress.body_of(task));
         self.code_error.set(None);
-        self.counterexample.set(None);
-        self.failures.set(0);
+        self.hunt.clear_failures();
         self.has_hint.set(false);
-        self.undo_stack.set(Vec::new());
-        self.redo_stack.set_value(Vec::new());
+        self.history.clear();
         self.outcome.set(Outcome::Running);
         set_url_fragment(task.name());
         if let Some(counterexample) = counterexample {
@@ -524,9 +432,7 @@ impl EditorState {
     /// passed.
     pub fn next_task(&self) -> Option<&'static Task> {
         let (all, here) = (self.tasks(), self.task.get_untracked().decision);
-        let is_open = |task: &&&Task| {
-            self.passed.with_value(|passed| passed.get(&task.decision) != Some(&self.body_of(task)))
-        };
+        let is_open = |task: &&&Task| !self.progress.has_passed(task);
         let index = all.iter().position(|task| task.decision == here).unwrap_or(0);
         all[index..].iter().chain(&all[..index]).find(is_open).copied()
     }
@@ -547,7 +453,7 @@ impl EditorState {
 }
 
 /// Extracts the function bodies from a shared run's rules.
-fn bodies_in_rules(rules: &[Rule]) -> BTreeMap<Decision, String> {
+fn bodies_in_rules(rules: &[Rule]) -> Bodies {
     let code = rules.iter().find(|rule| matches!(rule, Rule::Written(_)));
     code.map(|rule| bodies(rule.value())).into_iter().flatten().collect()
 }
