@@ -29,7 +29,7 @@ impl Player {
     }
 
     fn handle_action(self: &Rc<Self>, action: UiAction) {
-        if !self.worker.is_ready()
+        if !self.simulation.is_ready()
             && matches!(action, UiAction::Command(_) | UiAction::MakeMove(_) | UiAction::SkipToNextCommand)
         {
             // The worker is still loading, so the user sees no effect yet. Drop repeats of an action
@@ -92,7 +92,7 @@ impl Player {
             UiAction::ShareCounterexample(counterexample) => {
                 let store = self.store;
                 store.plays_after_share.set(false);
-                self.request_share(&ToWorker::ShareCounterexample(counterexample), move |shared| {
+                self.simulation.share(&ToWorker::ShareCounterexample(counterexample), move |shared| {
                     store.shared.set(Some(shared))
                 });
             }
@@ -167,11 +167,11 @@ impl Player {
     /// Prepares the print-only footer. The same response also updates the saved session state of an
     /// iframe with an `id`.
     fn prepare_print(self: &Rc<Self>) {
-        let (store, asked) = (self.store, self.newest.get());
+        let (store, asked) = (self.store, self.playback.newest());
         let player = Rc::clone(self);
         self.share(move |shared| {
             player.save_session(&shared);
-            if player.newest.get() == asked && !store.playing.get_untracked() {
+            if player.playback.newest() == asked && !store.playing.get_untracked() {
                 store.print_run.set(Some(shared));
             }
         });
@@ -246,7 +246,7 @@ impl Player {
         let is_game =
             store.frame.with_untracked(|frame| frame.as_ref().is_some_and(|frame| frame.game.is_some()));
         let began_paused = is_embedded() || reduced_motion || shared_run().is_some();
-        let waits = is_game || began_paused && self.newest.get() == self.opened_at.get();
+        let waits = is_game || began_paused && self.playback.newest() == self.opened_at.get();
         let player = Rc::clone(self);
         self.send(request, move |done| {
             if waits && done.refused.is_none() {

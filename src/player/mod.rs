@@ -1,13 +1,15 @@
-//! The player, which owns the playback clock and the connection to the simulation worker. On each
-//! animation frame it asks the worker to advance the run, writes the resulting frame to the `Store`, and
-//! redraws the moving parts. It also loads and shares runs, and handles user actions.
+//! The player, which connects the playback clock (`Playback`) to the simulation worker
+//! (`SimulationClient`). On each animation frame it asks the worker to advance the run, and writes the
+//! resulting frame to the `Store`. It also loads and shares runs, and handles user actions.
 //!
 //! While the run is paused or the page is hidden, it requests no animation frames and does not poll the
 //! worker.
 
 mod actions;
 pub mod host;
+mod playback;
 pub mod question_slide;
+mod simulation_client;
 pub mod visibility;
 
 use std::cell::{Cell, RefCell};
@@ -15,7 +17,6 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use leptos::prelude::*;
-use wasm_bindgen::prelude::*;
 
 use crate::browser::session_state::SessionState;
 use crate::browser::settings;
@@ -23,17 +24,16 @@ use crate::browser::worker::WorkerClient;
 use crate::store::types::SharedRun;
 use crate::store::types::Step;
 use crate::store::{Store, UiAction};
-use model::frame::recording::Recorded;
 use model::frame::{Frame, Line};
 use model::ids::ClientId;
 use model::lesson::LessonId;
 use model::time::Time;
 use model::wire::{
-    Abilities, CodeError, Counterexample, Done, FromWorker, PrecomputedReplies, Start, ToWorker, Violation,
+    Abilities, CodeError, Counterexample, Done, PrecomputedReplies, Start, ToWorker, Violation,
 };
+use playback::Playback;
 use scene::editor::annotations::error_message;
-use scene::playback::auto_speed::auto_speed;
-use scene::playback::clock::{self, PlaybackClock};
+use simulation_client::{Advanced, OpenError, SimulationClient};
 
 /// The page keeps only the newest lines of the event list.
 const LINES_MAX: usize = 1_000;
@@ -42,32 +42,19 @@ const LINES_MAX: usize = 1_000;
 /// real time.
 const MARKS_MS: f64 = 500.0;
 
-/// While nothing but the time changes, the clock on screen is refreshed at this interval, in
-/// milliseconds of real time.
-const CLOCK_SHOWN_MS: f64 = 100.0;
-
 type OnLines = Box<dyn Fn(&[Line])>;
-type OnFrame = Closure<dyn FnMut(f64)>;
 
 pub struct Player {
     store: Store,
-    worker: Rc<WorkerClient>,
+    simulation: SimulationClient,
+    playback: Playback,
     start: RefCell<Start>,
     /// The user's own run in saved-file format, kept while the home page shows a counterexample.
     own_run: RefCell<Option<String>>,
     /// The simulated time at which the run was opened.
     opened_at: Cell<Time>,
-    /// The latest simulated time that the worker has reported.
-    newest: Cell<Time>,
-    /// The playback time. It runs slightly ahead of `newest` while the worker catches up.
-    clock: Cell<Time>,
     /// The number of events up to the newest frame.
     event_count: Cell<u64>,
-    pace: RefCell<PlaybackClock>,
-    visible: Cell<bool>,
-    on_frame: RefCell<Option<OnFrame>>,
-    animation_request: Cell<Option<i32>>,
-    clock_shown_ms: Cell<f64>,
     /// The event count and the real time (next field) at the last request for slider marks.
     marks_event_count: Cell<u64>,
     marks_ms: Cell<f64>,
@@ -84,18 +71,12 @@ impl Player {
     pub fn new(store: Store, worker: Rc<WorkerClient>, start: Start) -> Rc<Player> {
         let player = Rc::new(Player {
             store,
-            worker,
+            simulation: SimulationClient::new(worker),
+            playback: Playback::new(store),
             start: RefCell::new(start),
             own_run: RefCell::default(),
             opened_at: Cell::default(),
-            newest: Cell::default(),
-            clock: Cell::default(),
             event_count: Cell::default(),
-            pace: RefCell::default(),
-            visible: Cell::new(true),
-            on_frame: RefCell::default(),
-            animation_request: Cell::default(),
-            clock_shown_ms: Cell::default(),
             marks_event_count: Cell::default(),
             marks_ms: Cell::default(),
             pending_seek: Cell::default(),
@@ -104,7 +85,8 @@ impl Player {
             early_actions: RefCell::default(),
         });
         player.register_action_handler();
-        player.install_animation_callback();
+        let handle = Rc::clone(&player);
+        player.playback.set_on_frame(move |now_ms| handle.on_animation_frame(now_ms));
         player
     }
 
@@ -129,8 +111,7 @@ impl Player {
         first: &PrecomputedReplies,
         then: impl FnOnce(&Done) + 'static,
     ) {
-        self.worker.apply_hello(&first.hello);
-        self.worker.send(&ToWorker::Load(self.start()), |_| ());
+        self.simulation.load_precomputed(&first.hello, self.start());
         self.apply_response(&first.done, true);
         self.refresh_marks();
         then(&first.done);
@@ -187,17 +168,16 @@ impl Player {
     /// gets the error message.
     pub fn open_for_host(self: &Rc<Self>, share: String, then: impl FnOnce(Result<&Done, String>) + 'static) {
         let player = Rc::clone(self);
-        self.worker.send(&ToWorker::Open { share }, move |answer| match answer {
-            FromWorker::Opened { start, done, .. } => {
-                player.adopt(start);
-                player.apply_response(&done, true);
+        self.simulation.open(&ToWorker::Open { share }, move |result| match result {
+            Ok(opened) => {
+                player.adopt(opened.start);
+                player.apply_response(&opened.done, true);
                 player.refresh_marks();
-                then(Ok(&done));
+                then(Ok(&opened.done));
             }
-            FromWorker::Unreadable { reason } => then(Err(player.store.text(&format!("share.{reason}")))),
-            FromWorker::FileError(why) => then(Err(why)),
-            FromWorker::CodeError(code_error) => then(Err(player.describe_code_error(&code_error))),
-            _ => panic!("Open is answered by Opened, Unreadable, Mistake or Misread"),
+            Err(OpenError::Unreadable { reason }) => then(Err(player.store.text(&format!("share.{reason}")))),
+            Err(OpenError::File(why)) => then(Err(why)),
+            Err(OpenError::Code(code_error)) => then(Err(player.describe_code_error(&code_error))),
         });
     }
 
@@ -236,17 +216,17 @@ impl Player {
     ) {
         let player = Rc::clone(self);
         let is_file = matches!(request, ToWorker::OpenFile { .. });
-        self.worker.send(request, move |answer| match answer {
-            FromWorker::Opened { start, replays_identically: plays_alike, done } => {
-                player.adopt(start);
-                player.apply_response(&done, true);
+        self.simulation.open(request, move |result| match result {
+            Ok(opened) => {
+                player.adopt(opened.start);
+                player.apply_response(&opened.done, true);
                 player.refresh_marks();
-                if !plays_alike {
+                if !opened.replays_identically {
                     player.show_notice("share.other-engine");
                 }
-                then(&done);
+                then(&opened.done);
             }
-            FromWorker::Unreadable { reason } => {
+            Err(OpenError::Unreadable { reason }) => {
                 let text = |key: &str| player.store.text(key);
                 let message = match is_file {
                     true => text("share.no-file"),
@@ -255,30 +235,20 @@ impl Player {
                 player.store.notice.set(Some(message));
                 otherwise(then);
             }
-            FromWorker::FileError(why) => {
+            Err(OpenError::File(why)) => {
                 player.store.notice.set(Some(format!("{} {why}", player.store.text("share.mistake"))));
                 otherwise(then);
             }
-            FromWorker::CodeError(code_error) => {
+            Err(OpenError::Code(code_error)) => {
                 player.store.notice.set(Some(player.describe_code_error(&code_error)));
                 otherwise(then);
             }
-            _ => panic!("Open is answered by Opened, Unreadable, Mistake or Misread"),
         });
     }
 
     /// Exports the run at its current time as a share string, a file and a script.
     pub fn share(&self, then: impl FnOnce(SharedRun) + 'static) {
-        self.request_share(&ToWorker::Share, then);
-    }
-
-    fn request_share(&self, request: &ToWorker, then: impl FnOnce(SharedRun) + 'static) {
-        self.worker.send(request, move |answer| {
-            let FromWorker::Shared { share, file, script } = answer else {
-                panic!("Share is answered by Shared")
-            };
-            then(SharedRun { share, file, script });
-        });
+        self.simulation.share(&ToWorker::Share, then);
     }
 
     fn show_notice(&self, key: &str) {
@@ -290,8 +260,7 @@ impl Player {
     pub fn send(self: &Rc<Self>, request: ToWorker, then: impl FnOnce(&Done) + 'static) {
         let player = Rc::clone(self);
         let is_new_run = matches!(request, ToWorker::Load(_) | ToWorker::Recorded { .. });
-        self.worker.send(&request, move |answer| {
-            let FromWorker::Done(done) = answer else { panic!("this request is answered by Done") };
+        self.simulation.send(&request, move |done| {
             player.apply_response(&done, is_new_run);
             player.refresh_marks();
             then(&done);
@@ -308,18 +277,14 @@ impl Player {
         then: impl FnOnce(Result<Option<Violation>, CodeError>) + 'static,
     ) {
         let player = Rc::clone(self);
-        self.worker.send(
-            &ToWorker::RunUserCode { code, counterexample: before },
-            move |answer| match answer {
-                FromWorker::UserCodeApplied { violation, done } => {
-                    player.apply_response(&done, false);
-                    player.refresh_marks();
-                    then(Ok(violation));
-                }
-                FromWorker::CodeError(code_error) => then(Err(code_error)),
-                _ => panic!("Decide is answered by Decided or Misread"),
-            },
-        );
+        self.simulation.run_user_code(code, before, move |result| match result {
+            Ok((violation, done)) => {
+                player.apply_response(&done, false);
+                player.refresh_marks();
+                then(Ok(violation));
+            }
+            Err(code_error) => then(Err(code_error)),
+        });
     }
 
     /// Refreshes the marks on the slider if anything has happened since the last request.
@@ -332,8 +297,7 @@ impl Player {
             self.refresh_history();
         }
         let player = Rc::clone(self);
-        self.worker.send(&ToWorker::Marks, move |answer| {
-            let FromWorker::Marks(marks) = answer else { panic!("Marks is answered by Marks") };
+        self.simulation.marks(move |marks| {
             if player.store.marks.with_untracked(|shown| *shown != marks) {
                 player.store.marks.set(marks);
             }
@@ -344,8 +308,7 @@ impl Player {
         let store = self.store;
         let is_shown = move || store.history.with_untracked(Option::is_some);
         let was_shown = is_shown();
-        self.worker.send(&ToWorker::History, move |answer| {
-            let FromWorker::History(history) = answer else { panic!("History is answered by History") };
+        self.simulation.history(move |history| {
             // Drop the response if the user has switched views since the request.
             if is_shown() == was_shown {
                 store.history.set(Some(Arc::new(history)));
@@ -360,7 +323,7 @@ impl Player {
             return;
         }
         self.store.playing.set(true);
-        self.start_animation();
+        self.playback.start();
     }
 
     /// Starts playback, unless the lesson's game is waiting for a move or has ended.
@@ -394,8 +357,8 @@ impl Player {
     }
 
     pub fn set_visible(self: &Rc<Self>, visible: bool) {
-        self.visible.set(visible);
-        if visible { self.start_animation() } else { self.stop_animation() }
+        self.playback.set_visible(visible);
+        if visible { self.playback.start() } else { self.stop_animation() }
     }
 
     /// Calls `listener` with each batch of new lines for the event list.
@@ -405,15 +368,15 @@ impl Player {
 
     /// Draws the moving parts at the latest time that the worker has reported.
     pub fn draw(&self) {
-        draw(self.store, self.newest.get());
+        self.playback.draw();
     }
 
     pub fn abilities(&self) -> Abilities {
-        self.worker.abilities()
+        self.simulation.abilities()
     }
 
     pub fn engine(&self) -> u32 {
-        self.worker.engine()
+        self.simulation.engine()
     }
 
     /// Shows the frame that results from an action or a seek, and sets the clock to its time.
@@ -431,11 +394,11 @@ impl Player {
             }
         }
         self.show(done.frame.clone());
-        self.clock.set(self.newest.get());
+        self.playback.sync_clock();
     }
 
     fn show(self: &Rc<Self>, mut frame: Frame) {
-        self.newest.set(frame.at);
+        self.playback.set_newest(frame.at);
         self.report_lines(&frame);
         let other = frame.comparison.take().map(|other| *other);
         if other.is_some() || self.store.comparison.with_untracked(Option::is_some) {
@@ -448,8 +411,8 @@ impl Player {
             self.store.lines.update(|lines| append_lines(lines, &frame));
         }
         self.store.frame.set(Some(frame));
-        if self.animation_request.get().is_none() {
-            self.draw_soon();
+        if !self.playback.is_animating() {
+            self.playback.draw_soon();
         }
     }
 
@@ -463,63 +426,17 @@ impl Player {
         }
     }
 
-    /// Draws once, after the stage has rendered the new frame. That is enough while paused. Does nothing
-    /// before the stage is mounted.
-    fn draw_soon(&self) {
-        let (store, at) = (self.store, self.newest.get());
-        if store.animator.with_value(Option::is_some) {
-            leptos::task::spawn_local(async move {
-                leptos::task::tick().await;
-                draw(store, at);
-            });
-        }
-    }
-
-    fn install_animation_callback(self: &Rc<Self>) {
-        let player = Rc::clone(self);
-        let on_frame = Closure::new(move |now_ms| player.on_animation_frame(now_ms));
-        self.on_frame.replace(Some(on_frame));
-    }
-
-    fn is_advancing(&self) -> bool {
-        self.store.playing.get_untracked() && self.visible.get()
-    }
-
-    fn start_animation(&self) {
-        if self.is_advancing() && self.animation_request.get().is_none() {
-            self.pace.borrow_mut().reset();
-            self.clock.set(self.newest.get());
-            self.request_frame();
-        }
-    }
-
     fn stop_animation(self: &Rc<Self>) {
-        if let Some(id) = self.animation_request.take() {
+        if self.playback.is_animating() {
             self.refresh_marks();
-            // The callback may have run already. Cancelling it is then harmless.
-            let _ = window().cancel_animation_frame(id);
-            self.show_clock();
-            self.draw_soon();
+            self.playback.stop();
         }
-    }
-
-    fn request_frame(&self) {
-        let on_frame = self.on_frame.borrow();
-        let Some(on_frame) = on_frame.as_ref() else { return };
-        let id = window().request_animation_frame(on_frame.as_ref().unchecked_ref());
-        self.animation_request.set(id.ok());
     }
 
     fn on_animation_frame(self: &Rc<Self>, now_ms: f64) {
-        self.animation_request.set(None);
-        if !self.is_advancing() {
-            return;
-        }
-        self.request_frame();
-        self.advance_clock(now_ms);
-        draw(self.store, self.clock.get().min(self.newest.get()));
-        if self.clock.get() > self.newest.get() && self.worker.is_idle() {
-            self.advance(self.clock.get(), now_ms);
+        let Some(to) = self.playback.tick(now_ms) else { return };
+        if self.simulation.is_idle() {
+            self.advance(to, now_ms);
             if now_ms - self.marks_ms.get() >= self.marks_interval_ms() {
                 self.marks_ms.set(now_ms);
                 self.refresh_marks();
@@ -531,83 +448,21 @@ impl Player {
     /// Building the timeline replays the whole run, so refresh it less often as the run gets longer.
     fn marks_interval_ms(&self) -> f64 {
         let shows_timeline = self.store.history.with_untracked(Option::is_some);
-        if shows_timeline { MARKS_MS.max(self.newest.get().ms() as f64 / 100.0) } else { MARKS_MS }
-    }
-
-    /// Advances the playback clock. It never gets far ahead of the worker, so a slow simulation slows
-    /// playback instead of building up a backlog.
-    fn advance_clock(&self, now_ms: f64) {
-        let wanted = self.store.speed.get_untracked();
-        let auto_speed = |frame: &Frame| {
-            self.store.counterexample.with_untracked(|counterexample| match counterexample {
-                Some(counterexample) => scene::playback::counterexample::speed(counterexample, frame),
-                None => auto_speed(frame),
-            })
-        };
-        let speed = wanted.unwrap_or_else(|| {
-            self.store.frame.with_untracked(|frame| frame.as_ref().map_or(1.0, auto_speed))
-        });
-        // Slow down recordings so that messages are visible.
-        let slowdown = self.with_recording(|recorded| recorded.slowdown).unwrap_or(1);
-        let speed = speed / f64::from(slowdown);
-        let step_us = self.pace.borrow_mut().step_us(now_ms, speed);
-        let furthest_us = self.newest.get().us() + clock::simulated_us(clock::STEP_MS_MAX, speed);
-        // A recording skips idle periods, so the worker's time may be ahead of the clock.
-        let clock = self.clock.get().max(self.newest.get());
-        let clock_us = (clock.us() + step_us).min(furthest_us);
-        self.clock.set(Time::from_us(clock_us));
+        if shows_timeline { MARKS_MS.max(self.playback.newest().ms() as f64 / 100.0) } else { MARKS_MS }
     }
 
     fn advance(self: &Rc<Self>, to: Time, now_ms: f64) {
         let player = Rc::clone(self);
-        self.worker.send(&ToWorker::Advance { to }, move |answer| match answer {
-            FromWorker::Frame(frame) => player.show(frame),
-            FromWorker::Unchanged { at } => {
-                player.on_unchanged(at, now_ms);
+        self.simulation.advance(to, move |result| match result {
+            Advanced::Frame(frame) => player.show(frame),
+            Advanced::Unchanged { at } => {
+                player.playback.on_unchanged(at, now_ms);
                 // Pause at the end of a recording. A simulation has no end.
-                if at < to && player.with_recording(|_| ()).is_some() {
+                if at < to && player.playback.is_recording() {
                     player.pause();
                 }
             }
-            _ => panic!("Advance is answered by Frame or Unchanged"),
         });
-    }
-
-    /// Reads a value from the recording's metadata. Returns `None` for a simulated run.
-    fn with_recording<T>(&self, select: fn(&Recorded) -> T) -> Option<T> {
-        self.store.frame.with_untracked(|frame| frame.as_ref()?.recorded.as_ref().map(select))
-    }
-
-    fn on_unchanged(&self, at: Time, now_ms: f64) {
-        self.newest.set(at);
-        let due = now_ms - self.clock_shown_ms.get() >= CLOCK_SHOWN_MS;
-        if due || self.animation_request.get().is_none() {
-            self.clock_shown_ms.set(now_ms);
-            self.show_clock();
-        }
-    }
-
-    /// Updates only the time in the current frame.
-    fn show_clock(&self) {
-        let at = self.newest.get();
-        let behind = |frame: &Option<Frame>| frame.as_ref().is_some_and(|frame| frame.at < at);
-        if self.store.frame.with_untracked(behind) {
-            self.store.frame.update(|frame| {
-                if let Some(frame) = frame {
-                    frame.at = at;
-                    frame.end = frame.end.max(at);
-                }
-            });
-        }
-    }
-}
-
-/// Moves the messages and timers of both pictures to their positions at this time.
-fn draw(store: Store, at: Time) {
-    let is_compared = store.comparison.with_untracked(Option::is_some);
-    let other = store.comparison_animator.get_value().filter(|_| is_compared);
-    for stage in [store.animator.get_value(), other].into_iter().flatten() {
-        stage.run(at);
     }
 }
 

@@ -1,0 +1,151 @@
+//! Typed requests to the simulation worker. Each method sends one kind of request over the
+//! `WorkerClient` and unpacks the responses that it can have, so that `Player` does not match on the wire
+//! format. Page and worker come from the same build, so any other response is a bug and panics.
+
+use std::rc::Rc;
+
+use crate::browser::worker::WorkerClient;
+use crate::store::types::SharedRun;
+use model::frame::{Frame, Track};
+use model::time::Time;
+use model::timeline::History;
+use model::wire::{Abilities, CodeError, Counterexample, Done, FromWorker, Start, ToWorker, Violation};
+
+/// A run that was read from a link or a file.
+pub struct OpenedRun {
+    pub start: Start,
+    /// False if this version of the simulation may replay the run differently.
+    pub replays_identically: bool,
+    pub done: Done,
+}
+
+/// Why a link or a file could not be opened.
+pub enum OpenError {
+    /// The run could not be decoded. `reason` is the last part of a `share.*` text key.
+    Unreadable { reason: String },
+    /// The file has an error, which this message describes.
+    File(String),
+    /// The user code in the run does not compile.
+    Code(CodeError),
+}
+
+/// The result of advancing the run.
+#[expect(clippy::large_enum_variant, reason = "it is passed straight to a callback and never stored")]
+pub enum Advanced {
+    Frame(Frame),
+    /// Nothing but the time has changed.
+    Unchanged {
+        at: Time,
+    },
+}
+
+pub struct SimulationClient {
+    worker: Rc<WorkerClient>,
+}
+
+impl SimulationClient {
+    pub fn new(worker: Rc<WorkerClient>) -> SimulationClient {
+        SimulationClient { worker }
+    }
+
+    /// Whether the worker has finished loading.
+    pub fn is_ready(&self) -> bool {
+        self.worker.is_ready()
+    }
+
+    /// Whether every request has been answered.
+    pub fn is_idle(&self) -> bool {
+        self.worker.is_idle()
+    }
+
+    pub fn abilities(&self) -> Abilities {
+        self.worker.abilities()
+    }
+
+    pub fn engine(&self) -> u32 {
+        self.worker.engine()
+    }
+
+    /// Applies a precomputed `Hello` and loads a run. The response is dropped, because the page already
+    /// has the first frame.
+    pub fn load_precomputed(&self, hello: &FromWorker, start: Start) {
+        self.worker.apply_hello(hello);
+        self.worker.send(&ToWorker::Load(start), |_| ());
+    }
+
+    /// Sends a request that is answered by `Done`.
+    pub fn send(&self, request: &ToWorker, then: impl FnOnce(Done) + 'static) {
+        self.worker.send(request, move |answer| {
+            let FromWorker::Done(done) = answer else { panic!("this request is answered by Done") };
+            then(done);
+        });
+    }
+
+    pub fn advance(&self, to: Time, then: impl FnOnce(Advanced) + 'static) {
+        self.worker.send(&ToWorker::Advance { to }, move |answer| {
+            then(match answer {
+                FromWorker::Frame(frame) => Advanced::Frame(frame),
+                FromWorker::Unchanged { at } => Advanced::Unchanged { at },
+                _ => panic!("Advance is answered by Frame or Unchanged"),
+            });
+        });
+    }
+
+    /// Sends an `Open` or `OpenFile` request.
+    pub fn open(&self, request: &ToWorker, then: impl FnOnce(Result<OpenedRun, OpenError>) + 'static) {
+        self.worker.send(request, move |answer| {
+            then(match answer {
+                FromWorker::Opened { start, replays_identically, done } => {
+                    Ok(OpenedRun { start, replays_identically, done })
+                }
+                FromWorker::Unreadable { reason } => Err(OpenError::Unreadable { reason }),
+                FromWorker::FileError(why) => Err(OpenError::File(why)),
+                FromWorker::CodeError(code_error) => Err(OpenError::Code(code_error)),
+                _ => panic!("Open is answered by Opened, Unreadable, FileError or CodeError"),
+            });
+        });
+    }
+
+    /// Sends a `Share` or `ShareCounterexample` request.
+    pub fn share(&self, request: &ToWorker, then: impl FnOnce(SharedRun) + 'static) {
+        self.worker.send(request, move |answer| {
+            let FromWorker::Shared { share, file, script } = answer else {
+                panic!("Share is answered by Shared")
+            };
+            then(SharedRun { share, file, script });
+        });
+    }
+
+    /// Compiles user code and runs it, in the counterexample if there is one. `then` gets the violation,
+    /// if any, and the new frame, or else the compile error.
+    pub fn run_user_code(
+        &self,
+        code: String,
+        counterexample: Option<Counterexample>,
+        then: impl FnOnce(Result<(Option<Violation>, Done), CodeError>) + 'static,
+    ) {
+        self.worker.send(&ToWorker::RunUserCode { code, counterexample }, move |answer| {
+            then(match answer {
+                FromWorker::UserCodeApplied { violation, done } => Ok((violation, done)),
+                FromWorker::CodeError(code_error) => Err(code_error),
+                _ => panic!("RunUserCode is answered by UserCodeApplied or CodeError"),
+            });
+        });
+    }
+
+    /// Requests the marks on the slider.
+    pub fn marks(&self, then: impl FnOnce(Track) + 'static) {
+        self.worker.send(&ToWorker::Marks, move |answer| {
+            let FromWorker::Marks(marks) = answer else { panic!("Marks is answered by Marks") };
+            then(marks);
+        });
+    }
+
+    /// Requests the data for the timeline. The worker replays the whole run to build it.
+    pub fn history(&self, then: impl FnOnce(History) + 'static) {
+        self.worker.send(&ToWorker::History, move |answer| {
+            let FromWorker::History(history) = answer else { panic!("History is answered by History") };
+            then(history);
+        });
+    }
+}
