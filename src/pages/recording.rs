@@ -51,13 +51,6 @@ fn facts(store: Store) -> Memo<Option<Facts>> {
     Memo::new(move |_| facts.get().flatten())
 }
 
-/// The localized headline of the current run, which states its main finding.
-pub fn headline(store: Store) -> String {
-    let headline =
-        store.frame.with_untracked(|frame| Some(frame.as_ref()?.recorded.as_ref()?.headline.clone()));
-    headline.map(|headline| localize(store, &headline)).unwrap_or_default()
-}
-
 fn localize(store: Store, text: &LocalizedText) -> String {
     store.fill(&text.text, &text.args)
 }

@@ -7,16 +7,19 @@ use leptos::html::Div;
 use leptos::prelude::*;
 
 use super::{Picture, layout, ratio, scene_of};
-use crate::pages::home::ComparisonWord;
 use crate::store::Store;
 use crate::widgets::frame_memo;
 use scene::rulebook::changed_words;
+
+/// Builds the button that labels one side after the user has changed a word of the home page's rule.
+pub type WordButtonBuilder = fn(store: Store, is_wrong: bool) -> AnyView;
 
 #[component]
 pub fn Comparison(
     store: Store,
     area: NodeRef<Div>,
     area_ratio: Signal<Option<f64>>,
+    word_button: WordButtonBuilder,
     /// The picture of the main run, which has the wrong rules during a comparison.
     children: Children,
 ) -> impl IntoView {
@@ -27,10 +30,10 @@ pub fn Comparison(
             {move || shown.get().then(|| {
                 // Show the failing side first.
                 shows_correct.set(false);
-                view! { <CorrectRun store shows_correct area_ratio/> }
+                view! { <CorrectRun store shows_correct area_ratio word_button/> }
             })}
             <div class="mine" on:click=move |_| shows_correct.set(false)>
-                {move || shown.get().then(|| view! { <SideLabel store is_wrong=true/> })}
+                {move || shown.get().then(|| view! { <SideLabel store is_wrong=true word_button/> })}
                 {children()}
             </div>
         </div>
@@ -39,14 +42,19 @@ pub fn Comparison(
 
 /// The picture of the run under the correct rules.
 #[component]
-fn CorrectRun(store: Store, shows_correct: RwSignal<bool>, area_ratio: Signal<Option<f64>>) -> impl IntoView {
+fn CorrectRun(
+    store: Store,
+    shows_correct: RwSignal<bool>,
+    area_ratio: Signal<Option<f64>>,
+    word_button: WordButtonBuilder,
+) -> impl IntoView {
     let right = store.comparison_store();
     let layout = layout(right, area_ratio);
     let scene = scene_of(right, layout);
     let list = NodeRef::new();
     view! {
         <div class="right" on:click=move |_| shows_correct.set(true)>
-            <SideLabel store is_wrong=false/>
+            <SideLabel store is_wrong=false word_button/>
             <div class="picture" style=("--ratio", move || layout.with(ratio))>
                 <Picture
                     store=right
@@ -65,7 +73,7 @@ fn CorrectRun(store: Store, shows_correct: RwSignal<bool>, area_ratio: Signal<Op
 
 /// Labels one side with its version of the words that differ.
 #[component]
-fn SideLabel(store: Store, is_wrong: bool) -> impl IntoView {
+fn SideLabel(store: Store, is_wrong: bool, word_button: WordButtonBuilder) -> impl IntoView {
     let changed = frame_memo(store, move |frame| {
         let wrong = frame.rules.wrong();
         store.words.with_value(|words| changed_words(&wrong, frame.servers.len(), words))
@@ -77,7 +85,7 @@ fn SideLabel(store: Store, is_wrong: bool) -> impl IntoView {
     view! {
         <p class="world">
             {move || match store.changed_word.with(Option::is_some) {
-                true => view! { <ComparisonWord store is_wrong/> }.into_any(),
+                true => word_button(store, is_wrong),
                 false => words().into_any(),
             }}
         </p>

@@ -5,11 +5,10 @@
 use leptos::prelude::*;
 
 use crate::browser::settings::is_embedded;
-use crate::pages::lesson::LessonProgress;
 use crate::player::question_slide;
 use crate::store::Store;
 use crate::store::types::Step;
-use crate::widgets::frame_memo;
+use crate::widgets::{ViewBuilder, frame_memo};
 use model::frame::Frame;
 use model::lesson::LessonId;
 use model::words::{Words, plain};
@@ -18,7 +17,12 @@ use scene::text::labels::args;
 
 /// With `is_heading`, the headline is the page's `<h1>`. Otherwise it is a subtitle below the picture.
 #[component]
-pub fn Headline(store: Store, #[prop(optional)] is_heading: bool) -> impl IntoView {
+pub fn Headline(
+    store: Store,
+    /// The lesson's title and progress, shown above the headline.
+    progress: ViewBuilder,
+    #[prop(optional)] is_heading: bool,
+) -> impl IntoView {
     let opened = store.settings.with_value(|settings| settings.at);
     let headline = frame_memo(store, move |frame| HeadlineText::of(frame, opened));
     let predict = store.settings.with_value(|settings| settings.predict);
@@ -93,7 +97,7 @@ pub fn Headline(store: Store, #[prop(optional)] is_heading: bool) -> impl IntoVi
         false => view! { <p class="say"><Sentences text=sentence/></p> }.into_any(),
     };
     view! {
-        <LessonProgress store/>
+        {progress(store)}
         <div class="headline" class:won=move || solved().is_some() role="status">
             {sentence}
             <p class="goal"><Sentences text=explained/></p>

@@ -10,7 +10,6 @@ use leptos::web_sys::{Element, KeyboardEvent, MouseEvent};
 use wasm_bindgen::JsCast;
 
 use crate::browser::{files, image_export};
-use crate::pages::recording::headline;
 use crate::store::{Store, UiAction};
 use crate::widgets::frame_memo;
 use crate::widgets::shapes::ShapeGroup;
@@ -271,8 +270,8 @@ fn ExportButtons(store: Store) -> impl IntoView {
     // A recording has no share dialog, so download the image directly.
     let export_image = move |_| match store.abilities().share {
         false => {
-            let poster =
-                image_export::poster(".long svg.cluster", vec![headline(store), document().title()], None);
+            let titles = vec![recording_headline(store), document().title()];
+            let poster = image_export::poster(".long svg.cluster", titles, None);
             let saved = poster.and_then(|(svg, _)| files::text_blob(&svg, "image/svg+xml").ok());
             saved.into_iter().for_each(|blob| drop(files::download("run.svg", &blob)));
         }
@@ -341,4 +340,11 @@ fn EventDetails(
             {lists()}
         })}
     }
+}
+
+/// The localized headline of a recorded run, which states its main finding.
+fn recording_headline(store: Store) -> String {
+    let headline =
+        store.frame.with_untracked(|frame| Some(frame.as_ref()?.recorded.as_ref()?.headline.clone()));
+    headline.map(|headline| store.fill(&headline.text, &headline.args)).unwrap_or_default()
 }

@@ -17,6 +17,9 @@ use crate::store::Store;
 use model::frame::Frame;
 use tap_guard::TapGuard;
 
+/// A view passed as a prop, which lets a component show a part of a page without importing that page.
+pub type ViewBuilder = fn(Store) -> AnyView;
+
 /// A value derived from the newest frame. It notifies only when it changes, and is `None` until the
 /// first frame.
 pub fn frame_memo<T>(store: Store, select: impl Fn(&Frame) -> T + Send + Sync + 'static) -> Memo<Option<T>>
