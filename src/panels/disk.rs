@@ -14,7 +14,7 @@ use scene::panels::inspector::InspectTarget;
 use scene::panels::server_menu::MenuAction;
 use scene::text::labels::args;
 
-use super::inspector::CommandButton;
+use super::command_button::CommandButton;
 
 /// Tells the worker which server is being inspected. Frames include the disk contents of that server
 /// only.

@@ -14,6 +14,7 @@ use scene::panels::inspector::{InspectTarget, Inspection, inspect};
 use scene::panels::server_menu::MenuAction;
 use scene::text::labels;
 
+use super::command_button::CommandButton;
 use super::disk::{DiskFaults, DiskTable, selected_server};
 
 /// The inspector lists only the latest events of a server.
@@ -176,29 +177,6 @@ fn last_lines(store: Store) -> Vec<Line> {
         let here = lines.iter().rev().filter(|line| line.server == Some(id));
         here.take(LAST_SHOWN).cloned().collect()
     })
-}
-
-/// A button for an action. An unavailable action stays focusable, and explains why it is unavailable
-/// when pressed.
-#[component]
-pub fn CommandButton(
-    store: Store,
-    /// The action. If it is impossible, it carries the text key of the reason.
-    item: MenuAction,
-) -> impl IntoView {
-    let label = store.words.with_value(|words| item.label(words));
-    let MenuAction { command, disabled_reason, .. } = item;
-    let reason = disabled_reason.map(|key| store.text(&key));
-    let why = reason.clone();
-    let press = move |_| match &why {
-        None => store.dispatch(UiAction::Command(command.clone())),
-        Some(why) => store.notice.set(Some(why.clone())),
-    };
-    view! {
-        <button type="button" aria-disabled=reason.is_some().then_some("true") title=reason on:click=press>
-            {label}
-        </button>
-    }
 }
 
 /// A button that seeks to a recent event of the inspected server.

@@ -3,6 +3,7 @@
 //! near them.
 
 pub mod accounts;
+mod command_button;
 pub mod disk;
 pub mod events;
 mod high_water_mark;

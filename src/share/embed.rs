@@ -5,7 +5,7 @@
 use leptos::html;
 use leptos::prelude::*;
 
-use super::dialog::{StatusMessage, copy_text};
+use super::status::{StatusMessage, copy_text};
 use super::{is_on_disk, local_page_url, public_page_url};
 use crate::browser::settings::{attribute, is_framed};
 use crate::store::Store;
