@@ -19,7 +19,7 @@
 //! ```
 //!
 //! Compilation takes a single pass. `lexer` produces tokens, `parser` and `expression` implement the
-//! grammar, and `checker` checks names and types and emits bytecode, which `code` interprets.
+//! grammar, and `checker` checks names and types and emits bytecode, which `bytecode` interprets.
 //!
 //! There are no loops, and no operation can fail. Every call therefore returns a value, after executing
 //! each instruction at most once.

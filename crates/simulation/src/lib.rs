@@ -7,10 +7,9 @@
 //! - [`sim`]: the cluster with its network, disks and clients, in one thread.
 //! - [`load`]: machines without a cluster, under the load of up to a million users.
 //! - [`promise`]: the invariants, checked after every event.
-//! - `orders`, `elections`: track the progress of each request and each election.
-//! - [`story`]: the headline, the score and the customers' accounts.
-//! - [`what_if`]: purchase latency and downtime for the sandbox.
-//! - [`observe`]: converts the simulation state to frames for the page.
+//! - `order_tracker`, `election_tracker`: track the progress of each request and each election.
+//! - [`observe`]: converts the simulation state to frames for the page, with the headline and the latency.
+//! - `observed_run`: a simulation together with its checkers and observers.
 //! - [`driver`]: plays a run for the page, with seeking and undo.
 //! - [`lesson`]: the lessons and incidents.
 //! - [`script`], [`share`]: runs as readable scripts and as compact share strings.

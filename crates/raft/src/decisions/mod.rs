@@ -16,7 +16,7 @@
 //! Each function takes plain inputs ([`known`]) and is the correct implementation; the lesson pages show
 //! it with its comment. The `answer` method below it adds the variations for wrong rules, which
 //! `crates/model/src/rules.rs` explains. Users can also replace each function with their own code
-//! ([`visitors`]).
+//! ([`user_code`]).
 //!
 //! The other modules decide *when* to call these functions and how to act on the results. They also
 //! implement the wrong rules that are not a variation of one decision, which includes most `bug:` rules.
@@ -142,8 +142,8 @@ impl Question for ElectionTimeout {
     }
 }
 
-/// So many servers must vote or reply that any two such groups share a server. That takes more than half
-/// of them.
+/// Decides whether this many votes or replies are enough. Any two groups that are enough must share a
+/// server, which takes more than half of them.
 pub fn is_majority(count: i64, servers: i64) -> bool {
     count > servers / 2
 }

@@ -10,7 +10,7 @@
 //!
 //! Both draw their faults from `faults.rs` and check all promises after every event. [`Shrinker`] then
 //! removes commands for as long as the run still breaks the promise. Often only two or three remain,
-//! which fit in a share link. For user code, [`guilty`] identifies the call that caused the violation.
+//! which fit in a share link. For user code, [`blame()`] identifies the call that caused the violation.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod batch;

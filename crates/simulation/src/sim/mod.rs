@@ -5,7 +5,7 @@
 //! rewound, shared as a link and replayed in a test.
 //!
 //! It is a discrete-event simulation. Future events, such as a message arriving, a timer firing or a
-//! sync completing, wait in the event queue ([`agenda`]). [`Sim::step`] pops the next event, advances
+//! sync completing, wait in the event queue ([`event_queue`]). [`Sim::step`] pops the next event, advances
 //! the clock to it, and lets the affected server or client react. Reactions take no simulated time and
 //! nothing changes between events, so the clock can jump. [`Sim::execute`] runs a user's command in the
 //! same way. Both return a [`TraceEvent`] that records what happened.

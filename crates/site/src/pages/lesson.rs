@@ -166,7 +166,7 @@ mod tests {
         assert_eq!(shown.len(), DECISIONS.matches("\nimpl Question for ").count());
         let text = decision_source("is_majority");
         assert!(
-            text.starts_with("/// So many servers") && text.ends_with("count > servers / 2\n}"),
+            text.starts_with("/// Decides whether") && text.ends_with("count > servers / 2\n}"),
             "{text}"
         );
     }

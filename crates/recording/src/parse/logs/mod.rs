@@ -1,5 +1,5 @@
 //! Parsers for vendor logs: the ordinary logs of products that embed Raft. Each vendor has a module that
-//! turns a line into a [`ParsedLine`]. [`fill`] then adds the state that the lines omit. This module holds the
+//! turns a line into a [`ParsedLine`]. [`reconstruct`] then adds the state that the lines omit. This module holds the
 //! shared types and tokenizing helpers.
 
 mod etcd;
