@@ -2,7 +2,7 @@
 //! and collects its frames and event list.
 
 use model::command::{Command, Refusal, Timed};
-use model::frame::{Account, Frame, Line, Mark, MessageKind, Track};
+use model::frame::{Account, Frame, Line, Mark, MessageKind, SliderTrack};
 use model::ids::{ClientId, ServerId};
 use model::rules::Rule;
 use model::shop::Item;
@@ -63,7 +63,7 @@ impl World {
     }
 
     /// The marks of the run, and of the future that the last action replaced.
-    pub fn track(&mut self) -> Track {
+    pub fn track(&mut self) -> SliderTrack {
         let FromWorker::Marks(track) = self.driver.receive(ToWorker::Marks) else {
             panic!("the driver must answer with Marks")
         };

@@ -32,7 +32,7 @@ pub fn is_embedded() -> bool {
 }
 
 /// Whether the page's main heading shows the live headline. Embedded pages have no such heading.
-pub fn has_heading() -> bool {
+pub fn shows_headline_in_heading() -> bool {
     matches!(attribute("data-page").as_deref(), Some("home" | "lesson" | "sandbox")) && !is_embedded()
 }
 

@@ -5,8 +5,8 @@
 use leptos::prelude::*;
 
 use crate::controls::shortcuts;
+use crate::stage::lane_diagram::Timeline;
 use crate::stage::playback::Playback;
-use crate::stage::timeline::Timeline;
 use crate::stage::{Picture, layout, ratio, scene_of};
 use crate::store::{Store, UiAction};
 use crate::widgets::aspect_ratio;

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use crate::browser::worker::WorkerClient;
 use crate::store::types::SharedRun;
-use model::frame::{Frame, Track};
+use model::frame::{Frame, SliderTrack};
 use model::time::Time;
 use model::timeline::History;
 use model::wire::{Abilities, CodeError, Counterexample, Done, FromWorker, Start, ToWorker, Violation};
@@ -134,7 +134,7 @@ impl SimulationClient {
     }
 
     /// Requests the marks on the slider.
-    pub fn marks(&self, then: impl FnOnce(Track) + 'static) {
+    pub fn marks(&self, then: impl FnOnce(SliderTrack) + 'static) {
         self.worker.send(&ToWorker::Marks, move |answer| {
             let FromWorker::Marks(marks) = answer else { panic!("Marks is answered by Marks") };
             then(marks);

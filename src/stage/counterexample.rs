@@ -3,7 +3,7 @@
 
 use leptos::prelude::*;
 
-use crate::browser::settings::has_heading;
+use crate::browser::settings::shows_headline_in_heading;
 use crate::store::{Store, UiAction};
 use crate::widgets::frame_memo;
 use model::time::Time;
@@ -56,7 +56,7 @@ pub fn Outcome(store: Store) -> impl IntoView {
     };
     view! {
         <div class="outcome">
-            <div role="status"><h1 id=has_heading().then_some("heading") prop:textContent=headline></h1></div>
+            <div role="status"><h1 id=shows_headline_in_heading().then_some("heading") prop:textContent=headline></h1></div>
             <ol>{move || steps().into_iter().map(step).collect_view()}</ol>
             <p class="goal" aria-live="polite" prop:textContent=why></p>
         </div>

@@ -13,7 +13,7 @@ use std::sync::Arc;
 use leptos::prelude::*;
 
 use model::command::Command;
-use model::frame::{Frame, Line, Track};
+use model::frame::{Frame, Line, SliderTrack};
 use model::ids::{ClientId, ServerId};
 use model::lesson::LessonId;
 use model::shop::Item;
@@ -110,7 +110,7 @@ pub struct Store {
     /// The history of the run while the timeline shows it.
     pub history: RwSignal<Option<Arc<History>>>,
     /// The marks on the slider, for the whole run.
-    pub marks: RwSignal<Track>,
+    pub marks: RwSignal<SliderTrack>,
     /// Whether playback is on. It stays true while playback is suspended because the page is hidden.
     pub playing: RwSignal<bool>,
     /// Simulated seconds per real second. `None` means automatic speed.

@@ -1,7 +1,7 @@
 //! Tests user code on simulated clusters. Correct code must behave like the built-in decisions, no code
 //! may cause a panic, and the hunt must find typical bugs and blame the right call.
 
-use dsl::{Shape, Signature, Type};
+use dsl::{ParameterType, Signature, Type};
 use model::decisions::SIGNATURES;
 use model::rules::{Rule, Rules};
 use model::wire::{FromWorker, Start, ToWorker};
@@ -44,9 +44,9 @@ fn right_answers_change_nothing() {
 fn any_answer(signature: &Signature, rng: &mut Rng) -> String {
     let (name, shape) = signature.parameters[0];
     let number = match shape {
-        Shape::Value(Type::List) => format!("{name}.len()"),
-        Shape::Value(_) => name.to_string(),
-        Shape::Record(fields) => format!("{name}.{}", fields[0].0),
+        ParameterType::Value(Type::List) => format!("{name}.len()"),
+        ParameterType::Value(_) => name.to_string(),
+        ParameterType::Record(fields) => format!("{name}.{}", fields[0].0),
     };
     let answers = match signature.answer {
         Type::Flag => vec!["true".into(), "false".into(), format!("{number} % 2 == 0")],

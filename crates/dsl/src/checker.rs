@@ -4,7 +4,7 @@
 use crate::bytecode::{Bytecode, Cell, Step};
 use crate::diagnostic::{Diagnostic, ParseResult, TextRange};
 use crate::program::ExprInfo;
-use crate::signature::{Shape, Signature, Type};
+use crate::signature::{ParameterType, Signature, Type};
 use crate::suggest::nearest;
 
 /// A compiled expression. At runtime its value is in `cell`.
@@ -38,8 +38,8 @@ impl<'a> Checker<'a> {
         for (name, (_, shape)) in names.iter().zip(signature.parameters) {
             let cell = checker.code.argument_count as Cell;
             let (binding, cells) = match *shape {
-                Shape::Value(kind) => (Binding::Value(kind, cell), 1),
-                Shape::Record(fields) => (Binding::Record(fields, cell), fields.len()),
+                ParameterType::Value(kind) => (Binding::Value(kind, cell), 1),
+                ParameterType::Record(fields) => (Binding::Record(fields, cell), fields.len()),
             };
             checker.names.push((name, binding));
             checker.code.argument_count += cells;

@@ -9,7 +9,7 @@
 //!
 //! static QUESTIONS: [Signature; 1] = [Signature {
 //!     name: "is_majority",
-//!     parameters: &[("count", Shape::Value(Type::Number)), ("servers", Shape::Value(Type::Number))],
+//!     parameters: &[("count", ParameterType::Value(Type::Number)), ("servers", Shape::Value(Type::Number))],
 //!     answer: Type::Flag,
 //! }];
 //!
@@ -39,4 +39,4 @@ pub use bytecode::{Argument, LIST_MAX};
 pub use diagnostic::{Diagnostic, Fix, TextRange};
 pub use parser::{DEPTH_MAX, SOURCE_MAX, STEPS_MAX};
 pub use program::{Program, TracedExpr};
-pub use signature::{Shape, Signature, Type};
+pub use signature::{ParameterType, Signature, Type};

@@ -5,7 +5,7 @@
 pub struct Signature {
     pub name: &'static str,
     /// Parameters are matched by position, so a program may rename them.
-    pub parameters: &'static [(&'static str, Shape)],
+    pub parameters: &'static [(&'static str, ParameterType)],
     pub answer: Type,
 }
 
@@ -22,7 +22,7 @@ impl Signature {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Shape {
+pub enum ParameterType {
     Value(Type),
     /// The fields, by name.
     Record(&'static [(&'static str, Type)]),

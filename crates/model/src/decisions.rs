@@ -6,12 +6,12 @@
 //! Fields and return values may be added, but existing names must not change, because shared links
 //! contain user code.
 
-use dsl::Shape::{Record, Value};
+use dsl::ParameterType::{Record, Value};
 use dsl::Type::{Flag, List, Number, Word};
 use dsl::{Program, Signature};
 use serde::{Deserialize, Serialize};
 
-pub use dsl::{Shape, Type};
+pub use dsl::{ParameterType, Type};
 
 /// Identifies a decision function. The variants are in the same order as [`SIGNATURES`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -94,7 +94,7 @@ const ENTRY: [(&str, Type); 2] = [("index", Number), ("term", Number)];
 
 const fn define_signature(
     name: &'static str,
-    parameters: &'static [(&'static str, Shape)],
+    parameters: &'static [(&'static str, ParameterType)],
     answer: Type,
 ) -> Signature {
     Signature { name, parameters, answer }

@@ -12,7 +12,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use crate::command::{Command, Refusal, Timed};
-use crate::frame::{Evaluation, Frame, Track};
+use crate::frame::{Evaluation, Frame, SliderTrack};
 use crate::ids::{ClientId, ServerId};
 use crate::lesson::LessonId;
 use crate::promise::PromiseId;
@@ -331,7 +331,7 @@ pub enum FromWorker {
     /// The file contains an error in a script or in user code. The string explains it to the author.
     /// Nothing has changed.
     FileError(String),
-    Marks(Track),
+    Marks(SliderTrack),
     History(History),
     HuntStatus(HuntStatus),
     UserCodeApplied {

@@ -19,7 +19,7 @@ mod text;
 mod view;
 
 use model::frame::recording::{Finding, LeaderChange, LocalizedText};
-use model::frame::{MARKS_MAX, Mark, MarkKind, Promise, Track, Verdict};
+use model::frame::{MARKS_MAX, Mark, MarkKind, Promise, SliderTrack, Verdict};
 use model::time::Time;
 use model::wire::{Done, FromWorker, HuntStatus, ToWorker};
 
@@ -144,7 +144,9 @@ impl Recording {
             ToWorker::Back => self.go_to_previous(false),
             ToWorker::PreviousKey => self.go_to_previous(true),
             ToWorker::Columns { first } => self.columns = first,
-            ToWorker::Marks => return FromWorker::Marks(Track { run: self.marks(), ..Track::default() }),
+            ToWorker::Marks => {
+                return FromWorker::Marks(SliderTrack { run: self.marks(), ..SliderTrack::default() });
+            }
             ToWorker::History => return FromWorker::History(timeline::history(self.run())),
             ToWorker::Hunt(_) | ToWorker::ContinueHunt => {
                 return FromWorker::HuntStatus(HuntStatus::default());

@@ -16,7 +16,7 @@ use simulation::script;
 use simulation::share::{self, SharedRun};
 use simulation::sim::ENGINE;
 
-use crate::embedded::english;
+use crate::english_texts::english;
 use crate::report::{Source, read};
 use crate::{Outcome, picture, print, print_stderr};
 

@@ -17,7 +17,7 @@
 // `println!` and `eprintln!` panic on a closed pipe. Use `print` and `print_stderr` instead.
 #![warn(clippy::print_stdout, clippy::print_stderr)]
 
-mod embedded;
+mod english_texts;
 mod evidence;
 mod export;
 mod hunt;

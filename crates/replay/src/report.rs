@@ -21,7 +21,7 @@ use simulation::script::{self, Script};
 use simulation::share::{self, SharedRun, Unreadable};
 use simulation::sim::ENGINE;
 
-use crate::embedded::english;
+use crate::english_texts::english;
 use crate::{Outcome, print, print_stderr};
 
 pub fn replay(sources: &[String]) -> Result<Outcome> {

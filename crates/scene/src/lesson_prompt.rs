@@ -1,7 +1,7 @@
 //! The texts of a lesson's card: the current prompt or the ending of the game, and the progress of the
 //! challenge. The page shows the prompt in place of the ordinary headline.
 
-use model::frame::{Frame, GoalDone, HeadlineKind, Task};
+use model::frame::{ChallengeTask, Frame, GoalDone, HeadlineKind};
 use model::lesson::LessonId;
 use model::time::Span;
 use model::words::{Words, plain};
@@ -62,7 +62,7 @@ pub fn prompt(frame: &Frame, words: &Words) -> Option<[String; 2]> {
 
 /// The text of each task in the challenge, and whether the task is done.
 pub fn tasks(frame: &Frame, lesson: LessonId, words: &Words) -> Vec<(String, bool)> {
-    let text = |task: &Task| {
+    let text = |task: &ChallengeTask| {
         words.fill(&format!("{lesson}.game.task-{}", task.name), &args([("now", plain(task.measured))]))
     };
     frame.tasks.iter().map(|task| (text(task), task.is_done)).collect()

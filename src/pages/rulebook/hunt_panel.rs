@@ -3,7 +3,7 @@
 
 use leptos::prelude::*;
 
-use super::saboteur::Game;
+use super::saboteur_quiz::Game;
 use crate::store::hunt::{HuntBudget, HuntState};
 use crate::store::{Store, UiAction};
 use crate::widgets::BigButton;

@@ -3,7 +3,7 @@
 //! maps words to rules; this module renders the sentences and keeps the URL in sync with them.
 
 mod hunt_panel;
-mod saboteur;
+mod saboteur_quiz;
 
 use leptos::prelude::*;
 use leptos::web_sys::HtmlAnchorElement;
@@ -21,7 +21,7 @@ use model::decisions::Decision;
 use model::rules::Rule;
 use model::wire::Start;
 use model::words::plain;
-use saboteur::{Game, Saboteur};
+use saboteur_quiz::{Game, Saboteur};
 use scene::rulebook::{Change, RulebookState, SENTENCES, SLOTS, Segment, decision, inline_code, slips};
 use scene::text::labels::args;
 

@@ -1,7 +1,7 @@
 //! A seeded random number generator, and random arguments for calls. The fixed seeds make the randomized
 //! tests reproducible.
 
-use dsl::{Argument, Shape, Signature, Type};
+use dsl::{Argument, ParameterType, Signature, Type};
 
 pub struct Rng(pub u64);
 
@@ -34,8 +34,8 @@ impl Rng {
     /// Random arguments for a call. Every list parameter gets `list`.
     pub fn arguments<'a>(&mut self, signature: &Signature, list: &'a [i64]) -> Vec<Argument<'a>> {
         let parameters = signature.parameters.iter().flat_map(|(_, shape)| match shape {
-            Shape::Value(kind) => vec![*kind],
-            Shape::Record(fields) => fields.iter().map(|(_, kind)| *kind).collect(),
+            ParameterType::Value(kind) => vec![*kind],
+            ParameterType::Record(fields) => fields.iter().map(|(_, kind)| *kind).collect(),
         });
         let slot =
             |kind| if kind == Type::List { Argument::List(list) } else { Argument::Number(self.small()) };

@@ -39,7 +39,7 @@ pub enum MarkKind {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Track {
+pub struct SliderTrack {
     /// The marks of the whole run, as far as it has been simulated.
     pub run: Vec<Mark>,
     /// The part of the run that the last command discarded. Undo restores it.
@@ -48,7 +48,7 @@ pub struct Track {
     pub diverges_at: Option<Time>,
 }
 
-impl Track {
+impl SliderTrack {
     /// The end of the slider, for a run that has been simulated up to `end`. It includes the discarded
     /// branch.
     pub fn end(&self, end: Time) -> Time {

@@ -35,7 +35,7 @@ pub use evaluation::{Evaluation, ExprValue};
 pub use event_kind::EventKind;
 pub use headline::HeadlineKind;
 pub use machines::{Host, HostKind, Load, Point, Service};
-pub use marks::{Branch, MARKS_MAX, Mark, MarkKind, Track};
+pub use marks::{Branch, MARKS_MAX, Mark, MarkKind, SliderTrack};
 pub use message_kind::MessageKind;
 pub use quorum::{CommitQuorum, Quorum, Stuck};
 pub use sandbox::{Condition, Purchase, Region, WhatIf};
@@ -104,7 +104,7 @@ pub struct Frame {
     /// Present once the lesson's challenge is solved.
     pub goal: Option<GoalDone>,
     /// The tasks of the challenge; empty outside a challenge, and once it is solved.
-    pub tasks: Vec<Task>,
+    pub tasks: Vec<ChallengeTask>,
     /// While two rules are compared: the frame for the same time and commands under the other rule.
     pub comparison: Option<Box<Frame>>,
     /// Present only in a recording.
@@ -147,7 +147,7 @@ pub struct GoalDone {
 
 /// One part of a challenge. Its text key is `<lesson>.game.task-<name>`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct Task {
+pub struct ChallengeTask {
     pub name: Cow<'static, str>,
     pub is_done: bool,
     /// The current measured value, for texts that have a placeholder for it.

@@ -5,7 +5,7 @@
 use std::cell::RefCell;
 use std::fmt::Debug;
 
-use dsl::{Argument, Program, Shape, TracedExpr};
+use dsl::{Argument, ParameterType, Program, TracedExpr};
 use model::decisions::Decision;
 
 /// One recorded call to user code.
@@ -43,8 +43,10 @@ impl TracedCall {
     /// The arguments by name, such as `me.term`, each with its value.
     pub fn named_arguments(&self) -> Vec<(String, String)> {
         let names = self.decision.signature().parameters.iter().flat_map(|(name, shape)| match shape {
-            Shape::Value(_) => vec![name.to_string()],
-            Shape::Record(fields) => fields.iter().map(|(field, _)| [name, ".", field].concat()).collect(),
+            ParameterType::Value(_) => vec![name.to_string()],
+            ParameterType::Record(fields) => {
+                fields.iter().map(|(field, _)| [name, ".", field].concat()).collect()
+            }
         });
         names.zip(self.arguments.iter().map(OwnedArgument::text)).collect()
     }

@@ -22,7 +22,7 @@ use model::rules::{Rule, Rules, WRITTEN};
 use model::wire::Start;
 use simulation::hunt::{Hunt, Progress, parallel_for_each};
 
-use crate::embedded::english;
+use crate::english_texts::english;
 use crate::progress::start_bar;
 use crate::{Outcome, print, print_stderr};
 use submission::Submission;

@@ -5,7 +5,7 @@
 //! Horizontal positions are in percent, so the track fits a slider of any width without distorting
 //! the icons.
 
-use model::frame::{Branch, Mark, MarkKind, Track};
+use model::frame::{Branch, Mark, MarkKind, SliderTrack};
 use model::ids::ServerId;
 use model::time::Time;
 
@@ -76,7 +76,7 @@ pub fn bands(marks: &[Mark], end: Time, length: Time) -> Vec<Band> {
 }
 
 /// Draws the track.
-pub fn draw(track: &Track, end: Time, length: Time) -> Vec<Shape> {
+pub fn draw(track: &SliderTrack, end: Time, length: Time) -> Vec<Shape> {
     let bands = bands(&track.run, end, length);
     let icons = track.run.iter().filter_map(|mark| icon(mark, length));
     let replaced = track.replaced.as_ref().map(|branch| replaced(&track.run, branch, length));
@@ -230,7 +230,7 @@ mod tests {
 
     #[test]
     fn a_run_without_an_end_is_a_bare_rail() {
-        assert_eq!(draw(&Track::default(), Time::ZERO, Time::from_ms(30_000)), [rail()]);
+        assert_eq!(draw(&SliderTrack::default(), Time::ZERO, Time::from_ms(30_000)), [rail()]);
     }
 
     #[test]

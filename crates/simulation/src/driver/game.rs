@@ -8,7 +8,7 @@ use model::time::Time;
 use model::wire::{Part, Start};
 
 use super::Driver;
-use crate::run::Run;
+use crate::observed_run::Run;
 
 impl Driver {
     pub(super) fn game(&self) -> Option<&'static Game> {

@@ -8,7 +8,7 @@ use model::frame::{Condition, Purchase, WhatIf};
 use model::time::Time;
 
 use super::Driver;
-use crate::run::Run;
+use crate::observed_run::Run;
 
 /// A cached result: the start time of a purchase, and the conditions that delayed it.
 pub(super) type LatencyCauses = (Time, Vec<Condition>);

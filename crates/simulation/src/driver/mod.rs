@@ -15,7 +15,7 @@ mod walkthrough;
 use crate::hunt::Hunt;
 use crate::lesson::{Lesson, Setup};
 use crate::observe::{self, Focus, TimelineRecorder, TraceWriter};
-use crate::run::Run;
+use crate::observed_run::Run;
 use crate::script::{self, Script};
 use crate::share::{self, SharedRun, Unreadable};
 use crate::sim::ENGINE;

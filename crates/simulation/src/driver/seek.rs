@@ -6,7 +6,7 @@ use model::frame::Line;
 use model::time::{Span, Time};
 
 use super::Driver;
-use crate::run::{EventOutput, Run};
+use crate::observed_run::{EventOutput, Run};
 
 /// Simulated time between two checkpoints.
 const CHECKPOINT_EVERY: Span = Span::from_ms(2_000);

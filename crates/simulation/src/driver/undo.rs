@@ -3,13 +3,13 @@
 
 use crate::observe;
 use model::command::{Command, Refusal, Timed};
-use model::frame::{Branch, Mark, Track};
+use model::frame::{Branch, Mark, SliderTrack};
 use model::shop::Owner;
 use model::time::Time;
 use model::wire::Start;
 
 use super::{COMMANDS_MAX, Driver};
-use crate::run::{EventOutput, Run};
+use crate::observed_run::{EventOutput, Run};
 
 const UNDO_MAX: usize = 50;
 
@@ -40,13 +40,17 @@ impl Driver {
     }
 
     /// The slider marks of this run and of the discarded branch that undo would restore.
-    pub(super) fn track(&self) -> Track {
+    pub(super) fn track(&self) -> SliderTrack {
         let replaced = self.undo.last().filter(|version| version.end > version.at).map(|version| Branch {
             from: version.at,
             end: version.end,
             marks: observe::thinned(&version.marks, version.end),
         });
-        Track { run: observe::thinned(&self.marks, self.end), replaced, diverges_at: self.diverges_at() }
+        SliderTrack {
+            run: observe::thinned(&self.marks, self.end),
+            replaced,
+            diverges_at: self.diverges_at(),
+        }
     }
 
     pub(super) fn undo(&mut self) {

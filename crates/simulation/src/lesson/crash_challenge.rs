@@ -4,7 +4,7 @@
 
 use crate::order_tracker::OrderId;
 use crate::sim::{Answer, Detail, Sim, TraceEvent};
-use model::frame::Task;
+use model::frame::ChallengeTask;
 use model::ids::{Index, ServerId};
 use raft::{Entry, Note};
 use std::collections::{BTreeMap, BTreeSet};
@@ -110,7 +110,7 @@ impl CrashChallenge {
     }
 
     /// Returns the task that is done once a crash was survived and no request was lost or applied twice.
-    pub fn sold_once_task(&self) -> Task {
+    pub fn sold_once_task(&self) -> ChallengeTask {
         let is_done = Stage::ALL.into_iter().any(|stage| self.survived(stage)) && self.sold_once();
         let waits = !is_done && self.crashed_at.iter().any(|(_, id)| !self.is_answered(id));
         task(if waits { "sold-once-waits" } else { "sold-once" }, is_done)

@@ -4,7 +4,7 @@
 
 use crate::sim::{Answer, Cause, Detail, Options, Sim, TraceEvent};
 use model::command::Command;
-use model::frame::Task;
+use model::frame::ChallengeTask;
 use model::ids::{ClientId, Index, RequestNumber, ServerId};
 use model::lesson::LessonId;
 use model::promise::PromiseId;
@@ -216,7 +216,7 @@ impl TwoLeadersChallenge {
         })
     }
 
-    fn tasks(&self, sim: &Sim) -> Vec<Task> {
+    fn tasks(&self, sim: &Sim) -> Vec<ChallengeTask> {
         let is_old = self.stepped_down || !self.outdated.is_empty();
         vec![
             task(if !is_old && self.crashed { "old-crashed" } else { "old" }, is_old),

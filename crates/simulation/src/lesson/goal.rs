@@ -5,7 +5,7 @@
 use std::borrow::Cow;
 
 use crate::sim::{Sim, TraceEvent};
-use model::frame::Task;
+use model::frame::ChallengeTask;
 use model::time::Time;
 
 /// A challenge's progress. It is part of each checkpoint, so rewinding also undoes the progress.
@@ -35,7 +35,7 @@ impl Goal {
     }
 
     /// Returns the checklist of open and completed tasks, or an empty list once the challenge is solved.
-    pub fn tasks(&self, sim: &Sim) -> Vec<Task> {
+    pub fn tasks(&self, sim: &Sim) -> Vec<ChallengeTask> {
         if self.done_at.is_some() { Vec::new() } else { self.tracker.tasks(sim) }
     }
 
@@ -47,15 +47,15 @@ impl Goal {
 
 type ObserveFn<Progress> = fn(&mut Progress, &Sim, &TraceEvent) -> bool;
 
-type TasksFn<Progress> = fn(&Progress, &Sim) -> Vec<Task>;
+type TasksFn<Progress> = fn(&Progress, &Sim) -> Vec<ChallengeTask>;
 
-pub(super) const fn task(name: &'static str, is_done: bool) -> Task {
+pub(super) const fn task(name: &'static str, is_done: bool) -> ChallengeTask {
     task_with_count(name, is_done, 0)
 }
 
 /// Returns a task whose text shows the current value of a counter.
-pub(super) const fn task_with_count(name: &'static str, is_done: bool, now: u32) -> Task {
-    Task { name: Cow::Borrowed(name), is_done, measured: now }
+pub(super) const fn task_with_count(name: &'static str, is_done: bool, now: u32) -> ChallengeTask {
+    ChallengeTask { name: Cow::Borrowed(name), is_done, measured: now }
 }
 
 #[derive(Clone)]
@@ -68,7 +68,7 @@ struct TypedTracker<Progress> {
 trait Tracker {
     fn observe(&mut self, sim: &Sim, event: &TraceEvent) -> bool;
 
-    fn tasks(&self, sim: &Sim) -> Vec<Task>;
+    fn tasks(&self, sim: &Sim) -> Vec<ChallengeTask>;
 
     fn clone_box(&self) -> Box<dyn Tracker>;
 }
@@ -78,7 +78,7 @@ impl<Progress: Clone + 'static> Tracker for TypedTracker<Progress> {
         (self.observe)(&mut self.progress, sim, event)
     }
 
-    fn tasks(&self, sim: &Sim) -> Vec<Task> {
+    fn tasks(&self, sim: &Sim) -> Vec<ChallengeTask> {
         (self.tasks)(&self.progress, sim)
     }
 

@@ -5,7 +5,7 @@
 use crate::election_tracker::ElectionTracker;
 use crate::sim::{Cause, Detail, Options, Sim, TraceEvent};
 use model::command::Command;
-use model::frame::Task;
+use model::frame::ChallengeTask;
 use model::ids::Generation;
 use model::lesson::LessonId;
 use model::promise::PromiseId;
@@ -162,7 +162,7 @@ impl SplitVoteChallenge {
         })
     }
 
-    fn tasks(&self, _: &Sim) -> Vec<Task> {
+    fn tasks(&self, _: &Sim) -> Vec<ChallengeTask> {
         let is_split = self.elections.split_votes().any(|split| !self.disqualified.contains(&split));
         // After a failed attempt, the task explains what was missing.
         let split = match self.candidates {

@@ -4,7 +4,7 @@
 
 use crate::sim::{Answer, Detail, Options, Sim, TraceEvent};
 use model::command::Command;
-use model::frame::Task;
+use model::frame::ChallengeTask;
 use model::ids::{ClientId, EntryId, Index, RequestNumber, ServerId};
 use model::lesson::LessonId;
 use model::promise::PromiseId;
@@ -201,7 +201,7 @@ impl UnannouncedCommitChallenge {
         survives
     }
 
-    fn tasks(&self, _: &Sim) -> Vec<Task> {
+    fn tasks(&self, _: &Sim) -> Vec<ChallengeTask> {
         let is_orphan = !self.orphans.is_empty();
         let name = self.missed.filter(|_| !is_orphan).unwrap_or("orphan");
         vec![task(name, is_orphan), task("survives", false)]

@@ -4,8 +4,8 @@
 
 use crate::sim::{Detail, Options, Sim, TraceEvent};
 use model::command::Command;
+use model::frame::ChallengeTask;
 use model::frame::MessageKind;
-use model::frame::Task;
 use model::ids::Endpoint;
 use model::lesson::LessonId;
 use model::promise::PromiseId;
@@ -168,7 +168,7 @@ impl ExactlyOnceChallenge {
         self.cache_hit && self.crashes.survived_all()
     }
 
-    fn tasks(&self, _: &Sim) -> Vec<Task> {
+    fn tasks(&self, _: &Sim) -> Vec<ChallengeTask> {
         vec![
             task("before-final", self.crashes.survived(Stage::Appended)),
             task("after-final", self.crashes.survived(Stage::Committed)),

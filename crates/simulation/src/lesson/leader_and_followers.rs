@@ -4,7 +4,7 @@
 
 use crate::sim::{Answer, Detail, Options, Sim, TraceEvent};
 use model::command::Command;
-use model::frame::Task;
+use model::frame::ChallengeTask;
 use model::ids::{ClientId, Endpoint, Index, ServerId, ViewNumber};
 use model::lesson::LessonId;
 use model::promise::PromiseId;
@@ -173,7 +173,7 @@ impl StaleReadChallenge {
         }
     }
 
-    fn tasks(&self, _: &Sim) -> Vec<Task> {
+    fn tasks(&self, _: &Sim) -> Vec<ChallengeTask> {
         let was_current = self.shown.values().any(|age| *age == Age::Current);
         let old = if self.old.is_empty() && was_current { "old-late" } else { "old" };
         vec![task(old, !self.old.is_empty()), task("current", false)]

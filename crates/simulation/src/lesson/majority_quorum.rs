@@ -4,7 +4,7 @@
 
 use crate::sim::{Answer, Detail, Options, Sim, TraceEvent};
 use model::command::Command;
-use model::frame::Task;
+use model::frame::ChallengeTask;
 use model::ids::{ClientId, Endpoint, Index, RequestNumber, ServerId};
 use model::lesson::LessonId;
 use model::promise::PromiseId;
@@ -162,7 +162,7 @@ impl LateCommitChallenge {
         })
     }
 
-    fn tasks(&self, _: &Sim) -> Vec<Task> {
+    fn tasks(&self, _: &Sim) -> Vec<ChallengeTask> {
         let gives_up = !self.given_up.is_empty();
         let name = if !gives_up && self.answered { "gives-up-answered" } else { "gives-up" };
         vec![task(name, gives_up), task("sold", false)]

@@ -4,7 +4,7 @@
 
 use crate::sim::{Options, Sim, TraceEvent};
 use model::command::{Command, Timed};
-use model::frame::Task;
+use model::frame::ChallengeTask;
 use model::ids::ServerId;
 use model::lesson::LessonId;
 use model::shop::Item;
@@ -157,7 +157,7 @@ impl HighestLoadChallenge {
             && measure.response_times.percentile(99).is_some_and(|p99| p99 < P99_MAX)
     }
 
-    fn tasks(&self, sim: &Sim) -> Vec<Task> {
+    fn tasks(&self, sim: &Sim) -> Vec<ChallengeTask> {
         let Some(measure) = sim.machines().map(|hosts| hosts.measurement()) else { return Vec::new() };
         let (held, p99) = (sim.now().since(measure.since), measure.response_times.percentile(99));
         let ms = |span: Span| span.us().div_ceil(1_000) as u32;

@@ -5,7 +5,7 @@
 use crate::load::Machines;
 use crate::sim::{Detail, Sim, TraceEvent};
 use model::command::Command;
-use model::frame::Task;
+use model::frame::ChallengeTask;
 use model::ids::ServerId;
 use model::lesson::LessonId;
 use model::time::{Span, Time};
@@ -140,7 +140,7 @@ impl FewestWebServersChallenge {
         self.crashed_at.is_some_and(|crashed| event.at.since(crashed) >= SURVIVAL_TIME)
     }
 
-    fn tasks(&self, sim: &Sim) -> Vec<Task> {
+    fn tasks(&self, sim: &Sim) -> Vec<ChallengeTask> {
         let is_done = self.failed_before.is_some();
         let busy_with = sim.machines().and_then(|hosts| busy_with(hosts, sim.now()));
         let has_too_many = !is_done && busy_with.is_some_and(|servers| servers > FEWEST);

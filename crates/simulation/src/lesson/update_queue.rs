@@ -4,7 +4,7 @@
 
 use crate::sim::{Answer, Detail, Options, Sim, TraceEvent};
 use model::command::Command;
-use model::frame::Task;
+use model::frame::ChallengeTask;
 use model::ids::{ClientId, Endpoint, RequestNumber, ServerId};
 use model::lesson::LessonId;
 use model::promise::PromiseId;
@@ -155,7 +155,7 @@ impl ServeAllChallenge {
         !self.overdrawn && self.served.len() == usize::from(BUYERS)
     }
 
-    fn tasks(&self, sim: &Sim) -> Vec<Task> {
+    fn tasks(&self, sim: &Sim) -> Vec<ChallengeTask> {
         vec![
             task("room", sim.options().queue_limit <= QUEUE_LIMIT),
             task_with_count("served", false, self.served.len() as u32),

@@ -4,7 +4,7 @@
 
 use crate::sim::{Detail, Options, Sim, TraceEvent};
 use model::command::{Command, Timed};
-use model::frame::Task;
+use model::frame::ChallengeTask;
 use model::lesson::LessonId;
 use model::promise::PromiseId;
 use model::rules::{LogRule, Rule, Rules};
@@ -128,7 +128,7 @@ fn observe(crashes: &mut CrashChallenge, sim: &Sim, event: &TraceEvent) -> bool 
     is_alone_and_up && crashes.survived_all()
 }
 
-fn tasks(crashes: &CrashChallenge, _: &Sim) -> Vec<Task> {
+fn tasks(crashes: &CrashChallenge, _: &Sim) -> Vec<ChallengeTask> {
     vec![
         task("before-saving", crashes.survived(Stage::Appended)),
         task("after-saving", crashes.survived(Stage::Committed)),

@@ -146,7 +146,7 @@ mod tests {
     use super::*;
     use crate::hunt;
     use crate::lesson::Setup;
-    use crate::run::Run;
+    use crate::observed_run::Run;
     use std::fs;
 
     /// Converting a script to a run delays some commands by a millisecond. Its expectations must still

@@ -2,7 +2,7 @@
 //! commands and the failed expectations, which are used to print the script or to convert it to a run.
 
 use crate::lesson::Setup;
-use crate::run::Run;
+use crate::observed_run::Run;
 use crate::sim::{MessageId, TraceEvent};
 use model::command::{Command, Refusal, Timed};
 use model::frame;
