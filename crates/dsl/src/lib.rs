@@ -5,17 +5,17 @@
 //! calls the functions by index:
 //!
 //! ```
-//! use dsl::{Program, Shape, Signature, Slot, Type};
+//! use dsl::{Program, ParameterType, Signature, Argument, Type};
 //!
 //! static QUESTIONS: [Signature; 1] = [Signature {
 //!     name: "is_majority",
-//!     parameters: &[("count", ParameterType::Value(Type::Number)), ("servers", Shape::Value(Type::Number))],
+//!     parameters: &[("count", ParameterType::Value(Type::Number)), ("servers", ParameterType::Value(Type::Number))],
 //!     answer: Type::Flag,
 //! }];
 //!
 //! let text = "fn is_majority(count, servers) { count > servers / 2 }";
-//! let program = Program::read(text, &QUESTIONS).expect("a right program");
-//! assert_eq!(program.call(0, &[Slot::Number(2), Slot::Number(4)]), Some(0));
+//! let program = Program::compile(text, &QUESTIONS).expect("a right program");
+//! assert_eq!(program.call(0, &[Argument::Number(2), Argument::Number(4)]), Some(0));
 //! ```
 //!
 //! Compilation takes a single pass. `lexer` produces tokens, `parser` and `expression` implement the

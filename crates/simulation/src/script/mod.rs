@@ -196,7 +196,7 @@ mod tests {
             ("expect A leads=1", "a server has no leads, only role, generation, "),
             ("until A role=leeder", "role cannot be \"leeder\", only follower, "),
             ("until leader=Cheolsu", "leader is a server, or none, not \"Cheolsu\""),
-            ("until events lead=1", "there is no `lead`, only `add-server`, "),
+            ("until events lead=1", "there is no `lead`, only `aborts-transfer`, "),
             ("expect Bob 1=done", "\"Bob\" is neither a server, such as A, nor a customer, such as Cheolsu"),
             ("expect A Bob money=1", "\"Bob\" has no account"),
             ("expect kept=all", "the world has no kept, only leader, one-leader-per-generation, "),
