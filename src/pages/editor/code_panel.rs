@@ -11,7 +11,7 @@ use super::EditorState;
 use super::code_input::{CodeInput, body_range};
 use super::text::question_text;
 use crate::widgets::Icon;
-use model::decisions::{Decision, Shape, Type};
+use model::decisions::{Decision, ParameterType, Type};
 use model::frame::Evaluation;
 use model::words::plain;
 use scene::editor::annotations::error_message;
@@ -148,15 +148,15 @@ fn fix_range(editor: EditorState, body: &str, span: (u32, u32)) -> Option<std::o
 /// label and the text to insert.
 fn variable_groups(decision: Decision) -> Vec<(String, Vec<(String, String)>)> {
     let parameters = decision.signature().parameters;
-    let scalars = parameters.iter().filter(|(_, shape)| matches!(shape, Shape::Value(_)));
+    let scalars = parameters.iter().filter(|(_, shape)| matches!(shape, ParameterType::Value(_)));
     let scalars: Vec<(String, String)> =
         scalars.map(|(name, _)| (name.to_string(), name.to_string())).collect();
     let records = parameters.iter().filter_map(|(record, shape)| match shape {
-        Shape::Record(fields) => {
+        ParameterType::Record(fields) => {
             let field = |(name, _): &(&str, Type)| (format!(".{name}"), format!("{record}.{name}"));
             Some((record.to_string(), fields.iter().map(field).collect()))
         }
-        Shape::Value(_) => None,
+        ParameterType::Value(_) => None,
     });
     let answers = match decision.signature().answer {
         Type::Word(words) => words.iter().map(|word| format!("\"{word}\"")).collect(),
