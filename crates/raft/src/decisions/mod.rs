@@ -13,7 +13,7 @@
 //! 11. [`already_done`]: Has this request been applied before?
 //! 12. [`may_buy`]: May this customer make the purchase?
 //!
-//! Each function takes plain inputs ([`known`]) and is the correct implementation; the lesson pages show
+//! Each function takes plain inputs ([`inputs`]) and is the correct implementation; the lesson pages show
 //! it with its comment. The `answer` method below it adds the variations for wrong rules, which
 //! `crates/model/src/rules.rs` explains. Users can also replace each function with their own code
 //! ([`user_code`]).

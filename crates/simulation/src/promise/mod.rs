@@ -38,7 +38,7 @@ use one_leader_per_generation::OneLeaderPerGeneration;
 use same_accounts::SameAccounts;
 use same_order::SameOrder;
 use serves_again::ServesAgain;
-pub use serves_again::{nothing_waits, serving};
+pub use serves_again::{can_make_progress, nothing_waits, serving};
 
 /// The error of a check whose promise does not hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -5,7 +5,7 @@
 //! then the promise is waiting. It breaks when progress was possible for ten of the longest election
 //! timeouts, but no leader was elected, or the leader committed none of the requests in its queue or
 //! log. The limit is generous because elections are randomized: even a correct cluster sometimes needs
-//! more than three of these timeouts.
+//! more than three of these timeouts. Without pre-vote, the limit is thirty.
 //!
 //! Progress counts as possible while some server could win an election ([`could_lead`]). Faults
 //! elsewhere, such as an isolated minority or a server with an outdated member list, are no excuse.
@@ -16,12 +16,17 @@ use super::{Broken, Check, ensure};
 use crate::sim::{Cause, Detail, Sim, TraceEvent};
 use model::command::Command;
 use model::ids::{Endpoint, SERVERS_MAX, ServerId};
+use model::rules::PreVote;
 use model::time::Time;
 use raft::decisions::is_majority;
 use raft::{Change, Members, Node, Note, Role};
 
 /// How long the cluster may take, in units of the longest election timeout.
 const TIMEOUTS_MAX: u64 = 10;
+
+/// Without pre-vote, a server that cannot win still raises the generation and votes for itself. If its vote
+/// is needed, a viable candidate wins only after getting ahead of it by chance, which can take this long.
+const TIMEOUTS_MAX_WITHOUT_PRE_VOTE: u64 = 30;
 
 /// Up to this rate of message loss, most elections succeed even if they need the votes of five servers.
 const LOSS_PERCENT_MAX: u8 = 2;
@@ -44,7 +49,11 @@ impl Check for ServesAgain {
             return Ok(());
         }
         let election = sim.options().election;
-        let limit_us = election.doubled().us() * TIMEOUTS_MAX;
+        let timeouts = match sim.rules().pre_vote {
+            PreVote::On => TIMEOUTS_MAX,
+            PreVote::Off => TIMEOUTS_MAX_WITHOUT_PRE_VOTE,
+        };
+        let limit_us = election.doubled().us() * timeouts;
         // A deadlocked cluster has no later event at which the limit could be checked.
         let is_overdue = self.stuck_since.is_some_and(|since| event.at.since(since).us() > limit_us)
             || sim.next_due().is_none();
@@ -123,7 +132,7 @@ fn is_disturbance(event: &TraceEvent) -> bool {
 }
 
 /// Whether a correct Raft cluster would elect a leader and commit under the current faults.
-fn can_make_progress(sim: &Sim) -> bool {
+pub fn can_make_progress(sim: &Sim) -> bool {
     // The machines of lessons 1 and 2 have no failover. They return only when the user restarts them.
     if sim.machines().is_some() || sim.options().loss_percent > LOSS_PERCENT_MAX {
         return false;
@@ -209,7 +218,7 @@ mod tests {
     use crate::promise::{TrackedCheck, Verdict};
     use crate::sim::Options;
     use model::ids::ClientId;
-    use model::rules::{Bug, CheckQuorum, PreVote, Quorum, Rule, Rules};
+    use model::rules::{Bug, CheckQuorum, Quorum, Rule, Rules};
     use model::shop::Item;
     use model::time::Span;
 
