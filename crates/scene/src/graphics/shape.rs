@@ -113,7 +113,7 @@ pub fn rounded_square(class: &str, at: Point, half: f64, round: f64) -> Shape {
 
 /// The CSS class that sets the colour of a generation.
 pub fn generation_class(generation: u64) -> String {
-    format!("gen-{}", colour_of(generation))
+    format!("gen-{}", generation_colour(generation))
 }
 
 /// The number of colours that generations cycle through.
@@ -121,7 +121,7 @@ pub const GENERATION_COLOURS: u64 = 6;
 
 /// The colour number of a generation: 0 before the first election, then cycling from 1 to
 /// [`GENERATION_COLOURS`].
-pub fn colour_of(generation: u64) -> u64 {
+pub fn generation_colour(generation: u64) -> u64 {
     match generation {
         0 => 0,
         _ => (generation - 1) % GENERATION_COLOURS + 1,

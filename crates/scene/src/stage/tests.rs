@@ -2,7 +2,7 @@
 
 use super::layout::Form;
 use super::*;
-use crate::graphics::shape::{self, colour_of};
+use crate::graphics::shape::{self, generation_colour};
 use model::frame::{
     self, Account, Answer, Client, ClientAccount, DiskSpeed, Entry, EntryKind, Host, HostKind, Link, Load,
     MessageKind, Packet, Promise, Quorum, Request, RequestTimeline, Role, Server, Timer, Verdict, View,
@@ -434,10 +434,10 @@ fn accounts_are_in_the_database_or_in_each_web_server() {
 
 #[test]
 fn neighbouring_generations_differ_in_colour_and_zero_has_its_own() {
-    assert_eq!(colour_of(0), 0);
+    assert_eq!(generation_colour(0), 0);
     for generation in 1..20 {
-        assert_ne!(colour_of(generation), 0);
-        assert_ne!(colour_of(generation), colour_of(generation + 1));
+        assert_ne!(generation_colour(generation), 0);
+        assert_ne!(generation_colour(generation), generation_colour(generation + 1));
     }
 }
 
