@@ -46,12 +46,6 @@ fn compile(is_release: bool) -> Result<PathBuf> {
     cargo.args(["build", "--locked", "--target", "wasm32-unknown-unknown"]);
     cargo.args(MODULES.iter().flat_map(|module| ["--bin", module.name]));
     cargo.args(is_release.then_some("--release"));
-    if !is_release {
-        // Tests need these crates fully optimized, but a development page plays few runs and should build quickly.
-        for name in ["dsl", "model", "raft", "recording", "simulation"] {
-            cargo.args(["--config", &format!("profile.dev.package.{name}.opt-level=1")]);
-        }
-    }
     // Panic messages include source paths, which must not reveal the folders of the build machine.
     let home = env::home_dir().context("there is no home folder")?;
     let registry = env::var_os("CARGO_HOME").map_or_else(|| home.join(".cargo"), PathBuf::from);
