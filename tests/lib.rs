@@ -8,7 +8,7 @@ use model::rules::Rule;
 use model::shop::Item;
 use model::time::Time;
 use model::timeline::History;
-use model::wire::{Done, FromWorker, Start, ToWorker};
+use model::wire::{FrameReply, FromWorker, Start, ToWorker};
 use model::words::Words;
 use simulation::driver::Driver;
 
@@ -45,9 +45,9 @@ impl World {
         self.ask(ToWorker::State);
     }
 
-    pub fn ask(&mut self, request: ToWorker) -> Done {
+    pub fn ask(&mut self, request: ToWorker) -> FrameReply {
         let FromWorker::Done(done) = self.driver.receive(request) else {
-            panic!("the driver must answer with Done")
+            panic!("the driver must answer with FrameReply")
         };
         self.take(done.frame.clone());
         done
@@ -194,7 +194,8 @@ pub fn rule(text: &str) -> Rule {
 }
 
 pub fn words(lang: &str) -> Words {
-    let languages = model::words::load::load(&model::words::load::folder()).expect("the folder of the words");
+    let languages = model::words::toml_loader::load(&model::words::toml_loader::folder())
+        .expect("the folder of the words");
     languages.into_iter().find(|language| language.lang == lang).expect("a folder for each language").words
 }
 

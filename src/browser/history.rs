@@ -1,6 +1,6 @@
 //! Browser history entries, so that the Back button leaves a counterexample.
 
-use super::settings::is_framed;
+use super::page_config::is_framed;
 use leptos::prelude::*;
 
 const RUN_ENTRY: &str = "run";

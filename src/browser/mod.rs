@@ -3,8 +3,8 @@
 pub mod files;
 pub mod history;
 pub mod image_export;
+pub mod page_config;
 pub mod session_state;
-pub mod settings;
 pub mod start_script;
 pub mod worker;
 

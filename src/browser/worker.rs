@@ -10,7 +10,7 @@ use js_sys::Uint8Array;
 use wasm_bindgen::prelude::*;
 use web_sys::{MessageEvent, MessagePort};
 
-use super::settings::set_attribute;
+use super::page_config::set_attribute;
 use super::start_script;
 use model::wire::{Abilities, FromWorker, ToWorker, pack, unpack};
 

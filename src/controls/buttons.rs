@@ -3,7 +3,7 @@
 
 use leptos::prelude::*;
 
-use crate::browser::settings::{attribute, is_home, is_sandbox};
+use crate::browser::page_config::{attribute, is_home, is_sandbox};
 use crate::store::{Store, UiAction};
 use crate::widgets::{BigButton, frame_memo};
 use model::command::Command;

@@ -9,7 +9,7 @@ pub mod events;
 mod high_water_mark;
 pub mod inspector;
 pub mod logs;
-pub mod machines;
+pub mod machine_load;
 pub mod promises;
 mod reply_cache;
 pub mod request_timeline;
@@ -17,7 +17,7 @@ pub mod servers;
 
 use leptos::prelude::*;
 
-use crate::browser::settings::is_home;
+use crate::browser::page_config::is_home;
 use crate::store::Store;
 use crate::store::types::Panel;
 use crate::widgets::frame_memo;
@@ -25,7 +25,7 @@ use accounts::Accounts;
 use events::Events;
 use inspector::Inspector;
 use logs::Logs;
-use machines::Machines;
+use machine_load::Machines;
 use model::frame::Frame;
 use model::lesson::{LessonFocus, LessonId};
 use promises::Promises;

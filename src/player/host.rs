@@ -14,7 +14,7 @@ use web_sys::{HtmlElement, KeyboardEvent, PointerEvent, Window};
 
 use super::Player;
 use super::question_slide::{is_silent_deck, needs_clicker, take_clicker};
-use crate::browser::settings::set_attribute;
+use crate::browser::page_config::set_attribute;
 use crate::browser::start_script;
 use crate::store::Store;
 use model::command::Refusal;
@@ -24,7 +24,7 @@ use model::host::incoming::{self, Rejection, Request, SlideSignal};
 use model::host::outgoing::{Error, Event, Goal, PageStatus, Ready, State};
 use model::host::url_params::Theme;
 use model::lesson::LessonId;
-use model::wire::{Done, ToWorker, VERSION};
+use model::wire::{FrameReply, ToWorker, VERSION};
 
 /// How long to wait for a slide deck to report the current slide before assuming that it never will.
 const DECK_SIGNAL_TIMEOUT: Duration = Duration::from_secs(1);
@@ -183,7 +183,7 @@ impl Host {
         }
     }
 
-    fn answer(&self, reference: Option<String>, done: &Done) {
+    fn answer(&self, reference: Option<String>, done: &FrameReply) {
         match done.refused {
             None => self.post_state(reference, done),
             Some(refusal) => {
@@ -193,7 +193,7 @@ impl Host {
         }
     }
 
-    fn post_state(&self, reference: Option<String>, done: &Done) {
+    fn post_state(&self, reference: Option<String>, done: &FrameReply) {
         let settings = self.store.settings.get_value();
         let facts = PageStatus {
             version: VERSION,

@@ -18,8 +18,8 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 
+use crate::browser::page_config;
 use crate::browser::session_state::SessionState;
-use crate::browser::settings;
 use crate::browser::worker::WorkerClient;
 use crate::store::types::SharedRun;
 use crate::store::types::Step;
@@ -29,7 +29,7 @@ use model::ids::ClientId;
 use model::lesson::LessonId;
 use model::time::Time;
 use model::wire::{
-    Abilities, CodeError, Counterexample, Done, PrecomputedReplies, Start, ToWorker, Violation,
+    Abilities, CodeError, Counterexample, FrameReply, PrecomputedReplies, Start, ToWorker, Violation,
 };
 use playback::Playback;
 use scene::editor::annotations::error_message;
@@ -100,7 +100,7 @@ impl Player {
     }
 
     /// Starts a new run from the same start. `then` is called with its first frame.
-    pub fn load(self: &Rc<Self>, then: impl FnOnce(&Done) + 'static) {
+    pub fn load(self: &Rc<Self>, then: impl FnOnce(&FrameReply) + 'static) {
         self.send(ToWorker::Load(self.start()), then);
     }
 
@@ -109,7 +109,7 @@ impl Player {
     pub fn load_with_first_frame(
         self: &Rc<Self>,
         first: &PrecomputedReplies,
-        then: impl FnOnce(&Done) + 'static,
+        then: impl FnOnce(&FrameReply) + 'static,
     ) {
         self.simulation.load_precomputed(&first.hello, self.start());
         self.apply_response(&first.done, true);
@@ -119,7 +119,7 @@ impl Player {
 
     /// Opens the run in a share link. If it cannot be read, shows an error and loads the page's default
     /// run instead. `then` is called in both cases.
-    pub fn open(self: &Rc<Self>, share: String, then: impl FnOnce(&Done) + 'static) {
+    pub fn open(self: &Rc<Self>, share: String, then: impl FnOnce(&FrameReply) + 'static) {
         let player = Rc::clone(self);
         self.open_run(&ToWorker::Open { share }, then, move |then| player.load(then));
     }
@@ -132,13 +132,13 @@ impl Player {
     }
 
     pub fn compare(self: &Rc<Self>, then: impl FnOnce() + 'static) {
-        settings::show_run(true);
+        page_config::show_run(true);
         self.send(ToWorker::CompareRight, move |_| then());
     }
 
     /// Restores the run that this iframe had when it was unloaded. If it cannot be read, loads the
     /// page's default run.
-    pub fn restore_session(self: &Rc<Self>, state: SessionState, then: impl FnOnce(&Done) + 'static) {
+    pub fn restore_session(self: &Rc<Self>, state: SessionState, then: impl FnOnce(&FrameReply) + 'static) {
         self.set_speed(state.speed);
         let player = Rc::clone(self);
         self.open_run(&ToWorker::OpenFile { text: state.run }, then, move |then| player.load(then));
@@ -149,10 +149,10 @@ impl Player {
         self.store.shared.set(None);
         self.pause();
         let player = Rc::clone(self);
-        let show = move |done: &Done| {
-            if settings::is_rulebook() {
+        let show = move |done: &FrameReply| {
+            if page_config::is_rulebook() {
                 player.store.counterexample.set(None);
-                settings::show_run(true);
+                page_config::show_run(true);
                 if !done.frame.rules.wrong().is_empty() {
                     player.send(ToWorker::CompareRight, |_| ());
                 }
@@ -166,7 +166,11 @@ impl Player {
 
     /// Opens a shared run at the host's request. If it cannot be read, the current run stays and `then`
     /// gets the error message.
-    pub fn open_for_host(self: &Rc<Self>, share: String, then: impl FnOnce(Result<&Done, String>) + 'static) {
+    pub fn open_for_host(
+        self: &Rc<Self>,
+        share: String,
+        then: impl FnOnce(Result<&FrameReply, String>) + 'static,
+    ) {
         let player = Rc::clone(self);
         self.simulation.open(&ToWorker::Open { share }, move |result| match result {
             Ok(opened) => {
@@ -189,26 +193,30 @@ impl Player {
 
     /// Records the start of a new run, and updates the parts of the page that depend on its lesson.
     fn adopt(&self, start: Start) {
-        settings::set_page_kind(start.lesson);
+        page_config::set_page_kind(start.lesson);
         self.store.lesson.set(start.lesson);
         self.start.replace(start);
     }
 
     /// Replaces the run with another lesson, or with the sandbox.
-    pub fn switch_lesson(self: &Rc<Self>, lesson: Option<LessonId>, then: impl FnOnce(&Done) + 'static) {
+    pub fn switch_lesson(
+        self: &Rc<Self>,
+        lesson: Option<LessonId>,
+        then: impl FnOnce(&FrameReply) + 'static,
+    ) {
         let seed = lesson.map_or_else(|| self.start.borrow().seed, |_| LessonId::SEED);
         self.load_from(Start { lesson, seed, ..Start::default() }, then);
     }
 
     /// Replaces the run with a new one.
-    pub fn load_from(self: &Rc<Self>, start: Start, then: impl FnOnce(&Done) + 'static) {
+    pub fn load_from(self: &Rc<Self>, start: Start, then: impl FnOnce(&FrameReply) + 'static) {
         self.adopt(start);
         self.load(then);
     }
 
     /// Opens a run from a link or a file. If it cannot be read, shows an error and passes `then` to
     /// `otherwise`.
-    fn open_run<T: FnOnce(&Done) + 'static>(
+    fn open_run<T: FnOnce(&FrameReply) + 'static>(
         self: &Rc<Self>,
         request: &ToWorker,
         then: T,
@@ -255,9 +263,9 @@ impl Player {
         self.store.notice.set(Some(self.store.text(key)));
     }
 
-    /// Sends a request that is answered by `Done`. Shows the frame in the answer, then calls
+    /// Sends a request that is answered by `FrameReply`. Shows the frame in the answer, then calls
     /// `then`.
-    pub fn send(self: &Rc<Self>, request: ToWorker, then: impl FnOnce(&Done) + 'static) {
+    pub fn send(self: &Rc<Self>, request: ToWorker, then: impl FnOnce(&FrameReply) + 'static) {
         let player = Rc::clone(self);
         let is_new_run = matches!(request, ToWorker::Load(_) | ToWorker::Recorded { .. });
         self.simulation.send(&request, move |done| {
@@ -380,7 +388,7 @@ impl Player {
     }
 
     /// Shows the frame that results from an action or a seek, and sets the clock to its time.
-    fn apply_response(self: &Rc<Self>, done: &Done, is_new_run: bool) {
+    fn apply_response(self: &Rc<Self>, done: &FrameReply, is_new_run: bool) {
         // Force a refresh of the marks: after an action or a seek, the same event count may belong to a
         // different run.
         self.marks_event_count.set(u64::MAX);

@@ -10,7 +10,7 @@ use leptos::web_sys::{Element, KeyboardEvent, Url};
 use wasm_bindgen::JsCast;
 
 use super::Player;
-use crate::browser::settings::{attribute, is_framed, set_attribute};
+use crate::browser::page_config::{attribute, is_framed, set_attribute};
 use crate::browser::{mount, shared_run};
 use crate::initial_start;
 use crate::stage::WrongRules;

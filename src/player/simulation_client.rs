@@ -9,14 +9,14 @@ use crate::store::types::SharedRun;
 use model::frame::{Frame, SliderTrack};
 use model::time::Time;
 use model::timeline::History;
-use model::wire::{Abilities, CodeError, Counterexample, Done, FromWorker, Start, ToWorker, Violation};
+use model::wire::{Abilities, CodeError, Counterexample, FrameReply, FromWorker, Start, ToWorker, Violation};
 
 /// A run that was read from a link or a file.
 pub struct OpenedRun {
     pub start: Start,
     /// False if this version of the simulation may replay the run differently.
     pub replays_identically: bool,
-    pub done: Done,
+    pub done: FrameReply,
 }
 
 /// Why a link or a file could not be opened.
@@ -73,10 +73,10 @@ impl SimulationClient {
         self.worker.send(&ToWorker::Load(start), |_| ());
     }
 
-    /// Sends a request that is answered by `Done`.
-    pub fn send(&self, request: &ToWorker, then: impl FnOnce(Done) + 'static) {
+    /// Sends a request that is answered by `FrameReply`.
+    pub fn send(&self, request: &ToWorker, then: impl FnOnce(FrameReply) + 'static) {
         self.worker.send(request, move |answer| {
-            let FromWorker::Done(done) = answer else { panic!("this request is answered by Done") };
+            let FromWorker::Done(done) = answer else { panic!("this request is answered by FrameReply") };
             then(done);
         });
     }
@@ -122,7 +122,7 @@ impl SimulationClient {
         &self,
         code: String,
         counterexample: Option<Counterexample>,
-        then: impl FnOnce(Result<(Option<Violation>, Done), CodeError>) + 'static,
+        then: impl FnOnce(Result<(Option<Violation>, FrameReply), CodeError>) + 'static,
     ) {
         self.worker.send(&ToWorker::RunUserCode { code, counterexample }, move |answer| {
             then(match answer {

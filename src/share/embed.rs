@@ -7,7 +7,7 @@ use leptos::prelude::*;
 
 use super::status::{StatusMessage, copy_text};
 use super::{is_on_disk, local_page_url, public_page_url};
-use crate::browser::settings::{attribute, is_framed};
+use crate::browser::page_config::{attribute, is_framed};
 use crate::store::Store;
 use crate::store::types::SharedRun;
 use model::host::embed_code::{EmbedCode, EmbedTarget, SIZE, SIZE_BELOW_HEADING};

@@ -3,13 +3,13 @@
 
 use leptos::prelude::*;
 
-use crate::browser::settings::is_embedded;
+use crate::browser::page_config::is_embedded;
 use crate::store::Store;
 use crate::store::types::Step;
 use crate::widgets::frame_memo;
 use model::frame::{Frame, Verdict};
 use model::words::{plain, word};
-use scene::rulebook::{named_wrong_rule_note, wrong_rule_note};
+use scene::rulebook::{named_wrong_rule_banner, wrong_rule_banner};
 use scene::text::labels;
 
 #[component]
@@ -26,7 +26,7 @@ pub fn Banners(store: Store) -> impl IntoView {
 #[component]
 pub fn WrongRules(store: Store) -> impl IntoView {
     let text = frame_memo(store, move |frame| {
-        let note = if names_rule(store, frame) { named_wrong_rule_note } else { wrong_rule_note };
+        let note = if names_rule(store, frame) { named_wrong_rule_banner } else { wrong_rule_banner };
         store.words.with_value(|words| note(frame, words))
     });
     move || text.get().flatten().map(|text| view! { <p class="wrong" role="note" prop:textContent=text></p> })

@@ -3,7 +3,7 @@
 
 use leptos::prelude::*;
 
-use crate::browser::settings::shows_headline_in_heading;
+use crate::browser::page_config::shows_headline_in_heading;
 use crate::store::{Store, UiAction};
 use crate::widgets::frame_memo;
 use model::time::Time;

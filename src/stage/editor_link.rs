@@ -3,7 +3,7 @@
 
 use leptos::prelude::*;
 
-use crate::browser::settings::is_embedded;
+use crate::browser::page_config::is_embedded;
 use crate::store::Store;
 use crate::widgets::frame_memo;
 use scene::editor::tasks::Task;

@@ -4,7 +4,7 @@
 
 use leptos::prelude::*;
 
-use crate::browser::settings::is_embedded;
+use crate::browser::page_config::is_embedded;
 use crate::player::question_slide;
 use crate::store::Store;
 use crate::store::types::Step;

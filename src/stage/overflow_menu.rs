@@ -6,7 +6,7 @@ use leptos::web_sys::KeyboardEvent;
 
 use super::ViewSwitch;
 use super::playback::{Clock, IconButton};
-use crate::browser::settings::{
+use crate::browser::page_config::{
     attribute, is_embedded, is_full_sandbox, is_home, is_rulebook, matches_media, set_attribute,
 };
 use crate::browser::toggle_full_screen;

@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use leptos::web_sys::KeyboardEvent;
 
 use super::overflow_menu::OverflowMenu;
-use crate::browser::settings::is_home;
+use crate::browser::page_config::is_home;
 use crate::controls::shortcuts::{self, play_pause_action};
 use crate::share::ShareButton;
 use crate::store::{Store, UiAction};

@@ -12,7 +12,7 @@ use wasm_bindgen::JsCast;
 use super::animation::AnimationPool;
 use super::partition::pointer_position;
 use super::server_menu::clamp_to_window;
-use crate::browser::settings::is_sandbox;
+use crate::browser::page_config::is_sandbox;
 use crate::panels::inspector;
 use crate::store::{Store, UiAction};
 use crate::widgets::focus::focus_stage_if_lost;

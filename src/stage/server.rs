@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use leptos::web_sys::{KeyboardEvent, PointerEvent};
 use wasm_bindgen::JsCast;
 
-use crate::browser::settings::is_home;
+use crate::browser::page_config::is_home;
 use crate::store::{Store, UiAction};
 use crate::widgets::focus::{focus_server, server_element_id};
 use crate::widgets::frame_memo;

@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use leptos::web_sys::{Element, HtmlElement, KeyboardEvent};
 use wasm_bindgen::{JsCast, JsValue};
 
-use crate::browser::settings::is_sandbox;
+use crate::browser::page_config::is_sandbox;
 use crate::later::{Part, later};
 use crate::panels::inspector;
 use crate::store::{Store, UiAction};

@@ -25,7 +25,7 @@ use scene::panels::inspector::InspectTarget;
 use scene::rulebook::home_rule::WrongChoice;
 use scene::sandbox::conditions::{ChosenServers, Word};
 
-use crate::browser::settings::Settings;
+use crate::browser::page_config::Settings;
 use hunt::HuntClient;
 use types::ChangedWord;
 use types::Panel;

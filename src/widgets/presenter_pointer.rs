@@ -9,7 +9,7 @@ use leptos::prelude::*;
 use leptos::web_sys::{HtmlElement, PointerEvent};
 use wasm_bindgen::JsCast;
 
-use crate::browser::settings::attribute;
+use crate::browser::page_config::attribute;
 
 /// The ring is hidden after the pointer has been still for this long.
 const IDLE_TIMEOUT: Duration = Duration::from_millis(2_500);

@@ -5,7 +5,7 @@ use model::command::{Command, Timed};
 use model::frame::MarkKind;
 use model::rules::Rules;
 use model::time::Time;
-use model::wire::{Done, Start, ToWorker};
+use model::wire::{FrameReply, Start, ToWorker};
 use simulation::hunt::{self, Rng};
 
 use tests::{CHEOLSU, World, rule, timed};
@@ -299,13 +299,13 @@ fn a_cut_off_leader_keeps_leading_beside_the_next_one() {
 }
 
 /// Plays these commands in a fresh run, up to this time.
-fn fresh(start: &Start, commands: &[Timed], at: Time) -> Done {
+fn fresh(start: &Start, commands: &[Timed], at: Time) -> FrameReply {
     let mut world = World::start(Start { commands: commands.to_vec(), at, ..start.clone() });
     world.ask(ToWorker::State)
 }
 
 /// Compares the verdicts as well, because the hash covers only the simulation.
-fn assert_same(there: &Done, fresh: &Done, context: &str) {
+fn assert_same(there: &FrameReply, fresh: &FrameReply, context: &str) {
     assert_eq!(there.hash, fresh.hash, "{context}");
     assert_eq!(there.frame.promises, fresh.frame.promises, "{context}");
 }

@@ -214,7 +214,7 @@ pub struct PrecomputedReplies {
     pub start: Start,
     /// `hello` and `done` are the messages that the worker will send.
     pub hello: FromWorker,
-    pub done: Done,
+    pub done: FrameReply,
 }
 
 impl Start {
@@ -305,14 +305,14 @@ pub enum FromWorker {
     Unchanged {
         at: Time,
     },
-    Done(Done),
+    Done(FrameReply),
     /// A shared run has been opened at its saved time.
     Opened {
         /// Its start, without the commands.
         start: Start,
         /// False if the run was saved by another simulation version and may now play differently.
         replays_identically: bool,
-        done: Done,
+        done: FrameReply,
     },
     /// The run so far, in each format for sharing.
     Shared {
@@ -336,7 +336,7 @@ pub enum FromWorker {
     HuntStatus(HuntStatus),
     UserCodeApplied {
         violation: Option<Violation>,
-        done: Done,
+        done: FrameReply,
     },
     /// The user code does not compile.
     CodeError(CodeError),
@@ -366,7 +366,7 @@ pub struct CodeError {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Done {
+pub struct FrameReply {
     /// Why a command was refused; absent if it was not.
     pub refused: Option<Refusal>,
     /// The hash of the whole simulated state, as 16 hexadecimal digits.

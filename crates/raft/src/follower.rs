@@ -114,7 +114,7 @@ impl Node {
         let there = if is_in_snapshot { Some(prev) } else { self.log.id_at(prev.index) };
         let term_there = there.map_or(-1, |id| id.generation.0 as i64);
         let last_index = self.log.last().index.0 as i64;
-        self.ask(Fits(prev.into(), inputs::Follower { last_index, term_there, is_in_snapshot }))
+        self.ask(Fits(prev.into(), inputs::FollowerLog { last_index, term_there, is_in_snapshot }))
     }
 
     /// Appends the entries that are not in the log yet. Existing entries are removed only if they

@@ -21,7 +21,7 @@ mod view;
 use model::frame::recording::{Finding, LeaderChange, LocalizedText};
 use model::frame::{MARKS_MAX, Mark, MarkKind, Promise, SliderTrack, Verdict};
 use model::time::Time;
-use model::wire::{Done, FromWorker, HuntStatus, ToWorker};
+use model::wire::{FrameReply, FromWorker, HuntStatus, ToWorker};
 
 use analysis::Run;
 use analysis::state_change::Change;
@@ -171,7 +171,7 @@ impl Recording {
         let lines = self.run().lines(0..self.upto, LINES_MAX);
         self.lines_sent = self.upto;
         let frame = frame::frame(self, lines, true);
-        FromWorker::Done(Done { refused: None, hash: String::new(), frame })
+        FromWorker::Done(FrameReply { refused: None, hash: String::new(), frame })
     }
 
     /// Returns the leader changes of each run. They are listed only for vendor logs.

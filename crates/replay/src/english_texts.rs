@@ -33,13 +33,13 @@ fn flatten(prefix: &str, table: toml::Table, texts: &mut BTreeMap<String, String
 
 #[cfg(test)]
 mod tests {
-    use model::words::load;
+    use model::words::toml_loader;
 
     use super::*;
 
     #[test]
     fn the_embedded_texts_equal_those_of_the_site() {
-        let languages = load::load(&load::folder()).unwrap();
+        let languages = toml_loader::load(&toml_loader::folder()).unwrap();
         assert!(english().unwrap().iter().eq(languages[0].words.iter()));
     }
 }

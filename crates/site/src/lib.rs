@@ -19,7 +19,7 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context, Result, anyhow, bail};
-use model::words::load;
+use model::words::toml_loader;
 use pages::Site;
 use pages::home_counterexample::HomeCounterexample;
 use pages::lesson;
@@ -58,7 +58,7 @@ pub struct Settings {
 /// instead of the repository's, because `trunk serve` adds its reload script there.
 pub fn write_site(folder: &Path, wasm_files: Files, settings: &Settings) -> Result<()> {
     let address = settings.url.as_deref().map(checked_url).transpose()?;
-    let mut languages = load::load(&load::folder()).map_err(anyhow::Error::msg)?;
+    let mut languages = toml_loader::load(&toml_loader::folder()).map_err(anyhow::Error::msg)?;
     let untranslated = languages.iter().flat_map(|language| {
         language.untranslated.iter().map(|text| format!("\n  words/{}/{text}", language.lang))
     });
@@ -69,7 +69,7 @@ pub fn write_site(folder: &Path, wasm_files: Files, settings: &Settings) -> Resu
         texts => eprintln!("site: these texts are in English, because they are not translated:{texts}"),
     }
     if settings.pseudo {
-        languages.push(load::pseudo(&languages[0]).map_err(anyhow::Error::msg)?);
+        languages.push(toml_loader::pseudo(&languages[0]).map_err(anyhow::Error::msg)?);
     }
     let www = Path::new(ROOT).join("www");
     for name in IN_ROOT {

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use anyhow::Result;
 use model::words::CODE;
-use model::words::load::Language;
+use model::words::toml_loader::Language;
 
 use super::html::Html;
 use crate::routes::PageKind;

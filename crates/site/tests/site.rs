@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use model::words::load;
+use model::words::toml_loader;
 use simulation::lesson::Lesson;
 use simulation::share;
 
@@ -47,7 +47,7 @@ impl Site {
 
 /// The languages in `words/`, and the pseudo-language.
 fn languages() -> Vec<&'static str> {
-    let real = load::load(&load::folder()).unwrap().into_iter().map(|language| language.lang);
+    let real = toml_loader::load(&toml_loader::folder()).unwrap().into_iter().map(|language| language.lang);
     real.chain(["pl"]).collect()
 }
 

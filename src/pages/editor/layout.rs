@@ -5,7 +5,7 @@
 use leptos::prelude::*;
 
 use super::{Buttons, CodePanel, Completion, EditorState, Heading, Outcome, RunCrowd, Snippets};
-use crate::browser::settings::{is_embedded, matches_media};
+use crate::browser::page_config::{is_embedded, matches_media};
 use crate::controls::shortcuts;
 use crate::share::ShareDialog;
 use crate::stage::playback::Playback;

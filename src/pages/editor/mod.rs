@@ -23,7 +23,7 @@ use std::rc::Rc;
 use leptos::prelude::*;
 
 use crate::browser::files::on_file_drop;
-use crate::browser::settings::is_embedded;
+use crate::browser::page_config::is_embedded;
 use crate::browser::{mount, reload_on_run_fragment};
 use crate::player::Player;
 use crate::player::visibility;

@@ -18,7 +18,7 @@ use super::progress::{Bodies, Progress};
 use super::storage::{self, StoredItem};
 use super::task_hunt::TaskHunt;
 use super::undo::UndoHistory;
-use crate::browser::settings::{Settings, is_embedded};
+use crate::browser::page_config::{Settings, is_embedded};
 use crate::browser::shared_run;
 use crate::player::Player;
 use crate::store::Store;

@@ -12,7 +12,7 @@ use leptos::web_sys::{Element, MouseEvent, Storage};
 use wasm_bindgen::JsCast;
 
 use super::editor::solved_line;
-use crate::browser::settings::is_embedded;
+use crate::browser::page_config::is_embedded;
 use crate::store::types::Step;
 use crate::store::{Store, UiAction};
 use crate::widgets::tap_guard::TapGuard;
@@ -32,7 +32,7 @@ pub fn track_endings(store: Store) {
     let lesson = frame_memo(store, |frame| frame.game.as_ref().map(|game| game.lesson));
     Effect::new(move |_| {
         if let Some(lesson) = lesson.get().flatten() {
-            store.found_endings.set(found(lesson));
+            store.found_endings.set(stored_endings(lesson));
         }
     });
     Effect::new(move |_| {
@@ -42,7 +42,7 @@ pub fn track_endings(store: Store) {
             return;
         }
         // Merge with the stored endings, because another tab may have added some.
-        store.found_endings.update(|known| known.extend(found(lesson).into_iter().chain([ending])));
+        store.found_endings.update(|known| known.extend(stored_endings(lesson).into_iter().chain([ending])));
         let all: Vec<String> = store.found_endings.with_untracked(|found| found.iter().cloned().collect());
         // If storage is unavailable, progress is simply not saved.
         let _ = storage().map(|storage| storage.set_item(&key(lesson), &all.join(" ")));
@@ -59,7 +59,7 @@ fn storage() -> Option<Storage> {
 }
 
 /// Loads the names of the endings that the user has found in a lesson.
-pub fn found(lesson: LessonId) -> BTreeSet<String> {
+pub fn stored_endings(lesson: LessonId) -> BTreeSet<String> {
     let stored = storage().and_then(|storage| storage.get_item(&key(lesson)).ok().flatten());
     stored.unwrap_or_default().split_whitespace().map(str::to_string).collect()
 }
@@ -100,7 +100,7 @@ pub fn show_own_code() {
 /// Returns how many of the endings listed on this element were found, and their total.
 fn count(element: &Element) -> (usize, usize) {
     let lesson = element.get_attribute("data-found").and_then(|name| name.parse().ok());
-    let found = lesson.map(found).unwrap_or_default();
+    let found = lesson.map(stored_endings).unwrap_or_default();
     let endings = element.get_attribute("data-endings").unwrap_or_default();
     let endings: Vec<&str> = endings.split(' ').collect();
     (endings.iter().filter(|name| found.contains(**name)).count(), endings.len())

@@ -7,7 +7,7 @@ use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 
-use super::found;
+use super::stored_endings;
 use crate::browser::image_export;
 use crate::share::{public_url_of, share_or_copy};
 use crate::store::Store;
@@ -32,7 +32,7 @@ pub fn fill_in(store: Store) {
     let mut count = 0;
     for picture in pictures {
         let attribute = |name: &str| picture.get_attribute(name).unwrap_or_default();
-        let endings = attribute("data-lesson").parse().map(found).unwrap_or_default();
+        let endings = attribute("data-lesson").parse().map(stored_endings).unwrap_or_default();
         let has_violation = attribute("data-harm").split(' ').any(|ending| endings.contains(ending));
         count += u32::from(has_violation);
         // The attribute name is valid, so this cannot fail.

@@ -11,7 +11,7 @@ use wasm_bindgen::JsCast;
 
 use super::editor::saved_body;
 use crate::browser::history::go_back;
-use crate::browser::settings::show_run;
+use crate::browser::page_config::show_run;
 use crate::share::ShareDialog;
 use crate::stage::counterexample::Outcome;
 use crate::store::{Store, UiAction};

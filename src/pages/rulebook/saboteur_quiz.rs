@@ -13,7 +13,7 @@ use crate::widgets::BigButton;
 use model::host::embed_code::with_parameters;
 use model::wire::{Counterexample, HuntStatus, Start};
 use model::words::plain;
-use scene::rulebook::{Change, ROUNDS, Suspect, culprit, suspects, wrong_sentences};
+use scene::rulebook::{Change, ROUNDS, Suspect, quiz_answer, suspects, wrong_sentences};
 use scene::text::labels::args;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -51,7 +51,7 @@ pub fn Saboteur(store: Store, game: RwSignal<Option<Game>>) -> impl IntoView {
         client.with_value(|client| client.reset());
         return view! { <Ended store game seed caught/> }.into_any();
     }
-    let (slot, choice) = culprit(seed, round);
+    let (slot, choice) = quiz_answer(seed, round);
     if let Change::Rule(rule) = choice.change {
         let rules = vec![rule];
         client.with_value(|client| {

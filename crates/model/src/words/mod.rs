@@ -9,7 +9,7 @@
 //! from Unicode CLDR: `{count} {count|one=server|other=servers}`.
 
 #[cfg(not(target_arch = "wasm32"))]
-pub mod load;
+pub mod toml_loader;
 
 use intl_pluralrules::{PluralCategory, PluralRuleType, PluralRules};
 use serde::{Deserialize, Serialize};

@@ -51,7 +51,7 @@ impl From<EntryId> for Entry {
     }
 }
 
-pub struct Follower {
+pub struct FollowerLog {
     pub last_index: i64,
     /// The term of the follower's own entry at the index being checked, or -1 if it has none.
     pub term_there: i64,

@@ -167,11 +167,11 @@ impl Question for IsMajority {
 
 /// Decides whether a follower may append the leader's new entries, which come after `previous`. If the
 /// follower has that entry, the two logs are identical up to it (Raft paper, section 5.3).
-pub fn fits(previous: &Entry, me: &Follower) -> bool {
+pub fn fits(previous: &Entry, me: &FollowerLog) -> bool {
     me.term_there == previous.term
 }
 
-pub struct Fits(pub Entry, pub Follower);
+pub struct Fits(pub Entry, pub FollowerLog);
 
 impl Question for Fits {
     fn answer(&self, rules: &Rules) -> bool {

@@ -440,7 +440,7 @@ pub type Suspect = (&'static Slot, Choice);
 
 /// The saboteur's choice in a round. The seed determines the whole game, and rounds with shorter
 /// counterexamples come first.
-pub fn culprit(seed: u32, round: usize) -> Suspect {
+pub fn quiz_answer(seed: u32, round: usize) -> Suspect {
     let mut culprits = shuffled(all_suspects(), seed);
     culprits.truncate(ROUNDS);
     let steps = |(slot, choice): &Suspect| {
@@ -456,7 +456,7 @@ pub fn culprit(seed: u32, round: usize) -> Suspect {
 /// The culprit and three decoys, shuffled. Rules in `also_blamed` would explain the failure too, so they
 /// are never decoys.
 pub fn suspects(seed: u32, round: usize, also_blamed: &[Rule]) -> Vec<Suspect> {
-    let culprit = culprit(seed, round);
+    let culprit = quiz_answer(seed, round);
     let is_innocent = |(_, choice): &Suspect| match choice.change {
         Change::Rule(rule) => *choice != culprit.1 && !also_blamed.contains(&rule),
         Change::Environment(..) => false,
@@ -529,12 +529,12 @@ pub fn wrong_sentences(wrong: &[Rule], servers: usize, words: &Words) -> String 
 }
 
 /// The note that a run has a wrong rule, without naming it. `None` if all rules are right.
-pub fn wrong_rule_note(frame: &Frame, words: &Words) -> Option<String> {
+pub fn wrong_rule_banner(frame: &Frame, words: &Words) -> Option<String> {
     (!frame.rules.wrong().is_empty()).then(|| words.text("alert.wrong-unnamed").to_string())
 }
 
 /// The note that names the wrong rules of a run. `None` if all rules are right.
-pub fn named_wrong_rule_note(frame: &Frame, words: &Words) -> Option<String> {
+pub fn named_wrong_rule_banner(frame: &Frame, words: &Words) -> Option<String> {
     let wrong = frame.rules.wrong();
     let rules = (!wrong.is_empty()).then(|| wrong_sentences(&wrong, frame.servers.len(), words))?;
     Some(words.fill("alert.wrong", &args([("rules", plain(rules))])))
@@ -655,7 +655,7 @@ mod tests {
         for seed in 0..50 {
             let culprits: BTreeSet<(&str, &str)> = (0..ROUNDS)
                 .map(|round| {
-                    let culprit = culprit(seed, round);
+                    let culprit = quiz_answer(seed, round);
                     let blamed = [Rule::Dedupe(Dedupe::Off)];
                     let suspects = suspects(seed, round, &blamed);
                     assert_eq!(suspects.len(), 4);

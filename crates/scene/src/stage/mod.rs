@@ -19,7 +19,7 @@ mod server;
 pub mod shopfront;
 pub mod single_disk;
 mod speech;
-pub mod update_queue;
+pub mod uncommitted_requests;
 
 use model::frame::{Frame, Load};
 use model::time::Time;

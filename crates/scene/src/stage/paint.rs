@@ -9,7 +9,7 @@ use super::message::{bubble, bubble_half_width, cached_reply_icon, entry_tile, m
 use super::motion::{self, PacketPosition};
 use super::{
     Center, CenterText, Floor, Gaze, LinkKind, LinkShape, PacketShape, Scene, ServerShape, Speech, customer,
-    logs, machines, shopfront, single_disk, update_queue,
+    logs, machines, shopfront, single_disk, uncommitted_requests,
 };
 use crate::graphics::geometry::{Point, Route};
 use crate::graphics::shape::{
@@ -39,7 +39,7 @@ pub fn server(server: &ServerShape, words: &Words) -> Vec<Shape> {
         shapes.push(rounded_square("island", Point::default(), 56.0, 40.0));
     }
     shapes.extend(if server.disk_hangs { Some(hourglass()) } else { pile(server) });
-    shapes.extend(update_queue::paint(&server.orders));
+    shapes.extend(uncommitted_requests::paint(&server.orders));
     if server.has_cached_reply {
         let corner =
             if server.role == Role::Leader { Point::new(-46.0, 38.0) } else { Point::new(-36.0, 28.0) };

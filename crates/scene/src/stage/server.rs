@@ -9,7 +9,7 @@ use model::shop::Item;
 use super::cluster_state::{all_accept_writes, is_isolated};
 use super::layout::Layout;
 use super::speech::{Speech, disputed_balance, message_of};
-use super::update_queue::{self, Orders};
+use super::uncommitted_requests::{self, Orders};
 use crate::graphics::geometry::Point;
 
 /// A server shows its newest purchases as a pile of at most this many.
@@ -112,7 +112,7 @@ pub(super) fn server_shape(frame: &Frame, server: &frame::Server, layout: &Layou
         is_isolated: is_isolated(frame, server.id),
         timer: server.timer.clone().filter(|_| server.role != Role::Down),
         queue: server.queue,
-        orders: update_queue::orders(frame, server),
+        orders: uncommitted_requests::orders(frame, server),
         has_cached_reply: frame.focuses_on(LessonFocus::Answers)
             && frame.answers.iter().any(|saved| saved.server == server.id),
         inbox: server.inbox,

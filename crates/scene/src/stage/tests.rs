@@ -461,6 +461,6 @@ fn crowd_customer_shows_a_symbol_per_request() {
 }
 
 pub fn words(lang: &str) -> Words {
-    let languages = model::words::load::load(&model::words::load::folder()).unwrap();
+    let languages = model::words::toml_loader::load(&model::words::toml_loader::folder()).unwrap();
     languages.into_iter().find(|language| language.lang == lang).unwrap().words
 }

@@ -25,7 +25,7 @@ use model::ids::SERVERS_MAX;
 use model::rules::{Rule, Rules};
 use model::time::{Span, StoryClock, Time};
 use model::timeline::History;
-use model::wire::{Abilities, Counterexample, Done, FromWorker, Start, ToWorker};
+use model::wire::{Abilities, Counterexample, FrameReply, FromWorker, Start, ToWorker};
 
 use latency_causes::LatencyCauses;
 use undo::Version;
@@ -233,8 +233,8 @@ impl Driver {
         run.writer.map(TraceWriter::finish).unwrap_or_default()
     }
 
-    fn done(&mut self, refused: Option<Refusal>) -> Done {
-        Done { refused, hash: format!("{:016x}", self.run.sim.hash()), frame: self.frame() }
+    fn done(&mut self, refused: Option<Refusal>) -> FrameReply {
+        FrameReply { refused, hash: format!("{:016x}", self.run.sim.hash()), frame: self.frame() }
     }
 
     fn continue_hunt(&mut self) -> FromWorker {

@@ -176,9 +176,9 @@ impl Options {
             .into_iter()
             .filter(|servers| self.regions.ping(*servers) != others.regions.ping(*servers));
         changed
-            .chain(
-                moved.map(|servers| (regions::name(servers.iter()), self.regions.ping(servers).ms() as u32)),
-            )
+            .chain(moved.map(|servers| {
+                (regions::option_name(servers.iter()), self.regions.ping(servers).ms() as u32)
+            }))
             .collect()
     }
 

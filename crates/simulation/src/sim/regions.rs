@@ -19,7 +19,7 @@ pub struct Regions(BTreeMap<Members, Span>);
 const PREFIX: &str = "region-";
 
 /// The name of the option for a region of these servers.
-pub fn name(servers: impl IntoIterator<Item = ServerId>) -> String {
+pub fn option_name(servers: impl IntoIterator<Item = ServerId>) -> String {
     let servers: Members = servers.into_iter().collect();
     servers.iter().fold(PREFIX.to_string(), |name, server| name + &server.to_string())
 }
@@ -92,7 +92,7 @@ mod tests {
 
     #[test]
     fn a_region_is_named_after_its_servers() {
-        assert_eq!(name(servers("region-EDD").expect("a region").iter()), "region-DE");
+        assert_eq!(option_name(servers("region-EDD").expect("a region").iter()), "region-DE");
         for other in ["region-", "region-Z", "region-D,E", "region-가", "regions"] {
             assert_eq!(servers(other), None, "{other}");
         }

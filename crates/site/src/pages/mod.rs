@@ -30,7 +30,7 @@ use super::words;
 use crate::routes::{PageKind, Route};
 use crate::stills;
 use home_counterexample::HomeCounterexample;
-use model::words::load::Language;
+use model::words::toml_loader::Language;
 use slides::ClassQuestion;
 use text_pages::TextPage;
 

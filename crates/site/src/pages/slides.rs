@@ -16,7 +16,7 @@ use scene::graphics::geometry::Point;
 use scene::graphics::inline_styles::{self, light};
 use scene::graphics::qr;
 use scene::graphics::shape::{Shape, group, translate};
-use scene::rulebook::{named_wrong_rule_note, wrong_rule_note};
+use scene::rulebook::{named_wrong_rule_banner, wrong_rule_banner};
 use scene::stage::customer::{Mood, face};
 use scene::stage::layout::Form;
 use scene::text::headline::sentences;
@@ -275,7 +275,7 @@ impl Slide<'_> {
             text_of("choose"),
         ]);
         let answer = Html::concat([
-            banner(named_wrong_rule_note(&self.class_question.last_frame, self.words)),
+            banner(named_wrong_rule_banner(&self.class_question.last_frame, self.words)),
             stills::picture(&self.class_question.last_frame, Form::Wide, self.words),
             Html::element("p", &[], self.html("slide.short")),
         ]);
@@ -298,7 +298,7 @@ impl Slide<'_> {
     fn picture(&self, join_link: Option<Shape>) -> String {
         let mut shapes =
             vec![Shape::new("rect").with("width", WIDTH).with("height", HEIGHT).with("fill", "#ffffff")];
-        let note = wrong_rule_note(&self.class_question.last_frame, self.words);
+        let note = wrong_rule_banner(&self.class_question.last_frame, self.words);
         shapes.extend(
             note.map(|note| text_shape(&note, Point::new(90.0, 58.0), 36.0).with("fill", light("--harm"))),
         );
@@ -410,7 +410,7 @@ fn join_link(site: Option<&str>, path: &str) -> Option<Shape> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use model::words::load;
+    use model::words::toml_loader;
 
     #[test]
     fn a_lecture_takes_45_minutes_or_90() {
@@ -423,8 +423,10 @@ mod tests {
 
     #[test]
     fn slide_image_and_handout_show_the_url_if_it_is_known() {
-        let (asked, words) =
-            (&ClassQuestion::all().unwrap()[..1], &load::load(&load::folder()).unwrap()[0].words);
+        let (asked, words) = (
+            &ClassQuestion::all().unwrap()[..1],
+            &toml_loader::load(&toml_loader::folder()).unwrap()[0].words,
+        );
         let places = |site: Option<&str>| {
             let path = "en/single-server/";
             let slide = place(asked.first(), words, site, path).to_string();
@@ -437,7 +439,8 @@ mod tests {
 
     #[test]
     fn picture_and_handout_say_whether_the_answer_has_a_wrong_rule() {
-        let (asked, words) = (ClassQuestion::all().unwrap(), &load::load(&load::folder()).unwrap()[0].words);
+        let (asked, words) =
+            (ClassQuestion::all().unwrap(), &toml_loader::load(&toml_loader::folder()).unwrap()[0].words);
         for (lesson, is_wrong) in [(LessonId::Boss, true), (LessonId::Heartbeat, false)] {
             let slide = Slide {
                 class_question: asked.iter().find(|asked| asked.lesson.id == lesson).unwrap(),
@@ -452,7 +455,7 @@ mod tests {
     #[test]
     fn every_question_fits_on_its_slide() {
         let asked = ClassQuestion::all().unwrap();
-        for language in load::load(&load::folder()).unwrap() {
+        for language in toml_loader::load(&toml_loader::folder()).unwrap() {
             for asked in &asked {
                 let slide = Slide { class_question: asked, words: &language.words };
                 assert!(lines(&slide.text("aloud"), 1740.0 / 92.0).len() < 4, "{}", asked.lesson.id);

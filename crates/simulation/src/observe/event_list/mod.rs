@@ -4,7 +4,7 @@
 //! has several consequences, the line describes the most important one. Heartbeats get a line only if
 //! they change a high-water mark, a role or a generation.
 
-mod notes;
+mod decision_texts;
 mod single_server;
 
 use crate::sim::{Answer, Cause, Detail, Loss, MessageInfo, Sim, TraceEvent, regions};
@@ -15,9 +15,9 @@ use raft::Note;
 use raft::shop::{Goods, Trade};
 
 use super::frame::answer as shown_answer;
+use decision_texts::{disk_text, note_text};
 use model::frame::EventKind;
 use model::frame::Line;
-use notes::{disk_text, note_text};
 
 /// The line for an event, if it has one. This reads only the parts of `sim` that are constant during a
 /// run, so the result does not depend on when it is called.

@@ -6,7 +6,7 @@ use wasm_bindgen_futures::spawn_local;
 
 use crate::browser::fresh_saboteur_seed;
 use crate::browser::history::go_back;
-use crate::browser::settings::{attribute, language_root};
+use crate::browser::page_config::{attribute, language_root};
 use crate::share::{public_url_of, share_or_copy};
 use crate::store::hunt::HuntState;
 use crate::store::types::ChangedWord;
