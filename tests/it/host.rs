@@ -30,7 +30,13 @@ fn frame() -> Frame {
         hosts: vec![host()],
         clients: vec![client()],
         accounts: vec![account()],
-        answers: vec![SavedAnswer { server: server_a(), client: CHEOLSU, number: 1, answer: Answer::Done }],
+        answers: vec![SavedAnswer {
+            server: server_a(),
+            client: CHEOLSU,
+            number: 1,
+            answer: Answer::Done,
+            index: Some(3),
+        }],
         promises: vec![
             promise(PromiseId::AtMostOnce, Verdict::Broken, Some(Time::from_us(11_000_999))),
             promise(PromiseId::ServesAgain, Verdict::Waiting, None),
@@ -117,6 +123,7 @@ fn packet() -> Packet {
         number: None,
         answer: Some(Answer::Done),
         is_saved: false,
+        rpc: Default::default(),
     }
 }
 

@@ -4,15 +4,18 @@
 //! A frame holds only what fits on the screen: the last [`LOG_COLUMNS`] entries of each log, at most
 //! [`PACKETS_MAX`] messages in flight, and the new lines of the event list.
 
+mod change;
 mod disk;
 mod evaluation;
 mod event_kind;
+mod explanation;
 mod headline;
 mod machines;
 mod marks;
 mod message_kind;
 mod quorum;
 pub mod recording;
+mod rpc;
 mod sandbox;
 
 use serde::{Deserialize, Serialize};
@@ -30,14 +33,17 @@ use recording::Recorded;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
+pub use change::{CHANGE_LIFETIME, Change, ChangeKind};
 pub use disk::{Disk, DiskSpeed, InPlace, Record, RecordState};
 pub use evaluation::{Evaluation, ExprValue};
 pub use event_kind::EventKind;
+pub use explanation::{Document, Explanation, Ground, Pin, Section};
 pub use headline::HeadlineKind;
 pub use machines::{Host, HostKind, Load, Point, Service};
 pub use marks::{Branch, MARKS_MAX, Mark, MarkKind, SliderTrack};
 pub use message_kind::MessageKind;
 pub use quorum::{CommitQuorum, Quorum, Stuck};
+pub use rpc::{EntryId, RPC_ENTRIES_MAX, ReadFields, RpcFields, TradeFields};
 pub use sandbox::{Condition, Purchase, Region, WhatIf};
 
 /// How many entries of each log a frame holds, counted from the end.
@@ -99,6 +105,12 @@ pub struct Frame {
     pub lines: Vec<Line>,
     /// The page must clear its event list first, because the run was rewound or has changed.
     pub lines_reset: bool,
+    /// The latest line of the event list, even if an earlier frame has already delivered it.
+    pub last_line: Option<Line>,
+    /// The reasons for that line, if it reports a server's decision.
+    pub explanation: Option<Explanation>,
+    /// The latest change of each kind on each server within [`CHANGE_LIFETIME`], oldest first.
+    pub changes: Vec<Change>,
     /// Present only during a lesson's game.
     pub game: Option<Game>,
     /// Present once the lesson's challenge is solved.
@@ -393,6 +405,7 @@ pub struct Packet {
     pub answer: Option<Answer>,
     /// The reply comes from the reply cache.
     pub is_saved: bool,
+    pub rpc: RpcFields,
 }
 
 /// One direction of a link that is cut or held.
@@ -541,6 +554,9 @@ pub struct SavedAnswer {
     /// The client's request number.
     pub number: u64,
     pub answer: Answer,
+    /// The entry at which the server saved it. Absent if it came with the leader's snapshot, and on
+    /// machines without a log.
+    pub index: Option<u64>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]

@@ -6,8 +6,8 @@ use serde::Serialize;
 
 use crate::command::Refusal;
 use crate::frame::{
-    self, Account, Answer, EntryKind, EventKind, Frame, GoalDone, HostKind, Line, MessageKind, Role,
-    SavedAnswer, Verdict, View,
+    self, Account, Answer, EntryKind, EventKind, Frame, GoalDone, HostKind, Line, MessageKind, Role, Verdict,
+    View,
 };
 use crate::ids::{ClientId, Endpoint, ServerId};
 use crate::lesson::LessonId;
@@ -141,6 +141,20 @@ pub struct State {
 }
 
 #[derive(Debug, Serialize)]
+struct SavedAnswer {
+    server: ServerId,
+    client: ClientId,
+    number: u64,
+    answer: Answer,
+}
+
+impl SavedAnswer {
+    fn new(saved: &frame::SavedAnswer) -> SavedAnswer {
+        SavedAnswer { server: saved.server, client: saved.client, number: saved.number, answer: saved.answer }
+    }
+}
+
+#[derive(Debug, Serialize)]
 struct Server {
     id: ServerId,
     role: Role,
@@ -236,7 +250,7 @@ impl State {
             messages: frame.packets.iter().map(Message::new).collect(),
             clients: frame.clients.iter().map(Client::new).collect(),
             accounts: frame.accounts.clone(),
-            answers: frame.answers.clone(),
+            answers: frame.answers.iter().map(SavedAnswer::new).collect(),
             promises: frame.promises.iter().map(Promise::new).collect(),
         }
     }

@@ -159,6 +159,7 @@ fn packets(run: &Run, upto: usize, at: Time) -> Vec<Packet> {
             number: None,
             answer: None,
             is_saved: false,
+            rpc: Default::default(),
         })
     };
     let mut packets: Vec<Packet> = recent.filter_map(packet).take(PACKETS_MAX).collect();

@@ -95,6 +95,7 @@ fn in_flight(id: u64, kind: MessageKind, from: Endpoint, to: Endpoint) -> Packet
         number: (kind == MessageKind::Request).then_some(2),
         answer: (kind == MessageKind::Answer).then_some(Answer::Done),
         is_saved: false,
+        rpc: Default::default(),
     }
 }
 
@@ -151,6 +152,9 @@ pub(crate) fn frame() -> Frame {
         score: Default::default(),
         lines: Vec::new(),
         lines_reset: true,
+        last_line: None,
+        explanation: None,
+        changes: Vec::new(),
         first_column: None,
         game: None,
         goal: None,

@@ -19,6 +19,7 @@ use raft::{
 
 use super::disk::disk;
 use super::machines;
+use super::rpc::rpc_fields;
 use super::story::Story;
 use model::frame::{
     Account, Answer, Client, ClientAccount, DETAILED_CLIENTS_MAX, Entry, EntryKind, Frame, LOG_COLUMNS, Link,
@@ -221,7 +222,7 @@ pub(super) fn entry(entry: &LogEntry) -> Entry {
     }
 }
 
-fn kind_and_goods(trade: Trade) -> (EntryKind, Goods) {
+pub(super) fn kind_and_goods(trade: Trade) -> (EntryKind, Goods) {
     match trade {
         Trade::Buy(goods) => (EntryKind::Buy, goods),
         Trade::Sell(goods) => (EntryKind::Sell, goods),
@@ -266,6 +267,7 @@ fn packet(sim: &Sim, story: &Story, id: MessageId, flight: &Flight) -> Packet {
             ) => story.is_repeated(client, *number),
             _ => false,
         },
+        rpc: rpc_fields(&flight.content),
     }
 }
 
@@ -383,6 +385,7 @@ fn saved_answers(server: ServerId, node: &Node) -> impl Iterator<Item = SavedAns
         client,
         number: number.0,
         answer: shop_answer(*outcome),
+        index: None,
     };
     let by_all = node.sessions().saved_replies().flat_map(move |(client, answers)| {
         let newest = answers.iter().skip(answers.len().saturating_sub(REQUESTS_MAX));

@@ -39,6 +39,7 @@ pub fn saved_answers(sim: &Sim) -> impl Iterator<Item = SavedAnswer> {
                 client,
                 number: number.0,
                 answer: shop_answer(outcome),
+                index: None,
             })
             .collect();
         let newest = |of_one: &[SavedAnswer]| of_one[of_one.len().saturating_sub(REQUESTS_MAX)..].to_vec();

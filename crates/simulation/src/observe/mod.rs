@@ -9,6 +9,7 @@ mod frame;
 pub mod latency;
 mod machines;
 pub mod marks;
+mod rpc;
 pub mod story;
 mod timeline;
 mod trace_writer;

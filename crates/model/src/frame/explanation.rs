@@ -1,0 +1,82 @@
+//! Why a server made a decision. Like a line of the event list, an explanation consists of text keys and
+//! the values that the server used, so the page only translates it.
+
+use serde::{Deserialize, Serialize};
+
+use crate::ids::{ClientId, ServerId};
+use crate::time::Time;
+use crate::words::Args;
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Explanation {
+    pub at: Time,
+    pub event_number: u64,
+    /// The server that decided.
+    pub server: ServerId,
+    /// Its generation before the event, if the event changed it.
+    pub previous_generation: Option<u64>,
+    /// The text key of the decision, such as `explain.decision.grants-vote`.
+    pub decision: String,
+    /// At most two.
+    pub grounds: Vec<Ground>,
+    /// The values in the texts of the decision and of its grounds.
+    pub args: Args,
+    /// The servers that the texts name, the deciding one first.
+    pub servers: Vec<ServerId>,
+    /// Absent if the decision is not part of Raft.
+    pub section: Option<Section>,
+}
+
+/// One reason for a decision.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Ground {
+    /// The key of the text.
+    pub text: String,
+    /// The text states a requirement of Raft that the server did not check, because of a wrong rule.
+    pub is_skipped: bool,
+    pub pins: Vec<Pin>,
+}
+
+/// A value on the stage that a reason refers to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Pin {
+    Term(ServerId),
+    VotedFor(ServerId),
+    Timer(ServerId),
+    Votes(ServerId),
+    Entry {
+        server: ServerId,
+        index: u64,
+    },
+    /// As the deciding server knows it.
+    NextIndex {
+        follower: ServerId,
+    },
+    /// As the deciding server knows it.
+    MatchIndex {
+        follower: ServerId,
+    },
+    CommitIndex(ServerId),
+    Snapshot(ServerId),
+    CacheRow {
+        server: ServerId,
+        client: ClientId,
+        number: u64,
+    },
+}
+
+/// Where a rule is described.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Section {
+    pub document: Document,
+    /// Such as `§5.2, §5.4.1`.
+    pub numbers: String,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Document {
+    /// The extended version of "In Search of an Understandable Consensus Algorithm".
+    Paper,
+    /// Ongaro's "Consensus: Bridging Theory and Practice".
+    Dissertation,
+}

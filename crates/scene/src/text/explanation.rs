@@ -1,0 +1,85 @@
+//! The rule line of the Raft view: the latest decision, its reasons and where the rule is described.
+
+use model::frame::{Document, Explanation, Frame, Ground, Section};
+use model::ids::ServerId;
+use model::words::{Args, Words, plain};
+
+pub use model::frame::Pin;
+
+/// Encloses the bold values in the text of a reason.
+const BOLD: char = '*';
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RuleLine {
+    pub decision: String,
+    pub source: Option<Source>,
+    /// At most two. The first is drawn with a diamond, the second with a star.
+    pub reasons: Vec<Reason>,
+    /// The servers that the line names, the deciding one first.
+    pub servers: Vec<ServerId>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Source {
+    pub label: String,
+    pub url: String,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Reason {
+    /// The pieces of the sentence. The flag marks a value, which is set in bold.
+    pub parts: Vec<(String, bool)>,
+    /// The server did not check this, because of a wrong rule. It is drawn struck out.
+    pub is_skipped: bool,
+    pub pins: Vec<Pin>,
+}
+
+/// Explains the latest line of the event list. If that line is not a server's decision, the result is the
+/// line's own sentence. `None` before the first line.
+pub fn rule_line(frame: &Frame, words: &Words) -> Option<RuleLine> {
+    let servers = named_servers(frame);
+    let Some(Explanation { decision, grounds, args, section, .. }) = &frame.explanation else {
+        let line = frame.last_line.as_ref()?;
+        let decision = words.fill(&line.text, &line.args);
+        return Some(RuleLine { decision, source: None, reasons: Vec::new(), servers });
+    };
+    Some(RuleLine {
+        decision: words.fill(decision, args),
+        source: section.as_ref().map(|section| source(section, words)),
+        reasons: grounds.iter().map(|ground| reason(ground, args, words)).collect(),
+        servers,
+    })
+}
+
+/// The values that the first and the second reason refer to.
+pub fn pins(frame: &Frame) -> [Vec<Pin>; 2] {
+    let grounds = frame.explanation.as_ref().map_or(&[][..], |explanation| &explanation.grounds);
+    [0, 1].map(|nth| grounds.get(nth).map(|ground| ground.pins.clone()).unwrap_or_default())
+}
+
+/// The servers that the rule line names, the deciding one first.
+pub fn named_servers(frame: &Frame) -> Vec<ServerId> {
+    match &frame.explanation {
+        Some(explanation) => explanation.servers.clone(),
+        None => frame.last_line.iter().filter_map(|line| line.server).collect(),
+    }
+}
+
+fn reason(ground: &Ground, args: &Args, words: &Words) -> Reason {
+    let text = words.fill(&ground.text, args);
+    let parts = text.split(BOLD).enumerate().filter(|(_, part)| !part.is_empty());
+    Reason {
+        parts: parts.map(|(nth, part)| (part.to_string(), nth % 2 == 1)).collect(),
+        is_skipped: ground.is_skipped,
+        pins: ground.pins.clone(),
+    }
+}
+
+fn source(section: &Section, words: &Words) -> Source {
+    let (key, url) = match section.document {
+        Document::Paper => ("explain.source.paper", "https://raft.github.io/raft.pdf"),
+        Document::Dissertation => ("explain.source.dissertation", "https://github.com/ongardie/dissertation"),
+    };
+    let args = Args::from([("sections".to_string(), plain(&section.numbers))]);
+    Source { label: words.fill(key, &args), url: url.to_string() }
+}
