@@ -15,7 +15,7 @@
   /** Attributes that are parameters of the frame's address under the same name. */
   const PARAMETERS = ['theme', 'autoplay', 'speed', 'controls', 'present', 'host', 'links', 'ctl',
     'motion', 'predict', 'at', 'servers', 'seed', 'faces', 'view', 'find', 'saboteur',
-    'ask', 'answers', 'right', 'step', 'deck', 'task', 'embed', 'autosize'];
+    'ask', 'answers', 'right', 'step', 'steps', 'pictures', 'deck', 'task', 'embed', 'autosize'];
 
   class Playground extends HTMLElement {
     static observedAttributes =

@@ -18,6 +18,7 @@ use crate::store::types::Step;
 use crate::store::{Store, UiAction};
 use crate::widgets::{BigButton, frame_memo};
 use model::frame::Frame;
+use model::host::url_params::DeckSlide;
 use model::lesson::LessonId;
 use model::time::Time;
 use model::wire::ToWorker;
@@ -190,16 +191,20 @@ fn navigate(store: Store, is_forward: bool) -> bool {
     true
 }
 
-fn adjacent<T: Copy>(all: &[T], here: usize, is_forward: bool) -> Option<T> {
+fn adjacent<T: Clone>(all: &[T], here: usize, is_forward: bool) -> Option<T> {
     let there = if is_forward { here.checked_add(1) } else { here.checked_sub(1) };
-    all.get(there?).copied()
+    all.get(there?).cloned()
 }
 
 /// The next or the previous question of the lecture.
 fn adjacent_lesson(store: Store, is_forward: bool) -> Option<LessonId> {
     store.settings.with_value(|settings| {
-        let here = settings.deck.iter().position(|lesson| Some(*lesson) == settings.lesson)?;
-        adjacent(&settings.deck, here, is_forward)
+        let here = DeckSlide::Question(settings.lesson?);
+        let here = settings.deck.iter().position(|slide| *slide == here)?;
+        match adjacent(&settings.deck, here, is_forward)? {
+            DeckSlide::Question(lesson) => Some(lesson),
+            DeckSlide::Run { .. } => None,
+        }
     })
 }
 

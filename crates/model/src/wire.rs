@@ -54,6 +54,11 @@ pub enum ToWorker {
     Advance {
         to: Time,
     },
+    /// Like `Advance`, but stops at the time of the first new line of the event list, so that the page can
+    /// slow down before it misses what follows.
+    AdvanceToLine {
+        to: Time,
+    },
     /// Executes a command now. After rewinding, this discards the rest of the run.
     Do(Command),
     /// Executes several commands as a single undo step.
@@ -64,6 +69,8 @@ pub enum ToWorker {
     },
     /// Goes to the next line of the event list.
     Step,
+    /// Asks for the time that `Step` would go to. Changes nothing. Answered by `StepTime`.
+    StepTime,
     /// Goes to the previous line of the event list.
     Back,
     /// Goes to the state after everything due at `at`.
@@ -331,6 +338,8 @@ pub enum FromWorker {
     /// The file contains an error in a script or in user code. The string explains it to the author.
     /// Nothing has changed.
     FileError(String),
+    /// Absent if no line follows soon.
+    StepTime(Option<Time>),
     Marks(SliderTrack),
     History(History),
     HuntStatus(HuntStatus),

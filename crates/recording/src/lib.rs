@@ -136,11 +136,15 @@ impl Recording {
                 self.columns = None;
                 self.seek_to_highlight();
             }
-            ToWorker::Advance { to } => return self.advance(to),
+            ToWorker::Advance { to } | ToWorker::AdvanceToLine { to } => return self.advance(to),
             ToWorker::Seek { at } => self.go_to(self.run().upto(at), at),
             ToWorker::SeekLine { event_number: happened } => self.go_to_event(happened as usize),
-            ToWorker::Step => self.go_to_next(false),
-            ToWorker::NextKey => self.go_to_next(true),
+            ToWorker::Step => self.go_to_event(self.next_target(false)),
+            ToWorker::StepTime => {
+                let next = self.next_target(false).checked_sub(1);
+                return FromWorker::StepTime(next.map(|nth| self.run().time(nth)));
+            }
+            ToWorker::NextKey => self.go_to_event(self.next_target(true)),
             ToWorker::Back => self.go_to_previous(false),
             ToWorker::PreviousKey => self.go_to_previous(true),
             ToWorker::Columns { first } => self.columns = first,
@@ -221,9 +225,10 @@ impl Recording {
         self.go_to(upto, upto.checked_sub(1).map_or(Time::ZERO, |nth| self.run().time(nth)));
     }
 
-    fn go_to_next(&mut self, is_key: bool) {
+    /// The number of the next event that a step stops at, or of the last event.
+    fn next_target(&self, is_key: bool) -> usize {
         let next = (self.upto..self.run().events.len()).find(|nth| self.run().is_step_target(*nth, is_key));
-        self.go_to_event(next.map_or(self.run().events.len(), |nth| nth + 1));
+        next.map_or(self.run().events.len(), |nth| nth + 1)
     }
 
     fn go_to_previous(&mut self, is_key: bool) {

@@ -22,6 +22,8 @@ pub enum PageKind {
     Bug(&'static Bug),
     /// Questions for slides and handouts, homework, and how to embed and cite the site.
     Lecturers,
+    /// "Raft, step by step": ready slides in the Raft view.
+    StepByStep,
     /// Examples of embedded frames.
     Gallery,
     Glossary,
@@ -45,7 +47,13 @@ impl PageKind {
             PageKind::YourRaft,
             PageKind::Sandbox,
         ];
-        let texts = [PageKind::Lecturers, PageKind::Gallery, PageKind::Glossary, PageKind::Evidence];
+        let texts = [
+            PageKind::Lecturers,
+            PageKind::StepByStep,
+            PageKind::Gallery,
+            PageKind::Glossary,
+            PageKind::Evidence,
+        ];
         let others = BUGS.iter().map(PageKind::Bug).chain(WRONG_CHOICES.iter().map(PageKind::WrongRule));
         first.into_iter().chain(lessons).chain(others).chain(texts)
     }
@@ -75,6 +83,7 @@ impl PageKind {
             PageKind::Bug(bug) => bug.id,
             PageKind::WrongRule(word) => word.id,
             PageKind::Lecturers => "lecturers",
+            PageKind::StepByStep => "step-by-step",
             PageKind::Gallery => "gallery",
             PageKind::Glossary => "glossary",
             PageKind::Evidence => "evidence",

@@ -19,6 +19,52 @@ pub const AT_MS_MAX: u32 = 3_600_000;
 /// The maximum number of answers to a lecturer's custom question.
 const ANSWERS_MAX: usize = 5;
 
+/// The maximum of the `steps` parameter.
+const STEPS_MAX: u16 = 200;
+
+/// The ways in which the stage can draw a run.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case", const_into_str)]
+pub enum StageView {
+    /// The Story view.
+    #[default]
+    Ring,
+    Raft,
+    Timeline,
+}
+
+impl StageView {
+    /// In the order in which the page offers them.
+    pub const ALL: [StageView; 3] = [StageView::Ring, StageView::Raft, StageView::Timeline];
+
+    pub fn of(name: &str) -> Option<StageView> {
+        StageView::ALL.into_iter().find(|view| view.name() == name)
+    }
+
+    /// The value of the `view` parameter.
+    pub const fn name(self) -> &'static str {
+        self.into_str()
+    }
+}
+
+/// One slide of a lecture, as listed in the `deck` parameter.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum DeckSlide {
+    /// A lesson's question, written as the lesson's name.
+    Question(LessonId),
+    /// A run to step through in the Raft view, written as `<steps>.<share string>`.
+    Run { steps: u16, share: String },
+}
+
+impl DeckSlide {
+    fn parse(value: &str) -> Option<DeckSlide> {
+        let Some((count, share)) = value.split_once('.') else {
+            return value.parse().ok().map(DeckSlide::Question);
+        };
+        Some(DeckSlide::Run { steps: steps(count)?, share: share.to_string() })
+    }
+}
+
 /// The validated URL parameters, with defaults for those that are absent.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Settings {
@@ -38,8 +84,13 @@ pub struct Settings {
     pub predict: bool,
     /// Only in the rulebook: start a hunt immediately.
     pub find: bool,
-    /// Show the timeline instead of the ring.
-    pub timeline: bool,
+    pub view: StageView,
+    /// How many lines of the event list a presenter's clicker steps through before it turns the slide.
+    pub steps: Option<u16>,
+    /// Open after the last of the `steps`, because the presenter came back from the next slide.
+    pub opens_at_last_step: bool,
+    /// Download a picture of each of the `steps`.
+    pub saves_pictures: bool,
     /// The simulated time to open at.
     pub at: Time,
     /// `None` uses the lesson's seed, or a random one.
@@ -52,8 +103,8 @@ pub struct Settings {
     pub options: Vec<(String, u32)>,
     /// The sandbox opens with [`Start::what_if`] instead of the default options.
     pub running_shop: bool,
-    /// The lessons of a lecture.
-    pub deck: Vec<LessonId>,
+    /// The slides of a lecture.
+    pub deck: Vec<DeckSlide>,
     /// The decision functions that the editor offers as tasks. Empty means all of them.
     pub tasks: Vec<Decision>,
     /// The key under which the browser tab stores the state of this embedded page.
@@ -103,15 +154,6 @@ struct Reader<'a> {
     warnings: Vec<String>,
 }
 
-/// Parses the `view` parameter. Returns `Some(true)` for the timeline.
-fn view(value: &str) -> Option<bool> {
-    match value {
-        "ring" => Some(false),
-        "timeline" => Some(true),
-        _ => None,
-    }
-}
-
 impl Reader<'_> {
     fn settings(&mut self, context: &PageContext) -> Settings {
         let asks = self.values("ask").next().is_some_and(|ask| !["", "0"].contains(&ask));
@@ -125,7 +167,9 @@ impl Reader<'_> {
         let autosize = self.one("autosize", flag);
         self.switch("faces", true);
         self.switch("ctl", false);
-        self.one("step", |value| ["question", "game", "answer", "fix"].contains(&value).then_some(()));
+        let opens_at_last_step = self.one("step", |value| {
+            ["question", "game", "answer", "fix", "last"].contains(&value).then_some(value == "last")
+        });
         let answers = self.values("answers").next().unwrap_or_default().split('|');
         let answers = answers.filter(|answer| !answer.trim().is_empty()).count().min(ANSWERS_MAX);
         self.one("right", |value| value.parse().ok().filter(|right| (1..=answers).contains(right)));
@@ -160,7 +204,10 @@ impl Reader<'_> {
             reduced_motion,
             predict: self.switch("predict", true),
             find: self.switch("find", false),
-            timeline: self.one("view", view).unwrap_or(false),
+            view: self.one("view", StageView::of).unwrap_or_default(),
+            steps: self.one("steps", steps),
+            opens_at_last_step: opens_at_last_step.unwrap_or(false),
+            saves_pictures: self.switch("pictures", false),
             at: at.unwrap_or(match context.page {
                 Page::Home => Start::HOME_AT,
                 _ => Time::ZERO,
@@ -170,7 +217,7 @@ impl Reader<'_> {
             rules,
             options,
             running_shop: context.page == Page::Sandbox && !relies_on_defaults,
-            deck: self.list("deck", |name| name.parse().ok()),
+            deck: self.list("deck", DeckSlide::parse),
             tasks: self.list("task", Decision::named),
             id: self.one("id", id).filter(|_| embed),
         }
@@ -255,6 +302,10 @@ fn at(value: &str) -> Option<Time> {
 fn id(value: &str) -> Option<String> {
     let good = |byte: u8| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-');
     ((1..=32).contains(&value.len()) && value.bytes().all(good)).then(|| value.to_string())
+}
+
+fn steps(value: &str) -> Option<u16> {
+    value.parse().ok().filter(|count| (1..=STEPS_MAX).contains(count))
 }
 
 fn servers(value: &str) -> Option<u8> {
@@ -374,13 +425,16 @@ mod tests {
         assert_eq!((settings.seed, settings.slides), (Some(u32::MAX), Some(true)));
         assert_eq!(home("embed=1&id=slide-3").0.id.as_deref(), Some("slide-3"));
         assert_eq!(home("id=slide-3").0.id, None, "only embedded pages remember their state");
+        let (slide, _) = home("view=raft&steps=12&step=last");
+        assert_eq!((slide.view, slide.steps, slide.opens_at_last_step), (StageView::Raft, Some(12), true));
         assert!(home("answers=A|B&right=2").1.is_empty());
     }
 
     #[test]
     fn a_deck_skips_unknown_lessons() {
-        let (settings, warnings) = home("deck=heartbeat,of-a-later-release,boss");
-        assert_eq!(settings.deck, [LessonId::Heartbeat, LessonId::Boss]);
+        let (settings, warnings) = home("deck=heartbeat,of-a-later-release,12.v4AB");
+        let run = DeckSlide::Run { steps: 12, share: "v4AB".to_string() };
+        assert_eq!(settings.deck, [DeckSlide::Question(LessonId::Heartbeat), run]);
         assert_eq!(warnings.len(), 1);
     }
 
@@ -388,6 +442,7 @@ mod tests {
     fn a_bad_value_gives_the_default_and_one_warning() {
         let bad = "speed=3 speed=NaN at=-1 at=3600001 seed=-1 seed=x host=deck embed=yes autoplay=2 motion=slow theme=pink \
                    controls=all rule=dedupe rule=Dedupe:off rule=dedupe:of servers=0 servers=10 id=A id=a_b \
+                   view=logs steps=0 steps=201 deck=0.v4AB \
                    step=four deck=nonsense right=0 right=1&answers=| right=3&answers=A|B right=6&answers=A|B|C|D|E|F";
         for query in bad.split(' ') {
             let (settings, warnings) = home(query);

@@ -50,15 +50,19 @@ impl Driver {
     }
 
     /// Advances to `to`, stopping early at the next decision point or ending. Returns whether it stopped
-    /// at one.
-    pub(super) fn play_to(&mut self, to: Time) -> bool {
-        if self.game().is_none() {
+    /// at one. With `stops_at_line`, it also goes no further than the time of the first new line.
+    pub(super) fn play_to(&mut self, mut to: Time, stops_at_line: bool) -> bool {
+        if self.game().is_none() && !stops_at_line {
             self.run_to(to);
             return false;
         }
         let before = self.pause_state();
         loop {
-            let has_more = self.next(to).is_some();
+            let output = self.next(to);
+            let has_more = output.is_some();
+            if let Some(line) = output.flatten().filter(|_| stops_at_line) {
+                to = line.at;
+            }
             if !has_more {
                 self.run_to(to);
             }

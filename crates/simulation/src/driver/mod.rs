@@ -129,13 +129,15 @@ impl Driver {
     pub fn receive(&mut self, request: ToWorker) -> FromWorker {
         let mut refused = None;
         match request {
-            ToWorker::Advance { to } => return self.advance(to),
+            ToWorker::Advance { to } => return self.advance(to, false),
+            ToWorker::AdvanceToLine { to } => return self.advance(to, true),
             ToWorker::Open { share } => return self.open(share::decode(&share)),
             ToWorker::OpenFile { text } if script::is_script(&text) => return self.open_script(&text),
             ToWorker::OpenFile { text } => return self.open(share::open(&text)),
             ToWorker::Share => return self.share(),
             ToWorker::ShareCounterexample(Counterexample { start, at, .. }) => return shared(start, at),
             ToWorker::History => return FromWorker::History(self.history()),
+            ToWorker::StepTime => return FromWorker::StepTime(self.next_line_time(STEP_MAX)),
             ToWorker::Marks => return FromWorker::Marks(self.track()),
             ToWorker::RunUserCode { code, counterexample: before } => {
                 return self.apply_user_code(&code, before);
@@ -243,9 +245,9 @@ impl Driver {
 
     /// Advances to `to`, stopping early at a lesson's next decision point. The page polls many times a
     /// second, so no frame is sent if nothing has happened.
-    fn advance(&mut self, to: Time) -> FromWorker {
+    fn advance(&mut self, to: Time, stops_at_line: bool) -> FromWorker {
         let before = self.run.sim.event_count();
-        let pauses = self.play_to(to);
+        let pauses = self.play_to(to, stops_at_line);
         let quiet = !pauses && self.run.sim.event_count() == before && self.advance_comparison();
         if quiet && !self.lines_reset {
             return FromWorker::Unchanged { at: self.run.sim.now() };
@@ -308,6 +310,7 @@ impl Driver {
             story_clock: self.story_clock,
             lines,
             lines_reset: reset,
+            last_line: self.lines[..self.lines.partition_point(|line| line.event_number <= now)].last().cloned(),
             game: self.game_frame(),
             goal: self.goal(),
             tasks: goal.as_ref().map(|goal| goal.tasks(sim)).unwrap_or_default(),

@@ -107,6 +107,14 @@ impl Driver {
         self.run_to(limit);
     }
 
+    /// The time of the next line, if it comes within `max_span`.
+    pub(super) fn next_line_time(&self, max_span: Span) -> Option<Time> {
+        let mut run = self.run.clone();
+        let limit = run.sim.now() + max_span;
+        let mut outputs = std::iter::from_fn(|| run.next(&self.commands, limit));
+        outputs.find_map(|output| output.line).map(|line| line.at)
+    }
+
     /// Rewinds to the previous line that satisfies `predicate`, or to the start of the run.
     pub(super) fn previous_line(&mut self, predicate: impl Fn(&Line) -> bool) {
         let now = self.run.sim.event_count();

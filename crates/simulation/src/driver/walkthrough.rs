@@ -54,7 +54,7 @@ impl Driver {
     /// Advances until `to` or until `is_over` holds, without pausing at decision points.
     fn play_until(&mut self, to: Time, is_over: impl Fn(&Driver) -> bool) {
         while self.run.sim.now() < to && !is_over(self) {
-            self.play_to(to);
+            self.play_to(to, false);
         }
     }
 }
