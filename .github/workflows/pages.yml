@@ -45,7 +45,7 @@ jobs:
       - name: Install a Korean font for the browser tests
         run: sudo apt-get update && sudo apt-get install --yes fonts-noto-cjk
       - name: Test
-        run: cargo xtask test
+        run: cargo xtask test --release
 
   build:
     needs: test

@@ -98,7 +98,7 @@ jobs:
       - name: Install a Korean font for the browser tests
         run: sudo apt-get update && sudo apt-get install --yes fonts-noto-cjk
       - name: Test
-        run: cargo xtask test
+        run: cargo xtask test --release
       - name: Build
         run: cargo xtask release
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1

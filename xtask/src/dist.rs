@@ -1,6 +1,7 @@
 //! `cargo xtask dist` and `cargo xtask release`. Both run the site builder in `crates/site`, and
 //! `release` also packages its output. `serve` and `test` build the site through this module too.
 
+use std::env;
 use std::fs;
 use std::io::{Cursor, Write};
 use std::path::{Path, PathBuf};
@@ -32,6 +33,9 @@ and open http://localhost:8000/
 를 실행하고 http://localhost:8000/ 을 여세요.
 ";
 
+/// The crates that `Cargo.toml` optimizes even in the development profile.
+const OPTIMIZED_IN_DEV: [&str; 5] = ["dsl", "model", "raft", "recording", "simulation"];
+
 /// Writes the site into `dist/` and prints the file sizes. `site` is the URL at which it will be
 /// published.
 pub fn build(site: Option<&str>) -> Result<()> {
@@ -39,24 +43,44 @@ pub fn build(site: Option<&str>) -> Result<()> {
     print_sizes()
 }
 
-/// Builds the site in a staging folder, and replaces `folder` only if that succeeds. A release build is
-/// smaller and faster, but takes longer to compile. `crates/site/src/main.rs` lists the environment
-/// `variables`.
+/// Compiles the site builder and writes the site into `folder`. A release build is smaller and faster,
+/// but takes longer to compile. `crates/site/src/main.rs` lists the environment `variables`.
 pub fn write_site<'a>(
     folder: &str,
     is_release: bool,
     variables: impl IntoIterator<Item = (&'a str, &'a str)>,
 ) -> Result<()> {
-    tools::install_wasm()?;
+    let mut builder = Command::new("cargo");
+    builder.args(["run", "--locked", "--bin", "site"]).envs(variables);
     if is_release {
         tools::install_npm_packages()?;
+        builder.args(["--features", "site/previews"]);
+    } else {
+        // The builder plays few runs, so optimizing these crates would take longer than it saves.
+        for package in OPTIMIZED_IN_DEV {
+            builder.args(["--config", &format!("profile.dev.package.{package}.opt-level=0")]);
+        }
     }
+    run_builder(&mut builder, folder, is_release)
+}
+
+/// Writes a development build into `dist/`, with the site builder that `cargo test` has compiled.
+/// `cargo run` would compile it again, because the tests' dependencies turn on more features.
+pub fn write_site_after_tests() -> Result<()> {
+    tools::install_npm_packages()?;
+    let build = ["build", "--locked", "--workspace", "--bin", "site", "--test", "site"];
+    tools::run(Command::new("cargo").args(build))?;
+    let builder = env::current_exe()?.with_file_name(format!("site{}", env::consts::EXE_SUFFIX));
+    run_builder(&mut Command::new(builder), "dist", false)
+}
+
+/// Builds the site in a staging folder, and replaces `folder` only if that succeeds.
+fn run_builder(builder: &mut Command, folder: &str, is_release: bool) -> Result<()> {
+    tools::install_wasm()?;
     let new = Path::new("target/new-site");
     remove(new)?;
-    let mut builder = Command::new("cargo");
-    builder.args(["run", "--locked", "--bin", "site"]).env("TRUNK_STAGING_DIR", new);
-    builder.env("TRUNK_PROFILE", if is_release { "release" } else { "debug" }).envs(variables);
-    tools::run(&mut builder)?;
+    builder.env("TRUNK_STAGING_DIR", new).env("TRUNK_PROFILE", if is_release { "release" } else { "debug" });
+    tools::run(builder)?;
     remove(Path::new(folder))?;
     fs::rename(new, folder).with_context(|| format!("{folder} cannot be replaced"))
 }

@@ -21,7 +21,10 @@ cargo xtask <command>
 
   serve                 Build the site and open it in a browser. Takes --port 9000, --release and
                         --no-open. With Trunk, build it again after each change.
-  test [--all]          Run every check. --all adds half an hour of random runs, every lesson with
+  test                  Run every kind of check. The browser tests use a development build, which
+                        replaces dist/.
+  test --release        The same with the release build, as before the site is published.
+  test --all            The same as --release, with half an hour of random runs, every lesson with
                         every input device and language, Safari's engine on Debian, and Firefox,
                         which must be installed (or named in FIREFOX).
   test --quick          Run only the format check, the lints and the native tests. Needs no Node.js.
@@ -54,6 +57,7 @@ fn run() -> Result<()> {
         ["serve", ref options @ ..] => serve::run(options),
         ["test", "--quick"] => test::run(Scope::Quick),
         ["test"] => test::run(Scope::Default),
+        ["test", "--release"] => test::run(Scope::Release),
         ["test", "--all"] => test::run(Scope::All),
         ["update"] => test::update(),
         ["dist", ref options @ ..] => dist::build(site(options)?.as_deref()),

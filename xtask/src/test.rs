@@ -37,24 +37,32 @@ impl Checks {
 pub enum Scope {
     /// Format, lints and native tests.
     Quick,
-    /// Also the release build and the tests in Chromium.
+    /// Also the tests in Chromium, on a development build.
     Default,
+    /// The same on the release build, with the tests that depend on its size and the link previews.
+    Release,
     /// Also many more random runs, and the other browsers.
     All,
 }
 
 pub fn run(scope: Scope) -> Result<()> {
     let all = scope == Scope::All;
+    let is_release = all || scope == Scope::Release;
+    let features = is_release.then_some("--all-features");
     let mut checks = Checks::default();
-    checks.run("format", || cargo(&["fmt", "--all", "--check"]));
+    checks.run("format", || tools::run(Command::new("cargo").args(["fmt", "--all", "--check"])));
     checks.run("lints", || {
-        cargo(&["clippy", "--locked", "--workspace", "--all-targets", "--", "-D", "warnings"])
+        let mut clippy = Command::new("cargo");
+        clippy.args(["clippy", "--locked", "--workspace", "--all-targets"]).args(features);
+        tools::run(clippy.args(["--", "-D", "warnings"]))
     });
     checks.run("native tests", || {
         let mut tests = Command::new("cargo");
-        tests.args(["test", "--locked", "--workspace"]);
+        tests.args(["test", "--locked", "--workspace"]).args(features);
         if all {
             let more = [
+                // Tests that run a sample by default, see `sample_size` in tests/lib.rs.
+                ("ALL", "1"),
                 // The number of random runs, see tests/it/hunt.rs.
                 ("HUNT_SEEDS", "10000"),
                 ("HUNT_COMBINATIONS", "2000"),
@@ -68,9 +76,10 @@ pub fn run(scope: Scope) -> Result<()> {
         }
         tools::run(&mut tests)
     });
-    if scope != Scope::Quick && checks.run("release build", || dist::build(None)) {
+    let build = || if is_release { dist::build(None) } else { dist::write_site_after_tests() };
+    if scope != Scope::Quick && checks.run("site", build) {
         checks.run("scripts", scripts);
-        checks.run("browser tests", || browser_tests(all));
+        checks.run("browser tests", || browser_tests(is_release, all));
         if all {
             checks.run("Safari's engine", webkit);
         }
@@ -86,10 +95,6 @@ pub fn run(scope: Scope) -> Result<()> {
 pub fn update() -> Result<()> {
     let tests = ["test", "--locked", "--package", "tests", "--test", "it", "up_to_date"];
     tools::run(Command::new("cargo").args(tests).env("UPDATE", "1"))
-}
-
-fn cargo(arguments: &[&str]) -> Result<()> {
-    tools::run(Command::new("cargo").args(arguments))
 }
 
 /// Lints the JavaScript with ESLint, and checks its type annotations with TypeScript.
@@ -110,10 +115,13 @@ fn webkit() -> Result<()> {
     }
 }
 
-fn browser_tests(all: bool) -> Result<()> {
+fn browser_tests(is_release: bool, all: bool) -> Result<()> {
     let mut tests = tools::playwright(&["test"]);
     if let Some(chrome) = tools::install_chromium()? {
         tests.env("CHROME", chrome);
+    }
+    if is_release {
+        tests.env("RELEASE", "1");
     }
     if all {
         tests.env("ALL", "1");

@@ -39,7 +39,8 @@ pub fn playwright(arguments: &[&str]) -> Command {
 /// Finds or installs a browser for the tests. Returns the Chromium or Chrome named by `CHROME` or found
 /// on the `PATH`, or `None` if Playwright uses its own.
 pub fn install_chromium() -> Result<Option<PathBuf>> {
-    let find = || ["chromium", "google-chrome"].into_iter().find_map(find_in_path);
+    // The headless shell opens a page in half the time, because it has no browser window.
+    let find = || ["chromium-headless-shell", "chromium", "google-chrome"].into_iter().find_map(find_in_path);
     if let Some(chrome) = env::var_os("CHROME").map(PathBuf::from).or_else(find) {
         return Ok(Some(chrome));
     }
@@ -52,7 +53,7 @@ pub fn install_chromium() -> Result<Option<PathBuf>> {
         }
         return Ok(None);
     }
-    install_on_debian(&["chromium", "fonts-noto-cjk"])
+    install_on_debian(&["chromium-headless-shell", "fonts-noto-cjk"])
         .context("set CHROME to a Chrome or Chromium that you have")?;
     Ok(find())
 }

@@ -111,6 +111,7 @@ pub fn write_site(folder: &Path, wasm_files: Files, settings: &Settings) -> Resu
             write(folder, &format!("{path}{}", preview::OEMBED), preview.oembed())?;
         }
     }
+    #[cfg(feature = "previews")]
     for example in counterexamples.iter().filter(|_| address.is_some()) {
         write(folder, &preview::image_name(example.word), example.picture()?)?;
     }

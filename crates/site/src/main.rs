@@ -3,7 +3,8 @@
 //!
 //! - `TRUNK_STAGING_DIR`: the output folder
 //! - `TRUNK_PROFILE`: `release` builds smaller and faster wasm modules
-//! - `SITE_URL`: the URL at which the site will be published. Without it, pages have no absolute links
+//! - `SITE_URL`: the URL at which the site will be published. Without it, pages have no absolute links.
+//!   It needs the feature `previews`
 //! - `COMPLETE`: if set, a missing translation is an error
 //! - `PSEUDO`: if set, adds a pseudo-language, which reveals what a new translation would break
 
@@ -11,7 +12,7 @@ use std::env;
 use std::path::Path;
 use std::process::ExitCode;
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use site::{Settings, wasm, write_site};
 
 fn main() -> ExitCode {
@@ -32,5 +33,9 @@ fn run() -> Result<()> {
         pseudo: env::var_os("PSEUDO").is_some(),
         complete: env::var_os("COMPLETE").is_some(),
     };
+    ensure!(
+        settings.url.is_none() || cfg!(feature = "previews"),
+        "with SITE_URL, the site needs preview images; build it with `cargo xtask dist --site URL`"
+    );
     write_site(Path::new(&folder), wasm::build(is_release)?, &settings)
 }

@@ -4,12 +4,16 @@
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
 
 use model::words::toml_loader;
 use simulation::lesson::Lesson;
 use simulation::share;
 
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
+
+/// Writing a site takes seconds, so tests share this one.
+static WITHOUT_URL: LazyLock<Site> = LazyLock::new(|| Site::write("without-address", None).unwrap());
 
 struct Site {
     folder: PathBuf,
@@ -58,12 +62,12 @@ fn values<'a>(page: &'a str, attribute: &str) -> Vec<&'a str> {
 
 #[test]
 fn every_page_is_complete() {
-    let site = Site::write("without-address", None).unwrap();
+    let site = &*WITHOUT_URL;
     let pages = site.pages();
     assert!(pages.len() > 1 + 2 * Lesson::ALL.len(), "{pages:?}");
     for name in &pages {
         let page = site.page(name);
-        check_links(&site, name, &page);
+        check_links(site, name, &page);
         check_policy(name, &page);
         assert!(page.contains("<title>") && page.contains("<h1 id=\"heading\">"), "{name}");
         let has_simulation = !values(&page, "data-page").is_empty();
@@ -133,6 +137,9 @@ fn a_site_with_a_url_can_be_found_and_embedded() {
         assert!(page.contains(&link), "{link} is missing");
     }
     assert!(site.page("ko/heartbeat/oembed.json").contains("<iframe"));
+    if cfg!(feature = "previews") {
+        assert!(fs::read(site.folder.join("one-of-five.png")).unwrap().starts_with(b"\x89PNG"));
+    }
     assert_eq!(site.page("sitemap.xml").matches("<loc>").count(), site.pages().len());
     assert!(site.page("404.html").contains("href=\"/some/path/en/\""));
     for file in [page, site.page("_headers")] {
@@ -172,7 +179,7 @@ fn nested_rules_do_not_begin_with_an_element_name() {
 /// The styles need a modern browser. One that lacks only `light-dark()` gets the light colours.
 #[test]
 fn old_browsers_get_plain_text_or_light_colours() {
-    let site = Site::write("styles", None).unwrap();
+    let site = &*WITHOUT_URL;
     let page = site.page("index.html");
     let styles = values(&page, "href").into_iter().find(|link| link.ends_with("style.css")).unwrap();
     let styles = site.page(styles);

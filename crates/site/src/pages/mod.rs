@@ -7,6 +7,8 @@ mod homework;
 mod incidents;
 pub mod lesson;
 pub mod lesson_list;
+#[cfg(feature = "previews")]
+mod preview_image;
 mod progress_card;
 pub mod slides;
 mod text_pages;
