@@ -1,9 +1,10 @@
-// The browser tests of the release build. `cargo xtask test` runs them. To run them by hand, use
+// The browser tests of the site in dist/. `cargo xtask test` runs them. To run them by hand, use
 // `cargo xtask dist` and then, in this folder, `npx playwright test`.
 //
 // CHROME   the Chromium or Chrome to use, if not Playwright's own
 // PORT     another port, if somebody else tests on this machine
-// ALL      with any value, the tests run in Firefox, too; FIREFOX may name the program
+// RELEASE  with any value, adds the tests that need a release build
+// ALL      with any value, adds the tests outside the sample, and Firefox, which FIREFOX may name
 import { defineConfig } from '@playwright/test';
 import { PORT, SITE } from './support/addresses.mjs';
 

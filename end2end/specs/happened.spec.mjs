@@ -1,11 +1,12 @@
 // "It really happened": incidents that can be played, and pages for common mistakes.
 import AxeBuilder from '@axe-core/playwright';
+import { sampleFirst } from '../support/sample.mjs';
 import { test, expect } from '../support/test.mjs';
 
-for (const [lang, begin, lost, kept] of [
+for (const [lang, begin, lost, kept] of sampleFirst([
   ['en', 'Pull A’s cable', /^“Bought!” Sorry, no/, /He has the sword/],
   ['ko', 'A의 랜선 뽑기', /아, 아니랍니다/, /검이 있습니다/],
-]) {
+])) {
   test(`an incident is told, and ends well with the right rule (${lang})`, async ({ page }) => {
     await page.goto(`${lang}/happened/`);
     await page.getByRole('link', { name: /One server said yes|혼자서/ }).click();

@@ -1,5 +1,6 @@
 // The first minute: a purchase, a word of the rule, a disaster, and a friend who sees it, too.
 import { Playground } from '../support/page.mjs';
+import { sample } from '../support/sample.mjs';
 import { test, expect } from '../support/test.mjs';
 
 const SAYS = {
@@ -24,7 +25,7 @@ const SAYS = {
 const named = (page, name) => page.getByRole('button', { name, exact: true });
 const swords = world => world.locator('.client').first().locator('.goods');
 
-for (const [lang, says] of Object.entries(SAYS)) {
+for (const [lang, says] of sample(Object.entries(SAYS), ([lang]) => lang === 'ko')) {
   test.describe(`on a phone (${lang})`, () => {
     test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
     test.skip(({ browserName }) => browserName === 'firefox', 'Playwright cannot tap in Firefox');
@@ -48,7 +49,9 @@ for (const [lang, says] of Object.entries(SAYS)) {
       await expect(page).toHaveURL(new RegExp(`/${lang}/rulebook/$`));
     });
   });
+}
 
+for (const [lang, says] of sample(Object.entries(SAYS), ([lang]) => lang === 'en')) {
   test(`nothing moves when the headline changes (${lang})`, async ({ page, browserName }) => {
     test.skip(browserName === 'firefox', 'In Firefox, Playwright scrolls the page before it clicks');
     for (const [width, height] of [[1280, 680], [390, 664]]) {

@@ -1,7 +1,8 @@
 // The layout holds in every state: the main buttons can be clicked, nothing covers a control, and no page
-// is wider than its window. With ALL=1, the random tests use more seeds and more clicks.
+// is wider than its window. With ALL=1, the random tests use more screens, seeds and clicks.
 import { readdirSync } from 'node:fs';
 import { Playground, overflow } from '../support/page.mjs';
+import { sample, sampleFirst } from '../support/sample.mjs';
 import { test, expect } from '../support/test.mjs';
 
 const [SEEDS, CLICKS] = process.env.ALL ? [[1, 2, 3], 60] : [[1], 15];
@@ -20,6 +21,7 @@ const SCREENS = [
   { name: 'a challenge on a laptop', path: 'ko/idempotent-receiver/', isChallenge: true, viewport: LAPTOP },
   { name: 'a challenge on a phone', path: 'en/idempotent-receiver/', isChallenge: true, viewport: PHONE },
 ];
+const SAMPLE = ['a small slide', 'the sandbox on a laptop', 'home on a phone', 'a challenge on a phone'];
 
 /** Returns a function that gives the same integers below a limit for the same seed. */
 function randomIntegers(seed) {
@@ -74,7 +76,7 @@ async function advance(page, ms) {
   }, ms);
 }
 
-for (const { name, path, params, isChallenge, viewport } of SCREENS) {
+for (const { name, path, params, isChallenge, viewport } of sample(SCREENS, ({ name }) => SAMPLE.includes(name))) {
   for (const seed of SEEDS) {
     test(`random clicks: ${name}, seed ${seed}`, async ({ page }) => {
       await page.setViewportSize(viewport);
@@ -123,7 +125,7 @@ function findOverlaps() {
   ]);
 }
 
-for (const lang of ['en', 'ko']) {
+for (const lang of sampleFirst(['en', 'ko'])) {
   test(`notes, goals and load controls overlap nothing on a phone (${lang})`, async ({ page }) => {
     await page.setViewportSize(PHONE);
     await Playground.open(page, `${lang}/boss/`);

@@ -1,6 +1,7 @@
 // A lecture: questions that a class answers before the game begins, led by a presenter's clicker.
 import { pathToFileURL } from 'node:url';
 import { HOSTS, SITE } from '../support/addresses.mjs';
+import { sample } from '../support/sample.mjs';
 import { test, expect } from '../support/test.mjs';
 
 /** The lesson and the step that a page shows. */
@@ -43,7 +44,8 @@ test('a ready lecture is one file, and the clicker leads through it and back', a
 
   await page.goto(pathToFileURL(file).href);
   const stepsOf = lesson => lesson === 'boss' ? [...STEPS, 'fix'] : STEPS;
-  const course = questions.flatMap(({ lesson, asks }) => stepsOf(lesson).map(step => ({ at: `${lesson} ${step}`, asks })));
+  const course = sample(questions, (_, index) => index < 3)
+    .flatMap(({ lesson, asks }) => stepsOf(lesson).map(step => ({ at: `${lesson} ${step}`, asks })));
   const follow = async (key, steps) => {
     for (const { at, asks } of steps) {
       await expect.poll(() => shown(page)).toBe(at);

@@ -1,17 +1,22 @@
-// Plays every lesson to all its endings by mouse in English, and a sample by touch in Korean and by keyboard.
+// Plays lessons to all their endings: by mouse and by keyboard in English, and by touch in Korean.
 import { HANDS, LESSONS, play } from '../support/lessons.mjs';
 import { Playground } from '../support/page.mjs';
-import { sample } from '../support/sample.mjs';
+import { sample, sampleFirst } from '../support/sample.mjs';
 import { test, expect } from '../support/test.mjs';
 
-// Together these use every kind of control: buttons, servers and the slider.
-const SAMPLE = ['generation-clock', 'high-water-mark'];
+// Together these use every kind of control: buttons, servers and the slider. Outside this sample, sight.spec.mjs
+// plays every lesson to its first ending, and tests/it/games.rs to all of them.
+const SAMPLE = {
+  mouse: ['write-ahead-log', 'majority-quorum'],
+  touch: ['generation-clock'],
+  keyboard: ['generation-clock', 'high-water-mark'],
+};
 
 for (const [hand, lang] of [['mouse', 'en'], ['touch', 'ko'], ['keyboard', 'en']]) {
   test.describe(`by ${hand}`, () => {
     test.use({ hasTouch: hand === 'touch', viewport: hand === 'touch' ? { width: 390, height: 844 } : undefined });
     test.skip(({ browserName }) => hand === 'touch' && browserName === 'firefox', 'Playwright cannot tap in Firefox');
-    for (const [lesson, tries] of sample(Object.entries(LESSONS), ([id]) => hand === 'mouse' || SAMPLE.includes(id))) {
+    for (const [lesson, tries] of sample(Object.entries(LESSONS), ([id]) => SAMPLE[hand].includes(id))) {
       test(`${lesson}: all endings`, async ({ page }) => {
         await Playground.open(page, `${lang}/${lesson}/`, { motion: 'reduce', speed: 10 });
         const dots = page.locator('.dots i.found');
@@ -77,7 +82,7 @@ test('a bet on the line is answered, and the next try has its own', async ({ pag
   await expect(page.locator('.flag')).toHaveCount(0);
 });
 
-for (const [width, height] of [[390, 664], [1280, 680]]) {
+for (const [width, height] of sampleFirst([[390, 664], [1280, 680]])) {
   test(`somebody who taps on does not miss the result (${width})`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await Playground.open(page, 'en/stateless-web-servers/', {});

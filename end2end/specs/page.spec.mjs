@@ -2,6 +2,7 @@
 import AxeBuilder from '@axe-core/playwright';
 import { SITE } from '../support/addresses.mjs';
 import { ELECTED, Playground, overflow } from '../support/page.mjs';
+import { sampleFirst } from '../support/sample.mjs';
 import { test, expect } from '../support/test.mjs';
 
 /** Presses Tab, or Shift+Tab, until this element has the focus. */
@@ -15,7 +16,7 @@ async function tabTo(page, target) {
   await expect(target).toBeFocused();
 }
 
-for (const lang of ['en', 'ko']) {
+for (const lang of sampleFirst(['ko', 'en'])) {
   test(`with the keyboard alone: buy, crash the leader, retry (${lang})`, async ({ page }) => {
     const playground = await Playground.open(page, `${lang}/`, { ...ELECTED, speed: 10 });
     const press = async key => {

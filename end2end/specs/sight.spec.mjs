@@ -1,7 +1,7 @@
 // What is in sight, on every screen: nothing lies on anything else, and nothing moves.
 import { HANDS, LESSONS, play } from '../support/lessons.mjs';
 import { Playground } from '../support/page.mjs';
-import { sample } from '../support/sample.mjs';
+import { sample, sampleFirst } from '../support/sample.mjs';
 import { test, expect } from '../support/test.mjs';
 
 /** A phone, the same with its browser's bars, a small one, one held sideways, a laptop, and that at 200 %. */
@@ -57,6 +57,7 @@ async function touchEverywhere(page) {
 
 test('nothing moves while the page arrives over a slow connection', async ({ page, browserName }) => {
   test.skip(browserName === 'firefox', 'only Chromium measures it');
+  test.skip(!process.env.RELEASE, 'a development build is ten times as large');
   await page.setViewportSize({ width: 390, height: 664 });
   await page.addInitScript(() => {
     window.moved = 0;
@@ -76,9 +77,10 @@ test('nothing moves while the page arrives over a slow connection', async ({ pag
   }
 });
 
-for (const lang of ['en', 'ko']) {
+for (const lang of sampleFirst(['ko', 'en'])) {
   test(`write it yourself (${lang})`, async ({ page }) => {
-    for (const task of ['#confirmed', '#grants_vote', '#on_message', '#may_commit', '?embed=1&task=grants-vote']) {
+    const tasks = ['#confirmed', '#grants_vote', '#on_message', '#may_commit', '?embed=1&task=grants-vote'];
+    for (const task of sample(tasks, (_, index) => index >= 3)) {
       await page.goto('about:blank');
       await page.goto(`${lang}/write/${task}`);
       await page.locator('html[data-ready]').waitFor();
@@ -104,7 +106,9 @@ for (const lang of ['en', 'ko']) {
     await page.locator('.outcome > .goal:not(:empty)').waitFor();
     await lookOnEveryScreen(page, 'two worlds');
   });
+}
 
+for (const lang of ['en', 'ko']) {
   // The sample has each lesson in one of the two languages.
   for (const [lesson, [steps]] of sample(Object.entries(LESSONS), (_, index) => index % 2 === (lang === 'en' ? 0 : 1))) {
     test(`${lesson} (${lang})`, async ({ page }) => {

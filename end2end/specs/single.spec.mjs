@@ -11,6 +11,9 @@ const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 /** The file, in a folder into which the package was installed. */
 let file;
 
+// One worker runs both tests, so that the package is installed only once.
+test.describe.configure({ mode: 'default' });
+
 test.beforeAll(() => {
   const cwd = test.info().outputPath('package');
   mkdirSync(cwd, { recursive: true });

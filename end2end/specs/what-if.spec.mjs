@@ -1,8 +1,9 @@
 // The question of the sandbox, asked by hand.
 import { Playground } from '../support/page.mjs';
+import { sampleFirst } from '../support/sample.mjs';
 import { test, expect } from '../support/test.mjs';
 
-for (const [width, height] of [[1280, 680], [390, 664]]) {
+for (const [width, height] of sampleFirst([[390, 664], [1280, 680]])) {
   test(`the leader’s disk hangs, and two of five are in another region (${width})`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await Playground.open(page, 'en/sandbox/', {});

@@ -10,3 +10,13 @@
 export function sample(items, isSampled) {
   return process.env.ALL ? items : items.filter(isSampled);
 }
+
+/**
+ * Returns only the first item, or all of them if ALL is set.
+ * @template T
+ * @param {T[]} items
+ * @returns {T[]}
+ */
+export function sampleFirst(items) {
+  return sample(items, (_, index) => index === 0);
+}
