@@ -2,7 +2,7 @@
 import js from '@eslint/js';
 import globals from 'globals';
 
-/** What the pages of `hosts/` and the programs define for others. */
+/** Globals that the pages in `hosts/` and the scripts define. */
 const OURS = ['Reveal', 'RevealNotes', 'ConsensusPlayground', 'mermaid', 'wasm_bindgen',
   'ask', 'counts', 'done', 'heard', 'places', 'port', 'ready', 'sent', 'tell'];
 

@@ -6,9 +6,9 @@ import (
 	"time"
 )
 
-// Writes down what your servers know, whenever that has changed.
+// Writes a server's state to a trace file whenever it changes.
 //  1. In Make, before the first "go": rf.watch()
-//  2. In knows, replace the names of the fields by yours.
+//  2. In knows, replace the field names with yours.
 var watchFile, _ = os.Create("raft.ndjson")
 
 func (rf *Raft) watch() {
@@ -45,8 +45,8 @@ func (rf *Raft) write(name, message string) {
 	}
 }
 
-// tell is optional: it writes down a message, and the timeline shows who
-// heard it. Call it while you hold rf.mu. Around Call in sendRequestVote:
+// tell is optional: it records a message, so that the timeline can
+// show it. Call it while you hold rf.mu. Around Call in sendRequestVote:
 //
 //	rf.tell("Send", "MsgVote", server, args.Term, 0, 0, false)
 //	rf.tell("Receive", "MsgVoteResp", server, reply.Term, 0, 0, !reply.VoteGranted)
@@ -58,7 +58,7 @@ func (rf *Raft) write(name, message string) {
 //		rf.tell("Send", "MsgVoteResp", args.CandidateId, reply.Term, 0, 0, !reply.VoteGranted)
 //	}()
 //
-// The same for AppendEntries, with "MsgApp", "MsgAppResp", args.PrevLogIndex
+// Do the same for AppendEntries, with "MsgApp", "MsgAppResp", args.PrevLogIndex
 // and len(args.Entries) instead of the zeros. For InstallSnapshot, "MsgSnap",
 // 0 and args.LastIncludedIndex are enough.
 func (rf *Raft) tell(name, kind string, other, term, index, entries int, refused bool) {

@@ -1,7 +1,7 @@
-// Writes down what your servers know, whenever that has changed.
+// Writes a server's state to a trace file whenever it changes.
 // 1. In the constructor, before it starts a thread: watch();
 //    If a lock of your own guards the fields, take it instead of synchronized (this).
-// 2. In knows, replace the names of the fields by yours.
+// 2. In knows, replace the field names with yours.
 static final java.io.PrintStream WATCH_FILE;
 static {
     try {
@@ -35,17 +35,17 @@ private String knows() {
 private void write(String name, String message) {
     var now = java.time.Instant.now();
     long ts = java.time.temporal.ChronoUnit.MICROS.between(java.time.Instant.EPOCH, now);
-    // In one piece, so that a crash leaves no half line.
+    // Use one write, so that a crash cannot leave a partial line.
     WATCH_FILE.print("{\"ts\":" + ts + ",\"event\":{\"name\":\"" + name + "\"," + knows() + message + "}}\n");
 }
 
-// Optional: it writes down a message, and the timeline shows who heard it.
+// Optional: records a message, so that the timeline can show it.
 // Before you send it:
 //     tell("Send", "MsgVote", to, currentTerm, 0, 0, false);
-// First when it arrives:
+// As soon as it arrives:
 //     tell("Receive", "MsgVote", from, term, 0, 0, false);
-// The same for "MsgVoteResp", "MsgApp" and "MsgAppResp". An append has the index of
-// the entry before it and the number of its entries instead of the zeros.
+// Do the same for "MsgVoteResp", "MsgApp" and "MsgAppResp". For an append, replace
+// the zeros with the index of the preceding entry and the number of entries.
 private synchronized void tell(
         String name, String kind, int other, int term, int index, int entries, boolean refused) {
     boolean isSent = name.equals("Send");

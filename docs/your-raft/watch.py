@@ -1,10 +1,10 @@
 import json, threading, time
 
-# Writes down what your servers know, whenever that has changed.
+# Writes a server's state to a trace file whenever it changes.
 # 1. Before a server starts: watch(server, lock), with the lock that guards
-#    its fields. Without threads or a lock, call tell(server, "InitState") then, and
-#    tell(server, "State") after everything that it handles.
-# 2. In knows, replace the names of the fields by yours.
+#    its fields. Without threads or a lock, call tell(server, "InitState") instead, and
+#    tell(server, "State") after each event that it handles.
+# 2. In knows, replace the field names with yours.
 watch_file, watch_lock, watched = open("raft.ndjson", "w"), threading.Lock(), {}
 
 def watch(server, lock):
@@ -21,12 +21,12 @@ def knows(server):
             "state": {"term": server.term, "vote": server.voted_for,
                       "commit": server.commit_index}}
 
-# Optional: it also writes down messages, and the timeline shows who heard them.
+# Optional: also records messages, so that the timeline can show them.
 # Before you send one: tell(self, "Send", msg={"type": "MsgVote",
 #     "from": self.id, "to": other, "term": self.term})
-# First when it arrives: the same with "Receive". An answer is "MsgVoteResp",
-# with "reject": True for a no. An append is "MsgApp", with the "index" of the
-# entry before it and the number of its "entries"; its answer "MsgAppResp" has both, too.
+# As soon as it arrives, do the same with "Receive". A reply is "MsgVoteResp",
+# with "reject": True for a refusal. An append is "MsgApp", with the "index" of the
+# preceding entry and the number of "entries". Its reply, "MsgAppResp", has both too.
 def tell(server, name, **more):
     with watch_lock:
         now = knows(server)

@@ -1,7 +1,7 @@
-// Writes down what your servers know, whenever that has changed.
+// Writes a server's state to a trace file whenever it changes.
 // 1. When a server starts: self.watch("InitState", "");
-//    After everything that it handles: self.watch("State", "");
-// 2. Below, replace the names of the fields by yours.
+//    After each event that it handles: self.watch("State", "");
+// 2. Below, replace the field names with yours.
 fn watch(&self, name: &str, message: &str) {
     use std::{collections::BTreeMap, fs::File, io::Write, sync::Mutex, time::SystemTime};
     static WATCHED: Mutex<(Option<File>, BTreeMap<String, String>)> =
@@ -17,20 +17,20 @@ fn watch(&self, name: &str, message: &str) {
         let ts = SystemTime::UNIX_EPOCH.elapsed().unwrap().as_micros();
         let file = file.get_or_insert_with(|| File::create("raft.ndjson").unwrap());
         let event = format!(r#""name":"{name}","nid":"{id}",{now}{message}"#);
-        // In one piece, so that a crash leaves no half line.
+        // Use one write, so that a crash cannot leave a partial line.
         let line = format!("{{\"ts\":{ts},\"event\":{{{event}}}}}\n");
         file.write_all(line.as_bytes()).unwrap();
         before.insert(id, now);
     }
 }
 
-// Optional: it writes down a message, and the timeline shows who heard it.
+// Optional: records a message, so that the timeline can show it.
 // Before you send it:
 //     self.tell("Send", "MsgVote", to, self.term, 0, 0, false);
-// First when it arrives:
+// As soon as it arrives:
 //     self.tell("Receive", "MsgVote", from, term, 0, 0, false);
-// The same for "MsgVoteResp", "MsgApp" and "MsgAppResp". An append has the index of
-// the entry before it and the number of its entries instead of the zeros.
+// Do the same for "MsgVoteResp", "MsgApp" and "MsgAppResp". For an append, replace
+// the zeros with the index of the preceding entry and the number of entries.
 #[rustfmt::skip]
 fn tell(
     &self, name: &str, kind: &str, other: impl std::fmt::Debug, term: u64, index: u64, entries: usize, refused: bool,

@@ -1,4 +1,4 @@
-// What the browser remembers of the lessons.
+// Lesson progress in browser storage.
 import { Playground } from '../support/page.mjs';
 import { test, expect } from '../support/test.mjs';
 

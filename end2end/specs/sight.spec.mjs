@@ -1,4 +1,4 @@
-// What is in sight, on every screen: nothing lies on anything else, and nothing moves.
+// The first screen at every window size: nothing overlaps, and nothing moves.
 import { HANDS, LESSONS, play } from '../support/lessons.mjs';
 import { Playground } from '../support/page.mjs';
 import { sample, sampleFirst } from '../support/sample.mjs';
@@ -7,7 +7,7 @@ import { test, expect } from '../support/test.mjs';
 /** A phone, the same with its browser's bars, a small one, one held sideways, a laptop, and that at 200 %. */
 const SIZES = [[390, 844], [390, 664], [360, 560], [664, 390], [844, 390], [1280, 680], [640, 340]];
 
-/** What is cut off, and the pairs of words, people, servers and buttons that lie on each other. */
+/** Runs in the page. Lists the texts, people, servers and buttons that are cut off or overlap. */
 function look() {
   scrollTo(0, 0); // Playwright scrolls when it presses a button
   const groups = {
