@@ -188,6 +188,11 @@ pub fn cheolsu(frame: &Frame) -> Vec<&Account> {
     frame.accounts.iter().filter(|account| account.owner == "Cheolsu").collect()
 }
 
+/// How often a test repeats: `few` times, or `many` times if `ALL` is set, as by `cargo xtask test --all`.
+pub fn sample_size<T>(few: T, many: T) -> T {
+    if std::env::var_os("ALL").is_some() { many } else { few }
+}
+
 /// Parses a rule such as `dedupe:off`.
 pub fn rule(text: &str) -> Rule {
     text.parse().expect(text)

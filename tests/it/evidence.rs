@@ -5,7 +5,7 @@
 //! four million.
 
 use std::sync::atomic::{AtomicU32, Ordering};
-use tests::rule;
+use tests::{rule, sample_size};
 
 use model::rules::Rules;
 use simulation::evidence::{Exploration, configurations, expected_violations, explore, is_linearizable};
@@ -15,7 +15,7 @@ use super::hunt::from_env;
 
 #[test]
 fn the_right_rules_keep_all_promises_in_every_order() {
-    let max_states = from_env("EXPLORE_STATES", 100_000) as usize;
+    let max_states = from_env("EXPLORE_STATES", 20_000) as usize;
     for (limits, rules) in configurations() {
         let Exploration { states, is_complete, counterexample } = explore(limits, rules, max_states);
         println!("{states} states{}: {limits:?}", if is_complete { ", all" } else { "" });
@@ -27,7 +27,7 @@ fn the_right_rules_keep_all_promises_in_every_order() {
 /// Confirms that the model checker can detect violations.
 #[test]
 fn the_model_checker_detects_wrong_rules() {
-    for expected in expected_violations() {
+    for expected in expected_violations().into_iter().step_by(sample_size(7, 1)) {
         let Exploration { states, counterexample, .. } =
             explore(expected.limits, expected.rules(), 1_000_000);
         let (broken, steps) =
@@ -39,7 +39,7 @@ fn the_model_checker_detects_wrong_rules() {
 
 #[test]
 fn histories_are_linearizable() {
-    let seeds = from_env("HUNT_SEEDS", 1_000);
+    let seeds = from_env("HUNT_SEEDS", 300);
     let undecided = AtomicU32::new(0);
     parallel_for_each(0..seeds, |seed| match is_linearizable(seed, Rules::default()) {
         Some(is_linearizable) => assert!(is_linearizable, "seed {seed}"),

@@ -14,7 +14,7 @@ use simulation::lesson::{Ending, Lesson};
 
 use std::collections::BTreeSet;
 
-use tests::{World, words};
+use tests::{World, sample_size, words};
 
 fn begin(lesson: LessonId, is_switched: bool, seed: u32) -> World {
     let rules = Lesson::of(lesson).game.switch.filter(|_| is_switched);
@@ -57,7 +57,7 @@ fn every_ending_is_reached_with_nearly_every_seed_and_breaks_its_promise() {
             assert!(comes(LessonId::SEED), "{} {name}", lesson.id);
             // Use fewer seeds for games without a rule switch: lessons 1 and 2 simulate hundreds of
             // thousands of requests.
-            let seeds = if lesson.game.switch.is_none() { 20 } else { 100 };
+            let seeds = if lesson.game.switch.is_none() { sample_size(2, 20) } else { sample_size(20, 100) };
             let often = (0..seeds).filter(|seed| comes(*seed)).count() as u32;
             assert!(often * 100 >= seeds * 95, "{} {name}: {often} of {seeds}", lesson.id);
         }
@@ -77,7 +77,7 @@ fn no_ending_of_a_lesson_is_overdue() {
 
 #[test]
 fn response_time_of_a_single_server_rises_steeply() {
-    for seed in LessonId::SEED..LessonId::SEED + 20 {
+    for seed in LessonId::SEED..LessonId::SEED + sample_size(3, 20) {
         let load =
             play(LessonId::SingleServer, "more more more more few million", seed).load.expect("a server");
         let points: Vec<_> = load.points.iter().chain(&load.point).collect();
@@ -167,7 +167,7 @@ fn random_moves_break_no_promise_under_the_right_rule() {
             (rng >> 33) as usize % (most + 1)
         };
         let mut world = begin(lesson.id, is_switched, seed);
-        while decisions < 1_000 {
+        while decisions < sample_size(200, 1_000) {
             let frame = world.frame();
             let moves = frame.game.as_ref().map(|game| game.moves.clone()).unwrap_or_default();
             if moves.is_empty() {

@@ -264,7 +264,7 @@ fn check(plan: &Plan, end: Time) {
 
 #[test]
 fn headlines_of_random_runs_are_true() {
-    let seeds = std::env::var("HUNT_SEEDS").map_or(300, |seeds| seeds.parse().expect("a number"));
+    let seeds = std::env::var("HUNT_SEEDS").map_or(100, |seeds| seeds.parse().expect("a number"));
     // With seed 1014, delayed votes elect a server after a newer leader has committed a sale.
     for seed in (0..seeds).chain([1_014]) {
         let run = hunt::run(seed, 1_500, Rules::default());

@@ -13,7 +13,7 @@ use simulation::hunt::{self, Batch, Hunt, Progress, Rng, parallel_for_each};
 use simulation::sim::{Detail, Options};
 use std::sync::atomic::{AtomicU32, Ordering};
 
-use tests::{World, rule};
+use tests::{World, rule, sample_size};
 
 /// Reads a number from an environment variable.
 pub fn from_env(name: &str, default: u32) -> u32 {
@@ -68,7 +68,7 @@ fn a_seed_always_gives_the_same_run() {
 /// This ensures that a failing run can be opened in the sandbox.
 #[test]
 fn the_sandbox_can_replay_a_random_run() {
-    for seed in 0..50 {
+    for seed in 0..sample_size(15, 50) {
         let run = hunt::run(seed, 1_000, Rules::default());
         let replayed = World::start(run.plan.start(run.end)).hash();
         assert_eq!(replayed, format!("{:016x}", run.hash), "seed {seed}");
@@ -148,7 +148,7 @@ fn a_hunt_notices_wrong_rules() {
 /// minutes.
 #[test]
 fn the_search_finds_nothing_under_the_right_rules() {
-    let searches = from_env("HUNT_RUNS", 20_000) / 1_000;
+    let searches = from_env("HUNT_RUNS", 4_000) / 1_000;
     parallel_for_each(0..searches, |search| {
         let mut hunt = Hunt::of(&Start { seed: search * 100, ..Start::default() });
         while hunt.runs() < 1_000 {
@@ -163,18 +163,19 @@ fn a_found_run_has_the_options_that_were_asked_for() {
     let asked = Options::table().filter(|(name, _)| !["users", "web-servers"].contains(name));
     let asked = asked.map(|(name, _)| name).chain(["region-DE"]);
     let asked: Vec<(&str, u32)> = asked.map(|name| (name, unusual(name))).collect();
-    parallel_for_each(0..asked.len() as u32 * 10, |number| {
-        let (name, value) = asked[number as usize / 10];
+    let seeds = sample_size(2, 10);
+    parallel_for_each(0..asked.len() as u32 * seeds, |number| {
+        let (name, value) = asked[(number / seeds) as usize];
         let rules = vec![rule("quorum:one")];
         let options = vec![(name.to_string(), value)];
-        let mut hunt = Hunt::of(&Start { seed: number % 10, rules, options, ..Start::default() });
+        let mut hunt = Hunt::of(&Start { seed: number % seeds, rules, options, ..Start::default() });
         let found = loop {
             match hunt.step() {
                 Progress::Done(found) => break found,
                 _ => assert!(hunt.runs() < 10_000, "nothing found with {name}={value}"),
             }
         };
-        assert_eq!(found.plan.options.get(name), Some(value), "{name}, seed {}", number % 10);
+        assert_eq!(found.plan.options.get(name), Some(value), "{name}, seed {}", number % seeds);
     });
 }
 
@@ -229,7 +230,8 @@ fn known_counterexamples_are_found_in_clusters_of_any_size() {
 fn counterexamples_for_two_wrong_rules_replay_on_the_page() {
     let each: Vec<Rule> = Rule::all_wrong().collect();
     let found = AtomicU32::new(0);
-    parallel_for_each(0..200, |number| {
+    let pairs = sample_size(32, 200);
+    parallel_for_each(0..pairs, |number| {
         let mut rng = Rng::new(number, 5);
         let rules = vec![rng.pick(&each), rng.pick(&each)];
         let mut hunt = Hunt::of(&Start { seed: number, rules: rules.clone(), ..Start::default() });
@@ -252,14 +254,14 @@ fn counterexamples_for_two_wrong_rules_replay_on_the_page() {
         assert_eq!(broken_at, Some(counterexample.at), "{} under {rules:?}", counterexample.promise);
     });
     let found = found.into_inner();
-    assert!(found > 50, "only {found} pairs did harm");
+    assert!(found > pairs / 4, "only {found} pairs did harm");
 }
 
 /// Users can change rules while messages sent under the old ones are in flight.
 #[test]
 fn rules_that_change_in_a_run_make_no_assertion_fail() {
     let all: Vec<Rule> = Rule::ALL.iter().copied().filter(|rule| !rule.needs_reset()).collect();
-    for seed in 0..100 {
+    for seed in 0..sample_size(30, 100) {
         let run = hunt::run(seed, 1_000, Rules::default());
         let mut start = run.plan.start(run.end);
         let mut rng = Rng::new(seed, 4);

@@ -45,7 +45,7 @@ fn judge(seed: u32, rules: Rules) -> [BTreeSet<PromiseId>; 3] {
 /// `RECORDED_RUNS` sets the number of runs; `cargo xtask test --all` uses more.
 #[test]
 fn a_trace_of_a_correct_run_has_no_findings() {
-    parallel_for_each(0..from_env("RECORDED_RUNS", 100), |seed| {
+    parallel_for_each(0..from_env("RECORDED_RUNS", 30), |seed| {
         let [_, found, in_states] = judge(seed, Rules::default());
         assert!(found.is_empty() && in_states.is_empty(), "seed {seed}: {found:?} {in_states:?}");
     });
@@ -54,7 +54,7 @@ fn a_trace_of_a_correct_run_has_no_findings() {
 /// Correct runs must produce no findings in any vendor's log format.
 #[test]
 fn a_vendor_log_of_a_correct_run_has_no_findings() {
-    parallel_for_each(0..from_env("RECORDED_RUNS", 20), |seed| {
+    parallel_for_each(0..from_env("RECORDED_RUNS", 5), |seed| {
         let text = trace_of(&hunt::run(seed, 1_000, Rules::default()));
         for log in VENDORS {
             let recording = Recording::open(&files(log, &text)).expect("a run that was just written");
@@ -69,7 +69,7 @@ fn a_vendor_log_reveals_two_leaders() {
     let rules = Rules::from(Rule::Votes(Votes::Many));
     let two = |promises: &BTreeSet<PromiseId>| promises.contains(&OneLeaderPerGeneration);
     let mut broken = 0;
-    for seed in 0..from_env("RECORDED_RUNS", 20) {
+    for seed in 0..from_env("RECORDED_RUNS", 5) {
         let run = hunt::run(seed, 1_000, rules);
         let is_broken = run.broken.iter().any(|(promise, _)| *promise == OneLeaderPerGeneration);
         broken += u32::from(is_broken);
@@ -87,7 +87,7 @@ fn a_vendor_log_reveals_two_leaders() {
 fn trace_findings_agree_with_the_simulation() {
     let mut named = BTreeSet::new();
     for rule in Rule::all_wrong() {
-        for seed in 0..from_env("RECORDED_RUNS", 100) / 25 {
+        for seed in 0..from_env("RECORDED_RUNS", 50) / 25 {
             let [broken, found, _] = judge(seed, Rules::from(rule));
             let has_two = [&broken, &found].map(|promises| promises.contains(&OneLeaderPerGeneration));
             assert_eq!(has_two[0], has_two[1], "{rule}, seed {seed}: two leaders");

@@ -17,7 +17,7 @@ use simulation::hunt;
 use simulation::script::{self, Script};
 use simulation::share::SharedRun;
 use simulation::sim::ENGINE;
-use tests::words;
+use tests::{sample_size, words};
 
 use crate::golden::{IF_ON_PURPOSE, difference};
 
@@ -62,7 +62,7 @@ fn the_examples_in_the_docs_play_as_written() {
 
 #[test]
 fn a_run_that_is_written_as_a_script_can_be_read_again() {
-    for seed in 0..200 {
+    for seed in 0..sample_size(50, 200) {
         let played = hunt::run(seed, 400, Rules::default());
         let start = played.plan.start(played.end);
         let text = script::write(&SharedRun { engine: ENGINE, start: start.clone() });

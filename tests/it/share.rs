@@ -15,7 +15,7 @@ use simulation::driver::Driver;
 use simulation::hunt;
 use simulation::share::{self, SharedRun, TIME_MAX, Unreadable};
 use simulation::sim::ENGINE;
-use tests::{CHEOLSU, World, rule};
+use tests::{CHEOLSU, World, rule, sample_size};
 
 /// A random run. Its options are random, too, and it has almost every kind of command.
 fn run(seed: u32) -> Start {
@@ -138,7 +138,7 @@ fn a_link_holds_at_most_one_hour() {
 
 #[test]
 fn a_run_with_a_changed_or_missing_character_never_opens_as_another_one() {
-    for seed in 0..20 {
+    for seed in 0..sample_size(3, 20) {
         let run = shared(run(seed));
         let link = share::save(&run);
         for index in 0..link.len() {

@@ -76,7 +76,8 @@ fn shrinking_may_find_a_worse_violation() {
         promises.dedup();
         promises
     };
-    assert!((0..50).any(|seed| promises(seed) == [PromiseId::CommittedStays, PromiseId::DoneIsKept]));
+    // The first matching seed is 34. The others allow for changes to the search.
+    assert!((34..84).any(|seed| promises(seed) == [PromiseId::CommittedStays, PromiseId::DoneIsKept]));
 }
 
 #[test]

@@ -11,7 +11,7 @@ use simulation::hunt::{self, Hunt, Progress, Rng, RunResult, Shrunk, parallel_fo
 use simulation::script::{self, Script};
 use simulation::share::{self, SharedRun};
 use simulation::sim::{ENGINE, TraceEvent};
-use tests::World;
+use tests::{World, sample_size};
 
 const RIGHT: &str = include_str!("../../crates/dsl/tests/right.txt");
 
@@ -171,7 +171,8 @@ fn in_each_task_only_the_right_snippet_passes() {
         let mut hunt = Hunt::of(&Start { seed: task.seed, rules, ..Start::default() });
         // The page may stop after this many runs.
         let mut found = None;
-        while hunt.runs() < 3_000 && found.is_none() {
+        let runs = if body == task.solution() { sample_size(300, 3_000) } else { 3_000 };
+        while hunt.runs() < runs && found.is_none() {
             found = if let Progress::Done(found) = hunt.step() { Some(found.promise) } else { None };
         }
         assert_eq!(found.is_none(), body == task.solution(), "{body}");

@@ -111,10 +111,15 @@ fn call_all_functions(program: Program, rng: &mut Rng) {
     }
 }
 
+/// A fifth of `many`, or all of them if `ALL` is set, as by `cargo xtask test --all`.
+fn sample_size(many: usize) -> usize {
+    if std::env::var_os("ALL").is_some() { many } else { many / 5 }
+}
+
 #[test]
 fn random_sources_do_not_panic() {
     let mut rng = Rng(3);
-    for _ in 0..20_000 {
+    for _ in 0..sample_size(20_000) {
         let soup: Vec<&str> = (0..rng.below(30)).map(|_| rng.choose(FRAGMENTS)).collect();
         compiles_after_fixes(wrap_body("is_majority", &soup.join(" ")), &mut rng);
         compiles_after_fixes(soup.concat(), &mut rng);
@@ -125,7 +130,7 @@ fn random_sources_do_not_panic() {
 #[test]
 fn random_edits_do_not_panic_and_are_often_fixed() {
     let (mut rng, codes, mut right) = (Rng(4), sample_solutions(), 0);
-    let edits = 40_000;
+    let edits = sample_size(40_000);
     for _ in 0..edits {
         let (_, code) = &codes[rng.below(codes.len())];
         let (begin, end) = (rng.below(code.len()), rng.below(code.len()));

@@ -1,5 +1,7 @@
 //! Checks that servers, customers and routes stay apart in every form and at many sizes.
 
+use std::sync::LazyLock;
+
 use super::*;
 
 const FORMS: [Form; 5] = [Form::Home, Form::Wide, Form::Narrow, Form::SideBySide, Form::Stacked];
@@ -9,7 +11,9 @@ fn clients(number: u8) -> Vec<ClientId> {
 }
 
 /// Layouts for every form and several cluster and crowd sizes, each at the default, a taller and a
-/// wider aspect ratio.
+/// wider aspect ratio. They take seconds to compute, so the tests share them.
+static LAYOUTS: LazyLock<Vec<Layout>> = LazyLock::new(|| layouts().collect());
+
 fn layouts() -> impl Iterator<Item = Layout> {
     let customers = [1, 2, 5, 20];
     let forms = FORMS.into_iter().flat_map(move |form| customers.map(|number| (form, number)));
@@ -40,7 +44,7 @@ fn with_regions() -> impl Iterator<Item = Layout> {
 
 #[test]
 fn servers_stand_inside_the_picture_and_apart() {
-    for layout in layouts().chain(with_regions()) {
+    for layout in LAYOUTS.iter().cloned().chain(with_regions()) {
         let half = 34.0 * layout.scale;
         for (nth, (_, at)) in layout.servers.iter().enumerate() {
             let margin = at.x.min(at.y).min(layout.width - at.x).min(layout.height - at.y);
@@ -55,7 +59,7 @@ fn servers_stand_inside_the_picture_and_apart() {
 
 #[test]
 fn customers_stand_inside_the_picture_and_apart() {
-    for layout in layouts() {
+    for layout in LAYOUTS.iter() {
         let size = |seat: &Seat| match seat.style {
             CustomerStyle::Large => (300.0, 112.0),
             CustomerStyle::Row => (380.0, 84.0),
@@ -77,7 +81,7 @@ fn customers_stand_inside_the_picture_and_apart() {
 
 #[test]
 fn the_two_directions_never_share_a_line() {
-    for layout in layouts() {
+    for layout in LAYOUTS.iter() {
         let endpoints: Vec<Endpoint> = layout.places().collect();
         let servers = endpoints.iter().filter(|place| matches!(place, Endpoint::Server(_)));
         for (a, b) in servers.flat_map(|a| endpoints.iter().filter(move |b| a != *b).map(move |b| (*a, *b))) {
