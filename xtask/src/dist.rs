@@ -33,9 +33,6 @@ and open http://localhost:8000/
 를 실행하고 http://localhost:8000/ 을 여세요.
 ";
 
-/// The crates that `Cargo.toml` optimizes even in the development profile.
-const OPTIMIZED_IN_DEV: [&str; 5] = ["dsl", "model", "raft", "recording", "simulation"];
-
 /// Writes the site into `dist/` and prints the file sizes. `site` is the URL at which it will be
 /// published.
 pub fn build(site: Option<&str>) -> Result<()> {
@@ -56,10 +53,8 @@ pub fn write_site<'a>(
         tools::install_npm_packages()?;
         builder.args(["--features", "site/previews"]);
     } else {
-        // The builder plays few runs, so optimizing these crates would take longer than it saves.
-        for package in OPTIMIZED_IN_DEV {
-            builder.args(["--config", &format!("profile.dev.package.{package}.opt-level=0")]);
-        }
+        // The builder reads only a small example, so optimizing this crate takes longer than it saves.
+        builder.args(["--config", "profile.dev.package.recording.opt-level=0"]);
     }
     run_builder(&mut builder, folder, is_release)
 }
