@@ -9,10 +9,9 @@ use wasm_bindgen::prelude::*;
 
 use crate::store::Store;
 use model::frame::Frame;
-use model::frame::recording::Recorded;
 use model::time::Time;
-use scene::playback::auto_speed::auto_speed;
-use scene::playback::clock::{self, PlaybackClock};
+use scene::playback::pacer::{Pace, Pacer};
+use scene::playback::{clock, counterexample};
 
 /// While nothing but the time changes, the clock on screen is refreshed at this interval, in
 /// milliseconds of real time.
@@ -20,13 +19,24 @@ const CLOCK_SHOWN_MS: f64 = 100.0;
 
 type OnFrame = Closure<dyn FnMut(f64)>;
 
+/// A stretch of the run that plays in a fixed real time, while the run counts as paused.
+#[derive(Clone, Copy)]
+struct Glide {
+    from: Time,
+    to: Time,
+    duration_ms: f64,
+    /// The real time of its first animation frame.
+    started_ms: Option<f64>,
+}
+
 pub struct Playback {
     store: Store,
     /// The latest simulated time that the worker has reported.
     newest: Cell<Time>,
     /// The playback time. It runs slightly ahead of `newest` while the worker catches up.
     clock: Cell<Time>,
-    pace: RefCell<PlaybackClock>,
+    pacer: RefCell<Pacer>,
+    glide: Cell<Option<Glide>>,
     visible: Cell<bool>,
     on_frame: RefCell<Option<OnFrame>>,
     animation_request: Cell<Option<i32>>,
@@ -40,7 +50,8 @@ impl Playback {
             store,
             newest: Cell::default(),
             clock: Cell::default(),
-            pace: RefCell::default(),
+            pacer: RefCell::default(),
+            glide: Cell::default(),
             visible: Cell::new(true),
             on_frame: RefCell::default(),
             animation_request: Cell::default(),
@@ -77,20 +88,68 @@ impl Playback {
     }
 
     fn is_advancing(&self) -> bool {
-        self.store.playing.get_untracked() && self.visible.get()
+        (self.store.playing.get_untracked() || self.glide.get().is_some()) && self.visible.get()
     }
 
     /// Starts the animation loop, provided that the run is playing and the page is visible.
     pub fn start(&self) {
         if self.is_advancing() && !self.is_animating() {
-            self.pace.borrow_mut().reset();
+            self.pacer.take();
             self.sync_clock();
             self.request_frame();
         }
     }
 
+    /// Plays up to `to` within this real time. Returns false if there is nothing to play, or nobody would
+    /// see it.
+    pub fn glide(&self, to: Time, duration_ms: f64) -> bool {
+        let from = self.newest.get();
+        self.glide.set((to > from && self.visible.get()).then_some(Glide {
+            from,
+            to,
+            duration_ms,
+            started_ms: None,
+        }));
+        self.start();
+        self.glide.get().is_some()
+    }
+
+    pub fn has_glide_ended(&self) -> bool {
+        self.glide.get().is_some_and(|glide| self.clock.get() >= glide.to)
+    }
+
+    /// Tells the pacer that the user has acted on the run.
+    pub fn on_action(&self) {
+        self.pacer.borrow_mut().on_action();
+    }
+
+    /// Whether the worker must stop at each line of the event list, so that the pacer can react to it.
+    pub fn needs_every_line(&self) -> bool {
+        let needs =
+            |frame: &Frame| self.chosen_speed(frame).is_none() && self.pacer.borrow().needs_every_line(frame);
+        self.store.frame.with_untracked(|frame| frame.as_ref().is_some_and(needs))
+    }
+
+    /// The speed that the user has chosen, or that of the counterexample that is playing.
+    fn chosen_speed(&self, frame: &Frame) -> Option<f64> {
+        let of_counterexample = || {
+            self.store
+                .counterexample
+                .with_untracked(|shown| Some(counterexample::speed(shown.as_ref()?, frame)))
+        };
+        self.store.speed.get_untracked().or_else(of_counterexample)
+    }
+
+    fn show_pace(&self, pace: Pace) {
+        if self.store.pace.get_untracked() != pace {
+            self.store.pace.set(pace);
+        }
+    }
+
     /// Stops the animation loop, and shows the run at the worker's time.
     pub fn stop(&self) {
+        self.glide.set(None);
+        self.show_pace(Pace::Normal);
         if let Some(id) = self.animation_request.take() {
             // The callback may have run already. Cancelling it is then harmless.
             let _ = window().cancel_animation_frame(id);
@@ -114,28 +173,28 @@ impl Playback {
             return None;
         }
         self.request_frame();
-        self.advance_clock(now_ms);
+        match self.glide.get() {
+            Some(glide) => self.advance_glide(glide, now_ms),
+            None => self.advance_clock(now_ms),
+        }
         draw(self.store, self.clock.get().min(self.newest.get()));
         (self.clock.get() > self.newest.get()).then_some(self.clock.get())
+    }
+
+    fn advance_glide(&self, mut glide: Glide, now_ms: f64) {
+        let progress = ((now_ms - *glide.started_ms.get_or_insert(now_ms)) / glide.duration_ms).min(1.0);
+        let distance_us = glide.to.since(glide.from).us() as f64;
+        self.clock.set(Time::from_us(glide.from.us() + (progress * distance_us) as i64));
+        self.glide.set(Some(glide));
     }
 
     /// Advances the playback clock. It never gets far ahead of the worker, so a slow simulation slows
     /// playback instead of building up a backlog.
     fn advance_clock(&self, now_ms: f64) {
-        let wanted = self.store.speed.get_untracked();
-        let auto_speed = |frame: &Frame| {
-            self.store.counterexample.with_untracked(|counterexample| match counterexample {
-                Some(counterexample) => scene::playback::counterexample::speed(counterexample, frame),
-                None => auto_speed(frame),
-            })
-        };
-        let speed = wanted.unwrap_or_else(|| {
-            self.store.frame.with_untracked(|frame| frame.as_ref().map_or(1.0, auto_speed))
-        });
-        // Slow down recordings so that messages are visible.
-        let slowdown = self.with_recording(|recorded| recorded.slowdown).unwrap_or(1);
-        let speed = speed / f64::from(slowdown);
-        let step_us = self.pace.borrow_mut().step_us(now_ms, speed);
+        let step = |frame: &Frame| self.pacer.borrow_mut().step_us(now_ms, frame, self.chosen_speed(frame));
+        let step_us = self.store.frame.with_untracked(|frame| frame.as_ref().map_or(0, step));
+        let (speed, pace) = (self.pacer.borrow().speed(), self.pacer.borrow().pace());
+        self.show_pace(pace);
         let furthest_us = self.newest.get().us() + clock::simulated_us(clock::STEP_MS_MAX, speed);
         // A recording skips idle periods, so the worker's time may be ahead of the clock.
         let clock = self.clock.get().max(self.newest.get());
@@ -162,12 +221,7 @@ impl Playback {
 
     /// Whether the run is a recording rather than a simulation.
     pub fn is_recording(&self) -> bool {
-        self.with_recording(|_| ()).is_some()
-    }
-
-    /// Reads a value from the recording's metadata. Returns `None` for a simulated run.
-    fn with_recording<T>(&self, select: fn(&Recorded) -> T) -> Option<T> {
-        self.store.frame.with_untracked(|frame| frame.as_ref()?.recorded.as_ref().map(select))
+        self.store.frame.with_untracked(|frame| frame.as_ref().is_some_and(|frame| frame.recorded.is_some()))
     }
 
     /// Handles a response in which only the time has advanced.
@@ -200,6 +254,7 @@ fn draw(store: Store, at: Time) {
     let is_compared = store.comparison.with_untracked(Option::is_some);
     let other = store.comparison_animator.get_value().filter(|_| is_compared);
     for stage in [store.animator.get_value(), other].into_iter().flatten() {
-        stage.run(at);
+        // The callback of a picture that has just been replaced is gone.
+        stage.try_run(at);
     }
 }

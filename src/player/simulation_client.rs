@@ -81,8 +81,17 @@ impl SimulationClient {
         });
     }
 
-    pub fn advance(&self, to: Time, then: impl FnOnce(Advanced) + 'static) {
-        self.worker.send(&ToWorker::Advance { to }, move |answer| {
+    /// Requests the time of the next line of the event list.
+    pub fn step_time(&self, then: impl FnOnce(Option<Time>) + 'static) {
+        self.worker.send(&ToWorker::StepTime, move |answer| {
+            let FromWorker::StepTime(at) = answer else { panic!("StepTime is answered by StepTime") };
+            then(at);
+        });
+    }
+
+    /// Sends an `Advance` or `AdvanceToLine` request.
+    pub fn advance(&self, request: &ToWorker, then: impl FnOnce(Advanced) + 'static) {
+        self.worker.send(request, move |answer| {
             then(match answer {
                 FromWorker::Frame(frame) => Advanced::Frame(frame),
                 FromWorker::Unchanged { at } => Advanced::Unchanged { at },

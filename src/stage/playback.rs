@@ -14,26 +14,32 @@ use crate::widgets::{Icon, frame_memo};
 use model::frame::Frame;
 use model::time::Time;
 use model::words::plain;
-use scene::playback::auto_speed::auto_speed;
+use scene::playback::pacer::Pace;
 use scene::playback::slider;
 use scene::text::labels;
 
 #[component]
 pub fn Playback(store: Store) -> impl IntoView {
-    let is_slow = frame_memo(store, |frame| auto_speed(frame) < 1.0);
-    let is_shown = move || {
-        let is_auto_speed = store.speed.get().is_none() && store.playing.get();
-        is_auto_speed && is_slow.get() == Some(true)
+    let is_shown = move || store.speed.get().is_none() && store.pace.get() != Pace::Normal;
+    let pace = move || {
+        store.text(if matches!(store.pace.get(), Pace::Hurried(_)) { "time.fast" } else { "time.slow" })
     };
     view! {
         <div class="playback" role="group" aria-label=store.text("controls.playback")>
             <PlayPause store/>
+            <Show when=move || store.shows_raft()>
+                <IconButton store key="button.back" icon="back" action=|_| UiAction::Back/>
+                <button type="button" class="step-forward" on:click=move |_| store.dispatch(UiAction::Step)>
+                    <Icon name="step"/>
+                    <span>{store.text("button.step")}</span>
+                </button>
+            </Show>
             <Slider store/>
             // On the home page, the clock is in the overflow menu.
-            {(!is_home()).then(|| view! {
+            {move || (!is_home() || store.shows_raft()).then(|| view! {
                 <Clock store/>
                 // Always rendered, so that the slider keeps its width.
-                <span class="chip" class:off=move || !is_shown()>{store.text("time.slow")}</span>
+                <span class="chip" class:off=move || !is_shown()>{pace}</span>
             })}
             {store.abilities().share.then(|| view! { <ShareButton store/> })}
             <OverflowMenu store/>

@@ -1,5 +1,5 @@
-//! The playback clock: computes how much simulated time passes in each animation frame, and smooths
-//! changes of speed. The player passes in the browser's time, so this module needs no clock of its own.
+//! The playback clock: measures the real time between animation frames, and smooths changes of speed. The
+//! player passes in the browser's time, so this module needs no clock of its own.
 
 /// The most real time that one animation frame can account for, in milliseconds.
 pub const STEP_MS_MAX: f64 = 100.0;
@@ -8,8 +8,8 @@ pub const STEP_MS_MAX: f64 = 100.0;
 /// time had passed.
 const HIDDEN_GAP_MS: f64 = 500.0;
 
-/// A change of speed takes this long, in milliseconds.
-const EASE_MS: f64 = 250.0;
+/// A rising speed takes this long to double, in milliseconds.
+const DOUBLING_MS: f64 = 80.0;
 
 /// The time and the speed of the last animation frame.
 #[derive(Debug, Default)]
@@ -19,20 +19,21 @@ pub struct PlaybackClock {
 }
 
 impl PlaybackClock {
-    /// Resets the clock after a pause, so that the next animation frame advances by zero.
-    pub fn reset(&mut self) {
-        *self = PlaybackClock::default();
+    /// The real milliseconds that the animation frame at `now_ms` accounts for.
+    pub fn tick(&mut self, now_ms: f64) -> f64 {
+        let gap_ms = self.last_ms.replace(now_ms).map_or(0.0, |last_ms| now_ms - last_ms);
+        if gap_ms > HIDDEN_GAP_MS { 0.0 } else { gap_ms.clamp(0.0, STEP_MS_MAX) }
     }
 
-    /// The simulated microseconds by which the run advances in the animation frame at `now_ms`. The
-    /// speed eases towards `target_speed`.
-    pub fn step_us(&mut self, now_ms: f64, target_speed: f64) -> i64 {
-        let gap_ms = self.last_ms.map_or(0.0, |last_ms| now_ms - last_ms);
-        self.last_ms = Some(now_ms);
-        let before = self.speed.unwrap_or(target_speed);
-        let speed = before + (target_speed - before) * (gap_ms / EASE_MS).clamp(0.0, 1.0);
-        self.speed = Some(speed);
-        if gap_ms > HIDDEN_GAP_MS { 0 } else { simulated_us(gap_ms.clamp(0.0, STEP_MS_MAX), speed) }
+    /// Returns the speed for this animation frame. It rises gradually, but drops at once, because the
+    /// event that it slows down for would otherwise be over.
+    pub fn ease_to(&mut self, target: f64, elapsed_ms: f64) -> f64 {
+        let limit = self.speed.map_or(target, |speed| speed * (elapsed_ms / DOUBLING_MS).exp2());
+        *self.speed.insert(target.min(limit))
+    }
+
+    pub fn speed(&self) -> Option<f64> {
+        self.speed
     }
 }
 
@@ -48,20 +49,17 @@ mod tests {
     #[test]
     fn clock_does_not_catch_up_after_gaps() {
         let mut clock = PlaybackClock::default();
-        assert_eq!(clock.step_us(1_000.0, 1.0), 0, "the first animation frame starts the count");
-        assert_eq!(clock.step_us(1_016.0, 1.0), 16_000);
-        assert_eq!(clock.step_us(1_216.0, 1.0), 100_000, "a slow frame makes up for 100 ms at most");
-        assert_eq!(clock.step_us(9_999.0, 10.0), 0, "a page that was away goes on from where it was");
-        clock.reset();
-        assert_eq!(clock.step_us(10_050.0, 1.0), 0);
-        assert_eq!(clock.step_us(10_040.0, 1.0), 0, "a clock that goes back takes no time back");
+        assert_eq!(clock.tick(1_000.0), 0.0, "the first animation frame starts the count");
+        assert_eq!(clock.tick(1_016.0), 16.0);
+        assert_eq!(clock.tick(1_216.0), 100.0, "a slow frame makes up for 100 ms at most");
+        assert_eq!(clock.tick(9_999.0), 0.0, "a page that was away goes on from where it was");
+        assert_eq!(clock.tick(9_990.0), 0.0, "a clock that goes back takes no time back");
     }
 
     #[test]
-    fn speed_changes_are_eased() {
+    fn speed_drops_at_once_and_rises_gradually() {
         let mut clock = PlaybackClock::default();
-        clock.step_us(0.0, 1.0);
-        let steps: Vec<i64> = (1..=5).map(|frame| clock.step_us(f64::from(frame) * 50.0, 0.2)).collect();
-        assert!(steps.is_sorted_by(|before, after| before > after) && steps[0] < 50_000, "{steps:?}");
+        let speeds = [1.0, 0.25, 1.0, 1.0, 1.0].map(|target| clock.ease_to(target, DOUBLING_MS));
+        assert_eq!(speeds, [1.0, 0.25, 0.5, 1.0, 1.0]);
     }
 }

@@ -9,7 +9,7 @@ use model::time::{Span, Time};
 use model::wire::Counterexample;
 use model::words::{Words, plain};
 
-use super::auto_speed::{GAME, auto_speed};
+use super::auto_speed::{BUSY, auto_speed};
 use crate::text::labels::args;
 use crate::text::promises::worst;
 
@@ -72,7 +72,7 @@ pub fn speed(counterexample: &Counterexample, frame: &Frame) -> f64 {
     let last = steps.clone().take_while(|at| *at <= now).last().unwrap_or_default();
     let next = steps.clone().find(|at| *at > now);
     if now < last + FAST_FORWARD_AFTER || next.is_some_and(|next| now + SLOW_DOWN_BEFORE >= next) {
-        return auto_speed(frame).max(GAME);
+        return auto_speed(frame).max(BUSY);
     }
     next.map_or(MIN_FAST_FORWARD_SPEED, |next| {
         MIN_FAST_FORWARD_SPEED.max(next.since(last).ms() as f64 / 1_000.0 / MAX_GAP_SECONDS)
@@ -101,6 +101,6 @@ mod tests {
             [1_000, 2_000, 69_000, 69_900].map(|ms| speed_at(ms) > MIN_FAST_FORWARD_SPEED),
             [false, true, true, false]
         );
-        assert_eq!(speed_at(71_000), GAME, "votes are in flight");
+        assert_eq!(speed_at(71_000), BUSY, "votes are in flight");
     }
 }

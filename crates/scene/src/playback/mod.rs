@@ -1,6 +1,7 @@
-//! Playback logic without a browser: the clock, the automatic speed, the time slider and counterexamples.
+//! Playback logic without a browser: the clock, automatic pacing, the time slider and counterexamples.
 
 pub mod auto_speed;
 pub mod clock;
 pub mod counterexample;
+pub mod pacer;
 pub mod slider;

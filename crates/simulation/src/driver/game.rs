@@ -50,7 +50,8 @@ impl Driver {
     }
 
     /// Advances to `to`, stopping early at the next decision point or ending. Returns whether it stopped
-    /// at one. With `stops_at_line`, it also goes no further than the time of the first new line.
+    /// at one. With `stops_at_line`, it also goes no further than the time of the first new line. A message
+    /// other than a heartbeat counts as one, because a vote, for example, is sent without a line.
     pub(super) fn play_to(&mut self, mut to: Time, stops_at_line: bool) -> bool {
         if self.game().is_none() && !stops_at_line {
             self.run_to(to);
@@ -60,8 +61,8 @@ impl Driver {
         loop {
             let output = self.next(to);
             let has_more = output.is_some();
-            if let Some(line) = output.flatten().filter(|_| stops_at_line) {
-                to = line.at;
+            if stops_at_line && output.is_some_and(|line| line.is_some() || self.has_just_sent()) {
+                to = self.run.sim.now();
             }
             if !has_more {
                 self.run_to(to);
@@ -75,6 +76,13 @@ impl Driver {
                 return false;
             }
         }
+    }
+
+    /// Whether a message other than a heartbeat was sent at the current time.
+    fn has_just_sent(&self) -> bool {
+        let flights = self.run.sim.network().flights().rev().map(|(_, flight)| flight);
+        let mut newest = flights.take_while(|flight| flight.sent == self.run.sim.now());
+        newest.any(|flight| !flight.info().kind.is_heartbeat())
     }
 
     pub(super) fn game_frame(&self) -> Option<frame::Game> {

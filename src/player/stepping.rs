@@ -1,0 +1,89 @@
+//! "Step forward" and "Step back". A step forward plays visibly up to the next line of the event list,
+//! while the run still counts as paused. Any other request completes it first, so requests keep their order.
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use leptos::prelude::*;
+
+use super::{Player, step_slide};
+use crate::browser::shared_run;
+use model::time::Time;
+use model::wire::ToWorker;
+use scene::playback::pacer::step_duration_ms;
+
+#[derive(Default)]
+pub struct Stepping {
+    /// The number of the step that is playing. It tells a late response from one that is still wanted.
+    playing: Cell<Option<u32>>,
+    started: Cell<u32>,
+    /// The steps forward since the run was opened, less the steps back.
+    position: Cell<u16>,
+}
+
+impl Player {
+    pub(super) fn step_position(&self) -> u16 {
+        self.stepping.position.get()
+    }
+
+    pub(super) fn step_forward(self: &Rc<Self>) {
+        let reduced_motion = self.store.settings.with_value(|settings| settings.reduced_motion);
+        if reduced_motion || self.playback.is_recording() {
+            return self.step_at_once(|| ());
+        }
+        self.pause();
+        self.stepping.position.update(|position| position.saturating_add(1));
+        self.stepping.started.update(|started| started + 1);
+        let number = Some(self.stepping.started.get());
+        self.stepping.playing.set(number);
+        let player = Rc::clone(self);
+        self.simulation.step_time(move |next| {
+            if player.stepping.playing.get() == number && !next.is_some_and(|at| player.glide_towards(at)) {
+                player.finish_step();
+            }
+        });
+    }
+
+    /// Steps forward without playing. `then` is called once the store has the new frame.
+    pub(super) fn step_at_once(self: &Rc<Self>, then: impl FnOnce() + 'static) {
+        self.pause();
+        self.stepping.position.update(|position| position.saturating_add(1));
+        self.send(ToWorker::Step, |_| then());
+    }
+
+    /// Plays until just before `at`, because later events can have the same time as the next line. Returns
+    /// false if there is nothing to play.
+    fn glide_towards(&self, at: Time) -> bool {
+        let duration_ms =
+            self.store.frame.with_untracked(|frame| Some(step_duration_ms(frame.as_ref()?, at)));
+        duration_ms.is_some_and(|duration_ms| self.playback.glide(Time::from_us(at.us() - 1), duration_ms))
+    }
+
+    /// Completes the step that is playing, if there is one.
+    pub(super) fn finish_step(self: &Rc<Self>) {
+        if self.stepping.playing.take().is_some() {
+            self.stop_animation();
+            self.send(ToWorker::Step, |_| ());
+        }
+    }
+
+    pub(super) fn step_back(self: &Rc<Self>) {
+        // A slide opens between two lines, and does not go back beyond that.
+        if self.step_position() <= 1 && step_slide::steps(self.store).is_some() {
+            return self.rewind_to_opening();
+        }
+        self.pause();
+        self.stepping.position.update(|position| position.saturating_sub(1));
+        self.send(ToWorker::Back, |_| ());
+    }
+
+    /// Opens the slide's run again, which also undoes the actions that the presenter has added.
+    pub(super) fn rewind_to_opening(self: &Rc<Self>) {
+        self.pause();
+        self.stepping.position.set(0);
+        match shared_run() {
+            Some(share) => self.open(share, |_| ()),
+            None => self.load(|_| ()),
+        }
+    }
+}
