@@ -1,4 +1,4 @@
-// The page for lecturers: copies a question for their slides, and puts questions together to a lecture.
+// The page for lecturers and "Raft, step by step": copies the code of a slide, and assembles slides into a lecture.
 (() => {
   'use strict';
   const html = document.documentElement;
@@ -17,6 +17,18 @@
   addEventListener('change', event => {
     if (event.target instanceof HTMLInputElement && event.target.closest('.shelf')) show();
   });
+  addEventListener('DOMContentLoaded', () => { if (chosen().length) show(); });
+
+  /**
+   * Reads an item of the parameter `deck`: a lesson's name, or `<steps>.<share string>`.
+   * @param {string} item
+   * @returns {{ page: string, parameters: string, steps?: string, share?: string }}
+   */
+  function slideOf(item) {
+    const [steps, share] = item.split('.');
+    if (!share) return { page: item, parameters: 'ask=1' };
+    return { page: 'sandbox', parameters: `embed=1&present=1&view=raft&steps=${steps}&s=${share}`, steps, share };
+  }
 
   /**
    * The page of a lesson, without parameters.
@@ -29,7 +41,7 @@
   }
 
   /**
-   * Copies a question in the form that the chosen program takes.
+   * Copies a slide in the form that the chosen program takes.
    * @param {HTMLButtonElement} button
    */
   async function copy(button) {
@@ -42,10 +54,13 @@
     } else {
       const snippets = JSON.parse(document.getElementById('snippets')?.textContent ?? '{}');
       const isCode = program.value !== 'address';
-      const [page, and] = [pageOf(card.id), isCode ? '&amp;' : '&'];
+      const slide = slideOf(card.querySelector('input')?.value ?? '');
+      const [page, and] = [pageOf(slide.page), isCode ? '&amp;' : '&'];
       const text = String(snippets[program.value])
         .replaceAll('PAGE?', () => page + (page.includes('?') ? and : '?'))
-        .replaceAll('TITLE', () => escaped(title));
+        .replaceAll('TITLE', () => escaped(title))
+        .replaceAll('=STEPS', `=${slide.steps}`)
+        .replaceAll('=SHARE', `=${slide.share}`);
       await copyText(text);
     }
     sayCopied(button);
@@ -142,17 +157,17 @@
     show();
   }
 
-  /** The chosen questions, in the order of the shelf. */
+  /** The chosen slides, in the order of the shelf. */
   function chosen() {
     return boxes().filter(box => box.checked).map(box => box.value);
   }
 
   /**
-   * The parameters of a lecture. The first question has its page; the address leads to the others.
-   * @param {string[]} lessons
+   * The parameters of a lecture. They open its first slide, and list all slides.
+   * @param {string[]} items
    */
-  function parameters(lessons) {
-    return `ask=1&deck=${lessons.join(',')}`;
+  function parameters(items) {
+    return `${slideOf(items[0] ?? '').parameters}&deck=${items.join(',')}`;
   }
 
   /** Says how long the lecture is, and lets it begin. */
@@ -165,7 +180,7 @@
       .replace('{minutes}', String(minutes.reduce((sum, next) => sum + next, 0)));
     says.closest('section')?.classList.toggle('ready', lessons.length > 0);
     document.getElementById('play-lecture')
-      ?.setAttribute('href', `../${lessons[0]}/?${parameters(lessons)}`);
+      ?.setAttribute('href', `../${slideOf(lessons[0] ?? '').page}/?${parameters(lessons)}`);
   }
 
   /**
@@ -179,7 +194,7 @@
       button.textContent = button.dataset.missing ?? '';
       return;
     }
-    const wanted = [...lessons, 'lecturers'].map(name => `${html.lang}/${name}/`);
+    const wanted = [...lessons.map(item => slideOf(item).page), 'lecturers'].map(name => `${html.lang}/${name}/`);
     const start = `?page=${wanted[0]}&${parameters(lessons)}`;
     const file = (await answer.text())
       .replace(/<template data-path="([\w/-]+)"[^]*?<\/template>\n/g,

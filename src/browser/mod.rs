@@ -18,7 +18,11 @@ pub fn shared_run() -> Option<String> {
     let location = window().location();
     // Links from the first releases have the run in the fragment.
     let mut parts = [location.hash(), location.search()].into_iter().flatten();
-    parts.find(|part| contains_shared_run(part))
+    let part = parts.find(|part| contains_shared_run(part))?;
+    // The worker opens the first run that it finds, and `deck` can list the runs of other slides.
+    let parameters =
+        part.split('&').filter(|parameter| !parameter.trim_start_matches('?').starts_with("deck="));
+    Some(parameters.collect::<Vec<_>>().join("&"))
 }
 
 pub fn fresh_seed() -> u32 {

@@ -7,6 +7,7 @@ use wasm_bindgen::JsCast;
 
 use super::buttons;
 use crate::browser::toggle_full_screen;
+use crate::player::step_slide;
 use crate::store::{Store, UiAction};
 use crate::widgets::focus::focus_server;
 use model::frame::Frame;
@@ -44,7 +45,7 @@ fn normalize_key(key: String, code: &str) -> String {
 
 /// Whether the focused element needs this key. Form fields and dialogs need every key; sliders and
 /// buttons need only those that move or press them.
-fn is_needed_by_target(event: &KeyboardEvent) -> bool {
+pub fn is_needed_by_target(event: &KeyboardEvent) -> bool {
     const MOVE: [&str; 8] =
         ["ArrowLeft", "ArrowRight", "ArrowUp", "ArrowDown", "Home", "End", "PageUp", "PageDown"];
     let key = event.key();
@@ -85,6 +86,8 @@ fn plain_shortcut(store: Store, key: &str) -> Shortcut {
         " " => action(play_pause_action(store)),
         "ArrowRight" => action(UiAction::Step),
         "ArrowLeft" => action(UiAction::Back),
+        "PageDown" if takes_page_keys(store) => action(UiAction::Step),
+        "PageUp" if takes_page_keys(store) => action(UiAction::Back),
         "Home" => action(UiAction::Seek(Time::ZERO)),
         "End" => Some(Box::new(move || go_to_end(store))),
         "+" | "=" => action(UiAction::SetSpeed(Some(next_speed(store.speed.get_untracked(), true)))),
@@ -101,6 +104,14 @@ fn plain_shortcut(store: Store, key: &str) -> Shortcut {
             Some(Box::new(move || focus_nth(store, index - 1)))
         }
     }
+}
+
+/// Whether PageDown and PageUp are shortcuts for stepping. On a slide they belong to the presenter's clicker.
+fn takes_page_keys(store: Store) -> bool {
+    let is_slide = store.is_in_deck.get_value()
+        || store.slide_step.with_untracked(Option::is_some)
+        || step_slide::steps(store).is_some();
+    !is_slide && untrack(|| store.shows_raft())
 }
 
 /// Seeks to the furthest time that has been simulated.

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use leptos::prelude::*;
 
 use super::Player;
-use super::question_slide;
+use super::{question_slide, step_slide};
 use crate::browser::history::push_run_entry;
 use crate::browser::page_config::{is_editor, is_embedded, is_home, set_attribute, show_run};
 use crate::browser::session_state::{self, SessionState};
@@ -16,6 +16,7 @@ use crate::store::hunt::HuntBudget;
 use crate::store::types::ChangedWord;
 use crate::store::types::SharedRun;
 use model::frame::Frame;
+use model::host::url_params::StageView;
 use model::time::Time;
 use model::wire::{Counterexample, Part, Start, ToWorker};
 use scene::rulebook::home_rule::WrongChoice;
@@ -43,8 +44,8 @@ impl Player {
         match action {
             UiAction::Play => self.play(),
             UiAction::Pause => self.pause(),
-            UiAction::Step => self.pause_and_request(ToWorker::Step),
-            UiAction::Back => self.pause_and_request(ToWorker::Back),
+            UiAction::Step => self.step_forward(),
+            UiAction::Back => self.step_back(),
             UiAction::NextKeyEvent => self.pause_and_request(ToWorker::NextKey),
             UiAction::PreviousKeyEvent => self.pause_and_request(ToWorker::PreviousKey),
             UiAction::Undo => self.pause_and_request(ToWorker::Undo),
@@ -55,6 +56,7 @@ impl Player {
             UiAction::ShowRecordedRun(run) => self.show_recorded_run(run),
             UiAction::ShowDisk(of) => self.send(ToWorker::Disk { of }, |_| ()),
             UiAction::SetSpeed(speed) => self.set_speed(speed),
+            UiAction::StartOver if step_slide::steps(self.store).is_some() => self.rewind_to_opening(),
             // A comparison, or a run in the editor, must keep its commands, so rewind it instead of
             // reloading it.
             UiAction::StartOver if is_editor() || self.store.comparison.with_untracked(Option::is_some) => {
@@ -85,8 +87,7 @@ impl Player {
                 start.part = Part::Challenge;
                 start.rules.clear();
             }),
-            UiAction::ShowTimeline(true) => self.refresh_history(),
-            UiAction::ShowTimeline(false) => self.store.history.set(None),
+            UiAction::ShowView(view) => self.show_view(view),
             UiAction::GoToSlideStep(step) => question_slide::show(self, step, || ()),
             UiAction::Share => self.open_share_dialog(),
             UiAction::ShareCounterexample(counterexample) => {
@@ -112,6 +113,15 @@ impl Player {
             true => player.play(),
             false => player.skip_to_next_command(),
         });
+    }
+
+    fn show_view(self: &Rc<Self>, view: StageView) {
+        self.store.view.set(view);
+        // A recording shows its timeline below either picture.
+        match view == StageView::Timeline || !self.store.abilities().act {
+            true => self.refresh_history(),
+            false => self.store.history.set(None),
+        }
     }
 
     /// Switches to another run of the recording. The timeline is rebuilt, so that it opens at that run's
@@ -225,6 +235,7 @@ impl Player {
     /// always resumes it.
     fn make_move(self: &Rc<Self>, name: String) {
         let (player, always_resumes) = (Rc::clone(self), name == "go");
+        self.playback.on_action();
         // Dismiss any hint that is still showing.
         self.store.notice.set(None);
         self.send(ToWorker::Choose { name }, move |_| match always_resumes {
@@ -240,6 +251,7 @@ impl Player {
 
     fn send_command(self: &Rc<Self>, request: ToWorker) {
         let store = self.store;
+        self.playback.on_action();
         // Embedded pages, shared runs and pages with reduced motion start paused. Start playback after
         // the first action there, and after any action in a game, so that the user sees its effect.
         let reduced_motion = store.settings.with_value(|settings| settings.reduced_motion);

@@ -12,8 +12,8 @@ use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;
 use web_sys::{HtmlElement, KeyboardEvent, PointerEvent, Window};
 
-use super::Player;
 use super::question_slide::{is_silent_deck, needs_clicker, take_clicker};
+use super::{Player, step_slide};
 use crate::browser::page_config::set_attribute;
 use crate::browser::start_script;
 use crate::store::Store;
@@ -33,8 +33,6 @@ struct Host {
     parent: Window,
     store: Store,
     player: Rc<Player>,
-    /// Whether the host is a slide deck, according to the URL or to a message that only decks send.
-    is_slide_deck: Cell<bool>,
     /// True until the host starts or stops playback with a slide signal, or sends a command that pauses.
     is_silent: Cell<bool>,
 }
@@ -42,13 +40,8 @@ struct Host {
 /// Starts listening to the host and sends it the `ready` message. Call this once the page is ready.
 pub fn connect(store: Store, player: Rc<Player>, parent: Window) {
     let slides = store.settings.with_value(|settings| settings.slides);
-    let host = Rc::new(Host {
-        parent,
-        store,
-        player,
-        is_slide_deck: Cell::new(slides == Some(true)),
-        is_silent: Cell::new(true),
-    });
+    store.is_in_deck.set_value(slides == Some(true));
+    let host = Rc::new(Host { parent, store, player, is_silent: Cell::new(true) });
     host.report_events();
     host.report_goal();
     host.return_focus_after_input();
@@ -82,7 +75,7 @@ impl Host {
     fn on_slide_signal(&self, text: &str) {
         let Some(signal) = SlideSignal::of(text) else { return };
         let configured = self.store.settings.with_value(|settings| settings.slides);
-        self.is_slide_deck.set(configured.unwrap_or(true));
+        self.store.is_in_deck.set_value(configured.unwrap_or(true));
         let was_silent = self.is_silent.replace(false);
         match signal {
             SlideSignal::Start => {
@@ -94,7 +87,7 @@ impl Host {
             }
             SlideSignal::Stop => {
                 self.player.pause();
-                if self.is_slide_deck.get() {
+                if self.store.is_in_deck.get_value() {
                     self.release_focus();
                 }
             }
@@ -255,7 +248,7 @@ impl Host {
         let clicked = move |event: PointerEvent| {
             was_pointed.set(is_pointer_click(&event));
             let host = Rc::clone(&host);
-            if host.is_slide_deck.get() && is_pointer_click(&event) {
+            if host.store.is_in_deck.get_value() && is_pointer_click(&event) {
                 // The click may close a menu, so check only after it has been handled.
                 set_timeout(
                     move || {
@@ -270,13 +263,15 @@ impl Host {
         window_event_listener_untyped("click", move |event| clicked(event.unchecked_into()));
         let (host, was_pointed) = (Rc::clone(self), Rc::clone(&pointed));
         window_event_listener(leptos::ev::change, move |_| {
-            if host.is_slide_deck.get() && was_pointed.get() && !needs_clicker(host.store) {
+            if host.store.is_in_deck.get_value() && was_pointed.get() && !needs_clicker(host.store) {
                 host.release_focus();
             }
         });
         let host = Rc::clone(self);
         Effect::new(move |_| {
-            if host.store.slide_step.get().is_some() && host.is_slide_deck.get() && !needs_clicker(host.store)
+            if host.store.slide_step.get().is_some()
+                && host.store.is_in_deck.get_value()
+                && !needs_clicker(host.store)
             {
                 host.release_focus();
             }
@@ -289,11 +284,11 @@ impl Host {
     }
 
     fn on_key(&self, event: &KeyboardEvent) {
-        match event.key().as_str() {
-            _ if event.default_prevented() => {}
-            "Escape" => self.release_focus(),
-            "PageDown" if self.is_slide_deck.get() => self.forward_clicker_key("next"),
-            "PageUp" if self.is_slide_deck.get() => self.forward_clicker_key("prev"),
+        match step_slide::direction(self.store, event) {
+            Some(is_forward) if self.store.is_in_deck.get_value() => {
+                self.forward_clicker_key(if is_forward { "next" } else { "prev" })
+            }
+            None if event.key() == "Escape" && !event.default_prevented() => self.release_focus(),
             _ => {}
         }
     }
@@ -308,7 +303,7 @@ impl Host {
     }
 
     /// Whether the page must keep the focus. An open menu, dialog or select needs the keyboard, and so
-    /// does a text field. A question slide needs the clicker.
+    /// does a text field. A slide with a question or with steps needs the clicker.
     fn needs_keys(&self) -> bool {
         let open = "[role=menu], dialog[open], select:focus, input:not([type=range], [type=checkbox]):focus";
         document().query_selector(open).is_ok_and(|found| found.is_some()) || needs_clicker(self.store)

@@ -6,10 +6,14 @@
 //! worker.
 
 mod actions;
+mod deck;
 pub mod host;
 mod playback;
 pub mod question_slide;
 mod simulation_client;
+pub mod step_pictures;
+pub mod step_slide;
+mod stepping;
 pub mod visibility;
 
 use std::cell::{Cell, RefCell};
@@ -34,6 +38,7 @@ use model::wire::{
 use playback::Playback;
 use scene::editor::annotations::error_message;
 use simulation_client::{Advanced, OpenError, SimulationClient};
+use stepping::Stepping;
 
 /// The page keeps only the newest lines of the event list.
 const LINES_MAX: usize = 1_000;
@@ -48,6 +53,7 @@ pub struct Player {
     store: Store,
     simulation: SimulationClient,
     playback: Playback,
+    stepping: Stepping,
     start: RefCell<Start>,
     /// The user's own run in saved-file format, kept while the home page shows a counterexample.
     own_run: RefCell<Option<String>>,
@@ -73,6 +79,7 @@ impl Player {
             store,
             simulation: SimulationClient::new(worker),
             playback: Playback::new(store),
+            stepping: Stepping::default(),
             start: RefCell::new(start),
             own_run: RefCell::default(),
             opened_at: Cell::default(),
@@ -171,6 +178,7 @@ impl Player {
         share: String,
         then: impl FnOnce(Result<&FrameReply, String>) + 'static,
     ) {
+        self.finish_step();
         let player = Rc::clone(self);
         self.simulation.open(&ToWorker::Open { share }, move |result| match result {
             Ok(opened) => {
@@ -222,6 +230,7 @@ impl Player {
         then: T,
         otherwise: impl FnOnce(T) + 'static,
     ) {
+        self.finish_step();
         let player = Rc::clone(self);
         let is_file = matches!(request, ToWorker::OpenFile { .. });
         self.simulation.open(request, move |result| match result {
@@ -266,6 +275,7 @@ impl Player {
     /// Sends a request that is answered by `FrameReply`. Shows the frame in the answer, then calls
     /// `then`.
     pub fn send(self: &Rc<Self>, request: ToWorker, then: impl FnOnce(&FrameReply) + 'static) {
+        self.finish_step();
         let player = Rc::clone(self);
         let is_new_run = matches!(request, ToWorker::Load(_) | ToWorker::Recorded { .. });
         self.simulation.send(&request, move |done| {
@@ -284,6 +294,7 @@ impl Player {
         before: Option<Counterexample>,
         then: impl FnOnce(Result<Option<Violation>, CodeError>) + 'static,
     ) {
+        self.finish_step();
         let player = Rc::clone(self);
         self.simulation.run_user_code(code, before, move |result| match result {
             Ok((violation, done)) => {
@@ -330,15 +341,18 @@ impl Player {
         if self.store.slide_step.get_untracked() == Some(Step::Question) {
             return;
         }
+        self.finish_step();
         self.store.playing.set(true);
         self.playback.start();
     }
 
-    /// Starts playback, unless the lesson's game is waiting for a move or has ended.
+    /// Starts playback, unless the lesson's game is waiting for a move or has ended, or a slide is waiting for
+    /// the clicker.
     pub fn play_unless_waiting(self: &Rc<Self>) {
         let waits =
             |frame: &Frame| frame.game.as_ref().is_some_and(|game| game.waits || game.ending.is_some());
-        if !self.store.frame.with_untracked(|frame| frame.as_ref().is_some_and(waits)) {
+        let game_waits = self.store.frame.with_untracked(|frame| frame.as_ref().is_some_and(waits));
+        if !game_waits && step_slide::steps(self.store).is_none() {
             self.play();
         }
     }
@@ -356,6 +370,7 @@ impl Player {
 
     pub fn pause(self: &Rc<Self>) {
         self.store.playing.set(false);
+        self.finish_step();
         self.stop_animation();
     }
 
@@ -366,7 +381,11 @@ impl Player {
 
     pub fn set_visible(self: &Rc<Self>, visible: bool) {
         self.playback.set_visible(visible);
-        if visible { self.playback.start() } else { self.stop_animation() }
+        if visible {
+            return self.playback.start();
+        }
+        self.finish_step();
+        self.stop_animation();
     }
 
     /// Calls `listener` with each batch of new lines for the event list.
@@ -442,7 +461,11 @@ impl Player {
     }
 
     fn on_animation_frame(self: &Rc<Self>, now_ms: f64) {
-        let Some(to) = self.playback.tick(now_ms) else { return };
+        let to = self.playback.tick(now_ms);
+        if self.playback.has_glide_ended() {
+            return self.finish_step();
+        }
+        let Some(to) = to else { return };
         if self.simulation.is_idle() {
             self.advance(to, now_ms);
             if now_ms - self.marks_ms.get() >= self.marks_interval_ms() {
@@ -461,8 +484,18 @@ impl Player {
 
     fn advance(self: &Rc<Self>, to: Time, now_ms: f64) {
         let player = Rc::clone(self);
-        self.simulation.advance(to, move |result| match result {
-            Advanced::Frame(frame) => player.show(frame),
+        let request = match self.playback.needs_every_line() {
+            true => ToWorker::AdvanceToLine { to },
+            false => ToWorker::Advance { to },
+        };
+        self.simulation.advance(&request, move |result| match result {
+            Advanced::Frame(frame) => {
+                let stopped_early = frame.at < to;
+                player.show(frame);
+                if stopped_early {
+                    player.playback.sync_clock();
+                }
+            }
             Advanced::Unchanged { at } => {
                 player.playback.on_unchanged(at, now_ms);
                 // Pause at the end of a recording. A simulation has no end.

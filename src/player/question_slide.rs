@@ -6,10 +6,10 @@ use std::rc::Rc;
 use std::time::Duration;
 
 use leptos::prelude::*;
-use leptos::web_sys::{Element, KeyboardEvent, Url};
+use leptos::web_sys::{Element, KeyboardEvent};
 use wasm_bindgen::JsCast;
 
-use super::Player;
+use super::{Player, deck, step_slide};
 use crate::browser::page_config::{attribute, is_framed, set_attribute};
 use crate::browser::{mount, shared_run};
 use crate::initial_start;
@@ -18,8 +18,6 @@ use crate::store::types::Step;
 use crate::store::{Store, UiAction};
 use crate::widgets::{BigButton, frame_memo};
 use model::frame::Frame;
-use model::host::url_params::DeckSlide;
-use model::lesson::LessonId;
 use model::time::Time;
 use model::wire::ToWorker;
 use model::words::plain;
@@ -176,55 +174,12 @@ fn steps() -> Vec<Step> {
 /// Goes to the next or previous step, continuing into the adjacent question. Returns false at either end
 /// of the lecture.
 fn navigate(store: Store, is_forward: bool) -> bool {
-    let steps = steps();
-    let here =
-        steps.iter().position(|step| store.slide_step.get_untracked() == Some(*step)).unwrap_or_default();
-    match (adjacent(&steps, here, is_forward), adjacent_lesson(store, is_forward)) {
-        (Some(step), _) => store.dispatch(UiAction::GoToSlideStep(step)),
-        (None, Some(lesson)) => {
-            // A page without a fix opens at its answer instead.
-            let url = lesson_url(lesson, if is_forward { Step::Question } else { Step::Fix });
-            return url.is_some_and(|url| window().location().assign(&url).is_ok());
-        }
-        (None, None) => return false,
+    let here = store.slide_step.get_untracked().filter(|step| steps().contains(step));
+    match deck::adjacent(&steps(), &here.unwrap_or(Step::Question), is_forward) {
+        Some(step) => store.dispatch(UiAction::GoToSlideStep(step)),
+        None => return deck::turn(store, is_forward),
     }
     true
-}
-
-fn adjacent<T: Clone>(all: &[T], here: usize, is_forward: bool) -> Option<T> {
-    let there = if is_forward { here.checked_add(1) } else { here.checked_sub(1) };
-    all.get(there?).cloned()
-}
-
-/// The next or the previous question of the lecture.
-fn adjacent_lesson(store: Store, is_forward: bool) -> Option<LessonId> {
-    store.settings.with_value(|settings| {
-        let here = DeckSlide::Question(settings.lesson?);
-        let here = settings.deck.iter().position(|slide| *slide == here)?;
-        match adjacent(&settings.deck, here, is_forward)? {
-            DeckSlide::Question(lesson) => Some(lesson),
-            DeckSlide::Run { .. } => None,
-        }
-    })
-}
-
-/// The current URL, changed to another lesson and step. In the single-file build, the `page` parameter
-/// selects the lesson.
-fn lesson_url(lesson: LessonId, step: Step) -> Option<String> {
-    let here = Url::new(&window().location().href().ok()?).ok()?;
-    let there = match here.search_params().has("page") {
-        true => here,
-        false => {
-            let there = Url::new_with_base(&format!("../{lesson}/"), &here.href()).ok()?;
-            there.set_search(&here.search());
-            there
-        }
-    };
-    if there.search_params().has("page") {
-        there.search_params().set("page", &format!("{}/{lesson}/", attribute("lang")?));
-    }
-    there.search_params().set("step", step.name());
-    Some(there.href())
 }
 
 /// Whether the host is a deck that never reports the current slide, such as Slidev or Marp. Our snippets
@@ -235,10 +190,11 @@ pub fn is_silent_deck(store: Store) -> bool {
 
 /// Whether this iframe must keep the focus to receive the clicker's keys. A deck that reports its slides
 /// also accepts forwarded keys, so the iframe can keep the focus throughout. Other decks must get it
-/// back at the last step.
+/// back at the last step of a question.
 pub fn needs_clicker(store: Store) -> bool {
     let is_last = |step| steps().last() == Some(&step);
-    store.slide_step.get_untracked().is_some_and(|step| !is_silent_deck(store) || !is_last(step))
+    step_slide::steps(store).is_some()
+        || store.slide_step.get_untracked().is_some_and(|step| !is_silent_deck(store) || !is_last(step))
 }
 
 /// Takes the focus if the clicker is needed here. Does nothing in a speaker view, where the deck is
@@ -293,6 +249,6 @@ pub fn Fix(store: Store) -> impl IntoView {
 #[component]
 fn NextQuestion(store: Store) -> impl IntoView {
     let press = next_step_callback(store);
-    adjacent_lesson(store, true)
+    deck::adjacent_slide(store, true)
         .map(|_| view! { <BigButton id="answer".to_string() icon="" name=store.text("slide.next") press/> })
 }

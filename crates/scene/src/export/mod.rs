@@ -2,3 +2,4 @@
 
 pub mod poster;
 pub mod svg;
+pub mod zip;

@@ -146,10 +146,21 @@ pub fn question_list(
     let cards = cards.collect::<Result<Vec<Html>>>()?;
     Ok(Html::concat([
         heading(words),
+        step_by_step_link(words),
         Html::element("ul", &[("class", "shelf")], Html::concat(cards)),
         lecture(words),
-        Html::json_script("snippets", &snippets()),
+        snippets(&EmbedCode {
+            parameters: vec![("ask".to_string(), "1".to_string())],
+            ..EmbedCode::new("PAGE".to_string(), "TITLE".to_string())
+        }),
     ]))
+}
+
+fn step_by_step_link(words: &Words) -> Html {
+    let link =
+        Html::element("a", &[("href", "../step-by-step/")], Html::text(words.text("step-by-step.link")));
+    let intro = Html::text(&format!("{} ", words.text("lecturers.step-by-step")));
+    Html::element("p", &[], Html::concat([intro, link]))
 }
 
 /// The heading, with a drop-down list of presentation software: "Copy a question. Paste it into
@@ -157,28 +168,30 @@ pub fn question_list(
 fn heading(words: &Words) -> Html {
     let text = words.text("lecturers.heading");
     let (before, after) = text.split_once("{program}").unwrap_or((text, ""));
-    let option = |(name, format): (&str, EmbedTarget)| {
-        Html::element("option", &[("value", format.name())], Html::text(name))
-    };
-    let options =
-        PRESENTATION_APPS.into_iter().chain([(words.text("lecturers.anything"), EmbedTarget::Address)]);
-    let program = [("id", "program"), ("class", "gold"), ("aria-label", words.text("lecturers.program"))];
-    let program = Html::element("select", &program, Html::concat(options.map(option)));
+    let program = program_select(words, |_| true);
     // Keep a Korean particle on the same line as the drop-down list that it follows.
     let (ending, after) = after.split_at(after.find(' ').unwrap_or(after.len()));
     let program = Html::element("span", &[("class", "one")], Html::concat([program, Html::text(ending)]));
     Html::element("h1", &[("id", "heading")], Html::concat([Html::text(before), program, Html::text(after)]))
 }
 
-/// The embed code for each format, as JSON. `lecturers.js` replaces the placeholders with the page's URL
-/// and the question.
-fn snippets() -> String {
-    let code = EmbedCode {
-        parameters: vec![("ask".to_string(), "1".to_string())],
-        ..EmbedCode::new("PAGE".to_string(), "TITLE".to_string())
+/// The drop-down list of presentation software.
+pub fn program_select(words: &Words, is_offered: fn(EmbedTarget) -> bool) -> Html {
+    let option = |(name, format): (&str, EmbedTarget)| {
+        Html::element("option", &[("value", format.name())], Html::text(name))
     };
+    let options =
+        PRESENTATION_APPS.into_iter().chain([(words.text("lecturers.anything"), EmbedTarget::Address)]);
+    let options = options.filter(|(_, format)| is_offered(*format));
+    let program = [("id", "program"), ("class", "gold"), ("aria-label", words.text("lecturers.program"))];
+    Html::element("select", &program, Html::concat(options.map(option)))
+}
+
+/// The embed code for each format, as JSON. `lecturers.js` replaces the placeholders in it, such as `PAGE`,
+/// with the values of a slide.
+pub fn snippets(code: &EmbedCode) -> Html {
     let codes = EmbedTarget::ALL.map(|format| (format.name().to_string(), code.slide(format).into()));
-    serde_json::Value::Object(codes.into_iter().collect()).to_string()
+    Html::json_script("snippets", &serde_json::Value::Object(codes.into_iter().collect()).to_string())
 }
 
 /// The controls that assemble questions into a lecture, and play, save or print it.

@@ -10,8 +10,9 @@ use model::words::{Args, Words, grouped, plain};
 use simulation::promise::Promises;
 
 use super::heading;
+use super::principles;
 use super::slides::{self, ClassQuestion};
-use super::{homework, incidents};
+use super::{homework, incidents, step_by_step};
 use crate::html::Html;
 use crate::routes::{PageKind, Route};
 
@@ -64,14 +65,15 @@ impl TextPage<'_> {
         let parts = match kind {
             PageKind::Incidents => incidents::cards(self.words)?,
             PageKind::Bug(bug) => incidents::bug_page(bug, self.words),
+            PageKind::StepByStep => self.step_by_step()?,
             PageKind::Gallery => self.gallery(),
-            PageKind::Glossary => self.glossary(),
+            PageKind::Glossary => Html::concat([self.glossary(), principles::section(self.words)]),
             PageKind::Evidence => self.evidence()?,
             _ => self.lecturers()?,
         };
         // The lecturers' page renders its own heading, which contains a drop-down list.
         let heading = if kind == PageKind::Lecturers { Html::default() } else { heading(self.words, kind) };
-        let is_wide = matches!(kind, PageKind::Incidents | PageKind::Lecturers);
+        let is_wide = matches!(kind, PageKind::Incidents | PageKind::Lecturers | PageKind::StepByStep);
         let class = if is_wide { "text wide" } else { "text" };
         Ok(Html::element("main", &[("class", class)], Html::concat([heading, parts])))
     }
@@ -117,6 +119,11 @@ impl TextPage<'_> {
             self.h2("lecturers.privacy"),
             self.p("lecturers.privacy-text"),
         ]))
+    }
+
+    fn step_by_step(&self) -> Result<Html> {
+        let slides = step_by_step::slide_list(self.words)?;
+        Ok(Html::concat([slides, self.h2("lecturers.slides"), self.list("step-by-step.tip")]))
     }
 
     /// The promises, the checks behind them with their figures, and the limits of these checks.

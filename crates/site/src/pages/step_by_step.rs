@@ -1,0 +1,224 @@
+//! Generates the page "Raft, step by step". Each of its slides is a script in `crates/site/slides/`, which
+//! the sandbox shows in the Raft view.
+
+use anyhow::{Context, Result, anyhow, ensure};
+use model::frame::{EventKind, Frame};
+use model::host::embed_code::{EmbedCode, EmbedTarget};
+use model::host::url_params::StageView;
+use model::wire::{Start, ToWorker};
+use model::words::{Words, plain};
+use scene::raft_view;
+use scene::text::labels::args;
+use simulation::driver::Driver;
+use simulation::script::Script;
+use simulation::share::{self, SharedRun};
+use simulation::sim::ENGINE;
+
+use super::slides::{program_select, snippets};
+use crate::html::Html;
+use crate::stills;
+
+/// The name and the script of each slide, and the kind of step that its card shows, in the order of a lecture.
+const SCRIPTS: [(&str, &str, EventKind); 7] = [
+    ("election", include_str!("../../slides/election.txt"), EventKind::RefusesVote),
+    ("split-vote", include_str!("../../slides/split-vote.txt"), EventKind::RefusesVote),
+    ("replication", include_str!("../../slides/replication.txt"), EventKind::Commits),
+    ("log-repair", include_str!("../../slides/log-repair.txt"), EventKind::Truncates),
+    ("figure-8", include_str!("../../slides/figure-8.txt"), EventKind::Truncates),
+    ("retry", include_str!("../../slides/retry.txt"), EventKind::AnswersFromCache),
+    ("snapshot", include_str!("../../slides/snapshot.txt"), EventKind::SendsSnapshot),
+];
+
+/// The comment in a script at which the slide opens. The slide ends where the script ends.
+const BEGINNING: &str = "# The slide begins here.";
+
+struct StepSlide {
+    name: &'static str,
+    share: String,
+    /// The first picture, and the one after each step.
+    frames: Vec<Frame>,
+}
+
+impl StepSlide {
+    fn play(name: &'static str, script: &str) -> Result<StepSlide> {
+        let run = |text: &str| {
+            Script::read(text).map(|script| script.run()).map_err(|why| anyhow!("{name}: {why}"))
+        };
+        let (prelude, _) =
+            script.split_once(BEGINNING).with_context(|| format!("{name} lacks `{BEGINNING}`"))?;
+        let whole = run(script)?;
+        let end = whole.at;
+        let start = Start { at: run(prelude)?.at, ..whole };
+        let mut driver = Driver::new();
+        let mut frames = vec![stills::frame(&mut driver, ToWorker::Load(start.clone()))?];
+        loop {
+            let frame = stills::frame(&mut driver, ToWorker::Step)?;
+            if frame.at > end {
+                break;
+            }
+            frames.push(frame);
+        }
+        ensure!(frames.len() > 1, "nothing happens on the slide {name}");
+        let share = share::encode(&SharedRun { engine: ENGINE, start });
+        Ok(StepSlide {
+            name,
+            share: share.with_context(|| format!("{name} is too long for a link"))?,
+            frames,
+        })
+    }
+
+    fn steps(&self) -> usize {
+        self.frames.len() - 1
+    }
+
+    fn card(&self, key_step: EventKind, words: &Words) -> Result<Html> {
+        let text_of = |key: &str| Html::text(words.text(key));
+        let own = |part: &str| text_of(&format!("step-by-step.{}.{part}", self.name));
+        let url = embed_code("../sandbox/", &self.steps().to_string(), &self.share).url(EmbedTarget::Address);
+        let count = words.fill("step-by-step.steps", &args([("count", plain(self.steps()))]));
+        let about =
+            [Html::text(&format!("{count} · ")), own("section"), Html::element("span", &[], own("about"))];
+        let is_key_step = |frame: &&Frame| frame.lines.last().is_some_and(|line| line.kind == key_step);
+        let frame = self.frames[1..].iter().find(is_key_step);
+        let frame = frame.with_context(|| format!("the slide {} has no step `{key_step}`", self.name))?;
+        let picture = Html::raw(raft_view::still(frame, words));
+        let picture_link =
+            [("class", "key-step"), ("href", &url), ("tabindex", "-1"), ("aria-hidden", "true")];
+        let pictures = [("class", "pictures-link live"), ("href", &format!("{url}&pictures=1"))];
+        let deck_item = format!("{}.{}", self.steps(), self.share);
+        let choose = Html::void("input", &[("type", "checkbox"), ("value", &deck_item), ("checked", "")]);
+        let copy = [("type", "button"), ("class", "copy live"), ("data-copied", words.text("share.copied"))];
+        let content = Html::concat([
+            Html::element("h2", &[], Html::element("a", &[("href", &url)], own("title"))),
+            Html::element("a", &picture_link, picture),
+            Html::element("p", &[("class", "about")], Html::concat(about)),
+            Html::element("a", &pictures, text_of("step-by-step.pictures")),
+            Html::element("label", &[("class", "live")], Html::concat([choose, text_of("lecturers.choose")])),
+            Html::element("button", &copy, text_of("step-by-step.copy")),
+        ]);
+        Ok(Html::element("li", &[("id", self.name)], content))
+    }
+}
+
+fn embed_code(page: &str, steps: &str, share: &str) -> EmbedCode {
+    let parameters = [("present", "1"), ("view", StageView::Raft.name()), ("steps", steps)];
+    EmbedCode {
+        parameters: parameters.map(|(name, value)| (name.to_string(), value.to_string())).into(),
+        share: Some(share.to_string()),
+        ..EmbedCode::new(page.to_string(), "TITLE".to_string())
+    }
+}
+
+/// A card for each slide, and the controls that play or save the chosen ones as a lecture.
+pub fn slide_list(words: &Words) -> Result<Html> {
+    let cards = SCRIPTS
+        .into_iter()
+        .map(|(name, script, key_step)| StepSlide::play(name, script)?.card(key_step, words));
+    let cards = cards.collect::<Result<Vec<Html>>>()?;
+    let text_of = |key: &str| Html::text(words.text(key));
+    // Each card has its own link for programs that show only pictures.
+    let program =
+        [text_of("step-by-step.code-for"), program_select(words, |target| target != EmbedTarget::Office)];
+    let missing = ("data-missing", words.text("card.missing"));
+    let save = [("type", "button"), ("id", "save-lecture"), ("class", "big"), missing];
+    let lecture = Html::concat([
+        Html::element("h2", &[], text_of("lecturers.lecture")),
+        Html::element("output", &[("data-says", words.text("step-by-step.chosen"))], Html::default()),
+        Html::element("a", &[("id", "play-lecture"), ("class", "big")], text_of("lecturers.play")),
+        Html::element("button", &save, text_of("lecturers.save")),
+    ]);
+    Ok(Html::concat([
+        Html::element("p", &[("class", "code-for live")], Html::concat(program)),
+        Html::element("ul", &[("class", "shelf steps")], Html::concat(cards)),
+        Html::element("section", &[("class", "lecture live")], lecture),
+        snippets(&embed_code("PAGE", "STEPS", "SHARE")),
+    ]))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use model::frame::{Role, Server, Verdict};
+
+    fn frames(name: &str) -> Vec<Frame> {
+        let (name, script, _) = SCRIPTS.into_iter().find(|(known, ..)| *known == name).unwrap();
+        StepSlide::play(name, script).unwrap().frames
+    }
+
+    /// Asserts that the steps contain these kinds of lines in this order, and end with the last of them.
+    fn assert_steps(frames: &[Frame], expected: &[EventKind]) {
+        let kinds: Vec<EventKind> =
+            frames[1..].iter().map(|frame| frame.lines.last().unwrap().kind).collect();
+        let mut rest = kinds.iter();
+        assert!(expected.iter().all(|kind| rest.any(|found| found == kind)), "{kinds:?}");
+        assert_eq!(kinds.last(), expected.last());
+    }
+
+    fn terms(server: &Server) -> Vec<u64> {
+        server.log.iter().map(|entry| entry.generation).collect()
+    }
+
+    #[test]
+    fn every_slide_is_short_and_keeps_every_promise() {
+        for (name, ..) in SCRIPTS {
+            let frames = frames(name);
+            assert!(frames.len() <= 30, "{name} has {} pictures", frames.len());
+            let last = frames.last().unwrap();
+            assert!(scene::rulebook::follows_the_paper(last), "{name}");
+            assert!(last.promises.iter().all(|promise| promise.verdict != Verdict::Broken), "{name}");
+        }
+    }
+
+    #[test]
+    fn the_election_has_a_refusal_and_a_winner() {
+        use EventKind::{Campaigns, Leads, RefusesVote, Votes};
+        assert_steps(&frames("election"), &[Campaigns, RefusesVote, Votes, Votes, Leads]);
+    }
+
+    #[test]
+    fn the_split_vote_has_two_candidates_with_two_votes_each() {
+        let frames = frames("split-vote");
+        let has_two = |server: &&Server| server.role == Role::Candidate && server.votes.len() == 2;
+        assert!(frames.iter().any(|frame| frame.servers.iter().filter(has_two).count() == 2));
+        let servers = frames.iter().flat_map(|frame| &frame.servers);
+        let led: Vec<u64> =
+            servers.filter(|server| server.role == Role::Leader).map(|server| server.generation).collect();
+        assert_eq!(led, [3], "nobody wins term 2");
+    }
+
+    #[test]
+    fn replication_goes_from_the_request_to_the_followers_commit() {
+        use EventKind::{Appends, Buy, Commits, Learns, LearnsMark};
+        assert_steps(&frames("replication"), &[Buy, Appends, Appends, Commits, Learns, LearnsMark]);
+    }
+
+    #[test]
+    fn log_repair_makes_seven_different_logs_equal() {
+        let frames = frames("log-repair");
+        let logs = |frame: &Frame| frame.servers.iter().map(terms).collect::<std::collections::BTreeSet<_>>();
+        assert_eq!(logs(&frames[0]).len(), 7);
+        assert_eq!(logs(frames.last().unwrap()), [vec![1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8]].into());
+    }
+
+    #[test]
+    fn figure_8_replaces_an_entry_that_a_majority_had() {
+        let frames = frames("figure-8");
+        let has_it = |server: &&Server| server.durable_index >= 4 && terms(server)[3] == 1;
+        let copies: Vec<usize> =
+            frames.iter().map(|frame| frame.servers.iter().filter(has_it).count()).collect();
+        assert_eq!((copies[0], copies.iter().max(), copies.last()), (2, Some(&3), Some(&1)));
+        assert!(frames.iter().flat_map(|frame| &frame.servers).all(|server| server.high_water_mark < 4));
+    }
+
+    #[test]
+    fn the_next_leader_answers_the_retry_from_its_cache() {
+        use EventKind::{AnswersFromCache, Commits, Crash, Leads, Learns, Lost, TriesAgain};
+        assert_steps(&frames("retry"), &[Commits, Lost, Crash, Leads, TriesAgain, AnswersFromCache, Learns]);
+    }
+
+    #[test]
+    fn a_follower_gets_a_snapshot_and_then_entries() {
+        use EventKind::{Appends, InstallsSnapshot, RefusesAppend, SendsSnapshot};
+        assert_steps(&frames("snapshot"), &[RefusesAppend, SendsSnapshot, InstallsSnapshot, Appends]);
+    }
+}

@@ -1,0 +1,84 @@
+// "Raft, step by step": slides that a presenter's clicker advances by one decision at a time.
+import { readFile } from 'node:fs/promises';
+import { pathToFileURL } from 'node:url';
+import { HOSTS, SITE } from '../support/addresses.mjs';
+import { test, expect } from '../support/test.mjs';
+
+/** The headline of a slide, which holds the rule line. */
+const decision = slide => slide.getByRole('status');
+
+/** Presses a key once for each step of the slide. */
+async function pressThrough(page, key, slide) {
+  const steps = Number(new URL(slide.url()).searchParams.get('steps'));
+  for (let step = 0; step < steps; step++) await page.keyboard.press(key);
+}
+
+async function download(page, control, name) {
+  const saving = page.waitForEvent('download');
+  await control.click();
+  const file = test.info().outputPath(name);
+  await (await saving).saveAs(file);
+  return file;
+}
+
+test('in a reveal.js deck, the clicker plays every step and then turns the slide', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.goto('en/step-by-step/');
+  await page.locator('#election').getByRole('button', { name: 'Copy code' }).click();
+  await expect(page.getByRole('button', { name: 'Copied' })).toBeVisible();
+  const slide = await page.evaluate(() => navigator.clipboard.readText());
+  await page.goto(`${HOSTS}deck.html?${new URLSearchParams({ site: SITE, slide })}`);
+  await page.waitForFunction(() => window.Reveal?.isReady());
+  const here = await page.evaluate(() => Reveal.getTotalSlides() - 2);
+  const shown = () => page.evaluate(() => Reveal.getIndices().h);
+  const hasClicker = () => page.evaluate(() => document.activeElement.tagName === 'IFRAME');
+  await page.evaluate(slide => Reveal.slide(slide), here);
+  await expect.poll(hasClicker).toBe(true);
+  const frame = page.frames().find(frame => frame.url().includes('steps='));
+  await expect(frame.getByRole('button', { name: 'Play', exact: true }), 'it waits for the clicker').toBeAttached();
+
+  await pressThrough(page, 'PageDown', frame);
+  await expect(decision(frame)).toContainText('B leads term 2');
+  expect(await shown()).toBe(here);
+  await page.keyboard.press('PageDown');
+  await expect.poll(shown).toBe(here + 1);
+
+  await page.keyboard.press('PageUp');
+  await expect.poll(hasClicker).toBe(true);
+  await pressThrough(page, 'PageUp', frame);
+  await expect(decision(frame)).not.toContainText('B leads');
+  expect(await shown()).toBe(here);
+  await page.keyboard.press('PageUp');
+  await expect.poll(shown).toBe(here - 1);
+});
+
+test('in a saved lecture, the clicker leads to the next slide and back', async ({ page, allowed, browserName }) => {
+  test.skip(browserName === 'firefox', 'Playwright does not see downloads in Firefox');
+  test.slow();
+  allowed.push(/^request: file:/);
+  await page.goto('en/step-by-step/');
+  const file = await download(page, page.getByRole('button', { name: 'Save as one file' }), 'lecture.html');
+  await page.goto(pathToFileURL(file).href);
+  const turn = async key => {
+    await Promise.all([page.waitForEvent('domcontentloaded'), page.keyboard.press(key)]);
+    await expect(page.locator('html[data-ready]')).toHaveCount(1);
+  };
+  await expect(page.locator('html[data-ready]')).toHaveCount(1);
+  await pressThrough(page, 'PageDown', page);
+  await expect(decision(page)).toContainText('B leads term 2');
+  await turn('PageDown');
+  await pressThrough(page, 'PageDown', page);
+  await expect(decision(page), 'the election after the split vote').toContainText('leads term 3');
+  await pressThrough(page, 'PageUp', page);
+  await turn('PageUp');
+  await expect(decision(page), 'the last step of the slide before').toContainText('B leads term 2');
+});
+
+test('for PowerPoint, every step is saved as a picture', async ({ page, browserName }) => {
+  test.skip(browserName === 'firefox', 'Playwright does not see downloads in Firefox');
+  await page.goto('en/step-by-step/');
+  const link = page.locator('#election').getByRole('link', { name: 'Pictures for PowerPoint' });
+  const archive = await readFile(await download(page, link, 'steps.zip'), 'latin1');
+  const pictures = new Set(archive.match(/\x89PNG[^]*?IEND/g));
+  expect(pictures.size).toBe(Number(new URL(page.url()).searchParams.get('steps')) + 1);
+});

@@ -1,0 +1,73 @@
+//! Moves between the slides of a lecture (`?deck=…`). Each slide is a page of its own.
+
+use leptos::prelude::*;
+use leptos::web_sys::Url;
+
+use super::step_slide;
+use crate::browser::page_config::attribute;
+use crate::store::Store;
+use model::host::url_params::{DeckSlide, StageView};
+
+/// The next or the previous slide.
+pub fn adjacent_slide(store: Store, is_forward: bool) -> Option<DeckSlide> {
+    let here = match step_slide::steps(store) {
+        Some(steps) => DeckSlide::Run { steps, share: current_url()?.search_params().get("s")? },
+        None => DeckSlide::Question(store.settings.with_value(|settings| settings.lesson)?),
+    };
+    store.settings.with_value(|settings| adjacent(&settings.deck, &here, is_forward))
+}
+
+/// The item after or before `here`.
+pub fn adjacent<T: Clone + PartialEq>(all: &[T], here: &T, is_forward: bool) -> Option<T> {
+    let here = all.iter().position(|item| item == here)?;
+    let there = if is_forward { here.checked_add(1) } else { here.checked_sub(1) };
+    all.get(there?).cloned()
+}
+
+/// Opens the next slide at its beginning, or the previous one at its end. Returns false if there is none.
+pub fn turn(store: Store, is_forward: bool) -> bool {
+    let url = adjacent_slide(store, is_forward).and_then(|slide| url_of(store, &slide, is_forward));
+    url.is_some_and(|url| window().location().assign(&url.href()).is_ok())
+}
+
+/// The current URL, changed to another slide. It keeps the settings that apply to the whole lecture.
+fn url_of(store: Store, slide: &DeckSlide, is_forward: bool) -> Option<Url> {
+    let url = url_of_page(match slide {
+        DeckSlide::Question(lesson) => lesson.name(),
+        DeckSlide::Run { .. } => "sandbox",
+    })?;
+    let parameters = url.search_params();
+    if step_slide::steps(store).is_some() {
+        ["view", "steps", "step", "pictures", "s"].into_iter().for_each(|name| parameters.delete(name));
+        parameters.set("ask", "1");
+    }
+    match slide {
+        // A page without a fix opens at its answer instead.
+        DeckSlide::Question(_) => parameters.set("step", if is_forward { "question" } else { "fix" }),
+        DeckSlide::Run { steps, share } => {
+            ["ask", "step"].into_iter().for_each(|name| parameters.delete(name));
+            let steps = steps.to_string();
+            let view = StageView::Raft.name();
+            let own = [("embed", "1"), ("present", "1"), ("view", view), ("steps", &steps), ("s", share)];
+            let end = (!is_forward).then_some(("step", "last"));
+            own.into_iter().chain(end).for_each(|(name, value)| parameters.set(name, value));
+        }
+    }
+    Some(url)
+}
+
+/// The current URL, changed to another page. In the single-file build, the `page` parameter selects it.
+fn url_of_page(name: &str) -> Option<Url> {
+    let here = current_url()?;
+    if here.search_params().has("page") {
+        here.search_params().set("page", &format!("{}/{name}/", attribute("lang")?));
+        return Some(here);
+    }
+    let there = Url::new_with_base(&format!("../{name}/"), &here.href()).ok()?;
+    there.set_search(&here.search());
+    Some(there)
+}
+
+fn current_url() -> Option<Url> {
+    Url::new(&window().location().href().ok()?).ok()
+}
