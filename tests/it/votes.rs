@@ -11,7 +11,7 @@ fn ask_for_vote(voter: &mut Server, generation: u64, question: Body) -> Result<(
     let _ = (voter.take_sent(), voter.take_notes());
     voter.receive('B', generation, question);
     let why = voter.take_notes().into_iter().find_map(|note| match note {
-        Note::RefusesVote { candidate, why } if candidate == id('B') => Some(why),
+        Note::RefusesVote { candidate, why, .. } if candidate == id('B') => Some(why),
         _ => None,
     });
     let (to, _, answer) = voter.take_only_message();

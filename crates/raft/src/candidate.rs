@@ -45,6 +45,11 @@ impl Node {
             return;
         }
         self.leader_silent = true;
+        let votes = match &self.role {
+            Role::Candidate(candidate) => Some(self.count(&candidate.votes)),
+            _ => None,
+        };
+        out.note(Note::TimesOut { votes, servers: self.members.count() });
         if self.config.rules.quorum == Quorum::OfTheLiving && self.wins_among_the_living(out) {
             return;
         }
@@ -74,7 +79,13 @@ impl Node {
         candidate.answered.insert(from);
         if granted && asked == self.generation && candidate.willing.insert(from) {
             let (votes, needed) = (self.promised_votes(), self.majority());
-            out.note(Note::CountsVote { from, votes, needed, is_pre_vote: true });
+            out.note(Note::CountsVote {
+                from,
+                votes,
+                needed,
+                servers: self.members.count(),
+                is_pre_vote: true,
+            });
             self.campaign_if_electable(out);
         }
     }
@@ -145,7 +156,7 @@ impl Node {
         let counted_again = candidate.counted_again;
         let Role::Candidate(candidate) = &self.role else { return };
         let (votes, needed) = (self.count(&candidate.votes) + counted_again, self.majority());
-        out.note(Note::CountsVote { from, votes, needed, is_pre_vote: false });
+        out.note(Note::CountsVote { from, votes, needed, servers: self.members.count(), is_pre_vote: false });
         if self.wins_with(votes) {
             self.become_leader(votes, out);
         }

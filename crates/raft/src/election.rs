@@ -36,8 +36,10 @@ impl Node {
             self.vote_refusal(from, last, None)
         };
         match refusal {
-            None => out.note(Note::WouldVote { candidate: from }),
-            Some(why) => self.refuse(from, why, out),
+            None => out.note(Note::WouldVote { candidate: from, mine: self.log.last(), theirs: last }),
+            Some(why) => {
+                self.refuse(Note::RefusesVote { candidate: from, why, asked, is_pre_vote: true }, out)
+            }
         }
         self.send(from, Body::PreVoteAnswer { granted: refusal.is_none(), asked }, None, out);
     }
@@ -58,27 +60,31 @@ impl Node {
             self.vote_refusal(from, last, self.voted_for)
         };
         match refusal {
-            None => self.vote_for(from, out),
-            Some(why) => self.refuse(from, why, out),
+            None => self.vote_for(from, last, out),
+            Some(why) => self.refuse(
+                Note::RefusesVote { candidate: from, why, asked: generation, is_pre_vote: false },
+                out,
+            ),
         }
         self.send(from, Body::VoteAnswer { granted: refusal.is_none() }, None, out);
     }
 
     /// Refuses a vote without restarting the election timer. Otherwise a candidate that cannot win would
     /// keep this server from campaigning.
-    fn refuse(&self, candidate: ServerId, why: VoteRefusal, out: &mut Outbox) {
-        out.note(Note::RefusesVote { candidate, why });
+    fn refuse(&self, refusal: Note, out: &mut Outbox) {
+        out.note(refusal);
         if self.has(Bug::RefusalResetsTimer) && !self.is_leader() {
             self.restart_election_timer(out);
         }
     }
 
-    fn vote_for(&mut self, candidate: ServerId, out: &mut Outbox) {
+    fn vote_for(&mut self, candidate: ServerId, theirs: EntryId, out: &mut Outbox) {
+        let earlier = self.voted_for;
         // The candidate may ask again because the first answer was lost. It gets the same vote.
-        if self.voted_for.is_none() {
+        if earlier.is_none() {
             self.store_vote(self.generation, Some(candidate), out);
         }
-        out.note(Note::Votes { candidate });
+        out.note(Note::Votes { candidate, earlier, mine: self.log.last(), theirs });
         // Only under `votes=many` does a leader vote for another server. It has no election timer.
         if self.is_leader() {
             return;

@@ -11,7 +11,7 @@ use model::rules::{Bug, GenerationRule, Writes};
 use super::effect::{Effect, Outbox, Reply};
 use super::event::TimerKind;
 use super::message::{AppendAnswer, Body};
-use super::note::{Note, StepDown};
+use super::note::{Found, Note, StepDown};
 use super::write_ahead_log::Entry;
 use super::{Node, Role};
 use crate::decisions::{Fits, inputs};
@@ -74,12 +74,13 @@ impl Node {
         if !self.accepts_leader(from, out) {
             return;
         }
-        let fits = self.can_append_after(prev);
+        let found = self.find(prev.index);
+        let fits = self.can_append_after(prev, found);
         if self.append_shows_leader(fits) {
             self.follow(from, out);
         }
         if !fits {
-            out.note(Note::RefusesAppend { prev });
+            out.note(Note::RefusesAppend { leader: from, prev, found });
             let hint = self.log.may_agree_upto(prev.index, prev.generation);
             self.send(from, Body::AppendAnswer(AppendAnswer::Refused { prev: prev.index, hint }), None, out);
             return;
@@ -92,6 +93,7 @@ impl Node {
             self.learn_mark(mark, upto, out);
         }
         let after = self.pending_write(upto);
+        out.note(Note::AcceptsAppend { leader: from, prev, found, upto, waits: after.is_some() });
         self.send(from, Body::AppendAnswer(AppendAnswer::Matched { upto }), after, out);
     }
 
@@ -107,12 +109,22 @@ impl Node {
         }
     }
 
+    fn find(&self, index: Index) -> Found {
+        match self.log.id_at(index) {
+            Some(id) => Found::Entry(id.generation),
+            None if index < self.log.start().index => Found::InSnapshot,
+            None => Found::Nothing,
+        }
+    }
+
     /// Whether this log contains `prev`. It may have been replaced by a snapshot; then it was
     /// committed, so it is the same entry as the leader's.
-    fn can_append_after(&self, prev: EntryId) -> bool {
-        let is_in_snapshot = prev.index < self.log.start().index;
-        let there = if is_in_snapshot { Some(prev) } else { self.log.id_at(prev.index) };
-        let term_there = there.map_or(-1, |id| id.generation.0 as i64);
+    fn can_append_after(&self, prev: EntryId, found: Found) -> bool {
+        let (term_there, is_in_snapshot) = match found {
+            Found::Entry(generation) => (generation.0 as i64, false),
+            Found::InSnapshot => (prev.generation.0 as i64, true),
+            Found::Nothing => (-1, false),
+        };
         let last_index = self.log.last().index.0 as i64;
         self.ask(Fits(prev.into(), inputs::FollowerLog { last_index, term_there, is_in_snapshot }))
     }
@@ -130,6 +142,9 @@ impl Node {
         let new = entries.split_off(known);
         if let Some(first) = new.first() {
             let conflict = (first.id.index <= self.log.last().index).then_some(first.id.index);
+            if conflict.is_some() {
+                out.note(Note::FindsConflict { generation: first.id.generation });
+            }
             self.append(conflict, new, out);
         }
     }

@@ -41,6 +41,9 @@ impl Node {
             "join" => self.store_vote(self.generation, None, out),
             _ => {}
         }
+        if message.generation != self.generation {
+            out.note(Note::IgnoresGeneration { from, theirs: message.generation });
+        }
         true
     }
 
@@ -112,7 +115,9 @@ impl Node {
         };
         out.note(match message.body {
             Body::Vote { .. } | Body::TransferVote { .. } | Body::PreVote { .. } => {
-                Note::RefusesVote { candidate: from, why: VoteRefusal::OldGeneration }
+                let is_pre_vote = matches!(message.body, Body::PreVote { .. });
+                let (why, asked) = (VoteRefusal::OldGeneration, message.generation);
+                Note::RefusesVote { candidate: from, why, asked, is_pre_vote }
             }
             _ => Note::RejectsOldGeneration { from, theirs: message.generation, mine: self.generation },
         });

@@ -9,12 +9,13 @@
 //! Followers learn the mark from the next append or heartbeat. A follower raises its own mark only
 //! as far as its log is known to match the leader's. Anything after that may still be replaced.
 
-use model::ids::{Ask, ClientId, Index, RequestNumber, SERVERS_MAX, ServerId};
+use model::ids::{Ask, ClientId, EntryId, Index, RequestNumber, SERVERS_MAX, ServerId};
 use model::rules::{Dedupe, Mark};
 
 use super::decisions::{Committed, FollowerCommit, MayCommit};
 use super::effect::{Effect, Outbox, Reply};
 use super::event::Request;
+use super::members::Members;
 use super::note::Note;
 use super::write_ahead_log::{Entry, Payload};
 use super::{Node, Role};
@@ -28,6 +29,11 @@ impl Node {
             && self.may_commit(mark)
         {
             let before = self.mark;
+            if mark > before {
+                let generation = self.log.id_at(mark).unwrap_or_default().generation;
+                let (entry, holders) = (EntryId { generation, index: mark }, self.servers_with(mark));
+                out.note(Note::CountsCopies { entry, holders, servers: self.members.count() });
+            }
             self.raise_mark(mark, true, out);
             if self.mark > before {
                 self.finish_change(out);
@@ -59,11 +65,22 @@ impl Node {
     /// The last index that each member has on disk, as far as this leader knows. Empty if this server is
     /// not the leader.
     pub fn known_copies(&self) -> Vec<(ServerId, Index)> {
-        let Role::Leader(leader) = &self.role else { return Vec::new() };
-        let copies = leader.matched().chain([(self.config.id, self.confirmed(true))]);
         let mut known = Vec::with_capacity(SERVERS_MAX.into());
-        known.extend(copies.filter(|(server, _)| self.members.contains(*server)));
+        known.extend(self.copies());
         known
+    }
+
+    /// The members that have an entry on disk, as far as this leader knows.
+    pub(super) fn servers_with(&self, index: Index) -> Members {
+        self.copies().filter(|(_, upto)| *upto >= index).map(|(server, _)| server).collect()
+    }
+
+    fn copies(&self) -> impl Iterator<Item = (ServerId, Index)> {
+        let copies = match &self.role {
+            Role::Leader(leader) => Some(leader.matched().chain([(self.config.id, self.confirmed(true))])),
+            _ => None,
+        };
+        copies.into_iter().flatten().filter(|(server, _)| self.members.contains(*server))
     }
 
     fn may_commit(&self, mark: Index) -> bool {
@@ -82,8 +99,11 @@ impl Node {
     /// The leader has told this follower its mark. Both logs agree at least up to `agree_upto`.
     pub(super) fn learn_mark(&mut self, leaders_mark: Index, agree_upto: Index, out: &mut Outbox) {
         let me = Replica { last_index: self.log.last().index.0 as i64, same_upto: agree_upto.0 as i64 };
-        let mark = self.ask(FollowerCommit(leaders_mark.0 as i64, me));
-        self.raise_mark(Index(mark as u64), false, out);
+        let mark = Index(self.ask(FollowerCommit(leaders_mark.0 as i64, me)) as u64);
+        if mark > self.mark {
+            out.note(Note::LearnsMark { leaders: leaders_mark, agree_upto });
+            self.raise_mark(mark, false, out);
+        }
     }
 
     /// Raises the mark and applies the newly committed entries. `decided` is true if this server made

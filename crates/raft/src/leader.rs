@@ -149,6 +149,7 @@ impl Node {
         let others = heard.len() as u8;
         let stays = self.config.rules.check_quorum == CheckQuorum::Off || self.has(Bug::DeafLeaderStays);
         let why = if !stays && !self.are_enough_of(others + self.own_vote(), &heard) {
+            out.note(Note::MissesQuorum { reached: others + self.own_vote(), servers: self.members.count() });
             StepDown::NoMajority
         } else if disk_hangs && !self.has(Bug::LeadsWithoutDisk) && self.are_enough_of(others, &heard) {
             StepDown::DiskHangs
@@ -247,7 +248,7 @@ impl Node {
         self.update_progress(peer, |progress| progress.next = progress.next.min(last.next()));
         let Some(progress) = self.progress_of(peer) else { return };
         if progress.next <= self.log.start().index {
-            return self.send_snapshot_instead(peer, out);
+            return self.send_snapshot_instead(peer, progress.next, out);
         }
         let prev = self.log.id_at(progress.next.before()).unwrap_or_default();
         let most = usize::from(self.config.entries_per_append);
@@ -268,8 +269,8 @@ impl Node {
 
     /// The follower needs entries that a snapshot has replaced, so it gets the snapshot. Nothing
     /// else is sent until the follower has acknowledged it.
-    fn send_snapshot_instead(&mut self, peer: ServerId, out: &mut Outbox) {
-        self.send_snapshot(peer, out);
+    fn send_snapshot_instead(&mut self, peer: ServerId, needed: Index, out: &mut Outbox) {
+        self.send_snapshot(peer, needed, out);
         let next = self.log.start().index.next();
         self.update_progress(peer, |progress| {
             progress.next = next;
@@ -314,7 +315,8 @@ impl Node {
         out.push(Effect::SetTimer { kind: TimerKind::Resend(peer), between: (span, span) });
     }
 
-    pub(super) fn progress_of(&self, peer: ServerId) -> Option<Progress> {
+    /// What this leader knows about a follower's log. `None` if it does not lead.
+    pub fn progress_of(&self, peer: ServerId) -> Option<Progress> {
         let Role::Leader(leader) = &self.role else { return None };
         leader.progress.get(&peer).copied()
     }
@@ -385,7 +387,8 @@ impl Node {
             _ => out.push(Effect::StopTimer(TimerKind::Resend(from))),
         }
         if upto > before.matched {
-            out.note(Note::Matched { follower: from, upto, holders: self.holders(upto) });
+            let holders = self.holders(upto);
+            out.note(Note::Matched { follower: from, upto, holders, before: before.matched, matched });
             let is_target = self.transfer_target() == Some(from);
             self.commit(out);
             if is_target {
@@ -398,7 +401,7 @@ impl Node {
 
     /// How many servers have an entry on disk, as far as this leader knows. 0 if it does not lead.
     pub fn holders(&self, index: Index) -> u8 {
-        self.known_copies().iter().filter(|(_, upto)| *upto >= index).count() as u8
+        self.servers_with(index).count()
     }
 
     /// The follower did not have the entry at `prev` when the append arrived.
@@ -410,7 +413,9 @@ impl Node {
         let out_of_date = prev <= progress.matched
             || prev >= progress.next
             || (progress.probing && prev.next() != progress.next);
-        if !out_of_date {
+        if out_of_date {
+            out.note(Note::IgnoresRefusal { follower: from, refused: prev });
+        } else {
             self.go_back(from, prev, hint, out);
         }
     }
@@ -437,8 +442,11 @@ impl Node {
         } else {
             self.log.may_agree_upto(hint.index, hint.generation).index.min(prev.before())
         };
+        let Some(before) = self.progress_of(from) else { return };
+        let next = agree.max(before.matched).next();
+        out.note(Note::GoesBack { follower: from, refused: prev, hint, from: before.next, to: next });
         self.update_progress(from, |progress| {
-            progress.next = agree.max(progress.matched).next();
+            progress.next = next;
             progress.probing = true;
             progress.unacknowledged = false;
             progress.silent = false;

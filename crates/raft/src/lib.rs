@@ -101,7 +101,7 @@ pub use leader::{Leader, Progress};
 pub use majority_quorum::{copies_needed, votes_needed};
 pub use members::{Change, Members};
 pub use message::{AppendAnswer, Body, Message};
-pub use note::{ChangeRefusal, Note, StartRefusal, StepDown, VoteRefusal};
+pub use note::{ChangeRefusal, Found, Note, StartRefusal, StepDown, VoteRefusal};
 pub use reads::PendingViews;
 pub use snapshot::Snapshot;
 pub use update_queue::UpdateQueue;

@@ -1,15 +1,21 @@
 //! Notes: reports of what a server decided, and why. They have no effect on the protocol. The event
-//! list, the promise checkers and the test scripts read them.
+//! list, the explanations, the promise checkers and the test scripts read them.
 
 use model::ids::{ClientId, EntryId, Generation, Index, RequestNumber, ServerId, ViewNumber};
 
-use super::members::Change;
+use super::members::{Change, Members};
 use super::write_ahead_log::Entry;
 use crate::shop::Outcome;
 
 /// A decision of one server. In the comments below, "it" is that server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Note {
+    /// Its election timer has fired, and it tries to become leader.
+    TimesOut {
+        /// The votes that it had, if it was a candidate already.
+        votes: Option<u8>,
+        servers: u8,
+    },
     /// Its election timeout passed without a message from a leader. It asks its peers whether they would
     /// vote for it.
     StartsPreVote,
@@ -20,15 +26,26 @@ pub enum Note {
     /// It votes for a candidate. The vote is on its way to the disk.
     Votes {
         candidate: ServerId,
+        /// Its vote in this generation before the request.
+        earlier: Option<ServerId>,
+        /// The last entries of its own log and of the candidate's.
+        mine: EntryId,
+        theirs: EntryId,
     },
     /// It answers a pre-vote with yes.
     WouldVote {
         candidate: ServerId,
+        /// The last entries of its own log and of the candidate's.
+        mine: EntryId,
+        theirs: EntryId,
     },
     /// It refuses a vote or a pre-vote.
     RefusesVote {
         candidate: ServerId,
         why: VoteRefusal,
+        /// The generation of the request.
+        asked: Generation,
+        is_pre_vote: bool,
     },
     /// It counts a vote or a pre-vote for itself.
     CountsVote {
@@ -36,6 +53,7 @@ pub enum Note {
         /// All votes so far, its own included.
         votes: u8,
         needed: u8,
+        servers: u8,
         is_pre_vote: bool,
     },
     /// It has won the election.
@@ -48,6 +66,12 @@ pub enum Note {
     StepsDown {
         why: StepDown,
     },
+    /// As leader, it fails the quorum check.
+    MissesQuorum {
+        /// The members that have answered since the last check, itself included.
+        reached: u8,
+        servers: u8,
+    },
     /// It has heard of a newer generation and joins it.
     AdoptsGeneration {
         from: ServerId,
@@ -58,6 +82,24 @@ pub enum Note {
         from: ServerId,
         theirs: Generation,
         mine: Generation,
+    },
+    /// It acts on a message from another generation. Only a wrong rule lets that happen.
+    IgnoresGeneration {
+        from: ServerId,
+        theirs: Generation,
+    },
+    /// An append has passed the consistency check, and it acknowledges the log up to `upto`.
+    AcceptsAppend {
+        leader: ServerId,
+        prev: EntryId,
+        found: Found,
+        upto: Index,
+        /// The acknowledgement waits for the disk.
+        waits: bool,
+    },
+    /// The leader has an entry of this generation where its own log has another one.
+    FindsConflict {
+        generation: Generation,
     },
     /// It appends entries to its log. They are on their way to the disk.
     Appends {
@@ -75,7 +117,9 @@ pub enum Note {
     },
     /// It lacks the entry that an append should follow.
     RefusesAppend {
+        leader: ServerId,
         prev: EntryId,
+        found: Found,
     },
     /// It lacks an entry that it had acknowledged. Only a wrong rule lets that happen.
     MissesEntry {
@@ -87,10 +131,39 @@ pub enum Note {
         upto: Index,
         /// How many servers have that entry on disk, as far as the leader knows.
         holders: u8,
+        /// The follower's match index before and after the acknowledgement.
+        before: Index,
+        matched: Index,
+    },
+    /// As leader, it lowers a follower's next index, because the follower lacks the entry at `refused`.
+    GoesBack {
+        follower: ServerId,
+        refused: Index,
+        hint: EntryId,
+        from: Index,
+        to: Index,
+    },
+    /// As leader, it ignores the refusal of an earlier append.
+    IgnoresRefusal {
+        follower: ServerId,
+        refused: Index,
     },
     /// As leader, it has waited too long for an acknowledgement and sends the append again.
     SendsAgain {
         follower: ServerId,
+    },
+    /// As leader, it finds that it may commit an entry.
+    CountsCopies {
+        entry: EntryId,
+        /// The members that are known to have the entry on disk.
+        holders: Members,
+        servers: u8,
+    },
+    /// As follower, it finds that the leader's high-water mark lets it raise its own.
+    LearnsMark {
+        leaders: Index,
+        /// Both logs are known to agree up to here.
+        agree_upto: Index,
     },
     /// Its high-water mark rises: all entries up to `mark` are committed.
     MarkRises {
@@ -158,6 +231,12 @@ pub enum Note {
         client: ClientId,
         number: ViewNumber,
     },
+    /// As leader, it has enough answers to a round of heartbeats to serve a read.
+    ConfirmsRead {
+        /// The members that have answered, itself included.
+        answers: u8,
+        servers: u8,
+    },
     /// It answers a read.
     Shows {
         client: ClientId,
@@ -194,6 +273,8 @@ pub enum Note {
     SendsSnapshot {
         follower: ServerId,
         upto: Index,
+        /// The next entry that the follower needs.
+        needed: Index,
     },
     /// It replaces its own state with the leader's snapshot.
     InstallsSnapshot {
@@ -244,6 +325,17 @@ pub enum Note {
     AbortsTransfer {
         target: ServerId,
     },
+}
+
+/// What a follower's log has at the index that an append follows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Found {
+    /// An entry of this generation.
+    Entry(Generation),
+    /// A snapshot has replaced the entry.
+    InSnapshot,
+    /// The log ends before that index.
+    Nothing,
 }
 
 /// Why a server refuses a membership change.

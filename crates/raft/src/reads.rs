@@ -90,14 +90,17 @@ impl Node {
         if leader.views.waiting.is_empty() || !self.has_committed_in_own_generation() {
             return;
         }
-        let is_confirmed = |round: Round| {
+        let answers = |round: Round| {
             let has_answered =
                 |(peer, answered): &(&ServerId, &Round)| **answered >= round && self.members.contains(**peer);
-            let count = leader.views.answered.iter().filter(has_answered).count() as u8 + self.own_vote();
-            self.may_answer_reads(count, &leader.living)
+            leader.views.answered.iter().filter(has_answered).count() as u8 + self.own_vote()
         };
+        let is_confirmed = |round: Round| self.may_answer_reads(answers(round), &leader.living);
         let ready: Vec<(ClientId, ViewNumber, Round)> =
             leader.views.waiting.iter().filter(|(_, _, round)| is_confirmed(*round)).copied().collect();
+        if let Some((_, _, round)) = ready.first().filter(|_| !self.skips_leadership_check()) {
+            out.note(Note::ConfirmsRead { answers: answers(*round), servers: self.members.count() });
+        }
         if let Role::Leader(leader) = &mut self.role {
             leader.views.waiting.retain(|view| !ready.contains(view));
         }

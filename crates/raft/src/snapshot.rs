@@ -12,7 +12,7 @@
 
 use std::sync::Arc;
 
-use model::ids::{EntryId, Generation, ServerId};
+use model::ids::{EntryId, Generation, Index, ServerId};
 use model::rules::Bug;
 use model::time::Time;
 
@@ -63,9 +63,9 @@ impl Node {
     }
 
     /// Sends the leader's snapshot to a follower that needs the entries before it.
-    pub(super) fn send_snapshot(&mut self, peer: ServerId, out: &mut Outbox) {
+    pub(super) fn send_snapshot(&mut self, peer: ServerId, needed: Index, out: &mut Outbox) {
         let Some(snapshot) = self.log.snapshot().cloned() else { return };
-        out.note(Note::SendsSnapshot { follower: peer, upto: snapshot.last.index });
+        out.note(Note::SendsSnapshot { follower: peer, upto: snapshot.last.index, needed });
         self.send(peer, Body::Snapshot { snapshot }, None, out);
     }
 

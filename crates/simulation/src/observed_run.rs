@@ -6,7 +6,7 @@ use crate::lesson::{Goal, Lesson, Setup};
 use crate::observe;
 use crate::observe::latency::LatencyTracker;
 use crate::observe::story::Story;
-use crate::observe::{Logs, Status, TimelineRecorder, TraceWriter};
+use crate::observe::{ChangeTracker, Decided, Logs, Status, TimelineRecorder, TraceWriter};
 use crate::promise::Promises;
 use crate::sim::{Sim, TraceEvent};
 use model::command::Timed;
@@ -22,6 +22,9 @@ pub(crate) struct Run {
     pub(crate) promises: Promises,
     pub(crate) story: Story,
     pub(crate) latency: LatencyTracker,
+    pub(crate) changes: ChangeTracker,
+    /// The decision behind the latest line of the event list, if that line reports one.
+    pub(crate) decided: Option<Decided>,
     /// How many of the run's commands have been executed.
     pub(crate) commands_done: usize,
     /// Compared before and after each event to derive the slider marks.
@@ -60,10 +63,11 @@ impl Run {
         options.servers = servers.unwrap_or(options.servers);
         let mut rules = setup.rules;
         rules.extend(start.rules.iter().copied());
-        let (mut promises, mut story) = <(Promises, Story)>::default();
+        let (mut promises, mut story, mut changes) = <(Promises, Story, ChangeTracker)>::default();
         let sim = setup.world(options, rules, start.seed, |sim, event| {
             promises.see(sim, event);
             story.see(sim, event);
+            changes.see(sim, event);
         });
         let status = Status::of(&sim, &promises);
         let challenge = start.lesson.filter(|_| start.part == Part::Challenge).map(Lesson::of);
@@ -73,6 +77,8 @@ impl Run {
             promises,
             story,
             latency: LatencyTracker::default(),
+            changes,
+            decided: None,
             commands_done: 0,
             status,
             goal,
@@ -113,6 +119,10 @@ impl Run {
         }
         let before = std::mem::replace(&mut self.status, Status::of(&self.sim, &self.promises));
         let line = observe::line(&self.sim, event);
+        if line.is_some() {
+            self.decided = observe::decision(&self.sim, event, &self.changes);
+        }
+        self.changes.see(&self.sim, event);
         if let Some(writer) = &mut self.writer {
             writer.see(&self.sim, event);
         }

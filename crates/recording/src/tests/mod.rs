@@ -71,6 +71,19 @@ fn after_election(states: &[&str]) -> String {
 }
 
 #[test]
+fn a_frame_lists_the_latest_changes_of_each_server() {
+    use model::frame::ChangeKind::{Appended, Committed, Elected, TimedOut, Voted};
+    let mut recording = open(after_election(&["A leader 1 A 1 0", "A leader 1 A 3 2"]));
+    let frame = frame(&mut recording, ToWorker::Seek { at: model::time::Time::from_ms(70) });
+    let (a, kinds): (_, Vec<_>) =
+        (frame.servers[0].id, frame.changes.into_iter().map(|change| change.kind).collect());
+    let voted = || Voted { candidate: a };
+    let (appended, committed) = (Appended { first: 2, last: 3 }, Committed { from: 0, to: 2 });
+    assert_eq!(kinds, [TimedOut, voted(), voted(), Elected, appended, committed]);
+    assert_eq!(frame.last_line.as_ref(), frame.lines.last());
+}
+
+#[test]
 fn the_example_opens_at_the_second_leader_and_names_who_voted_for_both() {
     let mut recording = Recording::example();
     let frame = frame(&mut recording, ToWorker::State);

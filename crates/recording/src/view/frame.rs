@@ -4,23 +4,24 @@
 
 use model::frame::recording::{LeaderChange, LocalizedText, Recorded};
 use model::frame::{
-    DiskSpeed, Entry, EntryKind, Frame, LOG_COLUMNS, Line, MessageKind, PACKETS_MAX, Packet, Quorum, Role,
-    Server,
+    DiskSpeed, Entry, EntryId, EntryKind, Frame, LOG_COLUMNS, Line, MessageKind, PACKETS_MAX, Packet, Quorum,
+    RPC_ENTRIES_MAX, Role, RpcFields, Server,
 };
 use model::ids::{Endpoint, ServerId};
 use model::time::{Span, Time};
 
+use super::changes::changes;
 use crate::Recording;
 use crate::analysis::Run;
-use crate::analysis::log_terms::LogTerms;
+use crate::analysis::log_terms::{LogTerms, UNKNOWN};
 use crate::analysis::server_state::ServerState;
-use crate::event::{Kind, Member};
+use crate::event::{Kind, Member, Message};
 
 /// The typical message delay in the simulation, for which the stage animation is tuned.
 const SIMULATED_DELAY_US: u64 = 150_000;
 
-/// How far to search back for messages in flight and for the voters.
-const LOOKBACK: usize = 1_000;
+/// How far to search back for messages in flight, changes and the voters.
+pub(super) const LOOKBACK: usize = 1_000;
 
 pub fn frame(recording: &Recording, lines: Vec<Line>, lines_reset: bool) -> Frame {
     let Recording { upto, at, columns, .. } = recording;
@@ -39,6 +40,8 @@ pub fn frame(recording: &Recording, lines: Vec<Line>, lines_reset: bool) -> Fram
         promises: run.promises(),
         lines,
         lines_reset,
+        last_line: run.lines(0..*upto, 1).pop(),
+        changes: changes(run, *upto, *at),
         recorded: Some(Recorded {
             names: recording.names(),
             slowdown: slowdown(run),
@@ -122,7 +125,7 @@ fn server(run: &Run, (id, member): (ServerId, Member), upto: usize, columns: Opt
     }
 }
 
-fn entries(log: &LogTerms, first: u64) -> Vec<Entry> {
+pub(super) fn entries(log: &LogTerms, first: u64) -> Vec<Entry> {
     let entry = |index| Entry {
         index,
         generation: log.at(index),
@@ -159,10 +162,29 @@ fn packets(run: &Run, upto: usize, at: Time) -> Vec<Packet> {
             number: None,
             answer: None,
             is_saved: false,
-            rpc: Default::default(),
+            rpc: rpc_fields(message, run.known(message.from, nth + 1)),
         })
     };
     let mut packets: Vec<Packet> = recent.filter_map(packet).take(PACKETS_MAX).collect();
     packets.reverse();
     packets
+}
+
+/// Returns the fields that the files reveal. The terms of entries come from the sender's log.
+fn rpc_fields(message: Message, sender: Option<&ServerState>) -> RpcFields {
+    let Some(ServerState { log, .. }) = sender else { return RpcFields::default() };
+    let known =
+        |index| Some(EntryId { index, generation: log.at(index) }).filter(|id| id.generation != UNKNOWN);
+    let mut fields = RpcFields::default();
+    match message.kind {
+        MessageKind::Append => {
+            fields.prev = if message.index == 0 { Some(EntryId::default()) } else { known(message.index) };
+            fields.entries = entries(log, message.index + 1);
+            fields.entries.truncate(RPC_ENTRIES_MAX.min(message.entries as usize));
+        }
+        MessageKind::AppendAnswer if !message.is_refused => fields.matched = Some(message.index),
+        MessageKind::Vote | MessageKind::PreVote => fields.last = known(log.last),
+        _ => {}
+    }
+    fields
 }

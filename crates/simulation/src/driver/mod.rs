@@ -14,7 +14,7 @@ mod walkthrough;
 
 use crate::hunt::Hunt;
 use crate::lesson::{Lesson, Setup};
-use crate::observe::{self, Focus, TimelineRecorder, TraceWriter};
+use crate::observe::{self, Decided, Focus, TimelineRecorder, TraceWriter};
 use crate::observed_run::Run;
 use crate::script::{self, Script};
 use crate::share::{self, SharedRun, Unreadable};
@@ -304,13 +304,16 @@ impl Driver {
         self.last_sent_event = now;
         self.lines_reset = false;
         let what_if = self.what_if();
-        let Run { sim, promises, story, goal, .. } = &self.run;
+        let Run { sim, promises, story, changes, decided, goal, .. } = &self.run;
         let mut frame = Frame {
             end: self.end,
             story_clock: self.story_clock,
             lines,
             lines_reset: reset,
-            last_line: self.lines[..self.lines.partition_point(|line| line.event_number <= now)].last().cloned(),
+            last_line: self.lines[..self.lines.partition_point(|line| line.event_number <= now)]
+                .last()
+                .cloned(),
+            explanation: decided.as_ref().map(Decided::explanation),
             game: self.game_frame(),
             goal: self.goal(),
             tasks: goal.as_ref().map(|goal| goal.tasks(sim)).unwrap_or_default(),
@@ -318,7 +321,7 @@ impl Driver {
             can_redo: !self.redo.is_empty(),
             evaluation: self.run.evaluation(),
             what_if,
-            ..observe::frame(sim, promises, story, self.focus)
+            ..observe::frame(sim, promises, story, changes, self.focus)
         };
         if let Some(customer) = frame.clients.first_mut() {
             customer.account.has_violation |= self.has_ended_badly();

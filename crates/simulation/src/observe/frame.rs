@@ -17,6 +17,7 @@ use raft::{
     View as SimView,
 };
 
+use super::changes::ChangeTracker;
 use super::disk::disk;
 use super::machines;
 use super::rpc::rpc_fields;
@@ -38,7 +39,7 @@ pub struct Focus {
 
 /// Builds the parts of a frame that come from the simulation. The driver adds the rest, such as the
 /// event list and the game state.
-pub fn frame(sim: &Sim, promises: &Promises, story: &Story, focus: Focus) -> Frame {
+pub fn frame(sim: &Sim, promises: &Promises, story: &Story, tracker: &ChangeTracker, focus: Focus) -> Frame {
     let flights = sim.network().flights();
     let older = flights.len().saturating_sub(PACKETS_MAX);
     let crowded = sim.clients().len() > DETAILED_CLIENTS_MAX;
@@ -72,12 +73,13 @@ pub fn frame(sim: &Sim, promises: &Promises, story: &Story, focus: Focus) -> Fra
             .collect(),
         answers: sim
             .nodes()
-            .flat_map(|(id, node)| saved_answers(id, node))
+            .flat_map(|(id, node)| saved_answers(id, node, tracker))
             .chain(machines::saved_answers(sim))
             .collect(),
         promises: verdicts(promises),
         rules: *sim.rules(),
         headline: story.headline(),
+        changes: tracker.recent(sim.now()),
         score: story.score(),
         crash_leader_refusal: sim.leader().is_none().then_some(Refusal::NoLeader),
         ..Frame::default()
@@ -379,13 +381,17 @@ fn accounts(server: ServerId, shop: &Shop) -> Vec<Account> {
     shop.accounts().iter().map(account).collect()
 }
 
-fn saved_answers(server: ServerId, node: &Node) -> impl Iterator<Item = SavedAnswer> {
+fn saved_answers(
+    server: ServerId,
+    node: &Node,
+    tracker: &ChangeTracker,
+) -> impl Iterator<Item = SavedAnswer> {
     let saved = move |client, number: &RequestNumber, outcome: &Outcome| SavedAnswer {
         server,
         client,
         number: number.0,
         answer: shop_answer(*outcome),
-        index: None,
+        index: tracker.saved_at(server, client, *number).map(|index| index.0),
     };
     let by_all = node.sessions().saved_replies().flat_map(move |(client, answers)| {
         let newest = answers.iter().skip(answers.len().saturating_sub(REQUESTS_MAX));

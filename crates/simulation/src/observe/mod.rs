@@ -1,10 +1,12 @@
-//! Converts simulation state and trace events into data for the page: frames, event list lines, slider
-//! marks and the timeline diagram. It also exports runs as trace files. Nothing here changes the
-//! simulation.
+//! Converts simulation state and trace events into data for the page: frames, event list lines and their
+//! explanations, slider marks and the timeline diagram. It also exports runs as trace files. Nothing here
+//! changes the simulation.
 
+mod changes;
 mod disk;
 pub mod evaluation;
 mod event_list;
+mod explanation;
 mod frame;
 pub mod latency;
 mod machines;
@@ -14,8 +16,10 @@ pub mod story;
 mod timeline;
 mod trace_writer;
 
+pub use changes::ChangeTracker;
 pub use evaluation::{Logs, evaluation, logs};
-pub use event_list::line;
+pub use event_list::{is_in_scripts, line};
+pub use explanation::{Decided, decision};
 pub use frame::{Focus, client_account, frame, initial_account};
 pub use machines::{service, shops as machine_shops};
 pub use marks::{Status, marks, thinned};

@@ -2,6 +2,7 @@
 //! commands and the failed expectations, which are used to print the script or to convert it to a run.
 
 use crate::lesson::Setup;
+use crate::observe::is_in_scripts;
 use crate::observed_run::Run;
 use crate::sim::{MessageId, TraceEvent};
 use model::command::{Command, Refusal, Timed};
@@ -80,7 +81,7 @@ impl<'a> Player<'a> {
     }
 
     fn see(&mut self, event: &TraceEvent) {
-        self.lines.extend(self.run.see(event).line);
+        self.lines.extend(self.run.see(event).line.filter(|_| is_in_scripts(event)));
     }
 
     /// Plays all events strictly before `time`.

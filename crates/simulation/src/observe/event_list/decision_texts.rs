@@ -125,7 +125,7 @@ pub(crate) fn disk_text(server: ServerId, note: &Note) -> Option<EventText> {
         Note::TakesSnapshot { upto, .. } => {
             EventText::at(EventKind::TakesSnapshot, server).with("entry", plain(upto.index))
         }
-        Note::SendsSnapshot { follower, upto } => EventText::at(EventKind::SendsSnapshot, server)
+        Note::SendsSnapshot { follower, upto, .. } => EventText::at(EventKind::SendsSnapshot, server)
             .with("follower", plain(follower))
             .with("entry", plain(upto)),
         Note::InstallsSnapshot { upto, .. } => {
@@ -169,17 +169,17 @@ fn role_text(server: ServerId, note: &Note) -> EventText {
 
 fn vote_text(server: ServerId, note: &Note) -> EventText {
     match note {
-        Note::Votes { candidate } => {
+        Note::Votes { candidate, .. } => {
             EventText::at(EventKind::Votes, server).with("candidate", plain(candidate))
         }
-        Note::WouldVote { candidate } => {
+        Note::WouldVote { candidate, .. } => {
             EventText::at(EventKind::WouldVote, server).with("candidate", plain(candidate))
         }
-        Note::RefusesVote { candidate, why } => refusal_text(
+        Note::RefusesVote { candidate, why, .. } => refusal_text(
             EventText::at(EventKind::RefusesVote, server).with("candidate", plain(candidate)),
             *why,
         ),
-        Note::CountsVote { from, votes, needed, is_pre_vote } => {
+        Note::CountsVote { from, votes, needed, is_pre_vote, .. } => {
             let variant = match (*is_pre_vote, *from == server) {
                 (true, _) => ".promised",
                 (false, true) => ".own",
@@ -220,14 +220,14 @@ fn log_text(server: ServerId, note: &Note) -> EventText {
         Note::Truncates { from, to, .. } => EventText::at(EventKind::Truncates, server)
             .with("first", plain(from.index))
             .with("last", plain(to)),
-        Note::RefusesAppend { prev } => {
+        Note::RefusesAppend { prev, .. } => {
             let text = EventText::at(EventKind::RefusesAppend, server).with("entry", plain(prev.index));
             text.with("generation", plain(prev.generation))
         }
         Note::MissesEntry { entry } => {
             EventText::at(EventKind::MissesEntry, server).with("entry", plain(entry.index)).key()
         }
-        Note::Matched { follower, upto, holders } => {
+        Note::Matched { follower, upto, holders, .. } => {
             let text = EventText::at(EventKind::Matched, server).with("follower", plain(follower));
             text.with("entry", plain(upto)).with("holders", plain(holders))
         }

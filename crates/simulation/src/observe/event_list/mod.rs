@@ -2,7 +2,7 @@
 //!
 //! A line holds a text key and its arguments, so that the page can show it in any language. If an event
 //! has several consequences, the line describes the most important one. Heartbeats get a line only if
-//! they change a high-water mark, a role or a generation.
+//! they change a high-water mark, a role or a generation, or lead to a snapshot or the answer to a read.
 
 mod decision_texts;
 mod single_server;
@@ -93,11 +93,21 @@ fn event_text(sim: &Sim, event: &TraceEvent) -> Option<EventText> {
 
 fn arrived(message: MessageInfo, details: &[Detail]) -> Option<EventText> {
     if message.kind.is_heartbeat() {
-        let changes =
-            details.iter().any(|detail| matches!(detail, Detail::Noted { note, .. } if is_change(note)));
-        return if changes { most_important(details) } else { None };
+        let is_listed = has_note(details, is_change) || has_note(details, is_reaction);
+        return if is_listed { most_important(details) } else { None };
     }
     most_important(details).or_else(|| Some(message_text(EventKind::Arrives, message)))
+}
+
+/// Whether scripts print and count the event's line. They leave out the leader's reactions to a heartbeat
+/// reply, because stored scripts expect the lines of the release that wrote them.
+pub fn is_in_scripts(event: &TraceEvent) -> bool {
+    let is_heartbeat = matches!(event.cause, Cause::Arrived(message) if message.kind.is_heartbeat());
+    !is_heartbeat || has_note(&event.details, is_change)
+}
+
+fn has_note(details: &[Detail], is_it: fn(&Note) -> bool) -> bool {
+    details.iter().any(|detail| matches!(detail, Detail::Noted { note, .. } if is_it(note)))
 }
 
 fn message_text(kind: EventKind, message: MessageInfo) -> EventText {
@@ -142,6 +152,9 @@ fn most_important(details: &[Detail]) -> Option<EventText> {
     details.iter().min_by_key(|detail| priority(detail)).and_then(detail_text)
 }
 
+/// From this [`priority`] on, a note has no text of its own. The line then reports the event's cause.
+const WITHOUT_TEXT: u8 = 16;
+
 /// The importance of a detail for the event list: 0 is the most important.
 pub(super) fn priority(detail: &Detail) -> u8 {
     let note = match detail {
@@ -182,12 +195,21 @@ pub(super) fn priority(detail: &Detail) -> u8 {
         Note::MarkRises { decided: false, .. } => 13,
         Note::Applies { .. } => 14,
         Note::Recovers { .. } | Note::Queues { .. } | Note::IgnoresSnapshot { .. } => 15,
+        Note::AcceptsAppend { .. } | Note::GoesBack { .. } | Note::IgnoresRefusal { .. } => WITHOUT_TEXT,
+        Note::IgnoresGeneration { .. } => WITHOUT_TEXT + 1,
+        // These only give the reasons for another note of the same event.
+        Note::TimesOut { .. }
+        | Note::MissesQuorum { .. }
+        | Note::FindsConflict { .. }
+        | Note::CountsCopies { .. }
+        | Note::LearnsMark { .. }
+        | Note::ConfirmsRead { .. } => u8::MAX,
     }
 }
 
 fn detail_text(detail: &Detail) -> Option<EventText> {
     match detail {
-        Detail::Noted { server, note } => Some(note_text(*server, note)),
+        Detail::Noted { server, note } => (priority(detail) < WITHOUT_TEXT).then(|| note_text(*server, note)),
         Detail::Crashed { server } => Some(EventText::at(EventKind::Crash, *server).key()),
         Detail::SwitchedOff { server } => Some(EventText::at(EventKind::SwitchedOff, *server).key()),
         Detail::OutOfMemory { server } => Some(EventText::at(EventKind::OutOfMemory, *server).key()),
@@ -431,4 +453,9 @@ fn is_change(note: &Note) -> bool {
             | Note::RejectsOldGeneration { .. }
             | Note::SendsTimeoutNow { .. }
     )
+}
+
+/// Whether a note reports something that a leader may do only once a heartbeat is answered.
+fn is_reaction(note: &Note) -> bool {
+    matches!(note, Note::SendsSnapshot { .. } | Note::Shows { .. })
 }

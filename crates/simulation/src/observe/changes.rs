@@ -1,0 +1,123 @@
+//! Remembers what the state of a server does not show: its recent changes, what it was like before the
+//! current event, and the entry at which it saved each reply.
+
+use std::collections::BTreeMap;
+use std::mem::discriminant;
+
+use model::frame::{CHANGE_LIFETIME, Change, ChangeKind, LOG_COLUMNS, REQUESTS_MAX};
+use model::ids::{ClientId, Generation, Index, RequestNumber, SERVERS_MAX, ServerId};
+use model::time::Time;
+use raft::{Entry, Node, Note};
+
+use super::frame::entry;
+use crate::sim::{Detail, Sim, TraceEvent};
+
+/// Part of a run's checkpoints, so it is correct after seeking and undo.
+#[derive(Clone, Debug, Default)]
+pub struct ChangeTracker {
+    /// The latest change of each kind on each server, oldest first.
+    changes: Vec<Change>,
+    servers: [Remembered; SERVERS_MAX as usize],
+    saved_at: BTreeMap<(ServerId, ClientId), BTreeMap<RequestNumber, Index>>,
+}
+
+/// A server's state after the last event that the tracker has seen.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Remembered {
+    pub generation: Generation,
+    pub mark: Index,
+    pub applied: Index,
+    /// The last [`LOG_COLUMNS`] entries of its log.
+    tail: Vec<Entry>,
+}
+
+impl Remembered {
+    fn update(&mut self, node: &Node) {
+        (self.generation, self.mark, self.applied) = (node.generation(), node.mark(), node.applied());
+        let entries = node.log().entries_from(Index(1));
+        self.tail.clear();
+        self.tail.extend(&entries[entries.len().saturating_sub(LOG_COLUMNS)..]);
+    }
+}
+
+impl ChangeTracker {
+    /// The changes that are still current at `now`. Those of a lesson's prelude are left out.
+    pub fn recent(&self, now: Time) -> Vec<Change> {
+        let is_recent = |change: &&Change| change.at >= Time::ZERO && now.since(change.at) <= CHANGE_LIFETIME;
+        self.changes.iter().filter(is_recent).cloned().collect()
+    }
+
+    /// The entry at which a server saved its reply to a request.
+    pub(super) fn saved_at(
+        &self,
+        server: ServerId,
+        client: ClientId,
+        number: RequestNumber,
+    ) -> Option<Index> {
+        self.saved_at.get(&(server, client))?.get(&number).copied()
+    }
+
+    pub(super) fn remembered(&self, server: ServerId) -> &Remembered {
+        &self.servers[usize::from(server.index())]
+    }
+
+    /// Call this after every event.
+    pub fn see(&mut self, sim: &Sim, event: &TraceEvent) {
+        let notes = event.details.iter().filter_map(|detail| match detail {
+            Detail::Noted { server, note } if server.is_in_a_cluster() => Some((*server, note)),
+            _ => None,
+        });
+        for (server, note) in notes.clone() {
+            if let Some(kind) = self.change(server, note) {
+                let same =
+                    |old: &Change| old.server == server && discriminant(&old.kind) == discriminant(&kind);
+                self.changes.retain(|old| !same(old));
+                self.changes.push(Change { at: event.at, event_number: event.number, server, kind });
+            }
+            self.remember_saved_reply(server, note);
+        }
+        let mut previous = None;
+        for (server, _) in notes {
+            if previous.replace(server) != Some(server)
+                && let Some(node) = sim.node(server)
+            {
+                self.servers[usize::from(server.index())].update(node);
+            }
+        }
+    }
+
+    fn change(&self, server: ServerId, note: &Note) -> Option<ChangeKind> {
+        let before = self.remembered(server);
+        Some(match *note {
+            Note::Appends { first, last } => ChangeKind::Appended { first: first.0, last: last.0 },
+            Note::Truncates { from, .. } => {
+                let removed = before.tail.iter().filter(|old| old.id.index >= from.index);
+                ChangeKind::Truncated { removed: removed.map(entry).collect() }
+            }
+            Note::MarkRises { mark, .. } => ChangeKind::Committed { from: before.mark.0, to: mark.0 },
+            Note::GoesBack { follower, from, to, .. } => {
+                ChangeKind::NextIndexBack { follower, from: from.0, to: to.0 }
+            }
+            Note::AnswersFromCache { client, number } => ChangeKind::CacheHit { client, number: number.0 },
+            Note::Applies { entry, duplicate: true, .. } => {
+                let (client, number) = entry.payload.request()?;
+                ChangeKind::CacheHit { client, number: number.0 }
+            }
+            Note::TimesOut { .. } => ChangeKind::TimedOut,
+            Note::Votes { candidate, .. } => ChangeKind::Voted { candidate },
+            Note::Campaigns { .. } => ChangeKind::Voted { candidate: server },
+            Note::Leads { .. } => ChangeKind::Elected,
+            _ => return None,
+        })
+    }
+
+    fn remember_saved_reply(&mut self, server: ServerId, note: &Note) {
+        let Note::Applies { entry, outcome: Some(_), duplicate: false } = note else { return };
+        let Some((client, number)) = entry.payload.request() else { return };
+        let indexes = self.saved_at.entry((server, client)).or_default();
+        indexes.insert(number, entry.id.index);
+        if indexes.len() > REQUESTS_MAX {
+            indexes.pop_first();
+        }
+    }
+}

@@ -1,0 +1,276 @@
+//! Explains timeouts, votes, elections and changes of the generation.
+
+use model::decisions::Decision;
+use model::frame::{MessageKind, Pin};
+use model::ids::{EntryId, Generation, ServerId};
+use model::rules::{Bug, GenerationRule, LogCheck, Votes};
+use raft::{Note, Role, StepDown, VoteRefusal, votes_needed};
+
+use super::{Context, Draft, entry_pin, requiring_majority};
+use crate::sim::Cause;
+
+impl Context<'_> {
+    pub(super) fn election(&self, note: &Note) -> Option<Draft> {
+        Some(match *note {
+            Note::StartsPreVote => {
+                let servers = self.voters()?;
+                self.after_timeout(Draft::dissertation("starts-pre-vote", "§9.6"))
+                    .with("needed", votes_needed(servers, servers, self.rules))
+                    .with("servers", servers)
+                    .because("keeps-term", [Pin::Term(self.server)])
+            }
+            Note::Campaigns { .. } => self.campaign(),
+            Note::WouldVote { candidate, mine, theirs } => {
+                let draft = Draft::dissertation("would-vote", "§9.6").because("no-leader", []);
+                self.after_pre_vote(self.accepting_log(draft, candidate, mine, theirs))
+            }
+            Note::Votes { candidate, earlier, mine, theirs } => {
+                let draft = self.using_vote(Draft::paper("grants-vote", "§5.2, §5.4.1"), candidate, earlier);
+                self.accepting_log(draft, candidate, mine, theirs)
+            }
+            Note::RefusesVote { candidate, why, asked, is_pre_vote } => {
+                let draft = self.vote_refusal(candidate, why, asked, is_pre_vote);
+                if is_pre_vote { self.after_pre_vote(draft) } else { draft }
+            }
+            Note::CountsVote { from, votes, needed, servers, is_pre_vote } => {
+                let draft = match (is_pre_vote, from == self.server) {
+                    (true, _) => Draft::dissertation("counts-pre-vote", "§9.6"),
+                    (false, false) => Draft::paper("counts-vote", "§5.2"),
+                    (false, true) => {
+                        Draft::paper("counts-own-vote", "§5.2").because("vote-on-disk", [Pin::VotedFor(from)])
+                    }
+                };
+                let draft = draft.with("peer", from).with("votes", votes).with("needed", needed);
+                draft
+                    .with("servers", servers)
+                    .because("votes-so-far", [Pin::Votes(self.server)])
+                    .skipping_if(!is_pre_vote && self.has_bug(Bug::DuplicateVotesCount), "count-once")
+                    .decided_by(Decision::IsMajority)
+            }
+            Note::Leads { votes, .. } => self.victory(votes)?,
+            _ => return None,
+        })
+    }
+
+    /// The size of the cluster in which the server timed out or counted votes.
+    fn voters(&self) -> Option<u8> {
+        self.find(|note| match *note {
+            Note::TimesOut { servers, .. } | Note::CountsVote { servers, .. } => Some(servers),
+            _ => None,
+        })
+    }
+
+    fn after_timeout(&self, draft: Draft) -> Draft {
+        let lost_election = self.find(|note| match *note {
+            Note::TimesOut { votes, servers } => Some((votes?, servers)),
+            _ => None,
+        });
+        let timer = [Pin::Timer(self.server)];
+        let draft = match lost_election {
+            Some((votes, servers)) => {
+                draft.with("votes", votes).with("servers", servers).because("no-winner", timer)
+            }
+            None => draft.because("timer-ran-out", timer),
+        };
+        draft
+            .skipping_if(self.has_bug(Bug::FixedElectionTimeout), "random-timeout")
+            .decided_by(Decision::ElectionTimeout)
+    }
+
+    fn campaign(&self) -> Draft {
+        let pre_votes = self.find(|note| match *note {
+            Note::CountsVote { votes, servers, is_pre_vote: true, .. } => Some((votes, servers)),
+            _ => None,
+        });
+        let draft = Draft::paper("campaigns", "§5.2");
+        let draft = if let Some((votes, servers)) = pre_votes {
+            let draft = draft.with("votes", votes).because("pre-votes", [Pin::Votes(self.server)]);
+            requiring_majority(draft, votes, servers).decided_by(Decision::IsMajority)
+        } else if self.has_note(|note| matches!(note, Note::TimesOut { .. })) {
+            self.after_timeout(draft)
+        } else {
+            Draft::dissertation("campaigns", "§3.10").because("told-to-campaign", [])
+        };
+        draft
+            .with("old-term", self.before.generation)
+            .because("votes-for-itself", [Pin::Term(self.server), Pin::VotedFor(self.server)])
+            .skipping_if(self.rules.votes == Votes::ForgottenByCrash, "vote-on-disk")
+    }
+
+    fn victory(&self, votes: u8) -> Option<Draft> {
+        let no_op = self.find(|note| match *note {
+            Note::Appends { first, .. } => Some(first),
+            _ => None,
+        });
+        let draft = Draft::paper("leads", "§5.2, §8").with("votes", votes);
+        let draft =
+            requiring_majority(draft.because("votes", [Pin::Votes(self.server)]), votes, self.voters()?)
+                .skipping_if(self.has_bug(Bug::DuplicateVotesCount), "count-once")
+                .decided_by(Decision::IsMajority);
+        Some(match no_op.filter(|_| !self.has_bug(Bug::NoEntryAfterElection)) {
+            Some(index) => draft.because("no-op", self.own_entry(index)),
+            None => draft.skipping("no-op", []),
+        })
+    }
+
+    fn using_vote(&self, draft: Draft, candidate: ServerId, earlier: Option<ServerId>) -> Draft {
+        let pin = [Pin::VotedFor(self.server)];
+        match earlier {
+            _ if self.rules.votes == Votes::Many => draft.skipping("one-vote", pin),
+            Some(other) if other != candidate => draft.skipping("one-vote", pin),
+            _ if self.rules.votes == Votes::ForgottenByCrash => draft.skipping("vote-on-disk", pin),
+            _ if self.has_bug(Bug::VoteForgottenOnStepDown) => draft.skipping("keep-vote", pin),
+            Some(_) => draft.with("vote", candidate).because("voted-for", pin),
+            None => draft.because("not-voted", pin),
+        }
+    }
+
+    /// Adds the last entries of both logs, and returns the pins that mark them.
+    fn with_logs(
+        &self,
+        draft: Draft,
+        candidate: ServerId,
+        mine: EntryId,
+        theirs: EntryId,
+    ) -> (Draft, Vec<Pin>) {
+        let draft = draft
+            .with("peer", candidate)
+            .with_entry(["own-last", "own-last-term"], mine)
+            .with_entry(["their-last", "their-last-term"], theirs)
+            .decided_by(Decision::GrantsVote);
+        (draft, entry_pin(candidate, theirs.index).into_iter().chain(self.own_entry(mine.index)).collect())
+    }
+
+    fn accepting_log(&self, draft: Draft, candidate: ServerId, mine: EntryId, theirs: EntryId) -> Draft {
+        let (draft, pins) = self.with_logs(draft, candidate, mine, theirs);
+        if theirs >= mine && self.rules.log_check == LogCheck::GenerationThenIndex {
+            draft.because("log-up-to-date", pins)
+        } else {
+            draft.skipping("log-check", pins)
+        }
+    }
+
+    fn vote_refusal(
+        &self,
+        candidate: ServerId,
+        why: VoteRefusal,
+        asked: Generation,
+        is_pre_vote: bool,
+    ) -> Draft {
+        let decision = if is_pre_vote { "refuses-pre-vote" } else { "refuses-vote" };
+        let draft = match why {
+            VoteRefusal::OldGeneration => return self.rejection(decision, candidate, asked),
+            VoteRefusal::LeaderAlive => {
+                let draft = Draft::dissertation(decision, "§4.2.3").with("peer", candidate);
+                match self.node.role() {
+                    Role::Leader(_) => draft.because("is-leader", [Pin::Term(self.server)]),
+                    _ => draft.because("leader-alive", [Pin::Timer(self.server)]),
+                }
+                .because("protects-leader", [])
+            }
+            VoteRefusal::VotedFor(other) => Draft::paper(decision, "§5.2")
+                .with("peer", candidate)
+                .with("vote", other)
+                .because("voted-for", [Pin::VotedFor(self.server)])
+                .decided_by(Decision::GrantsVote),
+            VoteRefusal::LogBehind { mine, theirs } => {
+                let (draft, pins) = self.with_logs(Draft::paper(decision, "§5.4.1"), candidate, mine, theirs);
+                if self.rules.log_check == LogCheck::LengthOnly && theirs.index < mine.index {
+                    draft.because("log-shorter", pins).skipping("terms-first", [])
+                } else {
+                    // User code may refuse a log that is up to date.
+                    draft.because(if theirs < mine { "log-behind" } else { "log-up-to-date" }, pins)
+                }
+            }
+        };
+        draft.skipping_if(self.has_bug(Bug::RefusalResetsTimer), "keep-timer")
+    }
+
+    fn after_pre_vote(&self, draft: Draft) -> Draft {
+        draft.skipping_if(self.node.generation() != self.before.generation, "pre-vote-keeps-term")
+    }
+}
+
+impl Context<'_> {
+    pub(super) fn generation(&self, note: &Note) -> Option<Draft> {
+        Some(match *note {
+            Note::StepsDown { why } => {
+                let says_done = self.has_bug(Bug::SaysDoneOnStepDown);
+                self.step_down(why)?.skipping_if(says_done, "no-early-reply")
+            }
+            Note::AdoptsGeneration { .. } => self.adoption("adopts-term")?,
+            Note::RejectsOldGeneration { from, theirs, .. } => {
+                self.rejection("rejects-message", from, theirs)
+            }
+            Note::IgnoresGeneration { from, .. } => {
+                Draft::paper("accepts-message", "§5.1").with("peer", from)
+            }
+            Note::IgnoresRival { from } => Draft::paper("ignores-rival", "§5.1")
+                .with("peer", from)
+                .because("other-leader", [Pin::Term(from)])
+                .skipping("newest-term-wins", [Pin::Term(self.server)]),
+            _ => return None,
+        })
+    }
+
+    fn step_down(&self, why: StepDown) -> Option<Draft> {
+        Some(match why {
+            StepDown::NewerGeneration => self.adoption("steps-down")?,
+            StepDown::AnotherLeads(leader) => Draft::paper("steps-down", "§5.2")
+                .with("peer", leader)
+                .because("other-leader", [Pin::Term(leader)])
+                .because("one-leader", [Pin::Term(self.server)])
+                .skipping_if(self.has_bug(Bug::VoteForgottenOnStepDown), "keep-vote"),
+            StepDown::NoMajority => {
+                let (reached, servers) = self.find(|note| match *note {
+                    Note::MissesQuorum { reached, servers } => Some((reached, servers)),
+                    _ => None,
+                })?;
+                let draft =
+                    Draft::dissertation("steps-down", "§6.2").with("count", reached).with("servers", servers);
+                draft
+                    .because("reaches-few", [])
+                    .because("may-be-replaced", [])
+                    .decided_by(Decision::IsMajority)
+            }
+            StepDown::DiskHangs => {
+                Draft::new("steps-down").because("disk-hangs", []).because("others-suffice", [])
+            }
+            StepDown::Left => Draft::dissertation("steps-down", "§4.2.2")
+                .because("has-left", [Pin::CommitIndex(self.server)]),
+        })
+    }
+
+    fn adoption(&self, decision: &'static str) -> Option<Draft> {
+        let from = self.find(|note| match *note {
+            Note::AdoptsGeneration { from, .. } => Some(from),
+            _ => None,
+        })?;
+        let draft =
+            Draft::paper(decision, "§5.1").with("peer", from).with("old-term", self.before.generation);
+        let is_pre_vote = |note: &Note| {
+            matches!(note, Note::WouldVote { .. } | Note::RefusesVote { is_pre_vote: true, .. })
+        };
+        if self.has_note(is_pre_vote) {
+            return Some(self.after_pre_vote(draft));
+        }
+        let is_vote =
+            matches!(self.event.cause, Cause::Arrived(message) if message.kind == MessageKind::Vote);
+        let draft = draft.because("newer-term", [Pin::Term(from), Pin::Term(self.server)]);
+        let draft = match self.rules.generation {
+            GenerationRule::Checked => draft.because("newest-term-wins", []),
+            GenerationRule::Ignored => draft,
+        };
+        let answers_first = is_vote && self.has_bug(Bug::AdoptsGenerationLate);
+        Some(draft.skipping_if(answers_first, "adopt-first").decided_by(Decision::OnMessage))
+    }
+
+    fn rejection(&self, decision: &'static str, sender: ServerId, theirs: Generation) -> Draft {
+        Draft::paper(decision, "§5.1")
+            .with("peer", sender)
+            .with("their-term", theirs)
+            .because("terms", [Pin::Term(sender), Pin::Term(self.server)])
+            .because("tells-term", [])
+            .decided_by(Decision::OnMessage)
+    }
+}

@@ -1,0 +1,60 @@
+//! Explains membership changes and leadership transfers.
+
+use model::frame::Pin;
+use model::rules::{Bug, FirstChange, MemberRule};
+use raft::{Change, ChangeRefusal, Note};
+
+use super::{Context, Draft};
+
+impl Context<'_> {
+    pub(super) fn members(&self, note: &Note) -> Option<Draft> {
+        Some(match *note {
+            Note::CatchesUp { newcomer } => {
+                let draft = Draft::dissertation("catches-up", "§4.2.1").with("peer", newcomer);
+                let pin = [Pin::MatchIndex { follower: newcomer }];
+                if self.has_bug(Bug::NewcomerVotesAtOnce) {
+                    draft.skipping("catch-up-first", pin)
+                } else {
+                    draft.because("no-vote-yet", pin)
+                }
+            }
+            Note::ChangesMembers { change, members } => self.change(change, members),
+            Note::RefusesChange { why } => {
+                let reason = match why {
+                    ChangeRefusal::NoLeader => "not-leader",
+                    ChangeRefusal::AnotherChange => "change-pending",
+                    ChangeRefusal::NothingCommittedYet => "nothing-committed",
+                    ChangeRefusal::LastMember => "last-member",
+                    ChangeRefusal::Transfer => "transfer-pending",
+                };
+                Draft::dissertation("refuses-change", "§4.1").because(reason, [])
+            }
+            Note::SendsTimeoutNow { target } => Draft::dissertation("hands-over", "§3.10")
+                .with("peer", target)
+                .because("has-whole-log", [Pin::MatchIndex { follower: target }])
+                .because("campaigns-at-once", [Pin::Timer(target)]),
+            Note::AbortsTransfer { target } => Draft::dissertation("aborts-transfer", "§3.10")
+                .with("peer", target)
+                .because("transfer-too-slow", []),
+            _ => return None,
+        })
+    }
+
+    fn change(&self, change: Change, members: u8) -> Draft {
+        let draft = match change {
+            Change::Add(follower) => {
+                let draft = Draft::dissertation("adds-member", "§4.1, §4.2.1").with("peer", follower);
+                draft.because("caught-up", [Pin::MatchIndex { follower }])
+            }
+            Change::Remove(server) => Draft::dissertation("removes-member", "§4.1")
+                .with("peer", server)
+                .with("count", members)
+                .because("new-size", []),
+        };
+        draft
+            .because("one-change", [])
+            .skipping_if(self.rules.members == MemberRule::Several, "one-change")
+            .skipping_if(self.rules.first_change == FirstChange::AtOnce, "own-entry-first")
+            .skipping_if(self.has_bug(Bug::CountsMembersOnceApplied), "members-at-once")
+    }
+}

@@ -1,0 +1,261 @@
+//! Explains how entries are appended, copied, replaced and committed.
+
+use model::decisions::Decision;
+use model::frame::Pin;
+use model::ids::{EntryId, Index, ServerId};
+use model::rules::{Bug, Commit, Dedupe, LogRule, Mark, Quorum, Rules};
+use raft::{Found, Note, Payload};
+
+use super::{Context, Draft, entry_pin, requiring_majority};
+
+const PREV: [&str; 2] = ["prev", "prev-term"];
+
+impl Context<'_> {
+    pub(super) fn replication(&self, note: &Note) -> Option<Draft> {
+        Some(match *note {
+            Note::Appends { first, last } => {
+                let accepted = span(["accepts-entry", "accepts-entries"], first, last);
+                let draft = self.acceptance(accepted).unwrap_or_else(|| self.leaders_append(first, last));
+                draft.skipping_if(self.rules.mark == Mark::ApplyOnAppend, "commit-first")
+            }
+            Note::AcceptsAppend { .. } => self.acceptance(Draft::paper("appends-nothing", "§5.3"))?,
+            Note::Truncates { from, to, .. } => self.truncation(from, to)?,
+            Note::RefusesAppend { leader, prev, found } => self.append_refusal(leader, prev, found),
+            Note::MissesEntry { entry } => Draft::new("misses-entry")
+                .with("entry", entry.index)
+                .because("had-confirmed", self.own_entry(entry.index)),
+            Note::Matched { follower, upto, holders, before, matched } => {
+                let draft = Draft::paper("matches", "§5.3, §5.4.2")
+                    .with("peer", follower)
+                    .with("old-match", before)
+                    .with("match", matched)
+                    .because("match-rises", [Pin::MatchIndex { follower }]);
+                self.not_committing(draft, upto, holders)
+                    .skipping_if(self.overrates_replies(), "only-confirmed")
+            }
+            Note::GoesBack { follower, refused, hint, from, to } => self
+                .going_back(follower, refused, hint)
+                .with("old-next", from)
+                .with("next", to)
+                .with("agreed", to.before())
+                .because(
+                    if to > Index(1) { "may-agree" } else { "from-the-start" },
+                    [Pin::NextIndex { follower }],
+                ),
+            Note::IgnoresRefusal { follower, refused } => {
+                let draft = Draft::paper("ignores-refusal", "§5.3").with("prev", refused);
+                self.continuing(draft.because("old-refusal", []), follower)
+            }
+            Note::SendsAgain { follower } => {
+                self.continuing(Draft::paper("sends-again", "§5.3").because("no-reply", []), follower)
+            }
+            Note::MarkRises { mark, decided: true, .. } => self.commit(mark)?,
+            Note::MarkRises { mark, decided: false, .. } => self.learned_commit(mark)?,
+            Note::CommitsAlone { upto } => Draft::paper("commits-alone", "§5.3")
+                .with("entry", upto)
+                .skipping("only-leader", self.own_entry(upto)),
+            Note::Applies { entry, duplicate: false, .. } => Draft::paper("applies", "§5.3")
+                .with("entry", entry.id.index)
+                .with("commit", self.node.mark())
+                .because("in-order", [Pin::CommitIndex(self.server)]),
+            _ => return None,
+        })
+    }
+
+    fn leaders_append(&self, first: Index, last: Index) -> Draft {
+        let draft = span(["appends-entry", "appends-entries"], first, last);
+        let draft = match self.node.log().get(first).map(|entry| entry.payload) {
+            Some(Payload::Open { client }) => {
+                draft.with("name", client).because("opens-session", self.own_entry(first))
+            }
+            _ => draft.because("orders-requests", [Pin::Term(self.server)]),
+        };
+        let (needed, servers) = (self.node.copies_needed(), self.node.members().count());
+        let draft = draft.with("needed", needed).because("needs-copies", self.own_entry(last));
+        requiring_majority(draft, needed, servers)
+            .skipping_if(self.rules.dedupe == Dedupe::Off, "look-in-cache")
+            .skipping_if(self.rules.dedupe == Dedupe::AtPropose, "look-in-log")
+    }
+
+    /// Adds why a follower accepts an append, and when it replies. `None` if it has accepted none.
+    fn acceptance(&self, draft: Draft) -> Option<Draft> {
+        let (upto, waits) = self.find(|note| match *note {
+            Note::AcceptsAppend { upto, waits, .. } => Some((upto, waits)),
+            _ => None,
+        })?;
+        let (draft, pin) = (self.after_previous(draft)?.with("upto", upto), self.own_entry(upto));
+        Some(if waits {
+            draft.because("replies-after-sync", pin)
+        } else if upto <= self.node.log().durable() && self.rules.log != LogRule::InPlace {
+            draft.because("already-on-disk", pin)
+        } else {
+            draft.skipping("sync-first", pin).decided_by(Decision::Confirmed)
+        })
+    }
+
+    /// Adds the consistency check of an accepted append.
+    fn after_previous(&self, draft: Draft) -> Option<Draft> {
+        let (leader, prev, found) = self.find(|note| match *note {
+            Note::AcceptsAppend { leader, prev, found, .. } => Some((leader, prev, found)),
+            _ => None,
+        })?;
+        let draft = draft.with("peer", leader).with_entry(PREV, prev).decided_by(Decision::Fits);
+        let pins = self.in_both_logs(leader, prev.index);
+        Some(match found {
+            _ if prev.index == Index(0) => draft.because("log-begins", []),
+            Found::InSnapshot => draft.because("previous-in-snapshot", [Pin::Snapshot(self.server)]),
+            _ if found == Found::Entry(prev.generation) => draft.because("has-previous", pins),
+            _ => draft.skipping("previous", pins),
+        })
+    }
+
+    fn truncation(&self, from: EntryId, to: Index) -> Option<Draft> {
+        let conflict = self.find(|note| match *note {
+            Note::FindsConflict { generation } => Some(generation),
+            _ => None,
+        });
+        let pin = self.own_entry(from.index);
+        Some(match conflict {
+            Some(generation) => self
+                .after_previous(span(["replaces-entry", "replaces-entries"], from.index, to))?
+                .with("removed-term", from.generation)
+                .with("first-term", generation)
+                .because("conflict", pin),
+            None => self
+                .after_previous(Draft::paper("cuts-log", "§5.3").with("first", from.index))?
+                .skipping("only-conflicts", pin),
+        })
+    }
+
+    fn append_refusal(&self, leader: ServerId, prev: EntryId, found: Found) -> Draft {
+        let draft = Draft::paper("refuses-entries", "§5.3")
+            .with("peer", leader)
+            .with_entry(PREV, prev)
+            .because("must-follow", entry_pin(leader, prev.index))
+            .decided_by(Decision::Fits);
+        let last = self.node.log().last().index;
+        match found {
+            Found::Entry(generation) => {
+                draft.with("found-term", generation).because("term-there", self.own_entry(prev.index))
+            }
+            Found::InSnapshot => draft.skipping("snapshot-matches", [Pin::Snapshot(self.server)]),
+            Found::Nothing => draft.with("own-last", last).because("log-ends", self.own_entry(last)),
+        }
+        .skipping_if(self.has_bug(Bug::MismatchIsSilence), "leader-contact")
+    }
+
+    fn going_back(&self, follower: ServerId, refused: Index, hint: EntryId) -> Draft {
+        let draft = Draft::paper("goes-back", "§5.3").with("peer", follower).with("prev", refused);
+        let pins = self.in_both_logs(follower, refused);
+        match self.node.log().id_at(refused) {
+            Some(own) if hint.index == refused && hint != own => draft
+                .with("their-term", hint.generation)
+                .with("prev-term", own.generation)
+                .because("refused-term", pins),
+            _ => draft.because("refused", pins),
+        }
+    }
+
+    /// Adds the index from which the leader sends entries to a follower.
+    fn continuing(&self, draft: Draft, follower: ServerId) -> Draft {
+        let draft = draft.with("peer", follower);
+        match self.node.progress_of(follower) {
+            Some(progress) => {
+                draft.with("next", progress.next).because("next-index", [Pin::NextIndex { follower }])
+            }
+            None => draft,
+        }
+    }
+
+    fn in_both_logs(&self, other: ServerId, index: Index) -> impl Iterator<Item = Pin> + use<> {
+        self.own_entry(index).into_iter().chain(entry_pin(other, index))
+    }
+}
+
+impl Context<'_> {
+    /// Adds why an acknowledgement does not commit its entry.
+    fn not_committing(&self, draft: Draft, index: Index, holders: u8) -> Draft {
+        let (node, pin) = (self.node, self.own_entry(index));
+        let (draft, needed) = (draft.with("entry", index), node.copies_needed());
+        if index <= node.mark() {
+            return draft
+                .with("commit", node.mark())
+                .because("already-committed", [Pin::CommitIndex(self.server)]);
+        }
+        let draft = draft.with("count", holders).with("servers", node.members().count());
+        match node.log().id_at(index) {
+            Some(id) if holders >= needed && id.generation != node.generation() => draft
+                .with("entry-term", id.generation)
+                .because("older-term", pin)
+                .decided_by(Decision::MayCommit),
+            _ if holders >= needed => draft.decided_by(Decision::Committed).decided_by(Decision::MayCommit),
+            _ => draft.with("needed", needed).because("copies-so-far", pin).decided_by(Decision::Committed),
+        }
+    }
+
+    fn commit(&self, mark: Index) -> Option<Draft> {
+        let (generation, holders, servers) = self.find(|note| match *note {
+            Note::CountsCopies { entry, holders, servers } if entry.index == mark => {
+                Some((entry.generation, holders, servers))
+            }
+            _ => None,
+        })?;
+        let decision = if mark == self.before.mark.next() { "commits-entry" } else { "commits-entries" };
+        // A wrong rule may let a server acknowledge an entry that it does not have on disk.
+        let copies = match holders.count() {
+            0 => "no-copies",
+            _ if *self.rules == Rules::default() => "copies-on-disk",
+            _ => "copies-counted",
+        };
+        let draft = Draft::paper(decision, "§5.3, §5.4.2")
+            .with("entry", mark)
+            .with("entry-term", generation)
+            .with("count", holders.count())
+            .with("holders", holders)
+            .because(copies, holders.iter().filter_map(|holder| entry_pin(holder, mark)))
+            .decided_by(Decision::Committed)
+            .decided_by(Decision::MayCommit);
+        let asks_majority = matches!(self.rules.quorum, Quorum::Majority | Quorum::All);
+        let draft = requiring_majority(draft, if asks_majority { holders.count() } else { 0 }, servers);
+        let term = [Pin::Term(self.server)];
+        let draft = if generation == self.node.generation() && self.rules.commit != Commit::IndexOnly {
+            draft.because("own-term", term)
+        } else {
+            draft.skipping("own-term", term)
+        };
+        let counts_unsynced = matches!(self.rules.log, LogRule::AckBeforeSync | LogRule::InPlace)
+            || self.has_bug(Bug::LeaderCountsUnsynced);
+        Some(
+            draft
+                .skipping_if(counts_unsynced, "sync-first")
+                .skipping_if(self.overrates_replies(), "only-confirmed"),
+        )
+    }
+
+    fn overrates_replies(&self) -> bool {
+        self.has_bug(Bug::AckCoversEverything) || self.has_bug(Bug::HeartbeatVouchesForLog)
+    }
+
+    fn learned_commit(&self, mark: Index) -> Option<Draft> {
+        let (leaders, agree_upto) = self.find(|note| match *note {
+            Note::LearnsMark { leaders, agree_upto } => Some((leaders, agree_upto)),
+            _ => None,
+        })?;
+        let draft = Draft::paper("learns-commit", "§5.3")
+            .with("entry", mark)
+            .with("leader-commit", leaders)
+            .with("agreed", agree_upto)
+            .because("leader-commit", [Pin::CommitIndex(self.server)])
+            .decided_by(Decision::FollowerCommit);
+        Some(if mark <= agree_upto && self.rules.mark != Mark::Blind {
+            draft.because("logs-agree", self.own_entry(agree_upto))
+        } else {
+            draft.skipping("logs-agree", self.own_entry(agree_upto))
+        })
+    }
+}
+
+/// A decision about the entries `first` to `last`, with one text for a single entry and one for several.
+fn span([one, several]: [&'static str; 2], first: Index, last: Index) -> Draft {
+    Draft::paper(if first == last { one } else { several }, "§5.3").with("first", first).with("last", last)
+}

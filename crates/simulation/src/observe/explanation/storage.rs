@@ -1,0 +1,75 @@
+//! Explains restarts and snapshots.
+
+use model::frame::Pin;
+use model::ids::Index;
+use model::rules::{Bug, DiskRule, Votes};
+use raft::{Note, StartRefusal};
+
+use super::{Context, Draft};
+
+pub(super) fn refusal_to_start(why: StartRefusal) -> Draft {
+    let draft = Draft::dissertation("refuses-to-start", "§3.8");
+    match why {
+        StartRefusal::Damaged { index } => draft.with("entry", index).because("damaged", []),
+        StartRefusal::NoIdentity => draft.because("empty-disk", []),
+    }
+    .because("may-have-forgotten", [])
+}
+
+impl Context<'_> {
+    pub(super) fn storage(&self, note: &Note) -> Option<Draft> {
+        let snapshot = [Pin::Snapshot(self.server)];
+        Some(match *note {
+            Note::Recovers { snapshot, last } => Draft::dissertation("restarts", "§3.8")
+                .with("own-last", last)
+                .with("commit", snapshot)
+                .because("reads-disk", [Pin::Term(self.server)].into_iter().chain(self.own_entry(last)))
+                .because("commit-not-stored", [Pin::CommitIndex(self.server)])
+                .skipping_if(self.rules.votes == Votes::ForgottenByCrash, "vote-on-disk")
+                .skipping_if(self.rules.disk == DiskRule::Amnesia, "check-identity"),
+            Note::CutsTornRecord { index } => Draft::new("cuts-torn-record")
+                .with("entry", index)
+                .because("bad-checksum", [])
+                .because("never-synced", [])
+                .skipping_if(self.has_bug(Bug::DamageTakenForTorn), "only-unsynced"),
+            Note::OverwritesInPlace { client, .. } => {
+                Draft::new("overwrites").with("name", client).skipping("log-first", [])
+            }
+            Note::TakesSnapshot { upto, .. } => Draft::paper("takes-snapshot", "§7")
+                .with("snapshot", upto.index)
+                .with("count", u64::from(self.node.config().snapshot_every))
+                .because("snapshot-due", snapshot)
+                .because("snapshot-content", [])
+                .skipping_if(self.has_bug(Bug::SnapshotWithoutSessions), "snapshot-cache"),
+            Note::SendsSnapshot { follower, upto, needed } => Draft::paper("sends-snapshot", "§7")
+                .with("peer", follower)
+                .with("needed-from", needed)
+                .with("snapshot", upto)
+                .because("needs-entries", super::entry_pin(follower, needed.before()))
+                .because("compacted", snapshot),
+            Note::InstallsSnapshot { upto, .. } => self.installation(upto.index),
+            Note::IgnoresSnapshot { upto } => Draft::paper("ignores-snapshot", "§7")
+                .with("entry", upto.index)
+                .with("old-applied", self.before.applied)
+                .because("applied-upto", [Pin::CommitIndex(self.server)]),
+            _ => return None,
+        })
+    }
+
+    fn installation(&self, upto: Index) -> Draft {
+        let last = self.node.log().last().index;
+        let draft = Draft::paper("installs-snapshot", "§7")
+            .with("snapshot", upto)
+            .with("old-applied", self.before.applied)
+            .because("applied-upto", [Pin::Snapshot(self.server)]);
+        let draft = if last > upto {
+            draft.with("own-last", last).because("keeps-rest", self.own_entry(last))
+        } else {
+            draft.because("replaces-log", [])
+        };
+        draft
+            .skipping_if(self.has_bug(Bug::OldSnapshotWins), "newer-snapshot")
+            .skipping_if(self.has_bug(Bug::SnapshotDropsLaterEntries), "keep-rest")
+            .skipping_if(self.has_bug(Bug::SnapshotForgetsGeneration), "snapshot-term")
+    }
+}
