@@ -12,7 +12,6 @@ use crate::store::hunt::HuntState;
 use crate::store::types::ChangedWord;
 use crate::store::{Store, UiAction};
 use crate::widgets::{BigButton, Icon, frame_memo};
-use model::frame::{Answer, Frame};
 use model::wire::HuntStatus;
 use scene::rulebook::home_rule::{self, WRONG_CHOICES, WrongChoice};
 
@@ -39,8 +38,7 @@ fn next_word(word: Option<ChangedWord>) -> Option<&'static WrongChoice> {
     word.map_or(WRONG_CHOICES.first(), |changed| changed.word.next())
 }
 
-/// Shows the rule, "Sold, once saved by three of five servers." Until the first purchase completes, it
-/// shows an introduction instead.
+/// Shows the rule, "Sold, once three of five logs have it."
 #[component]
 pub fn EditableRule(store: Store) -> impl IntoView {
     let hunt_state = store.hunt_client.with_value(|client| client.state);
@@ -57,20 +55,11 @@ pub fn EditableRule(store: Store) -> impl IntoView {
             store.dispatch(UiAction::ChangeWord(None));
         }
     });
-    let has_bought = frame_memo(store, |frame| {
-        let mut requests = frame.clients.iter().flat_map(|client| &client.requests);
-        requests.any(|request| request.answer == Some(Answer::Done))
-    });
     // The URL may have set wrong rules, in which case the sentence would be false.
     let is_right = frame_memo(store, |frame| frame.rules.wrong().is_empty());
     let is_free_play = move || store.counterexample.with(Option::is_none) && store.lesson.get().is_none();
     let is_shown = Memo::new(move |_| is_free_play() && is_right.get() == Some(true));
-    move || {
-        is_shown.get().then(|| match has_bought.get() {
-            Some(true) => view! { <Sentence store/> }.into_any(),
-            _ => view! { <div class="rule"><p class="goal">{store.text("home.goal")}</p></div> }.into_any(),
-        })
-    }
+    move || is_shown.get().then(|| view! { <Sentence store/> })
 }
 
 #[component]
@@ -81,52 +70,28 @@ fn Sentence(store: Store) -> impl IntoView {
     let (ending, after) = after.split_at(after.find(' ').unwrap_or(after.len()));
     let [before, ending, after] = [before, ending, after].map(str::to_string);
     let press = move |_| store.dispatch(UiAction::ChangeWord(next_word(store.changed_word.get_untracked())));
-    let has_survived = frame_memo(store, |frame: &Frame| {
-        frame.score.leaders_crashed > 0 && frame.score.requests_repeated > 0
-    });
-    let hint = move || match (store.changed_word.get(), has_survived.get()) {
-        (Some(_), _) => "home.searching",
-        (None, Some(true)) => "button.switch-rule-off",
-        (None, _) => "home.change",
-    };
+    let word = move || word_text(store, store.changed_word.get());
     view! {
         <div class="rule">
             <p>
                 <span>{before}</span>
                 <span class="one">
-                    <Word store word=store.changed_word press=Callback::new(press)/>
+                    <span class="gold" class:wrong=move || store.changed_word.with(Option::is_some)>
+                        <button type="button" on:click=press prop:textContent=word></button>
+                        <button type="button" aria-label=store.text("button.switch-rule-off") on:click=press>
+                            <Icon name="chevron"/>
+                        </button>
+                    </span>
                     <span>{ending}</span>
                 </span>
                 <span>{after}</span>
             </p>
-            <button type="button" class="hint" on:click=press>
-                <Icon name="up"/>
-                <span aria-live="polite" prop:textContent=move || store.text(hint())></span>
-            </button>
         </div>
     }
 }
 
-/// The button that shows the editable word.
-#[component]
-fn Word(
-    store: Store,
-    #[prop(into)] word: Signal<Option<ChangedWord>>,
-    press: Callback<leptos::ev::MouseEvent>,
-) -> impl IntoView {
-    let label = move || {
-        let word = word.get().map(|changed| changed.word);
-        store.words.with_value(|words| home_rule::text(word, words))
-    };
-    view! {
-        <button
-            type="button"
-            class="gold"
-            class:wrong=move || word.with(Option::is_some)
-            on:click=move |event| press.run(event)
-            prop:textContent=label
-        ></button>
-    }
+fn word_text(store: Store, word: Option<ChangedWord>) -> String {
+    store.words.with_value(|words| home_rule::text(word.map(|changed| changed.word), words))
 }
 
 /// Labels one side of the comparison with its word. Pressing the correct word leaves the comparison;
@@ -138,7 +103,15 @@ pub fn ComparisonWord(store: Store, is_wrong: bool) -> impl IntoView {
         Some(next_word) => store.dispatch(UiAction::ChangeWord(Some(next_word))),
         None => go_back(|| store.dispatch(UiAction::ChangeWord(None))),
     };
-    view! { <Word store word press=Callback::new(press)/> }
+    view! {
+        <button
+            type="button"
+            class="gold"
+            class:wrong=move || word.with(Option::is_some)
+            on:click=press
+            prop:textContent=move || word_text(store, word.get())
+        ></button>
+    }
 }
 
 /// The share button and the links below the comparison.

@@ -39,9 +39,10 @@ fn start(kind: PageKind) -> Start {
 }
 
 /// The simulation's first responses, precomputed so that the app can draw before the worker has loaded.
-/// Only the home page and the lessons have them, because their runs start the same way on every visit.
+/// The home page and the lessons start the same way on every visit. The sandbox picks a new seed, but its
+/// opening differs only in the election timers.
 pub fn first_responses(kind: PageKind) -> Option<PrecomputedReplies> {
-    if kind.lesson().is_none() && kind != PageKind::Home {
+    if kind.lesson().is_none() && ![PageKind::Home, PageKind::Sandbox].contains(&kind) {
         return None;
     }
     let (mut run, start) = (Driver::new(), start(kind));
@@ -54,7 +55,11 @@ pub fn first_responses(kind: PageKind) -> Option<PrecomputedReplies> {
 
 /// The stage with the page's first frame, drawn once for wide windows and once for phones.
 pub fn still(kind: PageKind, words: &Words) -> Result<Html> {
-    let form = if kind.lesson().is_some() || kind == PageKind::Home { Form::Home } else { Form::Wide };
+    let form = match kind {
+        PageKind::Home => Form::Home,
+        PageKind::Lesson(_) => Form::Lesson,
+        _ => Form::Wide,
+    };
     let frame = first_frame(start(kind))?;
     let container =
         |class: &str, form| Html::element("div", &[("class", class)], picture(&frame, form, words));

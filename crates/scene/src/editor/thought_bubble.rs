@@ -136,7 +136,7 @@ fn pending_entries(evaluation: &Evaluation, layout: &Layout, words: &Words) -> O
 /// layout has no room.
 pub fn editor_link(frame: &Frame, layout: &Layout) -> Option<(Point, Vec<Shape>)> {
     let at = match layout.form {
-        Form::Home => Point::new(392.0, layout.height - 48.0),
+        Form::Lesson => Point::new(392.0, layout.height - 48.0),
         Form::Narrow if layout.log_area.is_none() => Point::new(39.0, layout.height_above_customers() - 42.0),
         _ => return None,
     };

@@ -11,6 +11,12 @@ pub(super) fn all_accept_writes(frame: &Frame) -> bool {
     frame.rules.writes == Writes::AnyServer
 }
 
+/// True outside a lesson's game, which shows only what it has introduced so far, and outside a recording,
+/// which reveals neither reply caches nor all votes.
+pub fn is_free_play(frame: &Frame) -> bool {
+    frame.game.is_none() && frame.recorded.is_none()
+}
+
 /// The leader of the highest generation.
 pub fn leader(frame: &Frame) -> Option<&frame::Server> {
     let leaders = frame.servers.iter().filter(|server| server.role == Role::Leader);

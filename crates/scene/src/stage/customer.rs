@@ -48,7 +48,7 @@ pub enum Mood {
 }
 
 impl Mood {
-    fn of(frame: &Frame, client: &Client) -> Mood {
+    pub(crate) fn of(frame: &Frame, client: &Client) -> Mood {
         // The last machine is the database, or the only server.
         let is_closed = frame.hosts.last().is_some_and(|host| !host.up)
             || worst(&frame.promises).is_some_and(|promise| promise.name == PromiseId::ServesAgain);
@@ -341,7 +341,7 @@ mod tests {
     #[test]
     fn customer_speech_bubble_covers_no_server() {
         for (form, customers) in
-            [Form::Home, Form::Wide, Form::Narrow].map(|form| [(form, 1), (form, 2)]).concat()
+            [Form::Home, Form::Lesson, Form::Wide, Form::Narrow].map(|form| [(form, 1), (form, 2)]).concat()
         {
             let clients: Vec<ClientId> = (1..=customers).map(ClientId::of_customer).collect();
             let layout = Layout::new(form, 5, &clients);

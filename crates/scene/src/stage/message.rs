@@ -6,13 +6,14 @@ use model::frame::{Answer, MessageKind, Packet};
 use model::shop::Item;
 use model::words::{Words, plain, word};
 
-use super::{PacketShape, Speech};
+use super::layout::StripSize;
+use super::{PacketShape, Speech, strip};
 use crate::graphics::geometry::{Point, Route};
 use crate::graphics::items::draw_item;
 use crate::graphics::shape::{
     Shape, circle, generation_class, group, path_shape, rounded_square, translate, units,
 };
-use crate::text::labels::{self, args, grouped};
+use crate::text::labels::{args, grouped};
 
 pub fn class(packet: &Packet) -> String {
     let colour = packet.generation.map_or_else(|| "gen-none".to_string(), generation_class);
@@ -22,9 +23,16 @@ pub fn class(packet: &Packet) -> String {
 
 /// Draws a message centred on the origin.
 pub fn message(shape: &PacketShape) -> Vec<Shape> {
-    let PacketShape { packet, route } = shape;
-    let mut shapes = match packet.kind {
-        MessageKind::Heartbeat => vec![circle("pulse", 5.0)],
+    let PacketShape { packet, route, strip_scale } = shape;
+    let scale = strip_scale.unwrap_or(1.0);
+    let body = match packet.kind {
+        MessageKind::Append if strip_scale.is_some() && !packet.rpc.entries.is_empty() => {
+            std::iter::once(tail(route)).chain(entries_in_flight(packet)).collect()
+        }
+        MessageKind::Answer if strip_scale.is_some() && packet.is_saved => {
+            vec![group("cached-reply", strip::receipt(packet.number, scale))]
+        }
+        MessageKind::Heartbeat => vec![trail(route, "M-26 0 L0 -5 V5 Z"), circle("pulse", 6.0)],
         MessageKind::HeartbeatAnswer => vec![circle("pulse", 3.0)],
         MessageKind::Append => vec![tail(route), entry_tile("tile", packet.item, 14.0)],
         MessageKind::Snapshot => vec![tail(route), entry_tile("tile", packet.item, 20.0)],
@@ -46,6 +54,7 @@ pub fn message(shape: &PacketShape) -> Vec<Shape> {
             vec![circle("receipt", 12.0), check_or_cross(Some(is_good && packet.kind == MessageKind::Answer))]
         }
     };
+    let mut shapes = vec![group("content", body).with("transform", format!("scale({scale:.2})"))];
     if packet.cut {
         shapes.push(path_shape("cross", "M-10 -10 L10 10 M10 -10 L-10 10"));
     }
@@ -62,16 +71,29 @@ pub fn entry_tile(class: &str, item: Option<Item>, half: f64) -> Shape {
     group(class, vec![paper, icon])
 }
 
-/// Draws a trail that tapers towards the sender.
+/// Draws the entries of an append side by side.
+fn entries_in_flight(packet: &Packet) -> impl Iterator<Item = Shape> {
+    let last = packet.rpc.entries.len() as f64 - 1.0;
+    packet.rpc.entries.iter().enumerate().map(move |(nth, entry)| {
+        let at = Point::new(StripSize::STEP * (nth as f64 - last / 2.0), 0.0);
+        strip::log_tile(entry, " in-flight").with("transform", translate(at))
+    })
+}
+
 fn tail(route: &Route) -> Shape {
+    trail(route, "M-64 0 L0 -10 V10 Z")
+}
+
+/// Draws a trail that tapers towards the sender.
+fn trail(route: &Route, outline: &str) -> Shape {
     let (from, to) = (route.start, route.end);
     let angle = (to.y - from.y).atan2(to.x - from.x).to_degrees();
-    path_shape("tail", "M-64 0 L0 -10 V10 Z").with("transform", format!("rotate({})", units(angle)))
+    path_shape("tail", outline).with("transform", format!("rotate({})", units(angle)))
 }
 
 fn ballot(packet: &Packet) -> Shape {
     let is_pre_vote = matches!(packet.kind, MessageKind::PreVote | MessageKind::PreVoteAnswer);
-    path_shape(if is_pre_vote { "paper dashed" } else { "paper" }, "M-10 -13 H10 V13 H-10 Z")
+    circle(if is_pre_vote { "paper dashed" } else { "paper" }, 13.0)
 }
 
 fn check_or_cross(granted: Option<bool>) -> Shape {
@@ -89,22 +111,6 @@ impl Speech {
             Speech::Message(packet) => bubble_text(packet, words),
         }
     }
-}
-
-/// Describes a message as a line of dialogue: "A → C: “Save one sword.”"
-pub fn dialogue_line(packet: &Packet, words: &Words) -> String {
-    let line = match (packet.kind, packet.item, packet.granted) {
-        (MessageKind::Request | MessageKind::Redirect | MessageKind::Answer, ..) => {
-            bubble_text(packet, words)
-        }
-        (MessageKind::Append, Some(item), _) => {
-            words.fill("spoken.append-item", &args([("item", word(format!("item-short.{}", item.name())))]))
-        }
-        (kind, _, Some(false)) => words.text(&format!("spoken.{}-no", kind.name())).to_string(),
-        (kind, ..) => words.text(&format!("spoken.{}", kind.name())).to_string(),
-    };
-    let [from, to] = [packet.from, packet.to].map(|endpoint| plain(labels::place(endpoint, words)));
-    words.fill("spoken.line", &args([("from", from), ("to", to), ("says", plain(line))]))
 }
 
 fn bubble_text(packet: &Packet, words: &Words) -> String {

@@ -2,6 +2,8 @@
 //! into shapes. The other modules build the parts of the picture, such as servers, customers and logs.
 
 mod account_view;
+mod annotations;
+mod center;
 mod cluster_state;
 pub mod customer;
 pub mod focus_target;
@@ -19,29 +21,32 @@ mod server;
 pub mod shopfront;
 pub mod single_disk;
 mod speech;
+mod strip;
 pub mod uncommitted_requests;
 
 use model::frame::{Frame, Load};
 use model::time::Time;
 
 pub use account_view::ViewShape;
-pub use cluster_state::{is_cut, is_down, is_held, leader, newest, servers_with_accounts};
+pub use annotations::Annotations;
+pub use cluster_state::{is_cut, is_down, is_free_play, is_held, leader, newest, servers_with_accounts};
 use customer::ClientShape;
 use layout::Layout;
 use logs::StageLog;
 use machines::MachineShape;
 use network::links;
 pub use network::{LinkKind, LinkShape, PacketShape, packet_shape};
-pub use quorum::{Center, CenterText, Floor};
+pub use quorum::{Center, CenterText, Floor, VoteCount};
 use quorum::{center, floors};
 use server::server_shape;
 pub use server::{Gaze, PileEntry, ServerShape};
 use shopfront::Shopfront;
 use single_disk::SingleDisk;
 pub use speech::Speech;
+pub use strip::Strip;
 
 /// The view model of the stage for one frame.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Scene {
     pub at: Time,
     /// The size of the view box.
@@ -52,6 +57,9 @@ pub struct Scene {
     pub center: Option<Center>,
     /// In alphabetical order.
     pub servers: Vec<ServerShape>,
+    /// The reply cache and the log under each server. Empty unless the layout has room for them.
+    pub strips: Vec<Strip>,
+    pub annotations: Annotations,
     /// The machines of lessons 1 and 2, and their load.
     pub machines: Vec<MachineShape>,
     pub load: Option<Load>,
@@ -79,6 +87,8 @@ pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
         floors: floors(frame, layout),
         center: center(frame, layout).filter(|_| !is_disputed || !layout.is_narrow()),
         servers,
+        strips: strip::strips(frame, layout),
+        annotations: annotations::annotations(frame, layout),
         machines: machines::machines(frame, layout),
         load: frame.load.clone(),
         shopfront: shopfront::shopfront(frame, layout),
@@ -90,6 +100,32 @@ pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
         clients: frame.clients.iter().filter_map(|client| customer::shape(frame, client, layout)).collect(),
         links: links(frame, layout),
         packets: frame.packets.iter().filter_map(|packet| packet_shape(packet, layout)).collect(),
+    }
+}
+
+/// Builds a scene with only the floor, the links and the servers, without their badges and speech bubbles.
+pub fn draw_servers(frame: &Frame, layout: &Layout) -> Scene {
+    let plain = |server: ServerShape| ServerShape {
+        speech: None,
+        shown_generation: None,
+        orders: Default::default(),
+        has_cached_reply: false,
+        pile: Vec::new(),
+        ..server
+    };
+    Scene {
+        at: frame.at,
+        width: layout.width,
+        height: layout.height,
+        floors: floors(frame, layout),
+        servers: frame
+            .servers
+            .iter()
+            .filter_map(|server| server_shape(frame, server, layout))
+            .map(plain)
+            .collect(),
+        links: links(frame, layout),
+        ..Scene::default()
     }
 }
 

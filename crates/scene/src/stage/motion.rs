@@ -2,7 +2,7 @@
 //! between frames. Messages move at a constant speed from `sent` to `due`, so the animation shows the
 //! actual network delay.
 
-use model::frame::Packet;
+use model::frame::{Packet, Timer};
 use model::time::Time;
 
 use super::{PacketShape, ServerShape};
@@ -58,6 +58,15 @@ fn placed(shape: &PacketShape, passed: f64) -> PacketPosition {
 pub fn timer_left(server: &ServerShape, now: Time) -> Option<f64> {
     let timer = server.timer.as_ref()?;
     Some(1.0 - passed(timer.set, timer.due, now))
+}
+
+/// With reduced motion, a timer advances in this many steps.
+const REDUCED_MOTION_STEPS: f64 = 8.0;
+
+/// The remaining fraction of a timeout as it is drawn, from 1 to 0.
+pub fn shown_time_left(timer: &Timer, now: Time, reduced_motion: bool) -> f64 {
+    let left = 1.0 - passed(timer.set, timer.due, now);
+    if reduced_motion { (left * REDUCED_MOTION_STEPS).ceil() / REDUCED_MOTION_STEPS } else { left }
 }
 
 /// The fraction of the time between `from` and `to` that has passed, from 0 to 1.

@@ -5,7 +5,7 @@ use model::frame::{self, Frame, MessageKind};
 use model::ids::{Endpoint, ServerId};
 
 use super::cluster_state::{is_cut, is_down, is_isolated};
-use super::layout::{Lane, Layout};
+use super::layout::{Lane, Layout, StripSize};
 use super::partition;
 use crate::graphics::geometry::Route;
 
@@ -36,12 +36,21 @@ pub enum LinkKind {
 pub struct PacketShape {
     pub packet: frame::Packet,
     pub route: Route,
+    /// The scale factor of the strips, if there are any. The message is then drawn at this scale, and
+    /// its entries or its cached reply look as they do in a strip.
+    pub strip_scale: Option<f64>,
 }
 
 /// Adds the route to a message. `None` if the layout does not contain both of its endpoints.
 pub fn packet_shape(packet: &frame::Packet, layout: &Layout) -> Option<PacketShape> {
-    let route = layout.route(packet.from, packet.to, lane_of(packet.kind))?;
-    Some(PacketShape { packet: packet.clone(), route })
+    // Entries fly from log to log. The newest is in the last column, unless the log is still shorter.
+    let between_logs = packet.rpc.entries.last().and_then(|newest| {
+        let last_column = newest.index.min(StripSize::COLUMNS as u64) as f64 - 1.0;
+        let middle = last_column - (packet.rpc.entries.len() - 1) as f64 / 2.0;
+        layout.route_between_logs(packet.from, packet.to, middle)
+    });
+    let route = between_logs.or_else(|| layout.route(packet.from, packet.to, lane_of(packet.kind)))?;
+    Some(PacketShape { packet: packet.clone(), route, strip_scale: layout.strips.map(|size| size.scale) })
 }
 
 fn lane_of(kind: MessageKind) -> Lane {
@@ -55,8 +64,8 @@ pub(super) fn links(frame: &Frame, layout: &Layout) -> Vec<LinkShape> {
         return Vec::new();
     }
     // Omit the customers' links in a narrow layout, where they would cross the centre text, and for a
-    // crowd, where they would cover everything.
-    let has_room = !layout.is_narrow() && !layout.has_crowd();
+    // crowd, where they would cover everything. With strips, the annotations draw them.
+    let has_room = !layout.is_narrow() && !layout.has_crowd() && layout.strips.is_none();
     let is_talking = |client: &&frame::Client| {
         let client = Endpoint::Client(client.id);
         frame.packets.iter().any(|packet| packet.from == client || packet.to == client)

@@ -1,21 +1,19 @@
-//! Turns a scene into SVG shapes: servers, timers, links, the floor and the text in the centre of the
-//! ring. The live stage calls the function for each layer separately, and `picture` combines all layers
-//! into a still picture.
+//! Turns a scene into SVG shapes: servers, timers, links and the floor. The live stage calls the function
+//! for each layer separately, and `picture` combines all layers into a still picture.
 
 use model::frame::{Entry, Role, Server};
-use model::words::{Words, plain};
+use model::words::Words;
 
 use super::message::{bubble, bubble_half_width, cached_reply_icon, entry_tile, message};
 use super::motion::{self, PacketPosition};
 use super::{
-    Center, CenterText, Floor, Gaze, LinkKind, LinkShape, PacketShape, Scene, ServerShape, Speech, customer,
-    logs, machines, shopfront, single_disk, uncommitted_requests,
+    Floor, Gaze, LinkKind, LinkShape, PacketShape, Scene, ServerShape, Speech, annotations, center, customer,
+    logs, machines, shopfront, single_disk, strip, uncommitted_requests,
 };
 use crate::graphics::geometry::{Point, Route};
 use crate::graphics::shape::{
     Shape, circle, generation_class, group, path, path_shape, rounded_square, text, translate, units,
 };
-use crate::text::labels::args;
 
 /// Half the side length of a server.
 pub const SERVER_HALF_SIZE: f64 = 34.0;
@@ -66,7 +64,7 @@ pub fn server(server: &ServerShape, words: &Words) -> Vec<Shape> {
         // A server at the top has no room above it, so its bubble goes to the right.
         let is_at_the_top = server.at.y < 100.0 * server.scale;
         let position = match is_at_the_top {
-            true => Point::new(62.0 + larger * bubble_half_width(&text), -30.0),
+            true => Point::new(62.0 + larger * bubble_half_width(&text), -2.0),
             false => Point::new(0.0, -34.0 - 36.0 * larger),
         };
         shapes.push(group(class, bubble(&text, 0.0)).with("transform", at_corner(position)));
@@ -155,74 +153,16 @@ fn floor(floor: &Floor) -> Shape {
 }
 
 pub fn center_shapes(scene: &Scene, words: &Words) -> Vec<Shape> {
-    scene.center.iter().map(|shape| center(shape, words)).collect()
+    scene.center.iter().map(|shape| center::paint(shape, words)).collect()
 }
 
-/// Draws the text in the centre of the ring.
-fn center(center: &Center, words: &Words) -> Shape {
-    let shapes = match &center.text {
-        CenterText::Copies { have, of, needed } => {
-            tally(*have, *of, *needed, words.text("middle.confirmed"), words)
-        }
-        CenterText::Votes { candidate, have, of, needed } => {
-            let label = words.fill("middle.votes", &args([("server", plain(candidate))]));
-            tally(*have, *of, *needed, &label, words)
-        }
-        CenterText::Ping { ping_ms, length } => region_gap(*ping_ms, *length, words),
-        CenterText::Leads(leader) => {
-            let label = words.fill("middle.leads", &args([("server", plain(leader))]));
-            vec![text("fact", -6.0, label), text("detail", 20.0, words.text("middle.others-copy"))]
-        }
-        CenterText::NobodyLeads => vec![
-            text("fact", -6.0, words.text("middle.nobody-leads")),
-            text("detail", 20.0, words.text("middle.closed")),
-        ],
-    };
-    group("middle", shapes).with("transform", translate(center.at))
-}
-
-/// Draws the line between two regions, labelled with their ping.
-fn region_gap(ping_ms: u32, length: f64, words: &Words) -> Vec<Shape> {
-    let label = words.fill("load.ms", &args([("number", plain(ping_ms))]));
-    let half = bubble_half_width(&label) + 6.0;
-    let frame = Shape::new("rect").class("label").with("x", units(-half)).with("y", -18);
-    let frame = frame.with("width", units(2.0 * half)).with("height", 36).with("rx", 18);
-    let path_data = format!("M{} 0 H{}", units(-length / 2.0), units(length / 2.0));
-    vec![path_shape("way", &path_data), frame, text("fact", 6.0, label)]
-}
-
-/// Draws a count such as "3 of 5", with a slot for each server and a line that marks the quorum.
-fn tally(have: u8, of: u8, needed: u8, detail: &str, words: &Words) -> Vec<Shape> {
-    const STEP: f64 = 27.0;
-    let left = -(STEP * f64::from(of) - 5.0) / 2.0 - 2.0;
-    let behind = |nth: u8| if nth >= needed { 4.0 } else { 0.0 };
-    let slot = |nth: u8| {
-        Shape::new("rect")
-            .class(if nth < have { "slot full" } else { "slot" })
-            .with("x", units(left + STEP * f64::from(nth) + behind(nth)))
-            .with("y", 15)
-            .with("width", 22)
-            .with("height", 12)
-            .with("rx", 4)
-    };
-    let line = left + STEP * f64::from(needed) - 0.5;
-    let mut shapes = vec![
-        text("huge", 2.0, have.to_string()).with("x", -4),
-        text("of", 2.0, words.fill("middle.of", &args([("of", plain(of))]))).with("x", 5),
-    ];
-    shapes.extend((0..of).map(slot));
-    // Omit the line if the quorum is all servers, because no slot would follow it.
-    shapes.extend((needed < of).then(|| path_shape("needed", &format!("M{} 9 V33", units(line)))));
-    shapes.push(text("detail", 54.0, detail));
-    shapes
-}
-
-/// Draws the parts that only some lessons have: wires between machines, logs, a lone server's disk and
-/// the queue of customers.
-pub fn lesson_shapes(scene: &Scene, words: &Words) -> Vec<Shape> {
+/// Draws what lies on the floor: the strips with their labels, or a lesson's wires between machines, its
+/// logs, a lone server's disk and the queue of customers.
+pub fn props(scene: &Scene, words: &Words) -> Vec<Shape> {
+    let strips = scene.strips.iter().map(strip::paint).chain([annotations::paint(&scene.annotations, words)]);
     let disk = scene.single_disk.iter().map(|single_disk| single_disk::paint(single_disk, words));
     let shop = shopfront::paint(scene, words);
-    machines::wires(scene).into_iter().chain(logs::paint(scene)).chain(disk).chain(shop).collect()
+    strips.chain(machines::wires(scene)).chain(logs::paint(scene)).chain(disk).chain(shop).collect()
 }
 
 /// All links, with their walls and gates.
@@ -274,7 +214,7 @@ pub fn picture(scene: &Scene, words: &Words) -> Vec<Shape> {
     let packets = scene.packets.iter().map(|shape| packet(shape, motion::packet_position(shape, scene.at)));
     vec![
         group("floors", floors(scene, words)),
-        group("props", lesson_shapes(scene, words)),
+        group("props", props(scene, words)),
         group("machines", machines::paint(scene)),
         group("links", links(scene, words)),
         group("middles", center_shapes(scene, words)),

@@ -1,10 +1,10 @@
 //! The parts of the scene that describe the cluster as a whole: the floor, which shows whether it can
-//! commit, and the text in the centre of the ring, which counts votes or copies.
+//! commit, and the text in the centre of the ring, which counts votes, or copies in a lesson.
 
-use model::frame::{self, Frame, Role};
+use model::frame::{self, Frame, MessageKind, Role};
 use model::ids::{Endpoint, ServerId};
 
-use super::cluster_state::{all_accept_writes, leader};
+use super::cluster_state::{all_accept_writes, is_free_play, leader};
 use super::layout::{self, Layout};
 use super::partition;
 use crate::graphics::geometry::Point;
@@ -27,6 +27,14 @@ pub struct Center {
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum CenterText {
+    /// In free play: the generation of the leader or the strongest candidate, and its votes.
+    Term {
+        generation: u64,
+        server: ServerId,
+        /// `None` once too few of a leader's voters are left to show that it has won.
+        votes: Option<VoteCount>,
+        scale: f64,
+    },
     /// The copies of the newest purchase that are on disk, as far as the leader knows.
     Copies {
         have: u8,
@@ -49,16 +57,25 @@ pub enum CenterText {
     },
 }
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct VoteCount {
+    pub have: u8,
+    pub of: u8,
+}
+
 pub(super) fn floors(frame: &Frame, layout: &Layout) -> Vec<Floor> {
     let far = layout::remote_region(frame).map(|far| far.servers.as_slice()).unwrap_or_default();
+    // The floor also lies under the strips, so it is lower and wider with them.
+    let (shift, margin) = if layout.strips.is_some() { (20.0 * layout.scale, 1.37) } else { (0.0, 1.0) };
     let corners = |is_far: bool| -> Vec<Point> {
         let there = frame.servers.iter().filter(|server| far.contains(&server.id) == is_far);
-        there.filter_map(|server| layout.at(Endpoint::Server(server.id))).collect()
+        let positions = there.filter_map(|server| layout.at(Endpoint::Server(server.id)));
+        positions.map(|at| Point::new(at.x, at.y + shift)).collect()
     };
     let can_decide = frame.quorum.as_ref().is_some_and(|quorum| quorum.stuck.is_none());
     let generation = leader(frame).filter(|_| can_decide).map(|leader| leader.generation);
     let regions = [false, true].map(corners).into_iter().filter(|corners| !corners.is_empty());
-    let floor = |corners| Floor { corners, generation, scale: layout.scale };
+    let floor = |corners| Floor { corners, generation, scale: margin * layout.scale };
     regions.map(floor).filter(|_| frame.servers.len() > 1).collect()
 }
 
@@ -78,7 +95,18 @@ pub(super) fn center(frame: &Frame, layout: &Layout) -> Option<Center> {
     let strongest = candidates
         .filter(|candidate| leader.is_none_or(|leader| leader.generation < candidate.generation))
         .max_by_key(|candidate| candidate.votes.len());
+    let (at, scale) = layout.center();
+    let term = |server: &frame::Server, have: Option<u8>| CenterText::Term {
+        generation: server.generation,
+        server: server.id,
+        votes: have.map(|have| VoteCount { have, of }),
+        scale,
+    };
     let text = match (strongest, leader) {
+        (Some(candidate), _) if is_free_play(frame) => term(candidate, Some(candidate.votes.len() as u8)),
+        (None, Some(leader)) if is_free_play(frame) => {
+            term(leader, Some(votes_for(frame, leader)).filter(|have| *have >= quorum.votes))
+        }
         (Some(candidate), _) => CenterText::Votes {
             candidate: candidate.id,
             have: candidate.votes.len() as u8,
@@ -95,7 +123,19 @@ pub(super) fn center(frame: &Frame, layout: &Layout) -> Option<Center> {
     let winners = frame.servers.iter().filter(|server| {
         server.role == Role::Leader && leader.is_some_and(|leader| leader.generation == server.generation)
     });
-    (of > 1 && winners.count() < 2).then_some(Center { at: layout.middle, text })
+    (of > 1 && winners.count() < 2).then_some(Center { at, text })
+}
+
+/// The number of members that voted for the leader in its generation. A vote in flight does not count yet.
+fn votes_for(frame: &Frame, leader: &frame::Server) -> u8 {
+    let is_in_flight = |voter: ServerId| {
+        let route = (Endpoint::Server(voter), Endpoint::Server(leader.id));
+        frame.packets.iter().any(|it| it.kind == MessageKind::VoteAnswer && (it.from, it.to) == route)
+    };
+    let voters = frame.servers.iter().filter(|server| {
+        server.has_vote && server.generation == leader.generation && server.voted_for == Some(leader.id)
+    });
+    voters.filter(|voter| !is_in_flight(voter.id)).count() as u8
 }
 
 /// The number of servers that have the newest purchase on disk, as far as the leader knows.

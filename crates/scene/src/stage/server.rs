@@ -39,7 +39,7 @@ pub struct ServerShape {
     pub has_cached_reply: bool,
     /// The number of messages and timers that wait because the process is paused.
     pub inbox: u32,
-    /// The newest purchases in the log, newest first.
+    /// The newest purchases in the log, newest first. Empty if the picture shows the log itself.
     pub pile: Vec<PileEntry>,
     pub entries_total: u64,
     pub committed: u64,
@@ -103,8 +103,11 @@ pub(super) fn server_shape(frame: &Frame, server: &frame::Server, layout: &Layou
         speech: match (server.role, message_of(frame, Endpoint::Server(server.id), layout)) {
             (Role::Down | Role::Unknown, _) => None,
             (_, Some(message)) => Some(message),
-            // In a narrow layout, a long text would cover the text in the centre.
-            (Role::PreCandidate | Role::Candidate, _) if layout.is_narrow() => None,
+            // In a narrow layout, a long text would cover the text in the centre. With strips, it would
+            // cover a neighbour's log.
+            (Role::PreCandidate | Role::Candidate, _) if layout.is_narrow() || layout.strips.is_some() => {
+                None
+            }
             (Role::PreCandidate, _) => Some(Speech::Campaign("say.anyone")),
             (Role::Candidate, _) => Some(Speech::Campaign("say.vote")),
             _ => disputed_balance(frame, server, layout.form.is_comparison()).map(Speech::Balance),
@@ -116,7 +119,9 @@ pub(super) fn server_shape(frame: &Frame, server: &frame::Server, layout: &Layou
         has_cached_reply: frame.focuses_on(LessonFocus::Answers)
             && frame.answers.iter().any(|saved| saved.server == server.id),
         inbox: server.inbox,
-        pile: purchases.take(if layout.log_area.is_some() { 0 } else { PILE_MAX }).collect(),
+        pile: purchases
+            .take(if layout.log_area.is_some() || layout.strips.is_some() { 0 } else { PILE_MAX })
+            .collect(),
         entries_total: server.last_index,
         committed: server.high_water_mark,
         disk_hangs: server.disk_speed == DiskSpeed::Hangs,

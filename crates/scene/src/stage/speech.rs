@@ -21,9 +21,13 @@ pub enum Speech {
 /// has room for it.
 pub(super) fn message_of(frame: &Frame, speaker: Endpoint, layout: &Layout) -> Option<Speech> {
     let has_room = !layout.has_crowd() && !layout.form.is_comparison() && layout.log_area.is_none();
-    let has_bubble =
-        |kind| matches!(kind, MessageKind::Request | MessageKind::Redirect | MessageKind::Answer);
-    let mut spoken = frame.packets.iter().filter(|packet| has_bubble(packet.kind) && !packet.held);
+    let has_bubble = |packet: &frame::Packet| match packet.kind {
+        // With strips, an arrow and a label show a request and a cached reply.
+        MessageKind::Request => layout.strips.is_none(),
+        MessageKind::Answer => layout.strips.is_none() || !packet.is_saved,
+        kind => kind == MessageKind::Redirect,
+    };
+    let mut spoken = frame.packets.iter().filter(|packet| has_bubble(packet) && !packet.held);
     spoken.rfind(|packet| packet.from == speaker).filter(|_| has_room).cloned().map(Speech::Message)
 }
 

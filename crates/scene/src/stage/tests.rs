@@ -169,6 +169,41 @@ pub(crate) fn frame() -> Frame {
     }
 }
 
+/// A has answered a retry of Cheolsu's second request from its reply cache. B has the reply too.
+pub(crate) fn with_cache_hit() -> Frame {
+    let (client, at) = (ClientId::of_customer(1), Time::from_ms(2_100));
+    let saved = |(server, number)| frame::SavedAnswer {
+        server: id(server),
+        client,
+        number,
+        answer: Answer::Done,
+        index: Some(number + 1),
+    };
+    let kind = frame::ChangeKind::CacheHit { client, number: 2 };
+    let hit = |server| frame::Change { at, event_number: 39, server: id(server), kind: kind.clone() };
+    let answers = [(0, 2), (0, 3), (1, 1), (1, 2)].map(saved).to_vec();
+    Frame { packets: Vec::new(), answers, changes: vec![hit(0), hit(1)], ..frame() }
+}
+
+/// The same frame during a lesson's game.
+fn in_lesson() -> Frame {
+    let game = frame::Game {
+        lesson: model::lesson::LessonId::MajorityQuorum,
+        endings: Vec::new(),
+        switch: None,
+        moves: Vec::new(),
+        touch: Vec::new(),
+        slider: None,
+        commands: 0,
+        last_command: Time::ZERO,
+        waits: false,
+        ending: None,
+        speed_percent: None,
+        pauses: false,
+    };
+    Frame { game: Some(game), ..frame() }
+}
+
 /// An idle machine.
 fn host(id: ServerId, kind: HostKind) -> Host {
     Host {
@@ -270,8 +305,10 @@ fn shape_of(kind: MessageKind, from: Endpoint, to: u8, sent_ms: i64, due_ms: i64
 }
 
 #[test]
-fn the_newest_purchases_lie_beside_each_server() {
-    let frame = frame();
+fn a_lesson_shows_the_newest_purchases_instead_of_the_logs() {
+    let free_play = draw(&frame(), &Layout::of(&frame(), Form::Wide));
+    assert!(free_play.strips.len() == 5 && free_play.servers.iter().all(|server| server.pile.is_empty()));
+    let frame = in_lesson();
     let scene = draw(&frame, &Layout::of(&frame, Form::Wide));
     assert_eq!(scene.servers.iter().map(|server| server.pile.len()).collect::<Vec<_>>(), [3, 3, 3, 3, 2]);
     assert!(scene.servers[1].pile[0].durable && !scene.servers[2].pile[0].durable, "C still writes");
@@ -289,8 +326,28 @@ fn followers_look_at_the_leader_and_crashed_servers_have_no_timer() {
 }
 
 #[test]
-fn center_shows_copies_votes_or_leadership() {
+fn center_shows_the_term_and_the_votes_that_have_arrived() {
     let mut frame = frame();
+    let shown = |frame: &Frame| match center(frame, &Layout::of(frame, Form::Home))
+        .expect("five servers")
+        .text
+    {
+        CenterText::Term { generation, server, votes, .. } => (generation, server, votes.map(|it| it.have)),
+        other => panic!("{other:?}"),
+    };
+    frame.servers[3].voted_for = Some(id(3));
+    assert_eq!(shown(&frame), (2, id(0), Some(4)));
+    frame.packets[4].to = Endpoint::Server(id(0));
+    assert_eq!(shown(&frame), (2, id(0), Some(3)), "B's vote is still in flight");
+    frame.servers[2].generation = 3;
+    assert_eq!(shown(&frame), (2, id(0), None), "C has forgotten its vote");
+    frame.servers[3].generation = 3;
+    assert_eq!(shown(&frame), (3, id(3), Some(1)));
+}
+
+#[test]
+fn center_shows_copies_votes_or_leadership_in_a_lesson() {
+    let mut frame = in_lesson();
     let center_text =
         |frame: &Frame| center(frame, &Layout::of(frame, Form::Wide)).expect("five servers").text;
     let known = (0..5).map(|index| (id(index), if index < 3 { 6 } else { 5 })).collect();
@@ -367,7 +424,7 @@ fn account(server: u8, money: i64) -> Account {
 
 #[test]
 fn client_messages_in_flight_show_as_speech_bubbles() {
-    let frame = frame();
+    let frame = in_lesson();
     let scene = draw(&frame, &Layout::of(&frame, Form::Wide));
     let bubbles = [&scene.clients[0].speech, &scene.servers[1].speech, &scene.servers[0].speech];
     let texts = bubbles.map(|speech| speech.as_ref().map(|speech| speech.text(&words("en"))));

@@ -1,13 +1,14 @@
 //! The text of the headline above the stage: one sentence about the most important recent event, and one
 //! that explains it. The simulation picks the event, and this module picks the wording.
 
-use model::frame::{Answer, Frame, HeadlineKind, Score, Stuck};
+use model::frame::{Answer, Frame, HeadlineKind, Stuck};
 use model::ids::ClientId;
 use model::shop::Item;
 use model::time::Time;
 use model::words::{Arg, Words, plain, word};
 
 use super::labels::args;
+use crate::playback::auto_speed::Wait;
 
 /// The headline's event, and the context that affects its wording.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -17,23 +18,22 @@ pub struct HeadlineText {
     has_sold: bool,
     /// Set if there is only one customer and that customer has just received a sword.
     served: Option<ClientId>,
+    /// True if the cluster has had a leader, and has none now.
+    is_leader_gone: bool,
 }
 
 impl HeadlineText {
     /// The headline for an event, without context from a frame.
     pub fn about(kind: HeadlineKind) -> HeadlineText {
-        HeadlineText { kind, has_sold: true, served: None }
+        HeadlineText { kind, has_sold: true, served: None, is_leader_gone: false }
     }
 
     /// The frame's headline, unless it is older than `opened`, the simulated time at which the page
-    /// opened. Replication of the home page's first purchase is part of the intro, so it gets no
-    /// headline.
+    /// opened.
     pub fn of(frame: &Frame, opened: Time) -> Option<HeadlineText> {
         let (kind, _) = frame.headline.filter(|(_, at)| *at >= opened)?;
-        let requests = || frame.clients.iter().flat_map(|client| &client.requests);
-        let is_first = requests().count() == 1 && frame.score == Score::default();
-        let has_sold = requests().any(|request| request.answer.is_some());
-        let opens = opened > Time::ZERO && is_first && matches!(kind, HeadlineKind::Copying { .. });
+        let mut requests = frame.clients.iter().flat_map(|client| &client.requests);
+        let has_sold = requests.any(|request| request.answer.is_some());
         let served = match (kind, frame.clients.as_slice()) {
             (HeadlineKind::Sold { .. }, [client]) => {
                 let newest = client.requests.first();
@@ -42,19 +42,46 @@ impl HeadlineText {
             }
             _ => None,
         };
-        (!opens).then_some(HeadlineText { kind, has_sold, served })
+        let has_had_leader = frame.servers.iter().any(|server| server.last_index > 0);
+        let is_leader_gone = has_had_leader && crate::stage::leader(frame).is_none();
+        Some(HeadlineText { kind, has_sold, served, is_leader_gone })
     }
 
     /// The sentence and its explanation.
     pub fn localize(&self, words: &Words) -> [String; 2] {
-        match self.served {
-            Some(client) => {
+        match (self.served, self.kind) {
+            (Some(client), _) => {
                 let args = args([("client", name(client, words))]);
                 ["moment.served", "moment-more.sold"].map(|key| words.fill(key, &args))
             }
-            None => headline(self.kind, self.has_sold, words),
+            (None, HeadlineKind::Campaign { server }) if self.is_leader_gone => {
+                let args = args([("server", plain(server))]);
+                ["moment.leader-gone", "moment-more.campaign"].map(|key| words.fill(key, &args))
+            }
+            (None, kind) => headline(kind, self.has_sold, words),
         }
     }
+}
+
+/// The sentence that replaces the headline while playback hurries through a wait. `None` if the headline
+/// explains the wait already, or reports something more important.
+pub fn wait_caption(wait: Wait, frame: &Frame, words: &Words) -> Option<String> {
+    use HeadlineKind::{Back, ChargedOnce, Copying, Elected, NoAnswer, Sold};
+    let is_outdated = frame.headline.is_none_or(|(kind, _)| {
+        matches!(
+            kind,
+            Back { .. }
+                | ChargedOnce { .. }
+                | Copying { .. }
+                | Elected { .. }
+                | NoAnswer { .. }
+                | Sold { .. }
+        )
+    });
+    is_outdated.then(|| match wait {
+        Wait::ElectionTimeout => words.text("time.until-timeout").to_string(),
+        Wait::Retry(client) => words.fill("time.until-retry", &args([("client", name(client, words))])),
+    })
 }
 
 /// Splits a text into sentences, so that the page can break lines between sentences instead of within

@@ -55,7 +55,8 @@ impl HomeCounterexample {
 /// Draws one half of the preview image: the servers above, and Cheolsu with his sword or an empty slot
 /// below.
 fn half(frame: &Frame, background: &str) -> Vec<Shape> {
-    let scene = draw(frame, &Layout::of(frame, Form::Narrow));
+    let layout = Layout::new(Form::Narrow, frame.servers.len() as u8, &[ClientId::of_customer(1)]);
+    let scene = draw(frame, &layout);
     let words = Words::default();
     let servers = scene.servers.iter().map(|server| {
         group(&paint::server_class(server), paint::server(&server.clone().without_text(), &words))

@@ -7,8 +7,10 @@ use crate::graphics::geometry::Point;
 /// The arrangement of the picture, which depends on the page and the shape of the window.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Form {
-    /// Leaves the corner above the customers free for the headline.
+    /// Leaves room above the customers for the heading, and below them for the headline and the rule.
     Home,
+    /// Leaves the corner above the customers free for the headline.
+    Lesson,
     /// Customers on the left.
     #[default]
     Wide,
@@ -39,6 +41,17 @@ pub struct Area {
 }
 
 impl Area {
+    pub fn around(center: Point, width: f64, height: f64) -> Area {
+        Area { left: center.x - width / 2.0, top: center.y - height / 2.0, width, height }
+    }
+
+    pub fn overlaps(&self, other: &Area) -> bool {
+        self.left < other.left + other.width
+            && other.left < self.left + self.width
+            && self.top < other.top + other.height
+            && other.top < self.top + self.height
+    }
+
     /// The point at these fractions of the width and the height.
     pub fn at(&self, x: f64, y: f64) -> Point {
         Point::new(self.left + x * self.width, self.top + y * self.height)

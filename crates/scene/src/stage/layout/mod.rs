@@ -8,11 +8,13 @@ mod form;
 mod ring;
 mod routes;
 mod seats;
+mod strips;
 
 use model::frame::{DETAILED_CLIENTS_MAX, Frame, Region};
 use model::ids::{ClientId, Endpoint, ServerId};
 use model::lesson::LessonFocus;
 
+use super::cluster_state::is_free_play;
 use super::shopfront::{self, ShopView};
 use super::single_disk::records;
 use crate::graphics::geometry::Point;
@@ -22,6 +24,7 @@ use ring::{Ring, on_ring, separate_regions};
 pub use routes::Lane;
 use seats::seat;
 pub use seats::{CustomerStyle, Seat};
+pub use strips::{LABEL_HEIGHT, StripSize};
 
 /// The positions of everything in the picture.
 #[derive(Clone, Debug, PartialEq)]
@@ -40,6 +43,8 @@ pub struct Layout {
     machines: Vec<MachinePlacement>,
     clients: Vec<(ClientId, Seat)>,
     pub log_area: Option<LogArea>,
+    /// Present if each server has its reply cache and its log below it.
+    pub strips: Option<StripSize>,
     pub(crate) area: Area,
     /// The bend of the route between two endpoints, which keeps it clear of other servers. The
     /// lower endpoint comes first.
@@ -70,14 +75,15 @@ pub struct LogArea {
 const SERVER_RADIUS: f64 = 46.0;
 
 impl Layout {
-    /// Arranges a cluster of this size and its customers.
+    /// Arranges a cluster of this size and its customers, without strips.
     pub fn new(form: Form, servers: u8, clients: &[ClientId]) -> Layout {
         let ids: Vec<ServerId> = ServerId::all(servers).collect();
         Layout::of_cluster(&Ring::new(form, servers, clients.len(), None), &ids, &[], clients, false)
+            .with_routes()
     }
 
-    /// Arranges the servers on the ring. `far` lists the servers of a remote region, which go on the
-    /// left.
+    /// Arranges the servers on the ring, without their routes. `far` lists the servers of a remote region,
+    /// which go on the left.
     fn of_cluster(
         ring: &Ring,
         ids: &[ServerId],
@@ -93,13 +99,31 @@ impl Layout {
         });
         let mut servers: Vec<(ServerId, Point)> = ids.iter().copied().zip(places).collect();
         let gap = separate_regions(ring, &mut servers, far);
-        let mut layout = Layout { scale: ring.scale, gap, servers, ..Layout::without_servers(ring, clients) };
-        let places: Vec<Endpoint> = layout.places().collect();
+        Layout { scale: ring.scale, gap, servers, ..Layout::without_servers(ring, clients) }
+    }
+
+    /// A layout without customers, with the servers at the given positions and straight routes between them.
+    pub(crate) fn of_positions(
+        width: f64,
+        height: f64,
+        scale: f64,
+        servers: Vec<(ServerId, Point)>,
+    ) -> Layout {
+        let mean =
+            |of: fn(&Point) -> f64| servers.iter().map(|(_, at)| of(at)).sum::<f64>() / servers.len() as f64;
+        let middle = Point::new(mean(|at| at.x), mean(|at| at.y));
+        let empty = Layout::without_servers(&Ring::new(Form::Wide, 0, 0, None), &[]);
+        Layout { width, height, scale, middle, servers, ..empty }
+    }
+
+    /// Bends each route around the servers that are in its way.
+    fn with_routes(mut self) -> Layout {
+        let places: Vec<Endpoint> = self.places().collect();
         let pairs = places.iter().flat_map(|a| places.iter().filter(move |b| a < *b).map(move |b| (*a, *b)));
         // Customers do not talk to each other.
         let pairs = pairs.filter(|pair| !matches!(pair, (Endpoint::Client(_), Endpoint::Client(_))));
-        layout.bends = pairs.map(|(a, b)| ((a, b), layout.bend_between(a, b))).collect();
-        layout
+        self.bends = pairs.map(|(a, b)| ((a, b), self.bend_between(a, b))).collect();
+        self
     }
 
     /// Arranges a cluster so that there is room for the log beside each server.
@@ -165,6 +189,7 @@ impl Layout {
             machines: Vec::new(),
             clients: seats.collect(),
             log_area: None,
+            strips: None,
             area: ring.area(),
             bends: Vec::new(),
         }
@@ -186,7 +211,13 @@ impl Layout {
         match ShopView::of(frame) {
             Some(view) => Layout::of_machines(&ring, view, &machines, clients),
             None if frame.focuses_on(LessonFocus::StageLogs) => Layout::with_logs(&ring, &servers, clients),
-            None => Layout::of_cluster(&ring, &servers, far, clients, records(frame).is_some()),
+            None => (is_free_play(frame) && servers.len() > 1 && !form.is_comparison())
+                .then(|| Layout::with_strips(&ring, &servers, far, clients))
+                .flatten()
+                .unwrap_or_else(|| {
+                    Layout::of_cluster(&ring, &servers, far, clients, records(frame).is_some())
+                })
+                .with_routes(),
         }
     }
 

@@ -3,11 +3,15 @@
 use model::ids::ServerId;
 
 use super::form::{Area, Form, customer_rows_height};
+use super::strips::StripSize;
 use crate::graphics::geometry::Point;
 
 /// The limits of the ring's height, relative to its default height.
 const MIN_HEIGHT_FACTOR: f64 = 0.55;
 const MAX_HEIGHT_FACTOR: f64 = 1.5;
+
+/// The default height of [`Form::Home`]. `home.css` scales the texts beside the picture by the same number.
+pub(super) const HOME_HEIGHT: f64 = 490.0;
 
 /// The space that a server needs above its centre for the crown, and below it for its purchases.
 const SPACE_ABOVE: f64 = 66.0;
@@ -31,7 +35,8 @@ impl Ring {
     /// fill that space.
     pub(super) fn new(form: Form, servers: u8, clients: usize, ratio: Option<f64>) -> Ring {
         let (width, usual, middle, radius_x) = match form {
-            Form::Home => (1200.0, 470.0, 828.0, 285.0),
+            Form::Home => (1200.0, HOME_HEIGHT, 850.0, 272.0),
+            Form::Lesson => (1200.0, 470.0, 828.0, 285.0),
             // Without customers, no space is needed on the left.
             Form::Wide if clients == 0 => (690.0, 400.0, 345.0, 280.0),
             Form::Wide => (960.0, 400.0, 592.0, 280.0),
@@ -43,17 +48,21 @@ impl Ring {
                 .clamp(MIN_HEIGHT_FACTOR * usual, MAX_HEIGHT_FACTOR * usual)
         });
         let scale = scale(form, servers) * (height / usual).clamp(0.75, 1.15);
-        let heights = (0..servers).map(|index| angle(index, servers).cos());
-        let (low, high) = heights.fold((0.0, 0.0), |(low, high): (f64, f64), y| (low.min(y), high.max(y)));
-        let radius_y = (height - (SPACE_ABOVE + SPACE_BELOW) * scale) / (high - low).max(1.0);
-        let middle = Point::new(middle, SPACE_ABOVE * scale + high * radius_y);
-        Ring { form, width, height, middle, radius_x, radius_y, scale }
+        let (middle_y, radius_y) = vertical_axis(servers, height, scale, SPACE_BELOW * scale);
+        Ring { form, width, height, middle: Point::new(middle, middle_y), radius_x, radius_y, scale }
+    }
+
+    /// The ring for servers of this `scale` that each have a strip below them.
+    pub(super) fn with_strips(&self, servers: u8, scale: f64, strips: StripSize) -> Ring {
+        let (middle_y, radius_y) = vertical_axis(servers, self.height, scale, strips.space_below());
+        let radius_x = self.radius_x.min(self.width - self.middle.x - strips.half_width());
+        Ring { middle: Point::new(self.middle.x, middle_y), radius_x, radius_y, scale, ..*self }
     }
 
     /// The area not taken by the customers and the headline.
     pub(super) fn area(&self) -> Area {
         let (left, top, right) = match self.form {
-            Form::Home => (490.0, 16.0, 10.0),
+            Form::Home | Form::Lesson => (490.0, 16.0, 10.0),
             Form::Wide => (262.0, 10.0, 8.0),
             Form::Narrow | Form::Stacked => (6.0, 8.0, 6.0),
             Form::SideBySide => (236.0, 12.0, 12.0),
@@ -62,11 +71,19 @@ impl Ring {
     }
 }
 
+/// The vertical position of the ring's centre and its vertical radius, so that the servers fill `height`.
+fn vertical_axis(servers: u8, height: f64, scale: f64, space_below: f64) -> (f64, f64) {
+    let heights = (0..servers).map(|index| angle(index, servers).cos());
+    let (low, high) = heights.fold((0.0, 0.0), |(low, high): (f64, f64), y| (low.min(y), high.max(y)));
+    let radius = (height - SPACE_ABOVE * scale - space_below) / (high - low).max(1.0);
+    (SPACE_ABOVE * scale + high * radius, radius)
+}
+
 /// The scale factor of the servers, which shrink as the cluster grows.
 fn scale(form: Form, servers: u8) -> f64 {
     match (form, servers) {
-        (Form::Home, 0..=6) | (Form::Wide, 0..=5) => 1.0,
-        (Form::Home, _) => 0.9,
+        (Form::Home | Form::Lesson, 0..=6) | (Form::Wide, 0..=5) => 1.0,
+        (Form::Home | Form::Lesson, _) => 0.9,
         (Form::Wide, 6..=7) => 0.85,
         (Form::Wide, _) => 0.75,
         (Form::Narrow | Form::Stacked, 0..=5) => 0.78,

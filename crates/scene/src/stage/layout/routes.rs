@@ -61,12 +61,17 @@ impl Layout {
         })
     }
 
-    /// The ends of a route. They lie within the servers, which are drawn on top and hide them.
+    /// The ends of a route. They lie within the servers, which are drawn on top and hide them. If there are
+    /// strips, a customer's route ends beside the server's reply cache, which a request meets first.
     fn ends(&self, from: Endpoint, to: Endpoint) -> Option<(Point, Point)> {
-        let (start, end) = (self.at(from)?, self.at(to)?);
+        let strips = self.strips.filter(|_| is_with_customer(from, to));
+        let center_and_inset = |endpoint| match (endpoint, strips) {
+            (Endpoint::Server(_), Some(size)) => Some((size.receipt(self.at(endpoint)?), 24.0 * size.scale)),
+            _ => Some((self.at(endpoint)?, 0.6 * self.radius(endpoint))),
+        };
+        let ((start, start_inset), (end, end_inset)) = (center_and_inset(from)?, center_and_inset(to)?);
         let ahead = start.direction_to(end);
-        let inside = |endpoint| 0.6 * self.radius(endpoint);
-        Some((start.plus(ahead, inside(from)), end.plus(ahead, -inside(to))))
+        Some((start.plus(ahead, start_inset), end.plus(ahead, -end_inset)))
     }
 
     /// The smallest bend that gives the route enough clearance, or else the bend with the most
@@ -102,13 +107,20 @@ impl Layout {
 
     /// The smallest distance between a route and other endpoints or the edge of the picture.
     fn route_clearance(&self, route: &Route, from: Endpoint, to: Endpoint) -> f64 {
-        let others: Vec<(Point, f64)> = self
+        let mut others: Vec<(Point, f64)> = self
             .places()
             .filter(|endpoint| *endpoint != from && *endpoint != to)
             .filter_map(|endpoint| Some((self.at(endpoint)?, self.radius(endpoint))))
-            // Messages to and from customers also avoid the text in the centre of the ring.
-            .chain(is_with_customer(from, to).then_some((self.middle, 75.0 * self.scale)))
             .collect();
+        // Messages to and from customers also avoid the text in the centre of the ring, and the strips.
+        if is_with_customer(from, to) {
+            others.push((self.center().0, 75.0 * self.scale));
+            let passed = self.servers.iter().filter(|(id, _)| ![from, to].contains(&Endpoint::Server(*id)));
+            for (size, (_, at)) in passed.filter_map(|server| self.strips.zip(Some(server))) {
+                let along = |x: f64| size.center(*at).plus(Point::new(1.0, 0.0), x * size.scale);
+                others.extend([-64.0, -22.0, 22.0, 64.0].map(|x| (along(x), 14.0 * size.scale)));
+            }
+        }
         let beside = |at: Point| {
             let edge = at.x.min(at.y).min(self.width - at.x).min(self.height - at.y);
             others

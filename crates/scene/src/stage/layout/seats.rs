@@ -3,7 +3,7 @@
 use model::frame::DETAILED_CLIENTS_MAX;
 
 use super::form::{CROWD_COLUMN, CROWD_ROW, Form, RUN_LABEL_HEIGHT};
-use super::ring::Ring;
+use super::ring::{HOME_HEIGHT, Ring};
 use crate::graphics::geometry::Point;
 
 /// The size and arrangement of a customer.
@@ -45,16 +45,33 @@ pub(super) fn seat(ring: &Ring, nth: usize, of: usize) -> Seat {
     let (row, column) = (nth as f64, |columns: usize| ((nth % columns) as f64, (nth / columns) as f64));
     let (form, bottom) = (ring.form, ring.height);
     match form {
-        Form::Home if of == 1 => seat(CustomerStyle::Large, 0.0, bottom - 170.0, (290.0, 30.0)),
+        Form::Home => {
+            // In a low window the texts above and below shrink, and the customers with them.
+            let scale = f64::min(1.0, bottom / HOME_HEIGHT);
+            let (style, size, (x, y), anchor) = match of {
+                1 => (CustomerStyle::Large, 1.0, (0.0, 0.0), (310.0, 60.0)),
+                2..=DETAILED_CLIENTS_MAX => {
+                    let (column, row) = column(3);
+                    (CustomerStyle::Small, 0.88, (160.0 * column, 68.0 * row - 14.0), (150.0, 20.0))
+                }
+                _ => {
+                    let (column, row) = column(CROWD_ROW);
+                    (CustomerStyle::Crowd, 1.0, (20.0 + 44.0 * column, 12.0 + 60.0 * row), (0.0, 0.0))
+                }
+            };
+            let anchor = (scale * anchor.0, scale * anchor.1);
+            Seat { scale: scale * size, ..seat(style, scale * x, bottom + scale * (y - 246.0), anchor) }
+        }
+        Form::Lesson if of == 1 => seat(CustomerStyle::Large, 0.0, bottom - 170.0, (290.0, 30.0)),
         // Two customers are drawn larger, but must stay below the longest headline.
-        Form::Home if of == 2 => {
+        Form::Lesson if of == 2 => {
             Seat { scale: 1.1, ..seat(CustomerStyle::Small, 0.0, bottom - 196.0 + 98.0 * row, (220.0, 26.0)) }
         }
-        Form::Home if of <= DETAILED_CLIENTS_MAX => {
+        Form::Lesson if of <= DETAILED_CLIENTS_MAX => {
             let (column, row) = column(2);
             seat(CustomerStyle::Small, 196.0 * column, bottom - 200.0 + 76.0 * row, (190.0, 20.0))
         }
-        Form::Home => {
+        Form::Lesson => {
             let (column, row) = column(CROWD_ROW);
             seat(CustomerStyle::Crowd, 20.0 + 44.0 * column, bottom - 140.0 + 60.0 * row, (0.0, 0.0))
         }

@@ -4,7 +4,8 @@ use std::sync::LazyLock;
 
 use super::*;
 
-const FORMS: [Form; 5] = [Form::Home, Form::Wide, Form::Narrow, Form::SideBySide, Form::Stacked];
+const FORMS: [Form; 6] =
+    [Form::Home, Form::Lesson, Form::Wide, Form::Narrow, Form::SideBySide, Form::Stacked];
 
 fn clients(number: u8) -> Vec<ClientId> {
     (1..=number).map(ClientId::of_customer).collect()
@@ -24,7 +25,7 @@ fn layouts() -> impl Iterator<Item = Layout> {
             (1..=9).map(move |servers| {
                 let ring = Ring::new(form, servers, number.into(), Some(ratio));
                 let ids: Vec<ServerId> = ServerId::all(servers).collect();
-                Layout::of_cluster(&ring, &ids, &[], &clients(number), false)
+                Layout::of_cluster(&ring, &ids, &[], &clients(number), false).with_routes()
             })
         })
     })
@@ -105,6 +106,21 @@ fn no_message_between_five_servers_crosses_the_middle() {
             assert!(nearest.fold(f64::MAX, f64::min) > 24.0, "{form:?}: {a:?} to {b:?}");
         }
     }
+}
+
+#[test]
+fn strips_stay_inside_the_picture_and_give_way_when_it_is_too_low() {
+    let ids: Vec<ServerId> = ServerId::all(5).collect();
+    let arrange =
+        |form, ratio| Layout::with_strips(&Ring::new(form, 5, 1, Some(ratio)), &ids, &[], &clients(1));
+    for (form, ratio) in [(Form::Home, 2.45), (Form::Home, 3.0), (Form::Wide, 2.3), (Form::Narrow, 0.94)] {
+        let layout = arrange(form, ratio).expect("there is room");
+        for area in layout.occupied_areas() {
+            assert!(area.left >= 0.0 && area.left + area.width <= layout.width, "{form:?}: {area:?}");
+            assert!(area.top >= 0.0 && area.top + area.height <= layout.height_above_customers());
+        }
+    }
+    assert_eq!(arrange(Form::Narrow, 1.4), None);
 }
 
 #[test]
