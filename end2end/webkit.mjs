@@ -57,7 +57,16 @@ const CHECKS = {
   }])),
   'sandbox: the menu of a server, the timeline': async () => {
     await open('en/sandbox/?seed=7&at=6000&autoplay=0');
-    for (const name of ['#server-A', 'Cut off', 'More', 'Timeline', 'Ring']) await press(name);
+    for (const name of ['#server-A', 'Cut off', 'Timeline', 'Story']) await press(name);
+  },
+  'the Raft view: a step is explained, a message opens, a retry hits the cache': async () => {
+    await open('en/sandbox/?view=raft&seed=7&at=6000&autoplay=0');
+    for (const name of ['Buy', 'Step forward', 'Step forward', '.rpc-tag', 'Duplicate', 'Play']) await press(name);
+    await until('a saved reply', () => document.querySelectorAll('.cache-row').length === 5);
+    await press('Retry request');
+    await until('a cache hit', () => document.querySelector('.cache-row.hit'));
+    await press('Pause');
+    await until('the rule line', () => document.querySelector('.rule-line'));
   },
   'share: files arrive': async () => {
     await open('en/sandbox/?seed=7&at=6000&autoplay=0');

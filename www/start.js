@@ -57,6 +57,8 @@
     };
     html.classList.toggle('embed', asks || query.get('embed') === '1');
     html.classList.add('scripted'); // without scripts, `.live` buttons are hidden
+    // The app removes this again if the page has no cluster.
+    if (query.get('view') === 'raft' && ['home', 'lesson', 'sandbox'].includes(html.dataset.page)) html.dataset.raft = '';
     if (asks) html.dataset.present = '1';
     else if (query.get('embed') === '1' && query.get('present') === '1') html.dataset.faces = '0';
     for (const [name, values] of Object.entries(looks)) {
@@ -292,6 +294,7 @@
     document.getElementById('stage')?.replaceChildren(...still);
     html.dataset.failed = kind;
     html.classList.remove('scripted');
+    delete html.dataset.raft;
     // Old browsers get no styles, which would do that.
     for (const button of document.querySelectorAll('.live')) button.hidden = true;
     document.querySelector('main').before(card);

@@ -13,9 +13,7 @@ test('an event is chosen with the keyboard, and what has nothing to do with it f
   await playground.button('play').click();
   await expect(playground.events).toContainText(': bought');
   await playground.button('pause').click();
-  await page.getByRole('button', { name: 'More' }).click();
   await page.getByRole('button', { name: 'Timeline' }).click();
-  await page.keyboard.press('Escape');
   await page.getByRole('application', { name: /^Timeline/ }).focus();
   await page.keyboard.press('ArrowLeft');
   const told = page.locator('#told-step');
@@ -30,8 +28,7 @@ test('an event is chosen with the keyboard, and what has nothing to do with it f
   await expect(told).not.toHaveText(highest);
   const { violations } = await new AxeBuilder({ page }).analyze();
   expect(violations.map(({ id }) => id)).toEqual([]);
-  await page.getByRole('button', { name: 'More' }).click();
-  await page.getByRole('button', { name: 'Ring' }).click();
+  await page.getByRole('button', { name: 'Story' }).click();
   await expect(playground.servers()).toHaveCount(5);
 });
 

@@ -4,37 +4,36 @@
 
 use leptos::prelude::*;
 
+use crate::browser::page_config::matches_media;
 use crate::controls::shortcuts;
+use crate::later;
 use crate::stage::lane_diagram::Timeline;
 use crate::stage::playback::Playback;
+use crate::stage::view_switch::{ViewSwitch, mark_raft_view};
 use crate::stage::{Picture, layout, ratio, scene_of};
 use crate::store::{Store, UiAction};
 use crate::widgets::aspect_ratio;
 use crate::widgets::frame_memo;
 use model::frame::recording::{Finding, LeaderChange, LocalizedText, Recorded as Facts};
 use model::frame::{Promise, Verdict};
+use model::host::url_params::StageView;
 use model::words::plain;
-use scene::stage::layout::Form;
 use scene::text::labels::args;
 
 #[component]
 pub fn RecordingStage(store: Store) -> impl IntoView {
-    let ring = NodeRef::new();
-    let layout = layout(store, aspect_ratio::ratio(ring));
-    let scene = scene_of(store, layout);
-    let list = NodeRef::new();
+    mark_raft_view(store);
     let has_history = Memo::new(move |_| store.history.with(Option::is_some));
-    let is_upright = Signal::derive(move || layout.with(|layout| layout.form == Form::Narrow));
+    let is_upright = Signal::stored(matches_media("(max-width: 490px)"));
     view! {
         <div class="stage recorded" tabindex="-1" on:keydown=move |event| shortcuts::on_key(store, &event)>
             <MainFinding store/>
-            <div class="ring" node_ref=ring>
-                <div class="picture" style=("--ratio", move || layout.with(ratio))>
-                    <Picture store scene layout menu=None list cluster_label="stage.name" machines_label="stage.machines"/>
-                </div>
-            </div>
+            {move || match store.shows_raft() {
+                true => later::raft_view(store, false).into_any(),
+                false => view! { <Ring store/> }.into_any(),
+            }}
+            <ViewSwitch store views=&[StageView::Ring, StageView::Raft]/>
             <Verdicts store/>
-            <ul class="unseen" aria-label=store.text("stage.messages") node_ref=list></ul>
             // Mount the timeline only once the history has arrived, because it picks its scroll position
             // on mount.
             <div class="history">
@@ -42,6 +41,22 @@ pub fn RecordingStage(store: Store) -> impl IntoView {
             </div>
             <Playback store/>
         </div>
+    }
+}
+
+#[component]
+fn Ring(store: Store) -> impl IntoView {
+    let ring = NodeRef::new();
+    let layout = layout(store, aspect_ratio::ratio(ring));
+    let scene = scene_of(store, layout);
+    let list = NodeRef::new();
+    view! {
+        <div class="ring" node_ref=ring>
+            <div class="picture" style=("--ratio", move || layout.with(ratio))>
+                <Picture store scene layout menu=None list cluster_label="stage.name" machines_label="stage.machines"/>
+            </div>
+        </div>
+        <ul class="unseen" aria-label=store.text("stage.messages") node_ref=list></ul>
     }
 }
 

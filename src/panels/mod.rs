@@ -39,22 +39,19 @@ impl Panel {
         match self {
             Panel::Events => "table.events",
             Panel::Accounts => "table.accounts",
-            Panel::Logs => "table.logs",
-            Panel::Answers => "table.answers",
+            Panel::Tables => "table.tables",
             Panel::RequestTimeline => "request-timeline.name",
-            Panel::Servers => "table.servers",
             Panel::Machines => "table.machines",
             Panel::Promises => "table.promises",
         }
     }
 
     /// The panel that is most relevant to a lesson.
-    pub fn of(lesson: Option<LessonId>) -> Panel {
+    fn of(lesson: Option<LessonId>) -> Panel {
         let panel = |focus: &LessonFocus| match focus {
             LessonFocus::Accounts => Some(Panel::Accounts),
-            LessonFocus::Logs => Some(Panel::Logs),
+            LessonFocus::Logs | LessonFocus::Answers => Some(Panel::Tables),
             LessonFocus::UpdateQueue => Some(Panel::RequestTimeline),
-            LessonFocus::Answers => Some(Panel::Answers),
             LessonFocus::StageLogs => None,
         };
         lesson.and_then(|lesson| lesson.focuses().iter().find_map(panel)).unwrap_or(Panel::Events)
@@ -63,14 +60,13 @@ impl Panel {
     /// The panels for this page, the most important one first.
     fn all(lesson: Option<LessonId>, has_cluster: bool, has_customers: bool) -> Vec<Panel> {
         if !has_customers {
-            return vec![Panel::Events, Panel::Logs, Panel::Servers];
+            return vec![Panel::Events, Panel::Tables];
         }
         if !has_cluster {
             return vec![Panel::Machines, Panel::Events, Panel::Accounts, Panel::Promises];
         }
         let first = Panel::of(lesson);
-        let others =
-            [Panel::Events, Panel::Accounts, Panel::Logs, Panel::Answers, Panel::Servers, Panel::Promises];
+        let others = [Panel::Events, Panel::Accounts, Panel::Tables, Panel::Promises];
         std::iter::once(first).chain(others.into_iter().filter(|panel| *panel != first)).collect()
     }
 }
@@ -100,10 +96,8 @@ pub fn Panels(store: Store) -> impl IntoView {
     let content = move || match open.get() {
         Panel::Events => view! { <Events store/> }.into_any(),
         Panel::Accounts => view! { <Accounts store/> }.into_any(),
-        Panel::Logs => view! { <Logs store/> }.into_any(),
-        Panel::Answers => view! { <ReplyCache store/> }.into_any(),
+        Panel::Tables => ().into_any(),
         Panel::RequestTimeline => view! { <RequestTimeline store/> }.into_any(),
-        Panel::Servers => view! { <Servers store/> }.into_any(),
         Panel::Machines => view! { <Machines store/> }.into_any(),
         Panel::Promises => view! { <Promises store/> }.into_any(),
     };
@@ -116,6 +110,14 @@ pub fn Panels(store: Store) -> impl IntoView {
             </div>
             <Inspector store/>
             {content}
+            // Screen readers need these tables in every view, because they cannot read the picture.
+            <Show when=move || has_cluster.get() != Some(false)>
+                <div class="tables" class:closed=move || open.get() != Panel::Tables>
+                    <Servers store/>
+                    <Logs store/>
+                    {store.abilities().customers.then(|| view! { <ReplyCache store/> })}
+                </div>
+            </Show>
         </div>
     }
 }

@@ -14,7 +14,7 @@ use model::words::{Args, Words};
 use scene::graphics::geometry::Point;
 use scene::graphics::shape::{Shape, translate};
 use scene::stage::motion::{PacketPosition, packet_position};
-use scene::stage::motion::{still_position, timer_left};
+use scene::stage::motion::{shown_time_left, still_position};
 use scene::stage::{PacketShape, Scene, ServerShape, message, paint};
 use scene::text::labels;
 
@@ -166,9 +166,6 @@ struct TimerSlot {
     class: &'static str,
 }
 
-/// With reduced motion, a timer advances in this many steps.
-const REDUCED_MOTION_STEPS: f64 = 8.0;
-
 impl TimerSlot {
     fn new(timers: &Element) -> Option<TimerSlot> {
         let ring = element("rect")?;
@@ -198,10 +195,8 @@ impl TimerSlot {
     }
 
     fn place(&mut self, now: Time, reduced_motion: bool) {
-        let left = self.shown.as_ref().and_then(|server| timer_left(server, now));
-        let Some(left) = left else { return };
-        let left =
-            if reduced_motion { (left * REDUCED_MOTION_STEPS).ceil() / REDUCED_MOTION_STEPS } else { left };
+        let Some(timer) = self.shown.as_ref().and_then(|server| server.timer.as_ref()) else { return };
+        let left = shown_time_left(timer, now, reduced_motion);
         let offset = (100.0 * (1.0 - left)).round() as i64;
         if offset != self.offset {
             set(&self.ring, "stroke-dashoffset", &offset.to_string());

@@ -4,12 +4,13 @@
 use leptos::prelude::*;
 
 use crate::browser::page_config::is_embedded;
+use crate::player::step_slide;
 use crate::store::Store;
 use crate::store::types::Step;
 use crate::widgets::frame_memo;
 use model::frame::{Frame, Verdict};
 use model::words::{plain, word};
-use scene::rulebook::{named_wrong_rule_banner, wrong_rule_banner};
+use scene::rulebook::{follows_the_paper, named_wrong_rule_banner, wrong_rule_banner};
 use scene::text::labels;
 
 #[component]
@@ -26,6 +27,9 @@ pub fn Banners(store: Store) -> impl IntoView {
 #[component]
 pub fn WrongRules(store: Store) -> impl IntoView {
     let text = frame_memo(store, move |frame| {
+        if step_slide::steps(store).is_some() && follows_the_paper(frame) {
+            return None;
+        }
         let note = if names_rule(store, frame) { named_wrong_rule_banner } else { wrong_rule_banner };
         store.words.with_value(|words| note(frame, words))
     });

@@ -4,7 +4,7 @@
 
 use leptos::prelude::*;
 
-use crate::browser::page_config::is_embedded;
+use crate::browser::page_config::{is_embedded, is_home};
 use crate::player::question_slide;
 use crate::store::Store;
 use crate::store::types::Step;
@@ -12,8 +12,23 @@ use crate::widgets::{ViewBuilder, frame_memo};
 use model::frame::Frame;
 use model::lesson::LessonId;
 use model::words::{Words, plain};
-use scene::text::headline::{HeadlineText, sentences};
+use scene::playback::pacer::Pace;
+use scene::text::headline::{HeadlineText, sentences, wait_caption};
 use scene::text::labels::args;
+
+/// Whether the page's heading is the home page's fixed one. The headline is then a subtitle.
+pub fn has_fixed_heading(store: Store) -> bool {
+    store.lesson.get().is_none() && store.counterexample.with(Option::is_none) && is_home()
+}
+
+/// The home page's heading and subtitle, as in the static page.
+#[component]
+pub fn FixedHeading(store: Store) -> impl IntoView {
+    view! {
+        <h1 id="heading">{store.text("home.heading")}</h1>
+        <p class="goal"><Sentences text=store.text("home.goal")/></p>
+    }
+}
 
 /// With `is_heading`, the headline is the page's `<h1>`. Otherwise it is a subtitle below the picture.
 #[component]
@@ -22,6 +37,9 @@ pub fn Headline(
     /// The lesson's title and progress, shown above the headline.
     progress: ViewBuilder,
     #[prop(optional)] is_heading: bool,
+    /// Further content of the live region.
+    #[prop(optional)]
+    children: Option<Children>,
 ) -> impl IntoView {
     let opened = store.settings.with_value(|settings| settings.at);
     let headline = frame_memo(store, move |frame| HeadlineText::of(frame, opened));
@@ -60,14 +78,14 @@ pub fn Headline(
         heading.and_then(|heading| heading.text_content()).unwrap_or_default()
     });
     let is_game = frame_memo(store, |frame| frame.game.is_some());
-    let opening = move || match (store.lesson.get(), is_heading, &title) {
+    let opening = move || match (store.lesson.get(), &title) {
         (Some(lesson), ..) if is_game.get() == Some(false) => {
             let task = store.words.with_value(|words| task(lesson, words));
             [task.unwrap_or_else(|| store.text(&format!("{lesson}.link"))), store.text("game.press-server")]
         }
         (Some(lesson), ..) => [store.text(&format!("{lesson}.game.opening")), String::new()],
-        (None, true, _) => [store.text("home.heading"), String::new()],
-        (None, false, title) => [title.clone().unwrap_or_default(), String::new()],
+        (None, None) if is_home() => [store.text("home.opening"), String::new()],
+        (None, title) => [title.clone().unwrap_or_default(), String::new()],
     };
     let solved = frame_memo(store, move |frame| {
         frame.goal.map(|goal| store.words.with_value(|words| scene::lesson_prompt::solved(goal, words)))
@@ -77,10 +95,18 @@ pub fn Headline(
         let bet = store.bet.get()?;
         Some(store.words.with_value(|words| scene::stage::shopfront::bet_headline(bet, frame, words)))
     });
+    let caption = frame_memo(store, move |frame| match store.pace.get() {
+        Pace::Hurried(wait) => store.words.with_value(|words| wait_caption(wait, frame, words)),
+        Pace::Normal | Pace::Slow => None,
+    });
     let texts = Memo::new(move |_| {
         let [sentence, explained] = match (card.get().flatten(), solved(), headline.get().flatten()) {
             (Some(card), ..) => card,
+            _ if store.changed_word.with(Option::is_some) && has_fixed_heading(store) => {
+                [store.text("home.searching"), String::new()]
+            }
             (None, Some(solved), _) => [solved, String::new()],
+            (None, None, _) if let Some(caption) = caption.get().flatten() => [caption, String::new()],
             (None, None, Some(headline)) => store.words.with_value(|words| headline.localize(words)),
             (None, None, None) => opening(),
         };
@@ -89,7 +115,7 @@ pub fn Headline(
     });
     let sentence = Memo::new(move |_| texts.with(|[sentence, _]| sentence.clone()));
     // On the home page, the editable rule takes the place of the explanation.
-    let shows_explanation = move || !is_heading || store.lesson.get().is_some();
+    let shows_explanation = move || !has_fixed_heading(store);
     let explained = Memo::new(move |_| texts.with(|[_, explained]| explained.clone()));
     let explained = Signal::derive(move || if shows_explanation() { explained.get() } else { String::new() });
     let sentence = match is_heading {
@@ -98,10 +124,11 @@ pub fn Headline(
     };
     view! {
         {progress(store)}
-        <div class="headline" class:won=move || solved().is_some() role="status">
+        <div class="headline" class:hurried=move || matches!(store.pace.get(), Pace::Hurried(_)) class:won=move || solved().is_some() role="status">
             {sentence}
             <p class="goal"><Sentences text=explained/></p>
             <p class="small" prop:textContent=move || rule_note.get().flatten().filter(|_| is_heading)></p>
+            {children.map(|children| children())}
         </div>
         <ul class="tasks">
             <For each=move || tasks.get().flatten().unwrap_or_default() key=Clone::clone children=part/>

@@ -27,34 +27,6 @@ const CHUNK_LENGTH: f64 = 600.0;
 /// The lists of causes and effects name at most this many events, the closest ones.
 const MAX_LISTED: usize = 100;
 
-/// Chooses between the ring and the timeline.
-#[component]
-pub fn ViewSwitch(store: Store) -> impl IntoView {
-    let shows_timeline = move || store.history.with(Option::is_some);
-    let view = move |key: &'static str, is_timeline: bool| {
-        view! {
-            <button
-                type="button"
-                aria-pressed=move || (shows_timeline() == is_timeline).to_string()
-                on:click=move |_| store.dispatch(UiAction::ShowTimeline(is_timeline))
-            >
-                {store.text(key)}
-            </button>
-        }
-    };
-    let has_cluster = frame_memo(store, |frame| frame.servers.len() > 1);
-    move || {
-        (has_cluster.get() == Some(true)).then(|| {
-            view! {
-                <div class="views" role="group" aria-label=store.text("history.views")>
-                    {view("history.ring", false)}
-                    {view("history.timeline", true)}
-                </div>
-            }
-        })
-    }
-}
-
 #[component]
 pub fn Timeline(
     store: Store,

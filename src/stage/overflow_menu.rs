@@ -4,11 +4,9 @@
 use leptos::prelude::*;
 use leptos::web_sys::KeyboardEvent;
 
-use super::ViewSwitch;
 use super::playback::{Clock, IconButton};
-use crate::browser::page_config::{
-    attribute, is_embedded, is_full_sandbox, is_home, is_rulebook, matches_media, set_attribute,
-};
+use super::view_switch::ViewSwitch;
+use crate::browser::page_config::{attribute, is_embedded, is_home, set_attribute};
 use crate::browser::toggle_full_screen;
 use crate::controls::AddServer;
 use crate::controls::dropdowns::{Customer, ItemChoice, Speed};
@@ -16,18 +14,9 @@ use crate::later::{Part, later};
 use crate::store::{Store, UiAction};
 use crate::widgets::focus::focus;
 use crate::widgets::{Icon, on_press_outside};
-use model::host::url_params::Theme;
+use model::host::url_params::{StageView, Theme};
 
 const KEYS: [&str; 7] = ["play", "step", "undo", "servers", "actions", "speed", "more"];
-
-/// Whether the switch between ring and timeline goes into this menu. It does on small screens and on
-/// pages that have no room for it beside the picture.
-pub fn contains_view_switch() -> bool {
-    is_home()
-        || is_rulebook()
-        || is_full_sandbox()
-        || matches_media("(max-width: 700px), (max-height: 599px)")
-}
 
 #[component]
 pub fn OverflowMenu(store: Store) -> impl IntoView {
@@ -66,6 +55,8 @@ pub fn OverflowMenu(store: Store) -> impl IntoView {
 #[component]
 pub fn Opened(store: Store) -> impl IntoView {
     on_press_outside(move |_| store.overflow_open.set(false));
+    // The Raft view has its step buttons in the playback bar, and fewer buttons in the row of actions.
+    let is_raft = attribute("data-raft").is_some();
     let theme = attribute("data-theme").unwrap_or_else(|| "auto".to_string());
     let options = Theme::ALL.map(Theme::name).map(|name| {
         let chosen = name == theme;
@@ -92,21 +83,24 @@ pub fn Opened(store: Store) -> impl IntoView {
     view! {
         <div class="popup">
             <div class="steps">
-                <IconButton store key="button.back" icon="back" action=|_| UiAction::Back/>
-                <IconButton store key="button.step" icon="step" action=|_| UiAction::Step/>
+                {(!is_raft).then(|| view! {
+                    <IconButton store key="button.back" icon="back" action=|_| UiAction::Back/>
+                    <IconButton store key="button.step" icon="step" action=|_| UiAction::Step/>
+                })}
                 {store.abilities().act.then(|| view! {
                     <IconButton store key="button.undo" icon="undo" action=|_| UiAction::Undo possible=|frame| frame.can_undo/>
                     <IconButton store key="button.redo" icon="redo" action=|_| UiAction::Redo possible=|frame| frame.can_redo/>
                     <IconButton store key="button.start-over" icon="start-over" action=|_| UiAction::StartOver/>
                 })}
                 <FullScreen store/>
-                {is_home().then(|| view! { <Clock store/> })}
+                {(is_home() && !is_raft).then(|| view! { <Clock store/> })}
             </div>
-            {contains_view_switch().then(|| view! { <ViewSwitch store/> })}
-            {is_embedded().then(|| view! { <AddServer store/> })}
+            // Where the switch beside the picture has no room for it.
+            {store.abilities().act.then(|| view! { <ViewSwitch store views=&[StageView::Timeline]/> })}
+            {(is_embedded() || is_raft).then(|| view! { <AddServer store/> })}
             <Speed store/>
             // The choices for a word of the sandbox take its place below the picture.
-            <Show when=move || store.open_condition.with(Option::is_some)><Customer store/></Show>
+            <Show when=move || is_raft && store.abilities().customers || store.open_condition.with(Option::is_some)><Customer store/></Show>
             {store.abilities().customers.then(|| view! { <ItemChoice store/> })}
             <label>
                 <span>{store.text("view.theme")}</span>

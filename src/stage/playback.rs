@@ -39,7 +39,7 @@ pub fn Playback(store: Store) -> impl IntoView {
             {move || (!is_home() || store.shows_raft()).then(|| view! {
                 <Clock store/>
                 // Always rendered, so that the slider keeps its width.
-                <span class="chip" class:off=move || !is_shown()>{pace}</span>
+                <span class="chip" class:off=move || !is_shown() prop:textContent=pace></span>
             })}
             {store.abilities().share.then(|| view! { <ShareButton store/> })}
             <OverflowMenu store/>

@@ -1,33 +1,26 @@
-//! Selecting a message or a network link by tapping the picture. The tap pauses the run and opens a
-//! small popup that describes the selection and offers actions on it. Closing the popup resumes
-//! playback.
+//! Selecting a message or a network link by tapping the picture. The tap pauses the run and opens the
+//! message's card, or a small popup that offers to cut the link. Closing either resumes playback.
 
-use std::time::Duration;
-
-use leptos::leptos_dom::helpers::set_timeout_with_handle;
 use leptos::prelude::*;
 use leptos::web_sys::{Element, MouseEvent};
 use wasm_bindgen::JsCast;
 
-use super::animation::AnimationPool;
 use super::partition::pointer_position;
 use super::server_menu::clamp_to_window;
 use crate::browser::page_config::is_sandbox;
+use crate::later::{Part, later};
 use crate::panels::inspector;
 use crate::store::{Store, UiAction};
 use crate::widgets::focus::focus_stage_if_lost;
 use crate::widgets::on_press_outside;
 use scene::graphics::geometry::Point;
-use scene::panels::inspector::{InspectTarget, summary};
+use scene::panels::inspector::{InspectTarget, inspect};
 use scene::panels::server_menu::MenuAction;
 use scene::stage::layout::Layout;
 
 /// How far from a message a tap may land, in pixels. It is generous because fingers are imprecise and
 /// messages move fast.
 const REACH_PX: f64 = 32.0;
-
-/// If the run was playing, the popup closes and playback resumes after this long.
-const RESUME_DELAY: Duration = Duration::from_secs(3);
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Selection {
@@ -38,16 +31,30 @@ pub struct Selection {
     was_playing: bool,
 }
 
-/// Finds the message closest to a tap, or else the link under it. Returns `None` if there is neither.
+impl Selection {
+    /// Call this before pausing the run.
+    pub fn new(store: Store, target: InspectTarget, at: Point) -> Selection {
+        Selection { target, at, was_playing: store.playing.get_untracked() }
+    }
+
+    pub fn message(&self) -> Option<u64> {
+        match self.target {
+            InspectTarget::Message(id) => Some(id),
+            _ => None,
+        }
+    }
+}
+
+/// Finds the message closest to a tap, or else the link under it. `message_near` returns the message within a
+/// distance of a point, in the units of the picture.
 pub fn hit_test(
     store: Store,
     event: &MouseEvent,
     layout: &Layout,
-    pool: &AnimationPool,
+    message_near: &dyn Fn(Point, f64) -> Option<u64>,
 ) -> Option<Selection> {
     let target = event.target()?.dyn_into::<Element>().ok()?;
-    let on_node = target.closest(".server, .machine, .client, .hand").ok()?;
-    if on_node.is_some() || store.comparison.with_untracked(Option::is_some) {
+    if target.closest(".server, .machine, .client, .hand, .two").ok()?.is_some() {
         return None;
     }
     let at = pointer_position(event)?;
@@ -55,8 +62,7 @@ pub fn hit_test(
     let units = Point::new(at.x * layout.width, at.y * layout.height);
     let reach = REACH_PX * layout.width / picture.width().max(1.0);
     let link = || link_at(&target).filter(|_| has_details(store));
-    let what = pool.nearest(units, reach).map(InspectTarget::Message).or_else(link)?;
-    Some(Selection { target: what, at, was_playing: store.playing.get_untracked() })
+    Some(Selection::new(store, message_near(units, reach).map(InspectTarget::Message).or_else(link)?, at))
 }
 
 /// Whether to offer links and the inspector. They would distract outside the sandbox and recordings.
@@ -83,6 +89,10 @@ fn Opened(store: Store, selection: RwSignal<Option<Selection>>, current: Selecti
             if current.was_playing {
                 store.dispatch(UiAction::Play);
             }
+            leptos::task::spawn_local(async {
+                leptos::task::tick().await;
+                focus_stage_if_lost();
+            });
         }
     };
     // A press on the playback controls closes the popup without resuming, and leaves that to the
@@ -97,51 +107,58 @@ fn Opened(store: Store, selection: RwSignal<Option<Selection>>, current: Selecti
         }
     });
     on_cleanup(move || escape.remove());
-    if let Some(timer) =
-        current.was_playing.then(|| set_timeout_with_handle(close_and_resume, RESUME_DELAY).ok()).flatten()
-    {
-        on_cleanup(move || timer.clear());
-    }
+    // The selection describes one moment, so it closes when the run moves on.
+    let opened_at = store.frame.with_untracked(|frame| frame.as_ref().map(|frame| frame.event_count));
     Effect::new(move |_| {
-        if store.playing.get() {
+        let has_moved = store.frame.with(|frame| frame.as_ref().map(|frame| frame.event_count)) != opened_at;
+        if store.playing.get() || has_moved && !current.was_playing {
             selection.set(None);
         }
     });
+    let close = Callback::new(move |()| close_and_resume());
+    match current.message() {
+        Some(id) => later(store, Part::MessageCard { id, at: current.at, close }).into_any(),
+        None => later(store, Part::LinkPopup { selection, close }).into_any(),
+    }
+}
+
+/// Offers to cut or repair the selected link.
+#[component]
+pub fn LinkPopup(store: Store, selection: RwSignal<Option<Selection>>, close: Callback<()>) -> impl IntoView {
+    let Selection { target, at, .. } = selection.get_untracked()?;
+    let link = store
+        .frame
+        .with_untracked(|frame| store.words.with_value(|words| inspect(frame.as_ref()?, target, words)))?;
     let bubble = NodeRef::<leptos::html::Div>::new();
     Effect::new(move |_| bubble.get().iter().for_each(|bubble| clamp_to_window(bubble)));
-    let found = store.frame.with_untracked(|frame| {
-        store.words.with_value(|words| summary(frame.as_ref()?, current.target, words))
-    });
-    let (description, actions) = found.unwrap_or_default();
-    let name = description.clone();
     let button = |item: MenuAction| {
         let name = store.words.with_value(|words| item.label(words));
         let press = move |_| {
             store.dispatch(UiAction::Command(item.command.clone()));
-            close_and_resume();
-            focus_stage_if_lost();
+            close.run(());
         };
         view! { <button type="button" role="menuitem" on:click=press>{name}</button> }
     };
     let open_inspector = move |_| {
         selection.set(None);
-        store.selected.set(Some(current.target));
+        store.selected.set(Some(target));
         inspector::focus_inspector();
     };
-    let details = (inspector::is_available() && has_details(store)).then(|| {
+    let details = inspector::is_available().then(|| {
         view! { <button type="button" role="menuitem" on:click=open_inspector>{store.text("inspect.heading")}</button> }
     });
-    view! {
+    let name = link.title.clone();
+    Some(view! {
         <div
             class="bubble-menu"
             role="menu"
             aria-label=name
             node_ref=bubble
-            style:left=format!("{}%", current.at.x * 100.0)
-            style:top=format!("{}%", current.at.y * 100.0)
+            style:left=format!("{}%", at.x * 100.0)
+            style:top=format!("{}%", at.y * 100.0)
         >
-            <p>{description}</p>
-            <span>{actions.into_iter().map(button).collect_view()} {details}</span>
+            <p>{link.title}</p>
+            <span>{link.actions.into_iter().next().map(button)} {details}</span>
         </div>
-    }
+    })
 }

@@ -16,11 +16,34 @@ use model::ids::ServerId;
 use model::words::Words;
 use scene::graphics::shape;
 use scene::stage::Scene;
-use scene::stage::focus_target::{Target, neighbour};
+use scene::stage::focus_target::{self, Target, neighbour};
+
+#[component]
+pub fn Servers(
+    store: Store,
+    scene: Memo<Option<Scene>>,
+    /// The server whose menu is open. `None` makes the servers non-interactive.
+    menu: Option<RwSignal<Option<ServerId>>>,
+) -> impl IntoView {
+    let ids = frame_memo(store, focus_target::ids);
+    let ids = Memo::new(move |_| ids.get().unwrap_or_default());
+    let focused = RwSignal::new(None);
+    // The server that had the focus last, unless it has been removed.
+    let tab_stop = Memo::new(move |_| {
+        let last = focused.get();
+        ids.with(|ids| last.filter(|last| ids.contains(last)).or_else(|| ids.first().copied()))
+    });
+    let server = move |id| view! { <Server store id ids scene tab_stop focused menu/> };
+    view! {
+        <g class="servers">
+            <For each=move || ids.get() key=|id| *id children=server/>
+        </g>
+    }
+}
 
 /// The element is kept while its appearance changes, so that it does not lose the focus.
 #[component]
-pub fn Server(
+fn Server(
     store: Store,
     id: ServerId,
     ids: Memo<Vec<ServerId>>,

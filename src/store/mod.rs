@@ -14,6 +14,7 @@ use leptos::prelude::*;
 
 use model::command::Command;
 use model::frame::{Frame, Line, SliderTrack};
+use model::host::url_params::StageView;
 use model::ids::{ClientId, ServerId};
 use model::lesson::LessonId;
 use model::shop::Item;
@@ -22,6 +23,7 @@ use model::timeline::History;
 use model::wire::{Abilities, Counterexample};
 use model::words::{Args, Words};
 use scene::panels::inspector::InspectTarget;
+use scene::playback::pacer::Pace;
 use scene::rulebook::home_rule::WrongChoice;
 use scene::sandbox::conditions::{ChosenServers, Word};
 
@@ -37,7 +39,7 @@ use types::Step;
 pub enum UiAction {
     Play,
     Pause,
-    /// Goes to the next line of the event list and pauses.
+    /// Plays up to the next line of the event list and pauses.
     Step,
     /// Goes to the previous line of the event list and pauses.
     Back,
@@ -78,8 +80,7 @@ pub enum UiAction {
     /// Puts a wrong word into the home page's rule and hunts for a counterexample. `None` restores the
     /// correct word and the user's own run.
     ChangeWord(Option<&'static WrongChoice>),
-    /// Shows the timeline (`true`) or the ring (`false`).
-    ShowTimeline(bool),
+    ShowView(StageView),
     /// Goes to a step of a question slide.
     GoToSlideStep(Step),
     /// Pauses and opens the share dialog.
@@ -107,6 +108,10 @@ pub struct Store {
     pub lines: RwSignal<Vec<Line>>,
     /// During a comparison, the frame of the other run at the same time.
     pub comparison: RwSignal<Option<Frame>>,
+    /// The view that the user or the URL has chosen.
+    pub view: RwSignal<StageView>,
+    /// Whether the Raft view is shown. It needs a cluster.
+    shows_raft: Memo<bool>,
     /// The history of the run while the timeline shows it.
     pub history: RwSignal<Option<Arc<History>>>,
     /// The marks on the slider, for the whole run.
@@ -115,6 +120,10 @@ pub struct Store {
     pub playing: RwSignal<bool>,
     /// Simulated seconds per real second. `None` means automatic speed.
     pub speed: RwSignal<Option<f64>>,
+    /// Whether playback is slowed down or hurried at the moment.
+    pub pace: RwSignal<Pace>,
+    /// Whether the host page is a slide deck, according to the URL or to a message that only decks send.
+    pub is_in_deck: StoredValue<bool>,
     pub panel: RwSignal<Option<Panel>>,
     /// The customer that Buy and Retry act for.
     pub client: RwSignal<ClientId>,
@@ -163,18 +172,25 @@ pub struct Store {
 impl Store {
     pub fn new(words: Words, settings: Settings) -> Store {
         let (speed, lesson) = (settings.speed, settings.lesson);
+        let (view, frame) = (RwSignal::new(settings.view), RwSignal::new(None::<Frame>));
+        let has_cluster =
+            move || frame.with(|frame| frame.as_ref().is_some_and(|frame| !frame.servers.is_empty()));
         Store {
+            view,
+            shows_raft: Memo::new(move |_| view.get() == StageView::Raft && has_cluster()),
             words: StoredValue::new(words),
             settings: StoredValue::new(settings),
             abilities: StoredValue::new(Abilities::default()),
             lesson: RwSignal::new(lesson),
-            frame: RwSignal::new(None),
+            frame,
             lines: RwSignal::new(Vec::new()),
             comparison: RwSignal::new(None),
             history: RwSignal::new(None),
             marks: RwSignal::default(),
             playing: RwSignal::new(false),
             speed: RwSignal::new(speed),
+            pace: RwSignal::default(),
+            is_in_deck: StoredValue::new(false),
             panel: RwSignal::new(None),
             client: RwSignal::new(ClientId::of_customer(1)),
             item: RwSignal::new(Item::LegendarySword),
@@ -202,6 +218,10 @@ impl Store {
 
     pub fn abilities(&self) -> Abilities {
         self.abilities.get_value()
+    }
+
+    pub fn shows_raft(&self) -> bool {
+        self.shows_raft.get()
     }
 
     pub fn text(&self, key: &str) -> String {

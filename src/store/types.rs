@@ -32,10 +32,9 @@ pub struct SharedRun {
 pub enum Panel {
     Events,
     Accounts,
-    Logs,
-    Answers,
+    /// The servers, logs and reply caches, which the Raft view shows as a picture.
+    Tables,
     RequestTimeline,
-    Servers,
     Machines,
     Promises,
 }

@@ -14,14 +14,14 @@ pub fn ratio(element: NodeRef<Div>) -> Signal<Option<f64>> {
         let observed = element.clone();
         let measure = move || {
             let (width, height) = (f64::from(element.client_width()), f64::from(element.client_height()));
-            ratio.set((width > 0.0 && height > 0.0).then(|| width / height));
+            // The observer reports once more when the element is removed, after the signal is gone.
+            ratio.try_set((width > 0.0 && height > 0.0).then(|| width / height));
         };
         measure();
         let changed = Closure::<dyn Fn()>::new(measure);
         if let Ok(observer) = ResizeObserver::new(changed.as_ref().unchecked_ref()) {
             observer.observe(&observed);
         }
-        // The stage lives as long as the page.
         changed.forget();
     });
     ratio.into()

@@ -37,7 +37,8 @@ where
 pub fn on_press_outside(close: impl Fn(Option<Element>) + 'static) {
     let listener = window_event_listener(pointerdown, move |event| {
         let pressed = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-        let enclosing_menu = |element: Element| element.closest("[role=menu], .popup, [aria-expanded=true]");
+        let enclosing_menu =
+            |element: Element| element.closest("[role=menu], .popup, .message-card, [aria-expanded=true]");
         if !matches!(pressed.clone().map(enclosing_menu), Some(Ok(Some(_)))) {
             close(pressed);
         }
@@ -69,7 +70,7 @@ fn icon_path(name: &str) -> &'static str {
         "more" => "M5 12 H5.1 M12 12 H12.1 M19 12 H19.1",
         "power" => "M12 3 V12 M6.5 7 A8 8 0 1 0 17.5 7",
         "share" => "M12 15 V3 M8 7 L12 3 L16 7 M6 11 H4 V21 H20 V11 H18",
-        "up" => "M12 20 V5 M6 11 L12 5 L18 11",
+        "chevron" => "M5 9 L12 16 L19 9",
         "close" => "M6 6 L18 18 M18 6 L6 18",
         _ => "",
     }

@@ -24,6 +24,7 @@ mod pacing;
 mod partition_recovery;
 mod quorums;
 mod raft_paper;
+mod raft_view;
 mod recordings;
 mod released;
 mod sandbox_latency;

@@ -16,6 +16,7 @@ pub mod graphics;
 pub mod lesson_prompt;
 pub mod panels;
 pub mod playback;
+pub mod raft_view;
 pub mod rulebook;
 pub mod sandbox;
 pub mod stage;

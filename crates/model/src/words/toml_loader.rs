@@ -17,7 +17,8 @@ pub type Result<T> = std::result::Result<T, String>;
 const DEFAULT: &str = "en";
 
 /// The files that do not belong to a lesson.
-const FILES: [&str; 12] = [
+const FILES: [&str; 13] = [
+    "raft-view.toml",
     "bugs.toml",
     "evidence.toml",
     "page.toml",
@@ -41,7 +42,7 @@ fn files() -> impl Iterator<Item = String> {
 fn is_needed_at_runtime(file: &str, key: &str) -> bool {
     match file {
         "page.toml" | "events.toml" | "rulebook.toml" | "written.toml" => true,
-        "explanations.toml" => true,
+        "raft-view.toml" | "explanations.toml" => true,
         "bugs.toml" | "evidence.toml" | "path.toml" | "your-raft.toml" | "write.toml" => false,
         "site.toml" => SHARED.iter().any(|start| key.starts_with(start)),
         // From a lesson's file, the browser needs only the title and the game texts.

@@ -9,7 +9,6 @@ use model::time::Time;
 use model::words::{Words, plain, word};
 
 use super::server_menu::{self, MenuAction};
-use crate::stage::message::dialogue_line;
 use crate::stage::{is_cut, is_held, machines, servers_with_accounts};
 use crate::text::labels::{self, args};
 
@@ -43,17 +42,6 @@ pub fn inspect(frame: &Frame, target: InspectTarget, words: &Words) -> Option<In
         found.actions.clear();
     }
     Some(found)
-}
-
-/// A one-line description of the selected element and its main actions, for display on the stage.
-pub fn summary(frame: &Frame, target: InspectTarget, words: &Words) -> Option<(String, Vec<MenuAction>)> {
-    let Inspection { title, actions, .. } = inspect(frame, target, words)?;
-    let InspectTarget::Message(id) = target else {
-        return Some((title, actions.into_iter().take(1).collect()));
-    };
-    let packet = frame.packets.iter().find(|packet| packet.id == id)?;
-    let is_short = |item: &MenuAction| !matches!(item.command, Command::Duplicate { .. });
-    Some((dialogue_line(packet, words), actions.into_iter().filter(is_short).collect()))
 }
 
 fn describe(frame: &Frame, target: InspectTarget, words: &Words) -> Option<Inspection> {
@@ -227,15 +215,10 @@ fn message(packet: &Packet, words: &Words) -> Inspection {
     if packet.entries > 0 {
         sentences.insert(1, words.fill("inspect.carries", &args([("entries", plain(packet.entries))])));
     }
-    let message = packet.id;
     Inspection {
         title: labels::packet_name(packet, words),
         sentences,
-        actions: vec![
-            MenuAction::new("button.drop", Command::Drop { message }),
-            MenuAction::new("button.duplicate", Command::Duplicate { message }),
-            MenuAction::new("button.delay", Command::Delay { message, ms: None }),
-        ],
+        actions: super::message_card::faults(packet.id),
         others: Vec::new(),
     }
 }

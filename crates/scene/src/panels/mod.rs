@@ -4,5 +4,6 @@ pub mod disk;
 pub mod high_water_mark;
 pub mod inspector;
 pub mod load_chart;
+pub mod message_card;
 pub mod request_timeline;
 pub mod server_menu;

@@ -1,0 +1,149 @@
+//! The card of a message in flight: its name and fields as in Figure 2 of the Raft paper, and the faults that the
+//! user can inject into it. RPC and field names are English in every language.
+
+use model::command::Command;
+use model::frame::{Entry, EntryId, EntryKind, Frame, MessageKind, Packet, ReadFields};
+use model::words::{Words, grouped, plain};
+
+use super::server_menu::MenuAction;
+use crate::text::labels::{self, args};
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct MessageCard {
+    pub title: String,
+    /// Such as "C → A, 75 ms left".
+    pub route: String,
+    /// The name and the value of each field. A value may have several lines.
+    pub fields: Vec<(&'static str, String)>,
+    /// Empty in a recording.
+    pub actions: Vec<MenuAction>,
+}
+
+/// `None` if the message is no longer in flight.
+pub fn message_card(frame: &Frame, id: u64, words: &Words) -> Option<MessageCard> {
+    let packet = frame.packets.iter().find(|packet| packet.id == id)?;
+    let key = match packet {
+        Packet { cut: true, .. } => "raft.route-lost",
+        Packet { held: true, .. } => "raft.route-held",
+        _ => "raft.route",
+    };
+    let [from, to] = [packet.from, packet.to].map(|end| plain(labels::place(end, words)));
+    let left_ms = (packet.due.ms() - frame.at.ms()).max(0);
+    Some(MessageCard {
+        title: rpc_name(packet, words),
+        route: words.fill(key, &args([("from", from), ("to", to), ("ms", plain(grouped(left_ms)))])),
+        fields: fields(packet, words),
+        actions: if frame.recorded.is_some() { Vec::new() } else { faults(id) },
+    })
+}
+
+pub fn faults(message: u64) -> Vec<MenuAction> {
+    vec![
+        MenuAction::new("button.drop", Command::Drop { message }),
+        MenuAction::new("button.delay", Command::Delay { message, ms: None }),
+        MenuAction::new("button.duplicate", Command::Duplicate { message }),
+    ]
+}
+
+/// The name of a message in the paper or the dissertation.
+pub fn rpc_name(packet: &Packet, words: &Words) -> String {
+    let (name, is_reply) = match packet.kind {
+        MessageKind::Heartbeat => ("Heartbeat", false),
+        MessageKind::HeartbeatAnswer => ("Heartbeat", true),
+        MessageKind::Append => ("AppendEntries", false),
+        MessageKind::AppendAnswer => ("AppendEntries", true),
+        MessageKind::PreVote => ("PreVote", false),
+        MessageKind::PreVoteAnswer => ("PreVote", true),
+        MessageKind::Vote => ("RequestVote", false),
+        MessageKind::VoteAnswer => ("RequestVote", true),
+        MessageKind::Snapshot => ("InstallSnapshot", false),
+        MessageKind::TimeoutNow => ("TimeoutNow", false),
+        kind if packet.number.is_none() => ("ClientQuery", kind != MessageKind::Request),
+        kind => ("ClientRequest", kind != MessageKind::Request),
+    };
+    if is_reply { words.fill("raft.reply-to", &args([("value", plain(name))])) } else { name.to_string() }
+}
+
+fn fields(packet: &Packet, words: &Words) -> Vec<(&'static str, String)> {
+    let rpc = &packet.rpc;
+    let mut fields = Vec::new();
+    let mut add = |name, value: Option<String>| fields.extend(value.map(|value| (name, value)));
+    let number = |value: Option<u64>| value.map(|value| value.to_string());
+    let (index, term) = (
+        |id: Option<EntryId>| number(id.map(|id| id.index)),
+        |id: Option<EntryId>| number(id.map(|id| id.generation)),
+    );
+    let sender = Some(labels::place(packet.from, words));
+    add("term", number(packet.generation));
+    match packet.kind {
+        MessageKind::Append | MessageKind::Heartbeat | MessageKind::Snapshot => add("leaderId", sender),
+        MessageKind::Vote | MessageKind::PreVote => add("candidateId", sender),
+        MessageKind::Request => add("clientId", sender),
+        _ => {}
+    }
+    add("prevLogIndex", index(rpc.prev));
+    add("prevLogTerm", term(rpc.prev));
+    add("entries", (packet.kind == MessageKind::Append).then(|| entries(packet, words)));
+    add("leaderCommit", number(rpc.leader_commit));
+    let is_snapshot = packet.kind == MessageKind::Snapshot;
+    add(if is_snapshot { "lastIncludedIndex" } else { "lastLogIndex" }, index(rpc.last));
+    add(if is_snapshot { "lastIncludedTerm" } else { "lastLogTerm" }, term(rpc.last));
+    add("transfer", rpc.is_transfer.then(|| true.to_string()));
+    let verdict = if packet.kind == MessageKind::AppendAnswer { "success" } else { "voteGranted" };
+    add(verdict, packet.granted.map(|granted| granted.to_string()));
+    add("requestTerm", number(rpc.asked_generation));
+    add("matchIndex", number(rpc.matched));
+    add("rejectedIndex", number(rpc.rejected));
+    add("hintIndex", index(rpc.hint));
+    add("hintTerm", term(rpc.hint));
+    add("round", number(rpc.round));
+    add("sequenceNum", number(packet.number));
+    if let Some((trade, item)) = rpc.trade.zip(packet.item) {
+        let item = words.text(&format!("item.{}", item.name())).to_string();
+        let values = args([("count", plain(trade.count)), ("item", plain(item))]);
+        add("command", Some(words.fill(&format!("raft.command-{}", trade.kind.name()), &values)));
+        add("firstOutstanding", number(Some(trade.first_outstanding)));
+    }
+    match rpc.read {
+        Some(ReadFields::Request { number: query, latest }) => {
+            add("queryNum", number(Some(query)));
+            add("linearizable", Some(latest.to_string()));
+        }
+        Some(ReadFields::Reply { number: query, as_of, money }) => {
+            add("queryNum", number(Some(query)));
+            add("response", Some(labels::money(money, words)));
+            add("lastApplied", number(Some(as_of)));
+        }
+        None => {}
+    }
+    add("status", packet.answer.map(|answer| answer.name().replace('-', "_").to_uppercase()));
+    add("leaderHint", rpc.leader.map(|leader| leader.to_string()));
+    fields
+}
+
+/// One line per entry, such as "7 (term 2): no-op".
+fn entries(packet: &Packet, words: &Words) -> String {
+    let line = |entry: &Entry| {
+        let content = match (entry.kind, entry.client, entry.number) {
+            (_, Some(client), Some(number)) => format!("{} #{number}", words.name(&client.owner().name())),
+            (EntryKind::Open, ..) => words.text("raft.open").to_string(),
+            (EntryKind::Members, ..) => words.text("raft.config").to_string(),
+            _ => words.text("raft.no-op").to_string(),
+        };
+        let values = args([
+            ("index", plain(entry.index)),
+            ("term", plain(entry.generation)),
+            ("content", plain(content)),
+        ]);
+        words.fill("raft.listed-entry", &values)
+    };
+    let mut lines: Vec<String> = packet.rpc.entries.iter().map(line).collect();
+    match packet.entries as usize - lines.len() {
+        0 if lines.is_empty() => return words.text("raft.none").to_string(),
+        0 => {}
+        // A recording reveals only how many there are.
+        count if lines.is_empty() => return count.to_string(),
+        count => lines.push(words.fill("raft.more-entries", &args([("value", plain(count))]))),
+    }
+    lines.join("\n")
+}

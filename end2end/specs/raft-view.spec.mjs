@@ -1,0 +1,109 @@
+// The Raft view in the page. tests/it/raft_view.rs checks its layout, and tests/it/explanations.rs its sentences.
+import AxeBuilder from '@axe-core/playwright';
+import { ELECTED, Playground, overflow } from '../support/page.mjs';
+import { sample } from '../support/sample.mjs';
+import { test, expect } from '../support/test.mjs';
+
+const RAFT = { ...ELECTED, view: 'raft', motion: 'reduce' };
+
+const button = (page, name) => page.getByRole('button', { name, exact: true });
+
+/** Steps forward until the rule line says something. */
+async function stepUntil(page, sentence) {
+  await expect(async () => {
+    await button(page, 'Step forward').click();
+    await expect(page.getByRole('status')).toContainText(sentence, { timeout: 400 });
+  }).toPass({ intervals: [0] });
+}
+
+test('the switch keeps the run and its moment, and a shared link keeps the view', async ({ page }) => {
+  const playground = await Playground.open(page, 'en/sandbox/', ELECTED);
+  const leader = await playground.servers('leader').getAttribute('aria-label');
+  await button(page, 'Raft').click();
+  await expect(page.locator('.raft .log')).toHaveCount(5);
+  await expect(playground.servers('leader')).toHaveAttribute('aria-label', leader);
+  await expect(playground.time).toHaveValue('6000');
+  await button(page, 'Share').click();
+  await expect(page.getByLabel('Link to this moment')).toHaveValue(/\?view=raft&s=v4/);
+  await page.keyboard.press('Escape');
+  await button(page, 'Story').click();
+  await expect(page.locator('.raft')).toHaveCount(0);
+  await playground.button('play').click();
+  await expect(page.locator('.packet:visible').first()).toBeVisible();
+});
+
+test('stepping explains a retry, and the tables say the same to a screen reader', async ({ page }) => {
+  const playground = await Playground.open(page, 'en/sandbox/', RAFT);
+  await playground.button('buy').click();
+  await stepUntil(page, /commits entry 3|commits entries 2–3/);
+  await expect(page.locator('.raft .pin').first()).toBeVisible();
+  await stepUntil(page, 'bought');
+  const entries = await page.locator('.log .log-entry').count();
+  await playground.button('retry').click();
+  await stepUntil(page, 'answers from its reply cache');
+  await expect(page.locator('.cache-row.hit')).toHaveText('Cheolsu#1bought');
+  await expect(page.locator('.log .log-entry')).toHaveCount(entries);
+  await page.locator('#panels').scrollIntoViewIfNeeded();
+  for (const name of ['Servers', 'Logs', 'Saved replies']) await expect(page.getByRole('table', { name })).toBeAttached();
+  const { violations } = await new AxeBuilder({ page }).analyze();
+  expect(violations.map(({ id }) => id)).toEqual([]);
+});
+
+test('a message is opened and dropped with the keyboard', async ({ page }) => {
+  const playground = await Playground.open(page, 'en/sandbox/', RAFT);
+  await playground.button('buy').click();
+  const appends = page.getByRole('list', { name: 'Messages in flight' }).getByRole('button', { name: /^append,/ });
+  await stepUntil(page, /appends/);
+  await expect(appends).toHaveCount(4);
+  await appends.first().press('Enter');
+  const card = page.getByRole('dialog', { name: 'AppendEntries' });
+  await expect(card).toBeFocused();
+  await expect(card.getByRole('term')).toHaveText(['term', 'leaderId', 'prevLogIndex', 'prevLogTerm', 'entries', 'leaderCommit']);
+  await page.keyboard.press('Tab');
+  await expect(button(page, 'Drop')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(card).toHaveCount(0);
+  await expect(appends).toHaveCount(3);
+});
+
+const SCREENS = [
+  ['en/sandbox/', 1280, 680, {}],
+  ['ko/sandbox/', 390, 664, {}],
+  ['en/sandbox/', 1280, 720, { embed: 1, present: 1, servers: 7 }],
+  ['ko/sandbox/', 1280, 680, { servers: 9, rule: 'quorum:one' }],
+  ['en/sandbox/', 390, 664, { servers: 9 }],
+  ['ko/sandbox/', 1280, 720, { embed: 1 }],
+  ['en/sandbox/', 664, 390, {}],
+  ['en/sandbox/', 820, 1100, {}],
+  ['en/sandbox/', 1024, 700, { servers: 1 }],
+  ['ko/sandbox/', 640, 360, { embed: 1 }],
+];
+
+for (const [path, width, height, params] of sample(SCREENS, (_, nth) => nth < 3)) {
+  test(`it fits ${width} by ${height} with real fonts (${path}?${new URLSearchParams(params)})`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    const playground = await Playground.open(page, path, { ...RAFT, ...params });
+    await playground.button('buy').click();
+    for (let step = 0; step < 6; step++) {
+      await page.locator('.stage').press('ArrowRight');
+      await page.waitForTimeout(100);
+      expect(await page.evaluate(overlappingTexts)).toEqual([]);
+    }
+    expect(await overflow(page)).toBeLessThanOrEqual(0);
+    await expect(playground.button('crashLeader')).toBeInViewport({ ratio: 1 });
+  });
+}
+
+/** Runs in the page. The box of a text includes its line spacing, so only the middle of it counts. */
+function overlappingTexts() {
+  const texts = [...document.querySelectorAll('.raft .state text, .rule-line p, .stage button')]
+    .filter(element => element.textContent && element.checkVisibility() && !element.closest('.message-list'))
+    .map(element => {
+      const range = document.createRange();
+      range.selectNodeContents(element);
+      return { text: element.textContent, box: (element.matches('p') ? range : element).getBoundingClientRect() };
+    });
+  const overlap = (one, other) => Math.min(one.right, other.right) - Math.max(one.left, other.left) > 1
+    && Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) > 0.4 * Math.min(one.height, other.height);
+  return texts.flatMap((one, nth) => texts.slice(0, nth).filter(other => overlap(one.box, other.box)).map(other => `${one.text} / ${other.text}`));
+}

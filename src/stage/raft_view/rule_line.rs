@@ -1,0 +1,39 @@
+//! The rule line above the Raft view: the latest decision, the section that describes it, and its reasons.
+
+use leptos::prelude::*;
+
+use crate::store::Store;
+use scene::raft_view::PIN_SYMBOLS;
+use scene::text::explanation::{Reason, RuleLine as Contents, Source, rule_line};
+
+#[component]
+pub fn RuleLine(store: Store, is_shown: Memo<bool>) -> impl IntoView {
+    let contents = Memo::new(move |_| {
+        is_shown.get().then_some(())?;
+        store.frame.with(|frame| store.words.with_value(|words| rule_line(frame.as_ref()?, words)))
+    });
+    let link = |Source { label, url }| view! { " "<a href=url target="_blank" rel="noopener">{label}</a> };
+    move || {
+        contents.get().map(|Contents { decision, source, reasons, .. }| {
+            view! {
+                <div class="rule-line">
+                    <p><b>{decision}</b>{source.map(link)}</p>
+                    <div class="reasons">{reasons.into_iter().zip(PIN_SYMBOLS).map(|(text, symbol)| reason(store, text, symbol)).collect_view()}</div>
+                </div>
+            }
+        })
+    }
+}
+
+fn reason(store: Store, reason: Reason, symbol: &'static str) -> impl IntoView {
+    let part = |(text, is_value): (String, bool)| view! { <span class:value=is_value>{text}</span> };
+    // Screen readers do not announce that text is struck out.
+    let note =
+        reason.is_skipped.then(|| view! { <span class="unseen">{store.text("raft.skipped")}" "</span> });
+    view! {
+        <p class:skipped=reason.is_skipped>
+            <svg viewBox="-10 -10 20 20" aria-hidden="true"><path d=symbol></path></svg>
+            <span>{note}{reason.parts.into_iter().map(part).collect_view()}" "</span>
+        </p>
+    }
+}

@@ -1,0 +1,46 @@
+//! The switch between the three views of a run: Story, Raft and Timeline.
+
+use leptos::prelude::*;
+
+use crate::browser::page_config::set_attribute;
+use crate::store::{Store, UiAction};
+use crate::widgets::frame_memo;
+use model::host::url_params::StageView;
+
+/// Keeps the attribute `data-raft` of `<html>` up to date. The style sheets lay out the whole page differently for
+/// the Raft view.
+pub fn mark_raft_view(store: Store) {
+    Effect::new(move |_| set_attribute("data-raft", store.shows_raft().then_some("")));
+}
+
+#[component]
+pub fn ViewSwitch(
+    store: Store,
+    #[prop(default = &StageView::ALL)] views: &'static [StageView],
+) -> impl IntoView {
+    let servers = frame_memo(store, |frame| frame.servers.len());
+    let has_servers = move |count: usize| Memo::new(move |_| servers.get() >= Some(count));
+    let (has_cluster, has_several) = (has_servers(1), has_servers(2));
+    let button = move |view: &'static StageView| {
+        view! {
+            <button
+                type="button"
+                class=format!("to-{}", view.name())
+                hidden=move || *view == StageView::Timeline && !has_several.get()
+                aria-pressed=move || (store.view.get() == *view).to_string()
+                on:click=move |_| store.dispatch(UiAction::ShowView(*view))
+            >
+                {store.text(&format!("history.{}", view.name()))}
+            </button>
+        }
+    };
+    move || {
+        has_cluster.get().then(|| {
+            view! {
+                <div class="views" role="group" aria-label=store.text("history.views")>
+                    {views.iter().map(button).collect_view()}
+                </div>
+            }
+        })
+    }
+}
