@@ -11,7 +11,8 @@ use scene::export::poster::Poster;
 use scene::graphics::qr;
 
 /// Inherited properties. They are written only where an element differs from its parent.
-const INHERITED: [&str; 12] = [
+const INHERITED: [&str; 13] = [
+    "paint-order",
     "fill",
     "stroke",
     "stroke-width",
@@ -64,6 +65,22 @@ pub fn poster(selector: &str, caption: Vec<String>, link: Option<&str>) -> Optio
 /// Exports an SVG element without a caption, and returns it with its size.
 pub fn export_svg(svg: &Element) -> Option<(String, (f64, f64))> {
     Some((standalone(svg)?, view_box(svg)?))
+}
+
+/// Exports the markup of an `<svg>` element that is not on screen, on the page's background colour.
+pub fn export_markup(markup: &str) -> Option<(String, (f64, f64))> {
+    let (body, holder) = (document().body()?, document().create_element("div").ok()?);
+    holder.set_inner_html(markup);
+    body.append_child(&holder).ok()?;
+    let exported = holder.first_element_child().and_then(|svg| export_svg(&svg));
+    holder.remove();
+    let (picture, (width, height)) = exported?;
+    let ground = window().get_computed_style(&body).ok()??.get_property_value("background-color").ok()?;
+    let size = format!(r#"width="{width}" height="{height}""#);
+    let svg = format!(
+        r#"<svg xmlns="http://www.w3.org/2000/svg" {size}><rect {size} fill="{ground}"/>{picture}</svg>"#
+    );
+    Some((svg, (width, height)))
 }
 
 fn view_box(svg: &Element) -> Option<(f64, f64)> {

@@ -533,6 +533,13 @@ pub fn wrong_rule_banner(frame: &Frame, words: &Words) -> Option<String> {
     (!frame.rules.wrong().is_empty()).then(|| words.text("alert.wrong-unnamed").to_string())
 }
 
+/// Whether the run uses the Raft paper's rules: both extensions from the dissertation are off, and nothing else
+/// has been changed. A slide about the paper needs no warning about that.
+pub fn follows_the_paper(frame: &Frame) -> bool {
+    let changed = frame.rules.wrong();
+    changed.len() == 2 && changed.iter().all(|rule| matches!(rule, Rule::PreVote(_) | Rule::CheckQuorum(_)))
+}
+
 /// The note that names the wrong rules of a run. `None` if all rules are right.
 pub fn named_wrong_rule_banner(frame: &Frame, words: &Words) -> Option<String> {
     let wrong = frame.rules.wrong();
