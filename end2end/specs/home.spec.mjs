@@ -57,13 +57,13 @@ for (const [lang, says] of sample(Object.entries(SAYS), ([lang]) => lang === 'en
     for (const [width, height] of [[1280, 680], [390, 664]]) {
       await page.setViewportSize({ width, height });
       const playground = await Playground.open(page, `${lang}/`, { seed: 7 });
-      await named(page, says.right).waitFor();
+      await page.locator('#button-buy').waitFor();
       await page.evaluate(() => {
         window.places = {};
         window.headlines = new Set();
         const look = () => {
-          headlines.add(document.querySelector('#heading').textContent);
-          for (const one of document.querySelectorAll('.stage > .playback, .picture, .rule p, .dock .big:not(:active)')) {
+          headlines.add(document.querySelector('[role=status]').textContent);
+          for (const one of document.querySelectorAll('#heading, .stage > .playback, .picture, .rule p, .dock .big:not(:active)')) {
             const { x, y, width } = one.getBoundingClientRect();
             if (!width) continue; // another one has its place
             (places[one.id || one.className || 'rule'] ??= new Set()).add(`${x} ${y}`);
@@ -75,7 +75,8 @@ for (const [lang, says] of sample(Object.entries(SAYS), ([lang]) => lang === 'en
       await playground.button('crashLeader').click();
       await expect(playground.servers('leader')).toHaveCount(1);
       await playground.button('retry').click();
-      await named(page, says.switchOff).waitFor();
+      await expect(page.locator('.strip .hit')).toHaveCount(1, { timeout: 20_000 });
+      await expect(named(page, says.switchOff)).toBeVisible();
       await page.waitForFunction(() => headlines.size > 2);
       const { moved, headlines } = await page.evaluate(() => ({
         moved: Object.entries(places).filter(([, seen]) => seen.size > 1).map(([name, seen]) => [name, ...seen]),
@@ -99,13 +100,32 @@ test('a message can be caught, and lost', async ({ page }) => {
     return middles.find(at => !document.elementFromPoint(...at)?.closest('.server'));
   });
   await page.mouse.click(...await message.jsonValue());
-  const bubble = page.getByRole('menu', { name: /^[A-E] → [A-E]: “.+”$/ });
+  const card = page.getByRole('dialog', { name: 'AppendEntries' });
   await expect(playground.button('play'), 'time stands still').toBeVisible();
   const all = await page.locator('.packet.append:not([display])').count();
-  await bubble.getByRole('menuitem', { name: 'Lose it' }).click();
-  await expect(bubble).toHaveCount(0);
+  await card.getByRole('button', { name: 'Drop' }).click();
+  await expect(card).toHaveCount(0);
   await expect(page.locator('.packet.append:not([display])')).toHaveCount(all - 1);
   await expect(playground.button('pause'), 'and goes on').toBeVisible();
+});
+
+test('the navigation works without scripts, by keyboard and on a phone', async ({ browser, baseURL }) => {
+  const page = await browser.newPage({ baseURL, viewport: { width: 1280, height: 680 }, javaScriptEnabled: false });
+  const navigation = page.getByRole('navigation', { name: 'Pages' });
+  await page.goto('en/glossary/');
+  await expect(navigation.getByRole('link')).toHaveText(['Lessons', '한국어']);
+  await named(page, 'For engineers').press('Enter');
+  await page.keyboard.press('Tab');
+  await expect(page.locator(':focus')).toHaveAttribute('href', /sandbox\/\?view=raft$/);
+  await page.keyboard.press('Escape');
+  await expect(navigation.getByRole('link')).toHaveCount(2);
+  await page.setViewportSize({ width: 390, height: 664 });
+  await named(page, 'Pages').click();
+  await expect(navigation.getByRole('link')).toHaveCount(12);
+  await navigation.getByRole('link', { name: 'Lessons' }).click();
+  await page.getByRole('link', { name: 'Start lesson 1' }).click();
+  await expect(page).toHaveURL(/en\/single-server\/$/);
+  await page.close();
 });
 
 test('before the simulation is there, a press counts once, and is carried out when it comes', async ({ page }) => {

@@ -41,8 +41,7 @@ function findProblems() {
   // The first customer has bought something, so there is a request to retry while a server is down.
   const isFirstCustomer = !document.querySelector('.dock select')?.selectedIndex;
   if (!retry && isFirstCustomer && document.querySelector('.mine .server.down')) problems.push('Retry is missing');
-  // The hint on home shares its click area with the word above it, and does the same.
-  const others = document.querySelectorAll('.screen :is(button, select, input, a[href]):not(.hint)');
+  const others = document.querySelectorAll('.screen :is(button, select, input, a[href])');
   for (const control of [...others].filter(one => one.checkVisibility() || one === crash || one === retry)) {
     const isMain = control === crash || control === retry;
     const name = control.ariaLabel ?? control.textContent;

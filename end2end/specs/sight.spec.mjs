@@ -11,8 +11,9 @@ const SIZES = [[390, 844], [390, 664], [360, 560], [664, 390], [844, 390], [1280
 function look() {
   scrollTo(0, 0); // Playwright scrolls when it presses a button
   const groups = {
-    headline: '#lesson :is(h1, .goal, .small, li, .kicker > *), .headline .outcome h1', rule: '.rule p, .hint',
-    person: '.picture:not([hidden]) .client :is(.face, .texts, .bag)', server: '.mine .server .body, .machine .body',
+    headline: '#lesson :is(h1, .goal, .small, li, .kicker > *), .headline .outcome h1', rule: '.rule p',
+    subtitle: '.stage > .headline .say', link: '.first-lesson', strip: '.picture:not([hidden]) :is(.strip, .annotation)',
+    person: '.picture:not([hidden]) .client :is(.face, .texts > *, .bag)', server: '.mine .server .body, .machine .body',
     note: '.banners p', time: '.playback', code: '.mind', piece: '.pieces button', button: '.dock :is(.big, .slide output, a)',
   };
   const places = Object.entries(groups).flatMap(([group, selector]) => {
@@ -94,9 +95,9 @@ for (const lang of sampleFirst(['ko', 'en'])) {
   });
 
   test(`home, to the two worlds (${lang})`, async ({ page }) => {
-    const playground = await Playground.open(page, `${lang}/`, { seed: 7 });
+    const playground = await Playground.open(page, `${lang}/`, { seed: 7, speed: 2 });
     const word = page.locator('.rule .gold');
-    await word.waitFor();
+    await page.locator('#button-buy').waitFor();
     await lookOnEveryScreen(page, 'at first');
     await playground.button('crashLeader').click();
     await expect(playground.servers('leader')).toHaveCount(1);

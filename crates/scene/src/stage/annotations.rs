@@ -13,6 +13,11 @@ use crate::graphics::geometry::{Point, Route};
 use crate::graphics::shape::{Shape, group, line, path_shape, text, translate, units};
 use crate::text::labels::args;
 
+/// The fractions of a customer's route beside which its label may stand, the preferred one first.
+const LABEL_FRACTIONS: [f64; 4] = [0.35, 0.5, 0.2, 0.65];
+/// The usual distance between a route and its label.
+const GAP: f64 = 8.0;
+
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Annotations {
     /// Each label and its centre.
@@ -128,8 +133,13 @@ impl Builder<'_> {
     fn follow_hit(&mut self, hit: CacheHit) -> Option<()> {
         let (client, server) = endpoints(hit.client, hit.server);
         self.add_arrow(ArrowKind::Dotted, server, client)?;
-        let route = self.add_arrow(ArrowKind::Solid, client, server)?;
-        self.place_beside(Label::Retry(hit.number), &route)
+        // On a phone the route passes through texts, which a solid line would strike out.
+        let kind = if self.layout.is_narrow() { ArrowKind::Dotted } else { ArrowKind::Solid };
+        let route = self.add_arrow(kind, client, server)?;
+        // The reply returns on the left, so a label on that side must leave room for the receipt.
+        let label = Label::Retry(hit.number);
+        let positions = LABEL_FRACTIONS.map(|fraction| beside(label, &route, fraction, [42.0, GAP]));
+        self.place(label, positions.into_iter().flatten())
     }
 
     /// Shows that a client is waiting for a server that is down.
@@ -175,7 +185,7 @@ impl Builder<'_> {
         let middle = [0.5, 0.6, 0.4, 0.7]
             .into_iter()
             .find(|at| [at - 0.12, *at, at + 0.12].map(is_free) == [true; 3])?;
-        self.place(label, beside(label, &route, middle))?;
+        self.place(label, beside(label, &route, middle, [GAP; 2]))?;
         self.result.arrows.push(Arrow {
             kind: ArrowKind::Dotted,
             route,
@@ -191,8 +201,7 @@ impl Builder<'_> {
     }
 
     fn place_beside(&mut self, label: Label, route: &Route) -> Option<()> {
-        let fractions = [0.35, 0.5, 0.2, 0.65];
-        self.place(label, fractions.into_iter().flat_map(|fraction| beside(label, route, fraction)))
+        self.place(label, LABEL_FRACTIONS.into_iter().flat_map(|at| beside(label, route, at, [GAP; 2])))
     }
 
     fn place(&mut self, label: Label, positions: impl IntoIterator<Item = Point>) -> Option<()> {
@@ -226,11 +235,11 @@ fn copies(server: &Server, hit: CacheHit) -> usize {
         .count()
 }
 
-/// The positions for a label to the left and to the right of a route.
-fn beside(label: Label, route: &Route, fraction: f64) -> [Point; 2] {
+/// The positions for a label to the left and to the right of a route, with these gaps.
+fn beside(label: Label, route: &Route, fraction: f64, [left_gap, right_gap]: [f64; 2]) -> [Point; 2] {
     let right = route.at(fraction - 0.01).direction_to(route.at(fraction + 0.01)).perpendicular();
     let half_extent = (label.key_and_width().1 * right.x.abs() + LABEL_HEIGHT * right.y.abs()) / 2.0;
-    [-1.0, 1.0].map(|side| route.at(fraction).plus(right, side * (half_extent + 8.0)))
+    [-half_extent - left_gap, half_extent + right_gap].map(|offset| route.at(fraction).plus(right, offset))
 }
 
 pub(super) fn paint(annotations: &Annotations, words: &Words) -> Shape {

@@ -94,7 +94,8 @@ impl Layout {
 
     fn has_no_overlaps(&self) -> bool {
         let with_labels = |(_, at): &(ServerId, Point)| {
-            let labels = self.strips.map(|size| Area::around(size.labels(*at), 80.0, LABEL_HEIGHT));
+            let labels =
+                self.strips.map(|size| Area::around(size.labels(*at), 2.0 * size.half_width(), LABEL_HEIGHT));
             self.server_areas(*at).chain(labels).collect()
         };
         let groups: Vec<Vec<Area>> =
