@@ -7,10 +7,13 @@ mod homework;
 mod incidents;
 pub mod lesson;
 pub mod lesson_list;
+mod navigation;
 #[cfg(feature = "previews")]
 mod preview_image;
+mod principles;
 mod progress_card;
 pub mod slides;
+mod step_by_step;
 mod text_pages;
 mod your_raft;
 
@@ -33,6 +36,7 @@ use crate::routes::{PageKind, Route};
 use crate::stills;
 use home_counterexample::HomeCounterexample;
 use model::words::toml_loader::Language;
+use navigation::Navigation;
 use slides::ClassQuestion;
 use text_pages::TextPage;
 
@@ -183,9 +187,10 @@ impl Site<'_> {
 
     fn body(&self, language: &Language, kind: PageKind, root: &str) -> Result<Html> {
         let words = &language.words;
+        let navigation = Navigation { language, page: kind, root };
         if kind == PageKind::YourRaft {
             return Ok(Html::concat([
-                self.header(language, kind, root),
+                navigation.header(self.languages),
                 your_raft::main(words)?,
                 self.footer(language, root),
                 words::own(language, kind)?,
@@ -200,7 +205,7 @@ impl Site<'_> {
                 class_questions: self.class_questions,
             };
             return Ok(Html::concat([
-                self.header(language, kind, root),
+                navigation.header(self.languages),
                 text.main(kind)?,
                 self.footer(language, root),
             ]));
@@ -216,7 +221,7 @@ impl Site<'_> {
             PageKind::Home | PageKind::WrongRule(_) => {
                 let path = [("class", "path"), ("id", "patterns")];
                 let path = Html::element("section", &path, lesson_list::path(words, &home)?);
-                vec![path, empty("panels"), below(lesson_list::principles(words, &home))]
+                vec![path, navigation.columns(), empty("panels")]
             }
             PageKind::Lesson(id) => {
                 let text = lesson::LessonArticle { words, lesson: Lesson::of(id), root };
@@ -239,11 +244,16 @@ impl Site<'_> {
                 slides::place(self.asked(kind), words, self.url, &path)
             }
         };
-        let first_screen = [text(words, kind, heading), Html::element("section", &[("id", "stage")], still)];
+        let is_home = kind.data_page() == Some("home");
+        let first_screen = [
+            text(words, kind, heading),
+            if is_home { navigation.first_lesson() } else { Html::default() },
+            Html::element("section", &[("id", "stage")], still),
+        ];
         let first_screen = Html::element("div", &[("class", "screen")], Html::concat(first_screen));
         let main = Html::concat([question, first_screen, Html::concat(rest)]);
         Ok(Html::concat([
-            self.header(language, kind, root),
+            navigation.header(self.languages),
             Html::element("main", &[("class", "play")], main),
             self.footer(language, root),
             words::own(language, kind)?,
@@ -254,7 +264,7 @@ impl Site<'_> {
     /// scripts in its own head instead.
     fn script(&self, kind: PageKind, root: &str) -> Html {
         let name = match kind {
-            PageKind::Lecturers => "lecturers.js",
+            PageKind::Lecturers | PageKind::StepByStep => "lecturers.js",
             PageKind::YourRaft => "your-raft.js",
             _ => return Html::default(),
         };
@@ -274,38 +284,6 @@ impl Site<'_> {
         let links = Html::concat([link(PageKind::YourRaft)].into_iter().chain(others));
         footer(&language.words, &self.template.build, links)
     }
-
-    fn header(&self, language: &Language, kind: PageKind, root: &str) -> Html {
-        let words = &language.words;
-        let link = |to: PageKind| {
-            let url = format!("{root}{}", Route { lang: language.lang, kind: to }.path());
-            nav_link(&url, words.text(&format!("{}.link", to.name())), to == kind)
-        };
-        let lessons =
-            nav_link(&format!("{root}{}/#patterns", language.lang), words.text("site.lessons"), false);
-        let links = [PageKind::Incidents, PageKind::Sandbox, PageKind::Rulebook, PageKind::Editor].map(link);
-        let others = self.languages.iter().filter(|other| other.lang != language.lang);
-        let others = others
-            .map(|other| language_link(other, &format!("{root}{}", Route { lang: other.lang, kind }.path())));
-        let home = format!("{root}{}/", language.lang);
-        Html::element(
-            "header",
-            &[("class", "site")],
-            Html::concat([
-                Html::element(
-                    "a",
-                    &[("class", "name"), ("href", &home)],
-                    Html::text(words.text("site.name")),
-                ),
-                pages_button(words),
-                Html::element(
-                    "nav",
-                    &[("id", "pages"), ("popover", ""), ("aria-label", words.text("site.pages"))],
-                    Html::concat([lessons].into_iter().chain(links).chain(others)),
-                ),
-            ]),
-        )
-    }
 }
 
 fn head(words: &Words, kind: PageKind) -> Html {
@@ -316,33 +294,6 @@ fn head(words: &Words, kind: PageKind) -> Html {
         Html::void("meta", &[("property", "og:title"), ("content", &title)]),
         Html::void("meta", &[("property", "og:description"), ("content", &description)]),
     ])
-}
-
-fn nav_link(url: &str, name: &str, current: bool) -> Html {
-    let attributes = [("href", url), ("aria-current", "page")];
-    Html::element("a", if current { &attributes } else { &attributes[..1] }, Html::text(name))
-}
-
-/// The menu button that opens the navigation on a phone.
-fn pages_button(words: &Words) -> Html {
-    let lines = Html::element("path", &[("d", "M4 7h16M4 12h16M4 17h16")], Html::default());
-    // Set the size in attributes, so that it also applies without styles.
-    let size = [("viewBox", "0 0 24 24"), ("width", "24"), ("height", "24")];
-    let icon =
-        Html::element("svg", &[&[("class", "sign"), ("aria-hidden", "true")], &size[..]].concat(), lines);
-    let attributes = [
-        ("type", "button"),
-        ("class", "pages"),
-        ("popovertarget", "pages"),
-        ("aria-label", words.text("site.pages")),
-    ];
-    Html::element("button", &attributes, icon)
-}
-
-/// The name of a language is written in that language.
-fn language_link(other: &Language, url: &str) -> Html {
-    let attributes = [("class", "language"), ("href", url), ("hreflang", other.lang), ("lang", other.lang)];
-    Html::element("a", &attributes, Html::text(other.words.text("site.language")))
 }
 
 /// The text beside the stage.
@@ -382,9 +333,14 @@ pub fn heading(words: &Words, kind: PageKind) -> Html {
         PageKind::Sandbox => ("quiet", "quiet-more"),
         _ => ("heading", "goal"),
     };
+    // A phone shows only the first sentence of the home page's subtitle.
+    let goal = match kind {
+        PageKind::Home => sentence_spans(&sentences(words.text("home.goal"))),
+        _ => text_of(goal),
+    };
     Html::concat([
         Html::element("h1", &[("id", "heading")], text_of(heading)),
-        Html::element("p", &[("class", "goal")], text_of(goal)),
+        Html::element("p", &[("class", "goal")], goal),
         if kind.has_simulation() { noscript_note(words) } else { Html::default() },
     ])
 }
