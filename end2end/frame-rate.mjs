@@ -1,0 +1,44 @@
+// Compares the frame rates of the Story view and the Raft view on a slow phone, whose processor is slowed four times.
+// Each visit shows the home page's first purchase, a crash of the leader and the election.
+//
+//   cargo xtask dist && node end2end/frame-rate.mjs
+import { chromium } from '@playwright/test';
+import { SITE } from './support/addresses.mjs';
+import { serve } from './support/serve.mjs';
+
+const VISITS = 3;
+const HALF_MS = 5_000;
+
+const stop = await serve();
+const browser = await chromium.launch({ executablePath: process.env.CHROME });
+try {
+  /** @type {Record<string, number[]>} */
+  const rates = { ring: [], raft: [] };
+  // Alternate, so that a busy minute affects both views.
+  for (let nth = 0; nth < VISITS; nth++) {
+    for (const [view, ofView] of Object.entries(rates)) ofView.push(await visit(view));
+  }
+  for (const [view, ofView] of Object.entries(rates)) console.log(`view=${view}: ${ofView.join(', ')} frames per second`);
+} finally {
+  await browser.close();
+  stop();
+}
+
+/** @param {string} view */
+async function visit(view) {
+  const page = await browser.newPage({ viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true });
+  await page.goto(`${SITE}en/?view=${view}`);
+  await page.locator('.packets .packet:visible').first().waitFor();
+  await page.waitForLoadState('networkidle');
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send('Emulation.setCPUThrottlingRate', { rate: 4 });
+  const rate = await page.evaluate(async half => {
+    setTimeout(() => document.getElementById('button-crash-leader')?.click(), half);
+    const end = performance.now() + 2 * half;
+    let frames = 0;
+    while (await new Promise(requestAnimationFrame) < end) frames++;
+    return Math.round(500 * frames / half);
+  }, HALF_MS);
+  await page.close();
+  return rate;
+}

@@ -1,0 +1,127 @@
+// Takes the README's film and pictures, and the default link preview, from the built site in Chromium.
+//
+//   cargo xtask dist && node end2end/pictures.mjs
+import { fileURLToPath } from 'node:url';
+import { chromium } from '@playwright/test';
+import sharp from 'sharp';
+import { SITE } from './support/addresses.mjs';
+import { serve } from './support/serve.mjs';
+
+/** @typedef {import('@playwright/test').Page} Page */
+
+const FRAME_MS = 160;
+const WIDTH = 960;
+
+const stop = await serve();
+const browser = await chromium.launch({ executablePath: process.env.CHROME });
+try {
+  await film();
+  await preview();
+  await rulebook();
+} finally {
+  await browser.close();
+  stop();
+}
+
+/** "Crash leader" and "Retry request" in the Raft view. */
+async function film() {
+  const page = await open('en/?view=raft', 1280, 680);
+  /** @type {Buffer[]} */
+  const frames = [];
+  /**
+   * Takes pictures until an element exists, and for some time after that.
+   * @param {string} selector
+   * @param {number} restMs
+   */
+  const filmUntil = async (selector, restMs) => {
+    const limit = Date.now() + 30_000;
+    let end = limit;
+    while (Date.now() < end) {
+      const next = Date.now() + FRAME_MS;
+      frames.push(await page.screenshot());
+      if (end === limit && await page.locator(selector).count()) end = Date.now() + restMs;
+      await page.waitForTimeout(Math.max(0, next - Date.now()));
+    }
+    if (end === limit) throw new Error(`the page never showed ${selector}`);
+  };
+  await page.locator('#button-buy').waitFor();
+  await filmUntil('.server.leader', 1_000);
+  await press(page, 'Crash leader');
+  await filmUntil('.server.leader.gen-2', 3_500);
+  await press(page, 'Retry request');
+  await filmUntil('.cache-row.hit', 2_500);
+  const small = await Promise.all(frames.map(frame => sharp(frame).resize({ width: WIDTH }).png().toBuffer()));
+  await sharp(small, { join: { animated: true } })
+    .webp({ delay: frames.map(() => FRAME_MS), loop: 0, quality: 70, effort: 4 })
+    .toFile(file('docs/film.webp'));
+  await page.close();
+}
+
+/** A retry that the new leader answers from its reply cache, with the explanation. */
+async function preview() {
+  const page = await open('en/?view=raft', 1200, 630);
+  await page.locator('#button-buy').waitFor();
+  await press(page, 'Crash leader');
+  await page.locator('.server.leader.gen-2').waitFor();
+  await page.locator('.log-entry.gen-2.committed').nth(3).waitFor();
+  await press(page, 'Retry request');
+  await press(page, 'Pause');
+  while (!await page.locator('.cache-row.hit').count()) {
+    await press(page, 'Step forward');
+    await page.waitForTimeout(1_500);
+  }
+  await save(page, 'www/preview.png', 1200);
+  await page.close();
+}
+
+/** A wrong rule, its counterexample beside the correct run, and the timeline of that run. */
+async function rulebook() {
+  const page = await open('en/rulebook/?rule=quorum:one', 1280, 680);
+  await press(page, 'Break it for me');
+  await page.locator('#play-disaster').waitFor();
+  await save(page, 'docs/rulebook.png', WIDTH);
+  await page.locator('#play-disaster').click();
+  await page.locator('.mine .client.harmed').waitFor({ timeout: 60_000 });
+  await page.locator('.playback').getByRole('button', { name: 'Play', exact: true }).waitFor();
+  await save(page, 'docs/two-worlds.png', WIDTH);
+  await press(page, 'Timeline');
+  await page.locator('.lanes .disaster').waitFor();
+  await save(page, 'docs/timeline.png', WIDTH);
+  await page.close();
+}
+
+/**
+ * @param {string} path
+ * @param {number} width
+ * @param {number} height
+ */
+async function open(path, width, height) {
+  const page = await browser.newPage({ viewport: { width, height } });
+  await page.goto(`${SITE}${path}`);
+  await page.locator('html[data-ready]').waitFor();
+  return page;
+}
+
+/**
+ * @param {Page} page
+ * @param {string} name
+ */
+function press(page, name) {
+  return page.getByRole('button', { name, exact: true }).click();
+}
+
+/**
+ * @param {Page} page
+ * @param {string} path
+ * @param {number} width
+ */
+async function save(page, path, width) {
+  await page.mouse.move(0, 0);
+  await page.waitForTimeout(1_000);
+  await sharp(await page.screenshot()).resize({ width }).png({ palette: true }).toFile(file(path));
+}
+
+/** @param {string} path A path in the repository. */
+function file(path) {
+  return fileURLToPath(new URL(`../${path}`, import.meta.url));
+}
