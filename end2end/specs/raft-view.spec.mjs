@@ -10,10 +10,11 @@ const button = (page, name) => page.getByRole('button', { name, exact: true });
 
 /** Steps forward until the rule line says something. */
 async function stepUntil(page, sentence) {
-  await expect(async () => {
+  const line = page.locator('.rule-line');
+  for (let text = await line.textContent(); !sentence.test(text); text = await line.textContent()) {
     await button(page, 'Step forward').click();
-    await expect(page.getByRole('status')).toContainText(sentence, { timeout: 400 });
-  }).toPass({ intervals: [0] });
+    await expect(line).not.toHaveText(text);
+  }
 }
 
 test('the switch keeps the run and its moment, and a shared link keeps the view', async ({ page }) => {
@@ -35,12 +36,12 @@ test('the switch keeps the run and its moment, and a shared link keeps the view'
 test('stepping explains a retry, and the tables say the same to a screen reader', async ({ page }) => {
   const playground = await Playground.open(page, 'en/sandbox/', RAFT);
   await playground.button('buy').click();
-  await stepUntil(page, /commits entry 3|commits entries 2–3/);
+  await stepUntil(page, /commits entr.*3/);
   await expect(page.locator('.raft .pin').first()).toBeVisible();
-  await stepUntil(page, 'bought');
+  await stepUntil(page, /: bought/);
   const entries = await page.locator('.log .log-entry').count();
   await playground.button('retry').click();
-  await stepUntil(page, 'answers from its reply cache');
+  await stepUntil(page, /answers from its reply cache/);
   await expect(page.locator('.cache-row.hit')).toHaveText('Cheolsu#1bought');
   await expect(page.locator('.log .log-entry')).toHaveCount(entries);
   await page.locator('#panels').scrollIntoViewIfNeeded();

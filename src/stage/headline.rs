@@ -115,7 +115,7 @@ pub fn Headline(
     });
     let sentence = Memo::new(move |_| texts.with(|[sentence, _]| sentence.clone()));
     // On the home page, the editable rule takes the place of the explanation.
-    let shows_explanation = move || !has_fixed_heading(store);
+    let shows_explanation = move || !has_fixed_heading(store) || store.shows_raft();
     let explained = Memo::new(move |_| texts.with(|[_, explained]| explained.clone()));
     let explained = Signal::derive(move || if shows_explanation() { explained.get() } else { String::new() });
     let sentence = match is_heading {

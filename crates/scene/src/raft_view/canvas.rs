@@ -11,7 +11,7 @@ use super::label::{Label, Rect};
 use super::layout::RaftLayout;
 use crate::graphics::geometry::Point;
 use crate::graphics::shape::{Shape, path_shape, translate, units};
-use crate::stage::leader;
+use crate::stage::{is_down, leader};
 use crate::text::explanation;
 
 /// A change is highlighted for this long, in simulated time.
@@ -101,7 +101,8 @@ impl<'a> Canvas<'a> {
     pub fn changes(&self, server: ServerId) -> impl Iterator<Item = &'a ChangeKind> + use<'a> {
         let frame = self.frame;
         let recent = frame.changes.iter().filter(move |change| frame.at.since(change.at) <= HIGHLIGHT);
-        recent.filter(move |change| change.server == server).map(|change| &change.kind)
+        let is_running = !is_down(frame, server);
+        recent.filter(move |change| change.server == server && is_running).map(|change| &change.kind)
     }
 
     /// The request that a server has just found in its reply cache.

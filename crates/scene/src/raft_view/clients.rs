@@ -1,12 +1,11 @@
 //! Draws the clients with the state of their newest request, and computes the path of their messages.
 
-use model::frame::{Answer, Client, Request};
+use model::frame::{Answer, Client, EntryKind, Request};
 use model::ids::{ClientId, Endpoint, ServerId};
 
 use super::canvas::Canvas;
 use super::label::{Anchor, Rect};
 use super::layout::RaftForm;
-use super::reply_caches::reply_name;
 use crate::graphics::geometry::Point;
 use crate::graphics::shape::{Shape, group, line, path_shape, translate};
 use crate::stage::customer::{self, Mood};
@@ -73,6 +72,17 @@ fn status(canvas: &Canvas, request: &Request) -> String {
             canvas.fill("retries", request.number)
         }
         None => canvas.fill("waits-for", request.number),
+    }
+}
+
+/// The name of the short text for a reply to a request of this kind.
+pub fn reply_name(answer: Answer, kind: Option<EntryKind>) -> &'static str {
+    match (answer, kind) {
+        (Answer::Done, Some(EntryKind::Buy)) => "bought",
+        (Answer::Done, Some(EntryKind::Sell)) => "sold",
+        (Answer::Done, _) => "done",
+        (Answer::Unknown, _) => "unknown",
+        _ => "refused",
     }
 }
 

@@ -175,7 +175,7 @@ fn flying_entries(
         let rect = Rect::around(at, label.width() + 12.0, height);
         return Some((path, vec![rect.shape("snapshot flying", 6.0), label.moved_to(at.x, 0.0).shape()]));
     }
-    // Draw the last two entries, and hint at any others with a tile behind them.
+    // Draw the last entries, as many as fit into the free columns.
     let tile = |back: u32| {
         let term = packet.rpc.entries.get((packet.entries - 1 - back) as usize).map(|entry| entry.generation);
         let leader = canvas
@@ -183,12 +183,13 @@ fn flying_entries(
             .servers
             .iter()
             .find(|server| server.id == from && Some(server.generation) == packet.generation);
-        let term =
-            term.or_else(|| Some(leader?.entry(last - u64::from(back))?.generation)).filter(|_| back < 2);
+        let term = term.or_else(|| Some(leader?.entry(last - u64::from(back))?.generation));
         let at = Point::new(-columns.step * f64::from(back), 0.0);
         EntryTile::new(term, width, height).class_if("flying", true).shape(at)
     };
-    Some((path, (0..packet.entries.min(3)).map(tile).collect()))
+    let newest = canvas.frame.servers.iter().map(|server| server.last_index).max().unwrap_or(0);
+    let free = columns.indexes.iter().filter(|range| *range.start() > newest).count() as u32;
+    Some((path, (0..packet.entries.min(free.clamp(1, 3))).map(tile).collect()))
 }
 
 fn client_symbol(packet: &Packet) -> Vec<Shape> {

@@ -2,10 +2,10 @@
 
 use std::cmp::Reverse;
 
-use model::frame::{Answer, EntryKind, Pin, Role, SavedAnswer, Server};
+use model::frame::{Pin, Role, SavedAnswer, Server};
 
 use super::canvas::Canvas;
-use super::clients;
+use super::clients::{self, reply_name};
 use super::label::{Anchor, Label, Rect};
 use super::layout::RaftForm;
 use crate::graphics::geometry::Point;
@@ -126,17 +126,6 @@ fn reply(canvas: &Canvas, saved: &SavedAnswer) -> String {
     let request =
         client.and_then(|client| client.requests.iter().find(|request| request.number == saved.number));
     canvas.text(reply_name(saved.answer, request.map(|request| request.kind)))
-}
-
-/// The name of the short text for a reply to a request of this kind.
-pub fn reply_name(answer: Answer, kind: Option<EntryKind>) -> &'static str {
-    match (answer, kind) {
-        (Answer::Done, Some(EntryKind::Buy)) => "bought",
-        (Answer::Done, Some(EntryKind::Sell)) => "sold",
-        (Answer::Done, _) => "done",
-        (Answer::Unknown, _) => "unknown",
-        _ => "refused",
-    }
 }
 
 /// The cache of the acting server or else the leader, in one line below the logs.

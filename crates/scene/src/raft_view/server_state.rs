@@ -43,7 +43,7 @@ pub fn beside_ring(canvas: &mut Canvas) -> Vec<Shape> {
         .filter_map(|server| Some((server, layout.ring.at(Endpoint::Server(server.id))?)));
     let mut positions: Vec<(&Server, Point)> = positions.collect();
     for (server, at) in &positions {
-        canvas.take(Rect::around(*at, 2.0 * radius, 2.0 * radius));
+        canvas.take(Rect::around(*at, 1.8 * radius, 2.0 * radius));
         canvas.pin(Pin::Timer(server.id), Point::new(at.x - 0.85 * radius, at.y - 0.85 * radius));
     }
     if frame.servers.len() > LABELLED_SERVERS_MAX {
@@ -208,7 +208,12 @@ fn votes(canvas: &Canvas, server: &Server) -> Option<String> {
         Role::Leader if has_won && canvas.frame.recorded.is_none() => "raft.won",
         _ => return None,
     };
+    // A leader no longer counts its votes, so look at the voters.
+    let voters = canvas.frame.servers.iter();
+    let voters =
+        voters.filter(|voter| voter.generation == server.generation && voter.voted_for == Some(server.id));
+    let votes = if server.role == Role::Leader { voters.count() } else { server.votes.len() };
     let (needed, of) = (canvas.frame.quorum.as_ref()?.votes, canvas.frame.voters());
-    let values = args([("votes", plain(server.votes.len())), ("needed", plain(needed)), ("of", plain(of))]);
+    let values = args([("votes", plain(votes)), ("needed", plain(needed)), ("of", plain(of))]);
     Some(canvas.words.fill(key, &values))
 }

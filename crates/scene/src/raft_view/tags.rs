@@ -6,15 +6,12 @@ use model::words::plain;
 
 use super::canvas::Canvas;
 use super::label::{Label, Rect};
-use super::layout::RaftForm;
+use super::layout::{LABELLED_SERVERS_MAX, RaftForm};
 use super::messages::{Token, along};
 use crate::graphics::geometry::Point;
 use crate::graphics::shape::{Shape, group};
 use crate::panels::message_card::rpc_name;
 use crate::text::labels::args;
-
-/// More tags than this would hide the messages themselves.
-const TAGS_MAX: usize = 2;
 
 /// Tags are tried at the points of a grid with this spacing.
 const GRID: f64 = 18.0;
@@ -29,15 +26,22 @@ pub fn place(canvas: &mut Canvas, tokens: &mut [Token]) -> Vec<Shape> {
         let packet = tokens[*nth].packet();
         (packet.granted.is_some(), packet.granted, packet.cut, std::cmp::Reverse(packet.due))
     });
-    let crossings: Vec<Point> = order
-        .iter()
-        .flat_map(|nth| [0.2, 0.35, 0.5, 0.65, 0.8].map(|fraction| along(&tokens[*nth].path, fraction)))
-        .collect();
+    let paths = order.iter().map(|nth| &tokens[*nth].path);
+    let mut crossings: Vec<Point> =
+        paths.flat_map(|path| [0.2, 0.35, 0.5, 0.65, 0.8].map(|fraction| along(path, fraction))).collect();
+    // While a step is explained, the tokens stand still, so covering one counts several times.
+    if !canvas.named.is_empty() {
+        crossings.extend(order.iter().flat_map(|nth| [tokens[*nth].position(Some(canvas.frame.at)).0; 5]));
+    }
+    // More tags would hide the messages themselves.
+    let is_crowded =
+        canvas.layout.form == RaftForm::Slide && canvas.frame.servers.len() > LABELLED_SERVERS_MAX;
+    let tags_max = if is_crowded { 1 } else { 2 };
     let (mut shapes, mut named) = (Vec::new(), Vec::new());
     for nth in order {
         let packet = tokens[nth].packet();
         let kind = (packet.kind, packet.granted, packet.granted.is_none().then_some(packet.from));
-        if named.contains(&kind) || named.len() == TAGS_MAX {
+        if named.contains(&kind) || named.len() == tags_max {
             continue;
         }
         named.push(kind);

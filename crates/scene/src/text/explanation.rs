@@ -19,6 +19,16 @@ pub struct RuleLine {
     pub servers: Vec<ServerId>,
 }
 
+impl RuleLine {
+    /// The decision and each reason that the server checked, as plain text.
+    pub fn plain_lines(&self) -> Vec<String> {
+        let text = |reason: &Reason| reason.parts.iter().map(|(text, _)| text.as_str()).collect::<String>();
+        let reasons = self.reasons.iter().zip(['◆', '★']).filter(|(reason, _)| !reason.is_skipped);
+        let reasons = reasons.map(|(reason, symbol)| format!("{symbol} {}", text(reason)));
+        std::iter::once(self.decision.clone()).chain(reasons).collect()
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Source {
     pub label: String,
