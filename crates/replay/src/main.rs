@@ -25,13 +25,15 @@ mod judge;
 mod picture;
 mod progress;
 mod report;
+mod terminal;
 
-use std::io::{self, ErrorKind, Write as _};
 use std::process::ExitCode;
 
-use anyhow::{Context, Result, anyhow, ensure};
+use anyhow::{Result, anyhow, ensure};
 use clap::error::ContextKind;
 use clap::{Parser, Subcommand};
+
+use terminal::{ignore_closed_pipe, print, print_stderr};
 
 const AFTER_HELP: &str = "\
 Examples:
@@ -134,21 +136,4 @@ fn command() -> Result<Outcome> {
 fn without_usage(mut error: clap::Error) -> anyhow::Error {
     error.remove(ContextKind::Usage);
     anyhow!("{}", error.to_string().trim_start_matches("error: ").trim_end())
-}
-
-/// Writes to standard output. A closed pipe, as with `| head`, is not an error.
-pub fn print(text: &str, outcome: Outcome) -> Result<Outcome> {
-    ignore_closed_pipe(io::stdout().write_all(text.as_bytes())).map(|()| outcome)
-}
-
-/// Writes a line to standard error. A failure is ignored, because there is nowhere to report it.
-pub fn print_stderr(line: &str) {
-    let _ = writeln!(io::stderr(), "{line}");
-}
-
-fn ignore_closed_pipe(result: io::Result<()>) -> Result<()> {
-    match result {
-        Err(error) if error.kind() == ErrorKind::BrokenPipe => Ok(()),
-        result => result.context("cannot write to standard output"),
-    }
 }
