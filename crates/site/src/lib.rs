@@ -1,4 +1,4 @@
-//! Builds the site: compiles the three wasm modules (`wasm.rs`) and writes the pages around them.
+//! Builds the site: compiles the wasm modules (`wasm.rs`) and writes the pages around them.
 //!
 //! Every page is ordinary HTML that is readable without scripts. Pages with a simulation show a still
 //! picture until the app has loaded.
@@ -42,7 +42,7 @@ const IN_ROOT: [&str; 5] = ["favicon.svg", "preview.png", "embed.js", "embed.d.t
 const REQUIRED_CSS_FEATURES: &str = "selector(&) and selector(:has(a)) and (grid-template-rows: subgrid)";
 
 /// Scripts of `www/` that only our own pages load.
-const SCRIPTS: [&str; 5] = ["start.js", "launch.js", "boot.js", "lecturers.js", "your-raft.js"];
+const SCRIPTS: [&str; 6] = ["start.js", "launch.js", "boot.js", "grading.js", "lecturers.js", "your-raft.js"];
 
 #[derive(Default)]
 pub struct Settings {

@@ -27,6 +27,9 @@ const POLICY: &str = "default-src 'none'; script-src 'unsafe-inline' 'wasm-unsaf
 /// The files that are inlined uncompressed, because the browser needs them at startup.
 const INLINED: [&str; 5] = ["style.css", "start.js", "launch.js", "lecturers.js", "your-raft.js"];
 
+/// The homework grader, which is large and is not needed in a lecture.
+const LEFT_OUT: [&str; 3] = ["grading.js", "grader.js", "grader_bg.wasm"];
+
 /// Builds the file. The first of `pages` is the start page, and `site` is the URL at which the site will
 /// be published.
 pub fn file(template: &Template, pages: &[(Route, Page)], site: Option<&str>) -> Result<String> {
@@ -41,7 +44,8 @@ pub fn file(template: &Template, pages: &[(Route, Page)], site: Option<&str>) ->
         template.text("style.css")
     );
     // Embed the other files as compressed data, which `launch.js` unpacks.
-    for (name, content) in template.app.iter().filter(|(name, _)| !INLINED.contains(&name.as_str())) {
+    let is_embedded = |name: &str| !INLINED.contains(&name) && !LEFT_OUT.contains(&name);
+    for (name, content) in template.app.iter().filter(|(name, _)| is_embedded(name)) {
         let encoded = gzip_base64(content)?;
         let _ = writeln!(html, "<script type=\"text/plain\" data-file=\"{name}\">{encoded}</script>");
     }

@@ -1,6 +1,7 @@
-//! Builds the three wasm modules and their JavaScript glue: the app (`page`), the simulation (`worker`)
-//! and the recording reader (`reader`). It runs Cargo, splits the app into lazily loaded parts, and then
-//! runs `wasm-bindgen` and, for a release, `wasm-opt`. The resulting files go to `write_site`.
+//! Builds the wasm modules and their JavaScript glue: the app (`page`), the simulation (`worker`), the
+//! recording reader (`reader`) and the homework grader (`grader`). It runs Cargo, splits the app into lazily
+//! loaded parts, and then runs `wasm-bindgen` and, for a release, `wasm-opt`. The resulting files go to
+//! `write_site`.
 
 use std::collections::BTreeMap;
 use std::env;
@@ -24,10 +25,11 @@ struct WasmModule {
     opt_level: &'static str,
 }
 
-const MODULES: [WasmModule; 3] = [
+const MODULES: [WasmModule; 4] = [
     WasmModule { name: "page", is_es_module: true, opt_level: "-Oz" },
     WasmModule { name: "worker", is_es_module: false, opt_level: "-O3" },
     WasmModule { name: "reader", is_es_module: false, opt_level: "-Oz" },
+    WasmModule { name: "grader", is_es_module: false, opt_level: "-O3" },
 ];
 
 pub fn build(is_release: bool) -> Result<Files> {

@@ -1,9 +1,11 @@
 //! Generates the homework section of the lecturers' page: a checkbox for each function to assign, and
-//! sample output of `replay judge`. In the browser, `lecturers.js` copies the link to the assignment.
+//! the place to grade the submissions. In the browser, `lecturers.js` copies the link to the assignment.
 
+use anyhow::Result;
 use model::decisions::Decision;
 use model::words::Words;
 
+use super::grading;
 use crate::html::Html;
 
 /// The functions that are checked by default, which make a good first assignment.
@@ -15,20 +17,7 @@ const DEFAULT_FUNCTIONS: [Decision; 5] = [
     Decision::GrantsVote,
 ];
 
-/// Sample results. For each submission that fails: the index of the failing function in `DEFAULT_FUNCTIONS`, and
-/// the promise that it breaks.
-const EXAMPLE: [Option<(usize, &str)>; 8] = [
-    None,
-    Some((4, "done-is-kept")),
-    None,
-    Some((2, "at-most-once")),
-    None,
-    None,
-    Some((3, "serves-again")),
-    Some((1, "done-is-kept")),
-];
-
-pub fn section(words: &Words) -> Html {
+pub fn section(words: &Words) -> Result<Html> {
     let text_of = |key: &str| Html::text(words.text(&format!("homework.{key}")));
     let choice = |decision: Decision| {
         let name = decision.signature().name;
@@ -53,33 +42,7 @@ pub fn section(words: &Words) -> Html {
         Html::element("button", &copy, text_of("copy")),
         manual,
     ]);
-    let table = Html::element(
-        "pre",
-        &[("translate", "no"), ("aria-label", words.text("homework.example"))],
-        Html::text(&table(words)),
-    );
-    let content = Html::concat([Html::element("div", &[], send), table]);
-    Html::element("section", &[("class", "homework"), ("aria-labelledby", "homework")], content)
-}
-
-/// Formats the sample results as `replay judge` prints them.
-fn table(words: &Words) -> String {
-    let line = |(nth, violation): (usize, &Option<(usize, &str)>)| {
-        let passes = |index: usize| violation.is_none_or(|(broken, _)| broken != index);
-        let marks: String =
-            (0..DEFAULT_FUNCTIONS.len()).map(|index| if passes(index) { "✓ " } else { "✕ " }).collect();
-        let count = (0..DEFAULT_FUNCTIONS.len()).filter(|index| passes(*index)).count();
-        let details = violation.map(|(index, promise)| {
-            format!(
-                " {}: {}",
-                DEFAULT_FUNCTIONS[index].signature().name,
-                words.text(&format!("disaster.{promise}"))
-            )
-        });
-        format!("team-{:02}   {count}  {marks}{}", nth + 1, details.unwrap_or_default())
-            .trim_end()
-            .to_string()
-            + "\n"
-    };
-    "$ replay judge homework/\n\n".to_string() + &EXAMPLE.iter().enumerate().map(line).collect::<String>()
+    let send = Html::element("div", &[("class", "assign")], send);
+    let content = Html::concat([send, grading::drop_zone(words)?, grading::results(words)]);
+    Ok(Html::element("section", &[("class", "homework"), ("aria-labelledby", "homework")], content))
 }

@@ -2,6 +2,7 @@
 //! and the 404 page. `write_site` calls `Site` and writes the results. The content of specific pages
 //! comes from the other modules.
 
+mod grading;
 pub mod home_counterexample;
 mod homework;
 mod incidents;
@@ -263,13 +264,14 @@ impl Site<'_> {
     /// The `<script>` element of a page that has its own script. The single-file build inlines these
     /// scripts in its own head instead.
     fn script(&self, kind: PageKind, root: &str) -> Html {
-        let name = match kind {
-            PageKind::Lecturers | PageKind::StepByStep => "lecturers.js",
-            PageKind::YourRaft => "your-raft.js",
-            _ => return Html::default(),
+        let names: &[&str] = match kind {
+            PageKind::Lecturers => &["lecturers.js", "grading.js"],
+            PageKind::StepByStep => &["lecturers.js"],
+            PageKind::YourRaft => &["your-raft.js"],
+            _ => &[],
         };
-        let url = format!("{root}{}/{name}", self.template.folder());
-        Html::element("script", &[("src", &url)], Html::default())
+        let urls = names.iter().map(|name| format!("{root}{}/{name}", self.template.folder()));
+        Html::concat(urls.map(|url| Html::element("script", &[("src", &url)], Html::default())))
     }
 
     fn footer(&self, language: &Language, root: &str) -> Html {

@@ -111,7 +111,7 @@ impl TextPage<'_> {
         let cite = Html::element("p", &[], Html::text(&self.words.fill("lecturers.cite-text", &version)));
         Ok(Html::concat([
             slides::question_list(self.class_questions, self.words, self.lang, self.site)?,
-            homework::section(self.words),
+            homework::section(self.words)?,
             self.h2("lecturers.slides"),
             self.list("lecturers.embed"),
             self.h2("lecturers.cite"),

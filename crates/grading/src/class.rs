@@ -1,0 +1,210 @@
+//! Finds the level of folders and zip files that has one entry per student, and assigns each file to its
+//! student.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::encoding::decode_text;
+use crate::file::{File, without_ignored};
+use crate::formats::{self, HEAD_BYTES, Package};
+use crate::problem::{Problem, Reason};
+use crate::submission::Submission;
+use crate::table::CSV_START;
+use crate::{limits, platforms};
+
+pub struct Class {
+    /// Sorted by name.
+    pub(crate) submissions: Vec<Submission>,
+}
+
+/// The files of each file or folder at one level, by its name. Their paths begin with that name.
+type Level = BTreeMap<String, Vec<File>>;
+
+/// The most folders and zip files that may be wrapped around a class.
+const WRAPPERS_MAX: usize = 5;
+
+impl Class {
+    /// Reads the files that the lecturer chose: one zip file, the files of one folder, whose name begins
+    /// their paths, or the students' files themselves.
+    ///
+    /// # Errors
+    /// Fails if the class's own zip file cannot be opened, or if there are too many files.
+    pub fn read(files: Vec<File>) -> Result<Class, Problem> {
+        if let Some(file) = files.get(limits::CLASS_FILES) {
+            return Err(file.problem(Reason::TooManyFiles(limits::CLASS_FILES)));
+        }
+        let students = students(unwrap(level(files))?);
+        Ok(Class {
+            submissions: students.into_iter().map(|(name, files)| Submission::read(name, files)).collect(),
+        })
+    }
+
+    pub fn student_count(&self) -> usize {
+        self.submissions.len()
+    }
+
+    /// Whether any submission contains a function, even one that does not compile.
+    pub fn has_code(&self) -> bool {
+        self.submissions.iter().any(|submission| submission.has_code)
+    }
+
+    /// The functions to judge. Many submissions contain identical ones, which are listed once.
+    pub fn sources(&self) -> Vec<&'static str> {
+        let sources = self.submissions.iter().flat_map(|submission| submission.functions.values().flatten());
+        sources.copied().collect::<BTreeSet<_>>().into_iter().collect()
+    }
+}
+
+fn level(files: Vec<File>) -> Level {
+    let mut level = Level::new();
+    for file in without_ignored(files).into_iter().filter(|file| !is_exported_table(file)) {
+        level.entry(file.path.split('/').next().unwrap_or_default().to_string()).or_default().push(file);
+    }
+    level
+}
+
+/// Whether this is the CSV file of an earlier run, which lecturers save next to the submissions.
+fn is_exported_table(file: &File) -> bool {
+    !file.path.contains('/') && file.read(64).is_ok_and(|head| decode_text(&head).starts_with(CSV_START))
+}
+
+/// The file, if an entry of a level is not a folder.
+fn as_file(files: &[File]) -> Option<&File> {
+    let [file] = files else { return None };
+    (!file.is_folder() && !file.path.contains('/')).then_some(file)
+}
+
+/// Descends into a folder or zip file while it is the only entry. Below the one that the lecturer chose,
+/// such an entry is either a wrapper around the class, or the submission of the only student.
+fn unwrap(mut current: Level) -> Result<Level, Problem> {
+    let (mut only_student, mut parent, mut is_in_zip) = (None, None, false);
+    for _ in 0..=WRAPPERS_MAX {
+        let Some((name, files)) = current.first_key_value().filter(|_| current.len() == 1) else { break };
+        if platforms::moodle(name).is_some()
+            || (name.contains("_attempt_") && platforms::blackboard(name).is_some())
+        {
+            break;
+        }
+        let contents = match contents(name, files) {
+            Ok(Some(contents)) => contents,
+            Err(reason) if parent.is_none() => return Err(files[0].problem(reason)),
+            _ => break,
+        };
+        let is_zip = as_file(files).is_some();
+        let own_name = if is_zip { stem(name) } else { name }.to_string();
+        match parent {
+            None => is_in_zip = is_zip,
+            // Zipping or unzipping a folder often repeats its name.
+            Some(parent) if parent == own_name => {}
+            Some(_) => only_student = only_student.or(Some(current)),
+        }
+        (current, parent) = (level(contents), Some(own_name));
+    }
+    Ok(only_student.filter(|_| !is_class(&current, is_in_zip)).unwrap_or(current))
+}
+
+/// The files in a folder or zip file, with paths relative to it. `None` for any other file.
+fn contents(name: &str, files: &[File]) -> Result<Option<Vec<File>>, Reason> {
+    let Some(file) = as_file(files) else {
+        let relative = |mut file: File| {
+            file.path = file.path[name.len()..].trim_start_matches('/').to_string();
+            file
+        };
+        return Ok(Some(files.iter().cloned().map(relative).collect()));
+    };
+    if formats::has_unreadable_extension(name) || !formats::is_zip(&file.read(HEAD_BYTES)?) {
+        return Ok(None);
+    }
+    let files = file.unzip(limits::CLASS_FILES)?;
+    Ok(matches!(formats::package(&files), Package::Archive).then_some(files))
+}
+
+/// Whether the entries belong to several students rather than to one. Students answer the same tasks,
+/// whereas the files of one student complement each other.
+fn is_class(level: &Level, is_in_zip: bool) -> bool {
+    let is_from_platform = |name: &String| {
+        platforms::moodle(name).is_some()
+            || platforms::blackboard(name).is_some()
+            || platforms::canvas(name).is_some()
+    };
+    if level.keys().any(is_from_platform) {
+        return true;
+    }
+    let originals = level.iter().filter(|(name, _)| !is_copy(name)).map(|(_, files)| files);
+    // With too little code to tell, assume that a zip file was made from the class's folder.
+    count_complementary(originals).is_none_or(|with_code| is_in_zip && level.len() > 1 && with_code < 2)
+}
+
+/// Whether a file manager or a browser gave this name to a duplicate.
+fn is_copy(name: &str) -> bool {
+    [" copy", " Copy", " 복사본", "(1)"].iter().any(|end| stem(name).ends_with(end))
+}
+
+/// Counts the entries that contain functions. `None` if two of them define the same function.
+fn count_complementary<'a>(entries: impl Iterator<Item = &'a Vec<File>>) -> Option<usize> {
+    let (mut seen, mut count) = (BTreeSet::new(), 0);
+    for files in entries {
+        let functions = Submission::read(String::new(), files.clone()).functions;
+        count += usize::from(!functions.is_empty());
+        functions.into_keys().all(|function| seen.insert(function)).then_some(())?;
+    }
+    Some(count)
+}
+
+/// Regroups the entries by student.
+fn students(level: Level) -> BTreeMap<String, Vec<File>> {
+    let names: Vec<&str> = level.keys().map(String::as_str).collect();
+    let mut canvas = platforms::canvas_students(&names);
+    // Names such as `raft_2026_1001_kim.txt` and `raft_2026_1002_lee.txt` look like one student's files.
+    let is_one_student = canvas.values().collect::<BTreeSet<_>>().len() == 1;
+    if is_one_student && count_complementary(canvas.keys().map(|name| &level[*name])).is_none() {
+        canvas.clear();
+    }
+    let blackboard = blackboard_students(&level, &names);
+    let mut stems: BTreeMap<&str, usize> = BTreeMap::new();
+    names.iter().for_each(|name| *stems.entry(stem(name)).or_default() += 1);
+
+    let mut students: BTreeMap<String, Vec<File>> = BTreeMap::new();
+    for (name, files) in &level {
+        let student = if let Some(student) = platforms::moodle(name) {
+            student
+        } else if let Some(student) = blackboard.get(name.as_str()) {
+            let Some(student) = student else { continue };
+            student
+        } else if let Some(student) = canvas.get(name.as_str()) {
+            student
+        // `kim.txt` and `kim.pdf` are one student, but `j.kim` and `j.lee` are two.
+        } else if as_file(files).is_some() && (formats::has_known_extension(name) || stems[stem(name)] == 1) {
+            stem(name)
+        } else {
+            name
+        };
+        students.entry(student.to_string()).or_default().extend(files.iter().cloned());
+    }
+    students
+}
+
+/// The student of each entry that Blackboard named, or `None` if a later attempt replaces the entry.
+fn blackboard_students<'a>(level: &Level, names: &[&'a str]) -> BTreeMap<&'a str, Option<&'a str>> {
+    let entries = platforms::blackboard_files(names);
+    let (mut receipts, mut latest) = (BTreeMap::<&str, String>::new(), BTreeMap::<&str, &str>::new());
+    for (name, entry) in &entries {
+        let receipt = receipts.entry(entry.owner).or_default();
+        if entry.is_receipt {
+            *receipt = decode_text(&level[*name][0].read(HEAD_BYTES).unwrap_or_default());
+        }
+        latest.entry(entry.owner).and_modify(|time| *time = entry.time.max(time)).or_insert(entry.time);
+    }
+    let users = platforms::blackboard_users(&receipts);
+    let students = entries.iter();
+    students
+        .map(|(name, entry)| (*name, (entry.time == latest[entry.owner]).then(|| users[entry.owner])))
+        .collect()
+}
+
+fn stem(name: &str) -> &str {
+    let is_extension = |text: &str| text.len() <= 8 && text.bytes().all(|byte| byte.is_ascii_alphanumeric());
+    match name.rsplit_once('.') {
+        Some((stem, extension)) if is_extension(extension) => stem.strip_suffix(".tar").unwrap_or(stem),
+        _ => name,
+    }
+}

@@ -1,0 +1,153 @@
+//! A file on disk, in the browser or in a zip file. Files are read on demand, so that videos cost neither
+//! time nor memory.
+
+use std::cell::RefCell;
+use std::io::{self, Cursor, Read, Seek};
+use std::rc::Rc;
+
+use zip::read::Config;
+use zip::result::ZipError;
+use zip::unstable::read::ZipIterable;
+use zip::{SUPPORTED_COMPRESSION_METHODS, ZipArchive};
+
+use crate::encoding::decode_name;
+use crate::limits;
+use crate::problem::{Problem, Reason};
+
+pub trait Seekable: Read + Seek {}
+
+impl<T: Read + Seek> Seekable for T {}
+
+#[derive(Clone)]
+pub struct File {
+    /// The decoded names, separated by `/`.
+    pub(crate) path: String,
+    /// For a file in a zip file, this is the declared size, which may be false.
+    pub(crate) size: u64,
+    source: Source,
+}
+
+#[derive(Clone)]
+enum Source {
+    External(Rc<dyn Fn() -> io::Result<Box<dyn Seekable>>>),
+    Zipped(Rc<RefCell<ZipArchive<Box<dyn Seekable>>>>, usize),
+    Folder,
+    Unreadable(Reason),
+}
+
+/// Whether a file or folder is hidden, or was added by a program rather than by a student.
+pub fn is_ignored(name: &str) -> bool {
+    const NAMES: [&str; 6] =
+        ["__MACOSX", "Thumbs.db", "desktop.ini", "Icon\r", "node_modules", "__pycache__"];
+    // Word's lock files begin with `~$`, and the backups of text editors end with `~`.
+    name.starts_with('.') || name.starts_with("~$") || name.ends_with('~') || NAMES.contains(&name)
+}
+
+impl File {
+    /// A file that `open` can open any number of times. `path` may be in any encoding.
+    pub fn new(path: &[u8], size: u64, open: impl Fn() -> io::Result<Box<dyn Seekable>> + 'static) -> File {
+        File::with_source(path, size, Source::External(Rc::new(open)))
+    }
+
+    pub fn from_bytes(path: &[u8], bytes: &[u8]) -> File {
+        let bytes: Rc<[u8]> = bytes.into();
+        File::new(path, bytes.len() as u64, move || Ok(Box::new(Cursor::new(Rc::clone(&bytes)))))
+    }
+
+    /// A folder. It needs to be listed only so that a student with an empty folder gets a row.
+    pub fn folder(path: &[u8]) -> File {
+        File::with_source(path, 0, Source::Folder)
+    }
+
+    pub fn unreadable(path: &[u8], reason: Reason) -> File {
+        File::with_source(path, 0, Source::Unreadable(reason))
+    }
+
+    fn with_source(path: &[u8], size: u64, source: Source) -> File {
+        // Windows writes backslashes into zip files, and `tar` writes `./`.
+        let names =
+            path.split(|byte| b"/\\".contains(byte)).filter(|name| !matches!(*name, b"" | b"." | b".."));
+        let names: Vec<String> = names.take(limits::FOLDER_DEPTH + 2).map(decode_name).collect();
+        let is_too_deep = names.len() > limits::FOLDER_DEPTH + 1;
+        let source = if is_too_deep { Source::Unreadable(Reason::FoldersTooDeep) } else { source };
+        File { path: names.join("/"), size, source }
+    }
+
+    pub(crate) fn is_folder(&self) -> bool {
+        matches!(self.source, Source::Folder)
+    }
+
+    pub(crate) fn is_zipped(&self) -> bool {
+        matches!(self.source, Source::Zipped(..))
+    }
+
+    pub(crate) fn problem(&self, reason: Reason) -> Problem {
+        Problem { file: self.path.clone(), reason }
+    }
+
+    /// Reads at most `limit` bytes from the start.
+    pub(crate) fn read(&self, limit: u64) -> Result<Vec<u8>, Reason> {
+        let mut bytes = Vec::with_capacity(self.size.min(limit) as usize);
+        match &self.source {
+            Source::External(open) => {
+                open().and_then(|file| file.take(limit).read_to_end(&mut bytes)).map_err(io_reason)?;
+            }
+            Source::Zipped(archive, index) => {
+                let mut archive = archive.borrow_mut();
+                let file = archive.by_index(*index).map_err(zip_reason)?;
+                file.take(limit).read_to_end(&mut bytes).map_err(|_| Reason::Damaged)?;
+            }
+            Source::Folder => {}
+            Source::Unreadable(reason) => return Err(reason.clone()),
+        }
+        Ok(bytes)
+    }
+
+    /// Lists the contents of this zip file. If it is inside another one, it is first unpacked into memory.
+    pub(crate) fn unzip(&self, entries_max: usize) -> Result<Vec<File>, Reason> {
+        let mut reader: Box<dyn Seekable> = match &self.source {
+            Source::External(open) => open().map_err(io_reason)?,
+            _ if self.size > limits::UNPACKED_BYTES => return Err(Reason::UnpackedTooLarge),
+            _ => Box::new(Cursor::new(self.read(self.size)?)),
+        };
+        // Count the entries first, because `ZipArchive` loads all of them.
+        if ZipIterable::try_new(&mut reader, Config::default()).map_err(zip_reason)?.len() > entries_max {
+            return Err(Reason::TooManyFiles(entries_max));
+        }
+        let archive = Rc::new(RefCell::new(ZipArchive::new(reader).map_err(zip_reason)?));
+        let entries = archive.borrow();
+        let file = |index| {
+            let entry = entries.by_index_data(index).map_err(zip_reason)?;
+            let source = if entry.is_dir() {
+                Source::Folder
+            } else if entry.is_symlink() {
+                Source::Unreadable(Reason::NotRegular)
+            } else if entry.encrypted() {
+                Source::Unreadable(Reason::Encrypted)
+            } else if !SUPPORTED_COMPRESSION_METHODS.contains(&entry.compression()) {
+                Source::Unreadable(Reason::Compression)
+            } else {
+                Source::Zipped(Rc::clone(&archive), index)
+            };
+            Ok(File::with_source(entry.name_raw(), entry.size(), source))
+        };
+        (0..entries.len()).map(file).collect()
+    }
+}
+
+/// Drops the files that [`is_ignored`] names, and everything in such folders.
+pub(crate) fn without_ignored(mut files: Vec<File>) -> Vec<File> {
+    files.retain(|file| !file.path.is_empty() && !file.path.split('/').any(is_ignored));
+    files
+}
+
+fn io_reason(error: io::Error) -> Reason {
+    Reason::Io(error.to_string())
+}
+
+fn zip_reason(error: ZipError) -> Reason {
+    match error {
+        ZipError::UnsupportedArchive(_) => Reason::Compression,
+        _ => Reason::Damaged,
+    }
+}

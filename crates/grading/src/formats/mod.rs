@@ -1,0 +1,122 @@
+//! Recognizes file formats, and converts those that can be read reliably to plain text.
+
+pub mod mail;
+mod markup;
+mod rtf;
+
+use crate::encoding::decode_text;
+use crate::file::File;
+use markup::Whitespace;
+
+/// The bytes at the start of a file that are enough to recognize zip files and binary data.
+pub const HEAD_BYTES: u64 = 4_096;
+
+const READABLE: [&str; 24] = [
+    "txt", "text", "md", "markdown", "rs", "go", "py", "java", "js", "ts", "c", "cpp", "log", "html", "htm",
+    "xml", "eml", "mht", "rtf", "docx", "odt", "hwpx", "zip", "url",
+];
+
+/// Files with these extensions are not opened. Some of them contain text, but not as it was typed.
+const UNREADABLE: [&str; 33] = [
+    "pdf", "ps", "doc", "hwp", "pages", "ppt", "pptx", "odp", "key", "xls", "xlsx", "ods", "ipynb", "msg",
+    "jpg", "jpeg", "png", "gif", "heic", "webp", "svg", "mp4", "mov", "mkv", "avi", "webm", "7z", "rar",
+    "tar", "gz", "egg", "jar", "exe",
+];
+
+fn extension(path: &str) -> String {
+    path.rsplit_once('.').map(|(_, extension)| extension.to_lowercase()).unwrap_or_default()
+}
+
+pub fn has_unreadable_extension(path: &str) -> bool {
+    UNREADABLE.contains(&extension(path).as_str())
+}
+
+pub fn has_known_extension(path: &str) -> bool {
+    has_unreadable_extension(path) || READABLE.contains(&extension(path).as_str())
+}
+
+pub fn is_zip(head: &[u8]) -> bool {
+    head.starts_with(b"PK\x03\x04") || head.starts_with(b"PK\x05\x06")
+}
+
+/// What a zip file is.
+pub enum Package<'a> {
+    Archive,
+    /// A Word, OpenDocument or Hangul document, with the XML files that hold its text and links.
+    Document(Vec<&'a File>),
+    /// Another office format.
+    Other,
+}
+
+pub fn package(files: &[File]) -> Package<'_> {
+    if !files
+        .iter()
+        .any(|file| ["[Content_Types].xml", "mimetype", "word/document.xml"].contains(&&*file.path))
+    {
+        return Package::Archive;
+    }
+    let starts = ["word/document", "word/_rels/document", "content.xml", "Contents/section"];
+    let is_part = |file: &&File| starts.iter().any(|start| file.path.starts_with(start));
+    let parts: Vec<&File> = files.iter().filter(is_part).collect();
+    if parts.is_empty() { Package::Other } else { Package::Document(parts) }
+}
+
+/// The contents of one file.
+pub struct Document {
+    /// The plain text. Where a file is ambiguous, there are several candidates, the most likely first.
+    /// For example, a text file may contain HTML, and a line break in HTML may be visible or not.
+    pub candidates: Vec<String>,
+    /// Whether the text comes from a program that capitalizes the start of each paragraph.
+    pub is_autocorrected: bool,
+    /// The text with its markup, which contains the targets of hyperlinks.
+    pub source: String,
+}
+
+impl Document {
+    pub fn plain(text: String) -> Document {
+        Document { candidates: vec![text], is_autocorrected: false, source: String::new() }
+    }
+
+    pub fn from_xml(source: String) -> Document {
+        Document {
+            candidates: vec![markup::to_text(&source, Whitespace::Xml)],
+            is_autocorrected: true,
+            source,
+        }
+    }
+
+    fn from_html(source: String) -> Document {
+        let mut candidates =
+            [Whitespace::Collapse, Whitespace::Keep].map(|whitespace| markup::to_text(&source, whitespace));
+        if source.contains("white-space: pre") || source.contains("white-space:pre") {
+            candidates.reverse();
+        }
+        Document { candidates: candidates.into(), is_autocorrected: true, source }
+    }
+
+    /// Converts plain text, HTML, XML or RTF.
+    pub fn from_bytes(path: &str, bytes: &[u8]) -> Document {
+        let text = decode_text(bytes);
+        if bytes.starts_with(b"{\\rtf") {
+            return Document { candidates: vec![rtf::to_text(bytes)], is_autocorrected: true, source: text };
+        }
+        let contains = |parts: &[&str]| parts.iter().any(|part| text.contains(part));
+        if text.starts_with("<?xml") && contains(&["<w:p", "<text:p"]) {
+            return Document::from_xml(text);
+        }
+        let start: String = text.trim_start().chars().take(9).flat_map(char::to_lowercase).collect();
+        let is_page = start.starts_with("<html") || start == "<!doctype";
+        if is_page || (["html", "htm", "xhtml"].contains(&extension(path).as_str()) && start.starts_with('<'))
+        {
+            return Document::from_html(text);
+        }
+        // Markdown and Blackboard's receipts mix plain text with HTML.
+        let has_paragraphs = contains(&["</p>", "</div>"]);
+        if !has_paragraphs && !contains(&["</", "<br", "&gt;", "&lt;", "&amp;", "&nbsp;", "&#"]) {
+            return Document::plain(text);
+        }
+        let mut candidates = vec![markup::to_text(&text, Whitespace::Keep)];
+        candidates.insert(usize::from(has_paragraphs), text.clone());
+        Document { candidates, is_autocorrected: false, source: text }
+    }
+}

@@ -1,0 +1,120 @@
+//! Derives students' names from the file names in the downloads of learning platforms.
+//!
+//! | platform | file or folder name | source |
+//! |---|---|---|
+//! | Moodle | `{name}_{id}_assignsubmission_{plugin}…` | `mod/assign/classes/downloader.php` |
+//! | Canvas | `{name}_[LATE_]{user id}_{file id}_{file}`, `…_{user id}_text.html` | `lib/content_zipper.rb` |
+//! | Blackboard | `{assignment}_{user}_attempt_{time}_{file}`, and a receipt `…_{time}.txt` | its receipts |
+
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The student's name and participant number.
+pub fn moodle(file: &str) -> Option<&str> {
+    file.split_once("_assignsubmission").map(|(student, _)| student)
+}
+
+pub struct CanvasName<'a> {
+    /// `anon` if the assignment is graded anonymously.
+    name: &'a str,
+    user: &'a str,
+    file: Option<&'a str>,
+}
+
+pub fn canvas(file: &str) -> Option<CanvasName<'_>> {
+    let is_id =
+        |part: &str| part.starts_with(|first| first != '0') && part.bytes().all(|byte| byte.is_ascii_digit());
+    let is_late = |part: &str| part.eq_ignore_ascii_case("late");
+    let parts: Vec<&str> = file.split('_').collect();
+    let first = usize::from(parts[0] == "LATE");
+    let user = match parts.get(first) {
+        Some(&"anon") => first + 1,
+        _ => parts.iter().skip(1).position(|part| is_id(part))? + 1,
+    };
+    let file_id = match parts.get(user + 1..)? {
+        ["text.html" | "link.html"] => None,
+        [id, _, ..] if is_id(id) => Some(*id),
+        _ => return None,
+    };
+    let name_end = user - usize::from(user > 1 && is_late(parts[user - 1]));
+    let length = |parts: &[&str]| parts.iter().map(|part| part.len() + 1).sum::<usize>();
+    let name = file.get(length(&parts[..first])..length(&parts[..name_end]) - 1)?;
+    let is_sanitized =
+        !name.is_empty() && !name.contains(|character: char| character.is_uppercase() || character == ' ');
+    is_sanitized.then_some(CanvasName { name, user: parts[user], file: file_id })
+}
+
+/// The student of each file that Canvas named. Students with the same name also get their ID.
+///
+/// Names such as `kim_2026_3_hw.txt` have the same form, so the result is empty unless the IDs are
+/// consistent.
+pub fn canvas_students<'a>(files: &[&'a str]) -> BTreeMap<&'a str, String> {
+    let parsed: Vec<_> = files.iter().filter_map(|file| Some((*file, canvas(file)?))).collect();
+    let (mut name_of_user, mut user_of_file) = (BTreeMap::new(), BTreeMap::new());
+    let mut users_by_name: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+    for (_, CanvasName { name, user, file }) in &parsed {
+        let has_other_name = name_of_user.insert(user, name).is_some_and(|other| other != name);
+        let has_other_user =
+            file.and_then(|file| user_of_file.insert(file, user)).is_some_and(|other| other != user);
+        if has_other_name || has_other_user {
+            return BTreeMap::new();
+        }
+        users_by_name.entry(name).or_default().insert(user);
+    }
+    let student =
+        |CanvasName { name, user, .. }: &CanvasName| match *name == "anon" || users_by_name[name].len() > 1 {
+            true => format!("{name}_{user}"),
+            false => name.to_string(),
+        };
+    parsed.iter().map(|(file, name)| (*file, student(name))).collect()
+}
+
+pub struct BlackboardName<'a> {
+    /// The assignment and the user name. Both may contain underscores.
+    pub owner: &'a str,
+    /// "attempt", in the language of the course.
+    word: &'a str,
+    /// The time of the attempt, in a form that sorts chronologically.
+    pub time: &'a str,
+    pub is_receipt: bool,
+}
+
+pub fn blackboard(file: &str) -> Option<BlackboardName<'_>> {
+    const TIME: &str = "0000-00-00-00-00-00";
+    file.match_indices('_').find_map(|(at, _)| {
+        let (time, rest) = file[at + 1..].split_at_checked(TIME.len())?;
+        let fits = |(byte, form): (u8, u8)| if form == b'0' { byte.is_ascii_digit() } else { byte == form };
+        time.bytes().zip(TIME.bytes()).all(fits).then_some(())?;
+        let (owner, word) = file[..at].rsplit_once('_')?;
+        owner.contains('_').then_some(BlackboardName { owner, word, time, is_receipt: rest == ".txt" })
+    })
+}
+
+/// Parses the files that Blackboard named. A translation of "attempt" counts only if it is the same in
+/// all names, because otherwise it is probably a student's name.
+pub fn blackboard_files<'a>(files: &[&'a str]) -> BTreeMap<&'a str, BlackboardName<'a>> {
+    let mut parsed: BTreeMap<_, _> =
+        files.iter().filter_map(|file| Some((*file, blackboard(file)?))).collect();
+    let words: BTreeSet<&str> = parsed.values().map(|name| name.word).collect();
+    let has_receipt = parsed.values().any(|name| name.is_receipt);
+    parsed.retain(|_, name| name.word == "attempt" || (words.len() == 1 && has_receipt));
+    parsed
+}
+
+/// The user name of each owner. A receipt begins with `Name: Full Name (user)`. Without one, the user
+/// name is what remains after the prefix that all owners share.
+pub fn blackboard_users<'a>(receipts: &BTreeMap<&'a str, String>) -> BTreeMap<&'a str, &'a str> {
+    let (Some(first), Some(last)) = (receipts.keys().next(), receipts.keys().next_back()) else {
+        return BTreeMap::new();
+    };
+    let common = first.bytes().zip(last.bytes()).take_while(|(a, b)| a == b).count();
+    let prefix = first.as_bytes()[..common].iter().rposition(|byte| *byte == b'_').map_or(0, |at| at + 1);
+    let user = |owner: &'a str, receipt: &str| {
+        let (_, user) = receipt.lines().next()?.trim_end().strip_suffix(')')?.rsplit_once('(')?;
+        let assignment = owner.strip_suffix(user).filter(|assignment| assignment.ends_with('_'))?;
+        Some(&owner[assignment.len()..])
+    };
+    receipts
+        .iter()
+        .map(|(owner, receipt)| (*owner, user(owner, receipt).unwrap_or(&owner[prefix..])))
+        .collect()
+}

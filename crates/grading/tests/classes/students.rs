@@ -1,0 +1,130 @@
+//! Every student gets exactly one row, under their own name.
+
+use encoding_rs::EUC_KR;
+use grading::{Class, File};
+
+use crate::{COMMIT, HALF, MAJORITY, assert_rows, file, folder, zip, zipped};
+
+#[test]
+fn moodle_groups_files_and_online_text() {
+    let class = zipped(&[
+        ("Student A_101_assignsubmission_file_one.txt", MAJORITY),
+        ("Student A_101_assignsubmission_file_two.txt", COMMIT),
+        ("B. Student_102_assignsubmission_file_/one.txt", MAJORITY),
+        ("Student A_103_assignsubmission_file/one.txt", MAJORITY),
+        ("Student A_103_assignsubmission_onlinetext/onlinetext.html", &format!("<p>{COMMIT}</p>")),
+        ("Student D_104_assignsubmission_file/one.pdf", "%PDF-1.4"),
+    ]);
+    let pdf = "Student D_104 0 one.pdf: This format cannot be read. Save the code as plain text";
+    assert_rows(&class, &["B. Student_102 1", "Student A_101 2", "Student A_103 2", pdf]);
+}
+
+#[test]
+fn canvas_groups_by_user_id() {
+    let class = zipped(&[
+        ("kim_1001_50001_one.txt", MAJORITY),
+        ("kim_1001_50002_task_2_b.txt", COMMIT),
+        ("lee_LATE_1002_50003_one.txt", MAJORITY),
+        ("lee_1003_text.html", MAJORITY),
+        ("team_a_1004_50004_one.txt", MAJORITY),
+        ("LATE_anon_Ab3xY_50005_one.txt", MAJORITY),
+        ("김철수_1005_50006_one.txt", MAJORITY),
+    ]);
+    assert_rows(&class, &["anon_Ab3xY 1", "kim 2", "lee_1002 1", "lee_1003 1", "team_a 1", "김철수 1"]);
+}
+
+#[test]
+fn blackboard_grades_the_last_attempt_and_the_text_in_receipts() {
+    let receipt = format!("Name: Lee (j_lee)\nSubmission Field:\n<p>{}</p>\n", MAJORITY.replace('>', "&gt;"));
+    for word in ["attempt", "poging"] {
+        let files = [
+            ("j_kim", "01-10-00-00_one.txt", HALF),
+            ("j_kim", "02-09-00-00.txt", "Name: Kim (j_kim)\n"),
+            ("j_kim", "02-09-00-00_one.txt", MAJORITY),
+            ("j_kim", "02-09-00-00_two.txt", COMMIT),
+            ("j_lee", "01-11-00-00.txt", &receipt),
+        ];
+        let files = files.map(|(user, rest, text)| (format!("Raft_1_{user}_{word}_2026-03-{rest}"), text));
+        let class =
+            Class::read(vec![file("gradebook_CS_Raft_2026-03-03-10-00-00.zip", zip(&files))]).unwrap();
+        assert_rows(&class, &["j_kim 2", "j_lee 1"]);
+        assert_eq!(class.sources(), [MAJORITY, COMMIT]);
+    }
+}
+
+#[test]
+fn ordinary_names_that_resemble_a_platform_are_not_merged() {
+    for [first, second] in [
+        ["raft_2026_1001_kim", "raft_2026_1002_lee"],
+        ["kim_2026_3_raft", "lee_2026_3_raft"],
+        ["raft_hw_kim_2026-03-01-10-00-00", "raft_hw_lee_2026-03-01-10-00-00"],
+    ] {
+        let class = folder(&[(&format!("{first}.txt"), MAJORITY), (&format!("{second}.txt"), MAJORITY)]);
+        assert_rows(&class, &[&format!("{first} 1"), &format!("{second} 1")]);
+    }
+    let class = folder(&[("j.kim", MAJORITY), ("j.lee", MAJORITY), ("park.pdf", ""), ("park.txt", MAJORITY)]);
+    assert_rows(&class, &["j.kim 1", "j.lee 1", "park 1"]);
+}
+
+#[test]
+fn the_only_student_is_not_taken_for_a_class() {
+    let two = [("one.txt", MAJORITY), ("two.txt", COMMIT)];
+    assert_rows(&folder(&[("cara/one.txt", MAJORITY), ("cara/two.txt", COMMIT)]), &["cara 2"]);
+    assert_rows(&folder(&[("cara/one.txt", MAJORITY), ("cara/report.pdf", "")]), &["cara 1"]);
+    assert_rows(&folder(&[("cara/hw3/raft/src/main/java/edu/uni/cs/my.txt", MAJORITY)]), &["cara 1"]);
+    assert_rows(&folder(&[("cara.zip", zip(&two))]), &["cara 2"]);
+    assert_rows(&folder(&[("cara.docx", zip(&[("word/document.xml", MAJORITY)]))]), &["cara 1"]);
+    let moodle = two.map(|(name, text)| (format!("Cara_1_assignsubmission_file/{name}"), text));
+    assert_rows(&Class::read(vec![file("class.zip", zip(&moodle))]).unwrap(), &["Cara_1 2"]);
+}
+
+#[test]
+fn wrappers_around_a_class_are_removed() {
+    let both = ["kim 1", "lee 1"];
+    assert_rows(&zipped(&[("./", ""), ("./kim.txt", MAJORITY), ("./lee.txt", HALF)]), &both);
+    assert_rows(&zipped(&[("hw\\kim\\a.txt", MAJORITY), ("hw\\lee\\a.txt", MAJORITY)]), &both);
+    assert_rows(&zipped(&[("class/kim.txt", MAJORITY), ("class/lee.txt", COMMIT)]), &both);
+    assert_rows(&zipped(&[("hw/kim.txt", MAJORITY), ("hw/lee.pdf", "")]), &["kim 1", "lee 0 lee.pdf:"]);
+    assert_rows(&folder(&[("download.zip", zip(&[("kim.txt", MAJORITY), ("lee.txt", HALF)]))]), &both);
+    assert_rows(&Class::read(vec![file("kim.txt", MAJORITY), file("lee.txt", HALF)]).unwrap(), &both);
+}
+
+#[test]
+fn files_that_programs_add_are_not_students() {
+    let class = zipped(&[
+        ("kim.txt", MAJORITY),
+        ("kim.txt~", HALF),
+        ("~$kim.docx", "lock"),
+        ("__MACOSX/._kim.txt", "\0"),
+        (".DS_Store", "\0"),
+        ("results.csv", "\u{feff}name,hold,is_majority,harm,run\r\n"),
+    ]);
+    assert_rows(&class, &["kim 1"]);
+}
+
+#[test]
+fn a_student_without_code_gets_the_reason() {
+    let class =
+        zipped(&[("a/", ""), ("b.txt", ""), ("c.txt", "I was ill."), ("d/x.txt", "See"), ("d/y.png", "")]);
+    assert_rows(
+        &class,
+        &[
+            "a 0 a: It is empty.",
+            "b 0 b.txt: It is empty.",
+            "c 0 c.txt: There is no function",
+            "d 0 y.png: This format",
+        ],
+    );
+    assert!(!class.has_code());
+}
+
+#[test]
+fn names_are_decoded_and_composed() {
+    let korean = ["김철수", "홍창호", "이똠방"].map(|name| EUC_KR.encode(name).0.to_vec());
+    let others =
+        ["\u{1100}\u{1175}\u{11b7}".as_bytes(), b"M\x81ller", b"Ren\xe9", "José".as_bytes()].map(Vec::from);
+    let path = |name: &Vec<u8>| [b"class/", &name[..], b".txt"].concat();
+    let files = korean.iter().chain(&others).map(|name| File::from_bytes(&path(name), MAJORITY.as_bytes()));
+    let expected = ["José 1", "Müller 1", "René 1", "김 1", "김철수 1", "이똠방 1", "홍창호 1"];
+    assert_rows(&Class::read(files.collect()).unwrap(), &expected);
+}

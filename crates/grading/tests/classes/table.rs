@@ -1,0 +1,48 @@
+//! Verdicts, and the table and CSV that show them.
+
+use grading::{Cell, Class, Table, judge};
+use simulation::share;
+
+use crate::{COMMIT, HALF, LANGUAGES, MAJORITY, folder, unjudged};
+
+fn judged(class: &Class) -> Table {
+    let verdicts = class.sources().into_iter().map(|source| (source, judge(source))).collect();
+    Table::new(class, &verdicts, &LANGUAGES[0].words)
+}
+
+#[test]
+fn a_failure_has_its_run_however_long_the_code_is() {
+    let with = |text: String| HALF.replace("{ ", &format!("{{\n{text}\n"));
+    let class = folder(&[
+        ("a.txt", with("// 과반수인지 확인합니다.\n".repeat(60))),
+        ("b.txt", with(format!("/* {} */", "x".repeat(3_000)))),
+    ]);
+    let table = judged(&class);
+    for (row, is_short) in table.rows.iter().zip([true, false]) {
+        let [Cell::Fails { run, fits_link, .. }] = &row.cells[..] else { panic!("{}", row.reason) };
+        assert!(share::open(run).is_ok() && table.csv().contains(run));
+        assert_eq!([*fits_link, share::decode(run).is_ok()], [is_short; 2]);
+    }
+}
+
+#[test]
+fn an_order_dropped_as_a_duplicate_is_not_reported_as_slow() {
+    let table =
+        judged(&folder(&[("a.txt", "fn already_done(request, client) { request.number <= client.last }")]));
+    assert!(table.rows[0].reason.starts_with("already_done: A new order was dropped as a duplicate."));
+}
+
+#[test]
+fn a_missing_function_does_not_pass() {
+    let all_pass =
+        |other| unjudged(&folder(&[("a.txt", MAJORITY), ("b.txt", other)]), &LANGUAGES[0]).all_pass();
+    assert_eq!([MAJORITY, COMMIT, ""].map(all_pass), [true, false, false]);
+}
+
+#[test]
+fn names_stay_text_in_the_csv() {
+    let table = unjudged(&folder(&[("=1+1.txt", MAJORITY), ("a,\"b\"\nc.txt", COMMIT)]), &LANGUAGES[0]);
+    let rows =
+        ["name,hold,is_majority,may_commit,harm,run", r#""'=1+1",1,1,,"","#, r#""a,""b""�c",1,,1,"","#];
+    assert_eq!(table.csv(), rows.join("\r\n") + "\r\n");
+}

@@ -1,0 +1,32 @@
+// Grading a class on the lecturers' page.
+import { readFile } from 'node:fs/promises';
+import { fileURLToPath } from 'node:url';
+import { test, expect } from '../support/test.mjs';
+
+const CLASS = fileURLToPath(new URL('../../tests/released/e08a8f5/homework', import.meta.url));
+
+test('a folder of homework becomes a table and a CSV, and a failure opens its run', async ({ page, context, browserName }) => {
+  test.slow();
+  const requests = [];
+  context.on('request', request => requests.push(`${request.method()} ${request.url()}`));
+  await page.goto('en/lecturers/');
+  expect(requests.filter(request => request.includes('grader')), 'loaded before files are chosen').toEqual([]);
+
+  await page.getByLabel('Choose a folder').setInputFiles(CLASS);
+  await expect(page.getByRole('progressbar')).toBeVisible();
+  await expect(page.getByText('Graded 9 submissions.')).toBeVisible({ timeout: 80_000 });
+  const row = name => page.getByRole('row', { name });
+  await expect(row('김철수_8').getByRole('cell')).toHaveText(['2', '✓', '✓', '']);
+  await expect(row('9-nothing').getByRole('cell')).toHaveText(['0', '–', '–', /There is no function/]);
+  expect(requests.filter(request => !request.startsWith('GET ')), 'uploads').toEqual([]);
+
+  const opening = context.waitForEvent('page');
+  await row('3-zip').getByRole('link', { name: 'confirmed: His sword is gone.' }).press('Enter');
+  await expect((await opening).locator('.say')).toContainText('sword');
+
+  if (browserName === 'firefox') return; // Playwright does not see downloads in Firefox
+  const saving = page.waitForEvent('download');
+  await page.getByRole('link', { name: 'Download CSV' }).click();
+  const csv = await readFile(await (await saving).path(), 'utf8');
+  expect(csv).toMatch(/^\ufeffname,hold,is_majority,confirmed,harm,run\r\n"1-file",2,1,1,"",\r\n"2-folder",1,0,1,/);
+});
