@@ -144,9 +144,9 @@ test('a link whose code has a mistake says which, in the language of the page', 
   // It decides by `fn is_majority(yes, all) { yes > al }`.
   const share = 'v4CAAAAAABB3dyaXR0ZW4lZm4gaXNfbWFqb3JpdHkoeWVzLCBhbGwpIHsgeWVzID4gYWwgfQAAAAAS';
   const host = await Host.ready(page, 'en/sandbox/');
-  expect(JSON.stringify(await host.ask('load', { share })), 'also to a host page').toContain('1:34: al? You mean all?');
+  expect(JSON.stringify(await host.ask('load', { share })), 'also to a host page').toContain('1:34: Unknown name `al`. Did you mean all?');
   await page.goto(`ko/heartbeat/?s=${share}`);
-  await expect(page.locator('.notice')).toContainText('1:34: al? 혹시 all?');
+  await expect(page.locator('.notice')).toContainText('1:34: `al`: 없는 이름입니다. 혹시 all?');
 });
 
 test('a mistake gets one sentence, and gold repairs it', async ({ page }) => {
@@ -154,7 +154,7 @@ test('a mistake gets one sentence, and gold repairs it', async ({ page }) => {
   const { headline, code } = desk(page);
   await expect(page.locator('.mind .asks')).toContainText('wants my vote');
   await code.fill('candidate.last_trem > me.last_term');
-  await expect(page.locator('.puzzled')).toHaveText('last_trem? You mean last_term?');
+  await expect(page.locator('.puzzled')).toHaveText('Unknown name last_trem. Did you mean last_term?');
   await expect(headline).toHaveText('Your turn.');
   await expect(page.locator('.mind .asks'), 'the question stays').toContainText('wants my vote');
   await page.locator('.puzzled').getByRole('button').click();

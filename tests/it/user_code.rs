@@ -1,7 +1,7 @@
 //! Tests user code on simulated clusters. Correct code must behave like the built-in decisions, no code
 //! may cause a panic, and the hunt must find typical bugs and blame the right call.
 
-use dsl::{ParameterType, Signature, Type};
+use dsl::{ParameterType, Program, Signature, Type};
 use model::decisions::SIGNATURES;
 use model::rules::{Rule, Rules};
 use model::wire::{FromWorker, Start, ToWorker};
@@ -104,7 +104,62 @@ fn links_files_and_scripts_contain_the_code_of_a_run() {
 fn a_code_error_in_a_script_reports_its_position() {
     let text = "world seed=7\n\nwritten\n    fn is_majority(count, servers) {\n        cuont > 1\n    }\n";
     let refused = Driver::new().receive(ToWorker::OpenFile { text: text.to_string() });
-    assert_eq!(refused, FromWorker::FileError("line 5:9: cuont? You mean count?".to_string()));
+    assert_eq!(
+        refused,
+        FromWorker::FileError("line 5:9: Unknown name `cuont`. Did you mean `count`?".to_string())
+    );
+}
+
+/// In this code, `// 2` is a comment. Earlier releases accepted it, so stored runs may contain it.
+#[test]
+fn code_with_a_lint_gets_no_verdict_but_its_links_and_scripts_open() {
+    let code = "fn is_majority(count, servers) {\n    count > servers // 2\n}";
+    let reply = Driver::new().receive(ToWorker::RunUserCode { code: code.to_string(), counterexample: None });
+    assert!(matches!(reply, FromWorker::CodeError(error) if error.is_lint));
+    let shared =
+        SharedRun { engine: ENGINE, start: Start { rules: vec![Rule::written(code)], ..Start::home(1) } };
+    assert_eq!(share::decode(&share::encode(&shared).expect("a short run")), Ok(shared.clone()));
+    assert_eq!(Script::read(&script::write(&shared)).expect("a script").run().rules, shared.start.rules);
+}
+
+/// The other functions in `variants.txt` are compared with the reference in `crates/dsl`.
+#[test]
+fn election_timeouts_that_meet_the_requirement_pass() {
+    let variants = include_str!("../../crates/dsl/tests/variants.txt").split("\n--- ").skip(1);
+    let sources = variants.filter_map(|variant| Some(variant.split_once('\n')?.1));
+    let programs = sources.filter_map(|source| Program::compile(source, &SIGNATURES).ok());
+    let all = programs.map(|program| Rules::from(Rule::Written(Some(program))));
+    let timeouts: Vec<Rules> = all.filter(hunt::needs_only_verdict_runs).collect();
+    assert_eq!(timeouts.len(), 6);
+    parallel_for_each(0..timeouts.len() as u32, |nth| {
+        let rules = timeouts[nth as usize];
+        assert_eq!(hunt::verdict(rules), None);
+        for run in (0..20).map(|seed| hunt::run(seed, 2_000, rules)) {
+            assert_eq!(
+                (run.broken, run.stuck),
+                (Vec::new(), None),
+                "{:?}, seed {}",
+                rules.written,
+                run.plan.seed
+            );
+        }
+    });
+}
+
+#[test]
+fn a_liveness_verdict_says_what_was_slower_and_why() {
+    let timeout = |body| format!("fn election_timeout(shortest, random) {{ {body} }}");
+    for (code, expected) in [
+        (timeout("shortest / 6 + random / 10"), &["waits", "timeout-short"][..]),
+        (timeout("shortest + random / 100"), &["timeout-even"]),
+        (timeout("100 * shortest + random"), &["timeout-long"]),
+        (r#"fn on_request(queue) { "busy" }"#.to_string(), &["waits", "answer"]),
+    ] {
+        let reasons = hunt::explain(&found(&code));
+        let keys: Vec<&str> =
+            reasons.iter().map(|reason| reason.key.trim_start_matches("written.why.")).collect();
+        assert_eq!(keys, expected, "{code}");
+    }
 }
 
 /// The hunt finds the violation from the code alone, without a hint about the bug.

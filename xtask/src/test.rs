@@ -67,6 +67,8 @@ pub fn run(scope: Scope) -> Result<()> {
                 ("HUNT_SEEDS", "10000"),
                 ("HUNT_COMBINATIONS", "2000"),
                 ("HUNT_RUNS", "1000000"),
+                // See crates/dsl/tests/it/fuzz.rs.
+                ("FUZZ_FACTOR", "20"),
                 // See tests/it/recordings.rs.
                 ("RECORDED_RUNS", "1000"),
                 // The limit on states for each model-checked configuration, see tests/it/evidence.rs.

@@ -25,6 +25,7 @@ const SORTED: i64 = 1 << 32;
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Step {
     Constant(i64),
+    Copy(Cell),
     Or(Cell, Cell),
     And(Cell, Cell),
     Not(Cell),
@@ -36,6 +37,8 @@ pub(crate) enum Step {
     Minus(Cell, Cell),
     Times(Cell, Cell),
     Divide(Cell, Cell),
+    DivideDown(Cell, Cell),
+    DivideUp(Cell, Cell),
     Remainder(Cell, Cell),
     Min(Cell, Cell),
     Max(Cell, Cell),
@@ -79,6 +82,7 @@ impl Bytecode {
             let cell = |cell: Cell| cells[usize::from(cell)];
             let value = match *step {
                 Step::Constant(number) => number,
+                Step::Copy(a) => cell(a),
                 Step::Or(a, b) => cell(a) | cell(b),
                 Step::And(a, b) => cell(a) & cell(b),
                 Step::Not(a) => cell(a) ^ 1,
@@ -90,6 +94,8 @@ impl Bytecode {
                 Step::Minus(a, b) => cell(a).saturating_sub(cell(b)),
                 Step::Times(a, b) => cell(a).saturating_mul(cell(b)),
                 Step::Divide(a, b) => divided(cell(a), cell(b)),
+                Step::DivideDown(a, b) => divided(cell(a), cell(b)) + remainder_sign(cell(a), cell(b)).min(0),
+                Step::DivideUp(a, b) => divided(cell(a), cell(b)) + remainder_sign(cell(a), cell(b)).max(0),
                 Step::Remainder(a, b) => cell(a).checked_rem(cell(b)).unwrap_or(0),
                 Step::Min(a, b) => cell(a).min(cell(b)),
                 Step::Max(a, b) => cell(a).max(cell(b)),
@@ -134,6 +140,11 @@ impl Bytecode {
 
 fn divided(a: i64, b: i64) -> i64 {
     if b == 0 { 0 } else { a.saturating_div(b) }
+}
+
+/// The sign of the fraction that `divided` drops.
+fn remainder_sign(a: i64, b: i64) -> i64 {
+    a.checked_rem(b).unwrap_or(0).signum() * b.signum()
 }
 
 fn items<'a>(args: &[Argument<'a>], list: i64) -> &'a [i64] {

@@ -3,9 +3,10 @@
 
 use crate::bytecode::{Bytecode, Cell, Step};
 use crate::diagnostic::{Diagnostic, ParseResult, TextRange};
+use crate::lexer::Token;
 use crate::program::ExprInfo;
 use crate::signature::{ParameterType, Signature, Type};
-use crate::suggest::nearest;
+use crate::suggest::{is_same, nearest, position};
 
 /// A compiled expression. At runtime its value is in `cell`.
 #[derive(Clone, Copy)]
@@ -22,33 +23,123 @@ pub(crate) enum Binding {
     Record(&'static [(&'static str, Type)], Cell),
 }
 
+struct Variable<'a> {
+    name: &'a str,
+    range: TextRange,
+    binding: Binding,
+    is_used: bool,
+}
+
+/// How a value would differ if `/` kept the fraction, as it does in Python and JavaScript.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Fraction {
+    None,
+    /// The value is the exact one, rounded down.
+    Dropped,
+    /// A dropped fraction was multiplied or subtracted, so the value may be further off.
+    Spread,
+}
+
 pub(crate) struct Checker<'a> {
     pub signature: &'static Signature,
-    /// The names in scope. Later entries shadow earlier ones.
-    pub names: Vec<(&'a str, Binding)>,
+    /// The variables in scope. Later entries shadow earlier ones.
+    variables: Vec<Variable<'a>>,
+    /// The index of the first variable that belongs to the innermost branch.
+    pub branch_start: usize,
+    /// The variables of branches that have ended.
+    out_of_scope: Vec<&'a str>,
     pub code: Bytecode,
+    /// One element per instruction.
+    fractions: Vec<Fraction>,
     pub expressions: Vec<ExprInfo>,
+    /// The calls that are spelled `sort`, which changes the list in other languages.
+    pub sorted_in_place: Vec<(Step, TextRange)>,
+    /// The first lint that was found during parsing. See `lint.rs`.
+    pub lint: Option<Box<Diagnostic>>,
 }
 
 impl<'a> Checker<'a> {
     /// Starts a function with only its parameters in scope, under the names that the source gives them.
-    pub fn new(signature: &'static Signature, names: &[&'a str]) -> Checker<'a> {
-        let mut checker =
-            Checker { signature, names: Vec::new(), code: Bytecode::default(), expressions: Vec::new() };
+    pub fn new(signature: &'static Signature, names: &[Token<'a>]) -> Checker<'a> {
+        let mut checker = Checker {
+            signature,
+            variables: Vec::new(),
+            branch_start: 0,
+            out_of_scope: Vec::new(),
+            code: Bytecode::default(),
+            fractions: Vec::new(),
+            expressions: Vec::new(),
+            sorted_in_place: Vec::new(),
+            lint: None,
+        };
         for (name, (_, shape)) in names.iter().zip(signature.parameters) {
             let cell = checker.code.argument_count as Cell;
             let (binding, cells) = match *shape {
                 ParameterType::Value(kind) => (Binding::Value(kind, cell), 1),
                 ParameterType::Record(fields) => (Binding::Record(fields, cell), fields.len()),
             };
-            checker.names.push((name, binding));
+            checker.define(*name, binding);
             checker.code.argument_count += cells;
         }
         checker
     }
 
-    pub fn binding(&self, name: &str) -> Option<Binding> {
-        self.names.iter().rev().find(|(known, _)| *known == name).map(|(_, binding)| *binding)
+    pub fn define(&mut self, name: Token<'a>, binding: Binding) {
+        self.variables.push(Variable { name: name.text, range: name.range, binding, is_used: false });
+    }
+
+    /// The index of a variable. Without an exact match, case and underscores are ignored.
+    pub fn variable(&self, name: &str) -> Option<usize> {
+        let exact = self.variables.iter().rposition(|variable| variable.name == name);
+        exact.or_else(|| self.variables.iter().rposition(|variable| is_same(variable.name, name)))
+    }
+
+    /// Looks up a variable and marks it as used.
+    pub fn read(&mut self, name: &str) -> Option<Binding> {
+        let nth = self.variable(name)?;
+        self.variables[nth].is_used = true;
+        Some(self.variables[nth].binding)
+    }
+
+    /// Returns the argument for `leave_branch`.
+    pub fn enter_branch(&mut self) -> usize {
+        std::mem::replace(&mut self.branch_start, self.variables.len())
+    }
+
+    /// A variable that its branch never uses was probably meant for the code after the branch. A branch
+    /// that is not a block does not end the scope, because stored code may rely on that.
+    pub fn leave_branch(&mut self, outer: usize, is_block: bool) {
+        let first = std::mem::replace(&mut self.branch_start, outer);
+        let is_unused = |variable: &&Variable| !variable.is_used && !variable.name.starts_with('_');
+        if let Some(Variable { name, range, .. }) = self.variables[first..].iter().find(is_unused) {
+            self.lint.get_or_insert(Diagnostic::new("written.unused", *range).with("name", name));
+        }
+        if is_block {
+            self.out_of_scope.extend(self.variables.drain(first..).map(|variable| variable.name));
+        }
+    }
+
+    /// The instruction that computes a cell. `None` for an argument.
+    pub fn step_of(&self, cell: Cell) -> Option<Step> {
+        self.code.steps.get(usize::from(cell).checked_sub(self.code.argument_count)?).copied()
+    }
+
+    pub fn fraction(&self, cell: Cell) -> Fraction {
+        let step = usize::from(cell).checked_sub(self.code.argument_count);
+        step.and_then(|step| self.fractions.get(step).copied()).unwrap_or(Fraction::None)
+    }
+
+    fn fraction_after(&self, step: Step) -> Fraction {
+        let is_whole = |cell| self.fraction(cell) == Fraction::None;
+        match step {
+            Step::Divide(a, b) if is_whole(a) && is_whole(b) => Fraction::Dropped,
+            Step::Min(a, b) | Step::Max(a, b) => self.fraction(a).max(self.fraction(b)),
+            Step::Plus(a, b) | Step::Minus(a, b) if is_whole(b) => self.fraction(a),
+            Step::Plus(a, b) if is_whole(a) => self.fraction(b),
+            Step::Times(a, b) if is_whole(a) && is_whole(b) => Fraction::None,
+            Step::Plus(..) | Step::Minus(..) | Step::Times(..) | Step::Divide(..) => Fraction::Spread,
+            _ => Fraction::None,
+        }
     }
 
     /// The index of the next instruction.
@@ -57,6 +148,7 @@ impl<'a> Checker<'a> {
     }
 
     pub fn step(&mut self, step: Step) -> Cell {
+        self.fractions.push(self.fraction_after(step));
         self.code.steps.push(step);
         (self.code.cells() - 1) as Cell
     }
@@ -117,33 +209,30 @@ impl<'a> Checker<'a> {
 
     /// The diagnostic for an unbound name. Suggests a quoted word, a record field or a similar name if
     /// one fits.
-    pub fn unknown(&self, name: &str, range: TextRange, functions: &[&'static str]) -> Box<Diagnostic> {
-        let mut known: Vec<&str> = self.names.iter().map(|(name, _)| *name).collect();
+    pub fn unknown(&self, name: &str, range: TextRange) -> Box<Diagnostic> {
+        if self.out_of_scope.contains(&name) {
+            return Diagnostic::new("written.scope", range).with("name", name);
+        }
         if let Type::Word(words) = self.signature.answer
-            && words.contains(&name)
+            && let Some(nth) = position(name, words)
         {
-            return unknown_with_suggestion(name, range, &["\"", name, "\""].concat());
+            return unknown_with_suggestion(name, range, &["\"", words[nth], "\""].concat());
         }
-        if let Some(record) = self.owner_of(name) {
-            return unknown_with_suggestion(name, range, &[record, ".", name].concat());
+        if let Some([record, field]) = self.owner_of(name) {
+            return unknown_with_suggestion(name, range, &[record, ".", field].concat());
         }
-        let count = known.len();
-        known.extend(functions);
-        match nearest(name, &known) {
-            Some(other) => unknown_with_suggestion(name, range, other),
-            None => unknown(name, range, &known[..count]),
-        }
+        unknown(name, range, &self.variables.iter().map(|variable| variable.name).collect::<Vec<_>>())
     }
 
-    /// The record that has this field, if there is exactly one.
-    fn owner_of(&self, field: &str) -> Option<&'a str> {
-        let has = |binding: &Binding| match binding {
-            Binding::Record(fields, _) => fields.iter().any(|(name, _)| *name == field),
-            Binding::Value(..) => false,
-        };
-        let mut owners = self.names.iter().filter(|(_, binding)| has(binding));
-        let (owner, _) = owners.next()?;
-        owners.next().is_none().then_some(*owner)
+    /// The record that has this field, if there is exactly one, and the field's own spelling.
+    fn owner_of(&self, field: &str) -> Option<[&'a str; 2]> {
+        let mut owners = self.variables.iter().filter_map(|variable| match variable.binding {
+            Binding::Record(fields, _) => {
+                Some([variable.name, fields.iter().find(|(name, _)| is_same(name, field))?.0])
+            }
+            Binding::Value(..) => None,
+        });
+        owners.next().filter(|_| owners.next().is_none())
     }
 }
 

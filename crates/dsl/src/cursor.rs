@@ -1,8 +1,9 @@
 //! The parser's position in the token stream. It provides helpers to peek at and consume tokens, and
 //! builds the diagnostics for missing or unexpected ones.
 
-use crate::checker::unknown_with_suggestion;
 use crate::diagnostic::{Diagnostic, ParseResult, TextRange};
+use crate::expression::is_operator;
+use crate::habits;
 use crate::lexer::{Kind, Token};
 
 pub(crate) struct Cursor<'a> {
@@ -15,6 +16,21 @@ pub(crate) struct Cursor<'a> {
 impl<'a> Cursor<'a> {
     pub fn token(&self) -> Token<'a> {
         self.tokens[self.next]
+    }
+
+    /// The token this far after the next one.
+    pub fn peek(&self, ahead: usize) -> Token<'a> {
+        self.tokens[(self.next + ahead).min(self.tokens.len() - 1)]
+    }
+
+    /// The source as it is written. A token's own text is normalized.
+    pub fn text(&self, range: TextRange) -> &'a str {
+        &self.source[range.to_range()]
+    }
+
+    /// The number of binary operators from the token with index `first` to the next token.
+    pub fn operators_since(&self, first: usize) -> usize {
+        self.tokens[first..self.next].iter().filter(|token| is_operator(token)).count()
     }
 
     pub fn advance(&mut self) -> Token<'a> {
@@ -55,7 +71,9 @@ impl<'a> Cursor<'a> {
         if self.eat(symbol) {
             return Ok(self.previous_range());
         }
-        if matches!(self.token().kind, Kind::NonAscii | Kind::UnterminatedQuote) {
+        if matches!(self.token().kind, Kind::NonAscii | Kind::UnterminatedQuote)
+            || habits::at_next_token(self).is_some()
+        {
             return Err(self.unexpected());
         }
         let space = if matches!(symbol, "(" | ",") { "" } else { " " };
@@ -63,44 +81,54 @@ impl<'a> Cursor<'a> {
         Err(Diagnostic::new("written.missing-sign", gap).with_fix(gap, &[space, symbol].concat()))
     }
 
-    /// Consumes the closing bracket that matches the one at `open`.
-    pub fn expect_closing(&mut self, open: TextRange, symbol: &'static str) -> ParseResult<()> {
+    /// Consumes the closing bracket that matches the one at `open`. If it is missing, a fix is offered
+    /// only if `belongs_here`, because a bracket in the wrong place changes the result.
+    pub fn expect_closing(
+        &mut self,
+        open: TextRange,
+        symbol: &'static str,
+        belongs_here: bool,
+    ) -> ParseResult<()> {
         if self.eat(symbol) {
             return Ok(());
         }
         let token = self.token();
         let continues = match token.kind {
-            Kind::Symbol => matches!(token.text, "(" | "!" | "="),
+            Kind::Symbol => token.is_any(&["(", "!", "=", "^"]),
             Kind::End => false,
             _ => true,
         };
         if continues && !token.begins_line {
             return Err(self.unexpected());
         }
-        let diagnostic = Diagnostic::new("written.closes", open).with("sign", &self.source[open.to_range()]);
-        Err(diagnostic.with_fix(self.previous_range().after(), symbol))
+        let diagnostic = Diagnostic::new("written.closes", open).with("sign", self.text(open));
+        Err(if belongs_here {
+            diagnostic.with_fix(self.previous_range().after(), symbol)
+        } else {
+            diagnostic
+        })
     }
 
     /// The diagnostic for a next token that the grammar does not allow here.
     pub fn unexpected(&self) -> Box<Diagnostic> {
-        let Token { kind, text, range, .. } = self.token();
-        let about = |key| Diagnostic::new(key, range).with("sign", text);
-        match (kind, text) {
+        let (Token { kind, text, range, .. }, next) = (self.token(), self.peek(1));
+        let about = |key| Diagnostic::new(key, range).with("sign", self.text(range));
+        habits::at_next_token(self).unwrap_or_else(|| match (kind, text) {
             (Kind::NonAscii, _) => about("written.letters"),
-            (Kind::UnterminatedQuote, _) => {
-                Diagnostic::new("written.closes", range).with("sign", "\"").with_fix(range.after(), "\"")
+            (Kind::UnterminatedQuote, _) if next.kind == Kind::Name && next.range.begin == range.end => {
+                about("written.closes").with_fix(next.range.after(), "\"")
             }
+            (Kind::UnterminatedQuote, _) => about("written.closes"),
+            // Before an operator, it is more likely that the opening bracket is missing.
+            (Kind::Symbol, ")" | "]" | "}") if is_operator(&next) => about("written.extra"),
             (Kind::Symbol, ")" | "]" | "}") => about("written.extra").with_fix(range, ""),
-            (Kind::Symbol, "&") => unknown_with_suggestion(text, range, "&&"),
-            (Kind::Symbol, "|") => unknown_with_suggestion(text, range, "||"),
             (Kind::Symbol, "=") => Diagnostic::new("written.compare", range).with_fix(range, "=="),
-            (Kind::Symbol, "for" | "while" | "loop" | "match") => about("written.loop"),
-            (Kind::Symbol, _) => about("written.not-here"),
-            _ => self.gap(),
-        }
+            (Kind::End, _) => self.gap(),
+            _ => about("written.not-here"),
+        })
     }
 
-    /// The diagnostic for something missing before the next token.
+    /// The diagnostic for a missing value before the next token.
     pub fn gap(&self) -> Box<Diagnostic> {
         Diagnostic::new("written.missing", self.previous_range().after())
     }

@@ -4,6 +4,8 @@
 use std::fmt;
 use std::ops::Range;
 
+use crate::lexer::is_line_break;
+
 /// A byte range in the source.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct TextRange {
@@ -18,10 +20,6 @@ impl TextRange {
 
     pub(crate) fn to(self, other: TextRange) -> TextRange {
         TextRange { begin: self.begin, end: other.end }
-    }
-
-    pub(crate) fn before(self) -> TextRange {
-        TextRange { end: self.begin, ..self }
     }
 
     pub(crate) fn after(self) -> TextRange {
@@ -76,10 +74,30 @@ impl Diagnostic {
         self
     }
 
+    /// Shifts the ranges, for a source that begins at `offset` in a longer text.
+    pub(crate) fn moved_by(self, offset: u32) -> Diagnostic {
+        let moved = |TextRange { begin, end }| TextRange { begin: begin + offset, end: end + offset };
+        let fix = self.fix.map(|fix| Fix { range: moved(fix.range), ..fix });
+        Diagnostic { range: moved(self.range), fix, ..self }
+    }
+
     pub(crate) fn with_line_and_column(self, source: &str) -> Diagnostic {
         let before = &source[..self.range.begin as usize];
-        let column = before.rsplit('\n').next().map_or(0, |line| line.chars().count());
-        Diagnostic { line: before.matches('\n').count() as u32 + 1, column: column as u32 + 1, ..self }
+        let breaks = before.matches(is_line_break).count() - before.matches("\r\n").count();
+        let column = before.rsplit(is_line_break).next().map_or(0, |line| line.chars().count());
+        Diagnostic { line: breaks as u32 + 1, column: column as u32 + 1, ..self }
+    }
+
+    /// The message in English, without its position.
+    pub fn message(&self) -> String {
+        let mut text = english(self.key.trim_start_matches("written.")).to_string();
+        if let Some(fix) = &self.fix {
+            text = text.replace("{repair}", &["`", fix.text.trim(), "`"].concat());
+        }
+        for (name, value) in &self.args {
+            text = text.replace(&["{", name, "}"].concat(), value);
+        }
+        text
     }
 }
 
@@ -94,14 +112,6 @@ fn english(key: &str) -> &'static str {
 /// Formats the diagnostic in English as `line:column: message`.
 impl fmt::Display for Diagnostic {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let mut text = english(self.key.trim_start_matches("written.")).to_string();
-        for (name, value) in &self.args {
-            text = text.replace(&["{", name, "}"].concat(), value);
-        }
-        if let Some(fix) = &self.fix {
-            let fix = if fix.text.is_empty() { english("remove") } else { fix.text.trim() };
-            text = text.replace("{repair}", fix);
-        }
-        write!(formatter, "{}:{}: {text}", self.line, self.column)
+        write!(formatter, "{}:{}: {}", self.line, self.column, self.message())
     }
 }

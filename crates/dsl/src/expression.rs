@@ -1,17 +1,20 @@
 //! Parses expressions by precedence climbing. These methods extend the `Parser` from `parser.rs`, and
 //! emit bytecode through the checker as they go.
 
+use crate::builtin::{FLOATS, INTEGERS, NAMESPACES, builtin};
 use crate::bytecode::{Cell, Step};
 use crate::checker::{Binding, Value, check_type, unknown, unknown_with_suggestion};
 use crate::diagnostic::{Diagnostic, ParseResult, TextRange};
+use crate::habits::{self, NULLS};
 use crate::lexer::{Kind, Token};
 use crate::parser::Parser;
 use crate::signature::Type;
+use crate::suggest::position;
 
 type MakeStep = fn(Cell, Cell) -> Step;
 
 /// The binary operators and their precedence. Higher numbers bind more tightly.
-const OPERATORS: [(&str, u8, MakeStep); 13] = [
+const OPERATORS: [(&str, u8, MakeStep); 14] = [
     ("||", 1, Step::Or),
     ("&&", 2, Step::And),
     ("==", COMPARISON, Step::Equal),
@@ -24,51 +27,62 @@ const OPERATORS: [(&str, u8, MakeStep); 13] = [
     ("-", 4, Step::Minus),
     ("*", 5, Step::Times),
     ("/", 5, Step::Divide),
+    ("//", 5, Step::DivideDown),
     ("%", 5, Step::Remainder),
 ];
 
 const COMPARISON: u8 = 3;
 
-/// A built-in function. It can also be called as a method: `a.min(b)` is the same as `min(a, b)`.
-struct Builtin {
-    name: &'static str,
-    parameters: &'static [Type],
-    returns: Type,
-    /// Builds the instruction. A function with one argument receives the same cell twice.
-    step: MakeStep,
-}
-
-const BUILTINS: [Builtin; 5] = {
-    use Type::{Flag, List, Number};
-    [
-        Builtin { name: "min", parameters: &[Number, Number], returns: Number, step: Step::Min },
-        Builtin { name: "max", parameters: &[Number, Number], returns: Number, step: Step::Max },
-        Builtin { name: "len", parameters: &[List], returns: Number, step: |list, _| Step::Len(list) },
-        Builtin { name: "sorted", parameters: &[List], returns: List, step: |list, _| Step::Sorted(list) },
-        Builtin { name: "contains", parameters: &[List, Number], returns: Flag, step: Step::Contains },
-    ]
-};
-
-const BUILTIN_NAMES: [&str; 5] = ["min", "max", "len", "sorted", "contains"];
-
-fn builtin(name: &str) -> Option<&'static Builtin> {
-    let usual = match name {
-        "length" | "size" => "len",
-        "sort" => "sorted",
-        "includes" => "contains",
-        _ => name,
-    };
-    BUILTINS.iter().find(|builtin| builtin.name == usual)
+pub(crate) fn is_operator(token: &Token) -> bool {
+    OPERATORS.iter().any(|(symbol, ..)| token.is(symbol))
 }
 
 impl<'a> Parser<'a, '_> {
     pub fn value(&mut self) -> ParseResult<Value> {
+        let value = self.condition()?;
+        if self.cursor.is("if") && !self.cursor.token().begins_line {
+            self.parse_trailing_if(value)
+        } else {
+            Ok(value)
+        }
+    }
+
+    /// Like `value`, but stops at an `if`, which may begin the branch: `if (a) if (b) return c;`.
+    pub fn condition(&mut self) -> ParseResult<Value> {
         let value = self.parse_binary(0)?;
         // These cannot follow an expression, so they are probably typos for `==`, `&&` and `||`.
-        if ["=", "&", "|"].iter().any(|symbol| self.cursor.is(symbol)) {
+        let Token { text, range, .. } = self.cursor.token();
+        if self.cursor.is("=") {
             return Err(self.cursor.unexpected());
+        } else if self.cursor.is("&") || self.cursor.is("|") {
+            return Err(match value.kind {
+                Type::Flag if self.cursor.peek(1).kind != Kind::Number => {
+                    Diagnostic::new("written.logic", range)
+                        .with("sign", text)
+                        .with_fix(range, &text.repeat(2))
+                }
+                _ => Diagnostic::new("written.bits", range).with("sign", text),
+            });
         }
         if self.cursor.eat("?") { self.parse_conditional(value.range, value, true) } else { Ok(value) }
+    }
+
+    /// Parses the rest of Python's `yes if condition else no`. Expressions have no side effects, so it
+    /// does not matter that `yes` has been evaluated already.
+    fn parse_trailing_if(&mut self, yes: Value) -> ParseResult<Value> {
+        self.nest()?;
+        self.cursor.advance();
+        let condition = self.condition()?;
+        let branch = self.checker.branch(condition)?;
+        let left = self.checker.end_branch(Some(yes), branch);
+        self.checker.otherwise(branch);
+        self.cursor.expect("else")?;
+        let no = self.value()?;
+        check_type(no, yes.kind)?;
+        let also_left = self.checker.end_branch(Some(no), branch);
+        self.checker.join([left, also_left]);
+        self.unnest();
+        Ok(self.checker.known(branch, yes.kind, yes.range.to(no.range)))
     }
 
     /// Parses a chain of binary operators whose precedence is higher than `least`.
@@ -77,6 +91,12 @@ impl<'a> Parser<'a, '_> {
         // The right operand of the previous comparison, kept to detect chains such as `a < b < c`.
         let mut compared: Option<Value> = None;
         loop {
+            if least < COMPARISON
+                && let Some(value) = self.parse_python_comparison(left)?
+            {
+                left = value;
+                continue;
+            }
             let token = self.cursor.token();
             let operator = OPERATORS.iter().find(|(symbol, ..)| self.cursor.is(symbol));
             let Some((_, precedence, make)) = operator.filter(|(_, precedence, _)| *precedence > least)
@@ -85,16 +105,71 @@ impl<'a> Parser<'a, '_> {
             };
             self.cursor.advance();
             let right = self.parse_binary(*precedence)?;
-            if let Some(middle) =
-                compared.filter(|middle| *precedence == COMPARISON && middle.kind == right.kind)
-            {
-                let again = ["&& ", &self.cursor.source[middle.range.to_range()], " "].concat();
-                return Err(
-                    Diagnostic::new("written.chain", token.range).with_fix(token.range.before(), &again)
-                );
-            }
+            left = match compared.filter(|middle| *precedence == COMPARISON && middle.kind == right.kind) {
+                // As in Python, `a < b < c` means `a < b && b < c`.
+                Some(middle) => {
+                    let second = self.emit_binary(token, *precedence, *make, middle, right)?;
+                    self.checker.emit_expression(
+                        Step::And(left.cell, second.cell),
+                        Type::Flag,
+                        left.range.to(right.range),
+                    )
+                }
+                None => self.emit_binary(token, *precedence, *make, left, right)?,
+            };
             compared = (*precedence == COMPARISON).then_some(right);
-            left = self.emit_binary(token, *precedence, *make, left, right)?;
+        }
+    }
+
+    /// Parses the rest of `item in list` or `item not in list`, and rejects `is`. Returns `None` if none
+    /// of these follows.
+    fn parse_python_comparison(&mut self, item: Value) -> ParseResult<Option<Value>> {
+        let (first, second) = (self.cursor.token(), self.cursor.peek(1));
+        let is_negated = first.is("not") && second.is("in");
+        if first.is_any(&["is", "in"]) && self.checker.variable(first.text).is_some() {
+            return Ok(None);
+        } else if first.is("is") {
+            let (last, operator) = if second.is("not") { (second, "!=") } else { (first, "==") };
+            self.cursor.next += 1 + usize::from(second.is("not"));
+            let (range, null) = (first.range.to(last.range), self.cursor.token());
+            return Err(match null.is_any(&NULLS) {
+                true => self.null(null),
+                false => Diagnostic::new("written.logic", range)
+                    .with("sign", self.cursor.text(range))
+                    .with_fix(range, operator),
+            });
+        } else if !first.is("in") && !is_negated {
+            return Ok(None);
+        }
+        self.cursor.next += 1 + usize::from(is_negated);
+        if self.cursor.token().is_any(&["(", "{"]) {
+            return Err(Diagnostic::new("written.list-literal", self.cursor.token().range));
+        }
+        let list = self.parse_unary()?;
+        check_type(item, Type::Number)?;
+        check_type(list, Type::List)?;
+        let range = item.range.to(list.range);
+        let contains = Step::Contains(list.cell, item.cell);
+        let step = if is_negated { Step::Not(self.checker.step(contains)) } else { contains };
+        Ok(Some(self.checker.emit_expression(step, Type::Flag, range)))
+    }
+
+    /// The diagnostic for a null. It has a fix if the null is compared with the field that can be absent.
+    fn null(&self, null: Token) -> Box<Diagnostic> {
+        let signature = self.checker.signature;
+        let before =
+            &self.cursor.tokens[..self.cursor.tokens.partition_point(|token| token.range < null.range)];
+        let (field, first, operator) = match before {
+            [.., field, first] if first.is_any(&["==", "is"]) => (field, first, "=="),
+            [.., field, first] if first.is("!=") => (field, first, "!="),
+            [.., field, first, not] if first.is("is") && not.is("not") => (field, first, "!="),
+            _ => return habits::null(signature, null.range, None),
+        };
+        match signature.absent_field().and_then(|(name, _)| position(field.text, &[name])) {
+            Some(_) if !null.is("Some") => {
+                habits::null(signature, first.range.to(null.range), Some(operator))
+            }
+            _ => habits::null(signature, null.range, None),
         }
     }
 
@@ -152,19 +227,26 @@ impl<'a> Parser<'a, '_> {
             if self.cursor.is("[") && !self.cursor.token().begins_line {
                 let open = self.cursor.advance().range;
                 check_type(value, Type::List)?;
+                let inside = self.cursor.next;
                 let nth = self.value()?;
                 check_type(nth, Type::Number)?;
-                self.cursor.expect_closing(open, "]")?;
+                if self.cursor.is(":") || self.cursor.is("::") {
+                    return Err(Diagnostic::new("written.slice", self.cursor.token().range));
+                }
+                self.cursor.expect_closing(open, "]", self.cursor.operators_since(inside) == 0)?;
                 let range = value.range.to(self.cursor.previous_range());
                 value = self.checker.emit_expression(Step::Item(value.cell, nth.cell), Type::Number, range);
             } else if self.cursor.eat(".") {
                 let name = self.cursor.expect_name()?;
-                value = self.call(name, Some(value))?;
+                value = self.call(value.range, name, Some(value))?;
             } else if self.cursor.token().text == "as" {
                 // Accept and ignore Rust casts, as in `copies.len() as i64`. There is only one number
                 // type.
                 self.cursor.advance();
-                self.cursor.expect_name()?;
+                let kind = self.cursor.expect_name()?;
+                if kind.is_any(&FLOATS) {
+                    self.checker.lint.get_or_insert(Diagnostic::new("written.whole", kind.range));
+                }
             } else {
                 return Ok(value);
             }
@@ -179,35 +261,66 @@ impl<'a> Parser<'a, '_> {
             (Kind::Symbol, "true") => constant(1, Type::Flag),
             (Kind::Symbol, "false") => constant(0, Type::Flag),
             (Kind::Quoted, _) => constant(self.word(token)?, self.checker.signature.answer),
-            (Kind::Symbol, "(") => {
-                let value = self.value()?;
-                self.cursor.expect_closing(token.range, ")")?;
-                return Ok(Value { range: token.range.to(self.cursor.previous_range()), ..value });
+            (Kind::Symbol, "(") => return self.parse_parenthesized(token.range),
+            // JavaScript copies a list with `[...list]`.
+            (Kind::Symbol, "[") if (0..3).all(|ahead| self.cursor.peek(ahead).is(".")) => {
+                self.cursor.next += 3;
+                let list = self.value()?;
+                check_type(list, Type::List)?;
+                self.cursor.expect_closing(token.range, "]", false)?;
+                Ok((Step::Copy(list.cell), Type::List))
             }
             (Kind::Symbol, "if") => {
-                let condition = self.value()?;
+                let condition = self.condition()?;
                 return self.parse_conditional(token.range, condition, false);
             }
             (Kind::Name, _) => return self.parse_name(token),
             _ => Err(self.missing_operand(token)),
         }?;
-        Ok(self.checker.emit_expression(step, kind, token.range))
+        Ok(self.checker.emit_expression(step, kind, token.range.to(self.cursor.previous_range())))
+    }
+
+    fn parse_parenthesized(&mut self, open: TextRange) -> ParseResult<Value> {
+        let (first, inside) = (self.cursor.token(), self.cursor.next);
+        let is_cast = self.cursor.peek(1).is(")") && self.checker.variable(first.text).is_none();
+        if is_cast && first.is_any(&FLOATS) {
+            return Err(Diagnostic::new("written.whole", first.range));
+        } else if is_cast && first.is_any(&INTEGERS) {
+            self.cursor.next += 2;
+            return self.parse_unary();
+        }
+        let mut value = self.value()?;
+        if self.cursor.is("if") {
+            value = self.parse_trailing_if(value)?;
+        }
+        if self.cursor.is(",") {
+            return Err(Diagnostic::new("written.tuple", open.to(self.cursor.token().range)));
+        }
+        let is_condition = self.cursor.is("{") && value.kind == Type::Flag;
+        self.cursor.expect_closing(
+            open,
+            ")",
+            self.cursor.operators_since(inside) <= usize::from(is_condition),
+        )?;
+        Ok(Value { range: open.to(self.cursor.previous_range()), ..value })
     }
 
     fn missing_operand(&mut self, token: Token) -> Box<Diagnostic> {
         self.cursor.next -= usize::from(token.kind != Kind::End);
-        match token.text {
-            "for" | "while" | "loop" | "match" => self.cursor.unexpected(),
-            _ if token.kind == Kind::Symbol => self.cursor.gap(),
+        match token.kind {
+            Kind::Symbol => habits::at_next_token(self.cursor).unwrap_or_else(|| self.cursor.gap()),
             _ => self.cursor.unexpected(),
         }
     }
 
     fn number(&mut self, token: Token) -> ParseResult<i64> {
-        let is_fraction =
-            self.cursor.is(".") && self.cursor.tokens[self.cursor.next + 1].kind == Kind::Number;
-        if is_fraction {
-            return Err(Diagnostic::new("written.whole", token.range));
+        let next = self.cursor.token();
+        if self.cursor.is(".") && self.cursor.peek(1).kind != Kind::Name {
+            return Err(Diagnostic::new("written.whole", token.range.to(self.cursor.peek(1).range)));
+        }
+        // Ignore a suffix that gives the type, as in `2L` or `2u64`.
+        if next.range.begin == token.range.end && (next.is("L") || next.is_any(&INTEGERS)) {
+            self.cursor.advance();
         }
         let digits = token.text.replace('_', "");
         digits.parse().map_err(|_| Diagnostic::new("written.too-large", token.range))
@@ -221,7 +334,7 @@ impl<'a> Parser<'a, '_> {
             let value = Value { cell: 0, kind: Type::Word(&[]), range: token.range };
             return check_type(value, answer).map(|()| 0);
         };
-        match words.iter().position(|word| *word == token.text) {
+        match position(token.text, words) {
             Some(nth) => Ok(nth as i64),
             None => {
                 let mut diagnostic = unknown(token.text, token.range, words);
@@ -260,20 +373,31 @@ impl<'a> Parser<'a, '_> {
             return self.value();
         }
         let open = self.cursor.expect("{")?;
+        if self.cursor.is("let") || self.cursor.is("return") {
+            return Err(self.cursor.unexpected());
+        }
         let value = self.value()?;
-        self.cursor.expect_closing(open, "}")?;
+        self.cursor.eat(";");
+        self.cursor.expect_closing(open, "}", true)?;
         Ok(value)
     }
 
-    fn parse_name(&mut self, name: Token<'a>) -> ParseResult<Value> {
-        let binding = self.checker.binding(name.text);
-        if builtin(name.text).is_some() && (self.cursor.is("(") || binding.is_none()) {
-            return self.call(name, None);
+    fn parse_name(&mut self, mut name: Token<'a>) -> ParseResult<Value> {
+        let (begin, binding) = (name.range, self.checker.read(name.text));
+        while binding.is_none() && name.is_any(&NAMESPACES) && (self.cursor.eat(".") || self.cursor.eat("::"))
+        {
+            name = self.cursor.expect_name()?;
         }
+        let has_arguments = self.cursor.is("(") && (binding.is_none() || !self.cursor.token().begins_line);
         match binding {
+            None if name.is_any(&NULLS) => Err(self.null(name)),
+            None if name.range != begin => self.call(begin, name, None),
+            _ if has_arguments && (binding.is_none() || builtin(name.text).is_some()) => {
+                self.call(begin, name, None)
+            }
             Some(Binding::Value(kind, cell)) => Ok(self.checker.known(cell, kind, name.range)),
             Some(Binding::Record(fields, first)) => self.field(name, fields, first),
-            None => Err(self.checker.unknown(name.text, name.range, &BUILTIN_NAMES)),
+            None => Err(self.checker.unknown(name.text, name.range)),
         }
     }
 
@@ -292,41 +416,12 @@ impl<'a> Parser<'a, '_> {
             return Err(diagnostic.with("names", &all.join(", ")));
         }
         let name = self.cursor.expect_name()?;
-        match all.iter().position(|field| *field == name.text) {
-            Some(nth) => {
-                let range = record.range.to(name.range);
-                Ok(self.checker.known(first + nth as Cell, fields[nth].1, range))
-            }
-            None => Err(unknown(name.text, name.range, &all)),
-        }
-    }
-
-    /// Parses a call to a built-in function. `first` is the receiver, if it is called as a method.
-    fn call(&mut self, name: Token, first: Option<Value>) -> ParseResult<Value> {
-        let Some(builtin) = builtin(name.text) else {
-            return Err(unknown(name.text, name.range, &BUILTIN_NAMES));
-        };
-        let begin = first.map_or(name.range, |value| value.range);
-        let mut arguments: Vec<Value> = first.into_iter().collect();
-        // Parentheses are optional if there are no further arguments, as in `copies.length`.
-        let open = match arguments.len() == builtin.parameters.len() && !self.cursor.is("(") {
-            true => None,
-            false => Some(self.cursor.expect("(")?),
-        };
-        while arguments.len() < builtin.parameters.len() {
-            arguments.push(self.value()?);
-            if arguments.len() < builtin.parameters.len() {
-                self.cursor.expect(",")?;
-            }
-        }
-        if let Some(open) = open {
-            self.cursor.expect_closing(open, ")")?;
-        }
-        for (value, kind) in arguments.iter().zip(builtin.parameters) {
-            check_type(*value, *kind)?;
-        }
-        let (first, last) = (arguments[0].cell, arguments[arguments.len() - 1].cell);
-        let range = begin.to(self.cursor.previous_range());
-        Ok(self.checker.emit_expression((builtin.step)(first, last), builtin.returns, range))
+        // Java's `me.getLastTerm()` reads the field.
+        let is_getter = self.cursor.is("(") && self.cursor.peek(1).is(")");
+        let field = name.text.strip_prefix("get").filter(|_| is_getter).unwrap_or(name.text);
+        let nth = position(field, &all).ok_or_else(|| unknown(name.text, name.range, &all))?;
+        self.cursor.next += if is_getter { 2 } else { 0 };
+        let range = record.range.to(self.cursor.previous_range());
+        Ok(self.checker.known(first + nth as Cell, fields[nth].1, range))
     }
 }

@@ -11,7 +11,7 @@ pub(crate) enum Kind {
     Number,
     /// A quoted word. The token's text excludes the quotation marks.
     Quoted,
-    /// A quoted word whose closing quotation mark is missing.
+    /// A quotation mark that has no partner.
     UnterminatedQuote,
     /// A sequence of non-ASCII characters.
     NonAscii,
@@ -25,6 +25,24 @@ pub(crate) struct Token<'a> {
     pub range: TextRange,
     /// Whether this is the first token on its line.
     pub begins_line: bool,
+    /// The indentation of the token's line.
+    pub indent: u16,
+}
+
+impl Token<'_> {
+    /// Whether this is the given symbol or name. A quoted word never matches.
+    pub fn is(&self, text: &str) -> bool {
+        self.kind != Kind::Quoted && self.text == text
+    }
+
+    pub fn is_any(&self, texts: &[&str]) -> bool {
+        texts.iter().any(|text| self.is(text))
+    }
+
+    /// Whether an expression can end with this token.
+    pub fn ends_value(&self) -> bool {
+        matches!(self.kind, Kind::Name | Kind::Number) || self.is_any(&[")", "]"])
+    }
 }
 
 /// The source with typographic and full-width characters replaced by their ASCII equivalents.
@@ -49,34 +67,94 @@ impl NormalizedSource {
         TextRange { begin: self.origin[begin], end: self.origin[end] }
     }
 
+    /// The tokens, followed by a `Kind::End` token.
     pub fn tokens(&self) -> Vec<Token<'_>> {
-        let (mut tokens, mut at, mut begins_line) = (Vec::new(), 0, true);
+        let (mut tokens, mut at) = (Vec::<Token>::new(), 0);
+        let (mut begins_line, mut indent) = (true, indentation(&self.text));
+        let last_comment_end = self.text.rfind("*/");
+        let mut python = Python::No;
         while let Some(first) = self.text[at..].chars().next() {
-            let (kind, length) = scan_token(&self.text[at..], first);
-            let (begin, text) = (at, &self.text[at..at + length]);
+            let rest = &self.text[at..];
+            let follows_value = !begins_line && tokens.last().is_some_and(Token::ends_value);
+            let (kind, length) = match first {
+                '/' if python == Python::Body && follows_value && rest.starts_with("//") => {
+                    (Some(Kind::Symbol), 2)
+                }
+                // In the prose around the code, a path such as `src/*.rs` must not hide what follows.
+                '/' if rest.starts_with("/*")
+                    && self.text[..at].ends_with(char::is_alphanumeric)
+                    && last_comment_end.is_none_or(|end| end < at) =>
+                {
+                    (Some(Kind::Symbol), 1)
+                }
+                _ => scan_token(rest, first),
+            };
+            let (begin, text) = (at, &rest[..length]);
             at += length;
             let Some(kind) = kind else {
-                begins_line |= text.contains('\n');
+                if let Some(line_break) = text.rfind('\n').filter(|_| first != '\\') {
+                    (begins_line, indent) = (true, indentation(&rest[line_break + 1..]));
+                }
                 continue;
             };
-            let token = |text| Token { kind, text, range: self.range(begin, at), begins_line };
+            python = python.after(text, tokens.last(), begins_line, indent);
+            let token = |text| Token { kind, text, range: self.range(begin, at), begins_line, indent };
             match normalize_word(text) {
-                "elif" => tokens.extend([token("else"), token("if")]),
+                "elif" => tokens.extend([token("else"), Token { begins_line: false, ..token("if") }]),
                 _ if kind == Kind::Quoted => tokens.push(token(text.trim_matches('"'))),
                 normalized => tokens.push(token(normalized)),
             }
             begins_line = false;
         }
         let range = self.range(at, at);
-        tokens.push(Token { kind: Kind::End, text: "", range, begins_line: true });
+        tokens.push(Token { kind: Kind::End, text: "", range, begins_line: true, indent: 0 });
         tokens
     }
+}
+
+/// Tracks whether the lexer is in a function that begins with `def …:`. Only there is `//` a division.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Python {
+    No,
+    /// After `def`, with the number of open parentheses.
+    Head(u32),
+    Body,
+}
+
+impl Python {
+    fn after(self, text: &str, previous: Option<&Token>, begins_line: bool, indent: u16) -> Python {
+        let is_dedent = begins_line && indent == 0 && previous.is_some_and(|previous| previous.indent > 0);
+        match (self, text) {
+            (_, "def" | "Def") => Python::Head(0),
+            (_, "{") => Python::No,
+            (Python::Head(open), "(") => Python::Head(open + 1),
+            (Python::Head(open), ")") => Python::Head(open.saturating_sub(1)),
+            (Python::Head(0), ":") => Python::Body,
+            (Python::Body, _) if is_dedent || normalize_word(text) == "fn" => Python::No,
+            _ => self,
+        }
+    }
+}
+
+fn indentation(line: &str) -> u16 {
+    let widths = line.bytes().map_while(|byte| match byte {
+        b' ' => Some(1),
+        b'\t' => Some(4),
+        _ => None,
+    });
+    widths.fold(0, u16::saturating_add)
+}
+
+/// Whether this character ends a line. Old Mac files use CR, and Word uses a vertical tab.
+pub(crate) fn is_line_break(character: char) -> bool {
+    matches!(character, '\n' | '\r' | '\u{b}' | '\u{85}' | '\u{2028}' | '\u{2029}')
 }
 
 /// Maps full-width characters, typographic quotes and dashes, and all kinds of whitespace to ASCII.
 fn normalize_char(character: char) -> char {
     match character {
-        '\n' => '\n',
+        '\t' => '\t',
+        _ if is_line_break(character) => '\n',
         '\u{ff01}'..='\u{ff5e}' => normalize_char(char::from(b'!' + (character as u32 - 0xff01) as u8)),
         '\'' | '‘' | '’' | '“' | '”' | '„' => '"',
         '−' | '–' => '-',
@@ -87,9 +165,9 @@ fn normalize_char(character: char) -> char {
 }
 
 /// Operators and punctuation. The first match wins, so each must come before its own prefixes.
-const SYMBOLS: [&str; 35] = [
-    "===", "!==", "&&", "||", "==", "!=", "<=", ">=", "=<", "=>", "+=", "-=", "->", "(", ")", "{", "}", "[",
-    "]", ",", ";", ".", ":", "?", "<", ">", "=", "+", "-", "*", "/", "%", "!", "&", "|",
+const SYMBOLS: [&str; 37] = [
+    "===", "!==", "&&", "||", "==", "!=", "<=", ">=", "=<", "=>", "+=", "-=", "->", ":=", "::", "(", ")",
+    "{", "}", "[", "]", ",", ";", ".", ":", "?", "<", ">", "=", "+", "-", "*", "/", "%", "!", "&", "|",
 ];
 
 /// The keywords, as normalized by `normalize_word`.
@@ -98,6 +176,7 @@ const KEYWORDS: [&str; 15] = [
     "match",
 ];
 
+/// The capitalized keywords come from word processors, which capitalize the start of each line.
 fn normalize_word(text: &str) -> &str {
     match text {
         "===" => "==",
@@ -106,9 +185,12 @@ fn normalize_word(text: &str) -> &str {
         "=>" => ">=",
         "and" => "&&",
         "or" => "||",
-        "def" | "func" | "function" => "fn",
-        "const" | "var" => "let",
-        "elsif" | "elseif" => "elif",
+        "def" | "func" | "function" | "Fn" | "Def" | "Func" | "Function" => "fn",
+        "const" | "var" | "Let" | "Const" | "Var" => "let",
+        "elsif" | "elseif" | "Elif" => "elif",
+        "If" => "if",
+        "Else" => "else",
+        "Return" => "return",
         "True" => "true",
         "False" => "false",
         "switch" => "match",
@@ -120,7 +202,11 @@ fn normalize_word(text: &str) -> &str {
 fn scan_token(text: &str, first: char) -> (Option<Kind>, usize) {
     let until = |end: fn(char) -> bool| text.find(end).unwrap_or(text.len());
     match first {
-        ' ' | '\n' => (None, until(|character| character != ' ' && character != '\n')),
+        ' ' | '\t' | '\n' => (None, until(|character| !matches!(character, ' ' | '\t' | '\n'))),
+        // Python's line continuation.
+        '\\' if text[1..].starts_with('\n') => {
+            (None, 1 + text[1..].bytes().take_while(|b| *b == b'\n').count())
+        }
         '#' => (None, until(|character| character == '\n')),
         '/' if text.starts_with("//") => (None, until(|character| character == '\n')),
         '/' if text.starts_with("/*") => (None, text[2..].find("*/").map_or(text.len(), |end| end + 4)),
@@ -130,7 +216,7 @@ fn scan_token(text: &str, first: char) -> (Option<Kind>, usize) {
             let length = until(|character| !character.is_ascii_alphanumeric() && character != '_');
             match &text[..length] {
                 // These Rust keywords have no meaning here, so skip them.
-                "pub" | "mut" => (None, length),
+                "pub" | "Pub" | "mut" => (None, length),
                 word if KEYWORDS.contains(&normalize_word(word)) => (Some(Kind::Symbol), length),
                 _ => (Some(Kind::Name), length),
             }
@@ -143,16 +229,15 @@ fn scan_token(text: &str, first: char) -> (Option<Kind>, usize) {
     }
 }
 
-/// Scans a quoted word. If the closing quotation mark is missing, the token ends where the word ends.
+/// Scans a quoted word, or a Python docstring, which counts as a comment. A quoted word never contains
+/// brackets or comments, so that an apostrophe in prose cannot hide the code after it.
 fn scan_quoted(text: &str) -> (Option<Kind>, usize) {
+    if let Some(end) = text.strip_prefix("\"\"\"").and_then(|inside| inside.find("\"\"\"")) {
+        return (None, end + 6);
+    }
     let inside = &text[1..];
-    match inside.find(['"', '\n']) {
+    match inside.find(['"', '\n', '(', ')', '{', '}', '/', '#']) {
         Some(end) if inside[end..].starts_with('"') => (Some(Kind::Quoted), end + 2),
-        _ => {
-            let is_outside = |character: char| {
-                character.is_ascii() && !character.is_ascii_alphanumeric() && character != '_'
-            };
-            (Some(Kind::UnterminatedQuote), inside.find(is_outside).unwrap_or(inside.len()) + 1)
-        }
+        _ => (Some(Kind::UnterminatedQuote), 1),
     }
 }

@@ -11,6 +11,8 @@
 //!     name: "is_majority",
 //!     parameters: &[("count", ParameterType::Value(Type::Number)), ("servers", ParameterType::Value(Type::Number))],
 //!     answer: Type::Flag,
+//!     other_names: &[],
+//!     absent: &[],
 //! }];
 //!
 //! let text = "fn is_majority(count, servers) { count > servers / 2 }";
@@ -18,24 +20,33 @@
 //! assert_eq!(program.call(0, &[Argument::Number(2), Argument::Number(4)]), Some(0));
 //! ```
 //!
-//! Compilation takes a single pass. `lexer` produces tokens, `parser` and `expression` implement the
-//! grammar, and `checker` checks names and types and emits bytecode, which `bytecode` interprets.
+//! Compilation takes a single pass. `lexer` produces tokens; `parser`, `statement`, `expression` and
+//! `builtin` implement the grammar; and `checker` checks names and types and emits bytecode, which
+//! `bytecode` interprets. `lint` then looks for code that compiles but misleads its author.
 //!
 //! There are no loops, and no operation can fail. Every call therefore returns a value, after executing
 //! each instruction at most once.
 
+mod builtin;
 mod bytecode;
 mod checker;
 mod cursor;
+mod definitions;
 mod diagnostic;
 mod expression;
+mod habits;
+mod head;
 mod lexer;
+mod lint;
 mod parser;
 mod program;
+mod render;
 mod signature;
+mod statement;
 mod suggest;
 
 pub use bytecode::{Argument, LIST_MAX};
+pub use definitions::{Definition, find_definitions};
 pub use diagnostic::{Diagnostic, Fix, TextRange};
 pub use parser::{DEPTH_MAX, SOURCE_MAX, STEPS_MAX};
 pub use program::{Program, TracedExpr};

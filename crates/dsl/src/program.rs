@@ -2,28 +2,29 @@
 //! functions, optionally reporting the value of every subexpression.
 
 use std::cmp::Ordering;
+use std::collections::BTreeMap;
 use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::sync::{Mutex, OnceLock, PoisonError};
 
 use crate::bytecode::{Argument, Bytecode, display_items};
 use crate::diagnostic::{Diagnostic, TextRange};
-use crate::parser;
+use crate::parser::{self, Compiled};
 use crate::signature::{Signature, Type};
 
 /// Interned source code and its compiled functions. Programs are compared, ordered and hashed by their
 /// text.
 ///
-/// Each distinct text is leaked once, which costs a few kilobytes. In return, `Program` is `Copy`, and
-/// so are the rules that contain it.
+/// Each distinct program is leaked once, which costs a few kilobytes. In return, `Program` is `Copy`, and
+/// so are the rules that contain it. A source that `compile` or `load` refuses is not kept.
 #[derive(Clone, Copy)]
 pub struct Program(&'static Interned);
 
 struct Interned {
-    text: String,
+    text: &'static str,
     signatures: &'static [Signature],
-    /// Compiled on first use, with one element per signature.
-    functions: OnceLock<Result<Vec<Option<Function>>, Diagnostic>>,
+    /// Compiled on first use, with one element per signature. Empty if the source is invalid.
+    functions: OnceLock<Vec<Option<Function>>>,
 }
 
 #[derive(Debug)]
@@ -58,42 +59,64 @@ pub struct TracedExpr {
 const STACK_CELLS: usize = 32;
 
 impl Program {
-    /// Compiles the source, or returns the first error. The source need not define every function.
+    /// Compiles code that is about to be tested. The source need not define every function.
+    ///
+    /// # Errors
+    /// Returns the first error, or else the first lint: a place where the code probably does not do what
+    /// its author meant.
     pub fn compile(text: &str, signatures: &'static [Signature]) -> Result<Program, Diagnostic> {
+        Program::build(text, signatures, true)
+    }
+
+    /// Compiles the code of a stored run. It ignores lints, because the run must play as it always did.
+    ///
+    /// # Errors
+    /// Returns the first error.
+    pub fn load(text: &str, signatures: &'static [Signature]) -> Result<Program, Diagnostic> {
+        Program::build(text, signatures, false)
+    }
+
+    fn build(
+        text: &str,
+        signatures: &'static [Signature],
+        denies_lints: bool,
+    ) -> Result<Program, Diagnostic> {
+        let Compiled { functions, lint } =
+            parser::compile(text, signatures).map_err(|error| error.with_line_and_column(text))?;
+        if let Some(lint) = lint.filter(|_| denies_lints) {
+            return Err(lint.with_line_and_column(text));
+        }
         let program = Program::intern(text, signatures);
-        program.functions().as_ref().map(|_| program).map_err(Diagnostic::clone)
+        program.0.functions.get_or_init(|| functions);
+        Ok(program)
     }
 
     /// Interns source code that was checked elsewhere, without compiling it yet. If it turns out to be
     /// invalid, the program has no functions. A binary that only forwards source code, such as the page,
     /// can use this to avoid linking the parser.
     pub fn intern(text: &str, signatures: &'static [Signature]) -> Program {
-        static INTERNED: Mutex<Vec<&'static Interned>> = Mutex::new(Vec::new());
+        static INTERNED: Mutex<BTreeMap<(&str, usize), &Interned>> = Mutex::new(BTreeMap::new());
         let mut interned = INTERNED.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(known) =
-            interned.iter().find(|interned| interned.text == text && interned.signatures == signatures)
-        {
+        let address = signatures.as_ptr().addr();
+        let known: &BTreeMap<(&str, usize), &'static Interned> = &interned;
+        if let Some(known) = known.get(&(text, address)) {
             return Program(known);
         }
-        let functions = OnceLock::new();
-        let new = Box::leak(Box::new(Interned { text: text.to_string(), signatures, functions }));
-        interned.push(new);
+        let text = &*text.to_string().leak();
+        let new = Box::leak(Box::new(Interned { text, signatures, functions: OnceLock::new() }));
+        interned.insert((text, address), new);
         Program(new)
     }
 
-    fn functions(self) -> &'static Result<Vec<Option<Function>>, Diagnostic> {
-        let Interned { text, signatures, functions } = self.0;
-        functions.get_or_init(|| {
-            parser::compile(text, signatures).map_err(|diagnostic| diagnostic.with_line_and_column(text))
-        })
-    }
-
     pub const fn text(self) -> &'static str {
-        self.0.text.as_str()
+        self.0.text
     }
 
     fn function(self, nth: usize) -> Option<&'static Function> {
-        self.functions().as_ref().ok()?.get(nth)?.as_ref()
+        let Interned { text, signatures, functions } = self.0;
+        let compile =
+            || parser::compile(text, signatures).map(|compiled| compiled.functions).unwrap_or_default();
+        functions.get_or_init(compile).get(nth)?.as_ref()
     }
 
     /// The source of the function for the signature at this index.

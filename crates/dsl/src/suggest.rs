@@ -1,36 +1,54 @@
 //! Finds the name that the user probably meant, for the "did you mean" suggestion in diagnostics.
 
-/// The closest known name, provided that it differs in at most a third of its characters, or starts with
-/// `name`. Case and underscores are ignored.
+/// The known name that differs from `name` by a typo or starts with it. Case and underscores are
+/// ignored. `None` if several are equally close, because a wrong guess would introduce a bug.
 pub(crate) fn nearest<'a>(name: &str, known: &[&'a str]) -> Option<&'a str> {
     let name = canonical(name);
-    let mut best = None;
-    for other in known {
+    let edits = |other: &&'a str| {
         let canonical = canonical(other);
+        let limit = (name.len().max(canonical.len()) + 1) / 4;
         let is_prefix = name.len() > 2 && canonical.starts_with(&name);
-        let edits = if is_prefix { 1 } else { distance(&name, &canonical) };
-        let limit = name.len().max(canonical.len()).div_ceil(3);
-        if edits <= limit && best.is_none_or(|(least, _)| edits < least) {
-            best = Some((edits, *other));
-        }
-    }
-    best.map(|(_, other)| other)
+        let is_far = !is_prefix && name.len().abs_diff(canonical.len()) > limit;
+        let edits = if is_prefix { 1 } else { (!is_far).then(|| distance(&name, &canonical))? };
+        (edits <= limit).then_some((edits, *other))
+    };
+    let close: Vec<(usize, &str)> = known.iter().filter_map(edits).collect();
+    let (least, best) = *close.iter().min()?;
+    close.iter().all(|(edits, other)| *edits > least || *other == best).then_some(best)
+}
+
+/// The index of `name` in `known`. Case and underscores are ignored, so `lastTerm` is `last_term`.
+pub(crate) fn position(name: &str, known: &[&str]) -> Option<usize> {
+    known.iter().position(|other| is_same(name, other))
+}
+
+pub(crate) fn is_same(one: &str, other: &str) -> bool {
+    letters(one).eq(letters(other))
+}
+
+fn letters(name: &str) -> impl Iterator<Item = u8> {
+    name.bytes().filter(|byte| *byte != b'_').map(|byte| byte.to_ascii_lowercase())
 }
 
 /// Lowercases a name and removes underscores, so that `lastTerm` matches `last_term`.
 fn canonical(name: &str) -> Vec<u8> {
-    name.bytes().filter(|byte| *byte != b'_').map(|byte| byte.to_ascii_lowercase()).collect()
+    letters(name).collect()
 }
 
-/// The Levenshtein distance: how many bytes must be inserted, deleted or replaced.
+/// How many bytes must be inserted, deleted, replaced or swapped with their neighbor.
 fn distance(one: &[u8], other: &[u8]) -> usize {
-    let mut row: Vec<usize> = (0..=other.len()).collect();
+    let (mut before_last, mut last) = (Vec::new(), (0..=other.len()).collect::<Vec<usize>>());
     for (done, byte) in one.iter().enumerate() {
-        let mut diagonal = std::mem::replace(&mut row[0], done + 1);
+        let mut row = vec![done + 1];
         for (nth, other_byte) in other.iter().enumerate() {
-            let least = (diagonal + usize::from(byte != other_byte)).min(row[nth] + 1).min(row[nth + 1] + 1);
-            diagonal = std::mem::replace(&mut row[nth + 1], least);
+            let mut least =
+                (last[nth] + usize::from(byte != other_byte)).min(row[nth] + 1).min(last[nth + 1] + 1);
+            if done > 0 && nth > 0 && *byte == other[nth - 1] && one[done - 1] == *other_byte {
+                least = least.min(before_last[nth - 1] + 1);
+            }
+            row.push(least);
         }
+        before_last = std::mem::replace(&mut last, row);
     }
-    row[other.len()]
+    last[other.len()]
 }

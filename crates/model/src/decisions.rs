@@ -11,7 +11,7 @@ use dsl::Type::{Flag, List, Number, Word};
 use dsl::{Program, Signature};
 use serde::{Deserialize, Serialize};
 
-pub use dsl::{ParameterType, Type};
+pub use dsl::{ParameterType, Type, find_definitions};
 
 /// Identifies a decision function. The variants are in the same order as [`SIGNATURES`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -80,7 +80,10 @@ pub static SIGNATURES: [Signature; 12] = [
     ),
     define_signature(
         "follower_commit",
-        &[("leader_commit", Value(Number)), ("me", Record(&[("last_index", Number), ("same_upto", Number)]))],
+        &[
+            ("leader_commit", Value(Number)),
+            ("me", Record(&[("last_index", Number), ("same_upto", Number), ("commit_index", Number)])),
+        ],
         Number,
     ),
     define_signature("committed", &[("copies", Value(List))], Number),
@@ -92,12 +95,33 @@ const ON_MESSAGE: Type = Word(&["obey", "join", "refuse"]);
 const LAST: [(&str, Type); 2] = [("last_term", Number), ("last_index", Number)];
 const ENTRY: [(&str, Type); 2] = [("index", Number), ("term", Number)];
 
+/// See [`Signature::other_names`].
+const OTHER_NAMES: [(&str, &str); 11] = [
+    ("count", "votes yes acks replies granted vote_count num_votes ack_count yes_votes votes_received"),
+    (
+        "servers",
+        "total all size nodes peers cluster cluster_size num_servers server_count total_servers n_servers",
+    ),
+    ("me", "self this rf raft state node server voter follower"),
+    ("message", "msg"),
+    ("candidate", "cand"),
+    ("previous", "prev"),
+    ("request", "req"),
+    ("price", "cost"),
+    ("shortest", "base min minimum min_timeout"),
+    ("random", "rand rnd jitter"),
+    ("leader_commit", "commit"),
+];
+
+/// See [`Signature::absent`].
+const ABSENT: [(&str, i64); 2] = [("voted_for", 0), ("term_there", -1)];
+
 const fn define_signature(
     name: &'static str,
     parameters: &'static [(&'static str, ParameterType)],
     answer: Type,
 ) -> Signature {
-    Signature { name, parameters, answer }
+    Signature { name, parameters, answer, other_names: &OTHER_NAMES, absent: &ABSENT }
 }
 
 impl Decision {
@@ -127,14 +151,13 @@ impl Decision {
     }
 }
 
-/// The names of the decision functions defined in this code, separated by commas. It only scans the
-/// text, so that the page does not need the parser.
+/// The names of the decision functions defined in this code, separated by commas. It does not compile the
+/// code, so that the page does not need the parser.
 pub fn names(code: Program) -> String {
-    let words: Vec<&str> =
-        code.text().split(|character: char| !character.is_alphanumeric() && character != '_').collect();
-    let begins = |pair: &&[&str]| ["fn", "function", "def"].contains(&pair[0]);
-    let begun: Vec<&str> = words.windows(2).filter(begins).map(|pair| pair[1]).collect();
-    let names = SIGNATURES.iter().map(|signature| signature.name).filter(|name| begun.contains(name));
+    let defined = find_definitions(code.text(), &SIGNATURES);
+    let is_defined =
+        |decision: &Decision| defined.iter().any(|found| found.signature == Some(*decision as usize));
+    let names = Decision::ALL.into_iter().filter(is_defined).map(|decision| decision.signature().name);
     names.collect::<Vec<_>>().join(", ")
 }
 
@@ -151,7 +174,7 @@ mod tests {
     #[test]
     fn the_manual_names_each_decision_with_its_fields_and_answers() {
         let manual = include_str!("../../../docs/language.md");
-        for Signature { name, parameters, answer } in &SIGNATURES {
+        for Signature { name, parameters, answer, .. } in &SIGNATURES {
             let names: Vec<&str> = parameters.iter().map(|(name, _)| *name).collect();
             let call = format!("| `{name}({})` |", names.join(", "));
             let line = manual.lines().find(|line| line.starts_with(&call));

@@ -494,12 +494,14 @@ impl Rule {
         Rule::compile_user_code(value).map_err(|diagnostic| diagnostic.to_string())
     }
 
+    /// Compiles the code of a link, a saved run or a script. Lints are ignored: see [`Program::load`].
+    ///
     /// # Errors
     /// Returns the first error in the code.
     pub fn compile_user_code(code: &str) -> Result<Rule, Diagnostic> {
         // Ignore trailing whitespace, so that a final newline does not change the rule.
         let text = code.trim_end();
-        let program = (!text.is_empty()).then(|| Program::compile(text, &SIGNATURES));
+        let program = (!text.is_empty()).then(|| Program::load(text, &SIGNATURES));
         program.transpose().map(Rule::Written)
     }
 

@@ -359,6 +359,15 @@ pub struct Violation {
     pub at: Time,
     /// The call to user code that is to blame.
     pub evaluation: Option<Evaluation>,
+    /// What was slower, and which requirement the election timeout misses. Usually empty.
+    pub reasons: Vec<Reason>,
+}
+
+/// A sentence that explains a verdict: a text key and its arguments.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Reason {
+    pub key: String,
+    pub args: crate::words::Args,
 }
 
 /// A compile error in user code. Ranges are byte offsets into the source.
@@ -372,6 +381,8 @@ pub struct CodeError {
     pub args: Vec<(String, String)>,
     /// A suggested fix: a range and its replacement text.
     pub fix: Option<((u32, u32), String)>,
+    /// Whether this is a lint. Such code gets no verdict, but a stored run that contains it still plays.
+    pub is_lint: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -12,7 +12,7 @@
 use model::ids::{EntryId, Index, Round, ServerId};
 use model::time::Span;
 
-use super::decisions::ElectionTimeout;
+use super::decisions::TimeoutRange;
 use super::effect::{Effect, Outbox};
 use super::event::TimerKind;
 use super::message::Body;
@@ -76,15 +76,10 @@ impl Node {
     }
 
     /// Restarts the election timer. The server has no randomness, so it passes a range and the
-    /// simulation picks the timeout. The range is found by evaluating the decision at eight values of
-    /// `random`. The two extremes would not be enough, because user code may compute something like
-    /// `random % 100`.
+    /// simulation picks the timeout.
     pub(super) fn restart_election_timer(&self, out: &mut Outbox) {
-        let shortest = self.config.election_timeout.ms() as i64;
-        let with = |sevenths| self.ask(ElectionTimeout { shortest, random: shortest * sevenths / 7 });
-        let mut timeouts = [0, 1, 2, 3, 4, 5, 6, 7].map(with);
-        timeouts.sort_unstable();
-        let [least, .., most] = timeouts.map(|ms| Span::from_ms(ms as u64));
+        let range = TimeoutRange::ask(&self.config.rules, self.config.election_timeout);
+        let [least, most] = [range.least, range.most].map(|ms| Span::from_ms(ms as u64));
         out.push(Effect::SetTimer { kind: TimerKind::Election, between: (least, most) });
     }
 

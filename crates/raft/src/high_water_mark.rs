@@ -98,7 +98,8 @@ impl Node {
 impl Node {
     /// The leader has told this follower its mark. Both logs agree at least up to `agree_upto`.
     pub(super) fn learn_mark(&mut self, leaders_mark: Index, agree_upto: Index, out: &mut Outbox) {
-        let me = Replica { last_index: self.log.last().index.0 as i64, same_upto: agree_upto.0 as i64 };
+        let (last_index, commit_index) = (self.log.last().index.0 as i64, self.mark.0 as i64);
+        let me = Replica { last_index, same_upto: agree_upto.0 as i64, commit_index };
         let mark = Index(self.ask(FollowerCommit(leaders_mark.0 as i64, me)) as u64);
         if mark > self.mark {
             out.note(Note::LearnsMark { leaders: leaders_mark, agree_upto });

@@ -12,11 +12,11 @@ const RUNS: u32 = 20_000;
 
 const HEAD: &str = "# Which bugs the search finds
 
-This table lists typical bugs in a server's [decision functions](language.md), and the result of searching for a failing run for each.
+This table lists typical bugs in a server's [decision functions](../language.md), and the result of searching for a failing run for each.
 The search is the same as `replay hunt --code`, with seed 1. The time includes shrinking the run to the number of steps in the last
 column. To regenerate this page, run `cargo run -p replay --example mistakes > docs/reports/written.md`.
 
-| function | the mistake | what breaks | runs | ms | steps |
+| function | bug | broken promise | runs | ms | steps |
 |---|---|---|---|---|---|
 ";
 
@@ -30,8 +30,8 @@ fn main() {
             let text = |key: &str| wrong.get(key).and_then(toml::Value::as_str);
             let (why, code) = (text("why").expect("why"), text("code").expect("code"));
             let result = search(code).unwrap_or_else(|| {
-                let reason = text("harmless").unwrap_or("Too rare for this search.");
-                format!("nothing. {reason} | {RUNS} | – | –")
+                let reason = text("harmless").unwrap_or("The violation is too rare for this search.");
+                format!("None. {reason} | {RUNS} | – | –")
             });
             println!("| `{name}` | {why} | {result} |");
         }

@@ -4,20 +4,24 @@
 //! With `--seeds`, it instead plays a batch of random runs and reports those that break a promise. It
 //! first prints the command line that reproduces the batch, and the results at the end.
 
-use std::fs;
+use std::fs::File;
+use std::io::Read;
 use std::ops::Range;
 
 use anyhow::{Context, Result, anyhow, bail, ensure};
 use clap::Args;
+use dsl::{Program, SOURCE_MAX};
 
-use model::frame::Evaluation;
+use model::decisions::SIGNATURES;
 use model::rules::{Rule, Rules, WRITTEN};
 use model::wire::Start;
-use simulation::hunt::{Batch, Blame, EVENTS, Hunt, Progress, Report, blame};
+use simulation::hunt::{
+    Batch, EVENTS, Hunt, Progress, Report, VERDICT_RUNS, explain, needs_only_verdict_runs,
+};
 use simulation::sim::Options;
 
+use crate::english_texts::english;
 use crate::progress::start_bar;
-use crate::report::decode_text;
 use crate::{Outcome, print, print_stderr};
 
 pub const EXAMPLES: &str = "\
@@ -86,42 +90,31 @@ enum Mode {
 }
 
 fn search(start: &Start) -> Result<Outcome> {
+    let is_short = needs_only_verdict_runs(&start.rules.iter().copied().collect());
+    let limit = if is_short { VERDICT_RUNS } else { RUNS_MAX };
     let mut hunt = Hunt::of(start);
-    let bar = start_bar(&format!("Searching up to {RUNS_MAX} runs for a broken promise"), RUNS_MAX.into());
-    while hunt.runs() < RUNS_MAX {
-        let progress = hunt.step();
+    let bar = start_bar(&format!("Searching up to {limit} runs for a broken promise"), limit.into());
+    let found = hunt.finish(limit, |hunt, progress| {
         bar.set_position(hunt.runs().into());
-        if let Progress::Done(found) = progress {
-            bar.finish_and_clear();
-            let (runs, count) = (hunt.runs(), found.plan.commands.len() - 1);
-            let link = found.link().unwrap_or_else(|| found.file());
-            let known = if hunt.is_known() { ", by a known run" } else { "" };
-            let (promise, changed_options) = (found.promise, changed_options(start, &found.plan.options));
-            let blamed = blame(&found).map(|blamed| describe_blame(&blamed)).unwrap_or_default();
-            let text = format!(
-                "{changed_options}{promise} after {runs} runs{known}; steps: {count}\n{blamed}replay {link}\n"
-            );
-            return print(&text, Outcome::Broken);
-        }
-        if progress != Progress::Searching {
+        if *progress != Progress::Searching {
             bar.set_message("shrinking a failing run");
         } else if bar.is_hidden() && hunt.runs().is_multiple_of(RUNS_PER_REPORT) {
             print_stderr(&format!("no harm in {} runs so far", hunt.runs()));
         }
-    }
+    });
     bar.finish_and_clear();
-    print(&format!("no harm in {RUNS_MAX} runs\n"), Outcome::Kept)
-}
-
-/// Describes the call to user code that caused the violation, with its inputs and the correct result.
-fn describe_blame(blamed: &Blame) -> String {
-    let Blame { evaluation, correct_answer: right } = blamed;
-    let inputs: Vec<String> =
-        evaluation.arguments.iter().map(|(name, value)| format!("{name} = {value}")).collect();
-    let (name, answer, inputs) =
-        (evaluation.decision.signature().name, evaluation.return_value(), inputs.join(", "));
-    let Evaluation { at, server, .. } = evaluation;
-    format!("at {at}, {name} of {server} answered {answer} instead of {right}, with {inputs}\n")
+    let Some(found) = found else { return print(&format!("no harm in {limit} runs\n"), Outcome::Kept) };
+    let (runs, count) = (hunt.runs(), found.plan.commands.len() - 1);
+    let link = found.link().unwrap_or_else(|| found.file());
+    let known = if hunt.is_known() { ", by a known run" } else { "" };
+    let (promise, changed_options) = (found.promise, changed_options(start, &found.plan.options));
+    let words = english()?;
+    let reasons = if found.plan.rules.written.is_some() { explain(&found) } else { Vec::new() };
+    let reasons: String = reasons.iter().map(|reason| words.fill(&reason.key, &reason.args) + "\n").collect();
+    let text = format!(
+        "{changed_options}{promise} after {runs} runs{known}; steps: {count}\n{reasons}replay {link}\n"
+    );
+    print(&text, Outcome::Broken)
 }
 
 /// Lists the options in which the found run differs from those requested.
@@ -192,19 +185,26 @@ fn number_of_events(text: &str) -> Result<u64> {
 fn rule(text: &str) -> Result<Rule> {
     // Links and reports write `dedupe:off`, so accept a colon too.
     let (pattern, value) = text.split_once(['=', ':']).context("expected a rule such as quorum=one")?;
+    if pattern == WRITTEN && !value.is_empty() {
+        return compile(WRITTEN, value);
+    }
     Rule::read_from(pattern, value).map_err(anyhow::Error::msg)
 }
 
 /// Reads user code from a file. The language is described in `docs/language.md`.
 fn code(file: &str) -> Result<Rule> {
-    let text = decode_text(&fs::read(file).with_context(|| file.to_string())?);
-    match Rule::read_from(WRITTEN, &text) {
-        Ok(Rule::Written(None)) => {
-            bail!("{file} is empty; docs/language.md shows what could be in it")
-        }
-        Ok(code) => Ok(code),
-        Err(why) => bail!("{file}:{why}"),
-    }
+    // Read only enough to exceed the limit in any encoding.
+    let mut bytes = Vec::new();
+    let read = File::open(file).and_then(|file| file.take(4 * SOURCE_MAX as u64).read_to_end(&mut bytes));
+    read.with_context(|| file.to_string())?;
+    compile(file, &model::text_file::decode(&bytes))
+}
+
+/// Unlike the code of a link, code that gets a verdict must also be free of lints.
+fn compile(file: &str, text: &str) -> Result<Rule> {
+    let text = text.trim_end();
+    let program = Program::compile(text, &SIGNATURES).map_err(|error| anyhow!(error.render(file, text)))?;
+    Ok(Rule::Written(Some(program)))
 }
 
 /// Parses a simulation option such as `sync-ms=200`.

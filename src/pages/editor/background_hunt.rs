@@ -37,6 +37,11 @@ impl BackgroundHunt {
         self.client.with_value(|client| client.begin(start, HUNT_BUDGET));
     }
 
+    pub fn cancel(&self) {
+        self.subject.set(None);
+        self.client.with_value(|client| client.reset());
+    }
+
     /// The total number of runs passed by this task, or by all functions together if `asked` is `None`.
     /// Returns `None` if the hunt is testing something else.
     pub fn runs_passed(&self, asked: Option<&'static Task>) -> Option<u32> {

@@ -7,9 +7,9 @@ use std::time::Duration;
 use leptos::leptos_dom::helpers::TimeoutHandle;
 use leptos::prelude::*;
 
-use super::EditorState;
 use super::code_input::{CodeInput, body_range};
-use super::text::question_text;
+use super::text::{question_text, with_code};
+use super::{EditorState, Outcome};
 use crate::widgets::Icon;
 use model::decisions::{Decision, ParameterType, Type};
 use model::frame::Evaluation;
@@ -45,6 +45,15 @@ pub fn CodePanel(editor: EditorState, evaluation: Memo<Option<Evaluation>>) -> i
             Some(store.fill("write.thinks", &args(arguments)))
         })
     };
+    let reasons = move || match editor.outcome.get() {
+        Outcome::Violated(violation) if editor.code_error.with(Option::is_none) => violation
+            .reasons
+            .iter()
+            .map(|reason| store.fill(&reason.key, &reason.args))
+            .collect::<Vec<_>>()
+            .join(" "),
+        _ => String::new(),
+    };
     let head = move || {
         let head = editor.task.get().decision.signature().header();
         head.trim_start_matches("fn ").to_string()
@@ -62,6 +71,7 @@ pub fn CodePanel(editor: EditorState, evaluation: Memo<Option<Evaluation>>) -> i
                 <p class="head" translate="no">{head}</p>
                 <CodeInput editor evaluation/>
                 <ErrorMessage editor/>
+                <p class="reasons" aria-live="polite" prop:textContent=reasons></p>
             </div>
             // The first task needs no variable list, because its code already uses every variable.
             <Show when=move || { editor.task.get().decision != Decision::IsMajority }>
@@ -132,7 +142,7 @@ fn ErrorMessage(editor: EditorState) -> impl IntoView {
             };
             view! { <button type="button" class="gold" translate="no" on:click=apply_fix>{fix_label}</button> }
         });
-        Some(view! { <span>{before}</span>{button}<span>{after}</span> })
+        Some(view! { {with_code(&before)}{button}{with_code(&after)} })
     };
     view! { <p class="puzzled" aria-live="polite">{sentence}</p> }
 }

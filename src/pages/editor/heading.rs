@@ -53,6 +53,7 @@ pub fn Heading(editor: EditorState) -> impl IntoView {
         Outcome::AllPassed => text(if editor.is_homework() { "write.homework-done" } else { "write.mine" }),
     });
     let below = move || match editor.outcome.get() {
+        _ if editor.code_error.get().is_some_and(|error| editor.plays_despite(&error)) => ().into_any(),
         _ if editor.code_error.with(Option::is_some) => {
             view! { <p class="goal">{text("write.waiting")}</p> }.into_any()
         }

@@ -147,6 +147,8 @@ impl EditorState {
         let Some(decision) = imported.keys().next().copied() else {
             return self.store.notice.set(Some(self.store.text("share.no-file")));
         };
+        // A counterexample to the replaced code would be opened with the imported code.
+        self.background_hunt.cancel();
         self.progress.import(imported);
         self.store.notice.set(Some(self.store.text("write.opened")));
         self.open_task(Task::of(decision), None);
@@ -268,7 +270,11 @@ impl EditorState {
             let violation = match result {
                 Ok(violation) => violation,
                 Err(code_error) => {
-                    handle.pause();
+                    if editor.plays_despite(&code_error) {
+                        handle.play()
+                    } else {
+                        handle.pause()
+                    }
                     return editor.code_error.set(Some(code_error));
                 }
             };
@@ -287,6 +293,13 @@ impl EditorState {
                 None => Outcome::Running,
             });
         });
+    }
+
+    /// Whether the run keeps playing with this error. Imported code with a lint does, until it is edited.
+    pub fn plays_despite(&self, code_error: &CodeError) -> bool {
+        code_error.is_lint
+            && self.progress.is_imported.get_untracked()
+            && !untrack(|| self.history.can_undo())
     }
 
     /// Starts a hunt for a counterexample, provided that the code compiles.
@@ -356,7 +369,8 @@ impl EditorState {
         Effect::new(move |_| {
             let Some((promise, now)) = worst.get().flatten() else { return };
             if matches!(editor.outcome.get_untracked(), Outcome::Running | Outcome::Fixed) {
-                let violation = Violation { promise, at: now + promise.display_delay(), evaluation: None };
+                let at = now + promise.display_delay();
+                let violation = Violation { promise, at, evaluation: None, reasons: Vec::new() };
                 editor.outcome.set(Outcome::Violated(violation));
             }
         });

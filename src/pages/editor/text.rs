@@ -1,4 +1,4 @@
-//! Text helpers for the editor's heading and code panel: bold markup in translations, and the question
+//! Text helpers for the editor's heading and code panel: bold and code markup in translations, and the question
 //! that a decision function answers.
 
 use leptos::prelude::*;
@@ -19,6 +19,15 @@ pub fn with_bold(text: &str) -> impl IntoView + use<> {
         }
     };
     text.split('*').enumerate().map(part).collect_view()
+}
+
+/// Renders a text in which the parts between backticks are code.
+pub fn with_code(text: &str) -> impl IntoView + use<> {
+    let part = |(nth, part): (usize, &str)| match (nth % 2, part.to_string()) {
+        (1, part) => view! { <code translate="no">{part}</code> }.into_any(),
+        (_, part) => view! { <span>{part}</span> }.into_any(),
+    };
+    text.split('`').enumerate().map(part).collect_view()
 }
 
 /// The question that the server is deciding, filled in with the evaluation's inputs. Without an

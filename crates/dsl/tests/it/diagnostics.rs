@@ -1,172 +1,213 @@
 //! Checks the message and position of diagnostics, and that applying a suggested fix yields code that
 //! compiles.
 
-use dsl::Program;
+use dsl::{Argument, Program};
 
 use crate::signatures::{SIGNATURES, wrap_body};
 
 /// Marks a case that has no suggested fix.
 const NONE: &str = "";
 
-/// Each case is a function name, an invalid body, the expected message, and the body after applying the
-/// fix.
+/// Each case is a function name, an invalid body, the start of the expected message, and the body after
+/// applying the fix.
 const BODIES: &[(&str, &str, &str, &str)] = &[
     // Names
-    ("is_majority", "count > servrs / 2", "servrs? You mean servers?", "count > servers / 2"),
-    ("grants_vote", "candidate.lastTerm > 3", "lastTerm? You mean last_term?", "candidate.last_term > 3"),
-    ("grants_vote", "candidate.last_trem > 3", "last_trem? You mean last_term?", "candidate.last_term > 3"),
-    ("grants_vote", "me.voted == 0", "voted? You mean voted_for?", "me.voted_for == 0"),
-    ("grants_vote", "voted_for == 0", "voted_for? You mean me.voted_for?", "me.voted_for == 0"),
-    ("grants_vote", "me.money == 0", "money? I only know voted_for, last_term, last_index.", NONE),
-    ("grants_vote", "me.voted_for == candidate", "candidate’s what? I know id, last_term, last_index.", NONE),
-    ("confirmed", "log.", "log’s what? I know last_index, synced_index.", NONE),
-    ("on_message", r#""jion""#, r#"jion? You mean "join"?"#, r#""join""#),
-    ("on_message", "join", r#"join? You mean "join"?"#, r#""join""#),
-    ("committed", "copies.sortd()[0]", "sortd? You mean sorted?", "copies.sorted()[0]"),
-    ("committed", "mim(1, 2)", "mim? You mean min?", "min(1, 2)"),
-    ("may_buy", "price < customer", "customer? You mean customer.money?", "price < customer.money"),
+    (
+        "is_majority",
+        "count > servrs / 2",
+        "Unknown name `servrs`. Did you mean `servers`?",
+        "count > servers / 2",
+    ),
+    ("grants_vote", "me.last_trem > 3", "Unknown name `last_trem`. Did", "me.last_term > 3"),
+    ("grants_vote", "me.voted == 0", "Unknown name `voted`. Did", "me.voted_for == 0"),
+    ("grants_vote", "votedFor == 0", "Unknown name `votedFor`. Did", "me.voted_for == 0"),
+    (
+        "grants_vote",
+        "me.last == 0",
+        "Unknown name `last`. Available: voted_for, last_term, last_index.",
+        NONE,
+    ),
+    ("grants_vote", "me.voted_for == candidate", "`candidate` is a record. Choose a field: id,", NONE),
+    ("confirmed", "log.", "`log` is a record.", NONE),
+    ("on_message", r#""jion""#, "Unknown name `jion`. Did", r#""join""#),
+    ("on_message", "JOIN", "Unknown name `JOIN`. Did", r#""join""#),
+    ("committed", "copies.sortd()[0]", "Unknown name `sortd`. Did", "copies.sorted()[0]"),
+    ("committed", "mim(1, 2)", "Unknown name `mim`. Did", "min(1, 2)"),
+    ("committed", "mix(1, 2)", "Unknown function `mix`. Available: min, max,", NONE),
+    ("committed", "copies.find(1)", "Unknown function `find`", NONE),
+    ("committed", "copies[mid]", "Unknown name `mid`. Available: copies.", NONE),
+    ("committed", "Maths.min(1, 2)", "Unknown name `Maths`. Available: copies.", NONE),
+    ("committed", "max(copies)", "Wrong number of arguments. Write `max(a, b)`.", NONE),
+    ("committed", "min(1, 2, 3)", "Wrong number of arguments.", NONE),
+    ("may_buy", "price < customer", "Unknown name `customer`. Did", "price < customer.money"),
     // Brackets
-    ("committed", "min(copies[0], copies[1]", "This ( never closes. Here: )", "min(copies[0], copies[1])"),
-    ("committed", "copies[0", "This [ never closes. Here: ]", "copies[0]"),
+    ("committed", "min(copies[0], copies[1]", "This `(` is never closed.", "min(copies[0], copies[1])"),
+    ("committed", "copies[0", "This `[` is never closed.", "copies[0]"),
+    ("committed", "copies[(copies.len() - 1 / 2]", "This `(` is never closed.", NONE),
+    ("committed", "copies.len() - 1) / 2", "This `)` has no opening bracket.", NONE),
     (
         "is_majority",
         "if (count > 1 { return true; } false",
-        "This ( never closes. Here: )",
+        "This `(`",
         "if (count > 1) { return true; } false",
     ),
+    ("is_majority", "count > 1)", "This `)` has no opening bracket.", "count > 1"),
+    ("on_message", r#""join"#, r#"This `"` is never closed."#, r#""join""#),
+    ("committed", "min(copies[0] copies[1])", "Expected `,` here.", "min(copies[0], copies[1])"),
+    // Operators
     (
         "is_majority",
-        "if count > 1) { return true; } false",
-        "One ) too many. Take it out",
-        "if count > 1 { return true; } false",
+        "if count = 1 { true } else { false }",
+        "`=` defines",
+        "if count == 1 { true } else { false }",
     ),
-    ("is_majority", "count > 1)", "One ) too many. Take it out", "count > 1"),
-    ("on_message", r#""join"#, r#"This " never closes. Here: ""#, r#""join""#),
-    ("committed", "min copies[0], copies[1])", "Missing here: (", "min( copies[0], copies[1])"),
-    ("committed", "min(copies[0] copies[1])", "Missing here: ,", "min(copies[0], copies[1])"),
-    // Comparisons
-    (
-        "is_majority",
-        "if count = servers { true } else { false }",
-        "= gives a name. To compare: ==",
-        "if count == servers { true } else { false }",
-    ),
-    ("is_majority", "count = servers", "= gives a name. To compare: ==", "count == servers"),
-    (
-        "is_majority",
-        "1 < count < servers",
-        "One question at a time: && count",
-        "1 < count && count < servers",
-    ),
-    ("is_majority", "(count > 1 & servers > 1)", "&? You mean &&?", "(count > 1 && servers > 1)"),
-    ("is_majority", "count > 1 | servers > 1", "|? You mean ||?", "count > 1 || servers > 1"),
+    ("is_majority", "count = servers", "`=` defines a variable. To compare, write `==`", "count == servers"),
+    ("is_majority", "count is not servers", "There is no `is not` operator.", "count != servers"),
+    ("is_majority", "(count > 1 & servers > 1)", "There is no `&` operator.", "(count > 1 && servers > 1)"),
+    ("is_majority", "count > 1 | servers > 1", "There is no `|` operator.", "count > 1 || servers > 1"),
+    ("is_majority", "count == servers & 1", "There is no `&` operator. Use", NONE),
     // Statements
-    (
-        "is_majority",
-        "half = servers / 2; count > half",
-        "half is new? Then say let",
-        "let half = servers / 2; count > half",
-    ),
-    ("is_majority", "let x = 0; x = 1; x > 0", "x stays what it is. Give the new value a new name.", NONE),
-    ("is_majority", "let x = 0; x += 1; x > 0", "x stays what it is. Give the new value a new name.", NONE),
-    ("is_majority", "let x 0; x > 0", "Missing here: =", "let x = 0; x > 0"),
-    (
-        "is_majority",
-        "count > 1; servers > 1",
-        "Nobody hears this. You mean return?",
-        "return count > 1; servers > 1",
-    ),
-    ("is_majority", "while count > 0 { }", "while? I think everything through just once.", NONE),
-    ("is_majority", "for (;;) { }", "for? I think everything through just once.", NONE),
-    ("is_majority", "count servers", "Something is missing here.", NONE),
-    ("is_majority", "count >", "Something is missing here.", NONE),
-    ("is_majority", "else { true }", "else? Not here.", NONE),
-    ("is_majority", "count > 1 : 2", ":? Not here.", NONE),
-    ("is_majority", "if count > 1: return true", ":? Not here.", NONE),
-    ("is_majority", "count > 1 @", "@? Not here.", NONE),
+    ("is_majority", "let x = 0; if true { x = 1; } x > 0", "`x` cannot be changed here.", NONE),
+    ("is_majority", "let x = 0; x += 1; x > 0", "`x` cannot be changed here.", NONE),
+    ("is_majority", "if true { let x = 1; } x > 0", "`x` exists only inside its branch.", NONE),
+    ("is_majority", "let x; x > 0", "`x` needs a value.", NONE),
+    ("is_majority", "count > 1\nservers > 1", "This value is never used.", NONE),
+    ("is_majority", "while count > 0 { }", "There are no loops, so `while`", NONE),
+    ("is_majority", "switch (count) { }", "`switch` is not supported.", NONE),
+    ("is_majority", "count servers", "Unexpected `servers`.", NONE),
+    ("is_majority", "count >", "Expected a value here.", NONE),
+    ("is_majority", "else { true }", "Unexpected `else`.", NONE),
+    ("is_majority", "count > 1 @", "Unexpected `@`.", NONE),
+    ("is_majority", "\nif count > 1:\nreturn true", "Expected an indented line", NONE),
+    // Constructs of other languages
+    ("grants_vote", "me.voted_for is None", "There is no null value. Nobody is 0", "me.voted_for == 0"),
+    ("grants_vote", "me.voted_for !== null", "There is no null value. Nobody is 0", "me.voted_for != 0"),
+    ("grants_vote", "me.voted_for.is_none()", "There is no null value. Nobody is 0", NONE),
+    ("grants_vote", "me.last_term == nil", "There is no null value.", NONE),
+    ("fits", "me.term_there == nil", "There is no null value. If there is no entry", "me.term_there == -1"),
+    ("grants_vote", "me.voted_for in [0, candidate.id]", "There are no list literals.", NONE),
+    ("grants_vote", "me.voted_for in (0, candidate.id)", "There are no list literals.", NONE),
+    ("is_majority", "(count, 1) >= (servers, 2)", "There are no tuples.", NONE),
+    ("committed", "copies.sorted()[::-1][2]", "Lists can only be sorted in ascending order.", NONE),
+    ("committed", "copies.sort((a, b) => b - a)[2]", "Lists can only be sorted", NONE),
+    ("committed", "copies.sort(reverse=True); copies[2]", "Lists can only be sorted", NONE),
+    ("committed", "copies[1:][0]", "There are no slices.", NONE),
+    ("committed", "copies.sort(); copies[2]", "A list cannot", "let copies = copies.sorted(); copies[2]"),
+    ("committed", "copies[copies.len() // 2]\n", "`//` begins a comment.", "copies[copies.len() / 2]\n"),
     // Types
-    ("is_majority", "count", "Yes or no? This is a number.", NONE),
-    ("is_majority", "!count", "Yes or no? This is a number.", NONE),
-    ("is_majority", r#""yes""#, "Yes or no? This is neither.", NONE),
-    ("committed", "copies[0] > 1", "How many? This is no number.", NONE),
-    ("committed", "copies", "How many? This is no number.", NONE),
-    ("committed", "copies[0].len()", "This is no list.", NONE),
-    ("on_message", "message.term > me.term", "obey, join, refuse? This is none of them.", NONE),
-    ("is_majority", "if count > 1 { return true; }", "And then? I have no answer yet.", NONE),
-    ("is_majority", "", "And then? I have no answer yet.", NONE),
-    ("is_majority", "return", "Something is missing here.", NONE),
+    ("is_majority", "!count", "Expected `true` or `false`, but this is a number.", NONE),
+    ("is_majority", r#""yes""#, "Expected `true` or `false` here.", NONE),
+    ("committed", "copies", "Expected a number here.", NONE),
+    ("committed", "copies[0].len()", "Expected a list here.", NONE),
+    ("on_message", "true", "Expected one of these words in quotation marks: obey, join, refuse.", NONE),
+    ("is_majority", "if count > 1 { return true; }", "The function can end without a result.", NONE),
+    ("is_majority", "", "The function can end without a result.", NONE),
+    ("is_majority", "return", "Expected a value here.", NONE),
     // Numbers and non-ASCII characters
-    ("is_majority", "count > servers * 0.5", "I only count in whole numbers.", NONE),
-    ("is_majority", "count > 99999999999999999999", "I can’t count that far.", NONE),
-    ("is_majority", "ㄱㄷ셔구 count", "ㄱㄷ셔구? I only read English letters.", NONE),
+    ("is_majority", "count > servers * 0.5", "There are no fractions", NONE),
+    ("is_majority", "count > Math.ceil(servers / 2 + 1)", "There are no fractions", NONE),
+    ("is_majority", "count > 99999999999999999999", "This number is too large.", NONE),
+    ("is_majority", "ㄱㄷ셔구 count", "Unexpected `ㄱㄷ셔구`. Outside comments", NONE),
 ];
 
-/// Cases with complete sources: the invalid source, the expected message, and the source after applying
-/// the fix.
+/// Cases with complete sources: the invalid source, the start of the expected message, and the source
+/// after applying the fix.
 const SOURCES: &[(&str, &str, &str)] = &[
-    ("fn is_majority(count servers) { true }", "Missing here: ,", "fn is_majority(count, servers) { true }"),
+    ("fn confirmed() { 1 }", "Wrong number of parameters. Write `(log)`", "fn confirmed(log) { 1 }"),
+    ("fn confirmed(log { 1 }", "This `(` is never closed.", "fn confirmed(log) { 1 }"),
+    ("fn confirmed(log) { 1", "This `{` is never closed.", "fn confirmed(log) { 1}"),
+    ("fn confirmed(log) { 1 }}", "This `}` has no opening bracket.", "fn confirmed(log) { 1 }"),
+    ("fn confirmed(log) { return 1; } 2 }", "The function ends here", NONE),
     (
-        "fn is_majority(count) { true }",
-        "This is what I know: (count, servers)",
-        "fn is_majority(count, servers) { true }",
+        "fn follower_commit(me, n) { me.same_upto }",
+        "`leader_commit` comes first.",
+        "fn follower_commit(n, me) { me.same_upto }",
     ),
-    (
-        "fn is_majority(count, servers { true }",
-        "This ( never closes. Here: )",
-        "fn is_majority(count, servers) { true }",
-    ),
-    (
-        "fn is_majority(count, servers) { true",
-        "This { never closes. Here: }",
-        "fn is_majority(count, servers) { true}",
-    ),
-    (
-        "fn is_majority(count, servers) { true }}",
-        "One } too many. Take it out",
-        "fn is_majority(count, servers) { true }",
-    ),
-    (
-        "fn is_majority(count, servers) { let a = 1; return a > 1; } count > 1 }",
-        "One } too many. Take it out",
-        "fn is_majority(count, servers) { let a = 1; return a > 1;  count > 1 }",
-    ),
-    ("fn is_majority(count, servers) true }", "Missing here: {", "fn is_majority(count, servers) { true }"),
-    ("is_majority(count, servers) { true }", "Missing here: fn", "fn is_majority(count, servers) { true }"),
-    (
-        "fn isMajority(count, servers) { true }",
-        "isMajority? You mean is_majority?",
-        "fn is_majority(count, servers) { true }",
-    ),
-    ("fn confirmed(log) { 1 } fn confirmed(log) { 2 }", "confirmed is here twice. Which one counts?", NONE),
+    ("fn confirmed(log) 1 }", "Expected `{` here.", "fn confirmed(log) { 1 }"),
+    ("const NOBODY = 0; fn confirmed(log) { 1 }", "`const` is outside any function.", NONE),
+    ("fn confirm(log) { 1 }", "Unknown name `confirm`. Did you mean `confirmed`?", "fn confirmed(log) { 1 }"),
+    ("fn confirmed(log) { 1 } fn confirmed(log) { 2 }", "`confirmed` is defined twice.", NONE),
 ];
 
-/// Compiles the source, and returns the error message and the source with the suggested fix applied.
-fn diagnosis(source: &str) -> (String, String) {
-    let Err(diagnostic) = Program::compile(source, &SIGNATURES) else { return Default::default() };
-    let message = diagnostic.to_string().split_once(": ").map(|(_, message)| message.to_string());
-    (message.unwrap_or_default(), diagnostic.fix.map(|fix| fix.apply(source)).unwrap_or_default())
-}
+/// Code that earlier releases accepted, and that stored runs may therefore contain. Each case is the
+/// source, the start of the message, the source after the fix, and the result for the arguments 3, 5, 7
+/// and so on.
+const LINTS: &[(&str, &str, &str, Option<i64>)] = &[
+    ("// nothing yet", "There is no function here.", NONE, None),
+    ("fn is_majority(a, b) { a > b // 2\n}", "`//` begins", "fn is_majority(a, b) { a > b / 2\n}", Some(0)),
+    (
+        "fn confirmed(log) { let two = 2; 8 //two + 1 # half\n}",
+        "`//` begins",
+        "fn confirmed(log) { let two = 2; 8 /two + 1 # half\n}",
+        Some(8),
+    ),
+    (
+        "fn grants_vote(c, me) { me.voted_for != -1 }",
+        "`voted_for` is never -1. Nobody is 0.",
+        "fn grants_vote(c, me) { me.voted_for != 0 }",
+        Some(1),
+    ),
+    ("fn grants_vote(c, me) { me.voted_for < 0 }", "`voted_for` is never -1.", NONE, Some(0)),
+    ("fn confirmed(log) { let a = 1; if true { let a = 2; } a }", "This `a` is never used", NONE, Some(1)),
+    ("fn confirmed(log) { var a = 1; if (false) var a = 2; a }", "This `a` is never used", NONE, Some(0)),
+    (
+        "fn committed(all) { all.sorted()[-(all.len() / 2 + 1)] }",
+        "A list has no index below 0.",
+        NONE,
+        Some(0),
+    ),
+    ("fn committed(all) { all[all.len() / 2 - all.len()] }", "A list has no index below 0.", NONE, Some(0)),
+    (
+        "fn is_majority(servers, count) { count > servers }",
+        "`count` comes first.",
+        "fn is_majority(count, servers) { count > servers }",
+        Some(1),
+    ),
+    ("fn is_majority(a, b) { a as f64 > b / 2 }", "There are no fractions", NONE, Some(1)),
+];
 
 #[test]
 fn each_error_has_the_expected_message_and_fix() {
-    let bodies = BODIES.iter().map(|(name, body, expected_message, fixed)| {
-        let fixed = if *fixed == NONE { NONE.to_string() } else { wrap_body(name, fixed) };
-        (wrap_body(name, body), *expected_message, fixed)
+    let bodies = BODIES.iter().map(|(name, body, message, fixed)| {
+        (wrap_body(name, body), *message, (*fixed != NONE).then(|| wrap_body(name, fixed)))
     });
-    let texts = SOURCES
-        .iter()
-        .map(|(text, expected_message, fixed)| (text.to_string(), *expected_message, fixed.to_string()));
+    let lints = LINTS.iter().map(|(source, message, fixed, _)| (*source, *message, *fixed));
+    let sources = SOURCES.iter().copied().chain(lints);
+    let sources = sources.map(|(source, message, fixed)| {
+        (source.to_string(), message, (fixed != NONE).then(|| fixed.to_string()))
+    });
     let mut wrong = String::new();
-    for (source, expected_message, fixed) in bodies.chain(texts) {
-        let diagnosis = diagnosis(&source);
-        if diagnosis != (expected_message.to_string(), fixed.clone()) {
-            wrong += &format!("{source}\n  {}\n  {}\n", diagnosis.0, diagnosis.1);
-        }
-        if let Err(diagnostic) = Program::compile(&fixed, &SIGNATURES) {
-            wrong += &format!("{fixed}\n  {diagnostic}\n");
+    for (source, message, expected_fix) in bodies.chain(sources) {
+        let diagnostic = Program::compile(&source, &SIGNATURES).expect_err(&source);
+        let fixed = diagnostic.fix.as_ref().map(|fix| fix.apply(&source));
+        let compiles = fixed.iter().all(|fixed| Program::compile(fixed, &SIGNATURES).is_ok());
+        if !diagnostic.message().starts_with(message) || fixed != expected_fix || !compiles {
+            wrong += &format!("{source}\n  {diagnostic}\n  {fixed:?}\n");
         }
     }
     assert!(wrong.is_empty(), "\n{wrong}");
+}
+
+#[test]
+fn stored_code_with_a_lint_runs_as_before() {
+    for (source, .., result) in LINTS {
+        let program = Program::load(source, &SIGNATURES).expect(source);
+        let arguments = [3, 5, 7, 9, 11, 13].map(Argument::Number);
+        assert_eq!((0..SIGNATURES.len()).find_map(|nth| program.call(nth, &arguments)), *result, "{source}");
+    }
+}
+
+#[test]
+fn the_terminal_format_shows_the_source_line_and_the_fix() {
+    let source = "// old Mac\rfn committed(copies) {\r\t/* 정렬 \u{1b} */ copeis[0]\r}";
+    let expected = "\
+error: Unknown name `copeis`. Did you mean `copies`?
+ --> my.txt:3:13
+  |
+3 |     /* 정렬 \u{fffd} */ copeis[0]
+  |                  ^^^^^^
+  = help: /* 정렬 \u{fffd} */ copies[0]";
+    assert_eq!(Program::compile(source, &SIGNATURES).expect_err("a typo").render("my.txt", source), expected);
 }
 
 #[test]

@@ -27,6 +27,8 @@ const FOREIGN_BODIES: &[(&str, &str, &str)] = &[
     ("is_majority", "not count == servers # a comment\n", "count != servers"),
     ("is_majority", "if count > 3 { True } elif count > 2 { False } else { True }", "count != 3"),
     ("committed", "len(copies)", "copies.len()"),
+    ("is_majority", "1 < count < servers", "1 < count && count < servers"),
+    ("is_majority", "half = servers / 2\ncount > half", "count > servers / 2"),
     // C
     ("is_majority", "count => servers", "count >= servers"),
     // Rust
@@ -53,6 +55,8 @@ const FOREIGN_FUNCTIONS: &[&str] = &[
     "function is_majority(count, servers) { return count > servers; }",
     "function is_majority(count: number, servers: number): boolean { return count > servers; }",
     "def is_majority(count, servers) { return count > servers }",
+    "Fn is_majority(votes, count) {\rReturn Votes > count // 3 of 5\r}",
+    "def is_majority(count, servers):\n  return -(-count // 1) > servers and -1 // 2 == -1",
     "/* Is that enough? */ fn is_majority(yes, all,) { yes > all }",
 ];
 

@@ -2,6 +2,7 @@
 //! fuzzing.
 
 mod decisions;
+mod definitions;
 mod diagnostics;
 mod foreign_syntax;
 mod fuzz;
@@ -9,3 +10,4 @@ mod rng;
 mod rust_reference;
 mod signatures;
 mod values;
+mod variants;

@@ -180,7 +180,7 @@ twins! {
         { me.last_index == previous.index }
         { me.term_there == previous.term || me.term_there == -1 }
     }
-    follower_commit(leader_commit: number, me: { last_index: number, same_upto: number }) {
+    follower_commit(leader_commit: number, me: { last_index: number, same_upto: number, commit_index: number }) {
         { min(leader_commit, me.same_upto) }
         { leader_commit }
         { min(leader_commit, me.last_index) }

@@ -8,7 +8,7 @@ use dsl::{Argument, Program};
 use crate::signatures::{SIGNATURES, nth, wrap_body};
 
 fn program(name: &str, body: &str) -> Program {
-    Program::compile(&wrap_body(name, body), &SIGNATURES)
+    Program::load(&wrap_body(name, body), &SIGNATURES)
         .unwrap_or_else(|diagnostic| panic!("{body}\n{diagnostic}"))
 }
 

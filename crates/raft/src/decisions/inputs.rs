@@ -63,6 +63,8 @@ pub struct Replica {
     pub last_index: i64,
     /// The last index up to which this log is known to match the leader's.
     pub same_upto: i64,
+    /// The follower's own commit index. It never decreases, so a lower result has no effect.
+    pub commit_index: i64,
 }
 
 pub struct Log {

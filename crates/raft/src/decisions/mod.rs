@@ -26,6 +26,7 @@
 
 mod call_trace;
 pub mod inputs;
+mod timeout_range;
 mod user_code;
 
 use std::cmp::min;
@@ -39,6 +40,7 @@ use inputs::*;
 use user_code::UserDefined;
 
 pub use call_trace::{TracedCall, trace_calls, without_tracing};
+pub use timeout_range::{TimeoutFlaw, TimeoutRange};
 
 pub trait Question: UserDefined {
     /// The built-in result under these rules. It differs from the correct one only under a wrong rule.
@@ -261,10 +263,11 @@ pub struct FollowerCommit(pub i64, pub Replica);
 impl Question for FollowerCommit {
     fn answer(&self, rules: &Rules) -> i64 {
         let FollowerCommit(leader_commit, me) = self;
-        match rules.mark {
+        let index = match rules.mark {
             Mark::Blind => min(*leader_commit, me.last_index),
             _ => follower_commit(*leader_commit, me),
-        }
+        };
+        index.max(me.commit_index)
     }
 }
 

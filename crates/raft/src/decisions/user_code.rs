@@ -15,7 +15,7 @@ use super::*;
 
 /// The longest election timeout that user code can choose, in milliseconds. In a run, this is
 /// effectively forever.
-const TIMEOUT_MAX: i64 = 60_000;
+pub const TIMEOUT_MAX: i64 = 60_000;
 
 pub trait UserDefined {
     type Answer: PartialEq + Debug;
@@ -129,8 +129,8 @@ impl UserDefined for FollowerCommit {
 
     fn run_user_code(&self, code: Program) -> Option<i64> {
         let FollowerCommit(leader_commit, me) = self;
-        let answer = number(code, Decision::FollowerCommit, [*leader_commit, me.last_index, me.same_upto])?;
-        Some(answer.clamp(0, me.last_index))
+        let arguments = [*leader_commit, me.last_index, me.same_upto, me.commit_index];
+        Some(number(code, Decision::FollowerCommit, arguments)?.clamp(0, me.last_index).max(me.commit_index))
     }
 }
 

@@ -2,7 +2,7 @@
 //! starts with plausible but wrong code and offers snippets to fix it. This module also converts between
 //! function bodies and a source file. The tasks' texts are in `words/*/write.toml`.
 
-use model::decisions::Decision;
+use model::decisions::{Decision, SIGNATURES, find_definitions};
 use model::lesson::LessonId;
 use model::promise::PromiseId;
 
@@ -94,44 +94,17 @@ pub fn source_file(functions: &[(&Task, String)]) -> String {
     functions.iter().map(function).collect::<Vec<_>>().join("\n")
 }
 
-/// Extracts the body of each decision function from a saved or shared source file.
+/// Extracts the body of each decision function from a saved or shared source file. A file may rename the
+/// parameters, but the editor always shows the standard signature, so the bodies use the standard names.
 pub fn bodies(text: &str) -> Vec<(Decision, String)> {
+    let definitions = find_definitions(text, &SIGNATURES);
     let body = |decision: Decision| {
-        let split_at_function = |name: &str| text.split_once(&format!("fn {name}"));
-        let (_, after) = split_at_function(decision.signature().name)?;
-        let (head, after) = after.split_once('{')?;
-        let mut depth = 1;
-        let end = after.find(|character| {
-            depth += i32::from(character == '{') - i32::from(character == '}');
-            depth == 0
-        })?;
-        let body = without_indent(after[..end].trim_matches('\n').trim_end());
-        Some((decision, with_standard_names(&body, head, decision)))
+        let definition = definitions.iter().find(|found| found.signature == Some(decision as usize))?;
+        let body =
+            definition.standard_body(text, decision.signature()).replace("\r\n", "\n").replace('\r', "\n");
+        Some((decision, without_indent(body.trim_matches('\n').trim_end())))
     };
     Decision::ALL.into_iter().filter_map(body).collect()
-}
-
-/// Renames the parameters in a body to their standard names. A file may use any names, but the editor
-/// always shows the standard signature.
-fn with_standard_names(body: &str, head: &str, decision: Decision) -> String {
-    let theirs = head.trim().trim_start_matches('(').split([',', ')']);
-    let theirs = theirs.map(|name| name.split(':').next().unwrap_or_default().trim());
-    let names: Vec<(&str, &str)> =
-        theirs.zip(decision.signature().parameters).map(|(theirs, ours)| (theirs, ours.0)).collect();
-    let is_identifier_char = |character: char| character.is_alphanumeric() || character == '_';
-    let (mut renamed, mut rest) = (String::new(), body);
-    while let Some(character) = rest.chars().next() {
-        let is_inside = renamed.ends_with(['.', '"']) || renamed.ends_with(is_identifier_char);
-        let length = match rest.find(|character| !is_identifier_char(character)) {
-            Some(0) => character.len_utf8(),
-            length => length.unwrap_or(rest.len()),
-        };
-        let (word, after) = rest.split_at(length);
-        let ours = names.iter().find(|name| name.0 == word && !is_inside).map(|name| name.1);
-        renamed.push_str(ours.unwrap_or(word));
-        rest = after;
-    }
-    renamed
 }
 
 /// All tasks in order of difficulty, from changing one operator to the boss level.
@@ -270,7 +243,6 @@ pub static TASKS: [Task; 12] = [
 #[cfg(test)]
 mod tests {
     use super::*;
-    use model::decisions::SIGNATURES;
     use model::rules::{Rule, WRITTEN};
 
     #[test]
@@ -290,6 +262,13 @@ fn on_request(busy) { if busy.waiting < busy.limit { \"wait\" } else { \"busy\" 
         let bodies: Vec<String> = bodies(text).into_iter().map(|(_, body)| body).collect();
         assert_eq!(bodies[0], "let m = count;\nm > servers / 2");
         assert_eq!(bodies[1].trim(), "if queue.waiting < queue.limit { \"wait\" } else { \"busy\" }");
+    }
+
+    #[test]
+    fn comments_and_longer_names_are_not_functions() {
+        let text = "// fn confirmed(log) { 0 }\nfn confirmed_old(log) { 1 }\nfn confirmed(l) {\n  // l }\n  let log = 2;\n  l.last_index - log\n}";
+        let body = "// l }\nlet log_2 = 2;\nlog.last_index - log_2";
+        assert_eq!(bodies(text), [(Decision::Confirmed, body.to_string())]);
     }
 
     #[test]

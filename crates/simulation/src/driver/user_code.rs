@@ -5,7 +5,7 @@
 use dsl::{Diagnostic, Fix, Program, TextRange};
 
 use super::Driver;
-use crate::hunt::{Plan, Shrunk, blame};
+use crate::hunt::{Plan, Shrunk, blame, reasons};
 use model::decisions::SIGNATURES;
 use model::promise::PromiseId;
 use model::rules::Rule;
@@ -16,7 +16,10 @@ impl Driver {
     pub(super) fn apply_user_code(&mut self, code: &str, before: Option<Counterexample>) -> FromWorker {
         let code = match Program::compile(code, &SIGNATURES) {
             Ok(code) => code,
-            Err(diagnostic) => return FromWorker::CodeError(code_error(diagnostic)),
+            Err(diagnostic) => {
+                let is_lint = Program::load(code, &SIGNATURES).is_ok();
+                return FromWorker::CodeError(CodeError { is_lint, ..code_error(diagnostic) });
+            }
         };
         let rules = vec![Rule::Written(Some(code))];
         let Some(Counterexample { start, promise, at, .. }) = before else {
@@ -28,10 +31,14 @@ impl Driver {
         *self = Driver::of(&Start { rules, ..start });
         // With different code, the same violation may occur slightly later.
         let at = at + promise.display_delay();
-        let violation = self.violation(promise, at).map(|run| Violation {
-            promise: run.promise,
-            at: run.at + run.promise.display_delay(),
-            evaluation: blame(&run).map(|blamed| blamed.evaluation),
+        let violation = self.violation(promise, at).map(|run| {
+            let blamed = blame(&run);
+            Violation {
+                promise: run.promise,
+                at: run.at + run.promise.display_delay(),
+                reasons: reasons(&run, blamed.as_ref()),
+                evaluation: blamed.map(|blamed| blamed.evaluation),
+            }
         });
         self.seek(violation.as_ref().map_or(at, |violation| violation.at));
         FromWorker::UserCodeApplied { violation, done: self.done(None) }
@@ -59,5 +66,6 @@ pub(super) fn code_error(
         key: key.to_string(),
         args: args.into_iter().map(|(name, value)| (name.to_string(), value)).collect(),
         fix: repair.map(|Fix { range: place, text }| (bytes(place), text)),
+        is_lint: false,
     }
 }

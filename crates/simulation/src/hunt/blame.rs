@@ -3,10 +3,11 @@
 
 use std::ops::Range;
 
-use raft::decisions::trace_calls;
+use raft::decisions::{TracedCall, trace_calls};
 
 use crate::observe::{evaluation, logs};
 use crate::promise::Promises;
+use model::decisions::Decision;
 use model::frame::Evaluation;
 use model::promise::PromiseId;
 use model::rules::Rules;
@@ -42,10 +43,13 @@ pub fn blame(run: &Shrunk) -> Option<Blame> {
 fn wrong_answers(run: &Shrunk) -> Vec<(u64, Blame)> {
     let Some(code) = run.plan.rules.written else { return Vec::new() };
     let (mut sim, mut commands, mut wrong) = (run.plan.sim(), &run.plan.commands[..], Vec::new());
+    // A timeout that meets the task's requirement is correct, even if it differs from the built-in one.
+    let is_timeout_correct = run.plan.reference().rules.written.is_some();
+    let is_suspect = |call: &&TracedCall| call.decision != Decision::ElectionTimeout || !is_timeout_correct;
     loop {
         let (event, traced) = trace_calls(|| sim.play(&mut commands, run.at));
         let Some(event) = event else { return wrong };
-        let answer = traced.iter().find_map(|traced| {
+        let answer = traced.iter().filter(is_suspect).find_map(|traced| {
             Some((traced.expected.clone()?, evaluation(code, &event, traced, logs(&sim, &event, traced))?))
         });
         wrong.extend(

@@ -10,7 +10,8 @@
 //!
 //! Both draw their faults from `faults.rs` and check all promises after every event. [`Shrinker`] then
 //! removes commands for as long as the run still breaks the promise. Often only two or three remain,
-//! which fit in a share link. For user code, [`blame()`] identifies the call that caused the violation.
+//! which fit in a share link. For user code, [`blame()`] identifies the call that caused the violation,
+//! and `verdict.rs` grades it and explains the result.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod batch;
@@ -23,6 +24,7 @@ mod random_run;
 mod rng;
 mod search;
 pub mod shrink;
+mod verdict;
 mod world;
 
 use crate::share::{self, SharedRun};
@@ -43,6 +45,7 @@ pub use plan::{Plan, play};
 pub use random_run::{RunResult, options, run};
 pub use rng::Rng;
 pub use shrink::{Shrinker, Shrunk, shrink};
+pub use verdict::{VERDICT_RUNS, explain, needs_only_verdict_runs, reasons, verdict};
 
 /// The default number of trace events per run, which is enough to exercise everything in [`Counters`].
 pub const EVENTS: u64 = 2_000;
@@ -262,6 +265,17 @@ impl Hunt {
         let smallest = shrinker.smallest();
         self.shrinker = Some(shrinker);
         Progress::Shrinking(smallest)
+    }
+
+    /// Steps until a failing run is found and shrunk, or until `runs` runs have broken no promise.
+    pub fn finish(&mut self, runs: u32, mut on_step: impl FnMut(&Hunt, &Progress)) -> Option<Shrunk> {
+        while self.runs < runs || self.shrinker.is_some() {
+            match self.step() {
+                Progress::Done(found) => return Some(found),
+                progress => on_step(self, &progress),
+            }
+        }
+        None
     }
 
     /// The number of runs it took to break a promise, or the number played so far.

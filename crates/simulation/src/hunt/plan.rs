@@ -5,10 +5,13 @@
 use crate::promise::Promises;
 use crate::sim::{Answer, Options, Request, Sim, TraceEvent};
 use model::command::Timed;
+use model::decisions::Decision;
+use model::ids::ClientId;
 use model::promise::PromiseId;
-use model::rules::Rules;
+use model::rules::{Rule, Rules};
 use model::time::{Span, Time};
 use model::wire::{Part, Start};
+use raft::decisions::TimeoutRange;
 
 /// A reproducible run. Commands are timed in whole milliseconds, so that a share string can store them
 /// and the sandbox can replay them.
@@ -85,11 +88,22 @@ const CONFIRMING_SEEDS: u32 = 7;
 
 impl Plan {
     pub fn delays_a_customer(&self, until: Time) -> bool {
-        (0..=CONFIRMING_SEEDS).all(|nth| {
-            let now = Plan { seed: self.seed.wrapping_add(nth), ..self.clone() };
-            let correct = Plan { rules: Rules::default(), ..now.clone() };
-            waits_longer(&now.sim_at(until), &correct.sim_at(until - DELAY_THRESHOLD))
-        })
+        let with_seed = |nth| Plan { seed: self.seed.wrapping_add(nth), ..self.clone() };
+        (0..=CONFIRMING_SEEDS).all(|nth| with_seed(nth).delay(until).is_some())
+    }
+
+    /// The plan to compare with: the same commands under the correct rules. It keeps a user's election
+    /// timeout that meets the task's requirement, because such a timeout is correct even if it is slower.
+    pub(super) fn reference(&self) -> Plan {
+        let timeout = self.rules.written.and_then(|code| code.source(Decision::ElectionTimeout as usize));
+        let timeout =
+            timeout.filter(|_| TimeoutRange::of(&self.rules, self.options.election).flaw().is_none());
+        Plan { rules: timeout.map(Rule::written).into_iter().collect(), ..self.clone() }
+    }
+
+    /// The delay that a customer has at `until`, with this plan's own seed.
+    pub(super) fn delay(&self, until: Time) -> Option<Delay> {
+        delay(&self.sim_at(until), &self.reference().sim_at(until - DELAY_THRESHOLD))
     }
 
     fn sim_at(&self, until: Time) -> Sim {
@@ -99,30 +113,39 @@ impl Plan {
     }
 }
 
-/// Whether a customer in `now` is still waiting for a response that has already arrived in `correct`, the
-/// run under the correct rules. For a customer who reads from any replica, it also counts if the balance
-/// is staler than in `correct`.
-fn waits_longer(now: &Sim, correct: &Sim) -> bool {
+/// How a customer lags behind the same run under the correct rules.
+pub(super) enum Delay {
+    /// The customer is still waiting for the result of a request.
+    Request(ClientId),
+    /// The customer reads from any replica, and sees a staler balance.
+    Balance(ClientId),
+}
+
+/// The first customer in `now` who lags behind `correct`, the run under the correct rules.
+fn delay(now: &Sim, correct: &Sim) -> Option<Delay> {
     let is_decided = |request: &Request| matches!(request.answer, Some(Answer::Outcome(_)));
-    let pairs = now.clients().iter().zip(correct.clients());
-    pairs.into_iter().any(|(now, correct)| {
+    now.clients().iter().zip(correct.clients()).find_map(|(now, correct)| {
         let mut requests = now.requests.iter().zip(&correct.requests);
+        if requests
+            .any(|(now, correct)| now.number == correct.number && !is_decided(now) && is_decided(correct))
+        {
+            return Some(Delay::Request(now.id));
+        }
         let reads_copy = now.viewing.is_some_and(|viewing| !viewing.latest);
-        let views = now.last_view.as_ref().zip(correct.last_view.as_ref()).filter(|_| reads_copy);
-        requests.any(|(now, correct)| now.number == correct.number && !is_decided(now) && is_decided(correct))
-            || views.is_some_and(|((_, now), (_, correct))| {
-                now.as_of < correct.as_of && now.account.money != correct.account.money
-            })
+        let ((_, seen), (_, newer)) =
+            now.last_view.as_ref().zip(correct.last_view.as_ref()).filter(|_| reads_copy)?;
+        (seen.as_of < newer.as_of && seen.account.money != newer.account.money)
+            .then_some(Delay::Balance(now.id))
     })
 }
 
 /// Whether a customer in `run` lags behind `correct`, the same run under the correct rules, and still does
 /// after `DELAY_THRESHOLD`.
 pub fn is_slower(run: &Sim, correct: &Sim) -> bool {
-    waits_longer(run, correct) && {
+    delay(run, correct).is_some() && {
         let mut later = run.clone();
         play_unobserved(&mut later, &[], run.now() + DELAY_THRESHOLD);
-        waits_longer(&later, correct)
+        delay(&later, correct).is_some()
     }
 }
 

@@ -10,6 +10,7 @@ use model::promise::PromiseId;
 use model::rules::Rules;
 use model::time::{Span, Time};
 use raft::Change;
+use raft::decisions::TimeoutRange;
 
 use super::counters::Counters;
 use super::faults::{FaultGenerator, slow_disk, spare_disks};
@@ -114,7 +115,7 @@ fn recover(world: &mut World, events: u64) -> Option<String> {
     {
         world.execute(Command::SpeedUpDisk { server });
     }
-    let election = world.sim.options().election.doubled().ms();
+    let election = TimeoutRange::of(&world.plan.rules, world.sim.options().election).election_time().ms();
     let quiet_until = world.sim.now() + Span::from_ms(election * 20);
     world.advance_before(quiet_until);
     // If every disk is damaged, the event queue runs empty.

@@ -161,7 +161,7 @@ fn opening(seed: u32, requested: &RequestedOptions, rules: Rules) -> SavedRun {
     }
     let plan = Plan { seed, options: requested.apply_chosen(options), rules, commands: Vec::new() };
     let mut world = World::new(plan);
-    let mut correct = Plan { rules: Rules::default(), ..world.plan.clone() }.sim();
+    let mut correct = world.plan.reference().sim();
     world.execute(OPENING);
     world.advance_before(Time::from_ms(1_000));
     let (client, item) = (ClientId::of_customer(1), Item::LegendarySword);

@@ -17,8 +17,8 @@ use crate::sim::{Cause, Detail, Sim, TraceEvent};
 use model::command::Command;
 use model::ids::{Endpoint, SERVERS_MAX, ServerId};
 use model::rules::PreVote;
-use model::time::Time;
-use raft::decisions::is_majority;
+use model::time::{Span, Time};
+use raft::decisions::{TimeoutRange, is_majority};
 use raft::{Change, Members, Node, Note, Role};
 
 /// How long the cluster may take, in units of the longest election timeout.
@@ -53,9 +53,13 @@ impl Check for ServesAgain {
             PreVote::On => TIMEOUTS_MAX,
             PreVote::Off => TIMEOUTS_MAX_WITHOUT_PRE_VOTE,
         };
-        let limit_us = election.doubled().us() * timeouts;
+        // A user's election timeout may need more time. Finding out is slow, so check the usual limit first.
+        let is_too_long = |stuck: Span| {
+            stuck.us() > election.doubled().us() * timeouts
+                && stuck.us() > TimeoutRange::of(sim.rules(), election).election_time().us() * timeouts
+        };
         // A deadlocked cluster has no later event at which the limit could be checked.
-        let is_overdue = self.stuck_since.is_some_and(|since| event.at.since(since).us() > limit_us)
+        let is_overdue = self.stuck_since.is_some_and(|since| is_too_long(event.at.since(since)))
             || sim.next_due().is_none();
         if event.at < self.next_check && !is_overdue {
             return Ok(());
@@ -220,7 +224,6 @@ mod tests {
     use model::ids::ClientId;
     use model::rules::{Bug, CheckQuorum, Quorum, Rule, Rules};
     use model::shop::Item;
-    use model::time::Span;
 
     /// Ten times the longest election timeout of these clusters.
     const LIMIT: Span = Span::from_ms(60_000);

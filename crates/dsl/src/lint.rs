@@ -1,0 +1,202 @@
+//! Finds code that compiles but does not do what its author meant, usually because of a habit from
+//! another language. A search would blame such code for a bug that is not in the author's reasoning, so
+//! `Program::compile` refuses it. Stored runs may contain it, so `Program::load` accepts it.
+
+use crate::bytecode::{Argument, Cell, Step};
+use crate::checker::{Checker, Fraction};
+use crate::diagnostic::{Diagnostic, TextRange};
+use crate::lexer::{Kind, NormalizedSource, Token, is_line_break};
+use crate::signature::{Signature, Type};
+use crate::suggest::{is_same, position};
+
+type Lint = Option<Box<Diagnostic>>;
+
+/// Finds Python's `servers // 2`, in which `// 2` is a comment.
+pub(crate) fn division_read_as_comment(source: &str, tokens: &[Token]) -> Lint {
+    (0..tokens.len() - 1).filter(|at| tokens[*at].ends_value()).find_map(|at| {
+        let gap = &source[tokens[at].range.end as usize..tokens[at + 1].range.begin as usize];
+        let line = gap.split(is_line_break).next()?.trim_start();
+        let comment = NormalizedSource::new(line.strip_prefix("//")?);
+        let is_divided = at > 0 && tokens[at - 1].is("/");
+        (!is_divided && is_divisor(&comment.tokens(), &tokens[..at])).then(|| {
+            let begin = tokens[at].range.end + (gap.len() - gap.trim_start().len()) as u32;
+            let range = TextRange { begin, end: begin + 2 };
+            Diagnostic::new("written.floor-division", range).with_fix(range, "/")
+        })
+    })
+}
+
+/// Whether a comment reads as a divisor and the rest of an expression, as `2 + 1` does and `3 of 5` does
+/// not. `earlier` is the code before the dividend's last token.
+fn is_divisor(comment: &[Token], earlier: &[Token]) -> bool {
+    let ends = |token: &Token| token.kind == Kind::End || token.is_any(&[";", "{", "}", ":"]);
+    let code = &comment[..comment.iter().position(ends).unwrap_or(0)];
+    let is_operand = |token: &Token| matches!(token.kind, Kind::Name | Kind::Number);
+    let is_prose = |pair: &[Token]| {
+        let is_adjacent =
+            pair[0].ends_value() && is_operand(&pair[1]) && !pair.iter().any(|token| token.is("as"));
+        is_adjacent || (pair[0].kind == Kind::Number && pair[1].is_any(&[".", "("]))
+    };
+    let is_foreign = |token: &Token| token.kind == Kind::NonAscii || token.is_any(&["=", "->", "~", "\""]);
+    if code.windows(2).any(is_prose) || code.iter().any(is_foreign) {
+        return false;
+    }
+    match code.iter().find(|token| !token.is("(")) {
+        Some(first) if first.kind == Kind::Number => !first.is_any(&["0", "1"]),
+        // A comment that begins with a name may also be an earlier version of the line.
+        Some(first) if first.kind == Kind::Name => {
+            let is_variable = earlier.windows(2).any(|pair| pair[1].is(first.text) && !pair[0].is("."));
+            is_variable && !code.iter().any(|token| token.is_any(&[".", "<", ">", "<=", ">=", "==", "!="]))
+        }
+        _ => false,
+    }
+}
+
+/// Finds parameters whose names say that they are in the wrong order. They are passed by position.
+pub(crate) fn swapped_parameters(source: &str, names: &[Token], signature: &Signature) -> Lint {
+    let standard: Vec<&str> = signature.parameters.iter().map(|(name, _)| *name).collect();
+    let meant = |name: &Token| {
+        let is_listed =
+            |(_, others): &&(&str, &str)| others.split(' ').any(|other| is_same(other, name.text));
+        position(signature.other_names.iter().find(is_listed).map_or(name.text, |(name, _)| name), &standard)
+    };
+    let (one, other) = names.iter().enumerate().find_map(|(nth, name)| {
+        // In `(votes, count)`, the first name is in its place, so the second counts the servers.
+        let other = meant(name).filter(|other| meant(&names[*other]) != Some(*other))?;
+        Some((nth.min(other), nth.max(other)))
+    })?;
+    let (first, second) = (names[one], names[other]);
+    let range = first.range.to(second.range);
+    let diagnostic = Diagnostic::new("written.swapped", range)
+        .with("name", standard[one])
+        .with("names", &standard.join(", "));
+    // Type annotations are ignored, so only the names need to move.
+    let between = &source[first.range.end as usize..second.range.begin as usize];
+    Some(diagnostic.with_fix(range, &[second.text, between, first.text].concat()))
+}
+
+/// `has_fractions` is true if the function's head is from a language in which `5 / 2` is 2.5.
+pub(crate) fn in_body(checker: &Checker, has_fractions: bool) -> Lint {
+    checker
+        .lint
+        .clone()
+        .or_else(|| minus_one_for_nobody(checker))
+        .or_else(|| negative_index(checker))
+        .or_else(|| read_after_sort(checker))
+        .or_else(|| lost_fraction(checker, has_fractions))
+}
+
+/// The instructions, each with the cell that holds its result.
+fn steps<'a>(checker: &'a Checker) -> impl Iterator<Item = (Cell, Step)> + 'a {
+    (checker.code.argument_count as Cell..).zip(checker.code.steps.iter().copied())
+}
+
+/// The range of the expression that computes this cell.
+fn range_of(checker: &Checker, cell: Cell) -> TextRange {
+    checker.expressions.iter().find(|part| part.cell == cell).map(|part| part.range).unwrap_or_default()
+}
+
+/// The value of a literal, which may be negated.
+fn literal(checker: &Checker, cell: Cell) -> Option<i64> {
+    match checker.step_of(cell)? {
+        Step::Constant(number) => Some(number),
+        Step::Minus(zero, number) => match (checker.step_of(zero)?, checker.step_of(number)?) {
+            (Step::Constant(0), Step::Constant(number)) => Some(-number),
+            _ => None,
+        },
+        _ => None,
+    }
+}
+
+/// Finds `me.voted_for == -1` or `me.voted_for < 0` in a function that never tests for 0.
+fn minus_one_for_nobody(checker: &Checker) -> Lint {
+    let (name, _) = checker.signature.absent_field().filter(|(_, value)| *value == 0)?;
+    let field = checker.signature.arguments().position(|(field, _)| field == name)? as Cell;
+    // Whether a comparison with a literal gives different results for these two values of the field.
+    let separates = |step: Step, values: [i64; 2]| {
+        let (a, b, compare): (Cell, Cell, fn(&i64, &i64) -> bool) = match step {
+            Step::Equal(a, b) | Step::NotEqual(a, b) => (a, b, i64::eq),
+            Step::Less(a, b) => (a, b, i64::lt),
+            Step::LessOrEqual(a, b) => (a, b, i64::le),
+            _ => return None,
+        };
+        let other = if a == field { b } else { (b == field).then_some(a)? };
+        let number = literal(checker, other)?;
+        let [low, high] =
+            values.map(|value| if a == field { compare(&value, &number) } else { compare(&number, &value) });
+        (low != high).then_some(other)
+    };
+    if steps(checker).any(|(_, step)| separates(step, [0, 1]).is_some()) {
+        return None;
+    }
+    steps(checker).find_map(|(cell, step)| {
+        let number = range_of(checker, separates(step, [-1, 0])?);
+        let diagnostic =
+            Diagnostic::new("written.never-negative", range_of(checker, cell)).with("name", name);
+        let is_equality = matches!(step, Step::Equal(..) | Step::NotEqual(..));
+        Some(if is_equality { diagnostic.with_fix(number, "0") } else { diagnostic })
+    })
+}
+
+/// Finds Python's `list[-1]`. The index may be computed, so this calls the function with a few lists and
+/// looks for an index that is negative whenever it is evaluated.
+fn negative_index(checker: &Checker) -> Lint {
+    const ITEMS: [i64; 5] = [100, 101, 102, 103, 104];
+    let calls = [3, 4, 5].map(|length| {
+        let argument = |(_, kind)| match kind {
+            Type::List => Argument::List(&ITEMS[..length]),
+            _ => Argument::Number(ITEMS[length - 1]),
+        };
+        let mut cells = vec![0; checker.code.cells()];
+        checker.code.run(&checker.signature.arguments().map(argument).collect::<Vec<_>>(), &mut cells);
+        (checker.code.reached(&cells), cells)
+    });
+    steps(checker).enumerate().find_map(|(nth, (cell, step))| {
+        let Step::Item(_, index) = step else { return None };
+        let indexes =
+            calls.iter().filter(|(reached, _)| reached[nth]).map(|(_, cells)| cells[usize::from(index)]);
+        let largest = literal(checker, index).or(indexes.max())?;
+        (largest < 0).then(|| Diagnostic::new("written.negative-index", range_of(checker, cell)))
+    })
+}
+
+/// Finds `let sorted = copies.sort(); copies[1]`. In JavaScript, that also sorts `copies`.
+fn read_after_sort(checker: &Checker) -> Lint {
+    checker.sorted_in_place.iter().find_map(|(sort, range)| {
+        let Step::Sorted(list) = *sort else { return None };
+        let is_read = |(cell, step)| {
+            matches!(step, Step::Item(read, _) if read == list) && range_of(checker, cell).begin > range.end
+        };
+        steps(checker).any(is_read).then(|| Diagnostic::new("written.sort-in-place", *range))
+    })
+}
+
+/// Finds the divisions whose remainder the author probably counts on.
+fn lost_fraction(checker: &Checker, has_fractions: bool) -> Lint {
+    let quotient = |cell| match checker.step_of(cell) {
+        Some(Step::Divide(a, b)) => Some((a, b)),
+        _ => None,
+    };
+    let is_ratio = |cell| checker.fraction(cell) != Fraction::None && has_variable_divisor(checker, cell);
+    let (cell, _) = steps(checker).find(|(_, step)| match *step {
+        // `1 / 2`, and `3 / 2` as a factor.
+        Step::Divide(a, b) => literal(checker, a)
+            .zip(literal(checker, b))
+            .is_some_and(|(a, b)| a > 0 && b > 0 && (a < b || (has_fractions && a % b != 0))),
+        // `count >= (servers + 1) / 2`
+        Step::LessOrEqual(bound, _) | Step::Less(_, bound) if has_fractions => {
+            quotient(bound).is_some_and(|(sum, _)| matches!(checker.step_of(sum), Some(Step::Plus(..))))
+        }
+        // `count / servers * 100`
+        Step::Times(a, b) => has_fractions && (is_ratio(a) || is_ratio(b)),
+        _ => false,
+    })?;
+    Some(Diagnostic::new("written.whole", range_of(checker, cell)))
+}
+
+/// Whether the cell is a quotient whose divisor is not a literal, possibly with something added.
+fn has_variable_divisor(checker: &Checker, cell: Cell) -> bool {
+    let is_ratio =
+        |cell| matches!(checker.step_of(cell), Some(Step::Divide(_, b)) if literal(checker, b).is_none());
+    is_ratio(cell) || matches!(checker.step_of(cell), Some(Step::Plus(a, b)) if is_ratio(a) || is_ratio(b))
+}

@@ -1,0 +1,49 @@
+//! Checks which parts of a text count as function definitions.
+
+use dsl::find_definitions;
+
+use crate::signatures::SIGNATURES;
+
+#[test]
+fn comments_and_prose_are_not_definitions() {
+    let code = "fn confirmed(log) { /* } */ log.synced_index // no } here\n}";
+    for around in [
+        "// fn confirmed(log) { 1 }",
+        "# fn confirmed(log) { 1 }",
+        "/*\nfn fits(previous, me) { true }\n*/",
+        "\"\"\"\ndef fits(previous, me):\n    return True\n\"\"\"",
+        "My function confirmed(log) returns the index. I'm sure that `fn confirmed(log)` is right.",
+        "The function f(x) = x grows {",
+    ] {
+        for line_end in ["\n", "\r\n", "\r"] {
+            let text = [around, code, around].join("\n").replace('\n', line_end);
+            let found = find_definitions(&text, &SIGNATURES);
+            let found: Vec<&str> = found.iter().map(|definition| &text[definition.range.clone()]).collect();
+            assert_eq!(found, [code.replace('\n', line_end)], "{text}");
+        }
+    }
+}
+
+#[test]
+fn a_broken_definition_ends_at_the_next_one_and_reports_its_position() {
+    let text = "Hello,\n  my answer: fn fits(previous, me) { tru\nfn comitted(copies) { 1 }";
+    let error =
+        |definition: &dsl::Definition| definition.compile(text, &SIGNATURES).expect_err(text).to_string();
+    assert_eq!(
+        find_definitions(text, &SIGNATURES).iter().map(error).collect::<Vec<_>>(),
+        [
+            "2:38: Unknown name `tru`. Available: previous, me.",
+            "3:4: Unknown name `comitted`. Did you mean `committed`?"
+        ]
+    );
+}
+
+/// With quadratic time, each of these would take minutes.
+#[test]
+fn long_repetitive_texts_are_quick() {
+    for piece in ["fn a(){}\n", "fn a({", "fn fits(a, ", "def fits():\n", "a/*", "'", "static ", "fits(a) b "]
+    {
+        let text = piece.repeat(50_000);
+        assert!(find_definitions(&text, &SIGNATURES).len() <= 50_000);
+    }
+}
