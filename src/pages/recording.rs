@@ -78,7 +78,7 @@ fn MainFinding(store: Store) -> impl IntoView {
     let heading = move || {
         facts.with(|facts| facts.as_ref().map(|facts| localize(store, &facts.headline)).unwrap_or_default())
     };
-    let why = move || finding.with(|finding| Some(localize(store, finding.as_ref()?.cause.as_ref()?)));
+    let why = move || facts.with(|facts| Some(localize(store, headline_detail(facts.as_ref()?)?)));
     let cite_lines =
         move || finding.with(|finding| finding.as_ref().map(|finding| cite_lines(store, finding)));
     let page = move || {
@@ -87,11 +87,7 @@ fn MainFinding(store: Store) -> impl IntoView {
     };
     let remarks = move || {
         facts.with(|facts| {
-            let facts = facts.as_ref()?;
-            let names = args([("names", plain(facts.names.join(", ")))]);
-            let names = store.fill("recording.servers", &names);
-            let remarks =
-                std::iter::once(names).chain(facts.remarks.iter().map(|text| localize(store, text)));
+            let remarks = facts.as_ref()?.remarks.iter().map(|text| localize(store, text));
             Some(remarks.map(|remark| view! { <li>{remark}</li> }).collect_view())
         })
     };
@@ -110,6 +106,14 @@ fn MainFinding(store: Store) -> impl IntoView {
     }
 }
 
+/// The sentence below the headline: the cause of a violation, or the outage after a leader was lost.
+fn headline_detail(facts: &Facts) -> Option<&LocalizedText> {
+    match &facts.finding {
+        Some(finding) => finding.cause.as_ref(),
+        None => facts.leader_changes.iter().rfind(|change| change.message == facts.headline)?.outage.as_ref(),
+    }
+}
+
 /// Lists the leader changes. Pressing one seeks to it.
 #[component]
 fn LeaderChanges(store: Store) -> impl IntoView {
@@ -118,7 +122,9 @@ fn LeaderChanges(store: Store) -> impl IntoView {
         Memo::new(move |_| facts.with(|facts| facts.as_ref().map(|facts| facts.leader_changes.clone())));
     let change = move |change: LeaderChange| {
         let seek = move |_| store.dispatch(UiAction::Seek(change.at));
-        view! { <li><button type="button" on:click=seek>{localize(store, &change.message)}</button></li> }
+        let sentences = std::iter::once(&change.message).chain(&change.outage);
+        let text = sentences.map(|text| localize(store, text)).collect::<Vec<_>>().join(" ");
+        view! { <li><button type="button" on:click=seek>{text}</button></li> }
     };
     move || {
         // If there is only one, the heading already describes it.

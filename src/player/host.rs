@@ -94,12 +94,11 @@ impl Host {
         }
     }
 
-    /// Handles an object message. Anything that cannot be serialized as JSON is not a command, and is
-    /// ignored.
+    /// Handles an object message.
     fn on_object(self: &Rc<Self>, message: &JsValue) {
-        let Some(json) = js_sys::JSON::stringify(message).ok().and_then(|json| json.as_string()) else {
-            return;
-        };
+        // A message with a cycle or a `BigInt` has no JSON form, and is rejected as not being flat.
+        let json =
+            js_sys::JSON::stringify(message).ok().and_then(|json| json.as_string()).unwrap_or_default();
         if let Err(rejection) = incoming::check_limits(&json) {
             let ours = js_sys::Reflect::get(message, &"playground".into()).is_ok_and(|mark| mark == 1);
             return if ours {

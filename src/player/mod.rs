@@ -167,7 +167,7 @@ impl Player {
         };
         match text {
             Some(text) => self.open_run(&ToWorker::OpenFile { text }, show, |_| ()),
-            None => self.show_notice("share.no-file"),
+            None => self.show_notice("share.too-large"),
         }
     }
 
@@ -246,6 +246,9 @@ impl Player {
             Err(OpenError::Unreadable { reason }) => {
                 let text = |key: &str| player.store.text(key);
                 let message = match is_file {
+                    true if ["endless", "too-large"].contains(&reason.as_str()) => {
+                        text(&format!("share.{reason}"))
+                    }
                     true => text("share.no-file"),
                     false => format!("{} {}", text(&format!("share.{reason}")), text("share.fresh-run")),
                 };

@@ -20,6 +20,7 @@ use simulation::sim::ENGINE;
 use tests::{sample_size, words};
 
 use crate::golden::{IF_ON_PURPOSE, difference};
+use crate::hunt::from_env;
 
 /// The name and text of every script.
 fn scripts() -> Vec<(String, String)> {
@@ -83,8 +84,81 @@ fn a_script_that_cannot_be_opened_says_why_and_the_run_goes_on() {
         other => panic!("{other:?}"),
     };
     assert_eq!(open("world\ncrash\n"), "line 2: `server` is missing");
-    assert_eq!(open("world\npass ms=3600000\npass ms=1\n"), "here, a run may last one simulated hour");
+    let too_long = "a script may last at most 12 simulated hours";
+    assert_eq!(open("world\npass ms=43200000\npass ms=1\n"), format!("line 3: {too_long}"));
+    assert!(
+        open("world\npass ms=30000000\nunder quorum=one\n")
+            .starts_with(&format!("line 2: {too_long}, including"))
+    );
+    // Only playing shows how long these lines wait. With its replays, this script may last seven minutes.
+    let waits =
+        format!("world\n{}{}", "until A generation=99\n".repeat(20), "under quorum=one\n".repeat(100));
+    assert!(open(&waits).starts_with(&format!("line 10: {too_long}")));
+    assert!(open(&format!("{waits}under quorum=one\n")).contains("at most 100 `under` lines"));
+    assert!(open(&format!("world\n{}", "#\n".repeat(500_000))).contains("at most 1 MB"));
+    assert!(open(&format!("world\n{}", "heal-all\n".repeat(2_001))).contains("at most 2000 actions"));
     assert_eq!(driver.receive(ToWorker::State), before);
+}
+
+#[test]
+fn colors_and_other_line_ends_do_not_change_a_script() {
+    let text = "# A comment.\nworld seed=7\npass ms=9\ncrash server=A\n";
+    let run = |text: &str| script::is_script(text).then(|| Script::read(text).expect("a script").run());
+    for variant in
+        [text.replace('\n', "\r"), text.replace('\n', "\r\n"), text.replace("world", "\x1b[1mworld\x1b[0m")]
+    {
+        assert_eq!(run(&variant), Some(run(text).expect("a script")), "{variant:?}");
+    }
+}
+
+/// Replaces, moves and drops words of the golden scripts. Nothing may panic or hang. `cargo xtask test
+/// --all` sets `FUZZ_FACTOR` to try more inputs.
+#[test]
+fn damaged_scripts_are_played_or_refused() {
+    const TOKENS: [&str; 14] = [
+        "0",
+        "-1",
+        "9",
+        "4294967295",
+        "18446744073709551616",
+        "",
+        "=",
+        "(",
+        "#",
+        "\"",
+        "철",
+        "\n---\n",
+        "\nwritten\n ",
+        "I",
+    ];
+    let without_output = |(_, text): (String, String)| {
+        let blocks = text.split("\n\n").map(|block| block.split("\n---").next().unwrap_or_default());
+        blocks.collect::<Vec<_>>().join("\n")
+    };
+    let (scripts, words): (Vec<String>, _) =
+        (scripts().into_iter().map(without_output).collect(), words("en"));
+    let mut played = 0;
+    for seed in 0..500 * from_env("FUZZ_FACTOR", 1) {
+        let mut rng = hunt::Rng::new(seed, 0);
+        let lines = scripts[rng.below(scripts.len() as u64) as usize].split_inclusive('\n');
+        let lines = lines.filter(|line| !line.starts_with('#'));
+        let mut pieces: Vec<&str> = lines.flat_map(|line| line.split_inclusive([' ', '=', '\n'])).collect();
+        pieces = pieces
+            .iter()
+            .flat_map(|piece| {
+                <[&str; 2]>::from(piece.split_at(piece.trim_end_matches([' ', '=', '\n']).len()))
+            })
+            .collect();
+        for _ in 0..=rng.below(2) {
+            let nth = 2 * rng.below(pieces.len() as u64 / 2) as usize;
+            pieces[nth] = if rng.below(2) == 0 { rng.pick(&TOKENS) } else { rng.pick(&pieces) };
+        }
+        let text = pieces.concat();
+        let play = || Script::read(&text).map(|script| (script.play(&words), script.checked_run())).is_ok();
+        played +=
+            u32::from(std::panic::catch_unwind(play).unwrap_or_else(|_| panic!("seed {seed}:\n{text}")));
+    }
+    assert!(played > 20, "only {played} scripts were valid");
 }
 
 #[test]

@@ -137,6 +137,14 @@ fn a_link_holds_at_most_one_hour() {
 }
 
 #[test]
+fn a_file_holds_at_most_twelve_hours_and_one_megabyte() {
+    let saved = |ms| share::save(&shared(Start { at: Time::from_ms(ms), ..Start::default() }));
+    assert!(share::open(&saved(43_200_000)).is_ok());
+    assert_eq!(share::open(&saved(43_200_001)), Err(Unreadable::Endless));
+    assert_eq!(share::open(&(saved(0) + &" ".repeat(1_000_000))), Err(Unreadable::TooLarge));
+}
+
+#[test]
 fn a_run_with_a_changed_or_missing_character_never_opens_as_another_one() {
     for seed in 0..sample_size(3, 20) {
         let run = shared(run(seed));

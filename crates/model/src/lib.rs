@@ -16,6 +16,7 @@ pub mod lesson;
 pub mod promise;
 pub mod rules;
 pub mod shop;
+pub mod text_file;
 pub mod time;
 pub mod timeline;
 pub mod wire;

@@ -69,6 +69,7 @@ pub struct Event {
     pub leader: Option<Member>,
     pub message: Option<Message>,
     pub symptom: Option<Symptom>,
+    pub hint: Option<Hint>,
     /// The event was inferred from another server's file.
     pub is_inferred: bool,
 }
@@ -77,7 +78,8 @@ impl Event {
     /// Returns all servers that this event mentions, including its own.
     pub fn mentioned_servers(&self) -> Members {
         let ends = self.message.iter().flat_map(|message| [message.from, message.to]);
-        let others = [self.vote, self.leader, self.symptom.and_then(|symptom| symptom.other)];
+        let named = self.hint.and_then(|hint| hint.server().copied());
+        let others = [self.vote, self.leader, named, self.symptom.and_then(|symptom| symptom.other)];
         let mut mentioned_servers: Members =
             ends.chain(others.into_iter().flatten()).chain([self.server]).collect();
         mentioned_servers.join(self.voters);
@@ -105,6 +107,41 @@ pub enum Kind {
     StateChange,
 }
 
+/// What a line of a vendor log says about leadership, beyond the state of its server.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Hint<Server = Member> {
+    /// The server starts an election or a pre-vote.
+    Campaigns,
+    /// The server was the leader until now.
+    StepsDown,
+    /// The server knows no leader.
+    NoLeader,
+    /// This other server leads. Its term is known only if `Event::leader` names it too.
+    Leader(Server),
+    /// This other server is down, or is not the leader.
+    NotLeader(Server),
+}
+
+impl<Server> Hint<Server> {
+    pub fn server(&self) -> Option<&Server> {
+        match self {
+            Hint::Leader(server) | Hint::NotLeader(server) => Some(server),
+            Hint::Campaigns | Hint::StepsDown | Hint::NoLeader => None,
+        }
+    }
+
+    /// Replaces the server that the hint names.
+    pub fn with_server<Other>(&self, server: Option<Other>) -> Option<Hint<Other>> {
+        Some(match self {
+            Hint::Campaigns => Hint::Campaigns,
+            Hint::StepsDown => Hint::StepsDown,
+            Hint::NoLeader => Hint::NoLeader,
+            Hint::Leader(_) => Hint::Leader(server?),
+            Hint::NotLeader(_) => Hint::NotLeader(server?),
+        })
+    }
+}
+
 /// A problem or operator action that a server logs. Symptoms are used to explain leader changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Symptom<Server = Member> {
@@ -124,6 +161,8 @@ pub enum SymptomKind {
     ElectionTimeout,
     /// The leader stepped down because it could not reach a majority.
     NoMajority,
+    /// The leader gave up its role after an internal error.
+    Resigns,
     LosesPeer,
     /// The server stopped following its leader.
     LosesLeader,
@@ -146,6 +185,7 @@ impl SymptomKind {
             SymptomKind::LateHeartbeat => "late-heartbeat",
             SymptomKind::ElectionTimeout => "silence",
             SymptomKind::NoMajority => "no-majority",
+            SymptomKind::Resigns => "resigns",
             SymptomKind::LosesPeer => "loses-peer",
             SymptomKind::LosesLeader => "loses-leader",
             SymptomKind::TransfersLeadership => "hands-over",

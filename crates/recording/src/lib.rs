@@ -25,8 +25,9 @@ use model::wire::{FrameReply, FromWorker, HuntStatus, ToWorker};
 
 use analysis::Run;
 use analysis::state_change::Change;
-pub use parse::File;
+use analysis::story::Turn;
 use parse::Log;
+pub use parse::input::{BYTES_MAX, FILES_MAX, File, too_large};
 use view::frame;
 use view::timeline;
 
@@ -67,10 +68,7 @@ impl Recording {
     /// Fails if the files contain no usable line. The message gives the reason and what to do.
     pub fn open(files: &[File]) -> Result<Recording, LocalizedText> {
         let mut log = parse::read(files)?;
-        let servers = log.names.len();
-        let kind = log.info.as_ref().map(|facts| facts.log);
-        let runs = log.runs().into_iter().map(|events| Run::analyze(events, servers, kind));
-        let runs: Vec<Run> = runs.collect();
+        let runs: Vec<Run> = log.runs().into_iter().map(|events| Run::analyze(events, &log)).collect();
         let findings: Vec<Vec<Finding>> = runs.iter().map(|run| run.findings(&log)).collect();
         let is_broken = |findings: &Vec<Finding>| !findings.is_empty();
         if runs.len() > 1 {
@@ -117,13 +115,14 @@ impl Recording {
     }
 
     /// Notes for the user on what the parser skipped or had to assume.
-    pub fn remarks(&self) -> Vec<LocalizedText> {
-        [self.log.remarks.clone(), self.run().remarks(&self.log.names)].concat()
+    pub fn file_remarks(&self) -> &[LocalizedText] {
+        &self.log.remarks
     }
 
-    /// The names that the files use for servers A, B, C and so on.
-    pub fn names(&self) -> Vec<String> {
-        self.run().shown_servers.names(&self.log.names)
+    /// For each run, the names that the files use for servers A, B, C and so on, followed by notes on
+    /// what the run cannot show.
+    pub fn run_remarks(&self) -> Vec<Vec<LocalizedText>> {
+        self.runs.iter().map(|run| run.remarks(&self.log)).collect()
     }
 
     /// Handles a request from the page, using the simulation's protocol. A recording is read-only, so
@@ -178,16 +177,17 @@ impl Recording {
         FromWorker::Done(FrameReply { refused: None, hash: String::new(), frame })
     }
 
-    /// Returns the leader changes of each run. They are listed only for vendor logs.
+    /// Returns the leader changes and outages of each run. They are listed only for vendor logs.
     pub fn leader_changes(&self) -> Vec<Vec<LeaderChange>> {
-        self.runs.iter().map(|run| run.describe_leader_changes(&self.log)).collect()
+        let describe = |run: &Run| run.story.iter().map(|turn| run.describe(turn, &self.log)).collect();
+        self.runs.iter().map(describe).collect()
     }
 
-    /// Seeks to the worst violation, or else to the last leader change, or else to the first election
+    /// Seeks to the worst violation, or else to the last leader change or outage, or else to the first election
     /// win.
     fn seek_to_highlight(&mut self) {
         let broken = self.run().found().first().and_then(|found| found.proof.last().copied());
-        let broken = broken.or_else(|| self.run().leader_changes.last().map(|change| change.nth));
+        let broken = broken.or_else(|| self.run().story.last().map(Turn::nth));
         let leads = |change: &Option<Change>| matches!(change, Some(Change::Leads { .. }));
         let opens = broken.or_else(|| self.run().changes.iter().position(leads));
         self.go_to_event(opens.map_or(0, |nth| nth + 1));

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, anyhow, bail};
 use clap::ValueEnum;
 
 use model::timeline::History;
@@ -41,7 +41,10 @@ pub fn print_as(form: ExportFormat, sources: &[String]) -> Result<Outcome> {
     let (shared, mut driver) = match read(sources)? {
         Source::Run(shared) => (shared, Driver::new()),
         // A script is exported as the run that it plays.
-        Source::Script(script) => (SharedRun { engine: ENGINE, start: script.run() }, Driver::new()),
+        Source::Script(script) => {
+            let start = script.checked_run().map_err(|why| anyhow!("{}: {why}", sources[0]))?;
+            (SharedRun { engine: ENGINE, start }, Driver::new())
+        }
         Source::Recording(mut recording) => {
             let FromWorker::History(history) = recording.receive(ToWorker::History) else {
                 bail!("the recording has no history");

@@ -22,8 +22,10 @@ mod evidence;
 mod export;
 mod hunt;
 mod judge;
+mod log_files;
 mod picture;
 mod progress;
+mod recording_report;
 mod report;
 mod terminal;
 
@@ -67,7 +69,8 @@ struct Cli {
     #[command(subcommand)]
     command: Option<CliCommand>,
 
-    /// A share string, a link, a saved run or a script, or the trace or log files of your own servers
+    /// A share string, a link, a saved run or a script, or the trace or log files of your own servers,
+    /// or a folder of them
     #[arg(value_name = "INPUT")]
     sources: Vec<String>,
 

@@ -3,15 +3,15 @@
 //! - For a shared run: its settings, the event list up to the link's time, and the verdict on each
 //!   promise.
 //! - For a script: the script itself, with the event list below each block of commands.
-//! - For a recording: each violation, with its file and line.
+//! - For a recording: see [`crate::recording_report`].
 
-use std::fs;
 use std::path::Path;
 
-use anyhow::{Context, Result, anyhow, bail};
+use anyhow::{Result, anyhow, bail, ensure};
 
 use model::frame::{Frame, Line, Promise, Verdict};
 use model::rules::{Rule, Rules};
+use model::text_file;
 use model::time::Time;
 use model::wire::{FromWorker, Start, ToWorker};
 use model::words::{Words, plain};
@@ -22,51 +22,22 @@ use simulation::share::{self, SharedRun, Unreadable};
 use simulation::sim::ENGINE;
 
 use crate::english_texts::english;
-use crate::{Outcome, print, print_stderr};
+use crate::recording_report::print_recording;
+use crate::{Outcome, log_files, print, print_stderr};
 
 pub fn replay(sources: &[String]) -> Result<Outcome> {
     match read(sources)? {
         Source::Run(shared) => print_run(&shared),
-        Source::Script(script) => print_script(&script),
+        Source::Script(script) => print_script(&script, &sources[0]),
         Source::Recording(recording) => print_recording(&recording),
     }
 }
 
-fn print_recording(recording: &Recording) -> Result<Outcome> {
-    let words = english()?.with_recording_overrides();
-    let names = recording.names().join(", ");
-    let mut report = words.fill("recording.servers", &[("names".to_string(), plain(names))].into()) + "\n";
-    for remark in recording.remarks() {
-        report += &format!("{}\n", words.fill(&remark.text, &remark.args));
-    }
-    for change in recording.leader_changes().iter().flatten() {
-        let (what, shown) = (words.fill(&change.message.text, &change.message.args), change.proof.last());
-        let position = shown.map(|proof| format!("{}:{}: ", proof.file, proof.number));
-        report += &format!("{}{what}\n", position.unwrap_or_default());
-    }
-    let runs = recording.findings();
-    for (number, findings) in (1..).zip(runs) {
-        for finding in findings {
-            let why = finding.cause.as_ref().map(|why| format!(" {}", words.fill(&why.text, &why.args)));
-            let what = words.fill(&finding.message.text, &finding.message.args) + &why.unwrap_or_default();
-            let args = [("number", number.to_string()), ("what", what.clone())];
-            let args = args.map(|(name, value)| (name.to_string(), plain(value))).into();
-            let what = if runs.len() > 1 { words.fill("recording.run", &args) } else { what };
-            report += &format!("\n{what}\n");
-            // Use the `file:line:` format of compilers, so that editors can jump to the line.
-            for proof in &finding.proof {
-                report += &format!("{}:{}: {}", proof.file, proof.number, line_text(&proof.event, &words));
-            }
-        }
-    }
-    let promises = recording.promises();
-    report += &format!("\n{}", verdicts(&promises, "recording.promise", &words));
-    let is_broken = promises.iter().any(|promise| promise.verdict == Verdict::Broken);
-    print(&report, if is_broken { Outcome::Broken } else { Outcome::Kept })
-}
-
-fn print_script(script: &Script) -> Result<Outcome> {
+fn print_script(script: &Script, file: &str) -> Result<Outcome> {
     let played = script.play(&english()?);
+    if let Some(why) = played.overrun {
+        bail!("{file}: {why}");
+    }
     let outcome = if played.failures.is_empty() { Outcome::Kept } else { Outcome::Broken };
     print(&played.text, outcome)?;
     // Failures go to standard error, so that standard output can be diffed against the script.
@@ -95,20 +66,32 @@ pub enum Source {
 /// consist of several files.
 pub fn read(sources: &[String]) -> Result<Source> {
     let named = |source: &str, reason: String| anyhow!("{source}: {reason}");
-    let [source] = sources else { return read_recording(sources) };
-    if !Path::new(source).is_file() {
-        return share::decode(source).map(Source::Run).map_err(|reason| match reason {
+    let source = match sources {
+        [source] if !Path::new(source).is_dir() => source,
+        _ => return open_recording(sources, &log_files::read(sources)?),
+    };
+    // `replay hunt` prints share strings of any length, so an argument has the limits of a file.
+    if !Path::new(source).exists() {
+        return share::open(source).map(Source::Run).map_err(|reason| match reason {
             Unreadable::NoShare => named(source, format!("no such file. As a run: {reason}")),
             _ => anyhow!("{reason}"),
         });
     }
-    let text = decode_text(&fs::read(source).with_context(|| source.clone())?);
-    if script::is_script(&text) {
+    let files = log_files::read(sources)?;
+    let bytes = &files[0].bytes;
+    let text = decode_text(&bytes[..bytes.len().min(share::FILE_BYTES_MAX)]);
+    let is_script = script::is_script(&text);
+    if bytes.len() > share::FILE_BYTES_MAX {
+        ensure!(!is_script && !text.starts_with("v4"), "{source}: {}", Unreadable::TooLarge);
+        return open_recording(sources, &files);
+    }
+    if is_script {
         return Script::read(&text).map(Source::Script).map_err(|reason| named(source, reason));
     }
     match share::open(&text) {
         Ok(shared) => Ok(Source::Run(shared)),
-        Err(reason) => read_recording(sources).map_err(|cause| match reason {
+        Err(reason @ Unreadable::Endless) => Err(named(source, reason.to_string())),
+        Err(reason) => open_recording(sources, &files).map_err(|cause| match reason {
             Unreadable::NoShare => anyhow!("{cause:#}\nAs a run: {reason}"),
             _ if has_run(&text) => named(source, reason.to_string()),
             _ => cause,
@@ -125,28 +108,13 @@ fn has_run(text: &str) -> bool {
     runs.any(|(_, run)| run.len() >= SHORTEST)
 }
 
-fn read_recording(sources: &[String]) -> Result<Source> {
-    let file = |source: &String| {
-        let bytes = fs::read(source).with_context(|| source.clone())?;
-        Ok(File { name: source.clone(), bytes })
-    };
-    let files = sources.iter().map(file).collect::<Result<Vec<File>>>()?;
-    let recording = Recording::open(&files).map(|recording| Source::Recording(Box::new(recording)));
-    let words = english()?;
-    recording.map_err(|cause| anyhow!("{}: {}", sources.join(", "), words.fill(&cause.text, &cause.args)))
+fn open_recording(sources: &[String], files: &[File]) -> Result<Source> {
+    let recording = Recording::open(files).map_err(|why| log_files::refusal(sources, &why))?;
+    Ok(Source::Recording(Box::new(recording)))
 }
 
-/// Decodes UTF-8 with an optional byte order mark, or the UTF-16 that older versions of PowerShell
-/// write.
 pub fn decode_text(bytes: &[u8]) -> String {
-    match bytes {
-        [0xff, 0xfe, text @ ..] => {
-            let units: Vec<u16> =
-                text.chunks_exact(2).map(|pair| u16::from_le_bytes([pair[0], pair[1]])).collect();
-            String::from_utf16_lossy(&units)
-        }
-        _ => String::from_utf8_lossy(bytes).trim_start_matches('\u{feff}').to_string(),
-    }
+    text_file::decode(bytes).into_owned()
 }
 
 /// Plays a run up to `start.at`. Returns the event list and the last frame.
@@ -188,23 +156,27 @@ fn header(shared: &SharedRun, last: &Frame) -> String {
     )
 }
 
-fn line_text(line: &Line, words: &Words) -> String {
+pub fn line_text(line: &Line, words: &Words) -> String {
     format!("{} {}\n", line.at, words.fill(&line.text, &line.args))
 }
 
-/// Formats the verdict on each promise. `texts` is the prefix of the promises' text keys.
-fn verdicts(promises: &[Promise], texts: &str, words: &Words) -> String {
+/// Formats the verdict on each promise. `texts` is the prefix of the promises' text keys. Promises
+/// that a recording cannot show share one line.
+pub fn verdicts(promises: &[Promise], texts: &str, words: &Words) -> String {
     let verdict = |promise: &Promise| {
         let key = format!("{texts}.{}", promise.name);
         match (promise.verdict, promise.broken_at) {
             (Verdict::Kept, _) => format!("kept     {}\n", words.text(&key)),
             (Verdict::Waiting, _) => format!("waiting  {}\n", words.text(&key)),
-            (Verdict::NotVisible, _) => format!("not visible in this file: {}\n", words.text(&key)),
+            (Verdict::NotVisible, _) => String::new(),
             (Verdict::Broken, at) => {
                 let at = at.map(|at| format!(" (at {at})")).unwrap_or_default();
                 format!("broken   {}{at}\n", words.text(&key))
             }
         }
     };
-    promises.iter().map(verdict).collect()
+    let unseen = promises.iter().filter(|promise| promise.verdict == Verdict::NotVisible).count();
+    let unseen = (unseen > 0)
+        .then(|| words.fill("recording.not-visible", &[("count".into(), plain(unseen))].into()) + "\n");
+    promises.iter().map(verdict).chain(unseen).collect()
 }

@@ -196,6 +196,8 @@ fn released_homework_gets_the_same_marks() {
     // Only the first four columns are fixed: the name, the count and the marks for two functions.
     let marks = |text: &str, separator: char| -> Vec<String> {
         let rows = text.lines().take_while(|row| !row.is_empty());
+        // That release had no row for a student without code.
+        let rows = rows.filter(|row| !row.contains("9-nothing"));
         let cells = |row: &str| row.split(separator).take(4).collect::<Vec<_>>().join(" ");
         rows.map(cells).collect()
     };
@@ -243,6 +245,46 @@ fn the_contract_lists_every_command_and_flag() {
     for flag in words.filter(|word| word.starts_with("--") && !["--help", "--version"].contains(word)) {
         assert!(contract.contains(&format!("`{flag} ")), "{flag}");
     }
+}
+
+#[test]
+fn a_folder_of_logs_is_read_and_an_oversized_file_is_refused() {
+    let folder = format!("{}/logs", env!("CARGO_TARGET_TMPDIR"));
+    let _ = fs::remove_dir_all(&folder);
+    for (day, id) in [(1, 7), (3, 8)] {
+        fs::create_dir_all(format!("{folder}/{id}")).expect("a folder");
+        let line = format!(
+            "[2026-03-0{day} 10:00:01] [RaftManager id={id}] Completed transition to Leader(epoch=1)\n"
+        );
+        fs::write(format!("{folder}/{id}/server.log"), line).expect("a file");
+    }
+    let (code, output) = replay(&[&folder]);
+    assert_eq!(code, Some(0), "{output}");
+    for expected in ["Run 2: Names in your file: A = 8", "server.log:1: 2026-03-03 10:00:01: A leads."] {
+        assert!(output.contains(expected), "{output}");
+    }
+    assert_eq!(output.matches("not visible").count(), 1, "{output}");
+
+    let video = format!("{folder}/video.mp4");
+    fs::File::create(&video).and_then(|file| file.set_len(300_000_001)).expect("a sparse file");
+    let (code, output) = replay(&[&folder]);
+    fs::remove_file(video).expect("it exists");
+    assert!(
+        code == Some(2) && output.contains("video.mp4 is too large") && output.contains("300 MB"),
+        "{output}"
+    );
+}
+
+#[test]
+fn a_share_string_may_be_longer_than_a_link() {
+    let commands = (0..1_000).map(|ms| Timed { at: Time::from_ms(ms), command: Command::HealAll });
+    let start = Start { commands: commands.collect(), ..Start::default() };
+    let text = share::save(&SharedRun { engine: ENGINE, start });
+    let (code, output) = replay(&[&text]);
+    assert!(
+        text.len() > share::CHARACTERS_MAX && code == Some(0) && output.contains("actions 1000"),
+        "{output}"
+    );
 }
 
 #[test]

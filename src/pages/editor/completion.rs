@@ -79,7 +79,10 @@ pub fn CompletionButtons(editor: EditorState) -> impl IntoView {
     });
     let copy = move |_| {
         editor.share(move |shared| {
-            let link = shared.link().unwrap_or(shared.file);
+            let Some(link) = shared.link() else {
+                save(editor);
+                return store.notice.set(Some(store.text("write.too-long-for-link")));
+            };
             spawn_local(async move {
                 let is_copied = files::copy_text(link.clone()).await.is_ok();
                 store.notice.set(Some(if is_copied { store.text("share.copied") } else { link }));

@@ -20,8 +20,6 @@ pub struct LocalizedText {
 /// The recording-specific part of a frame. A recording is read-only, so it accepts no commands.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Recorded {
-    /// The names of the servers in their files, A first.
-    pub names: Vec<String>,
     /// The factor by which time is stretched, because real messages are too fast to see.
     pub slowdown: u32,
     /// A summary of each run in the files: which promise broke, that none did, or that there is too
@@ -35,16 +33,18 @@ pub struct Recorded {
     pub finding: Option<Finding>,
     /// The leader changes in this run, if the files are ordinary server logs.
     pub leader_changes: Vec<LeaderChange>,
-    /// Notes on what the parser had to skip or assume.
+    /// The servers' real names, and notes on what the parser had to skip or assume.
     pub remarks: Vec<LocalizedText>,
 }
 
-/// A change of leader.
+/// A change of leadership: a server takes over, steps down or loses its leader.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LeaderChange {
     pub at: Time,
     /// A sentence that describes the change, including its cause if the files show it.
     pub message: LocalizedText,
+    /// How long there was no leader afterwards, and how many elections failed.
+    pub outage: Option<LocalizedText>,
     /// The source lines that show the change.
     pub proof: Vec<SourceLine>,
 }

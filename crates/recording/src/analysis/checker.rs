@@ -38,6 +38,9 @@ pub const UNCHECKABLE: [PromiseId; 6] = [
     PromiseId::ServesAgain,
 ];
 
+/// How many of the latest terms are searched for a commit, so that checks take constant time.
+const RECENT_TERMS: usize = 64;
+
 /// How a promise was broken.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ViolationKind {
@@ -288,8 +291,12 @@ impl Checker {
         }
     }
 
+    fn is_broken(&self, promise: PromiseId) -> bool {
+        self.violations.iter().any(|violation| violation.kind.promise() == promise)
+    }
+
     fn report(&mut self, kind: ViolationKind, mut proof: Vec<usize>) {
-        if self.violations.iter().all(|violation| violation.kind.promise() != kind.promise()) {
+        if !self.is_broken(kind.promise()) {
             proof.sort_unstable();
             proof.dedup();
             self.violations.push(Violation { kind, proof });
@@ -369,7 +376,12 @@ impl Checker {
         }
         // A leader needs only the entries committed in earlier terms. A later term may already have
         // committed more if the deciding vote was delayed.
-        let earlier = self.commits.range(..term).max_by_key(|(_, (upto, _))| *upto);
+        let earlier = self
+            .commits
+            .range(..term)
+            .rev()
+            .take(RECENT_TERMS)
+            .max_by_key(|(term, (upto, _))| (*upto, **term));
         let Some((committed_in, (upto, shown))) = earlier.map(|(term, commit)| (*term, *commit)) else {
             return;
         };
@@ -463,7 +475,7 @@ impl Checker {
             // Ignore commits of later terms: a delayed append from an earlier leader may legitimately
             // replace the entry.
             (had, committed) => {
-                let mut until_now = self.commits.range(..=after.term);
+                let mut until_now = self.commits.range(..=after.term).rev().take(RECENT_TERMS);
                 had == committed && until_now.any(|(_, (upto, _))| *upto >= entry)
             }
         };
@@ -475,7 +487,9 @@ impl Checker {
     /// Records a leader's new commit index, and checks it against earlier commits.
     fn check_commit(&mut self, nth: usize, before: u64, after: &ServerState) {
         let upto = after.commit.min(after.log.last);
-        if let Some(entry) = self.committed.first_difference(&after.log, before + 1..=upto) {
+        if !self.is_broken(PromiseId::CommittedStays)
+            && let Some(entry) = self.committed.first_difference(&after.log, before + 1..=upto)
+        {
             let first = self.commits.iter().find(|(_, (upto, _))| *upto >= entry);
             let (term, shown) = first.map_or((after.term, nth), |(term, (_, shown))| (*term, *shown));
             self.report(ViolationKind::CommittedTwice { entry, terms: [term, after.term] }, vec![shown, nth]);
@@ -509,7 +523,9 @@ impl Checker {
     /// Checks that the entries a follower commits match those that leaders have committed.
     fn check_follower_commit(&mut self, nth: usize, server: Member, before: u64, after: &ServerState) {
         let upto = after.commit.min(after.log.last);
-        if let Some(entry) = self.committed.first_difference(&after.log, before + 1..=upto) {
+        if !self.is_broken(PromiseId::SameOrder)
+            && let Some(entry) = self.committed.first_difference(&after.log, before + 1..=upto)
+        {
             let first = self.commits.values().find(|(upto, _)| *upto >= entry);
             let terms = [after.log.at(entry), self.committed.at(entry)];
             let proof = first.map(|(_, shown)| *shown).into_iter().chain([nth]).collect();

@@ -1,11 +1,9 @@
-//! Finds the leader changes in a vendor log and explains each in one sentence, since "why did the leader
+//! Explains each leader change in a vendor log in one sentence, since "why did the leader
 //! change?" is the first question after an incident. An explanation names the symptom that preceded the
 //! change and does not claim that it was the cause.
 
-use std::collections::BTreeMap;
 use std::ops::Range;
 
-use model::frame::Role;
 use model::frame::recording::LocalizedText;
 
 use crate::event::{Event, Kind, Member, Symptom, SymptomKind};
@@ -20,7 +18,7 @@ const SYMPTOM_WINDOW_US: i64 = 30_000_000;
 pub struct LeaderChange {
     /// The index of the event that shows the new leader.
     pub nth: usize,
-    leader: Member,
+    pub leader: Member,
     before: Option<Member>,
     reason: Reason,
     /// The index of the event that shows the reason, if there is one.
@@ -41,34 +39,56 @@ enum Reason {
     Unknown,
 }
 
-pub fn leader_changes(events: &[Event]) -> Vec<LeaderChange> {
-    let (mut leader_changes, mut latest): (Vec<LeaderChange>, Option<(Member, u64)>) = (Vec::new(), None);
-    let mut roles = BTreeMap::new();
-    for (nth, event) in events.iter().enumerate() {
-        let (leader, term) = (event.server, event.term);
-        let has_led = roles.insert(leader, (event.role, term)) == Some((Role::Leader, term));
-        // Ignore a stale leader that has not heard of the new one. Term 0 means that the log gives no
-        // term.
-        let is_over = latest.is_some_and(|(_, latest_term)| latest_term > term && term > 0);
-        if event.role != Role::Leader || has_led || is_over {
-            continue;
+/// Finds the reasons for leader changes.
+pub struct Reasons<'a> {
+    events: &'a [Event],
+    /// For each server, the indexes of the events that it wrote itself.
+    own_events: Vec<Vec<usize>>,
+}
+
+impl<'a> Reasons<'a> {
+    pub fn new(events: &'a [Event], servers: usize) -> Reasons<'a> {
+        let mut own_events = vec![Vec::new(); servers];
+        for (nth, event) in events.iter().enumerate().filter(|(_, event)| !event.is_inferred) {
+            own_events[usize::from(event.server)].push(nth);
         }
-        let before = latest.map(|(before, _)| before);
-        latest = Some((leader, term));
+        Reasons { events, own_events }
+    }
+
+    /// Returns the index of the first event from `nth` on that a server wrote itself.
+    pub fn next_own_event(&self, server: Member, nth: usize) -> Option<usize> {
+        let own = &self.own_events[usize::from(server)];
+        own.get(own.partition_point(|own| *own < nth)).copied()
+    }
+
+    /// Explains the event `nth`, which shows a new leader. `before` is the previous leader with the first
+    /// event of its tenure, and `lost_at` is when it went missing.
+    pub fn explain(
+        &self,
+        nth: usize,
+        leader: Member,
+        before: Option<(Member, usize)>,
+        lost_at: i64,
+    ) -> LeaderChange {
         let (reason, shown_by) = match before {
             None => (Reason::First, None),
-            Some(before) => reason(events, leader_changes[leader_changes.len() - 1].nth..nth, leader, before),
+            Some((before, since)) => reason(self, since..nth, lost_at, leader, before),
         };
-        leader_changes.push(LeaderChange { nth, leader, before, reason, shown_by });
+        LeaderChange { nth, leader, before: before.map(|(before, _)| before), reason, shown_by }
     }
-    leader_changes
 }
 
 /// Searches the previous leader's tenure for a reason. Planned handovers rank first, then restarts, then
 /// the old leader's symptoms, then the new leader's.
-fn reason(events: &[Event], led: Range<usize>, leader: Member, before: Member) -> (Reason, Option<usize>) {
-    let nth = led.end;
-    let begins = events.partition_point(|event| event.at < events[nth].at - SYMPTOM_WINDOW_US).max(led.start);
+fn reason(
+    reasons: &Reasons,
+    led: Range<usize>,
+    lost_at: i64,
+    leader: Member,
+    before: Member,
+) -> (Reason, Option<usize>) {
+    let (events, nth) = (reasons.events, led.end);
+    let begins = events.partition_point(|event| event.at < lost_at - SYMPTOM_WINDOW_US).max(led.start);
     let symptoms = |server: Member| {
         let recent = (begins..nth).rev().filter(move |nth| events[*nth].server == server);
         recent.filter_map(|nth| Some((nth, events[nth].symptom?)))
@@ -78,9 +98,11 @@ fn reason(events: &[Event], led: Range<usize>, leader: Member, before: Member) -
         (Reason::Symptom { kind, duration_us }, Some(shown))
     };
     // If the old leader's next own line is a start, it was already down.
-    let next = (nth..events.len()).find(|nth| events[*nth].server == before && !events[*nth].is_inferred);
+    let next = reasons.next_own_event(before, nth);
+    // A leader that is elected again may have been down for any length of time.
+    let earlier = if leader == before { led.start..nth } else { begins..nth };
     let earlier =
-        (begins..nth).rev().find(|nth| events[*nth].server == before && events[*nth].kind == Kind::Starts);
+        earlier.rev().find(|nth| events[*nth].server == before && events[*nth].kind == Kind::Starts);
     let restarts = next.filter(|nth| events[*nth].kind == Kind::Starts).or(earlier);
     let asked = find(leader, SymptomKind::AskedToLead).map(|(shown, symptom)| match symptom.other {
         Some(other) if other == before => {
@@ -97,9 +119,15 @@ fn reason(events: &[Event], led: Range<usize>, leader: Member, before: Member) -
         return (Reason::Restarted, Some(restarts));
     }
     if leader == before {
-        return (Reason::Reelected, None);
+        // Older versions log a shutdown, but no start.
+        let stops = (led.start..nth).find(|nth| {
+            events[*nth].server == before
+                && events[*nth].symptom.is_some_and(|symptom| symptom.kind == SymptomKind::Stops)
+        });
+        return (if stops.is_some() { Reason::Restarted } else { Reason::Reelected }, stops);
     }
-    let worst = [SymptomKind::SlowDisk, SymptomKind::LateHeartbeat, SymptomKind::NoMajority];
+    let worst =
+        [SymptomKind::Resigns, SymptomKind::SlowDisk, SymptomKind::LateHeartbeat, SymptomKind::NoMajority];
     if let Some(found) = worst.into_iter().find_map(|kind| find(before, kind)) {
         return to_reason(found);
     }

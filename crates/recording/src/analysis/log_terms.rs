@@ -6,6 +6,10 @@ use std::ops::RangeInclusive;
 /// The term of an entry whose term the files do not reveal.
 pub const UNKNOWN: u64 = 0;
 
+/// Only the latest runs of entries keep their term. Every state of every server has its own copy, so
+/// without a bound a trace with many terms would take quadratic time and memory.
+const RUNS_MAX: usize = 32;
+
 /// The term of each log entry, run-length encoded so that millions of entries take little memory.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LogTerms {
@@ -39,6 +43,9 @@ impl LogTerms {
     pub fn extend(&mut self, last: u64, term: u64) {
         if last > self.last {
             if self.begins.last().is_none_or(|(_, latest)| *latest != term) {
+                if self.begins.len() == RUNS_MAX {
+                    self.begins.remove(0);
+                }
                 self.begins.push((self.last + 1, term));
             }
             self.last = last;

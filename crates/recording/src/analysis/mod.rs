@@ -5,34 +5,41 @@
 pub mod checker;
 pub mod leader_changes;
 pub mod log_terms;
+pub mod outage;
 pub mod server_state;
 pub mod state_change;
+pub mod story;
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use model::frame::recording::{Finding, LocalizedText, SourceLine};
+use model::frame::recording::{Finding, LeaderChange, LocalizedText, SourceLine};
 use model::frame::{Line, Mark, MarkKind, MessageKind, Promise, Role, Verdict};
 use model::ids::{SERVERS_MAX, ServerId};
 use model::promise::PromiseId;
 use model::time::{Span, Time};
 
 use crate::event::{Event, Kind, Member, Members, Message};
+use crate::parse::Log;
 use crate::parse::logs::Kind as LogKind;
-use crate::parse::{Log, format_clock};
 use crate::text::localized;
 use checker::{CHECKED, Checker, UNCHECKABLE, Violation, ViolationKind};
-use leader_changes::{LeaderChange, leader_changes};
 use server_state::{ServerState, StateTracker};
 use state_change::Change;
+use story::{Turn, story};
 
 /// The servers shown on the stage, which has room for nine.
-pub struct ShownServers(Vec<Member>);
+pub struct ShownServers {
+    members: Vec<Member>,
+    /// The names that the files use, for all servers.
+    names: Rc<[String]>,
+}
 
 impl ShownServers {
     /// Selects the servers in `needed`, then those with the most events. Servers that appear only in
     /// other runs are left out.
-    fn new(events: &[Event], servers: usize, needed: Members) -> ShownServers {
+    fn new(events: &[Event], names: Rc<[String]>, needed: Members) -> ShownServers {
+        let servers = names.len();
         let mut wrote = vec![0usize; servers];
         events.iter().for_each(|event| wrote[usize::from(event.server)] += 1);
         let is_here = |member: &Member| wrote[usize::from(*member)] > 0 || needed.has(*member);
@@ -40,28 +47,33 @@ impl ShownServers {
         shown.sort_by_key(|member| (!needed.has(*member), std::cmp::Reverse(wrote[usize::from(*member)])));
         shown.truncate(SERVERS_MAX.into());
         shown.sort_unstable();
-        ShownServers(shown)
+        ShownServers { members: shown, names }
     }
 
     pub fn len(&self) -> u8 {
-        self.0.len() as u8
+        self.members.len() as u8
     }
 
     pub fn id(&self, member: Member) -> Option<ServerId> {
-        self.0.iter().position(|shown| *shown == member).map(|index| ServerId::new(index as u8))
+        self.members.iter().position(|shown| *shown == member).map(|index| ServerId::new(index as u8))
     }
 
     pub fn members(&self) -> impl Iterator<Item = (ServerId, Member)> {
-        ServerId::all(self.len()).zip(self.0.iter().copied())
+        ServerId::all(self.len()).zip(self.members.iter().copied())
     }
 
-    /// Returns the server's letter, or its number if it is not shown.
+    /// Returns the server's letter, or its name in the files if it is not shown.
     pub fn name(&self, member: Member) -> String {
-        self.id(member).map_or_else(|| format!("#{}", member + 1), |id| id.to_string())
+        self.id(member).map_or_else(|| self.names[usize::from(member)].clone(), |id| id.to_string())
     }
 
-    pub fn names(&self, of_log: &[String]) -> Vec<String> {
-        self.0.iter().map(|member| of_log[usize::from(*member)].clone()).collect()
+    /// Lists the servers' names in the files, such as `A = db-1:27017, B = db-2:27017`.
+    pub fn legend(&self) -> LocalizedText {
+        let pair = |(id, member): (ServerId, Member)| match &self.names[usize::from(member)] {
+            name if *name == id.to_string() => name.clone(),
+            name => format!("{id} = {name}"),
+        };
+        localized("servers", &[("names", self.members().map(pair).collect::<Vec<_>>().join(", "))])
     }
 }
 
@@ -80,9 +92,9 @@ pub struct Run {
     pub shown_servers: ShownServers,
     /// The median message delay.
     pub median_delay: Option<Span>,
-    /// The leader changes and their reasons. Only for vendor logs, because tests force leader changes on
+    /// The leader changes and outages. Only for vendor logs, because tests force leader changes on
     /// purpose.
-    pub leader_changes: Vec<LeaderChange>,
+    pub story: Vec<Turn>,
     /// Servers that are mentioned but wrote no lines.
     silent: Vec<Member>,
     /// The first and last event that each server wrote itself.
@@ -90,7 +102,8 @@ pub struct Run {
 }
 
 impl Run {
-    pub fn analyze(events: Vec<Event>, servers: usize, log: Option<LogKind>) -> Run {
+    pub fn analyze(events: Vec<Event>, files: &Log) -> Run {
+        let (servers, log) = (files.names.len(), files.info.as_ref().map(|info| info.log));
         let sent_by = senders(&events);
         let mut received_by = vec![None; events.len()];
         for (nth, sent) in sent_by.iter().enumerate().rev() {
@@ -124,10 +137,13 @@ impl Run {
             .retain(|promise| log != Some(LogKind::Hashicorp) || *promise != PromiseId::OneVotePerGeneration);
         let (median_delay, silent) = (median_message_delay(&events, &sent_by), silent(&events, servers));
         let proof = found.iter().flat_map(|found| &found.proof).map(|nth| events[*nth].server);
-        let shown_servers =
-            ShownServers::new(&events, servers, proof.chain(silent.iter().copied()).collect());
+        let shown_servers = ShownServers::new(
+            &events,
+            Rc::clone(&files.names),
+            proof.chain(silent.iter().copied()).collect(),
+        );
         let wrote = spans(&events, servers);
-        let leader_changes = log.map_or_else(Vec::new, |_| leader_changes(&events));
+        let story = files.info.as_ref().map_or_else(Vec::new, |info| story(&events, servers, info.ends_at));
         // A single server's vendor log may not mention its peers, so they can be missing without
         // appearing in `silent`.
         let is_alone = log.is_some() && wrote.iter().flatten().count() < 2;
@@ -142,7 +158,7 @@ impl Run {
             checked,
             shown_servers,
             median_delay,
-            leader_changes,
+            story,
             silent,
             wrote,
         }
@@ -227,19 +243,16 @@ impl Run {
         }
     }
 
-    pub fn describe_leader_changes(&self, log: &Log) -> Vec<model::frame::recording::LeaderChange> {
-        let name = |member| self.shown_servers.name(member);
-        let describe = |change: &LeaderChange| model::frame::recording::LeaderChange {
-            at: self.time(change.nth),
-            message: change.describe(log.clock(self, change.nth), name),
-            proof: change
-                .shown_by
-                .into_iter()
-                .chain([change.nth])
-                .map(|nth| self.proof(nth, None, log))
-                .collect(),
+    pub fn describe(&self, turn: &Turn, log: &Log) -> LeaderChange {
+        let (name, nth) = (|member| self.shown_servers.name(member), turn.nth());
+        let clock = log.info.as_ref().and_then(|info| info.format_time(self.events[nth].at));
+        let clock = clock.unwrap_or_else(|| self.time(nth).to_string());
+        let (message, outage, shown_by) = match turn {
+            Turn::Leader(change) => (change.describe(clock, name), None, change.shown_by),
+            Turn::Outage(outage) => (outage.describe_cause(clock, name), outage.describe_length(name), None),
         };
-        self.leader_changes.iter().map(describe).collect()
+        let proof = shown_by.into_iter().chain([nth]).map(|nth| self.proof(nth, None, log));
+        LeaderChange { at: self.time(nth), message, outage, proof: proof.collect() }
     }
 
     fn finding(&self, found: &Violation, log: &Log) -> Finding {
@@ -305,10 +318,18 @@ impl Run {
         marks
     }
 
-    /// Notes for the user on missing or hidden servers, and on a recording that starts in the middle of
-    /// a run.
-    pub fn remarks(&self, names: &[String]) -> Vec<LocalizedText> {
-        let mut remarks = Vec::new();
+    /// The servers' names, and notes for the user on missing or hidden servers and on a recording that
+    /// starts in the middle of a run.
+    pub fn remarks(&self, log: &Log) -> Vec<LocalizedText> {
+        let (names, mut remarks) = (&log.names, vec![self.shown_servers.legend()]);
+        if log.info.is_some() && self.story.is_empty() {
+            remarks.push(localized("remark.no-story", &[]));
+        }
+        let is_incomplete = !self.silent.is_empty() || self.wrote.iter().flatten().count() < 2;
+        if is_incomplete && matches!(self.story.last(), Some(Turn::Outage(outage)) if outage.is_unconfirmed())
+        {
+            remarks.push(localized("remark.unconfirmed", &[]));
+        }
         if !self.silent.is_empty() {
             let list: Vec<&str> =
                 self.silent.iter().map(|member| names[usize::from(*member)].as_str()).collect();
@@ -377,17 +398,4 @@ fn silent(events: &[Event], servers: usize) -> Vec<Member> {
         named.join(event.mentioned_servers());
     }
     (0..servers as Member).filter(|member| named.has(*member) && !wrote.has(*member)).collect()
-}
-
-impl Log {
-    /// Formats an event's time of day in the files' time zone or, without one, its time since the start
-    /// of the run.
-    pub fn clock(&self, run: &Run, nth: usize) -> String {
-        let info = self.info.as_ref().filter(|info| info.has_times);
-        let is_long = run.end() > Time::from_ms(86_400_000);
-        info.map_or_else(
-            || run.time(nth).to_string(),
-            |info| format_clock(run.events[nth].at + info.utc_offset, is_long),
-        )
-    }
 }

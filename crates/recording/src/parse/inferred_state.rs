@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use model::frame::{MessageKind, Role};
 
-use crate::event::{Event, Kind, Member, Members, Message};
+use crate::event::{Event, Hint, Kind, Member, Members, Message};
 
 /// Adds inferred events for servers without a file. For vendor logs, it also adds votes that a server
 /// with a file did not log. Both the input and the output are sorted by time.
@@ -27,9 +27,11 @@ pub fn add_inferred_events(events: Vec<Event>, is_vendor_log: bool) -> Vec<Event
                 inferred.requests.insert((message.from, message.to, message.term), event.clone());
             }
         }
+        if is_vendor_log && event.role == Role::Leader {
+            inferred.depose_inferred_leaders(&event, event.server, event.term);
+        }
         inferred.infer_leader(&event);
-        inferred.latest.insert(event.server, event.clone());
-        inferred.events.push(event);
+        inferred.add(event);
     }
     // Inferred replies may be backdated, so sort again.
     inferred.events.sort_by_key(|event| event.at);
@@ -64,6 +66,7 @@ impl InferredState {
             last: None,
             message: None,
             symptom: None,
+            hint: None,
             is_inferred: true,
             ..evidence.clone()
         }
@@ -93,23 +96,41 @@ impl InferredState {
             state.at -= (evidence.at - request.at) / 2;
             self.events.push(Event { kind: Kind::Receives, message: request.message, ..state.clone() });
         }
-        let state = Event { kind: Kind::Sends, message: Some(message), ..state };
-        self.latest.insert(server, state.clone());
-        self.events.push(state);
+        self.add(Event { kind: Kind::Sends, message: Some(message), ..state });
     }
 
-    /// Infers that a server without a file leads when a follower names it as its leader.
+    /// Infers that a server without a file leads when another server names it as the leader. Term 0
+    /// means that the line does not give the leader's term.
     fn infer_leader(&mut self, evidence: &Event) {
-        let Some(leader) = evidence.leader.filter(|leader| !self.writers.has(*leader) && evidence.term > 0)
-        else {
+        let Some(Hint::Leader(leader)) = evidence.hint else { return };
+        let term = if evidence.leader == Some(leader) { evidence.term } else { 0 };
+        let is_known = |latest: &Event| latest.role == Role::Leader && latest.term >= term;
+        if self.writers.has(leader) || self.latest.get(&leader).is_some_and(is_known) {
             return;
-        };
-        let is_known = |latest: &Event| latest.role == Role::Leader && latest.term >= evidence.term;
-        if !self.latest.get(&leader).is_some_and(is_known) {
-            let state =
-                Event { vote: Some(leader), ..self.state(leader, evidence, Role::Leader, evidence.term) };
-            self.latest.insert(leader, state.clone());
-            self.events.push(state);
         }
+        self.depose_inferred_leaders(evidence, leader, term);
+        let state = self.state(leader, evidence, Role::Leader, term);
+        self.add(match term {
+            0 => Event { role: Role::Leader, term, vote: None, ..state },
+            _ if state.term == term => Event { vote: Some(leader), ..state },
+            _ => state,
+        });
+    }
+
+    /// No file shows when a server without a file steps down, so its role is unknown once it has a
+    /// successor.
+    fn depose_inferred_leaders(&mut self, evidence: &Event, successor: Member, term: u64) {
+        let is_deposed = |latest: &&Event| {
+            let is_other = latest.role == Role::Leader && latest.server != successor;
+            is_other && !self.writers.has(latest.server) && (term == 0 || latest.term < term)
+        };
+        let deposed = self.latest.values().filter(is_deposed);
+        let deposed = deposed.map(|latest| self.state(latest.server, evidence, Role::Unknown, latest.term));
+        deposed.collect::<Vec<_>>().into_iter().for_each(|state| self.add(state));
+    }
+
+    fn add(&mut self, event: Event) {
+        self.latest.insert(event.server, event.clone());
+        self.events.push(event);
     }
 }

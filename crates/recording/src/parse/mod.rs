@@ -4,38 +4,33 @@
 
 mod clock_skew;
 mod inferred_state;
+pub mod input;
 pub mod logs;
 mod server_names;
 mod split_runs;
 mod timestamp;
-mod trace;
+pub mod trace;
 mod trace_format;
 
-use std::borrow::Cow;
-use std::io::Read as _;
+use std::rc::Rc;
 
-use flate2::read::MultiGzDecoder;
 use model::frame::recording::LocalizedText;
 
 use crate::event::Event;
 use crate::text::localized;
 use clock_skew::reverse_if_descending;
-use logs::reconstruct;
-use logs::reconstruct::LogInfo;
+use input::{BYTES_MAX, File, RECORDS_MAX};
+use logs::LogInfo;
 use server_names::Names;
-pub(crate) use timestamp::format_clock;
 use trace::Trace;
 
-/// One input file. Its contents may be compressed.
-pub struct File {
-    pub name: String,
-    pub bytes: Vec<u8>,
-}
+/// A remark lists at most this many files by name.
+const LISTED_FILES_MAX: usize = 3;
 
 /// The merged contents of all files.
 pub struct Log {
     /// The server names, sorted numerically where possible.
-    pub names: Vec<String>,
+    pub names: Rc<[String]>,
     pub files: Vec<String>,
     /// Notes for the user on skipped lines and on assumptions.
     pub remarks: Vec<LocalizedText>,
@@ -46,72 +41,84 @@ pub struct Log {
 }
 
 pub fn read(files: &[File]) -> Result<Log, LocalizedText> {
-    let mut is_cut_off = false;
-    let texts = files.iter().map(|file| text(&file.bytes, &mut is_cut_off));
-    let texts = texts.collect::<Result<Vec<Cow<str>>, LocalizedText>>()?;
+    let contents = input::decode(files, BYTES_MAX)?;
+    let texts: Vec<&str> = contents.iter().map(|content| content.text.as_ref()).collect();
     let file_names: Vec<&str> = files.iter().map(|file| file.name.as_str()).collect();
-    let mut names = Names::default();
-    let mut traces = Vec::new();
-    for (nth, text) in texts.iter().enumerate() {
-        traces.push(trace::read(&mut names, nth as u16, file_names[nth], text)?);
+    let (mut names, mut traces, mut records_max) = (Names::default(), Vec::new(), RECORDS_MAX);
+    for (file, text) in (0..).zip(file_names.iter().copied()).zip(&texts) {
+        let trace = trace::read(&mut names, file, text, records_max)?;
+        records_max -= trace.events.len();
+        traces.push(trace);
     }
-    let error = traces.iter().find_map(|traces| traces.error.clone());
+    let error = traces.iter().find_map(|trace| trace.error.clone());
+    let mut is_cut_off = contents.iter().any(|content| content.is_cut_off);
     let mut remarks = Vec::new();
     if files.len() > 1 {
         remarks.push(localized("remark.files", &[("count", files.len().to_string())]));
     }
-    let (mut events, info) = if traces.iter().any(|traces| !traces.events.is_empty()) {
-        let other_lines: usize = traces.iter().map(|traces| traces.other_lines).sum();
-        if other_lines > 0 {
-            remarks.push(localized("remark.other-lines", &[("count", other_lines.to_string())]));
-        }
+    let (mut events, info) = if traces.iter().any(|trace| !trace.events.is_empty()) {
+        let sum = |count: fn(&Trace) -> usize| traces.iter().map(count).sum();
+        remarks.extend(count_remark("other-lines", sum(|trace| trace.other_lines)));
         remarks.extend(error);
-        is_cut_off |= traces.iter().any(|traces| traces.is_cut_off);
-        remarks
-            .extend(traces.iter().all(|traces| !traces.has_times).then(|| localized("remark.no-times", &[])));
+        remarks.extend(untimed_remark(sum(|trace| trace.untimed), sum(|trace| trace.events.len())));
+        is_cut_off |= traces.iter().any(|trace| trace.is_cut_off);
         (in_order(traces), None)
     } else {
         names = Names::default();
-        let lines = texts.iter().enumerate().flat_map(|(nth, text)| reconstruct::lines(nth as u16, text));
-        let Some((events, info)) = reconstruct::events(&mut names, &file_names, lines.collect())? else {
-            let is_empty = files.iter().all(|file| file.bytes.is_empty());
-            if let Some(log) = texts.iter().find_map(|text| logs::unsupported_product(text)) {
-                return Err(localized("refused.many-rafts", &[("log", log.to_string())]));
+        match logs::events(&mut names, &file_names, &texts, &mut remarks)? {
+            Some((events, info)) => (events, Some(info)),
+            None if contents.iter().all(|content| content.is_binary) => {
+                return Err(localized("refused.binary", &[]));
             }
-            let why = if is_empty { "refused.empty" } else { "refused.no-states" };
-            return Err(error.unwrap_or_else(|| localized(why, &[])));
-        };
-        remarks.extend(info.remarks());
-        (events, Some(info))
+            None if files.iter().all(|file| file.bytes.is_empty()) => {
+                return Err(localized("refused.empty", &[]));
+            }
+            None => {
+                let why = texts.iter().find_map(|text| logs::unsupported_product(text)).or(error);
+                return Err(why.unwrap_or_else(|| localized("refused.no-states", &[])));
+            }
+        }
     };
+    remarks.extend(unused_files_remark(&file_names, &events));
     remarks.extend(is_cut_off.then(|| localized("remark.cut-off", &[])));
-    let names = names.sort(&mut events);
+    let names: Rc<[String]> = names.sort(&mut events).into();
     remarks.extend(clock_skew::align(&mut events, names.len(), files.len()));
     let events = inferred_state::add_inferred_events(events, info.is_some());
     Ok(Log { names, files: files.iter().map(|file| file.name.clone()).collect(), remarks, info, events })
 }
 
-pub(crate) fn text<'a>(bytes: &'a [u8], is_cut_off: &mut bool) -> Result<Cow<'a, str>, LocalizedText> {
-    let text = match bytes {
-        [0x1f, 0x8b, ..] => {
-            let mut unpacked = Vec::new();
-            // If the archive is damaged, keep the part that was decompressed.
-            *is_cut_off |= MultiGzDecoder::new(bytes).read_to_end(&mut unpacked).is_err();
-            Cow::Owned(String::from_utf8_lossy(&unpacked).into_owned())
-        }
-        // Older versions of PowerShell write UTF-16.
-        [0xff, 0xfe, text @ ..] => {
-            let pairs = text.chunks_exact(2).map(|pair| u16::from_le_bytes([pair[0], pair[1]]));
-            Cow::Owned(String::from_utf16_lossy(&pairs.collect::<Vec<u16>>()))
-        }
-        _ => String::from_utf8_lossy(bytes),
-    };
-    let is_binary = text.bytes().take(4_000).any(|byte| byte == 0);
-    if is_binary { Err(localized("refused.binary", &[])) } else { Ok(text) }
+/// Returns a remark that gives a number of lines, unless that is zero.
+fn count_remark(name: &str, count: usize) -> Option<LocalizedText> {
+    (count > 0).then(|| localized(&format!("remark.{name}"), &[("count", count.to_string())]))
 }
 
-fn in_order(traces: Vec<Trace>) -> Vec<Event> {
-    let mut of_files: Vec<Vec<Event>> = traces.into_iter().map(|traces| traces.events).collect();
+fn untimed_remark(untimed: usize, all: usize) -> Option<LocalizedText> {
+    if untimed == all { Some(localized("remark.no-times", &[])) } else { count_remark("some-times", untimed) }
+}
+
+fn unused_files_remark(files: &[&str], events: &[Event]) -> Option<LocalizedText> {
+    let mut is_used = vec![false; files.len()];
+    events.iter().for_each(|event| is_used[usize::from(event.position.0)] = true);
+    let mut unused: Vec<&str> =
+        files.iter().zip(is_used).filter(|(_, is_used)| !is_used).map(|(file, _)| *file).collect();
+    let count = unused.len();
+    if count > LISTED_FILES_MAX {
+        unused.splice(LISTED_FILES_MAX.., ["…"]);
+    }
+    (count > 0).then(|| {
+        localized("remark.unused-files", &[("count", count.to_string()), ("files", unused.join(", "))])
+    })
+}
+
+fn in_order(mut traces: Vec<Trace>) -> Vec<Event> {
+    let has_times = |trace: &Trace| trace.untimed < trace.events.len();
+    // A file without any timestamp goes just before the others, and not into the year 1970.
+    let timed_events = traces.iter().filter(|trace| has_times(trace)).flat_map(|trace| &trace.events);
+    if let Some(first) = timed_events.map(|event| event.at).min() {
+        let untimed = traces.iter_mut().filter(|trace| !has_times(trace));
+        untimed.for_each(|trace| trace::place_before(&mut trace.events, first));
+    }
+    let mut of_files: Vec<Vec<Event>> = traces.into_iter().map(|trace| trace.events).collect();
     of_files
         .iter_mut()
         .for_each(|events| reverse_if_descending(events, |event| event.server, |event| event.at));

@@ -25,6 +25,11 @@ impl Names {
         Ok(member)
     }
 
+    /// Returns the index of a server that is already registered.
+    pub fn find(&self, name: &str) -> Option<Member> {
+        self.names.iter().position(|known| known == name).map(|number| number as Member)
+    }
+
     /// Resolves the value of a vote field. Returns `None` for values that mean "no vote".
     pub fn candidate(&mut self, name: &str) -> Result<Option<Member>, LocalizedText> {
         // Rust implementations often print an `Option`.
@@ -64,6 +69,7 @@ impl Names {
             event.server = new(event.server);
             event.vote = event.vote.and_then(|vote| positions[usize::from(vote)]);
             event.leader = event.leader.map(new);
+            event.hint = event.hint.and_then(|hint| hint.with_server(hint.server().copied().map(new)));
             let voters = (0..positions.len() as Member).filter(|old| event.voters.has(*old));
             event.voters = voters.map(new).collect();
             if let Some(message) = &mut event.message {

@@ -24,6 +24,8 @@ impl Log {
             let index = clusters.iter().position(|cluster| cluster.has(event.server));
             of_clusters[index.expect("every server has a cluster")].push(event);
         }
+        of_clusters.retain(|events| !events.is_empty());
+        of_clusters.sort_by_key(|events| events[0].at);
         of_clusters.into_iter().flat_map(|events| split_at_restarts(events, self.names.len())).collect()
     }
 }

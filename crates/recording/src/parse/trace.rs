@@ -6,6 +6,7 @@ use std::borrow::Cow;
 
 use model::frame::recording::LocalizedText;
 
+use super::input::too_many_records;
 use super::server_names::Names;
 use super::timestamp::timestamp;
 use super::trace_format::{RawLine, RawMessage};
@@ -19,12 +20,23 @@ pub struct Trace {
     /// The number of lines that contain no trace record.
     pub other_lines: usize,
     pub is_cut_off: bool,
-    pub has_times: bool,
+    /// The number of records without a timestamp.
+    pub untimed: usize,
     /// The error for the first malformed record.
     pub error: Option<LocalizedText>,
 }
 
-pub fn read(names: &mut Names, file: u16, name: &str, text: &str) -> Result<Trace, LocalizedText> {
+/// A record ends before this many further `"event"` keys. The bound keeps the search linear in files of
+/// other JSON.
+const KEYS_PER_RECORD_MAX: usize = 8;
+
+/// Parses one file, which may have at most `records_max` records.
+pub fn read(
+    names: &mut Names,
+    (file, name): (u16, &str),
+    text: &str,
+    records_max: usize,
+) -> Result<Trace, LocalizedText> {
     // Docker and similar tools wrap each line in a JSON string, so unescape the quotes.
     let text: Cow<str> = match text.contains("\\\"event\\\"") {
         true => text.replace("\\\"", "\"").into(),
@@ -33,11 +45,16 @@ pub fn read(names: &mut Names, file: u16, name: &str, text: &str) -> Result<Trac
     let has_text = |line: &&str| line.contains(char::is_alphanumeric);
     let mut trace = Trace { other_lines: text.lines().filter(has_text).count(), ..Trace::default() };
     let (mut at, mut number, mut counted, mut latest) = (0, 1, 0, 0);
-    let (mut upto, mut searched) = (0, 0);
-    while let Some(found) = text[searched..].find("\"event\"") {
-        let key_offset = searched + found;
-        searched = key_offset + 1;
-        let Some((begins, object)) = object(&text, upto, key_offset) else { continue };
+    let keys: Vec<usize> = text.match_indices("\"event\"").map(|(offset, _)| offset).collect();
+    let mut upto = 0;
+    for (nth, &key_offset) in keys.iter().enumerate() {
+        if key_offset < upto {
+            continue;
+        }
+        let limit = keys.get(nth + KEYS_PER_RECORD_MAX).copied().unwrap_or(text.len());
+        let found = object(&text[..limit], upto, key_offset);
+        upto = key_offset;
+        let Some((begins, object)) = found else { continue };
         let mut line_of = |position: usize| {
             number += text[counted..position].matches('\n').count() as u32;
             counted = position;
@@ -46,26 +63,32 @@ pub fn read(names: &mut Names, file: u16, name: &str, text: &str) -> Result<Trac
         let position = (file, line_of(begins));
         let why = match object {
             Ok((raw, ends)) => {
-                trace.has_times |= timestamp(&raw.ts.0).is_some();
+                let time = timestamp(&raw.ts.0);
                 // A record without a timestamp is placed 1 ms after the previous one.
-                at = timestamp(&raw.ts.0).unwrap_or(at + 1_000);
+                at = time.unwrap_or(at + 1_000);
                 match event(names, &raw, position, at)? {
+                    Some(_) if trace.events.len() == records_max => return Err(too_many_records(name)),
                     Some(event) => {
+                        if time.is_some() && trace.untimed == trace.events.len() {
+                            place_before(&mut trace.events, at);
+                        }
+                        trace.untimed += usize::from(time.is_none());
                         trace.events.push(event);
-                        (upto, searched) = (ends, ends);
+                        upto = ends;
                         // A record may span several lines or share one with the previous record. Count
                         // each line once.
                         let lines = text[begins..ends].lines().skip(usize::from(position.1 == latest));
-                        trace.other_lines -= lines.filter(has_text).count();
+                        trace.other_lines = trace.other_lines.saturating_sub(lines.filter(has_text).count());
                         latest = line_of(ends);
                         continue;
                     }
                     None => format!("`role` is {:?}", raw.event.role.0),
                 }
             }
-            Err(error) if error.is_eof() => {
+            Err(error) if error.is_eof() && limit == text.len() => {
                 trace.is_cut_off = true;
-                trace.other_lines -= text[begins..].lines().filter(has_text).count();
+                let lines = text[begins..].lines().filter(has_text);
+                trace.other_lines = trace.other_lines.saturating_sub(lines.count());
                 break;
             }
             // Drop serde's position, which is relative to the record and not to the file.
@@ -75,6 +98,11 @@ pub fn read(names: &mut Names, file: u16, name: &str, text: &str) -> Result<Trac
         trace.error.get_or_insert_with(|| localized("refused.field", &args));
     }
     Ok(trace)
+}
+
+/// Places records without timestamps just before the time `at`, 1 ms apart.
+pub fn place_before(events: &mut [Event], at: i64) {
+    events.iter_mut().rev().zip(1..).for_each(|(event, ms)| event.at = at - 1_000 * ms);
 }
 
 /// Parses the object that has a key at `key_offset`, and returns its start and end. It searches backwards from
@@ -125,6 +153,7 @@ fn event(
         leader: None,
         message,
         symptom: None,
+        hint: None,
         is_inferred: false,
     }))
 }

@@ -38,15 +38,12 @@ fn files(texts: &[&str]) -> Recording {
 /// Returns each leader change as seconds since the first line, server name and term.
 fn leaders(recording: &Recording) -> Vec<(f64, String, u64)> {
     let run = recording.run();
-    let change = |change: &analysis::leader_changes::LeaderChange| {
-        let event = &run.events[change.nth];
-        (
-            run.time(change.nth).us() as f64 / 1e6,
-            recording.log.names[usize::from(event.server)].clone(),
-            event.term,
-        )
+    let change = |turn: &Turn| {
+        let Turn::Leader(change) = turn else { return None };
+        let name = recording.log.names[usize::from(change.leader)].clone();
+        Some((run.time(change.nth).ms() as f64 / 1e3, name, run.events[change.nth].term))
     };
-    run.leader_changes.iter().map(change).collect()
+    run.story.iter().filter_map(change).collect()
 }
 
 fn headline(recording: &mut Recording) -> String {
@@ -85,7 +82,7 @@ fn prefixes_and_wrappers_from_log_tools_are_ignored() {
     ];
     for (tool, form) in forms {
         let recording = open(WINS.map(|message| form(message) + "\n").concat());
-        assert_eq!(recording.names(), [A], "{tool}");
+        assert_eq!(*recording.log.names, [A], "{tool}");
         assert_eq!(leaders(&recording).len(), 1, "{tool}");
     }
 }
@@ -203,7 +200,7 @@ fn one_raft_group_is_selected_from_many() {
         + &line("became leader at term 6", 7);
     let recording = open(text);
     assert_eq!(
-        (recording.names(), remarks(&recording)),
+        (recording.log.names.to_vec(), remarks(&recording)),
         (vec!["71".to_string()], vec!["elections".to_string(), "group".to_string()])
     );
 }
@@ -256,7 +253,10 @@ fn leader_changes_are_explained_from_the_logs() {
     let old =
         etcd(&[before[1], before[0], "", "", "", "", "", "", "newRaft A [peers: [], term: 2, commit: 9]"]);
     let new = etcd(&["", "", "", "", "B is starting a new election at term 2", after[0], after[1]]);
-    assert_eq!(files(&[&old, &new]).leader_changes()[0][1].message.text, "recording.turn.restarted");
+    assert_eq!(
+        files(&[&old, &new]).leader_changes()[0].last().expect("B leads").message.text,
+        "recording.turn.restarted"
+    );
 }
 
 #[test]

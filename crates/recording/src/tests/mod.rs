@@ -9,7 +9,10 @@ use model::promise::PromiseId;
 
 use super::*;
 
+mod fuzz;
+mod limits;
 mod logs;
+mod stories;
 
 /// Builds a trace line from name, role, term, vote, last index and commit index. `A leader 1 A 3 2`
 /// leads term 1, has voted for itself and has three entries, two of them committed.
@@ -53,8 +56,15 @@ fn frame(recording: &mut Recording, request: ToWorker) -> Frame {
 
 /// Returns the text keys of the remarks, without their common prefix.
 fn remarks(recording: &Recording) -> Vec<String> {
-    let name = |remark: LocalizedText| remark.text.rsplit('.').next().unwrap_or_default().to_string();
-    recording.remarks().into_iter().map(name).collect()
+    let of_run = recording.run().remarks(&recording.log);
+    let name = |remark: &LocalizedText| Some(remark.text.strip_prefix("recording.remark.")?.to_string());
+    recording.file_remarks().iter().chain(&of_run).filter_map(name).collect()
+}
+
+fn packed(bytes: impl AsRef<[u8]>) -> Vec<u8> {
+    let mut packer = GzEncoder::new(Vec::new(), Compression::default());
+    packer.write_all(bytes.as_ref()).unwrap();
+    packer.finish().unwrap()
 }
 
 const ELECTION: [&str; 6] = [
@@ -160,7 +170,7 @@ fn an_old_leader_may_replace_what_a_later_one_has_committed() {
 #[test]
 fn names_may_contain_parentheses() {
     for vote in ["Id(1)", "Some(Id(1))"] {
-        assert_eq!(open(line(0, &format!("Id(1) leader 1 {vote} 0 0"))).names(), ["Id(1)"]);
+        assert_eq!(*open(line(0, &format!("Id(1) leader 1 {vote} 0 0"))).log.names, ["Id(1)"]);
     }
 }
 
@@ -190,11 +200,6 @@ fn unchecked_promises_are_not_reported_as_kept() {
 #[test]
 fn compressed_wrapped_and_truncated_files_are_read() {
     let whole = after_election(&["A leader 1 A 1 0"]);
-    let packed = |text: &str| {
-        let mut packer = GzEncoder::new(Vec::new(), Compression::default());
-        packer.write_all(text.as_bytes()).unwrap();
-        packer.finish().unwrap()
-    };
     let utf16: Vec<u8> =
         [0xfeff].into_iter().chain(whole.encode_utf16()).flat_map(u16::to_le_bytes).collect();
     let with_prefix: String = whole.lines().map(|line| format!("12:00:01 raft {line} ok\n")).collect();
@@ -205,7 +210,9 @@ fn compressed_wrapped_and_truncated_files_are_read() {
     for (bytes, events, expected_remarks) in [
         (whole.clone().into_bytes(), 7, &[][..]),
         (packed(&whole), 7, &[]),
+        (packed(&utf16), 7, &[]),
         (utf16, 7, &[]),
+        (format!("\0\0{whole}").into_bytes(), 7, &[]),
         (with_prefix.into_bytes(), 7, &[]),
         (with_others.into_bytes(), 7, &["other-lines"]),
         (cut.into_bytes(), 6, &["cut-off"]),
@@ -237,6 +244,10 @@ fn a_file_that_cannot_be_played_is_refused_with_the_reason() {
     for (bytes, why) in [
         (&b""[..], "empty"),
         (b"\x7fELF\0\0", "binary"),
+        (
+            b"I260301 10:00:00.1 1 util/log/file_sync_buffer.go:238 binary: CockroachDB CCL v25.1\n",
+            "cockroachdb",
+        ),
         (b"server 1 becomes leader\n", "no-states"),
         (b"10:00:00 [info] queue 'orders' in vhost '/': candidate -> leader in term: 5\n", "many-rafts"),
         (
@@ -248,6 +259,17 @@ fn a_file_that_cannot_be_played_is_refused_with_the_reason() {
     ] {
         let refused = Recording::open(&[file(bytes)]).err().expect("it cannot be played");
         assert_eq!(refused.text, format!("recording.refused.{why}"));
+    }
+}
+
+#[test]
+fn records_without_a_time_stay_next_to_the_others() {
+    let untimed = line(0, "A follower 0 A 0 0").replace("1700000000000", "null");
+    let timed = line(1_000, "A leader 1 A 0 0") + &line(2_000, "B follower 1 A 0 0");
+    for files in [vec![file(untimed.clone() + &timed)], vec![file(timed), file(untimed)]] {
+        let recording = Recording::open(&files).unwrap();
+        assert_eq!(recording.run().end(), Time::from_ms(1_001));
+        assert!(remarks(&recording).contains(&"some-times".to_string()));
     }
 }
 
@@ -390,7 +412,7 @@ fn etcd_logs_yield_elections() {
         let files = [&one[..], &other, &third]
             .map(|lines| file(lines.iter().map(|message| form(message)).collect::<String>()));
         let mut recording = Recording::open(&files).unwrap();
-        assert_eq!(remarks(&recording), ["files", "elections"]);
+        assert_eq!(remarks(&recording), ["files", "elections", "other-lines"]);
         let kept = recording.promises().into_iter().filter(|promise| promise.verdict == Verdict::Kept);
         assert_eq!(
             kept.map(|promise| promise.name).collect::<Vec<_>>(),

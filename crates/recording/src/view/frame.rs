@@ -15,7 +15,9 @@ use crate::Recording;
 use crate::analysis::Run;
 use crate::analysis::log_terms::{LogTerms, UNKNOWN};
 use crate::analysis::server_state::ServerState;
+use crate::analysis::story::Turn;
 use crate::event::{Kind, Member, Message};
+use crate::text::localized;
 
 /// The typical message delay in the simulation, for which the stage animation is tuned.
 const SIMULATED_DELAY_US: u64 = 150_000;
@@ -23,12 +25,18 @@ const SIMULATED_DELAY_US: u64 = 150_000;
 /// How far to search back for messages in flight, changes and the voters.
 pub(super) const LOOKBACK: usize = 1_000;
 
+/// The maximum number of leader changes in a frame.
+const LISTED_TURNS_MAX: usize = 200;
+
 pub fn frame(recording: &Recording, lines: Vec<Line>, lines_reset: bool) -> Frame {
     let Recording { upto, at, columns, .. } = recording;
     let run = recording.run();
     let server = |(id, member)| server(run, (id, member), *upto, *columns);
     let majority = majority(run, *upto);
-    let leader_changes = run.describe_leader_changes(&recording.log);
+    let story = listed_story(run, *upto);
+    let leader_changes: Vec<_> = story.iter().map(|turn| run.describe(turn, &recording.log)).collect();
+    let counts = [("count", story.len().to_string()), ("all", run.story.len().to_string())];
+    let shortened = (story.len() < run.story.len()).then(|| localized("remark.shortened", &counts));
     Frame {
         at: *at,
         end: run.end(),
@@ -43,17 +51,24 @@ pub fn frame(recording: &Recording, lines: Vec<Line>, lines_reset: bool) -> Fram
         last_line: run.lines(0..*upto, 1).pop(),
         changes: changes(run, *upto, *at),
         recorded: Some(Recorded {
-            names: recording.names(),
             slowdown: slowdown(run),
             runs: recording.runs.iter().map(Run::verdict).collect(),
             run: recording.shown as u32,
             headline: headline(recording, &leader_changes),
             finding: recording.findings[recording.shown].first().cloned(),
             leader_changes,
-            remarks: recording.remarks(),
+            remarks: [&run.remarks(&recording.log), shortened.as_slice(), recording.file_remarks()].concat(),
         }),
         ..Frame::default()
     }
+}
+
+/// Returns the page of the story that contains the playback position. Pages are counted from the end,
+/// where a recording opens.
+fn listed_story(run: &Run, upto: usize) -> &[Turn] {
+    let later = run.story.len() - run.story.partition_point(|turn| turn.nth() < upto);
+    let mut pages = run.story.rchunks(LISTED_TURNS_MAX);
+    pages.clone().nth(later / LISTED_TURNS_MAX).or(pages.next_back()).unwrap_or_default()
 }
 
 /// Returns the worst violation or, if there is none, the explanation of the latest leader change.

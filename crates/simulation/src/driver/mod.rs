@@ -35,7 +35,7 @@ use user_code::code_error;
 const LINES_AFTER_JUMP: usize = 80;
 
 /// The maximum number of commands in a run.
-const COMMANDS_MAX: usize = 2_000;
+pub(crate) const COMMANDS_MAX: usize = 2_000;
 
 /// How much simulated time a single step searches for the next event list line.
 const STEP_MAX: Span = Span::from_ms(10_000);
@@ -205,12 +205,9 @@ impl Driver {
     }
 
     fn open_script(&mut self, text: &str) -> FromWorker {
-        match Script::read(text) {
+        match Script::read(text).and_then(|script| script.checked_run()) {
             Err(error) => FromWorker::FileError(error),
-            Ok(script) if script.min_duration() > share::TIME_MAX.since(Time::ZERO) => {
-                FromWorker::FileError("here, a run may last one simulated hour".to_string())
-            }
-            Ok(script) => self.open(Ok(SharedRun { engine: ENGINE, start: script.run() })),
+            Ok(start) => self.open(Ok(SharedRun { engine: ENGINE, start })),
         }
     }
 

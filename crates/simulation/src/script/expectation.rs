@@ -11,9 +11,11 @@
 //!
 //! Values are compared as text, except that `3+` means at least three and `3-` at most three.
 
+use std::collections::BTreeMap;
+
 use crate::promise::{Promises, Verdict};
 use crate::sim::{Answer, Client, Sim};
-use model::frame::{EventKind, Line as Told};
+use model::frame::EventKind;
 use model::ids::{ClientId, RequestNumber, ServerId};
 use model::promise::PromiseId;
 use model::shop::{Item, Owner};
@@ -27,7 +29,8 @@ use super::{Result, command};
 pub struct View<'a> {
     pub sim: &'a Sim,
     pub promises: &'a Promises,
-    pub lines: &'a [Told],
+    /// The number of lines of each kind in the event list.
+    pub line_counts: &'a BTreeMap<&'static str, usize>,
 }
 
 pub struct Expectation {
@@ -152,9 +155,7 @@ impl Subject {
     fn value(self, view: &View, key: &str) -> Option<String> {
         match self {
             Subject::World => world_value(view, key),
-            Subject::Events => {
-                Some(view.lines.iter().filter(|line| line.kind.name() == key).count().to_string())
-            }
+            Subject::Events => Some(view.line_counts.get(key).unwrap_or(&0).to_string()),
             Subject::Server(server) => server_value(view.sim, server, key),
             Subject::Account(server, owner) => account_value(view.sim, server, owner, key),
             Subject::Client(client) => client_value(view.sim, client, key),

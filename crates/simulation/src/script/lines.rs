@@ -2,6 +2,7 @@
 //! output, and splits each line into a name and arguments.
 
 use model::rules::{Rule, WRITTEN};
+use model::text_file;
 
 /// A command with its arguments.
 pub struct Line {
@@ -21,7 +22,8 @@ const INDENT: &str = "    ";
 /// from there to the next blank line is the output of a previous run and is skipped.
 pub fn blocks(script: &str) -> Vec<(String, Vec<Line>)> {
     let (mut blocks, mut in_output) = (vec![(String::new(), Vec::<Line>::new())], false);
-    for (nth, text) in script.lines().enumerate() {
+    for (nth, text) in text_file::normalize(script.trim_start_matches('\u{feff}').into()).lines().enumerate()
+    {
         match (in_output, text.trim_end()) {
             (false, "---") => in_output = true,
             (true, "") => {

@@ -21,6 +21,8 @@ use model::words::Words;
 use serde::de::DeserializeOwned;
 use serde::de::value::StrDeserializer;
 
+use crate::driver::COMMANDS_MAX;
+use crate::share::{FILE_BYTES_MAX, FILE_DURATION_MAX, FILE_HOURS_MAX, Unreadable};
 use lines::Line;
 use player::Player;
 use step::Step;
@@ -29,6 +31,9 @@ pub use write::write;
 
 /// Errors are messages for the script's author and include the line number.
 pub type Result<T> = std::result::Result<T, String>;
+
+/// The maximum number of `under` lines. Each plays the whole script again.
+const REPLAYS_MAX: u64 = 100;
 
 /// The script names of a lesson's parts.
 const PARTS: [(&str, Part); 3] =
@@ -53,6 +58,8 @@ pub struct Played {
     pub text: String,
     /// The expectations that did not hold, and the promises that were broken.
     pub failures: Vec<String>,
+    /// The error if the script reached its time limit while waiting. The rest was then not played.
+    pub overrun: Option<String>,
 }
 
 impl Script {
@@ -60,8 +67,11 @@ impl Script {
     ///
     /// # Errors
     ///
-    /// If the script is empty or a line is invalid.
+    /// If the script is empty, a line is invalid, or the script exceeds a limit.
     pub fn read(script: &str) -> Result<Script> {
+        if script.len() > FILE_BYTES_MAX {
+            return Err(Unreadable::TooLarge.to_string());
+        }
         let mut start: Option<Start> = None;
         let mut read = |line: &Line| match &mut start {
             Some(start) if line.name() == "written" => {
@@ -79,13 +89,40 @@ impl Script {
             let steps = lines.into_iter().map(|line| read(&line).map(|step| (line, step)));
             blocks.push(Block { source, lines: steps.collect::<Result<_>>()? });
         }
-        Ok(Script { start: start.ok_or("the script is empty")?, blocks })
+        let script = Script { start: start.ok_or("the script is empty")?, blocks };
+        script.check_limits()?;
+        Ok(script)
     }
 
-    /// The total duration of the `pass` lines. This is a lower bound, because the script may also wait
-    /// for events.
-    pub fn min_duration(&self) -> Span {
-        self.steps().fold(Span::ZERO, |sum, step| if let Step::Pass(span) = step { sum + *span } else { sum })
+    /// Checks what is known without playing. The player checks the time that the script spends waiting.
+    fn check_limits(&self) -> Result<()> {
+        if self.replays() > REPLAYS_MAX {
+            return Err(format!("a script may have at most {REPLAYS_MAX} `under` lines"));
+        }
+        let (mut duration, limit) = (Span::ZERO, self.duration_max());
+        for (line, step) in self.blocks.iter().flat_map(|block| &block.lines) {
+            if let Step::Pass(span) = step {
+                duration = duration + *span;
+            }
+            if duration > limit {
+                return Err(self.overrun_message(line));
+            }
+        }
+        Ok(())
+    }
+
+    fn replays(&self) -> u64 {
+        self.steps().filter(|step| matches!(step, Step::Under { .. })).count() as u64
+    }
+
+    /// How long one pass through the script may last. All passes share the time limit.
+    fn duration_max(&self) -> Span {
+        Span::from_ms(FILE_DURATION_MAX.ms() / (1 + self.replays()))
+    }
+
+    fn overrun_message(&self, line: &Line) -> String {
+        let replays = if self.replays() > 0 { ", including its replay for each `under` line" } else { "" };
+        line.error_message(&format!("a script may last at most {FILE_HOURS_MAX} simulated hours{replays}"))
     }
 
     fn steps(&self) -> impl Iterator<Item = &Step> {
@@ -120,7 +157,27 @@ impl Script {
     /// A script may wait for an event and act at the same timestamp. In a run, commands precede the
     /// events of their timestamp, so such a command is moved one millisecond later.
     pub fn run(&self) -> Start {
+        self.run_of(Player::new(self, &[], true).play())
+    }
+
+    /// Like [`Script::run`], for a user's script.
+    ///
+    /// # Errors
+    ///
+    /// If the script lasts too long, or has more actions than a run can hold.
+    pub fn checked_run(&self) -> Result<Start> {
         let player = Player::new(self, &[], true).play();
+        match player.overrun {
+            Some(line) => Err(self.overrun_message(line)),
+            None if player.commands.len() > COMMANDS_MAX => Err(format!(
+                "a run holds at most {COMMANDS_MAX} actions, and this script has {}",
+                player.commands.len()
+            )),
+            None => Ok(self.run_of(player)),
+        }
+    }
+
+    fn run_of(&self, player: Player) -> Start {
         Start { at: player.run.sim.now(), commands: player.commands, ..self.start.clone() }
     }
 }

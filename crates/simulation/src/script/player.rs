@@ -1,6 +1,8 @@
 //! Executes the steps of a script against a simulation. It collects the event list, the accepted
 //! commands and the failed expectations, which are used to print the script or to convert it to a run.
 
+use std::collections::BTreeMap;
+
 use crate::lesson::Setup;
 use crate::observe::is_in_scripts;
 use crate::observed_run::Run;
@@ -25,10 +27,15 @@ pub struct Player<'a> {
     pub run: Run,
     /// The event list.
     pub lines: Vec<frame::Line>,
+    /// The number of lines of each kind.
+    line_counts: BTreeMap<&'static str, usize>,
     /// The commands that had an effect.
     pub commands: Vec<Timed>,
     /// The expectations that did not hold, with the actual value.
     pub failures: Vec<(&'a Line, String)>,
+    time_limit: Time,
+    /// The line that passed the time limit. Later lines are not played.
+    pub overrun: Option<&'a Line>,
 }
 
 impl<'a> Player<'a> {
@@ -37,7 +44,17 @@ impl<'a> Player<'a> {
         let mut start = script.start.clone();
         start.rules.extend_from_slice(rules);
         let run = Run::new(&Setup::of(&start), &start);
-        Player { script, commands_first, run, lines: Vec::new(), commands: Vec::new(), failures: Vec::new() }
+        Player {
+            script,
+            commands_first,
+            run,
+            lines: Vec::new(),
+            line_counts: BTreeMap::new(),
+            commands: Vec::new(),
+            failures: Vec::new(),
+            time_limit: Time::ZERO + script.duration_max(),
+            overrun: None,
+        }
     }
 
     /// Plays the whole script.
@@ -56,6 +73,11 @@ impl<'a> Player<'a> {
     ///
     /// If a command is refused.
     pub fn step(&mut self, line: &'a Line, step: &Step) -> Result<(), Refusal> {
+        let span = if let Step::Pass(span) = step { *span } else { Span::ZERO };
+        if self.overrun.is_some() || self.run.sim.now() + span > self.time_limit {
+            self.overrun.get_or_insert(line);
+            return Ok(());
+        }
         match step {
             Step::Begin | Step::Under { .. } => Ok(()),
             Step::Pass(span) => {
@@ -81,7 +103,10 @@ impl<'a> Player<'a> {
     }
 
     fn see(&mut self, event: &TraceEvent) {
-        self.lines.extend(self.run.see(event).line.filter(|_| is_in_scripts(event)));
+        if let Some(line) = self.run.see(event).line.filter(|_| is_in_scripts(event)) {
+            *self.line_counts.entry(line.kind.name()).or_default() += 1;
+            self.lines.push(line);
+        }
     }
 
     /// Plays all events strictly before `time`.
@@ -103,7 +128,7 @@ impl<'a> Player<'a> {
 
     /// The actual value of the first expectation that does not hold.
     fn mismatch(&self, expectations: &[Expectation]) -> Option<String> {
-        let view = View { sim: &self.run.sim, promises: &self.run.promises, lines: &self.lines };
+        let view = View { sim: &self.run.sim, promises: &self.run.promises, line_counts: &self.line_counts };
         expectations.iter().find_map(|expectation| expectation.mismatch(&view))
     }
 

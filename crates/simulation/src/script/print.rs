@@ -23,18 +23,24 @@ pub fn print(script: &Script, words: &Words) -> Played {
         });
     }
     let missed = player.failures.iter().map(|(line, missed)| line.error_message(missed));
-    Played { text: texts.join("\n"), failures: missed.chain(player.broken()).collect() }
+    Played {
+        text: texts.join("\n"),
+        failures: missed.chain(player.broken()).collect(),
+        overrun: player.overrun.map(|line| script.overrun_message(line)),
+    }
 }
 
 /// Plays one line and returns its printed output.
 fn happened<'a>(
-    script: &Script,
+    script: &'a Script,
     player: &mut Player<'a>,
     words: &Words,
     line: &'a Line,
     step: &Step,
 ) -> String {
-    if let Step::Under { rule, breaks } = step {
+    if let Step::Under { rule, breaks } = step
+        && player.overrun.is_none()
+    {
         return replay_under(script, player, line, *rule, *breaks);
     }
     let known = player.lines.len();
@@ -49,13 +55,14 @@ fn happened<'a>(
 /// Replays the whole script under a wrong rule and describes the effects. Records a failure if the rule
 /// makes no difference or the expected promise holds.
 fn replay_under<'a>(
-    script: &Script,
+    script: &'a Script,
     player: &mut Player<'a>,
     line: &'a Line,
     rule: Rule,
     breaks: Option<PromiseId>,
 ) -> String {
     let other = Player::new(script, &[rule], false).play();
+    player.overrun = other.overrun;
     let broken = other.broken();
     if breaks.is_some_and(|promise| !broken.iter().any(|broken| broken.starts_with(promise.into_str()))) {
         player.failures.push((line, format!("{line}: got {broken:?}")));

@@ -41,6 +41,13 @@ pub const CHARACTERS_MAX: usize = 2_048;
 /// to its time, which must not take too long.
 pub const TIME_MAX: Time = Time::from_ms(AT_MS_MAX as i64);
 
+/// The maximum size of a saved run or a script.
+pub const FILE_BYTES_MAX: usize = 1_000_000;
+
+/// The maximum simulated duration of a saved run or a script.
+pub const FILE_HOURS_MAX: u64 = 12;
+pub const FILE_DURATION_MAX: Span = Span::from_ms(FILE_HOURS_MAX * 3_600_000);
+
 const VERSION: &str = "v4";
 
 /// Allows trailing bits, because unrelated characters may follow the share string.
@@ -115,9 +122,11 @@ pub fn decode(text: &str) -> Result<SharedRun, Unreadable> {
     if end_time(&shared.start) > TIME_MAX { Err(Unreadable::TooLate) } else { Ok(shared) }
 }
 
-/// Decodes a run from a file, without the limits of a link.
+/// Decodes a run from a file, which has higher limits than a link.
 pub fn open(text: &str) -> Result<SharedRun, Unreadable> {
-    find(text).map(|(shared, _)| shared)
+    let (shared, _) = find(text)?;
+    // Commands after the opening time are simulated only when the user plays on.
+    if shared.start.at > Time::ZERO + FILE_DURATION_MAX { Err(Unreadable::Endless) } else { Ok(shared) }
 }
 
 fn end_time(start: &Start) -> Time {
@@ -154,6 +163,9 @@ pub fn save(SharedRun { engine, start }: &SharedRun) -> String {
 /// All characters outside the base64url alphabet are dropped first. Other text may remain before and
 /// after the run, because the encoding is self-delimiting and is followed by a checksum.
 fn find(text: &str) -> Result<(SharedRun, usize), Unreadable> {
+    if text.len() > FILE_BYTES_MAX {
+        return Err(Unreadable::TooLarge);
+    }
     let base64_chars = base64_chars(text);
     let marks =
         base64_chars.windows(2).enumerate().filter(|(_, mark)| mark[0] == b'v' && mark[1].is_ascii_digit());
@@ -263,6 +275,10 @@ pub enum Unreadable {
     /// The run contains user code that does not compile.
     #[strum(serialize = "unknown")]
     Mistake(Diagnostic),
+    /// The text has more than [`FILE_BYTES_MAX`] bytes.
+    TooLarge,
+    /// A saved run opens later than [`FILE_DURATION_MAX`].
+    Endless,
 }
 
 impl Unreadable {
@@ -283,6 +299,13 @@ impl fmt::Display for Unreadable {
             Unreadable::Damaged => "this shared run is incomplete or changed: copy all of it again",
             Unreadable::Unknown => "this shared run contains something that this version does not know",
             Unreadable::TooLate => "this link is longer than one simulated hour",
+            Unreadable::TooLarge => "this file is too large: a saved run or a script may have at most 1 MB",
+            Unreadable::Endless => {
+                return write!(
+                    f,
+                    "this run is too long: a saved run may last {FILE_HOURS_MAX} simulated hours"
+                );
+            }
             Unreadable::Mistake(why) => return write!(f, "the code in this shared run has a mistake: {why}"),
         })
     }

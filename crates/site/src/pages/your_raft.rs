@@ -60,7 +60,11 @@ fn drop_zone(words: &Words) -> Result<Html> {
     ]);
     Ok(Html::element(
         "label",
-        &[("class", "drop"), ("data-reading", words.text("your-raft.reading"))],
+        &[
+            ("class", "drop"),
+            ("data-reading", words.text("your-raft.reading")),
+            ("data-bytes-max", &recording::BYTES_MAX.to_string()),
+        ],
         content,
     ))
 }

@@ -4,14 +4,16 @@
 
 use model::frame::{MessageKind, Role};
 
-use super::{Name, ParsedLine, VoteMessage, after, duration_after, number, words};
-use crate::event::{Symptom, SymptomKind};
+use super::{Kind, Name, ParsedLine, VoteMessage, after, duration_after, number, words};
+use crate::event::{Hint, Symptom, SymptomKind};
 
-/// Parses lines such as `8e9e05c52164 became leader at term 2`.
-pub fn read(line: &str) -> Option<ParsedLine<'_>> {
+/// Parses lines such as `8e9e05c52164 became leader at term 2`, and tells the products apart.
+pub fn read(line: &str) -> Option<(Kind, ParsedLine<'_>)> {
     // Most lines are irrelevant, so reject them cheaply before splitting into words.
-    const KEYWORDS: [&str; 9] = [
+    const KEYWORDS: [&str; 11] = [
         "term",
+        "new election",
+        "no leader",
         "voters",
         "MsgTimeoutNow",
         "quorum is not active",
@@ -25,25 +27,34 @@ pub fn read(line: &str) -> Option<ParsedLine<'_>> {
         return None;
     }
     let words = words(line);
-    let parsed =
-        (0..words.len()).find_map(|nth| parse_election(&words, nth)).or_else(|| symptom(line, &words))?;
-    // TiKV and CockroachDB run one Raft group per shard, written as `region_id=7` or `r7/3:/Table/53`.
+    let Some(parsed) = (0..words.len()).find_map(|nth| parse_election(line, &words, nth)) else {
+        return Some((Kind::Etcd, symptom(line, &words)?));
+    };
+    // TiKV and CockroachDB run one Raft group per shard, written as `region_id=7`, `r7/3:/Table/53` or,
+    // until 2016, `range=7` and `group 7`.
+    let number_after = |names: &[&str]| after(&words, names).filter(|word| number(word).is_some());
     let range = words.iter().find_map(|word| {
         let (range, _) = word.split_once('/')?;
         range.strip_prefix('r')?.parse::<u64>().ok().map(|_| range)
     });
-    Some(ParsedLine { group: after(&words, &["region_id", "region"]).or(range), ..parsed })
+    let (region, range) = (number_after(&["region_id", "region"]), range.or(number_after(&["range"])));
+    let kind = match () {
+        () if region.is_some() || words.contains(&"raft_id") => Kind::TiKv,
+        () if range.is_some() => Kind::CockroachDb,
+        () => Kind::Etcd,
+    };
+    Some((kind, ParsedLine { group: region.or(range).or(number_after(&["group"])), ..parsed }))
 }
 
 /// Parses an election message whose verb is the word at `nth`.
-fn parse_election<'a>(words: &[&'a str], nth: usize) -> Option<ParsedLine<'a>> {
+fn parse_election<'a>(line: &str, words: &[&'a str], nth: usize) -> Option<ParsedLine<'a>> {
     let (before, rest) = words.split_at(nth);
-    let server = || subject(before).or_else(|| after(words, &["raft_id"]));
+    let server = || after(words, &["raft_id"]).or_else(|| subject(before));
     let about = |parsed: ParsedLine<'a>| Some(ParsedLine { server: Some(server()?.into()), ..parsed });
     let at = |term: &str, parsed: ParsedLine<'a>| about(ParsedLine { term: Some(number(term)?), ..parsed });
     let at_term = |parsed| at(rest.windows(3).find(|words| words[..2] == ["at", "term"])?[2], parsed);
     let received_reply = |kind: &str, voter: &'a str, is_refused| {
-        let (is_sent, kind) = (false, kinds(kind.trim_end_matches("Resp"))?.1);
+        let (is_sent, kind) = (false, kinds(kind.trim_end_matches("Response").trim_end_matches("Resp"))?.1);
         at_term(ParsedLine {
             messages: vec![VoteMessage { is_sent, kind, other: voter.into(), is_refused }],
             ..ParsedLine::default()
@@ -57,14 +68,25 @@ fn parse_election<'a>(words: &[&'a str], nth: usize) -> Option<ParsedLine<'a>> {
         let messages = vec![vote_message(false, request, false), vote_message(true, answer, is_refused)];
         at_term(ParsedLine { messages, ..ParsedLine::default() })
     };
-    let follows = |leader: &'a str| ParsedLine { leader: Some(leader.into()), ..ParsedLine::default() };
+    // TiKV's library says "vote" for a pre-vote too, and gives the kind in a separate field.
+    let tikv_kind = || words.iter().copied().find(|word| word.starts_with("MsgRequest"));
+    let follows = |leader: &'a str| ParsedLine {
+        leader: Some(leader.into()),
+        ..ParsedLine::with_hint(Hint::Leader(leader.into()))
+    };
     let with_symptom = |kind: SymptomKind, other: Option<&'a str>| {
         let symptom = Symptom { kind, duration_us: None, other: other.map(Name::from) };
         about(ParsedLine { symptom: Some(symptom), ..ParsedLine::default() })
     };
     match *rest {
         ["became", role, "at", "term", term, ..] => {
-            at(term, ParsedLine { role: Some(self::role(role)?), ..ParsedLine::default() })
+            let role = self::role(role)?;
+            let hint = matches!(role, Role::Candidate | Role::PreCandidate).then_some(Hint::Campaigns);
+            at(term, ParsedLine { role: Some(role), hint, ..ParsedLine::default() })
+        }
+        ["newRaft", ..] if words.contains(&"raft_id") => {
+            let term = rest.windows(3).find(|words| words[0] != "last" && words[1] == "term")?[2];
+            at(term, ParsedLine { starts: true, role: Some(Role::Follower), ..ParsedLine::default() })
         }
         ["newRaft", server, "peers", ref rest @ ..] => {
             let peers = rest.iter().take_while(|word| **word != "term").map(|peer| Name::from(*peer));
@@ -85,6 +107,10 @@ fn parse_election<'a>(words: &[&'a str], nth: usize) -> Option<ParsedLine<'a>> {
             let messages = vec![VoteMessage { is_sent: true, kind, other: other.into(), is_refused: false }];
             at_term(ParsedLine { role: Some(role), messages, ..ParsedLine::default() })
         }
+        ["cast", "vote", "for", candidate, ..] => sent_reply(tikv_kind()?, candidate, false),
+        ["rejected", "vote", "from", candidate, ..] => {
+            sent_reply(tikv_kind().unwrap_or("vote"), candidate, true)
+        }
         ["cast", kind, "for", candidate, ..] => sent_reply(kind, candidate, false),
         ["voted", "for", candidate, ..] => sent_reply("vote", candidate, false),
         ["rejected", kind, "from", candidate, ..] => sent_reply(kind, candidate, true),
@@ -99,6 +125,13 @@ fn parse_election<'a>(words: &[&'a str], nth: usize) -> Option<ParsedLine<'a>> {
             let [_, leader, "term", term, ..] = rest[from..] else { return None };
             at(term, ParsedLine { role: Some(Role::Follower), ..follows(leader) })
         }
+        ["received", "a", "message", "with", "higher", "term", "from", leader, ..]
+            if ["MsgAppend", "MsgHeartbeat", "MsgSnapshot"].iter().any(|kind| line.contains(kind))
+                && !line.contains("Response") =>
+        {
+            at(after(rest, &["message_term"])?, ParsedLine { role: Some(Role::Follower), ..follows(leader) })
+        }
+        ["no", "leader", "at", "term", ..] => about(ParsedLine::with_hint(Hint::NoLeader)),
         ["elected", "leader", leader, "at", "term", term, ..] => at(term, follows(leader)),
         ["changed", "leader", "from", before, "to", leader, "at", "term", term, ..] => {
             let symptom =
@@ -106,7 +139,9 @@ fn parse_election<'a>(words: &[&'a str], nth: usize) -> Option<ParsedLine<'a>> {
             at(term, ParsedLine { symptom: Some(symptom), ..follows(leader) })
         }
         ["lost", "leader", leader, "at", "term", ..] => with_symptom(SymptomKind::LosesLeader, Some(leader)),
-        ["is", "starting", "a", "new", "election", ..] => with_symptom(SymptomKind::ElectionTimeout, None),
+        ["is", "starting", "a", "new", "election", ..] | ["starting", "a", "new", "election", ..] => {
+            with_symptom(SymptomKind::ElectionTimeout, None)
+        }
         ["starts", "to", "transfer", "leadership", "to", other, ..] => {
             with_symptom(SymptomKind::TransfersLeadership, Some(other))
         }
@@ -128,6 +163,7 @@ fn parse_election<'a>(words: &[&'a str], nth: usize) -> Option<ParsedLine<'a>> {
 fn symptom<'a>(line: &str, words: &[&'a str]) -> Option<ParsedLine<'a>> {
     let has = |text: &str| line.contains(text);
     let (kind, duration_us) = match () {
+        () if has("/health") && has("no leader") => return Some(ParsedLine::with_hint(Hint::NoLeader)),
         () if has("heartbeat on time") => {
             (SymptomKind::LateHeartbeat, Some(duration_after(words, &["exceeded-duration", "for"])?))
         }
@@ -171,8 +207,8 @@ fn role(word: &str) -> Option<Role> {
 /// Returns the request and reply kinds for a vote message. Until 2016, `MsgVote` was logged as `vote`.
 fn kinds(word: &str) -> Option<(MessageKind, MessageKind)> {
     match word {
-        "MsgVote" | "vote" => Some((MessageKind::Vote, MessageKind::VoteAnswer)),
-        "MsgPreVote" => Some((MessageKind::PreVote, MessageKind::PreVoteAnswer)),
+        "MsgVote" | "MsgRequestVote" | "vote" => Some((MessageKind::Vote, MessageKind::VoteAnswer)),
+        "MsgPreVote" | "MsgRequestPreVote" => Some((MessageKind::PreVote, MessageKind::PreVoteAnswer)),
         _ => None,
     }
 }
@@ -211,7 +247,10 @@ mod tests {
     #[test]
     fn a_cockroachdb_range_is_a_raft_group() {
         let line = "I260301 10:00:00.123456 99 raft.go:890 [n1,s1,r5/2:/Table/53] 1 became leader at term 7";
-        let parsed = read(line).expect("a leader");
-        assert_eq!((parsed.server.as_deref(), parsed.group), (Some("1"), Some("r5")));
+        let (kind, parsed) = read(line).expect("a leader");
+        assert_eq!(
+            (kind, parsed.server.as_deref(), parsed.group),
+            (Kind::CockroachDb, Some("1"), Some("r5"))
+        );
     }
 }

@@ -4,14 +4,23 @@
 
 use model::frame::{MessageKind, Role};
 
-use super::{Name, ParsedLine, VoteMessage, after, number, words};
-use crate::event::{Symptom, SymptomKind};
+use super::{Name, ParsedLine, VoteMessage, after, is_address, number, words};
+use crate::event::{Hint, Symptom, SymptomKind};
 
 /// Parses lines such as `raft: entering candidate state: node="Node at 10.0.0.1:8300 [Candidate]"
 /// term=12`.
 pub fn read(line: &str) -> Option<ParsedLine<'_>> {
-    const KEYWORDS: [&str; 4] =
-        ["raft", "hutting down server", "shutdown triggered", "from active operation"];
+    const KEYWORDS: [&str; 9] = [
+        "raft",
+        "hutting down server",
+        "shutdown triggered",
+        "from active operation",
+        "New leader elected",
+        "No cluster leader",
+        "dding LAN server",
+        "Starting Consul agent",
+        "Starting Nomad agent",
+    ];
     if !KEYWORDS.iter().any(|keyword| line.contains(keyword)) {
         return None;
     }
@@ -29,6 +38,14 @@ fn parse_message<'a>(line: &str, words: &[&'a str]) -> Option<ParsedLine<'a>> {
         let symptom = Symptom { kind, duration_us: None, other: other.map(Name::from) };
         Some(ParsedLine { symptom: Some(symptom), ..ParsedLine::default() })
     };
+    // An empty field is followed by the next field's name, so accept only an address. `words` has
+    // taken an IPv6 address apart.
+    let address_after = |names: &[&str]| {
+        let values = words.windows(2).filter(|words| names.contains(&words[0])).map(|words| words[1]);
+        values.into_iter().find(|value| is_address(value) && value.matches(':').count() == 1)
+    };
+    // Client agents write these lines too.
+    let of_any_agent = |parsed| Some(ParsedLine { may_be_observer: true, ..parsed });
     match *words {
         ["entering", role, "state", ..] => {
             let role = match role.to_ascii_lowercase().as_str() {
@@ -37,9 +54,16 @@ fn parse_message<'a>(line: &str, words: &[&'a str]) -> Option<ParsedLine<'a>> {
                 "follower" => Role::Follower,
                 _ => return None,
             };
+            let hint = match role {
+                Role::Candidate => Some(Hint::Campaigns),
+                Role::Follower => address_after(&["leader-address", "leader", "Leader"])
+                    .map(|leader| Hint::Leader(leader.into())),
+                _ => None,
+            };
             Some(ParsedLine {
                 role: Some(role),
                 term: term().filter(|_| role == Role::Candidate),
+                hint,
                 ..ParsedLine::default()
             })
         }
@@ -55,11 +79,33 @@ fn parse_message<'a>(line: &str, words: &[&'a str]) -> Option<ParsedLine<'a>> {
             let messages = vec![VoteMessage { is_sent, kind, other: voter.into(), is_refused }];
             Some(ParsedLine { term: Some(term()?), messages, ..ParsedLine::default() })
         }
-        ["initial" | "Initial", "configuration", ..] => Some(ParsedLine { starts: true, ..members(words) }),
-        ["updating" | "Updating", "configuration", ..] => Some(members(words)),
-        ["heartbeat" | "Heartbeat", "timeout", ..] if line.contains("starting election") => {
-            with_symptom(SymptomKind::ElectionTimeout, None)
+        ["voting" | "pre-voting", "for", "self", ..] => {
+            Some(ParsedLine { own_id: Some(after(words, &["id"])?.into()), ..ParsedLine::default() })
         }
+        ["New", "leader", "elected", ref rest @ ..] => {
+            let name = after(rest, &["payload"]).or(rest.first().copied())?;
+            of_any_agent(ParsedLine::with_hint(Hint::Leader(name.into())))
+        }
+        ["No", "cluster", "leader", ..] => of_any_agent(ParsedLine::with_hint(Hint::NoLeader)),
+        ["Adding" | "adding", "LAN", "server", ..] => {
+            let [name, _, address] = *words.windows(3).find(|words| words[1] == "Addr")? else { return None };
+            let aliases = vec![(name.into(), address.trim_start_matches("tcp/").into())];
+            of_any_agent(ParsedLine { aliases, ..ParsedLine::default() })
+        }
+        ["Starting", "Consul" | "Nomad", "agent..." | "agent", ..]
+        | ["Restored" | "restored", "from", "snapshot", ..] => {
+            of_any_agent(ParsedLine { precedes_start: true, ..ParsedLine::default() })
+        }
+        ["initial" | "Initial", "configuration", ..] => {
+            // Index 0 means an empty data directory, so the server counts its terms anew.
+            let term = after(words, &["index"]).and_then(number).filter(|index| *index == 0);
+            Some(ParsedLine { starts: true, term, ..members(words) })
+        }
+        ["updating" | "Updating", "configuration", ..] => Some(members(words)),
+        ["heartbeat" | "Heartbeat", "timeout", ..] if line.contains("starting election") => with_symptom(
+            SymptomKind::ElectionTimeout,
+            address_after(&["last-leader-addr", "last-leader", "from"]),
+        ),
         ["failed" | "Failed", "to", "contact", "quorum", ..] => with_symptom(SymptomKind::NoMajority, None),
         ["failed" | "Failed", "to", "contact", "server-id", peer, ..] => {
             with_symptom(SymptomKind::LosesPeer, Some(peer))
@@ -109,6 +155,7 @@ mod tests {
             server: Some("10.0.0.1:8300".into()),
             role: Some(role),
             term,
+            hint: (role == Role::Candidate).then_some(Hint::Campaigns),
             ..ParsedLine::default()
         };
         for (line, expected) in [
@@ -138,10 +185,6 @@ mod tests {
             let parsed = read(line).expect("a vote");
             assert_eq!((parsed.term, parsed.messages[0].other.as_ref()), (Some(3), "n2"), "{line}");
         }
-        assert_eq!(
-            read(r#"[ERROR] agent.http: Request error: url=/v1/status/leader error="No cluster leader""#),
-            None
-        );
     }
 
     #[test]

@@ -1,14 +1,18 @@
-//! Parses the logs of Kafka controllers, which use Raft (KRaft) since version 2.8. Each transition line
-//! contains the server's full election state.
+//! Parses the logs of Kafka controllers and brokers, which use Raft (KRaft) since version 2.8. Each
+//! transition line contains the server's full election state.
 
 use model::frame::Role;
 
 use super::{Name, ParsedLine, after, duration_after, number, words};
-use crate::event::{Symptom, SymptomKind};
+use crate::event::{Hint, Symptom, SymptomKind};
 
 /// Parses lines such as `[RaftManager id=1] Completed transition to Leader(localId=1, epoch=2, …) from
 /// CandidateState(…)`.
 pub fn read(line: &str) -> Option<ParsedLine<'_>> {
+    // This is the first line of the process. Until version 3.4, nothing else shows a start.
+    if line.contains("Registered") && line.contains("kafka:type=kafka.Log4jController") {
+        return Some(ParsedLine { precedes_start: true, may_be_observer: true, ..ParsedLine::default() });
+    }
     if !line.contains("RaftManager") {
         return None;
     }
@@ -18,18 +22,29 @@ pub fn read(line: &str) -> Option<ParsedLine<'_>> {
     let parsed = match rest {
         ["Completed", "transition", "to", state, rest @ ..] => {
             let ends = rest.iter().position(|word| *word == "from").unwrap_or(rest.len());
-            let starts = rest.get(ends + 1) == Some(&"null");
-            ParsedLine { starts, ..transition(server, state, &rest[..ends])? }
+            let (parsed, before) = (transition(server, state, &rest[..ends])?, &rest[ends..]);
+            let previous = before.get(1).map(|state| state.trim_end_matches("State"));
+            let is_same_epoch = after(before, &["epoch"]).and_then(number) == parsed.term;
+            let hint = match previous {
+                Some("Leader") if state.starts_with("Resigned") => Some(Hint::StepsDown),
+                // After a failed pre-vote, a server tries its previous leader again, even a dead one.
+                Some("Prospective") if is_same_epoch && parsed.leader.is_some() => None,
+                _ => parsed.hint.clone(),
+            };
+            ParsedLine { starts: previous == Some("null"), hint, ..parsed }
         }
         _ => {
             let kind = match () {
                 () if line.contains("due to fetch timeout") => SymptomKind::ElectionTimeout,
-                () if line.contains("request to resign") => SymptomKind::TransfersLeadership,
+                () if line.contains("fetch request from the majority") => SymptomKind::NoMajority,
+                // An active controller asks for this only after an exception.
+                () if line.contains("request to resign") => SymptomKind::Resigns,
                 () if line.contains("Beginning graceful shutdown") => SymptomKind::Stops,
                 () => return None,
             };
             ParsedLine {
                 symptom: Some(Symptom { kind, duration_us: None, other: None }),
+                may_be_observer: kind == SymptomKind::Stops,
                 ..ParsedLine::default()
             }
         }
@@ -48,10 +63,8 @@ fn transition<'a>(server: &'a str, state: &str, fields: &[&'a str]) -> Option<Pa
     };
     let voters = fields.iter().skip_while(|word| **word != "voters").skip(1);
     let voters: Vec<Name> = voters.map_while(name).collect();
-    // Skip brokers, which replicate the log but do not vote.
-    if !voters.is_empty() && voters.iter().all(|voter| voter != server) {
-        return None;
-    }
+    // Brokers replicate the log but do not vote.
+    let may_be_observer = !voters.is_empty() && voters.iter().all(|voter| voter != server);
     let find = |patterns: &dyn Fn(&[&'a str]) -> Option<&'a str>| {
         (0..fields.len()).find_map(|nth| patterns(&fields[nth..])).as_ref().and_then(name)
     };
@@ -69,8 +82,15 @@ fn transition<'a>(server: &'a str, state: &str, fields: &[&'a str]) -> Option<Pa
     });
     let term = number(after(fields, &["epoch"])?);
     let election_timeout = duration_after(fields, &["fetchTimeoutMs"]).map(|ms| ms / 1_000);
+    let hint = match (role, &leader) {
+        (Role::Candidate | Role::PreCandidate, _) => Some(Hint::Campaigns),
+        (Role::Follower, Some(leader)) => Some(Hint::Leader(leader.clone())),
+        _ => state.starts_with("Unattached").then_some(Hint::NoLeader),
+    };
     Some(ParsedLine {
         role: Some(role),
+        hint,
+        may_be_observer,
         term,
         vote,
         leader,
@@ -162,10 +182,7 @@ mod tests {
             assert_eq!((parsed.vote.as_deref(), parsed.leader.as_deref()), (vote, leader), "{state}");
             assert_eq!(parsed.starts, state.ends_with("null"), "{state}");
         }
-        assert_eq!(
-            parsed(&line("Unattached(epoch=5, votedKey=null, voters=[1, 3]) from null")),
-            None,
-            "a broker"
-        );
+        let broker = line("Unattached(epoch=5, votedKey=null, voters=[1, 3]) from null");
+        assert!(parsed(&broker).expect("a broker").may_be_observer);
     }
 }

@@ -1,18 +1,28 @@
 //! Parsers for vendor logs: the ordinary logs of products that embed Raft. Each vendor has a module that
-//! turns a line into a [`ParsedLine`]. [`reconstruct`] then adds the state that the lines omit. This module holds the
-//! shared types and tokenizing helpers.
+//! turns a line into a [`ParsedLine`], and [`events`] takes those through the remaining steps. This
+//! module also holds the shared types and tokenizing helpers.
 
 mod etcd;
 mod hashicorp;
 mod kafka;
 mod mongodb;
-pub mod reconstruct;
+mod order;
+mod reconstruct;
+mod selection;
+mod writers;
 
 use std::borrow::Cow;
 
+use model::frame::recording::LocalizedText;
 use model::frame::{MessageKind, Role};
 
-use crate::event::Symptom;
+use super::server_names::Names;
+use super::timestamp::{Calendar, DAY, format_clock};
+use super::{count_remark, untimed_remark};
+use crate::event::{Event, Hint, Symptom};
+use crate::text::localized;
+use order::Clock;
+use writers::Writers;
 
 /// A server's name as it appears in a line.
 pub type Name<'a> = Cow<'a, str>;
@@ -21,7 +31,9 @@ pub type Name<'a> = Cow<'a, str>;
 pub enum Kind {
     /// etcd and other users of its Raft library.
     Etcd,
-    /// Kafka controllers.
+    /// TiKV and other users of its port of that library.
+    TiKv,
+    CockroachDb,
     Kafka,
     /// Consul, Nomad, Vault and other users of `hashicorp/raft`.
     Hashicorp,
@@ -33,6 +45,8 @@ impl Kind {
     pub fn name(self) -> &'static str {
         match self {
             Kind::Etcd => "etcd",
+            Kind::TiKv => "tikv",
+            Kind::CockroachDb => "cockroachdb",
             Kind::Kafka => "kafka",
             Kind::Hashicorp => "hashicorp",
             Kind::MongoDb => "mongodb",
@@ -47,6 +61,8 @@ pub struct ParsedLine<'a> {
     pub server: Option<Name<'a>>,
     /// The server has just started.
     pub starts: bool,
+    /// A process starts, so the next line with a role is the server's first.
+    pub precedes_start: bool,
     pub role: Option<Role>,
     pub term: Option<u64>,
     /// The candidate that the server voted for in this term.
@@ -56,12 +72,34 @@ pub struct ParsedLine<'a> {
     pub voters: Vec<Name<'a>>,
     pub messages: Vec<VoteMessage<'a>>,
     pub symptom: Option<Symptom<Name<'a>>>,
+    pub hint: Option<Hint<Name<'a>>>,
     /// The server's election timeout, in microseconds.
     pub election_timeout: Option<i64>,
     /// Pairs of an alias and the server's canonical name.
     pub aliases: Vec<(Name<'a>, Name<'a>)>,
     /// The Raft group, if several write to the same file.
     pub group: Option<&'a str>,
+    /// The ID by which other lines refer to the writer.
+    pub own_id: Option<Name<'a>>,
+    /// The writer may be a broker or a client agent, which follows the leader but never votes.
+    pub may_be_observer: bool,
+}
+
+impl<'a> ParsedLine<'a> {
+    fn with_hint(hint: Hint<Name<'a>>) -> ParsedLine<'a> {
+        ParsedLine { hint: Some(hint), ..ParsedLine::default() }
+    }
+
+    /// Whether the line says who leads, or that a leader is missing.
+    fn concerns_leadership(&self) -> bool {
+        use crate::event::SymptomKind::{ElectionTimeout, LosesLeader, NoMajority};
+        let is_loss =
+            |symptom: &Symptom<Name>| matches!(symptom.kind, ElectionTimeout | LosesLeader | NoMajority);
+        let is_leadership = |hint: &Hint<Name>| !matches!(hint, Hint::NotLeader(_));
+        self.role.is_some()
+            || self.hint.as_ref().is_some_and(is_leadership)
+            || self.symptom.as_ref().is_some_and(is_loss)
+    }
 }
 
 /// A vote request or reply.
@@ -73,30 +111,86 @@ pub struct VoteMessage<'a> {
     pub is_refused: bool,
 }
 
-pub fn read(line: &str) -> Option<(Kind, ParsedLine<'_>)> {
+/// Properties of a vendor log as a whole.
+pub struct LogInfo {
+    pub log: Kind,
+    /// The time of the files' last line.
+    pub ends_at: i64,
+    /// How to print times, or `None` if the files have none.
+    clock: Option<Clock>,
+}
+
+impl LogInfo {
+    /// Formats a time in the files' zone, with the date if the events span several days.
+    pub fn format_time(&self, at: i64) -> Option<String> {
+        self.clock.map(|clock| format_clock(at + clock.utc_offset, clock.calendar))
+    }
+}
+
+/// Converts vendor logs to events, and adds remarks on the lines that it leaves out. Returns `None` if no
+/// line says anything about leadership.
+pub fn events(
+    names: &mut Names,
+    files: &[&str],
+    texts: &[&str],
+    remarks: &mut Vec<LocalizedText>,
+) -> Result<Option<(Vec<Event>, LogInfo)>, LocalizedText> {
+    let (mut lines, other_lines) = selection::election_lines(files, texts)?;
+    let Some(log) = selection::select(&mut lines, remarks) else { return Ok(None) };
+    remarks.extend(count_remark("other-lines", other_lines));
+    remarks.extend(untimed_remark(lines.iter().filter(|line| line.time.is_none()).count(), lines.len()));
+    let mut clock = order::sort(&mut lines);
+    let writers = Writers::new(files, &lines, log);
+    remarks.extend(writers.remarks(files, &lines));
+    let events = reconstruct::events(names, &writers, lines, log)?;
+    let times = || events.iter().map(|event| event.at);
+    let (Some(first), Some(last)) = (times().min(), times().max()) else { return Ok(None) };
+    let utc_offset = clock.map_or(0, |clock| clock.utc_offset);
+    let day = |at: i64| (at + utc_offset).div_euclid(DAY);
+    if let Some(clock) = clock.as_mut().filter(|_| day(first) == day(last)) {
+        clock.calendar = Calendar::TimeOnly;
+    }
+    let ends = texts.iter().flat_map(|text| selection::outer_times(text)).filter(|_| clock.is_some());
+    let ends_at = ends.map(|time| time.resolve(Some(last), utc_offset)).fold(last, i64::max);
+    Ok(Some((events, LogInfo { log, ends_at, clock })))
+}
+
+fn read(line: &str) -> Option<(Kind, ParsedLine<'_>)> {
     let parsed = |kind, parsed: Option<_>| parsed.map(|parsed| (kind, parsed));
-    parsed(Kind::Etcd, etcd::read(line))
+    etcd::read(line)
         .or_else(|| parsed(Kind::Kafka, kafka::read(line)))
         .or_else(|| parsed(Kind::Hashicorp, hashicorp::read(line)))
         .or_else(|| parsed(Kind::MongoDb, mongodb::read(line)))
 }
 
-/// Detects an unsupported product and returns its name. These log the elections of hundreds of Raft
-/// groups and rarely identify the server.
-pub fn unsupported_product(text: &str) -> Option<&'static str> {
+/// Recognizes the log of a product that shows no usable elections, and says why it does not.
+pub fn unsupported_product(text: &str) -> Option<LocalizedText> {
     let has = |markers: &[&str]| text.lines().any(|line| markers.iter().all(|marker| line.contains(marker)));
+    // These log the elections of hundreds of Raft groups and rarely identify the server.
+    let many_rafts = |log: &str| Some(localized("refused.many-rafts", &[("log", log.to_string())]));
     match () {
-        () if has(&["queue '", " -> ", " in term: "]) => Some("RabbitMQ"),
-        () if has(&["[group_id:", "raft"]) => Some("Redpanda"),
+        () if has(&["queue '", " -> ", " in term: "]) => many_rafts("RabbitMQ"),
+        () if has(&["[group_id:", "raft"]) => many_rafts("Redpanda"),
+        () if ["CockroachDB", "cockroachdb/", " kv/kvserver/", " ⋮ ["]
+            .iter()
+            .any(|marker| text.contains(marker)) =>
+        {
+            Some(localized("refused.cockroachdb", &[]))
+        }
         () => None,
     }
+}
+
+/// Whether a name has the form `host:port`.
+fn is_address(name: &str) -> bool {
+    name.rsplit_once(':').is_some_and(|(host, port)| !host.is_empty() && port.parse::<u16>().is_ok())
 }
 
 /// Splits a line into words and drops the punctuation, so that plain text, JSON and text embedded in
 /// JSON parse alike.
 fn words(line: &str) -> Vec<&str> {
     let is_separator = |character: char| {
-        character.is_whitespace() || character.is_control() || "\"',;=\\()[]{}".contains(character)
+        character.is_whitespace() || character.is_control() || "\"',;=\\()[]{}‹›".contains(character)
     };
     let words = line.split(is_separator).map(|word| word.trim_matches(':'));
     words.filter(|word| !word.is_empty()).collect()

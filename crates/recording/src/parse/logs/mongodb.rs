@@ -5,7 +5,7 @@
 use model::frame::{MessageKind, Role};
 
 use super::{Name, ParsedLine, VoteMessage, after, duration_after, number, words};
-use crate::event::{Symptom, SymptomKind};
+use crate::event::{Hint, Symptom, SymptomKind};
 
 /// Parses lines such as `"msg":"Election succeeded, assuming primary role","attr":{"term":3}`, and their
 /// plain text equivalents.
@@ -20,7 +20,10 @@ pub fn read(line: &str) -> Option<ParsedLine<'_>> {
 
 fn parse_message<'a>(words: &[&'a str]) -> Option<ParsedLine<'a>> {
     let value = |names: &[&str]| after(words, names).and_then(number);
-    let becomes = |role, term| Some(ParsedLine { role: Some(role), term, ..ParsedLine::default() });
+    let becomes = |role, term| {
+        let hint = (role != Role::Leader).then_some(Hint::Campaigns);
+        Some(ParsedLine { role: Some(role), term, hint, ..ParsedLine::default() })
+    };
     let with_symptom = |kind, other: Option<&'a str>, duration_us| {
         let symptom = Symptom { kind, duration_us, other: other.map(Name::from) };
         Some(ParsedLine { symptom: Some(symptom), ..ParsedLine::default() })
@@ -44,8 +47,19 @@ fn parse_message<'a>(words: &[&'a str]) -> Option<ParsedLine<'a>> {
         ["election" | "Election", "succeeded", "assuming", ..] => {
             becomes(Role::Leader, Some(value(&["term"])?))
         }
-        ["Replica", "set", "state", "transition", ..] => state(after(words, &["newState"])?),
-        ["transition", "to", state, ..] => self::state(state),
+        ["Replica", "set", "state", "transition", ..] => {
+            transition(after(words, &["newState"])?, after(words, &["oldState"]))
+        }
+        ["transition", "to", state, ..] => transition(state, after(words, &["from"])),
+        ["Member", "is", "in", "new", "state", ..] => {
+            Some(member_state(after(words, &["hostAndPort"])?, after(words, &["newState"])?))
+        }
+        ["Member", "is", "now", "in", "state", state, ..] => {
+            Some(member_state(after(words, &["hostAndPort"])?, state))
+        }
+        ["Member", host, "is", "now", "in", "state", state, ..] => Some(member_state(host, state)),
+        // The election timeout has expired, but this server cannot win.
+        ["Not", "starting", "an", "election", "since", ..] => Some(ParsedLine::with_hint(Hint::NoLeader)),
         ["VoteRequester", "processResponse", ..] => {
             let is_dry = after(words, &["dryRun"])? == "true";
             Some(received_vote(value(&["term"])?, is_dry, after(words, &["vote"])?, after(words, &["from"])?))
@@ -76,23 +90,41 @@ fn parse_message<'a>(words: &[&'a str]) -> Option<ParsedLine<'a>> {
         ["Starting", "an", "election", "due", "to", "step", "up", ..] => {
             with_symptom(SymptomKind::AskedToLead, None, None)
         }
-        ["see", "a", "majority", "of", "the", "set", ..] => with_symptom(SymptomKind::NoMajority, None, None),
+        ["see", "a", "majority", "of", "the", "set", "relinquishing", ..] => {
+            with_symptom(SymptomKind::NoMajority, None, None)
+        }
         ["Handing", "off", "election", ..] => {
             with_symptom(SymptomKind::TransfersLeadership, after(words, &["target"]), None)
         }
-        ["Received", "signal", ..] | ["got", "signal", ..] => with_symptom(SymptomKind::Stops, None, None),
+        // SIGUSR1 rotates the log, and SIGUSR2 prints stack traces.
+        ["Received" | "got", "signal", ..]
+            if !words.contains(&"User")
+                && !words.windows(2).any(|words| matches!(words, ["signal", "10" | "12"])) =>
+        {
+            with_symptom(SymptomKind::Stops, None, None)
+        }
         _ => None,
     }
 }
 
-/// Maps a replica set member state to a Raft role.
-fn state(name: &str) -> Option<ParsedLine<'_>> {
-    let role = match name {
+/// Parses what the writer has learned about another member.
+fn member_state<'a>(host: &'a str, state: &str) -> ParsedLine<'a> {
+    ParsedLine::with_hint(if state == "PRIMARY" {
+        Hint::Leader(host.into())
+    } else {
+        Hint::NotLeader(host.into())
+    })
+}
+
+/// Maps the writer's new member state to a Raft role.
+fn transition<'a>(state: &str, before: Option<&str>) -> Option<ParsedLine<'a>> {
+    let role = match state {
         "PRIMARY" => Role::Leader,
         "SECONDARY" | "STARTUP2" | "RECOVERING" | "ROLLBACK" | "ARBITER" => Role::Follower,
         _ => return None,
     };
-    Some(ParsedLine { role: Some(role), ..ParsedLine::default() })
+    let hint = (before == Some("PRIMARY") && role != Role::Leader).then_some(Hint::StepsDown);
+    Some(ParsedLine { role: Some(role), hint, ..ParsedLine::default() })
 }
 
 fn received_vote<'a>(term: u64, is_dry: bool, vote: &str, voter: &'a str) -> ParsedLine<'a> {

@@ -1,0 +1,301 @@
+//! A period in which a vendor log shows no leader: why it began, how long it lasted, and how many
+//! elections failed. [`super::story`] decides when one begins and ends.
+//!
+//! One server's log cannot show what the others did. An outage is therefore reported for the whole
+//! cluster only if the leader itself stepped down or a majority lost it, and otherwise for one server.
+
+use std::collections::BTreeMap;
+
+use model::frame::Role;
+use model::frame::recording::LocalizedText;
+use model::words::{plain, word};
+
+use crate::event::{Event, Member, Members, SymptomKind};
+use crate::text::{format_seconds, localized};
+
+/// A server without a leader logs that at least this often. After a longer silence it may have a leader
+/// that its log does not mention.
+pub const SILENCE_US: i64 = 30_000_000;
+
+/// The same limit after a line that explicitly reports no leader. Failed requests cause such lines, and
+/// may be retried only about once a minute.
+const ERROR_SILENCE_US: i64 = 120_000_000;
+
+/// The same limit for a server whose latest line says that it is campaigning.
+const CAMPAIGN_SILENCE_US: i64 = 300_000_000;
+
+/// A candidacy within this time after a pre-vote belongs to the same election.
+const PRE_VOTE_US: i64 = 3_000_000;
+
+/// A server that waits less than this for a new leader has seen an ordinary election.
+const ORDINARY_WAIT_US: i64 = 5_000_000;
+
+/// A leader that is replaced within this time has handed over, which the takeover's sentence reports.
+pub const HANDOVER_US: i64 = 900_000;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Cause {
+    /// The leader stepped down, after logging this symptom.
+    StepsDown(Option<SymptomKind>),
+    /// The leader's next line is a start.
+    Restarts,
+    /// A follower lost this leader.
+    LosesLeader(Member),
+    /// A server has no leader, and the log does not say which it had.
+    NoLeader,
+}
+
+/// What ends an outage.
+#[derive(Clone, Copy)]
+pub enum End {
+    /// A server logs its win or, if `is_own` is false, another server names it. The term may be 0 for
+    /// unknown.
+    NewLeader {
+        at: i64,
+        term: u64,
+        is_own: bool,
+    },
+    /// The previous leader turns out to be still leading.
+    SameLeader {
+        at: i64,
+    },
+    /// The log stops reporting the lack of a leader.
+    Silence,
+    LogEnds,
+}
+
+/// One server's attempt to become leader.
+#[derive(Clone, Copy)]
+struct Attempt {
+    server: Member,
+    at: i64,
+    term: u64,
+    is_pre_vote: bool,
+}
+
+/// An outage that has not ended yet.
+pub struct OpenOutage {
+    /// The index of the event with which it began.
+    pub nth: usize,
+    pub server: Member,
+    pub cause: Cause,
+    pub since: i64,
+    /// The term of the leader before, or 0 if that is unknown.
+    term: u64,
+    /// The time of the latest line that shows the lack of a leader.
+    latest: i64,
+    /// Whether that line says so explicitly.
+    is_explicit: bool,
+    /// The servers that have no leader.
+    pub affected: Members,
+    /// Those of them that lost it when the outage began.
+    first_affected: Members,
+    campaigning: Members,
+    attempts: Vec<Attempt>,
+    /// By server: the index of its latest attempt.
+    latest_attempts: BTreeMap<Member, usize>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Outage {
+    pub nth: usize,
+    server: Member,
+    cause: Cause,
+    length: Length,
+    failed_elections: usize,
+    is_cluster_wide: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Length {
+    Exactly(i64),
+    AtLeast(i64),
+    UntilLogEnds,
+    /// The log ends during the first election.
+    Undecided,
+    Unknown,
+    /// Another leader had already taken over.
+    Zero,
+}
+
+impl OpenOutage {
+    pub fn new(nth: usize, event: &Event, cause: Cause, term: u64) -> OpenOutage {
+        let (server, affected) = (event.server, [event.server].into_iter().collect());
+        OpenOutage {
+            nth,
+            server,
+            cause,
+            since: event.at,
+            term,
+            latest: event.at,
+            is_explicit: false,
+            affected,
+            first_affected: affected,
+            campaigning: Members::default(),
+            attempts: Vec::new(),
+            latest_attempts: BTreeMap::new(),
+        }
+    }
+
+    /// Lets the outage begin with the leader's step-down instead of a follower's earlier suspicion.
+    pub fn begin_again(&mut self, nth: usize, event: &Event, cause: Cause) {
+        (self.nth, self.server, self.cause, self.since) = (nth, event.server, cause, event.at);
+        self.add_sign(event, false);
+    }
+
+    /// Records that the event's server has no leader.
+    pub fn add_sign(&mut self, event: &Event, is_explicit: bool) {
+        (self.latest, self.is_explicit) = (event.at, is_explicit);
+        self.affected.add(event.server);
+        if event.at - self.since <= SILENCE_US {
+            self.first_affected.add(event.server);
+        }
+    }
+
+    pub fn add_campaign(&mut self, event: &Event) {
+        let (server, at, term) = (event.server, event.at, event.term);
+        let attempt = Attempt { server, at, term, is_pre_vote: event.role == Role::PreCandidate };
+        let continues =
+            |before: &Attempt| before.is_pre_vote && !attempt.is_pre_vote && at - before.at <= PRE_VOTE_US;
+        match self.latest_attempts.get(&server).filter(|nth| continues(&self.attempts[**nth])) {
+            Some(nth) => self.attempts[*nth] = attempt,
+            None => {
+                self.latest_attempts.insert(server, self.attempts.len());
+                self.attempts.push(attempt);
+            }
+        }
+        self.campaigning.add(server);
+    }
+
+    pub fn stop_campaign(&mut self, server: Member) {
+        self.campaigning = self.campaigning.without([server].into_iter().collect());
+    }
+
+    /// Whether the log has stopped reporting the outage by the time `at`.
+    pub fn has_expired(&self, at: i64) -> bool {
+        let limit = match () {
+            () if self.campaigning.count() > 0 => CAMPAIGN_SILENCE_US,
+            () if self.is_explicit => ERROR_SILENCE_US,
+            () => SILENCE_US,
+        };
+        at - self.latest > limit
+    }
+
+    /// Counts the failed elections. Servers that campaign in the same term take part in the same
+    /// election.
+    fn failed_elections(&self, end: End) -> usize {
+        let mut counts: BTreeMap<(u64, bool), BTreeMap<Member, usize>> = BTreeMap::new();
+        for (nth, attempt) in self.attempts.iter().enumerate() {
+            let is_latest = self.latest_attempts[&attempt.server] == nth;
+            let may_have_a_winner = match end {
+                End::NewLeader { term, .. } => attempt.is_pre_vote || attempt.term >= term,
+                // A candidate that becomes a follower has usually met the winner.
+                End::Silence | End::LogEnds => !attempt.is_pre_vote && !self.is_ongoing(),
+                End::SameLeader { .. } => false,
+            };
+            if !(is_latest && may_have_a_winner) {
+                let election = counts.entry((attempt.term, attempt.is_pre_vote)).or_default();
+                *election.entry(attempt.server).or_default() += 1;
+            }
+        }
+        counts.values().filter_map(|by_server| by_server.values().max()).sum()
+    }
+
+    fn is_ongoing(&self) -> bool {
+        self.is_explicit || self.campaigning.count() > 0
+    }
+
+    /// Ends the outage. Returns `None` for an ordinary election, which is not worth a sentence.
+    /// `majority` is the number of servers that form one.
+    pub fn close(self, end: End, majority: u32) -> Option<Outage> {
+        let mut failed_elections = self.failed_elections(end);
+        let is_lasting = self.latest - self.since >= 1_000_000;
+        let length = match end {
+            End::NewLeader { at, .. } | End::SameLeader { at } => Length::Exactly(at - self.since),
+            End::LogEnds if self.campaigning.count() > 0 && failed_elections == 1 && !self.is_explicit => {
+                failed_elections = 0;
+                Length::Undecided
+            }
+            End::LogEnds if self.is_ongoing() => Length::UntilLogEnds,
+            End::Silence | End::LogEnds if is_lasting => Length::AtLeast(self.latest - self.since),
+            End::Silence | End::LogEnds => Length::Unknown,
+        };
+        let is_ordinary = match (self.cause, length) {
+            (Cause::StepsDown(Some(SymptomKind::NoMajority | SymptomKind::Resigns)), _) => false,
+            (Cause::StepsDown(_), Length::Exactly(us)) => us < HANDOVER_US,
+            (Cause::Restarts, Length::Exactly(_)) => true,
+            (_, Length::Exactly(us)) => us < ORDINARY_WAIT_US,
+            _ => false,
+        };
+        // After a step-down, a gap in the terms leaves room for a leader that the files do not mention.
+        let follows_step_down = matches!(self.cause, Cause::StepsDown(_))
+            && match end {
+                End::NewLeader { term, is_own, .. } => {
+                    is_own && (term.saturating_sub(self.term) <= 1 || failed_elections > 0)
+                }
+                End::LogEnds => length == Length::UntilLogEnds,
+                End::SameLeader { .. } | End::Silence => false,
+            };
+        let is_cluster_wide = follows_step_down || self.first_affected.count() >= majority;
+        let OpenOutage { nth, server, cause, .. } = self;
+        let outage = Outage { nth, server, cause, length, failed_elections, is_cluster_wide };
+        (!is_ordinary || failed_elections > 0).then_some(outage)
+    }
+}
+
+impl Outage {
+    /// The step-down of a leader that had already been replaced.
+    pub fn late_step_down(nth: usize, server: Member, cause: Cause) -> Outage {
+        Outage { nth, server, cause, length: Length::Zero, failed_elections: 0, is_cluster_wide: false }
+    }
+
+    /// Whether the outage is reported as "nobody leads" although no later leader confirms that.
+    pub fn is_unconfirmed(&self) -> bool {
+        self.is_cluster_wide && self.length == Length::UntilLogEnds
+    }
+
+    /// Says how the outage began. `name` returns a server's display name.
+    pub fn describe_cause(&self, clock: String, name: impl Fn(Member) -> String) -> LocalizedText {
+        let mut args = vec![("clock", clock), ("server", name(self.server))];
+        let key = match self.cause {
+            Cause::StepsDown(symptom) => symptom.map_or("steps-down", SymptomKind::name),
+            Cause::Restarts => "restarts",
+            Cause::LosesLeader(leader) => {
+                args.push(("leader", name(leader)));
+                "loses-leader"
+            }
+            Cause::NoLeader => "no-leader",
+        };
+        localized(&format!("loss.{key}"), &args)
+    }
+
+    /// Says how long the outage lasted and how many elections failed.
+    pub fn describe_length(&self, name: impl Fn(Member) -> String) -> Option<LocalizedText> {
+        let scope = if self.is_cluster_wide { "cluster" } else { "server" };
+        let (key, us) = match self.length {
+            Length::Exactly(us) => (format!("{scope}.for"), us),
+            Length::AtLeast(us) => (format!("{scope}.at-least"), us),
+            Length::UntilLogEnds => (format!("{scope}.to-end"), 0),
+            Length::Undecided => ("undecided".to_string(), 0),
+            Length::Unknown
+                if self.failed_elections == 0
+                    && matches!(self.cause, Cause::StepsDown(_) | Cause::Restarts) =>
+            {
+                ("no-successor".to_string(), 0)
+            }
+            Length::Unknown => ("unknown".to_string(), 0),
+            Length::Zero => return None,
+        };
+        let failed = if self.failed_elections > 0 { "-failed" } else { "" };
+        let args = [("server", name(self.server)), ("count", self.failed_elections.to_string())];
+        let mut text = localized(&format!("outage.{key}{failed}"), &args);
+        let (amount, unit) = match us / 1_000_000 {
+            0..120 => (format_seconds(us.max(10_000)), "seconds"),
+            seconds @ 120..7_200 => ((seconds / 60).to_string(), "minutes"),
+            seconds => (format_seconds(seconds / 360 * 100_000), "hours"),
+        };
+        text.args.insert("amount".to_string(), plain(amount));
+        text.args.insert("unit".to_string(), word(format!("recording.unit.{unit}")));
+        Some(text)
+    }
+}

@@ -1,0 +1,315 @@
+//! Follows the leadership of a cluster through a vendor log, in one pass. The result is its story: the
+//! [leader changes](super::leader_changes) and the [outages](super::outage) between them.
+
+use model::frame::Role;
+
+use super::leader_changes::{LeaderChange, Reasons};
+use super::outage::{Cause, End, HANDOVER_US, OpenOutage, Outage, SILENCE_US};
+use crate::event::{Event, Hint, Kind, Member, Members, SymptomKind};
+
+/// Lines of one server within this time describe the same moment. Some logs have only whole seconds.
+const SAME_MOMENT_US: i64 = 2_000_000;
+
+/// A win in an earlier term than the current leader's was logged late, unless it comes this much later.
+/// Then the cluster was set up again and counts its terms anew.
+const STALE_WIN_US: i64 = 300_000_000;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Turn {
+    Leader(LeaderChange),
+    Outage(Outage),
+}
+
+impl Turn {
+    /// The index of the event that shows it.
+    pub fn nth(&self) -> usize {
+        match self {
+            Turn::Leader(change) => change.nth,
+            Turn::Outage(outage) => outage.nth,
+        }
+    }
+}
+
+/// The latest known leader.
+#[derive(Clone, Copy)]
+struct Tenure {
+    leader: Member,
+    /// 0 if the log gives no term.
+    term: u64,
+    /// The index of the first event that shows it.
+    nth: usize,
+    has_ended: bool,
+}
+
+/// What a server's own lines have shown so far.
+#[derive(Clone, Default)]
+struct Writer {
+    /// The index of its latest event.
+    latest: Option<usize>,
+    /// It has logged a win, and no step-down since.
+    has_won: bool,
+    /// When it stepped down, unless it has won since.
+    stepped_down: Option<i64>,
+    /// The time and kind of its latest symptom that explains a step-down.
+    trouble: Option<(i64, SymptomKind)>,
+    /// The first event of the latest tenure in which it lost the leader.
+    lost_tenure: Option<usize>,
+    /// When it last decided to replace a working leader.
+    takes_over: Option<i64>,
+}
+
+struct Story<'a> {
+    events: &'a [Event],
+    reasons: Reasons<'a>,
+    majority: u32,
+    writers: Vec<Writer>,
+    tenure: Option<Tenure>,
+    outage: Option<OpenOutage>,
+    /// When the current leader was last reported missing, which is where its successor's reason lies.
+    lost_at: Option<i64>,
+    turns: Vec<Turn>,
+}
+
+/// `ends_at` is the time of the files' last line, which need not be an event.
+pub fn story(events: &[Event], servers: usize, ends_at: i64) -> Vec<Turn> {
+    let mut known = Members::default();
+    events.iter().for_each(|event| known.join(event.mentioned_servers()));
+    let mut story = Story {
+        events,
+        reasons: Reasons::new(events, servers),
+        // A log need not mention all servers, so assume at least three.
+        majority: known.count().max(3) / 2 + 1,
+        writers: vec![Writer::default(); servers],
+        tenure: None,
+        outage: None,
+        lost_at: None,
+        turns: Vec::new(),
+    };
+    for (nth, event) in events.iter().enumerate().filter(|(_, event)| !event.is_inferred) {
+        story.see(nth, event);
+    }
+    story.expire_outage(ends_at);
+    story.close_outage(End::LogEnds);
+    story.turns.sort_by_key(Turn::nth);
+    story.turns
+}
+
+impl Story<'_> {
+    fn writer(&mut self, server: Member) -> &mut Writer {
+        &mut self.writers[usize::from(server)]
+    }
+
+    fn see(&mut self, nth: usize, event: &Event) {
+        use SymptomKind::{AskedToLead, NoMajority, PriorityTakeover, Resigns, Stops, TransfersLeadership};
+        self.expire_outage(event.at);
+        let (events, symptom) = (self.events, event.symptom.map(|symptom| symptom.kind));
+        let writer = self.writer(event.server);
+        match symptom {
+            Some(kind @ (NoMajority | Resigns | Stops | TransfersLeadership)) => {
+                writer.trouble = Some((event.at, kind))
+            }
+            Some(AskedToLead | PriorityTakeover) => writer.takes_over = Some(event.at),
+            _ => {}
+        }
+        let before = writer.latest.replace(nth).map(|before| &events[before]);
+        let led = before.filter(|before| before.role == Role::Leader);
+        let leads = event.role == Role::Leader;
+        if leads && led.is_none_or(|before| before.term != event.term) {
+            return self.see_win(nth, event);
+        }
+        let says_so = event.hint == Some(Hint::StepsDown) || symptom == Some(NoMajority);
+        let is_repeated = writer.stepped_down.is_some_and(|at| led.is_some() || event.at - at <= SILENCE_US);
+        if says_so || led.is_some() && (!leads || symptom == Some(Stops)) {
+            self.see_step_down(nth, event, is_repeated);
+        }
+        match event.hint {
+            Some(Hint::Leader(leader)) => self.see_named_leader(nth, event, leader),
+            _ if leads => {}
+            _ => self.see_missing_leader(nth, event, before),
+        }
+        if let Some(outage) = &mut self.outage
+            && !matches!(event.role, Role::Candidate | Role::PreCandidate)
+        {
+            outage.stop_campaign(event.server);
+        }
+    }
+
+    /// Whether a leader of this term has already been replaced.
+    fn is_stale(&self, term: u64) -> bool {
+        term > 0 && self.tenure.is_some_and(|tenure| tenure.term > term)
+    }
+
+    fn tenure_age(&self, at: i64) -> i64 {
+        self.tenure.map_or(i64::MAX, |tenure| at - self.events[tenure.nth].at)
+    }
+
+    fn see_win(&mut self, nth: usize, event: &Event) {
+        let writer = self.writer(event.server);
+        (writer.has_won, writer.stepped_down, writer.trouble) = (true, None, None);
+        if !self.is_stale(event.term) || self.tenure_age(event.at) > STALE_WIN_US {
+            self.begin_tenure(nth, event.server, event.term);
+        }
+    }
+
+    fn see_named_leader(&mut self, nth: usize, event: &Event, leader: Member) {
+        let term = if event.leader == Some(leader) { event.term } else { 0 };
+        let is_same = |tenure: &Tenure| tenure.leader == leader && (term == 0 || term == tenure.term);
+        match self.tenure.filter(is_same) {
+            Some(tenure) if !tenure.has_ended => {
+                if self.outage.as_ref().is_some_and(|outage| outage.affected.has(event.server)) {
+                    self.close_outage(End::SameLeader { at: event.at });
+                    self.lost_at = None;
+                }
+                self.writer(event.server).lost_tenure = None;
+            }
+            // The follower has not yet heard of the step-down.
+            Some(_) if term > 0 => {}
+            _ if self.is_stale(term) || self.own_log_covers(leader, nth) => {}
+            _ => self.begin_tenure(nth, leader, term),
+        }
+    }
+
+    /// Whether a server's own log shows its role around the time of an event. That log then takes
+    /// precedence over what others say about the server.
+    fn own_log_covers(&self, server: Member, nth: usize) -> bool {
+        let before = self.writers[usize::from(server)].latest.map(|before| &self.events[before]);
+        let Some(next) = self.reasons.next_own_event(server, nth).map(|next| &self.events[next]) else {
+            return before.is_some_and(|before| {
+                before.role != Role::Unknown && self.events[nth].at - before.at <= SAME_MOMENT_US
+            });
+        };
+        before.is_some_and(|before| before.role != Role::Unknown)
+            || next.at - self.events[nth].at <= SAME_MOMENT_US
+    }
+
+    fn begin_tenure(&mut self, nth: usize, leader: Member, term: u64) {
+        let event = &self.events[nth];
+        self.close_outage(End::NewLeader { at: event.at, term, is_own: event.server == leader });
+        let before = self.tenure.map(|tenure| (tenure.leader, tenure.nth));
+        let lost_at = self.lost_at.take().unwrap_or(event.at);
+        self.turns.push(Turn::Leader(self.reasons.explain(nth, leader, before, lost_at)));
+        self.tenure = Some(Tenure { leader, term, nth, has_ended: false });
+    }
+
+    /// A leader may report one step-down in several lines. `is_repeated` is true for all but the first.
+    fn see_step_down(&mut self, nth: usize, event: &Event, is_repeated: bool) {
+        let (server, at) = (event.server, event.at);
+        let trouble = self.writer(server).trouble.filter(|(since, _)| at - since <= SILENCE_US);
+        let cause = match event.kind {
+            Kind::Starts => Cause::Restarts,
+            _ => Cause::StepsDown(trouble.map(|(_, kind)| kind)),
+        };
+        if is_repeated {
+            // The first line announces the step-down. The outage begins when the role changes.
+            if let Some(outage) = self.outage.as_mut().filter(|outage| outage.server == server)
+                && matches!((outage.cause, cause), (Cause::StepsDown(_), Cause::StepsDown(_)))
+            {
+                outage.begin_again(nth, event, outage.cause);
+            }
+            return;
+        }
+        let has_won = std::mem::take(&mut self.writer(server).has_won);
+        self.writer(server).stepped_down = Some(at);
+        let tenure = match self.tenure {
+            Some(tenure) if tenure.leader == server => tenure,
+            Some(_) if has_won || self.tenure_age(at) <= SILENCE_US => {
+                let is_notable = cause == Cause::StepsDown(Some(SymptomKind::NoMajority))
+                    || cause == Cause::StepsDown(None) && self.tenure_age(at) >= HANDOVER_US;
+                self.turns
+                    .extend(is_notable.then(|| Turn::Outage(Outage::late_step_down(nth, server, cause))));
+                return;
+            }
+            // The log does not show how this server became leader.
+            _ => Tenure { leader: server, term: event.term, nth, has_ended: false },
+        };
+        self.tenure = Some(Tenure { has_ended: true, ..tenure });
+        match &mut self.outage {
+            // The followers noticed the crash long before the restart.
+            Some(_) if cause == Cause::Restarts => {}
+            Some(outage) if at - outage.since <= SILENCE_US => outage.begin_again(nth, event, cause),
+            _ => self.open_outage(nth, event, cause),
+        }
+    }
+
+    /// Handles the lines that show that a server has no leader, and ignores all others.
+    fn see_missing_leader(&mut self, nth: usize, event: &Event, before: Option<&Event>) {
+        let (server, at) = (event.server, event.at);
+        let loss = event.symptom.filter(|symptom| {
+            matches!(symptom.kind, SymptomKind::ElectionTimeout | SymptomKind::LosesLeader)
+        });
+        let current = self.tenure.filter(|tenure| !tenure.has_ended).map(|tenure| tenure.leader);
+        let is_takeover = self.writer(server).takes_over.is_some_and(|since| at - since <= SAME_MOMENT_US);
+        let is_sign = match event.hint {
+            Some(Hint::NotLeader(other)) => current == Some(other),
+            Some(Hint::Campaigns) => !is_takeover || current.is_none(),
+            Some(Hint::NoLeader) => true,
+            _ => loss.is_some(),
+        };
+        let lost = loss.and_then(|loss| loss.other).filter(|lost| *lost != server);
+        // The other servers learn of a new leader a moment after its win.
+        let is_late = current.is_some() && self.tenure_age(at) < 1_000_000;
+        if !is_sign || is_late || lost.is_some_and(|lost| !self.see_lost_leader(nth, event, lost)) {
+            return;
+        }
+        let tenure = self.tenure.map(|tenure| tenure.nth);
+        let had_lost = std::mem::replace(&mut self.writer(server).lost_tenure, tenure) == tenure;
+        if self.outage.is_none() {
+            let followed = !had_lost
+                && before.is_none_or(|before| {
+                    let has_started_alone = before.kind == Kind::Starts && before.leader.is_none();
+                    !has_started_alone && matches!(before.role, Role::Follower | Role::Unknown)
+                });
+            let lost =
+                lost.or(current.filter(|leader| *leader != server && followed && event.kind != Kind::Starts));
+            self.open_outage(nth, event, lost.map_or(Cause::NoLeader, Cause::LosesLeader));
+        }
+        let Some(outage) = &mut self.outage else { return };
+        outage.add_sign(event, event.hint == Some(Hint::NoLeader));
+        if event.hint == Some(Hint::Campaigns) {
+            outage.add_campaign(event);
+        }
+    }
+
+    /// Handles a line that names the leader that its server has lost, which may be the only mention of
+    /// that leader. Returns false if the line is outdated, because that leader has just been replaced.
+    fn see_lost_leader(&mut self, nth: usize, event: &Event, lost: Member) -> bool {
+        let is_known = self.tenure.is_some_and(|tenure| tenure.leader == lost);
+        let is_outdated = !is_known && self.tenure_age(event.at) <= SILENCE_US;
+        let outage = self.outage.as_mut().filter(|outage| outage.affected.has(event.server));
+        match outage {
+            Some(outage) if event.at - outage.since <= SAME_MOMENT_US => {
+                if outage.server == event.server
+                    && matches!(outage.cause, Cause::NoLeader | Cause::LosesLeader(_))
+                {
+                    outage.cause = Cause::LosesLeader(lost);
+                }
+            }
+            // The server had a leader again, although its log did not say so.
+            Some(_) if !is_known => self.close_outage(End::Silence),
+            _ if is_outdated => return false,
+            _ => {}
+        }
+        if !is_known && !self.own_log_covers(lost, nth) {
+            self.tenure = Some(Tenure { leader: lost, term: 0, nth, has_ended: false });
+        }
+        true
+    }
+
+    fn open_outage(&mut self, nth: usize, event: &Event, cause: Cause) {
+        self.close_outage(End::Silence);
+        self.lost_at = Some(event.at);
+        self.outage = Some(OpenOutage::new(nth, event, cause, self.tenure.map_or(0, |tenure| tenure.term)));
+    }
+
+    fn expire_outage(&mut self, at: i64) {
+        if self.outage.as_ref().is_some_and(|outage| outage.has_expired(at)) {
+            self.close_outage(End::Silence);
+            self.lost_at = None;
+        }
+    }
+
+    fn close_outage(&mut self, end: End) {
+        let outage = self.outage.take().and_then(|outage| outage.close(end, self.majority));
+        self.turns.extend(outage.map(Turn::Outage));
+    }
+}

@@ -1,0 +1,350 @@
+//! Tests the sentences that vendor logs produce: leaders, step-downs, outages, and the remarks on lines
+//! that were left out.
+
+use std::sync::LazyLock;
+
+use model::words::{Words, toml_loader};
+
+use super::*;
+
+const CONSUL_LOSES_MAJORITY: &str = r#"
+2026-03-01T10:00:00.000Z [INFO] raft: entering candidate state: node="Node at 10.0.0.1:8300 [Candidate]" term=2
+2026-03-01T10:00:00.001Z [DEBUG] raft: voting for self: term=2 id=0a-1
+2026-03-01T10:00:00.002Z [DEBUG] raft: vote granted: from=0a-1 term=2 tally=1
+2026-03-01T10:00:00.003Z [INFO] raft: entering leader state: leader="Node at 10.0.0.1:8300 [Leader]"
+2026-03-01T10:00:00.004Z [INFO] agent.server: New leader elected: payload=one
+2026-03-01T10:05:00.000Z [WARN] raft: failed to contact quorum of nodes, stepping down
+2026-03-01T10:05:00.000Z [INFO] raft: entering follower state: follower="Node at 10.0.0.1:8300 [Follower]" leader-address= leader-id=
+2026-03-01T10:05:10.000Z [INFO] raft: entering candidate state: node="Node at 10.0.0.1:8300 [Candidate]" term=3
+2026-03-01T10:06:10.000Z [INFO] raft: entering candidate state: node="Node at 10.0.0.1:8300 [Candidate]" term=4
+2026-03-01T10:07:10.000Z [INFO] raft: entering candidate state: node="Node at 10.0.0.1:8300 [Candidate]" term=5
+"#;
+
+const CONSUL_FOLLOWER: &str = r#"
+2017/03/01 10:00:00 [INFO] raft: Node at 10.0.0.1:8300 [Follower] entering Follower state (Leader: "")
+2017/03/01 10:00:00 [INFO] consul: Adding LAN server two (Addr: tcp/10.0.0.2:8300) (DC: dc1)
+2017/03/01 10:00:02 [INFO] consul: New leader elected: two
+2017/03/01 10:20:00 [WARN] raft: Heartbeat timeout from "10.0.0.2:8300" reached, starting election
+2017/03/01 10:20:00 [INFO] raft: Node at 10.0.0.1:8300 [Candidate] entering Candidate state in term 8
+2017/03/01 10:20:04 [ERR] agent: coordinate update error: No cluster leader
+2017/03/01 10:20:08 [INFO] raft: Node at 10.0.0.1:8300 [Candidate] entering Candidate state in term 9
+2017/03/01 10:20:12 [INFO] raft: Node at 10.0.0.1:8300 [Follower] entering Follower state (Leader: "10.0.0.3:8300")
+2017/03/01 10:20:13 [INFO] consul: New leader elected: three
+"#;
+
+const MONGODB: &str = r#"
+{"t":{"$date":"2026-03-01T10:00:00.000+00:00"},"c":"REPL","msg":"Found self in config","attr":{"hostAndPort":"db-1:27017"}}
+{"t":{"$date":"2026-03-01T10:00:10.000+00:00"},"c":"ELECTION","msg":"Election succeeded, assuming primary role","attr":{"term":1}}
+{"t":{"$date":"2026-03-01T10:04:57.000+00:00"},"c":"CONTROL","msg":"Received signal","attr":{"signal":10,"error":"User defined signal 1"}}
+{"t":{"$date":"2026-03-01T10:05:00.000+00:00"},"c":"REPL","msg":"Replica set state transition","attr":{"newState":"SECONDARY","oldState":"PRIMARY"}}
+{"t":{"$date":"2026-03-01T10:05:02.000+00:00"},"c":"REPL","msg":"Member is in new state","attr":{"hostAndPort":"db-2:27017","newState":"PRIMARY"}}
+{"t":{"$date":"2026-03-01T10:09:00.000+00:00"},"c":"ELECTION","msg":"Election succeeded, assuming primary role","attr":{"term":3}}
+"#;
+
+const MONGODB_SECONDARY: &str = "
+2019-03-01T10:00:00.000+0000 I REPL [replexec-1] Member db-2:27017 is now in state PRIMARY
+2019-03-01T10:05:00.000+0000 I REPL [replexec-1] Member db-2:27017 is now in state RS_DOWN
+2019-03-01T10:05:10.000+0000 I REPL [replexec-1] Not starting an election, since we are not electable due to: no majority
+2019-03-01T10:05:20.000+0000 I REPL [replexec-1] Member db-3:27017 is now in state PRIMARY
+";
+
+const KAFKA_PRE_VOTES: &str = "
+[2026-03-01 10:00:00,000] INFO [RaftManager id=1] Completed transition to FollowerState(epoch=5, leader=2, voters=[1, 2, 3]) from null
+[2026-03-01 10:05:00,000] INFO [RaftManager id=1] Completed transition to ProspectiveState(epoch=5, leaderId=OptionalInt[2]) from FollowerState(epoch=5)
+[2026-03-01 10:05:02,000] INFO [RaftManager id=1] Completed transition to FollowerState(epoch=5, leader=2, voters=[1, 2, 3]) from ProspectiveState(epoch=5)
+[2026-03-01 10:05:04,000] INFO [RaftManager id=1] Completed transition to ProspectiveState(epoch=5, leaderId=OptionalInt[2]) from FollowerState(epoch=5)
+[2026-03-01 10:05:06,000] INFO [RaftManager id=1] Completed transition to FollowerState(epoch=5, leader=2, voters=[1, 2, 3]) from ProspectiveState(epoch=5)
+[2026-03-01 10:05:08,000] INFO [RaftManager id=1] Completed transition to ProspectiveState(epoch=5, leaderId=OptionalInt[2]) from FollowerState(epoch=5)
+";
+
+const KAFKA_RESIGNS: &str = "
+[2026-03-01 10:00:00,000] INFO [RaftManager id=1] Completed transition to Leader(localId=1, epoch=5) from CandidateState(epoch=5)
+[2026-03-01 10:05:00,000] INFO [RaftManager id=1] Did not receive fetch request from the majority of the voters within 3000ms.
+[2026-03-01 10:05:00,001] INFO [RaftManager id=1] Completed transition to ResignedState(epoch=5, voters=[1, 2, 3]) from Leader(epoch=5)
+[2026-03-01 10:05:02,000] INFO [RaftManager id=2] Completed transition to Leader(localId=2, epoch=6) from CandidateState(epoch=6)
+";
+
+const TIKV: &str = r#"
+[2026/03/01 10:00:00.100 +09:00] [INFO] [raft.rs:1] [newRaft] ["last term"=4] [term=5] [raft_id=5] [region_id=2]
+[2026/03/01 10:00:00.104 +09:00] [INFO] [raft.rs:1] ["[logterm: 5, index: 9, vote: 0] cast vote for 3 [logterm: 5, index: 9] at term 6"] ["msg type"=MsgRequestVote] [raft_id=5] [region_id=2]
+[2026/03/01 10:00:00.105 +09:00] [INFO] [raft.rs:1] ["became leader at term 6"] [raft_id=3] [region_id=2]
+[2026/03/01 10:05:00.100 +09:00] [INFO] [raft.rs:1] ["starting a new election"] [term=6] [raft_id=4] [region_id=2]
+[2026/03/01 10:05:00.101 +09:00] [INFO] [raft.rs:1] ["became pre-candidate at term 6"] [raft_id=4] [region_id=2]
+[2026/03/01 10:05:00.102 +09:00] [INFO] [raft.rs:1] ["[logterm: 5, index: 9, vote: 3] cast vote for 4 [logterm: 5, index: 9] at term 6"] ["msg type"=MsgRequestPreVote] [raft_id=5] [region_id=2]
+[2026/03/01 10:05:00.103 +09:00] [INFO] [raft.rs:1] ["became candidate at term 7"] [raft_id=4] [region_id=2]
+[2026/03/01 10:05:00.105 +09:00] [INFO] [raft.rs:1] ["[logterm: 5, index: 9, vote: 0] cast vote for 4 [logterm: 5, index: 9] at term 7"] ["msg type"=MsgRequestVote] [raft_id=5] [region_id=2]
+[2026/03/01 10:05:00.106 +09:00] [INFO] [raft.rs:1] ["became leader at term 7"] [raft_id=4] [region_id=2]
+"#;
+
+const VAULT_JOURNAL: &str = r#"
+Mar 01 10:00:00 v1 vault[8]: 2026-03-01T10:00:00.200+0900 [INFO] storage.raft: entering leader state: leader="Node at 10.0.0.1:8201 [Leader]"
+Mar 01 10:05:07 v2 vault[8]: 2026-03-01T10:05:07.000+0900 [WARN] storage.raft: heartbeat timeout reached, starting election: last-leader-addr=10.0.0.1:8201
+Mar 01 10:05:07 v2 vault[8]: 2026-03-01T10:05:07.001+0900 [INFO] storage.raft: entering candidate state: node="Node at 10.0.0.2:8201 [Candidate]" term=3
+Mar 01 10:05:07 v2 vault[8]: 2026-03-01T10:05:07.100+0900 [INFO] storage.raft: entering leader state: leader="Node at 10.0.0.2:8201 [Leader]"
+Mar 01 10:05:00 v1 vault[8]: ==> Vault shutdown triggered
+"#;
+
+/// A leads, then B and C split the vote once.
+const ETCD_SPLIT_VOTE: &str = "
+10:00:00.000 a1 became leader at term 2
+10:00:00.001 raft.node: b2 elected leader a1 at term 2
+10:00:00.001 raft.node: c3 elected leader a1 at term 2
+10:05:00.000 b2 is starting a new election at term 2
+10:05:00.000 b2 became candidate at term 3
+10:05:00.000 raft.node: b2 lost leader a1 at term 3
+10:05:00.001 c3 became candidate at term 3
+10:05:01.500 b2 became candidate at term 4
+10:05:01.501 c3 became follower at term 4
+10:05:01.502 b2 became leader at term 4
+10:05:01.503 raft.node: c3 elected leader b2 at term 4
+";
+
+pub const SAMPLES: [&str; 9] = [
+    CONSUL_LOSES_MAJORITY,
+    CONSUL_FOLLOWER,
+    MONGODB,
+    MONGODB_SECONDARY,
+    KAFKA_PRE_VOTES,
+    KAFKA_RESIGNS,
+    TIKV,
+    VAULT_JOURNAL,
+    ETCD_SPLIT_VOTE,
+];
+
+fn english(text: &LocalizedText) -> String {
+    static WORDS: LazyLock<Words> =
+        LazyLock::new(|| toml_loader::load(&toml_loader::folder()).unwrap().remove(0).words);
+    WORDS.fill(&text.text, &text.args)
+}
+
+/// Returns each run's server names and story. None of these logs may be accused of a violation.
+fn story_of(files: &[&str]) -> Vec<String> {
+    let file =
+        |(nth, text): (usize, &&str)| File { name: format!("log{nth}.txt"), bytes: text.as_bytes().to_vec() };
+    let recording = Recording::open(&files.iter().enumerate().map(file).collect::<Vec<_>>()).unwrap();
+    assert_eq!(recording.findings().concat(), []);
+    let mut story = Vec::new();
+    for (remarks, changes) in recording.run_remarks().iter().zip(recording.leader_changes()) {
+        story.push(english(&remarks[0]).replace("Names in your file: ", ""));
+        for change in changes {
+            let sentences = std::iter::once(&change.message).chain(&change.outage);
+            story.push(sentences.map(english).collect::<Vec<_>>().join(" "));
+        }
+    }
+    story
+}
+
+/// Returns a log without its blank first line and the following `count` lines.
+fn skip(log: &str, count: usize) -> String {
+    log.split_inclusive('\n').skip(count + 1).collect()
+}
+
+fn take(log: &str, count: usize) -> String {
+    log.split_inclusive('\n').take(count + 1).collect()
+}
+
+#[test]
+fn a_step_down_is_told_with_the_outage_after_it() {
+    let outage =
+        "10:05:00: A reaches no majority and steps down. Nobody leads until the log ends; 3 elections fail.";
+    assert_eq!(story_of(&[CONSUL_LOSES_MAJORITY]), ["A = 10.0.0.1:8300", "10:00:00: A leads.", outage]);
+    assert_eq!(story_of(&[&skip(CONSUL_LOSES_MAJORITY, 5)])[1..], [outage], "without the win");
+    let opens_with = frame(&mut open(CONSUL_LOSES_MAJORITY), ToWorker::State).servers;
+    assert_eq!(opens_with[0].role, Role::Follower);
+    assert!(remarks(&open(CONSUL_LOSES_MAJORITY)).contains(&"unconfirmed".to_string()));
+    assert_eq!(
+        story_of(&[KAFKA_RESIGNS])[2..],
+        [
+            "10:05:00: A reaches no majority and steps down. Nobody leads for 2 s.",
+            "10:05:02: B takes over after A lost its majority."
+        ]
+    );
+    let fault = KAFKA_RESIGNS
+        .replace("Did not receive fetch request from the majority", "Received user request to resign");
+    assert_eq!(story_of(&[&fault])[3], "10:05:02: B takes over after A resigned because of an error.");
+}
+
+#[test]
+fn failed_elections_are_counted_once_for_all_candidates() {
+    assert_eq!(
+        story_of(&[ETCD_SPLIT_VOTE])[1..],
+        [
+            "10:00:00: A leads.",
+            "10:05:00: B loses its leader, A. Nobody leads for 1.5 s; 1 election fails.",
+            "10:05:01: B takes over after it stopped hearing from A.",
+        ]
+    );
+}
+
+/// The other servers may have a leader, so the sentence is only about the server that wrote the log.
+#[test]
+fn one_followers_outage_is_not_blamed_on_the_cluster() {
+    assert_eq!(
+        story_of(&[KAFKA_PRE_VOTES])[1..],
+        [
+            "10:00:00: B leads.",
+            "10:05:00: A loses its leader, B. A’s log shows no leader until it ends; 3 elections fail."
+        ]
+    );
+    let rejoins = take(ETCD_SPLIT_VOTE, 3)
+        + "10:05:00 c3 became pre-candidate at term 2\n10:05:09 raft.node: c3 elected leader a1 at term 2\n";
+    assert_eq!(
+        story_of(&[&rejoins])[2..],
+        ["10:05:00: C loses its leader, A. C’s log shows no leader for 9 s; 1 election fails."]
+    );
+}
+
+#[test]
+fn an_outage_is_not_assumed_where_the_log_is_silent() {
+    let steps_down = take(CONSUL_LOSES_MAJORITY, 7).replace("failed to contact quorum", "");
+    assert_eq!(
+        story_of(&[&steps_down])[2..],
+        ["10:05:00: A steps down. The log doesn’t show when a new leader is elected."]
+    );
+    let campaigns = take(ETCD_SPLIT_VOTE, 5);
+    assert_eq!(
+        story_of(&[&campaigns])[2..],
+        ["10:05:00: B loses its leader, A. The log ends during the election."]
+    );
+    let errors = "2026/03/01 10:00:00 [ERR] agent: No cluster leader\n2026/03/01 10:00:50 [ERR] agent: No cluster leader\n";
+    assert_eq!(
+        story_of(&[errors])[1..],
+        ["10:00:00: A knows no leader. A’s log shows no leader until it ends."]
+    );
+    let goes_on = format!("{errors}2026/03/01 11:00:00 [INFO] agent: Synced node info\n");
+    assert_eq!(
+        story_of(&[&goes_on])[1..],
+        ["10:00:00: A knows no leader. A’s log shows no leader for at least 50 s."]
+    );
+}
+
+#[test]
+fn leaders_that_a_file_only_mentions_are_told() {
+    assert_eq!(
+        story_of(&[MONGODB]),
+        [
+            "A = db-1:27017, B = db-2:27017",
+            "10:00:10: A leads.",
+            "10:05:00: A steps down. A’s log shows no leader for 2 s.",
+            "10:05:02: B takes over from A. The log doesn’t say why.",
+            "10:09:00: A takes over from B. The log doesn’t say why.",
+        ]
+    );
+    assert_eq!(
+        story_of(&[MONGODB_SECONDARY]),
+        [
+            "A = db-2:27017, B = db-3:27017, C = log0",
+            "10:00:00: A leads.",
+            "10:05:00: C loses its leader, A. C’s log shows no leader for 20 s.",
+            "10:05:20: B takes over from A. The log doesn’t say why.",
+        ]
+    );
+    assert_eq!(
+        story_of(&[CONSUL_FOLLOWER]),
+        [
+            "A = 10.0.0.1:8300, B = 10.0.0.2:8300, C = 10.0.0.3:8300",
+            "10:00:02: B leads.",
+            "10:20:00: A loses its leader, B. A’s log shows no leader for 12 s; 1 election fails.",
+            "10:20:12: C takes over from B. The log doesn’t say why.",
+        ]
+    );
+    let servers = frame(&mut open(CONSUL_FOLLOWER), ToWorker::State).servers;
+    assert_eq!(
+        servers.iter().map(|server| server.role).collect::<Vec<_>>(),
+        [Role::Follower, Role::Unknown, Role::Leader]
+    );
+}
+
+#[test]
+fn a_brokers_log_counts_only_if_there_is_no_controllers() {
+    let broker = take(KAFKA_PRE_VOTES, 1).replace("id=1", "id=9");
+    assert_eq!(story_of(&[&broker]), ["A = 1, B = 2, C = 3, D = 9", "10:00:00: B leads."]);
+    let recording = Recording::open(&[file(broker), file(KAFKA_PRE_VOTES)]).unwrap();
+    assert_eq!(*recording.log.names, ["1", "2", "3"]);
+    assert!(remarks(&recording).contains(&"observers".to_string()));
+}
+
+#[test]
+fn a_pre_vote_of_tikv_is_not_a_vote() {
+    assert_eq!(
+        story_of(&[TIKV])[1..],
+        ["10:00:00: A leads.", "10:05:00: B takes over after it stopped hearing from A."]
+    );
+    let recording = open(TIKV);
+    assert!(english(&recording.file_remarks()[0]).contains("TiKV"));
+    assert_eq!((recording.run().events[0].kind, recording.run().events[0].term), (event::Kind::Starts, 5));
+    let findings = open(TIKV.replace("MsgRequestPreVote", "MsgRequestVote")).findings().concat();
+    assert_eq!(findings[0].promise, PromiseId::OneVotePerGeneration);
+}
+
+#[test]
+fn a_time_without_a_zone_takes_that_of_the_other_lines() {
+    let in_utc = VAULT_JOURNAL.replace("T10:", "T01:").replace("+0900", "Z");
+    for (log, hour) in [(VAULT_JOURNAL, "10"), (&in_utc, "01")] {
+        assert_eq!(story_of(&[log])[3], format!("{hour}:05:07: B takes over after A was told to stop."));
+    }
+}
+
+#[test]
+fn each_run_has_its_names_and_times_have_dates_if_the_files_span_days() {
+    let log = |day: &str, id: u32| {
+        format!(
+            "{day} 10:00:00 [RaftManager id={id}] Completed transition to Leader(epoch=1) from CandidateState(epoch=1)"
+        )
+    };
+    assert_eq!(
+        story_of(&[&log("2026-03-03", 8), &log("2026-03-01", 7)]),
+        ["A = 7", "2026-03-01 10:00:00: A leads.", "A = 8", "2026-03-03 10:00:00: A leads."]
+    );
+    assert_eq!(story_of(&[&log("Mar 03", 8), &log("Mar 01", 7)])[1], "03-01 10:00:00: A leads.");
+}
+
+#[test]
+fn older_versions_show_a_restart_only_by_their_banner() {
+    let nomad = |minute: u32| {
+        let states =
+            ["[Follower] entering Follower", "[Candidate] entering Candidate", "[Leader] entering Leader"];
+        let line =
+            |state| format!("2017/03/01 10:0{minute}:00 [INFO] raft: Node at 10.0.0.1:4647 {state} state\n");
+        "==> Starting Nomad agent...\n".to_string() + &states.map(line).concat()
+    };
+    let kafka = |minute: u32| {
+        let states = [format!("CandidateState(epoch={minute})"), format!("Leader(epoch={minute})")];
+        let line = |state| {
+            format!(
+                "[2023-03-01 10:0{minute}:00,000] [RaftManager nodeId=1] Completed transition to {state}\n"
+            )
+        };
+        "Registered kafka:type=kafka.Log4jController MBean\n".to_string() + &states.map(line).concat()
+    };
+    for log in [nomad(1) + &nomad(5), kafka(1) + &kafka(5)] {
+        assert_eq!(story_of(&[&log])[2..], ["10:05:00: A restarts, and is elected again."]);
+    }
+}
+
+#[test]
+fn joined_logs_are_separated_or_their_nameless_lines_are_counted() {
+    let other =
+        take(MONGODB, 2).replace("db-1", "db-2").replace("10:00:10", "10:05:01").replace(":1}", ":2}");
+    let joined = format!("{MONGODB}{other}");
+    assert_eq!(story_of(&[&joined]), story_of(&[MONGODB, &other]));
+    assert!(remarks(&open(joined.clone())).contains(&"joined".to_string()));
+
+    let mut sorted: Vec<&str> = joined.lines().collect();
+    sorted.sort_unstable();
+    let recording = open(sorted.join("\n"));
+    let dropped = recording.file_remarks().iter().find(|remark| remark.text.ends_with("unknown-writer"));
+    assert_eq!(dropped.expect("a remark").args["count"], model::words::plain(5));
+}
+
+#[test]
+fn lines_and_files_that_are_left_out_are_reported() {
+    let files = [file(CONSUL_LOSES_MAJORITY), file(take(ETCD_SPLIT_VOTE, 1) + "hello\n"), file(b"\x7fELF\0")];
+    let remarks =
+        Recording::open(&files).unwrap().file_remarks().iter().map(english).collect::<Vec<_>>().join("\n");
+    for expected in
+        ["Skipped 1 line of another program.", "Other lines skipped: 1.", "Nothing was used from 2 files"]
+    {
+        assert!(remarks.contains(expected), "{remarks}");
+    }
+}
