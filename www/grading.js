@@ -183,13 +183,21 @@
       element('th', { scope: 'row', className: 'name', translate: false }, name),
       element('td', { className: 'mark' }, element('b', {}, String(passed))),
       ...cells.map(cell => element('td', { className: 'mark' }, mark(cell))),
-      element('td', { className: 'reason' }, reason)));
+      element('td', { className: 'reason' }, ...withCode(reason))));
     byId('grades-table').replaceChildren(element('thead', {}, head), element('tbody', {}, ...body));
     const download = /** @type {HTMLAnchorElement} */ (byId('grades-csv'));
     URL.revokeObjectURL(download.href);
     download.href = URL.createObjectURL(new Blob([csv], { type: 'text/csv' }));
     byId('grades').hidden = false;
     byId('grades').scrollIntoView({ block: 'nearest' });
+  }
+
+  /**
+   * Error messages mark code with backticks.
+   * @param {string} message
+   */
+  function withCode(message) {
+    return message.split(/`([^`]+)`/).map((part, nth) => nth % 2 ? element('code', {}, part) : part);
   }
 
   /** @param {Mark | Failure} cell */

@@ -22,7 +22,7 @@ test('a folder of homework becomes a table and a CSV, and a failure opens its ru
 
   const opening = context.waitForEvent('page');
   await row('3-zip').getByRole('link', { name: 'confirmed: His sword is gone.' }).press('Enter');
-  await expect((await opening).locator('.say')).toContainText('sword');
+  await expect((await opening).getByText('Promise broken at').first()).toBeVisible();
 
   if (browserName === 'firefox') return; // Playwright does not see downloads in Firefox
   const saving = page.waitForEvent('download');

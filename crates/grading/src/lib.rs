@@ -27,4 +27,4 @@ pub use class::Class;
 pub use file::{File, Seekable, is_ignored};
 pub use problem::{Problem, Reason};
 pub use table::{Cell, Row, Table};
-pub use verdict::{RUNS, Verdict, judge};
+pub use verdict::{Verdict, judge};

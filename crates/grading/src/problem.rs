@@ -81,12 +81,8 @@ impl Problem {
     fn describe_diagnostic(&self, diagnostic: &Diagnostic, words: &Words) -> String {
         let Diagnostic { line, column, key, args, fix, .. } = diagnostic;
         let mut args: Vec<(&str, &str)> = args.iter().map(|(name, value)| (*name, value.as_str())).collect();
-        if let Some(fix) = fix {
-            args.push((
-                "repair",
-                if fix.text.is_empty() { words.text("written.remove") } else { fix.text.trim() },
-            ));
-        }
+        let repair = fix.as_ref().map(|fix| format!("`{}`", fix.text.trim()));
+        args.extend(repair.as_deref().map(|repair| ("repair", repair)));
         let file = if self.file.is_empty() { String::new() } else { self.file_name() + ":" };
         format!("{file}{line}:{column}: {}", fill(words, key, &args))
     }

@@ -89,11 +89,12 @@ impl Row {
             None => Cell::Missing,
             Some(source) => match &verdicts[source] {
                 Verdict::Passes => Cell::Passes,
-                Verdict::Fails { text, args, run, fits_link } => Cell::Fails {
-                    reason: format!("{}: {}", SIGNATURES[*function].name, words.fill(text, args)),
-                    run: run.clone(),
-                    fits_link: *fits_link,
-                },
+                Verdict::Fails { sentences, run, fits_link } => {
+                    let sentences: Vec<String> =
+                        sentences.iter().map(|sentence| words.fill(&sentence.key, &sentence.args)).collect();
+                    let reason = format!("{}: {}", SIGNATURES[*function].name, sentences.join(" "));
+                    Cell::Fails { reason, run: run.clone(), fits_link: *fits_link }
+                }
             },
         };
         let cells: Vec<Cell> = columns.iter().map(cell).collect();

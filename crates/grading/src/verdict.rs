@@ -1,24 +1,21 @@
 //! Judges one function with a hunt, in a cluster that makes all other decisions correctly.
 
 use model::decisions::Decision;
+use model::promise::PromiseId;
 use model::rules::{Rule, Rules, WRITTEN};
-use model::wire::Start;
+use model::wire::Reason;
 use model::words::Args;
 use scene::editor::tasks::Task;
 use serde::{Deserialize, Serialize};
-use simulation::hunt::{Hunt, Progress, Shrunk};
+use simulation::hunt::{Shrunk, blame, explain, reasons, verdict};
 use simulation::share;
-
-/// A function passes if it breaks no promise in this many runs, which takes about a second.
-pub const RUNS: u32 = 5_000;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Verdict {
     Passes,
     Fails {
-        /// The key and arguments of the text that describes the failure.
-        text: String,
-        args: Args,
+        /// What went wrong and, if a customer only had to wait, what was slower and why.
+        sentences: Vec<Reason>,
         /// The share string of the shrunk counterexample.
         run: String,
         fits_link: bool,
@@ -28,28 +25,21 @@ pub enum Verdict {
 /// `source` is one of [`Class::sources`](crate::Class::sources).
 pub fn judge(source: &str) -> Verdict {
     let rules: Rules = Rule::read_from(WRITTEN, source).into_iter().collect();
-    let program = rules.written.expect("the class's sources compile");
-    let (_, decision) = Decision::ALL
+    let Some(found) = verdict(rules) else { return Verdict::Passes };
+    let is_defined =
+        |decision: &Decision| rules.written.and_then(|code| code.source(*decision as usize)).is_some();
+    let specific = Decision::ALL
         .into_iter()
-        .enumerate()
-        .find(|(nth, _)| program.source(*nth).is_some())
-        .expect("each source is a function");
-    let mut hunt = Hunt::of(&Start { seed: 1, rules: rules.wrong(), ..Start::default() });
-    while hunt.runs() < RUNS {
-        if let Progress::Done(found) = hunt.step() {
-            let specific = Task::of(decision).specific_verdict(found.promise);
-            let text = specific.map_or_else(|| format!("disaster.{}", found.promise), str::to_string);
-            let link = found.link().or_else(|| link_without_comments(&found, source));
-            let fits_link = link.is_some();
-            return Verdict::Fails {
-                text,
-                args: Args::new(),
-                run: link.unwrap_or_else(|| found.file()),
-                fits_link,
-            };
-        }
+        .find(is_defined)
+        .and_then(|decision| Task::of(decision).specific_verdict(found.promise));
+    let key = specific.map_or_else(|| format!("disaster.{}", found.promise), str::to_string);
+    let mut sentences = vec![Reason { key, args: Args::new() }];
+    if specific.is_none() {
+        let is_slower = found.promise == PromiseId::WaitsLonger;
+        sentences.extend(if is_slower { explain(&found) } else { reasons(&found, blame(&found).as_ref()) });
     }
-    Verdict::Passes
+    let link = found.link().or_else(|| link_without_comments(&found, source));
+    Verdict::Fails { sentences, fits_link: link.is_some(), run: link.unwrap_or_else(|| found.file()) }
 }
 
 /// Shortens a run that is too long for a link by removing the comment lines from its code.

@@ -133,7 +133,7 @@ fn links_add_the_functions_that_no_file_defines() {
 #[test]
 fn errors_have_their_position_in_the_file() {
     let typo = "fn is_majority(count, servers) { cuont > 1 }";
-    let message = "Unknown name `cuont`.";
+    let message = Program::compile(typo, &SIGNATURES).unwrap_err().message();
     let class = folder(&[
         ("a.txt", format!("Hello,\n답: {typo}\n{COMMIT}")),
         ("b/1.txt", COMMIT.to_string()),

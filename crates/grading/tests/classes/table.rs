@@ -33,6 +33,15 @@ fn an_order_dropped_as_a_duplicate_is_not_reported_as_slow() {
 }
 
 #[test]
+fn a_habit_from_another_language_gets_an_error_instead_of_a_verdict() {
+    let class = folder(&[("a.txt", "fn is_majority(count, servers) {\n    count > servers // 2\n}")]);
+    assert!(
+        class.sources().is_empty()
+            && judged(&class).rows[0].reason.starts_with("2:21: `//` begins a comment.")
+    );
+}
+
+#[test]
 fn a_missing_function_does_not_pass() {
     let all_pass =
         |other| unjudged(&folder(&[("a.txt", MAJORITY), ("b.txt", other)]), &LANGUAGES[0]).all_pass();

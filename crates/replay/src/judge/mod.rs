@@ -12,8 +12,8 @@ use anyhow::{Context, Result, anyhow, ensure};
 use clap::Args;
 use unicode_width::UnicodeWidthStr;
 
-use grading::{Cell, Class, RUNS, Row, Table, Verdict};
-use simulation::hunt::parallel_for_each;
+use grading::{Cell, Class, Row, Table, Verdict};
+use simulation::hunt::{VERDICT_RUNS, parallel_for_each};
 
 use crate::english_texts::english;
 use crate::progress::start_bar;
@@ -65,8 +65,9 @@ fn verdicts(class: &Class) -> BTreeMap<&'static str, Verdict> {
         return BTreeMap::new();
     }
     let (students, functions) = (class.student_count(), sources.len());
-    let heading =
-        format!("Testing {functions} distinct functions from {students} submissions, up to {RUNS} runs each");
+    let heading = format!(
+        "Testing {functions} distinct functions from {students} submissions, up to {VERDICT_RUNS} runs each"
+    );
     let bar = start_bar(&heading, functions as u64);
     let verdicts = Mutex::new(BTreeMap::new());
     parallel_for_each(0..functions as u32, |nth| {
