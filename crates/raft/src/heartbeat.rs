@@ -12,7 +12,7 @@
 use model::ids::{EntryId, Index, Round, ServerId};
 use model::time::Span;
 
-use super::decisions::TimeoutRange;
+use super::decisions::timer_range;
 use super::effect::{Effect, Outbox};
 use super::event::TimerKind;
 use super::message::Body;
@@ -78,8 +78,8 @@ impl Node {
     /// Restarts the election timer. The server has no randomness, so it passes a range and the
     /// simulation picks the timeout.
     pub(super) fn restart_election_timer(&self, out: &mut Outbox) {
-        let range = TimeoutRange::ask(&self.config.rules, self.config.election_timeout);
-        let [least, most] = [range.least, range.most].map(|ms| Span::from_ms(ms as u64));
+        let (least, most) = timer_range(&self.config.rules, self.config.election_timeout);
+        let [least, most] = [least, most].map(|ms| Span::from_ms(ms as u64));
         out.push(Effect::SetTimer { kind: TimerKind::Election, between: (least, most) });
     }
 

@@ -40,6 +40,7 @@ use inputs::*;
 use user_code::UserDefined;
 
 pub use call_trace::{TracedCall, trace_calls, without_tracing};
+pub(crate) use timeout_range::timer_range;
 pub use timeout_range::{TimeoutFlaw, TimeoutRange};
 
 pub trait Question: UserDefined {

@@ -17,6 +17,8 @@ pub struct TimeoutRange {
     pub shortest: i64,
     pub least: i64,
     pub most: i64,
+    /// The width of the range that servers use. It can be less than `most - least`, see `timer_range`.
+    timer_spread: i64,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,20 +31,27 @@ pub enum TimeoutFlaw {
     TooLong { limit: i64 },
 }
 
-impl TimeoutRange {
-    /// Evaluates the decision at eight values of `random`. The two extremes would not be enough, because
-    /// user code may compute something like `random % 100`.
-    pub(crate) fn ask(rules: &Rules, shortest: Span) -> TimeoutRange {
-        let shortest = shortest.ms() as i64;
-        let with = |sevenths| ask(rules, ElectionTimeout { shortest, random: shortest * sevenths / 7 });
-        let mut timeouts = [0, 1, 2, 3, 4, 5, 6, 7].map(with);
-        timeouts.sort_unstable();
-        TimeoutRange { shortest, least: timeouts[0], most: timeouts[7] }
-    }
+/// The least and the greatest timeout for `steps + 1` evenly spaced values of `random`.
+fn sample(rules: &Rules, shortest: Span, steps: i64) -> (i64, i64) {
+    let shortest = shortest.ms() as i64;
+    let with = |step| ask(rules, ElectionTimeout { shortest, random: shortest * step / steps });
+    (0..=steps).map(with).fold((i64::MAX, i64::MIN), |(least, most), ms| (least.min(ms), most.max(ms)))
+}
 
-    /// The range that servers use under these rules. The calls to user code are not traced.
+/// The range that a server passes to its timer, from eight values of `random`. The two extremes would not
+/// be enough, because user code may compute something like `random % 100`. Stored runs depend on these
+/// eight values.
+pub(crate) fn timer_range(rules: &Rules, shortest: Span) -> (i64, i64) {
+    sample(rules, shortest, 7)
+}
+
+impl TimeoutRange {
+    /// The range of the timeouts under these rules. It uses more values of `random` than a server does,
+    /// because those reach only half of `random % 400`. The calls to user code are not traced.
     pub fn of(rules: &Rules, shortest: Span) -> TimeoutRange {
-        without_tracing(|| TimeoutRange::ask(rules, shortest))
+        let ((least, most), timer) =
+            without_tracing(|| (sample(rules, shortest, 7 * 37), timer_range(rules, shortest)));
+        TimeoutRange { shortest: shortest.ms() as i64, least, most, timer_spread: timer.1 - timer.0 }
     }
 
     /// The requirement that this range misses, if any.
@@ -62,9 +71,23 @@ impl TimeoutRange {
     /// The time to allow for one election. It is the longest timeout, multiplied by how much more often
     /// a narrow range splits the vote. A range with a flaw gets only the time of the built-in one.
     pub fn election_time(self) -> Span {
-        let TimeoutRange { shortest, least, most } = self;
-        let own =
-            if self.flaw().is_none() { most * shortest / (most - least).min(shortest).max(1) } else { 0 };
+        let TimeoutRange { shortest, most, timer_spread, .. } = self;
+        let own = if self.flaw().is_none() { most * shortest / timer_spread.min(shortest).max(1) } else { 0 };
         Span::from_ms(own.max(2 * shortest) as u64)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use model::rules::Rule;
+
+    #[test]
+    fn a_remainder_counts_with_its_whole_range() {
+        let flaw = |modulus: i64| {
+            let code = format!("fn election_timeout(shortest, random) {{ shortest + random % {modulus} }}");
+            TimeoutRange::of(&Rule::written(&code).into(), Span::from_ms(3_000)).flaw()
+        };
+        assert_eq!([400, 150].map(flaw), [None, Some(TimeoutFlaw::TooEven { needed: 300 })]);
     }
 }

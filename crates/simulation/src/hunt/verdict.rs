@@ -71,7 +71,7 @@ fn delay(run: &Shrunk) -> Option<Reason> {
 
 fn timeout_flaw(run: &Shrunk) -> Option<Reason> {
     let range = TimeoutRange::of(&run.plan.rules, run.plan.options.election);
-    let TimeoutRange { shortest, least, most } = range;
+    let TimeoutRange { shortest, least, most, .. } = range;
     Some(match range.flaw()? {
         TimeoutFlaw::TooShort => {
             reason("timeout-short", [("least", plain(least)), ("shortest", plain(shortest))])
