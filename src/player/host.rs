@@ -12,7 +12,7 @@ use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;
 use web_sys::{HtmlElement, KeyboardEvent, PointerEvent, Window};
 
-use super::question_slide::{is_silent_deck, needs_clicker, take_clicker};
+use super::question_slide::{is_silent_deck, must_keep_focus, take_clicker};
 use super::{Player, step_slide};
 use crate::browser::page_config::set_attribute;
 use crate::browser::start_script;
@@ -262,7 +262,7 @@ impl Host {
         window_event_listener_untyped("click", move |event| clicked(event.unchecked_into()));
         let (host, was_pointed) = (Rc::clone(self), Rc::clone(&pointed));
         window_event_listener(leptos::ev::change, move |_| {
-            if host.store.is_in_deck.get_value() && was_pointed.get() && !needs_clicker(host.store) {
+            if host.store.is_in_deck.get_value() && was_pointed.get() && !must_keep_focus(host.store) {
                 host.release_focus();
             }
         });
@@ -270,7 +270,7 @@ impl Host {
         Effect::new(move |_| {
             if host.store.slide_step.get().is_some()
                 && host.store.is_in_deck.get_value()
-                && !needs_clicker(host.store)
+                && !must_keep_focus(host.store)
             {
                 host.release_focus();
             }
@@ -305,7 +305,7 @@ impl Host {
     /// does a text field. A slide with a question or with steps needs the clicker.
     fn needs_keys(&self) -> bool {
         let open = "[role=menu], dialog[open], select:focus, input:not([type=range], [type=checkbox]):focus";
-        document().query_selector(open).is_ok_and(|found| found.is_some()) || needs_clicker(self.store)
+        document().query_selector(open).is_ok_and(|found| found.is_some()) || must_keep_focus(self.store)
     }
 
     /// Returns the focus to the host. Does nothing if the focus is elsewhere, such as in a speaker view.

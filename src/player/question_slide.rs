@@ -191,7 +191,7 @@ pub fn is_silent_deck(store: Store) -> bool {
 /// Whether this iframe must keep the focus to receive the clicker's keys. A deck that reports its slides
 /// also accepts forwarded keys, so the iframe can keep the focus throughout. Other decks must get it
 /// back at the last step of a question.
-pub fn needs_clicker(store: Store) -> bool {
+pub fn must_keep_focus(store: Store) -> bool {
     let is_last = |step| steps().last() == Some(&step);
     step_slide::steps(store).is_some()
         || store.slide_step.get_untracked().is_some_and(|step| !is_silent_deck(store) || !is_last(step))
@@ -200,7 +200,7 @@ pub fn needs_clicker(store: Store) -> bool {
 /// Takes the focus if the clicker is needed here. Does nothing in a speaker view, where the deck is
 /// itself in an iframe.
 pub fn take_clicker(store: Store) {
-    if is_framed() && window().parent() == window().top() && needs_clicker(store) {
+    if is_framed() && window().parent() == window().top() && must_keep_focus(store) {
         let _ = window().focus();
     }
 }

@@ -153,7 +153,7 @@ impl Decision {
 
 /// The names of the decision functions defined in this code, separated by commas. It does not compile the
 /// code, so that the page does not need the parser.
-pub fn names(code: Program) -> String {
+pub fn defined_function_names(code: Program) -> String {
     let defined = find_definitions(code.text(), &SIGNATURES);
     let is_defined =
         |decision: &Decision| defined.iter().any(|found| found.signature == Some(*decision as usize));

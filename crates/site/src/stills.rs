@@ -15,7 +15,7 @@ use scene::stage::layout::{Form, Layout};
 use simulation::driver::Driver;
 
 use crate::html::Html;
-use crate::pages::slides;
+use crate::pages::class_questions;
 use crate::routes::PageKind;
 
 /// The seed of the still picture on pages whose live run gets a random seed.
@@ -63,7 +63,7 @@ pub fn still(kind: PageKind, words: &Words) -> Result<Html> {
     let frame = first_frame(start(kind))?;
     let container =
         |class: &str, form| Html::element("div", &[("class", class)], picture(&frame, form, words));
-    let banner = slides::banner(wrong_rule_banner(&frame, words));
+    let banner = class_questions::banner(wrong_rule_banner(&frame, words));
     let content = [banner, container("pictures", form), container("pictures for-phones", Form::Narrow)];
     Ok(Html::element("div", &[("class", "stage")], Html::concat(content)))
 }

@@ -5,7 +5,7 @@
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 
-use super::completion::{CompletionButtons, SaveCode};
+use super::completion::{SaveCode, ShareAndSubmitButtons};
 use super::state::FAILURES_BEFORE_ANSWER;
 use super::{EditorState, Outcome};
 use crate::widgets::focus::focus_stage_if_lost;
@@ -45,7 +45,7 @@ pub fn Buttons(editor: EditorState) -> impl IntoView {
                     view! { <BigButton id="stop".to_string() icon="pause" name=store.text("break.stop") press=stop/> }.into_any()
                 }
                 1 => view! { <Next editor/><KeepTrying editor/> }.into_any(),
-                3 => view! { <CompletionButtons editor/> }.into_any(),
+                3 => view! { <ShareAndSubmitButtons editor/> }.into_any(),
                 _ => {
                     let search = Callback::new(move |()| editor.start_hunt());
                     view! {

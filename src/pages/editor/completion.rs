@@ -62,7 +62,7 @@ pub fn SaveCode(editor: EditorState) -> impl IntoView {
 }
 
 #[component]
-pub fn CompletionButtons(editor: EditorState) -> impl IntoView {
+pub fn ShareAndSubmitButtons(editor: EditorState) -> impl IntoView {
     let store = editor.store;
     let send = Callback::new(move |()| {
         let svg = editor.card.get_untracked().and_then(|card| card.query_selector("svg").ok().flatten());

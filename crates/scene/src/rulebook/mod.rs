@@ -501,7 +501,7 @@ pub fn changed_words(wrong: &[Rule], servers: usize, words: &Words) -> Vec<[Stri
 /// The names of the functions in a user code rule, which has no sentence of its own. `None` for other
 /// rules.
 fn user_function_names(rule: Rule) -> Option<String> {
-    if let Rule::Written(Some(code)) = rule { Some(decisions::names(code)) } else { None }
+    if let Rule::Written(Some(code)) = rule { Some(decisions::defined_function_names(code)) } else { None }
 }
 
 /// The book for a run with these wrong rules. `servers` is 0 in lessons 1 and 2, which have no cluster,

@@ -3,7 +3,7 @@
 use model::frame::{self, Frame};
 use model::ids::ServerId;
 
-use super::cluster_state::newest;
+use super::cluster_queries::newest;
 
 /// The result of a customer's read of the account.
 #[derive(Clone, Debug, PartialEq)]

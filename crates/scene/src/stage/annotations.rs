@@ -6,7 +6,7 @@ use model::frame::{Frame, MessageKind, Packet, Role, Server};
 use model::ids::{ClientId, Endpoint, ServerId};
 use model::words::{Words, plain};
 
-use super::cluster_state::{all_accept_writes, is_down, leader};
+use super::cluster_queries::{all_accept_writes, is_down, leader};
 use super::layout::{Area, LABEL_HEIGHT, Lane, Layout, StripSize};
 use super::strip::{CacheHit, cache_hit};
 use crate::graphics::geometry::{Point, Route};

@@ -4,7 +4,7 @@
 mod account_view;
 mod annotations;
 mod center;
-mod cluster_state;
+mod cluster_queries;
 pub mod customer;
 pub mod focus_target;
 pub mod labels;
@@ -29,7 +29,7 @@ use model::time::Time;
 
 pub use account_view::ViewShape;
 pub use annotations::Annotations;
-pub use cluster_state::{is_cut, is_down, is_free_play, is_held, leader, newest, servers_with_accounts};
+pub use cluster_queries::{is_cut, is_down, is_free_play, is_held, leader, newest, servers_with_accounts};
 use customer::ClientShape;
 use layout::Layout;
 use logs::StageLog;

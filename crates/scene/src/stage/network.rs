@@ -4,7 +4,7 @@
 use model::frame::{self, Frame, MessageKind};
 use model::ids::{Endpoint, ServerId};
 
-use super::cluster_state::{is_cut, is_down, is_isolated};
+use super::cluster_queries::{is_cut, is_down, is_isolated};
 use super::layout::{Lane, Layout, StripSize};
 use super::partition;
 use crate::graphics::geometry::Route;

@@ -4,7 +4,7 @@
 use model::frame::{self, Frame, MessageKind, Role};
 use model::ids::{Endpoint, ServerId};
 
-use super::cluster_state::{all_accept_writes, is_free_play, leader};
+use super::cluster_queries::{all_accept_writes, is_free_play, leader};
 use super::layout::{self, Layout};
 use super::partition;
 use crate::graphics::geometry::Point;

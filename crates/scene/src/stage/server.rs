@@ -6,7 +6,7 @@ use model::lesson::LessonFocus;
 use model::rules::GenerationRule;
 use model::shop::Item;
 
-use super::cluster_state::{all_accept_writes, is_isolated};
+use super::cluster_queries::{all_accept_writes, is_isolated};
 use super::layout::Layout;
 use super::speech::{Speech, disputed_balance, message_of};
 use super::uncommitted_requests::{self, Orders};

@@ -3,7 +3,7 @@
 use model::frame::{ChangeKind, Entry, Frame, Role, Server};
 use model::ids::{ClientId, Endpoint, ServerId};
 
-use super::cluster_state::leader;
+use super::cluster_queries::leader;
 use super::layout::{Layout, StripSize};
 use crate::graphics::geometry::Point;
 use crate::graphics::icons;

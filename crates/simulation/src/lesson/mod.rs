@@ -18,9 +18,9 @@ mod incidents;
 mod leader_and_followers;
 mod majority_quorum;
 mod membership_change;
+mod scripted_steps;
 mod single_server;
 mod stateless_web_servers;
-mod steps;
 mod update_queue;
 mod write_ahead_log;
 
@@ -36,7 +36,7 @@ pub(crate) use boss::{last_is_durable, sword};
 pub use game::{Ending, Game, Move, Situation};
 pub use goal::Goal;
 pub(crate) use helpers::{A, B, CHEOLSU, buy, client_got_reply, heartbeat_fired};
-pub use steps::{Resolved, Step, resolve};
+pub use scripted_steps::{Resolved, Step, resolve};
 
 /// Everything about a lesson except its texts.
 pub struct Lesson {

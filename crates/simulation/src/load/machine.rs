@@ -8,7 +8,7 @@ use super::Request;
 use super::ledger::Ledger;
 use super::meter::Meter;
 use super::queue::Queue;
-use crate::sim::event_queue::Slot;
+use crate::sim::event_queue::EventHandle;
 use crate::sim::rng::Stream;
 
 /// The memory of a machine, in KB.
@@ -64,7 +64,7 @@ pub struct Machine {
     /// The queued requests. The first is being served.
     pub(super) backlog: Queue<Request>,
     /// The service time of the current request, and the slot of its completion in the event queue.
-    pub(super) busy: Option<(Span, Slot)>,
+    pub(super) busy: Option<(Span, EventHandle)>,
     pub(super) rng: Stream,
     /// `None` if the machine keeps no data.
     pub ledger: Option<Ledger>,

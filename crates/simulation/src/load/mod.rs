@@ -49,7 +49,7 @@ use model::time::{Span, Time};
 use raft::{Reply, Request as Purchase};
 use std::collections::BTreeMap;
 
-use crate::sim::event_queue::{EventQueue, Scheduled, Slot};
+use crate::sim::event_queue::{EventHandle, EventQueue, Scheduled};
 use crate::sim::options::Options;
 use crate::sim::rng::Stream;
 use crate::sim::trace::Detail;
@@ -125,7 +125,7 @@ pub struct Machines {
     machines: BTreeMap<ServerId, Machine>,
     /// Samples the intervals between the anonymous users' requests.
     rng: Stream,
-    next_user_request: Option<Slot>,
+    next_user_request: Option<EventHandle>,
     /// The web server that got the last request.
     last_web_server: ServerId,
     /// The named customers' unanswered requests.

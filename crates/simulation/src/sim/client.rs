@@ -7,7 +7,7 @@ use raft::shop::{Outcome, Trade};
 use raft::{Reply, Request as RequestMessage, View};
 
 use super::Sim;
-use super::event_queue::{Scheduled, Slot};
+use super::event_queue::{EventHandle, Scheduled};
 use super::network::Content;
 use super::trace::Detail;
 
@@ -58,7 +58,7 @@ pub struct Viewing {
 pub struct Waiting {
     /// The server that received the last attempt.
     pub asked: ServerId,
-    pub(super) slot: Slot,
+    pub(super) slot: EventHandle,
 }
 
 /// The outcome of a request, as far as the client knows it.

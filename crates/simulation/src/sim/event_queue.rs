@@ -31,28 +31,28 @@ pub enum Scheduled {
 
 /// A handle to a scheduled event, used to cancel it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Slot {
+pub struct EventHandle {
     pub due: Time,
     number: u64,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct EventQueue {
-    entries: BTreeMap<Slot, Scheduled>,
+    entries: BTreeMap<EventHandle, Scheduled>,
     last_number: u64,
 }
 
 impl EventQueue {
     /// Schedules an event after any others that are due at the same time.
-    pub fn add(&mut self, due: Time, event: Scheduled) -> Slot {
+    pub fn add(&mut self, due: Time, event: Scheduled) -> EventHandle {
         self.last_number += 1;
-        let slot = Slot { due, number: self.last_number };
+        let slot = EventHandle { due, number: self.last_number };
         self.entries.insert(slot, event);
         slot
     }
 
     /// Cancels an event. Does nothing if it is no longer queued.
-    pub fn cancel(&mut self, slot: Slot) {
+    pub fn cancel(&mut self, slot: EventHandle) {
         self.entries.remove(&slot);
     }
 

@@ -14,7 +14,7 @@ use model::time::{Span, Time};
 use raft::{AppendAnswer, Body, Message, Reply, Request};
 use std::collections::BTreeMap;
 
-use super::event_queue::{EventQueue, Scheduled, Slot};
+use super::event_queue::{EventHandle, EventQueue, Scheduled};
 use super::options::Options;
 use super::rng::Stream;
 use super::trace::MessageInfo;
@@ -91,7 +91,7 @@ pub struct Flight {
     /// Set if the message will be lost at `due` instead of arriving.
     pub loss: Option<Loss>,
     /// The scheduled delivery in the event queue. `None` while the message waits on a held link.
-    slot: Option<Slot>,
+    slot: Option<EventHandle>,
 }
 
 impl Flight {

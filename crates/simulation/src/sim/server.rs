@@ -9,7 +9,7 @@ use raft::{Event, Node, TimerKind};
 use std::collections::BTreeMap;
 
 use super::disk::Disk;
-use super::event_queue::Slot;
+use super::event_queue::EventHandle;
 use super::rng::Stream;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -33,7 +33,7 @@ pub struct Server {
 pub struct RunningTimer {
     pub set: Time,
     /// The timer's entry in the event queue.
-    pub slot: Slot,
+    pub slot: EventHandle,
 }
 
 impl Server {

@@ -2,6 +2,7 @@
 //! and the 404 page. `write_site` calls `Site` and writes the results. The content of specific pages
 //! comes from the other modules.
 
+pub mod class_questions;
 mod grading;
 pub mod home_counterexample;
 mod homework;
@@ -13,7 +14,6 @@ mod navigation;
 mod preview_image;
 mod principles;
 mod progress_card;
-pub mod slides;
 mod step_by_step;
 mod text_pages;
 mod your_raft;
@@ -35,10 +35,10 @@ use super::template::{Page, Template};
 use super::words;
 use crate::routes::{PageKind, Route};
 use crate::stills;
+use class_questions::ClassQuestion;
 use home_counterexample::HomeCounterexample;
 use model::words::toml_loader::Language;
 use navigation::Navigation;
-use slides::ClassQuestion;
 use text_pages::TextPage;
 
 pub struct Site<'a> {
@@ -242,7 +242,7 @@ impl Site<'_> {
             PageKind::Rulebook | PageKind::WrongRule(_) | PageKind::Editor => Html::default(),
             _ => {
                 let path = Route { lang: language.lang, kind }.path();
-                slides::place(self.asked(kind), words, self.url, &path)
+                class_questions::place(self.asked(kind), words, self.url, &path)
             }
         };
         let is_home = kind.data_page() == Some("home");

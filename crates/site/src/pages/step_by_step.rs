@@ -14,7 +14,7 @@ use simulation::script::Script;
 use simulation::share::{self, SharedRun};
 use simulation::sim::ENGINE;
 
-use super::slides::{program_select, snippets};
+use super::class_questions::{program_select, snippets};
 use crate::html::Html;
 use crate::stills;
 

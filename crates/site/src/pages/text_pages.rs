@@ -9,9 +9,9 @@ use model::wire::VERSION;
 use model::words::{Args, Words, grouped, plain};
 use simulation::promise::Promises;
 
+use super::class_questions::{self, ClassQuestion};
 use super::heading;
 use super::principles;
-use super::slides::{self, ClassQuestion};
 use super::{homework, incidents, step_by_step};
 use crate::html::Html;
 use crate::routes::{PageKind, Route};
@@ -110,7 +110,7 @@ impl TextPage<'_> {
         version.insert("version".to_string(), plain(VERSION));
         let cite = Html::element("p", &[], Html::text(&self.words.fill("lecturers.cite-text", &version)));
         Ok(Html::concat([
-            slides::question_list(self.class_questions, self.words, self.lang, self.site)?,
+            class_questions::question_list(self.class_questions, self.words, self.lang, self.site)?,
             homework::section(self.words)?,
             self.h2("lecturers.slides"),
             self.list("lecturers.embed"),

@@ -14,7 +14,7 @@ use model::frame::{DETAILED_CLIENTS_MAX, Frame, Region};
 use model::ids::{ClientId, Endpoint, ServerId};
 use model::lesson::LessonFocus;
 
-use super::cluster_state::is_free_play;
+use super::cluster_queries::is_free_play;
 use super::shopfront::{self, ShopView};
 use super::single_disk::records;
 use crate::graphics::geometry::Point;

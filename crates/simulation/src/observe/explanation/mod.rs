@@ -10,7 +10,7 @@ mod draft;
 mod elections;
 mod members;
 mod replication;
-mod storage;
+mod restart_and_snapshot;
 
 use model::command::Command;
 use model::decisions::Decision;
@@ -37,7 +37,7 @@ pub fn decision(sim: &Sim, event: &TraceEvent, tracker: &ChangeTracker) -> Optio
     let (server, before) = (*server, tracker.remembered(*server));
     let mut previous_generation = None;
     let draft = if let Note::RefusesToStart { why } = note {
-        storage::refusal_to_start(*why)
+        restart_and_snapshot::refusal_to_start(*why)
     } else {
         let node = sim.node(server)?;
         let context = Context { server, node, before, rules: sim.rules(), event, tracker };
