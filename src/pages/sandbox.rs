@@ -143,7 +143,7 @@ pub fn Sentences(store: Store) -> impl IntoView {
         move |pieces: Vec<Segment>| view! { <p>{pieces.into_iter().map(piece).collect_view()}</p> };
     view! {
         <div class="wishes" role="group" aria-label=store.text("what-if.name")>
-            {move || sentences.get().into_iter().flatten().map(sentence).collect_view()}
+            {move || sentences.get().into_iter().flatten().filter(|pieces| !pieces.is_empty()).map(sentence).collect_view()}
         </div>
     }
 }

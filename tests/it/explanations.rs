@@ -91,7 +91,7 @@ fn every_decision_of_random_runs_is_explained_with_the_servers_values() {
     let all = languages[0].iter().map(|(key, _)| key).filter(|key| key.starts_with("explain.decision."));
     let unseen: Vec<&str> = all.filter(|key| !decisions.contains(*key)).collect();
     println!("{} decisions occurred, but not {unseen:?}", decisions.len());
-    assert!(unseen.len() <= 5, "the runs hardly cover the decisions: {unseen:?}");
+    assert!(unseen.len() <= 3, "the runs hardly cover the decisions: {unseen:?}");
 }
 
 fn is_decision(kind: EventKind) -> bool {
@@ -321,5 +321,25 @@ fn a_wrong_rule_strikes_out_its_reason_and_user_code_is_named() {
         (own_code, "Your code decided: grants_vote."),
     ] {
         step_to(&mut World::start(Start { rules: vec![rule], ..Start::default() }), wanted);
+    }
+}
+
+#[test]
+fn decisions_that_the_random_runs_miss_are_explained() {
+    let late_append = include_str!("../scripts/a_late_copy_of_an_append_truncates_nothing.txt");
+    let old_leader = include_str!("../scripts/a_cut_off_leader_returns_and_follows.txt");
+    let early_change = include_str!("../scripts/a_new_leader_changes_nothing_before_it_has_committed.txt");
+    for (script, name, wanted) in [
+        (
+            late_append,
+            "bug:always-truncates",
+            "~It may remove only entries that conflict with the leader’s.~",
+        ),
+        (old_leader, "generation:ignored", "keeps leading and ignores"),
+        (early_change, "bug:none", "It has not yet committed an entry of its own term"),
+    ] {
+        let mut start = Start { at: Time::ZERO, ..Script::read(script).unwrap().run() };
+        start.rules.push(rule(name));
+        step_to(&mut World::start(start), wanted);
     }
 }

@@ -67,7 +67,7 @@ pub fn run(scope: Scope) -> Result<()> {
                 ("HUNT_SEEDS", "10000"),
                 ("HUNT_COMBINATIONS", "2000"),
                 ("HUNT_RUNS", "1000000"),
-                // See crates/dsl/tests/it/fuzz.rs.
+                // See crates/recording/src/tests/fuzz.rs and tests/it/scripts.rs.
                 ("FUZZ_FACTOR", "20"),
                 // See tests/it/recordings.rs.
                 ("RECORDED_RUNS", "1000"),

@@ -49,7 +49,8 @@ impl Unpacker<'_> {
             return self.read_zip(file, depth);
         }
         let is_text = head.starts_with(b"{\\rtf") || !is_binary(&head);
-        if !is_text && !(file.size > limits::FILE_BYTES && formats::has_known_extension(&file.path)) {
+        let is_too_large = file.size > limits::FILE_BYTES && formats::has_known_extension(&file.path);
+        if !is_text && !is_too_large {
             return Err(Reason::Format);
         }
         let bytes = self.read_whole(file)?;

@@ -54,8 +54,8 @@ pub enum ToWorker {
     Advance {
         to: Time,
     },
-    /// Like `Advance`, but stops at the time of the first new line of the event list, so that the page can
-    /// slow down before it misses what follows.
+    /// Like `Advance`, but stops at the time of the first new line of the event list, or when a message other
+    /// than a heartbeat is sent. The page can then slow down before it misses what follows.
     AdvanceToLine {
         to: Time,
     },

@@ -13,11 +13,6 @@ const FRAGMENTS: &str = "fn def func function let const int if else elif return 
     \"\"\" ( ) { } [ ] , ; . ... : :: := ? < > = == => + - * / % ! & || -> \n \r \n\t :\n\t\t \t // /* */ # \u{feff} ＝ ； ／ 과 🙂 \
     @ \\ \0 _ 0.5";
 
-/// `cargo xtask test --all` sets `FUZZ_FACTOR` to try this many times more inputs.
-fn factor() -> usize {
-    std::env::var("FUZZ_FACTOR").map_or(1, |factor| factor.parse().expect("FUZZ_FACTOR is a number"))
-}
-
 /// Applies suggested fixes until the source compiles, and then calls its functions. Returns false if it
 /// reaches an error without a fix.
 fn compiles_after_fixes(mut source: String, rng: &mut Rng) -> bool {

@@ -278,9 +278,8 @@ impl Story<'_> {
         let outage = self.outage.as_mut().filter(|outage| outage.affected.has(event.server));
         match outage {
             Some(outage) if event.at - outage.since <= SAME_MOMENT_US => {
-                if outage.server == event.server
-                    && matches!(outage.cause, Cause::NoLeader | Cause::LosesLeader(_))
-                {
+                let is_vague = matches!(outage.cause, Cause::NoLeader | Cause::LosesLeader(_));
+                if outage.server == event.server && is_vague {
                     outage.cause = Cause::LosesLeader(lost);
                 }
             }

@@ -5,7 +5,7 @@ use std::mem::discriminant;
 use model::frame::{CHANGE_LIFETIME, Change, ChangeKind, LOG_COLUMNS, Role};
 use model::time::Time;
 
-use super::frame::{LOOKBACK, entries};
+use super::{LOOKBACK, entries};
 use crate::analysis::Run;
 use crate::analysis::server_state::ServerState;
 use crate::event::Kind;

@@ -4,16 +4,17 @@
 
 use model::frame::recording::{LeaderChange, LocalizedText, Recorded};
 use model::frame::{
-    DiskSpeed, Entry, EntryId, EntryKind, Frame, LOG_COLUMNS, Line, MessageKind, PACKETS_MAX, Packet, Quorum,
-    RPC_ENTRIES_MAX, Role, RpcFields, Server,
+    DiskSpeed, EntryId, Frame, LOG_COLUMNS, Line, MessageKind, PACKETS_MAX, Packet, Quorum, RPC_ENTRIES_MAX,
+    Role, RpcFields, Server,
 };
 use model::ids::{Endpoint, ServerId};
 use model::time::{Span, Time};
 
 use super::changes::changes;
+use super::{LOOKBACK, entries};
 use crate::Recording;
 use crate::analysis::Run;
-use crate::analysis::log_terms::{LogTerms, UNKNOWN};
+use crate::analysis::log_terms::UNKNOWN;
 use crate::analysis::server_state::ServerState;
 use crate::analysis::story::Turn;
 use crate::event::{Kind, Member, Message};
@@ -21,9 +22,6 @@ use crate::text::localized;
 
 /// The typical message delay in the simulation, for which the stage animation is tuned.
 const SIMULATED_DELAY_US: u64 = 150_000;
-
-/// How far to search back for messages in flight, changes and the voters.
-pub(super) const LOOKBACK: usize = 1_000;
 
 /// The maximum number of leader changes in a frame.
 const LISTED_TURNS_MAX: usize = 200;
@@ -138,19 +136,6 @@ fn server(run: &Run, (id, member): (ServerId, Member), upto: usize, columns: Opt
         disk_speed: DiskSpeed::Usual,
         disk: None,
     }
-}
-
-pub(super) fn entries(log: &LogTerms, first: u64) -> Vec<Entry> {
-    let entry = |index| Entry {
-        index,
-        generation: log.at(index),
-        kind: EntryKind::Unknown,
-        client: None,
-        number: None,
-        item: None,
-        count: None,
-    };
-    (first.max(1)..=log.last).take(LOG_COLUMNS).map(entry).collect()
 }
 
 /// Returns the messages in flight. A message that never arrives is shown for the median delay.

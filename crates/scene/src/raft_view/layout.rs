@@ -90,7 +90,7 @@ impl RaftLayout {
         };
         // Labels go below the lowest servers on a laptop, and beside them on a slide.
         let below = if is_slide { 52.0 } else { 94.0 };
-        let above = if servers.len() % 2 == 0 && !is_large { 46.0 + 3.7 * font_size } else { 60.0 };
+        let above = if servers.len().is_multiple_of(2) && !is_large { 46.0 + 3.7 * font_size } else { 60.0 };
         let side = if is_slide && !is_large { 102.0 } else { 54.0 };
         let centers =
             Rect { left: side, top: above, right: ring_width - side - 12.0, bottom: height - below };
@@ -132,7 +132,7 @@ impl RaftLayout {
         let entry_height = (row_height - 6.0).min(26.0);
         let (scale, positions) = match ring_area {
             Some(area) => {
-                let above = if servers.len() % 2 == 0 { 72.0 } else { 38.0 };
+                let above = if servers.len().is_multiple_of(2) { 72.0 } else { 38.0 };
                 let centers =
                     Rect { left: 44.0, top: above, right: WIDTH - 44.0, bottom: area.bottom - 26.0 };
                 (0.54, on_ellipse(&servers, centers))

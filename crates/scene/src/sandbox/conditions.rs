@@ -113,6 +113,10 @@ impl<'a> Conditions<'a> {
     pub fn sentences(&self) -> [Vec<Segment>; 3] {
         let distance = if self.region.len() == 1 { "what-if.distance-one" } else { "what-if.distance" };
         ["what-if.disk", distance, "what-if.loss"].map(|key| {
+            // A single server has no other region.
+            if key == distance && self.region.is_empty() {
+                return Vec::new();
+            }
             let segments = self.words.text(key).split(['{', '}']).filter(|segment| !segment.is_empty());
             let of_name =
                 |name| WORDS.iter().find(|(known, _)| *known == name).map(|(_, word)| Segment::Word(*word));

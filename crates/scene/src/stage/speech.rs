@@ -14,7 +14,7 @@ pub enum Speech {
     /// The customer's balance in won, if another server has a different one.
     Balance(i64),
     /// A message between a customer and a server, while it is in flight.
-    Message(frame::Packet),
+    Message(Box<frame::Packet>),
 }
 
 /// The speech bubble for the last client request or reply that `speaker` has in flight, if the layout
@@ -28,7 +28,10 @@ pub(super) fn message_of(frame: &Frame, speaker: Endpoint, layout: &Layout) -> O
         kind => kind == MessageKind::Redirect,
     };
     let mut spoken = frame.packets.iter().filter(|packet| has_bubble(packet) && !packet.held);
-    spoken.rfind(|packet| packet.from == speaker).filter(|_| has_room).cloned().map(Speech::Message)
+    spoken
+        .rfind(|packet| packet.from == speaker)
+        .filter(|_| has_room)
+        .map(|packet| Speech::Message(Box::new(packet.clone())))
 }
 
 /// The customer's balance on this server, if another server has a different one for a reason other than

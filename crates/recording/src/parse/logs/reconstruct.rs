@@ -73,13 +73,16 @@ struct ElectionState {
     election_timeout: Option<i64>,
 }
 
+/// The reporting server, the symptom, and the peer that it concerns.
+type SymptomKey = (Member, SymptomKind, Option<Member>);
+
 struct Reconstructor<'a, 'n> {
     names: &'n mut Names,
     writers: &'n Writers<'a>,
     log: LogKind,
     states: BTreeMap<Member, ElectionState>,
     /// When each server last reported each symptom about each peer, and with what duration.
-    symptoms: BTreeMap<(Member, SymptomKind, Option<Member>), (i64, Option<i64>)>,
+    symptoms: BTreeMap<SymptomKey, (i64, Option<i64>)>,
     events: Vec<Event>,
 }
 

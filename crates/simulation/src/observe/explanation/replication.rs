@@ -54,10 +54,6 @@ impl Context<'_> {
             Note::CommitsAlone { upto } => Draft::paper("commits-alone", "§5.3")
                 .with("entry", upto)
                 .skipping("only-leader", self.own_entry(upto)),
-            Note::Applies { entry, duplicate: false, .. } => Draft::paper("applies", "§5.3")
-                .with("entry", entry.id.index)
-                .with("commit", self.node.mark())
-                .because("in-order", [Pin::CommitIndex(self.server)]),
             _ => return None,
         })
     }
