@@ -96,14 +96,16 @@ impl Parser<'_, '_> {
         }
         let (first, last) = (arguments[0].cell, arguments[arguments.len() - 1].cell);
         let range = begin.to(self.cursor.previous_range());
-        let step = match (&builtin.action, self.checker.fraction(first), self.checker.step_of(first)) {
-            (Action::Emit(step), ..) => step(first, last),
-            (Action::Copy, ..) => Step::Copy(first),
-            (Action::RoundDown, Fraction::None | Fraction::Dropped, _)
-            | (Action::RoundUp, Fraction::None, _) => Step::Copy(first),
-            (Action::RoundUp, Fraction::Dropped, Some(Step::Divide(a, b))) => Step::DivideUp(a, b),
-            _ => return Err(Diagnostic::new("written.whole", range)),
+        let (step, most) = match (&builtin.action, self.checker.step_of(first)) {
+            (Action::Emit(step), _) => (step(first, last), Fraction::Spread),
+            (Action::RoundUp, Some(Step::Divide(a, b))) => (Step::DivideUp(a, b), Fraction::Dropped),
+            (Action::RoundDown, _) => (Step::Copy(first), Fraction::Dropped),
+            (Action::Copy | Action::RoundUp, _) => (Step::Copy(first), Fraction::None),
         };
+        // Rounding gives the exact result only if its argument is at most this far off.
+        if self.checker.fraction(first) > most {
+            self.checker.lint.get_or_insert(Diagnostic::new("written.whole", range));
+        }
         if name.text == "sort" {
             self.checker.sorted_in_place.push((step, range));
         }

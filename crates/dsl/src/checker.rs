@@ -136,8 +136,10 @@ impl<'a> Checker<'a> {
             Step::Min(a, b) | Step::Max(a, b) => self.fraction(a).max(self.fraction(b)),
             Step::Plus(a, b) | Step::Minus(a, b) if is_whole(b) => self.fraction(a),
             Step::Plus(a, b) if is_whole(a) => self.fraction(b),
-            Step::Times(a, b) if is_whole(a) && is_whole(b) => Fraction::None,
-            Step::Plus(..) | Step::Minus(..) | Step::Times(..) | Step::Divide(..) => Fraction::Spread,
+            Step::Times(a, b) | Step::Remainder(a, b) if is_whole(a) && is_whole(b) => Fraction::None,
+            Step::Plus(..) | Step::Minus(..) | Step::Times(..) | Step::Divide(..) | Step::Remainder(..) => {
+                Fraction::Spread
+            }
             _ => Fraction::None,
         }
     }
@@ -178,6 +180,8 @@ impl<'a> Checker<'a> {
     /// the index of the instruction, for `join`.
     pub fn end_branch(&mut self, value: Option<Value>, to: Cell) -> usize {
         let value = value.map_or(to, |value| value.cell);
+        self.fractions[usize::from(to) - self.code.argument_count] =
+            self.fraction(to).max(self.fraction(value));
         self.step(Step::EndBranch { value, to, next: 0 });
         self.code.steps.len() - 1
     }

@@ -5,8 +5,8 @@
 use std::ops::Range;
 
 use crate::diagnostic::Diagnostic;
-use crate::head::{Head, Style, head, is_part_of_parameter, parameter_names, skip_return_type};
-use crate::lexer::{Kind, NormalizedSource, Token};
+use crate::head::{Head, Style, head, is_part_of_parameter, skip_return_type, split_parameters};
+use crate::lexer::{Kind, NormalizedSource, Token, is_line_break};
 use crate::program::Program;
 use crate::signature::Signature;
 use crate::suggest::{nearest, position};
@@ -92,7 +92,7 @@ struct Finder<'a> {
 struct Start<'a> {
     first: usize,
     head: Head<'a>,
-    /// The closing parenthesis.
+    /// The last token of the parameter list, usually a closing parenthesis.
     close: usize,
     /// The `{`, `:` or `=>` that opens the body, unless it is missing.
     opener: Option<usize>,
@@ -106,6 +106,11 @@ impl<'a> Finder<'a> {
         let is_typo = || head.style == Style::Keyword && nearest(head.name.text, self.names).is_some();
         if !(is_known || keyword == "fn" || is_typo()) {
             return None;
+        }
+        if head.style == Style::Lambda {
+            let colon =
+                (head.open..tokens.len()).take(PARAMETER_TOKENS_MAX).find(|at| tokens[*at].is(":"))?;
+            return Some(Start { first, head, close: colon - 1, opener: Some(colon) });
         }
         let has_parenthesis = tokens[head.open].is("(");
         let close = match has_parenthesis {
@@ -148,7 +153,12 @@ impl<'a> Finder<'a> {
                 None => (end(opener)..begin(limit), begin(limit)),
             },
             Some(opener) => {
-                let last = end(self.dedent(opener, limit, tokens[start.first].indent) - 1);
+                let mut last = end(self.dedent(opener, limit, tokens[start.first].indent) - 1);
+                // The lexer reads a final `// 2` as a comment, but it is part of the lambda.
+                if start.head.style == Style::Lambda {
+                    let rest = &self.text[last..begin(limit).max(last)];
+                    last += rest.find(is_line_break).unwrap_or(rest.len());
+                }
                 (end(opener)..last, last)
             }
             None => (begin(limit)..begin(limit), begin(limit)),
@@ -156,8 +166,9 @@ impl<'a> Finder<'a> {
         let Head { name, open, .. } = start.head;
         let signature = position(name.text, self.names);
         let list = &tokens[open..=start.close];
-        let parameters = signature.map(|nth| parameter_names(list, start.head.style, &self.signatures[nth]));
-        let parameters = parameters.iter().flatten().map(|name| name.text.to_string()).collect();
+        let parameters = signature.map(|nth| split_parameters(list, start.head.style, &self.signatures[nth]));
+        let parameters =
+            parameters.iter().flatten().map(|parameter| parameter.name.text.to_string()).collect();
         Definition {
             name: name.text.to_string(),
             signature,

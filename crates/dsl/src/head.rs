@@ -2,6 +2,7 @@
 //! Rust, Go, Python, Java or JavaScript. The parser and `definitions.rs` share this, so that they agree
 //! on what a function is.
 
+use crate::diagnostic::TextRange;
 use crate::lexer::{Kind, Token};
 use crate::signature::Signature;
 
@@ -13,17 +14,20 @@ pub(crate) enum Style {
     Typed,
     /// `const name = (`, with `=>` after the parameters, or `const name = function (`.
     Assigned,
+    /// `name = lambda`. It is recognized only so that it gets its own diagnostic.
+    Lambda,
 }
 
 #[derive(Clone, Copy)]
 pub(crate) struct Head<'a> {
     pub style: Style,
     pub name: Token<'a>,
-    /// The index of the token after the head. In valid code, that is the opening parenthesis.
+    /// The index of the token after the head. In valid code, that is the opening parenthesis, except
+    /// after `lambda`.
     pub open: usize,
 }
 
-const MODIFIERS: [&str; 6] = ["public", "private", "protected", "static", "final", "export"];
+pub(crate) const MODIFIERS: [&str; 6] = ["public", "private", "protected", "static", "final", "export"];
 
 /// The most tokens that a Go receiver such as `(rf *Raft)` has.
 const RECEIVER_MAX: usize = 5;
@@ -43,6 +47,8 @@ pub(crate) fn head<'a>(tokens: &[Token<'a>], mut at: usize) -> Option<Head<'a>> 
         (Style::Keyword, at + receiver + 1, at + receiver + 2)
     } else if token(at).is("let") && token(at + 2).is("=") {
         (Style::Assigned, at + 1, at + 3 + usize::from(token(at + 3).is("fn")))
+    } else if token(at + 1).is("=") && token(at + 2).is("lambda") {
+        (Style::Lambda, at, at + 3)
     } else if token(at).kind == Kind::Name {
         let has_type = token(at + 1).kind == Kind::Name && !token(at + 1).begins_line;
         (Style::Typed, at + usize::from(has_type), at + usize::from(has_type) + 1)
@@ -52,7 +58,8 @@ pub(crate) fn head<'a>(tokens: &[Token<'a>], mut at: usize) -> Option<Head<'a>> 
     // An arrow function with one parameter needs no parentheses: `const name = log => …`.
     let is_bare_arrow =
         style == Style::Assigned && token(open).kind == Kind::Name && token(open + 1).is(">=");
-    let has_parameters = style == Style::Keyword || token(open).is("(") || is_bare_arrow;
+    let has_parameters =
+        matches!(style, Style::Keyword | Style::Lambda) || token(open).is("(") || is_bare_arrow;
     (token(name).kind == Kind::Name && has_parameters).then(|| Head { style, name: token(name), open })
 }
 
@@ -65,25 +72,45 @@ pub(crate) fn is_part_of_parameter(token: Token) -> bool {
     is_part_of_type(token) || token.is_any(&[",", ":"])
 }
 
-/// The names in a parameter list, without their types and without the `self` of a method.
-pub(crate) fn parameter_names<'a>(list: &[Token<'a>], style: Style, signature: &Signature) -> Vec<Token<'a>> {
-    let name = |parameter: &[Token<'a>]| {
-        let mut names = parameter.iter().filter(|token| token.kind == Kind::Name);
-        let first = *names.next()?;
-        let has_colon = parameter.iter().any(|token| token.is(":"));
+#[derive(Clone, Copy)]
+pub(crate) struct Parameter<'a> {
+    pub name: Token<'a>,
+    /// The last name in the type annotation, such as `Raft` in `*raft.Raft`.
+    pub kind: Option<Token<'a>>,
+    /// The name and the annotation.
+    pub range: TextRange,
+}
+
+/// The parameters in a list, without the `self` of a method.
+pub(crate) fn split_parameters<'a>(
+    list: &[Token<'a>],
+    style: Style,
+    signature: &Signature,
+) -> Vec<Parameter<'a>> {
+    let parameter = |tokens: &[Token<'a>]| {
+        let mut names = tokens.iter().copied().filter(|token| token.kind == Kind::Name);
+        let first = names.clone().next()?;
+        let has_colon = tokens.iter().any(|token| token.is(":"));
         let is_type_first = !has_colon && (style == Style::Typed || first.is_any(&["int", "long"]));
-        Some(names.next_back().filter(|_| is_type_first).copied().unwrap_or(first))
+        let name = if is_type_first { names.next_back() } else { names.next() }?;
+        Some(Parameter { name, kind: names.next_back(), range: tokens[0].range.to(tokens.last()?.range) })
     };
-    let mut names: Vec<Token> = list.split(|token| token.is(",")).filter_map(name).collect();
-    if names.len() > signature.parameters.len() && names[0].is("self") {
-        names.remove(0);
+    let mut parameters: Vec<Parameter> = list.split(|token| token.is(",")).filter_map(parameter).collect();
+    if parameters.len() > signature.parameters.len() && parameters[0].name.is("self") {
+        parameters.remove(0);
     }
-    names
+    parameters
 }
 
 /// The index of the token that opens the body, given the index of the token after the parameters. This
 /// skips the return type. In valid code the token is `{`, `:` or `=>`.
 pub(crate) fn skip_return_type(tokens: &[Token], after: usize) -> usize {
+    // Go puts a named result in parentheses, as in `(ok bool)`.
+    if tokens[after].is("(") {
+        let inside = tokens[after + 1..].iter().take(RETURN_TYPE_MAX);
+        let close = after + 1 + inside.take_while(|token| is_part_of_parameter(**token)).count();
+        return if tokens[close].is(")") && tokens[close + 1].is("{") { close + 1 } else { after };
+    }
     let begin = after + usize::from(tokens[after].is_any(&["->", ":"]));
     // The quotation mark is the start of a Rust lifetime, as in `&'static str`.
     let is_part = |token: &Token| is_part_of_type(*token) || token.kind == Kind::UnterminatedQuote;

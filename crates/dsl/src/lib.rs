@@ -34,6 +34,7 @@ mod cursor;
 mod definitions;
 mod diagnostic;
 mod expression;
+mod fractions;
 mod habits;
 mod head;
 mod lexer;

@@ -3,13 +3,15 @@
 //! `Program::compile` refuses it. Stored runs may contain it, so `Program::load` accepts it.
 
 use crate::bytecode::{Argument, Cell, Step};
-use crate::checker::{Checker, Fraction};
+use crate::checker::Checker;
 use crate::diagnostic::{Diagnostic, TextRange};
+use crate::fractions;
+use crate::head::Parameter;
 use crate::lexer::{Kind, NormalizedSource, Token, is_line_break};
-use crate::signature::{Signature, Type};
+use crate::signature::{ParameterType, Signature, Type};
 use crate::suggest::{is_same, position};
 
-type Lint = Option<Box<Diagnostic>>;
+pub(crate) type Lint = Option<Box<Diagnostic>>;
 
 /// Finds Python's `servers // 2`, in which `// 2` is a comment.
 pub(crate) fn division_read_as_comment(source: &str, tokens: &[Token]) -> Lint {
@@ -52,30 +54,40 @@ fn is_divisor(comment: &[Token], earlier: &[Token]) -> bool {
     }
 }
 
-/// Finds parameters whose names say that they are in the wrong order. They are passed by position.
-pub(crate) fn swapped_parameters(source: &str, names: &[Token], signature: &Signature) -> Lint {
+/// Finds parameters whose names or types say that they are in the wrong order. They are passed by position.
+pub(crate) fn swapped_parameters(source: &str, parameters: &[Parameter], signature: &Signature) -> Lint {
     let standard: Vec<&str> = signature.parameters.iter().map(|(name, _)| *name).collect();
-    let meant = |name: &Token| {
+    let place = |name: Token| {
         let is_listed =
             |(_, others): &&(&str, &str)| others.split(' ').any(|other| is_same(other, name.text));
         position(signature.other_names.iter().find(is_listed).map_or(name.text, |(name, _)| name), &standard)
     };
-    let (one, other) = names.iter().enumerate().find_map(|(nth, name)| {
+    let is_record = |nth: &usize| matches!(signature.parameters[*nth].1, ParameterType::Record(_));
+    let meant =
+        |parameter: &Parameter| place(parameter.name).or_else(|| place(parameter.kind?).filter(is_record));
+    let (one, other) = parameters.iter().enumerate().find_map(|(nth, parameter)| {
         // In `(votes, count)`, the first name is in its place, so the second counts the servers.
-        let other = meant(name).filter(|other| meant(&names[*other]) != Some(*other))?;
+        let other = meant(parameter).filter(|other| meant(&parameters[*other]) != Some(*other))?;
         Some((nth.min(other), nth.max(other)))
     })?;
-    let (first, second) = (names[one], names[other]);
-    let range = first.range.to(second.range);
+    // In Go's `(servers, count int)`, the type belongs to both names, so it stays.
+    let pair = [parameters[one], parameters[other]];
+    let moves_types = pair.iter().all(|parameter| parameter.kind.is_some())
+        || pair.iter().any(|parameter| parameter.kind.and_then(place).is_some());
+    let [first, second] =
+        pair.map(|parameter| if moves_types { parameter.range } else { parameter.name.range });
+    let range = first.to(second);
     let diagnostic = Diagnostic::new("written.swapped", range)
         .with("name", standard[one])
         .with("names", &standard.join(", "));
-    // Type annotations are ignored, so only the names need to move.
-    let between = &source[first.range.end as usize..second.range.begin as usize];
-    Some(diagnostic.with_fix(range, &[second.text, between, first.text].concat()))
+    let between = &source[first.end as usize..second.begin as usize];
+    Some(
+        diagnostic
+            .with_fix(range, &[&source[second.to_range()], between, &source[first.to_range()]].concat()),
+    )
 }
 
-/// `has_fractions` is true if the function's head is from a language in which `5 / 2` is 2.5.
+/// `has_fractions` is true if the author expects `5 / 2` to be 2.5.
 pub(crate) fn in_body(checker: &Checker, has_fractions: bool) -> Lint {
     checker
         .lint
@@ -83,21 +95,21 @@ pub(crate) fn in_body(checker: &Checker, has_fractions: bool) -> Lint {
         .or_else(|| minus_one_for_nobody(checker))
         .or_else(|| negative_index(checker))
         .or_else(|| read_after_sort(checker))
-        .or_else(|| lost_fraction(checker, has_fractions))
+        .or_else(|| fractions::lost(checker, has_fractions))
 }
 
 /// The instructions, each with the cell that holds its result.
-fn steps<'a>(checker: &'a Checker) -> impl Iterator<Item = (Cell, Step)> + 'a {
+pub(crate) fn steps<'a>(checker: &'a Checker) -> impl Iterator<Item = (Cell, Step)> + 'a {
     (checker.code.argument_count as Cell..).zip(checker.code.steps.iter().copied())
 }
 
 /// The range of the expression that computes this cell.
-fn range_of(checker: &Checker, cell: Cell) -> TextRange {
+pub(crate) fn range_of(checker: &Checker, cell: Cell) -> TextRange {
     checker.expressions.iter().find(|part| part.cell == cell).map(|part| part.range).unwrap_or_default()
 }
 
 /// The value of a literal, which may be negated.
-fn literal(checker: &Checker, cell: Cell) -> Option<i64> {
+pub(crate) fn literal(checker: &Checker, cell: Cell) -> Option<i64> {
     match checker.step_of(cell)? {
         Step::Constant(number) => Some(number),
         Step::Minus(zero, number) => match (checker.step_of(zero)?, checker.step_of(number)?) {
@@ -169,34 +181,4 @@ fn read_after_sort(checker: &Checker) -> Lint {
         };
         steps(checker).any(is_read).then(|| Diagnostic::new("written.sort-in-place", *range))
     })
-}
-
-/// Finds the divisions whose remainder the author probably counts on.
-fn lost_fraction(checker: &Checker, has_fractions: bool) -> Lint {
-    let quotient = |cell| match checker.step_of(cell) {
-        Some(Step::Divide(a, b)) => Some((a, b)),
-        _ => None,
-    };
-    let is_ratio = |cell| checker.fraction(cell) != Fraction::None && has_variable_divisor(checker, cell);
-    let (cell, _) = steps(checker).find(|(_, step)| match *step {
-        // `1 / 2`, and `3 / 2` as a factor.
-        Step::Divide(a, b) => literal(checker, a)
-            .zip(literal(checker, b))
-            .is_some_and(|(a, b)| a > 0 && b > 0 && (a < b || (has_fractions && a % b != 0))),
-        // `count >= (servers + 1) / 2`
-        Step::LessOrEqual(bound, _) | Step::Less(_, bound) if has_fractions => {
-            quotient(bound).is_some_and(|(sum, _)| matches!(checker.step_of(sum), Some(Step::Plus(..))))
-        }
-        // `count / servers * 100`
-        Step::Times(a, b) => has_fractions && (is_ratio(a) || is_ratio(b)),
-        _ => false,
-    })?;
-    Some(Diagnostic::new("written.whole", range_of(checker, cell)))
-}
-
-/// Whether the cell is a quotient whose divisor is not a literal, possibly with something added.
-fn has_variable_divisor(checker: &Checker, cell: Cell) -> bool {
-    let is_ratio =
-        |cell| matches!(checker.step_of(cell), Some(Step::Divide(_, b)) if literal(checker, b).is_none());
-    is_ratio(cell) || matches!(checker.step_of(cell), Some(Step::Plus(a, b)) if is_ratio(a) || is_ratio(b))
 }

@@ -5,12 +5,12 @@
 use crate::checker::{Checker, unknown};
 use crate::cursor::Cursor;
 use crate::diagnostic::{Diagnostic, ParseResult, TextRange};
-use crate::head::{Head, Style, head, is_part_of_parameter, parameter_names, skip_return_type};
+use crate::head::{Head, Parameter, Style, head, is_part_of_parameter, skip_return_type, split_parameters};
 use crate::lexer::{Kind, NormalizedSource, Token};
-use crate::lint;
 use crate::program::Function;
 use crate::signature::Signature;
 use crate::suggest::position;
+use crate::{fractions, lint};
 
 /// The maximum length of the source, in bytes.
 pub const SOURCE_MAX: usize = 10_000;
@@ -125,14 +125,19 @@ fn function<'a>(
     head: Head<'a>,
     signature: &'static Signature,
 ) -> ParseResult<(Function, Option<Box<Diagnostic>>)> {
-    let first = cursor.token();
-    let keyword = cursor.text(first.range).to_ascii_lowercase();
-    let has_fractions = head.style == Style::Assigned || ["def", "function"].contains(&keyword.as_str());
+    if head.style == Style::Lambda {
+        let usage = ["def ", signature.name, &signature.parameter_list(), ":"].concat();
+        return Err(
+            Diagnostic::new("written.lambda", cursor.tokens[head.open - 1].range).with("usage", &usage)
+        );
+    }
+    let (first, start) = (cursor.token(), cursor.next);
     cursor.next = head.open;
     let parameters = parameters(cursor, head.style, signature)?;
     cursor.next = skip_return_type(cursor.tokens, cursor.next);
     let is_arrow = head.style == Style::Assigned && cursor.eat(">=");
-    let mut parser = Parser { cursor, checker: Checker::new(signature, &parameters), depth: 0 };
+    let names: Vec<Token> = parameters.iter().map(|parameter| parameter.name).collect();
+    let mut parser = Parser { cursor, checker: Checker::new(signature, &names), depth: 0 };
     let open = parser.cursor.token().range;
     let swapped = lint::swapped_parameters(parser.cursor.source, &parameters, signature);
     let always_returns = if is_arrow && !parser.cursor.is("{") {
@@ -150,6 +155,8 @@ fn function<'a>(
     if checker.code.steps.len() > STEPS_MAX {
         return Err(limit("written.too-complex", head.name.range, STEPS_MAX));
     }
+    let has_fractions =
+        fractions::are_expected(cursor.source, &cursor.tokens[start..cursor.next], head, &checker);
     let lint = swapped.or_else(|| lint::in_body(&checker, has_fractions));
     let has_braces = cursor.tokens[cursor.next - 1].is("}");
     let body = if has_braces { TextRange { begin: open.end, end: close.begin } } else { open.to(close) };
@@ -161,7 +168,7 @@ fn parameters<'a>(
     cursor: &mut Cursor<'a>,
     style: Style,
     signature: &Signature,
-) -> ParseResult<Vec<Token<'a>>> {
+) -> ParseResult<Vec<Parameter<'a>>> {
     let begin = cursor.token().range;
     let list = if style == Style::Assigned && !cursor.is("(") {
         cursor.advance();
@@ -174,9 +181,9 @@ fn parameters<'a>(
         cursor.expect_closing(open, ")", true)?;
         &cursor.tokens[first..cursor.next - 1]
     };
-    let names = parameter_names(list, style, signature);
-    if names.len() == signature.parameters.len() {
-        return Ok(names);
+    let parameters = split_parameters(list, style, signature);
+    if parameters.len() == signature.parameters.len() {
+        return Ok(parameters);
     }
     let range = begin.to(cursor.previous_range());
     Err(Diagnostic::new("written.parameters", range).with_fix(range, &signature.parameter_list()))

@@ -38,6 +38,13 @@ fn a_broken_definition_ends_at_the_next_one_and_reports_its_position() {
     );
 }
 
+#[test]
+fn a_lambda_keeps_its_floor_division() {
+    let text = "is_majority = lambda yes, n: yes > n // 2\nThanks";
+    let [definition] = &find_definitions(text, &SIGNATURES)[..] else { panic!("one function") };
+    assert_eq!(definition.standard_body(text, &SIGNATURES[0]), " count > servers // 2");
+}
+
 /// With quadratic time, each of these would take minutes.
 #[test]
 fn long_repetitive_texts_are_quick() {

@@ -71,6 +71,7 @@ const BODIES: &[(&str, &str, &str, &str)] = &[
     ("is_majority", "let x = 0; x += 1; x > 0", "`x` cannot be changed here.", NONE),
     ("is_majority", "if true { let x = 1; } x > 0", "`x` exists only inside its branch.", NONE),
     ("is_majority", "let x; x > 0", "`x` needs a value.", NONE),
+    ("is_majority", "let x = 0; { let x = 1; } x > 0", "Expected a value here.", NONE),
     ("is_majority", "count > 1\nservers > 1", "This value is never used.", NONE),
     ("is_majority", "while count > 0 { }", "There are no loops, so `while`", NONE),
     ("is_majority", "switch (count) { }", "`switch` is not supported.", NONE),

@@ -8,7 +8,7 @@ use crate::rng::Rng;
 use crate::signatures::{SIGNATURES, nth, wrap_body};
 
 /// Separated by spaces.
-const FRAGMENTS: &str = "fn def func function let const int if else elif return true not in is None while switch class import \
+const FRAGMENTS: &str = "fn def lambda func function let const int if else elif return true not in is None while switch class import \
     self count servers copies me voted_for is_majority Math min sort sorted ceil len x 0 1 2 9999999999999999999999 \"join\" ' “ \
     \"\"\" ( ) { } [ ] , ; . ... : :: := ? < > = == => + - * / % ! & || -> \n \r \n\t :\n\t\t \t // /* */ # \u{feff} ＝ ； ／ 과 🙂 \
     @ \\ \0 _ 0.5";

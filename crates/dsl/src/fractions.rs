@@ -1,0 +1,54 @@
+//! The lint for code that counts on `5 / 2` being 2.5. See `lint.rs`.
+
+use crate::builtin::FLOATS;
+use crate::bytecode::{Cell, Step};
+use crate::checker::{Checker, Fraction};
+use crate::diagnostic::Diagnostic;
+use crate::head::{Head, MODIFIERS, Style};
+use crate::lexer::Token;
+use crate::lint::{Lint, literal, range_of, steps};
+use crate::suggest::position;
+
+/// Whether the function that consists of these tokens is Python or JavaScript, or names a float type.
+pub(crate) fn are_expected(source: &str, tokens: &[Token], head: Head, checker: &Checker) -> bool {
+    let first = tokens.iter().find(|token| !token.is_any(&MODIFIERS)).unwrap_or(&head.name);
+    let keyword = &source[first.range.to_range()];
+    // In Java, a method has a return type before its name.
+    let is_javascript_method = first.range == head.name.range;
+    let is_float =
+        |token: &Token| position(token.text, &FLOATS).is_some() && checker.variable(token.text).is_none();
+    head.style == Style::Assigned
+        || position(keyword, &["def", "function"]).is_some()
+        || is_javascript_method
+        || tokens.iter().any(is_float)
+}
+
+/// Finds the divisions whose remainder the author probably counts on.
+pub(crate) fn lost(checker: &Checker, has_fractions: bool) -> Lint {
+    let is_whole = |cell| checker.fraction(cell) == Fraction::None;
+    let is_ratio = |cell| !is_whole(cell) && has_variable_divisor(checker, cell);
+    let (cell, _) = steps(checker).find(|(_, step)| match *step {
+        // `1 / 2`, and `3 / 2` as a factor.
+        Step::Divide(a, b) => literal(checker, a)
+            .zip(literal(checker, b))
+            .is_some_and(|(a, b)| a > 0 && b > 0 && (a < b || (has_fractions && a % b != 0))),
+        _ if !has_fractions => false,
+        // Rounding `x` down changes neither `x < whole` nor `whole <= x`, but it can change any other
+        // comparison.
+        Step::Less(x, whole) | Step::LessOrEqual(whole, x) => {
+            !is_whole(whole) || checker.fraction(x) == Fraction::Spread
+        }
+        Step::Equal(a, b) | Step::NotEqual(a, b) => !is_whole(a) || !is_whole(b),
+        // `count / servers * 100`
+        Step::Times(a, b) => is_ratio(a) || is_ratio(b),
+        _ => false,
+    })?;
+    Some(Diagnostic::new("written.whole", range_of(checker, cell)))
+}
+
+/// Whether the cell is a quotient whose divisor is not a literal, possibly with something added.
+fn has_variable_divisor(checker: &Checker, cell: Cell) -> bool {
+    let is_ratio =
+        |cell| matches!(checker.step_of(cell), Some(Step::Divide(_, b)) if literal(checker, b).is_none());
+    is_ratio(cell) || matches!(checker.step_of(cell), Some(Step::Plus(a, b)) if is_ratio(a) || is_ratio(b))
+}
