@@ -79,9 +79,7 @@ fn unwrap(mut current: Level) -> Result<Level, Problem> {
     let (mut only_student, mut parent, mut is_in_zip) = (None, None, false);
     for _ in 0..=WRAPPERS_MAX {
         let Some((name, files)) = current.first_key_value().filter(|_| current.len() == 1) else { break };
-        if platforms::moodle(name).is_some()
-            || (name.contains("_attempt_") && platforms::blackboard(name).is_some())
-        {
+        if platforms::is_unmistakable(name) {
             break;
         }
         let contents = match contents(name, files) {
@@ -99,7 +97,39 @@ fn unwrap(mut current: Level) -> Result<Level, Problem> {
         }
         (current, parent) = (level(contents), Some(own_name));
     }
+    let current = expand_downloads(current, 0, true);
     Ok(only_student.filter(|_| !is_class(&current, is_in_zip)).unwrap_or(current))
+}
+
+/// Replaces each folder or zip file that holds a platform's download with its contents. A class may
+/// have one download per section, or a zip file next to its unpacked copy.
+fn expand_downloads(current: Level, depth: usize, may_unzip: bool) -> Level {
+    let named = platform_students(&current);
+    let mut expanded = Level::new();
+    for (name, files) in current {
+        let may_open =
+            depth < WRAPPERS_MAX && !named.contains_key(&name) && (may_unzip || as_file(&files).is_none());
+        let inner = may_open.then(|| contents(&name, &files).ok().flatten()).flatten().map(level);
+        let download = inner.map(|inner| {
+            // A student may submit many zip files, which are only opened within the student's limits.
+            let may_unzip = may_unzip && inner.len() == 1;
+            expand_downloads(inner, depth + 1, may_unzip)
+        });
+        for (name, files) in download.filter(is_download).unwrap_or_else(|| Level::from([(name, files)])) {
+            expanded.entry(name).or_default().extend(files);
+        }
+    }
+    expanded
+}
+
+/// Whether a platform named these entries. The names of a student's own files may resemble that.
+fn is_download(level: &Level) -> bool {
+    let named = platform_students(level);
+    if named.values().flatten().collect::<BTreeSet<_>>().len() < 2 {
+        return !level.is_empty() && level.keys().all(|name| platforms::is_unmistakable(name));
+    }
+    named.keys().any(|name| platforms::is_unmistakable(name))
+        || count_complementary(named.keys().map(|name| &level[name])).is_none()
 }
 
 /// The files in a folder or zip file, with paths relative to it. `None` for any other file.
@@ -152,26 +182,15 @@ fn count_complementary<'a>(entries: impl Iterator<Item = &'a Vec<File>>) -> Opti
 
 /// Regroups the entries by student.
 fn students(level: Level) -> BTreeMap<String, Vec<File>> {
-    let names: Vec<&str> = level.keys().map(String::as_str).collect();
-    let mut canvas = platforms::canvas_students(&names);
-    // Names such as `raft_2026_1001_kim.txt` and `raft_2026_1002_lee.txt` look like one student's files.
-    let is_one_student = canvas.values().collect::<BTreeSet<_>>().len() == 1;
-    if is_one_student && count_complementary(canvas.keys().map(|name| &level[*name])).is_none() {
-        canvas.clear();
-    }
-    let blackboard = blackboard_students(&level, &names);
+    let named = platform_students(&level);
     let mut stems: BTreeMap<&str, usize> = BTreeMap::new();
-    names.iter().for_each(|name| *stems.entry(stem(name)).or_default() += 1);
+    level.keys().for_each(|name| *stems.entry(stem(name)).or_default() += 1);
 
     let mut students: BTreeMap<String, Vec<File>> = BTreeMap::new();
     for (name, files) in &level {
-        let student = if let Some(student) = platforms::moodle(name) {
-            student
-        } else if let Some(student) = blackboard.get(name.as_str()) {
+        let student = if let Some(student) = named.get(name) {
             let Some(student) = student else { continue };
-            student
-        } else if let Some(student) = canvas.get(name.as_str()) {
-            student
+            student.as_str()
         // `kim.txt` and `kim.pdf` are one student, but `j.kim` and `j.lee` are two.
         } else if as_file(files).is_some() && (formats::has_known_extension(name) || stems[stem(name)] == 1) {
             stem(name)
@@ -181,6 +200,26 @@ fn students(level: Level) -> BTreeMap<String, Vec<File>> {
         students.entry(student.to_string()).or_default().extend(files.iter().cloned());
     }
     students
+}
+
+/// The student of each entry that a platform named, or `None` if a later attempt replaces the entry.
+fn platform_students(level: &Level) -> BTreeMap<String, Option<String>> {
+    let names: Vec<&str> = level.keys().map(String::as_str).collect();
+    let mut canvas = platforms::canvas_students(&names);
+    // Names such as `raft_2026_1001_kim.txt` and `raft_2026_1002_lee.txt` look like one student's files.
+    if canvas.values().collect::<BTreeSet<_>>().len() == 1 {
+        let originals = platforms::canvas_originals(canvas.keys().copied());
+        if originals.len() > 1 && count_complementary(originals.iter().map(|name| &level[*name])).is_none() {
+            canvas.clear();
+        }
+    }
+    let blackboard = blackboard_students(level, &names);
+    let entry = |name: &&str| {
+        let student = platforms::moodle(name).map(Some).or_else(|| blackboard.get(name).copied());
+        let student = student.or_else(|| Some(Some(canvas.get(name)?.as_str())))?;
+        Some((name.to_string(), student.map(str::to_string)))
+    };
+    names.iter().filter_map(entry).collect()
 }
 
 /// The student of each entry that Blackboard named, or `None` if a later attempt replaces the entry.
@@ -204,7 +243,9 @@ fn blackboard_students<'a>(level: &Level, names: &[&'a str]) -> BTreeMap<&'a str
 fn stem(name: &str) -> &str {
     let is_extension = |text: &str| text.len() <= 8 && text.bytes().all(|byte| byte.is_ascii_alphanumeric());
     match name.rsplit_once('.') {
-        Some((stem, extension)) if is_extension(extension) => stem.strip_suffix(".tar").unwrap_or(stem),
+        Some((stem, extension)) if !stem.is_empty() && is_extension(extension) => {
+            stem.strip_suffix(".tar").unwrap_or(stem)
+        }
         _ => name,
     }
 }

@@ -11,8 +11,8 @@ use zip::unstable::read::ZipIterable;
 use zip::{SUPPORTED_COMPRESSION_METHODS, ZipArchive};
 
 use crate::encoding::decode_name;
-use crate::limits;
 use crate::problem::{Problem, Reason};
+use crate::{formats, limits, platforms};
 
 pub trait Seekable: Read + Seek {}
 
@@ -40,7 +40,17 @@ pub fn is_ignored(name: &str) -> bool {
     const NAMES: [&str; 6] =
         ["__MACOSX", "Thumbs.db", "desktop.ini", "Icon\r", "node_modules", "__pycache__"];
     // Word's lock files begin with `~$`, and the backups of text editors end with `~`.
-    name.starts_with('.') || name.starts_with("~$") || name.ends_with('~') || NAMES.contains(&name)
+    is_hidden(name) || name.starts_with("~$") || name.ends_with('~') || NAMES.contains(&name)
+}
+
+/// A leading dot does not hide a file that is named only `.txt`, or the submission of a student without
+/// a first name, which Moodle calls `. Suharto_101_…`.
+fn is_hidden(name: &str) -> bool {
+    let Some(rest) = name.strip_prefix('.') else { return false };
+    // macOS, LibreOffice, Vim and iCloud name their own files after the file that they belong to.
+    let is_companion = rest.starts_with(['_', '~']) || rest.ends_with(".swp") || rest.ends_with(".icloud");
+    let is_extension = !rest.contains('.') && formats::has_known_extension(name);
+    is_companion || !(is_extension || platforms::is_unmistakable(name))
 }
 
 impl File {
@@ -135,9 +145,16 @@ impl File {
     }
 }
 
-/// Drops the files that [`is_ignored`] names, and everything in such folders.
+/// Drops the files that [`is_ignored`] names, and everything in such folders. The folder around them
+/// remains, because it may be a student's.
 pub(crate) fn without_ignored(mut files: Vec<File>) -> Vec<File> {
-    files.retain(|file| !file.path.is_empty() && !file.path.split('/').any(is_ignored));
+    for file in &mut files {
+        if let Some(kept) = file.path.split('/').position(is_ignored) {
+            let path = file.path.split('/').take(kept).collect::<Vec<_>>().join("/");
+            *file = File { path, size: 0, source: Source::Folder };
+        }
+    }
+    files.retain(|file| !file.path.is_empty());
     files
 }
 

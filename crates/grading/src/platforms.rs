@@ -13,11 +13,18 @@ pub fn moodle(file: &str) -> Option<&str> {
     file.split_once("_assignsubmission").map(|(student, _)| student)
 }
 
+/// Whether Moodle or Blackboard chose this name. Nobody would choose such a name by accident.
+pub fn is_unmistakable(file: &str) -> bool {
+    moodle(file).is_some() || blackboard(file).is_some_and(|name| name.word == "attempt")
+}
+
 pub struct CanvasName<'a> {
     /// `anon` if the assignment is graded anonymously.
     name: &'a str,
     user: &'a str,
     file: Option<&'a str>,
+    /// The name of the uploaded file.
+    upload: &'a str,
 }
 
 pub fn canvas(file: &str) -> Option<CanvasName<'_>> {
@@ -26,9 +33,17 @@ pub fn canvas(file: &str) -> Option<CanvasName<'_>> {
     let is_late = |part: &str| part.eq_ignore_ascii_case("late");
     let parts: Vec<&str> = file.split('_').collect();
     let first = usize::from(parts[0] == "LATE");
+    // A group's name may contain a small number, as in `team_2_1002_50003_a.txt`.
+    let is_long_id = |part: &str| is_id(part) && part.len() > 2;
+    let after_group =
+        (1..parts.len()).find(|nth| is_long_id(parts[*nth])).filter(|nth| match parts[nth + 1..] {
+            ["text.html" | "link.html"] => true,
+            [id, _, ..] => is_long_id(id),
+            _ => false,
+        });
     let user = match parts.get(first) {
         Some(&"anon") => first + 1,
-        _ => parts.iter().skip(1).position(|part| is_id(part))? + 1,
+        _ => after_group.or_else(|| (1..parts.len()).find(|nth| is_id(parts[*nth])))?,
     };
     let file_id = match parts.get(user + 1..)? {
         ["text.html" | "link.html"] => None,
@@ -40,7 +55,20 @@ pub fn canvas(file: &str) -> Option<CanvasName<'_>> {
     let name = file.get(length(&parts[..first])..length(&parts[..name_end]) - 1)?;
     let is_sanitized =
         !name.is_empty() && !name.contains(|character: char| character.is_uppercase() || character == ' ');
-    is_sanitized.then_some(CanvasName { name, user: parts[user], file: file_id })
+    let upload = &file[length(&parts[..=user + usize::from(file_id.is_some())])..];
+    is_sanitized.then_some(CanvasName { name, user: parts[user], file: file_id, upload })
+}
+
+/// Leaves out repeated uploads of a file, which Canvas renames from `a.txt` to `a-1.txt`, `a-2.txt` etc.
+pub fn canvas_originals<'a>(files: impl Iterator<Item = &'a str>) -> Vec<&'a str> {
+    let mut uploads = BTreeMap::<_, BTreeMap<u8, Vec<&str>>>::new();
+    for (file, name) in files.filter_map(|file| Some((file, canvas(file)?))) {
+        let (stem, extension) = name.upload.rsplit_once('.').unwrap_or((name.upload, ""));
+        let numbered = stem.rsplit_once('-').and_then(|(stem, number)| Some((stem, number.parse().ok()?)));
+        let (stem, number) = numbered.unwrap_or((stem, 0));
+        uploads.entry((stem, extension)).or_default().entry(number).or_default().push(file);
+    }
+    uploads.into_values().filter_map(|by_number| by_number.into_values().next()).flatten().collect()
 }
 
 /// The student of each file that Canvas named. Students with the same name also get their ID.
@@ -51,7 +79,7 @@ pub fn canvas_students<'a>(files: &[&'a str]) -> BTreeMap<&'a str, String> {
     let parsed: Vec<_> = files.iter().filter_map(|file| Some((*file, canvas(file)?))).collect();
     let (mut name_of_user, mut user_of_file) = (BTreeMap::new(), BTreeMap::new());
     let mut users_by_name: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
-    for (_, CanvasName { name, user, file }) in &parsed {
+    for (_, CanvasName { name, user, file, .. }) in &parsed {
         let has_other_name = name_of_user.insert(user, name).is_some_and(|other| other != name);
         let has_other_user =
             file.and_then(|file| user_of_file.insert(file, user)).is_some_and(|other| other != user);

@@ -85,20 +85,40 @@ impl Submission {
     }
 }
 
-/// The source of a function, if a version of it compiles. Versions that differ only in whitespace are
-/// copies.
+/// The source of a function, if a version of it compiles. Versions that differ only in whitespace and
+/// comments are copies.
 fn only_source(function: usize, versions: &[Version]) -> Result<Option<&'static str>, Box<Problem>> {
     let mut compiled =
         versions.iter().filter(|version| version.function == Some(function) && version.source.is_some());
     let Some(first) = compiled.next() else { return Ok(None) };
-    let characters =
-        |version: &Version| version.source.unwrap_or_default().split_whitespace().flat_map(str::chars);
-    let Some(other) = compiled.find(|other| characters(other).ne(characters(first))) else {
+    let code = bare_code(first.source.unwrap_or_default());
+    let differs = |other: &&Version| bare_code(other.source.unwrap_or_default()) != code;
+    let Some(other) = compiled.find(differs) else {
         return Ok(first.source);
     };
     let position = |version: &Version| format!("{}:{}", version.file, version.line);
     let reason = Reason::Conflict { function: SIGNATURES[function].name, other: position(other) };
     Err(Box::new(Problem { file: position(first), reason }))
+}
+
+/// A function's source without its comments and whitespace.
+fn bare_code(source: &str) -> String {
+    const LINE_BREAKS: [char; 6] = ['\n', '\r', '\u{b}', '\u{85}', '\u{2028}', '\u{2029}'];
+    // In Python, `//` is a division.
+    let is_python = source.starts_with(['d', 'D']);
+    let (mut code, mut rest) = (String::new(), source);
+    while let Some(first) = rest.chars().next() {
+        let after = |begin: &str, end: &str| Some(rest.strip_prefix(begin)?.split_once(end)?.1);
+        rest = if first == '#' || (!is_python && rest.starts_with("//")) {
+            rest.split_once(LINE_BREAKS).map_or("", |(_, rest)| rest)
+        } else if let Some(rest) = after("/*", "*/").or_else(|| after("\"\"\"", "\"\"\"")) {
+            rest
+        } else {
+            code.extend(Some(first).filter(|first| !first.is_whitespace()));
+            &rest[first.len_utf8()..]
+        };
+    }
+    code
 }
 
 /// The first compile error, preferably in a function with a known name. Its position includes the file

@@ -56,6 +56,7 @@ fn blackboard_grades_the_last_attempt_and_the_text_in_receipts() {
 fn ordinary_names_that_resemble_a_platform_are_not_merged() {
     for [first, second] in [
         ["raft_2026_1001_kim", "raft_2026_1002_lee"],
+        ["hw_3_1001_raft", "hw_3_1002_raft"],
         ["kim_2026_3_raft", "lee_2026_3_raft"],
         ["raft_hw_kim_2026-03-01-10-00-00", "raft_hw_lee_2026-03-01-10-00-00"],
     ] {
@@ -87,6 +88,62 @@ fn wrappers_around_a_class_are_removed() {
     assert_rows(&zipped(&[("hw/kim.txt", MAJORITY), ("hw/lee.pdf", "")]), &["kim 1", "lee 0 lee.pdf:"]);
     assert_rows(&folder(&[("download.zip", zip(&[("kim.txt", MAJORITY), ("lee.txt", HALF)]))]), &both);
     assert_rows(&Class::read(vec![file("kim.txt", MAJORITY), file("lee.txt", HALF)]).unwrap(), &both);
+}
+
+#[test]
+fn downloads_are_expanded_next_to_other_entries() {
+    let both = ["Kim_101 1", "Lee_102 1"];
+    let kim = ("hw/Kim_101_assignsubmission_file/a.txt", MAJORITY);
+    let lee = ("hw/Lee_102_assignsubmission_file/a.txt", HALF);
+    assert_rows(&zipped(&[kim, lee, ("README.txt", "Hello")]), &[both[0], both[1], "README 0 README.txt:"]);
+    assert_rows(&zipped(&[("one.zip", zip(&[kim])), ("two.zip", zip(&[lee]))]), &both);
+    let unpacked = [("hw.zip", zip(&[kim, lee])), (kim.0, kim.1.into()), (lee.0, lee.1.into())];
+    assert_rows(&zipped(&unpacked), &both);
+
+    let canvas = zip(&[("kim_1001_50001_a.txt", MAJORITY), ("lee_1002_50002_a.txt", HALF)]);
+    let own_files = zip(&[("task_1_1_a.txt", MAJORITY), ("answer_2_2_b.txt", COMMIT)]);
+    assert_rows(&folder(&[("download.zip", canvas), ("park.zip", own_files)]), &["kim 1", "lee 1", "park 2"]);
+}
+
+#[test]
+fn a_leading_dot_does_not_hide_a_student() {
+    let class = zipped(&[
+        (". Suharto_101_assignsubmission_file/a.txt", MAJORITY),
+        ("._Kim_103_assignsubmission_file", "\0"),
+        ("Kim_103_assignsubmission_file/.txt", MAJORITY),
+        ("Lee_102_assignsubmission_file/.DS_Store", "\0"),
+    ]);
+    assert_rows(&class, &[". Suharto_101 1", "Kim_103 1", "Lee_102 0 Lee_102: It is empty."]);
+}
+
+#[test]
+fn a_copy_with_other_comments_is_the_same_version() {
+    let python =
+        |end: &str| format!("def is_majority(count, servers):\n    return count > servers // {end}\n");
+    let class = folder(&[
+        ("a/1.txt", MAJORITY.to_string()),
+        ("a/2.txt", MAJORITY.replace("{ ", "{ // more than half\n /* of all */ ")),
+        ("b/1.txt", python("2")),
+        ("b/2.txt", python("2").replace(":\n", ": # half\n    \"\"\"Counts.\"\"\"\n")),
+        ("c/1.txt", python("2")),
+        ("c/2.txt", python("3")),
+    ]);
+    assert_rows(&class, &["a 1", "b 1", "c 0 is_majority has two different versions, at c/1.txt:1"]);
+}
+
+#[test]
+fn canvas_groups_repeated_uploads_and_numbered_groups() {
+    assert_rows(
+        &zipped(&[("kim_1001_50001_a.txt", MAJORITY), ("kim_1001_50002_a-1.txt", MAJORITY)]),
+        &["kim 1"],
+    );
+    let class = zipped(&[
+        ("project_group_2_1002_50003_a.txt", MAJORITY),
+        ("project_group_2_1002_50004_20261234_b.txt", COMMIT),
+        ("homework_group_2_LATE_1003_50005_a.txt", MAJORITY),
+        ("homework_group_2_1003_text.html", COMMIT),
+    ]);
+    assert_rows(&class, &["homework_group_2 2", "project_group_2 2"]);
 }
 
 #[test]
