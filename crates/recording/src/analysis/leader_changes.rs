@@ -36,6 +36,8 @@ enum Reason {
         kind: SymptomKind,
         duration_us: Option<i64>,
     },
+    /// This follower lost the previous leader.
+    LostBy(Member),
     Unknown,
 }
 
@@ -62,30 +64,37 @@ impl<'a> Reasons<'a> {
     }
 
     /// Explains the event `nth`, which shows a new leader. `before` is the previous leader with the first
-    /// event of its tenure, and `lost_at` is when it went missing.
+    /// event of its tenure, and `lost_at` is when it went missing. `loss` is the leader that a follower
+    /// lost most recently, with the event that shows it.
     pub fn explain(
         &self,
         nth: usize,
         leader: Member,
         before: Option<(Member, usize)>,
         lost_at: i64,
+        loss: Option<(Member, usize)>,
     ) -> LeaderChange {
         let (reason, shown_by) = match before {
             None => (Reason::First, None),
-            Some((before, since)) => reason(self, since..nth, lost_at, leader, before),
+            Some((before, since)) => {
+                let loss = loss.filter(|(lost, _)| *lost == before).map(|(_, shown)| shown);
+                reason(self, since..nth, lost_at, leader, before, loss)
+            }
         };
         LeaderChange { nth, leader, before: before.map(|(before, _)| before), reason, shown_by }
     }
 }
 
 /// Searches the previous leader's tenure for a reason. Planned handovers rank first, then restarts, then
-/// the old leader's symptoms, then the new leader's.
+/// the old leader's symptoms, then the new leader's, and last the event `loss`, in which any follower
+/// lost the old leader.
 fn reason(
     reasons: &Reasons,
     led: Range<usize>,
     lost_at: i64,
     leader: Member,
     before: Member,
+    loss: Option<usize>,
 ) -> (Reason, Option<usize>) {
     let (events, nth) = (reasons.events, led.end);
     let begins = events.partition_point(|event| event.at < lost_at - SYMPTOM_WINDOW_US).max(led.start);
@@ -136,7 +145,9 @@ fn reason(
         .find(|(_, symptom)| symptom.kind == SymptomKind::LosesPeer && symptom.other == Some(before));
     let timed = timeout.filter(|(_, symptom)| symptom.duration_us.is_some());
     let found = timed.or(lost).or_else(|| find(before, SymptomKind::SlowRequest)).or(timeout);
-    found.map_or((Reason::Unknown, None), to_reason)
+    let loss = loss.filter(|shown| *shown >= begins);
+    found
+        .map_or((loss.map_or(Reason::Unknown, |shown| Reason::LostBy(events[shown].server)), loss), to_reason)
 }
 
 impl LeaderChange {
@@ -147,14 +158,23 @@ impl LeaderChange {
             Reason::Reelected => ("again", None),
             Reason::Restarted if self.before == Some(self.leader) => ("restarted-itself", None),
             Reason::Restarted => ("restarted", None),
+            Reason::LostBy(follower) if follower == self.leader => ("loses-leader", None),
+            Reason::LostBy(_) => ("other-loses-leader", None),
             Reason::Unknown => ("unknown", None),
             Reason::Symptom { kind, duration_us } => (kind.name(), duration_us),
         };
         let before = self.before.map(|before| ("before", name(before)));
+        let other = match self.reason {
+            Reason::LostBy(follower) if follower != self.leader => Some(("other", name(follower))),
+            _ => None,
+        };
         let for_how_long = if duration_us.is_some() { "-for" } else { "" };
         let duration_us = duration_us.map(|us| ("seconds", format_seconds(us)));
-        let args =
-            [("clock", clock), ("server", name(self.leader))].into_iter().chain(before).chain(duration_us);
+        let args = [("clock", clock), ("server", name(self.leader))]
+            .into_iter()
+            .chain(before)
+            .chain(other)
+            .chain(duration_us);
         localized(&format!("turn.{key}{for_how_long}"), &args.collect::<Vec<_>>())
     }
 }

@@ -181,6 +181,14 @@ impl OpenOutage {
         at - self.latest > limit
     }
 
+    /// Whether the outage must last until this win, however silent the log is. Between a step-down and
+    /// the win in the next term, there is no term left for another leader.
+    pub fn lasts_until(&self, win: &Event) -> bool {
+        matches!(self.cause, Cause::StepsDown(_))
+            && self.term > 0
+            && win.term.checked_sub(self.term) == Some(1)
+    }
+
     /// Counts the failed elections. Servers that campaign in the same term take part in the same
     /// election.
     fn failed_elections(&self, end: End) -> usize {

@@ -62,7 +62,12 @@ impl Change {
         let candidate = after.vote.filter(|vote| *vote != event.server);
         let candidate = candidate.filter(|vote| before.vote != Some(*vote) || before.term < term);
         let falls = Change::CommitFalls { from: before.commit, to: entry };
-        if let Some(symptom) = event.symptom.filter(|_| event.kind != Kind::Starts) {
+        // Kafka reports the loss of a leader and the campaign in one line.
+        let campaigns = begins(Role::Candidate) || begins(Role::PreCandidate);
+        let is_implied = |symptom: &Symptom| campaigns && symptom.kind == SymptomKind::LosesLeader;
+        if let Some(symptom) =
+            event.symptom.filter(|symptom| event.kind != Kind::Starts && !is_implied(symptom))
+        {
             return Some(Change::Symptom(symptom));
         }
         // In order of importance: the first match wins.

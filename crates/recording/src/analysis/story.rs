@@ -52,6 +52,8 @@ struct Writer {
     stepped_down: Option<i64>,
     /// The time and kind of its latest symptom that explains a step-down.
     trouble: Option<(i64, SymptomKind)>,
+    /// The leader that it last named as its own, unless it has lost that leader or has won since.
+    follows: Option<Member>,
     /// The first event of the latest tenure in which it lost the leader.
     lost_tenure: Option<usize>,
     /// When it last decided to replace a working leader.
@@ -62,11 +64,15 @@ struct Story<'a> {
     events: &'a [Event],
     reasons: Reasons<'a>,
     majority: u32,
+    /// The events that a server wrote as leader.
+    led: Vec<&'a Event>,
     writers: Vec<Writer>,
     tenure: Option<Tenure>,
     outage: Option<OpenOutage>,
     /// When the current leader was last reported missing, which is where its successor's reason lies.
     lost_at: Option<i64>,
+    /// The leader that a follower lost most recently, and the index of that event.
+    latest_loss: Option<(Member, usize)>,
     turns: Vec<Turn>,
 }
 
@@ -79,10 +85,12 @@ pub fn story(events: &[Event], servers: usize, ends_at: i64) -> Vec<Turn> {
         reasons: Reasons::new(events, servers),
         // A log need not mention all servers, so assume at least three.
         majority: known.count().max(3) / 2 + 1,
+        led: events.iter().filter(|event| event.role == Role::Leader && !event.is_inferred).collect(),
         writers: vec![Writer::default(); servers],
         tenure: None,
         outage: None,
         lost_at: None,
+        latest_loss: None,
         turns: Vec::new(),
     };
     for (nth, event) in events.iter().enumerate().filter(|(_, event)| !event.is_inferred) {
@@ -111,6 +119,11 @@ impl Story<'_> {
             Some(AskedToLead | PriorityTakeover) => writer.takes_over = Some(event.at),
             _ => {}
         }
+        writer.follows = match event.hint {
+            Some(Hint::Leader(leader)) => Some(leader),
+            _ if event.role == Role::Leader => None,
+            _ => event.leader.or(writer.follows),
+        };
         let before = writer.latest.replace(nth).map(|before| &events[before]);
         let led = before.filter(|before| before.role == Role::Leader);
         let leads = event.role == Role::Leader;
@@ -158,7 +171,7 @@ impl Story<'_> {
             Some(tenure) if !tenure.has_ended => {
                 if self.outage.as_ref().is_some_and(|outage| outage.affected.has(event.server)) {
                     self.close_outage(End::SameLeader { at: event.at });
-                    self.lost_at = None;
+                    (self.lost_at, self.latest_loss) = (None, None);
                 }
                 self.writer(event.server).lost_tenure = None;
             }
@@ -187,7 +200,8 @@ impl Story<'_> {
         self.close_outage(End::NewLeader { at: event.at, term, is_own: event.server == leader });
         let before = self.tenure.map(|tenure| (tenure.leader, tenure.nth));
         let lost_at = self.lost_at.take().unwrap_or(event.at);
-        self.turns.push(Turn::Leader(self.reasons.explain(nth, leader, before, lost_at)));
+        let change = self.reasons.explain(nth, leader, before, lost_at, self.latest_loss.take());
+        self.turns.push(Turn::Leader(change));
         self.tenure = Some(Tenure { leader, term, nth, has_ended: false });
     }
 
@@ -253,14 +267,17 @@ impl Story<'_> {
         }
         let tenure = self.tenure.map(|tenure| tenure.nth);
         let had_lost = std::mem::replace(&mut self.writer(server).lost_tenure, tenure) == tenure;
+        let follows = self.writer(server).follows.take();
+        let was_follower = !had_lost
+            && event.kind != Kind::Starts
+            && before.is_none_or(|before| {
+                let has_started_alone = before.kind == Kind::Starts && before.leader.is_none();
+                !has_started_alone && matches!(before.role, Role::Follower | Role::Unknown)
+            });
+        // A server that is cut off may never have heard of the current leader.
+        let lost = lost.or(current.filter(|_| was_follower && follows == current));
+        self.latest_loss = lost.map(|lost| (lost, nth)).or(self.latest_loss);
         if self.outage.is_none() {
-            let followed = !had_lost
-                && before.is_none_or(|before| {
-                    let has_started_alone = before.kind == Kind::Starts && before.leader.is_none();
-                    !has_started_alone && matches!(before.role, Role::Follower | Role::Unknown)
-                });
-            let lost =
-                lost.or(current.filter(|leader| *leader != server && followed && event.kind != Kind::Starts));
             self.open_outage(nth, event, lost.map_or(Cause::NoLeader, Cause::LosesLeader));
         }
         let Some(outage) = &mut self.outage else { return };
@@ -301,7 +318,11 @@ impl Story<'_> {
     }
 
     fn expire_outage(&mut self, at: i64) {
-        if self.outage.as_ref().is_some_and(|outage| outage.has_expired(at)) {
+        let next_win = || self.led.get(self.led.partition_point(|event| event.at < at));
+        let is_over = |outage: &OpenOutage| {
+            outage.has_expired(at) && !next_win().is_some_and(|win| outage.lasts_until(win))
+        };
+        if self.outage.as_ref().is_some_and(is_over) {
             self.close_outage(End::Silence);
             self.lost_at = None;
         }

@@ -195,6 +195,58 @@ fn one_followers_outage_is_not_blamed_on_the_cluster() {
 }
 
 #[test]
+fn a_server_loses_only_a_leader_that_it_followed() {
+    let cut_off = "
+09:00:00 a1 became leader at term 5
+10:00:01 b2 became candidate at term 6
+10:00:01 b2 became leader at term 6
+10:00:03 a1 became follower at term 5
+10:00:10 a1 is starting a new election at term 5
+10:00:10 a1 became pre-candidate at term 5
+10:00:20 a1 became pre-candidate at term 5
+";
+    let story = story_of(&[cut_off]);
+    assert!(story.last().unwrap().starts_with("10:00:10: A knows no leader."), "{story:#?}");
+}
+
+#[test]
+fn a_step_down_lasts_until_the_win_in_the_next_term() {
+    let log = "
+10:00:00 a1 became leader at term 5
+10:00:50 a1 stepped down to follower since quorum is not active
+10:00:50 a1 became follower at term 5
+10:01:30 a1 became candidate at term 6
+10:01:30 a1 became leader at term 6
+";
+    assert_eq!(story_of(&[log])[2], "10:00:50: A reaches no majority and steps down. Nobody leads for 40 s.");
+    let with_gap = story_of(&[&log.replace("term 6", "term 7")]);
+    assert!(with_gap[2].ends_with("The log doesn’t show when a new leader is elected."), "{with_gap:#?}");
+}
+
+#[test]
+fn kafka_names_the_lost_leader_in_the_previous_state() {
+    let line = |second: u32, to: &str, from: &str| {
+        format!(
+            "[2026-03-01 10:00:0{second},000] [RaftManager id=1] Completed transition to {to} from {from}\n"
+        )
+    };
+    for (to, from) in [
+        ("CandidateState(epoch=6)", "FollowerState(epoch=5, leaderId=2)"),
+        ("ProspectiveState(epoch=5, leaderId=OptionalInt[2])", "FollowerState(epoch=5, leader=2)"),
+    ] {
+        let log = line(0, to, from) + &line(9, "Leader(epoch=6)", "CandidateState(epoch=6)");
+        assert_eq!(
+            story_of(&[&log]),
+            [
+                "A = 1, B = 2",
+                "10:00:00: A loses its leader, B. A’s log shows no leader for 9 s.",
+                "10:00:09: A takes over after it lost its leader, B.",
+            ]
+        );
+    }
+}
+
+#[test]
 fn an_outage_is_not_assumed_where_the_log_is_silent() {
     let steps_down = take(CONSUL_LOSES_MAJORITY, 7).replace("failed to contact quorum", "");
     assert_eq!(
@@ -236,7 +288,7 @@ fn leaders_that_a_file_only_mentions_are_told() {
             "A = db-2:27017, B = db-3:27017, C = log0",
             "10:00:00: A leads.",
             "10:05:00: C loses its leader, A. C’s log shows no leader for 20 s.",
-            "10:05:20: B takes over from A. The log doesn’t say why.",
+            "10:05:20: B takes over after C lost its leader, A.",
         ]
     );
     assert_eq!(
@@ -245,7 +297,7 @@ fn leaders_that_a_file_only_mentions_are_told() {
             "A = 10.0.0.1:8300, B = 10.0.0.2:8300, C = 10.0.0.3:8300",
             "10:00:02: B leads.",
             "10:20:00: A loses its leader, B. A’s log shows no leader for 12 s; 1 election fails.",
-            "10:20:12: C takes over from B. The log doesn’t say why.",
+            "10:20:12: C takes over after A lost its leader, B.",
         ]
     );
     let servers = frame(&mut open(CONSUL_FOLLOWER), ToWorker::State).servers;

@@ -31,7 +31,14 @@ pub fn read(line: &str) -> Option<ParsedLine<'_>> {
                 Some("Prospective") if is_same_epoch && parsed.leader.is_some() => None,
                 _ => parsed.hint.clone(),
             };
-            ParsedLine { starts: previous == Some("null"), hint, ..parsed }
+            let has_lost =
+                previous == Some("Follower") && matches!(hint, Some(Hint::Campaigns | Hint::NoLeader));
+            let symptom = leader(before).filter(|_| has_lost).map(|lost| Symptom {
+                kind: SymptomKind::LosesLeader,
+                duration_us: None,
+                other: Some(lost),
+            });
+            ParsedLine { starts: previous == Some("null"), hint, symptom, ..parsed }
         }
         _ => {
             let kind = match () {
@@ -52,6 +59,23 @@ pub fn read(line: &str) -> Option<ParsedLine<'_>> {
     Some(ParsedLine { server: Some((*server).into()), ..parsed })
 }
 
+/// The server ID that `pattern` finds first in a state's fields.
+fn find_id<'a>(fields: &[&'a str], pattern: impl Fn(&[&'a str]) -> Option<&'a str>) -> Option<Name<'a>> {
+    (0..fields.len())
+        .find_map(|nth| pattern(&fields[nth..]))
+        .filter(|id| number(id).is_some())
+        .map(Name::from)
+}
+
+fn leader<'a>(fields: &[&'a str]) -> Option<Name<'a>> {
+    find_id(fields, |fields| match *fields {
+        // Some versions put the leader's address before its ID.
+        ["leader", _, "id", leader, ..] | ["leaderId", "OptionalInt", leader, ..] => Some(leader),
+        ["leader" | "leaderId", leader, ..] if number(leader).is_some() => Some(leader),
+        _ => None,
+    })
+}
+
 fn transition<'a>(server: &'a str, state: &str, fields: &[&'a str]) -> Option<ParsedLine<'a>> {
     let name = |found: &&'a str| number(found).map(|_| Name::from(*found));
     let role = match state.trim_end_matches("State") {
@@ -65,21 +89,13 @@ fn transition<'a>(server: &'a str, state: &str, fields: &[&'a str]) -> Option<Pa
     let voters: Vec<Name> = voters.map_while(name).collect();
     // Brokers replicate the log but do not vote.
     let may_be_observer = !voters.is_empty() && voters.iter().all(|voter| voter != server);
-    let find = |patterns: &dyn Fn(&[&'a str]) -> Option<&'a str>| {
-        (0..fields.len()).find_map(|nth| patterns(&fields[nth..])).as_ref().and_then(name)
-    };
-    let vote = find(&|fields| match *fields {
+    let vote = find_id(fields, |fields| match *fields {
         ["votedId", vote, ..]
         | ["votedKey", "ReplicaKey", "id", vote, ..]
         | ["votedKey", _, "ReplicaKey", "id", vote, ..] => Some(vote),
         _ => None,
     });
-    let leader = find(&|fields| match *fields {
-        // Some versions put the leader's address before its ID.
-        ["leader", _, "id", leader, ..] | ["leaderId", "OptionalInt", leader, ..] => Some(leader),
-        ["leader" | "leaderId", leader, ..] if number(leader).is_some() => Some(leader),
-        _ => None,
-    });
+    let leader = leader(fields);
     let term = number(after(fields, &["epoch"])?);
     let election_timeout = duration_after(fields, &["fetchTimeoutMs"]).map(|ms| ms / 1_000);
     let hint = match (role, &leader) {
