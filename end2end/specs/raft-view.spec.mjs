@@ -4,13 +4,14 @@ import { ELECTED, Playground, overflow } from '../support/page.mjs';
 import { sample } from '../support/sample.mjs';
 import { test, expect } from '../support/test.mjs';
 
-const RAFT = { ...ELECTED, view: 'raft', motion: 'reduce' };
+const RAFT = { ...ELECTED, view: 'raft', motion: 'reduce', speed: 0.1 };
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 
 /** Steps forward until the rule line says something. */
 async function stepUntil(page, sentence) {
   const line = page.locator('.rule-line');
+  await button(page, 'Step forward').click();
   for (let text = await line.textContent(); !sentence.test(text); text = await line.textContent()) {
     await button(page, 'Step forward').click();
     await expect(line).not.toHaveText(text);
@@ -54,7 +55,7 @@ test('a message is opened and dropped with the keyboard', async ({ page }) => {
   const playground = await Playground.open(page, 'en/sandbox/', RAFT);
   await playground.button('buy').click();
   const appends = page.getByRole('list', { name: 'Messages in flight' }).getByRole('button', { name: /^append,/ });
-  await stepUntil(page, /appends/);
+  await stepUntil(page, /appends entr/);
   await expect(appends).toHaveCount(4);
   await appends.first().press('Enter');
   const card = page.getByRole('dialog', { name: 'AppendEntries' });

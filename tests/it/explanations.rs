@@ -260,7 +260,10 @@ until A generation=3
 #[test]
 fn stepping_stops_where_the_leader_goes_back_and_the_tail_is_replaced() {
     let mut world = open(REPAIR);
-    step_to(&mut world, "A refuses C’s entries. The entry before them must be term 2, index 2. At index 2 it has term 1.");
+    step_to(
+        &mut world,
+        "A refuses C’s entries. The entry before them must be term 2, index 2. At index 2 it has term 1.",
+    );
     let back = step_to(
         &mut world,
         "C goes back and sends again from entry 2. A refused: at index 2 it has term 1, where C has term 2. \

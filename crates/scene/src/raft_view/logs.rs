@@ -110,7 +110,8 @@ fn row(canvas: &mut Canvas, server: &Server) -> Shape {
         group("", badge(canvas, server)),
         group("", snapshot),
         group("", entries),
-        commit_index(canvas, server),
+        // The commit index is kept only in memory.
+        if server.role == Role::Down { group("", Vec::new()) } else { commit_index(canvas, server) },
         group("", progress::draw(canvas, server)),
         group("", after_the_end),
     ];

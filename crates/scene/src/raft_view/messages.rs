@@ -141,7 +141,7 @@ pub fn beside_logs(canvas: &Canvas) -> Vec<Token> {
             }
             _ => return None,
         };
-        token(packet, (path, vec![scaled(canvas, client_symbol(packet))]))
+        token(packet, (path, vec![scaled(canvas, client_symbol(canvas, packet))]))
     });
     entries.chain(of_clients.take(CLIENT_MESSAGES_MAX)).collect()
 }
@@ -192,7 +192,12 @@ fn flying_entries(
     Some((path, (0..packet.entries.min(free.clamp(1, 3))).map(tile).collect()))
 }
 
-fn client_symbol(packet: &Packet) -> Vec<Shape> {
+fn client_symbol(canvas: &Canvas, packet: &Packet) -> Vec<Shape> {
+    if let Some(leader) = packet.rpc.leader {
+        let label = Label::new(canvas.fill("redirect", leader), 8.0, 0.0, 14.0).bold();
+        let paper = Rect::around(Point::new(8.0, 0.0), label.width() + 10.0, 24.0);
+        return vec![paper.shape("token", 7.0), label.shape()];
+    }
     let text = match (packet.number, packet.answer) {
         (_, Some(Answer::NotLeader | Answer::Busy | Answer::Expired)) => {
             return vec![circle("token", 12.0), path_shape("pen alarm", CROSS)];

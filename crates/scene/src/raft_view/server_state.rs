@@ -204,6 +204,8 @@ fn votes(canvas: &Canvas, server: &Server) -> Option<String> {
     let has_won = canvas.changes(server.id).any(|change| *change == ChangeKind::Elected);
     let key = match server.role {
         Role::PreCandidate => "raft.pre-votes",
+        // Its own vote counts only once it is on disk.
+        Role::Candidate if server.votes.is_empty() => return None,
         Role::Candidate => "raft.votes",
         Role::Leader if has_won && canvas.frame.recorded.is_none() => "raft.won",
         _ => return None,
