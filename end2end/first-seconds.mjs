@@ -13,7 +13,7 @@ import { chromium } from '@playwright/test';
 const VISITS = 5;
 /** The page loads the rest only after it is ready. */
 const REST_MS = 8_000;
-const PAGES = { home: 'en/', lesson: 'en/heartbeat/', frame: 'en/heartbeat/?embed=1', sandbox: 'en/sandbox/' };
+const PAGES = { home: 'en/', lesson: 'en/heartbeat/', frame: 'en/heartbeat/?embed=1', sandbox: 'en/sandbox/', raft: 'en/sandbox/?view=raft' };
 const TYPES = { html: 'text/html', js: 'text/javascript', css: 'text/css', wasm: 'application/wasm', svg: 'image/svg+xml' };
 
 /** @typedef {{ paint: number, ready: number, kbReady: number, kbAll: number, moved: number }} Visit */

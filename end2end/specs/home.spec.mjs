@@ -54,7 +54,7 @@ for (const [lang, says] of sample(Object.entries(SAYS), ([lang]) => lang === 'ko
 for (const [lang, says] of sample(Object.entries(SAYS), ([lang]) => lang === 'en')) {
   test(`nothing moves when the headline changes (${lang})`, async ({ page, browserName }) => {
     test.skip(browserName === 'firefox', 'In Firefox, Playwright scrolls the page before it clicks');
-    for (const [width, height] of [[1280, 680], [390, 664]]) {
+    for (const [width, height] of sample([[1280, 680], [390, 664]], ([width]) => width === 390)) {
       await page.setViewportSize({ width, height });
       const playground = await Playground.open(page, `${lang}/`, { seed: 7 });
       await page.locator('#button-buy').waitFor();

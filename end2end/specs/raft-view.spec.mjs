@@ -37,14 +37,13 @@ test('the switch keeps the run and its moment, and a shared link keeps the view'
 test('stepping explains a retry, and the tables say the same to a screen reader', async ({ page }) => {
   const playground = await Playground.open(page, 'en/sandbox/', RAFT);
   await playground.button('buy').click();
-  await stepUntil(page, /commits entr.*3/);
+  await stepUntil(page, /commits everything up to entry 3|commits entry 3/);
   await expect(page.locator('.raft .pin').first()).toBeVisible();
   await stepUntil(page, /: bought/);
-  const entries = await page.locator('.log .log-entry').count();
   await playground.button('retry').click();
   await stepUntil(page, /answers from its reply cache/);
   await expect(page.locator('.cache-row.hit')).toHaveText('Cheolsu#1bought');
-  await expect(page.locator('.log .log-entry')).toHaveCount(entries);
+  await expect(page.locator('.log .log-entry')).toHaveCount(5 * 3);
   await page.locator('#panels').scrollIntoViewIfNeeded();
   for (const name of ['Servers', 'Logs', 'Saved replies']) await expect(page.getByRole('table', { name })).toBeAttached();
   const { violations } = await new AxeBuilder({ page }).analyze();

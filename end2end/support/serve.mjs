@@ -7,7 +7,7 @@ import { PORT, SITE } from './addresses.mjs';
 export async function serve() {
   const here = fileURLToPath(new URL('..', import.meta.url));
   const server = spawn(process.execPath,
-    ['node_modules/sirv-cli/bin.js', '..', '--cors', '--quiet', '--host', '127.0.0.1', '--port', String(PORT)],
+    ['node_modules/sirv-cli/bin.js', '..', '--dev', '--cors', '--quiet', '--host', '127.0.0.1', '--port', String(PORT)],
     { cwd: here, stdio: 'ignore' });
   while (!await fetch(SITE).catch(() => null)) await new Promise(done => setTimeout(done, 100));
   return () => server.kill();

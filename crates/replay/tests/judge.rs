@@ -68,6 +68,8 @@ fn links_pipes_and_names_in_cp949_get_rows() {
     std::os::unix::fs::symlink(".", class.join("link")).expect("a new link");
     assert!(Command::new("mkfifo").arg(class.join("pipe")).status().expect("mkfifo runs").success());
     let (_, table) = replay(&class, &["judge", "."]);
+    // The loop would trap any tool that walks the target folder.
+    fs::remove_dir_all(&class).expect("the folder exists");
     let starts =
         ["link   0  -  link: This is a symbolic", "pipe   0  -  pipe: This is", "가     0  ✕", "나     0  ✕"];
     assert!(table.lines().zip(starts).all(|(row, start)| row.starts_with(start)), "{table}");
