@@ -8,7 +8,7 @@ use crate::lexer::{Kind, Token};
 use crate::parser::Parser;
 use crate::signature::Type;
 
-/// What a statement is part of. This decides where it ends.
+/// The context of a statement. It decides where it ends.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Context {
     Braces,

@@ -315,7 +315,7 @@ impl Node {
         out.push(Effect::SetTimer { kind: TimerKind::Resend(peer), between: (span, span) });
     }
 
-    /// What this leader knows about a follower's log. `None` if it does not lead.
+    /// This leader's progress for a follower. `None` if it does not lead.
     pub fn progress_of(&self, peer: ServerId) -> Option<Progress> {
         let Role::Leader(leader) = &self.role else { return None };
         leader.progress.get(&peer).copied()

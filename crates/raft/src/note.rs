@@ -327,7 +327,7 @@ pub enum Note {
     },
 }
 
-/// What a follower's log has at the index that an append follows.
+/// The content of a follower's log at the index that an append follows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Found {
     /// An entry of this generation.

@@ -39,7 +39,7 @@ pub fn is_zip(head: &[u8]) -> bool {
     head.starts_with(b"PK\x03\x04") || head.starts_with(b"PK\x05\x06")
 }
 
-/// What a zip file is.
+/// The kind of a zip file.
 pub enum Package<'a> {
     Archive,
     /// A Word, OpenDocument or Hangul document, with the XML files that hold its text and links.

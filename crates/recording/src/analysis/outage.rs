@@ -45,7 +45,7 @@ pub enum Cause {
     NoLeader,
 }
 
-/// What ends an outage.
+/// The event that ends an outage.
 #[derive(Clone, Copy)]
 pub enum End {
     /// A server logs its win or, if `is_own` is false, another server names it. The term may be 0 for

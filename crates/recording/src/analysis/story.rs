@@ -11,7 +11,7 @@ use crate::event::{Event, Hint, Kind, Member, Members, SymptomKind};
 const SAME_MOMENT_US: i64 = 2_000_000;
 
 /// A win in an earlier term than the current leader's was logged late, unless it comes this much later.
-/// Then the cluster was set up again and counts its terms anew.
+/// Then the cluster was set up again and restarts its terms.
 const STALE_WIN_US: i64 = 300_000_000;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -41,7 +41,7 @@ struct Tenure {
     has_ended: bool,
 }
 
-/// What a server's own lines have shown so far.
+/// A server's state according to its own lines so far.
 #[derive(Clone, Default)]
 struct Writer {
     /// The index of its latest event.

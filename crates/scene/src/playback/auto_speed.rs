@@ -10,7 +10,7 @@ const FAST: f64 = 2.0;
 /// Lesson games play faster, because the user is waiting for the outcome of a decision.
 const IDLE_GAME: f64 = 3.0;
 
-/// What an idle cluster is waiting for.
+/// The event that an idle cluster is waiting for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Wait {
     /// There is no leader, and the election timers are running.

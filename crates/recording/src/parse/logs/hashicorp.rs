@@ -97,7 +97,7 @@ fn parse_message<'a>(line: &str, words: &[&'a str]) -> Option<ParsedLine<'a>> {
             of_any_agent(ParsedLine { precedes_start: true, ..ParsedLine::default() })
         }
         ["initial" | "Initial", "configuration", ..] => {
-            // Index 0 means an empty data directory, so the server counts its terms anew.
+            // Index 0 means an empty data directory, so the server restarts its terms.
             let term = after(words, &["index"]).and_then(number).filter(|index| *index == 0);
             Some(ParsedLine { starts: true, term, ..members(words) })
         }
