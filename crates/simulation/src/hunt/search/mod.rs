@@ -5,7 +5,7 @@
 //! coverage-guided fuzzer. Each of its runs continues a saved run with a few more moves:
 //!
 //! * `configurations.rs` chooses the options of the clusters in which the runs start.
-//! * `moves.rs` injects faults and client requests. One move may take several commands, such as a
+//! * `moves/` injects faults and client requests. One move may take several commands, such as a
 //!   partition and the timeouts that make a chosen server win the next election.
 //! * `trial.rs` plays the events, and compares each with what the correct rules would have done.
 //! * `features.rs` describes the situation after an event, and `corpus.rs` saves the shortest run that

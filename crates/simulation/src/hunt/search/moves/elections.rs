@@ -1,0 +1,106 @@
+//! Moves that arrange an election.
+
+use crate::hunt::plan::DELAY_THRESHOLD;
+use crate::sim::Sim;
+use model::command::Command;
+use model::ids::{ClientId, ServerId};
+use model::time::Span;
+use raft::{Node, Role};
+
+use super::{Mover, buy_sword, is_served};
+
+impl Mover<'_> {
+    /// Gives a server a bare majority of the members that it knows, cuts off the rest, and makes it
+    /// campaign. If the server leads already, it goes on with that majority.
+    pub(super) fn elect(&mut self) {
+        let candidate = self.any_server();
+        self.revive(candidate);
+        let Some(members) = self.sim().node(candidate).map(Node::members) else { return };
+        let exists = self.sim().server_ids();
+        let mut voters: Vec<ServerId> =
+            members.iter().filter(|id| *id != candidate && exists.contains(id)).collect();
+        self.rng.shuffle(&mut voters);
+        let leader = self.sim().leader();
+        voters.sort_by_key(|voter| Some(*voter) == leader);
+        voters.truncate(usize::from(members.count() / 2));
+        voters.iter().for_each(|voter| self.revive(*voter));
+        voters.push(candidate);
+        self.split(voters.clone());
+        if let Some(leader) = leader.filter(|leader| *leader != candidate) {
+            if voters.contains(&leader) {
+                self.reboot(leader);
+            } else if self.rng.below(3) == 0 {
+                let (customer, count) = (self.any_customer(), self.rng.pick(&[1, 1, 3]));
+                self.execute_all(vec![buy_sword(customer, Some(leader)); count]);
+            }
+        }
+        if leader != Some(candidate) {
+            self.campaign(candidate, &voters);
+        }
+        if self.rng.below(2) == 0 && leads(self.sim(), candidate) {
+            self.trial.execute(buy_sword(1, Some(candidate)));
+            self.read_at_old_leader();
+        }
+    }
+
+    /// If a deposed leader is still in office, reads from it once Cheolsu's last request is answered.
+    fn read_at_old_leader(&mut self) {
+        let newest = self.sim().leader();
+        let server = self.sim().leaders().map(|(id, _)| id).find(|id| Some(*id) != newest);
+        if let Some(old) = server
+            && self.trial.wait_until(DELAY_THRESHOLD, is_served)
+            && leads(self.sim(), old)
+        {
+            self.revive(old);
+            self.trial.execute(Command::ViewStock { client: ClientId::of_customer(1), server });
+        }
+    }
+
+    /// Makes a server time out until it leads. Its first attempt may only teach it the newest generation.
+    fn campaign(&mut self, candidate: ServerId, voters: &[ServerId]) {
+        self.wait_for_silence(voters);
+        let options = self.trial.sim().options();
+        let round = options.slowest_message() + options.sync + options.sync_report;
+        let election = round.doubled().doubled();
+        let patience = self.rng.pick(&[election, election, Span::from_ms(options.election.ms() * 5 / 6)]);
+        let has_leader = |sim: &Sim| voters.iter().any(|voter| leads(sim, *voter));
+        for _ in 0..3 {
+            self.trial.execute(Command::TimeOut { server: candidate });
+            if self.trial.wait_until(patience, has_leader) {
+                return;
+            }
+        }
+    }
+
+    /// Waits until these servers have stopped hearing from a leader, and would therefore vote.
+    fn wait_for_silence(&mut self, servers: &[ServerId]) {
+        let options = self.trial.sim().options();
+        let limit = options.election + options.slowest_message();
+        let is_silent = |sim: &Sim, id: &ServerId| sim.node(*id).is_none_or(|node| !node.leader_is_alive());
+        self.trial.wait_until(limit, |sim| servers.iter().all(|id| is_silent(sim, id)));
+    }
+
+    /// Removes the leader and makes two servers campaign at the same time.
+    pub(super) fn start_rivals(&mut self) {
+        if let Some(server) = self.sim().leader() {
+            self.trial.execute(Command::Crash { server });
+            if self.rng.below(3) > 0 {
+                self.trial.execute(Command::Restart { server });
+            }
+        }
+        let mut running: Vec<ServerId> = self.sim().nodes().map(|(id, _)| id).collect();
+        self.rng.shuffle(&mut running);
+        let [from, to, ..] = running[..] else { return };
+        self.wait_for_silence(&running);
+        match self.rng.below(4) {
+            0 | 1 => self.trial.execute(Command::Cut { from, to, both: true }),
+            2 => self.split(running.iter().copied().step_by(2).collect()),
+            _ => {}
+        }
+        self.execute_all([from, to].map(|server| Command::TimeOut { server }));
+    }
+}
+
+fn leads(sim: &Sim, server: ServerId) -> bool {
+    sim.node(server).is_some_and(|node| matches!(node.role(), Role::Leader(_)))
+}
