@@ -50,6 +50,8 @@ pub(crate) struct NormalizedSource {
     text: String,
     /// For each byte of `text`, its offset in the original source.
     origin: Vec<u32>,
+    /// Whether words such as `If` are keywords. Otherwise they are names.
+    has_capitalized_keywords: bool,
 }
 
 impl NormalizedSource {
@@ -60,7 +62,12 @@ impl NormalizedSource {
             origin.resize(text.len(), at as u32);
         }
         origin.push(source.len() as u32);
-        NormalizedSource { text, origin }
+        NormalizedSource { text, origin, has_capitalized_keywords: true }
+    }
+
+    /// Reads words such as `If` and `Return` as names. Stored code may have variables with these names.
+    pub fn without_capitalized_keywords(self) -> NormalizedSource {
+        NormalizedSource { has_capitalized_keywords: false, ..self }
     }
 
     fn range(&self, begin: usize, end: usize) -> TextRange {
@@ -97,15 +104,19 @@ impl NormalizedSource {
             };
             let (begin, text) = (at, &rest[..length]);
             at += length;
+            let (kind, word) = match capitalized_keyword(text) {
+                Some(keyword) if self.has_capitalized_keywords => (word_kind(keyword), keyword),
+                _ => (kind, text),
+            };
             let Some(kind) = kind else {
                 if let Some(line_break) = text.rfind('\n').filter(|_| first != '\\') {
                     (begins_line, indent) = (true, indentation(&rest[line_break + 1..]));
                 }
                 continue;
             };
-            python = python.after(text, tokens.last(), begins_line, indent);
+            python = python.after(word, tokens.last(), begins_line, indent);
             let token = |text| Token { kind, text, range: self.range(begin, at), begins_line, indent };
-            match normalize_word(text) {
+            match normalize_word(word) {
                 "elif" => tokens.extend([token("else"), Token { begins_line: false, ..token("if") }]),
                 _ if kind == Kind::Quoted => tokens.push(token(text.trim_matches('"'))),
                 normalized => tokens.push(token(normalized)),
@@ -131,7 +142,7 @@ impl Python {
     fn after(self, text: &str, previous: Option<&Token>, begins_line: bool, indent: u16) -> Python {
         let is_dedent = begins_line && indent == 0 && previous.is_some_and(|previous| previous.indent > 0);
         match (self, text) {
-            (_, "def" | "Def") => Python::Head(0),
+            (_, "def") => Python::Head(0),
             (_, "{") => Python::No,
             (Python::Head(open), "(") => Python::Head(open + 1),
             (Python::Head(open), ")") => Python::Head(open.saturating_sub(1)),
@@ -191,7 +202,14 @@ const KEYWORDS: [&str; 15] = [
     "match",
 ];
 
-/// The capitalized keywords come from word processors, which capitalize the start of each line.
+/// The keyword for which a word stands if a word processor has capitalized the start of its line.
+fn capitalized_keyword(word: &str) -> Option<&'static str> {
+    let keywords =
+        ["fn", "def", "func", "function", "let", "const", "var", "if", "else", "elif", "return", "pub"];
+    let (first, rest) = word.split_at_checked(1).filter(|_| word.starts_with(char::is_uppercase))?;
+    keywords.into_iter().find(|keyword| keyword[..1].eq_ignore_ascii_case(first) && keyword[1..] == *rest)
+}
+
 fn normalize_word(text: &str) -> &str {
     match text {
         "===" => "==",
@@ -200,12 +218,9 @@ fn normalize_word(text: &str) -> &str {
         "=>" => ">=",
         "and" => "&&",
         "or" => "||",
-        "def" | "func" | "function" | "Fn" | "Def" | "Func" | "Function" => "fn",
-        "const" | "var" | "Let" | "Const" | "Var" => "let",
-        "elsif" | "elseif" | "Elif" => "elif",
-        "If" => "if",
-        "Else" => "else",
-        "Return" => "return",
+        "def" | "func" | "function" => "fn",
+        "const" | "var" => "let",
+        "elsif" | "elseif" => "elif",
         "True" => "true",
         "False" => "false",
         "switch" => "match",
@@ -229,18 +244,22 @@ fn scan_token(text: &str, first: char) -> (Option<Kind>, usize) {
         '"' => scan_quoted(text),
         _ if first.is_ascii_alphabetic() || first == '_' => {
             let length = until(|character| !character.is_ascii_alphanumeric() && character != '_');
-            match &text[..length] {
-                // These Rust keywords have no meaning here, so skip them.
-                "pub" | "Pub" | "mut" => (None, length),
-                word if KEYWORDS.contains(&normalize_word(word)) => (Some(Kind::Symbol), length),
-                _ => (Some(Kind::Name), length),
-            }
+            (word_kind(&text[..length]), length)
         }
         _ => match SYMBOLS.iter().find(|symbol| text.starts_with(**symbol)) {
             Some(symbol) => (Some(Kind::Symbol), symbol.len()),
             None if first.is_ascii() => (Some(Kind::Symbol), 1),
             None => (Some(Kind::NonAscii), until(|character| character.is_ascii())),
         },
+    }
+}
+
+fn word_kind(word: &str) -> Option<Kind> {
+    match word {
+        // These Rust keywords have no meaning here, so skip them.
+        "pub" | "mut" => None,
+        _ if KEYWORDS.contains(&normalize_word(word)) => Some(Kind::Symbol),
+        _ => Some(Kind::Name),
     }
 }
 

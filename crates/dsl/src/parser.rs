@@ -49,9 +49,15 @@ pub(crate) fn compile(source: &str, signatures: &'static [Signature]) -> ParseRe
         return Err(limit("written.too-long", TextRange { begin, end: begin }, SOURCE_MAX));
     }
     let normalized = NormalizedSource::new(source);
-    let tokens = normalized.tokens();
-    let mut cursor = Cursor { source, tokens: &tokens, next: 0 };
-    let division = lint::division_read_as_comment(source, &tokens);
+    let with_keywords = compile_tokens(source, &normalized.tokens(), signatures);
+    with_keywords.or_else(|error| {
+        compile_tokens(source, &normalized.without_capitalized_keywords().tokens(), signatures).or(Err(error))
+    })
+}
+
+fn compile_tokens(source: &str, tokens: &[Token], signatures: &'static [Signature]) -> ParseResult<Compiled> {
+    let mut cursor = Cursor { source, tokens, next: 0 };
+    let division = lint::division_read_as_comment(source, tokens);
     let mut compiled = match (program(&mut cursor, signatures), &division) {
         // The comment has probably swallowed a closing bracket, which explains the error.
         (Err(_), Some(division)) if division.range <= cursor.token().range => return Err(division.clone()),

@@ -199,6 +199,24 @@ fn stored_code_with_a_lint_runs_as_before() {
 }
 
 #[test]
+fn a_variable_may_be_named_like_a_capitalized_keyword() {
+    for name in
+        ["If", "Else", "Elif", "Return", "Let", "Const", "Var", "Fn", "Def", "Func", "Function", "Pub"]
+    {
+        let variable =
+            format!("fn is_majority(count, servers) {{\nlet {name} = count * 2;\n{name} > servers\n}}");
+        let parameter = format!("fn is_majority({name}, servers) {{\n{name} * 2 > servers\n}}");
+        for source in [variable, parameter] {
+            let program = Program::load(&source, &SIGNATURES).expect(&source);
+            let answers = [2, 3].map(|count| {
+                (0..SIGNATURES.len()).find_map(|nth| program.call(nth, &[count, 5].map(Argument::Number)))
+            });
+            assert_eq!(answers, [Some(0), Some(1)], "{source}");
+        }
+    }
+}
+
+#[test]
 fn the_terminal_format_shows_the_source_line_and_the_fix() {
     let source =
         &dsl::normalize_line_breaks("// old Mac\rfn committed(copies) {\r\t/* 정렬 \u{1b} */ copeis[0]\r}");
