@@ -61,7 +61,9 @@ fn level(files: Vec<File>) -> Level {
     for file in without_ignored(files).into_iter().filter(|file| !is_exported_table(file)) {
         level.entry(file.path.split('/').next().unwrap_or_default().to_string()).or_default().push(file);
     }
-    let is_submission = |name: &String, files: &[File]| as_file(files).is_none() || !is_about_class(name);
+    let is_submission = |name: &String, files: &[File]| {
+        !platforms::is_moodle_feedback(name) && (as_file(files).is_none() || !is_about_class(name))
+    };
     if level.iter().any(|(name, files)| is_submission(name, files)) {
         level.retain(|name, files| is_submission(name, files));
     }

@@ -14,6 +14,11 @@ pub fn moodle(file: &str) -> Option<&str> {
     file.split_once("_assignsubmission").map(|(student, _)| student)
 }
 
+/// Whether this holds a teacher's feedback, which Moodle names like the submission that it belongs to.
+pub fn is_moodle_feedback(file: &str) -> bool {
+    file.contains("_assignfeedback_")
+}
+
 /// The student's name and ID, which Canvas joins without a separator. It drops non-ASCII letters.
 pub fn canvas_quiz(file: &str) -> Option<&str> {
     let is_id = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
@@ -32,7 +37,7 @@ pub fn is_unmistakable(file: &str) -> bool {
 }
 
 pub struct CanvasName<'a> {
-    /// `anon` if the assignment is graded anonymously.
+    /// `anon` if the assignment is graded anonymously. Empty if the name has no letter that Canvas keeps.
     name: &'a str,
     user: &'a str,
     file: Option<&'a str>,
@@ -66,8 +71,7 @@ pub fn canvas(file: &str) -> Option<CanvasName<'_>> {
     let name_end = user - usize::from(user > 1 && is_late(parts[user - 1]));
     let length = |parts: &[&str]| parts.iter().map(|part| part.len() + 1).sum::<usize>();
     let name = file.get(length(&parts[..first])..length(&parts[..name_end]) - 1)?;
-    let is_sanitized =
-        !name.is_empty() && !name.contains(|character: char| character.is_uppercase() || character == ' ');
+    let is_sanitized = !name.contains(|character: char| character.is_uppercase() || character == ' ');
     let upload = &file[length(&parts[..=user + usize::from(file_id.is_some())])..];
     is_sanitized.then_some(CanvasName { name, user: parts[user], file: file_id, upload })
 }
@@ -101,11 +105,11 @@ pub fn canvas_students<'a>(files: &[&'a str]) -> BTreeMap<&'a str, String> {
         }
         users_by_name.entry(name).or_default().insert(user);
     }
-    let student =
-        |CanvasName { name, user, .. }: &CanvasName| match *name == "anon" || users_by_name[name].len() > 1 {
-            true => format!("{name}_{user}"),
-            false => name.to_string(),
-        };
+    let student = |CanvasName { name, user, .. }: &CanvasName| match *name {
+        "" => user.to_string(),
+        _ if *name == "anon" || users_by_name[name].len() > 1 => format!("{name}_{user}"),
+        _ => name.to_string(),
+    };
     parsed.iter().map(|(file, name)| (*file, student(name))).collect()
 }
 

@@ -220,10 +220,12 @@ fn compile_all(path: &str, text: &str, definitions: &[Definition]) -> Vec<Versio
     definitions.iter().map(version).collect()
 }
 
-/// In prose, `Task #1: fn …` and `https://…` begin no comment. Returns `None` if the text has neither.
+/// In prose, `Task #1: fn …`, `https://…` and `src/*` begin no comment. Returns `None` if there are none.
 fn without_false_comments(text: &str) -> Option<String> {
     let numbers = ('1'..='9').map(|digit| (format!("#{digit}"), format!(" {digit}")));
-    let changed = numbers.fold(text.replace("://", ":  "), |text, (from, to)| text.replace(&from, &to));
+    let paths = ('a'..='z').map(|letter| (format!("{letter}/*"), format!("{letter}/ ")));
+    let changed =
+        numbers.chain(paths).fold(text.replace("://", ":  "), |text, (from, to)| text.replace(&from, &to));
     (changed != text).then_some(changed)
 }
 

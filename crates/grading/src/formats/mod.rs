@@ -17,10 +17,10 @@ const READABLE: [&str; 24] = [
 ];
 
 /// Files with these extensions are not opened. Some of them contain text, but not as it was typed.
-const UNREADABLE: [&str; 36] = [
+const UNREADABLE: [&str; 37] = [
     "pdf", "ps", "doc", "hwp", "pages", "ppt", "pptx", "odp", "key", "xls", "xlsx", "ods", "ipynb", "msg",
     "jpg", "jpeg", "png", "gif", "heic", "webp", "svg", "mp4", "mov", "mkv", "avi", "webm", "7z", "rar",
-    "tar", "gz", "egg", "jar", "exe", "json", "diff", "patch",
+    "tar", "gz", "egg", "jar", "exe", "json", "diff", "patch", "gdoc",
 ];
 
 fn extension(path: &str) -> String {
@@ -110,6 +110,8 @@ impl Document {
         {
             return Document::from_html(text);
         }
+        let text = without_html_comments(&text);
+        let contains = |parts: &[&str]| parts.iter().any(|part| text.contains(part));
         // Markdown and Blackboard's receipts mix plain text with HTML.
         let has_paragraphs = contains(&["</p>", "</div>"]);
         if !has_paragraphs && !contains(&["</", "<br", "&gt;", "&lt;", "&amp;", "&nbsp;", "&#"]) {
@@ -119,4 +121,17 @@ impl Document {
         candidates.insert(usize::from(has_paragraphs), text.clone());
         Document { candidates, is_autocorrected: false, source: text }
     }
+}
+
+/// Removes the `<!-- … -->` comments of Markdown, but keeps their line breaks for the line numbers.
+fn without_html_comments(mut text: &str) -> String {
+    let mut visible = String::new();
+    while let Some((before, rest)) = text.split_once("<!--")
+        && let Some((comment, after)) = rest.split_once("-->")
+    {
+        visible += before;
+        visible.extend(comment.matches('\n'));
+        text = after;
+    }
+    visible + text
 }

@@ -13,6 +13,7 @@ fn moodle_groups_files_and_online_text() {
         ("B. Student_102_assignsubmission_file_/one.txt", MAJORITY),
         ("Student A_103_assignsubmission_file/one.txt", MAJORITY),
         ("Student A_103_assignsubmission_onlinetext/onlinetext.html", &format!("<p>{COMMIT}</p>")),
+        ("Student A_103_assignfeedback_file/correction.txt", HALF),
         ("Student D_104_assignsubmission_file/one.pdf", "%PDF-1.4"),
     ]);
     let pdf = "Student D_104 0 one.pdf: This format cannot be read. Save the code as plain text";
@@ -29,8 +30,14 @@ fn canvas_groups_by_user_id() {
         ("team_a_1004_50004_one.txt", MAJORITY),
         ("LATE_anon_Ab3xY_50005_one.txt", MAJORITY),
         ("김철수_1005_50006_one.txt", MAJORITY),
+        ("_1006_50007_one.txt", MAJORITY),
+        ("_1006_50008_two.txt", COMMIT),
+        ("_LATE_1007_50009_one.txt", MAJORITY),
     ]);
-    assert_rows(&class, &["anon_Ab3xY 1", "kim 2", "lee_1002 1", "lee_1003 1", "team_a 1", "김철수 1"]);
+    assert_rows(
+        &class,
+        &["1006 2", "1007 1", "anon_Ab3xY 1", "kim 2", "lee_1002 1", "lee_1003 1", "team_a 1", "김철수 1"],
+    );
 }
 
 #[test]
@@ -217,6 +224,13 @@ fn a_task_number_hides_no_code_and_a_diff_is_not_taken_for_code() {
     let diff = " fn is_majority(count, servers) {\n-  count >= servers / 2\n+  count > servers / 2\n }";
     let class = folder(&[("kim.txt", numbered.as_str()), ("lee.diff", diff)]);
     assert_rows(&class, &["kim 2", "lee 0 lee.diff: This format cannot be read"]);
+}
+
+#[test]
+fn a_path_with_a_star_hides_no_code_and_an_html_comment_is_a_comment() {
+    let path = format!("My files are in /home/kim/*\n{MAJORITY}\n/* Thanks */");
+    let markdown = format!("<!--\n{HALF}\n-->\n{MAJORITY}");
+    assert_rows(&folder(&[("kim.txt", path), ("lee.md", markdown)]), &["kim 1", "lee 1"]);
 }
 
 #[test]
