@@ -313,6 +313,17 @@ fn leaders_that_a_file_only_mentions_are_told() {
 }
 
 #[test]
+fn a_rejected_vote_request_names_the_leader() {
+    for message in [
+        "rejecting vote request since we have a leader: from=10.0.0.2:8300 leader=10.0.0.1:8300",
+        "Rejecting vote from 10.0.0.2:8300 since we have a leader: 10.0.0.1:8300",
+    ] {
+        let story = story_of(&[&format!("2026-03-01T10:00:00Z [WARN] raft: {message}")]);
+        assert_eq!(story, ["A = 10.0.0.1:8300, B = log0", "10:00:00: A is the leader."], "{message}");
+    }
+}
+
+#[test]
 fn a_brokers_log_counts_only_if_there_is_no_controllers() {
     let broker = take(KAFKA_PRE_VOTES, 1).replace("id=1", "id=9");
     assert_eq!(story_of(&[&broker]), ["A = 1, B = 2, C = 3, D = 9", "10:00:00: B is the leader."]);

@@ -86,6 +86,9 @@ fn parse_message<'a>(line: &str, words: &[&'a str]) -> Option<ParsedLine<'a>> {
             let name = after(rest, &["payload"]).or(rest.first().copied())?;
             of_any_agent(ParsedLine::with_hint(Hint::Leader(name.into())))
         }
+        ["since", "we", "have", "a", "leader", ..] => {
+            Some(ParsedLine::with_hint(Hint::Leader(address_after(&["leader"])?.into())))
+        }
         ["No", "cluster", "leader", ..] => of_any_agent(ParsedLine::with_hint(Hint::NoLeader)),
         // At the log level WARN, these are the only signs of an outage.
         ["restarting" | "aborting" | "Aborting", "election" | "election.", ..] => {
