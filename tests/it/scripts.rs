@@ -94,7 +94,8 @@ fn a_script_that_cannot_be_opened_says_why_and_the_run_goes_on() {
 #[test]
 fn a_script_stops_at_the_line_that_exceeds_a_limit() {
     let overrun = |text: &str| Script::read(text).expect("a script").play(&words("en")).overrun.expect(text);
-    let too_long = "this run is too long: the limit is 12 simulated hours and 20 million events";
+    let too_long = "this run is too long: the limit is 12 simulated hours and 20 million events, \
+                    of which 500,000 may appear in the event list";
     assert_eq!(overrun("world\npass ms=43200000\npass ms=1\n"), format!("line 3: {too_long}"));
     // With its replays, each of these scripts may last seven minutes and have 200,000 events.
     let replays = "under quorum=one\n".repeat(100);
@@ -102,6 +103,8 @@ fn a_script_stops_at_the_line_that_exceeds_a_limit() {
     assert!(overrun(&waits).starts_with(&format!("line 9: {too_long}, including")));
     let busy = format!("world lesson=single-server\nusers count=1000000\npass ms=400000\n{replays}");
     assert!(overrun(&busy).starts_with("line 3: "));
+    let endless_elections = "world servers=9 heartbeat-ms=10 election-ms=10 latency-ms=30\npass ms=600000\n";
+    assert_eq!(overrun(endless_elections), format!("line 2: {too_long}"));
 }
 
 #[test]

@@ -22,7 +22,7 @@ use serde::de::DeserializeOwned;
 use serde::de::value::StrDeserializer;
 
 use crate::observed_run::COMMANDS_MAX;
-use crate::share::{FILE_DURATION_MAX, FILE_EVENTS_MAX, Unreadable};
+use crate::share::{FILE_DURATION_MAX, Unreadable, WorkLimit};
 use lines::Line;
 use player::Player;
 use step::Step;
@@ -126,12 +126,12 @@ impl Script {
         self.steps().filter(|step| matches!(step, Step::Under { .. })).count() as u64
     }
 
-    /// The time and the number of events at which one pass through the script ends. All passes share
+    /// The time and the amount of work at which one pass through the script ends. All passes share
     /// the limits.
-    fn limits(&self) -> Option<(Time, u64)> {
+    fn limits(&self) -> Option<(Time, WorkLimit)> {
         let passes = 1 + self.replays();
         let time = Time::ZERO + Span::from_ms(FILE_DURATION_MAX.ms() / passes);
-        self.has_limits.then_some((time, FILE_EVENTS_MAX / passes))
+        self.has_limits.then_some((time, WorkLimit::shared_by(passes)))
     }
 
     fn overrun_message(&self, line: &Line) -> String {

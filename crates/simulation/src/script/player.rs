@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use crate::lesson::Setup;
 use crate::observe::is_in_scripts;
 use crate::observed_run::Run;
-use crate::share::is_too_busy;
+use crate::share::WorkLimit;
 use crate::sim::{MessageId, TraceEvent};
 use model::command::{Command, Refusal, Timed};
 use model::frame;
@@ -34,8 +34,8 @@ pub struct Player<'a> {
     pub commands: Vec<Timed>,
     /// The expectations that did not hold, with the actual value.
     pub failures: Vec<(&'a Line, String)>,
-    /// The latest time and the most events that the script may reach.
-    limits: Option<(Time, u64)>,
+    /// The latest time and the most work that the script may reach.
+    limits: Option<(Time, WorkLimit)>,
     is_past_limits: bool,
     /// The line that passed a limit. Later lines are not played.
     pub overrun: Option<&'a Line>,
@@ -88,8 +88,9 @@ impl<'a> Player<'a> {
 
     /// Notes whether playing until `end` would pass a limit.
     fn check_limits(&mut self, end: Time) {
-        let is_past = |(time, events): (Time, u64)| end > time || is_too_busy(&self.run.sim, end, events);
-        self.is_past_limits |= self.limits.is_some_and(is_past);
+        let is_past =
+            |(time, work): &(Time, WorkLimit)| end > *time || work.is_exceeded(&self.run.sim, end, end);
+        self.is_past_limits |= self.limits.as_ref().is_some_and(is_past);
     }
 
     fn perform(&mut self, line: &'a Line, step: &Step) -> Result<(), Refusal> {
@@ -118,7 +119,11 @@ impl<'a> Player<'a> {
     }
 
     fn see(&mut self, event: &TraceEvent) {
-        if let Some(line) = self.run.see(event).line.filter(|_| is_in_scripts(event)) {
+        let line = self.run.see(event).line;
+        if let Some((_, work)) = &mut self.limits {
+            work.see(event, line.is_some());
+        }
+        if let Some(line) = line.filter(|_| is_in_scripts(event)) {
             *self.line_counts.entry(line.kind.name()).or_default() += 1;
             self.lines.push(line);
         }

@@ -14,6 +14,7 @@
 //! allowed, and the run skips them.
 
 mod first_version;
+mod work_limit;
 
 use std::fmt;
 
@@ -33,8 +34,11 @@ use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
 use crate::lesson::Setup;
+use crate::observe;
 use crate::observed_run::Run;
-use crate::sim::{ENGINE, Options, Sim};
+use crate::sim::{ENGINE, Options};
+
+pub(crate) use work_limit::WorkLimit;
 
 /// The maximum length of a share string in a link.
 pub const CHARACTERS_MAX: usize = 2_048;
@@ -52,6 +56,9 @@ pub const FILE_DURATION_MAX: Span = Span::from_ms(FILE_HOURS_MAX * 3_600_000);
 
 /// The same limit for the number of events. A busy run, such as one with a million users, reaches it first.
 pub const FILE_EVENTS_MAX: u64 = 20_000_000;
+
+/// The same limit for the lines of the event list, which cost far more time and memory than other events.
+pub const FILE_LINES_MAX: u64 = 500_000;
 
 const VERSION: &str = "v4";
 
@@ -140,20 +147,15 @@ pub fn check_length(shared: SharedRun) -> Result<SharedRun, Unreadable> {
         return Err(Unreadable::Endless);
     }
     let (mut sim, mut commands) = (Run::new(&Setup::of(start), start).sim, &start.commands[..]);
-    while sim.play(&mut commands, start.at).is_some() {
-        if is_too_busy(&sim, start.at, FILE_EVENTS_MAX) {
+    let mut limit = WorkLimit::shared_by(1);
+    while let Some(event) = sim.play(&mut commands, start.at) {
+        limit.see(&event, observe::line(&sim, &event).is_some());
+        let next_command = commands.first().map_or(start.at, |timed| timed.at.min(start.at));
+        if limit.is_exceeded(&sim, next_command, start.at) {
             return Err(Unreadable::Endless);
         }
     }
     Ok(shared)
-}
-
-/// Whether a run will pass `events_max` by the time `end`. Reaching the limit takes many seconds, so this
-/// extrapolates once a twentieth of it has been simulated.
-pub(crate) fn is_too_busy(sim: &Sim, end: Time, events_max: u64) -> bool {
-    let ms = |time: Time| u128::from(time.since(Time::ZERO).ms());
-    let events = sim.event_count();
-    events > events_max / 20 && u128::from(events) * ms(end) > u128::from(events_max) * ms(sim.now())
 }
 
 fn end_time(start: &Start) -> Time {
@@ -305,7 +307,7 @@ pub enum Unreadable {
     Mistake(Diagnostic),
     /// The text has more than [`FILE_BYTES_MAX`] bytes.
     TooLarge,
-    /// A saved run exceeds [`FILE_DURATION_MAX`] or [`FILE_EVENTS_MAX`].
+    /// A saved run exceeds [`FILE_DURATION_MAX`], [`FILE_EVENTS_MAX`] or [`FILE_LINES_MAX`].
     Endless,
 }
 
@@ -331,8 +333,10 @@ impl fmt::Display for Unreadable {
             Unreadable::Endless => {
                 return write!(
                     f,
-                    "this run is too long: the limit is {FILE_HOURS_MAX} simulated hours and {} million events",
-                    FILE_EVENTS_MAX / 1_000_000
+                    "this run is too long: the limit is {FILE_HOURS_MAX} simulated hours and {} million events, \
+                     of which {},000 may appear in the event list",
+                    FILE_EVENTS_MAX / 1_000_000,
+                    FILE_LINES_MAX / 1_000
                 );
             }
             Unreadable::Mistake(why) => return write!(f, "the code in this shared run has a mistake: {why}"),

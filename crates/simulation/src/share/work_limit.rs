@@ -1,0 +1,50 @@
+//! The limits on the work that it takes to play a saved run or a script. Reaching one takes many seconds,
+//! so both are extrapolated from the start of the run.
+
+use model::time::Time;
+
+use super::{FILE_EVENTS_MAX, FILE_LINES_MAX};
+use crate::sim::{Cause, Sim, TraceEvent};
+
+/// This many lines without a command are enough to predict the rest. A reaction to a command is shorter.
+const LINES_SAMPLE: u64 = 25_000;
+
+pub struct WorkLimit {
+    events_max: u64,
+    lines_max: u64,
+    lines: u64,
+    /// The time of the last command, and the number of lines before it.
+    last_command: (Time, u64),
+}
+
+impl WorkLimit {
+    /// The limit for one of several passes through a run.
+    pub fn shared_by(passes: u64) -> WorkLimit {
+        WorkLimit {
+            events_max: FILE_EVENTS_MAX / passes,
+            lines_max: FILE_LINES_MAX / passes,
+            lines: 0,
+            last_command: (Time::ZERO, 0),
+        }
+    }
+
+    pub fn see(&mut self, event: &TraceEvent, has_line: bool) {
+        if matches!(event.cause, Cause::Command(_)) {
+            self.last_command = (event.at, self.lines);
+        }
+        self.lines += u64::from(has_line);
+    }
+
+    /// Whether the run will have too many lines by `next_command`, or too many events by `end`.
+    pub fn is_exceeded(&self, sim: &Sim, next_command: Time, end: Time) -> bool {
+        let will_exceed = |count: u64, most: u64, since: Time, until: Time| {
+            let us = |time: Time| u128::from(time.since(since).us());
+            u128::from(count) * us(until) > u128::from(most) * us(sim.now())
+        };
+        let (events, (since, earlier)) = (sim.event_count(), self.last_command);
+        let recent = self.lines - earlier;
+        self.lines > self.lines_max
+            || (recent > LINES_SAMPLE && will_exceed(recent, self.lines_max - earlier, since, next_command))
+            || (events > self.events_max / 20 && will_exceed(events, self.events_max, Time::ZERO, end))
+    }
+}
