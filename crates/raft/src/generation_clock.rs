@@ -23,7 +23,7 @@ impl Node {
     /// Compares a message's generation with this server's. Adopts a newer one, and answers an older
     /// one with its own. Returns whether the message belongs to this server's generation now.
     pub(super) fn check_generation(&mut self, from: ServerId, message: &Message, out: &mut Outbox) -> bool {
-        if message.generation > self.generation && !self.should_adopt(&message.body) {
+        if message.generation > self.generation && !self.should_adopt(from, &message.body) {
             return false;
         }
         let is_about_log = is_replication(&message.body);
@@ -85,9 +85,16 @@ impl Node {
     ///
     /// A vote request must not depose a healthy leader. Otherwise a server that campaigned
     /// unsuccessfully while it was cut off would disrupt the cluster when it comes back.
-    fn should_adopt(&self, body: &Body) -> bool {
+    fn should_adopt(&self, from: ServerId, body: &Body) -> bool {
         match body {
-            Body::PreVote { .. } => false,
+            // A deposed leader learns the newer generation from replies to its heartbeats, but it sends none
+            // to servers that joined later. Without check-quorum, it and its followers would refuse their
+            // pre-votes forever.
+            Body::PreVote { .. } => {
+                self.config.rules.check_quorum == CheckQuorum::Off
+                    && self.leader_is_alive()
+                    && !self.members.contains(from)
+            }
             Body::Vote { .. } if self.is_bound_by_lease() => false,
             Body::Vote { .. } => {
                 !self.leader_is_alive() || self.config.rules.check_quorum == CheckQuorum::Off
@@ -137,7 +144,7 @@ impl Node {
         out: &mut Outbox,
     ) -> bool {
         let (Body::Vote { last } | Body::TransferVote { last }) = message.body else { return false };
-        let newer = message.generation > self.generation && self.should_adopt(&message.body);
+        let newer = message.generation > self.generation && self.should_adopt(from, &message.body);
         if newer {
             let granted = self.vote_refusal(from, last, self.voted_for).is_none();
             self.send(from, Body::VoteAnswer { granted }, None, out);
