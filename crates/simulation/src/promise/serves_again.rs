@@ -24,8 +24,8 @@ use raft::{Change, Members, Node, Note, Role};
 /// How long the cluster may take, in units of the longest election timeout.
 const TIMEOUTS_MAX: u64 = 10;
 
-/// Without pre-vote, a server that cannot win still raises the generation and votes for itself. If its vote
-/// is needed, a viable candidate wins only after getting ahead of it by chance, which can take this long.
+/// Without pre-vote, a server that cannot win still raises the generation and votes for itself, which delays
+/// an election that needs its vote.
 const TIMEOUTS_MAX_WITHOUT_PRE_VOTE: u64 = 30;
 
 /// Up to this rate of message loss, most elections succeed even if they need the votes of five servers.
@@ -157,8 +157,16 @@ pub fn can_make_progress(sim: &Sim) -> bool {
 /// list in its own log, which may be outdated, and each voter's log must be no newer than its own.
 fn could_lead(sim: &Sim, candidate: &Node, group: Members) -> bool {
     let members = candidate.members();
+    // Without pre-vote, such a voter votes for itself in one generation after another and never tells the
+    // candidate, which can overtake it only by chance. No time limit holds for that.
+    let outruns = |voter: &Node| {
+        sim.rules().pre_vote == PreVote::Off
+            && voter.may_campaign()
+            && !voter.members().contains(candidate.config().id)
+    };
     let voters = sim.nodes().filter(|(id, voter)| {
         members.contains(*id)
+            && (*id == candidate.config().id || !outruns(voter))
             && group.contains(*id)
             && keeps_up(sim, *id)
             && voter.log().last() <= candidate.log().last()
@@ -497,6 +505,23 @@ mod tests {
     }
 
     /// All three time out at once and split the vote. The bug keeps them from trying again.
+    /// B misses that D and E join, and then is their only other voter.
+    #[test]
+    fn without_pre_vote_a_voter_that_does_not_know_the_candidate_is_an_excuse() {
+        let [a, b, c] = [0, 1, 2].map(ServerId::new);
+        for (pre_vote, is_possible) in [(PreVote::On, true), (PreVote::Off, false)] {
+            let mut world = World::new(Options::default(), Rules { pre_vote, ..Rules::default() });
+            for command in [Command::Crash { server: b }, Command::AddServer, Command::AddServer] {
+                world.act(command);
+                world.run(Span::from_ms(20_000));
+            }
+            world.act(Command::Crash { server: a });
+            world.act(Command::Crash { server: c });
+            world.act(Command::Restart { server: b });
+            assert_eq!(can_make_progress(&world.sim), is_possible, "{pre_vote:?}");
+        }
+    }
+
     #[test]
     fn a_deadlock_breaks_it_although_no_event_follows() {
         let rules = Rules { bug: Bug::CandidateCampaignsOnce, pre_vote: PreVote::Off, ..Rules::default() };
