@@ -149,14 +149,14 @@ test('a search that goes on finds what the first one has missed, even during the
   test.slow();
   await page.goto('en/write/#already_done');
   const { headline, code, search, next, harm } = editor(page);
-  // Only the 18th request of a customer does harm. The first 20,000 runs have none that is sent twice.
-  await code.fill('client.done.contains(request.number) && request.number != 18');
+  // Only the 11th request of a customer is applied twice. The first 20,000 runs have none that is sent twice.
+  await code.fill('client.done.contains(request.number) && request.number != 11');
   await search.click();
   await expect(headline).toHaveText(/^All [\d,]+ runs passed\.$/);
   await page.getByRole('button', { name: 'Run more tests' }).click();
   await next.click();
   await expect(harm).toBeVisible({ timeout: 180_000 });
-  await expect(code).toHaveValue(/!= 18$/);
+  await expect(code).toHaveValue(/!= 11$/);
 });
 
 test('a link whose code has a mistake says which, in the language of the page', async ({ page }) => {

@@ -157,8 +157,15 @@ fn the_search_finds_nothing_under_the_right_rules() {
 /// Each of these bugs needs several faults in the right order, as in Figure 8 of the Raft paper.
 #[test]
 fn the_search_finds_rare_bugs_without_known_counterexamples() {
-    let rare =
-        ["commit:index-only", "commit:nth-ascending", "bug:trusts-last-quorum-check", "check-quorum:off"];
+    let rare = [
+        "commit:index-only",
+        "commit:nth-ascending",
+        "check-quorum:off",
+        "bug:trusts-last-quorum-check",
+        "bug:late-sync-vouches",
+        "bug:refuses-before-snapshot",
+        "bug:vote-forgotten-on-step-down",
+    ];
     parallel_for_each(0..rare.len() as u32, |nth| {
         let wrong = rare[nth as usize];
         let mut hunt =
@@ -235,22 +242,6 @@ fn the_search_changes_an_option_that_hides_the_bug() {
         }
     };
     assert!(hunt.runs() >= 10_000 && found.plan.options.get("snapshot-every") > Some(0));
-}
-
-#[test]
-fn known_counterexamples_are_found_in_clusters_of_any_size() {
-    let rules = ["commit:index-only", "log:ack-before-sync"].map(rule);
-    for (servers, wrong) in (3..=7).flat_map(|servers| rules.map(|rule| (servers, rule))) {
-        let rules = vec![wrong];
-        let mut hunt = Hunt::of(&Start { servers: Some(servers), rules, ..Start::default() });
-        let found = loop {
-            match hunt.step() {
-                Progress::Done(found) => break found,
-                _ => assert!(hunt.runs() < 1_000, "not found with {servers} servers"),
-            }
-        };
-        assert_eq!((found.promise, found.plan.options.servers), (PromiseId::DoneIsKept, servers));
-    }
 }
 
 /// The link to a counterexample must break the same promise on the page, at the same time.

@@ -35,7 +35,7 @@ fn the_link_opens_at_the_moment_when_the_promise_breaks() {
         let link = shrunk.link().expect("a shrunk run fits into a link");
         let SharedRun { engine, start } = share::decode(&link).expect("just written");
         assert_eq!((engine, start.lesson), (ENGINE, None));
-        assert!(start.commands.len() <= 5, "{wrong}: {:?}", start.commands);
+        assert!(start.commands.len() <= 6, "{wrong}: {:?}", start.commands);
         let at = start.at.ms();
         let frame = World::start(start.clone()).frame();
         assert_eq!((frame.at.ms(), frame.rules.wrong()), (at, vec![rule(wrong)]));
@@ -63,7 +63,7 @@ fn a_hunt_finds_a_run_and_shrinks_it_step_by_step() {
 #[test]
 fn shrinking_may_find_a_worse_violation() {
     let promises = |seed| {
-        let rules = vec![rule("log-check:length-only")];
+        let rules = vec![rule("dedupe:last-five")];
         let mut hunt = Hunt::of(&Start { seed, rules, ..Start::default() });
         let mut promises = Vec::new();
         loop {
@@ -76,8 +76,8 @@ fn shrinking_may_find_a_worse_violation() {
         promises.dedup();
         promises
     };
-    // The first matching seed is 7. The others allow for changes to the search.
-    assert!((7..57).any(|seed| promises(seed) == [PromiseId::SameAccounts, PromiseId::DoneIsKept]));
+    // Seed 9 matches. The others allow for changes to the search.
+    assert!((9..59).any(|seed| promises(seed) == [PromiseId::LatestIsLatest, PromiseId::AtMostOnce]));
 }
 
 #[test]

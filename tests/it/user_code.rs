@@ -171,7 +171,7 @@ fn the_search_finds_bugs_in_user_code() {
         ("fn may_commit(entry, me) { true }", "done-is-kept"),
         ("fn grants_vote(candidate, me) { candidate.last_index >= me.last_index }", "done-is-kept"),
         ("fn fits(previous, me) { me.term_there == previous.term || me.term_there == -1 }", "done-is-kept"),
-        ("fn is_majority(count, servers) { count >= (servers + 1) / 2 }", "latest-is-latest"),
+        ("fn is_majority(count, servers) { count >= (servers + 1) / 2 }", "done-is-kept"),
         // These two need a stock of one sword and a full queue, respectively.
         ("fn may_buy(customer, price, shop) { customer.money >= price }", "money-and-goods"),
         (

@@ -80,7 +80,7 @@ impl PromiseId {
             PromiseId::WaitsLonger => 2_000,
             // A different order is invisible to users as long as the accounts agree.
             PromiseId::SameOrder => 3_000,
-            _ => 300,
+            _ => 200,
         }
     }
 }

@@ -15,14 +15,10 @@ const SEEDS: u32 = 10;
 const RUNS_MAX: u32 = 20_000;
 
 /// Why the search finds nothing under these rules.
-const REASONS: [(&str, &str); 4] = [
+const REASONS: [(&str, &str); 3] = [
     ("web-state=in-web-servers", "The rule concerns the web servers of lesson 2, and a cluster has none."),
     ("bug=progress-goes-backwards", "Entries are only sent again."),
     ("bug=mismatch-is-silence", "Heartbeats still reach the follower, so its election timer does not fire."),
-    (
-        "bug=late-sync-vouches",
-        "It can lose a purchase, as its script shows, but the timing is too rare for this search.",
-    ),
 ];
 
 const COLUMNS: &str = "found | runs, median | runs, worst | CPU ms, median | violated | steps |";

@@ -147,47 +147,47 @@ pub(crate) const fn bug(id: &'static str, rule: Rule, seed: u32, breaks: Promise
 }
 
 pub const BUGS: &[Bug] = &[
-    bug("two-leaders-in-one-term", Rule::Votes(Votes::Many), 13, PromiseId::OneLeaderPerGeneration),
+    bug("two-leaders-in-one-term", Rule::Votes(Votes::Many), 1, PromiseId::OneLeaderPerGeneration),
     bug(
         "expected-one-leader-got-none",
         Rule::Bug(rules::Bug::AdoptsGenerationLate),
-        3,
+        6,
         PromiseId::ServesAgain,
     ),
-    bug("elections-never-end", Rule::Bug(rules::Bug::FixedElectionTimeout), 3, PromiseId::ServesAgain),
-    bug("nothing-commits-while-one-server-is-down", Rule::Quorum(Quorum::All), 5, PromiseId::ServesAgain),
+    bug("elections-never-end", Rule::Bug(rules::Bug::FixedElectionTimeout), 2, PromiseId::ServesAgain),
+    bug("nothing-commits-while-one-server-is-down", Rule::Quorum(Quorum::All), 1, PromiseId::ServesAgain),
     bug(
         "old-leader-keeps-leading-after-a-partition",
         Rule::GenerationRule(GenerationRule::Ignored),
-        37,
+        1,
         PromiseId::DoneIsKept,
     ),
     bug("new-leader-is-missing-committed-entries", Rule::LogCheck(LogCheck::Off), 1, PromiseId::DoneIsKept),
     bug(
         "committed-entries-disappear-from-a-follower",
         Rule::Bug(rules::Bug::AlwaysTruncates),
-        2,
+        11,
         PromiseId::CommittedStays,
     ),
     bug(
         "committed-entries-disappear-after-a-restart",
         Rule::LogRule(LogRule::AckBeforeSync),
-        15,
+        7,
         PromiseId::DoneIsKept,
     ),
-    bug("servers-apply-different-commands-at-one-index", Rule::Mark(Mark::Blind), 4, PromiseId::SameAccounts),
+    bug("servers-apply-different-commands-at-one-index", Rule::Mark(Mark::Blind), 2, PromiseId::SameAccounts),
     bug(
         "entry-commits-without-a-majority",
         Rule::Bug(rules::Bug::AckCoversEverything),
-        6,
+        1,
         PromiseId::DoneIsKept,
     ),
     bug("committed-entry-is-overwritten-figure-8", Rule::Commit(Commit::IndexOnly), 1, PromiseId::DoneIsKept),
-    bug("duplicate-command-applied-twice", Rule::Dedupe(Dedupe::AtPropose), 3, PromiseId::AtMostOnce),
+    bug("duplicate-command-applied-twice", Rule::Dedupe(Dedupe::AtPropose), 1, PromiseId::AtMostOnce),
     bug(
         "follower-never-catches-up-after-installsnapshot",
         Rule::Bug(rules::Bug::SnapshotForgetsGeneration),
-        9,
+        3,
         PromiseId::ServesAgain,
     ),
     bug(

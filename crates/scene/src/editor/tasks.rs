@@ -117,7 +117,7 @@ pub static TASKS: [Task; 12] = [
     Task {
         decision: Decision::IsMajority,
         breaks: PromiseId::DoneIsKept,
-        seed: 26,
+        seed: 16,
         lesson: LessonId::MajorityQuorum,
         surrounding_code: ["count ", " servers / 2"],
         snippets: &[">=", ">", "==", "<"],
@@ -126,7 +126,7 @@ pub static TASKS: [Task; 12] = [
     Task {
         decision: Decision::Confirmed,
         breaks: PromiseId::DoneIsKept,
-        seed: 2,
+        seed: 1,
         lesson: LessonId::WriteAheadLog,
         surrounding_code: ["log.", ""],
         snippets: &["last_index", "last_index - 1", "synced_index"],
@@ -135,7 +135,7 @@ pub static TASKS: [Task; 12] = [
     Task {
         decision: Decision::OnRequest,
         breaks: PromiseId::DoneIsKept,
-        seed: 53,
+        seed: 1,
         lesson: LessonId::UpdateQueue,
         surrounding_code: ["if queue.waiting < queue.limit {\n  ", "\n} else {\n  \"busy\"\n}"],
         snippets: &["\"done\"", "\"wait\"", "\"busy\""],
@@ -144,7 +144,7 @@ pub static TASKS: [Task; 12] = [
     Task {
         decision: Decision::AlreadyDone,
         breaks: PromiseId::AtMostOnce,
-        seed: 48,
+        seed: 1,
         lesson: LessonId::IdempotentReceiver,
         surrounding_code: ["", ""],
         snippets: &[
@@ -157,7 +157,7 @@ pub static TASKS: [Task; 12] = [
     Task {
         decision: Decision::MayBuy,
         breaks: PromiseId::MoneyAndGoods,
-        seed: 184,
+        seed: 1,
         lesson: LessonId::SingleServer,
         surrounding_code: ["", " && shop.stock > 0"],
         snippets: &["customer.money > 0", "customer.money >= price", "price > 0"],
@@ -175,7 +175,7 @@ pub static TASKS: [Task; 12] = [
     Task {
         decision: Decision::OnMessage,
         breaks: PromiseId::ServesAgain,
-        seed: 1,
+        seed: 3,
         lesson: LessonId::GenerationClock,
         surrounding_code: ["if message.term > me.term { return \"join\"; }\n", "\"obey\""],
         snippets: &[
@@ -206,7 +206,7 @@ pub static TASKS: [Task; 12] = [
     Task {
         decision: Decision::Fits,
         breaks: PromiseId::SameAccounts,
-        seed: 44,
+        seed: 17,
         lesson: LessonId::LeaderAndFollowers,
         surrounding_code: ["", ""],
         snippets: &[
@@ -219,7 +219,7 @@ pub static TASKS: [Task; 12] = [
     Task {
         decision: Decision::FollowerCommit,
         breaks: PromiseId::SameAccounts,
-        seed: 1,
+        seed: 2,
         lesson: LessonId::HighWaterMark,
         surrounding_code: ["min(leader_commit, ", ")"],
         snippets: &["me.last_index", "leader_commit", "me.same_upto"],

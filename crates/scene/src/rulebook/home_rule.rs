@@ -20,8 +20,8 @@ pub struct WrongChoice {
 
 /// The wrong choices, in the order in which the user cycles through them.
 pub const WRONG_CHOICES: [WrongChoice; 2] = [
-    WrongChoice { id: "one-of-five", choice: "one", seed: 21 },
-    WrongChoice { id: "all-five", choice: "all", seed: 5 },
+    WrongChoice { id: "one-of-five", choice: "one", seed: 1 },
+    WrongChoice { id: "all-five", choice: "all", seed: 1 },
 ];
 
 /// The rulebook slot that the home page's rule edits.

@@ -28,10 +28,10 @@ macro_rules! scripts {
 /// Each script ends with an `under` line that names its wrong rule. If that line names no promise, the
 /// violation is `WaitsLonger`.
 const SCRIPTS: &[&str] = scripts![
-    "deaf_leader" "first_day" "forgetful_disk" "halves" "hanging_disk" "hasty_leader" "hidden_generation"
-    "hopeless_candidate" "last_of_two" "late_copy" "late_snapshot" "long_way_back" "longest_log"
-    "never_told" "one_at_a_time" "refused_for_ever" "restless" "rivals" "second_vote"
-    "six_orders" "too_much_replaced" "two_majorities" "unsynced" "vote_counted_twice"
+    "deaf_leader" "first_day" "forgetful_disk" "hanging_disk" "hasty_leader" "hopeless_candidate"
+    "last_of_two" "late_copy" "late_snapshot" "long_way_back" "longest_log" "never_told" "one_at_a_time"
+    "refused_for_ever" "restless" "second_vote" "six_orders" "too_much_replaced" "two_majorities" "unsynced"
+    "vote_counted_twice"
 ];
 
 /// Returns the known counterexample for a single wrong rule, provided that it still fails with the
@@ -125,6 +125,8 @@ fn sword_has_majority(sim: &Sim) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use model::rules::LogRule;
+    use model::wire::Start;
 
     #[test]
     fn each_known_counterexample_needs_its_wrong_rule() {
@@ -133,6 +135,18 @@ mod tests {
             let known = known(&rule.into(), &requested).unwrap_or_else(|| panic!("{rule}"));
             let right = Plan { rules: Rules::default(), ..known.plan };
             assert_eq!(right.breaks(&[known.promise], known.at), None, "{rule}");
+        }
+    }
+
+    #[test]
+    fn known_counterexamples_adapt_to_the_size_of_the_cluster() {
+        for rule in [FIGURE_8, Rule::LogRule(LogRule::AckBeforeSync)] {
+            for servers in 3..=7 {
+                let requested = RequestedOptions::of(&Start { servers: Some(servers), ..Start::default() });
+                let known =
+                    known(&rule.into(), &requested).unwrap_or_else(|| panic!("{rule}, {servers} servers"));
+                assert_eq!((known.promise, known.plan.options.servers), (PromiseId::DoneIsKept, servers));
+            }
         }
     }
 }

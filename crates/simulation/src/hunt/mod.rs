@@ -123,7 +123,7 @@ const RUNS_BEFORE_KNOWN: u32 = 500;
 const RUNS_BEFORE_ALL_KNOWN: u32 = 200;
 
 /// After the first violation, the hunt plays at least this many more runs, which may find a shorter one.
-const RUNS_AFTER_FIRST: u32 = 50;
+const RUNS_AFTER_FIRST: u32 = 200;
 
 /// For user code, a violation that no customer notices is reported only after this many runs.
 const RUNS_BEFORE_INTERNAL: u32 = 1_000;
@@ -235,7 +235,10 @@ impl Hunt {
         if (self.runs == RUNS_BEFORE_KNOWN || relaxes_options)
             && let Some(known) = self.known(&self.rules)
         {
-            let is_as_severe = |(own, _): &(FailingRun, bool)| own.promise.rank() <= known.promise.rank();
+            // A mere delay may be a side effect of the wrong rule, while the known run shows its real cost.
+            let is_as_severe = |(own, _): &(FailingRun, bool)| {
+                own.promise != PromiseId::WaitsLonger && own.promise.rank() <= known.promise.rank()
+            };
             let (broken, is_known) = self.best.take().filter(is_as_severe).unwrap_or((known, true));
             return self.shrink(broken, is_known);
         }
@@ -252,7 +255,11 @@ impl Hunt {
         self.best = candidates.min_by_key(|(FailingRun { plan, promise, at }, _)| {
             // A run that a customer notices is worth a few more commands.
             let penalty = if is_unnoticed(*promise) { 3 } else { 0 };
-            (runs_before_reporting(*promise, &self.rules), plan.commands_up_to(*at) + penalty)
+            let changed_options = plan.options.differences(&self.requested.options).len();
+            (
+                runs_before_reporting(*promise, &self.rules),
+                plan.commands_up_to(*at) + changed_options + penalty,
+            )
         });
         let is_due = |(broken, is_known): &mut (FailingRun, bool)| {
             // A known counterexample may show the effect on a customer.
@@ -296,7 +303,7 @@ impl Hunt {
 
     fn shrink(&mut self, broken: FailingRun, is_known: bool) -> Progress {
         self.is_known = is_known;
-        let shrinker = Shrinker::new(broken, &PromiseId::COSTLY, self.requested.options.clone());
+        let shrinker = Shrinker::new(broken, &PromiseId::COSTLY, self.requested.clone());
         let smallest = shrinker.smallest();
         self.shrinker = Some(shrinker);
         Progress::Shrinking(smallest)
@@ -347,7 +354,7 @@ pub fn search_correct_rules(seed: u32) -> Option<Shrunk> {
     let requested = RequestedOptions::of(&Start::default());
     let search = Search::new(seed.wrapping_mul(100), &requested, rules).without_reference();
     let broken = search.take(RUNS_PER_SEARCH as usize).find_map(|run| run.violation)?;
-    Some(Shrinker::new(broken, &[], requested.options).finish())
+    Some(Shrinker::new(broken, &[], requested).finish())
 }
 
 /// The number of runs to play before reporting a violation of this promise, in case a worse one turns

@@ -2,10 +2,10 @@
 //! see.
 //!
 //! This is delta debugging (Zeller and Hildebrandt 2002): remove something, replay the run, and keep the
-//! result if it still breaks the promise not much later than the original did. We first try resetting
-//! non-default options. Then we remove commands, half of them at a time, then a quarter, and so on down
-//! to single commands. A smaller run sometimes breaks a worse promise than the original, and a
-//! [`Hunt`](super::Hunt) prefers such a run.
+//! result if it still breaks the promise not much later than the original did. We remove commands, half of
+//! them at a time, then a quarter, and so on down to single commands. Then we try removing each fault with
+//! its repair, resetting options, and a smaller cluster. A smaller run sometimes breaks a worse promise than
+//! the original, and a [`Hunt`](super::Hunt) prefers such a run.
 //!
 //! Many commands seem necessary only because they happen to shift the random numbers favorably, so we
 //! also try the smaller runs with other seeds. Under `quorum=one`, that shrinks a run from 39 commands
@@ -23,9 +23,9 @@ use model::time::{Span, Time};
 use crate::share::{self, SharedRun};
 use crate::sim::{ENGINE, Options};
 
-use super::RunResult;
 use super::plan::{FailingRun, Plan};
 use super::search::OPENING;
+use super::{RequestedOptions, RunResult};
 
 /// The trial budget. When it is spent, the smallest run so far is the result.
 const TRIALS_MAX: u32 = 800;
@@ -75,7 +75,8 @@ impl Shrunk {
 pub fn shrink(run: &RunResult, promise: PromiseId) -> Option<Shrunk> {
     let (_, at) = *run.broken.iter().find(|(name, _)| *name == promise)?;
     let broken = FailingRun { plan: run.plan.clone(), promise, at };
-    Some(Shrinker::new(broken, &[], Options::default()).finish())
+    let requested = RequestedOptions { options: Options::default(), chosen: Vec::new() };
+    Some(Shrinker::new(broken, &[], requested).finish())
 }
 
 /// Shrinks a run, one trial at a time.
@@ -84,8 +85,8 @@ pub struct Shrinker {
     smallest: Shrunk,
     /// Promises that a smaller run may break instead of the original one, worst first.
     worse: &'static [PromiseId],
-    /// The baseline options, to which the shrinker tries to reset each option.
-    baseline: Options,
+    /// The shrinker tries to reset each option to these.
+    requested: RequestedOptions,
     /// Smaller runs must break the promise by this time.
     until: Time,
     /// The alternative seeds to try in this round. Empty in the first round.
@@ -100,10 +101,14 @@ pub struct Shrinker {
 
 /// One way to make a run smaller.
 enum Reduction {
-    /// Resets an option to its baseline value.
+    /// Resets an option to its requested value.
     ResetOption(String),
     /// Removes some commands.
     RemoveCommands(Range<usize>),
+    /// Keeps only this many servers, and removes the commands for the others.
+    KeepServers(u8),
+    /// Removes a fault and the later command that ends it.
+    RemoveFault(usize, usize),
     /// Removes the forced timeout at this index, and postpones the later commands until a timer can have
     /// fired by itself.
     AwaitTimeout(usize),
@@ -141,6 +146,23 @@ fn assign_to_first_customer(command: &mut Command) {
     }
 }
 
+/// Whether a command starts or stops a server that a cluster of this size does not have.
+fn needs_more(servers: u8, command: &Command) -> bool {
+    use Command::{Crash, Restart, TimeOut};
+    matches!(command, Crash { server } | Restart { server } | TimeOut { server } if server.index() >= servers)
+}
+
+/// Whether `later` ends the fault that `fault` began.
+fn ends(fault: &Command, later: &Command) -> bool {
+    match (fault, later) {
+        (Command::Crash { server }, Command::Restart { server: other })
+        | (Command::PauseServer { server }, Command::ResumeServer { server: other }) => server == other,
+        (Command::Hold { .. }, Command::Release { .. })
+        | (Command::Partition { .. } | Command::Cut { .. }, Command::HealAll) => true,
+        _ => false,
+    }
+}
+
 /// Simpler commands that might cause the same violation as this one, simplest first.
 fn simpler(command: &Command) -> Vec<Command> {
     let sword = |client, server| Command::Buy { client, item: Item::LegendarySword, count: None, server };
@@ -162,13 +184,13 @@ fn simpler(command: &Command) -> Vec<Command> {
 }
 
 impl Shrinker {
-    pub fn new(run: FailingRun, worse: &'static [PromiseId], baseline: Options) -> Shrinker {
+    pub(super) fn new(run: FailingRun, worse: &'static [PromiseId], requested: RequestedOptions) -> Shrinker {
         let FailingRun { plan, promise, at } = run;
         let smallest = Shrunk { plan, promise, at, trials: 0 };
         let mut shrinker = Shrinker {
             smallest,
             worse,
-            baseline,
+            requested,
             until: at + EXTRA_TIME,
             seeds: 0..0,
             polishing: false,
@@ -258,14 +280,14 @@ impl Shrinker {
 
     fn reductions(&self) -> Vec<Reduction> {
         let Plan { options, commands, .. } = &self.smallest.plan;
-        let unusual = options.differences(&self.baseline).into_iter();
+        let unusual = options.differences(&self.requested.options).into_iter();
         // Do not merge several buyers into one, or turn a buyer's sale into another purchase. If a
         // customer buys several things, it is hard to see which one was lost.
         let buyers: BTreeSet<ClientId> = commands.iter().filter_map(buyer).collect();
         let unusual = unusual.filter(|(name, _)| *name != "customers" || buyers.len() < 2);
         let buys_another =
             |command: &Command| matches!(command, Command::Sell { client, .. } if buyers.contains(client));
-        let mut reductions: Vec<Reduction> = unusual.map(|(name, _)| Reduction::ResetOption(name)).collect();
+        let mut reductions = Vec::new();
         let first = self.setup_len();
         let mut size = commands.len() - first;
         while size > 0 {
@@ -273,6 +295,17 @@ impl Shrinker {
             reductions
                 .extend(ends.map(|to| Reduction::RemoveCommands(to.saturating_sub(size).max(first)..to)));
             size /= 2;
+        }
+        reductions.extend((first..commands.len()).filter_map(|begin| {
+            let is_end = |end: &usize| ends(&commands[begin].command, &commands[*end].command);
+            (begin + 1..commands.len()).find(is_end).map(|end| Reduction::RemoveFault(begin, end))
+        }));
+        reductions.extend(unusual.map(|(name, _)| Reduction::ResetOption(name)));
+        if !self.requested.chosen.iter().any(|(name, _)| name == "servers") {
+            let saves_commands = |servers: &u8| {
+                commands.iter().filter(|timed| needs_more(*servers, &timed.command)).count() >= 2
+            };
+            reductions.extend([3, 1].into_iter().filter(saves_commands).map(Reduction::KeepServers));
         }
         let is_timeout = |index: &usize| matches!(commands[*index].command, Command::TimeOut { .. });
         reductions.extend(
@@ -312,8 +345,8 @@ impl Shrinker {
         let mut plan = self.smallest.plan.clone();
         match reduction {
             Reduction::ResetOption(name) => {
-                let baseline = self.baseline.get(name).expect("it is in the table");
-                plan.options.set(name, baseline).expect("a usual value is within bounds");
+                let usual = self.requested.options.get(name).expect("it is in the table");
+                plan.options.set(name, usual).expect("a usual value is within bounds");
                 let servers = plan.options.servers;
                 let commands = plan.commands.iter_mut().map(|timed| &mut timed.command);
                 match name.as_str() {
@@ -323,6 +356,20 @@ impl Shrinker {
                 }
             }
             Reduction::RemoveCommands(commands) => drop(plan.commands.drain(commands.clone())),
+            Reduction::RemoveFault(begin, end) => {
+                plan.commands.remove(*end);
+                plan.commands.remove(*begin);
+            }
+            Reduction::KeepServers(servers) => {
+                plan.options.servers = *servers;
+                plan.commands.retain(|timed| !needs_more(*servers, &timed.command));
+                for timed in &mut plan.commands {
+                    if let Command::Partition { groups, .. } = &mut timed.command {
+                        groups.iter_mut().for_each(|group| group.retain(|id| id.index() < *servers));
+                        groups.retain(|group| !group.is_empty());
+                    }
+                }
+            }
             Reduction::AwaitTimeout(index) => {
                 plan.commands.remove(*index);
                 plan.commands.iter_mut().skip(*index).for_each(|timed| timed.at += plan.options.election);

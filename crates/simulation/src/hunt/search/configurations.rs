@@ -11,14 +11,16 @@ pub const CONFIGURATIONS: usize = 8;
 /// An unusual option, and how many configurations get it.
 type Variation = (usize, fn(&mut Options));
 
-const VARIATIONS: [Variation; 13] = [
+const VARIATIONS: [Variation; 14] = [
     (4, |options| options.customers = 2),
-    (2, |options| options.money = 10_000),
+    // Enough for one and a half swords, and for exactly one.
+    (2, |options| options.money = 15_000),
+    (1, |options| options.money = 10_000),
     (1, |options| options.stock = 1),
     (2, |options| options.sync = Span::from_ms(200)),
     (1, |options| options.sync = Span::from_ms(500)),
-    (1, |options| options.slow_disk = Span::from_ms(1_000)),
     (1, |options| options.sync_report = Span::from_ms(100)),
+    (2, |options| (options.slow_disk, options.sync_report) = (Span::from_ms(1_000), Span::from_ms(500))),
     (2, |options| options.duplicate_percent = 50),
     (4, |options| options.entries_per_append = 1),
     (2, |options| options.snapshot_every = 3),

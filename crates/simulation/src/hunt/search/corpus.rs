@@ -10,6 +10,10 @@ use model::command::Timed;
 
 use super::configurations::CONFIGURATIONS;
 use super::features::{Feature, Group, VALUES};
+use super::trial::Divergence;
+
+/// What an ordinary command adds to the length of a run.
+pub const COMMAND_LENGTH: u32 = 4;
 
 /// A run that the search can continue.
 #[derive(Clone)]
@@ -17,11 +21,10 @@ pub struct SavedRun {
     pub world: World,
     /// The number of the configuration in which it started.
     pub configuration: usize,
-    /// The number of commands after the opening. A burst of equal commands counts once, and a member
-    /// change twice.
+    /// The total length of the commands after the opening, in which most count as [`COMMAND_LENGTH`].
     pub length: u32,
-    /// The number of moves since the last divergence. `None` if there was none.
-    pub divergence: Option<u32>,
+    /// The last divergence, if there was one.
+    pub divergence: Option<Divergence>,
 }
 
 impl SavedRun {
@@ -53,7 +56,7 @@ struct Bookmark {
     commands: Vec<Timed>,
     event_count: u64,
     length: u32,
-    divergence: Option<u32>,
+    divergence: Option<Divergence>,
 }
 
 impl Bookmark {
@@ -104,7 +107,7 @@ impl Corpus {
         let slot = &mut slots[usize::from(position)];
         slot.hits += 1;
         // Runs with the same feature still differ, so now and then a slightly longer one takes over.
-        let slack = if slot.hits.is_multiple_of(8) { 2 } else { 0 };
+        let slack = if slot.hits.is_multiple_of(8) { 2 * COMMAND_LENGTH } else { 0 };
         let saved = &mut slot.runs[run.configuration];
         if saved.as_ref().is_none_or(|saved| run.length < saved.length + slack) {
             *saved = Some(Bookmark::new(base, run));
@@ -123,7 +126,7 @@ impl Corpus {
         let penalty = |position: &usize| {
             let slot = &slots[*position];
             let length = slot.runs.iter().flatten().map(|run| run.length).min().unwrap_or(0);
-            2 * (slot.picks + slot.hits.ilog2()) + length
+            3 * (slot.picks + slot.hits.ilog2()) + length
         };
         let position = candidates.min_by_key(penalty).expect("there is a candidate");
         let slot = &mut slots[position];

@@ -9,6 +9,9 @@ use model::frame::MessageKind;
 use model::ids::{Endpoint, EntryId};
 use raft::{Note, Role};
 
+use super::corpus::SavedRun;
+use super::threat::{Threat, last_on_disk};
+
 /// The number of features that a group can tell apart.
 pub const VALUES: usize = 4_096;
 
@@ -41,24 +44,20 @@ pub enum Group {
     Divergence,
     /// Such a divergence happened shortly before.
     AfterDivergence,
+    /// A server that lacks a committed entry could win an election.
+    Threat,
 }
 
 impl Group {
-    pub const COUNT: usize = Group::AfterDivergence as usize + 1;
+    pub const COUNT: usize = Group::Threat as usize + 1;
 
     /// The share of each group, in the order above.
-    pub const WEIGHTS: [u64; Group::COUNT] = [2, 5, 4, 2, 2, 5, 4];
+    pub const WEIGHTS: [u64; Group::COUNT] = [6, 5, 4, 2, 2, 5, 4, 4];
 }
 
-/// Reports the features of `sim` after `event`. `divergence` is the number of moves since the last
-/// divergence.
-pub fn features(
-    sim: &Sim,
-    event: &TraceEvent,
-    diverges: bool,
-    divergence: Option<u32>,
-    mut report: impl FnMut(Feature),
-) {
+/// Reports the features of `run` after `event`.
+pub fn features(run: &SavedRun, event: &TraceEvent, diverges: bool, mut report: impl FnMut(Feature)) {
+    let sim = &run.world.sim;
     let mut add = |group, digest: u64| report(Feature { group, value: (digest >> 32) as usize % VALUES });
     let decisions = || event.details.iter().map(decision);
     decisions().for_each(|decision| add(Group::Event, decision));
@@ -69,10 +68,13 @@ pub fn features(
     add(Group::Logs, logs);
     add(Group::Roles, roles(sim));
     add(Group::Replication, replication(sim));
+    if Threat::find(&run.world).is_some() {
+        add(Group::Threat, logs);
+    }
     if diverges {
         add(Group::Divergence, digest(&(set_of(decisions()), late, logs)));
     }
-    if divergence.is_some_and(|moves| moves <= RECENT_MOVES) {
+    if run.divergence.is_some_and(|divergence| divergence.age <= RECENT_MOVES) {
         add(Group::AfterDivergence, set_of(decisions()));
         add(Group::AfterDivergence, logs);
     }
@@ -123,12 +125,7 @@ fn logs(sim: &Sim) -> u64 {
 }
 
 fn last_entry(server: &Server) -> EntryId {
-    let stored = server.disk.stored();
-    let on_disk = || {
-        let of_snapshot = || stored.snapshot.as_ref().map(|snapshot| snapshot.last);
-        stored.records.last().map(|record| record.entry.id).or_else(of_snapshot).unwrap_or_default()
-    };
-    server.node.as_ref().map_or_else(on_disk, |node| node.log().last())
+    server.node.as_ref().map_or_else(|| last_on_disk(server), |node| node.log().last())
 }
 
 fn bounds(values: impl Iterator<Item = u64>) -> (u64, u64) {

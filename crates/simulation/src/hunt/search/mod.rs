@@ -8,6 +8,7 @@
 //! * `moves/` injects faults and client requests. One move may take several commands, such as a
 //!   partition and the timeouts that make a chosen server win the next election.
 //! * `trial.rs` plays the events, and compares each with what the correct rules would have done.
+//! * `threat.rs` recognizes states in which an election could lose a committed entry.
 //! * `features.rs` describes the situation after an event, and `corpus.rs` saves the shortest run that
 //!   reaches each situation. Rare situations are continued as often as common ones, so faults strike just
 //!   after a vote, between a write and its sync, or when a wrong rule has just had an effect.
@@ -16,6 +17,7 @@ mod configurations;
 mod corpus;
 mod features;
 mod moves;
+mod threat;
 mod trial;
 
 use crate::sim::{Answer, Request};
@@ -43,9 +45,9 @@ pub const OPENING: Command = Command::TimeOut { server: ServerId::new(0) };
 /// When Cheolsu requests his first sword.
 const FIRST_PURCHASE: Time = Time::from_ms(1_000);
 
-/// Many bugs also show with member changes, but such counterexamples are harder to follow. So the first
-/// runs of a search have none.
-const RUNS_BEFORE_MEMBER_CHANGES: u32 = 200;
+/// Most bugs show with simple moves. Member changes and other elaborate moves take longer to play and make
+/// counterexamples harder to follow, so the first runs of a search have none.
+const RUNS_BEFORE_ELABORATE_MOVES: u32 = 200;
 
 /// The result of one run of a search.
 pub struct RunReport {
@@ -107,9 +109,8 @@ impl Iterator for Search {
         let saved = self.corpus.choose(&mut self.rng);
         let trial = Trial::new(saved, self.reference, &mut self.corpus);
         self.runs += 1;
-        let changes_members =
-            self.runs > RUNS_BEFORE_MEMBER_CHANGES && trial.run.configuration.is_multiple_of(2);
-        let mut mover = Mover { trial, rng: &mut self.rng, faults: &mut self.faults, changes_members };
+        let is_elaborate = self.runs > RUNS_BEFORE_ELABORATE_MOVES;
+        let mut mover = Mover { trial, rng: &mut self.rng, faults: &mut self.faults, is_elaborate };
         let has_waited = mover.play();
         let SavedRun { mut world, divergence, .. } = mover.trial.run;
         let mut violation = world.violation();

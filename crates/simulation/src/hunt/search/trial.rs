@@ -8,14 +8,23 @@
 use std::sync::Arc;
 
 use crate::hunt::counters::Counters;
-use crate::sim::{Sim, TraceEvent};
+use crate::sim::{Cause, Sim, TraceEvent};
 use model::command::Command;
+use model::ids::Endpoint;
 use model::rules::Rules;
 use model::time::{Span, Time};
-use raft::Node;
+use raft::{Members, Node};
 
-use super::corpus::{Corpus, SavedRun};
+use super::corpus::{COMMAND_LENGTH, Corpus, SavedRun};
 use super::features::features;
+
+#[derive(Clone, Copy)]
+pub struct Divergence {
+    /// The number of moves that have begun since.
+    pub age: u32,
+    /// The servers that took part in the event.
+    pub servers: Members,
+}
 
 pub struct Trial<'a> {
     pub run: SavedRun,
@@ -40,7 +49,9 @@ impl Trial<'_> {
 
     /// Advances to the next time at which commands are possible.
     pub fn begin_move(&mut self) {
-        self.run.divergence = self.run.divergence.map(|moves| moves + 1);
+        if let Some(divergence) = &mut self.run.divergence {
+            divergence.age += 1;
+        }
         if let (None, Some(reference)) = (&self.twin, self.reference) {
             let mut twin = self.sim().clone();
             twin.replace_rules(reference);
@@ -53,14 +64,16 @@ impl Trial<'_> {
     pub fn execute(&mut self, command: Command) {
         self.advance_before(self.sim().next_command_time());
         let is_repeated = self.run.world.plan.commands.last().is_some_and(|last| last.command == command);
-        let is_change = matches!(
-            command,
-            Command::AddServer | Command::RemoveServer { .. } | Command::ReplaceServer { .. }
-        );
-        let weight = if is_change { 2 } else { 1 };
+        let length = match command {
+            _ if is_repeated => 1,
+            Command::AddServer | Command::RemoveServer { .. } | Command::ReplaceServer { .. } => {
+                2 * COMMAND_LENGTH
+            }
+            _ => COMMAND_LENGTH,
+        };
         let correct = self.twin.as_mut().and_then(|twin| twin.execute(&command).ok());
         if let Some(event) = self.run.world.execute(command) {
-            self.run.length += u32::from(!is_repeated) * weight;
+            self.run.length += length;
             self.see(&event, correct);
         }
     }
@@ -101,20 +114,41 @@ impl Trial<'_> {
 
     fn see(&mut self, event: &TraceEvent, correct: Option<TraceEvent>) {
         let sim = &self.run.world.sim;
-        let diverges =
-            self.twin.as_ref().is_some_and(|twin| correct.as_ref() != Some(event) || differ(sim, twin));
+        let diverges = self
+            .twin
+            .as_ref()
+            .is_some_and(|twin| correct.as_ref() != Some(event) || differ(sim, twin, event));
         if diverges {
-            (self.twin, self.run.divergence) = (None, Some(0));
+            (self.twin, self.run.divergence) =
+                (None, Some(Divergence { age: 0, servers: participants(sim, event) }));
         }
         if (diverges || !event.details.is_empty()) && !self.run.world.promises.is_any_broken() {
             let offer = |feature| self.corpus.offer(feature, &self.base, &self.run);
-            features(sim, event, diverges, self.run.divergence, offer);
+            features(&self.run, event, diverges, offer);
         }
     }
 }
 
 /// Whether an event had an effect that its trace does not show: on messages, timers or a server's state.
-fn differ(one: &Sim, other: &Sim) -> bool {
-    let state = |(_, node): (_, &Node)| (node.voted_for(), node.log().durable(), node.members());
-    one.events_scheduled() != other.events_scheduled() || !one.nodes().map(state).eq(other.nodes().map(state))
+fn differ(one: &Sim, other: &Sim, event: &TraceEvent) -> bool {
+    let state = |node: &Node| (node.voted_for(), node.log().durable(), node.members());
+    let mut nodes = participants(one, event).iter().filter_map(|id| one.node(id).zip(other.node(id)));
+    one.events_scheduled() != other.events_scheduled()
+        || nodes.any(|(one, other)| {
+            state(one) != state(other) || (!event.details.is_empty() && one.log() != other.log())
+        })
+}
+
+/// The server that handled an event, and the sender if it is a message. A command may affect all members.
+fn participants(sim: &Sim, event: &TraceEvent) -> Members {
+    let server = |end| if let Endpoint::Server(id) = end { Some(id) } else { None };
+    match event.cause {
+        Cause::Arrived(message) => [message.from, message.to].into_iter().filter_map(server).collect(),
+        Cause::TimerFired { server, .. }
+        | Cause::Synced { server, .. }
+        | Cause::SyncReported { server }
+        | Cause::CaughtUp { server } => Members::from_iter([server]),
+        Cause::Command(_) => sim.members(),
+        _ => Members::default(),
+    }
 }

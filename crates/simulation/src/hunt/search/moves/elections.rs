@@ -1,9 +1,11 @@
 //! Moves that arrange an election.
 
 use crate::hunt::plan::DELAY_THRESHOLD;
-use crate::sim::Sim;
+use crate::hunt::search::threat::Threat;
+use crate::sim::{Flight, Sim};
 use model::command::Command;
-use model::ids::{ClientId, ServerId};
+use model::frame::{DiskSpeed, MessageKind};
+use model::ids::{ClientId, Endpoint, ServerId};
 use model::time::Span;
 use raft::{Node, Role};
 
@@ -37,10 +39,47 @@ impl Mover<'_> {
         if leader != Some(candidate) {
             self.campaign(candidate, &voters);
         }
-        if self.rng.below(2) == 0 && leads(self.sim(), candidate) {
+        if !leads(self.sim(), candidate) {
+            return;
+        }
+        let deposed = leader.filter(|old| *old != candidate && leads(self.sim(), *old) && self.is_elaborate);
+        if let Some(old) = deposed
+            && self.rng.below(2) == 0
+        {
+            // The old leader takes one more request, and then replaces a voter in the new majority.
+            let customer = self.any_customer();
+            self.trial.execute(buy_sword(customer, Some(old)));
+            voters[0] = old;
+            self.split(voters);
+            self.trial.wait(DELAY_THRESHOLD.doubled());
+        } else if self.rng.below(2) == 0 {
             self.trial.execute(buy_sword(1, Some(candidate)));
             self.read_at_old_leader();
         }
+    }
+
+    /// Holds the election that a threat makes possible.
+    pub(super) fn carry_out(&mut self, Threat { candidate, voters }: Threat) {
+        let others: Vec<ServerId> =
+            self.sim().nodes().map(|(id, _)| id).filter(|id| !voters.contains(id)).collect();
+        let has_faulty_link = self.sim().network().faulty_links().next().is_some();
+        if others.len() > 1 || has_faulty_link || self.rng.below(2) == 0 {
+            self.split(voters.clone());
+        } else {
+            self.execute_all(others.into_iter().map(|server| Command::Crash { server }));
+        }
+        for &server in &voters {
+            let has_unsynced = self.sim().server(server).disk.unsynced().next().is_some();
+            if has_unsynced || leads(self.sim(), server) {
+                self.reboot(server);
+            }
+            self.revive(server);
+            if self.sim().server(server).disk.speed != DiskSpeed::Usual {
+                self.trial.execute(Command::SpeedUpDisk { server });
+            }
+        }
+        self.campaign(candidate, &voters);
+        self.advance();
     }
 
     /// If a deposed leader is still in office, reads from it once Cheolsu's last request is answered.
@@ -80,7 +119,7 @@ impl Mover<'_> {
         self.trial.wait_until(limit, |sim| servers.iter().all(|id| is_silent(sim, id)));
     }
 
-    /// Removes the leader and makes two servers campaign at the same time.
+    /// Removes the leader and makes two servers campaign at the same time. One vote request may be late.
     pub(super) fn start_rivals(&mut self) {
         if let Some(server) = self.sim().leader() {
             self.trial.execute(Command::Crash { server });
@@ -98,6 +137,14 @@ impl Mover<'_> {
             _ => {}
         }
         self.execute_all([from, to].map(|server| Command::TimeOut { server }));
+        if let Some(&voter) = running.get(2).filter(|_| self.is_elaborate && self.rng.below(2) == 0) {
+            let request = (MessageKind::Vote, Endpoint::Server(from), Endpoint::Server(voter));
+            let is_request = |flight: &Flight| (flight.content.kind(), flight.from, flight.to) == request;
+            let is_sent = |sim: &Sim| sim.network().flights().any(|(_, flight)| is_request(flight));
+            if self.trial.wait_until(DELAY_THRESHOLD, is_sent) {
+                self.reorder(from, voter);
+            }
+        }
     }
 }
 

@@ -1,8 +1,10 @@
-//! Moves that delay, duplicate or drop single messages.
+//! Moves that delay, reorder, duplicate or drop single messages.
 
+use crate::hunt::plan::DELAY_THRESHOLD;
+use crate::sim::{Flight, Sim};
 use model::command::Command;
 use model::frame::MessageKind;
-use model::ids::Endpoint;
+use model::ids::{Endpoint, ServerId};
 use model::time::Span;
 
 use super::{Mover, buy_sword};
@@ -42,6 +44,28 @@ impl Mover<'_> {
         if is_late && ms > 1_000 && self.rng.below(3) > 0 {
             self.keep_buying(Span::from_ms(ms.into()));
         }
+    }
+
+    /// Holds a link while up to five messages from other senders arrive. One kind of them may get lost.
+    pub(super) fn reorder(&mut self, from: ServerId, to: ServerId) {
+        self.trial.execute(Command::Hold { from, to });
+        let overtakes = |flight: &Flight| {
+            let is_arriving = flight.loss.is_none() && !flight.is_held();
+            is_arriving && flight.to == Endpoint::Server(to) && flight.from != Endpoint::Server(from)
+        };
+        let next =
+            |sim: &Sim| sim.network().flights().find(|(_, flight)| overtakes(flight)).map(|(id, _)| id);
+        let lost = self.rng.pick(&[None, Some(MessageKind::Append), Some(MessageKind::Heartbeat)]);
+        for _ in 0..=self.rng.below(5) {
+            self.trial.wait_until(DELAY_THRESHOLD, |sim| next(sim).is_some());
+            let Some(id) = next(self.sim()) else { break };
+            if self.sim().network().flight(id).map(|flight| flight.content.kind()) == lost {
+                self.trial.execute(Command::Drop { message: id.0 });
+            } else {
+                self.trial.wait_until(DELAY_THRESHOLD, |sim| sim.network().flight(id).is_none());
+            }
+        }
+        self.trial.execute(Command::Release { from, to });
     }
 
     /// Lets a customer buy a few times, so that the cluster has moved on when this much time has passed.

@@ -13,6 +13,7 @@ use model::ids::{ClientId, ServerId};
 use model::shop::Item;
 use model::time::Span;
 
+use super::threat::Threat;
 use super::trial::Trial;
 use messages::is_rare;
 
@@ -27,12 +28,13 @@ enum Move {
     Repair,
     ChangeMembers,
     Probe,
+    CatchUp,
 }
 
 /// The moves, and how often each is chosen.
-const MOVES: [(Move, u64); 9] = [
+const MOVES: [(Move, u64); 10] = [
     (Move::Request, 8),
-    (Move::AnyFault, 3),
+    (Move::AnyFault, 1),
     (Move::Strike, 6),
     (Move::Intercept, 5),
     (Move::Elect, 6),
@@ -40,6 +42,7 @@ const MOVES: [(Move, u64); 9] = [
     (Move::Repair, 3),
     (Move::ChangeMembers, 5),
     (Move::Probe, 6),
+    (Move::CatchUp, 4),
 ];
 
 pub fn buy_sword(customer: u8, server: Option<ServerId>) -> Command {
@@ -50,8 +53,8 @@ pub struct Mover<'a> {
     pub trial: Trial<'a>,
     pub rng: &'a mut Rng,
     pub faults: &'a mut FaultGenerator,
-    /// Whether servers may join and leave.
-    pub changes_members: bool,
+    /// Whether servers may join and leave, and moves may take many commands.
+    pub is_elaborate: bool,
 }
 
 impl Mover<'_> {
@@ -59,6 +62,17 @@ impl Mover<'_> {
     pub fn play(&mut self) -> bool {
         for _ in 0..=self.rng.below(3) {
             self.trial.begin_move();
+            if let Some(threat) = Threat::find(&self.trial.run.world)
+                && self.rng.below(4) > 0
+            {
+                self.carry_out(threat);
+                return false;
+            }
+            if let Some(divergence) = self.trial.run.divergence.filter(|divergence| divergence.age == 1)
+                && self.rng.below(4) == 0
+            {
+                return self.probe_with(divergence.servers);
+            }
             match self.choose() {
                 Move::Request => self.request(),
                 Move::AnyFault => {
@@ -72,6 +86,7 @@ impl Mover<'_> {
                 Move::Repair => self.repair(),
                 Move::ChangeMembers => self.change_members(),
                 Move::Probe => return self.probe(),
+                Move::CatchUp => return self.probe_catch_up(),
             }
             self.advance();
             if self.trial.run.world.promises.is_any_broken() {
@@ -85,7 +100,8 @@ impl Mover<'_> {
         let has_rare_message =
             self.sim().network().flights().any(|(_, flight)| is_rare(flight.content.kind()));
         let weights = MOVES.map(|(kind, weight)| match kind {
-            Move::ChangeMembers if !self.changes_members => 0,
+            Move::ChangeMembers | Move::CatchUp if !self.is_elaborate => 0,
+            Move::ChangeMembers if !self.trial.run.configuration.is_multiple_of(2) => 0,
             Move::Intercept if has_rare_message => 4 * weight,
             _ => weight,
         });
@@ -132,7 +148,7 @@ impl Mover<'_> {
         let leader = (leaders.len() > 1).then(|| self.rng.pick(&leaders));
         let commands = match self.rng.below(12) {
             0..=2 => vec![buy_sword(customer, leader)],
-            3 | 4 => vec![buy_sword(customer, leader); self.rng.pick(&[2, 3, 8, 8, 32])],
+            3 | 4 => vec![buy_sword(customer, leader); self.rng.pick(&[2, 2, 3, 8, 8])],
             5 | 6 => vec![Command::Retry { client }],
             7 => vec![Command::LoseAnswer { client }],
             8 | 9 => vec![Command::View { client, server: None }],
@@ -205,8 +221,12 @@ impl Mover<'_> {
     fn repair(&mut self) {
         self.heal();
         if self.rng.below(3) > 0 {
-            self.sim().server_ids().into_iter().for_each(|server| self.revive(server));
+            self.revive_all();
         }
+    }
+
+    fn revive_all(&mut self) {
+        self.sim().server_ids().into_iter().for_each(|server| self.revive(server));
     }
 
     fn change_members(&mut self) {

@@ -5,6 +5,7 @@ use crate::promise::{can_make_progress, nothing_waits};
 use model::command::Command;
 use model::ids::{ClientId, ServerId};
 use model::time::{Span, Time};
+use raft::Members;
 
 use super::{Mover, buy_sword, is_served};
 
@@ -21,11 +22,54 @@ impl Mover<'_> {
             1 => self.repair(),
             2 | 3 => self.strike(),
             _ => {
-                self.leave_bare_majority();
+                let target = self.target();
+                self.leave_bare_majority(|server| server == target);
                 self.heal();
             }
         }
-        let pause = Span::from_ms(self.rng.pick(&[0, 0, 500, 8_000, 12_000]));
+        self.buy_and_wait(&[0, 0, 500, 8_000, 12_000])
+    }
+
+    /// Like [`Mover::probe`], but the cluster cannot do without these servers.
+    pub(super) fn probe_with(&mut self, needed: Members) -> bool {
+        self.keep_with_leader(needed);
+        self.heal();
+        self.buy_and_wait(&[0, 0, 0, 500])
+    }
+
+    /// Lets the cluster serve without one follower or its acknowledgements, and then makes it depend on
+    /// that follower. Returns whether a customer had to wait.
+    pub(super) fn probe_catch_up(&mut self) -> bool {
+        let (Some(leader), follower) = (self.sim().leader(), self.any_server()) else { return false };
+        if follower == leader {
+            return self.probe();
+        }
+        self.heal();
+        self.revive_all();
+        match self.rng.below(4) {
+            0 => self.trial.execute(Command::Crash { server: follower }),
+            1 => self.split(vec![follower]),
+            _ => self.trial.execute(Command::Cut { from: follower, to: leader, both: false }),
+        }
+        for _ in 0..=self.rng.below(2) {
+            let count = [1, 2, 3, 32][self.rng.weighted(&[3, 5, 2, 1])];
+            self.execute_all(vec![buy_sword(1, None); count]);
+            self.trial.wait_until(DELAY_THRESHOLD.doubled(), is_served);
+        }
+        if self.rng.below(3) == 0 {
+            self.trial.execute(Command::Crash { server: leader });
+        }
+        self.revive(follower);
+        self.keep_with_leader(Members::from_iter([follower]));
+        self.trial.execute(buy_sword(1, None));
+        self.trial.wait(Span::from_ms(500));
+        self.heal();
+        self.buy_and_wait(&[0, 0, 500, 8_000])
+    }
+
+    /// Buys after one of these pauses, in milliseconds. Returns whether the customer had to wait.
+    fn buy_and_wait(&mut self, pauses: &[u64]) -> bool {
+        let pause = Span::from_ms(self.rng.pick(pauses));
         self.trial.wait(pause);
         let count = self.rng.pick(&[1, 1, 1, 8]);
         self.execute_all(vec![buy_sword(1, None); count]);
@@ -46,13 +90,19 @@ impl Mover<'_> {
         true
     }
 
-    fn leave_bare_majority(&mut self) {
+    /// Leaves a bare majority that includes `needed` and, if there is room, the leader.
+    fn keep_with_leader(&mut self, needed: Members) {
+        let leader = self.sim().leader();
+        self.leave_bare_majority(|server| (!needed.contains(server), Some(server) != leader));
+    }
+
+    /// Crashes as many servers as the cluster can spare. Those with the greatest `key` crash first.
+    fn leave_bare_majority<K: Ord>(&mut self, key: impl Fn(ServerId) -> K) {
         let members = self.sim().members();
         let mut running: Vec<ServerId> =
             self.sim().nodes().map(|(id, _)| id).filter(|id| members.contains(*id)).collect();
         self.rng.shuffle(&mut running);
-        let target = self.target();
-        running.sort_by_key(|server| *server == target);
+        running.sort_by_key(|server| key(*server));
         let spare = running.into_iter().skip(usize::from(members.count() / 2 + 1));
         self.execute_all(spare.map(|server| Command::Crash { server }));
     }
