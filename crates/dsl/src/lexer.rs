@@ -202,7 +202,7 @@ const KEYWORDS: [&str; 15] = [
     "match",
 ];
 
-/// The keyword for which a word stands if a word processor has capitalized the start of its line.
+/// Maps `If` to `if`, and so on, because word processors capitalize the start of each line.
 fn capitalized_keyword(word: &str) -> Option<&'static str> {
     let keywords =
         ["fn", "def", "func", "function", "let", "const", "var", "if", "else", "elif", "return", "pub"];

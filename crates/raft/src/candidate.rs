@@ -1,7 +1,7 @@
 //! Candidates: how a server tries to become leader.
 //!
 //! When its election timeout passes, a server first asks its peers whether they would vote for it
-//! (pre-vote). The question changes nothing, so a server that cannot win does not disturb the
+//! (pre-vote). The question raises no generation, so a server that cannot win does not disturb the
 //! others. If a majority would vote for it, the server campaigns: it starts a new generation, votes
 //! for itself, and requests the votes of its peers. With the votes of a majority it becomes leader.
 //! If the timeout passes again before that, it starts over with the pre-vote.

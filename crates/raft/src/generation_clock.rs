@@ -88,8 +88,8 @@ impl Node {
     fn should_adopt(&self, from: ServerId, body: &Body) -> bool {
         match body {
             // A deposed leader learns the newer generation from replies to its heartbeats, but it sends none
-            // to servers that joined later. Without check-quorum, it and its followers would refuse their
-            // pre-votes forever.
+            // to servers that joined later. Without check-quorum it never steps down, so it and its followers
+            // would refuse those servers' pre-votes forever.
             Body::PreVote { .. } => {
                 self.config.rules.check_quorum == CheckQuorum::Off
                     && self.leader_is_alive()

@@ -7,6 +7,7 @@ use std::ops::Range;
 
 use anyhow::{Context, Result};
 
+use model::promise::PromiseId;
 use model::rules::{Rule, WRITTEN};
 use model::wire::Start;
 use simulation::hunt::{Hunt, VERDICT_RUNS};
@@ -14,11 +15,15 @@ use simulation::hunt::{Hunt, VERDICT_RUNS};
 const SEEDS: u32 = 10;
 const RUNS_MAX: u32 = 20_000;
 
-/// Why the search finds nothing under these rules.
+/// Why the search seldom or never finds anything under these rules.
 const REASONS: [(&str, &str); 3] = [
     ("web-state=in-web-servers", "The rule concerns the web servers of lesson 2, and a cluster has none."),
     ("bug=progress-goes-backwards", "Entries are only sent again."),
-    ("bug=mismatch-is-silence", "Heartbeats still reach the follower, so its election timer does not fire."),
+    (
+        "bug=mismatch-is-silence",
+        "Heartbeats still reach the follower, so its election timer does not fire. It only learns the \
+         leader a little later, which rarely delays a customer.",
+    ),
 ];
 
 const COLUMNS: &str = "found | runs, median | runs, worst | CPU ms, median | violated | steps |";
@@ -94,8 +99,8 @@ struct Measurement {
     runs: Vec<u32>,
     /// For each seed, the CPU time until then or until the search gave up. Sorted.
     ms: Vec<u64>,
-    /// The last two cells of the row.
-    counterexample: Option<String>,
+    /// The promise and the number of steps of the first counterexample.
+    counterexample: Option<(PromiseId, usize)>,
 }
 
 impl Measurement {
@@ -112,7 +117,7 @@ impl Measurement {
             if measurement.counterexample.is_none() {
                 let found = hunt.finish(limit, |_, _| ());
                 measurement.counterexample =
-                    found.map(|found| format!("`{}` | {}", found.promise, found.plan.commands.len() - 1));
+                    found.map(|found| (found.promise, found.plan.commands.len() - 1));
             }
         }
         measurement.runs.sort_unstable();
@@ -130,8 +135,13 @@ impl Measurement {
             u32::MAX => "–".to_string(),
             runs => runs.to_string(),
         });
-        let none = || format!("None. {} | –", reason.unwrap_or("The violation is too rare for this search."));
-        let counterexample = self.counterexample.clone().unwrap_or_else(none);
+        let counterexample = match (self.counterexample, reason) {
+            (Some((promise, steps)), None) => format!("`{promise}` | {steps}"),
+            (Some((promise, steps)), Some(reason)) => format!("`{promise}`. {reason} | {steps}"),
+            (None, _) => {
+                format!("None. {} | –", reason.unwrap_or("The violation is too rare for this search."))
+            }
+        };
         format!(
             "{} | {median} | {worst} | {} | {counterexample} |",
             self.found_within(RUNS_MAX),

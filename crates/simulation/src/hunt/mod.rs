@@ -29,6 +29,8 @@ pub mod shrink;
 mod verdict;
 mod world;
 
+use std::ops::Range;
+
 use crate::share::{self, SharedRun};
 use crate::sim::{ENGINE, Options};
 use model::promise::PromiseId;
@@ -118,9 +120,8 @@ pub enum Progress {
 /// After this many runs, the hunt falls back on a known counterexample.
 const RUNS_BEFORE_KNOWN: u32 = 500;
 
-/// After this many runs, user code is tried against all known counterexamples, one per step. This is
-/// early enough to finish before the hunt reports a violation that costs customers nothing.
-const RUNS_BEFORE_ALL_KNOWN: u32 = 200;
+/// During these runs, user code is also tried against all known counterexamples, one per step.
+const RUNS_WITH_ALL_KNOWN: Range<u32> = 200..300;
 
 /// After the first violation, the hunt plays at least this many more runs, which may find a shorter one.
 const RUNS_AFTER_FIRST: u32 = 200;
@@ -235,7 +236,7 @@ impl Hunt {
         if (self.runs == RUNS_BEFORE_KNOWN || relaxes_options)
             && let Some(known) = self.known(&self.rules)
         {
-            // A mere delay may be a side effect of the wrong rule, while the known run shows its real cost.
+            // The known run is preferred to a mere delay, because it is shorter or shows a worse effect.
             let is_as_severe = |(own, _): &(FailingRun, bool)| {
                 own.promise != PromiseId::WaitsLonger && own.promise.rank() <= known.promise.rank()
             };
@@ -292,7 +293,7 @@ impl Hunt {
     /// and returns any violation.
     fn try_next_known_with_user_code(&self) -> Option<FailingRun> {
         self.rules.written?;
-        let nth = self.runs.checked_sub(RUNS_BEFORE_ALL_KNOWN)?;
+        let nth = self.runs.checked_sub(RUNS_WITH_ALL_KNOWN.start)?;
         let known = self.known(&Rule::all_wrong().nth(nth as usize)?.into())?;
         let plan = Plan { rules: self.rules, ..known.plan };
         plan.find_violation(known.at).or_else(|| {
@@ -360,8 +361,12 @@ pub fn search_correct_rules(seed: u32) -> Option<Shrunk> {
 /// The number of runs to play before reporting a violation of this promise, in case a worse one turns
 /// up. For user code, the search spends longer looking for a violation that directly affects a customer.
 fn runs_before_reporting(promise: PromiseId, rules: &Rules) -> u32 {
-    let is_internal = rules.written.is_some() && promise.needs_cluster();
-    promise.runs_before_reporting().max(if is_internal { RUNS_BEFORE_INTERNAL } else { 0 })
+    let for_user_code = match rules.written {
+        Some(_) if promise.needs_cluster() => RUNS_BEFORE_INTERNAL,
+        Some(_) if !PromiseId::COSTLY.contains(&promise) => RUNS_WITH_ALL_KNOWN.end,
+        _ => 0,
+    };
+    promise.runs_before_reporting().max(for_user_code)
 }
 
 /// Whether the violation costs customers nothing, except perhaps time.

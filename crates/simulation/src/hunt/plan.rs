@@ -106,11 +106,12 @@ impl Plan {
 
     /// Looks for a time after the last command at which the plan [delays a customer](Self::delays_a_customer).
     pub(super) fn find_delay(&self) -> Option<Time> {
-        // Under the correct rules, the same message number may belong to another message.
-        let names_a_message = |timed: &Timed| {
-            matches!(timed.command, Command::Drop { .. } | Command::Delay { .. } | Command::Duplicate { .. })
+        // Under the correct rules, the same command may hit another message.
+        let targets_a_message = |timed: &Timed| {
+            use Command::{Delay, Drop, Duplicate, LoseAnswer};
+            matches!(timed.command, Drop { .. } | Delay { .. } | Duplicate { .. } | LoseAnswer { .. })
         };
-        let last = self.commands.last().filter(|_| !self.commands.iter().any(names_a_message))?.at;
+        let last = self.commands.last().filter(|_| !self.commands.iter().any(targets_a_message))?.at;
         let mut times: Vec<Time> =
             (1..=DELAY_CHECKS).map(|nth| last + Span::from_ms(nth * DELAY_CHECK_MS)).collect();
         let reference = self.reference();

@@ -85,7 +85,7 @@ pub struct Shrinker {
     smallest: Shrunk,
     /// Promises that a smaller run may break instead of the original one, worst first.
     worse: &'static [PromiseId],
-    /// The shrinker tries to reset each option to these.
+    /// The values to which options are reset, and the options that the user set explicitly.
     requested: RequestedOptions,
     /// Smaller runs must break the promise by this time.
     until: Time,
@@ -146,8 +146,8 @@ fn assign_to_first_customer(command: &mut Command) {
     }
 }
 
-/// Whether a command starts or stops a server that a cluster of this size does not have.
-fn needs_more(servers: u8, command: &Command) -> bool {
+/// Whether a command crashes, restarts or times out a server that a cluster of this size does not have.
+fn targets_missing_server(servers: u8, command: &Command) -> bool {
     use Command::{Crash, Restart, TimeOut};
     matches!(command, Crash { server } | Restart { server } | TimeOut { server } if server.index() >= servers)
 }
@@ -157,8 +157,10 @@ fn ends(fault: &Command, later: &Command) -> bool {
     match (fault, later) {
         (Command::Crash { server }, Command::Restart { server: other })
         | (Command::PauseServer { server }, Command::ResumeServer { server: other }) => server == other,
-        (Command::Hold { .. }, Command::Release { .. })
-        | (Command::Partition { .. } | Command::Cut { .. }, Command::HealAll) => true,
+        (Command::Hold { from, to }, Command::Release { from: sender, to: receiver }) => {
+            (from, to) == (sender, receiver)
+        }
+        (Command::Partition { .. } | Command::Cut { .. }, Command::HealAll) => true,
         _ => false,
     }
 }
@@ -303,7 +305,7 @@ impl Shrinker {
         reductions.extend(unusual.map(|(name, _)| Reduction::ResetOption(name)));
         if !self.requested.chosen.iter().any(|(name, _)| name == "servers") {
             let saves_commands = |servers: &u8| {
-                commands.iter().filter(|timed| needs_more(*servers, &timed.command)).count() >= 2
+                commands.iter().filter(|timed| targets_missing_server(*servers, &timed.command)).count() >= 2
             };
             reductions.extend([3, 1].into_iter().filter(saves_commands).map(Reduction::KeepServers));
         }
@@ -362,7 +364,7 @@ impl Shrinker {
             }
             Reduction::KeepServers(servers) => {
                 plan.options.servers = *servers;
-                plan.commands.retain(|timed| !needs_more(*servers, &timed.command));
+                plan.commands.retain(|timed| !targets_missing_server(*servers, &timed.command));
                 for timed in &mut plan.commands {
                     if let Command::Partition { groups, .. } = &mut timed.command {
                         groups.iter_mut().for_each(|group| group.retain(|id| id.index() < *servers));

@@ -10,7 +10,8 @@
 //! Progress counts as possible while some server could win an election ([`could_lead`]). Faults
 //! elsewhere, such as an isolated minority or a server with an outdated member list, are no excuse.
 //! The checker gives no verdict under partial connectivity, heavy message loss, clocks beyond the drift
-//! bound, or an election timeout that is too short for the network and disks, because Raft does not guarantee progress there.
+//! bound, or an election timeout that is too short for the network and disks, because Raft does not
+//! guarantee progress there. Without pre-vote, the same holds if a needed voter's list omits the candidate.
 
 use super::{Broken, Check, ensure};
 use crate::sim::{Cause, Detail, Sim, TraceEvent};
@@ -157,16 +158,16 @@ pub fn can_make_progress(sim: &Sim) -> bool {
 /// list in its own log, which may be outdated, and each voter's log must be no newer than its own.
 fn could_lead(sim: &Sim, candidate: &Node, group: Members) -> bool {
     let members = candidate.members();
-    // Without pre-vote, such a voter votes for itself in one generation after another and never tells the
-    // candidate, which can overtake it only by chance. No time limit holds for that.
-    let outruns = |voter: &Node| {
+    // Without pre-vote, a voter whose member list omits the candidate keeps raising its generation and never
+    // sends the candidate a vote request. The candidate catches up only by chance, so no time limit applies.
+    let campaigns_without_candidate = |voter: &Node| {
         sim.rules().pre_vote == PreVote::Off
             && voter.may_campaign()
             && !voter.members().contains(candidate.config().id)
     };
     let voters = sim.nodes().filter(|(id, voter)| {
         members.contains(*id)
-            && (*id == candidate.config().id || !outruns(voter))
+            && (*id == candidate.config().id || !campaigns_without_candidate(voter))
             && group.contains(*id)
             && keeps_up(sim, *id)
             && voter.log().last() <= candidate.log().last()
@@ -504,7 +505,6 @@ mod tests {
         assert!(matches!(world.verdict(), Verdict::Broken(_)));
     }
 
-    /// All three time out at once and split the vote. The bug keeps them from trying again.
     /// B misses that D and E join, and then is their only other voter.
     #[test]
     fn without_pre_vote_a_voter_that_does_not_know_the_candidate_is_an_excuse() {
@@ -522,6 +522,7 @@ mod tests {
         }
     }
 
+    /// All three time out at once and split the vote. The bug keeps them from trying again.
     #[test]
     fn a_deadlock_breaks_it_although_no_event_follows() {
         let rules = Rules { bug: Bug::CandidateCampaignsOnce, pre_vote: PreVote::Off, ..Rules::default() };

@@ -6,7 +6,8 @@ use model::time::Time;
 use super::{FILE_EVENTS_MAX, FILE_LINES_MAX};
 use crate::sim::{Cause, Sim, TraceEvent};
 
-/// This many lines without a command are enough to predict the rest. A reaction to a command is shorter.
+/// Lines are extrapolated only after this many since the last command, so that the burst after a command is
+/// not taken for a steady rate.
 const LINES_SAMPLE: u64 = 25_000;
 
 pub struct WorkLimit {

@@ -31,9 +31,13 @@ impl HomeCounterexample {
                 std::iter::repeat_with(|| hunt.advance()).take_while(|status| status.runs < 20_000);
             let counterexample =
                 searches.find(|status| status.is_over()).and_then(|status| status.counterexample);
+            // The rule on the home page speaks of five servers.
             counterexample
+                .filter(|counterexample| counterexample.changed_options.is_empty())
                 .map(|counterexample| HomeCounterexample { word, counterexample })
-                .with_context(|| format!("{} does no harm", word.id))
+                .with_context(|| {
+                    format!("the seed of {} gives no counterexample with the default options", word.id)
+                })
         });
         found.collect()
     }

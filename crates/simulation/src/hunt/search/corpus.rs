@@ -21,7 +21,8 @@ pub struct SavedRun {
     pub world: World,
     /// The number of the configuration in which it started.
     pub configuration: usize,
-    /// The total length of the commands after the opening, in which most count as [`COMMAND_LENGTH`].
+    /// A weighted count of the commands after the opening. A repeated command counts less than
+    /// [`COMMAND_LENGTH`], and a member change more.
     pub length: u32,
     /// The last divergence, if there was one.
     pub divergence: Option<Divergence>,

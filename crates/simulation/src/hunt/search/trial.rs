@@ -20,7 +20,7 @@ use super::features::features;
 
 #[derive(Clone, Copy)]
 pub struct Divergence {
-    /// The number of moves that have begun since.
+    /// The number of moves that have begun since the divergence.
     pub age: u32,
     /// The servers that took part in the event.
     pub servers: Members,

@@ -59,7 +59,7 @@ impl Mover<'_> {
     }
 
     /// Holds the election that a threat makes possible.
-    pub(super) fn carry_out(&mut self, Threat { candidate, voters }: Threat) {
+    pub(super) fn elect_stale_candidate(&mut self, Threat { candidate, voters }: Threat) {
         let others: Vec<ServerId> =
             self.sim().nodes().map(|(id, _)| id).filter(|id| !voters.contains(id)).collect();
         let has_faulty_link = self.sim().network().faulty_links().next().is_some();

@@ -46,7 +46,8 @@ impl Mover<'_> {
         }
     }
 
-    /// Holds a link while up to five messages from other senders arrive. One kind of them may get lost.
+    /// Holds a link while up to five messages from other senders arrive. It may drop the appends or the
+    /// heartbeats among them.
     pub(super) fn reorder(&mut self, from: ServerId, to: ServerId) {
         self.trial.execute(Command::Hold { from, to });
         let overtakes = |flight: &Flight| {

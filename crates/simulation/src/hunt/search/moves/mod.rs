@@ -65,7 +65,7 @@ impl Mover<'_> {
             if let Some(threat) = Threat::find(&self.trial.run.world)
                 && self.rng.below(4) > 0
             {
-                self.carry_out(threat);
+                self.elect_stale_candidate(threat);
                 return false;
             }
             if let Some(divergence) = self.trial.run.divergence.filter(|divergence| divergence.age == 1)

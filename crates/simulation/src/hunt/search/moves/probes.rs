@@ -30,15 +30,15 @@ impl Mover<'_> {
         self.buy_and_wait(&[0, 0, 500, 8_000, 12_000])
     }
 
-    /// Like [`Mover::probe`], but the cluster cannot do without these servers.
+    /// Like [`Mover::probe`], but first crashes other servers, so that every majority includes `needed`.
     pub(super) fn probe_with(&mut self, needed: Members) -> bool {
-        self.keep_with_leader(needed);
+        self.leave_majority_with(needed);
         self.heal();
         self.buy_and_wait(&[0, 0, 0, 500])
     }
 
-    /// Lets the cluster serve without one follower or its acknowledgements, and then makes it depend on
-    /// that follower. Returns whether a customer had to wait.
+    /// Lets one follower fall behind, or drops its replies, and then crashes other servers so that commits
+    /// need it. Returns whether a customer had to wait.
     pub(super) fn probe_catch_up(&mut self) -> bool {
         let (Some(leader), follower) = (self.sim().leader(), self.any_server()) else { return false };
         if follower == leader {
@@ -60,7 +60,7 @@ impl Mover<'_> {
             self.trial.execute(Command::Crash { server: leader });
         }
         self.revive(follower);
-        self.keep_with_leader(Members::from_iter([follower]));
+        self.leave_majority_with(Members::from_iter([follower]));
         self.trial.execute(buy_sword(1, None));
         self.trial.wait(Span::from_ms(500));
         self.heal();
@@ -91,7 +91,7 @@ impl Mover<'_> {
     }
 
     /// Leaves a bare majority that includes `needed` and, if there is room, the leader.
-    fn keep_with_leader(&mut self, needed: Members) {
+    fn leave_majority_with(&mut self, needed: Members) {
         let leader = self.sim().leader();
         self.leave_bare_majority(|server| (!needed.contains(server), Some(server) != leader));
     }
