@@ -68,7 +68,7 @@ async function search(rule, seed) {
   const page = await open(`en/rulebook/?rule=${rule}&seed=${seed}`);
   const result = await page.evaluate(() => new Promise(resolve => {
     const begin = performance.now();
-    document.getElementById('run-tests').click();
+    document.getElementById('break').click();
     const status = document.querySelector('.search-status');
     new MutationObserver(() => {
       const violation = status.querySelector('.violation h2')?.textContent;
