@@ -8,7 +8,7 @@
 //!   show that they keep every promise. A seed determines the cluster, the network and the clients
 //!   ([`options`]). At the end of each [`run`] the faults stop and the cluster must recover.
 //!
-//! Both check all promises after every event. [`Shrinker`] then
+//! Both check all promises after every event. [`shrink()`] then
 //! removes commands for as long as the run still breaks the promise. Often only two or three remain,
 //! which fit in a share link. For user code, [`blame()`] identifies the call that caused the violation,
 //! and `verdict.rs` grades it and explains the result.
@@ -42,6 +42,7 @@ use known::known;
 use plan::FailingRun;
 use search::{RunReport, Search};
 use searches::{RUNS_BEFORE_OTHER_OPTIONS, Searches};
+use shrink::Shrinker;
 
 #[cfg(not(target_arch = "wasm32"))]
 pub use batch::{Batch, FailureGroup, Report, parallel_for_each};
@@ -51,7 +52,7 @@ pub use plan::{Plan, play};
 pub use random_run::{RunResult, options, run};
 pub use rng::Rng;
 pub use searches::RUNS_PER_SEARCH;
-pub use shrink::{Shrinker, Shrunk, shrink};
+pub use shrink::{Shrunk, shrink};
 pub use verdict::{VERDICT_RUNS, explain, needs_only_verdict_runs, reasons, verdict};
 
 /// The default number of trace events per run, which is enough to exercise everything in [`Counters`].

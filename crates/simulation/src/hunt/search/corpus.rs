@@ -12,7 +12,7 @@ use super::configurations::CONFIGURATIONS;
 use super::features::{Feature, Group, VALUES};
 use super::trial::Divergence;
 
-/// What an ordinary command adds to the length of a run.
+/// The weight of an ordinary command in [`SavedRun::length`].
 pub const COMMAND_LENGTH: u32 = 4;
 
 /// A run that the search can continue.
