@@ -29,13 +29,13 @@ fn broken_at(frame: &Frame, promise: PromiseId) -> Option<Time> {
 
 #[test]
 fn the_link_opens_at_the_moment_when_the_promise_breaks() {
-    for wrong in ["dedupe:off", "quorum:one", "mark:blind"] {
+    for (wrong, commands_max) in [("dedupe:off", 5), ("quorum:one", 5), ("mark:blind", 6)] {
         let shrunk = found(wrong);
         let promise = shrunk.promise;
         let link = shrunk.link().expect("a shrunk run fits into a link");
         let SharedRun { engine, start } = share::decode(&link).expect("just written");
         assert_eq!((engine, start.lesson), (ENGINE, None));
-        assert!(start.commands.len() <= 6, "{wrong}: {:?}", start.commands);
+        assert!(start.commands.len() <= commands_max, "{wrong}: {:?}", start.commands);
         let at = start.at.ms();
         let frame = World::start(start.clone()).frame();
         assert_eq!((frame.at.ms(), frame.rules.wrong()), (at, vec![rule(wrong)]));
