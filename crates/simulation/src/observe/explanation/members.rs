@@ -20,14 +20,17 @@ impl Context<'_> {
             }
             Note::ChangesMembers { change, members } => self.change(change, members),
             Note::RefusesChange { why } => {
-                let reason = match why {
-                    ChangeRefusal::NoLeader => "not-leader",
-                    ChangeRefusal::AnotherChange => "change-pending",
-                    ChangeRefusal::NothingCommittedYet => "nothing-committed",
-                    ChangeRefusal::LastMember => "last-member",
-                    ChangeRefusal::Transfer => "transfer-pending",
-                };
-                Draft::dissertation("refuses-change", "§4.1").because(reason, [])
+                let refusal =
+                    |section, reason| Draft::dissertation("refuses-change", section).because(reason, []);
+                match why {
+                    ChangeRefusal::NoLeader => refusal("§4.1", "not-leader"),
+                    ChangeRefusal::AnotherChange => refusal("§4.1", "change-pending"),
+                    ChangeRefusal::NothingCommittedYet => {
+                        refusal("§4.1", "nothing-committed").because("added-in-2015", [])
+                    }
+                    ChangeRefusal::LastMember => refusal("§4.1", "last-member"),
+                    ChangeRefusal::Transfer => refusal("§3.10", "transfer-pending"),
+                }
             }
             Note::SendsTimeoutNow { target } if self.rules.reads == Reads::Lease => {
                 Draft::dissertation("hands-over", "§3.10, §6.4.1")
