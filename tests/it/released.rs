@@ -14,15 +14,17 @@ use simulation::share;
 use simulation::sim::Options;
 use tests::World;
 
-const SHARES: [&str; 3] = [
+const SHARES: [&str; 4] = [
     include_str!("../released/shares.txt"),
     include_str!("../released/shares-v1.txt"),
     include_str!("../released/e08a8f5/shares.txt"),
+    include_str!("../released/218b26ef/shares.txt"),
 ];
 
 #[test]
 fn released_share_strings_open_with_their_lesson_time_and_rules() {
     let lines = SHARES.into_iter().flat_map(str::lines);
+    let mut changed = Vec::new();
     for line in lines.filter(|line| !line.starts_with('#')) {
         let [name, expected @ .., text] = &line.split(" | ").collect::<Vec<_>>()[..] else {
             panic!("{line}")
@@ -49,12 +51,30 @@ fn released_share_strings_open_with_their_lesson_time_and_rules() {
         // change, but the lesson, time and rules must not.
         let fixed = if shared.plays_alike() { 5 } else { 3 };
         assert_eq!(found[..fixed], expected[..fixed], "{name}");
+        changed.extend((shared.engine >= 15 && found[..] != *expected).then_some(*name));
+    }
+    assert_eq!(changed, [""; 0], "the fixes of engine 16 concern none of these runs");
+}
+
+/// A slide with `steps=N` counts lines of the event list.
+#[test]
+fn released_slides_end_in_the_same_state() {
+    for line in include_str!("../released/218b26ef/steps.txt").lines().filter(|line| !line.starts_with('#')) {
+        let [name, steps, first, last, hash, _, url] = line.split(" | ").collect::<Vec<_>>()[..] else {
+            panic!("{line}")
+        };
+        let mut world = World::new(1);
+        world.open(url.to_string());
+        let ms = |world: &World| world.frame().at.round_up_to_ms().ms().to_string();
+        assert_eq!(ms(&world), first, "{name}");
+        (0..steps.parse().expect("a number")).for_each(|_: u16| _ = world.ask(ToWorker::Step));
+        assert_eq!([ms(&world), world.hash()], [last, hash], "{name}");
     }
 }
 
 /// Opens a file the way the page does.
 fn open_file(name: &str) -> Frame {
-    let path = format!("{}/released/e08a8f5/{name}", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/released/{name}", env!("CARGO_MANIFEST_DIR"));
     match Driver::new().receive(ToWorker::OpenFile { text: fs::read_to_string(path).expect(name) }) {
         FromWorker::Opened { done, .. } => done.frame,
         other => panic!("{name}: {other:?}"),
@@ -63,8 +83,16 @@ fn open_file(name: &str) -> Frame {
 
 #[test]
 fn released_files_open_with_their_servers_and_code() {
-    for name in ["written.run.txt", "written.saved-script.txt"] {
-        assert_eq!(open_file(name).at.round_up_to_ms(), Time::from_ms(5_544), "{name}");
+    for (name, ms) in [
+        ("e08a8f5/written.run.txt", 5_544),
+        ("e08a8f5/written.saved-script.txt", 5_544),
+        ("218b26ef/lease.script.txt", 5_791),
+        ("218b26ef/clock.script.txt", 2_321),
+        ("218b26ef/transfer.script.txt", 4_222),
+        ("218b26ef/clock.run.txt", 2_321),
+        ("218b26ef/clock.saved-script.txt", 2_322),
+    ] {
+        assert_eq!(open_file(name).at.round_up_to_ms(), Time::from_ms(ms), "{name}");
     }
     for (name, servers, has_code) in [
         ("written.run.txt", 3, true),
@@ -73,14 +101,18 @@ fn released_files_open_with_their_servers_and_code() {
         ("region.script.txt", 5, false),
         ("until-sent.script.txt", 5, false),
     ] {
-        let frame = open_file(name);
+        let frame = open_file(&format!("e08a8f5/{name}"));
         assert_eq!((frame.servers.len(), frame.rules.written.is_some()), (servers, has_code), "{name}");
     }
 }
 
 #[test]
 fn every_parameter_of_a_released_url_takes_effect() {
-    for url in include_str!("../released/e08a8f5/addresses.txt").lines().filter(|line| line.contains('?')) {
+    let lists = [
+        include_str!("../released/e08a8f5/addresses.txt"),
+        include_str!("../released/218b26ef/addresses.txt"),
+    ];
+    for url in lists.into_iter().flat_map(str::lines).filter(|line| line.contains('?')) {
         let (path, query) = url.split_once('?').expect("a query");
         if contains_shared_run(url) {
             World::new(1).open(url.to_string());

@@ -182,6 +182,12 @@ fn released_command_lines_for_code_homework_and_logs_work() {
     check_command_lines(SAMPLES, &sample("replay.txt"));
 }
 
+#[test]
+fn released_command_lines_for_leases_and_other_languages_work() {
+    let lines = include_str!("../../../tests/released/218b26ef/replay.txt");
+    check_command_lines(&format!("{ROOT}/tests/released/218b26ef"), lines);
+}
+
 fn sample(name: &str) -> String {
     fs::read_to_string(format!("{SAMPLES}/{name}")).expect(name)
 }
