@@ -35,7 +35,8 @@ export default defineConfig({
   // in a development build.
   timeout: 240_000,
   expect: { timeout: 90_000 },
-  workers: 2,
+  // A test often waits for an animation, so two workers would leave two cores idle for a third of the time.
+  workers: 4,
   fullyParallel: true,
   forbidOnly: true,
   reporter: 'list',

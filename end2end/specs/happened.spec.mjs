@@ -9,7 +9,8 @@ for (const [lang, begin, lost, kept] of sampleFirst([
 ])) {
   test(`an incident is told, and ends well with the right rule (${lang})`, async ({ page }) => {
     await page.goto(`${lang}/happened/`);
-    await page.getByRole('link', { name: /Confirmed by one server|혼자 응답하고/ }).click();
+    const link = page.getByRole('link', { name: /Confirmed by one server|혼자 응답하고/ });
+    await page.goto(`${await link.evaluate(({ href }) => href)}?speed=4`);
     await page.getByRole('button', { name: begin }).click();
     const heading = page.getByRole('heading', { level: 1 });
     await expect(heading, 'what is done is told').toHaveText(/is cut off|서버와 끊깁니다/);

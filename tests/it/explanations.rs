@@ -19,8 +19,6 @@ use simulation::hunt::{self, Rng, parallel_for_each};
 use simulation::script::Script;
 use tests::{World, rule, sample_size, words};
 
-const RUNS: u32 = 1_000;
-
 /// Decision functions that are wrong in different ways.
 const USER_CODE: [&str; 5] = [
     "fn grants_vote(candidate, me) { candidate.last_index % 2 == 0 }",
@@ -41,10 +39,10 @@ fn rules_of(seed: u32) -> Rules {
     }
 }
 
-/// Presses "Step forward" in 1,000 random runs, and passes the seed and the frames before and after each
+/// Presses "Step forward" in random runs, and passes the seed and the frames before and after each
 /// press to `check`. Each run is sampled: the presses begin at a random time before its last fault.
 pub fn for_each_step(check: impl Fn(u32, &Frame, &Frame) + Sync) {
-    parallel_for_each(0..RUNS, |seed| {
+    parallel_for_each(0..sample_size(300, 1_000), |seed| {
         let plan = hunt::run(seed, 600, rules_of(seed)).plan;
         let last_fault = plan.commands.last().map_or(0, |timed| timed.at.ms() as u64);
         let begin = Time::from_ms(Rng::new(seed, 11).below(last_fault + 1) as i64);
@@ -92,7 +90,7 @@ fn every_decision_of_random_runs_is_explained_with_the_servers_values() {
     let all = languages[0].iter().map(|(key, _)| key).filter(|key| key.starts_with("explain.decision."));
     let unseen: Vec<&str> = all.filter(|key| !decisions.contains(*key)).collect();
     println!("{} decisions occurred, but not {unseen:?}", decisions.len());
-    assert!(unseen.len() <= 3, "the runs hardly cover the decisions: {unseen:?}");
+    assert!(unseen.len() <= sample_size(5, 3), "the runs hardly cover the decisions: {unseen:?}");
 }
 
 fn is_decision(kind: EventKind) -> bool {

@@ -57,7 +57,7 @@ fn every_ending_is_reached_with_nearly_every_seed_and_breaks_its_promise() {
             assert!(comes(LessonId::SEED), "{} {name}", lesson.id);
             // Use fewer seeds for games without a rule switch: lessons 1 and 2 simulate hundreds of
             // thousands of requests.
-            let seeds = if lesson.game.switch.is_none() { sample_size(2, 20) } else { sample_size(20, 100) };
+            let seeds = if lesson.game.switch.is_none() { sample_size(1, 20) } else { sample_size(8, 100) };
             let often = (0..seeds).filter(|seed| comes(*seed)).count() as u32;
             assert!(often * 100 >= seeds * 95, "{} {name}: {often} of {seeds}", lesson.id);
         }

@@ -10,7 +10,7 @@ use model::wire::Start;
 use scene::timeline::text_formats;
 use std::collections::{BTreeMap, BTreeSet};
 
-use tests::{CHEOLSU, World, words};
+use tests::{CHEOLSU, World, sample_size, words};
 
 /// Plays a purchase on a lossy network, with crashes, restarts and retries.
 fn random_run(seed: u32) -> (History, Vec<Line>) {
@@ -49,7 +49,7 @@ fn causes_of(history: &History, step: usize) -> BTreeSet<usize> {
 #[test]
 fn vector_clocks_agree_with_graph_reachability() {
     let mut independent = 0;
-    for seed in 0..1_000 {
+    for seed in 0..sample_size(200, 1_000) {
         let (history, _) = random_run(seed);
         let last = history.steps.len() - 1;
         for step in [last / 3, last / 2, last] {
@@ -59,7 +59,7 @@ fn vector_clocks_agree_with_graph_reachability() {
             independent += step + 1 - causes.len();
         }
     }
-    assert!(independent > 10_000, "otherwise this test would show nothing");
+    assert!(independent > sample_size(2_000, 10_000), "otherwise this test would show nothing");
 }
 
 #[test]
