@@ -32,7 +32,7 @@ fn events(run: &RunResult, rules: Rules) -> Vec<TraceEvent> {
 #[test]
 fn right_answers_change_nothing() {
     let rules = user_code(RIGHT);
-    for seed in 0..40 {
+    for seed in 0..sample_size(15, 40) {
         let run = hunt::run(seed, 2_000, Rules::default());
         let (built_in, user_code) = (events(&run, Rules::default()), events(&run, rules));
         let same = built_in.iter().zip(&user_code).take_while(|(one, other)| one == other).count();
@@ -131,7 +131,7 @@ fn election_timeouts_that_meet_the_requirement_pass() {
     let all = programs.map(|program| Rules::from(Rule::Written(Some(program))));
     let timeouts: Vec<Rules> = all.filter(hunt::needs_only_verdict_runs).collect();
     assert_eq!(timeouts.len(), 6);
-    parallel_for_each(0..timeouts.len() as u32, |nth| {
+    parallel_for_each(0..sample_size(2, timeouts.len() as u32), |nth| {
         let rules = timeouts[nth as usize];
         assert_eq!(hunt::verdict(rules), None);
         for run in (0..20).map(|seed| hunt::run(seed, 2_000, rules)) {
@@ -171,7 +171,7 @@ fn the_search_finds_bugs_in_user_code() {
         ("fn may_commit(entry, me) { true }", "done-is-kept"),
         ("fn grants_vote(candidate, me) { candidate.last_index >= me.last_index }", "done-is-kept"),
         ("fn fits(previous, me) { me.term_there == previous.term || me.term_there == -1 }", "done-is-kept"),
-        ("fn is_majority(count, servers) { count >= (servers + 1) / 2 }", "done-is-kept"),
+        ("fn is_majority(count, servers) { count >= (servers + 1) / 2 }", "one-leader-per-generation"),
         // These two need a stock of one sword and a full queue, respectively.
         ("fn may_buy(customer, price, shop) { customer.money >= price }", "money-and-goods"),
         (

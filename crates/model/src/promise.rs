@@ -26,6 +26,8 @@ pub enum PromiseId {
     SameAccounts,
     LatestIsLatest,
     ServesAgain,
+    ServersKeepCommitted,
+    LeaseIsExclusive,
     /// No server votes twice in a generation. Checked only in recordings; in the simulation, a double
     /// vote is detected when it leads to two leaders.
     OneVotePerGeneration,
@@ -42,10 +44,26 @@ pub enum PromiseId {
     WaitsLonger,
 }
 
+/// The three kinds of promises, from the mildest violation to the worst.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum PromiseKind {
+    Latency,
+    Liveness,
+    Safety,
+}
+
 impl PromiseId {
     /// The promises whose violation costs a customer money or an item, worst first.
     pub const COSTLY: [PromiseId; 3] =
         [PromiseId::DoneIsKept, PromiseId::AtMostOnce, PromiseId::MoneyAndGoods];
+
+    pub const fn kind(self) -> PromiseKind {
+        match self {
+            PromiseId::WaitsLonger => PromiseKind::Latency,
+            PromiseId::ServesAgain => PromiseKind::Liveness,
+            _ => PromiseKind::Safety,
+        }
+    }
 
     /// The severity for customers, where 0 is worst. All violations that customers do not notice share
     /// the last rank.
@@ -80,6 +98,8 @@ impl PromiseId {
             PromiseId::WaitsLonger => 2_000,
             // A different order is invisible to users as long as the accounts agree.
             PromiseId::SameOrder => 3_000,
+            // The stale read that it allows is easier to understand.
+            PromiseId::LeaseIsExclusive => 3_000,
             _ => 200,
         }
     }

@@ -1,19 +1,23 @@
-//! The benchmark of the search. It measures how many runs and how much CPU time the search needs, without
-//! prepared scenarios, for every wrong rule and for the bugs in `crates/dsl/tests/decisions.toml`. It
-//! prints `docs/reports/searches.md`. An optional argument sets the first of the ten seeds. It runs only on
-//! Linux, where a thread can read its CPU time from a file.
+//! The benchmark of the search. It measures how many runs the search needs, without prepared scenarios, for
+//! every wrong rule and for the bugs in `crates/dsl/tests/decisions.toml`. It prints
+//! `docs/reports/searches.md`. An optional argument sets the first of the ten seeds.
 
+use std::fs;
 use std::ops::Range;
+use std::sync::Mutex;
 
 use anyhow::{Context, Result};
 
-use model::promise::PromiseId;
+use model::promise::PromiseKind::{self, Latency, Liveness, Safety};
 use model::rules::{Rule, WRITTEN};
 use model::wire::Start;
-use simulation::hunt::{Hunt, VERDICT_RUNS};
+use simulation::hunt::{Hunt, RUNS_FOR_SAFETY, VERDICT_RUNS, parallel_for_each};
+use simulation::script::Script;
 
 const SEEDS: u32 = 10;
-const RUNS_MAX: u32 = 20_000;
+
+/// The kinds of violations, worst first, with their headings.
+const KINDS: [(PromiseKind, &str); 3] = [(Safety, "Safety"), (Liveness, "Liveness"), (Latency, "Delay")];
 
 /// Why the search seldom or never finds anything under these rules.
 const REASONS: [(&str, &str); 3] = [
@@ -26,51 +30,102 @@ const REASONS: [(&str, &str); 3] = [
     ),
 ];
 
-const COLUMNS: &str = "found | runs, median | runs, worst | CPU ms, median | violated | steps |";
-
 fn main() -> Result<()> {
     let first = std::env::args().nth(1).map_or(Ok(1), |seed| seed.parse()).context("expected a seed")?;
     let seeds = first..first + SEEDS;
     println!(
         "# How long the search takes to find a failure
 
-Each row summarizes ten searches without prepared scenarios, with the seeds {first} to {}, on one thread of a two-core server.
-Runs and CPU time are counted until the first violation. The last two columns describe the shrunk counterexample of the first seed
-that found one. [search.md](../search.md) explains how the search works. To regenerate this page, run:
+Each row summarizes ten searches without prepared scenarios, with the seeds {first} to {}: how many of them found a violation, and after
+how many runs. [search.md](../search.md) explains how the search works. To regenerate this page, run:
 
     cargo run --profile cli -p replay --example searches -- {first} > docs/reports/searches.md
 ",
         seeds.end - 1
     );
-    report_rules(&seeds);
+    report_rules(&seeds)?;
     report_user_code(&seeds)
 }
 
-fn report_rules(seeds: &Range<u32>) {
-    println!("## Wrong rules\n\nA search gives up after {RUNS_MAX} runs.\n");
-    println!("| rule | {COLUMNS}\n|---|--:|--:|--:|--:|---|--:|");
-    let mut all = Vec::new();
-    for rule in Rule::all_wrong() {
-        let name = format!("{}={}", rule.pattern(), rule.value());
-        let reason = REASONS.iter().find(|(rule, _)| *rule == name).map(|(_, reason)| *reason);
-        let measurement = Measurement::of(rule, seeds, RUNS_MAX);
-        println!("| `{name}` | {}", measurement.cells(reason));
-        all.push(measurement);
+/// The results for one wrong rule.
+struct Row {
+    name: String,
+    /// The worst kind of violation that a script or a search has shown.
+    worst: Option<PromiseKind>,
+    /// With the comparison with the correct rules, and without it.
+    searches: [Searches; 2],
+}
+
+fn report_rules(seeds: &Range<u32>) -> Result<()> {
+    let scripts = golden_scripts()?;
+    let measure = |rule: Rule| {
+        let shown = scripts.iter().filter_map(|script| script.breaks(rule)).map(|promise| promise.kind());
+        // Looking for a safety violation that does not exist takes long, so only two seeds try that.
+        let sample =
+            || Searches::run(rule, &(seeds.start..seeds.start + 2), RUNS_FOR_SAFETY, Safety, |hunt| hunt);
+        let is_unsafe = shown.max() == Some(Safety) || sample().worst() == Some(Safety);
+        let goal = if is_unsafe { Safety } else { Liveness };
+        let searches = [|hunt| hunt, Hunt::without_reference]
+            .map(|adjust| Searches::run(rule, seeds, RUNS_FOR_SAFETY, goal, adjust));
+        let worst =
+            searches.iter().filter_map(Searches::worst).chain((goal == Safety).then_some(Safety)).max();
+        Row { name: format!("{}={}", rule.pattern(), rule.value()), worst, searches }
+    };
+    let rows: Vec<Row> = Rule::all_wrong().filter(|rule| !rule.is_variant()).map(measure).collect();
+    let of_kind = |kind| rows.iter().filter(move |row| row.worst == kind);
+    println!(
+        "## Wrong rules
+
+A rule is listed under the worst violation that a script in `tests/scripts/` or one of these searches has shown, and counts as found only
+with a violation of that kind. A search gives up after {RUNS_FOR_SAFETY} runs. Correct variants, such as `pre-vote=off`, are left out.
+
+For wrong rules and user code, the search compares with the correct rules. It has no such help when it tests our own servers, so each
+rule is also searched *alone*. A delay can only be found by comparison.
+
+The number of rules that at least 9 of the 10 seeds found:
+
+| worst violation | rules | within | compared | alone |
+|---|--:|--:|--:|--:|"
+    );
+    for (kind, heading) in KINDS {
+        for limit in [500, 3_000, RUNS_FOR_SAFETY] {
+            let [compared, alone] = [0, 1].map(|nth| {
+                of_kind(Some(kind)).filter(|row| row.searches[nth].found(kind, limit) >= 9).count()
+            });
+            println!("| {heading} | {} | {limit} runs | {compared} | {alone} |", of_kind(Some(kind)).count());
+        }
     }
-    println!("\nOf the {} wrong rules, this many were found:\n", all.len());
-    println!("| within | by the median seed | by at least 9 of 10 seeds |\n|--:|--:|--:|");
-    for limit in [500, 3_000, RUNS_MAX] {
-        let by = |seeds: usize| all.iter().filter(|rule| rule.found_within(limit) >= seeds).count();
-        println!("| {limit} runs | {} | {} |", by(6), by(9));
+    for (kind, heading) in KINDS {
+        println!("\n### {heading}\n");
+        println!("| rule | compared: found | median | worst | alone: found | median | worst |");
+        println!("|---|--:|--:|--:|--:|--:|--:|");
+        for Row { name, searches: [compared, alone], .. } in of_kind(Some(kind)) {
+            println!("| `{name}` | {} | {} |", compared.cells(kind), alone.cells(kind));
+        }
     }
+    println!("\n### Seldom or never found\n");
+    for row in rows.iter().filter(|row| row.searches[0].found(Latency, RUNS_FOR_SAFETY) < 9) {
+        let reason = REASONS.iter().find(|(name, _)| *name == row.name).map(|(_, reason)| *reason);
+        println!("- `{}`: {}", row.name, reason.unwrap_or("The violation is too rare for this search."));
+    }
+    Ok(())
+}
+
+fn golden_scripts() -> Result<Vec<Script>> {
+    let files = fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/scripts"))?;
+    files.map(|file| Script::read(&fs::read_to_string(file?.path())?).map_err(anyhow::Error::msg)).collect()
 }
 
 fn report_user_code(seeds: &Range<u32>) -> Result<()> {
     println!(
-        "\n## Bugs in user code\n\nThese are typical bugs in a server's [decision functions](../language.md). \
-         A search gives up after {VERDICT_RUNS} runs, like `replay judge`.\n"
+        "\n## Bugs in user code
+
+These are typical bugs in a server's [decision functions](../language.md). Any violation fails such code, so a search stops at the first
+one. It gives up after {VERDICT_RUNS} runs, like `replay judge`.
+
+| function | bug | found | median | worst | note |
+|---|---|--:|--:|--:|---|"
     );
-    println!("| function | bug | {COLUMNS}\n|---|---|--:|--:|--:|--:|---|--:|");
     let table: toml::Table = include_str!("../../dsl/tests/decisions.toml").parse()?;
     for function in table["function"].as_array().context("no functions")? {
         let name = function["name"].as_str().context("a function has no name")?;
@@ -78,74 +133,56 @@ fn report_user_code(seeds: &Range<u32>) -> Result<()> {
             let text = |key: &str| wrong.get(key).and_then(toml::Value::as_str);
             let (why, code) = text("why").zip(text("code")).context("a wrong answer is incomplete")?;
             let rule = Rule::read_from(WRITTEN, code).map_err(anyhow::Error::msg)?;
-            println!(
-                "| `{name}` | {why} | {}",
-                Measurement::of(rule, seeds, VERDICT_RUNS).cells(text("harmless"))
-            );
+            let cells = Searches::run(rule, seeds, VERDICT_RUNS, Latency, |hunt| hunt).cells(Latency);
+            println!("| `{name}` | {why} | {cells} | {} |", text("harmless").unwrap_or_default());
         }
     }
     Ok(())
 }
 
-/// The CPU time of this thread. Unlike the elapsed time, it leaves out the time given to other programs.
-fn cpu_ms() -> u64 {
-    let statistics = std::fs::read_to_string("/proc/thread-self/schedstat").expect("this needs Linux");
-    let nanoseconds = statistics.split(' ').next().and_then(|field| field.parse::<u64>().ok());
-    nanoseconds.expect("the first field is the CPU time") / 1_000_000
-}
+/// For each seed and each [`PromiseKind`], the runs until the first violation that is at least as bad.
+struct Searches(Vec<[Option<u32>; 3]>);
 
-struct Measurement {
-    /// For each seed, the runs until the first violation. Sorted, with `u32::MAX` if there was none.
-    runs: Vec<u32>,
-    /// For each seed, the CPU time until then or until the search gave up. Sorted.
-    ms: Vec<u64>,
-    /// The promise and the number of steps of the first counterexample.
-    counterexample: Option<(PromiseId, usize)>,
-}
-
-impl Measurement {
-    fn of(rule: Rule, seeds: &Range<u32>, limit: u32) -> Measurement {
-        let mut measurement = Measurement { runs: Vec::new(), ms: Vec::new(), counterexample: None };
-        for seed in seeds.clone() {
-            let begin = cpu_ms();
-            let mut hunt = Hunt::of(&Start { seed, rules: vec![rule], ..Start::default() }).without_known();
-            while hunt.first_violation().is_none() && hunt.runs() < limit {
+impl Searches {
+    /// Each search stops at a violation of the kind `goal`, or after `limit` runs.
+    fn run(
+        rule: Rule,
+        seeds: &Range<u32>,
+        limit: u32,
+        goal: PromiseKind,
+        adjust: fn(Hunt) -> Hunt,
+    ) -> Searches {
+        let results = Mutex::new(Vec::new());
+        parallel_for_each(seeds.clone(), |seed| {
+            let start = Start { seed, rules: vec![rule], ..Start::default() };
+            let mut hunt = adjust(Hunt::of(&start).without_known());
+            while hunt.first_violation(goal).is_none() && hunt.runs() < limit {
                 hunt.step();
             }
-            measurement.ms.push(cpu_ms() - begin);
-            measurement.runs.push(hunt.first_violation().unwrap_or(u32::MAX));
-            if measurement.counterexample.is_none() {
-                let found = hunt.finish(limit, |_, _| ());
-                measurement.counterexample =
-                    found.map(|found| (found.promise, found.plan.commands.len() - 1));
-            }
-        }
-        measurement.runs.sort_unstable();
-        measurement.ms.sort_unstable();
-        measurement
-    }
-
-    fn found_within(&self, limit: u32) -> usize {
-        self.runs.iter().filter(|runs| **runs <= limit).count()
-    }
-
-    fn cells(&self, reason: Option<&str>) -> String {
-        let middle = self.runs.len() / 2;
-        let [median, worst] = [middle, self.runs.len() - 1].map(|nth| match self.runs[nth] {
-            u32::MAX => "–".to_string(),
-            runs => runs.to_string(),
+            let firsts = [Latency, Liveness, Safety].map(|kind| hunt.first_violation(kind));
+            results.lock().expect("no search panics").push(firsts);
         });
-        let counterexample = match (self.counterexample, reason) {
-            (Some((promise, steps)), None) => format!("`{promise}` | {steps}"),
-            (Some((promise, steps)), Some(reason)) => format!("`{promise}`. {reason} | {steps}"),
-            (None, _) => {
-                format!("None. {} | –", reason.unwrap_or("The violation is too rare for this search."))
-            }
-        };
-        format!(
-            "{} | {median} | {worst} | {} | {counterexample} |",
-            self.found_within(RUNS_MAX),
-            self.ms[middle]
-        )
+        Searches(results.into_inner().expect("no search panics"))
+    }
+
+    fn worst(&self) -> Option<PromiseKind> {
+        KINDS.map(|(kind, _)| kind).into_iter().find(|kind| self.found(*kind, u32::MAX) > 0)
+    }
+
+    fn runs(&self, kind: PromiseKind) -> impl Iterator<Item = u32> {
+        self.0.iter().filter_map(move |firsts| firsts[kind as usize])
+    }
+
+    fn found(&self, kind: PromiseKind, limit: u32) -> usize {
+        self.runs(kind).filter(|runs| *runs <= limit).count()
+    }
+
+    /// How many seeds found such a violation, and the median and the worst number of runs.
+    fn cells(&self, kind: PromiseKind) -> String {
+        let mut runs: Vec<u32> = self.runs(kind).collect();
+        runs.sort_unstable();
+        let [median, worst] = [self.0.len() / 2, self.0.len() - 1]
+            .map(|nth| runs.get(nth).map_or("–".to_string(), u32::to_string));
+        format!("{} | {median} | {worst}", runs.len())
     }
 }

@@ -206,7 +206,7 @@ pub static TASKS: [Task; 12] = [
     Task {
         decision: Decision::Fits,
         breaks: PromiseId::SameAccounts,
-        seed: 17,
+        seed: 6,
         lesson: LessonId::LeaderAndFollowers,
         surrounding_code: ["", ""],
         snippets: &[

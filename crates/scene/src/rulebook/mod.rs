@@ -45,7 +45,7 @@ pub enum Change {
 impl Choice {
     /// Whether the choice makes the protocol wrong.
     pub fn is_mistake(self) -> bool {
-        matches!(self.change, Change::Rule(rule) if rule.is_wrong() && !note::is_variant(rule))
+        matches!(self.change, Change::Rule(rule) if rule.is_wrong() && !rule.is_variant())
     }
 }
 

@@ -25,14 +25,9 @@ impl RuleNote {
     }
 }
 
-/// Whether the rule differs from the default and is correct nevertheless.
-pub fn is_variant(rule: Rule) -> bool {
-    PAPER.contains(&rule) || rule == Rule::Reads(Reads::Lease)
-}
-
 /// The rules in force that are neither a default nor a correct variant.
 pub fn mistakes(rules: &Rules) -> Vec<Rule> {
-    rules.wrong().into_iter().filter(|rule| !is_variant(*rule)).collect()
+    rules.wrong().into_iter().filter(|rule| !rule.is_variant()).collect()
 }
 
 /// The name of a correct setting. `None` for the default rules, and if any rule is wrong.

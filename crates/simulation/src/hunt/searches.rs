@@ -33,11 +33,21 @@ pub struct Searches {
     running: VecDeque<Runs>,
     /// How many searches run at a time. With 1, no thread is started.
     pub threads: usize,
+    /// Whether the searches compare with the correct rules.
+    pub has_reference: bool,
 }
 
 impl Searches {
     pub fn new(seed: u32, requested: RequestedOptions, rules: Rules) -> Searches {
-        Searches { seed, requested, rules, started: 0, running: VecDeque::new(), threads: 1 }
+        Searches {
+            seed,
+            requested,
+            rules,
+            started: 0,
+            running: VecDeque::new(),
+            threads: 1,
+            has_reference: true,
+        }
     }
 
     pub fn next_run(&mut self) -> RunReport {
@@ -58,8 +68,11 @@ impl Searches {
             self.requested.chosen.clear();
         }
         let seed = self.seed.wrapping_add(self.started.wrapping_mul(SEED_STEP));
+        // The first search keeps the usual latency, at which a counterexample is easiest to watch.
+        let search = Search::new(seed, &self.requested, self.rules, self.started > 0);
+        let search = if self.has_reference { search } else { search.without_reference() };
         self.started += 1;
-        let runs = Search::new(seed, &self.requested, self.rules).take(RUNS_PER_SEARCH as usize);
+        let runs = search.take(RUNS_PER_SEARCH as usize);
         #[cfg(not(target_arch = "wasm32"))]
         if self.threads > 1 {
             return in_background(runs, RUNS_PER_SEARCH as usize);

@@ -29,12 +29,19 @@ const VARIATIONS: [Variation; 14] = [
     (1, |options| options.queue_limit = 2),
 ];
 
+/// On a fast network, an election and a purchase fit into gaps that are otherwise too short, such as the end
+/// of a lease. On a slow one, more messages are in flight when a fault strikes.
+const LATENCIES: [Variation; 2] = [
+    (1, |options| (options.latency, options.jitter) = (Span::from_ms(300), Span::from_ms(100))),
+    (3, |options| (options.latency, options.jitter) = (Span::from_ms(10), Span::from_ms(10))),
+];
+
 /// Each configuration is `usual` with a random subset of the variations.
-pub fn configurations(usual: &Options, rng: &mut Rng) -> [Options; CONFIGURATIONS] {
+pub fn configurations(usual: &Options, varies_latency: bool, rng: &mut Rng) -> [Options; CONFIGURATIONS] {
     // Small clusters are faster to search, and their faults are more likely to hit the right server.
     let sizes = [3, 3, 3, 3, 3, 4, 4, usual.servers];
     let mut all = sizes.map(|servers| Options { servers, ..usual.clone() });
-    for (count, vary) in VARIATIONS {
+    for (count, vary) in VARIATIONS.into_iter().chain(LATENCIES.into_iter().filter(|_| varies_latency)) {
         rng.shuffle(&mut all);
         all.iter_mut().take(count).for_each(vary);
     }

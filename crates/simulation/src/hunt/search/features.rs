@@ -7,7 +7,7 @@ use std::mem::discriminant;
 use crate::sim::{Detail, Server, Sim, TraceEvent};
 use model::frame::MessageKind;
 use model::ids::{Endpoint, EntryId};
-use raft::{Note, Role};
+use raft::{Node, Note, Role};
 
 use super::corpus::SavedRun;
 use super::threat::{Threat, last_on_disk};
@@ -40,6 +40,8 @@ pub enum Group {
     Roles,
     /// How far the followers lag behind the leader, and how well it knows that.
     Replication,
+    /// How the servers' member lists differ, if they do.
+    Members,
     /// In the last event, a server acted differently than under the correct rules.
     Divergence,
     /// Such a divergence happened shortly before.
@@ -52,7 +54,7 @@ impl Group {
     pub const COUNT: usize = Group::Threat as usize + 1;
 
     /// The share of each group, in the order above.
-    pub const WEIGHTS: [u64; Group::COUNT] = [6, 5, 4, 2, 2, 5, 4, 4];
+    pub const WEIGHTS: [u64; Group::COUNT] = [6, 5, 4, 2, 2, 4, 5, 4, 4];
 }
 
 /// Reports the features of `run` after `event`.
@@ -68,6 +70,9 @@ pub fn features(run: &SavedRun, event: &TraceEvent, diverges: bool, mut report: 
     add(Group::Logs, logs);
     add(Group::Roles, roles(sim));
     add(Group::Replication, replication(sim));
+    if let Some(lists) = member_lists(sim) {
+        add(Group::Members, lists);
+    }
     if Threat::find(&run.world).is_some() {
         add(Group::Threat, logs);
     }
@@ -164,6 +169,20 @@ fn replication(sim: &Sim) -> u64 {
             progress.is_joining,
         )))
     }))
+}
+
+/// Describes each running server by how far its member list is from the newest one, and whether that list may
+/// still be replaced. Two lists that differ in more than one server can have disjoint majorities.
+fn member_lists(sim: &Sim) -> Option<u64> {
+    let newest = sim.members();
+    let distance = |node: &Node| {
+        let shared = node.members().iter().filter(|id| newest.contains(*id)).count() as u8;
+        (node.members().count() + newest.count() - 2 * shared).min(2)
+    };
+    let describe = |(_, node): (_, &Node)| {
+        digest(&(distance(node), node.is_changing(), matches!(node.role(), Role::Leader(_))))
+    };
+    sim.nodes().any(|(_, node)| node.members() != newest).then(|| set_of(sim.nodes().map(describe)))
 }
 
 /// Combines digests regardless of their order and of repetitions, as in a Bloom filter.

@@ -7,7 +7,8 @@
 //! * `configurations.rs` chooses the options of the clusters in which the runs start.
 //! * `moves/` injects faults and client requests. One move may take several commands, such as a
 //!   partition and the timeouts that make a chosen server win the next election.
-//! * `trial.rs` plays the events, and compares each with what the correct rules would have done.
+//! * `trial.rs` plays the events, and compares each with what the correct rules would have done. That cannot
+//!   reveal a bug in the correct rules themselves.
 //! * `threat.rs` recognizes states in which an election could lose a committed entry.
 //! * `features.rs` describes the situation after an event, and `corpus.rs` saves the shortest run that
 //!   reaches each situation. Rare situations are continued as often as common ones, so faults strike just
@@ -72,11 +73,13 @@ pub struct Search {
 }
 
 impl Search {
-    pub fn new(seed: u32, requested: &RequestedOptions, rules: Rules) -> Search {
+    pub fn new(seed: u32, requested: &RequestedOptions, rules: Rules, varies_latency: bool) -> Search {
         let mut rng = Rng::new(seed, 3);
         let mut corpus = Corpus::new();
         let mut reference = None;
-        for (nth, options) in configurations(&requested.options, &mut rng).into_iter().enumerate() {
+        for (nth, options) in
+            configurations(&requested.options, varies_latency, &mut rng).into_iter().enumerate()
+        {
             let (seed, options) = (seed.wrapping_add(nth as u32), requested.apply_chosen(options));
             let plan = Plan { seed, options, rules, commands: Vec::new() };
             reference = Some(plan.reference().rules).filter(|reference| *reference != rules);

@@ -17,7 +17,8 @@ pub struct Threat {
 impl Threat {
     pub fn find(World { sim, lost_disks, .. }: &World) -> Option<Threat> {
         let committed = last_committed(sim)?;
-        let servers = || sim.servers().filter(|(id, _)| !lost_disks.contains(id));
+        let servers =
+            || sim.servers().filter(|(id, server)| server.node.is_some() || !lost_disks.contains(id));
         servers().filter(|(_, server)| !has_on_disk(server, committed)).find_map(|(candidate, own)| {
             let members = own.node.as_ref().map_or_else(|| sim.members(), Node::members);
             let voters = || {

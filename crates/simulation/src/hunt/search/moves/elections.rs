@@ -17,17 +17,8 @@ impl Mover<'_> {
     pub(super) fn elect(&mut self) {
         let candidate = self.any_server();
         self.revive(candidate);
-        let Some(members) = self.sim().node(candidate).map(Node::members) else { return };
-        let exists = self.sim().server_ids();
-        let mut voters: Vec<ServerId> =
-            members.iter().filter(|id| *id != candidate && exists.contains(id)).collect();
-        self.rng.shuffle(&mut voters);
         let leader = self.sim().leader();
-        voters.sort_by_key(|voter| Some(*voter) == leader);
-        voters.truncate(usize::from(members.count() / 2));
-        voters.iter().for_each(|voter| self.revive(*voter));
-        voters.push(candidate);
-        self.split(voters.clone());
+        let Some(mut voters) = self.split_off_bare_majority(candidate) else { return };
         if let Some(leader) = leader.filter(|leader| *leader != candidate) {
             if voters.contains(&leader) {
                 self.reboot(leader);
@@ -41,6 +32,11 @@ impl Mover<'_> {
         }
         if !leads(self.sim(), candidate) {
             return;
+        }
+        // A new leader may not know of an unfinished change, so that is the time for another one.
+        let odds = if self.sim().pending_changes().is_empty() { 8 } else { 2 };
+        if self.may_change_members() && self.rng.below(odds) == 0 {
+            return self.change_members();
         }
         let deposed = leader.filter(|old| *old != candidate && leads(self.sim(), *old) && self.is_elaborate);
         if let Some(old) = deposed
@@ -56,6 +52,23 @@ impl Mover<'_> {
             self.trial.execute(buy_sword(1, Some(candidate)));
             self.read_at_old_leader();
         }
+    }
+
+    /// Cuts a server off from all but a bare majority of the members that it knows, and returns that group,
+    /// with the server last. `None` if the server is down.
+    pub(super) fn split_off_bare_majority(&mut self, server: ServerId) -> Option<Vec<ServerId>> {
+        let members = self.sim().node(server).map(Node::members)?;
+        let exists = self.sim().server_ids();
+        let mut group: Vec<ServerId> =
+            members.iter().filter(|id| *id != server && exists.contains(id)).collect();
+        self.rng.shuffle(&mut group);
+        let leader = self.sim().leader();
+        group.sort_by_key(|voter| Some(*voter) == leader);
+        group.truncate(usize::from(members.count() / 2 + u8::from(!members.contains(server))));
+        group.iter().for_each(|voter| self.revive(*voter));
+        group.push(server);
+        self.split(group.clone());
+        Some(group)
     }
 
     /// Holds the election that a threat makes possible.
@@ -143,6 +156,13 @@ impl Mover<'_> {
             let is_sent = |sim: &Sim| sim.network().flights().any(|(_, flight)| is_request(flight));
             if self.trial.wait_until(DELAY_THRESHOLD, is_sent) {
                 self.reorder(from, voter);
+            }
+        } else if self.is_elaborate && self.rng.below(2) == 0 {
+            // Both get through the pre-vote, and then each reaches only half of the voters.
+            let campaigns =
+                |sim: &Sim, id| sim.node(id).is_some_and(|node| matches!(node.role(), Role::Candidate(_)));
+            if self.trial.wait_until(DELAY_THRESHOLD, |sim| campaigns(sim, from) && campaigns(sim, to)) {
+                self.split(running.into_iter().step_by(2).collect());
             }
         }
     }

@@ -100,12 +100,19 @@ impl Mover<'_> {
         let has_rare_message =
             self.sim().network().flights().any(|(_, flight)| is_rare(flight.content.kind()));
         let weights = MOVES.map(|(kind, weight)| match kind {
-            Move::ChangeMembers | Move::CatchUp if !self.is_elaborate => 0,
-            Move::ChangeMembers if !self.trial.run.configuration.is_multiple_of(2) => 0,
+            Move::CatchUp if !self.is_elaborate => 0,
+            Move::ChangeMembers if !self.may_change_members() => 0,
             Move::Intercept if has_rare_message => 4 * weight,
             _ => weight,
         });
         MOVES[self.rng.weighted(&weights)].0
+    }
+
+    /// Half of the clusters of odd size keep their members. Those of even size are rarer, and their majorities
+    /// overlap least after a change.
+    fn may_change_members(&self) -> bool {
+        let has_even_size = self.sim().options().servers.is_multiple_of(2);
+        self.is_elaborate && (has_even_size || self.trial.run.configuration.is_multiple_of(2))
     }
 
     fn sim(&self) -> &Sim {
@@ -239,6 +246,36 @@ impl Mover<'_> {
             _ => vec![Command::TransferLeadership { server: self.any_server() }],
         };
         self.execute_all(commands);
+        // A change is most dangerous while only some servers know of it.
+        match (self.sim().leader(), self.rng.below(3)) {
+            (Some(leader), 0) => self.isolate_from_members(leader),
+            (Some(leader), 1) => _ = self.split_off_bare_majority(leader),
+            _ => {}
+        }
+    }
+
+    /// Leaves a server connected only to the servers that are joining.
+    fn isolate_from_members(&mut self, server: ServerId) {
+        let members = self.sim().members();
+        let mut group = self.sim().server_ids();
+        group.retain(|id| *id == server || !members.contains(*id));
+        self.split(group);
+    }
+
+    /// Cuts a random third of the links, most of them in both directions.
+    fn cut_some_links(&mut self) {
+        let all = self.sim().server_ids();
+        for (&from, &to) in all.iter().flat_map(|from| all.iter().map(move |to| (from, to))) {
+            if from < to && self.rng.below(3) == 0 {
+                let (from, to, both) = self.rng.pick(&[
+                    (from, to, true),
+                    (from, to, true),
+                    (from, to, false),
+                    (to, from, false),
+                ]);
+                self.trial.execute(Command::Cut { from, to, both });
+            }
+        }
     }
 }
 

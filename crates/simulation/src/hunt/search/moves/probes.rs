@@ -18,6 +18,7 @@ impl Mover<'_> {
     /// whether a customer had to wait.
     pub(super) fn probe(&mut self) -> bool {
         match self.rng.below(6) {
+            0 if self.is_elaborate && self.rng.below(2) == 0 => self.cut_some_links(),
             0 => {}
             1 => self.repair(),
             2 | 3 => self.strike(),
