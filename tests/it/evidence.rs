@@ -7,9 +7,8 @@
 use std::sync::atomic::{AtomicU32, Ordering};
 use tests::{rule, sample_size};
 
-use model::rules::Rules;
 use simulation::evidence::{Exploration, configurations, expected_violations, explore, is_linearizable};
-use simulation::hunt::parallel_for_each;
+use simulation::hunt::{correct_rules, parallel_for_each};
 
 use super::hunt::from_env;
 
@@ -41,7 +40,7 @@ fn the_model_checker_detects_wrong_rules() {
 fn histories_are_linearizable() {
     let seeds = from_env("HUNT_SEEDS", 300);
     let undecided = AtomicU32::new(0);
-    parallel_for_each(0..seeds, |seed| match is_linearizable(seed, Rules::default()) {
+    parallel_for_each(0..seeds, |seed| match is_linearizable(seed, correct_rules(seed)) {
         Some(is_linearizable) => assert!(is_linearizable, "seed {seed}"),
         None => _ = undecided.fetch_add(1, Ordering::Relaxed),
     });

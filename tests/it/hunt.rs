@@ -5,7 +5,7 @@
 //! `cargo xtask test --all` uses many more.
 
 use model::command::{Command, Timed};
-use model::promise::PromiseId;
+use model::promise::{PromiseId, PromiseKind};
 use model::rules::{Rule, Rules};
 use model::wire::{Start, ToWorker};
 use raft::Note;
@@ -136,8 +136,8 @@ fn a_hunt_notices_wrong_rules() {
         ("dedupe:at-propose", PromiseId::AtMostOnce),
         ("dedupe:last-five", PromiseId::AtMostOnce),
         ("expiry:local-clock", PromiseId::SameOrder),
-        ("bug:always-truncates", PromiseId::CommittedStays),
-        ("bug:snapshot-drops-later-entries", PromiseId::CommittedStays),
+        ("bug:always-truncates", PromiseId::ServersKeepCommitted),
+        ("bug:snapshot-drops-later-entries", PromiseId::ServersKeepCommitted),
     ] {
         let breaks =
             |seed| hunt::run(seed, 1_500, rule(wrong).into()).broken.iter().any(|(name, _)| *name == promise);
@@ -170,7 +170,7 @@ fn the_search_finds_rare_bugs_without_known_counterexamples() {
         let wrong = rare[nth as usize];
         let mut hunt =
             Hunt::of(&Start { seed: 1, rules: vec![rule(wrong)], ..Start::default() }).without_known();
-        while hunt.first_violation().is_none() {
+        while hunt.first_violation(PromiseKind::Latency).is_none() {
             assert!(hunt.runs() < 20_000, "{wrong}");
             hunt.step();
         }
@@ -178,6 +178,15 @@ fn the_search_finds_rare_bugs_without_known_counterexamples() {
             hunt.finish(hunt.runs(), |_, _| ()).expect("the violation is reported when the runs are used up");
         assert!(!hunt.is_known() && found.plan.breaks(&[found.promise], found.at).is_some(), "{wrong}");
     });
+}
+
+/// The search that tests our own servers cannot compare with the correct rules. Only a safety violation
+/// shows that it has found a safety bug.
+#[test]
+fn the_search_finds_the_bug_of_2015_without_a_comparison() {
+    let start = Start { seed: 1, rules: vec![rule("first-change:at-once")], ..Start::default() };
+    let found = Hunt::of(&start).without_known().without_reference().finish(hunt::RUNS_FOR_SAFETY, |_, _| ());
+    assert_eq!(found.map(|found| found.promise.kind()), Some(PromiseKind::Safety));
 }
 
 #[test]

@@ -4,7 +4,9 @@
 use std::collections::BTreeSet;
 
 use model::command::Command;
-use model::promise::PromiseId::{self, CommittedStays, LeaderAppendsOnly, OneLeaderPerGeneration, SameOrder};
+use model::promise::PromiseId::{
+    self, CommittedStays, LeaderAppendsOnly, OneLeaderPerGeneration, SameOrder, ServersKeepCommitted,
+};
 use model::rules::{LogRule, Mark, Rule, Rules, Votes};
 use recording::{File, Recording};
 use simulation::hunt::{self, parallel_for_each};
@@ -93,7 +95,11 @@ fn trace_findings_agree_with_the_simulation() {
             assert_eq!(has_two[0], has_two[1], "{rule}, seed {seed}: two leaders");
             // Under these rules, entries are applied without being committed, or are renumbered.
             let is_odd = matches!(rule, Rule::Mark(Mark::ApplyOnAppend) | Rule::LogRule(LogRule::InPlace));
-            let judged = if is_odd { &[][..] } else { &[LeaderAppendsOnly, CommittedStays, SameOrder] };
+            let judged = if is_odd {
+                &[][..]
+            } else {
+                &[LeaderAppendsOnly, CommittedStays, SameOrder, ServersKeepCommitted]
+            };
             for promise in judged.iter().filter(|promise| found.contains(promise)) {
                 assert!(broken.contains(promise), "{rule}, seed {seed}: {promise} {broken:?} {found:?}");
             }

@@ -8,7 +8,9 @@ use anyhow::{Result, ensure};
 
 use model::rules::Rules;
 use simulation::evidence::{FIGURE_8, configurations, expected_violations, explore, is_linearizable};
-use simulation::hunt::{Batch, EVENTS, RUNS_PER_SEARCH, parallel_for_each, search_correct_rules};
+use simulation::hunt::{
+    Batch, EVENTS, RUNS_PER_SEARCH, correct_rules, parallel_for_each, search_correct_rules,
+};
 
 use crate::progress::start_bar;
 use crate::{Outcome, print};
@@ -67,7 +69,7 @@ pub fn evidence() -> Result<Outcome> {
     let [impossible, undecided] = [(); 2].map(|()| AtomicU32::new(0));
     let bar = start_bar(&format!("Checking {RUNS} runs for linearizability"), RUNS.into());
     parallel_for_each(0..RUNS, |seed| {
-        match is_linearizable(seed, Rules::default()) {
+        match is_linearizable(seed, correct_rules(seed)) {
             Some(true) => {}
             Some(false) => _ = impossible.fetch_add(1, Ordering::Relaxed),
             None => _ = undecided.fetch_add(1, Ordering::Relaxed),

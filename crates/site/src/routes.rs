@@ -166,8 +166,8 @@ pub const BUGS: &[Bug] = &[
     bug(
         "committed-entries-disappear-from-a-follower",
         Rule::Bug(rules::Bug::AlwaysTruncates),
-        11,
-        PromiseId::CommittedStays,
+        1,
+        PromiseId::ServersKeepCommitted,
     ),
     bug(
         "committed-entries-disappear-after-a-restart",

@@ -16,11 +16,12 @@ use crate::event::{Event, Kind, Member, Members, Message};
 use crate::text::localized;
 
 /// The promises that a recording can be checked against.
-pub const CHECKED: [PromiseId; 8] = [
+pub const CHECKED: [PromiseId; 9] = [
     PromiseId::OneLeaderPerGeneration,
     PromiseId::OneVotePerGeneration,
     PromiseId::LeaderAppendsOnly,
     PromiseId::CommittedStays,
+    PromiseId::ServersKeepCommitted,
     PromiseId::MarkNeverFalls,
     PromiseId::OldLeadersAreRefused,
     PromiseId::RestartsForgetNothing,
@@ -115,9 +116,10 @@ impl ViolationKind {
             ViolationKind::TwoLeaders { .. } => PromiseId::OneLeaderPerGeneration,
             ViolationKind::TwoVotes { .. } => PromiseId::OneVotePerGeneration,
             ViolationKind::LeaderTruncates { .. } => PromiseId::LeaderAppendsOnly,
-            ViolationKind::TruncatesCommitted { .. }
-            | ViolationKind::LacksCommitted { .. }
-            | ViolationKind::CommittedTwice { .. } => PromiseId::CommittedStays,
+            ViolationKind::TruncatesCommitted { .. } => PromiseId::ServersKeepCommitted,
+            ViolationKind::LacksCommitted { .. } | ViolationKind::CommittedTwice { .. } => {
+                PromiseId::CommittedStays
+            }
             ViolationKind::CommitsOther { .. } => PromiseId::SameOrder,
             ViolationKind::CommitFalls { .. } => PromiseId::MarkNeverFalls,
             ViolationKind::ObeysOldLeader { .. } => PromiseId::OldLeadersAreRefused,
@@ -539,7 +541,7 @@ impl Checker {
         let rank = |promise| match promise {
             PromiseId::OneLeaderPerGeneration => 0,
             PromiseId::OldLeadersAreRefused | PromiseId::RestartsForgetNothing => 1,
-            PromiseId::CommittedStays | PromiseId::SameOrder => 2,
+            PromiseId::CommittedStays | PromiseId::ServersKeepCommitted | PromiseId::SameOrder => 2,
             PromiseId::MajorityHasCommitted => 3,
             PromiseId::LeaderAppendsOnly => 4,
             PromiseId::OneVotePerGeneration => 5,

@@ -144,6 +144,8 @@ impl Concept {
             PromiseId::SameAccounts => Concept::ReplicaConsistency,
             PromiseId::LatestIsLatest => Concept::Linearizability,
             PromiseId::ServesAgain => Concept::Availability,
+            PromiseId::ServersKeepCommitted => Concept::LogReplication,
+            PromiseId::LeaseIsExclusive => Concept::Lease,
             PromiseId::OneVotePerGeneration => Concept::Vote,
             PromiseId::MarkNeverFalls => Concept::HighWaterMark,
             PromiseId::OldLeadersAreRefused => Concept::Generation,

@@ -2,7 +2,8 @@
 //! that a headline reports. Also classifies a violation as one of safety, liveness or only latency.
 
 use model::frame::{Client, Frame, Promise, Verdict};
-use model::promise::PromiseId;
+use model::promise::{PromiseId, PromiseKind};
+use model::rules::Reads;
 use model::wire::Reason;
 use model::words::word;
 
@@ -20,10 +21,10 @@ pub const FIGURE_3: [PromiseId; 5] = [
 
 /// Classifies a promise as a safety, liveness or latency property.
 pub const fn kind(promise: PromiseId) -> Concept {
-    match promise {
-        PromiseId::ServesAgain => Concept::Liveness,
-        PromiseId::WaitsLonger => Concept::Latency,
-        _ => Concept::Safety,
+    match promise.kind() {
+        PromiseKind::Safety => Concept::Safety,
+        PromiseKind::Liveness => Concept::Liveness,
+        PromiseKind::Latency => Concept::Latency,
     }
 }
 
@@ -41,18 +42,22 @@ pub fn verdict(promise: PromiseId) -> Reason {
 pub fn group_key(promise: PromiseId) -> String {
     match kind(promise) {
         _ if FIGURE_3.contains(&promise) => "invariants.figure-3".to_string(),
+        _ if matches!(promise, PromiseId::ServersKeepCommitted | PromiseId::LeaseIsExclusive) => {
+            "invariants.of-servers".to_string()
+        }
         Concept::Safety => "invariants.for-customers".to_string(),
         other => other.key(),
     }
 }
 
 /// The promises that apply to this run, plus any that are broken. Promises about logs and leaders apply
-/// only to a cluster.
+/// only to a cluster, and the one about leases only if it uses them.
 pub fn shown(frame: &Frame) -> impl Iterator<Item = &Promise> {
-    let has_cluster = frame.has_cluster();
-    frame.promises.iter().filter(move |promise| {
-        has_cluster || !promise.name.needs_cluster() || promise.verdict == Verdict::Broken
-    })
+    let applies = |name: PromiseId| match name {
+        PromiseId::LeaseIsExclusive => frame.rules.reads == Reads::Lease,
+        _ => frame.has_cluster() || !name.needs_cluster(),
+    };
+    frame.promises.iter().filter(move |promise| applies(promise.name) || promise.verdict == Verdict::Broken)
 }
 
 /// The broken promise that customers notice most.

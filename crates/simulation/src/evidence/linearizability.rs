@@ -15,6 +15,7 @@ use model::shop::ReadTarget;
 use model::time::Time;
 
 use crate::hunt::{self, Plan};
+use crate::promise::trade_outcome;
 use crate::sim::{Answer, Detail, TraceEvent};
 use raft::shop::{Account, Outcome, Shop, Trade};
 use raft::stable_hash::stable_hash;
@@ -152,7 +153,10 @@ fn apply(operation: &Operation, shop: &Shop) -> Option<Shop> {
     let (owner, mut shop) = (operation.client.owner(), shop.clone());
     let is_right = match operation.trade {
         Some(trade) => {
-            let outcome = shop.apply(owner, trade);
+            let outcome = trade_outcome(&shop, owner, trade);
+            if outcome == Outcome::Done {
+                shop.transfer(owner, trade);
+            }
             // A trade without a response that would be refused may as well never take effect.
             outcome == operation.outcome.unwrap_or(Outcome::Done)
         }

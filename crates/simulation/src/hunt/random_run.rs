@@ -2,7 +2,6 @@
 //! seed determines the options and the faults. Near the end all faults stop, and the cluster must
 //! recover and converge.
 
-use crate::promise::can_make_progress;
 use crate::sim::{Options, Sim};
 use model::command::Command;
 use model::ids::ServerId;
@@ -125,9 +124,7 @@ fn recover(world: &mut World, events: u64) -> Option<String> {
         let next = world.sim.now() + world.sim.options().heartbeat;
         world.advance_before(next);
     }
-    let stuck = settle(world, election);
-    // A disk that is destroyed during a membership change can leave no server that could win an election.
-    stuck.filter(|_| world.lost_disks.is_empty() || can_make_progress(&world.sim))
+    settle(world, election)
 }
 
 /// Checks repeatedly whether the servers have converged, until every client must have given up. A single

@@ -149,6 +149,12 @@ pub fn applies(server: ServerId, entry: Entry) -> Detail {
     noted(server, Note::Applies { entry, outcome, duplicate: false })
 }
 
+/// The details for a leader committing an entry.
+pub fn commits(server: ServerId, entry: Entry) -> Vec<Detail> {
+    let rises = Note::MarkRises { mark: entry.id.index, decided: true, holders: 3 };
+    vec![noted(server, rises), applies(server, entry)]
+}
+
 pub fn leads(server: ServerId, generation: Generation) -> Detail {
     noted(server, Note::Leads { generation, votes: 2 })
 }

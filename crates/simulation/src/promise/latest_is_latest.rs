@@ -12,10 +12,9 @@
 //! Without the log we would have to search for a valid order, and proving that none exists takes
 //! exponential time.
 
-use super::{Broken, Check, ensure};
+use super::{Broken, Check, ensure, trade_outcome};
 use crate::sim::{Answer, Detail, Sim};
 use model::ids::{Ask, ClientId, Index, RequestNumber};
-use model::rules::Rules;
 use model::shop::Owner;
 use raft::shop::{Account, Outcome, Shop};
 use raft::{Entry, Note, Payload, View};
@@ -146,7 +145,7 @@ impl ReferenceShop {
         };
         let owner = client.owner();
         let shop = self.shop.get_or_insert_with(start);
-        let ours = shop.check(owner, trade, &Rules::default());
+        let ours = trade_outcome(shop, owner, trade);
         if decided.map_or(ours, |_| reported) == Outcome::Done {
             shop.transfer(owner, trade);
             for owner in [owner, Owner::Shop] {

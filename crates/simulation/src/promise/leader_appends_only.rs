@@ -26,8 +26,12 @@ mod tests {
     fn a_follower_may_truncate_its_log_and_a_leader_may_not() {
         let fixture = fixture();
         let generation = fixture.generations().0;
-        let truncates =
-            |server| [vec![noted(server, Note::Truncates { from: id(1, 3), to: Index(3), generation })]];
+        let truncates = |server| {
+            [vec![noted(
+                server,
+                Note::Truncates { from: id(1, 3), to: Index(3), generation, is_conflict: true },
+            )]]
+        };
         assert_eq!(run_check::<LeaderAppendsOnly>(&fixture.sim, &truncates(fixture.leader)), Err(Broken));
         assert_eq!(run_check::<LeaderAppendsOnly>(&fixture.sim, &truncates(fixture.follower)), Ok(()));
         let appends = noted(fixture.leader, Note::Appends { first: Index(3), last: Index(3) });

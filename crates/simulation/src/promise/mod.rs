@@ -1,25 +1,30 @@
 //! Promises: the invariants of the whole system, checked from outside the servers after every event.
 //!
-//! A checker sees each event ([`TraceEvent`]) and the state of the servers, but not their decision
-//! logic. Once broken, a promise stays broken and keeps the time of its first violation.
+//! A checker sees each event ([`TraceEvent`]) and the state of the servers. It calls none of their
+//! decisions, because a mistake in a decision would then excuse itself. Once broken, a promise stays broken and keeps the time of its first violation.
 //!
 //! Each checker records facts as they happen, such as which server led and which entries were committed.
 //! It never derives them from the logs later, because a wrong log is exactly the kind of bug that it is
 //! looking for.
 
 mod at_most_once;
+mod availability;
+mod commit_history;
 mod committed_stays;
 mod done_is_kept;
 #[cfg(test)]
 mod fixture;
 mod latest_is_latest;
 mod leader_appends_only;
+mod lease_is_exclusive;
 mod logs_match;
 mod money_and_goods;
 mod one_leader_per_generation;
 mod same_accounts;
 mod same_order;
+mod servers_keep_committed;
 mod serves_again;
+mod trade_outcome;
 
 use crate::sim::{Detail, Sim, TraceEvent};
 use model::ids::{EntryId, ServerId};
@@ -27,18 +32,22 @@ use model::promise::PromiseId;
 use model::time::Time;
 
 use at_most_once::AtMostOnce;
+pub use availability::can_make_progress;
 use committed_stays::CommittedStays;
 use done_is_kept::DoneIsKept;
 pub(crate) use done_is_kept::{has_entry_or_request, has_request, retains_entry};
 use latest_is_latest::LatestIsLatest;
 use leader_appends_only::LeaderAppendsOnly;
+use lease_is_exclusive::LeaseIsExclusive;
 use logs_match::LogsMatch;
 use money_and_goods::MoneyAndGoods;
 use one_leader_per_generation::OneLeaderPerGeneration;
 use same_accounts::SameAccounts;
 use same_order::SameOrder;
+use servers_keep_committed::ServersKeepCommitted;
 use serves_again::ServesAgain;
-pub use serves_again::{can_make_progress, nothing_waits, serving};
+pub use serves_again::{nothing_waits, serving};
+pub(crate) use trade_outcome::trade_outcome;
 
 /// The error of a check whose promise does not hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -160,6 +169,8 @@ promises! {
     same_accounts: SameAccounts,
     latest_is_latest: LatestIsLatest,
     serves_again: ServesAgain,
+    servers_keep_committed: ServersKeepCommitted,
+    lease_is_exclusive: LeaseIsExclusive,
 }
 
 impl Promises {

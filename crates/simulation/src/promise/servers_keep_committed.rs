@@ -1,0 +1,98 @@
+//! Checks that no server deletes a committed entry from its log. Other servers may still have the entry, so
+//! it is not lost yet, but the majority that committed it is gone.
+//!
+//! It is enough to check the first removed entry. As long as logs match (`logs-match`), a server that holds
+//! a committed entry holds all entries before it, and those are committed too. So if any truncated entry
+//! was committed, the first one was. A different entry at the same index may be removed, since it was
+//! never committed.
+
+use super::commit_history::CommitHistory;
+use super::{Broken, Check, ensure};
+use crate::sim::{Detail, Sim, TraceEvent};
+use raft::Note;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ServersKeepCommitted {
+    history: CommitHistory,
+}
+
+impl Check for ServersKeepCommitted {
+    fn see(&mut self, sim: &Sim, detail: &Detail) -> Result<(), Broken> {
+        // `committed-stays` reports a second commit at one index.
+        let _ = self.history.see(sim, detail);
+        let Detail::Noted { note: Note::Truncates { from, generation, .. }, .. } = detail else {
+            return Ok(());
+        };
+        ensure(!self.history.is_committed(*from, *generation))
+    }
+
+    fn after(&mut self, _sim: &Sim, _event: &TraceEvent) -> Result<(), Broken> {
+        self.history.end_event();
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::promise::fixture::{Fixture, PURCHASE, applies, commits, fixture, id, noted, run_check};
+    use model::ids::{EntryId, Generation, Index, ServerId};
+
+    fn truncates(server: ServerId, from: EntryId, generation: Generation) -> Vec<Detail> {
+        vec![noted(
+            server,
+            Note::Truncates { from, to: Index(from.index.0 + 2), generation, is_conflict: true },
+        )]
+    }
+
+    fn check_after_purchase(fixture: &Fixture, now: Vec<Detail>) -> Result<(), Broken> {
+        let committed = commits(fixture.leader, fixture.entry(PURCHASE));
+        run_check::<ServersKeepCommitted>(&fixture.sim, &[committed, now])
+    }
+
+    #[test]
+    fn a_server_that_holds_it_does_not_truncate_it() {
+        let fixture = fixture();
+        let committed = fixture.entry(PURCHASE).id;
+        let of_another_generation = EntryId { generation: committed.generation.next(), ..committed };
+        let after_it = id(committed.generation.0, PURCHASE + 1);
+        let (this, later) = fixture.generations();
+        for (from, generation, verdict) in [
+            (committed, this, Err(Broken)),
+            (committed, later, Err(Broken)),
+            // A server that was paused still follows an older leader, which could not know about the
+            // commit.
+            (committed, Generation(this.0 - 1), Ok(())),
+            // At the same index, but not the committed entry.
+            (of_another_generation, later, Ok(())),
+            (after_it, later, Ok(())),
+        ] {
+            let cut = truncates(fixture.follower, from, generation);
+            assert_eq!(check_after_purchase(&fixture, cut), verdict, "{from:?} in {generation}");
+        }
+    }
+
+    #[test]
+    fn no_committed_entry_may_be_truncated_wherever_it_is_in_the_log() {
+        let fixture = fixture();
+        let committed = (1..=PURCHASE).map(|index| commits(fixture.leader, fixture.entry(index)));
+        for first in 1..=PURCHASE {
+            let cut = truncates(fixture.follower, fixture.entry(first).id, fixture.generations().1);
+            let events: Vec<Vec<Detail>> = committed.clone().chain([cut]).collect();
+            assert_eq!(
+                run_check::<ServersKeepCommitted>(&fixture.sim, &events),
+                Err(Broken),
+                "from entry {first} on"
+            );
+        }
+    }
+
+    #[test]
+    fn an_uncommitted_entry_may_be_truncated() {
+        let fixture = fixture();
+        let purchase = fixture.entry(PURCHASE);
+        let applied = vec![applies(fixture.follower, purchase)];
+        let cut = truncates(fixture.follower, purchase.id, fixture.generations().1);
+        assert_eq!(run_check::<ServersKeepCommitted>(&fixture.sim, &[applied, cut]), Ok(()));
+    }
+}
