@@ -18,7 +18,9 @@ use model::time::{Span, Time};
 use raft::shop::{Outcome, Shop};
 use raft::{AppendAnswer, Body, Config, Entry, Note, Payload, Reply, Snapshot, StepDown, TimerKind, Write};
 
-use crate::single_node_harness::{Disk, ELECTION, HEARTBEAT, Server, append, entries, entry_id, id, last_of};
+use crate::single_node_harness::{
+    Disk, ELECTION, HEARTBEAT, ROUND, Server, append, entries, entry_id, id, last_of,
+};
 
 const START: EntryId = entry_id(0, 0);
 
@@ -87,7 +89,7 @@ fn a_newer_generation_in_an_answer_makes_a_leader_step_down() {
         refused(1, START),
         Body::HeartbeatAnswer { round: Some(Round(0)) },
         Body::VoteAnswer { granted: false },
-        Body::PreVoteAnswer { granted: false, asked: Generation(1) },
+        Body::PreVoteAnswer { granted: false, asked: Generation(1), round: ROUND },
     ];
     for answer in answers {
         for mut server in in_each_role() {
@@ -198,12 +200,15 @@ fn a_server_without_a_leader_starts_a_pre_vote_and_then_campaigns() {
         let _ = server.take_writes();
         server.fire(TimerKind::Election);
         assert_eq!((server.role(), server.generation()), ("pre-candidate", generation), "was {before}");
-        assert_eq!(server.take_sent(), ['B', 'C'].map(|to| (to, Body::PreVote { last: START })));
+        assert_eq!(
+            server.take_sent(),
+            ['B', 'C'].map(|to| (to, Body::PreVote { last: START, round: ROUND }))
+        );
         assert_eq!(server.take_writes(), [], "a pre-vote changes nothing");
         assert_eq!(server.take_timers(TimerKind::Election), [(ELECTION, ELECTION.doubled())]);
 
         let asked = server.node.generation();
-        server.receive('C', generation, Body::PreVoteAnswer { granted: true, asked });
+        server.receive('C', generation, Body::PreVoteAnswer { granted: true, asked, round: ROUND });
         assert_eq!((server.role(), server.generation()), ("candidate", generation + 1), "was {before}");
         assert_eq!(server.node.voted_for(), Some(id('A')));
         assert_eq!(server.node.votes(), [id('A')].into());
@@ -220,7 +225,7 @@ fn a_server_that_cannot_win_does_not_campaign() {
         server.fire(TimerKind::Election);
         let asked = server.node.generation();
         for (from, granted) in [('B', true), ('B', true), ('C', false), ('D', false), ('E', false)] {
-            server.receive(from, 0, Body::PreVoteAnswer { granted, asked });
+            server.receive(from, 0, Body::PreVoteAnswer { granted, asked, round: ROUND });
         }
         assert_eq!((server.role(), server.generation()), ("pre-candidate", 0));
         assert_eq!(server.node.votes(), [id('A'), id('B')].into(), "these would vote for it");
@@ -233,7 +238,7 @@ fn an_answer_to_an_earlier_pre_vote_does_not_count() {
     let [_, _, mut server, _] = in_each_role();
     server.fire(TimerKind::Election);
     for (asked, role) in [(1, "pre-candidate"), (2, "candidate")] {
-        server.receive('B', 2, Body::PreVoteAnswer { granted: true, asked: Generation(asked) });
+        server.receive('B', 2, Body::PreVoteAnswer { granted: true, asked: Generation(asked), round: ROUND });
         assert_eq!(server.role(), role);
     }
 }
@@ -595,7 +600,7 @@ fn a_candidate_sends_the_id_of_its_last_entry() {
         let mut server = Server::start('A', 3, Disk { generation: 2, log, ..Disk::default() });
         let last = last_of(log);
         server.campaign();
-        let asked = [Body::PreVote { last }, Body::Vote { last }];
+        let asked = [Body::PreVote { last, round: ROUND }, Body::Vote { last }];
         let expected: Vec<_> =
             asked.iter().flat_map(|body| ['B', 'C'].map(|to| (to, body.clone()))).collect();
         assert_eq!(server.take_sent(), expected);

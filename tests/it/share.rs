@@ -7,7 +7,7 @@ use std::path::Path;
 use model::command::{Command, Timed};
 use model::ids::{ClientId, ServerId};
 use model::lesson::LessonId;
-use model::rules::{Rule, Rules};
+use model::rules::{PreVote, Rule, Rules};
 use model::shop::Item;
 use model::time::Time;
 use model::wire::{FromWorker, Part, Start, ToWorker};
@@ -319,6 +319,8 @@ fn an_unreadable_link_leaves_the_current_run_alone() {
 fn only_runs_of_versions_that_are_known_to_agree_play_alike() {
     let code = vec![Rule::written("fn fits(previous, me) { true }")];
     let joins = vec![Timed { at: Time::ZERO, command: Command::AddServer }];
+    let [from, to] = [0, 1].map(ServerId::new);
+    let holds = vec![Timed { at: Time::ZERO, command: Command::Hold { from, to } }];
     for (engine, start, is_alike) in [
         (13, Start::home(1), true),
         (12, Start::home(1), false),
@@ -326,7 +328,9 @@ fn only_runs_of_versions_that_are_known_to_agree_play_alike() {
         (13, Start { lesson: Some(LessonId::SingleServer), ..Start::default() }, false),
         (13, Start { rules: code.clone(), ..Start::default() }, false),
         (14, Start { rules: code, ..Start::default() }, true),
-        (14, Start { commands: joins, ..Start::default() }, false),
+        (15, Start { commands: joins, ..Start::default() }, false),
+        (15, Start { commands: holds.clone(), ..Start::default() }, false),
+        (15, Start { commands: holds, rules: vec![Rule::PreVote(PreVote::Off)], ..Start::default() }, true),
     ] {
         assert_eq!(SharedRun { engine, start: start.clone() }.plays_alike(), is_alike, "{engine}: {start:?}");
     }

@@ -11,9 +11,12 @@ use model::shop::Item;
 use model::time::{Span, Time};
 use raft::shop::{Goods, Shop, Trade};
 use raft::{
-    AppendAnswer, Body, Config, Effect, Entry, Event, Message, Node, Note, Outbox, Payload, Record,
-    Recovered, Reply, Request, Role, TimerKind, Write,
+    AppendAnswer, Body, Config, Effect, Entry, Event, Message, Node, Note, Outbox, Payload, PreVoteRound,
+    Record, Recovered, Reply, Request, Role, TimerKind, Write,
 };
+
+/// The clock of a test server stands still, so all its pre-votes belong to this round.
+pub const ROUND: PreVoteRound = PreVoteRound(Time::ZERO);
 
 /// The shortest election timeout.
 pub const ELECTION: Span = Span::from_ms(1_000);
@@ -159,7 +162,7 @@ impl Server {
         self.fire(TimerKind::Election);
         let generation = self.node.generation();
         for peer in self.peers() {
-            let body = Body::PreVoteAnswer { granted: true, asked: generation };
+            let body = Body::PreVoteAnswer { granted: true, asked: generation, round: ROUND };
             self.receive_message(peer, Message { generation, body });
         }
         // A server without peers has won already.

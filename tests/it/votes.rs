@@ -3,7 +3,7 @@
 use model::ids::{EntryId, Index, ServerId};
 use raft::{Body, Note, TimerKind, VoteRefusal, Write};
 
-use crate::single_node_harness::{Disk, Server, entry_id, id, last_of};
+use crate::single_node_harness::{Disk, ROUND, Server, entry_id, id, last_of};
 
 /// Sends server A a vote or pre-vote request from candidate B. Returns `Ok` if it is granted, and
 /// otherwise the reason.
@@ -52,7 +52,7 @@ fn only_a_candidate_with_an_up_to_date_log_gets_a_vote() {
         let theirs = entry_id(generation, index);
         let expected =
             if granted { Ok(()) } else { Err(VoteRefusal::LogBehind { mine: last_of(log), theirs }) };
-        for question in [Body::Vote { last: theirs }, Body::PreVote { last: theirs }] {
+        for question in [Body::Vote { last: theirs }, Body::PreVote { last: theirs, round: ROUND }] {
             let mut voter = Server::start('A', 3, Disk { generation: 5, log, ..Disk::default() });
             assert_eq!(ask_for_vote(&mut voter, 6, question), expected, "{log:?}, asked with {theirs}");
         }
@@ -151,7 +151,10 @@ fn a_pre_vote_changes_nothing_and_ignores_the_vote_so_far() {
         let mut voter = in_generation_5(before, hears_leader);
         let node = voter.node.clone();
         let _ = (voter.take_writes(), voter.take_timers(TimerKind::Election));
-        assert_eq!(ask_for_vote(&mut voter, asked, Body::PreVote { last: last_of(&[1]) }), answer);
+        assert_eq!(
+            ask_for_vote(&mut voter, asked, Body::PreVote { last: last_of(&[1]), round: ROUND }),
+            answer
+        );
         assert_eq!(voter.node, node, "no change in memory");
         assert_eq!(
             (voter.take_writes(), voter.take_timers(TimerKind::Election)),

@@ -8,7 +8,7 @@ use raft::shop::{Goods, Outcome, Trade};
 use raft::{Body, Config, Entry, Note, Payload, Reply, TimerKind};
 
 use crate::raft_paper::heartbeat;
-use crate::single_node_harness::{Disk, Server, append, entries, entry_id, id};
+use crate::single_node_harness::{Disk, ROUND, Server, append, entries, entry_id, id};
 
 fn start_under(rules: Rules, servers: u8) -> Server {
     let config = Config { rules, ..Server::config('A', servers) };
@@ -57,14 +57,18 @@ fn a_majority_of_the_living_wins_elections() {
     let mut server = start_under(Rules { quorum: Quorum::OfTheLiving, ..Rules::default() }, 5);
     server.fire(TimerKind::Election);
     for (generation, granted, role) in [(1, false, "pre-candidate"), (1, true, "candidate")] {
-        server.receive('B', generation, Body::PreVoteAnswer { granted, asked: Generation(generation) });
+        server.receive(
+            'B',
+            generation,
+            Body::PreVoteAnswer { granted, asked: Generation(generation), round: ROUND },
+        );
         server.fire(TimerKind::Election);
         assert_eq!(server.role(), role);
     }
     server.receive('B', 2, Body::VoteAnswer { granted: false });
     server.fire(TimerKind::Election);
     assert_eq!(server.role(), "pre-candidate", "one vote of two is no majority");
-    server.receive('B', 2, Body::PreVoteAnswer { granted: true, asked: Generation(2) });
+    server.receive('B', 2, Body::PreVoteAnswer { granted: true, asked: Generation(2), round: ROUND });
     server.fire(TimerKind::Election);
     server.receive('B', 3, Body::VoteAnswer { granted: true });
     server.fire(TimerKind::Election);

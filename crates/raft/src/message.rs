@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use model::ids::{EntryId, Generation, Index, Round};
 
+use super::candidate::PreVoteRound;
 use super::snapshot::Snapshot;
 use super::write_ahead_log::Entry;
 
@@ -24,6 +25,7 @@ pub enum Body {
     PreVote {
         /// The last entry of the sender's log.
         last: EntryId,
+        round: PreVoteRound,
     },
     /// Answers [`Body::PreVote`]. Granting it is not binding: the sender may still vote for another
     /// server.
@@ -32,6 +34,8 @@ pub enum Body {
         /// The generation of the request. The reply counts only while the receiver is still in that
         /// generation.
         asked: Generation,
+        /// The round of the request. A leader may have come back since an earlier round.
+        round: PreVoteRound,
     },
     /// "Vote for me in this generation" (Raft paper, section 5.2).
     Vote {

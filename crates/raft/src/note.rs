@@ -33,6 +33,8 @@ pub enum Note {
         /// The last entries of its own log and of the candidate's.
         mine: EntryId,
         theirs: EntryId,
+        /// The leader has told the candidate to take over.
+        is_transfer: bool,
     },
     /// It answers a pre-vote with yes.
     WouldVote {
@@ -108,7 +110,7 @@ pub enum Note {
         first: Index,
         last: Index,
     },
-    /// It removes entries from the end of its log, because they conflict with the leader's.
+    /// It removes entries from the end of its log.
     Truncates {
         /// The first removed entry, by index and generation: another entry will take its place.
         from: EntryId,
@@ -116,6 +118,8 @@ pub enum Note {
         to: Index,
         /// The generation of the leader whose entries replace them.
         generation: Generation,
+        /// They conflict with the leader's. Only a wrong rule removes other entries.
+        is_conflict: bool,
     },
     /// It lacks the entry that an append should follow.
     RefusesAppend {
@@ -398,6 +402,6 @@ pub enum StepDown {
     NoMajority,
     /// The leader's disk has completed no write for an election timeout.
     DiskHangs,
-    /// It has left the cluster.
+    /// It has left the cluster, or has not joined it yet.
     Left,
 }

@@ -40,7 +40,7 @@ pub(super) fn rpc_fields(content: &Content) -> RpcFields {
 fn message_fields(body: &Body) -> RpcFields {
     let none = RpcFields::default();
     match body {
-        Body::PreVote { last } | Body::Vote { last } => RpcFields { last: Some((*last).into()), ..none },
+        Body::PreVote { last, .. } | Body::Vote { last } => RpcFields { last: Some((*last).into()), ..none },
         Body::TransferVote { last } => RpcFields { last: Some((*last).into()), is_transfer: true, ..none },
         Body::PreVoteAnswer { asked, .. } => RpcFields { asked_generation: Some(asked.0), ..none },
         Body::Append { prev, entries, mark } => RpcFields {

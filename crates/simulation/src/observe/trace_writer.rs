@@ -153,7 +153,7 @@ fn first_appended(event: &TraceEvent, id: ServerId) -> Option<Index> {
 fn message(id: MessageId, from: ServerId, to: ServerId, flight: &Flight) -> Option<String> {
     let Content::Message(message) = &flight.content else { return None };
     let (index, entries) = match &message.body {
-        Body::PreVote { last } | Body::Vote { last } | Body::TransferVote { last } => (last.index.0, 0),
+        Body::PreVote { last, .. } | Body::Vote { last } | Body::TransferVote { last } => (last.index.0, 0),
         Body::Append { prev, entries, .. } => (prev.index.0, entries.len() as u64),
         Body::AppendAnswer(AppendAnswer::Matched { upto }) => (upto.0, 0),
         Body::Snapshot { snapshot } => (0, snapshot.last.index.0),

@@ -53,7 +53,7 @@ pub use trace::{Cause, Detail, MessageInfo, TraceEvent};
 
 /// The version of the simulation. Increment it the first time after a release that a known run changes.
 /// Links include it, so that users can be warned that an older run may play differently.
-pub const ENGINE: u32 = 15;
+pub const ENGINE: u32 = 16;
 
 /// The complete simulation state at one point in time. All of it goes into the state hash.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

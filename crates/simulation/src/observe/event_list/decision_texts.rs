@@ -223,7 +223,8 @@ fn log_text(server: ServerId, note: &Note) -> EventText {
             .variant(".several")
             .with("first", plain(first))
             .with("last", plain(last)),
-        Note::Truncates { from, to, .. } => EventText::at(EventKind::Truncates, server)
+        Note::Truncates { from, to, is_conflict, .. } => EventText::at(EventKind::Truncates, server)
+            .variant(if *is_conflict { "" } else { "-without-conflict" })
             .with("first", plain(from.index))
             .with("last", plain(to)),
         Note::RefusesAppend { prev, .. } => {

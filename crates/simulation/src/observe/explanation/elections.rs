@@ -25,7 +25,11 @@ impl Context<'_> {
                 let draft = Draft::dissertation("would-vote", "§9.6").because("no-leader", []);
                 self.after_pre_vote(self.accepting_log(draft, candidate, mine, theirs))
             }
-            Note::Votes { candidate, earlier, mine, theirs } => {
+            Note::Votes { candidate, earlier, mine, theirs, is_transfer: true } => {
+                let draft = Draft::dissertation("grants-vote", "§3.10, §4.2.3").because("handed-over", []);
+                self.using_vote(self.accepting_log(draft, candidate, mine, theirs), candidate, earlier)
+            }
+            Note::Votes { candidate, earlier, mine, theirs, is_transfer: false } => {
                 let draft = self.using_vote(Draft::paper("grants-vote", "§5.2, §5.4.1"), candidate, earlier);
                 self.accepting_log(draft, candidate, mine, theirs)
             }
@@ -189,7 +193,7 @@ impl Context<'_> {
     }
 
     fn respecting_lease(&self, decision: &'static str) -> Draft {
-        Draft::dissertation(decision, "§6.4.1")
+        Draft::dissertation(decision, "§4.2.3, §6.4.1")
             .because("heard-or-restarted", [Pin::Timer(self.server)])
             .because("lease-may-last", [])
     }

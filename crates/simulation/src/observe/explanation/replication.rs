@@ -70,7 +70,7 @@ impl Context<'_> {
         let draft = draft.with("needed", needed).because("needs-copies", self.own_entry(last));
         requiring_majority(draft, needed, servers)
             .skipping_if(self.rules.dedupe == Dedupe::Off, "look-in-cache")
-            .skipping_if(self.rules.dedupe == Dedupe::AtPropose, "look-in-log")
+            .skipping_if(self.rules.dedupe == Dedupe::AtPropose, "check-on-apply")
     }
 
     /// Adds why a follower accepts an append, and when it replies. `None` if it has accepted none.

@@ -23,7 +23,7 @@ impl Context<'_> {
             Note::Recovers { last, .. }
                 if self.rules.reads == Reads::Lease && self.node.generation() > Generation(0) =>
             {
-                Draft::dissertation("restarts", "§3.8, §6.4.1")
+                Draft::dissertation("restarts", "§3.8")
                     .with("own-last", last)
                     .because("reads-disk", [Pin::Term(self.server)].into_iter().chain(self.own_entry(last)))
                     .because("waits-for-lease", [])
