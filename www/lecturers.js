@@ -20,14 +20,15 @@
   addEventListener('DOMContentLoaded', () => { if (chosen().length) show(); });
 
   /**
-   * Reads an item of the parameter `deck`: a lesson's name, or `<steps>.<share string>`.
+   * Reads an item of the parameter `deck`: a lesson's name, or `<presses>.<share string>.<stride>.<topic>`.
    * @param {string} item
-   * @returns {{ page: string, parameters: string, steps?: string, share?: string }}
+   * @returns {{ page: string, parameters: string, values: Record<string, string> }}
    */
   function slideOf(item) {
-    const [steps, share] = item.split('.');
-    if (!share) return { page: item, parameters: 'ask=1' };
-    return { page: 'sandbox', parameters: `embed=1&present=1&view=raft&steps=${steps}&s=${share}`, steps, share };
+    const [presses, s, stride, topic] = item.split('.');
+    if (!s) return { page: item, parameters: 'ask=1', values: {} };
+    const values = { presses, stride, topic, s };
+    return { page: 'sandbox', parameters: `embed=1&present=1&view=raft&${new URLSearchParams(values)}`, values };
   }
 
   /**
@@ -59,8 +60,7 @@
       const text = String(snippets[program.value])
         .replaceAll('PAGE?', () => page + (page.includes('?') ? and : '?'))
         .replaceAll('TITLE', () => escaped(title))
-        .replaceAll('=STEPS', `=${slide.steps}`)
-        .replaceAll('=SHARE', `=${slide.share}`);
+        .replaceAll(/(\w+)=VALUE/g, (_, name) => `${name}=${slide.values[name]}`);
       await copyText(text);
     }
     sayCopied(button);

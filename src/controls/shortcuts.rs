@@ -110,7 +110,7 @@ fn plain_shortcut(store: Store, key: &str) -> Shortcut {
 fn takes_page_keys(store: Store) -> bool {
     let is_slide = store.is_in_deck.get_value()
         || store.slide_step.with_untracked(Option::is_some)
-        || step_slide::steps(store).is_some();
+        || step_slide::presses(store).is_some();
     !is_slide && untrack(|| store.shows_raft())
 }
 

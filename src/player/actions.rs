@@ -15,7 +15,7 @@ use crate::store::UiAction;
 use crate::store::hunt::HuntBudget;
 use crate::store::types::ChangedWord;
 use crate::store::types::SharedRun;
-use model::frame::Frame;
+use model::frame::{Frame, Stride};
 use model::host::url_params::StageView;
 use model::time::Time;
 use model::wire::{Counterexample, Part, Start, ToWorker};
@@ -56,7 +56,7 @@ impl Player {
             UiAction::ShowRecordedRun(run) => self.show_recorded_run(run),
             UiAction::ShowDisk(of) => self.send(ToWorker::Disk { of }, |_| ()),
             UiAction::SetSpeed(speed) => self.set_speed(speed),
-            UiAction::StartOver if step_slide::steps(self.store).is_some() => self.rewind_to_opening(),
+            UiAction::StartOver if step_slide::presses(self.store).is_some() => self.rewind_to_opening(),
             // A comparison, or a run in the editor, must keep its commands, so rewind it instead of
             // reloading it.
             UiAction::StartOver if is_editor() || self.store.comparison.with_untracked(Option::is_some) => {
@@ -125,7 +125,14 @@ impl Player {
     }
 
     fn show_view(self: &Rc<Self>, view: StageView) {
+        let before = self.store.stride();
         self.store.view.set(view);
+        // The Story view has paused with a frame that lacks the steps which only the Raft view shows.
+        let is_paced =
+            self.store.frame.with_untracked(|frame| frame.as_ref().is_some_and(|it| it.outlook.is_some()));
+        if is_paced && !self.is_playing() && (before, self.store.stride()) == (Stride::Story, Stride::Raft) {
+            self.advance(self.playback.newest(), 0.0);
+        }
         // A recording shows its timeline below either picture.
         match view == StageView::Timeline || !self.store.abilities().act {
             true => self.refresh_history(),
@@ -243,7 +250,6 @@ impl Player {
     /// always resumes it.
     fn make_move(self: &Rc<Self>, name: String) {
         let (player, always_resumes) = (Rc::clone(self), name == "go");
-        self.playback.on_action();
         // Dismiss any hint that is still showing.
         self.store.notice.set(None);
         self.send(ToWorker::Choose { name }, move |_| match always_resumes {
@@ -259,7 +265,6 @@ impl Player {
 
     fn send_command(self: &Rc<Self>, request: ToWorker) {
         let store = self.store;
-        self.playback.on_action();
         // Embedded pages, shared runs and pages with reduced motion start paused. Start playback after
         // the first action there, and after any action in a game, so that the user sees its effect.
         let reduced_motion = store.settings.with_value(|settings| settings.reduced_motion);

@@ -6,12 +6,15 @@ use leptos::web_sys::Url;
 use super::step_slide;
 use crate::browser::page_config::attribute;
 use crate::store::Store;
+use model::host::presses::Presses;
 use model::host::url_params::{DeckSlide, StageView};
 
 /// The next or the previous slide.
 pub fn adjacent_slide(store: Store, is_forward: bool) -> Option<DeckSlide> {
-    let here = match step_slide::steps(store) {
-        Some(steps) => DeckSlide::Run { steps, share: current_url()?.search_params().get("s")? },
+    let here = match step_slide::presses(store)
+        .and(store.settings.with_value(|settings| settings.presses.clone()))
+    {
+        Some(presses) => DeckSlide::Run { presses, share: current_url()?.search_params().get("s")? },
         None => DeckSlide::Question(store.settings.with_value(|settings| settings.lesson)?),
     };
     store.settings.with_value(|settings| adjacent(&settings.deck, &here, is_forward))
@@ -37,18 +40,21 @@ fn url_of(store: Store, slide: &DeckSlide, is_forward: bool) -> Option<Url> {
         DeckSlide::Run { .. } => "sandbox",
     })?;
     let parameters = url.search_params();
-    if step_slide::steps(store).is_some() {
-        ["view", "steps", "step", "pictures", "s"].into_iter().for_each(|name| parameters.delete(name));
+    if step_slide::presses(store).is_some() {
+        ["view", "step", "pictures", "s"]
+            .into_iter()
+            .chain(Presses::PARAMETERS)
+            .for_each(|name| parameters.delete(name));
         parameters.set("ask", "1");
     }
     match slide {
         // A page without a fix opens at its answer instead.
         DeckSlide::Question(_) => parameters.set("step", if is_forward { "question" } else { "fix" }),
-        DeckSlide::Run { steps, share } => {
+        DeckSlide::Run { presses, share } => {
             ["ask", "step"].into_iter().for_each(|name| parameters.delete(name));
-            let steps = steps.to_string();
+            presses.parameters().iter().for_each(|(name, value)| parameters.set(name, value));
             let view = StageView::Raft.name();
-            let own = [("embed", "1"), ("present", "1"), ("view", view), ("steps", &steps), ("s", share)];
+            let own = [("embed", "1"), ("present", "1"), ("view", view), ("s", share)];
             let end = (!is_forward).then_some(("step", "last"));
             own.into_iter().chain(end).for_each(|(name, value)| parameters.set(name, value));
         }

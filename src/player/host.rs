@@ -20,6 +20,7 @@ use crate::store::Store;
 use model::command::Refusal;
 use model::fields::Fields;
 use model::frame::GoalDone;
+use model::frame::Stride;
 use model::host::incoming::{self, Rejection, Request, SlideSignal};
 use model::host::outgoing::{Error, Event, Goal, PageStatus, Ready, State};
 use model::host::url_params::Theme;
@@ -129,8 +130,8 @@ impl Host {
             Request::Speed { value } => self.run_locally(|| self.player.set_speed(Some(value))),
             Request::Theme { value } => self.run_locally(|| set_theme(value)),
             Request::State => ToWorker::State,
-            Request::Step => self.pause_before(ToWorker::Step),
-            Request::Back => self.pause_before(ToWorker::Back),
+            Request::Step => self.pause_before(ToWorker::Step(Stride::Line)),
+            Request::Back => self.pause_before(ToWorker::Back(Stride::Line)),
             Request::Seek { at } => ToWorker::Seek { at },
             Request::Act(command) => ToWorker::Do(command),
             Request::Reset => return self.start_over(reference),

@@ -195,6 +195,7 @@ impl Player {
         let player = Rc::clone(self);
         self.simulation.open(&ToWorker::Open { share }, move |result| match result {
             Ok(opened) => {
+                player.store.slide_caption.set(None);
                 player.adopt(opened.start);
                 player.apply_response(&opened.done, true);
                 player.refresh_marks();
@@ -300,6 +301,11 @@ impl Player {
         self.finish_step();
         let player = Rc::clone(self);
         let is_new_run = matches!(request, ToWorker::Load(_) | ToWorker::Recorded { .. });
+        if !is_new_run
+            && !matches!(request, ToWorker::State | ToWorker::Columns { .. } | ToWorker::Disk { .. })
+        {
+            self.store.slide_caption.set(None);
+        }
         self.simulation.send(&request, move |done| {
             player.apply_response(&done, is_new_run);
             player.refresh_marks();
@@ -364,6 +370,7 @@ impl Player {
             return;
         }
         self.finish_step();
+        self.store.slide_caption.set(None);
         self.store.playing.set(true);
         self.playback.start();
     }
@@ -374,7 +381,7 @@ impl Player {
         let waits =
             |frame: &Frame| frame.game.as_ref().is_some_and(|game| game.waits || game.ending.is_some());
         let game_waits = self.store.frame.with_untracked(|frame| frame.as_ref().is_some_and(waits));
-        if !game_waits && step_slide::steps(self.store).is_none() {
+        if !game_waits && step_slide::presses(self.store).is_none() {
             self.play();
         }
     }
@@ -454,6 +461,7 @@ impl Player {
             self.store.comparison.set(other);
         }
         if frame.game.as_ref().is_some_and(|game| game.pauses) {
+            self.cancel_step();
             self.pause();
         }
         if frame.lines_reset || !frame.lines.is_empty() {
@@ -506,11 +514,7 @@ impl Player {
 
     fn advance(self: &Rc<Self>, to: Time, now_ms: f64) {
         let player = Rc::clone(self);
-        let request = match self.playback.needs_every_line() {
-            true => ToWorker::AdvanceToLine { to },
-            false => ToWorker::Advance { to },
-        };
-        self.simulation.advance(&request, move |result| match result {
+        self.simulation.advance(&self.playback.request(to), move |result| match result {
             Advanced::Frame(frame) => {
                 let stopped_early = frame.at < to;
                 player.show(frame);

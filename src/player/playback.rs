@@ -7,11 +7,12 @@ use std::cell::{Cell, RefCell};
 use leptos::prelude::*;
 use wasm_bindgen::prelude::*;
 
+use super::step_slide;
 use crate::store::Store;
 use model::frame::Frame;
 use model::time::Time;
-use scene::playback::pacer::{Pace, Pacer};
-use scene::playback::{clock, counterexample};
+use model::wire::ToWorker;
+use scene::playback::pacer::{Pace, Pacer, Viewer};
 
 /// While nothing but the time changes, the clock on screen is refreshed at this interval, in
 /// milliseconds of real time.
@@ -118,26 +119,21 @@ impl Playback {
         self.glide.get().is_some_and(|glide| self.clock.get() >= glide.to)
     }
 
-    /// Tells the pacer that the user has acted on the run.
-    pub fn on_action(&self) {
-        self.pacer.borrow_mut().on_action();
+    /// The request that advances the run to `to`.
+    pub fn request(&self, to: Time) -> ToWorker {
+        let viewer = self.viewer();
+        let paced = |frame: &Option<Frame>| Some(self.pacer.borrow().request(to, frame.as_ref()?, viewer));
+        let paced = self.store.frame.with_untracked(paced).filter(|_| self.glide.get().is_none());
+        paced.unwrap_or(ToWorker::AdvanceToStep {
+            to,
+            stride: step_slide::stride(self.store),
+            stops_at_heartbeats: false,
+        })
     }
 
-    /// Whether the worker must stop at each line of the event list, so that the pacer can react to it.
-    pub fn needs_every_line(&self) -> bool {
-        let needs =
-            |frame: &Frame| self.chosen_speed(frame).is_none() && self.pacer.borrow().needs_every_line(frame);
-        self.store.frame.with_untracked(|frame| frame.as_ref().is_some_and(needs))
-    }
-
-    /// The speed that the user has chosen, or that of the counterexample that is playing.
-    fn chosen_speed(&self, frame: &Frame) -> Option<f64> {
-        let of_counterexample = || {
-            self.store
-                .counterexample
-                .with_untracked(|shown| Some(counterexample::speed(shown.as_ref()?, frame)))
-        };
-        self.store.speed.get_untracked().or_else(of_counterexample)
+    fn viewer(&self) -> Viewer {
+        let goal = self.store.counterexample.with_untracked(|shown| shown.as_ref().map(|shown| shown.at));
+        Viewer { stride: self.store.stride(), speed: self.store.speed.get_untracked(), goal }
     }
 
     fn show_pace(&self, pace: Pace) {
@@ -188,18 +184,11 @@ impl Playback {
         self.glide.set(Some(glide));
     }
 
-    /// Advances the playback clock. It never gets far ahead of the worker, so a slow simulation slows
-    /// playback instead of building up a backlog.
     fn advance_clock(&self, now_ms: f64) {
-        let step = |frame: &Frame| self.pacer.borrow_mut().step_us(now_ms, frame, self.chosen_speed(frame));
-        let step_us = self.store.frame.with_untracked(|frame| frame.as_ref().map_or(0, step));
-        let (speed, pace) = (self.pacer.borrow().speed(), self.pacer.borrow().pace());
-        self.show_pace(pace);
-        let furthest_us = self.newest.get().us() + clock::simulated_us(clock::STEP_MS_MAX, speed);
-        // A recording skips idle periods, so the worker's time may be ahead of the clock.
-        let clock = self.clock.get().max(self.newest.get());
-        let clock_us = (clock.us() + step_us).min(furthest_us);
-        self.clock.set(Time::from_us(clock_us));
+        let (mut pacer, times) = (self.pacer.borrow_mut(), [self.clock.get(), self.newest.get()]);
+        let tick = |frame: &Option<Frame>| Some(pacer.tick(now_ms, frame.as_ref()?, times, self.viewer()));
+        self.clock.set(self.store.frame.with_untracked(tick).unwrap_or(self.clock.get()));
+        self.show_pace(pacer.pace());
     }
 
     /// Draws the moving parts at the worker's time.

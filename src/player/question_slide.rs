@@ -193,7 +193,7 @@ pub fn is_silent_deck(store: Store) -> bool {
 /// back at the last step of a question.
 pub fn must_keep_focus(store: Store) -> bool {
     let is_last = |step| steps().last() == Some(&step);
-    step_slide::steps(store).is_some()
+    step_slide::presses(store).is_some()
         || store.slide_step.get_untracked().is_some_and(|step| !is_silent_deck(store) || !is_last(step))
 }
 

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use crate::browser::worker::WorkerClient;
 use crate::store::types::SharedRun;
-use model::frame::{Frame, SliderTrack};
+use model::frame::{Frame, SliderTrack, Stride};
 use model::time::Time;
 use model::timeline::History;
 use model::wire::{Abilities, CodeError, Counterexample, FrameReply, FromWorker, Start, ToWorker, Violation};
@@ -81,15 +81,15 @@ impl SimulationClient {
         });
     }
 
-    /// Requests the time of the next line of the event list.
-    pub fn step_time(&self, then: impl FnOnce(Option<Time>) + 'static) {
-        self.worker.send(&ToWorker::StepTime, move |answer| {
+    /// Requests the time of the next step.
+    pub fn step_time(&self, stride: Stride, then: impl FnOnce(Option<Time>) + 'static) {
+        self.worker.send(&ToWorker::StepTime(stride), move |answer| {
             let FromWorker::StepTime(at) = answer else { panic!("StepTime is answered by StepTime") };
             then(at);
         });
     }
 
-    /// Sends an `Advance` or `AdvanceToLine` request.
+    /// Sends an `Advance` or `AdvanceToStep` request.
     pub fn advance(&self, request: &ToWorker, then: impl FnOnce(Advanced) + 'static) {
         self.worker.send(request, move |answer| {
             then(match answer {

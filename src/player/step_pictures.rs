@@ -35,8 +35,10 @@ async fn pictures(player: &Rc<Player>, steps: u16) -> Result<Vec<(String, Vec<u8
     let store = player.store();
     store.notice.set(Some(store.text("slide.pictures-drawing")));
     let draw = || {
-        let still =
-            store.words.with_value(|words| Some(raft_view::still(&store.frame.get_untracked()?, words)));
+        let caption = store.slide_caption.get_untracked();
+        let still = store
+            .words
+            .with_value(|words| Some(raft_view::still(&store.frame.get_untracked()?, caption, words)));
         still.and_then(|still| image_export::export_markup(&still)).ok_or("the picture cannot be drawn")
     };
     let mut drawings = vec![draw()?];

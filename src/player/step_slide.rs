@@ -1,5 +1,5 @@
-//! Slides that a presenter steps through (`?view=raft&steps=N`). The clicker moves by one line of the event
-//! list, and turns the slide at either end.
+//! Slides that a presenter steps through (`?view=raft&presses=N`). The clicker moves by one step, and turns the
+//! slide at either end.
 
 use std::rc::Rc;
 
@@ -10,20 +10,32 @@ use super::{Player, deck};
 use crate::controls::shortcuts::is_needed_by_target;
 use crate::later;
 use crate::store::Store;
-use model::host::url_params::StageView;
+use model::frame::Stride;
+use model::host::presses::Presses;
+use model::host::url_params::{Settings, StageView};
 
-/// The number of steps, or `None` if the page is no such slide.
-pub fn steps(store: Store) -> Option<u16> {
+/// `None` if the page is no such slide. A topic that this release does not know is left out.
+pub fn presses(store: Store) -> Option<Presses> {
     let is_question = store.slide_step.with_untracked(Option::is_some);
-    store
-        .settings
-        .with_value(|settings| settings.steps.filter(|_| settings.view == StageView::Raft && !is_question))
+    let is_slide = |settings: &Settings| settings.view == StageView::Raft && !is_question;
+    let mut presses =
+        store.settings.with_value(|settings| settings.presses.clone().filter(|_| is_slide(settings)))?;
+    presses.topic.take_if(|topic| {
+        store.words.with_value(|words| words.get(&format!("topic.{topic}.title")).is_none())
+    });
+    Some(presses)
+}
+
+/// Where "Step forward" and the clicker stop.
+pub fn stride(store: Store) -> Stride {
+    presses(store).map_or_else(|| store.stride(), |presses| presses.stride)
 }
 
 /// On such a slide, goes to the first picture and listens to the clicker.
 pub fn install(player: &Rc<Player>) {
     let store = player.store();
-    let Some(steps) = steps(store) else { return };
+    let Some(Presses { count: steps, .. }) = presses(store) else { return };
+    player.set_step_position(0);
     let settings = store.settings.get_value();
     if settings.saves_pictures {
         let player = Rc::clone(player);
@@ -52,7 +64,7 @@ pub fn install(player: &Rc<Player>) {
 /// Maps a clicker's key to forward (`true`) or back (`false`). Some clickers send the arrow keys.
 pub fn direction(store: Store, event: &KeyboardEvent) -> Option<bool> {
     let has_modifier = event.shift_key() || event.alt_key() || event.ctrl_key() || event.meta_key();
-    let takes_arrows = steps(store).is_some() && !has_modifier && !is_needed_by_target(event);
+    let takes_arrows = presses(store).is_some() && !has_modifier && !is_needed_by_target(event);
     match event.key().as_str() {
         _ if event.default_prevented() => None,
         "PageDown" => Some(true),

@@ -116,7 +116,9 @@ fn kept_parameters() -> Vec<(String, String)> {
     let search = window().location().search().unwrap_or_default();
     let pairs = search.trim_start_matches('?').split('&').filter_map(|pair| pair.split_once('='));
     let embed_code = pairs.filter(|(name, _)| KEPT_PARAMETERS.contains(name));
-    embed_code.map(|(name, value)| (name.to_string(), value.to_string())).collect()
+    // An embedded sandbox would otherwise begin as an empty cluster.
+    let purchase = (attribute("data-page").as_deref() == Some("sandbox")).then_some(("purchase", "1"));
+    embed_code.chain(purchase).map(|(name, value)| (name.to_string(), value.to_string())).collect()
 }
 
 #[component]

@@ -2,7 +2,7 @@
 //! a crash does to them. In a cluster, a frame contains only the disk that the page has requested.
 
 use model::command::Command;
-use model::frame::{Disk, DiskSpeed, FRAME_BYTES_MAX, Frame, InPlace, RecordState, Role, Verdict};
+use model::frame::{Disk, DiskSpeed, FRAME_BYTES_MAX, Frame, InPlace, RecordState, Role, Stride, Verdict};
 use model::lesson::LessonId;
 use model::promise::PromiseId;
 use model::shop::Item;
@@ -154,7 +154,7 @@ fn the_second_write_makes_a_purchase_in_place_complete() {
 fn a_crash_after_a_step_comes_right_after_the_event_of_that_step() {
     let step_to = |world: &mut World, text: &str| {
         for _ in 0..20 {
-            world.ask(ToWorker::Step);
+            world.ask(ToWorker::Step(Stride::Line));
             if world.lines.last().is_some_and(|line| line.text == text) {
                 return;
             }

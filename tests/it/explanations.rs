@@ -1,12 +1,13 @@
 //! Tests the rule line of the Raft view: every decision has an explanation in both languages, and its
-//! values are those of the server. Also tests the recent changes and the RPC fields of a frame.
+//! values are those of the server. Also tests the changes and the RPC fields of a frame.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Mutex;
 
 use model::command::Command;
 use model::frame::{
-    ChangeKind, EntryId, EventKind, Explanation, Frame, MessageKind, Pin, REQUESTS_MAX, Role, Server,
+    ChangeKind, EntryId, EventKind, Explanation, Frame, HeadlineKind, MessageKind, Pin, REQUESTS_MAX, Role,
+    Server, Stride,
 };
 use model::ids::ServerId;
 use model::rules::{Reads, Rule, Rules};
@@ -53,7 +54,7 @@ pub fn for_each_step(check: impl Fn(u32, &Frame, &Frame) + Sync) {
         };
         let mut before = ask(ToWorker::Load(plan.start(begin)));
         for _ in 0..sample_size(50, 400) {
-            let after = ask(ToWorker::Step);
+            let after = ask(ToWorker::Step(Stride::Line));
             check(seed, &before, &after);
             before = after;
         }
@@ -67,15 +68,23 @@ fn every_decision_of_random_runs_is_explained_with_the_servers_values() {
     let problems = Mutex::new(BTreeMap::new());
     let decisions = Mutex::new(BTreeSet::new());
     for_each_step(|seed, before, frame| {
-        let Some(line) = frame.last_line.as_ref().filter(|line| line.event_number == frame.event_count)
+        let Some(line) =
+            frame.step.as_ref().map(|step| &step.line).filter(|line| line.event_number == frame.event_count)
         else {
             return;
         };
-        let found = match &frame.explanation {
+        let found = match frame.explanation() {
             Some(explanation) => {
                 decisions.lock().unwrap().insert(explanation.decision.clone());
                 let texts = languages.iter().flat_map(|words| text_problems(frame, explanation, words));
                 texts.chain(value_problems(before, frame, explanation)).collect()
+            }
+            None if frame
+                .headline
+                .as_ref()
+                .is_some_and(|(kind, _)| kind.is_violation() || *kind == HeadlineKind::SplitVote) =>
+            {
+                Vec::new()
             }
             None if is_decision(line.kind) => vec![format!("{} has no explanation", line.text)],
             None => Vec::new(),
@@ -163,7 +172,11 @@ fn value_problems(before: &Frame, frame: &Frame, explanation: &Explanation) -> V
         ("snapshot", Some(new.snapshot)),
         ("last", Some(if decision.starts_with("replaces") { old.last_index } else { new.last_index })),
         ("first", Some(old.last_index + 1).filter(|_| decision.starts_with("a"))),
-        ("entry", Some(new.high_water_mark).filter(|_| decision.contains("commit"))),
+        (
+            "entry",
+            Some(new.high_water_mark)
+                .filter(|_| decision.starts_with("commits") || decision == "learns-commit"),
+        ),
         ("entry-term", term_at(new, "entry")),
         ("removed-term", term_at(old, "first")),
         ("first-term", term_at(new, "first")),
@@ -227,7 +240,7 @@ fn open(script: &str) -> World {
 fn step_to(world: &mut World, wanted: &str) -> Frame {
     let (words, mut seen) = (words("en"), Vec::new());
     for _ in 0..400 {
-        let frame = world.ask(ToWorker::Step).frame;
+        let frame = world.ask(ToWorker::Step(Stride::Line)).frame;
         let sentence = sentence(&frame, &words);
         if sentence.contains(wanted) {
             return frame;
@@ -235,6 +248,10 @@ fn step_to(world: &mut World, wanted: &str) -> Frame {
         seen.push(sentence);
     }
     panic!("no step says {wanted:?}: {seen:#?}")
+}
+
+fn changes(frame: &Frame) -> Vec<ChangeKind> {
+    frame.step.iter().flat_map(|step| &step.changes).map(|change| change.kind.clone()).collect()
 }
 
 /// A is left with entries 2 and 3 of term 1. B leads term 2 and C leads term 3 before A returns.
@@ -270,28 +287,22 @@ fn stepping_stops_where_the_leader_goes_back_and_the_tail_is_replaced() {
          The logs may still agree at index 1: nextIndex 3 → 2.",
     );
     let a = ServerId::new(0);
-    assert_eq!(back.changes.last().unwrap().kind, ChangeKind::NextIndexBack { follower: a, from: 3, to: 2 });
+    assert_eq!(*changes(&back).last().unwrap(), ChangeKind::NextIndexBack { follower: a, from: 3, to: 2 });
     let append = back.packets.iter().rfind(|packet| packet.kind == MessageKind::Append).unwrap();
     let generations: Vec<u64> = append.rpc.entries.iter().map(|entry| entry.generation).collect();
     assert_eq!((append.rpc.prev, generations), (Some(EntryId { index: 1, generation: 1 }), vec![2, 3]));
 
     let replaced = step_to(&mut world, "Its entry 2 had term 1, not term 2, so it truncates its log there.");
     let removed = back.servers[0].log[1..].to_vec();
-    assert!(
-        replaced
-            .changes
-            .iter()
-            .any(|change| change.kind == ChangeKind::Truncated { removed: removed.clone() })
-    );
+    assert!(changes(&replaced).contains(&ChangeKind::Truncated { removed }));
 
-    let shown = |frame: Frame| (frame.explanation, frame.changes, frame.last_line);
     world.act(Command::Crash { server: a });
-    assert_eq!(world.frame().explanation, None);
+    assert_eq!(world.frame().explanation(), None);
     world.ask(ToWorker::Undo);
     let rewound = world.ask(ToWorker::SeekLine { event_number: back.event_count }).frame;
-    assert_eq!(shown(rewound), shown(back));
+    assert_eq!(rewound.step, back.step);
     world.advance(replaced.at.ms() + 10_000);
-    assert!(world.frame().changes.iter().all(|change| change.at > replaced.at));
+    assert_eq!(world.frame().step, None, "a highlight ends with its step");
 }
 
 #[test]
@@ -301,7 +312,7 @@ fn a_retry_at_the_next_leader_names_the_entry_that_saved_its_reply() {
     let frame = step_to(&mut open(script), "Cheolsu #1 is already there, with the reply “bought”.");
     assert!(sentence(&frame, &words("en")).contains("when it applied entry 3"));
     assert!(!frame.answers.is_empty() && frame.answers.iter().all(|saved| saved.index == Some(3)));
-    assert!(matches!(frame.changes.last().unwrap().kind, ChangeKind::CacheHit { number: 1, .. }));
+    assert!(matches!(changes(&frame)[0], ChangeKind::CacheHit { number: 1, .. }));
 }
 
 #[test]

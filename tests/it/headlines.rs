@@ -1,7 +1,7 @@
-//! Tests that the headline reports the most important fact at the right time, and is never false.
+//! Tests that the headline reports what happens to a purchase and to the cluster. `sentences.rs` checks its words.
 
 use model::command::Command;
-use model::frame::{HeadlineKind, Role, Stuck};
+use model::frame::{HeadlineKind, Stuck};
 use model::ids::{ClientId, RequestNumber, ServerId};
 use model::rules::Rules;
 use model::shop::Item;
@@ -9,11 +9,10 @@ use model::time::Time;
 use model::wire::Start;
 use raft::Node;
 use raft::shop::{Goods, Trade};
-use scene::text::headline::pre_vote;
 use simulation::hunt::{self, Plan};
 use simulation::observe::story::Story;
 use simulation::sim::{Answer, Cause, Detail, Options, Sim, TraceEvent};
-use tests::{CHEOLSU, World, leader, rule, words};
+use tests::{CHEOLSU, World, leader, rule};
 
 /// Returns a cluster of five that has had a leader for two seconds.
 fn led(rules: &[&str]) -> World {
@@ -24,30 +23,15 @@ fn led(rules: &[&str]) -> World {
     world
 }
 
-#[test]
-fn a_pre_vote_is_explained_only_while_it_lasts() {
-    let (mut world, words) = (led(&[]), words("en"));
-    assert_eq!(pre_vote(&world.frame(), &words), None);
-    world.act(Command::CrashLeader);
-    let frame = world.until(|frame| frame.servers.iter().any(|server| server.role == Role::PreCandidate));
-    let server = frame.servers.iter().find(|server| server.role == Role::PreCandidate).expect("it timed out");
-    let [sentence, _] = pre_vote(&frame, &words).expect("its requests are in flight");
-    assert_eq!(sentence, format!("{} times out and starts a pre-vote.", server.id));
-    world.until_led();
-    assert_eq!(pre_vote(&world.frame(), &words), None);
-}
-
-/// Advances by `ms` and returns the new headlines in order, without consecutive repeats.
-fn headlines(world: &mut World, ms: i64) -> Vec<HeadlineKind> {
+/// Advances by `ms` and returns the names of the headlines in order, without consecutive repeats.
+fn headlines(world: &mut World, ms: i64) -> Vec<&'static str> {
     let from = world.frame().at;
     let mut shown = Vec::new();
-    for step in 1..=ms / 5 {
+    for step in 0..=ms / 5 {
         world.advance(from.ms() + step * 5);
-        let headline = world.frame().headline.filter(|(_, at)| *at >= from).map(|(kind, _)| kind);
-        if headline.is_some() && headline.as_ref() != shown.last() {
-            shown.extend(headline);
-        }
+        shown.extend(world.frame().headline.map(|(kind, _)| kind.name()));
     }
+    shown.dedup();
     shown
 }
 
@@ -56,25 +40,14 @@ fn leading(world: &World) -> ServerId {
 }
 
 #[test]
-fn a_purchase_is_copied_and_sold() {
-    let mut world = led(&[]);
-    let leader = leading(&world);
-    world.buy();
-    assert_eq!(
-        headlines(&mut world, 2_000),
-        [HeadlineKind::Copying { leader }, HeadlineKind::Sold { have: 3, of: 5 }]
-    );
-}
-
-#[test]
 fn a_lost_reply_and_a_retry_charge_once() {
     let mut world = led(&[]);
     world.act(Command::LoseAnswer { client: CHEOLSU });
     world.buy();
     let shown = headlines(&mut world, 900);
-    assert_eq!(shown.last(), Some(&HeadlineKind::ReplyLost { client: CHEOLSU }), "{shown:?}");
+    assert!(shown.contains(&"reply-lost"), "{shown:?}");
     world.retry();
-    assert_eq!(headlines(&mut world, 1_000), [HeadlineKind::ChargedOnce { client: CHEOLSU }]);
+    assert_eq!(headlines(&mut world, 1_000)[..3], ["retries", "from-cache", "charged-once"]);
 }
 
 #[test]
@@ -85,7 +58,7 @@ fn without_saved_replies_the_same_clicks_charge_twice() {
     headlines(&mut world, 900);
     world.retry();
     let shown = headlines(&mut world, 3_000);
-    assert_eq!(shown.last(), Some(&HeadlineKind::PaidTwice { client: CHEOLSU }), "{shown:?}");
+    assert!(shown.contains(&"paid-twice"), "{shown:?}");
 }
 
 #[test]
@@ -97,13 +70,12 @@ fn a_retry_of_a_lost_write_is_not_reported_as_paid_twice() {
     let server = leading(&world);
     world.advance(world.frame().at.ms() + 2_000);
     world.buy();
-    headlines(&mut world, 500);
-    assert_eq!(world.frame().headline.map(|(kind, _)| kind), Some(HeadlineKind::Sold { have: 1, of: 1 }));
+    assert!(headlines(&mut world, 500).contains(&"sold"));
     world.act(Command::Crash { server });
     world.act(Command::Restart { server });
     let shown = headlines(&mut world, 15_000);
-    assert!(shown.contains(&HeadlineKind::Sold { have: 1, of: 1 }), "{shown:?}");
-    assert!(!shown.contains(&HeadlineKind::PaidTwice { client: CHEOLSU }), "{shown:?}");
+    assert!(shown.contains(&"sold"), "{shown:?}");
+    assert!(!shown.contains(&"paid-twice"), "{shown:?}");
 }
 
 #[test]
@@ -115,22 +87,17 @@ fn a_customer_who_has_paid_twice_is_not_said_to_be_charged_once() {
     world.until_led();
     world.retry();
     let shown = headlines(&mut world, 12_000);
-    assert_eq!(shown.last(), Some(&HeadlineKind::PaidTwice { client: CHEOLSU }), "{shown:?}");
+    assert!(shown.contains(&"paid-twice"), "{shown:?}");
     world.retry();
-    assert_eq!(headlines(&mut world, 1_000), []);
+    assert!(!headlines(&mut world, 1_000).contains(&"charged-once"));
 }
 
 #[test]
-fn a_crashed_leader_leaves_silence_until_another_is_elected() {
+fn a_leader_that_is_cut_off_falls_silent() {
     let mut world = led(&[]);
-    let old = leading(&world);
-    world.act(Command::CrashLeader);
-    let shown = headlines(&mut world, 10_000);
-    let new = leading(&world);
-    assert_eq!(shown.first(), Some(&HeadlineKind::Silence { leader: old }), "{shown:?}");
-    assert_eq!(shown.last(), Some(&HeadlineKind::Elected { leader: new }), "{shown:?}");
-    world.act(Command::Restart { server: old });
-    assert_eq!(headlines(&mut world, 1_000), [HeadlineKind::Back { server: old }]);
+    let others = ServerId::all(5).filter(|id| *id != leading(&world)).collect();
+    world.act(Command::Partition { groups: vec![others], customers: None });
+    assert_eq!(headlines(&mut world, 1_500), ["event", "silence"]);
 }
 
 #[test]
@@ -141,7 +108,7 @@ fn nobody_answers_a_customer_who_is_cut_off() {
     world.act(Command::Partition { groups: vec![others], customers: Some(server) });
     world.buy();
     let shown = headlines(&mut world, 15_000);
-    assert_eq!(shown.last(), Some(&HeadlineKind::NoAnswer { client: CHEOLSU }), "{shown:?}");
+    assert!(shown.contains(&"no-answer"), "{shown:?}");
 }
 
 /// Once a session has expired, no server can tell whether the purchase was made.
@@ -153,37 +120,35 @@ fn an_unknown_outcome_is_not_reported_as_no_answer() {
         let (client, number, answer) = (CHEOLSU, RequestNumber(1), Answer::Unknown);
         let details = vec![Detail::Learned { client, number, trade, answer, from }];
         let cause = Cause::SyncReported { server: ServerId::new(0) };
-        let mut story = Story::default();
-        story.see(&sim, &TraceEvent { number: 1, at: Time::ZERO, cause, details });
-        story.headline().map(|(kind, _)| kind)
+        Story::default().see(&sim, &TraceEvent { number: 1, at: Time::ZERO, cause, details })
     };
     assert_eq!(headline_after_answer(None), Some(HeadlineKind::NoAnswer { client: CHEOLSU }));
     assert_eq!(headline_after_answer(Some(ServerId::new(0))), None);
 }
 
 #[test]
-fn the_stuck_headline_stays_while_it_is_true() {
+fn a_stuck_cluster_says_why_between_all_other_steps() {
     let mut world = led(&[]);
-    let mut headline_after = |command: Command| {
-        world.act(command);
+    world.act(Command::Partition { groups: Vec::new(), customers: None });
+    assert_eq!(headlines(&mut world, 2_000), ["event", "no-majority"]);
+    world.act(Command::HealAll);
+    let crash = |server| {
+        world.act(Command::Crash { server });
         world.frame().headline.map(|(kind, _)| kind)
     };
-    let alone = HeadlineKind::Stuck(Stuck::NoMajority { together: 1 });
-    assert_eq!(headline_after(Command::Partition { groups: Vec::new(), customers: None }), Some(alone));
-    assert_eq!(headline_after(Command::HealAll), None);
-    let shown: Vec<_> = ServerId::all(5).map(|server| headline_after(Command::Crash { server })).collect();
+    let shown: Vec<_> = ServerId::all(5).map(crash).collect();
     let few = |running| HeadlineKind::Stuck(Stuck::FewRunning { running, of: 5 });
     assert_eq!(shown[2..], [2, 1, 0].map(|running| Some(few(running))));
     world.act(Command::Restart { server: ServerId::new(0) });
-    world.buy();
-    assert_eq!(headlines(&mut world, 15_000), [few(1)], "neither the return nor the silence hides it");
+    assert_eq!(headlines(&mut world, 15_000), ["event", "few-running"], "its elections lead nowhere");
 }
 
 #[test]
 fn a_single_server_has_no_replication_headline() {
     let mut world = World::start(Start { seed: 7, servers: Some(1), ..Start::default() });
     world.buy();
-    assert_eq!(headlines(&mut world, 10_000), [HeadlineKind::Sold { have: 1, of: 1 }]);
+    let shown = headlines(&mut world, 10_000);
+    assert!(shown.ends_with(&["sold", "served", "alone"]) && !shown.contains(&"copying"), "{shown:?}");
 }
 
 #[test]
@@ -193,7 +158,7 @@ fn a_leader_that_was_cut_off_still_thinks_that_it_leads() {
     let others = ServerId::all(5).filter(|id| *id != old).collect();
     world.act(Command::Partition { groups: vec![vec![old], others], customers: None });
     let shown = headlines(&mut world, 15_000);
-    assert!(shown.contains(&HeadlineKind::OldLeader { server: old }), "{shown:?}");
+    assert!(shown.contains(&"old-leader"), "{shown:?}");
 }
 
 #[test]
@@ -201,7 +166,7 @@ fn votes_can_be_split() {
     let plan = (0..400).find(|seed| {
         let mut world = World::start(Start { seed: *seed, servers: Some(4), ..Start::default() });
         ServerId::all(2).for_each(|server| world.act(Command::TimeOut { server }));
-        headlines(&mut world, 900).contains(&HeadlineKind::SplitVote)
+        headlines(&mut world, 900).contains(&"split-vote")
     });
     assert!(plan.is_some(), "two candidates at once sometimes get two votes each");
 }
@@ -219,7 +184,7 @@ fn a_sale_that_only_the_leader_had_is_lost_with_it() {
         headlines(&mut world, 500);
         world.act(Command::Crash { server: old });
         let shown = headlines(&mut world, 10_000);
-        assert_eq!(shown.last(), Some(&HeadlineKind::SaleLost { client }), "{rule:?}: {shown:?}");
+        assert!(shown.contains(&"sale-lost"), "{rule:?}: {shown:?}");
         world.retry();
         headlines(&mut world, 10_000);
         assert_eq!(world.frame().score.paid_twice, 0, "{rule:?}: he has paid for his only sword");
@@ -247,14 +212,12 @@ fn check(plan: &Plan, end: Time) {
                 answered.push((*client, *number));
             }
         }
-        let before = story.headline();
-        story.see(&sim, &event);
-        match story.headline().filter(|headline| Some(*headline) != before) {
-            Some((HeadlineKind::Sold { have, .. }, _)) => {
+        match story.see(&sim, &event) {
+            Some(HeadlineKind::Sold { have, .. }) => {
                 let committed = |node: &Node| node.has_committed_in_own_generation();
                 assert!(have > 0 && sim.leaders().any(|(_, node)| committed(node)), "at {}", event.at);
             }
-            Some((HeadlineKind::Elected { leader }, _)) => {
+            Some(HeadlineKind::Elected { leader }) => {
                 let log = sim.node(leader).expect("it leads").log();
                 let entries = log.entries_from(log.start().index.next());
                 let has = |(client, number): &(ClientId, RequestNumber)| {
@@ -268,8 +231,8 @@ fn check(plan: &Plan, end: Time) {
                     plan.seed
                 );
             }
-            Some((HeadlineKind::PaidTwice { .. } | HeadlineKind::SaleLost { .. }, at)) => {
-                panic!("no harm comes of right rules, but at {at} of seed {}", plan.seed)
+            Some(HeadlineKind::PaidTwice { .. } | HeadlineKind::SaleLost { .. }) => {
+                panic!("no harm comes of right rules, but at {} of seed {}", event.at, plan.seed)
             }
             _ => {}
         }

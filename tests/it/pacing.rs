@@ -1,124 +1,86 @@
-//! Plays runs with the page's pacer at 60 frames per second, and measures how long each phase lasts in real
-//! time. `--nocapture` prints the measurements.
+//! Plays runs with the page's pacer at 60 frames per second, and measures how long each sentence and each
+//! heartbeat is on the screen. `--nocapture` prints the measurements.
 
 use model::command::Command;
-use model::frame::{EventKind, Line};
+use model::frame::{MainButton, MessageKind, Stride};
 use model::ids::ServerId;
 use model::lesson::LessonId;
+use model::shop::Item;
 use model::time::Time;
 use model::wire::{FromWorker, Start, ToWorker};
-use scene::playback::auto_speed::Wait;
-use scene::playback::pacer::{Pace, Pacer};
 use simulation::driver::Driver;
-use tests::CHEOLSU;
+use simulation::hunt::parallel_for_each;
+use tests::{CHEOLSU, words};
 
-const FRAME_MS: f64 = 1_000.0 / 60.0;
-
-/// What a viewer saw, with real times in milliseconds.
-struct Viewing {
-    lines: Vec<(f64, Line)>,
-    /// The pace of each animation frame.
-    paces: Vec<Pace>,
-    simulated_ms: i64,
-}
-
-impl Viewing {
-    /// Issues a command, and plays for this many real seconds.
-    fn of(driver: &mut Driver, request: ToWorker, seconds: usize) -> Viewing {
-        let FromWorker::Done(done) = driver.receive(request) else { panic!("a command is answered by Done") };
-        assert_eq!(done.refused, None);
-        let (mut frame, mut pacer) = (done.frame, Pacer::default());
-        let (start, mut lines, mut paces) = (frame.at, Vec::new(), Vec::new());
-        lines.extend(frame.lines.last().map(|line| (0.0, line.clone())));
-        for now_ms in (0..seconds * 60).map(|nth| nth as f64 * FRAME_MS) {
-            let to = Time::from_us(frame.at.us() + pacer.step_us(now_ms, &frame, None));
-            paces.push(pacer.pace());
-            let request = match pacer.needs_every_line(&frame) {
-                true => ToWorker::AdvanceToLine { to },
-                false => ToWorker::Advance { to },
-            };
-            match driver.receive(request) {
-                FromWorker::Frame(next) => {
-                    lines.extend(next.lines.iter().map(|line| (now_ms, line.clone())));
-                    frame = next;
-                }
-                FromWorker::Unchanged { at } => frame.at = at,
-                other => panic!("{other:?} does not answer Advance"),
-            }
-        }
-        Viewing { lines, paces, simulated_ms: frame.at.ms() - start.ms() }
-    }
-
-    /// Asserts that lines of these kinds follow each other, each after this many milliseconds.
-    fn assert_phases(&self, name: &str, phases: &[(EventKind, std::ops::Range<u32>)]) {
-        let (mut lines, mut before) = (self.lines.iter(), 0.0);
-        let mut measure = |kind| {
-            let (at, _) = lines.find(|(_, line)| line.kind == kind)?;
-            Some((at - std::mem::replace(&mut before, *at)) as u32)
-        };
-        let measured: Vec<_> = phases.iter().map(|(kind, _)| (*kind, measure(*kind))).collect();
-        println!("{name}: {measured:?}");
-        let fits = phases
-            .iter()
-            .zip(&measured)
-            .all(|((_, range), (_, ms))| ms.is_some_and(|ms| range.contains(&ms)));
-        assert!(fits, "{name}: {measured:?}");
-    }
-
-    fn real_ms(&self, pace: Pace) -> f64 {
-        self.paces.iter().filter(|seen| **seen == pace).count() as f64 * FRAME_MS
-    }
-}
-
-fn loaded(start: Start) -> Driver {
-    let mut driver = Driver::new();
-    driver.receive(ToWorker::Load(start));
-    driver
-}
+use crate::screen::{Screen, View};
 
 /// The home page has a latency of over 100 ms, and the sandbox of 1 ms.
-fn shops() -> [(&'static str, Driver); 2] {
-    let home = Start { at: Time::from_ms(5_000), ..Start::home(Start::HOME_SEED) };
-    [("home", loaded(home)), ("sandbox", loaded(Start::what_if(1)))]
+fn shops() -> [Start; 2] {
+    [Start { at: Time::from_ms(5_000), ..Start::home(Start::HOME_SEED) }, Start::what_if(1)]
 }
 
-const ABOUT_A_SECOND: std::ops::Range<u32> = 700..2_000;
-const HURRIED: std::ops::Range<u32> = 1_000..3_000;
+/// Asserts that the sentences contain these words in this order, and that each but the last can be read and
+/// does not bore.
+fn assert_told(seen: &[(String, u32)], expected: &[&str]) {
+    println!("{seen:?}");
+    let mut rest = seen.iter();
+    assert!(expected.iter().all(|words| rest.any(|(sentence, _)| sentence.contains(words))), "{seen:#?}");
+    assert!(seen[0].0.contains(expected[0]), "the words follow the click: {seen:#?}");
+    assert!(seen[..seen.len() - 1].iter().all(|(_, ms)| (950..4_500).contains(ms)), "{seen:#?}");
+}
 
 #[test]
-fn each_phase_of_a_failover_and_a_retry_is_visible() {
-    use EventKind::{
-        AnswersFromCache, Appends, Campaigns, Commits, Leads, Learns, Lost, StartsPreVote, TriesAgain, Votes,
-        WouldVote,
-    };
-    for (name, mut driver) in shops() {
-        let crash = Viewing::of(&mut driver, ToWorker::Do(Command::CrashLeader), 14);
-        let phases =
-            [WouldVote, Campaigns, Votes, Leads, Appends, Commits].map(|kind| (kind, ABOUT_A_SECOND));
-        crash.assert_phases(name, &[&[(StartsPreVote, HURRIED)], &phases[..]].concat());
-        assert!(crash.real_ms(Pace::Hurried(Wait::ElectionTimeout)) > 1_000.0, "{name}");
-
-        let retry = Viewing::of(&mut driver, ToWorker::Do(Command::Retry { client: CHEOLSU }), 10);
-        let phases = [
-            (Lost, ABOUT_A_SECOND),
-            (TriesAgain, HURRIED),
-            (AnswersFromCache, 700..3_500),
-            (Learns, ABOUT_A_SECOND),
-        ];
-        retry.assert_phases(name, &phases);
-        let caption_ms = retry.real_ms(Pace::Hurried(Wait::Retry(CHEOLSU)));
-        println!("{name}: the wait is captioned for {caption_ms:.0} ms");
-        assert!(caption_ms > 1_000.0, "{name}");
+fn the_story_follows_a_purchase_a_failover_and_a_retry() {
+    let words = words("en");
+    for start in shops() {
+        let mut screen = Screen::open(start, View::Story);
+        let mut after = |command, seconds| {
+            assert!(screen.press(ToWorker::Do(command)));
+            screen.watch_for(&words, seconds)
+        };
+        let buy = Command::Buy { client: CHEOLSU, item: Item::LegendarySword, count: None, server: None };
+        assert_told(
+            &after(buy, 9),
+            &["sends request 2", "logs the purchase", "3 of 5", "sword", "heartbeats"],
+        );
+        let election =
+            ["has crashed", "who would vote", "starts an election", "is the leader now", "heartbeats"];
+        assert_told(&after(Command::CrashLeader, 14), &election);
+        let retry =
+            ["retries request 2", "never reaches", "retries", "reply cache", "not charged", "heartbeats"];
+        assert_told(&after(Command::Retry { client: CHEOLSU }, 18), &retry);
     }
 }
 
 #[test]
-fn a_commit_without_a_reply_is_held() {
-    for (name, mut driver) in shops() {
-        let crash = Viewing::of(&mut driver, ToWorker::Do(Command::CrashLeader), 14);
-        let (commit_ms, _) = crash.lines.iter().find(|(_, line)| line.kind == EventKind::Commits).unwrap();
-        let after = &crash.paces[(commit_ms / FRAME_MS) as usize + 1..][..50];
-        assert!(after.iter().all(|pace| *pace == Pace::Slow), "{name}");
+fn the_raft_view_shows_each_decision_of_a_failover_and_each_broadcast_once() {
+    for start in shops() {
+        let mut screen = Screen::open(start, View::Raft);
+        screen.press(ToWorker::Do(Command::CrashLeader));
+        let seen = screen.watch_for(&words("en"), 24);
+        let decisions =
+            ["pre-vote", "would vote", "starts an election", "grants", "leads", "accepts", "commits entry"];
+        assert_told(&seen, &[&["has crashed"], &decisions[..], &["heartbeats"]].concat());
+        assert_eq!(seen.iter().filter(|(sentence, _)| sentence.contains("accepts")).count(), 1);
+    }
+}
+
+#[test]
+fn each_heartbeat_can_be_seen() {
+    for (start, view) in
+        shops().into_iter().flat_map(|start| [(start.clone(), View::Story), (start, View::Raft)])
+    {
+        let mut screen = Screen::open(start, view);
+        screen.watch_for(&words("en"), 6);
+        let mut frames = std::collections::BTreeMap::<u64, u32>::new();
+        for _ in 0..600 {
+            screen.tick();
+            let heartbeats = screen.frame.packets.iter().filter(|one| one.kind == MessageKind::Heartbeat);
+            heartbeats.for_each(|heartbeat| *frames.entry(heartbeat.id).or_default() += 1);
+        }
+        // The first and the last round may be cut off.
+        let whole: Vec<u32> = frames.values().skip(4).rev().skip(4).copied().collect();
+        assert!(whole.len() >= 12 && whole.iter().all(|frames| (22..50).contains(frames)), "{whole:?}");
     }
 }
 
@@ -126,34 +88,110 @@ fn a_commit_without_a_reply_is_held() {
 fn a_long_burst_of_events_ends_slow_motion() {
     let options = vec![("customers".to_string(), 20)];
     let rules = vec!["queue:one-at-a-time".parse().unwrap()];
-    let mut driver = loaded(Start { seed: 7, options, rules, ..Start::default() });
-    driver.receive(ToWorker::Do(Command::TimeOut { server: ServerId::new(0) }));
-    driver.receive(ToWorker::Seek { at: Time::from_ms(2_000) });
-    let burst = Viewing::of(&mut driver, ToWorker::Do(Command::Burst { count: 20 }), 30);
-    println!("30 s of a burst play {} ms", burst.simulated_ms);
-    assert!(burst.simulated_ms > 8_000);
+    let mut screen = Screen::open(Start { seed: 7, options, rules, ..Start::default() }, View::Raft);
+    screen.press(ToWorker::Do(Command::TimeOut { server: ServerId::new(0) }));
+    screen.press(ToWorker::Seek { at: Time::from_ms(2_000) });
+    screen.press(ToWorker::Do(Command::Burst { count: 20 }));
+    screen.watch_for(&words("en"), 30);
+    assert!(screen.frame.at > Time::from_ms(10_000), "{}", screen.frame.at);
 }
 
+/// Presses only the main button, and measures the time from each press to the next pause.
 #[test]
-fn a_lesson_keeps_its_own_speed() {
-    let start = Start { lesson: Some(LessonId::UpdateQueue), seed: LessonId::SEED, ..Start::default() };
-    let lesson = Viewing::of(&mut Driver::new(), ToWorker::Load(start), 2);
-    assert!((490..=500).contains(&lesson.simulated_ms), "{}", lesson.simulated_ms);
-}
-
-#[test]
-fn playing_up_to_the_next_line_ends_where_a_step_does() {
-    for ((_, mut played), (_, mut stepped)) in shops().into_iter().zip(shops()) {
-        for driver in [&mut played, &mut stepped] {
-            driver.receive(ToWorker::Do(Command::CrashLeader));
+fn no_lesson_or_incident_keeps_the_user_waiting() {
+    let (words, lessons) = (words("en"), [LessonId::ALL, LessonId::INCIDENTS].concat());
+    parallel_for_each(0..lessons.len() as u32, |nth| {
+        let start = Start { lesson: Some(lessons[nth as usize]), seed: LessonId::SEED, ..Start::default() };
+        let (mut screen, mut seconds) = (Screen::open(start, View::Story), Vec::new());
+        if !screen.frame.has_cluster() {
+            return;
         }
-        for _ in 0..20 {
-            let FromWorker::StepTime(Some(at)) = played.receive(ToWorker::StepTime) else {
-                panic!("a line follows")
+        screen.frame_ms = 1_000.0 / 30.0;
+        for _ in 0..60 {
+            let game = screen.frame.game.clone().expect("a game");
+            let is_resumed = matches!(game.main_button, Some(MainButton::Resume(_)))
+                || game.main_button == Some(MainButton::Move("go".into()));
+            screen.press(match game.main_button {
+                Some(MainButton::Move(name)) => ToWorker::Choose { name },
+                Some(MainButton::Resume(_)) | None => ToWorker::State,
+                Some(ref button) if let Some(start) = button.start() => ToWorker::Load(start.clone()),
+                Some(_) => break,
+            });
+            let (began, game) = (screen.now_ms, screen.frame.game.as_ref().expect("a game"));
+            if is_resumed || !game.waits && game.ending.is_none() {
+                let pauses = |screen: &Screen| screen.frame.game.as_ref().is_some_and(|game| game.pauses);
+                screen.watch(&words, |screen| pauses(screen) || screen.now_ms > began + 90_000.0);
+                seconds.push(((screen.now_ms - began) / 1_000.0).round() as u32);
+            }
+        }
+        assert!(screen.frame.game.as_ref().is_some_and(|game| game.is_complete()), "{}", game_name(&screen));
+        println!("{}: {seconds:?}", game_name(&screen));
+        // An incident tells a whole story without a pause.
+        let limit = if LessonId::INCIDENTS.contains(&game_name(&screen)) { 60 } else { 35 };
+        assert!(seconds.iter().all(|seconds| *seconds <= limit), "{}: {seconds:?}", game_name(&screen));
+    });
+}
+
+fn game_name(screen: &Screen) -> LessonId {
+    screen.frame.game.as_ref().expect("a game").lesson
+}
+
+#[test]
+fn the_wait_for_a_counterexamples_violation_is_skipped() {
+    let mut screen = Screen::open(shops()[0].clone(), View::Story);
+    let goal = Time::from_ms(70_000);
+    screen.viewer.goal = Some(goal);
+    screen.watch(&words("en"), |screen| screen.frame.at >= goal);
+    assert!(screen.now_ms < 7_000.0 && screen.frame.at < Time::from_ms(71_000), "{}", screen.now_ms);
+}
+
+#[test]
+fn a_lesson_without_a_cluster_keeps_its_own_speed() {
+    let start = Start { lesson: Some(LessonId::SingleServer), seed: LessonId::SEED, ..Start::default() };
+    let mut screen = Screen::open(start, View::Story);
+    let began = screen.frame.at;
+    screen.watch_for(&words("en"), 1);
+    assert!((14_500..=15_300).contains(&screen.frame.at.since(began).ms()), "{}", screen.frame.at);
+}
+
+#[test]
+fn stepping_stops_wherever_a_game_pauses() {
+    let start = Start { lesson: Some(LessonId::WriteAheadLog), seed: LessonId::SEED, ..Start::default() };
+    let buttons = |advance: fn(&mut Screen)| {
+        let (mut screen, mut seen) = (Screen::open(start.clone(), View::Story), Vec::new());
+        while screen.frame.at < Time::from_ms(4_000) {
+            seen.extend(screen.frame.game.as_ref().and_then(|game| game.main_button.clone()));
+            advance(&mut screen);
+        }
+        seen.dedup();
+        seen
+    };
+    let played = buttons(|screen| _ = screen.tick());
+    assert!(played.len() > 1, "{played:?}");
+    assert_eq!(buttons(|screen| _ = screen.press(ToWorker::Step(Stride::Story))), played);
+}
+
+#[test]
+fn playing_up_to_the_next_step_ends_where_a_step_does() {
+    for (start, stride) in shops().into_iter().zip([Stride::Line, Stride::Raft]) {
+        let [mut played, mut stepped] = [(); 2].map(|()| {
+            let mut driver = Driver::new();
+            driver.receive(ToWorker::Load(start.clone()));
+            driver.receive(ToWorker::Do(Command::CrashLeader));
+            driver
+        });
+        for _ in 0..8 {
+            let FromWorker::StepTime(Some(at)) = played.receive(ToWorker::StepTime(stride)) else {
+                panic!("a step follows")
             };
-            played.receive(ToWorker::Advance { to: Time::from_us(at.us() - 1) });
+            let glide = ToWorker::AdvanceToStep {
+                to: Time::from_us(at.us() - 1),
+                stride,
+                stops_at_heartbeats: false,
+            };
+            (0..20).for_each(|_| _ = played.receive(glide.clone()));
             let [played, stepped] =
-                [&mut played, &mut stepped].map(|driver| match driver.receive(ToWorker::Step) {
+                [&mut played, &mut stepped].map(|driver| match driver.receive(ToWorker::Step(stride)) {
                     FromWorker::Done(done) => (done.frame.at, done.hash),
                     other => panic!("{other:?} does not answer Step"),
                 });

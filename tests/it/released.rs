@@ -4,6 +4,7 @@
 use std::fs;
 
 use model::frame::Frame;
+use model::frame::Stride;
 use model::host::url_params::{self, Page, PageContext, contains_shared_run};
 use model::rules::Rule;
 use model::time::Time;
@@ -67,7 +68,7 @@ fn released_slides_end_in_the_same_state() {
         world.open(url.to_string());
         let ms = |world: &World| world.frame().at.round_up_to_ms().ms().to_string();
         assert_eq!(ms(&world), first, "{name}");
-        (0..steps.parse().expect("a number")).for_each(|_: u16| _ = world.ask(ToWorker::Step));
+        (0..steps.parse().expect("a number")).for_each(|_: u16| _ = world.ask(ToWorker::Step(Stride::Line)));
         assert_eq!([ms(&world), world.hash()], [last, hash], "{name}");
     }
 }

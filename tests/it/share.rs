@@ -5,6 +5,7 @@ use std::fs;
 use std::path::Path;
 
 use model::command::{Command, Timed};
+use model::frame::Stride;
 use model::ids::{ClientId, ServerId};
 use model::lesson::LessonId;
 use model::rules::{PreVote, Rule, Rules};
@@ -290,7 +291,9 @@ fn a_shared_run_opens_in_the_same_state() {
         driver.receive(ToWorker::Load(run(seed)));
         // Share right after an event, which rarely falls on a whole millisecond.
         driver.receive(ToWorker::Seek { at: Time::from_ms(i64::from(seed) * 300) });
-        let FromWorker::Done(there) = driver.receive(ToWorker::Step) else { panic!("answered by Done") };
+        let FromWorker::Done(there) = driver.receive(ToWorker::Step(Stride::Line)) else {
+            panic!("answered by Done")
+        };
         // Several events may have that time, and a link opens after all of them.
         let all = driver.receive(ToWorker::Seek { at: there.frame.at });
         let FromWorker::Done(there) = all else { panic!("answered by Done") };

@@ -3,6 +3,7 @@
 
 use model::command::{Command, Timed};
 use model::frame::MarkKind;
+use model::frame::Stride;
 use model::rules::Rules;
 use model::time::Time;
 use model::wire::{FrameReply, Start, ToWorker};
@@ -46,16 +47,16 @@ fn a_step_adds_one_line_and_back_removes_it() {
     let mut hashes = vec![world.hash()];
     for step in 1..=100 {
         let before = world.lines.len();
-        let done = world.ask(ToWorker::Step);
+        let done = world.ask(ToWorker::Step(Stride::Line));
         assert_eq!(world.lines.len(), before + 1, "step {step} adds one line");
         assert_eq!(world.lines.last().map(|line| line.event_number), Some(done.frame.event_count));
         hashes.push(done.hash);
     }
     for step in (0..100).rev() {
-        assert_eq!(world.ask(ToWorker::Back).hash, hashes[step], "back to step {step}");
+        assert_eq!(world.ask(ToWorker::Back(Stride::Line)).hash, hashes[step], "back to step {step}");
     }
     for expected in &hashes[1..] {
-        assert_eq!(&world.ask(ToWorker::Step).hash, expected);
+        assert_eq!(&world.ask(ToWorker::Step(Stride::Line)).hash, expected);
     }
 }
 
@@ -159,7 +160,7 @@ fn back_also_removes_the_very_first_line() {
     let mut world = World::new(11);
     let before = world.hash();
     world.buy();
-    assert_eq!(world.ask(ToWorker::Back).hash, before);
+    assert_eq!(world.ask(ToWorker::Back(Stride::Line)).hash, before);
 }
 
 #[test]

@@ -4,6 +4,7 @@
 
 use std::sync::Arc;
 
+use model::check::Check;
 use model::ids::{Ask, ClientId, Generation, Index, ServerId, WriteId};
 use model::shop::{Owner, ReadTarget};
 use model::time::{Span, Time};
@@ -133,5 +134,13 @@ impl Outbox {
 
     pub(super) fn note(&mut self, note: Note) {
         self.effects.push(Effect::Note(note));
+    }
+
+    /// Notes that a wrong rule skips a check, if it does. Returns `is_skipped`.
+    pub(super) fn skips(&mut self, is_skipped: bool, check: Check) -> bool {
+        if is_skipped {
+            self.note(Note::Skips(check));
+        }
+        is_skipped
     }
 }

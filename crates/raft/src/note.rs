@@ -1,6 +1,7 @@
 //! Notes: reports of what a server decided, and why. They have no effect on the protocol. The event
 //! list, the explanations, the promise checkers and the test scripts read them.
 
+use model::check::Check;
 use model::ids::{ClientId, EntryId, Generation, Index, RequestNumber, ServerId, ViewNumber};
 use model::shop::ReadTarget;
 use model::time::Span;
@@ -339,6 +340,8 @@ pub enum Note {
     },
     /// Its election timer has fired early. It does not campaign, because a leader may still hold a lease.
     DefersElection,
+    /// Because of a wrong rule, it skips a check on the way to another decision.
+    Skips(Check),
 }
 
 /// The content of a follower's log at the index that an append follows.

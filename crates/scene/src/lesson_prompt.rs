@@ -1,17 +1,13 @@
 //! The texts of a lesson's card: the current prompt or the ending of the game, and the progress of the
 //! challenge. The page shows the prompt in place of the ordinary headline.
 
-use model::frame::{ChallengeTask, Frame, GoalDone, HeadlineKind, MainButton};
+use model::frame::{ChallengeTask, Frame, GoalDone, MainButton};
 use model::lesson::LessonId;
-use model::time::Span;
 use model::words::{Words, plain};
 
 use crate::stage::shopfront::people;
 use crate::stage::{crowd, leader};
 use crate::text::labels::{args, grouped};
-
-/// The shortest time that a sentence stays on the card.
-const MIN_READING_TIME: Span = Span::from_ms(2_000);
 
 /// The card's sentence and its explanation. `None` if the ordinary headline should show instead, which
 /// in most lessons is the case after the user has made a decision.
@@ -41,15 +37,8 @@ pub fn prompt(frame: &Frame, words: &Words) -> Option<[String; 2]> {
         } else {
             optional_text(&format!("step-{}", game.commands))
         };
-        // Once there has been time to read the sentence, it gives way to a headline about a violation or
-        // its cause.
-        let is_read = frame.at >= game.last_command + MIN_READING_TIME;
-        let is_trouble = |kind: HeadlineKind| {
-            use HeadlineKind::{NoAnswer, OldLeader, PaidTwice, SaleLost};
-            matches!(kind, SaleLost { .. } | PaidTwice { .. } | NoAnswer { .. } | OldLeader { .. })
-        };
-        let is_superseded =
-            frame.headline.is_some_and(|(kind, at)| is_read && is_trouble(kind) && at >= game.last_command);
+        // From a violation on, the ordinary headline tells what has happened.
+        let is_superseded = frame.promises.iter().any(|promise| promise.broken_at > Some(game.last_command));
         return step_text
             .filter(|_| !is_superseded)
             .or_else(|| optional_text("meanwhile"))
@@ -84,8 +73,8 @@ pub fn solved(goal: GoalDone, words: &Words) -> String {
 mod tests {
     use super::*;
     use crate::stage::tests::{frame, words};
-    use model::frame::Game;
-    use model::ids::ServerId;
+    use model::frame::{Game, Promise, Verdict};
+    use model::promise::PromiseId;
     use model::time::Time;
 
     fn game(moves: &[&str], ending: Option<&str>) -> Game {
@@ -124,14 +113,14 @@ mod tests {
     }
 
     #[test]
-    fn violation_headline_replaces_incident_prompt_after_reading_time() {
+    fn a_later_violation_replaces_an_incidents_prompt() {
         let sentence_of = |ms: i64| {
-            let (at, server) = (Time::from_ms(ms), ServerId::new(0));
+            let broken_at = Some(Time::from_ms(ms));
             let game = Game { lesson: LessonId::GitHub2018, commands: 2, ..game(&[], None) };
-            let headline = Some((HeadlineKind::OldLeader { server }, at));
-            prompt(&Frame { at, headline, game: Some(game), ..frame() }, &words("en"))
+            let promises = vec![Promise { name: PromiseId::DoneIsKept, verdict: Verdict::Broken, broken_at }];
+            prompt(&Frame { promises, game: Some(game), ..frame() }, &words("en"))
         };
-        assert!(sentence_of(1_000).is_some());
+        assert!(sentence_of(0).is_some());
         assert_eq!(sentence_of(3_000), None);
     }
 }

@@ -1,4 +1,4 @@
-//! Tracks the candidates of each generation and whether one of them won. The headline and the hunt's
+//! Tracks the candidates of each generation and whether one of them won. A lesson and the hunt's
 //! counters use this to detect split votes, which no single server can report.
 
 use std::collections::{BTreeMap, BTreeSet};

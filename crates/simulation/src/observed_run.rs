@@ -1,12 +1,13 @@
-//! A simulation together with its observers, such as the promise checkers and the headline. The driver
+//! A simulation together with its observers, such as the promise checkers and the steps. The driver
 //! and the script player advance a `Run` one event at a time and collect the event list lines and slider
 //! marks that it produces.
 
 use crate::lesson::{Goal, Lesson, Setup};
 use crate::observe;
 use crate::observe::latency::LatencyTracker;
+use crate::observe::steps::{Report, Steps};
 use crate::observe::story::Story;
-use crate::observe::{ChangeTracker, Decided, Logs, Status, TimelineRecorder, TraceWriter};
+use crate::observe::{ChangeTracker, Logs, Status, TimelineRecorder, TraceWriter};
 use crate::promise::Promises;
 use crate::sim::{Sim, TraceEvent};
 use model::command::Timed;
@@ -26,8 +27,7 @@ pub(crate) struct Run {
     pub(crate) story: Story,
     pub(crate) latency: LatencyTracker,
     pub(crate) changes: ChangeTracker,
-    /// The decision behind the latest line of the event list, if that line reports one.
-    pub(crate) decided: Option<Decided>,
+    pub(crate) steps: Steps,
     /// How many of the run's commands have been executed.
     pub(crate) commands_done: usize,
     /// Compared before and after each event to derive the slider marks.
@@ -81,7 +81,7 @@ impl Run {
             story,
             latency: LatencyTracker::default(),
             changes,
-            decided: None,
+            steps: Steps::default(),
             commands_done: 0,
             status,
             goal,
@@ -115,17 +115,17 @@ impl Run {
     /// Passes an event to every observer and returns its line and marks.
     pub(crate) fn see(&mut self, event: &TraceEvent) -> EventOutput {
         self.promises.see(&self.sim, event);
-        self.story.see(&self.sim, event);
+        let headline = self.story.see(&self.sim, event);
         self.latency.see(&self.sim, event);
         if let Some(goal) = &mut self.goal {
             goal.observe(&self.sim, event);
         }
         let before = std::mem::replace(&mut self.status, Status::of(&self.sim, &self.promises));
         let line = observe::line(&self.sim, event);
-        if line.is_some() {
-            self.decided = observe::decision(&self.sim, event, &self.changes);
-        }
-        self.changes.see(&self.sim, event);
+        let decided = line.as_ref().and_then(|_| observe::decision(&self.sim, event, &self.changes));
+        let changes = self.changes.see(&self.sim, event);
+        let report = line.map(|line| Report { line, decided, changes });
+        let line = self.steps.see(&self.sim, event, headline, report);
         if let Some(writer) = &mut self.writer {
             writer.see(&self.sim, event);
         }

@@ -4,13 +4,10 @@
 use serde::{Deserialize, Serialize};
 
 use crate::ids::{ClientId, ServerId};
-use crate::time::Time;
 use crate::words::Args;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Explanation {
-    pub at: Time,
-    pub event_number: u64,
     /// The server that decided.
     pub server: ServerId,
     /// Its generation before the event, if the event changed it.

@@ -4,7 +4,6 @@
 //! A frame holds only what fits on the screen: the last [`LOG_COLUMNS`] entries of each log, at most
 //! [`PACKETS_MAX`] messages in flight, and the new lines of the event list.
 
-mod change;
 mod disk;
 mod evaluation;
 mod event_kind;
@@ -19,6 +18,7 @@ mod quorum;
 pub mod recording;
 mod rpc;
 mod sandbox;
+mod step;
 
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
@@ -37,7 +37,6 @@ use recording::Recorded;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-pub use change::{CHANGE_LIFETIME, Change, ChangeKind};
 pub use disk::{Disk, DiskSpeed, InPlace, Record, RecordState};
 pub use evaluation::{Evaluation, ExprValue};
 pub use event_kind::EventKind;
@@ -51,6 +50,7 @@ pub use operations::{Operation, OperationPair, OperationResult, OrderVerdict};
 pub use quorum::{CommitQuorum, Quorum, Stuck};
 pub use rpc::{EntryId, RPC_ENTRIES_MAX, ReadFields, RpcFields, TradeFields};
 pub use sandbox::{Condition, Purchase, Region, WhatIf};
+pub use step::{Change, ChangeKind, Outlook, Sequel, Step, Stride};
 
 /// How many entries of each log a frame holds, counted from the end.
 pub const LOG_COLUMNS: usize = 24;
@@ -104,19 +104,17 @@ pub struct Frame {
     pub rules: Rules,
     /// The fictional time of day, if the lesson shows one.
     pub story_clock: Option<StoryClock>,
-    /// The most important recent event, and its time.
+    /// The Story view's current step, or between steps the state, with the time of its latest step.
     pub headline: Option<(HeadlineKind, Time)>,
     pub score: Score,
     /// The new lines of the event list, oldest first.
     pub lines: Vec<Line>,
     /// The page must clear its event list first, because the run was rewound or has changed.
     pub lines_reset: bool,
-    /// The latest line of the event list, even if an earlier frame has already delivered it.
-    pub last_line: Option<Line>,
-    /// The reasons for that line, if it reports a server's decision.
-    pub explanation: Option<Explanation>,
-    /// The latest change of each kind on each server within [`CHANGE_LIFETIME`], oldest first.
-    pub changes: Vec<Change>,
+    /// The current step. Absent between steps.
+    pub step: Option<Step>,
+    /// Present while playback is paced by the steps.
+    pub outlook: Option<Outlook>,
     /// Present only during a lesson's game.
     pub game: Option<Game>,
     /// Present at the ending of a game that focuses on [`LessonFocus::Operations`].
@@ -148,6 +146,11 @@ impl Frame {
     /// Whether the current lesson's game focuses on this part of the system.
     pub fn focuses_on(&self, focus: LessonFocus) -> bool {
         self.game.as_ref().is_some_and(|game| game.lesson.focuses().contains(&focus))
+    }
+
+    /// The reasons for the current step, if it is a server's decision.
+    pub fn explanation(&self) -> Option<&Explanation> {
+        self.step.as_ref()?.explanation.as_ref()
     }
 
     /// False in lessons 1 and 2, which show machines under load.
@@ -200,8 +203,8 @@ pub struct Game {
     pub waits: bool,
     /// The name of the ending that was reached.
     pub ending: Option<String>,
-    /// The playback speed: simulated time as a percentage of real time. Absent if the speed is chosen
-    /// automatically.
+    /// The playback speed of lessons 1 and 2: simulated time as a percentage of real time. Other lessons
+    /// are paced by their steps.
     pub speed_percent: Option<u16>,
     /// The run has just reached a choice or an ending, so playback should pause.
     pub pauses: bool,
@@ -624,4 +627,6 @@ pub struct Line {
     pub args: Args,
     /// Whether this is a key event, such as a crash, an election, a commit or a reply.
     pub key: bool,
+    /// The widest stride that stops here.
+    pub stride: Stride,
 }

@@ -2,7 +2,9 @@
 //! with. Unknown parameters are ignored. An invalid value falls back to the default and produces a
 //! warning for the console.
 
+use super::presses::Presses;
 use crate::decisions::Decision;
+use crate::frame::Stride;
 use crate::ids::SERVERS_MAX;
 use crate::lesson::LessonId;
 use crate::rules::Rule;
@@ -18,9 +20,6 @@ pub const AT_MS_MAX: u32 = 3_600_000;
 
 /// The maximum number of answers to a lecturer's custom question.
 const ANSWERS_MAX: usize = 5;
-
-/// The maximum of the `steps` parameter.
-const STEPS_MAX: u16 = 200;
 
 /// The ways in which the stage can draw a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, IntoStaticStr)]
@@ -52,16 +51,21 @@ impl StageView {
 pub enum DeckSlide {
     /// A lesson's question, written as the lesson's name.
     Question(LessonId),
-    /// A run to step through in the Raft view, written as `<steps>.<share string>`.
-    Run { steps: u16, share: String },
+    /// A run to step through in the Raft view, written as `<presses>.<share string>.<stride>`, which `.<topic>`
+    /// may follow, or as `<steps>.<share string>`.
+    Run { presses: Presses, share: String },
 }
 
 impl DeckSlide {
     fn parse(value: &str) -> Option<DeckSlide> {
-        let Some((count, share)) = value.split_once('.') else {
+        let mut parts = value.split('.');
+        let (Some(count), Some(share)) = (parts.next(), parts.next()) else {
             return value.parse().ok().map(DeckSlide::Question);
         };
-        Some(DeckSlide::Run { steps: steps(count)?, share: share.to_string() })
+        let stride = parts.next().map_or(Some(Stride::Line), stride)?;
+        let presses =
+            Presses { stride, topic: parts.next().map(str::to_string), ..Presses::of_lines(count)? };
+        Some(DeckSlide::Run { presses, share: share.to_string() })
     }
 }
 
@@ -85,11 +89,10 @@ pub struct Settings {
     /// Only in the rulebook: start a hunt immediately.
     pub find: bool,
     pub view: StageView,
-    /// How many lines of the event list a presenter's clicker steps through before it turns the slide.
-    pub steps: Option<u16>,
-    /// Open after the last of the `steps`, because the presenter came back from the next slide.
+    pub presses: Option<Presses>,
+    /// Open after the last of the `presses`, because the presenter came back from the next slide.
     pub opens_at_last_step: bool,
-    /// Download a picture of each of the `steps`.
+    /// Download a picture of each of the `presses`.
     pub saves_pictures: bool,
     /// The simulated time to open at.
     pub at: Time,
@@ -103,6 +106,8 @@ pub struct Settings {
     pub options: Vec<(String, u32)>,
     /// The sandbox opens with [`Start::what_if`] instead of the default options.
     pub running_shop: bool,
+    /// The sandbox opens with a leader and one purchase, instead of an empty cluster.
+    pub has_purchase: bool,
     /// The slides of a lecture.
     pub deck: Vec<DeckSlide>,
     /// The decision functions that the editor offers as tasks. Empty means all of them.
@@ -155,6 +160,13 @@ struct Reader<'a> {
 }
 
 impl Reader<'_> {
+    fn presses(&mut self) -> Option<Presses> {
+        let stride = self.one("stride", stride).unwrap_or(Stride::Raft);
+        let topic = self.one("topic", id);
+        let presses = self.one("presses", Presses::of_lines).map(|lines| Presses { stride, topic, ..lines });
+        presses.or(self.one("steps", Presses::of_lines))
+    }
+
     fn settings(&mut self, context: &PageContext) -> Settings {
         let asks = self.values("ask").next().is_some_and(|ask| !["", "0"].contains(&ask));
         let embed = self.switch("embed", false) || asks;
@@ -179,6 +191,7 @@ impl Reader<'_> {
         let is_incident = matches!(context.page, Page::Lesson(id) if LessonId::INCIDENTS.contains(&id));
         let plays_at_once = !waits && !is_incident && context.page != Page::Rulebook;
         let is_configurable = matches!(context.page, Page::Sandbox | Page::Rulebook);
+        let has_purchase = self.switch("purchase", false) && context.page == Page::Sandbox;
         let at = self.one("at", at);
         let seed = self.one("seed", |value| value.parse().ok());
         let servers = self.one("servers", servers).filter(|_| is_configurable);
@@ -187,6 +200,7 @@ impl Reader<'_> {
         // Released links with any of these parameters rely on the defaults in `docs/contract.md`.
         let relies_on_defaults = embed
             || autosize.is_some()
+            || has_purchase
             || at.is_some()
             || seed.is_some()
             || servers.is_some()
@@ -205,11 +219,12 @@ impl Reader<'_> {
             predict: self.switch("predict", true),
             find: self.switch("find", false),
             view: self.one("view", StageView::of).unwrap_or_default(),
-            steps: self.one("steps", steps),
+            presses: self.presses(),
             opens_at_last_step: opens_at_last_step.unwrap_or(false),
             saves_pictures: self.switch("pictures", false),
             at: at.unwrap_or(match context.page {
                 Page::Home => Start::HOME_AT,
+                _ if has_purchase => Start::PURCHASED_AT,
                 _ => Time::ZERO,
             }),
             seed,
@@ -217,6 +232,7 @@ impl Reader<'_> {
             rules,
             options,
             running_shop: context.page == Page::Sandbox && !relies_on_defaults,
+            has_purchase,
             deck: self.list("deck", DeckSlide::parse),
             tasks: self.list("task", Decision::named),
             id: self.one("id", id).filter(|_| embed),
@@ -304,8 +320,8 @@ fn id(value: &str) -> Option<String> {
     ((1..=32).contains(&value.len()) && value.bytes().all(good)).then(|| value.to_string())
 }
 
-fn steps(value: &str) -> Option<u16> {
-    value.parse().ok().filter(|count| (1..=STEPS_MAX).contains(count))
+fn stride(value: &str) -> Option<Stride> {
+    [Stride::Story, Stride::Raft].into_iter().find(|stride| stride.into_str() == value)
 }
 
 fn servers(value: &str) -> Option<u8> {
@@ -426,15 +442,20 @@ mod tests {
         assert_eq!(home("embed=1&id=slide-3").0.id.as_deref(), Some("slide-3"));
         assert_eq!(home("id=slide-3").0.id, None, "only embedded pages remember their state");
         let (slide, _) = home("view=raft&steps=12&step=last");
-        assert_eq!((slide.view, slide.steps, slide.opens_at_last_step), (StageView::Raft, Some(12), true));
+        assert_eq!((slide.view, slide.opens_at_last_step), (StageView::Raft, true));
+        assert_eq!(slide.presses, Some(Presses { count: 12, stride: Stride::Line, topic: None }));
+        let presses = home("view=raft&presses=7&topic=retry").0.presses;
+        assert_eq!(presses, Some(Presses { count: 7, stride: Stride::Raft, topic: Some("retry".into()) }));
         assert!(home("answers=A|B&right=2").1.is_empty());
     }
 
     #[test]
     fn a_deck_skips_unknown_lessons() {
-        let (settings, warnings) = home("deck=heartbeat,of-a-later-release,12.v4AB");
-        let run = DeckSlide::Run { steps: 12, share: "v4AB".to_string() };
-        assert_eq!(settings.deck, [DeckSlide::Question(LessonId::Heartbeat), run]);
+        let (settings, warnings) = home("deck=heartbeat,of-a-later-release,12.v4AB,7.v4AB.story.retry");
+        let run =
+            |query| DeckSlide::Run { presses: home(query).0.presses.unwrap(), share: "v4AB".to_string() };
+        let runs = ["steps=12", "presses=7&stride=story&topic=retry"].map(run);
+        assert_eq!(settings.deck, [&[DeckSlide::Question(LessonId::Heartbeat)], &runs[..]].concat());
         assert_eq!(warnings.len(), 1);
     }
 
@@ -442,7 +463,7 @@ mod tests {
     fn a_bad_value_gives_the_default_and_one_warning() {
         let bad = "speed=3 speed=NaN at=-1 at=3600001 seed=-1 seed=x host=deck embed=yes autoplay=2 motion=slow theme=pink \
                    controls=all rule=dedupe rule=Dedupe:off rule=dedupe:of servers=0 servers=10 id=A id=a_b \
-                   view=logs steps=0 steps=201 deck=0.v4AB \
+                   view=logs steps=0 steps=201 presses=0 stride=line topic=A deck=0.v4AB deck=1.v4AB.far \
                    step=four deck=nonsense right=0 right=1&answers=| right=3&answers=A|B right=6&answers=A|B|C|D|E|F";
         for query in bad.split(' ') {
             let (settings, warnings) = home(query);

@@ -1,7 +1,7 @@
 //! Compares a server's state before and after an event and picks the most important change. Each change
 //! becomes one line of the event list, and can be a stop for the step buttons.
 
-use model::frame::{EventKind, Line, Role};
+use model::frame::{EventKind, Line, Role, Stride};
 use model::ids::ServerId;
 use model::time::Time;
 use model::words::{Args, plain};
@@ -105,7 +105,16 @@ impl Change {
         let args = args.into_iter().map(|(name, value)| (name.to_string(), plain(value)));
         let args = args.chain([("server".to_string(), plain(shown_servers.name(server)))]).collect::<Args>();
         let id: Option<ServerId> = shown_servers.id(server);
-        Line { event_number: happened as u64, at, kind, server: id, text, args, key: self.is_key() }
+        Line {
+            event_number: happened as u64,
+            at,
+            kind,
+            server: id,
+            text,
+            args,
+            key: self.is_key(),
+            stride: Stride::Story,
+        }
     }
 
     fn text(self, shown_servers: &ShownServers) -> (EventKind, &'static str, Vec<(&'static str, String)>) {

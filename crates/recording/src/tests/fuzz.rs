@@ -94,9 +94,14 @@ fn damaged_files_are_played_or_refused() {
             let Ok(mut recording) = Recording::open(&files) else { return 0 };
             let end = recording.run().end();
             let (seek, advance) = (ToWorker::Seek { at: Time::ZERO }, ToWorker::Advance { to: end });
-            for request in
-                [ToWorker::State, ToWorker::History, ToWorker::Marks, seek, advance, ToWorker::Back]
-            {
+            for request in [
+                ToWorker::State,
+                ToWorker::History,
+                ToWorker::Marks,
+                seek,
+                advance,
+                ToWorker::Back(Stride::Raft),
+            ] {
                 recording.receive(request);
             }
             recording.leader_changes();

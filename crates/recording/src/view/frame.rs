@@ -11,7 +11,7 @@ use model::frame::{
 use model::ids::{Endpoint, ServerId};
 use model::time::{Span, Time};
 
-use super::changes::changes;
+use super::changes::step;
 use super::{LOOKBACK, entries};
 use crate::Recording;
 use crate::analysis::Run;
@@ -47,8 +47,7 @@ pub fn frame(recording: &Recording, lines: Vec<Line>, lines_reset: bool) -> Fram
         promises: run.promises(),
         lines,
         lines_reset,
-        last_line: run.lines(0..*upto, 1).pop(),
-        changes: changes(run, *upto, *at),
+        step: step(run, *upto),
         recorded: Some(Recorded {
             slowdown: slowdown(run),
             runs: recording.runs.iter().map(Run::verdict).collect(),

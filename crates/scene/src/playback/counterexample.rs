@@ -1,15 +1,14 @@
-//! Playback of a counterexample, a failing run that the hunt has found. This module tells the player how
-//! fast to play it and when the violation has become visible, and explains the cause.
+//! Playback of a counterexample, a failing run that the hunt has found. This module tells the player
+//! when the violation has become visible, and explains the cause.
 
 use model::frame::{Answer, Entry, EntryKind, Frame, Request, Role, Server};
 use model::ids::ClientId;
 use model::promise::PromiseId;
 use model::rules::{Quorum, Rule};
-use model::time::{Span, Time};
+use model::time::Time;
 use model::wire::Counterexample;
 use model::words::{Words, plain};
 
-use super::auto_speed::{BUSY, auto_speed};
 use crate::text::labels::args;
 use crate::text::promises::worst;
 
@@ -51,53 +50,5 @@ pub fn explain_cause(frame: &Frame, words: &Words) -> Option<String> {
             missing.next().filter(|_| missing.next().is_none()).map(|server| fill("cause.waits-for", server))
         }
         _ => None,
-    }
-}
-
-/// Long gaps between steps are fast-forwarded, starting this long after the previous step.
-const FAST_FORWARD_AFTER: Span = Span::from_ms(2_000);
-/// Fast-forwarding ends this long before the next step.
-const SLOW_DOWN_BEFORE: Span = Span::from_ms(500);
-/// The longest that a fast-forwarded gap should take to play, in real seconds.
-const MAX_GAP_SECONDS: f64 = 3.0;
-const MIN_FAST_FORWARD_SPEED: f64 = 10.0;
-
-/// The playback speed, in simulated seconds per second.
-pub fn speed(counterexample: &Counterexample, frame: &Frame) -> f64 {
-    let now = frame.at;
-    let steps = counterexample.steps().iter().map(|timed| timed.at).chain([counterexample.at]);
-    let last = steps.clone().take_while(|at| *at <= now).last().unwrap_or_default();
-    let next = steps.clone().find(|at| *at > now);
-    if now < last + FAST_FORWARD_AFTER || next.is_some_and(|next| now + SLOW_DOWN_BEFORE >= next) {
-        return auto_speed(frame).max(BUSY);
-    }
-    next.map_or(MIN_FAST_FORWARD_SPEED, |next| {
-        MIN_FAST_FORWARD_SPEED.max(next.since(last).ms() as f64 / 1_000.0 / MAX_GAP_SECONDS)
-    })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::stage::tests::frame;
-    use model::wire::Start;
-
-    #[test]
-    fn idle_gaps_are_fast_forwarded() {
-        let counterexample = Counterexample {
-            start: Start::default(),
-            promise: PromiseId::DoneIsKept,
-            at: Time::from_ms(70_000),
-            changed_options: Vec::new(),
-            is_minimal: true,
-            is_scripted: false,
-            also_blamed: Vec::new(),
-        };
-        let speed_at = |ms| speed(&counterexample, &Frame { at: Time::from_ms(ms), ..frame() });
-        assert_eq!(
-            [1_000, 2_000, 69_000, 69_900].map(|ms| speed_at(ms) > MIN_FAST_FORWARD_SPEED),
-            [false, true, true, false]
-        );
-        assert_eq!(speed_at(71_000), BUSY, "votes are in flight");
     }
 }

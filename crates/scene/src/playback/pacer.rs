@@ -1,139 +1,190 @@
-//! Paces playback by its events, so that each lasts long enough to be seen.
+//! Turns screen time into simulated time. The player passes in the browser's time, so this module needs no clock.
 //!
-//! Every step of the protocol is a message, so the pacer slows down until a message's flight takes about a
-//! second. After a change such as a commit it stays slow for that long, even if no message follows. Idle
-//! waiting is hurried. If events keep coming, it gives up on showing each of them.
+//! Each sentence stays long enough to be read, and each message flies long enough to be seen. Once the sentence
+//! has been read, the pacer hurries to the next one. If steps keep coming, it gives up on showing each of them.
 
-use model::frame::{Change, ChangeKind, Frame, Role};
-use model::time::Time;
+use model::frame::{Frame, Outlook, Packet, Role, Sequel, Stride};
+use model::ids::Endpoint;
+use model::time::{Span, Time};
+use model::wire::ToWorker;
 
-use super::auto_speed::{Wait, busy_speed, decisive_packets, idle_speed, own_speed, wait};
-use super::clock::{self, PlaybackClock};
+// All durations in this module are screen time, in milliseconds.
 
-/// The real time that an event gets, in milliseconds.
-const EVENT_MS: f64 = 900.0;
+/// How long a sentence stays if a consequence follows, and if it is the last on its topic.
+const STEP_MS: f64 = 1_000.0;
+const LAST_STEP_MS: f64 = 2_200.0;
+const MESSAGE_MS: f64 = 600.0;
+const HEARTBEAT_MS: f64 = 400.0;
+/// How long a wait takes after its sentence has been read.
+const WAIT_MS: f64 = 1_200.0;
+/// After this long without an action or a rest, the durations above halve with each second.
+const PATIENCE_MS: f64 = 16_000.0;
 
-/// Slow motion ends after this much real time, which is enough for an election and a purchase.
-const SLOW_MOTION_MS_MAX: f64 = 16_000.0;
+/// The most that one animation frame accounts for.
+const FRAME_MS_MAX: f64 = 100.0;
+/// After a gap this long, the page was probably hidden. The run continues as if no time had passed.
+const HIDDEN_MS: f64 = 500.0;
 
-/// After this much real time without an event, slow motion is available again.
-const QUIET_MS: f64 = 1_500.0;
-
-/// The shortest real time that "Step forward" takes. The longest is [`EVENT_MS`].
-const STEP_MS_MIN: f64 = 400.0;
-
-/// How playback compares to its usual speed. The page captions it.
+/// How playback compares to real time. The page captions it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Pace {
     #[default]
     Normal,
     Slow,
-    Hurried(Wait),
+    Fast,
+}
+
+/// How the user watches the run.
+#[derive(Clone, Copy, Debug)]
+pub struct Viewer {
+    pub stride: Stride,
+    /// A speed that replaces the pacing, in simulated seconds per second.
+    pub speed: Option<f64>,
+    /// The time that the run is being played to reach, such as the violation of a counterexample.
+    pub goal: Option<Time>,
 }
 
 #[derive(Debug, Default)]
 pub struct Pacer {
-    clock: PlaybackClock,
+    last_ms: Option<f64>,
     pace: Pace,
-    /// The number of events in the previous frame.
-    event_count: Option<u64>,
-    /// The real time for which playback must still stay slow after a change.
-    hold_ms: f64,
-    /// The real time spent in slow motion since the last quiet period.
-    slow_ms: f64,
-    /// The real time since the last event.
-    quiet_ms: f64,
+    /// The outlook of the previous animation frame.
+    outlook: Option<Outlook>,
+    /// For how long the sentence has been shown.
+    shown_ms: f64,
+    /// The time since the last action or rest.
+    busy_ms: f64,
+    /// The speed at which the current wait is skipped.
+    hurry: Option<f64>,
 }
 
 impl Pacer {
-    /// The simulated microseconds by which the run advances in the animation frame at `now_ms`. A
-    /// `chosen` speed replaces the pacing.
-    pub fn step_us(&mut self, now_ms: f64, frame: &Frame, chosen: Option<f64>) -> i64 {
-        let elapsed_ms = self.clock.tick(now_ms);
-        let (target, pace) = match chosen.or_else(|| own_speed(frame)) {
-            Some(speed) => (speed, if speed < 1.0 { Pace::Slow } else { Pace::Normal }),
-            None => self.choose_speed(frame, elapsed_ms),
+    /// The simulated time to show in the animation frame at `now_ms`. `shown` is that of the previous one, and
+    /// `reached` is how far the worker has come. A slow worker slows playback instead of building up a backlog.
+    pub fn tick(&mut self, now_ms: f64, frame: &Frame, [shown, reached]: [Time; 2], viewer: Viewer) -> Time {
+        let gap_ms = self.last_ms.replace(now_ms).map_or(0.0, |last_ms| now_ms - last_ms);
+        let elapsed_ms = if gap_ms > HIDDEN_MS { 0.0 } else { gap_ms.clamp(0.0, FRAME_MS_MAX) };
+        // A recording skips idle periods, so the worker may be ahead.
+        let now = shown.max(reached);
+        let (speed, limit) = match (constant_speed(frame, viewer), frame.outlook) {
+            (Some(speed), _) => {
+                self.pace = if speed < 1.0 { Pace::Slow } else { Pace::Normal };
+                // Recordings are slowed down by a constant factor, and keep their relative timing.
+                (speed / f64::from(frame.recorded.as_ref().map_or(1, |recorded| recorded.slowdown)), None)
+            }
+            (None, Some(outlook)) => self.follow(outlook, frame, now, viewer.goal, elapsed_ms),
+            // Any later time makes the player ask the worker, which answers with an outlook.
+            (None, None) => return reached + Span::from_us(1),
         };
-        self.pace = pace;
-        self.event_count = Some(frame.event_count);
-        // Slow down recordings so that messages are visible.
-        let slowdown = frame.recorded.as_ref().map_or(1, |recorded| recorded.slowdown);
-        clock::simulated_us(elapsed_ms, self.clock.ease_to(target / f64::from(slowdown), elapsed_ms))
+        let after = |time: Time, ms: f64| time + Span::from_us((ms * speed * 1_000.0).ceil() as u64);
+        let to = after(now, elapsed_ms).min(after(reached, FRAME_MS_MAX));
+        limit.map_or(to, |limit| to.min(limit).max(reached))
     }
 
-    /// Makes slow motion available again, so that the user sees the effects of a new action.
-    pub fn on_action(&mut self) {
-        self.slow_ms = 0.0;
+    /// The request that advances the run to `to`.
+    pub fn request(&self, to: Time, frame: &Frame, viewer: Viewer) -> ToWorker {
+        let stops_at_heartbeats = self.hurry.is_none();
+        match constant_speed(frame, viewer) {
+            Some(_) => ToWorker::Advance { to },
+            None => ToWorker::AdvanceToStep { to, stride: viewer.stride, stops_at_heartbeats },
+        }
     }
 
     pub fn pace(&self) -> Pace {
         self.pace
     }
 
-    /// The current speed, in simulated seconds per second.
-    pub fn speed(&self) -> f64 {
-        self.clock.speed().unwrap_or(1.0)
-    }
+    /// The speed, and the time that playback must not pass while the sentence is being read.
+    fn follow(
+        &mut self,
+        outlook: Outlook,
+        frame: &Frame,
+        now: Time,
+        goal: Option<Time>,
+        elapsed_ms: f64,
+    ) -> (f64, Option<Time>) {
+        let goal = goal.filter(|goal| *goal > now);
+        let is_scripted = outlook.is_scripted || goal.is_some();
+        let left_us = goal.map_or(outlook.until, |goal| goal.min(outlook.until)).us() - now.us();
+        let (left_ms, messages) = (left_us.max(0) as f64 / 1_000.0, speed_for(frame, false));
+        let is_rest = !is_scripted && messages.is_none() && left_us >= outlook.heartbeat_us as i64;
+        self.count_time(outlook, is_rest, elapsed_ms);
 
-    /// Whether the run must stop at each line of the event list. With realistic latencies, one animation
-    /// frame at the idle speed would otherwise skip a whole election.
-    pub fn needs_every_line(&self, frame: &Frame) -> bool {
-        own_speed(frame).is_none() && self.slow_ms < SLOW_MOTION_MS_MAX
-    }
-
-    fn choose_speed(&mut self, frame: &Frame, elapsed_ms: f64) -> (f64, Pace) {
-        let is_new = |change: &&Change| self.event_count.is_some_and(|seen| change.event_number > seen);
-        let has_changed = frame.changes.iter().filter(is_new).any(|change| deserves_time(change, frame));
-        self.hold_ms = if has_changed { EVENT_MS } else { self.hold_ms - elapsed_ms };
-        let flight = flight_speed(frame);
-        let hold = (self.hold_ms > 0.0).then(|| self.speed().min(busy_speed(frame)));
-        let idle = idle_speed(frame);
-        let Some(slow) = flight.into_iter().chain(hold).reduce(f64::min) else {
-            self.quiet_ms += elapsed_ms;
-            if self.quiet_ms >= QUIET_MS {
-                self.slow_ms = 0.0;
-            }
-            // A short gap between two events, such as a write to disk, ends before the speed has risen.
-            let has_sped_up = self.speed() >= idle / 2.0;
-            let pace = match wait(frame) {
-                Some(wait) if has_sped_up => Pace::Hurried(wait),
-                _ if self.speed() < 1.0 => Pace::Slow,
-                _ => Pace::Normal,
-            };
-            return (idle, pace);
+        let patience = ((PATIENCE_MS - self.busy_ms) / 1_000.0).clamp(-8.0, 0.0).exp2();
+        let reading_ms = if outlook.sequel == Sequel::Step { STEP_MS } else { LAST_STEP_MS };
+        let unread_ms = reading_ms * patience - self.shown_ms;
+        // Heartbeats come once a second, however often real servers send them.
+        let usual = (outlook.heartbeat_us as f64 / 1e6).min(1.0);
+        if unread_ms <= 0.0 && messages.is_none() && (is_scripted || outlook.sequel != Sequel::Nothing) {
+            self.hurry = self.hurry.or(Some(left_ms / (WAIT_MS * patience)).filter(|hurry| *hurry > usual));
+        }
+        let limits = [
+            messages.map(|speed| speed / patience),
+            speed_for(frame, true).filter(|_| self.hurry.is_none()).map(|speed| speed / patience),
+            (unread_ms > 0.0).then(|| left_ms / unread_ms),
+        ];
+        let speed = limits.into_iter().flatten().fold(self.hurry.unwrap_or(usual), f64::min);
+        self.pace = match (messages, self.hurry) {
+            (None, Some(_)) => Pace::Fast,
+            (None, None) if usual >= 1.0 && outlook.sequel != Sequel::Step => Pace::Normal,
+            _ => Pace::Slow,
         };
-        self.quiet_ms = 0.0;
-        self.slow_ms += elapsed_ms;
-        let speed = if self.slow_ms < SLOW_MOTION_MS_MAX { slow.min(idle) } else { busy_speed(frame) };
-        (speed, if speed < 1.0 { Pace::Slow } else { Pace::Normal })
+        (speed, (unread_ms > 0.0).then(|| outlook.until - Span::from_us(1)))
+    }
+
+    fn count_time(&mut self, outlook: Outlook, is_rest: bool, elapsed_ms: f64) {
+        let before = self.outlook.replace(outlook);
+        let has_acted = before.is_none_or(|before| before.actions != outlook.actions);
+        let is_new = has_acted || before.is_some_and(|before| before.sentence != outlook.sentence);
+        self.shown_ms = if is_new { 0.0 } else { self.shown_ms + elapsed_ms };
+        self.busy_ms = if has_acted || is_rest { 0.0 } else { self.busy_ms + elapsed_ms };
+        self.hurry.take_if(|_| before != Some(outlook));
     }
 }
 
-/// The real milliseconds that "Step forward" takes to reach the next line at `to`.
+/// The user's speed, or that of a run that has no steps to follow.
+fn constant_speed(frame: &Frame, viewer: Viewer) -> Option<f64> {
+    let percent = frame.game.as_ref().and_then(|game| game.speed_percent).unwrap_or(100);
+    let has_steps = frame.recorded.is_none() && frame.has_cluster();
+    viewer.speed.or((!has_steps).then(|| f64::from(percent) / 100.0))
+}
+
+/// How long "Step forward" takes to reach the next step at `to`.
 pub fn step_duration_ms(frame: &Frame, to: Time) -> f64 {
     let gap_ms = to.since(frame.at).us() as f64 / 1_000.0;
-    (gap_ms / flight_speed(frame).unwrap_or(busy_speed(frame))).clamp(STEP_MS_MIN, EVENT_MS)
+    speed_for(frame, false).map_or(MESSAGE_MS, |speed| (gap_ms / speed).clamp(HEARTBEAT_MS, 900.0))
 }
 
-/// The speed at which the quickest decisive message takes [`EVENT_MS`].
-fn flight_speed(frame: &Frame) -> Option<f64> {
-    let flights = decisive_packets(frame).filter(|packet| packet.due > frame.at);
-    let shortest_us = flights.map(|packet| packet.due.since(packet.sent).us()).min()?;
-    Some(shortest_us as f64 / 1_000.0 / EVENT_MS)
-}
-
-fn deserves_time(change: &Change, frame: &Frame) -> bool {
-    match change.kind {
-        // Followers only repeat what the leader has already shown.
-        ChangeKind::Appended { .. } | ChangeKind::Committed { .. } => {
-            frame.servers.iter().any(|server| server.id == change.server && server.role == Role::Leader)
+/// The speed at which the quickest heartbeat in flight, or the quickest other message, can be seen. Servers keep
+/// sending entries to a peer that they cannot reach, so those get no more time than a heartbeat.
+fn speed_for(frame: &Frame, are_heartbeats: bool) -> Option<f64> {
+    let is_down = |id| frame.servers.iter().any(|server| server.id == id && server.role == Role::Down);
+    let is_routine = |packet: &Packet| match (packet.from, packet.to) {
+        (Endpoint::Server(_), Endpoint::Server(to)) => {
+            packet.kind.is_heartbeat() || packet.cut || is_down(to)
         }
-        // A vote gets its time on the way back to the candidate.
-        ChangeKind::Voted { .. } => false,
-        ChangeKind::Truncated { .. }
-        | ChangeKind::NextIndexBack { .. }
-        | ChangeKind::CacheHit { .. }
-        | ChangeKind::TimedOut
-        | ChangeKind::Elected => true,
+        _ => false,
+    };
+    let flying = frame.packets.iter().filter(|packet| !packet.held && packet.due > frame.at);
+    let flights = flying.filter(|packet| is_routine(packet) == are_heartbeats);
+    let shortest_us = flights.map(|packet| packet.due.since(packet.sent).us()).min()?;
+    Some(shortest_us as f64 / 1_000.0 / if are_heartbeats { HEARTBEAT_MS } else { MESSAGE_MS })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::stage::tests::frame;
+
+    #[test]
+    fn a_chosen_speed_is_obeyed_and_does_not_catch_up_after_gaps() {
+        let (mut pacer, frame) = (Pacer::default(), frame());
+        let viewer = Viewer { stride: Stride::Story, speed: Some(2.0), goal: None };
+        let mut advance = |now_ms| pacer.tick(now_ms, &frame, [Time::ZERO; 2], viewer).ms();
+        assert_eq!(advance(1_000.0), 0, "the first animation frame starts the count");
+        assert_eq!(advance(1_016.0), 32);
+        assert_eq!(advance(1_216.0), 200, "a slow frame makes up for 100 ms at most");
+        assert_eq!(advance(9_999.0), 0, "a page that was away goes on from where it was");
+        assert_eq!(advance(9_990.0), 0, "a clock that goes back takes no time back");
     }
 }

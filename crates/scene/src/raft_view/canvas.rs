@@ -3,7 +3,6 @@
 
 use model::frame::{ChangeKind, Frame, Pin, Role, Server};
 use model::ids::{ClientId, ServerId};
-use model::time::Span;
 use model::words::{Words, plain};
 
 use super::columns::Columns;
@@ -11,11 +10,8 @@ use super::label::{Label, Rect};
 use super::layout::RaftLayout;
 use crate::graphics::geometry::Point;
 use crate::graphics::shape::{Shape, path_shape, translate, units};
-use crate::stage::{is_down, leader};
+use crate::stage::leader;
 use crate::text::explanation;
-
-/// A change is highlighted for this long, in simulated time.
-const HIGHLIGHT: Span = Span::from_ms(900);
 
 /// The symbols of the rule line's two reasons, a diamond and a star, as path data for a radius of 10. They
 /// are not digits or letters, because those stand for terms and servers.
@@ -97,12 +93,10 @@ impl<'a> Canvas<'a> {
         Some(label)
     }
 
-    /// The changes of a server that are still highlighted.
+    /// What the current step has changed on a server.
     pub fn changes(&self, server: ServerId) -> impl Iterator<Item = &'a ChangeKind> + use<'a> {
-        let frame = self.frame;
-        let recent = frame.changes.iter().filter(move |change| frame.at.since(change.at) <= HIGHLIGHT);
-        let is_running = !is_down(frame, server);
-        recent.filter(move |change| change.server == server && is_running).map(|change| &change.kind)
+        let changes = self.frame.step.iter().flat_map(|step| &step.changes);
+        changes.filter(move |change| change.server == server).map(|change| &change.kind)
     }
 
     /// The request that a server has just found in its reply cache.

@@ -187,7 +187,7 @@ fn commit_index(canvas: &mut Canvas, server: &Server) -> Shape {
     let half = canvas.layout.entry_height / 2.0 + 2.0;
     let at = Point::new(canvas.columns.x_after(server.high_water_mark), canvas.layout.row_y(server.id));
     canvas.pin(Pin::CommitIndex(server.id), Point::new(at.x, at.y - half));
-    let has_risen = canvas.changes(server.id).any(|change| matches!(change, ChangeKind::Committed { .. }));
+    let has_risen = canvas.changes(server.id).any(|change| *change == ChangeKind::Committed);
     let line = format!("M0 -{} V{}", units(half), units(half));
     let class = if has_risen { "commit-index rises" } else { "commit-index" };
     group(class, vec![path_shape("glow", &line), path_shape("", &line)]).with("transform", translate(at))

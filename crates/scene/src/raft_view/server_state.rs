@@ -184,7 +184,7 @@ pub fn in_row(canvas: &mut Canvas, server: &Server) -> Vec<Shape> {
 
 /// The term, with the previous one if the explained step has changed it, and whether it has.
 fn term(canvas: &Canvas, server: &Server) -> (String, bool) {
-    let explanation = canvas.frame.explanation.as_ref().filter(|_| canvas.named.first() == Some(&server.id));
+    let explanation = canvas.frame.explanation().filter(|_| canvas.named.first() == Some(&server.id));
     match explanation.and_then(|explanation| explanation.previous_generation) {
         Some(before) => (format!("{before} → {}", server.generation), true),
         None => (server.generation.to_string(), false),
@@ -196,25 +196,24 @@ fn vote(canvas: &Canvas, server: &Server) -> String {
 }
 
 fn has_voted(canvas: &Canvas, server: &Server) -> bool {
-    canvas.changes(server.id).any(|change| matches!(change, ChangeKind::Voted { .. }))
+    canvas.changes(server.id).any(|change| *change == ChangeKind::Voted)
 }
 
-/// The count of a candidate's votes, which stays for a moment after it has won.
+/// The count of a candidate's votes, which stays for the step in which it wins.
 fn votes(canvas: &Canvas, server: &Server) -> Option<String> {
-    let has_won = canvas.changes(server.id).any(|change| *change == ChangeKind::Elected);
+    let won_with = canvas.changes(server.id).find_map(|change| match change {
+        ChangeKind::Elected { votes } => Some(usize::from(*votes)),
+        _ => None,
+    });
     let key = match server.role {
         Role::PreCandidate => "raft.pre-votes",
         // Its own vote counts only once it is on disk.
         Role::Candidate if server.votes.is_empty() => return None,
         Role::Candidate => "raft.votes",
-        Role::Leader if has_won && canvas.frame.recorded.is_none() => "raft.won",
+        Role::Leader if won_with.is_some() => "raft.won",
         _ => return None,
     };
-    // A leader no longer counts its votes, so look at the voters.
-    let voters = canvas.frame.servers.iter();
-    let voters =
-        voters.filter(|voter| voter.generation == server.generation && voter.voted_for == Some(server.id));
-    let votes = if server.role == Role::Leader { voters.count() } else { server.votes.len() };
+    let votes = won_with.unwrap_or(server.votes.len());
     let (needed, of) = (canvas.frame.quorum.as_ref()?.votes, canvas.frame.voters());
     let values = args([("votes", plain(votes)), ("needed", plain(needed)), ("of", plain(of))]);
     Some(canvas.words.fill(key, &values))

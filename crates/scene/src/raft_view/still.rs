@@ -12,16 +12,19 @@ use crate::graphics::shape::{Shape, group, path_shape, translate, units};
 use crate::rulebook::note::named_note;
 use crate::stage::paint;
 use crate::text::explanation::{Reason, RuleLine, rule_line};
+use crate::text::headline::headline;
 
 const MARGIN: f64 = 32.0;
 const WIDTH: f64 = 1_280.0 - 2.0 * MARGIN;
 
 /// The picture as an inline `<svg>` element. It needs the page's style sheet, so to save it as a file, insert it
-/// into the page and export it with its computed styles.
-pub fn still(frame: &Frame, words: &Words) -> String {
-    let line = rule_line(frame, words);
+/// into the page and export it with its computed styles. A `caption` takes the place of the rule line.
+pub fn still(frame: &Frame, caption: Option<RuleLine>, words: &Words) -> String {
+    let is_explained = caption.is_none();
+    let state = || headline(frame, words).map(|[sentence, detail]| RuleLine::plain(sentence, detail));
+    let line = caption.or_else(|| rule_line(frame, words)).or_else(state);
     let layout = RaftLayout::new(frame, RaftForm::Slide, WIDTH / 510.0);
-    let (ring, scene) = (ring(frame, &layout), RaftScene::new(frame, &layout, words, true));
+    let (ring, scene) = (ring(frame, &layout), RaftScene::new(frame, &layout, words, is_explained));
     let servers = ring.servers.iter().map(|server| {
         group(&paint::server_class(server), paint::server(server, words))
             .with("transform", translate(server.at))

@@ -8,38 +8,24 @@ use model::words::{Args, Words, plain};
 
 use crate::stage::customer::Mood;
 use crate::stage::layout::remote_region;
-use crate::text::headline::HeadlineText;
+use crate::text;
 use crate::text::labels::args;
 
-/// The sandbox's headline and its explanation. `None` outside the sandbox, and while a purchase is in
-/// progress.
+/// The sandbox's headline and its explanation. Once a purchase is over, it says what has delayed it.
 pub fn headline(frame: &Frame, words: &Words) -> Option<[String; 2]> {
     let sandbox = frame.what_if.as_ref()?;
-    let localize = |kind| HeadlineText::about(kind).localize(words);
-    let (kind, since) = frame.headline.unzip();
-    if let Some(violation @ (HeadlineKind::PaidTwice { .. } | HeadlineKind::SaleLost { .. })) = kind {
-        return Some(localize(violation));
-    }
-    if sandbox.is_unavailable && !matches!(kind, Some(HeadlineKind::Elected { .. })) {
-        let [why, _] = kind.map(localize).unwrap_or_default();
-        return Some([words.text("what-if.closed").to_string(), why]);
-    }
-    let Some(purchase) = &sandbox.purchase else {
-        return Some(kind.map_or_else(|| quiet(words), localize));
-    };
-    purchase.replied_at?;
-    if let Some(event @ (HeadlineKind::Elected { .. } | HeadlineKind::Back { .. })) = kind
-        && since > purchase.replied_at
-    {
-        return Some(localize(event));
-    }
-    // Do not report normal operation while a server is down or its disk hangs.
-    let usual = if frame.servers.iter().all(is_healthy) { None } else { kind.map(localize) };
-    Some(explain_latency(frame, sandbox, purchase, words).or(usual).unwrap_or_else(|| quiet(words)))
-}
-
-fn quiet(words: &Words) -> [String; 2] {
-    ["what-if.normal", "what-if.normal-more"].map(|key| words.text(key).to_string())
+    let [sentence, detail] = text::headline::headline(frame, words)?;
+    let own = |key: &str| words.text(&format!("what-if.{key}")).to_string();
+    let purchase = sandbox.purchase.as_ref().filter(|purchase| purchase.replied_at.is_some());
+    let latency = purchase.and_then(|purchase| explain_latency(frame, sandbox, purchase, words));
+    Some(match (&frame.headline.as_ref()?.0, latency) {
+        (HeadlineKind::Stuck(_), _) => [own("closed"), sentence],
+        (HeadlineKind::Served { .. } | HeadlineKind::Heartbeats { .. }, Some(latency)) => latency,
+        (HeadlineKind::Heartbeats { .. }, None) if frame.servers.iter().all(is_healthy) => {
+            [own("normal"), own("normal-more")]
+        }
+        _ => [sentence, detail],
+    })
 }
 
 /// Explains how distance, packet loss or a slow disk affected the purchase. `None` if none of them
@@ -215,7 +201,8 @@ pub(crate) mod tests {
             delay_causes: costly.to_vec(),
             ..WhatIf::default()
         };
-        let mut frame = Frame { what_if: Some(what_if), ..frame() };
+        let headline = Some((HeadlineKind::Heartbeats { leader: id("A") }, Time::ZERO));
+        let mut frame = Frame { what_if: Some(what_if), headline, ..frame() };
         frame.servers[4].role = Role::Follower;
         frame
     }
@@ -231,8 +218,7 @@ pub(crate) mod tests {
         );
         let mut frame = sold_by(["A", "B", "C"], &[], &[]);
         frame.servers[3].role = Role::Down;
-        frame.headline = Some((HeadlineKind::Sold { have: 4, of: 5 }, Time::ZERO));
-        assert_eq!(sentence_of(&frame), "4 of 5 servers saved it. It is committed.", "a server is down");
+        assert_eq!(sentence_of(&frame), "A sends heartbeats to show that it is alive.", "a server is down");
         let mut frame = sold_by(["B", "C", "D"], &["D", "E"], &[Condition::Disk, Condition::Distance]);
         frame.servers[0].disk_speed = DiskSpeed::Hangs;
         let [sentence, why] = headline(&frame, &words).expect("it is over");

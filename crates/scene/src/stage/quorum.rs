@@ -116,17 +116,16 @@ pub(super) fn center(frame: &Frame, layout: &Layout) -> Option<Center> {
         votes: have.map(|have| VoteCount { have, of }),
         scale,
     };
+    // A candidate has voted for itself, even before that vote is on its disk.
+    let votes = |candidate: &frame::Server| candidate.votes.len().max(1) as u8;
     let text = match (strongest, leader) {
-        (Some(candidate), _) if is_free_play(frame) => term(candidate, Some(candidate.votes.len() as u8)),
+        (Some(candidate), _) if is_free_play(frame) => term(candidate, Some(votes(candidate))),
         (None, Some(leader)) if is_free_play(frame) => {
             term(leader, Some(votes_for(frame, leader)).filter(|have| *have >= quorum.votes))
         }
-        (Some(candidate), _) => CenterText::Votes {
-            candidate: candidate.id,
-            have: candidate.votes.len() as u8,
-            of,
-            needed: quorum.votes,
-        },
+        (Some(candidate), _) => {
+            CenterText::Votes { candidate: candidate.id, have: votes(candidate), of, needed: quorum.votes }
+        }
         (None, Some(_)) if let Some(throughput) = Throughput::of(frame) => {
             CenterText::Throughput(throughput.per_second())
         }

@@ -1,6 +1,6 @@
 //! The strip under each server: a receipt for its reply cache, and the newest entries of its log.
 
-use model::frame::{ChangeKind, Entry, Frame, Role, Server};
+use model::frame::{Entry, Frame, HeadlineKind, Server};
 use model::ids::{ClientId, Endpoint, ServerId};
 
 use super::cluster_queries::leader;
@@ -43,16 +43,14 @@ pub(super) struct CacheHit {
     pub number: u64,
 }
 
-/// The latest cache hit on a leader. Followers also find a second copy of a request in their caches when
-/// they apply it, but they answer nobody.
+/// The cache hit that the headline tells of.
 pub(super) fn cache_hit(frame: &Frame) -> Option<CacheHit> {
-    let leads = |id| frame.servers.iter().any(|server| server.id == id && server.role == Role::Leader);
-    frame.changes.iter().rev().find_map(|change| match change.kind {
-        ChangeKind::CacheHit { client, number } if leads(change.server) => {
-            Some(CacheHit { server: change.server, client, number })
+    match frame.headline {
+        Some((HeadlineKind::FromCache { server, client, number }, _)) => {
+            Some(CacheHit { server, client, number })
         }
         _ => None,
-    })
+    }
 }
 
 /// The strip of each server. Empty unless the layout has room for them.

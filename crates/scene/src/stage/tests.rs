@@ -156,9 +156,8 @@ pub(crate) fn frame() -> Frame {
         score: Default::default(),
         lines: Vec::new(),
         lines_reset: true,
-        last_line: None,
-        explanation: None,
-        changes: Vec::new(),
+        step: None,
+        outlook: None,
         first_column: None,
         game: None,
         operations: None,
@@ -184,10 +183,9 @@ pub(crate) fn with_cache_hit() -> Frame {
         answer: Answer::Done,
         index: Some(number + 1),
     };
-    let kind = frame::ChangeKind::CacheHit { client, number: 2 };
-    let hit = |server| frame::Change { at, event_number: 39, server: id(server), kind: kind.clone() };
+    let headline = Some((frame::HeadlineKind::FromCache { server: id(0), client, number: 2 }, at));
     let answers = [(0, 2), (0, 3), (1, 1), (1, 2)].map(saved).to_vec();
-    Frame { packets: Vec::new(), answers, changes: vec![hit(0), hit(1)], ..frame() }
+    Frame { packets: Vec::new(), answers, headline, ..frame() }
 }
 
 /// The same frame during a lesson's game.

@@ -1,8 +1,11 @@
-//! The rule line of the Raft view: the latest decision, its reasons and where the rule is described.
+//! The rule line of the Raft view: the current step, its reasons and where the rule is described.
 
-use model::frame::{Document, Explanation, Frame, Ground, Section};
+use model::frame::{Document, Explanation, Frame, Ground, Section, Stride};
+use model::host::presses::Presses;
 use model::ids::ServerId;
 use model::words::{Args, Words, plain};
+
+use super::headline::{headline, of_line};
 
 pub use model::frame::Pin;
 
@@ -20,6 +23,14 @@ pub struct RuleLine {
 }
 
 impl RuleLine {
+    /// A sentence that is no server's decision, with an explanation that may be empty.
+    pub fn plain(sentence: String, detail: String) -> RuleLine {
+        let detail = Some(detail).filter(|detail| !detail.is_empty());
+        let reason =
+            detail.map(|text| Reason { parts: vec![(text, false)], is_skipped: false, pins: Vec::new() });
+        RuleLine { decision: sentence, source: None, reasons: Vec::from_iter(reason), servers: Vec::new() }
+    }
+
     /// The decision and each reason that the server checked, as plain text.
     pub fn plain_lines(&self) -> Vec<String> {
         let text = |reason: &Reason| reason.parts.iter().map(|(text, _)| text.as_str()).collect::<String>();
@@ -44,14 +55,14 @@ pub struct Reason {
     pub pins: Vec<Pin>,
 }
 
-/// Explains the latest line of the event list. If that line is not a server's decision, the result is the
-/// line's own sentence. `None` before the first line.
+/// Explains the current step. One that is no server's decision gets the words of the Story view. `None` between
+/// steps.
 pub fn rule_line(frame: &Frame, words: &Words) -> Option<RuleLine> {
-    let servers = named_servers(frame);
-    let Some(Explanation { decision, grounds, args, section, .. }) = &frame.explanation else {
-        let line = frame.last_line.as_ref()?;
-        let decision = words.fill(&line.text, &line.args);
-        return Some(RuleLine { decision, source: None, reasons: Vec::new(), servers });
+    let (servers, line) = (named_servers(frame), &frame.step.as_ref()?.line);
+    let Some(Explanation { decision, grounds, args, section, .. }) = frame.explanation() else {
+        let told = headline(frame, words).filter(|_| line.stride == Stride::Story);
+        let [decision, detail] = told.unwrap_or_else(|| of_line(line, words));
+        return Some(RuleLine { servers, ..RuleLine::plain(decision, detail) });
     };
     Some(RuleLine {
         decision: words.fill(decision, args),
@@ -61,17 +72,29 @@ pub fn rule_line(frame: &Frame, words: &Words) -> Option<RuleLine> {
     })
 }
 
+/// A prepared slide's title before its first press, and its point after the last.
+pub fn slide_caption(presses: &Presses, position: u16, words: &Words) -> Option<RuleLine> {
+    let topic = presses.topic.as_ref()?;
+    let parts = match position {
+        0 => ["title", "opening"],
+        _ if position == presses.count => ["point", "point-more"],
+        _ => return None,
+    };
+    let [sentence, detail] = parts.map(|part| words.text(&format!("topic.{topic}.{part}")).to_string());
+    Some(RuleLine::plain(sentence, detail))
+}
+
 /// The values that the first and the second reason refer to.
 pub fn pins(frame: &Frame) -> [Vec<Pin>; 2] {
-    let grounds = frame.explanation.as_ref().map_or(&[][..], |explanation| &explanation.grounds);
+    let grounds = frame.explanation().map_or(&[][..], |explanation| &explanation.grounds);
     [0, 1].map(|nth| grounds.get(nth).map(|ground| ground.pins.clone()).unwrap_or_default())
 }
 
 /// The servers that the rule line names, the deciding one first.
 pub fn named_servers(frame: &Frame) -> Vec<ServerId> {
-    match &frame.explanation {
+    match frame.explanation() {
         Some(explanation) => explanation.servers.clone(),
-        None => frame.last_line.iter().filter_map(|line| line.server).collect(),
+        None => frame.step.iter().filter_map(|step| step.line.server).collect(),
     }
 }
 

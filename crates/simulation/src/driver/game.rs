@@ -1,5 +1,5 @@
 //! Runs a lesson's game on top of the driver. It resolves the scripted opening, offers and executes the
-//! player's moves, pauses at decision points, and reports which ending was reached.
+//! player's moves, and reports which ending was reached.
 
 use crate::lesson::{Game, Lesson, Move, Resolved, Situation, resolve};
 use model::command::Refusal;
@@ -50,48 +50,6 @@ impl Driver {
         endings.iter().any(|one| Some(one.name) == ending && one.breaks.is_some())
     }
 
-    /// Returns whether playback should pause for a move, the ending reached so far, and the cue that is due.
-    fn pause_state(&self) -> (bool, Option<&'static str>, Option<&'static str>) {
-        let cue = self.cue().map(|cue| cue.name);
-        (cue.is_some() || self.possible_moves().any(|chosen| !chosen.is_live), self.ending(), cue)
-    }
-
-    /// Advances to `to`, stopping early at the next decision point or ending. Returns whether it stopped
-    /// at one. With `stops_at_line`, it also goes no further than the time of the first new line. A message
-    /// other than a heartbeat counts as one, because a vote, for example, is sent without a line.
-    pub(super) fn play_to(&mut self, mut to: Time, stops_at_line: bool) -> bool {
-        if self.game().is_none() && !stops_at_line {
-            self.run_to(to);
-            return false;
-        }
-        let before = self.pause_state();
-        loop {
-            let output = self.next(to);
-            let has_more = output.is_some();
-            if stops_at_line && output.is_some_and(|line| line.is_some() || self.has_just_sent()) {
-                to = self.run.sim.now();
-            }
-            if !has_more {
-                self.run_to(to);
-            }
-            let now = self.pause_state();
-            if now != before && (now.0 || now.1.is_some()) {
-                self.end = self.end.max(self.run.sim.now());
-                return true;
-            }
-            if !has_more {
-                return false;
-            }
-        }
-    }
-
-    /// Whether a message other than a heartbeat was sent at the current time.
-    fn has_just_sent(&self) -> bool {
-        let flights = self.run.sim.network().flights().rev().map(|(_, flight)| flight);
-        let mut newest = flights.take_while(|flight| flight.sent == self.run.sim.now());
-        newest.any(|flight| !flight.info().kind.is_heartbeat())
-    }
-
     pub(super) fn game_frame(&self) -> Option<frame::Game> {
         let game = self.game()?;
         let ending = self.ending().map(str::to_string);
@@ -121,7 +79,7 @@ impl Driver {
                 .collect(),
             slider,
             ending,
-            speed_percent: (game.speed_percent)(&self.situation()),
+            speed_percent: game.speed_percent.map(|speed| speed(&self.situation())),
             pauses: false,
         })
     }

@@ -8,6 +8,7 @@
 mod game;
 mod latency_causes;
 mod main_button;
+mod playback;
 mod seek;
 mod undo;
 mod user_code;
@@ -15,13 +16,13 @@ mod walkthrough;
 
 use crate::hunt::Hunt;
 use crate::lesson::{Lesson, Setup};
-use crate::observe::{self, Decided, Focus, TimelineRecorder, TraceWriter};
+use crate::observe::{self, Focus, TimelineRecorder, TraceWriter};
 use crate::observed_run::{COMMANDS_MAX, Run};
 use crate::script::{self, Script, Unplayable};
 use crate::share::{self, SharedRun, Unreadable};
 use crate::sim::ENGINE;
 use model::command::{Command, Refusal, Timed};
-use model::frame::{Frame, GoalDone, Line, Mark};
+use model::frame::{Frame, GoalDone, Line, Mark, Outlook, Stride};
 use model::ids::SERVERS_MAX;
 use model::lesson::LessonFocus;
 use model::rules::{Rule, Rules};
@@ -66,6 +67,10 @@ pub struct Driver {
     /// The search for a counterexample. It is independent of the current run.
     hunt: Option<Hunt>,
     focus: Focus,
+    /// The stride of the latest request that has moved the run.
+    stride: Stride,
+    /// Known only while the run plays on undisturbed.
+    outlook: Option<Outlook>,
     latency_causes: Option<LatencyCauses>,
     /// The number of the last event sent to the page.
     last_sent_event: u64,
@@ -109,6 +114,8 @@ impl Driver {
             comparison: None,
             hunt: None,
             focus: Focus::default(),
+            stride: Stride::Raft,
+            outlook: None,
             latency_causes: None,
             last_sent_event: 0,
             lines_reset: true,
@@ -127,9 +134,12 @@ impl Driver {
 
     pub fn receive(&mut self, request: ToWorker) -> FromWorker {
         let mut refused = None;
+        self.note_stride(&request);
         match request {
-            ToWorker::Advance { to } => return self.advance(to, false),
-            ToWorker::AdvanceToLine { to } => return self.advance(to, true),
+            ToWorker::Advance { to } => return self.advance(|driver| driver.play_to(to, |_| false)),
+            ToWorker::AdvanceToStep { to, stops_at_heartbeats, .. } => {
+                return self.advance(|driver| driver.play_step(to, stops_at_heartbeats));
+            }
             ToWorker::Open { share } => return self.open(share::decode(&share)),
             ToWorker::OpenFile { text } if script::is_script(&text) => {
                 return self.open_script(Script::read(&text));
@@ -144,7 +154,7 @@ impl Driver {
             ToWorker::Share => return self.share(),
             ToWorker::ShareCounterexample(Counterexample { start, at, .. }) => return shared(start, at),
             ToWorker::History => return FromWorker::History(self.history()),
-            ToWorker::StepTime => return FromWorker::StepTime(self.next_line_time(STEP_MAX)),
+            ToWorker::StepTime(stride) => return FromWorker::StepTime(self.next_step_time(stride, STEP_MAX)),
             ToWorker::Marks => return FromWorker::Marks(self.track()),
             ToWorker::RunUserCode { code, counterexample: before } => {
                 return self.apply_user_code(&code, before);
@@ -161,8 +171,9 @@ impl Driver {
             ToWorker::Do(command) => refused = self.execute(command).err(),
             ToWorker::DoAll(commands) => refused = self.execute_all(commands).err(),
             ToWorker::Choose { name } => refused = self.make_move(&name).err(),
-            ToWorker::Step => self.next_line(STEP_MAX, |_| true),
-            ToWorker::Back => self.previous_line(|_| true),
+            ToWorker::Step(Stride::Line) => self.next_line(STEP_MAX, |_| true),
+            ToWorker::Step(stride) => self.next_step(stride),
+            ToWorker::Back(stride) => self.previous_line(|line| line.stride <= stride),
             ToWorker::Seek { at } => self.seek(at),
             ToWorker::SeekLine { event_number: happened } => self.seek_line(happened),
             ToWorker::NextKey => self.next_line(KEY_MAX, |line| line.key),
@@ -248,22 +259,6 @@ impl Driver {
         FromWorker::HuntStatus(self.hunt.as_mut().map(Hunt::advance).unwrap_or_default())
     }
 
-    /// Advances to `to`, stopping early at a lesson's next decision point. The page polls many times a
-    /// second, so no frame is sent if nothing has happened.
-    fn advance(&mut self, to: Time, stops_at_line: bool) -> FromWorker {
-        let before = self.run.sim.event_count();
-        let pauses = self.play_to(to, stops_at_line);
-        let quiet = !pauses && self.run.sim.event_count() == before && self.advance_comparison();
-        if quiet && !self.lines_reset {
-            return FromWorker::Unchanged { at: self.run.sim.now() };
-        }
-        let mut frame = self.frame();
-        if let Some(game) = &mut frame.game {
-            game.pauses = pauses;
-        }
-        FromWorker::Frame(frame)
-    }
-
     /// Creates a driver at time zero with the same start and commands but different rules.
     fn with_rules(&self, rules: Vec<Rule>) -> Driver {
         let commands = self.commands.clone();
@@ -309,16 +304,15 @@ impl Driver {
         self.last_sent_event = now;
         self.lines_reset = false;
         let what_if = self.what_if();
-        let Run { sim, promises, story, changes, decided, goal, .. } = &self.run;
+        let Run { sim, promises, story, changes, steps, goal, .. } = &self.run;
         let mut frame = Frame {
             end: self.end,
             story_clock: self.story_clock,
             lines,
             lines_reset: reset,
-            last_line: self.lines[..self.lines.partition_point(|line| line.event_number <= now)]
-                .last()
-                .cloned(),
-            explanation: decided.as_ref().map(Decided::explanation),
+            headline: steps.headline(),
+            step: steps.step(self.stride),
+            outlook: self.outlook,
             game: self.game_frame(),
             goal: self.goal(),
             tasks: goal.as_ref().map(|goal| goal.tasks(sim)).unwrap_or_default(),

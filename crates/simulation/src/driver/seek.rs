@@ -2,7 +2,7 @@
 //! restores the nearest earlier checkpoint and simulates forward from there.
 
 use crate::lesson::Setup;
-use model::frame::Line;
+use model::frame::{Line, Stride};
 use model::time::{Span, Time};
 
 use super::Driver;
@@ -107,12 +107,12 @@ impl Driver {
         self.run_to(limit);
     }
 
-    /// The time of the next line, if it comes within `max_span`.
-    pub(super) fn next_line_time(&self, max_span: Span) -> Option<Time> {
+    /// The time of the next line at which `stride` stops, if it comes within `max_span`.
+    pub(super) fn next_step_time(&self, stride: Stride, max_span: Span) -> Option<Time> {
         let mut run = self.run.clone();
         let limit = run.sim.now() + max_span;
         let mut outputs = std::iter::from_fn(|| run.next(&self.commands, limit));
-        outputs.find_map(|output| output.line).map(|line| line.at)
+        outputs.find_map(|output| output.line.filter(|line| line.stride <= stride)).map(|line| line.at)
     }
 
     /// Rewinds to the previous line that satisfies `predicate`, or to the start of the run.

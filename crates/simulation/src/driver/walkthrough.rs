@@ -69,7 +69,7 @@ impl Driver {
             Some(_) => return false,
         }
         self.run.sim.now() < Time::ZERO + RUN_MAX
-            && self.play_to(self.run.sim.now() + TIMEOUT + TIMEOUT, false)
+            && self.play_to(self.run.sim.now() + TIMEOUT + TIMEOUT, |_| false)
     }
 
     /// Follows a walkthrough. A number waits that many milliseconds, and a move name makes that move as
@@ -97,7 +97,7 @@ impl Driver {
     /// Advances until `to` or until `is_over` holds, without pausing at decision points.
     fn play_until(&mut self, to: Time, is_over: impl Fn(&Driver) -> bool) {
         while self.run.sim.now() < to && !is_over(self) {
-            self.play_to(to, false);
+            self.play_to(to, |_| false);
         }
     }
 }

@@ -40,23 +40,25 @@ impl World {
         }
     }
 
-    fn see(&mut self, event: &TraceEvent) {
-        self.counters.count(event);
-        self.elections.see(event);
-        self.promises.see(&self.sim, event);
-        self.decider = decider(event).or(self.decider);
+    /// Returns the event without the notes about skipped checks. A real bug gives a search no such hint.
+    fn see(&mut self, mut event: TraceEvent) -> TraceEvent {
+        event.details.retain(|detail| !matches!(detail, Detail::Noted { note: Note::Skips(_), .. }));
+        self.counters.count(&event);
+        self.elections.see(&event);
+        self.promises.see(&self.sim, &event);
+        self.decider = decider(&event).or(self.decider);
         for detail in &event.details {
             if let Detail::SwitchedOff { server } = detail {
                 self.lost_disks.remove(server);
             }
         }
+        event
     }
 
     /// Simulates the next event, if it is due by `end`.
     pub fn step(&mut self, end: Time) -> Option<TraceEvent> {
         let event = self.sim.step_until(end)?;
-        self.see(&event);
-        Some(event)
+        Some(self.see(event))
     }
 
     /// Advances to `time` without playing the events due at exactly that time, because on replay
@@ -74,9 +76,8 @@ impl World {
             self.lost_disks.insert(server);
         }
         let event = self.sim.execute(&command).ok()?;
-        self.see(&event);
         self.plan.commands.push(Timed { at, command });
-        Some(event)
+        Some(self.see(event))
     }
 
     /// Executes commands at their times, and plays the events in between.

@@ -48,7 +48,7 @@ pub(super) const GAME: Game = Game {
         ),
     ],
     ending,
-    speed_percent,
+    speed_percent: None,
 };
 
 /// The queue has room for the whole crowd, and the last customer waits without retrying.
@@ -105,16 +105,4 @@ fn ending(now: &Situation) -> Option<&'static str> {
         })
     });
     (is_lost && now.settled_leader().is_some()).then_some("queue-lost")
-}
-
-/// Shows the first rounds in slow motion. The rest of a slow run plays in real time, so that the rate on the
-/// screen is the one that the user sees.
-fn speed_percent(now: &Situation) -> Option<u16> {
-    let answered = requests(now).filter(|request| request.waiting.is_none()).count();
-    match now.sim.rules().queue {
-        _ if requests(now).any(|request| is_stranded(now, request)) => None,
-        Queue::Batched => Some(5),
-        _ if answered < 2 => Some(10),
-        _ => Some(100),
-    }
 }

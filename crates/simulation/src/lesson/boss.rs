@@ -46,7 +46,7 @@ pub const LESSON: Lesson = Lesson {
         ],
         chapters: &[Chapter::failure(&["overwritten"], CUES), Chapter::fix(&["nobody-lied"], CUES)],
         ending,
-        speed_percent: |_| None,
+        speed_percent: None,
     },
     second_game: None,
     challenge: None,

@@ -29,8 +29,8 @@ pub struct Game {
     pub chapters: &'static [Chapter],
     /// Returns the name of the ending that has been reached, if any.
     pub ending: fn(&Situation) -> Option<&'static str>,
-    /// The playback speed, in percent of real time. With `None`, the story determines it.
-    pub speed_percent: fn(&Situation) -> Option<u16>,
+    /// The playback speed, in percent of real time. Only for machines under load, which have no steps.
+    pub speed_percent: Option<fn(&Situation) -> u16>,
 }
 
 impl Game {

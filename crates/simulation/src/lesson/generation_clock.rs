@@ -57,7 +57,7 @@ pub const LESSON: Lesson = Lesson {
         ],
         chapters: &[Chapter::failure(&["two-truths"], &[]), Chapter::fix(&["stepped-down"], &[])],
         ending,
-        speed_percent: |_| None,
+        speed_percent: None,
     },
     second_game: None,
     challenge: Some(Challenge {

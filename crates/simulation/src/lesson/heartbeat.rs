@@ -3,6 +3,7 @@
 //! once, elects two leaders.
 
 use crate::election_tracker::ElectionTracker;
+use crate::observe::steps::state::is_split;
 use crate::sim::{Cause, Detail, Options, Sim, TraceEvent};
 use model::command::Command;
 use model::frame::ChallengeTask;
@@ -64,7 +65,7 @@ pub const LESSON: Lesson = Lesson {
             },
         ],
         ending,
-        speed_percent: |now| is_watching(now).then_some(50),
+        speed_percent: None,
     },
     second_game: None,
     challenge: Some(Challenge {
@@ -155,7 +156,7 @@ fn ending(now: &Situation) -> Option<&'static str> {
     match (now.settled_leader(), bet) {
         (Some(leader), Some(bet)) => Some(if bet == leader { "guessed" } else { "missed" }),
         (Some(_), None) => Some(if campaigned_together(now) { "second-round" } else { "elected" }),
-        (None, _) => (has_bet(now) && now.story.is_split(now.sim)).then_some("split"),
+        (None, _) => (has_bet(now) && is_split(now.sim)).then_some("split"),
     }
 }
 

@@ -54,8 +54,7 @@ pub const LESSON: Lesson = Lesson {
             },
         ],
         ending,
-        // After the move there is nothing left to do, so play at double speed.
-        speed_percent: |now| has_declared(now).then_some(200),
+        speed_percent: None,
     },
     second_game: None,
     challenge: Some(Challenge {

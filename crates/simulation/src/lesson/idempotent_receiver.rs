@@ -75,7 +75,7 @@ pub const LESSON: Lesson = Lesson {
         ],
         chapters: &[Chapter::failure(&["twice"], CUES), Chapter::fix(&["receipt"], CUES)],
         ending,
-        speed_percent: |_| None,
+        speed_percent: None,
     },
     second_game: None,
     challenge: Some(Challenge {

@@ -47,7 +47,7 @@ const fn incident(
         endings,
         chapters: CHAPTERS,
         ending,
-        speed_percent,
+        speed_percent: None,
     };
     Lesson {
         id,
@@ -65,13 +65,6 @@ const fn incident(
 /// Adds a classroom question about how the incident ends.
 const fn with_question(right: u8, incident: Lesson) -> Lesson {
     Lesson { question: Some(Question { right, walkthrough: "", minutes: 5 }), ..incident }
-}
-
-/// Fast-forwards while only heartbeats are in flight, after leaving time to read the last caption.
-fn speed_percent(now: &Situation) -> Option<u16> {
-    let mut flights = now.sim.network().flights();
-    let is_silent = flights.all(|(_, flight)| flight.content.kind().is_heartbeat());
-    is_silent.then_some(if now.idle_for(2_500) { 500 } else { 100 })
 }
 
 /// Returns the ending once all `commands` have run and `ms` milliseconds have passed since the last.

@@ -48,7 +48,7 @@ pub const LESSON: Lesson = Lesson {
         ],
         chapters: &[Chapter::failure(&["two-sold"], &[]), Chapter::fix(&["ask-a"], &[])],
         ending,
-        speed_percent: |_| None,
+        speed_percent: None,
     },
     second_game: None,
     challenge: Some(Challenge {

@@ -79,7 +79,7 @@ pub const LESSON: Lesson = Lesson {
             },
         ],
         ending,
-        speed_percent: |now| (!has_declared(now)).then_some(if now.is_up(E) { 10 } else { 200 }),
+        speed_percent: None,
     },
     second_game: None,
     challenge: Some(Challenge {

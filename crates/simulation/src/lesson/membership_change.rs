@@ -68,7 +68,7 @@ pub const LESSON: Lesson = Lesson {
             },
         ],
         ending,
-        speed_percent: |_| None,
+        speed_percent: None,
     },
     second_game: None,
     challenge: None,

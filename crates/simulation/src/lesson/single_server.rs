@@ -54,13 +54,11 @@ pub const LESSON: Lesson = Lesson {
         chapters: &[Chapter::failure(&["fire"], &[])],
         ending,
         // Play faster when the measurement takes longer.
-        speed_percent: |now| {
-            Some(match now.sim.options().users {
-                ..95_000 => 1_500,
-                95_000..100_000 => 3_000,
-                _ => 600,
-            })
-        },
+        speed_percent: Some(|now| match now.sim.options().users {
+            ..95_000 => 1_500,
+            95_000..100_000 => 3_000,
+            _ => 600,
+        }),
     },
     second_game: None,
     challenge: Some(Challenge {

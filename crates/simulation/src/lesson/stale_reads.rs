@@ -6,7 +6,7 @@
 use crate::sim::{Cause, Options, Sim};
 use model::clock::ClockRate;
 use model::command::Command;
-use model::frame::{MessageKind, OperationPair, OperationResult};
+use model::frame::{OperationPair, OperationResult};
 use model::ids::ServerId;
 use model::lesson::LessonId;
 use model::promise::PromiseId;
@@ -41,7 +41,7 @@ pub const LESSON: Lesson = Lesson {
         ],
         chapters: &[Chapter::failure(&["stale"], &[STALE]), Chapter::fix(&["confirmed"], &[WAITS, FRESH])],
         ending,
-        speed_percent,
+        speed_percent: None,
     },
     second_game: Some(Game {
         setup: || last_sword(Reads::Lease),
@@ -87,7 +87,7 @@ pub const LESSON: Lesson = Lesson {
             },
         ],
         ending: lease_ending,
-        speed_percent,
+        speed_percent: None,
     }),
     challenge: None,
     decisions: &[],
@@ -220,13 +220,4 @@ fn lease_ending(now: &Situation) -> Option<&'static str> {
         [OperationResult::Bought, OperationResult::Stock { swords: 0, .. }] => Some("expired"),
         _ => None,
     }
-}
-
-/// Slows down while a customer's message is in flight, so that its speech bubble can be read. Both reads of the
-/// comparison play at the same speed.
-fn speed_percent(now: &Situation) -> Option<u16> {
-    let mut kinds = now.sim.network().flights().map(|(_, flight)| flight.content.kind());
-    let is_comparing = has_read(now) && !is_cut(now);
-    (is_comparing || kinds.any(|kind| matches!(kind, MessageKind::Request | MessageKind::Answer)))
-        .then_some(10)
 }

@@ -53,7 +53,7 @@ pub const LESSON: Lesson = Lesson {
             ],
         )],
         ending,
-        speed_percent: |_| Some(100),
+        speed_percent: Some(|_| 100),
     },
     second_game: None,
     challenge: Some(Challenge {

@@ -53,7 +53,7 @@ pub const LESSON: Lesson = Lesson {
             Chapter::fix(&["one-line"], &[Cue::press("twice", |_| true)]),
         ],
         ending,
-        speed_percent: |_| Some(25),
+        speed_percent: None,
     },
     second_game: Some(batching::GAME),
     challenge: Some(Challenge {

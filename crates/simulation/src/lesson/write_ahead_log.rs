@@ -48,7 +48,7 @@ pub const LESSON: Lesson = Lesson {
         ],
         chapters: &[Chapter::failure(&["half"], CUES), Chapter::fix(&["all-or-nothing"], CUES)],
         ending,
-        speed_percent: |now| (!has_crashed(now)).then_some(50),
+        speed_percent: None,
     },
     second_game: None,
     challenge: Some(Challenge {

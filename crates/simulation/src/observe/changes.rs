@@ -1,12 +1,10 @@
-//! Remembers what the state of a server does not show: its recent changes, what it was like before the
-//! current event, and the entry at which it saved each reply.
+//! Remembers what the state of a server does not show: what it was like before the current event, and the
+//! entry at which it saved each reply. From that it tells what each event has changed.
 
 use std::collections::BTreeMap;
-use std::mem::discriminant;
 
-use model::frame::{CHANGE_LIFETIME, Change, ChangeKind, LOG_COLUMNS, REQUESTS_MAX};
+use model::frame::{Change, ChangeKind, LOG_COLUMNS, REQUESTS_MAX};
 use model::ids::{ClientId, Generation, Index, RequestNumber, SERVERS_MAX, ServerId};
-use model::time::Time;
 use raft::{Entry, Node, Note};
 
 use super::entries::entry;
@@ -15,8 +13,6 @@ use crate::sim::{Detail, Sim, TraceEvent};
 /// Part of a run's checkpoints, so it is correct after seeking and undo.
 #[derive(Clone, Debug, Default)]
 pub struct ChangeTracker {
-    /// The latest change of each kind on each server, oldest first.
-    changes: Vec<Change>,
     servers: [Remembered; SERVERS_MAX as usize],
     saved_at: BTreeMap<(ServerId, ClientId), BTreeMap<RequestNumber, Index>>,
 }
@@ -41,12 +37,6 @@ impl Remembered {
 }
 
 impl ChangeTracker {
-    /// The changes that are still current at `now`. Those of a lesson's prelude are left out.
-    pub fn recent(&self, now: Time) -> Vec<Change> {
-        let is_recent = |change: &&Change| change.at >= Time::ZERO && now.since(change.at) <= CHANGE_LIFETIME;
-        self.changes.iter().filter(is_recent).cloned().collect()
-    }
-
     /// The entry at which a server saved its reply to a request.
     pub(super) fn saved_at(
         &self,
@@ -61,19 +51,15 @@ impl ChangeTracker {
         &self.servers[usize::from(server.index())]
     }
 
-    /// Call this after every event.
-    pub fn see(&mut self, sim: &Sim, event: &TraceEvent) {
+    /// Call this after every event. Returns what the event has changed.
+    pub fn see(&mut self, sim: &Sim, event: &TraceEvent) -> Vec<Change> {
+        let mut changes = Vec::new();
         let notes = event.details.iter().filter_map(|detail| match detail {
             Detail::Noted { server, note } if server.is_in_a_cluster() => Some((*server, note)),
             _ => None,
         });
         for (server, note) in notes.clone() {
-            if let Some(kind) = self.change(server, note) {
-                let same =
-                    |old: &Change| old.server == server && discriminant(&old.kind) == discriminant(&kind);
-                self.changes.retain(|old| !same(old));
-                self.changes.push(Change { at: event.at, event_number: event.number, server, kind });
-            }
+            changes.extend(self.change(server, note).map(|kind| Change { server, kind }));
             self.remember_saved_reply(server, note);
         }
         let mut previous = None;
@@ -84,6 +70,7 @@ impl ChangeTracker {
                 self.servers[usize::from(server.index())].update(node);
             }
         }
+        changes
     }
 
     fn change(&self, server: ServerId, note: &Note) -> Option<ChangeKind> {
@@ -94,7 +81,7 @@ impl ChangeTracker {
                 let removed = before.tail.iter().filter(|old| old.id.index >= from.index);
                 ChangeKind::Truncated { removed: removed.map(entry).collect() }
             }
-            Note::MarkRises { mark, .. } => ChangeKind::Committed { from: before.mark.0, to: mark.0 },
+            Note::MarkRises { .. } => ChangeKind::Committed,
             Note::GoesBack { follower, from, to, .. } => {
                 ChangeKind::NextIndexBack { follower, from: from.0, to: to.0 }
             }
@@ -103,10 +90,8 @@ impl ChangeTracker {
                 let (client, number) = entry.payload.request()?;
                 ChangeKind::CacheHit { client, number: number.0 }
             }
-            Note::TimesOut { .. } => ChangeKind::TimedOut,
-            Note::Votes { candidate, .. } => ChangeKind::Voted { candidate },
-            Note::Campaigns { .. } => ChangeKind::Voted { candidate: server },
-            Note::Leads { .. } => ChangeKind::Elected,
+            Note::Votes { .. } | Note::Campaigns { .. } => ChangeKind::Voted,
+            Note::Leads { votes, .. } => ChangeKind::Elected { votes },
             _ => return None,
         })
     }

@@ -38,7 +38,7 @@ pub struct Focus {
 }
 
 /// Builds the parts of a frame that come from the simulation. The driver adds the rest, such as the
-/// event list and the game state.
+/// event list, the current step and the game state.
 pub fn frame(sim: &Sim, promises: &Promises, story: &Story, tracker: &ChangeTracker, focus: Focus) -> Frame {
     let flights = sim.network().flights();
     let older = flights.len().saturating_sub(PACKETS_MAX);
@@ -78,8 +78,6 @@ pub fn frame(sim: &Sim, promises: &Promises, story: &Story, tracker: &ChangeTrac
             .collect(),
         promises: verdicts(promises),
         rules: *sim.rules(),
-        headline: story.headline(),
-        changes: tracker.recent(sim.now()),
         score: story.score(),
         crash_leader_refusal: sim.leader().is_none().then_some(Refusal::NoLeader),
         ..Frame::default()

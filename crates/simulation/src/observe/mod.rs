@@ -14,6 +14,7 @@ mod machines;
 pub mod marks;
 mod operations;
 mod rpc;
+pub mod steps;
 pub mod story;
 mod timeline;
 mod trace_writer;

@@ -1,5 +1,4 @@
-//! Picks the page's headline, the most important recent event, and keeps the score and the account that
-//! each customer sees.
+//! Finds the headline of each event, and keeps the score and the account that each customer sees.
 //!
 //! Like the promise checkers, it observes the cluster from outside. It reports a sale when the leader
 //! commits it, not when some number of servers has it on disk. It reports that nothing was lost only
@@ -10,46 +9,35 @@ use std::collections::BTreeMap;
 use model::command::Command;
 use model::frame::{
     ClientAccount, DETAILED_CLIENTS_MAX, HeadlineKind, MessageKind, OperationPair, RequestTimeline, Score,
+    Stuck,
 };
 use model::ids::{ClientId, Endpoint, Generation, Index, RequestNumber, ServerId};
 use model::rules::Writes;
-use model::time::{Span, Time};
+use model::shop::Item;
 
 use super::operations::OperationTracker;
-use crate::election_tracker::ElectionTracker;
+use super::steps::state;
 use crate::order_tracker::{self, Order, OrderId, Orders, Sale};
 use crate::promise::{has_entry_or_request, has_request, retains_entry};
-use crate::sim::{self, Answer, Cause, Detail, Sim, TraceEvent};
+use crate::sim::{self, Answer, Cause, Detail, Flight, Sim, TraceEvent};
 use raft::shop::{Goods, Outcome, Shop, Trade};
-use raft::{Entry, Note, Payload, TimerKind};
-
-/// How long a headline is protected from being replaced by a less important one.
-const HEADLINE_HOLD: Span = Span::from_ms(500);
-
-/// How long a headline about a lost or double-charged purchase is protected, so that the next success
-/// does not hide it.
-const VIOLATION_HEADLINE_HOLD: Span = Span::from_ms(6_000);
+use raft::{Entry, Note, Payload};
 
 /// Observes every event and tracks the state needed for headlines and the score.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Story {
-    headline: Option<(HeadlineKind, Time)>,
     orders: Orders,
-    elections: ElectionTracker,
     operations: OperationTracker,
     /// Each account as displayed to its customer.
     client_accounts: BTreeMap<ClientId, ClientAccount>,
     leaders_crashed: u32,
     requests_repeated: u32,
+    /// The leader before the current event.
     leader: Option<ServerId>,
+    is_split: bool,
 }
 
 impl Story {
-    /// The headline, and when it happened.
-    pub fn headline(&self) -> Option<(HeadlineKind, Time)> {
-        self.headline
-    }
-
     /// Each account as displayed to its customer. A customer appears only after the first update from
     /// the shop.
     pub fn client_accounts(&self) -> &BTreeMap<ClientId, ClientAccount> {
@@ -113,42 +101,34 @@ impl Story {
         self.orders_of(client).any(|order| order.is_lost || order.is_paid_twice)
     }
 
-    /// Call this after every event, like [`crate::promise::Promises::see`].
-    pub fn see(&mut self, sim: &Sim, event: &TraceEvent) {
+    /// Call this after every event, like [`crate::promise::Promises::see`]. Returns the event's headline, if it
+    /// has one.
+    pub fn see(&mut self, sim: &Sim, event: &TraceEvent) -> Option<HeadlineKind> {
         order_tracker::record_times(&mut self.orders, event);
-        self.elections.see(event);
         self.operations.see(event);
         if sim.machines().is_some() {
             self.refresh_accounts(sim, event, false);
-            return;
+            return None;
         }
-        let mut headlines = self.headlines_for_cause(sim, &event.cause);
+        let mut headlines = Vec::from_iter(self.headline_for_cause(sim, &event.cause));
         for detail in &event.details {
-            headlines.extend(self.headline_for_detail(sim, detail));
-        }
-        if sim.options().servers == 1 {
-            headlines.retain(|kind| !needs_peers(kind));
+            headlines.extend(self.headline_for_detail(sim, &event.cause, detail));
         }
         self.leader = sim.leader();
-        let stuck = sim::stuck(sim).map(HeadlineKind::Stuck);
-        headlines.extend(stuck);
-        let is_over = match self.headline {
-            Some((HeadlineKind::OldLeader { server }, _)) => {
-                !sim.leaders().any(|(leader, _)| leader == server)
+        let was_split = std::mem::replace(&mut self.is_split, self.leader.is_none() && state::is_split(sim));
+        headlines.extend((self.is_split && !was_split).then_some(HeadlineKind::SplitVote));
+        headlines.retain(|kind| is_worth_telling(sim, kind) && state::is_true(sim, kind));
+        for kind in &headlines {
+            if let HeadlineKind::PaidTwice { client } | HeadlineKind::SaleLost { client } = kind
+                && let Some(displayed) = self.client_accounts.get_mut(client)
+            {
+                displayed.has_violation = true;
             }
-            Some((HeadlineKind::Stuck(_), _)) => stuck.is_none(),
-            _ => false,
-        };
-        if is_over {
-            self.headline = None;
         }
-        let has_violation = headlines
-            .iter()
-            .any(|kind| matches!(kind, HeadlineKind::PaidTwice { .. } | HeadlineKind::SaleLost { .. }));
-        if let Some(most_important) = headlines.into_iter().max_by_key(importance) {
-            self.offer_headline(most_important, event.at);
-        }
-        self.refresh_accounts(sim, event, has_violation);
+        let violation = headlines.iter().position(HeadlineKind::is_violation);
+        self.refresh_accounts(sim, event, violation.is_some());
+        // Later details are the consequences of earlier ones.
+        violation.map(|nth| headlines.swap_remove(nth)).or_else(|| headlines.pop())
     }
 
     /// Refreshes the displayed accounts after a reply, an applied entry or a lost purchase. A client
@@ -175,64 +155,57 @@ impl Story {
         }
     }
 
-    fn offer_headline(&mut self, kind: HeadlineKind, now: Time) {
-        if let HeadlineKind::PaidTwice { client } | HeadlineKind::SaleLost { client } = kind
-            && let Some(displayed) = self.client_accounts.get_mut(&client)
-        {
-            displayed.has_violation = true;
-        }
-        let keeps_current = self.headline.is_some_and(|(before, since)| {
-            let hold = if is_violation(&before) { VIOLATION_HEADLINE_HOLD } else { HEADLINE_HOLD };
-            importance(&before) > importance(&kind) && now.since(since) < hold
-        });
-        if !keeps_current {
-            self.headline = Some((kind, now));
-        }
-    }
-
-    fn headlines_for_cause(&mut self, sim: &Sim, cause: &Cause) -> Vec<HeadlineKind> {
+    fn headline_for_cause(&mut self, sim: &Sim, cause: &Cause) -> Option<HeadlineKind> {
         match cause {
-            Cause::Lost { message, .. } if message.kind == MessageKind::Answer => {
-                let Endpoint::Client(client) = message.to else { return Vec::new() };
-                let is_unacknowledged = self.newest_sale(client).is_some_and(|order| !order.is_acknowledged);
-                is_unacknowledged.then_some(HeadlineKind::ReplyLost { client }).into_iter().collect()
+            Cause::Lost { message, .. } => match (message.from, message.to) {
+                (Endpoint::Client(client), Endpoint::Server(server)) => {
+                    Some(HeadlineKind::RequestLost { client, server })
+                }
+                (_, Endpoint::Client(client)) if message.kind == MessageKind::Answer => {
+                    let is_unacknowledged = !self.newest_sale(client)?.is_acknowledged;
+                    is_unacknowledged.then_some(HeadlineKind::ReplyLost { client })
+                }
+                _ => None,
+            },
+            Cause::Command(Command::Retry { .. }) => {
+                self.requests_repeated += 1;
+                None
             }
-            Cause::TimerFired { server, kind: TimerKind::Heartbeat } if sim.leader() != Some(*server) => {
-                let still_leads = sim.leaders().any(|(id, _)| id == *server);
-                still_leads.then_some(HeadlineKind::OldLeader { server: *server }).into_iter().collect()
-            }
-            Cause::Command(command) => self.headlines_for_command(sim, command),
-            _ => Vec::new(),
-        }
-    }
-
-    fn headlines_for_command(&mut self, sim: &Sim, command: &Command) -> Vec<HeadlineKind> {
-        match command {
-            Command::CrashLeader => self.leaders_crashed += 1,
-            Command::Crash { server } if self.leader == Some(*server) => self.leaders_crashed += 1,
-            Command::Retry { .. } => self.requests_repeated += 1,
-            _ => {}
-        }
-        let back = match command {
-            Command::Restart { server } if sim.node(*server).is_some() => {
-                Some(HeadlineKind::Back { server: *server })
+            Cause::Command(Command::CrashLeader) => Some(self.on_crash(sim, self.leader?)),
+            Cause::Command(Command::Crash { server }) => Some(self.on_crash(sim, *server)),
+            Cause::Command(Command::Restart { server }) => {
+                sim.node(*server).map(|_| HeadlineKind::Back { server: *server })
             }
             _ => None,
-        };
-        let leader = self.leader.filter(|_| sim.leader().is_none());
-        let silence = leader.map(|leader| HeadlineKind::Silence { leader });
-        [back, silence].into_iter().flatten().collect()
+        }
     }
 
-    fn headline_for_detail(&mut self, sim: &Sim, detail: &Detail) -> Option<HeadlineKind> {
-        match detail {
-            Detail::Noted { server, note } => self.headline_for_note(sim, *server, note),
+    fn on_crash(&mut self, sim: &Sim, server: ServerId) -> HeadlineKind {
+        let has_led = self.leader == Some(server);
+        self.leaders_crashed += u32::from(has_led);
+        match sim::stuck(sim) {
+            Some(why @ Stuck::FewRunning { .. }) => HeadlineKind::Stuck(why),
+            None if has_led => HeadlineKind::LeaderCrashed { server },
+            _ => HeadlineKind::Crashed { server },
+        }
+    }
+
+    fn headline_for_detail(&mut self, sim: &Sim, cause: &Cause, detail: &Detail) -> Option<HeadlineKind> {
+        match *detail {
+            Detail::Noted { server, ref note } => self.headline_for_note(sim, server, note),
+            Detail::Asked { client, number: RequestNumber(number), server, .. } => match cause {
+                Cause::Command(Command::Burst { .. }) => None,
+                Cause::Command(Command::Buy { .. } | Command::Sell { .. } | Command::RetryAsNew { .. }) => {
+                    Some(HeadlineKind::Sends { client, number, server })
+                }
+                _ => Some(HeadlineKind::Retries { client, number, server }),
+            },
             Detail::Learned { client, answer: Answer::Unknown, from: None, .. } => {
-                Some(HeadlineKind::NoAnswer { client: *client })
+                Some(HeadlineKind::NoAnswer { client })
             }
             Detail::Learned { client, number, trade, answer: Answer::Outcome(Outcome::Done), .. } => {
                 let Trade::Buy(goods) = trade else { return None };
-                self.on_acknowledged(sim, (*client, *number), *goods)
+                self.on_acknowledged(sim, (client, number), goods)
             }
             _ => None,
         }
@@ -249,11 +222,15 @@ impl Story {
         let is_repeated = self.sale(id)?.is_repeated;
         let is_lost = sim.leaders().any(|(leader, _)| self.is_lost(sim, leader, id));
         let order = self.orders.get_mut(&id)?;
-        if is_lost {
-            order.is_lost = true;
-            return Some(HeadlineKind::SaleLost { client });
-        }
-        (is_repeated && !order.is_paid_twice).then_some(HeadlineKind::ChargedOnce { client })
+        order.is_lost |= is_lost;
+        let is_cheolsus_sword = client == ClientId::of_customer(1) && goods.item == Item::LegendarySword;
+        let headlines = [
+            (is_lost, HeadlineKind::SaleLost { client }),
+            (order.is_paid_twice, HeadlineKind::PaidTwice { client }),
+            (is_repeated, HeadlineKind::ChargedOnce { client }),
+            (is_cheolsus_sword, HeadlineKind::Served { client }),
+        ];
+        headlines.into_iter().find_map(|(applies, headline)| applies.then_some(headline))
     }
 
     /// Updates the displayed account from the reply alone, for when no leader has an authoritative
@@ -267,7 +244,7 @@ impl Story {
 
     fn headline_for_note(&mut self, sim: &Sim, server: ServerId, note: &Note) -> Option<HeadlineKind> {
         match note {
-            Note::Appends { first, last } if sim.leader() == Some(server) => {
+            Note::Appends { first, last } if sim.leaders().any(|(leader, _)| leader == server) => {
                 let log = sim.node(server)?.log();
                 let mut new = (first.0..=last.0).filter_map(|index| log.get(Index(index)));
                 new.any(|entry| purchase_of(entry).is_some())
@@ -280,8 +257,12 @@ impl Story {
                 if let Some(sale) = self.sale_mut((*client, *number)) {
                     sale.is_repeated = true;
                 }
-                None
+                Some(HeadlineKind::FromCache { server, client: *client, number: number.0 })
             }
+            Note::Redirects { client, leader } => Some(match *leader {
+                Some(leader) => HeadlineKind::Redirected { client: *client, server, leader },
+                None => HeadlineKind::TurnedAway { client: *client, server },
+            }),
             Note::OverwritesInPlace { client, number, step: 1 } => {
                 if let Some(sale) = self.sale_mut((*client, *number)) {
                     sale.is_charged = true;
@@ -295,9 +276,7 @@ impl Story {
                 None
             }
             Note::Campaigns { .. } => Some(HeadlineKind::Campaign { server }),
-            Note::Votes { .. } | Note::RefusesVote { .. } => {
-                self.is_split(sim).then_some(HeadlineKind::SplitVote)
-            }
+            Note::StartsPreVote => Some(HeadlineKind::PreVote { server }),
             // Late votes can elect a server when there is, or was, a newer leader.
             Note::Leads { generation, .. }
                 if sim.leader() != Some(server) || self.has_sales_after(*generation) =>
@@ -333,16 +312,21 @@ impl Story {
                 is_repeated: false,
                 is_charged: false,
             });
-            // Occasionally a follower or a newly elected leader is the first to apply the entry. It does
-            // not know how many servers hold it, so there is no headline.
-            let leads =
-                sim.leaders().any(|(leader, _)| leader == server) && node.has_committed_in_own_generation();
-            return leads.then_some(HeadlineKind::Sold { have, of: node.members().count() });
+            return state::sale(sim, server, entry.id.index);
         };
         known.is_repeated |= duplicate;
         let is_second = !duplicate && known.entry != entry.id;
-        self.orders.entry(order).or_default().is_paid_twice |= is_second;
-        is_second.then_some(HeadlineKind::PaidTwice { client: order.0 })
+        let (client, RequestNumber(number)) = order;
+        let is_paid_twice = &mut self.orders.entry(order).or_default().is_paid_twice;
+        if is_second && !std::mem::replace(is_paid_twice, true) {
+            return Some(HeadlineKind::PaidTwice { client });
+        }
+        // Followers also find the second copy in their caches, but they answer nobody.
+        (duplicate && sim.leader() == Some(server)).then_some(HeadlineKind::FromCache {
+            server,
+            client,
+            number,
+        })
     }
 
     fn has_sales_after(&self, generation: Generation) -> bool {
@@ -371,20 +355,6 @@ impl Story {
             None => !has_request(sim, leader, order),
         }
     }
-
-    /// Whether every running server has voted in the newest election, and no candidate has enough
-    /// votes.
-    pub fn is_split(&self, sim: &Sim) -> bool {
-        let Some((generation, candidates)) = self.elections.newest() else { return false };
-        let running: Vec<_> = sim.nodes().map(|(_, node)| node).collect();
-        let all_voted =
-            running.iter().all(|node| node.generation() == generation && node.voted_for().is_some());
-        let votes = |candidate: &ServerId| {
-            running.iter().filter(|node| node.voted_for() == Some(*candidate)).count() as u8
-        };
-        let needed = sim::quorum(sim).map_or(0, |quorum| quorum.votes);
-        candidates.len() > 1 && all_voted && candidates.iter().all(|candidate| votes(candidate) < needed)
-    }
 }
 
 /// The authoritative accounts: those of the newest leader or, in lessons 1 and 2, of a machine. `None`
@@ -407,43 +377,29 @@ pub(crate) fn newest_shop(sim: &Sim) -> Option<&Shop> {
 }
 
 /// The request ID of an entry, if the entry is a purchase.
-fn purchase_of(entry: &Entry) -> Option<OrderId> {
+pub(super) fn purchase_of(entry: &Entry) -> Option<OrderId> {
     match entry.payload {
         Payload::Request { client, number, trade: Trade::Buy(_), .. } => Some((client, number)),
         _ => None,
     }
 }
 
-/// Whether a headline only makes sense with more than one server.
-fn needs_peers(kind: &HeadlineKind) -> bool {
-    matches!(
-        kind,
-        HeadlineKind::Copying { .. }
-            | HeadlineKind::Campaign { .. }
-            | HeadlineKind::Elected { .. }
-            | HeadlineKind::Back { .. }
-    )
-}
-
-fn is_violation(kind: &HeadlineKind) -> bool {
-    matches!(kind, HeadlineKind::PaidTwice { .. } | HeadlineKind::SaleLost { .. })
-}
-
-fn importance(kind: &HeadlineKind) -> u8 {
-    match kind {
-        HeadlineKind::PaidTwice { .. } | HeadlineKind::SaleLost { .. } => 7,
-        HeadlineKind::Stuck(_) => 6,
-        HeadlineKind::Back { .. } => 5,
-        // These have equal priority and replace each other immediately, so that users see the effect of
-        // each action.
-        HeadlineKind::Silence { .. }
-        | HeadlineKind::Sold { .. }
-        | HeadlineKind::ReplyLost { .. }
-        | HeadlineKind::NoAnswer { .. }
-        | HeadlineKind::Elected { .. }
-        | HeadlineKind::ChargedOnce { .. } => 4,
-        HeadlineKind::SplitVote => 3,
-        HeadlineKind::Campaign { .. } => 2,
-        HeadlineKind::Copying { .. } | HeadlineKind::OldLeader { .. } => 1,
+/// A single server holds no real elections, and those of a stuck cluster lead nowhere. A pre-vote does not
+/// interrupt one that is under way.
+fn is_worth_telling(sim: &Sim, kind: &HeadlineKind) -> bool {
+    use HeadlineKind::{Back, Campaign, Copying, Elected, PreVote, SplitVote};
+    let has_peers = sim.options().servers > 1;
+    let is_pre_vote_of_another = |server, flight: &Flight| match flight.content.kind() {
+        MessageKind::PreVote => flight.from != Endpoint::Server(server),
+        MessageKind::PreVoteAnswer => flight.to != Endpoint::Server(server),
+        _ => false,
+    };
+    match *kind {
+        PreVote { server } if sim.network().flights().any(|(_, one)| is_pre_vote_of_another(server, one)) => {
+            false
+        }
+        PreVote { .. } | Campaign { .. } | SplitVote | Back { .. } => has_peers && sim::stuck(sim).is_none(),
+        Copying { .. } | Elected { .. } => has_peers,
+        _ => true,
     }
 }

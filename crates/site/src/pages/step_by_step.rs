@@ -2,8 +2,9 @@
 //! the sandbox shows in the Raft view.
 
 use anyhow::{Context, Result, anyhow, ensure};
-use model::frame::{EventKind, Frame};
+use model::frame::{EventKind, Frame, Stride};
 use model::host::embed_code::{EmbedCode, EmbedTarget};
+use model::host::presses::Presses;
 use model::host::url_params::StageView;
 use model::time::Time;
 use model::wire::{Start, ToWorker};
@@ -33,6 +34,9 @@ const SCRIPTS: [(&str, &str, EventKind); 7] = [
 /// The comment in a script at which the slide opens. The slide ends where the script ends.
 const BEGINNING: &str = "# The slide begins here.";
 
+/// The comment in a script whose slide shows only the steps of the Story view.
+const SKIPS_DETAILS: &str = "# The slide skips the details.";
+
 /// The run of a script, which opens at [`BEGINNING`], and the time at which the script ends.
 pub(super) fn slide_run(script: &str) -> Result<(Start, Time)> {
     let run = |text: &str| Script::read(text).map(|script| script.run()).map_err(|why| anyhow!("{why}"));
@@ -46,6 +50,7 @@ pub(super) fn slide_run(script: &str) -> Result<(Start, Time)> {
 struct StepSlide {
     name: &'static str,
     share: String,
+    presses: Presses,
     /// The first picture, and the one after each step.
     frames: Vec<Frame>,
 }
@@ -53,10 +58,11 @@ struct StepSlide {
 impl StepSlide {
     fn play(name: &'static str, script: &str) -> Result<StepSlide> {
         let (start, end) = slide_run(script).with_context(|| format!("the slide {name}"))?;
+        let stride = if script.contains(SKIPS_DETAILS) { Stride::Story } else { Stride::Raft };
         let mut driver = Driver::new();
         let mut frames = vec![stills::frame(&mut driver, ToWorker::Load(start.clone()))?];
         loop {
-            let frame = stills::frame(&mut driver, ToWorker::Step)?;
+            let frame = stills::frame(&mut driver, ToWorker::Step(stride))?;
             if frame.at > end {
                 break;
             }
@@ -67,16 +73,14 @@ impl StepSlide {
         Ok(StepSlide {
             name,
             share: share.with_context(|| format!("{name} is too long for a link"))?,
+            // One press for each step, and one for the point.
+            presses: Presses { count: frames.len() as u16, stride, topic: Some(name.to_string()) },
             frames,
         })
     }
 
-    fn steps(&self) -> usize {
-        self.frames.len() - 1
-    }
-
     fn url(&self) -> String {
-        embed_code("../sandbox/", &self.steps().to_string(), &self.share).url(EmbedTarget::Address)
+        embed_code("../sandbox/", self.presses.parameters(), &self.share).url(EmbedTarget::Address)
     }
 
     /// The picture of the first step of this kind, as a link to the slide.
@@ -86,22 +90,27 @@ impl StepSlide {
         let frame = frame.with_context(|| format!("the slide {} has no step `{key_step}`", self.name))?;
         let link =
             [("class", "key-step"), ("href", &self.url()), ("tabindex", "-1"), ("aria-hidden", "true")];
-        Ok(Html::element("a", &link, Html::raw(raft_view::still(frame, words))))
+        Ok(Html::element("a", &link, Html::raw(raft_view::still(frame, None, words))))
     }
 
     fn card(&self, key_step: EventKind, words: &Words) -> Result<Html> {
         let text_of = |key: &str| Html::text(words.text(key));
         let own = |part: &str| text_of(&format!("step-by-step.{}.{part}", self.name));
         let url = self.url();
-        let count = words.fill("step-by-step.steps", &args([("count", plain(self.steps()))]));
+        let count = words.fill("step-by-step.steps", &args([("count", plain(self.presses.count))]));
         let about =
             [Html::text(&format!("{count} · ")), own("section"), Html::element("span", &[], own("about"))];
         let pictures = [("class", "pictures-link live"), ("href", &format!("{url}&pictures=1"))];
-        let deck_item = format!("{}.{}", self.steps(), self.share);
+        let deck_item =
+            format!("{}.{}.{}.{}", self.presses.count, self.share, self.presses.stride.into_str(), self.name);
         let choose = Html::void("input", &[("type", "checkbox"), ("value", &deck_item), ("checked", "")]);
         let copy = [("type", "button"), ("class", "copy live"), ("data-copied", words.text("share.copied"))];
         let content = Html::concat([
-            Html::element("h2", &[], Html::element("a", &[("href", &url)], own("title"))),
+            Html::element(
+                "h2",
+                &[],
+                Html::element("a", &[("href", &url)], text_of(&format!("topic.{}.title", self.name))),
+            ),
             self.picture_link(key_step, words)?,
             Html::element("p", &[("class", "about")], Html::concat(about)),
             Html::element("a", &pictures, text_of("step-by-step.pictures")),
@@ -112,10 +121,11 @@ impl StepSlide {
     }
 }
 
-fn embed_code(page: &str, steps: &str, share: &str) -> EmbedCode {
-    let parameters = [("present", "1"), ("view", StageView::Raft.name()), ("steps", steps)];
+fn embed_code(page: &str, presses: Vec<(String, String)>, share: &str) -> EmbedCode {
+    let view = [("present", "1"), ("view", StageView::Raft.name())];
     EmbedCode {
-        parameters: parameters.map(|(name, value)| (name.to_string(), value.to_string())).into(),
+        parameters: [view.map(|(name, value)| (name.to_string(), value.to_string())).into(), presses]
+            .concat(),
         share: Some(share.to_string()),
         ..EmbedCode::new(page.to_string(), "TITLE".to_string())
     }
@@ -125,7 +135,7 @@ fn embed_code(page: &str, steps: &str, share: &str) -> EmbedCode {
 pub fn overview(words: &Words) -> Result<(Html, Html)> {
     let (name, script, key_step) = SCRIPTS[0];
     let link = |(name, ..): (&str, &str, EventKind)| {
-        let title = Html::text(words.text(&format!("step-by-step.{name}.title")));
+        let title = Html::text(words.text(&format!("topic.{name}.title")));
         let link = Html::element("a", &[("href", &format!("../step-by-step/#{name}"))], title);
         Html::element("li", &[], link)
     };
@@ -142,6 +152,7 @@ pub fn slide_list(words: &Words) -> Result<Html> {
     let text_of = |key: &str| Html::text(words.text(key));
     // Each card has its own link for programs that show only pictures.
     let program = program_select("step-by-step.code-for", words, |target| target != EmbedTarget::Office);
+    let presses = ["presses", "stride", "topic"].map(|name| (name.to_string(), "VALUE".to_string()));
     let missing = ("data-missing", words.text("card.missing"));
     let save = [("type", "button"), ("id", "save-lecture"), ("class", "big"), missing];
     let lecture = Html::concat([
@@ -154,7 +165,7 @@ pub fn slide_list(words: &Words) -> Result<Html> {
         program,
         Html::element("ul", &[("class", "shelf steps")], Html::concat(cards)),
         Html::element("section", &[("class", "lecture live")], lecture),
-        snippets(&embed_code("PAGE", "STEPS", "SHARE")),
+        snippets(&embed_code("PAGE", presses.into(), "VALUE")),
     ]))
 }
 
@@ -162,6 +173,7 @@ pub fn slide_list(words: &Words) -> Result<Html> {
 mod tests {
     use super::*;
     use model::frame::{Role, Server, Verdict};
+    use model::words::toml_loader;
 
     fn frames(name: &str) -> Vec<Frame> {
         let (name, script, _) = SCRIPTS.into_iter().find(|(known, ..)| *known == name).unwrap();
@@ -192,6 +204,25 @@ mod tests {
         }
     }
 
+    fn sentences(name: &str) -> Vec<String> {
+        let words = toml_loader::load(&toml_loader::folder()).unwrap().remove(0).words;
+        let line = |frame| scene::text::explanation::rule_line(frame, &words).unwrap();
+        frames(name)[1..].iter().map(|frame| line(frame).plain_lines().join(" ")).collect()
+    }
+
+    #[test]
+    fn every_press_has_a_reason_and_each_slide_says_its_key_sentence() {
+        for (name, ..) in SCRIPTS {
+            let sentences = sentences(name);
+            println!("{name}: {sentences:#?}");
+            assert!(sentences.iter().all(|sentence| sentence.contains('◆')), "{name}: {sentences:#?}");
+        }
+        for (name, key) in [("split-vote", "The vote is split"), ("figure-8", "A does not commit entry 4")] {
+            assert!(sentences(name).iter().any(|sentence| sentence.starts_with(key)), "{name}");
+        }
+        assert_eq!(sentences("retry").len(), 6);
+    }
+
     #[test]
     fn the_election_has_a_refusal_and_a_winner() {
         use EventKind::{Campaigns, Leads, RefusesVote, Votes};
@@ -210,9 +241,9 @@ mod tests {
     }
 
     #[test]
-    fn replication_goes_from_the_request_to_the_followers_commit() {
+    fn replication_goes_from_the_request_to_the_reply() {
         use EventKind::{Appends, Buy, Commits, Learns, LearnsMark};
-        assert_steps(&frames("replication"), &[Buy, Appends, Appends, Commits, Learns, LearnsMark]);
+        assert_steps(&frames("replication"), &[Buy, Appends, Appends, Commits, LearnsMark, Learns]);
     }
 
     #[test]
@@ -235,8 +266,8 @@ mod tests {
 
     #[test]
     fn the_next_leader_answers_the_retry_from_its_cache() {
-        use EventKind::{AnswersFromCache, Commits, Crash, Leads, Learns, Lost, TriesAgain};
-        assert_steps(&frames("retry"), &[Commits, Lost, Crash, Leads, TriesAgain, AnswersFromCache, Learns]);
+        use EventKind::{AnswersFromCache, Crash, Leads, Lost, TriesAgain};
+        assert_steps(&frames("retry"), &[Lost, Crash, Leads, TriesAgain, AnswersFromCache]);
     }
 
     #[test]

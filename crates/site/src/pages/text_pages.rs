@@ -42,8 +42,8 @@ const EXAMPLES: [(&str, PageKind, Parameters); 4] = [
         PageKind::Lesson(model::lesson::LessonId::MajorityQuorum),
         &[("theme", "dark"), ("speed", "0.25")],
     ),
-    ("stage", PageKind::Sandbox, &[("controls", "none"), ("seed", "7")]),
-    ("wrong", PageKind::Sandbox, &[("rule", "dedupe:off"), ("seed", "7")]),
+    ("stage", PageKind::Sandbox, &[("controls", "none"), ("seed", "7"), ("purchase", "1")]),
+    ("wrong", PageKind::Sandbox, &[("rule", "dedupe:off"), ("seed", "7"), ("purchase", "1")]),
 ];
 
 pub struct TextPage<'a> {

@@ -46,6 +46,8 @@ pub struct Layout {
     servers: Vec<(ServerId, Point)>,
     machines: Vec<MachinePlacement>,
     clients: Vec<(ClientId, Seat)>,
+    /// Where the messages of customers enter a picture that does not show them.
+    door: Option<Point>,
     pub log_area: Option<LogArea>,
     /// Present if each server has its reply cache and its log below it.
     pub strips: Option<StripSize>,
@@ -128,7 +130,7 @@ impl Layout {
             |of: fn(&Point) -> f64| servers.iter().map(|(_, at)| of(at)).sum::<f64>() / servers.len() as f64;
         let middle = Point::new(mean(|at| at.x), mean(|at| at.y));
         let empty = Layout::without_servers(&Ring::new(Form::Wide, 0, 0, None), &[]);
-        Layout { width, height, scale, middle, servers, ..empty }
+        Layout { width, height, scale, middle, servers, door: None, ..empty }
     }
 
     /// Bends each route around the servers that are in its way.
@@ -203,6 +205,10 @@ impl Layout {
             servers: Vec::new(),
             machines: Vec::new(),
             clients: seats.collect(),
+            door: clients.is_empty().then(|| match ring.form {
+                Form::Narrow => Point::new(0.5 * ring.width, 0.94 * ring.height),
+                _ => Point::new(ring.width, 0.12 * ring.height),
+            }),
             log_area: None,
             strips: None,
             crowd_chart: None,
@@ -264,7 +270,7 @@ impl Layout {
                 self.servers.iter().find(|(server, _)| *server == id).map(|(_, at)| *at)
             }
             Endpoint::Server(id) => self.machine(id).map(|machine| machine.at),
-            Endpoint::Client(id) => self.seat(id).map(|seat| seat.anchor),
+            Endpoint::Client(id) => self.seat(id).map(|seat| seat.anchor).or(self.door),
         }
     }
 
@@ -274,7 +280,8 @@ impl Layout {
 
     fn places(&self) -> impl Iterator<Item = Endpoint> {
         let servers = self.servers.iter().map(|(id, _)| Endpoint::Server(*id));
-        servers.chain(self.clients.iter().map(|(id, _)| Endpoint::Client(*id)))
+        let unseated = self.door.map(|_| ClientId::of_customer(1));
+        servers.chain(self.clients.iter().map(|(id, _)| *id).chain(unseated).map(Endpoint::Client))
     }
 }
 

@@ -16,12 +16,10 @@ use raft::Note;
 use raft::shop::{Goods, Trade};
 
 use super::frame::answer as shown_answer;
-use decision_texts::{disk_text, note_text};
-use model::frame::EventKind;
-use model::frame::Line;
+use decision_texts::note_text;
+use model::frame::{EventKind, Line, Stride};
 
-/// The line for an event, if it has one. This reads only the parts of `sim` that are constant during a
-/// run, so the result does not depend on when it is called.
+/// The line for an event, if it has one. [`super::steps`] decides whether it is a step.
 pub fn line(sim: &Sim, event: &TraceEvent) -> Option<Line> {
     let is_alone = sim.options().servers == 1;
     let journal = is_alone.then(|| single_server::text(sim, event)).flatten();
@@ -34,6 +32,7 @@ pub fn line(sim: &Sim, event: &TraceEvent) -> Option<Line> {
         text: format!("event.{}{}", text.kind, text.variant),
         args: text.args,
         key: text.key,
+        stride: Stride::Line,
     })
 }
 
@@ -153,9 +152,6 @@ fn most_important(details: &[Detail]) -> Option<EventText> {
     details.iter().min_by_key(|detail| priority(detail)).and_then(detail_text)
 }
 
-/// From this [`priority`] on, a note has no text of its own. The line then reports the event's cause.
-const WITHOUT_TEXT: u8 = 16;
-
 /// The importance of a detail for the event list: 0 is the most important.
 pub(super) fn priority(detail: &Detail) -> u8 {
     let note = match detail {
@@ -196,8 +192,8 @@ pub(super) fn priority(detail: &Detail) -> u8 {
         Note::MarkRises { decided: false, .. } => 13,
         Note::Applies { .. } => 14,
         Note::Recovers { .. } | Note::Queues { .. } | Note::IgnoresSnapshot { .. } => 15,
-        Note::AcceptsAppend { .. } | Note::GoesBack { .. } | Note::IgnoresRefusal { .. } => WITHOUT_TEXT,
-        Note::IgnoresGeneration { .. } => WITHOUT_TEXT + 1,
+        Note::AcceptsAppend { .. } | Note::GoesBack { .. } | Note::IgnoresRefusal { .. } => 16,
+        Note::IgnoresGeneration { .. } => 17,
         // These only give the reasons for another note of the same event.
         Note::TimesOut { .. }
         | Note::MissesQuorum { .. }
@@ -205,13 +201,14 @@ pub(super) fn priority(detail: &Detail) -> u8 {
         | Note::CountsCopies { .. }
         | Note::LearnsMark { .. }
         | Note::UsesLease { .. }
-        | Note::ConfirmsRead { .. } => u8::MAX,
+        | Note::ConfirmsRead { .. }
+        | Note::Skips(_) => u8::MAX,
     }
 }
 
 fn detail_text(detail: &Detail) -> Option<EventText> {
     match detail {
-        Detail::Noted { server, note } => (priority(detail) < WITHOUT_TEXT).then(|| note_text(*server, note)),
+        Detail::Noted { server, note } => note_text(*server, note),
         Detail::Crashed { server } => Some(EventText::at(EventKind::Crash, *server).key()),
         Detail::SwitchedOff { server } => Some(EventText::at(EventKind::SwitchedOff, *server).key()),
         Detail::OutOfMemory { server } => Some(EventText::at(EventKind::OutOfMemory, *server).key()),
@@ -327,7 +324,7 @@ fn command_text(sim: &Sim, command: &Command, details: &[Detail]) -> EventText {
         Command::Hold { from, to } => link_text(EventKind::Hold, *from, *to),
         Command::Release { from, to } => link_text(EventKind::Release, *from, *to),
         Command::Partition { groups, .. } => {
-            EventText::new(EventKind::Partition).with("groups", plain(groups_string(groups))).key()
+            EventText::new(EventKind::Partition).with("groups", plain(groups_string(sim, groups))).key()
         }
         Command::HealAll => EventText::new(EventKind::HealAll).key(),
         Command::Drop { .. } => intercepted_text(EventKind::Drop, details),
@@ -410,7 +407,7 @@ fn restart_text(server: ServerId) -> EventText {
 /// The text for a restart that the server refused, if it did.
 fn refused_start(details: &[Detail]) -> Option<EventText> {
     details.iter().find_map(|detail| match detail {
-        Detail::Noted { server, note: note @ Note::RefusesToStart { .. } } => disk_text(*server, note),
+        Detail::Noted { server, note: note @ Note::RefusesToStart { .. } } => note_text(*server, note),
         _ => None,
     })
 }
@@ -448,8 +445,11 @@ fn link_text(kind: EventKind, from: ServerId, to: ServerId) -> EventText {
     EventText::new(kind).with("from", plain(from)).with("to", plain(to))
 }
 
-/// Formats the groups of a partition, such as `AB | CDE`.
-fn groups_string(groups: &[Vec<ServerId>]) -> String {
+/// Formats the groups of a partition, such as `AB | CD | E`. A server that is in no group is alone.
+fn groups_string(sim: &Sim, groups: &[Vec<ServerId>]) -> String {
+    let alone =
+        sim.server_ids().into_iter().filter(|server| !groups.iter().any(|group| group.contains(server)));
+    let groups: Vec<Vec<ServerId>> = groups.iter().cloned().chain(alone.map(|server| vec![server])).collect();
     let letters = |group: &Vec<ServerId>| group.iter().map(|server| server.letter()).collect::<String>();
     groups.iter().map(letters).collect::<Vec<_>>().join(" | ")
 }

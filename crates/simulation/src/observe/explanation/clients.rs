@@ -3,7 +3,7 @@
 use model::decisions::Decision;
 use model::frame::Pin;
 use model::ids::{ClientId, RequestNumber};
-use model::rules::{Bug, Dedupe, Expiry, Queue, Reads};
+use model::rules::Reads;
 use model::time::Span;
 use raft::{Note, Role};
 
@@ -42,9 +42,7 @@ impl Context<'_> {
                 .with("name", client)
                 .with("seconds", self.node.config().session_timeout.ms() / 1_000)
                 .because("session-idle", [])
-                .because("logged-time", [])
-                .skipping_if(self.rules.expiry == Expiry::LocalClock, "logged-time")
-                .skipping_if(self.has_bug(Bug::ExpiredSessionReopens), "remember-expiry"),
+                .because("logged-time", []),
             Note::Redirects { client, leader: Some(leader) } => Draft::paper("redirects", "§8")
                 .with("name", client)
                 .with("peer", leader)
@@ -59,16 +57,14 @@ impl Context<'_> {
     }
 
     fn cache_hit(&self, client: ClientId, number: RequestNumber) -> Option<Draft> {
-        let is_replicated = self.rules.dedupe != Dedupe::LeaderMemory;
-        let outcome = match self.node.role() {
-            Role::Leader(leader) if !is_replicated => leader.remembered().get(&(client, number)).copied(),
-            _ => self.node.sessions().saved_reply(client, number),
+        let remembered = match self.node.role() {
+            Role::Leader(leader) => leader.remembered().get(&(client, number)).copied(),
+            _ => None,
         };
+        let outcome = remembered.or(self.node.sessions().saved_reply(client, number));
         let draft = session("answers-from-cache", client, number)
             .with("answer", outcome?)
             .because("in-cache", [self.cache_row(client, number)])
-            .skipping_if(!is_replicated, "replicated-cache")
-            .skipping_if(self.has_bug(Bug::RepeatsAlwaysSucceed), "same-reply")
             .decided_by(Decision::AlreadyDone);
         Some(match self.tracker.saved_at(self.server, client, number) {
             Some(index) => draft.with("saved-at", index).because("saved-at-entry", self.own_entry(index)),
@@ -88,8 +84,6 @@ impl Context<'_> {
             Note::Queues { client, number, waiting } => request("queues", client, number)
                 .with("count", u64::from(waiting))
                 .because("queue-length", [])
-                .skipping_if(self.rules.queue == Queue::AnswerOnEnqueue, "no-early-reply")
-                .skipping_if(self.rules.dedupe == Dedupe::Off, "look-in-cache")
                 .decided_by(Decision::OnRequest),
             Note::QueueFull { client, number } => {
                 let Role::Leader(leader) = self.node.role() else { return None };

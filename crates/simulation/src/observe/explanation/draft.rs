@@ -4,7 +4,6 @@
 use model::decisions::Decision;
 use model::frame::{Document, Explanation, Ground, Pin, Section};
 use model::ids::{ClientId, EntryId, Generation, Index, RequestNumber, ServerId};
-use model::time::Time;
 use model::words::{Arg, Args, plain, word};
 use raft::Members;
 use raft::shop::Outcome;
@@ -99,6 +98,9 @@ impl Draft {
     /// Adds a requirement that the server did not check. If there is no room, it replaces the last
     /// ordinary reason.
     pub fn skipping(mut self, key: &'static str, pins: impl IntoIterator<Item = Pin>) -> Draft {
+        if self.grounds.iter().any(|ground| ground.is_skipped && ground.key == key) {
+            return self;
+        }
         let ground = DraftGround { key, is_skipped: true, pins: pins.into_iter().collect() };
         if self.grounds.len() < GROUNDS_MAX {
             self.grounds.push(ground);
@@ -106,10 +108,6 @@ impl Draft {
             *ordinary = ground;
         }
         self
-    }
-
-    pub fn skipping_if(self, is_skipped: bool, key: &'static str) -> Draft {
-        if is_skipped { self.skipping(key, []) } else { self }
     }
 
     pub fn decided_by(mut self, function: Decision) -> Draft {
@@ -167,24 +165,25 @@ impl Value {
 /// A decision that a server made in a certain event.
 #[derive(Clone, Debug)]
 pub struct Decided {
-    pub(super) at: Time,
-    pub(super) event_number: u64,
     pub(super) server: ServerId,
     pub(super) previous_generation: Option<Generation>,
     pub(super) draft: Draft,
 }
 
 impl Decided {
+    /// The last segment of the decision's text key.
+    pub fn name(&self) -> &'static str {
+        self.draft.decision
+    }
+
     pub fn explanation(&self) -> Explanation {
-        let Decided { at, event_number, server, previous_generation, ref draft } = *self;
+        let Decided { server, previous_generation, ref draft } = *self;
         let ground = |DraftGround { key, is_skipped, pins }: &DraftGround| Ground {
             text: format!("explain.{}.{key}", if *is_skipped { "skipped" } else { "reason" }),
             is_skipped: *is_skipped,
             pins: pins.clone(),
         };
         Explanation {
-            at,
-            event_number,
             server,
             previous_generation: previous_generation.map(|generation| generation.0),
             decision: format!("explain.decision.{}", draft.decision),

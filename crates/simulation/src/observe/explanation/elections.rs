@@ -1,13 +1,13 @@
 //! Explains timeouts, votes, elections and changes of the generation.
 
+use model::check::Check;
 use model::decisions::Decision;
-use model::frame::{MessageKind, Pin};
+use model::frame::Pin;
 use model::ids::{EntryId, Generation, ServerId};
-use model::rules::{Bug, GenerationRule, LogCheck, Votes};
+use model::rules::GenerationRule;
 use raft::{Note, Role, StepDown, VoteRefusal, votes_needed};
 
 use super::{Context, Draft, entry_pin, requiring_majority};
-use crate::sim::Cause;
 
 impl Context<'_> {
     pub(super) fn election(&self, note: &Note) -> Option<Draft> {
@@ -23,7 +23,7 @@ impl Context<'_> {
             Note::DefersElection => self.respecting_lease("defers-election"),
             Note::WouldVote { candidate, mine, theirs } => {
                 let draft = Draft::dissertation("would-vote", "§9.6").because("no-leader", []);
-                self.after_pre_vote(self.accepting_log(draft, candidate, mine, theirs))
+                self.accepting_log(draft, candidate, mine, theirs)
             }
             Note::Votes { candidate, earlier, mine, theirs, is_transfer: true } => {
                 let draft = Draft::dissertation("grants-vote", "§3.10, §4.2.3").because("handed-over", []);
@@ -34,8 +34,7 @@ impl Context<'_> {
                 self.accepting_log(draft, candidate, mine, theirs)
             }
             Note::RefusesVote { candidate, why, asked, is_pre_vote } => {
-                let draft = self.vote_refusal(candidate, why, asked, is_pre_vote);
-                if is_pre_vote { self.after_pre_vote(draft) } else { draft }
+                self.vote_refusal(candidate, why, asked, is_pre_vote)
             }
             Note::CountsVote { from, votes, needed, servers, is_pre_vote } => {
                 let draft = match (is_pre_vote, from == self.server) {
@@ -49,7 +48,6 @@ impl Context<'_> {
                 draft
                     .with("servers", servers)
                     .because("votes-so-far", [Pin::Votes(self.server)])
-                    .skipping_if(!is_pre_vote && self.has_bug(Bug::DuplicateVotesCount), "count-once")
                     .decided_by(Decision::IsMajority)
             }
             Note::Leads { votes, .. } => self.victory(votes)?,
@@ -77,9 +75,7 @@ impl Context<'_> {
             }
             None => draft.because("timer-ran-out", timer),
         };
-        draft
-            .skipping_if(self.has_bug(Bug::FixedElectionTimeout), "random-timeout")
-            .decided_by(Decision::ElectionTimeout)
+        draft.decided_by(Decision::ElectionTimeout)
     }
 
     fn campaign(&self) -> Draft {
@@ -99,32 +95,25 @@ impl Context<'_> {
         draft
             .with("old-term", self.before.generation)
             .because("votes-for-itself", [Pin::Term(self.server), Pin::VotedFor(self.server)])
-            .skipping_if(self.rules.votes == Votes::ForgottenByCrash, "vote-on-disk")
     }
 
     fn victory(&self, votes: u8) -> Option<Draft> {
-        let no_op = self.find(|note| match *note {
-            Note::Appends { first, .. } => Some(first),
-            _ => None,
-        });
         let draft = Draft::paper("leads", "§5.2, §8").with("votes", votes);
         let draft =
-            requiring_majority(draft.because("votes", [Pin::Votes(self.server)]), votes, self.voters()?)
-                .skipping_if(self.has_bug(Bug::DuplicateVotesCount), "count-once")
-                .decided_by(Decision::IsMajority);
-        Some(match no_op.filter(|_| !self.has_bug(Bug::NoEntryAfterElection)) {
-            Some(index) => draft.because("no-op", self.own_entry(index)),
-            None => draft.skipping("no-op", []),
-        })
+            requiring_majority(draft.because("votes", [Pin::Votes(self.server)]), votes, self.voters()?);
+        let no_op = self.find(|note| match *note {
+            Note::Appends { first, .. } => self.own_entry(first),
+            _ => None,
+        });
+        let has_no_op = !self.skips(Check::NoOp);
+        Some(if has_no_op { draft.because("no-op", no_op) } else { draft }.decided_by(Decision::IsMajority))
     }
 
     fn using_vote(&self, draft: Draft, candidate: ServerId, earlier: Option<ServerId>) -> Draft {
         let pin = [Pin::VotedFor(self.server)];
         match earlier {
-            _ if self.rules.votes == Votes::Many => draft.skipping("one-vote", pin),
+            _ if self.skips(Check::OneVote) => draft.skipping("one-vote", pin),
             Some(other) if other != candidate => draft.skipping("one-vote", pin),
-            _ if self.rules.votes == Votes::ForgottenByCrash => draft.skipping("vote-on-disk", pin),
-            _ if self.has_bug(Bug::VoteForgottenOnStepDown) => draft.skipping("keep-vote", pin),
             Some(_) => draft.with("vote", candidate).because("voted-for", pin),
             None => draft.because("not-voted", pin),
         }
@@ -148,7 +137,7 @@ impl Context<'_> {
 
     fn accepting_log(&self, draft: Draft, candidate: ServerId, mine: EntryId, theirs: EntryId) -> Draft {
         let (draft, pins) = self.with_logs(draft, candidate, mine, theirs);
-        if theirs >= mine && self.rules.log_check == LogCheck::GenerationThenIndex {
+        if theirs >= mine && !self.skips(Check::LogCheck) {
             draft.because("log-up-to-date", pins)
         } else {
             draft.skipping("log-check", pins)
@@ -163,8 +152,8 @@ impl Context<'_> {
         is_pre_vote: bool,
     ) -> Draft {
         let decision = if is_pre_vote { "refuses-pre-vote" } else { "refuses-vote" };
-        let draft = match why {
-            VoteRefusal::OldGeneration => return self.rejection(decision, candidate, asked),
+        match why {
+            VoteRefusal::OldGeneration => self.rejection(decision, candidate, asked),
             VoteRefusal::LeaderAlive => {
                 let draft = Draft::dissertation(decision, "§4.2.3").with("peer", candidate);
                 match self.node.role() {
@@ -181,15 +170,14 @@ impl Context<'_> {
                 .decided_by(Decision::GrantsVote),
             VoteRefusal::LogBehind { mine, theirs } => {
                 let (draft, pins) = self.with_logs(Draft::paper(decision, "§5.4.1"), candidate, mine, theirs);
-                if self.rules.log_check == LogCheck::LengthOnly && theirs.index < mine.index {
+                if theirs >= mine && theirs.index < mine.index {
                     draft.because("log-shorter", pins).skipping("terms-first", [])
                 } else {
                     // User code may refuse a log that is up to date.
                     draft.because(if theirs < mine { "log-behind" } else { "log-up-to-date" }, pins)
                 }
             }
-        };
-        draft.skipping_if(self.has_bug(Bug::RefusalResetsTimer), "keep-timer")
+        }
     }
 
     fn respecting_lease(&self, decision: &'static str) -> Draft {
@@ -197,19 +185,12 @@ impl Context<'_> {
             .because("heard-or-restarted", [Pin::Timer(self.server)])
             .because("lease-may-last", [])
     }
-
-    fn after_pre_vote(&self, draft: Draft) -> Draft {
-        draft.skipping_if(self.node.generation() != self.before.generation, "pre-vote-keeps-term")
-    }
 }
 
 impl Context<'_> {
     pub(super) fn generation(&self, note: &Note) -> Option<Draft> {
         Some(match *note {
-            Note::StepsDown { why } => {
-                let says_done = self.has_bug(Bug::SaysDoneOnStepDown);
-                self.step_down(why)?.skipping_if(says_done, "no-early-reply")
-            }
+            Note::StepsDown { why } => self.step_down(why)?,
             Note::AdoptsGeneration { .. } => self.adoption("adopts-term")?,
             Note::RejectsOldGeneration { from, theirs, .. } => {
                 self.rejection("rejects-message", from, theirs)
@@ -231,8 +212,7 @@ impl Context<'_> {
             StepDown::AnotherLeads(leader) => Draft::paper("steps-down", "§5.2")
                 .with("peer", leader)
                 .because("other-leader", [Pin::Term(leader)])
-                .because("one-leader", [Pin::Term(self.server)])
-                .skipping_if(self.has_bug(Bug::VoteForgottenOnStepDown), "keep-vote"),
+                .because("one-leader", [Pin::Term(self.server)]),
             StepDown::NoMajority => {
                 let (reached, servers) = self.find(|note| match *note {
                     Note::MissesQuorum { reached, servers } => Some((reached, servers)),
@@ -260,21 +240,15 @@ impl Context<'_> {
         })?;
         let draft =
             Draft::paper(decision, "§5.1").with("peer", from).with("old-term", self.before.generation);
-        let is_pre_vote = |note: &Note| {
-            matches!(note, Note::WouldVote { .. } | Note::RefusesVote { is_pre_vote: true, .. })
-        };
-        if self.has_note(is_pre_vote) {
-            return Some(self.after_pre_vote(draft));
+        if self.skips(Check::PreVoteKeepsTerm) {
+            return Some(draft);
         }
-        let is_vote =
-            matches!(self.event.cause, Cause::Arrived(message) if message.kind == MessageKind::Vote);
         let draft = draft.because("newer-term", [Pin::Term(from), Pin::Term(self.server)]);
         let draft = match self.rules.generation {
             GenerationRule::Checked => draft.because("newest-term-wins", []),
             GenerationRule::Ignored => draft,
         };
-        let answers_first = is_vote && self.has_bug(Bug::AdoptsGenerationLate);
-        Some(draft.skipping_if(answers_first, "adopt-first").decided_by(Decision::OnMessage))
+        Some(draft.decided_by(Decision::OnMessage))
     }
 
     fn rejection(&self, decision: &'static str, sender: ServerId, theirs: Generation) -> Draft {

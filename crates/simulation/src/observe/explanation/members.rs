@@ -1,7 +1,8 @@
 //! Explains membership changes and leadership transfers.
 
+use model::check::Check;
 use model::frame::Pin;
-use model::rules::{Bug, FirstChange, MemberRule, Reads};
+use model::rules::Reads;
 use raft::{Change, ChangeRefusal, Note};
 
 use super::{Context, Draft};
@@ -11,14 +12,12 @@ impl Context<'_> {
         Some(match *note {
             Note::CatchesUp { newcomer } => {
                 let draft = Draft::dissertation("catches-up", "§4.2.1").with("peer", newcomer);
-                let pin = [Pin::MatchIndex { follower: newcomer }];
-                if self.has_bug(Bug::NewcomerVotesAtOnce) {
-                    draft.skipping("catch-up-first", pin)
-                } else {
-                    draft.because("no-vote-yet", pin)
+                match self.skips(Check::CatchUpFirst) {
+                    true => draft,
+                    false => draft.because("no-vote-yet", [Pin::MatchIndex { follower: newcomer }]),
                 }
             }
-            Note::ChangesMembers { change, members } => self.change(change, members),
+            Note::ChangesMembers { change, members } => Self::change(change, members),
             Note::RefusesChange { why } => {
                 let refusal =
                     |section, reason| Draft::dissertation("refuses-change", section).because(reason, []);
@@ -49,7 +48,7 @@ impl Context<'_> {
         })
     }
 
-    fn change(&self, change: Change, members: u8) -> Draft {
+    fn change(change: Change, members: u8) -> Draft {
         let draft = match change {
             Change::Add(follower) => {
                 let draft = Draft::dissertation("adds-member", "§4.1, §4.2.1").with("peer", follower);
@@ -60,10 +59,6 @@ impl Context<'_> {
                 .with("count", members)
                 .because("new-size", []),
         };
-        draft
-            .because("one-change", [])
-            .skipping_if(self.rules.members == MemberRule::Several, "one-change")
-            .skipping_if(self.rules.first_change == FirstChange::AtOnce, "own-entry-first")
-            .skipping_if(self.has_bug(Bug::CountsMembersOnceApplied), "members-at-once")
+        draft.because("one-change", [])
     }
 }

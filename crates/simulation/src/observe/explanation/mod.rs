@@ -2,8 +2,8 @@
 //! with the values that it used, and the section that describes the rule.
 //!
 //! The decision and its inputs come from the server's notes. A reason is chosen by those values, so it is
-//! true under any rules. Where a wrong rule leaves out a check, the explanation states the requirement
-//! and marks it as skipped.
+//! true under any rules. If the server notes that it has skipped a check, or if its values contradict a
+//! requirement, the explanation states the requirement and marks it as skipped.
 
 mod clients;
 mod draft;
@@ -12,11 +12,12 @@ mod members;
 mod replication;
 mod restart_and_snapshot;
 
+use model::check::Check;
 use model::command::Command;
 use model::decisions::Decision;
 use model::frame::Pin;
 use model::ids::{Index, ServerId};
-use model::rules::{Bug, Rules};
+use model::rules::Rules;
 use raft::{Node, Note};
 
 use super::changes::{ChangeTracker, Remembered};
@@ -40,14 +41,14 @@ pub fn decision(sim: &Sim, event: &TraceEvent, tracker: &ChangeTracker) -> Optio
         restart_and_snapshot::refusal_to_start(*why)
     } else {
         let node = sim.node(server)?;
-        let context = Context { server, node, before, rules: sim.rules(), event, tracker };
+        let context = Context { sim, server, node, before, rules: sim.rules(), event, tracker };
         let has_restarted = context.has_note(|note| matches!(note, Note::Recovers { .. }));
         previous_generation =
             Some(before.generation).filter(|old| *old != node.generation() && !has_restarted);
         context.explain(note)?
     };
     let draft = draft.with("server", server).naming_user_code(sim.rules().written);
-    Some(Decided { at: event.at, event_number: event.number, server, previous_generation, draft })
+    Some(Decided { server, previous_generation, draft })
 }
 
 /// Whether the event is a command whose own line says more than the server's reaction to it.
@@ -64,6 +65,7 @@ fn is_users_decision(cause: &Cause, note: &Note) -> bool {
 
 /// A server right after an event.
 struct Context<'a> {
+    sim: &'a Sim,
     server: ServerId,
     node: &'a Node,
     before: &'a Remembered,
@@ -77,7 +79,14 @@ impl Context<'_> {
         let topics =
             [Self::election, Self::generation, Self::replication, Self::client, Self::storage, Self::members];
         let draft = topics.into_iter().find_map(|topic| topic(self, note))?;
-        let draft = draft.with("term", self.node.generation());
+        let skipped = self.notes().filter_map(|note| match note {
+            // These cite the values of one decision, which adds them itself.
+            Note::Skips(Check::LogCheck | Check::LogsAgree | Check::OwnTerm) => None,
+            Note::Skips(check) => Some(check.into()),
+            _ => None,
+        });
+        let draft =
+            skipped.fold(draft, |draft, key| draft.skipping(key, [])).with("term", self.node.generation());
         let stale = self.find(|note| match *note {
             Note::IgnoresGeneration { theirs, .. } => Some(theirs),
             _ => None,
@@ -91,20 +100,24 @@ impl Context<'_> {
         })
     }
 
-    /// Searches the notes that the server made in this event.
-    fn find<T>(&self, pick: impl Fn(&Note) -> Option<T>) -> Option<T> {
-        self.event.details.iter().find_map(|detail| match detail {
-            Detail::Noted { server, note } if *server == self.server => pick(note),
+    /// The notes that the server made in this event.
+    fn notes(&self) -> impl Iterator<Item = &Note> {
+        self.event.details.iter().filter_map(|detail| match detail {
+            Detail::Noted { server, note } if *server == self.server => Some(note),
             _ => None,
         })
     }
 
-    fn has_note(&self, is_it: impl Fn(&Note) -> bool) -> bool {
-        self.find(|note| is_it(note).then_some(())).is_some()
+    fn find<T>(&self, pick: impl Fn(&Note) -> Option<T>) -> Option<T> {
+        self.notes().find_map(pick)
     }
 
-    fn has_bug(&self, bug: Bug) -> bool {
-        self.rules.bug == bug
+    fn has_note(&self, is_it: impl Fn(&Note) -> bool) -> bool {
+        self.notes().any(is_it)
+    }
+
+    fn skips(&self, check: Check) -> bool {
+        self.has_note(|note| *note == Note::Skips(check))
     }
 
     fn own_entry(&self, index: Index) -> Option<Pin> {
@@ -120,5 +133,6 @@ fn entry_pin(server: ServerId, index: Index) -> Option<Pin> {
 /// Marks the majority as skipped if `count` of `servers` is less than one.
 fn requiring_majority(draft: Draft, count: u8, servers: u8) -> Draft {
     let majority = servers / 2 + 1;
-    draft.with("servers", servers).with("majority", majority).skipping_if(count < majority, "majority")
+    let draft = draft.with("servers", servers).with("majority", majority);
+    if count < majority { draft.skipping("majority", []) } else { draft }
 }

@@ -1,10 +1,10 @@
 //! Explains how entries are appended, copied, replaced and committed.
 
+use model::check::Check;
 use model::decisions::Decision;
 use model::frame::Pin;
 use model::ids::{EntryId, Index, ServerId};
-use model::rules::{Bug, Commit, Dedupe, LogRule, Mark, Quorum, Rules};
-use raft::{Found, Note, Payload};
+use raft::{Found, Node, Note, Payload};
 
 use super::{Context, Draft, entry_pin, requiring_majority};
 
@@ -15,8 +15,7 @@ impl Context<'_> {
         Some(match *note {
             Note::Appends { first, last } => {
                 let accepted = span(["accepts-entry", "accepts-entries"], first, last);
-                let draft = self.acceptance(accepted).unwrap_or_else(|| self.leaders_append(first, last));
-                draft.skipping_if(self.rules.mark == Mark::ApplyOnAppend, "commit-first")
+                self.acceptance(accepted).unwrap_or_else(|| self.leaders_append(first, last))
             }
             Note::AcceptsAppend { .. } => self.acceptance(Draft::paper("appends-nothing", "§5.3"))?,
             Note::Truncates { from, to, .. } => self.truncation(from, to)?,
@@ -25,13 +24,16 @@ impl Context<'_> {
                 .with("entry", entry.index)
                 .because("had-confirmed", self.own_entry(entry.index)),
             Note::Matched { follower, upto, holders, before, matched } => {
-                let draft = Draft::paper("matches", "§5.3, §5.4.2")
+                let is_old =
+                    self.node.log().id_at(upto).is_some_and(|id| id.generation != self.node.generation());
+                let could_commit = upto > self.node.mark() && holders >= self.node.copies_needed();
+                let decision = if is_old && could_commit { "does-not-commit" } else { "matches" };
+                let draft = Draft::paper(decision, "§5.3, §5.4.2")
                     .with("peer", follower)
                     .with("old-match", before)
                     .with("match", matched)
                     .because("match-rises", [Pin::MatchIndex { follower }]);
                 self.not_committing(draft, upto, holders)
-                    .skipping_if(self.overrates_replies(), "only-confirmed")
             }
             Note::GoesBack { follower, refused, hint, from, to } => self
                 .going_back(follower, refused, hint)
@@ -69,8 +71,6 @@ impl Context<'_> {
         let (needed, servers) = (self.node.copies_needed(), self.node.members().count());
         let draft = draft.with("needed", needed).because("needs-copies", self.own_entry(last));
         requiring_majority(draft, needed, servers)
-            .skipping_if(self.rules.dedupe == Dedupe::Off, "look-in-cache")
-            .skipping_if(self.rules.dedupe == Dedupe::AtPropose, "check-on-apply")
     }
 
     /// Adds why a follower accepts an append, and when it replies. `None` if it has accepted none.
@@ -82,7 +82,7 @@ impl Context<'_> {
         let (draft, pin) = (self.after_previous(draft)?.with("upto", upto), self.own_entry(upto));
         Some(if waits {
             draft.because("replies-after-sync", pin)
-        } else if upto <= self.node.log().durable() && self.rules.log != LogRule::InPlace {
+        } else if upto <= self.node.log().durable() && !self.skips(Check::SyncFirst) {
             draft.because("already-on-disk", pin)
         } else {
             draft.skipping("sync-first", pin).decided_by(Decision::Confirmed)
@@ -137,7 +137,6 @@ impl Context<'_> {
             Found::InSnapshot => draft.skipping("snapshot-matches", [Pin::Snapshot(self.server)]),
             Found::Nothing => draft.with("own-last", last).because("log-ends", self.own_entry(last)),
         }
-        .skipping_if(self.has_bug(Bug::MismatchIsSilence), "leader-contact")
     }
 
     fn going_back(&self, follower: ServerId, refused: Index, hint: EntryId) -> Draft {
@@ -198,9 +197,10 @@ impl Context<'_> {
         })?;
         let decision = if mark == self.before.mark.next() { "commits-entry" } else { "commits-entries" };
         // A wrong rule may let a server acknowledge an entry that it does not have on disk.
+        let is_on_disk = holders.iter().all(|holder| self.sim.server(holder).disk.stored().synced >= mark);
         let copies = match holders.count() {
             0 => "no-copies",
-            _ if *self.rules == Rules::default() => "copies-on-disk",
+            _ if is_on_disk => "copies-on-disk",
             _ => "copies-counted",
         };
         let draft = Draft::paper(decision, "§5.3, §5.4.2")
@@ -211,25 +211,14 @@ impl Context<'_> {
             .because(copies, holders.iter().filter_map(|holder| entry_pin(holder, mark)))
             .decided_by(Decision::Committed)
             .decided_by(Decision::MayCommit);
-        let asks_majority = matches!(self.rules.quorum, Quorum::Majority | Quorum::All);
-        let draft = requiring_majority(draft, if asks_majority { holders.count() } else { 0 }, servers);
-        let term = [Pin::Term(self.server)];
-        let draft = if generation == self.node.generation() && self.rules.commit != Commit::IndexOnly {
-            draft.because("own-term", term)
-        } else {
-            draft.skipping("own-term", term)
-        };
-        let counts_unsynced = matches!(self.rules.log, LogRule::AckBeforeSync | LogRule::InPlace)
-            || self.has_bug(Bug::LeaderCountsUnsynced);
-        Some(
-            draft
-                .skipping_if(counts_unsynced, "sync-first")
-                .skipping_if(self.overrates_replies(), "only-confirmed"),
-        )
-    }
-
-    fn overrates_replies(&self) -> bool {
-        self.has_bug(Bug::AckCoversEverything) || self.has_bug(Bug::HeartbeatVouchesForLog)
+        let (draft, term) = (requiring_majority(draft, holders.count(), servers), [Pin::Term(self.server)]);
+        let is_unsynced = |node: &Node| node.log().durable() < mark && mark <= node.log().last().index;
+        let counts_unsynced = holders.iter().filter_map(|holder| self.sim.node(holder)).any(is_unsynced);
+        Some(match generation == self.node.generation() && !self.skips(Check::OwnTerm) {
+            true if counts_unsynced => draft.skipping("sync-first", []),
+            true => draft.because("own-term", term),
+            false => draft.skipping("own-term", term),
+        })
     }
 
     fn learned_commit(&self, mark: Index) -> Option<Draft> {
@@ -243,7 +232,7 @@ impl Context<'_> {
             .with("agreed", agree_upto)
             .because("leader-commit", [Pin::CommitIndex(self.server)])
             .decided_by(Decision::FollowerCommit);
-        Some(if mark <= agree_upto && self.rules.mark != Mark::Blind {
+        Some(if mark <= agree_upto && !self.skips(Check::LogsAgree) {
             draft.because("logs-agree", self.own_entry(agree_upto))
         } else {
             draft.skipping("logs-agree", self.own_entry(agree_upto))

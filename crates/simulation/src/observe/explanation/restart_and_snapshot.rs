@@ -2,7 +2,7 @@
 
 use model::frame::Pin;
 use model::ids::{Generation, Index};
-use model::rules::{Bug, DiskRule, Reads, Votes};
+use model::rules::Reads;
 use raft::{Note, StartRefusal};
 
 use super::{Context, Draft};
@@ -32,14 +32,11 @@ impl Context<'_> {
                 .with("own-last", last)
                 .with("commit", snapshot)
                 .because("reads-disk", [Pin::Term(self.server)].into_iter().chain(self.own_entry(last)))
-                .because("commit-not-stored", [Pin::CommitIndex(self.server)])
-                .skipping_if(self.rules.votes == Votes::ForgottenByCrash, "vote-on-disk")
-                .skipping_if(self.rules.disk == DiskRule::Amnesia, "check-identity"),
+                .because("commit-not-stored", [Pin::CommitIndex(self.server)]),
             Note::CutsTornRecord { index } => Draft::new("cuts-torn-record")
                 .with("entry", index)
                 .because("bad-checksum", [])
-                .because("never-synced", [])
-                .skipping_if(self.has_bug(Bug::DamageTakenForTorn), "only-unsynced"),
+                .because("never-synced", []),
             Note::OverwritesInPlace { client, .. } => {
                 Draft::new("overwrites").with("name", client).skipping("log-first", [])
             }
@@ -47,8 +44,7 @@ impl Context<'_> {
                 .with("snapshot", upto.index)
                 .with("count", u64::from(self.node.config().snapshot_every))
                 .because("snapshot-due", snapshot)
-                .because("snapshot-content", [])
-                .skipping_if(self.has_bug(Bug::SnapshotWithoutSessions), "snapshot-cache"),
+                .because("snapshot-content", []),
             Note::SendsSnapshot { follower, upto, needed } => Draft::paper("sends-snapshot", "§7")
                 .with("peer", follower)
                 .with("needed-from", needed)
@@ -70,14 +66,10 @@ impl Context<'_> {
             .with("snapshot", upto)
             .with("old-applied", self.before.applied)
             .because("applied-upto", [Pin::Snapshot(self.server)]);
-        let draft = if last > upto {
+        if last > upto {
             draft.with("own-last", last).because("keeps-rest", self.own_entry(last))
         } else {
             draft.because("replaces-log", [])
-        };
-        draft
-            .skipping_if(self.has_bug(Bug::OldSnapshotWins), "newer-snapshot")
-            .skipping_if(self.has_bug(Bug::SnapshotDropsLaterEntries), "keep-rest")
-            .skipping_if(self.has_bug(Bug::SnapshotForgetsGeneration), "snapshot-term")
+        }
     }
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use anyhow::{Context, Result, anyhow, bail};
-use model::frame::{EventKind, Frame, Host, MessageKind, Role, Verdict};
+use model::frame::{EventKind, Frame, Host, MessageKind, Role, Stride, Verdict};
 use model::promise::PromiseId;
 use model::time::Span;
 use model::wire::{Start, ToWorker};
@@ -44,7 +44,7 @@ const WEB_SERVERS: &str = include_str!("../../../moments/web-servers.txt");
 /// The condition that a moment's frame must meet.
 #[derive(Clone, Copy)]
 enum Shows {
-    /// The latest line of the event list, which the Raft view explains.
+    /// The current step, which the Raft view explains.
     Event(EventKind),
     Message(MessageKind),
     Violation(PromiseId),
@@ -54,7 +54,7 @@ enum Shows {
 impl Shows {
     fn holds(self, frame: &Frame) -> bool {
         match self {
-            Shows::Event(kind) => frame.last_line.as_ref().is_some_and(|line| line.kind == kind),
+            Shows::Event(kind) => frame.step.as_ref().is_some_and(|step| step.line.kind == kind),
             Shows::Message(kind) => frame
                 .packets
                 .iter()
@@ -92,7 +92,7 @@ fn moment(concept: Concept) -> (&'static str, Shows) {
         C::ElectionRestriction => (ELECTION, Event(E::RefusesVote)),
         C::SplitVote => (SPLIT_VOTE, State(votes_are_split)),
         C::ConsistencyCheck => (LOG_REPAIR, Event(E::RefusesAppend)),
-        C::MatchIndex => (REPLICATION, Event(E::Matched)),
+        C::MatchIndex => (REPLICATION, Event(E::Commits)),
         C::LogMatching => (LOG_REPAIR, Event(E::Truncates)),
         C::CommitRule => (FIGURE_8, Event(E::Matched)),
         C::Snapshot => (SNAPSHOT, Event(E::InstallsSnapshot)),
@@ -189,7 +189,11 @@ fn find(concept: Concept) -> Result<Link> {
             bail!("its script never shows it");
         }
         let at = frame.at + VISIBLE_AFTER;
-        let next_line = if frame.has_cluster() { stills::frame(&mut driver, ToWorker::Step)?.at } else { at };
+        let next_line = if frame.has_cluster() {
+            stills::frame(&mut driver, ToWorker::Step(Stride::Line))?.at
+        } else {
+            at
+        };
         let at = at.min(next_line.round_up_to_ms().max(frame.at + Span::from_ms(1)));
         frame = stills::frame(&mut driver, ToWorker::Seek { at })?;
     }

@@ -1,0 +1,82 @@
+//! The steps of a run: the events that a viewer should notice. The words, the highlights and the pace all follow
+//! them.
+
+use serde::{Deserialize, Serialize};
+use strum::IntoStaticStr;
+
+use super::{Entry, Explanation, Line};
+use crate::ids::{ClientId, ServerId};
+use crate::time::Time;
+
+/// Which lines of the event list a viewer stops at. Each stride includes those before it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case", const_into_str)]
+pub enum Stride {
+    /// The steps that the Story view tells.
+    Story,
+    /// Every step: each action, each fault and each decision of a server.
+    Raft,
+    /// Also disk syncs, deliveries and routine replies.
+    Line,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Step {
+    pub line: Line,
+    /// Present if the step is a server's decision.
+    pub explanation: Option<Explanation>,
+    /// What the step has changed. The picture highlights it.
+    pub changes: Vec<Change>,
+}
+
+/// What the pacer needs to know about the sentence on the screen.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Outlook {
+    /// The number of the event that brought the sentence.
+    pub sentence: u64,
+    /// The number of commands so far.
+    pub actions: usize,
+    /// The sentence lasts at least until this time.
+    pub until: Time,
+    pub sequel: Sequel,
+    /// The run leads somewhere without the user: it has further commands, or is a game that offers no move.
+    pub is_scripted: bool,
+    /// The time between two heartbeats, in microseconds.
+    pub heartbeat_us: u64,
+}
+
+/// What follows a sentence.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Sequel {
+    /// A consequence, such as the reply to a request.
+    Step,
+    /// Something else: a description of the state, a new action, or a game's next question.
+    NewTopic,
+    /// Nothing, as far as the driver has looked.
+    Nothing,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Change {
+    pub server: ServerId,
+    pub kind: ChangeKind,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ChangeKind {
+    /// It appended the entries at these indexes, both included.
+    Appended { first: u64, last: u64 },
+    /// It removed entries from the end of its log. At most the last
+    /// [`LOG_COLUMNS`](super::LOG_COLUMNS) of them are listed.
+    Truncated { removed: Vec<Entry> },
+    /// Its high-water mark rose, by its own decision or because the leader told it.
+    Committed,
+    /// As leader, it lowered a follower's next index after a refusal.
+    NextIndexBack { follower: ServerId, from: u64, to: u64 },
+    /// It found a request in its reply cache, when the request arrived or when it applied a second copy.
+    CacheHit { client: ClientId, number: u64 },
+    /// It granted its vote. A server that starts an election votes for itself.
+    Voted,
+    /// It won an election with this many votes.
+    Elected { votes: u8 },
+}

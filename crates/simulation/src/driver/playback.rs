@@ -1,0 +1,140 @@
+//! Plays the run forward for the page. It stops where a game needs the user, and tells the page's pacer how
+//! long the sentence on the screen will last.
+
+use model::frame::{Outlook, Sequel, Stride};
+use model::time::{Span, Time};
+use model::wire::{FromWorker, ToWorker};
+
+use super::{Driver, STEP_MAX};
+
+/// How far the driver looks for the end of a sentence: this many heartbeat intervals, and this many events.
+const HEARTBEATS_AHEAD: u64 = 40;
+const EVENTS_AHEAD: usize = 400;
+
+/// Whether a game waits for a move, the ending that it has reached, and the cue that is due.
+type PauseState = (bool, Option<&'static str>, Option<&'static str>);
+
+impl Driver {
+    /// Sets the stride for a request, and forgets the outlook unless the run goes on as expected.
+    pub(super) fn note_stride(&mut self, request: &ToWorker) {
+        use ToWorker::{AdvanceToStep, Back, Columns, Disk, History, Marks, Share, State, Step, StepTime};
+        self.stride = match *request {
+            Columns { .. } | Disk { .. } | History | Marks | Share | State | StepTime(_) => return,
+            AdvanceToStep { stride, .. } if stride == self.stride => return,
+            AdvanceToStep { stride, .. } | Step(stride) | Back(stride) => stride,
+            ToWorker::SeekLine { .. } | ToWorker::NextKey | ToWorker::PreviousKey => Stride::Line,
+            _ => Stride::Raft,
+        };
+        self.outlook = None;
+    }
+
+    /// Answers a request to advance. `play` returns whether a game pauses. The page polls many times a second,
+    /// so no frame is sent if nothing has happened.
+    pub(super) fn advance(&mut self, play: impl FnOnce(&mut Driver) -> bool) -> FromWorker {
+        let before = (self.run.sim.event_count(), self.outlook);
+        let pauses = play(self);
+        let quiet =
+            !pauses && (self.run.sim.event_count(), self.outlook) == before && self.advance_comparison();
+        if quiet && !self.lines_reset {
+            return FromWorker::Unchanged { at: self.run.sim.now() };
+        }
+        let mut frame = self.frame();
+        if let Some(game) = &mut frame.game {
+            game.pauses = pauses;
+        }
+        FromWorker::Frame(frame)
+    }
+
+    /// Advances to `to`, or to the first event after which a game pauses or `stops` holds. Returns whether a
+    /// game pauses.
+    pub(super) fn play_to(&mut self, to: Time, stops: impl Fn(&Driver) -> bool) -> bool {
+        let before = self.pause_state();
+        loop {
+            let has_more = self.next(to).is_some();
+            if !has_more {
+                self.run_to(to);
+            }
+            let pauses = self.has_paused_since(before);
+            if pauses || !has_more || stops(self) {
+                self.end = self.end.max(self.run.sim.now());
+                return pauses;
+            }
+        }
+    }
+
+    /// Like `play_to`, but stops at each new sentence and each new message, and keeps the outlook up to date.
+    pub(super) fn play_step(&mut self, to: Time, stops_at_heartbeats: bool) -> bool {
+        let Some(outlook) = self.outlook else {
+            self.outlook = Some(self.look_ahead());
+            return false;
+        };
+        let is_over = |driver: &Driver| driver.run.steps.since(driver.stride) != outlook.sentence;
+        let newest = self.run.sim.network().flights().next_back().map(|(id, _)| id);
+        let has_sent = |driver: &Driver| {
+            let mut new = driver.run.sim.network().flights().rev().take_while(|(id, _)| Some(*id) > newest);
+            new.any(|(_, flight)| stops_at_heartbeats || !flight.content.kind().is_heartbeat())
+        };
+        // Commands of the same instant are one action.
+        let acts_now = |driver: &Driver| {
+            driver.commands.get(driver.run.commands_done).is_some_and(|next| next.at <= driver.run.sim.now())
+        };
+        let pauses = self.play_to(to, |driver| (is_over(driver) || has_sent(driver)) && !acts_now(driver));
+        if pauses || is_over(self) || self.run.sim.now() > outlook.until {
+            self.outlook = Some(self.look_ahead());
+        }
+        pauses
+    }
+
+    /// Goes to the next step, or to where a game pauses if that comes first.
+    pub(super) fn next_step(&mut self, stride: Stride) {
+        let is_step = |driver: &Driver| {
+            let found =
+                driver.lines.binary_search_by_key(&driver.run.sim.event_count(), |line| line.event_number);
+            found.is_ok_and(|nth| driver.lines[nth].stride <= stride)
+        };
+        self.play_to(self.run.sim.now() + STEP_MAX, is_step);
+    }
+
+    /// Plays a copy of the run until its sentence ends.
+    fn look_ahead(&mut self) -> Outlook {
+        let (now, before) = (self.run.clone(), self.pause_state());
+        let (sentence, heartbeat) = (now.steps.since(self.stride), now.sim.options().heartbeat);
+        let limit = now.sim.now() + Span::from_us(HEARTBEATS_AHEAD * heartbeat.us());
+        let mut sequel = Sequel::Nothing;
+        for _ in 0..EVENTS_AHEAD {
+            let Some(output) = self.run.next(&self.commands, limit) else {
+                self.run.sim.advance_to(limit);
+                break;
+            };
+            if self.run.steps.since(self.stride) != sentence || self.has_paused_since(before) {
+                let follows = output.line.is_some()
+                    && !self.has_paused_since(before)
+                    && self.run.commands_done == now.commands_done;
+                sequel = if follows { Sequel::Step } else { Sequel::NewTopic };
+                break;
+            }
+        }
+        let until = std::mem::replace(&mut self.run, now).sim.now();
+        let plays_alone =
+            self.game().is_some() && self.ending().is_none() && self.offered_moves().next().is_none();
+        let is_scripted = plays_alone || self.run.commands_done < self.commands.len();
+        Outlook {
+            sentence,
+            actions: self.run.commands_done,
+            until,
+            sequel,
+            is_scripted,
+            heartbeat_us: heartbeat.us(),
+        }
+    }
+
+    fn pause_state(&self) -> PauseState {
+        let cue = self.cue().map(|cue| cue.name);
+        (cue.is_some() || self.possible_moves().any(|chosen| !chosen.is_live), self.ending(), cue)
+    }
+
+    fn has_paused_since(&self, before: PauseState) -> bool {
+        let now = self.pause_state();
+        now != before && (now.0 || now.1.is_some())
+    }
+}

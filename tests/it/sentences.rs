@@ -1,0 +1,206 @@
+//! Clicks at random while runs play, and checks each claim of each sentence against the frame that it is shown with.
+//! The checks read the English words and the servers' state, and nothing that chose those words.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Mutex;
+
+use model::command::Command;
+use model::frame::{Answer, DiskSpeed, EntryKind, Frame, Role, Server};
+use model::ids::ServerId;
+use model::rules::Rule;
+use model::shop::Item;
+use model::wire::{Start, ToWorker};
+use simulation::hunt::{Rng, parallel_for_each};
+use tests::{CHEOLSU, sample_size, words};
+
+use crate::screen::{Screen, View};
+
+/// What a sentence claims about a frame, given the words that stand for its `_`.
+type Claim = fn(&Frame, &[&str]) -> bool;
+
+const CLAIMS: &[(&str, Claim)] = &[
+    ("_ knows that _ of _ saved it. It is committed.", |frame, is| {
+        let (leader, have) = (server(frame, is[0]), number(is[1]));
+        let is_it = |index| {
+            let known = leader.progress.iter().filter(|known| known.matched >= index).count();
+            let copies = frame.servers.iter().filter(|one| one.durable_index >= index).count();
+            known + usize::from(leader.durable_index >= index) == have && copies >= have
+        };
+        purchases(leader).any(|index| index <= leader.high_water_mark && is_it(index))
+    }),
+    ("_ logs the purchase and sends it to the others.", |frame, is| {
+        let leader = server(frame, is[0]);
+        leader.role == Role::Leader && purchases(leader).any(|index| index > leader.high_water_mark)
+    }),
+    ("_ commits entry _.", |frame, is| server(frame, is[0]).high_water_mark >= number(is[1]) as u64),
+    ("_ accepts entry _.", |frame, is| server(frame, is[0]).last_index >= number(is[1]) as u64),
+    ("◆ _ of _ have it on disk", |frame, is| {
+        let committed = leaders(frame).map(|leader| leader.high_water_mark).min().unwrap_or_default();
+        frame.servers.iter().filter(|one| one.durable_index >= committed).count() >= number(is[0])
+    }),
+    ("Cheolsu has his sword.", |frame, _| {
+        frame.clients[0].requests.iter().any(|request| request.answer == Some(Answer::Done))
+    }),
+    ("Cheolsu is still waiting", |frame, _| frame.clients[0].requests.iter().any(|request| request.waiting)),
+    ("_ finds request _ in its reply cache.", |frame, is| {
+        let id = server(frame, is[0]).id;
+        frame.answers.iter().any(|saved| saved.server == id && saved.number == number(is[1]) as u64)
+    }),
+    ("_ is the leader now.", |frame, is| is_newest_leader(frame, is[0])),
+    ("_ sends heartbeats", |frame, is| is_newest_leader(frame, is[0]) && !server(frame, is[0]).paused),
+    ("_ leads term _.", |frame, is| {
+        let leader = server(frame, is[0]);
+        (leader.role, leader.generation) == (Role::Leader, number(is[1]) as u64)
+    }),
+    ("_ still acts as leader", |frame, is| {
+        let old = server(frame, is[0]);
+        old.role == Role::Leader && !old.paused && leaders(frame).any(|new| new.generation > old.generation)
+    }),
+    ("There is no leader.", |frame, _| leaders(frame).count() == 0),
+    ("No heartbeats. _ asks", |frame, is| server(frame, is[0]).role == Role::PreCandidate),
+    ("_ starts an election", |frame, is| server(frame, is[0]).role == Role::Candidate),
+    ("_ grants its vote to _.", |frame, is| server(frame, is[0]).voted_for == Some(server(frame, is[1]).id)),
+    ("The vote is split", |frame, _| {
+        let newest = running(frame).map(|one| one.generation).max();
+        let candidates: Vec<&Server> = running(frame)
+            .filter(|one| one.role == Role::Candidate && Some(one.generation) == newest)
+            .collect();
+        let is_counted = |voter: &Server| candidates.iter().any(|one| one.votes.contains(&voter.id));
+        candidates.len() > 1 && running(frame).all(is_counted)
+    }),
+    ("_ has crashed.", |frame, is| server(frame, is[0]).role == Role::Down),
+    ("_ has restarted.", |frame, is| server(frame, is[0]).role != Role::Down),
+    ("Only _ of _ servers", |frame, is| running(frame).count() == number(is[0])),
+    ("The shop is closed", |frame, _| {
+        let works = |one: &&Server| one.disk_speed != DiskSpeed::Hangs;
+        let needed = frame.quorum.as_ref().map_or(0, |quorum| usize::from(quorum.copies));
+        let reaches = |leader: &Server| {
+            running(frame)
+                .filter(works)
+                .filter(|one| one.id == leader.id || leader.sends_to.contains(&one.id))
+                .count()
+        };
+        leaders(frame).all(|leader| leader.paused || reaches(leader) < needed)
+    }),
+    ("The shop is running normally.", |frame, _| leaders(frame).count() > 0 && running(frame).count() >= 3),
+    ("The network is partitioned: _", |_, is| is[0].chars().filter(char::is_ascii_uppercase).count() == 5),
+];
+
+fn number(word: &str) -> usize {
+    word.parse().expect("a number")
+}
+
+fn server<'a>(frame: &'a Frame, letter: &str) -> &'a Server {
+    frame.servers.iter().find(|server| server.id.to_string() == letter).expect("a server")
+}
+
+fn running(frame: &Frame) -> impl Iterator<Item = &Server> {
+    frame.servers.iter().filter(|server| server.role != Role::Down && !server.paused)
+}
+
+fn leaders(frame: &Frame) -> impl Iterator<Item = &Server> {
+    frame.servers.iter().filter(|server| server.role == Role::Leader)
+}
+
+fn is_newest_leader(frame: &Frame, letter: &str) -> bool {
+    let named = server(frame, letter);
+    named.role == Role::Leader && leaders(frame).all(|leader| leader.generation <= named.generation)
+}
+
+fn purchases(server: &Server) -> impl Iterator<Item = u64> {
+    server.log.iter().filter(|entry| entry.kind == EntryKind::Buy).map(|entry| entry.index)
+}
+
+/// The words in the places of `_`, if the sentence begins with the pattern. A final `_` takes the rest.
+fn matches<'a>(pattern: &str, sentence: &'a str) -> Option<Vec<&'a str>> {
+    let mut parts = pattern.split('_');
+    let (mut rest, mut found) = (sentence.strip_prefix(parts.next()?)?, Vec::new());
+    for part in parts {
+        let end =
+            rest.find(|letter: char| !part.is_empty() && !letter.is_alphanumeric()).unwrap_or(rest.len());
+        found.push(&rest[..end]);
+        rest = rest[end..].strip_prefix(part)?;
+    }
+    Some(found)
+}
+
+fn click(rng: &mut Rng, frame: &Frame) -> Command {
+    let mut any = || ServerId::new(rng.below(5) as u8);
+    let (server, other) = (any(), any());
+    let down = frame.servers.iter().find(|one| one.role == Role::Down).map_or(server, |one| one.id);
+    let pair = BTreeSet::from([server, other]);
+    match rng.below(16) {
+        0..4 => Command::Buy { client: CHEOLSU, item: Item::LegendarySword, count: None, server: None },
+        4..6 => Command::Retry { client: CHEOLSU },
+        6..8 => Command::CrashLeader,
+        8 => Command::Crash { server },
+        9..11 => Command::Restart { server: down },
+        11 => Command::TimeOut { server },
+        12 => Command::LoseAnswer { client: CHEOLSU },
+        13 => {
+            let groups = vec![ServerId::all(5).filter(|id| !pair.contains(id)).collect()];
+            Command::Partition { groups, customers: None }
+        }
+        14 if frame.servers[usize::from(server.index())].paused => Command::ResumeServer { server },
+        14 => Command::PauseServer { server },
+        _ => Command::HealAll,
+    }
+}
+
+/// Half of the runs have the right rules. The others have one wrong rule, or follow the paper without its extensions.
+fn start(seed: u32, view: View) -> Start {
+    let wrong: Vec<Rule> = Rule::all_wrong().collect();
+    let rules = match seed / 3 % 4 {
+        0 => vec![wrong[seed as usize / 4 % wrong.len()]],
+        1 => scene::rulebook::note::PAPER.to_vec(),
+        _ => Vec::new(),
+    };
+    let has_real_timing = view == View::Sandbox || view == View::Raft && seed.is_multiple_of(2);
+    Start { rules, ..if has_real_timing { Start::what_if(seed) } else { Start::home(seed) } }
+}
+
+#[test]
+fn no_sentence_is_false_after_random_clicks() {
+    let words = words("en");
+    // For each pattern, how often it was checked and the first frame that contradicts it.
+    let checked = Mutex::new(BTreeMap::<&str, (u32, Option<String>)>::new());
+    parallel_for_each(0..sample_size(1_000, 5_000), |seed| {
+        let view = [View::Story, View::Sandbox, View::Raft][seed as usize % 3];
+        let (mut screen, mut rng) = (Screen::open(start(seed, view), view), Rng::new(seed, 77));
+        screen.frame_ms = 100.0;
+        let check = |screen: &Screen| {
+            for sentence in screen.text(&words) {
+                assert!(!sentence.contains(['{', '}']) && !sentence.contains("headline"), "{sentence}");
+                for (pattern, claim) in CLAIMS {
+                    let Some(found) = matches(pattern, &sentence) else { continue };
+                    let example = || format!("seed {seed}, {view:?}, at {}: {sentence}", screen.frame.at);
+                    let failure = (!claim(&screen.frame, &found)).then(example);
+                    let mut checked = checked.lock().unwrap();
+                    let (count, first) = checked.entry(pattern).or_default();
+                    (*count, *first) = (*count + 1, first.take().or(failure));
+                }
+            }
+        };
+        for _ in 0..6 {
+            let command = click(&mut rng, &screen.frame);
+            if screen.press(ToWorker::Do(command.clone())) {
+                let step = screen.frame.step.as_ref().map(|step| step.line.at);
+                assert_eq!(step, Some(screen.frame.at), "seed {seed}: the words do not follow {command:?}");
+            }
+            check(&screen);
+            let longest = if rng.below(2) == 0 { 10 } else { 90 };
+            for _ in 0..rng.below(longest) {
+                if screen.tick() {
+                    check(&screen);
+                }
+            }
+        }
+    });
+    let checked = checked.into_inner().unwrap();
+    let failures: Vec<&String> = checked.values().filter_map(|(_, failure)| failure.as_ref()).collect();
+    assert!(failures.is_empty(), "{failures:#?}");
+    let unseen: Vec<_> =
+        CLAIMS.iter().map(|(pattern, _)| pattern).filter(|it| !checked.contains_key(*it)).collect();
+    assert!(unseen.is_empty(), "these sentences never occurred: {unseen:?}");
+    println!("{} claims checked", checked.values().map(|(count, _)| count).sum::<u32>());
+}
