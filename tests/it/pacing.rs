@@ -127,7 +127,7 @@ fn no_lesson_or_incident_keeps_the_user_waiting() {
         assert!(screen.frame.game.as_ref().is_some_and(|game| game.is_complete()), "{}", game_name(&screen));
         println!("{}: {seconds:?}", game_name(&screen));
         // An incident tells a whole story without a pause.
-        let limit = if LessonId::INCIDENTS.contains(&game_name(&screen)) { 60 } else { 35 };
+        let limit = if LessonId::INCIDENTS.contains(&game_name(&screen)) { 70 } else { 35 };
         assert!(seconds.iter().all(|seconds| *seconds <= limit), "{}: {seconds:?}", game_name(&screen));
     });
 }

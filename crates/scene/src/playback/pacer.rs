@@ -52,6 +52,8 @@ pub struct Pacer {
     outlook: Option<Outlook>,
     /// For how long the sentence has been shown.
     shown_ms: f64,
+    /// Whether it came with an action.
+    is_action: bool,
     /// The time since the last action or rest.
     busy_ms: f64,
     /// The speed at which the current wait is skipped.
@@ -111,7 +113,9 @@ impl Pacer {
         self.count_time(outlook, is_rest, elapsed_ms);
 
         let patience = ((PATIENCE_MS - self.busy_ms) / 1_000.0).clamp(-8.0, 0.0).exp2();
-        let reading_ms = if outlook.sequel == Sequel::Step { STEP_MS } else { LAST_STEP_MS };
+        // A game tells each action in words of its own, which stay while its consequences play.
+        let is_long = if frame.game.is_some() { self.is_action } else { outlook.sequel != Sequel::Step };
+        let reading_ms = if is_long { LAST_STEP_MS } else { STEP_MS };
         let unread_ms = reading_ms * patience - self.shown_ms;
         // Heartbeats come once a second, however often real servers send them.
         let usual = (outlook.heartbeat_us as f64 / 1e6).min(1.0);
@@ -136,6 +140,7 @@ impl Pacer {
         let before = self.outlook.replace(outlook);
         let has_acted = before.is_none_or(|before| before.actions != outlook.actions);
         let is_new = has_acted || before.is_some_and(|before| before.sentence != outlook.sentence);
+        self.is_action = has_acted || self.is_action && !is_new;
         self.shown_ms = if is_new { 0.0 } else { self.shown_ms + elapsed_ms };
         self.busy_ms = if has_acted || is_rest { 0.0 } else { self.busy_ms + elapsed_ms };
         self.hurry.take_if(|_| before != Some(outlook));
