@@ -9,7 +9,7 @@ use wasm_bindgen::prelude::*;
 
 use super::step_slide;
 use crate::store::Store;
-use model::frame::Frame;
+use model::frame::{Frame, Stride};
 use model::time::Time;
 use model::wire::ToWorker;
 use scene::playback::pacer::{Pace, Pacer, Viewer};
@@ -133,7 +133,9 @@ impl Playback {
 
     fn viewer(&self) -> Viewer {
         let goal = self.store.counterexample.with_untracked(|shown| shown.as_ref().map(|shown| shown.at));
-        Viewer { stride: self.store.stride(), speed: self.store.speed.get_untracked(), goal }
+        let compares =
+            self.store.comparison.with_untracked(Option::is_some) && self.store.stride() == Stride::Story;
+        Viewer { stride: self.store.stride(), speed: self.store.speed.get_untracked(), goal, compares }
     }
 
     fn show_pace(&self, pace: Pace) {

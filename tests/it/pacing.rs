@@ -7,10 +7,10 @@ use model::ids::ServerId;
 use model::lesson::LessonId;
 use model::shop::Item;
 use model::time::Time;
-use model::wire::{FromWorker, Start, ToWorker};
+use model::wire::{FromWorker, HuntStatus, Start, ToWorker};
 use simulation::driver::Driver;
-use simulation::hunt::parallel_for_each;
-use tests::{CHEOLSU, words};
+use simulation::hunt::{Hunt, parallel_for_each};
+use tests::{CHEOLSU, rule, words};
 
 use crate::screen::{Screen, View};
 
@@ -137,12 +137,25 @@ fn game_name(screen: &Screen) -> LessonId {
 }
 
 #[test]
-fn the_wait_for_a_counterexamples_violation_is_skipped() {
-    let mut screen = Screen::open(shops()[0].clone(), View::Story);
-    let goal = Time::from_ms(70_000);
-    screen.viewer.goal = Some(goal);
-    screen.watch(&words("en"), |screen| screen.frame.at >= goal);
-    assert!(screen.now_ms < 7_000.0 && screen.frame.at < Time::from_ms(71_000), "{}", screen.now_ms);
+fn a_counterexample_reaches_its_violation_soon() {
+    for name in [
+        "quorum:one",
+        "dedupe:off",
+        "votes:many",
+        "log-check:length-only",
+        "commit:index-only",
+        "quorum:all",
+        "bug:fixed-election-timeout",
+    ] {
+        let mut hunt = Hunt::of(&Start { seed: 1, rules: vec![rule(name)], ..Start::default() });
+        let status = std::iter::repeat_with(|| hunt.advance()).find(HuntStatus::is_over);
+        let found = status.and_then(|status| status.counterexample).expect("the hunt is over");
+        let mut screen = Screen::open(found.start, View::Story);
+        (screen.viewer.goal, screen.viewer.compares) = (Some(found.at), true);
+        screen.watch(&words("en"), |screen| screen.frame.at >= found.at);
+        println!("{name}: [{:.0} s]", screen.now_ms / 1_000.0);
+        assert!((2_000.0..45_000.0).contains(&screen.now_ms), "{name}: {}", screen.now_ms);
+    }
 }
 
 #[test]

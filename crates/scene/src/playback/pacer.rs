@@ -42,6 +42,8 @@ pub struct Viewer {
     pub speed: Option<f64>,
     /// The time that the run is being played to reach, such as the violation of a counterexample.
     pub goal: Option<Time>,
+    /// Two runs stand side by side, under a list of their actions instead of a sentence.
+    pub compares: bool,
 }
 
 #[derive(Debug, Default)]
@@ -74,7 +76,7 @@ impl Pacer {
                 // Recordings are slowed down by a constant factor, and keep their relative timing.
                 (speed / f64::from(frame.recorded.as_ref().map_or(1, |recorded| recorded.slowdown)), None)
             }
-            (None, Some(outlook)) => self.follow(outlook, frame, now, viewer.goal, elapsed_ms),
+            (None, Some(outlook)) => self.follow(outlook, frame, now, viewer, elapsed_ms),
             // Any later time makes the player ask the worker, which answers with an outlook.
             (None, None) => return reached + Span::from_us(1),
         };
@@ -102,10 +104,10 @@ impl Pacer {
         outlook: Outlook,
         frame: &Frame,
         now: Time,
-        goal: Option<Time>,
+        viewer: Viewer,
         elapsed_ms: f64,
     ) -> (f64, Option<Time>) {
-        let goal = goal.filter(|goal| *goal > now);
+        let goal = viewer.goal.filter(|goal| *goal > now);
         let is_scripted = outlook.is_scripted || goal.is_some();
         let left_us = goal.map_or(outlook.until, |goal| goal.min(outlook.until)).us() - now.us();
         let (left_ms, messages) = (left_us.max(0) as f64 / 1_000.0, speed_for(frame, false));
@@ -113,9 +115,14 @@ impl Pacer {
         self.count_time(outlook, is_rest, elapsed_ms);
 
         let patience = ((PATIENCE_MS - self.busy_ms) / 1_000.0).clamp(-8.0, 0.0).exp2();
-        // A game tells each action in words of its own, which stay while its consequences play.
-        let is_long = if frame.game.is_some() { self.is_action } else { outlook.sequel != Sequel::Step };
-        let reading_ms = if is_long { LAST_STEP_MS } else { STEP_MS };
+        let reading_ms = match (viewer.compares, frame.game.is_some(), self.is_action) {
+            (true, _, true) => STEP_MS,
+            (true, _, false) => 0.0,
+            // A game tells each action in words of its own, which stay while its consequences play.
+            (false, true, true) => LAST_STEP_MS,
+            (false, false, _) if outlook.sequel != Sequel::Step => LAST_STEP_MS,
+            (false, ..) => STEP_MS,
+        };
         let unread_ms = reading_ms * patience - self.shown_ms;
         // Heartbeats come once a second, however often real servers send them.
         let usual = (outlook.heartbeat_us as f64 / 1e6).min(1.0);
@@ -184,7 +191,7 @@ mod tests {
     #[test]
     fn a_chosen_speed_is_obeyed_and_does_not_catch_up_after_gaps() {
         let (mut pacer, frame) = (Pacer::default(), frame());
-        let viewer = Viewer { stride: Stride::Story, speed: Some(2.0), goal: None };
+        let viewer = Viewer { stride: Stride::Story, speed: Some(2.0), goal: None, compares: false };
         let mut advance = |now_ms| pacer.tick(now_ms, &frame, [Time::ZERO; 2], viewer).ms();
         assert_eq!(advance(1_000.0), 0, "the first animation frame starts the count");
         assert_eq!(advance(1_016.0), 32);
