@@ -40,6 +40,11 @@ fn leading(world: &World) -> ServerId {
 }
 
 #[test]
+fn a_run_has_a_headline_before_its_first_step() {
+    assert_eq!(headlines(&mut World::new(1), 0), ["no-leader"]);
+}
+
+#[test]
 fn a_lost_reply_and_a_retry_charge_once() {
     let mut world = led(&[]);
     world.act(Command::LoseAnswer { client: CHEOLSU });

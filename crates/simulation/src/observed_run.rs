@@ -76,12 +76,12 @@ impl Run {
         let challenge = start.lesson.filter(|_| start.part == Part::Challenge).map(Lesson::of);
         let goal = challenge.and_then(|lesson| Some((lesson.challenge.as_ref()?.goal)()));
         Run {
+            steps: Steps::new(&sim),
             sim,
             promises,
             story,
             latency: LatencyTracker::default(),
             changes,
-            steps: Steps::default(),
             commands_done: 0,
             status,
             goal,

@@ -51,6 +51,10 @@ pub struct Steps {
 }
 
 impl Steps {
+    pub fn new(sim: &Sim) -> Steps {
+        Steps { headline: state::describe(sim), ..Steps::default() }
+    }
+
     /// The current step, if this stride stops there. With [`Stride::Line`], the latest line counts as one.
     pub fn step(&self, stride: Stride) -> Option<Step> {
         if stride == Stride::Line {
@@ -66,8 +70,9 @@ impl Steps {
         Some(step)
     }
 
+    /// The headline, and the time of the Story view's latest step. Before the first, that time is negative.
     pub fn headline(&self) -> Option<(HeadlineKind, Time)> {
-        self.headline.clone().zip(self.told_at)
+        Some((self.headline.clone()?, self.told_at.unwrap_or(Time::from_us(-1))))
     }
 
     /// The number of the event that brought the sentence of this stride.
