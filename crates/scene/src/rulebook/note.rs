@@ -71,7 +71,11 @@ fn note(frame: &Frame, words: &Words, warning: impl FnOnce() -> String) -> Optio
         return Some(RuleNote { text: words.text("variant.manual-commit").to_string(), is_warning: false });
     }
     if mistakes(&frame.rules).is_empty() {
-        return variant_name(&frame.rules, words).map(|text| RuleNote { text, is_warning: false });
+        // In the lesson on reads, "without check-quorum" would seem to undo the fix, which asks a quorum.
+        let is_reads = frame.game.as_ref().is_some_and(|game| game.lesson == LessonId::StaleReads);
+        return variant_name(&frame.rules, words)
+            .filter(|_| !is_reads)
+            .map(|text| RuleNote { text, is_warning: false });
     }
     Some(RuleNote { text: warning(), is_warning: true })
 }
