@@ -44,7 +44,7 @@ async function film() {
     }
     if (end === limit) throw new Error(`the page never showed ${selector}`);
   };
-  await page.locator('#button-buy').waitFor();
+  await page.locator('#button-buy:not([aria-disabled])').waitFor();
   await filmUntil('.screen .server.leader', 1_000);
   await press(page, 'Crash leader');
   await filmUntil('.screen .server.leader.gen-2', 3_500);
@@ -60,7 +60,7 @@ async function film() {
 /** A retry that the new leader answers from its reply cache, with the explanation. */
 async function preview() {
   const page = await open('en/?view=raft', 1200, 630);
-  await page.locator('#button-buy').waitFor();
+  await page.locator('#button-buy:not([aria-disabled])').waitFor();
   await press(page, 'Crash leader');
   await page.locator('.screen .server.leader.gen-2').waitFor();
   await page.locator('.screen .log-entry.gen-2.committed').nth(3).waitFor();

@@ -97,7 +97,7 @@ for (const lang of sampleFirst(['ko', 'en'])) {
   test(`home, to the two worlds (${lang})`, async ({ page }) => {
     const playground = await Playground.open(page, `${lang}/`, { seed: 7, speed: 2 });
     const word = page.locator('.rule .gold');
-    await page.locator('#button-buy').waitFor();
+    await page.locator('#button-buy:not([aria-disabled])').waitFor();
     await lookOnEveryScreen(page, 'at first');
     await playground.button('crashLeader').click();
     await expect(playground.servers('leader')).toHaveCount(1);

@@ -1,11 +1,14 @@
 //! Keyboard shortcuts for the stage and its controls. Each stage passes its `keydown` events to
-//! `on_key`, so the shortcuts work only while the focus is inside it.
+//! `on_key`, so the shortcuts work while the focus is inside it. `listen_without_focus` adds the case that nothing
+//! has the focus.
 
+use leptos::html::Div;
 use leptos::prelude::*;
 use leptos::web_sys::{Element, KeyboardEvent};
 use wasm_bindgen::JsCast;
 
 use super::buttons;
+use crate::browser::page_config::is_embedded;
 use crate::browser::toggle_full_screen;
 use crate::player::step_slide;
 use crate::store::{Store, UiAction};
@@ -32,6 +35,26 @@ pub fn on_key(store: Store, event: &KeyboardEvent) {
         event.prevent_default();
         shortcut();
     }
+}
+
+/// Makes the shortcuts work before the user has clicked anything, while the middle of the stage is in the window.
+/// An embedded page leaves such keys to its host, and the keys that jump through the page keep doing so.
+pub fn listen_without_focus(store: Store, stage: NodeRef<Div>) {
+    if is_embedded() || step_slide::presses(store).is_some() {
+        return;
+    }
+    let listener = window_event_listener(leptos::ev::keydown, move |event| {
+        let is_unfocused = document().active_element().is_none_or(|focused| focused.tag_name() == "BODY");
+        let is_in_view = stage.get_untracked().is_some_and(|stage| {
+            let edges = stage.get_bounding_client_rect();
+            edges.top() + edges.bottom() > 0.0
+        });
+        let jumps = ["Home", "End", "PageUp", "PageDown"].contains(&event.key().as_str());
+        if is_unfocused && is_in_view && !jumps {
+            on_key(store, &event);
+        }
+    });
+    on_cleanup(move || listener.remove());
 }
 
 /// Normalizes a key name. With a Korean input method active, the C key may report "ㅊ", "Process" or
