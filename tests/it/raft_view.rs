@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 use std::sync::Mutex;
+use std::sync::atomic::{AtomicUsize, Ordering};
 
-use model::frame::{Frame, Pin};
+use model::frame::{ChangeKind, Entry, Frame, Pin};
 use model::wire::Start;
 use model::words::Words;
 use scene::graphics::shape::{Content, Shape};
@@ -130,5 +131,53 @@ fn collect_texts(shape: &Shape, (mut x, mut y): (f64, f64), boxes: &mut Vec<Text
             let (left, baseline) = (x + number("x") - before, y + number("y"));
             boxes.push((text.clone(), [left, baseline - 0.85 * size, left + width, baseline + 0.15 * size]));
         }
+    }
+}
+
+#[test]
+fn removed_entries_are_struck_out_at_their_own_index() {
+    let checked = AtomicUsize::new(0);
+    for_each_step(|_, _, frame| {
+        let mut changes = frame.step.iter().flat_map(|step| &step.changes);
+        let Some(removed) = changes.find_map(|change| match &change.kind {
+            ChangeKind::Truncated { removed } => Some(removed),
+            _ => None,
+        }) else {
+            return;
+        };
+        let scene =
+            RaftScene::new(frame, &RaftLayout::new(frame, RaftForm::Laptop, 2.55), &words_of(0), true);
+        let texts_in = |class: &str| {
+            let mut boxes = Vec::new();
+            scene
+                .shapes
+                .iter()
+                .flat_map(|shape| with_class(shape, class))
+                .for_each(|shape| collect_texts(shape, (0.0, 0.0), &mut boxes));
+            boxes
+                .into_iter()
+                .map(|(text, [left, _, right, _])| (text, (left + right) / 2.0))
+                .collect::<Vec<_>>()
+        };
+        let headings = texts_in("headings");
+        for (term, x) in texts_in("removed") {
+            let (index, _) = headings.iter().find(|(_, at)| (at - x).abs() < 1.0).expect("a column");
+            let is_it = |entry: &Entry| {
+                [entry.index, entry.generation].map(|it| it.to_string()) == [index.clone(), term.clone()]
+            };
+            assert!(removed.iter().any(is_it), "term {term} at index {index}: {removed:?}");
+            checked.fetch_add(1, Ordering::Relaxed);
+        }
+    });
+    assert!(checked.into_inner() > 10);
+}
+
+fn with_class<'a>(shape: &'a Shape, class: &str) -> Vec<&'a Shape> {
+    let has_class =
+        shape.attributes.iter().any(|(key, value)| *key == "class" && value.split(' ').any(|it| it == class));
+    match &shape.content {
+        _ if has_class => vec![shape],
+        Content::Shapes(shapes) => shapes.iter().flat_map(|shape| with_class(shape, class)).collect(),
+        Content::Text(_) => Vec::new(),
     }
 }

@@ -85,14 +85,6 @@ impl<'a> Canvas<'a> {
         self.taken.push(rect);
     }
 
-    /// The first of these labels that lies inside `area` and overlaps nothing. It takes its space.
-    pub fn place(&mut self, area: Rect, candidates: impl IntoIterator<Item = Label>) -> Option<Label> {
-        let fits = |label: &Label| area.contains(&label.rect()) && self.is_free(&label.rect());
-        let label = candidates.into_iter().find(fits)?;
-        self.take(label.rect());
-        Some(label)
-    }
-
     /// What the current step has changed on a server.
     pub fn changes(&self, server: ServerId) -> impl Iterator<Item = &'a ChangeKind> + use<'a> {
         let changes = self.frame.step.iter().flat_map(|step| &step.changes);

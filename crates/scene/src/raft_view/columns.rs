@@ -44,7 +44,7 @@ impl Columns {
         self.indexes.iter().position(|range| index <= *range.end()).unwrap_or(self.indexes.len() - 1)
     }
 
-    pub fn x_of_column(&self, position: usize) -> f64 {
+    fn x_of_column(&self, position: usize) -> f64 {
         self.left + self.step * (position as f64 + 0.5)
     }
 

@@ -37,7 +37,7 @@ impl EntryTile {
         let text = self.term.map_or("…".to_string(), |term| term.to_string());
         let icon = self.icon.filter(|_| width >= 34.0 && text.len() == 1);
         let x = if icon.is_some() { -0.21 * width } else { 0.0 };
-        let size = (0.54 * height).max(13.0);
+        let size = if has("removed") { height.min(20.0) } else { (0.54 * height).max(13.0) };
         let mut shapes = vec![
             rounded("fill", if has("unsynced") { 0.2 * height } else { 0.0 }),
             Label::new(text, x, 0.0, size).bold().fit(width - 4.0).shape(),
@@ -53,7 +53,7 @@ impl EntryTile {
             shapes.push(path_shape("tick", TICK).with("transform", translate(corner)));
         }
         if has("removed") {
-            let (x, y) = (units(width / 2.0), units(height / 2.0));
+            let (x, y) = (units(0.7 * size), units(0.3 * size));
             shapes.push(path_shape("strike", &format!("M-{x} {y} L{x} -{y}")));
         }
         let colour = self.term.map_or("gen-0".to_string(), generation_class);

@@ -29,13 +29,6 @@ impl Rect {
             && other.top < self.bottom
     }
 
-    pub fn contains(&self, other: &Rect) -> bool {
-        self.left <= other.left
-            && other.right <= self.right
-            && self.top <= other.top
-            && other.bottom <= self.bottom
-    }
-
     /// The point of this rectangle that is closest to `at`.
     pub fn nearest(&self, at: Point) -> Point {
         Point::new(at.x.clamp(self.left, self.right), at.y.clamp(self.top, self.bottom))

@@ -108,7 +108,8 @@ impl RaftLayout {
             badge_x: ring_width + if is_slide { 30.0 } else { 26.0 },
             logs: Rect { left: ring_width + if is_slide { 62.0 } else { 54.0 }, top, right, bottom },
             row_height,
-            entry_height: (row_height - 14.0).clamp(20.0, if is_slide { 38.0 } else { 34.0 }),
+            // Struck-out entries go below the others.
+            entry_height: (row_height - font_size - 1.0).clamp(20.0, if is_slide { 38.0 } else { 34.0 }),
             columns,
             caches,
             clients: clients[..seats].iter().enumerate().map(seat).collect(),

@@ -104,7 +104,10 @@ fn row(canvas: &mut Canvas, server: &Server) -> Shape {
         }
     }
     let snapshot = snapshot_end.map(|end| snapshot(canvas, server, end)).unwrap_or_default();
-    let after_the_end = after_the_end(canvas, server);
+    let removed = canvas.changes(server.id).find_map(|change| match change {
+        ChangeKind::Truncated { removed } => Some(removed_entries(canvas, server, removed)),
+        _ => None,
+    });
     // Each part has a group of its own, so that it keeps its element and its CSS animation between frames.
     let parts = vec![
         group("", badge(canvas, server)),
@@ -112,8 +115,9 @@ fn row(canvas: &mut Canvas, server: &Server) -> Shape {
         group("", entries),
         // The commit index is kept only in memory.
         if server.role == Role::Down { group("", Vec::new()) } else { commit_index(canvas, server) },
-        group("", progress::draw(canvas, server)),
-        group("", after_the_end),
+        // Removed entries take the place of the markers.
+        group("", if removed.is_none() { progress::draw(canvas, server) } else { Vec::new() }),
+        group("", removed.unwrap_or_else(|| no_new_entry(canvas, server))),
     ];
     group("log", parts)
 }
@@ -193,17 +197,10 @@ fn commit_index(canvas: &mut Canvas, server: &Server) -> Shape {
     group(class, vec![path_shape("glow", &line), path_shape("", &line)]).with("transform", translate(at))
 }
 
-/// Draws what has just happened at the end of a log: entries fell out, or a retry added none.
-fn after_the_end(canvas: &mut Canvas, server: &Server) -> Vec<Shape> {
+/// Shows that a retry has added no entry.
+fn no_new_entry(canvas: &Canvas, server: &Server) -> Vec<Shape> {
     let (layout, y) = (canvas.layout, canvas.layout.row_y(server.id));
     let left = canvas.columns.x_after(server.last_index);
-    let removed = canvas.changes(server.id).find_map(|change| match change {
-        ChangeKind::Truncated { removed } => Some(removed),
-        _ => None,
-    });
-    if let Some(removed) = removed {
-        return removed_entries(canvas, server, removed, left);
-    }
     // A duplicate that is caught only when it is applied does have an entry.
     let has_entry = |(client, number)| {
         server.log.iter().filter(|entry| entry.client == Some(client) && entry.number == Some(number)).count()
@@ -221,24 +218,22 @@ fn after_the_end(canvas: &mut Canvas, server: &Server) -> Vec<Shape> {
     [rect.shape("empty-slot", 7.0)].into_iter().chain(label).collect()
 }
 
-fn removed_entries(canvas: &mut Canvas, server: &Server, removed: &[Entry], left: f64) -> Vec<Shape> {
-    let (layout, step) = (canvas.layout, canvas.columns.step);
-    let y = layout.row_y(server.id);
-    let count = removed.len().min(((layout.logs.right - left) / step).round() as usize);
-    let tile = |(nth, entry): (usize, &Entry)| {
-        let tile = EntryTile::new(
-            Some(entry.generation),
-            0.9 * canvas.columns.entry_width(),
-            0.84 * layout.entry_height,
-        );
-        tile.class_if("removed", true).shape(Point::new(left + step * (nth as f64 + 0.55), y + 2.0))
+/// Strikes out each removed entry at its index: in its slot if that is empty, and otherwise below the entry that
+/// has replaced it, if there is room.
+fn removed_entries(canvas: &Canvas, server: &Server, removed: &[Entry]) -> Vec<Shape> {
+    let Canvas { layout, columns, .. } = canvas;
+    let below = (layout.row_height - layout.entry_height).min(1.4 * layout.font_size);
+    let tile = |entry: &Entry| {
+        let (height, shift) = match entry.index > server.last_index {
+            true => (layout.entry_height, 0.0),
+            false if below >= layout.font_size => (below, (layout.entry_height + below) / 2.0),
+            false => return None,
+        };
+        let y = layout.row_y(server.id) + shift;
+        let tile =
+            EntryTile::new(Some(entry.generation), columns.entry_width(), height).class_if("removed", true);
+        Some(tile.shape(Point::new(columns.x(entry.index), y)))
     };
-    let mut shapes: Vec<Shape> = removed[..count].iter().enumerate().map(tile).collect();
-    let (text, end) = (canvas.fill("removed", removed.len()), left + step * count as f64);
-    let beside = canvas.label(&text, end + 8.0, y).anchor(Anchor::Start);
-    let below = canvas.label(&text, layout.logs.right, progress::label_y(canvas, server)).anchor(Anchor::End);
-    let candidates = [beside].into_iter().chain(layout.has_progress_labels().then_some(below));
-    let label = canvas.place(layout.logs, candidates.map(|label| label.bold().colour("alarm")));
-    shapes.extend(label.map(Label::shape));
-    shapes
+    let has_column = |entry: &&Entry| columns.indexes.contains(&(entry.index..=entry.index));
+    removed.iter().filter(has_column).filter_map(tile).collect()
 }

@@ -1,5 +1,5 @@
 //! Turns the messages in flight into tokens that move along a path. A message between servers crosses the ring.
-//! If it carries entries, copies of them also travel from the leader's log to their slots in the follower's.
+//! If it carries entries, a dot also travels from the leader's log to their slots in the follower's.
 
 use model::frame::{Answer, MessageKind, Packet};
 use model::ids::{Endpoint, ServerId};
@@ -98,7 +98,8 @@ fn ring_symbol(packet: &Packet, heading: f64) -> Vec<Shape> {
         MessageKind::Heartbeat => return vec![circle("pulse", 5.0)],
         MessageKind::HeartbeatAnswer => return vec![circle("pulse reply", 3.0)],
         MessageKind::Append if packet.entries > 0 => {
-            let term = packet.rpc.entries.last().map(|entry| entry.generation);
+            // A frame lists only the first entries of a long message, and the last one may be of a later term.
+            let term = packet.rpc.entries.get(packet.entries as usize - 1).map(|entry| entry.generation);
             return vec![
                 arrow,
                 EntryTile::new(term, 24.0, 24.0).class_if("flying", true).shape(Point::default()),
@@ -158,6 +159,8 @@ fn carried(packet: &Packet) -> Option<(u64, u64)> {
     }
 }
 
+/// A dot on an arc beside the column of the last entry that a message carries. It is no tile, because a tile under
+/// another index would claim to be that entry.
 fn flying_entries(
     canvas: &Canvas,
     packet: &Packet,
@@ -166,31 +169,13 @@ fn flying_entries(
 ) -> Option<(Vec<Point>, Vec<Shape>)> {
     let Canvas { layout, columns, .. } = canvas;
     let (_, last) = carried(packet)?;
-    let (x, lane) = (columns.x(last), columns.x_of_column(columns.indexes.len() - 1));
-    let (start, end) = (layout.row_y(from), layout.row_y(to));
-    let path = vec![Point::new(x, start), Point::new(lane, start), Point::new(lane, end), Point::new(x, end)];
-    let (width, height) = (columns.entry_width(), 0.86 * layout.entry_height);
-    if packet.kind == MessageKind::Snapshot {
-        let label = canvas.label(canvas.text("snapshot"), 0.0, 0.0);
-        let at = Point::new(width / 2.0 - label.width() / 2.0 - 6.0, 0.0);
-        let rect = Rect::around(at, label.width() + 12.0, height);
-        return Some((path, vec![rect.shape("snapshot flying", 6.0), label.moved_to(at.x, 0.0).shape()]));
-    }
-    // Draw the last entries, as many as fit into the free columns.
-    let tile = |back: u32| {
-        let term = packet.rpc.entries.get((packet.entries - 1 - back) as usize).map(|entry| entry.generation);
-        let leader = canvas
-            .frame
-            .servers
-            .iter()
-            .find(|server| server.id == from && Some(server.generation) == packet.generation);
-        let term = term.or_else(|| Some(leader?.entry(last - u64::from(back))?.generation));
-        let at = Point::new(-columns.step * f64::from(back), 0.0);
-        EntryTile::new(term, width, height).class_if("flying", true).shape(at)
-    };
-    let newest = canvas.frame.servers.iter().map(|server| server.last_index).max().unwrap_or(0);
-    let free = columns.indexes.iter().filter(|range| *range.start() > newest).count() as u32;
-    Some((path, (0..packet.entries.min(free.clamp(1, 3))).map(tile).collect()))
+    let x = columns.x(last) + columns.entry_width() / 2.0 + 2.0;
+    let [start, end] = [from, to].map(|server| Point::new(x, layout.row_y(server)));
+    // Longer arcs swing wider, so that those of one broadcast stay apart.
+    let width = (0.3 * start.distance(end)).min(layout.logs.right - x);
+    let arc = Route { start, control: Point::new(x + 2.0 * width, start.middle(end).y), end };
+    let path = (0..=12).map(|nth| arc.at(f64::from(nth) / 12.0)).collect();
+    Some((path, vec![circle("pulse", 0.4 * layout.font_size)]))
 }
 
 fn client_symbol(canvas: &Canvas, packet: &Packet) -> Vec<Shape> {

@@ -11,7 +11,7 @@ use crate::graphics::shape::{Shape, circle, group, path_shape, translate, units}
 pub const NEXT_INDEX_MARKER: &str = "M0 -4 L5.5 4 H-5.5 Z";
 
 /// The height of the labels below a server's log.
-pub fn label_y(canvas: &Canvas, server: &Server) -> f64 {
+fn label_y(canvas: &Canvas, server: &Server) -> f64 {
     canvas.layout.row_y(server.id) + (canvas.layout.entry_height + canvas.layout.font_size) / 2.0 + 11.5
 }
 
