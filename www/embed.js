@@ -97,7 +97,8 @@
         const visible = [...slide.querySelectorAll('.fragment.visible[data-at]')];
         const at = Number((visible.pop() ?? slide).dataset.at ?? 0);
         for (const { src, contentWindow } of slide.querySelectorAll('iframe')) {
-          if (!/[?&]embed=1/.test(src)) continue;
+          // For a PDF, the deck may have replaced the slide by now.
+          if (!contentWindow || !/[?&]embed=1/.test(src)) continue;
           contentWindow.postMessage({ playground: 1, cmd: 'pause' }, '*');
           contentWindow.postMessage({ playground: 1, cmd: 'seek', at }, '*');
         }
