@@ -15,7 +15,7 @@ use tests::{CHEOLSU, sample_size, words};
 
 use crate::screen::{Screen, View};
 
-/// What a sentence claims about a frame, given the words that stand for its `_`.
+/// Checks a sentence against a frame. It gets the words that stand for the `_` in the pattern.
 type Claim = fn(&Frame, &[&str]) -> bool;
 
 const CLAIMS: &[(&str, Claim)] = &[

@@ -8,7 +8,7 @@ use super::{Entry, Explanation, Line};
 use crate::ids::{ClientId, ServerId};
 use crate::time::Time;
 
-/// Which lines of the event list a viewer stops at. Each stride includes those before it.
+/// The lines of the event list at which a viewer stops. Each stride includes those before it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, IntoStaticStr)]
 #[strum(serialize_all = "kebab-case", const_into_str)]
 pub enum Stride {
@@ -25,11 +25,11 @@ pub struct Step {
     pub line: Line,
     /// Present if the step is a server's decision.
     pub explanation: Option<Explanation>,
-    /// What the step has changed. The picture highlights it.
+    /// The changes that the picture highlights.
     pub changes: Vec<Change>,
 }
 
-/// What the pacer needs to know about the sentence on the screen.
+/// The duration and context of the sentence on the screen, for the pacer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Outlook {
     /// The number of the event that brought the sentence.
@@ -45,7 +45,7 @@ pub struct Outlook {
     pub heartbeat_us: u64,
 }
 
-/// What follows a sentence.
+/// The kind of event that ends a sentence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Sequel {
     /// A consequence, such as the reply to a request.

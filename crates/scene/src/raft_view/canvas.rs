@@ -85,7 +85,7 @@ impl<'a> Canvas<'a> {
         self.taken.push(rect);
     }
 
-    /// What the current step has changed on a server.
+    /// A server's changes in the current step.
     pub fn changes(&self, server: ServerId) -> impl Iterator<Item = &'a ChangeKind> + use<'a> {
         let changes = self.frame.step.iter().flat_map(|step| &step.changes);
         changes.filter(move |change| change.server == server).map(|change| &change.kind)

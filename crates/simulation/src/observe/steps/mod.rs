@@ -17,7 +17,7 @@ use super::Decided;
 use crate::sim::{Cause, Flight, Sim, TraceEvent};
 use routine::Broadcasts;
 
-/// What the other observers say about an event that has a line.
+/// An event's line, with the decision behind it and the changes that it made.
 #[derive(Clone, Debug)]
 pub struct Report {
     pub line: Line,
