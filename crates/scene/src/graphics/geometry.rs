@@ -1,4 +1,4 @@
-//! Points and routes in the coordinates of the stage, shared by the layout and all shapes.
+//! Points, rectangles and routes in the coordinates of the stage, shared by the layout and all shapes.
 
 /// A point or a vector in the view box. `x` grows to the right, and `y` grows downwards.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -36,6 +36,33 @@ impl Point {
     /// The vector turned clockwise by 90 degrees.
     pub(crate) fn perpendicular(self) -> Point {
         Point::new(-self.y, self.x)
+    }
+}
+
+/// A rectangle within the picture.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Rect {
+    pub left: f64,
+    pub top: f64,
+    pub width: f64,
+    pub height: f64,
+}
+
+impl Rect {
+    pub fn around(center: Point, width: f64, height: f64) -> Rect {
+        Rect { left: center.x - width / 2.0, top: center.y - height / 2.0, width, height }
+    }
+
+    pub fn overlaps(&self, other: &Rect) -> bool {
+        self.left < other.left + other.width
+            && other.left < self.left + self.width
+            && self.top < other.top + other.height
+            && other.top < self.top + self.height
+    }
+
+    /// The point at these fractions of the width and the height.
+    pub fn at(&self, x: f64, y: f64) -> Point {
+        Point::new(self.left + x * self.width, self.top + y * self.height)
     }
 }
 

@@ -7,9 +7,9 @@ use model::ids::{ClientId, Endpoint, ServerId};
 use model::words::{Words, plain};
 
 use super::cluster_queries::{all_accept_writes, is_down, leader};
-use super::layout::{Area, LABEL_HEIGHT, Lane, Layout, StripSize};
+use super::layout::{LABEL_HEIGHT, Lane, Layout, StripSize};
 use super::strip::{CacheHit, cache_hit};
-use crate::graphics::geometry::{Point, Route};
+use crate::graphics::geometry::{Point, Rect, Route};
 use crate::graphics::shape::{Shape, group, line, path_shape, text, translate, units};
 use crate::text::labels::args;
 
@@ -96,7 +96,7 @@ pub(super) fn annotations(frame: &Frame, layout: &Layout) -> Annotations {
 struct Builder<'a> {
     frame: &'a Frame,
     layout: &'a Layout,
-    occupied: Vec<Area>,
+    occupied: Vec<Rect>,
     result: Annotations,
 }
 
@@ -181,7 +181,7 @@ impl Builder<'_> {
     /// Labels a short arrow in the middle of a route between two servers.
     fn name_route(&mut self, label: Label, from: Endpoint, to: Endpoint) -> Option<()> {
         let route = self.layout.route(from, to, Lane::Inner)?;
-        let is_free = |fraction: f64| self.is_free(&Area::around(route.at(fraction), 4.0, 4.0));
+        let is_free = |fraction: f64| self.is_free(&Rect::around(route.at(fraction), 4.0, 4.0));
         let middle = [0.5, 0.6, 0.4, 0.7]
             .into_iter()
             .find(|at| [at - 0.12, *at, at + 0.12].map(is_free) == [true; 3])?;
@@ -206,14 +206,14 @@ impl Builder<'_> {
 
     fn place(&mut self, label: Label, positions: impl IntoIterator<Item = Point>) -> Option<()> {
         let width = label.key_and_width().1 * f64::from(self.result.font_size) / 16.0;
-        let area = |at: Point| Area::around(at, width, LABEL_HEIGHT);
+        let area = |at: Point| Rect::around(at, width, LABEL_HEIGHT);
         let at = positions.into_iter().find(|at| self.is_free(&area(*at)))?;
         self.occupied.push(area(at));
         self.result.labels.push((label, at));
         Some(())
     }
 
-    fn is_free(&self, area: &Area) -> bool {
+    fn is_free(&self, area: &Rect) -> bool {
         let is_inside = area.left >= -2.0
             && area.top >= 0.0
             && area.left + area.width <= self.layout.width + 2.0

@@ -8,8 +8,8 @@ use model::time::{Span, Time};
 use model::words::{Args, Words, plain};
 
 use super::cluster_queries::is_charted;
-use super::layout::{Area, Layout};
-use crate::graphics::geometry::Point;
+use super::layout::Layout;
+use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::shape::{Shape, circle, group, line, path_shape, text, translate, units};
 use crate::text::labels::{self, args};
 
@@ -73,7 +73,7 @@ impl Purchase {
 #[derive(Clone, Debug, PartialEq)]
 pub struct CrowdChart {
     /// The space above the customers' heads.
-    area: Area,
+    area: Rect,
     /// Each purchase, with the horizontal position of its customer.
     purchases: Vec<(f64, Purchase)>,
 }
@@ -120,7 +120,7 @@ pub fn text_args(frame: &Frame, words: &Words) -> Args {
 }
 
 pub(super) fn paint(chart: &CrowdChart, words: &Words) -> Shape {
-    let Area { left, top, width, height } = chart.area;
+    let Rect { left, top, width, height } = chart.area;
     let key_columns = if width < 3.0 * KEY_WIDTH { 1 } else { 3 };
     let key = Status::ALL.into_iter().enumerate().map(|(nth, status)| {
         let (column, row) = ((nth % key_columns) as f64, (nth / key_columns) as f64);

@@ -6,8 +6,7 @@ use model::time::Time;
 use model::words::{Words, plain, word};
 
 use super::customer::{Mood, head};
-use super::layout::Area;
-use crate::graphics::geometry::Point;
+use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::shape::{Shape, group, line, path_shape, text, translate, units};
 use crate::text::labels::{args, time_short};
 
@@ -27,7 +26,7 @@ const VERDICT_HEIGHT: f64 = 46.0;
 #[derive(Clone, Debug, PartialEq)]
 pub struct OperationTimeline {
     pub pair: OperationPair,
-    pub area: Area,
+    pub area: Rect,
 }
 
 pub(super) fn paint(OperationTimeline { pair, area }: &OperationTimeline, words: &Words) -> Shape {

@@ -1,8 +1,8 @@
 //! Lines a crowd up below the chart of its purchases.
 
 use super::ring::Ring;
-use super::{Area, CustomerStyle, Form, Layout, Seat};
-use crate::graphics::geometry::Point;
+use super::{CustomerStyle, Form, Layout, Seat};
+use crate::graphics::geometry::{Point, Rect};
 
 /// The size of a head with its hair, before scaling.
 const HEAD_WIDTH: f64 = 84.0;
@@ -18,19 +18,19 @@ impl Layout {
     pub(super) fn with_crowd_chart(mut self, ring: &Ring) -> Layout {
         let area = match self.form {
             Form::Home | Form::Lesson => {
-                Area { left: 0.0, top: ring.height - 196.0, width: 440.0, height: 186.0 }
+                Rect { left: 0.0, top: ring.height - 196.0, width: 440.0, height: 186.0 }
             }
             Form::Narrow | Form::Stacked => {
-                Area { left: 6.0, top: ring.height, width: 388.0, height: self.height - ring.height }
+                Rect { left: 6.0, top: ring.height, width: 388.0, height: self.height - ring.height }
             }
             Form::Wide | Form::SideBySide => {
-                Area { left: 4.0, top: 12.0, width: self.area.left - 20.0, height: ring.height - 24.0 }
+                Rect { left: 4.0, top: 12.0, width: self.area.left - 20.0, height: ring.height - 24.0 }
             }
         };
         let column = area.width / self.clients.len() as f64;
         let rows = if column < COLUMN_MIN { 2 } else { 1 };
         let scale = column * rows as f64 / HEAD_WIDTH;
-        let chart = Area { height: area.height - HEAD_HEIGHT * scale * rows as f64 - 2.0, ..area };
+        let chart = Rect { height: area.height - HEAD_HEIGHT * scale * rows as f64 - 2.0, ..area };
         for (nth, (_, seat)) in self.clients.iter_mut().enumerate() {
             let anchor = Point::new(area.left + column * (nth as f64 + 0.5), chart.top + chart.height);
             let below = 2.0 + HEAD_HEIGHT * scale * (nth % rows) as f64;

@@ -2,8 +2,6 @@
 
 use model::frame::DETAILED_CLIENTS_MAX;
 
-use crate::graphics::geometry::Point;
-
 /// The arrangement of the picture, which depends on the page and the shape of the window.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Form {
@@ -28,33 +26,6 @@ impl Form {
     /// difference.
     pub fn is_comparison(self) -> bool {
         matches!(self, Form::SideBySide | Form::Stacked)
-    }
-}
-
-/// A rectangle within the picture.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Area {
-    pub left: f64,
-    pub top: f64,
-    pub width: f64,
-    pub height: f64,
-}
-
-impl Area {
-    pub fn around(center: Point, width: f64, height: f64) -> Area {
-        Area { left: center.x - width / 2.0, top: center.y - height / 2.0, width, height }
-    }
-
-    pub fn overlaps(&self, other: &Area) -> bool {
-        self.left < other.left + other.width
-            && other.left < self.left + self.width
-            && self.top < other.top + other.height
-            && other.top < self.top + self.height
-    }
-
-    /// The point at these fractions of the width and the height.
-    pub fn at(&self, x: f64, y: f64) -> Point {
-        Point::new(self.left + x * self.width, self.top + y * self.height)
     }
 }
 

@@ -20,9 +20,9 @@ use super::cluster_queries::is_charted;
 use super::cluster_queries::is_free_play;
 use super::coasts;
 use super::single_disk::records;
-use crate::graphics::geometry::Point;
+use crate::graphics::geometry::{Point, Rect};
 use form::customer_rows_height;
-pub use form::{Area, Form, RUN_LABEL_HEIGHT};
+pub use form::{Form, RUN_LABEL_HEIGHT};
 use ring::{Ring, on_ring, separate_regions};
 pub use routes::Lane;
 use seats::seat;
@@ -52,8 +52,8 @@ pub struct Layout {
     /// Present if each server has its reply cache and its log below it.
     pub strips: Option<StripSize>,
     /// The space for the chart of a crowd's purchases, if there is one.
-    pub(crate) crowd_chart: Option<Area>,
-    pub(crate) area: Area,
+    pub(crate) crowd_chart: Option<Rect>,
+    pub(crate) area: Rect,
     /// The bend of the route between two endpoints, which keeps it clear of other servers. The
     /// lower endpoint comes first.
     bends: Vec<((Endpoint, Endpoint), f64)>,

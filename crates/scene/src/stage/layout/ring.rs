@@ -2,9 +2,9 @@
 
 use model::ids::ServerId;
 
-use super::form::{Area, Form, customer_rows_height};
+use super::form::{Form, customer_rows_height};
 use super::strips::StripSize;
-use crate::graphics::geometry::Point;
+use crate::graphics::geometry::{Point, Rect};
 
 /// The limits of the ring's height, relative to its default height.
 const MIN_HEIGHT_FACTOR: f64 = 0.55;
@@ -60,14 +60,14 @@ impl Ring {
     }
 
     /// The area not taken by the customers and the headline.
-    pub(super) fn area(&self) -> Area {
+    pub(super) fn area(&self) -> Rect {
         let (left, top, right) = match self.form {
             Form::Home | Form::Lesson => (490.0, 16.0, 10.0),
             Form::Wide => (262.0, 10.0, 8.0),
             Form::Narrow | Form::Stacked => (6.0, 8.0, 6.0),
             Form::SideBySide => (236.0, 12.0, 12.0),
         };
-        Area { left, top, width: self.width - left - right, height: self.height - 2.0 * top }
+        Rect { left, top, width: self.width - left - right, height: self.height - 2.0 * top }
     }
 }
 

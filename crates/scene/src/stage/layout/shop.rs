@@ -3,8 +3,8 @@
 use model::frame::{Frame, HostKind, Load};
 use model::ids::ServerId;
 
-use super::{Area, MachinePlacement};
-use crate::graphics::geometry::Point;
+use super::MachinePlacement;
+use crate::graphics::geometry::{Point, Rect};
 
 /// A longer queue is drawn as a crowd, because the individual figures would be too small.
 const MAX_INDIVIDUALS: u32 = 200;
@@ -57,7 +57,7 @@ pub fn is_stable(load: &Load) -> bool {
 /// Positions the machines. `ids` is in frame order, with the database last.
 pub fn place_machines(
     view: ShopView,
-    area: Area,
+    area: Rect,
     is_portrait: bool,
     ids: &[ServerId],
 ) -> Vec<MachinePlacement> {

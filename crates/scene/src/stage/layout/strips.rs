@@ -4,8 +4,8 @@
 use model::ids::{ClientId, Endpoint, ServerId};
 
 use super::ring::Ring;
-use super::{Area, Form, Layout, SERVER_RADIUS};
-use crate::graphics::geometry::{Point, Route};
+use super::{Form, Layout, SERVER_RADIUS};
+use crate::graphics::geometry::{Point, Rect, Route};
 
 /// The sizes of the servers to try, relative to their size without strips.
 const SHRINK_FACTORS: [f64; 4] = [1.0, 0.9, 0.8, 0.7];
@@ -59,8 +59,8 @@ impl StripSize {
         Point::new(server.x, server.y + self.space_below() - LABEL_HEIGHT / 2.0)
     }
 
-    pub(super) fn area(self, server: Point) -> Area {
-        Area::around(self.center(server), 2.0 * self.half_width(), 32.0 * self.scale)
+    pub(super) fn area(self, server: Point) -> Rect {
+        Rect::around(self.center(server), 2.0 * self.half_width(), 32.0 * self.scale)
     }
 
     pub(super) fn half_width(self) -> f64 {
@@ -95,10 +95,10 @@ impl Layout {
     fn has_no_overlaps(&self) -> bool {
         let with_labels = |(_, at): &(ServerId, Point)| {
             let labels =
-                self.strips.map(|size| Area::around(size.labels(*at), 2.0 * size.half_width(), LABEL_HEIGHT));
+                self.strips.map(|size| Rect::around(size.labels(*at), 2.0 * size.half_width(), LABEL_HEIGHT));
             self.server_areas(*at).chain(labels).collect()
         };
-        let groups: Vec<Vec<Area>> =
+        let groups: Vec<Vec<Rect>> =
             self.servers.iter().map(with_labels).chain([vec![self.center_area()]]).collect();
         groups.iter().enumerate().all(|(nth, group)| {
             groups[..nth].iter().flatten().all(|other| group.iter().all(|area| !area.overlaps(other)))
@@ -107,18 +107,18 @@ impl Layout {
 
     /// The areas that labels must keep clear of: the servers, their strips, the text in the centre, and
     /// the home page's heading.
-    pub fn occupied_areas(&self) -> Vec<Area> {
+    pub fn occupied_areas(&self) -> Vec<Rect> {
         let above_customers = self.clients.first().map_or(0.0, |(_, seat)| seat.corner.y - 50.0);
-        let heading = Area { left: 0.0, top: 0.0, width: self.area.left, height: above_customers };
+        let heading = Rect { left: 0.0, top: 0.0, width: self.area.left, height: above_customers };
         let servers = self.servers.iter().flat_map(|(_, at)| self.server_areas(*at));
         servers.chain([self.center_area()]).chain((self.form == Form::Home).then_some(heading)).collect()
     }
 
-    fn server_areas(&self, at: Point) -> impl Iterator<Item = Area> {
+    fn server_areas(&self, at: Point) -> impl Iterator<Item = Rect> {
         let side = 2.0 * SERVER_RADIUS * self.scale;
         // A leader's crown reaches higher than a follower's timer.
         let crown = 14.0 * self.scale;
-        let body = Area::around(Point::new(at.x, at.y - crown / 2.0), side, side + crown);
+        let body = Rect::around(Point::new(at.x, at.y - crown / 2.0), side, side + crown);
         std::iter::once(body).chain(self.strips.map(|size| size.area(at)))
     }
 
@@ -139,12 +139,12 @@ impl Layout {
         (Point::new(self.middle.x, self.middle.y + shift), scale)
     }
 
-    fn center_area(&self) -> Area {
+    fn center_area(&self) -> Rect {
         if let Some((at, _)) = self.gap {
-            return Area::around(at, 100.0, 40.0);
+            return Rect::around(at, 100.0, 40.0);
         }
         let (at, scale) = self.center();
         let width = (28.0 * scale * self.servers.len() as f64).max(124.0);
-        Area { left: at.x - width / 2.0, top: at.y - 46.0 * scale, width, height: 57.0 * scale + 26.0 }
+        Rect { left: at.x - width / 2.0, top: at.y - 46.0 * scale, width, height: 57.0 * scale + 26.0 }
     }
 }

@@ -5,16 +5,16 @@ use model::frame::Frame;
 use model::words::{Words, plain};
 
 use super::{QUEUE_POSITIONS, ShopView, people, rows};
-use crate::graphics::geometry::Point;
+use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::shape::{Shape, circle, group, path_shape, text, translate, units};
-use crate::stage::layout::{Area, Layout};
+use crate::stage::layout::Layout;
 use crate::text::labels::args;
 
 /// The area that the queue occupies, in which the user can place a bet.
-pub fn bet_area(layout: &Layout) -> Area {
+pub fn bet_area(layout: &Layout) -> Rect {
     let (area, rows) = (layout.area, rows(layout, QUEUE_POSITIONS));
     let deep = f64::from(QUEUE_POSITIONS.div_ceil(rows.columns)) * rows.row_depth;
-    Area {
+    Rect {
         left: rows.corner.x,
         top: rows.corner.y,
         width: area.left + area.width - rows.corner.x,

@@ -8,10 +8,10 @@ use model::words::{Words, plain};
 
 use super::Scene;
 use super::customer::{Mood, face};
+use super::layout::Layout;
 use super::layout::shop::{ShopView, is_closed, is_stable};
-use super::layout::{Area, Layout};
 use super::machines::{self, duration};
-use crate::graphics::geometry::Point;
+use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::shape::{Shape, group, path_shape, translate, units};
 use crate::text::labels::{args, grouped};
 
@@ -83,7 +83,7 @@ pub struct Person {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Shopfront {
     pub view: ShopView,
-    pub area: Area,
+    pub area: Rect,
     pub people: Vec<Person>,
     /// Farthest row first, so that nearer rows are drawn on top.
     pub crowd: Vec<CrowdRow>,
@@ -215,7 +215,7 @@ const USERS_PER_ROW: u32 = 18_000;
 const ROW_SHRINK_FACTOR: f64 = 0.8;
 
 /// The rows of the crowd for this many waiting users, farthest first.
-fn crowd(area: Area, plot: &Plot, waiting: u32) -> Vec<CrowdRow> {
+fn crowd(area: Rect, plot: &Plot, waiting: u32) -> Vec<CrowdRow> {
     let horizon = area.top + 0.15 * area.height;
     let first = (plot.top - horizon) * (1.0 - ROW_SHRINK_FACTOR) / (1.0 - ROW_SHRINK_FACTOR.powi(CROWD_ROWS));
     let row = |nth: i32| {
@@ -269,7 +269,7 @@ fn person(person: &Person) -> Shape {
 const MIN_FACE_SCALE: f64 = 0.26;
 
 /// Draws a row of the crowd across the whole area.
-fn row(row: &CrowdRow, area: Area) -> Shape {
+fn row(row: &CrowdRow, area: Rect) -> Shape {
     let CrowdRow { at, scale, is_occupied } = *row;
     let step = 70.0 * scale;
     if !is_occupied {
@@ -301,7 +301,7 @@ pub fn paint(scene: &Scene, words: &Words) -> Vec<Shape> {
     let Some(shop) = &scene.shopfront else { return Vec::new() };
     let mut shapes = Vec::new();
     if let (ShopView::Endless, Some(plot)) = (shop.view, shop.plot) {
-        let Area { left, top, width, .. } = shop.area;
+        let Rect { left, top, width, .. } = shop.area;
         let height = plot.top - top;
         let placed = |shape: Shape| {
             let corner = shape.with("x", units(left)).with("y", units(top));
