@@ -28,7 +28,7 @@ try {
 async function visit(view) {
   const page = await browser.newPage({ viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true });
   await page.goto(`${SITE}en/?view=${view}`);
-  await page.locator('.packets .packet:visible').first().waitFor();
+  await page.locator('.packet:visible').first().waitFor();
   await page.waitForLoadState('networkidle');
   const devtools = await page.context().newCDPSession(page);
   await devtools.send('Emulation.setCPUThrottlingRate', { rate: 4 });

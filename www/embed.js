@@ -15,7 +15,7 @@
   /** Attributes that are parameters of the frame's address under the same name. */
   const PARAMETERS = ['theme', 'autoplay', 'speed', 'controls', 'present', 'host', 'links', 'ctl',
     'motion', 'predict', 'at', 'servers', 'seed', 'faces', 'view', 'find', 'saboteur',
-    'ask', 'answers', 'right', 'step', 'steps', 'presses', 'stride', 'topic', 'pictures', 'deck', 'task',
+    'ask', 'answers', 'right', 'step', 'steps', 'presses', 'stride', 'topic', 'panels', 'pictures', 'deck', 'task',
     'embed', 'autosize', 'purchase'];
 
   class Playground extends HTMLElement {

@@ -20,14 +20,14 @@
   addEventListener('DOMContentLoaded', () => { if (chosen().length) show(); });
 
   /**
-   * Reads an item of the parameter `deck`: a lesson's name, or `<presses>.<share string>.<stride>.<topic>`.
+   * Reads an item of the parameter `deck`: a lesson's name, or `<presses>.<share string>.<stride>.<topic>.<panels>`.
    * @param {string} item
    * @returns {{ page: string, parameters: string, values: Record<string, string> }}
    */
   function slideOf(item) {
-    const [presses, s, stride, topic] = item.split('.');
+    const [presses, s, stride, topic, panels] = item.split('.');
     if (!s) return { page: item, parameters: 'ask=1', values: {} };
-    const values = { presses, stride, topic, s };
+    const values = { presses, stride, topic, panels, s };
     return { page: 'sandbox', parameters: `embed=1&present=1&view=raft&${new URLSearchParams(values)}`, values };
   }
 

@@ -49,14 +49,12 @@ fn Ring(store: Store) -> impl IntoView {
     let ring = NodeRef::new();
     let layout = layout(store, aspect_ratio::ratio(ring));
     let scene = scene_of(store, layout);
-    let list = NodeRef::new();
     view! {
         <div class="ring" node_ref=ring>
             <div class="picture" style=("--ratio", move || layout.with(ratio))>
-                <Picture store scene layout menu=None list cluster_label="stage.name" machines_label="stage.machines"/>
+                <Picture store scene layout/>
             </div>
         </div>
-        <ul class="unseen" aria-label=store.text("stage.messages") node_ref=list></ul>
     }
 }
 

@@ -14,7 +14,11 @@ pub fn adjacent_slide(store: Store, is_forward: bool) -> Option<DeckSlide> {
     let here = match step_slide::presses(store)
         .and(store.settings.with_value(|settings| settings.presses.clone()))
     {
-        Some(presses) => DeckSlide::Run { presses, share: current_url()?.search_params().get("s")? },
+        Some(presses) => DeckSlide::Run {
+            presses,
+            panels: store.settings.with_value(|settings| settings.panels),
+            share: current_url()?.search_params().get("s")?,
+        },
         None => DeckSlide::Question(store.settings.with_value(|settings| settings.lesson)?),
     };
     store.settings.with_value(|settings| adjacent(&settings.deck, &here, is_forward))
@@ -41,7 +45,7 @@ fn url_of(store: Store, slide: &DeckSlide, is_forward: bool) -> Option<Url> {
     })?;
     let parameters = url.search_params();
     if step_slide::presses(store).is_some() {
-        ["view", "step", "pictures", "s"]
+        ["view", "step", "pictures", "panels", "s"]
             .into_iter()
             .chain(Presses::PARAMETERS)
             .for_each(|name| parameters.delete(name));
@@ -50,11 +54,11 @@ fn url_of(store: Store, slide: &DeckSlide, is_forward: bool) -> Option<Url> {
     match slide {
         // A page without a fix opens at its answer instead.
         DeckSlide::Question(_) => parameters.set("step", if is_forward { "question" } else { "fix" }),
-        DeckSlide::Run { presses, share } => {
+        DeckSlide::Run { presses, panels, share } => {
             ["ask", "step"].into_iter().for_each(|name| parameters.delete(name));
             presses.parameters().iter().for_each(|(name, value)| parameters.set(name, value));
-            let view = StageView::Raft.name();
-            let own = [("embed", "1"), ("present", "1"), ("view", view), ("s", share)];
+            let (view, panels) = (StageView::Raft.name(), panels.to_string());
+            let own = [("embed", "1"), ("present", "1"), ("view", view), ("panels", &panels), ("s", share)];
             let end = (!is_forward).then_some(("step", "last"));
             own.into_iter().chain(end).for_each(|(name, value)| parameters.set(name, value));
         }

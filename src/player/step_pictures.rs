@@ -34,11 +34,12 @@ pub async fn save(player: Rc<Player>, steps: u16) {
 async fn pictures(player: &Rc<Player>, steps: u16) -> Result<Vec<(String, Vec<u8>)>, JsValue> {
     let store = player.store();
     store.notice.set(Some(store.text("slide.pictures-drawing")));
+    let panels = store.settings.with_value(|settings| settings.panels);
     let draw = || {
         let caption = store.slide_caption.get_untracked();
-        let still = store
-            .words
-            .with_value(|words| Some(raft_view::still(&store.frame.get_untracked()?, caption, words)));
+        let still = store.words.with_value(|words| {
+            Some(raft_view::still(&store.frame.get_untracked()?, caption, panels, words))
+        });
         still.and_then(|still| image_export::export_markup(&still)).ok_or("the picture cannot be drawn")
     };
     let mut drawings = vec![draw()?];

@@ -18,18 +18,16 @@ pub struct Stepping {
     /// The number of the step that is playing. It tells a late response from one that is still wanted.
     playing: Cell<Option<u32>>,
     started: Cell<u32>,
-    /// The steps forward since the run was opened, less the steps back.
-    position: Cell<u16>,
 }
 
 impl Player {
     pub(super) fn step_position(&self) -> u16 {
-        self.stepping.position.get()
+        self.store.step_position.get_untracked()
     }
 
     /// Also shows a slide's title before its first press, and its point after the last.
     pub(super) fn set_step_position(&self, position: u16) {
-        self.stepping.position.set(position);
+        self.store.step_position.set(position);
         self.store.slide_caption.set(self.caption());
     }
 

@@ -54,22 +54,12 @@ fn CorrectRun(
     let right = store.comparison_store();
     let layout = layout(right, area_ratio);
     let scene = scene_of(right, layout);
-    let list = NodeRef::new();
     view! {
         <div class="right" on:click=move |_| shows_correct.set(true)>
             <SideLabel store is_wrong=false word_button/>
             <div class="picture" style=("--ratio", move || layout.with(ratio))>
-                <Picture
-                    store=right
-                    scene
-                    layout
-                    menu=None
-                    list
-                    cluster_label="comparison.name"
-                    machines_label="comparison.machines"
-                />
+                <Picture store=right scene layout names=["comparison.name", "comparison.machines"]/>
             </div>
-            <ul class="unseen" aria-label=store.text("stage.messages") node_ref=list></ul>
         </div>
     }
 }

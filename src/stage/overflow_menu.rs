@@ -101,7 +101,7 @@ pub fn Opened(store: Store) -> impl IntoView {
             // Where the switch beside the picture has no room for it.
             {store.abilities().act.then(|| view! { <ViewSwitch store views=&[StageView::Timeline]/> })}
             {(is_embedded() || is_raft).then(|| view! { <AddServer store/> })}
-            {(!is_raft).then(|| view! { <SymbolKey store/> })}
+            <SymbolKey store/>
             <Speed store/>
             // The choices for a word of the sandbox take its place below the picture.
             <Show when=move || is_raft && store.abilities().customers || store.open_condition.with(Option::is_some)><Customer store/></Show>

@@ -22,8 +22,10 @@ use scene::stage::focus_target::{self, Target, neighbour};
 pub fn Servers(
     store: Store,
     scene: Memo<Option<Scene>>,
-    /// The server whose menu is open. `None` makes the servers non-interactive.
+    /// The server whose menu is open.
     menu: Option<RwSignal<Option<ServerId>>>,
+    /// Set to a server that is pressed, whether or not it has a menu.
+    selected: Option<RwSignal<Option<ServerId>>>,
 ) -> impl IntoView {
     let ids = frame_memo(store, |frame| frame.operations.is_none().then(|| focus_target::ids(frame)));
     let ids = Memo::new(move |_| ids.get().flatten().unwrap_or_default());
@@ -33,7 +35,7 @@ pub fn Servers(
         let last = focused.get();
         ids.with(|ids| last.filter(|last| ids.contains(last)).or_else(|| ids.first().copied()))
     });
-    let server = move |id| view! { <Server store id ids scene tab_stop focused menu/> };
+    let server = move |id| view! { <Server store id ids scene tab_stop focused menu selected/> };
     view! {
         <g class="servers">
             <For each=move || ids.get() key=|id| *id children=server/>
@@ -53,7 +55,9 @@ fn Server(
     /// Set to the server that gets the focus.
     focused: RwSignal<Option<ServerId>>,
     menu: Option<RwSignal<Option<ServerId>>>,
+    selected: Option<RwSignal<Option<ServerId>>>,
 ) -> impl IntoView {
+    let is_button = menu.or(selected).is_some();
     let target = Memo::new(move |_| scene.with(|scene| Target::find(scene.as_ref()?, id)));
     let of = move |select: fn(&Target) -> String| {
         target.with(|target| target.as_ref().map(select).unwrap_or_default())
@@ -88,7 +92,10 @@ fn Server(
                 false => Command::Crash { server: id },
             }))
         }
-        (None, menu) => menu.into_iter().for_each(|menu| toggle(menu, id)),
+        (None, menu) => {
+            selected.inspect(|selected| selected.set(Some(id)));
+            menu.into_iter().for_each(|menu| toggle(menu, id));
+        }
     };
     let shapes = Memo::new(move |_| {
         let shapes = |target: &Target| store.words.with_value(|words| target.shapes(words));
@@ -96,17 +103,17 @@ fn Server(
     });
     view! {
         <g
-            id=menu.map(|_| server_element_id(id))
+            id=is_button.then(|| server_element_id(id))
             class=move || format!("{}{}", of(Target::class), if touch_move().is_some() { " asked" } else { "" })
             transform=move || of(|target| shape::translate(target.at()))
-            role=if menu.is_some() { "button" } else { "img" }
-            tabindex=move || menu.map(|_| if tab_stop.get() == Some(id) { "0" } else { "-1" })
+            role=if is_button { "button" } else { "img" }
+            tabindex=move || is_button.then(|| if tab_stop.get() == Some(id) { "0" } else { "-1" })
             aria-haspopup=move || menu.filter(|_| game().is_none()).map(|_| "menu")
             aria-expanded=move || menu.filter(|_| game().is_none()).map(|menu| (menu.get() == Some(id)).to_string())
             aria-label=name
             on:focus=move |_| focused.set(Some(id))
             on:click=move |event| press(event.dyn_ref::<PointerEvent>().is_some_and(|event| event.pointer_type() == "touch"))
-            on:keydown=move |event| if menu.is_some() { on_key(&event, id, ids, || press(false)) }
+            on:keydown=move |event| if is_button { on_key(&event, id, ids, || press(false)) }
         >
             <title>{name}</title>
             <ShapeGroup class="looks" shapes=shapes/>

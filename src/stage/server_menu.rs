@@ -23,8 +23,11 @@ pub fn ServerMenu(
     open: RwSignal<Option<ServerId>>,
     /// The positions of everything on the stage.
     layout: Memo<Layout>,
+    /// Called when the user has chosen an action.
+    #[prop(optional)]
+    on_action: Option<Callback<()>>,
 ) -> impl IntoView {
-    move || open.get().map(|id| later(store, Part::ServerMenu { id, open, layout }))
+    move || open.get().map(|id| later(store, Part::ServerMenu { id, open, layout, on_action }))
 }
 
 /// Closes the menu and returns the focus to its server.
@@ -53,6 +56,7 @@ pub fn Opened(
     id: ServerId,
     open: RwSignal<Option<ServerId>>,
     layout: Memo<Layout>,
+    on_action: Option<Callback<()>>,
 ) -> impl IntoView {
     on_press_outside(move |_| open.set(None));
     let menu = NodeRef::<leptos::html::Div>::new();
@@ -78,7 +82,11 @@ pub fn Opened(
     let title = store.words.with_value(|words| labels::menu(id, words));
     let row = move |key: &'static str| {
         let item = Memo::new(move |_| found.with(|items| items.iter().find(|item| item.key == key).cloned()));
-        view! { <MenuItem store key item on_chosen=Callback::new(move |_| close(open, id))/> }
+        let on_chosen = Callback::new(move |()| {
+            on_action.inspect(|on_action| on_action.run(()));
+            close(open, id);
+        });
+        view! { <MenuItem store key item on_chosen/> }
     };
     view! {
         <div

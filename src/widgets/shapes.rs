@@ -43,7 +43,7 @@ pub fn StaticPicture(
 }
 
 /// Creates an SVG element, or returns `None` if that fails.
-pub fn element(tag: &str) -> Option<Element> {
+fn element(tag: &str) -> Option<Element> {
     document().create_element_ns(Some(SVG), tag).ok()
 }
 

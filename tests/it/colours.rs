@@ -8,6 +8,8 @@
 use std::collections::BTreeMap;
 use std::fs;
 
+use scene::graphics::shape::GENERATION_COLOURS;
+
 type Rgb = [f64; 3];
 
 const TRICHROMACY: [Rgb; 3] = [[1.0, 0.0, 0.0], [0.0, 1.0, 0.0], [0.0, 0.0, 1.0]];
@@ -108,9 +110,9 @@ fn themes() -> Vec<(String, BTreeMap<String, String>)> {
 #[test]
 fn adjacent_generation_colours_differ_under_colour_blindness() {
     for (theme, tokens) in themes() {
-        let generation = |number: usize| linear(&tokens[&format!("gen-{number}")]);
-        for number in 1..=6 {
-            let next = number % 6 + 1;
+        let generation = |number: u64| linear(&tokens[&format!("gen-{number}")]);
+        for number in 1..=GENERATION_COLOURS {
+            let next = number % GENERATION_COLOURS + 1;
             for (name, vision) in [
                 ("anybody", TRICHROMACY),
                 ("protanopia", PROTANOPIA),
@@ -169,5 +171,5 @@ fn the_number_of_a_generation_can_be_read_on_its_colour() {
             checked += 1;
         }
     }
-    assert!(checked >= 6, "six colours are there");
+    assert!(checked >= GENERATION_COLOURS, "every colour is there");
 }

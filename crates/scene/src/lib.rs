@@ -5,7 +5,7 @@
 //! ```text
 //! Frame ──draw(frame, layout)──▶ Scene ──paint──▶ Shapes ──svg──▶ SVG text of a still picture
 //!                                  │                └──page/stage──▶ live elements
-//!                                  └── packets ──place(packet, now)──▶ current positions
+//!                                  └──motion::poses(scene, moment)──▶ current positions
 //! ```
 //!
 //! The crate uses neither the browser nor a clock, and contains no simulation logic.

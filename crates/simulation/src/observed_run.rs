@@ -124,7 +124,7 @@ impl Run {
         let line = observe::line(&self.sim, event);
         let decided = line.as_ref().and_then(|_| observe::decision(&self.sim, event, &self.changes));
         let changes = self.changes.see(&self.sim, event);
-        let report = line.map(|line| Report { line, decided, changes });
+        let report = line.map(|line| Report::new(event, line, decided, changes));
         let line = self.steps.see(&self.sim, event, headline, report);
         if let Some(writer) = &mut self.writer {
             writer.see(&self.sim, event);

@@ -79,7 +79,6 @@ fn CodeAndRun(editor: EditorState, is_hidden: Memo<bool>) -> impl IntoView {
     let shop = NodeRef::new();
     let layout = layout(store, aspect_ratio::ratio(shop));
     let scene = scene_of(store, layout);
-    let list = NodeRef::new();
     let evaluation = editor.evaluation();
     let has_violation = move || editor.outcome.with(|outcome| matches!(outcome, Outcome::Violated(..)));
     let overlay = Signal::derive(move || {
@@ -105,10 +104,9 @@ fn CodeAndRun(editor: EditorState, is_hidden: Memo<bool>) -> impl IntoView {
             <div class="shop" node_ref=shop>
                 <p class="cluster-size" prop:textContent=cluster_size></p>
                 <div class="picture" style=("--ratio", move || layout.with(ratio))>
-                    <Picture store scene layout menu=None list cluster_label="stage.name" machines_label="stage.machines" overlay/>
+                    <Picture store scene layout overlay/>
                 </div>
             </div>
         </div>
-        <ul class="unseen" aria-label=store.text("stage.messages") node_ref=list></ul>
     }
 }

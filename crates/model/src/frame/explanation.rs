@@ -54,6 +54,9 @@ pub enum Pin {
         follower: ServerId,
     },
     CommitIndex(ServerId),
+    LastApplied(ServerId),
+    /// How far its log is on disk.
+    Durable(ServerId),
     Snapshot(ServerId),
     CacheRow {
         server: ServerId,

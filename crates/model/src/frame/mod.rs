@@ -50,7 +50,7 @@ pub use operations::{Operation, OperationPair, OperationResult, OrderVerdict};
 pub use quorum::{CommitQuorum, Quorum, Stuck};
 pub use rpc::{EntryId, RPC_ENTRIES_MAX, ReadFields, RpcFields, TradeFields};
 pub use sandbox::{Condition, Purchase, Region, WhatIf};
-pub use step::{Change, ChangeKind, Outlook, Sequel, Step, Stride};
+pub use step::{Arrival, Change, ChangeKind, Outlook, Sequel, Step, Stride};
 
 /// How many entries of each log a frame holds, counted from the end.
 pub const LOG_COLUMNS: usize = 24;
@@ -151,6 +151,12 @@ impl Frame {
     /// The reasons for the current step, if it is a server's decision.
     pub fn explanation(&self) -> Option<&Explanation> {
         self.step.as_ref()?.explanation.as_ref()
+    }
+
+    /// A server's changes in the current step.
+    pub fn changes(&self, server: ServerId) -> impl Iterator<Item = &ChangeKind> {
+        let changes = self.step.iter().flat_map(|step| &step.changes);
+        changes.filter(move |change| change.server == server).map(|change| &change.kind)
     }
 
     /// False in lessons 1 and 2, which show machines under load.

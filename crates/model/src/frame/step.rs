@@ -4,8 +4,8 @@
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
-use super::{Entry, Explanation, Line};
-use crate::ids::{ClientId, ServerId};
+use super::{Entry, Explanation, Line, MessageKind};
+use crate::ids::{ClientId, Endpoint, ServerId};
 use crate::time::Time;
 
 /// The lines of the event list at which a viewer stops. Each stride includes those before it.
@@ -27,6 +27,19 @@ pub struct Step {
     pub explanation: Option<Explanation>,
     /// The changes that the picture highlights.
     pub changes: Vec<Change>,
+    /// Present if the step is the arrival or the loss of a message.
+    pub arrival: Option<Arrival>,
+}
+
+/// A message at the end of its way.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Arrival {
+    pub kind: MessageKind,
+    pub from: Endpoint,
+    pub to: Endpoint,
+    /// It refuses a vote or an append.
+    pub is_refusal: bool,
+    pub is_lost: bool,
 }
 
 /// The duration and context of the sentence on the screen, for the pacer.
@@ -77,6 +90,6 @@ pub enum ChangeKind {
     CacheHit { client: ClientId, number: u64 },
     /// It granted its vote. A server that starts an election votes for itself.
     Voted,
-    /// It won an election with this many votes.
-    Elected { votes: u8 },
+    /// It won an election with the votes of these servers.
+    Elected { voters: Vec<ServerId> },
 }

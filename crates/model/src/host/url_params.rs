@@ -2,6 +2,7 @@
 //! with. Unknown parameters are ignored. An invalid value falls back to the default and produces a
 //! warning for the console.
 
+use super::panels::Panels;
 use super::presses::Presses;
 use crate::decisions::Decision;
 use crate::frame::Stride;
@@ -52,8 +53,8 @@ pub enum DeckSlide {
     /// A lesson's question, written as the lesson's name.
     Question(LessonId),
     /// A run to step through in the Raft view, written as `<presses>.<share string>.<stride>`, which `.<topic>`
-    /// may follow, or as `<steps>.<share string>`.
-    Run { presses: Presses, share: String },
+    /// and `.<panels>` may follow, or as `<steps>.<share string>`.
+    Run { presses: Presses, panels: Panels, share: String },
 }
 
 impl DeckSlide {
@@ -63,9 +64,9 @@ impl DeckSlide {
             return value.parse().ok().map(DeckSlide::Question);
         };
         let stride = parts.next().map_or(Some(Stride::Line), stride)?;
-        let presses =
-            Presses { stride, topic: parts.next().map(str::to_string), ..Presses::of_lines(count)? };
-        Some(DeckSlide::Run { presses, share: share.to_string() })
+        let presses = Presses { stride, topic: parts.next().and_then(id), ..Presses::of_lines(count)? };
+        let panels = parts.next().map_or(Some(Panels::ALL), Panels::parse)?;
+        Some(DeckSlide::Run { presses, panels, share: share.to_string() })
     }
 }
 
@@ -89,6 +90,8 @@ pub struct Settings {
     /// Only in the rulebook: start a hunt immediately.
     pub find: bool,
     pub view: StageView,
+    /// The parts of the Raft view.
+    pub panels: Panels,
     pub presses: Option<Presses>,
     /// Open after the last of the `presses`, because the presenter came back from the next slide.
     pub opens_at_last_step: bool,
@@ -219,6 +222,7 @@ impl Reader<'_> {
             predict: self.switch("predict", true),
             find: self.switch("find", false),
             view: self.one("view", StageView::of).unwrap_or_default(),
+            panels: self.one("panels", Panels::parse).unwrap_or(Panels::ALL),
             presses: self.presses(),
             opens_at_last_step: opens_at_last_step.unwrap_or(false),
             saves_pictures: self.switch("pictures", false),
@@ -446,15 +450,19 @@ mod tests {
         assert_eq!(slide.presses, Some(Presses { count: 12, stride: Stride::Line, topic: None }));
         let presses = home("view=raft&presses=7&topic=retry").0.presses;
         assert_eq!(presses, Some(Presses { count: 7, stride: Stride::Raft, topic: Some("retry".into()) }));
+        assert_eq!(home("panels=logs-ring").0.panels, Panels { ring: true, logs: true, caches: false });
         assert!(home("answers=A|B&right=2").1.is_empty());
     }
 
     #[test]
     fn a_deck_skips_unknown_lessons() {
-        let (settings, warnings) = home("deck=heartbeat,of-a-later-release,12.v4AB,7.v4AB.story.retry");
-        let run =
-            |query| DeckSlide::Run { presses: home(query).0.presses.unwrap(), share: "v4AB".to_string() };
-        let runs = ["steps=12", "presses=7&stride=story&topic=retry"].map(run);
+        let (settings, warnings) =
+            home("deck=heartbeat,of-a-later-release,12.v4AB,7.v4AB.story.retry.logs-caches");
+        let run = |query| {
+            let Settings { presses, panels, .. } = home(query).0;
+            DeckSlide::Run { presses: presses.unwrap(), panels, share: "v4AB".to_string() }
+        };
+        let runs = ["steps=12", "presses=7&stride=story&topic=retry&panels=caches,logs"].map(run);
         assert_eq!(settings.deck, [&[DeckSlide::Question(LessonId::Heartbeat)], &runs[..]].concat());
         assert_eq!(warnings.len(), 1);
     }
@@ -463,7 +471,7 @@ mod tests {
     fn a_bad_value_gives_the_default_and_one_warning() {
         let bad = "speed=3 speed=NaN at=-1 at=3600001 seed=-1 seed=x host=deck embed=yes autoplay=2 motion=slow theme=pink \
                    controls=all rule=dedupe rule=Dedupe:off rule=dedupe:of servers=0 servers=10 id=A id=a_b \
-                   view=logs steps=0 steps=201 presses=0 stride=line topic=A deck=0.v4AB deck=1.v4AB.far \
+                   view=logs panels= panels=ring-log steps=0 steps=201 presses=0 stride=line topic=A deck=0.v4AB deck=1.v4AB.far \
                    step=four deck=nonsense right=0 right=1&answers=| right=3&answers=A|B right=6&answers=A|B|C|D|E|F";
         for query in bad.split(' ') {
             let (settings, warnings) = home(query);

@@ -7,8 +7,8 @@ use model::ids::{Endpoint, ServerId};
 use model::words::Words;
 
 use crate::graphics::geometry::Point;
-use crate::graphics::items::draw_item;
-use crate::graphics::shape::{Shape, generation_class, group, rounded_square, text, translate, units};
+use crate::graphics::shape::{Shape, group, rounded_square, text, translate, units};
+use crate::graphics::tile::Tile;
 use crate::stage::layout::Layout;
 
 /// The maximum number of log entries or queued requests that fit in the centre of the ring.
@@ -40,8 +40,8 @@ fn entry_size(layout: &Layout) -> f64 {
 }
 
 /// Draws the `nth` square of a row.
-fn square(class: &str, nth: usize, size: f64) -> Shape {
-    rounded_square(class, Point::new(size * (nth as f64 + 0.5), 0.0), size * 0.44, size * 0.22)
+fn square(tile: Tile, nth: usize, size: f64) -> Shape {
+    tile.square(0.88 * size).at(Point::new(size * (nth as f64 + 0.5), 0.0))
 }
 
 /// Draws the two logs that the evaluation compares, in the centre of the ring.
@@ -53,10 +53,7 @@ fn logs(evaluation: &Evaluation, layout: &Layout) -> Vec<Shape> {
         let y = layout.middle.y + size * 1.2 * (nth as f64 - 0.5);
         let newest = &log[log.len().saturating_sub(MAX_ENTRIES)..];
         let entry = |(nth, entry): (usize, &Entry)| {
-            let position = Point::new(size * (nth as f64 + 0.5), 0.0);
-            let bought = entry.item.map(|item| draw_item(item, position, size * 0.66));
-            let shapes = [square("entry", nth, size)].into_iter().chain(bought).collect();
-            group(&generation_class(entry.generation), shapes)
+            square(Tile { term: Some(entry.generation), item: entry.item, ..Tile::default() }, nth, size)
         };
         let name = text("letter", size * 0.3, server.to_string()).with("x", units(-size * 0.6));
         let shapes = [name].into_iter().chain(newest.iter().enumerate().map(entry)).collect();
@@ -80,8 +77,8 @@ fn pending_entries(evaluation: &Evaluation, layout: &Layout, words: &Words) -> O
     }
     let (size, first) = (1.3 * entry_size(layout), all.saturating_sub(MAX_ENTRIES));
     let width = size * (all - first) as f64;
-    let class = |nth: usize| if nth < before { "entry" } else { "entry open" };
-    let squares = (first..all).map(|nth| square(class(nth), nth - first, size));
+    let squares = (first..all)
+        .map(|nth| square(Tile { is_unsynced: nth >= before, ..Tile::default() }, nth - first, size));
     let label = text("letter", size * 0.5 + 18.0, words.text(label_key)).with("x", units(width / 2.0));
     let position = centre(layout).plus(Point::new(-1.0, 0.0), width / 2.0);
     Some(group("log", squares.chain([label]).collect()).with("transform", translate(position)))

@@ -33,6 +33,11 @@ impl Point {
         Point::new((other.x - self.x) / distance, (other.y - self.y) / distance)
     }
 
+    /// The direction towards another point, in degrees clockwise from the x-axis.
+    pub fn heading_to(self, other: Point) -> f64 {
+        (other.y - self.y).atan2(other.x - self.x).to_degrees()
+    }
+
     /// The vector turned clockwise by 90 degrees.
     pub(crate) fn perpendicular(self) -> Point {
         Point::new(-self.y, self.x)
@@ -51,6 +56,28 @@ pub struct Rect {
 impl Rect {
     pub fn around(center: Point, width: f64, height: f64) -> Rect {
         Rect { left: center.x - width / 2.0, top: center.y - height / 2.0, width, height }
+    }
+
+    pub fn right(&self) -> f64 {
+        self.left + self.width
+    }
+
+    pub fn bottom(&self) -> f64 {
+        self.top + self.height
+    }
+
+    pub fn center(&self) -> Point {
+        self.at(0.5, 0.5)
+    }
+
+    /// The rectangle with a margin on every side.
+    pub fn grown(&self, margin: f64) -> Rect {
+        Rect::around(self.center(), self.width + 2.0 * margin, self.height + 2.0 * margin)
+    }
+
+    /// The distance from a point to the nearest edge, or 0 for a point inside.
+    pub fn distance(&self, at: Point) -> f64 {
+        at.distance(Point::new(at.x.clamp(self.left, self.right()), at.y.clamp(self.top, self.bottom())))
     }
 
     pub fn overlaps(&self, other: &Rect) -> bool {
@@ -91,7 +118,25 @@ impl Route {
 
     /// The direction of travel at a fraction of the route, in degrees clockwise from the x-axis.
     pub fn heading(&self, fraction: f64) -> f64 {
-        let (before, after) = (self.at(fraction - 0.01), self.at(fraction + 0.01));
-        (after.y - before.y).atan2(after.x - before.x).to_degrees()
+        self.at(fraction - 0.01).heading_to(self.at(fraction + 0.01))
     }
+
+    /// The route as a path of straight segments.
+    pub fn points(&self) -> Vec<Point> {
+        let segments = if self.control.distance(self.start.middle(self.end)) < 1.0 { 1 } else { 16 };
+        (0..=segments).map(|nth| self.at(f64::from(nth) / f64::from(segments))).collect()
+    }
+}
+
+/// The point at a fraction of a path's length.
+pub fn along(path: &[Point], fraction: f64) -> Point {
+    let mut rest = fraction * path.windows(2).map(|pair| pair[0].distance(pair[1])).sum::<f64>();
+    for pair in path.windows(2) {
+        let length = pair[0].distance(pair[1]);
+        if rest <= length {
+            return pair[0].plus(pair[0].direction_to(pair[1]), rest);
+        }
+        rest -= length;
+    }
+    path.last().copied().unwrap_or_default()
 }

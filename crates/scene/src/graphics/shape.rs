@@ -2,7 +2,7 @@
 //! and still pictures serialize them as text, so that both look the same. Shapes get their colours from
 //! CSS classes.
 
-use super::geometry::{Point, Route};
+use super::geometry::{Point, Rect, Route};
 
 /// An SVG element.
 #[derive(Clone, Debug, PartialEq)]
@@ -37,6 +37,11 @@ impl Shape {
         self.with("class", class)
     }
 
+    /// Moves the shape's origin to a point.
+    pub fn at(self, at: Point) -> Shape {
+        self.with("transform", translate(at))
+    }
+
     /// Sets the child elements.
     pub fn with_children(mut self, shapes: Vec<Shape>) -> Shape {
         self.content = Content::Shapes(shapes);
@@ -52,8 +57,13 @@ impl Shape {
 
 /// Formats a length with at most one decimal.
 pub fn units(length: f64) -> String {
-    let text = format!("{length:.1}");
-    text.strip_suffix(".0").map_or(text.clone(), str::to_string)
+    // Formatting integers is much faster than formatting floats, and every frame needs hundreds.
+    let tenths = (10.0 * length).round() as i64;
+    let (sign, whole) = (if tenths < 0 { "-" } else { "" }, tenths.abs() / 10);
+    match tenths.abs() % 10 {
+        0 => format!("{sign}{whole}"),
+        decimal => format!("{sign}{whole}.{decimal}"),
+    }
 }
 
 /// The value of a `transform` attribute that moves a shape to `at`.
@@ -100,15 +110,19 @@ pub fn group(class: &str, shapes: Vec<Shape>) -> Shape {
     Shape::new("g").class(class).with_children(shapes)
 }
 
-/// A square with rounded corners and its centre at `at`.
-pub fn rounded_square(class: &str, at: Point, half: f64, round: f64) -> Shape {
+pub fn rectangle(class: &str, rect: Rect, corner_radius: f64) -> Shape {
     Shape::new("rect")
         .class(class)
-        .with("x", units(at.x - half))
-        .with("y", units(at.y - half))
-        .with("width", units(2.0 * half))
-        .with("height", units(2.0 * half))
-        .with("rx", units(round))
+        .with("x", units(rect.left))
+        .with("y", units(rect.top))
+        .with("width", units(rect.width))
+        .with("height", units(rect.height))
+        .with("rx", units(corner_radius))
+}
+
+/// A square with rounded corners and its centre at `at`.
+pub fn rounded_square(class: &str, at: Point, half: f64, round: f64) -> Shape {
+    rectangle(class, Rect::around(at, 2.0 * half, 2.0 * half), round)
 }
 
 /// The CSS class that sets the colour of a generation.
@@ -117,7 +131,7 @@ pub fn generation_class(generation: u64) -> String {
 }
 
 /// The number of colours that generations cycle through.
-pub const GENERATION_COLOURS: u64 = 6;
+pub const GENERATION_COLOURS: u64 = 8;
 
 /// The colour number of a generation: 0 before the first election, then cycling from 1 to
 /// [`GENERATION_COLOURS`].

@@ -30,7 +30,7 @@ pub fn message_card(frame: &Frame, id: u64, words: &Words) -> Option<MessageCard
     let [from, to] = [packet.from, packet.to].map(|end| plain(labels::place(end, words)));
     let left_ms = (packet.due.ms() - frame.at.ms()).max(0);
     Some(MessageCard {
-        title: rpc_name(packet, words),
+        title: rpc_name(packet.kind, packet.number.is_some(), words),
         route: words.fill(key, &args([("from", from), ("to", to), ("ms", plain(grouped(left_ms)))])),
         fields: fields(packet, words),
         actions: if frame.recorded.is_some() { Vec::new() } else { faults(id) },
@@ -46,8 +46,8 @@ pub fn faults(message: u64) -> Vec<MenuAction> {
 }
 
 /// The name of a message in the paper or the dissertation.
-pub fn rpc_name(packet: &Packet, words: &Words) -> String {
-    let (name, is_reply) = match packet.kind {
+pub fn rpc_name(kind: MessageKind, is_trade: bool, words: &Words) -> String {
+    let (name, is_reply) = match kind {
         MessageKind::Heartbeat => ("Heartbeat", false),
         MessageKind::HeartbeatAnswer => ("Heartbeat", true),
         MessageKind::Append => ("AppendEntries", false),
@@ -58,7 +58,7 @@ pub fn rpc_name(packet: &Packet, words: &Words) -> String {
         MessageKind::VoteAnswer => ("RequestVote", true),
         MessageKind::Snapshot => ("InstallSnapshot", false),
         MessageKind::TimeoutNow => ("TimeoutNow", false),
-        kind if packet.number.is_none() => ("ClientQuery", kind != MessageKind::Request),
+        kind if !is_trade => ("ClientQuery", kind != MessageKind::Request),
         kind => ("ClientRequest", kind != MessageKind::Request),
     };
     if is_reply { words.fill("raft.reply-to", &args([("value", plain(name))])) } else { name.to_string() }

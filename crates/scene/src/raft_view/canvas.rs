@@ -1,46 +1,49 @@
-//! The state that the parts of the Raft view share while they draw one frame: the columns, the pins of the rule
-//! line, and the space that labels have taken.
+//! The facts that the parts of the Raft view share while they draw one frame: the columns, the cited values, and
+//! the positions of the rows.
 
 use model::frame::{ChangeKind, Frame, Pin, Role, Server};
 use model::ids::{ClientId, ServerId};
 use model::words::{Words, plain};
 
 use super::columns::Columns;
-use super::label::{Label, Rect};
 use super::layout::RaftLayout;
-use crate::graphics::geometry::Point;
-use crate::graphics::shape::{Shape, path_shape, translate, units};
+use super::notes::{self, Note};
+use crate::graphics::geometry::{Point, Rect};
+use crate::graphics::label::LINE;
 use crate::stage::leader;
 use crate::text::explanation;
 
-/// The symbols of the rule line's two reasons, a diamond and a star, as path data for a radius of 10. They
-/// are not digits or letters, because those stand for terms and servers.
-pub const PIN_SYMBOLS: [&str; 2] = [
-    "M0 -9 L8 0 L0 9 L-8 0 Z",
-    "M0 -10 L2.9 -3.6 L10 -2.8 L4.7 2 L6.2 9 L0 5.4 L-6.2 9 L-4.7 2 L-10 -2.8 L-2.9 -3.6 Z",
-];
+/// The viewer's part in what is drawn.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Focus {
+    /// The rule line gives the step's reasons, so the picture marks the values that they cite.
+    pub is_explained: bool,
+    pub selected: Option<ServerId>,
+    pub reduced_motion: bool,
+}
 
 pub struct Canvas<'a> {
     pub frame: &'a Frame,
     pub layout: &'a RaftLayout,
+    pub focus: Focus,
     pub words: &'a Words,
     pub columns: Columns,
-    /// The servers that the rule line names, the deciding one first. Empty while the run plays.
-    pub named: Vec<ServerId>,
-    pub pins: [Vec<Pin>; 2],
-    /// The pins that have been placed. They are drawn on top of everything else.
-    pub pin_shapes: Vec<Shape>,
-    taken: Vec<Rect>,
+    pub pins: Vec<Pin>,
+    /// The notes under each row that has any.
+    pub notes: Vec<(ServerId, Vec<Note>)>,
 }
 
 impl<'a> Canvas<'a> {
-    pub fn new(frame: &'a Frame, layout: &'a RaftLayout, words: &'a Words, is_explained: bool) -> Canvas<'a> {
-        let (pins, named) = match is_explained {
-            true => (explanation::pins(frame), explanation::named_servers(frame)),
-            false => Default::default(),
-        };
-        let columns = Columns::new(frame, layout, &pins);
-        Canvas { frame, layout, words, columns, named, pins, pin_shapes: Vec::new(), taken: Vec::new() }
+    pub fn new(frame: &'a Frame, layout: &'a RaftLayout, focus: Focus, words: &'a Words) -> Canvas<'a> {
+        let pins: Vec<Pin> = explanation::pins(frame).filter(|_| focus.is_explained).collect();
+        let mut canvas =
+            Canvas { frame, layout, focus, words, columns: Columns::default(), pins, notes: Vec::new() };
+        if layout.panels.logs {
+            let cited: Vec<u64> = canvas.cited_cells().map(|(_, index)| index).collect();
+            canvas.columns = Columns::new(frame, layout, &cited);
+        }
+        canvas.notes = notes::choose(&canvas);
+        canvas
     }
 
     /// The text `raft.<name>`.
@@ -53,63 +56,54 @@ impl<'a> Canvas<'a> {
         self.words.fill(&format!("raft.{name}"), &[("value".to_string(), plain(value))].into())
     }
 
-    pub fn label(&self, text: impl Into<String>, x: f64, y: f64) -> Label {
-        Label::new(text, x, y, self.layout.font_size)
+    pub fn is_cited(&self, pin: Pin) -> bool {
+        self.pins.contains(&pin)
     }
 
-    pub fn is_pinned(&self, pin: Pin) -> bool {
-        self.pins.iter().any(|pins| pins.contains(&pin))
-    }
-
-    pub fn pin_radius(&self) -> f64 {
-        0.62 * self.layout.font_size
-    }
-
-    /// Draws the symbol of each reason that refers to this value.
-    pub fn pin(&mut self, pin: Pin, at: Point) {
-        let radius = self.pin_radius();
-        let symbols = PIN_SYMBOLS.iter().zip(&self.pins).filter(|(_, pins)| pins.contains(&pin));
-        let shapes = symbols.enumerate().map(|(nth, (symbol, _))| {
-            let at = Point::new(at.x + 1.7 * radius * nth as f64, at.y);
-            path_shape("pin", symbol)
-                .with("transform", format!("{} scale({})", translate(at), units(radius / 10.0)))
+    /// The places in the logs that the reasons refer to, each as a server and an index.
+    pub fn cited_cells(&self) -> impl Iterator<Item = (ServerId, u64)> {
+        let progress = |follower| self.deciding_leader()?.progress.iter().find(|it| it.server == follower);
+        let cells = self.pins.iter().filter_map(move |pin| match *pin {
+            Pin::Entry { server, index } => Some((server, index)),
+            Pin::MatchIndex { follower } => Some((follower, progress(follower)?.matched)),
+            Pin::NextIndex { follower } => Some((follower, progress(follower)?.next)),
+            _ => None,
         });
-        self.pin_shapes.extend(shapes);
-    }
-
-    pub fn is_free(&self, rect: &Rect) -> bool {
-        !self.taken.iter().any(|taken| taken.overlaps(rect))
-    }
-
-    pub fn take(&mut self, rect: Rect) {
-        self.taken.push(rect);
-    }
-
-    /// A server's changes in the current step.
-    pub fn changes(&self, server: ServerId) -> impl Iterator<Item = &'a ChangeKind> + use<'a> {
-        let changes = self.frame.step.iter().flat_map(|step| &step.changes);
-        changes.filter(move |change| change.server == server).map(|change| &change.kind)
+        cells.filter(|(_, index)| *index > 0)
     }
 
     /// The request that a server has just found in its reply cache.
     pub fn cache_hit(&self, server: ServerId) -> Option<(ClientId, u64)> {
-        self.changes(server).find_map(|change| match change {
+        self.frame.changes(server).find_map(|change| match change {
             ChangeKind::CacheHit { client, number } => Some((*client, *number)),
             _ => None,
         })
     }
 
-    /// The server whose row is highlighted.
-    pub fn acting_server(&self) -> Option<ServerId> {
-        let hit =
-            || self.frame.servers.iter().map(|server| server.id).find(|id| self.cache_hit(*id).is_some());
-        self.named.first().copied().or_else(hit)
+    /// The server of the current step.
+    pub fn acting(&self) -> Option<&'a Server> {
+        let step = self.frame.step.as_ref()?;
+        let id = step.explanation.as_ref().map(|explanation| explanation.server).or(step.line.server)?;
+        self.frame.servers.iter().find(|server| server.id == id)
     }
 
-    /// The leader whose nextIndex and matchIndex are shown. A deposed leader that decides takes precedence,
-    /// because the rule line refers to its values.
-    pub fn shown_leader(&self) -> Option<&'a Server> {
-        let deciding = self.frame.servers.iter().find(|server| Some(&server.id) == self.named.first());
-        deciding.filter(|server| server.role == Role::Leader).or_else(|| leader(self.frame))
+    /// The leader whose knowledge is shown. A deposed leader that decides takes precedence, because the rule line
+    /// refers to its values.
+    pub fn deciding_leader(&self) -> Option<&'a Server> {
+        self.acting().filter(|server| server.role == Role::Leader).or_else(|| leader(self.frame))
+    }
+
+    /// The height of the centre of a server's row. Where rows are tight, a note moves the later ones down.
+    pub fn row_y(&self, id: ServerId) -> f64 {
+        let RaftLayout { rows, pitch, tile_height, .. } = *self.layout;
+        let nth = self.frame.servers.iter().position(|server| server.id == id).unwrap_or(0);
+        let is_moved = self.layout.is_tight() && self.notes.iter().any(|(open, _)| *open < id);
+        rows.top + pitch * nth as f64 + 2.0 + tile_height / 2.0 + if is_moved { LINE } else { 0.0 }
+    }
+
+    /// The place of an entry, whether or not the server has it.
+    pub fn cell(&self, id: ServerId, index: u64) -> Rect {
+        let at = Point::new(self.columns.x(index), self.row_y(id));
+        Rect::around(at, self.columns.tile_width(), self.layout.tile_height)
     }
 }

@@ -1,18 +1,24 @@
-//! Draws the clients with the state of their newest request, and computes the path of their messages.
+//! Draws the clients with the state of their newest request, and computes the paths of their messages.
 
-use model::frame::{Answer, Client, EntryKind, Request};
-use model::ids::{ClientId, Endpoint, ServerId};
+use model::frame::{Answer, Client, EntryKind, HeadlineKind, Request};
+use model::ids::{ClientId, Endpoint};
 
 use super::canvas::Canvas;
-use super::label::{Anchor, Rect};
-use super::layout::RaftForm;
 use crate::graphics::geometry::Point;
-use crate::graphics::shape::{Shape, group, line, path_shape, translate};
+use crate::graphics::label::{Anchor, LINE, Label};
+use crate::graphics::shape::{Shape, group, translate};
 use crate::stage::customer::{self, Mood};
-use crate::stage::is_down;
 
-/// The width of the clients' column beside the reply caches.
-const WIDTH: f64 = 88.0;
+const FACE_SCALE: f64 = 0.56;
+
+/// The width of a client's name and status.
+const TEXT_WIDTH: f64 = 108.0;
+
+/// The distance of a request's path, and of a reply's, from the line between them.
+const LANE: f64 = 7.0;
+
+/// The distance of a path's end from the reply cache and from the client.
+const MARGIN: f64 = 19.0;
 
 /// A client's head, `size` wide, as an icon for its requests.
 pub fn head(id: ClientId, at: Point, size: f64) -> Shape {
@@ -20,59 +26,98 @@ pub fn head(id: ClientId, at: Point, size: f64) -> Shape {
     group("face", customer::head(id, Mood::Calm)).with("transform", transform)
 }
 
-pub fn draw(canvas: &mut Canvas) -> Vec<Shape> {
+pub fn draw(canvas: &Canvas) -> Vec<Shape> {
     let (frame, layout) = (canvas.frame, canvas.layout);
-    let mut shapes = Vec::new();
-    for (client, (_, at)) in frame.clients.iter().zip(&layout.clients) {
-        let parts = [miss(canvas, client), portrait(canvas, client, *at)];
-        shapes.push(group("", parts.concat()));
+    if !layout.panels.caches {
+        return Vec::new();
     }
-    let others = frame.clients.len() - layout.clients.len();
-    if others > 0 && layout.form != RaftForm::Phone {
-        let Point { x, y } = layout.other_clients;
-        shapes.push(canvas.label(canvas.fill("more-clients", others), x, y).stress(false).fit(WIDTH).shape());
+    let mut shapes: Vec<Shape> =
+        seated(canvas).map(|(client, at)| group("", portrait(canvas, client, at))).collect();
+    let others = frame.clients.len() - layout.seats.len();
+    if others > 0 && !layout.is_upright {
+        let Point { x, y } = other_clients(canvas);
+        shapes.push(Label::new(canvas.fill("more-clients", others), x, y).stress(false).shape());
     }
     shapes
 }
 
-fn portrait(canvas: &mut Canvas, client: &Client, at: Point) -> Vec<Shape> {
-    let size = canvas.layout.font_size;
-    let name = canvas.words.name(&client.name);
-    let status = client.requests.first().map(|request| status(canvas, request)).unwrap_or_default();
-    let (scale, labels) = match canvas.layout.form {
-        RaftForm::Phone => {
-            canvas.take(Rect { left: 0.0, top: 0.0, right: 130.0, bottom: 52.0 });
-            let labels = [
-                canvas.label(name, 34.0, at.y - 8.0).bold(),
-                canvas.label(status, 34.0, at.y + 7.0).stress(false),
-            ];
-            (0.29, labels.map(|label| label.anchor(Anchor::Start).fit(96.0)))
-        }
-        _ => {
-            let y = at.y + 31.0 + 0.6 * size;
-            let labels = [
-                canvas.label(name, at.x, y).bold(),
-                canvas.label(status, at.x, y + 1.2 * size).stress(false),
-            ];
-            (0.52, labels.map(|label| label.fit(WIDTH)))
-        }
-    };
-    let corner = Point::new(at.x - 52.0 * scale, at.y - 56.0 * scale);
-    let face = customer::face(client.id, Mood::of(canvas.frame, client), scale);
-    let [name, status] = labels.map(|label| label.shape());
-    vec![group("", vec![face]).with("transform", translate(corner)), name, status]
+fn as_client(endpoint: Endpoint) -> Option<ClientId> {
+    match endpoint {
+        Endpoint::Client(id) => Some(id),
+        Endpoint::Server(_) => None,
+    }
 }
 
-fn status(canvas: &Canvas, request: &Request) -> String {
+/// The client whose message the step explains.
+fn of_step(canvas: &Canvas) -> Option<ClientId> {
+    let arrival = canvas.frame.step.as_ref()?.arrival?;
+    as_client(arrival.from).or(as_client(arrival.to))
+}
+
+/// The first clients with their seats. The client of the step takes the last seat if it has none.
+fn seated<'a>(canvas: &Canvas<'a>) -> impl Iterator<Item = (&'a Client, Point)> + use<'a> {
+    let (clients, seats) = (&canvas.frame.clients, &canvas.layout.seats);
+    let guest = clients.iter().skip(seats.len()).find(|client| Some(client.id) == of_step(canvas));
+    let regulars = clients.iter().take(seats.len().saturating_sub(usize::from(guest.is_some())));
+    regulars.chain(guest).zip(seats.iter().copied())
+}
+
+/// The place that stands for all clients without a seat.
+fn other_clients(canvas: &Canvas) -> Point {
+    let first = canvas.layout.seats[0];
+    Point::new(first.x, first.y - 34.0 - LINE / 2.0)
+}
+
+fn portrait(canvas: &Canvas, client: &Client, at: Point) -> Vec<Shape> {
+    let (anchor, first) = match canvas.layout.is_upright {
+        true => (Anchor::End, Point::new(at.x - 34.0, at.y - LINE / 2.0)),
+        false => (Anchor::Middle, Point::new(at.x, at.y + 43.0)),
+    };
+    let name = Label::new(canvas.words.name(&client.name), first.x, first.y).bold();
+    let status = client.requests.first().and_then(|request| {
+        let texts = [status(canvas, client, request), format!("#{}", request.number)];
+        Some(Label::fitting(texts, Point::new(first.x, first.y + LINE), TEXT_WIDTH)?.stress(false))
+    });
+    let corner = Point::new(at.x - 52.0 * FACE_SCALE, at.y - 56.0 * FACE_SCALE);
+    let face =
+        group("", vec![customer::face(client.id, Mood::of(canvas.frame, client), FACE_SCALE)]).at(corner);
+    std::iter::once(face)
+        .chain([name].into_iter().chain(status).map(|label| label.anchor(anchor).shape()))
+        .collect()
+}
+
+fn status(canvas: &Canvas, client: &Client, request: &Request) -> String {
+    let is_charged_once = matches!(canvas.frame.headline, Some((HeadlineKind::ChargedOnce { client: id }, _)) if id == client.id);
     match request.answer.filter(|answer| !request.waiting && *answer != Answer::Accepted) {
+        Some(_) if is_charged_once => canvas.text("charged-once"),
         Some(answer) => {
             format!("#{} {}", request.number, canvas.text(reply_name(answer, Some(request.kind))))
         }
-        None if request.answer.is_some_and(|answer| answer != Answer::Accepted) || request.tries > 1 => {
-            canvas.fill("retries", request.number)
-        }
+        None if is_retry(request) => canvas.fill("retries", request.number),
         None => canvas.fill("waits-for", request.number),
     }
+}
+
+/// Whether a request that is waiting has been sent before.
+fn is_retry(request: &Request) -> bool {
+    request.tries > 1 || request.answer.is_some_and(|answer| answer != Answer::Accepted)
+}
+
+/// The name of a client's request, or of the cached reply to it. `None` unless it is clear which request that is.
+pub fn message_name(canvas: &Canvas, client: Endpoint, is_reply: bool) -> Option<String> {
+    let frame = canvas.frame;
+    let client = frame.clients.iter().find(|it| Endpoint::Client(it.id) == client)?;
+    let acting = canvas.acting()?.id;
+    let (_, number) = canvas.cache_hit(acting).unzip();
+    let saved = frame
+        .answers
+        .iter()
+        .find(|it| (it.server, it.client, Some(it.number)) == (acting, client.id, number));
+    Some(match (number, is_reply) {
+        (_, true) => super::reply_caches::reply(canvas.frame, saved?, canvas.words),
+        (Some(number), false) => canvas.fill("retry", number),
+        (None, false) => canvas.text("request"),
+    })
 }
 
 /// The name of the short text for a reply to a request of this kind.
@@ -86,31 +131,32 @@ pub fn reply_name(answer: Answer, kind: Option<EntryKind>) -> &'static str {
     }
 }
 
-/// While a client waits for a server that is down, its request is drawn as a dead end.
-fn miss(canvas: &Canvas, client: &Client) -> Vec<Shape> {
-    let frame = canvas.frame;
-    let is_waiting = client.requests.iter().any(|request| request.waiting);
-    let is_sending = frame.packets.iter().any(|packet| packet.from == Endpoint::Client(client.id));
-    let path = path(canvas, client.id, client.believed_leader);
-    match path.last().filter(|_| is_waiting && !is_sending && is_down(frame, client.believed_leader)) {
-        Some(end) => {
-            let cross = path_shape("dead-end", "M-6 -6 L6 6 M6 -6 L-6 6").with("transform", translate(*end));
-            vec![path_shape("trail", &line(&path)), cross]
-        }
-        None => Vec::new(),
-    }
-}
-
-/// The path from a client to a server's reply cache, which is the first thing that a request meets. On a phone,
-/// it leads to the server itself.
-pub fn path(canvas: &Canvas, client: ClientId, server: ServerId) -> Vec<Point> {
-    let layout = canvas.layout;
-    let seat = layout.seat(client);
-    let Some((_, right)) = layout.caches else {
-        let Some(end) = layout.ring.at(Endpoint::Server(server)) else { return Vec::new() };
-        let start = Point::new(seat.x, seat.y + 24.0);
-        return vec![start, end.plus(end.direction_to(start), 72.0 * layout.ring.scale)];
+/// The path between a client and a server's reply cache, which is the first thing that a request meets. `None` for
+/// other messages, and if the caches are not shown.
+pub fn path(canvas: &Canvas, from: Endpoint, to: Endpoint) -> Option<Vec<Point>> {
+    let layout = Some(canvas.layout).filter(|layout| layout.panels.caches)?;
+    let (client, server, lane) = match (from, to) {
+        (Endpoint::Client(client), Endpoint::Server(server)) => (client, server, -LANE),
+        (Endpoint::Server(server), Endpoint::Client(client)) => (client, server, LANE),
+        _ => return None,
     };
-    let (lane, y) = (right + 0.75 * layout.font_size + 6.0, layout.row_top(server) + layout.font_size + 1.0);
-    vec![Point::new(seat.x - 26.0, seat.y), Point::new(lane, seat.y), Point::new(lane, y)]
+    let seat = seated(canvas).find(|(it, _)| it.id == client).map(|(_, at)| at);
+    let (end, y) = (layout.rows.right() + MARGIN, canvas.row_y(server));
+    let mut path = match seat {
+        _ if !layout.is_upright => {
+            let seat = seat.unwrap_or_else(|| other_clients(canvas));
+            vec![Point::new(layout.clients_left() - MARGIN, seat.y + lane), Point::new(end, y + lane)]
+        }
+        seat => {
+            let (seat, corner) = (seat?, end + 7.0 + 0.7 * lane);
+            let [low, high] = [seat.y + lane, y - lane];
+            [(seat.x + 30.0 + MARGIN, low), (corner, low), (corner, high), (end - 8.0, high)]
+                .map(|(x, y)| Point::new(x, y))
+                .into()
+        }
+    };
+    if lane > 0.0 {
+        path.reverse();
+    }
+    Some(path)
 }

@@ -1,18 +1,20 @@
 //! Chooses which log indexes get a column. The columns follow the newest entry, and older stretches are folded
-//! into one column each. The end of every log, the first conflict in it and pinned entries stay visible.
+//! into one column each. Cited entries, the end of every log and the first conflict in it stay visible.
 
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
-use model::frame::{Entry, Frame, Pin, Server};
+use model::frame::{ChangeKind, Entry, Frame, Server};
 
 use super::layout::RaftLayout;
+use crate::graphics::label::{FONT, text_width};
 use crate::stage::leader;
 
-/// The columns after the newest entry stay free for entries in flight.
-const FREE_COLUMNS: usize = 2;
+/// The limits of a column's width, and the space between two tiles.
+const STEPS: (f64, f64) = (34.0, 62.0);
+const GAP: f64 = 6.0;
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Columns {
     /// The indexes in each column, from left to right and without gaps.
     pub indexes: Vec<RangeInclusive<u64>>,
@@ -22,35 +24,37 @@ pub struct Columns {
 }
 
 impl Columns {
-    pub fn new(frame: &Frame, layout: &RaftLayout, pins: &[Vec<Pin>; 2]) -> Columns {
-        let newest = frame.servers.iter().map(|server| server.last_index).max().unwrap_or(0);
-        let pinned = pins.iter().flatten().filter_map(|pin| match pin {
-            Pin::Entry { index, .. } => Some(*index),
-            _ => None,
-        });
+    pub fn new(frame: &Frame, layout: &RaftLayout, cited: &[u64]) -> Columns {
         let ends = frame.servers.iter().map(|server| server.last_index);
+        let removed =
+            frame.servers.iter().flat_map(|server| frame.changes(server.id)).flat_map(
+                |change| match change {
+                    ChangeKind::Truncated { removed } => removed.as_slice(),
+                    _ => &[],
+                },
+            );
         let conflicts = frame.servers.iter().filter_map(|server| first_conflict(frame, server));
-        let important: Vec<u64> = pinned.chain(ends).chain(conflicts).collect();
-        let indexes = fold(newest, &important, layout.columns);
-        Columns {
-            left: layout.logs.left,
-            step: (layout.logs.right - layout.logs.left) / indexes.len() as f64,
-            indexes,
-        }
+        let important: Vec<u64> = cited
+            .iter()
+            .copied()
+            .chain(removed.map(|entry| entry.index))
+            .chain(ends)
+            .chain(conflicts)
+            .collect();
+        let newest = important.iter().copied().max().unwrap_or(0).max(1);
+        let widest = frame.servers.iter().map(|server| server.generation).fold(newest, u64::max);
+        let (left, width) = layout.columns;
+        let least = STEPS.0.max(text_width(&widest.to_string(), FONT, true) + 2.0 * GAP);
+        let indexes = fold(newest, &important, ((width / least) as usize).max(2));
+        // Short logs leave room to grow, so that their tiles keep their size.
+        let step = (width / indexes.len().max(6) as f64).clamp(least, STEPS.1.max(least));
+        Columns { left, step, indexes }
     }
 
-    /// The position of the column that holds an index. Later indexes count as the last column.
-    pub fn position(&self, index: u64) -> usize {
-        self.indexes.iter().position(|range| index <= *range.end()).unwrap_or(self.indexes.len() - 1)
-    }
-
-    fn x_of_column(&self, position: usize) -> f64 {
-        self.left + self.step * (position as f64 + 0.5)
-    }
-
-    /// The centre of the column that holds an index.
+    /// The centre of the column that holds an index. Later indexes count as the last column.
     pub fn x(&self, index: u64) -> f64 {
-        self.x_of_column(self.position(index))
+        let before = self.indexes.iter().filter(|range| *range.end() < index).count();
+        self.left + self.step * (before.min(self.indexes.len().saturating_sub(1)) as f64 + 0.5)
     }
 
     /// The boundary after an index. Index 0 is the start of the log.
@@ -58,8 +62,12 @@ impl Columns {
         if index == 0 { self.left } else { self.x(index) + self.step / 2.0 }
     }
 
-    pub fn entry_width(&self) -> f64 {
-        (0.82 * self.step).min(44.0)
+    pub fn right(&self) -> f64 {
+        self.left + self.step * self.indexes.len() as f64
+    }
+
+    pub fn tile_width(&self) -> f64 {
+        self.step - GAP
     }
 }
 
@@ -75,37 +83,16 @@ fn first_conflict(frame: &Frame, server: &Server) -> Option<u64> {
     server.log.iter().find(differs).map(|entry| entry.index)
 }
 
-/// Divides the indexes into `usual` columns, or into up to `most` if the `important` ones need that. These are
-/// listed in order of priority.
-fn fold(newest: u64, important: &[u64], (usual, most): (usize, usize)) -> Vec<RangeInclusive<u64>> {
+/// Divides the indexes into at most `count` columns. The `important` ones are listed in order of priority.
+fn fold(newest: u64, important: &[u64], count: usize) -> Vec<RangeInclusive<u64>> {
     let mut single = BTreeSet::new();
-    let add = |single: &mut BTreeSet<u64>, index: u64, limit: usize| {
-        let is_new = (1..=newest).contains(&index) && single.insert(index);
-        let fits = ranges(single, newest).len() <= limit;
-        if is_new && !fits {
+    let recent = (1..=newest).rev().take(count);
+    for index in important.iter().copied().filter(|index| *index > 0).chain(recent) {
+        if single.insert(index) && ranges(&single, newest).len() > count {
             single.remove(&index);
         }
-        fits
-    };
-    for index in std::iter::once(&newest).chain(important) {
-        add(&mut single, *index, most - 1);
     }
-    let needed = ranges(&single, newest).len();
-    let limit = match () {
-        _ if needed <= usual - FREE_COLUMNS => usual - FREE_COLUMNS,
-        // Logs that differ this much are easier to compare without any fold.
-        _ if newest < most as u64 => newest as usize,
-        _ => needed,
-    };
-    for index in (1..=newest).rev() {
-        if !add(&mut single, index, limit) {
-            break;
-        }
-    }
-    let mut columns = ranges(&single, newest);
-    let count = (columns.len() + FREE_COLUMNS).clamp(usual, most);
-    columns.extend((newest + 1..).take(count - columns.len()).map(|index| index..=index));
-    columns
+    ranges(&single, newest)
 }
 
 /// One range for each of the `single` indexes, and one for each stretch between them.
@@ -130,30 +117,23 @@ mod tests {
             true => range.start().to_string(),
             false => format!("{}-{}", range.start(), range.end()),
         };
-        fold(newest, important, (10, 15)).iter().map(name).collect::<Vec<_>>().join(" ")
+        fold(newest, important, 8).iter().map(name).collect::<Vec<_>>().join(" ")
     }
 
     #[test]
-    fn columns_follow_the_newest_entry_and_two_stay_free() {
-        assert_eq!(folded(0, &[0]), "1 2 3 4 5 6 7 8 9 10");
-        assert_eq!(folded(8, &[8]), "1 2 3 4 5 6 7 8 9 10");
-        assert_eq!(folded(9, &[9]), "1-2 3 4 5 6 7 8 9 10 11");
-        assert_eq!(folded(9_000, &[]), "1-8993 8994 8995 8996 8997 8998 8999 9000 9001 9002");
+    fn columns_follow_the_newest_entry() {
+        assert_eq!(folded(8, &[8]), "1 2 3 4 5 6 7 8");
+        assert_eq!(folded(9, &[9]), "1-2 3 4 5 6 7 8 9");
+        assert_eq!(folded(9_000, &[]), "1-8993 8994 8995 8996 8997 8998 8999 9000");
     }
 
     #[test]
     fn the_end_of_a_short_log_is_not_folded() {
-        assert_eq!(folded(25, &[5]), "1-4 5 6-20 21 22 23 24 25 26 27");
+        assert_eq!(folded(25, &[5]), "1-4 5 6-20 21 22 23 24 25");
     }
 
     #[test]
-    fn the_logs_of_figure_7_are_shown_whole() {
-        assert_eq!(folded(12, &[11, 9, 4, 11, 12, 7, 11, 6]), "1 2 3 4 5 6 7 8 9 10 11 12 13 14");
-    }
-
-    #[test]
-    fn the_number_of_columns_is_limited() {
-        let ends: Vec<u64> = (1..=9).map(|nth| 10 * nth).collect();
-        assert_eq!(fold(90, &ends, (10, 15)).len(), 15);
+    fn the_first_important_indexes_win() {
+        assert_eq!(folded(90, &[10, 90, 20, 30, 40]), "1-9 10 11-19 20 21-29 30 31-89 90");
     }
 }

@@ -1,239 +1,194 @@
-//! Draws the logs, one row per server and aligned by index, with each server's commit index and snapshot.
+//! Draws the logs, one row per server and aligned by index.
 
 use std::ops::RangeInclusive;
 
-use model::frame::{ChangeKind, Entry, EntryKind, Pin, Role, Server};
+use model::frame::{Entry, EntryKind, MessageKind, Pin, Role, Server};
+use model::ids::Endpoint;
 
 use super::canvas::Canvas;
 use super::columns::reference_entry;
-use super::entry::EntryTile;
-use super::label::{Anchor, Label, Rect};
-use super::layout::RaftForm;
-use super::{clients, progress, server_state};
-use crate::graphics::geometry::Point;
-use crate::graphics::icons;
-use crate::graphics::shape::{Shape, generation_class, group, path_shape, translate, units};
-use crate::text::labels::entry_icon;
+use super::{clients, counts, messages, notes, servers};
+use crate::graphics::geometry::{Point, Rect};
+use crate::graphics::items::draw_item;
+use crate::graphics::label::{FONT, LINE, Label};
+use crate::graphics::shape::{Shape, group, path_shape, rectangle, units};
+use crate::graphics::tile::Tile;
 
-pub fn draw(canvas: &mut Canvas) -> Vec<Shape> {
-    let frame = canvas.frame;
-    let mut shapes = vec![highlight(canvas), group("headings", headings(canvas))];
-    shapes.extend(frame.servers.iter().map(|server| row(canvas, server)));
-    shapes
+pub fn draw(canvas: &Canvas) -> Vec<Shape> {
+    if !canvas.layout.panels.has_rows() {
+        return Vec::new();
+    }
+    let rows = canvas.frame.servers.iter().map(|server| row(canvas, server));
+    std::iter::once(group("headings", headings(canvas))).chain(rows).collect()
 }
 
-fn highlight(canvas: &Canvas) -> Shape {
+/// The band behind the row of the server that decides, or else of the selected one.
+pub fn highlight(canvas: &Canvas) -> Option<Shape> {
     let layout = canvas.layout;
-    let band = canvas.acting_server().map(|id| {
-        let top = layout.row_top(id) - 1.0;
-        let right = layout.caches.map_or(layout.logs.right, |(_, right)| right + 6.0);
-        let left = (layout.badge_x - 24.0).max(0.0);
-        Rect { left, top, right, bottom: top + layout.row_height }.shape("acting", 10.0)
-    });
-    group("", band.into_iter().collect())
+    let acting = canvas
+        .acting()
+        .map(|server| server.id)
+        .filter(|id| canvas.focus.is_explained || canvas.cache_hit(*id).is_some());
+    let id = acting.or(canvas.focus.selected).filter(|_| layout.panels.has_rows())?;
+    let margin = if layout.is_tight() { 2.5 } else { 6.0 };
+    let note = if canvas.notes.iter().any(|(row, _)| *row == id) { LINE + 2.5 - margin } else { 0.0 };
+    let top = canvas.row_y(id) - layout.tile_height / 2.0 - margin;
+    let width = layout.rows.width + if layout.panels.caches { margin } else { 0.0 };
+    Some(rectangle(
+        "acting",
+        Rect { top, width, height: layout.tile_height + 2.0 * margin + note, ..layout.rows },
+        10.0,
+    ))
 }
 
 fn headings(canvas: &Canvas) -> Vec<Shape> {
     let Canvas { layout, columns, .. } = canvas;
-    let left = layout.badge_x - 18.0;
-    let y = layout.logs.top - if layout.form == RaftForm::Laptop { 31.0 } else { 0.75 * layout.font_size };
-    let mut labels = Vec::new();
-    if layout.form != RaftForm::Phone {
-        let title =
-            Label::new(canvas.text("logs"), left, y - 1.35 * layout.font_size, layout.font_size + 2.0);
-        let name =
-            canvas.label(canvas.text("index"), left, y).stress(false).fit(layout.logs.left - left - 2.0);
-        labels.extend([title.bold(), name].map(|label| label.anchor(Anchor::Start)));
-    }
-    let is_pinned = |index| {
-        canvas.frame.servers.iter().any(|server| canvas.is_pinned(Pin::Entry { server: server.id, index }))
-    };
-    for range in &columns.indexes {
+    let low = layout.rows.top - LINE / 2.0 - 8.0;
+    let y = if layout.describes_entries { low - LINE - 2.0 } else { low };
+    let counted = counts::counted_index(canvas);
+    let name = layout
+        .panels
+        .logs
+        .then(|| Label::new(canvas.text("index"), layout.badge_x(), y).stress(false).shape());
+    let heading = |range: &RangeInclusive<u64>| {
         let (first, last) = (*range.start(), *range.end());
-        let text = match () {
-            _ if first == last => first.to_string(),
-            _ if columns.step < 40.0 || last > 99 => "…".to_string(),
-            _ => format!("{first}–{last}"),
-        };
-        labels.push(
-            canvas
-                .label(text, columns.x(first), y)
-                .stress(first == last && is_pinned(first))
-                .fit(columns.step - 3.0),
-        );
-    }
-    let mut shapes: Vec<Shape> = labels.into_iter().map(Label::shape).collect();
-    if layout.form == RaftForm::Laptop && canvas.frame.recorded.is_none() {
-        shapes.push(
-            canvas.label(canvas.text("entry"), left, y + 20.0).stress(false).anchor(Anchor::Start).shape(),
-        );
-        let single = columns.indexes.iter().filter(|range| range.start() == range.end());
-        let entries = single.filter_map(|range| reference_entry(canvas.frame, *range.start()));
-        shapes.extend(entries.flat_map(|entry| describe(canvas, entry, y + 20.0)));
-    }
-    shapes
+        let text = if first == last { first.to_string() } else { format!("{first}–{last}") };
+        let is_important = Some(first) == counted || canvas.cited_cells().any(|(_, index)| index == first);
+        let label =
+            Label::fitting([text, "…".to_string()], Point::new(columns.x(first), y), columns.step - 2.0);
+        let entry =
+            reference_entry(canvas.frame, first).filter(|_| first == last && layout.describes_entries);
+        let label = label.map(|label| label.stress(is_important && first == last).shape());
+        label.into_iter().chain(entry.into_iter().flat_map(|entry| describe(canvas, entry, low)))
+    };
+    name.into_iter().chain(columns.indexes.iter().flat_map(heading)).collect()
 }
 
-/// The heading that says what an entry holds: a client's face and request number, or a word.
+/// The heading that says what an entry holds: an item or a client's face with the request number, or a word.
 fn describe(canvas: &Canvas, entry: &Entry, y: f64) -> Vec<Shape> {
-    let (x, step) = (canvas.columns.x(entry.index), canvas.columns.step);
-    let name = match (entry.kind, entry.client, entry.number) {
-        (_, Some(client), Some(number)) => {
-            let text =
-                canvas.label(format!("#{number}"), x - 0.04 * step, y).stress(false).anchor(Anchor::Start);
-            return vec![
-                clients::head(client, Point::new(x - 0.27 * step, y), 0.42 * step),
-                text.fit(0.52 * step).shape(),
-            ];
+    let (x, room) = (canvas.columns.x(entry.index), canvas.columns.step - 2.0);
+    let label = |text: String, x: f64, room: f64| {
+        Label::fitting([text], Point::new(x, y), room).map(|label| label.stress(false))
+    };
+    let name = match (entry.client, entry.number, entry.item) {
+        (Some(client), Some(number), Some(item)) => {
+            let text = label(format!("#{number}"), x + 9.0, room - 18.0);
+            let at = Point::new(text.as_ref().map_or(x, |text| text.rect().left - 10.0), y);
+            let icon = if canvas.frame.clients.len() > 1 {
+                clients::head(client, at, 18.0)
+            } else {
+                draw_item(item, at, 17.0)
+            };
+            return std::iter::once(icon).chain(text.map(Label::shape)).collect();
         }
-        (EntryKind::Open, ..) => "open",
-        (EntryKind::Members, ..) => "config",
+        _ if entry.kind == EntryKind::Open => "open",
+        _ if entry.kind == EntryKind::Members => "config",
         _ => "no-op",
     };
-    vec![canvas.label(canvas.text(name), x, y).stress(false).fit(step - 3.0).shape()]
+    Vec::from_iter(label(canvas.text(name), x, room + 4.0).map(Label::shape))
 }
 
-fn row(canvas: &mut Canvas, server: &Server) -> Shape {
-    let mut entries = Vec::new();
-    let mut snapshot_end = None;
-    for range in canvas.columns.indexes.clone() {
-        match *range.start() {
-            first if first <= server.snapshot => snapshot_end = Some(canvas.columns.x_after(first)),
-            first if first <= server.last_index => entries.push(entry(canvas, server, range)),
-            _ => {}
+fn row(canvas: &Canvas, server: &Server) -> Shape {
+    let (mut entries, mut marks) = (Vec::new(), Vec::new());
+    let arriving = canvas
+        .frame
+        .packets
+        .iter()
+        .filter(|it| it.to == Endpoint::Server(server.id) && it.kind == MessageKind::Append);
+    let arriving = arriving.filter_map(messages::last_carried).max().unwrap_or(0);
+    for range in &canvas.columns.indexes {
+        let (first, cell) = (*range.start(), canvas.cell(server.id, *range.start()));
+        let removed = notes::removed(canvas, server).find(|entry| entry.index == first);
+        match removed {
+            _ if first <= server.snapshot => {}
+            _ if first <= server.last_index => entries.push(entry(canvas, server, range).at(cell.center())),
+            Some(entry) => marks.push(notes::struck(entry.generation, cell.center())),
+            None if first <= arriving => marks.push(rectangle("empty-slot", cell, 8.0)),
+            None => {}
+        }
+        if canvas.cited_cells().any(|cited| cited == (server.id, first))
+            && first == *range.end()
+            && first > server.snapshot
+        {
+            marks.push(rectangle("cited", cell.grown(2.5), 0.24 * cell.height.min(cell.width) + 2.5));
         }
     }
-    let snapshot = snapshot_end.map(|end| snapshot(canvas, server, end)).unwrap_or_default();
-    let removed = canvas.changes(server.id).find_map(|change| match change {
-        ChangeKind::Truncated { removed } => Some(removed_entries(canvas, server, removed)),
-        _ => None,
-    });
-    // Each part has a group of its own, so that it keeps its element and its CSS animation between frames.
-    let parts = vec![
-        group("", badge(canvas, server)),
-        group("", snapshot),
-        group("", entries),
-        // The commit index is kept only in memory.
-        if server.role == Role::Down { group("", Vec::new()) } else { commit_index(canvas, server) },
-        // Removed entries take the place of the markers.
-        group("", if removed.is_none() { progress::draw(canvas, server) } else { Vec::new() }),
-        group("", removed.unwrap_or_else(|| no_new_entry(canvas, server))),
-    ];
-    group("log", parts)
-}
-
-/// The small server in front of a log. On a phone, its term and vote follow.
-fn badge(canvas: &mut Canvas, server: &Server) -> Vec<Shape> {
-    let layout = canvas.layout;
-    let at = Point::new(layout.badge_x, layout.row_y(server.id));
-    let size = 0.86 * layout.entry_height.max(23.0);
-    let mut parts = vec![
-        Rect::around(Point::default(), size, size).shape("body", 0.32 * size),
-        Label::new(server.id.to_string(), 0.0, 0.0, layout.font_size.min(0.7 * size)).bold().shape(),
-    ];
-    if server.role == Role::Leader {
-        let crown = path_shape("small-crown", "M-7 -7 L-3.5 -4 L0 -10 L3.5 -4 L7 -7 L5.5 1 H-5.5 Z");
-        parts.push(crown.with(
-            "transform",
-            format!("{} scale({})", translate(Point::new(0.0, -size / 2.0)), units(size / 28.0)),
-        ));
+    marks.extend(snapshot(canvas, server));
+    marks.extend(commit_index(canvas, server));
+    if let Some((slot, label)) = no_new_entry(canvas, server) {
+        marks.extend(label.into_iter().flat_map(|label| [rectangle("empty-slot", slot, 8.0), label.shape()]));
     }
-    let class = format!("log-owner {} {}", server.role.name(), generation_class(server.generation));
-    let badge = layout.ring_area.map(|_| group(&class, parts).with("transform", translate(at)));
-    let state = (layout.form == RaftForm::Phone).then(|| server_state::in_row(canvas, server));
-    badge.into_iter().chain(state.into_iter().flatten()).collect()
+    group(
+        "log",
+        vec![
+            group("", Vec::from_iter(servers::badge(canvas, server))),
+            group("entries", entries),
+            group("", marks),
+        ],
+    )
 }
 
 /// The tile for the entries of a server in one column.
-fn entry(canvas: &mut Canvas, server: &Server, column: RangeInclusive<u64>) -> Shape {
+fn entry(canvas: &Canvas, server: &Server, column: &RangeInclusive<u64>) -> Shape {
     let (first, last) = (*column.start(), server.last_index.min(*column.end()));
     let term_at = |index| server.entry(index).map(|entry| entry.generation);
-    let is_fold = column.start() != column.end();
-    let pin = Pin::Entry { server: server.id, index: last };
-    let is_new = canvas.changes(server.id).any(|change| {
-        matches!(change, ChangeKind::Appended { first: from, last: to } if (*from..=*to).contains(&first))
-    });
-    let shows_applied = canvas.layout.form == RaftForm::Laptop && canvas.frame.recorded.is_none();
-    let (width, height) = (canvas.columns.entry_width(), canvas.layout.entry_height);
-    let mut tile = EntryTile::new(term_at(first).filter(|term| Some(*term) == term_at(last)), width, height)
-        .class_if("committed", last <= server.high_water_mark)
-        .class_if("unsynced", last > server.durable_index)
-        .class_if("applied", shows_applied && last == server.applied)
-        .class_if("pinned", canvas.is_pinned(pin))
-        .class_if("folded", is_fold)
-        .class_if(if server.role == Role::Leader { "slides-in" } else { "lands" }, is_new && !is_fold);
+    let term = term_at(first).filter(|term| Some(*term) == term_at(last));
+    let shows_disk = canvas.is_cited(Pin::Durable(server.id)) || canvas.focus.selected == Some(server.id);
+    let (is_committed, is_unsynced) =
+        (last <= server.high_water_mark, shows_disk && last > server.durable_index);
+    let (width, height) = (canvas.columns.tile_width(), canvas.layout.tile_height);
+    let text = term.map_or("…".to_string(), |term| term.to_string());
+    let size = if text.len() > 1 { FONT } else { (0.5 * height).clamp(FONT, 21.0) };
+    // Under a wrong rule, two entries can have the same index and term, and differ only in their item.
     let differs = |entry: &&Entry| {
-        entry.kind != EntryKind::Unknown
-            && reference_entry(canvas.frame, first).is_some_and(|other| other != *entry)
+        reference_entry(canvas.frame, first)
+            .is_some_and(|other| other.generation == entry.generation && other != *entry)
     };
-    tile.icon = match is_fold {
-        true => Some("M-5 2 h0.1 M0 2 h0.1 M5 2 h0.1").filter(|_| tile.term.is_some()),
-        false => server.entry(first).filter(differs).map(|entry| icons::entry(entry_icon(entry))),
-    };
-    let at = Point::new(canvas.columns.x(first), canvas.layout.row_y(server.id));
-    canvas.pin(pin, Point::new(at.x - width / 2.0 + 1.0, at.y - height / 2.0 + 1.0));
-    tile.shape(at).with("data-index", last)
+    let item = server
+        .entry(first)
+        .filter(|_| first == *column.end() && text.len() == 1)
+        .filter(differs)
+        .and_then(|entry| entry.item);
+    let x = if item.is_some() { width / 4.0 } else { 0.0 };
+    let label = Label::new(text, -x, 0.0).size(size).bold().shape();
+    let content = std::iter::once(label)
+        .chain(item.map(|item| draw_item(item, Point::new(x - 1.0, 0.0), 0.45 * width)));
+    Tile { term, item, is_committed, is_unsynced }
+        .with_content(width, height, content.collect())
+        .with("data-index", last)
 }
 
-fn snapshot(canvas: &mut Canvas, server: &Server, end: f64) -> Vec<Shape> {
-    let (layout, y) = (canvas.layout, canvas.layout.row_y(server.id));
-    let half = layout.entry_height / 2.0;
-    let rect = Rect { left: layout.logs.left + 3.0, top: y - half, right: end - 3.0, bottom: y + half };
-    let room = rect.right - rect.left - 4.0;
-    let long = canvas.label(canvas.fill("snapshot-to", server.snapshot), rect.center().x, y);
-    let short = canvas.label(format!("≤{}", server.snapshot), rect.center().x, y);
-    let label = if 0.8 * long.width() <= room { long } else { short };
-    canvas.pin(Pin::Snapshot(server.id), Point::new(rect.left, rect.top));
-    vec![rect.shape("snapshot", 6.0), label.fit(room).shape()]
-}
-
-fn commit_index(canvas: &mut Canvas, server: &Server) -> Shape {
-    let half = canvas.layout.entry_height / 2.0 + 2.0;
-    let at = Point::new(canvas.columns.x_after(server.high_water_mark), canvas.layout.row_y(server.id));
-    canvas.pin(Pin::CommitIndex(server.id), Point::new(at.x, at.y - half));
-    let has_risen = canvas.changes(server.id).any(|change| *change == ChangeKind::Committed);
-    let line = format!("M0 -{} V{}", units(half), units(half));
-    let class = if has_risen { "commit-index rises" } else { "commit-index" };
-    group(class, vec![path_shape("glow", &line), path_shape("", &line)]).with("transform", translate(at))
-}
-
-/// Shows that a retry has added no entry.
-fn no_new_entry(canvas: &Canvas, server: &Server) -> Vec<Shape> {
-    let (layout, y) = (canvas.layout, canvas.layout.row_y(server.id));
-    let left = canvas.columns.x_after(server.last_index);
-    // A duplicate that is caught only when it is applied does have an entry.
-    let has_entry = |(client, number)| {
-        server.log.iter().filter(|entry| entry.client == Some(client) && entry.number == Some(number)).count()
-            > 1
-    };
-    if canvas.cache_hit(server.id).is_none_or(has_entry) {
+fn snapshot(canvas: &Canvas, server: &Server) -> Vec<Shape> {
+    if server.snapshot == 0 || !canvas.layout.panels.logs {
         return Vec::new();
     }
-    let half = layout.entry_height / 2.0;
-    let right = layout.logs.right.min(left + 9.0 * layout.font_size + 8.0);
-    let rect = Rect { left: left + 6.0, top: y - half, right, bottom: y + half };
-    let label = canvas.label(canvas.text("no-new-entry"), rect.center().x, y).bold();
-    let room = rect.right - rect.left - 6.0;
-    let label = (room > 0.55 * label.width()).then(|| label.fit(room).shape());
-    [rect.shape("empty-slot", 7.0)].into_iter().chain(label).collect()
+    let first = canvas.cell(server.id, 1);
+    let rect = Rect { width: canvas.cell(server.id, server.snapshot).right() - first.left, ..first };
+    let texts = [canvas.fill("snapshot-to", server.snapshot), format!("≤{}", server.snapshot)];
+    let label = Label::fitting(texts, rect.center(), rect.width).map(Label::shape);
+    let outline =
+        canvas.is_cited(Pin::Snapshot(server.id)).then(|| rectangle("cited", rect.grown(2.5), 10.0));
+    [rectangle("snapshot", rect, 8.0)].into_iter().chain(label).chain(outline).collect()
 }
 
-/// Strikes out each removed entry at its index: in its slot if that is empty, and otherwise below the entry that
-/// has replaced it, if there is room.
-fn removed_entries(canvas: &Canvas, server: &Server, removed: &[Entry]) -> Vec<Shape> {
-    let Canvas { layout, columns, .. } = canvas;
-    let below = (layout.row_height - layout.entry_height).min(1.4 * layout.font_size);
-    let tile = |entry: &Entry| {
-        let (height, shift) = match entry.index > server.last_index {
-            true => (layout.entry_height, 0.0),
-            false if below >= layout.font_size => (below, (layout.entry_height + below) / 2.0),
-            false => return None,
-        };
-        let y = layout.row_y(server.id) + shift;
-        let tile =
-            EntryTile::new(Some(entry.generation), columns.entry_width(), height).class_if("removed", true);
-        Some(tile.shape(Point::new(columns.x(entry.index), y)))
-    };
-    let has_column = |entry: &&Entry| columns.indexes.contains(&(entry.index..=entry.index));
-    removed.iter().filter(has_column).filter_map(tile).collect()
+/// The bar after the last committed entry. A server that is down has none, because it is kept only in memory.
+fn commit_index(canvas: &Canvas, server: &Server) -> Option<Shape> {
+    let is_wanted = canvas.is_cited(Pin::CommitIndex(server.id)) || canvas.focus.selected == Some(server.id);
+    let half = canvas.layout.tile_height / 2.0 + 1.0;
+    let at = Point::new(canvas.columns.x_after(server.high_water_mark), canvas.row_y(server.id));
+    let is_shown = is_wanted && server.role != Role::Down && canvas.layout.panels.logs;
+    is_shown.then(|| path_shape("commit-index", &format!("M0 -{0} V{0}", units(half))).at(at))
+}
+
+/// The slot that a retry has left empty, and its label if there is room for it.
+pub fn no_new_entry(canvas: &Canvas, server: &Server) -> Option<(Rect, Option<Label>)> {
+    let (client, number) = canvas.cache_hit(server.id).filter(|_| canvas.layout.panels.logs)?;
+    // A duplicate that is caught only when it is applied does have an entry.
+    let copies =
+        server.log.iter().filter(|entry| entry.client == Some(client) && entry.number == Some(number));
+    let (left, height) = (canvas.columns.x_after(server.last_index) + 3.0, canvas.layout.tile_height);
+    let width = (canvas.layout.gutter_end - 30.0 - left).clamp(0.0, 136.0);
+    let slot = Rect { left, top: canvas.row_y(server.id) - height / 2.0, width, height };
+    let label = Label::fitting([canvas.text("no-new-entry")], slot.center(), width - 8.0).map(Label::bold);
+    (copies.count() < 2).then_some((slot, label))
 }

@@ -1,14 +1,13 @@
 //! The Raft view with its rule line as one 1280 by 720 picture, for slides in other programs.
 
 use model::frame::Frame;
+use model::host::panels::Panels;
 use model::words::Words;
 
-use super::canvas::PIN_SYMBOLS;
-use super::label::{Anchor, BASELINE, Label, text_width};
-use super::{RaftForm, RaftLayout, RaftScene, ring};
+use super::{Focus, RaftLayout, Viewport, draw};
 use crate::export::svg;
-use crate::graphics::geometry::Point;
-use crate::graphics::shape::{Shape, group, path_shape, translate, units};
+use crate::graphics::label::{Anchor, Label, text_width, wrap};
+use crate::graphics::shape::{Shape, group, units};
 use crate::rulebook::note::named_note;
 use crate::stage::paint;
 use crate::text::explanation::{Reason, RuleLine, rule_line};
@@ -17,61 +16,91 @@ use crate::text::headline::headline;
 const MARGIN: f64 = 32.0;
 const WIDTH: f64 = 1_280.0 - 2.0 * MARGIN;
 
+/// The type sizes of the decision, of its reasons and of the footer.
+const DECISION: f64 = 38.0;
+const REASON: f64 = 25.0;
+const FOOTER: f64 = 20.0;
+
+/// The picture begins no higher than this, so that it keeps its place from step to step.
+const PICTURE_TOP: f64 = 152.0;
+
 /// The picture as an inline `<svg>` element. It needs the page's style sheet, so to save it as a file, insert it
 /// into the page and export it with its computed styles. A `caption` takes the place of the rule line.
-pub fn still(frame: &Frame, caption: Option<RuleLine>, words: &Words) -> String {
-    let is_explained = caption.is_none();
+pub fn still(frame: &Frame, caption: Option<RuleLine>, panels: Panels, words: &Words) -> String {
+    let focus = Focus { is_explained: caption.is_none(), ..Focus::default() };
     let state = || headline(frame, words).map(|[sentence, detail]| RuleLine::plain(sentence, detail));
     let line = caption.or_else(|| rule_line(frame, words)).or_else(state);
-    let layout = RaftLayout::new(frame, RaftForm::Slide, WIDTH / 510.0);
-    let (ring, scene) = (ring(frame, &layout), RaftScene::new(frame, &layout, words, is_explained));
-    let servers = ring.servers.iter().map(|server| {
-        group(&paint::server_class(server), paint::server(server, words))
-            .with("transform", translate(server.at))
-    });
-    let layers =
-        [paint::floors(&ring, words), paint::links(&ring, words), scene.shapes.clone(), servers.collect()];
-    let layers = [layers.concat(), scene.moving_shapes(frame.at, false, None), scene.pins];
-    let mut shapes = vec![group("", layers.concat()).with("transform", translate(Point::new(MARGIN, 168.0)))];
-    shapes.extend(line.iter().flat_map(heading));
-    shapes.extend(named_note(frame, words).map(|note| {
-        let label = Label::new(note.text, MARGIN, 698.0, 22.0).anchor(Anchor::Start);
-        let label = if note.is_warning { label.bold().colour("alarm") } else { label.stress(false) };
-        label.fit(WIDTH).shape()
-    }));
+    let (mut shapes, top) = line.as_ref().map(heading).unwrap_or_default();
+    let (footer, bottom) = footer(frame, line.as_ref(), words);
+    let top = top.max(PICTURE_TOP);
+    let viewport = Viewport { width: WIDTH, height: bottom - top, is_slide: true, panels, has_card: false };
+    let scene = draw(frame, &RaftLayout::new(frame, viewport), focus, words);
+    let zoom = (WIDTH / scene.width).min(viewport.height / scene.height);
+    let transform = format!("translate({MARGIN} {}) scale({zoom:.3})", units(top));
+    shapes.push(group("", paint::picture(&scene, words)).with("transform", transform));
     let picture = svg::still("cluster still raft")
         .with("xmlns", "http://www.w3.org/2000/svg")
         .with("viewBox", "0 0 1280 720")
         .with("role", "img")
         .with("aria-label", line.map_or_else(|| words.text("stage.still").to_string(), |line| line.decision));
-    svg::text(&picture.with_children(shapes))
+    svg::text(&picture.with_children([shapes, footer].concat()))
 }
 
-fn heading(line: &RuleLine) -> Vec<Shape> {
-    let source = line.source.as_ref().map(|source| {
-        Label::new(&source.label, MARGIN + WIDTH, 48.0, 22.0).anchor(Anchor::End).stress(false)
-    });
-    let room = WIDTH - source.as_ref().map_or(0.0, |source| source.width() + 20.0);
-    let decision = Label::new(&line.decision, MARGIN, 44.0, 38.0).anchor(Anchor::Start).bold().fit(room);
-    let labels = [decision].into_iter().chain(source).map(Label::shape);
-    let reasons = line.reasons.iter().zip(PIN_SYMBOLS).zip([94.0, 131.0]);
-    labels.chain(reasons.flat_map(|((text, symbol), y)| reason(text, symbol, y))).collect()
-}
-
-fn reason(reason: &Reason, symbol: &str, y: f64) -> [Shape; 2] {
-    let width: f64 = reason.parts.iter().map(|(text, is_bold)| text_width(text, 26.0, *is_bold)).sum();
-    let size = 26.0 * ((WIDTH - 36.0) / width).min(1.0);
-    let part = |(text, is_bold): &(String, bool)| {
-        Shape::new("tspan").class(if *is_bold { "bold" } else { "" }).with_text(text)
-    };
-    let mut text =
-        Shape::new("text").class("starts").with("x", MARGIN + 36.0).with("y", units(y + BASELINE * size));
-    if reason.is_skipped {
-        text = text.with("text-decoration", "line-through");
+/// The decision and its reasons, and where they end.
+fn heading(line: &RuleLine) -> (Vec<Shape>, f64) {
+    let (mut shapes, mut y) = (Vec::new(), 22.0);
+    for text in wrap(&line.decision, WIDTH / DECISION) {
+        shapes.push(
+            Label::new(text, MARGIN, y + 0.65 * DECISION).size(DECISION).anchor(Anchor::Start).bold().shape(),
+        );
+        y += 1.3 * DECISION;
     }
-    [
-        path_shape("pin", symbol)
-            .with("transform", format!("{} scale(1.3)", translate(Point::new(MARGIN + 13.0, y)))),
-        text.with("font-size", units(size)).with_children(reason.parts.iter().map(part).collect()),
-    ]
+    for reason in &line.reasons {
+        for parts in wrapped(reason) {
+            y += 1.36 * REASON;
+            let text =
+                Shape::new("text").class(if reason.is_skipped { "starts alarm" } else { "starts faint" });
+            let text = text.with("x", MARGIN).with("y", units(y - 0.32 * REASON)).with("font-size", REASON);
+            let text = if reason.is_skipped { text.with("text-decoration", "line-through") } else { text };
+            shapes.push(text.with_children(parts));
+        }
+    }
+    (shapes, y + 8.0)
+}
+
+/// The lines of a reason, with its values in bold.
+fn wrapped(reason: &Reason) -> Vec<Vec<Shape>> {
+    let (mut lines, mut x) = (Vec::new(), WIDTH);
+    for (text, is_bold) in &reason.parts {
+        for word in text.split_inclusive(' ') {
+            let width = text_width(word, REASON, *is_bold);
+            if x + width > WIDTH {
+                lines.push(Vec::new());
+                x = 0.0;
+            }
+            x += width;
+            let part = Shape::new("tspan").class(if *is_bold { "bold" } else { "" }).with_text(word);
+            lines.last_mut().expect("the first word begins a line").push(part);
+        }
+    }
+    lines
+}
+
+/// The note about changed rules and the source, and where they begin.
+fn footer(frame: &Frame, line: Option<&RuleLine>, words: &Words) -> (Vec<Shape>, f64) {
+    let label = |text: &str, x: f64, above: usize| {
+        Label::new(text, x, 694.0 - 1.3 * FOOTER * above as f64).size(FOOTER)
+    };
+    let source = line.and_then(|line| line.source.as_ref());
+    let source =
+        source.map(|source| label(&source.label, MARGIN + WIDTH, 0).anchor(Anchor::End).stress(false));
+    let room = WIDTH - source.as_ref().map_or(0.0, |source| source.width() + MARGIN);
+    let note = named_note(frame, words);
+    let lines = note.as_ref().map(|note| wrap(&note.text, room / FOOTER)).unwrap_or_default();
+    let is_warning = note.is_some_and(|note| note.is_warning);
+    let notes = lines.iter().rev().enumerate().map(|(above, text)| {
+        let label = label(text, MARGIN, above).anchor(Anchor::Start);
+        if is_warning { label.bold().class("alarm") } else { label.stress(false) }
+    });
+    (notes.chain(source).map(Label::shape).collect(), 700.0 - 1.3 * FOOTER * lines.len().max(1) as f64)
 }

@@ -4,15 +4,15 @@ use model::clock::ClockRate;
 use model::time::Time;
 use model::words::{Words, plain};
 
-use super::ServerShape;
-use crate::graphics::geometry::Point;
-use crate::graphics::shape::{Shape, circle, group, path_shape, text, translate, units};
+use super::{Face, ServerShape};
+use crate::graphics::geometry::{Point, Rect};
+use crate::graphics::shape::{Shape, circle, group, path_shape, rectangle, text, translate};
 use crate::text::labels::{args, time_short};
 
 const HEIGHT: f64 = 22.0;
 
 /// The width of the lease badge, which is the wider of the two.
-const LEASE_WIDTH: f64 = 92.0;
+const LEASE_WIDTH: f64 = 98.0;
 
 /// The vertical position of a server's eyes.
 const EYES_Y: f64 = -9.0;
@@ -27,13 +27,15 @@ pub(super) fn paint(server: &ServerShape, scale: f64, right_limit: Option<f64>, 
         group("time-badge lease", vec![pill(LEASE_WIDTH), text("label", 5.0, label)])
     });
     let x = right_limit.map_or(0.0, |limit| (limit - scale * LEASE_WIDTH / 2.0).min(0.0));
+    // Without eyes, the letter is in their place, so the badges hang at the upper edge.
+    let top = if matches!(server.face, Face::Eyes(_)) { EYES_Y } else { -24.0 - scale * HEIGHT / 2.0 };
     let place = |(row, badge): (usize, Shape)| {
         let offset = scale * (HEIGHT + 1.0) * row as f64;
         let at = match server.has_room_below {
             true => Point::new(x, 36.0 + scale * HEIGHT / 2.0 + offset),
-            false => Point::new(0.0, EYES_Y - offset),
+            false => Point::new(0.0, top - offset),
         };
-        badge.with("transform", format!("{} scale({})", translate(at), units(scale)))
+        badge.with("transform", format!("{} scale({scale:.2})", translate(at)))
     };
     clock.into_iter().chain(lease).enumerate().map(place).collect()
 }
@@ -51,11 +53,5 @@ fn clock(rate: ClockRate) -> Shape {
 }
 
 fn pill(width: f64) -> Shape {
-    Shape::new("rect")
-        .class("pill")
-        .with("x", units(-width / 2.0))
-        .with("y", units(-HEIGHT / 2.0))
-        .with("width", units(width))
-        .with("height", units(HEIGHT))
-        .with("rx", units(HEIGHT / 2.0))
+    rectangle("pill", Rect::around(Point::default(), width, HEIGHT), HEIGHT / 2.0)
 }

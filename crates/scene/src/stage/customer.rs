@@ -9,8 +9,8 @@ use model::words::Words;
 
 use super::Scene;
 use super::account_view::{ViewShape, view_shape};
+use super::bubble::{bubble, bubble_half_width};
 use super::layout::{CustomerStyle, Layout, Seat};
-use super::message::{bubble, bubble_half_width};
 use super::shopfront::Wait;
 use super::speech::{Speech, message_of};
 use crate::graphics::geometry::Point;

@@ -3,14 +3,13 @@
 
 use model::frame::{EntryKind, Frame, Server};
 use model::ids::ClientId;
-use model::shop::Item;
 
 use super::Scene;
 use super::customer::{Mood, head};
 use super::layout::Layout;
-use super::message::entry_tile;
 use crate::graphics::geometry::Point;
 use crate::graphics::shape::{Shape, circle, generation_class, group, path_shape, text, translate, units};
+use crate::graphics::tile::Tile;
 
 /// The maximum number of entries shown per log.
 pub const COLUMNS: usize = 6;
@@ -28,10 +27,7 @@ pub struct StageLog {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct StageLogEntry {
-    /// `None` for the empty entry of a new leader.
-    pub item: Option<Item>,
-    pub generation: u64,
-    pub durable: bool,
+    pub tile: Tile,
     /// The buyer, if there are several customers.
     pub owner: Option<ClientId>,
 }
@@ -46,9 +42,7 @@ pub fn stage_logs(frame: &Frame, layout: &Layout) -> Vec<StageLog> {
     let stage_log = |(server, at): (&Server, &Point)| {
         let entries = server.log.iter().filter(|entry| entry.index >= first).take(COLUMNS);
         let converted = entries.map(|entry| StageLogEntry {
-            item: entry.item,
-            generation: entry.generation,
-            durable: entry.index <= server.durable_index,
+            tile: Tile::of(server, entry),
             owner: entry.client.filter(|_| frame.clients.len() > 1),
         });
         let entries: Vec<StageLogEntry> = converted.collect();
@@ -67,7 +61,7 @@ pub fn servers_with_purchases(frame: &Frame, count: usize) -> usize {
 pub fn paint(scene: &Scene) -> Vec<Shape> {
     // Show generation numbers only if the entries have different ones.
     let generations =
-        || scene.logs.iter().flat_map(|stage_log| &stage_log.entries).map(|entry| entry.generation);
+        || scene.logs.iter().flat_map(|stage_log| &stage_log.entries).map(|entry| entry.tile.term);
     let shows_generations = generations().min() != generations().max();
     scene.logs.iter().map(|stage_log| self::stage_log(stage_log, shows_generations)).collect()
 }
@@ -75,10 +69,10 @@ pub fn paint(scene: &Scene) -> Vec<Shape> {
 fn stage_log(stage_log: &StageLog, shows_generations: bool) -> Shape {
     let half = 0.38 * stage_log.step;
     let entry = |(nth, entry): (usize, &StageLogEntry)| {
-        let mut shapes =
-            vec![entry_tile(if entry.durable { "tile on-disk" } else { "tile" }, entry.item, half)];
+        let mut shapes = vec![entry.tile.square(2.0 * half)];
+        let term = entry.tile.term.unwrap_or(0);
         if shows_generations {
-            let number = text("number", 5.0, entry.generation.to_string());
+            let number = text("number", 5.0, term.to_string());
             let corner = translate(Point::new(0.8 * half, -0.8 * half));
             shapes.push(group("of", vec![circle("badge", 11.0), number]).with("transform", corner));
         }
@@ -89,7 +83,7 @@ fn stage_log(stage_log: &StageLog, shows_generations: bool) -> Shape {
             group("face", head(owner, Mood::Calm)).with("transform", transform)
         }));
         let transform = translate(Point::new(stage_log.step * nth as f64, 0.0));
-        group(&format!("parcel {}", generation_class(entry.generation)), shapes).with("transform", transform)
+        group(&format!("parcel {}", generation_class(term)), shapes).with("transform", transform)
     };
     let mut shapes: Vec<Shape> = stage_log.entries.iter().enumerate().map(entry).collect();
     let (from, to) = (-0.5 * stage_log.step, stage_log.step * (stage_log.committed as f64 - 0.5));

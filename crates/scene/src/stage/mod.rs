@@ -2,25 +2,27 @@
 //! into shapes. The other modules build the parts of the picture, such as servers, customers and logs.
 
 mod account_view;
-mod annotations;
+pub mod bubble;
 mod center;
 mod clock_badges;
 mod cluster_queries;
 mod coasts;
 pub mod crowd;
 pub mod customer;
+mod floor;
 pub mod focus_target;
 pub mod labels;
 pub mod layout;
 pub mod logs;
 pub mod machines;
+pub mod majority;
 pub mod message;
 pub mod motion;
 mod network;
 mod operation_timeline;
 pub mod paint;
 pub mod partition;
-mod quorum;
+pub mod request_arrows;
 mod server;
 pub mod shopfront;
 pub mod single_disk;
@@ -32,21 +34,23 @@ pub mod uncommitted_requests;
 use model::frame::{Frame, Load};
 use model::time::Time;
 
+use crate::graphics::arrow::Arrow;
+use crate::graphics::geometry::Rect;
+use crate::graphics::shape::Shape;
 pub use account_view::ViewShape;
-pub use annotations::Annotations;
+pub use center::Center;
 pub use cluster_queries::{is_cut, is_down, is_free_play, is_held, leader, newest, servers_with_accounts};
-use crowd::CrowdChart;
+use crowd::{CrowdChart, Throughput};
 use customer::ClientShape;
+pub use floor::{Floor, floors};
 use layout::Layout;
 use logs::StageLog;
 use machines::MachineShape;
-use network::links;
-pub use network::{LinkKind, LinkShape, PacketShape, packet_shape};
+use majority::Majority;
+use message::Look;
+pub use network::{LinkKind, LinkShape, PacketShape, links, packet_shape};
 use operation_timeline::OperationTimeline;
-pub use quorum::{Center, CenterText, Floor, VoteCount};
-use quorum::{center, floors};
-use server::server_shape;
-pub use server::{Gaze, PileEntry, ServerShape};
+pub use server::{Face, Gaze, ServerShape, server_shape};
 use shopfront::Shopfront;
 use single_disk::SingleDisk;
 pub use speech::Speech;
@@ -62,11 +66,15 @@ pub struct Scene {
     /// One per region. Empty unless the cluster has at least two servers.
     pub floors: Vec<Floor>,
     pub center: Option<Center>,
+    /// The votes or copies that are being counted, and their corner.
+    pub majority: Option<(Majority, Rect)>,
+    /// The committed purchases per second of a crowd, and their corner.
+    pub throughput: Option<(u64, Rect)>,
     /// In alphabetical order.
     pub servers: Vec<ServerShape>,
-    /// The reply cache and the log under each server. Empty unless the layout has room for them.
+    /// The reply cache and the log beside each server. Empty unless the layout has room for them.
     pub strips: Vec<Strip>,
-    pub annotations: Annotations,
+    pub arrows: Vec<Arrow>,
     /// The machines of lessons 1 and 2, and their load.
     pub machines: Vec<MachineShape>,
     pub load: Option<Load>,
@@ -81,6 +89,10 @@ pub struct Scene {
     pub crowd_chart: Option<CrowdChart>,
     pub links: Vec<LinkShape>,
     pub packets: Vec<PacketShape>,
+    /// The names of the messages that the current step explains.
+    pub names: Vec<Shape>,
+    /// Everything else that a view draws beneath the servers.
+    pub overlay: Vec<Shape>,
 }
 
 /// Builds the scene for a frame.
@@ -99,18 +111,24 @@ pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
     }
     let servers: Vec<ServerShape> =
         frame.servers.iter().filter_map(|server| server_shape(frame, server, layout)).collect();
-    // A narrow layout cannot fit both conflicting balances and the centre text, and the balances matter
-    // more.
+    // Conflicting balances take the place of the counts, because they matter more.
     let is_disputed = servers.iter().any(|server| matches!(server.speech, Some(Speech::Balance(_))));
+    let corner =
+        layout.ring.filter(|_| !is_disputed && !layout.form.is_comparison()).map(|ring| ring.corners());
+    let look = if layout.crowd_chart.is_some() { Look::Batches } else { Look::Items };
+    let packets: Vec<PacketShape> =
+        frame.packets.iter().filter_map(|packet| packet_shape(packet, layout, look)).collect();
     Scene {
         at: frame.at,
         width: layout.width,
         height: layout.height,
         floors: floors(frame, layout),
-        center: center(frame, layout).filter(|_| !is_disputed || !layout.is_narrow()),
+        center: center::center(frame, layout, &packets).filter(|_| !is_disputed),
+        majority: corner.and_then(|[left, _]| Some((Majority::of_story(frame)?, left))),
+        throughput: corner.and_then(|[_, right]| Some((Throughput::of(frame)?.per_second(), right))),
         servers,
         strips: strip::strips(frame, layout),
-        annotations: annotations::annotations(frame, layout),
+        arrows: request_arrows::arrows(frame, layout),
         machines: machines::machines(frame, layout),
         load: frame.load.clone(),
         shopfront: shopfront::shopfront(frame, layout),
@@ -123,34 +141,9 @@ pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
         clients,
         crowd_chart: crowd::chart(frame, layout),
         links: links(frame, layout),
-        packets: frame.packets.iter().filter_map(|packet| packet_shape(packet, layout)).collect(),
-    }
-}
-
-/// Builds a scene with only the floor, the links and the servers, without their badges and speech bubbles.
-pub fn draw_servers(frame: &Frame, layout: &Layout) -> Scene {
-    let plain = |server: ServerShape| ServerShape {
-        speech: None,
-        shown_generation: None,
-        orders: Default::default(),
-        has_cached_reply: false,
-        pile: Vec::new(),
-        has_room_below: false,
-        ..server
-    };
-    Scene {
-        at: frame.at,
-        width: layout.width,
-        height: layout.height,
-        floors: floors(frame, layout),
-        servers: frame
-            .servers
-            .iter()
-            .filter_map(|server| server_shape(frame, server, layout))
-            .map(plain)
-            .collect(),
-        links: links(frame, layout),
-        ..Scene::default()
+        packets,
+        names: Vec::new(),
+        overlay: Vec::new(),
     }
 }
 

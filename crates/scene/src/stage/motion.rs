@@ -1,12 +1,14 @@
-//! Computes message positions and election timer progress at a given time, so that the stage can animate
-//! between frames. Messages move at a constant speed from `sent` to `due`, so the animation shows the
-//! actual network delay.
+//! Moves messages and election timers between frames, in every view and in still pictures. A message moves at a
+//! constant speed from `sent` to `due`, so the animation shows the actual network delay.
 
 use model::frame::{Packet, Timer};
 use model::time::Time;
+use model::words::{Args, Words};
 
-use super::{PacketShape, ServerShape};
-use crate::graphics::geometry::Point;
+use super::{PacketShape, Scene, paint};
+use crate::graphics::geometry::{Point, along};
+use crate::graphics::shape::{Shape, generation_class, group, translate};
+use crate::text::labels;
 
 /// Lost messages stop at the wall, at this fraction of their route.
 pub const WALL: f64 = 0.74;
@@ -14,57 +16,100 @@ pub const WALL: f64 = 0.74;
 /// Held messages wait at the gate, at this fraction of their route.
 pub const GATE: f64 = 0.5;
 
-/// The position of a message.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct PacketPosition {
-    pub at: Point,
-    /// The fraction of the route that the message has covered, from 0 to 1.
-    pub fraction: f64,
-    /// The message has reached the wall.
-    pub is_lost: bool,
-}
-
-/// The position of a message at the time `now`.
-pub fn packet_position(shape: &PacketShape, now: Time) -> PacketPosition {
-    placed(shape, passed(shape.packet.sent, shape.packet.due, now))
-}
-
-/// The fraction of the route at which heartbeats and their responses are drawn when animations are off.
-/// This keeps them apart from other messages, which are drawn halfway.
+/// With reduced motion, heartbeats stand at this fraction of their route, apart from the other messages.
 const STILL_HEARTBEAT: f64 = 0.26;
-
-/// The position of a message when animations are off: half way, or at the wall that stops it.
-pub fn still_position(shape: &PacketShape) -> PacketPosition {
-    let passed = match &shape.packet {
-        Packet { cut: true, .. } => WALL,
-        Packet { held: false, kind, .. } if kind.is_heartbeat() => STILL_HEARTBEAT,
-        _ => GATE,
-    };
-    placed(shape, passed)
-}
-
-fn placed(shape: &PacketShape, passed: f64) -> PacketPosition {
-    let stop = match &shape.packet {
-        Packet { cut: true, .. } => WALL,
-        Packet { held: true, .. } => GATE,
-        _ => 1.0,
-    };
-    let fraction = passed.min(stop);
-    PacketPosition { at: shape.route.at(fraction), fraction, is_lost: shape.packet.cut && fraction >= WALL }
-}
-
-/// The remaining fraction of a server's election timeout, from 1 to 0. `None` if no timer is
-/// running.
-pub fn timer_left(server: &ServerShape, now: Time) -> Option<f64> {
-    let timer = server.timer.as_ref()?;
-    Some(1.0 - passed(timer.set, timer.due, now))
-}
 
 /// With reduced motion, a timer advances in this many steps.
 const REDUCED_MOTION_STEPS: f64 = 8.0;
 
-/// The remaining fraction of a timeout as it is drawn, from 1 to 0.
-pub fn shown_time_left(timer: &Timer, now: Time, reduced_motion: bool) -> f64 {
+/// A press also hits where a message was this many microseconds ago, to allow for the user's reaction time.
+const REACTION_US: i64 = 50_000;
+
+/// The time at which a scene is drawn.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Moment {
+    pub now: Time,
+    /// Messages stand halfway, and timers advance in a few steps.
+    pub reduced_motion: bool,
+}
+
+/// The attributes of a shape that change with time. Shapes with the same tag have the same ones, so that an element
+/// can be reused.
+pub type Pose = [(&'static str, String); 2];
+
+/// The timers, the messages and the names of messages, each without its [`Pose`].
+pub fn shapes(scene: &Scene, words: &Words) -> Vec<Shape> {
+    let timers = scene.servers.iter().filter(|server| server.timer.is_some()).map(|server| {
+        let transform = format!("{} scale({})", translate(server.at), server.scale);
+        paint::timer_ring().with("transform", transform).with("stroke-dasharray", 100)
+    });
+    let packets = scene.packets.iter().map(|PacketShape { packet, symbol, .. }| {
+        let why = words.fill(&format!("why.{}", packet.kind.name()), &Args::new());
+        let title = Shape::new("title").with_text(format!("{}\n{why}", labels::packet(packet, words)));
+        Shape::new("g").with_children([std::slice::from_ref(&title), symbol].concat())
+    });
+    let names = scene.names.iter().map(|name| Shape::new("g").with_children(vec![name.clone()]));
+    timers.chain(packets).chain(names).collect()
+}
+
+/// The pose of each of the [`shapes`].
+pub fn poses(scene: &Scene, moment: Moment) -> impl Iterator<Item = Pose> {
+    let timers = scene.servers.iter().filter_map(|server| server.timer.as_ref()).map(move |timer| {
+        let left = time_left(timer, moment);
+        let class = if left < 0.25 { "timer soon" } else { "timer" };
+        [("class", class.to_string()), ("stroke-dashoffset", format!("{:.0}", 100.0 * (1.0 - left)))]
+    });
+    let packets = scene.packets.iter().map(move |shape| {
+        let packet = &shape.packet;
+        let colour = packet.generation.map_or_else(|| "gen-none".to_string(), generation_class);
+        let lost = if packet.cut && fraction(packet, moment) >= WALL { " lost" } else { "" };
+        let class = format!("packet {} {colour}{lost}", packet.kind.name());
+        [("class", class), ("transform", translate(position(shape, moment)))]
+    });
+    // A name stands clear of the messages only until they move on.
+    let class = if moment.now <= scene.at { "message-name" } else { "message-name gone" };
+    let name = [("class", class.to_string()), ("transform", translate(Point::default()))];
+    timers.chain(packets).chain(std::iter::repeat_n(name, scene.names.len()))
+}
+
+/// The [`shapes`] in their poses at the time of the scene.
+pub fn still(scene: &Scene, words: &Words) -> Shape {
+    let poses = poses(scene, Moment { now: scene.at, reduced_motion: false });
+    let posed = shapes(scene, words).into_iter().zip(poses).map(|(mut shape, pose)| {
+        shape.attributes.extend(pose);
+        shape
+    });
+    group("moving", posed.collect())
+}
+
+pub fn position(shape: &PacketShape, moment: Moment) -> Point {
+    along(&shape.path, fraction(&shape.packet, moment))
+}
+
+/// The id of the message closest to a point, if it is within `reach`.
+pub fn message_near(scene: &Scene, at: Point, reach: f64, moment: Moment) -> Option<u64> {
+    let earlier = Moment { now: Time::from_us(moment.now.us() - REACTION_US), ..moment };
+    let distance = |shape: &PacketShape| {
+        let [now, before] = [moment, earlier].map(|moment| position(shape, moment).distance(at));
+        (now.min(before), shape.packet.id)
+    };
+    let near = scene.packets.iter().map(distance).filter(|(distance, _)| *distance <= reach);
+    near.min_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, id)| id)
+}
+
+/// The part of its route that a message has covered, from 0 to 1.
+fn fraction(packet: &Packet, moment: Moment) -> f64 {
+    let (stop, still) = match packet {
+        Packet { cut: true, .. } => (WALL, WALL),
+        Packet { held: true, .. } => (GATE, GATE),
+        _ if packet.kind.is_heartbeat() => (1.0, STILL_HEARTBEAT),
+        _ => (1.0, GATE),
+    };
+    if moment.reduced_motion { still } else { passed(packet.sent, packet.due, moment.now).min(stop) }
+}
+
+/// The remaining fraction of a timeout, from 1 to 0.
+fn time_left(timer: &Timer, Moment { now, reduced_motion }: Moment) -> f64 {
     let left = 1.0 - passed(timer.set, timer.due, now);
     if reduced_motion { (left * REDUCED_MOTION_STEPS).ceil() / REDUCED_MOTION_STEPS } else { left }
 }
@@ -83,39 +128,39 @@ mod tests {
     use super::*;
     use crate::stage::tests::{packet, request_to};
 
+    fn at(ms: i64) -> Moment {
+        Moment { now: Time::from_ms(ms), reduced_motion: false }
+    }
+
     #[test]
     fn messages_move_at_constant_speed_along_the_route() {
-        let packet = packet(1_000, 2_000);
-        for (now, fraction) in
-            [(500, 0.0), (1_000, 0.0), (1_250, 0.25), (1_500, 0.5), (2_000, 1.0), (9_000, 1.0)]
-        {
-            let placed = packet_position(&packet, Time::from_ms(now));
-            assert_eq!(placed.fraction, fraction);
-            assert_eq!(placed.at, packet.route.at(fraction));
+        let shape =
+            PacketShape { path: vec![Point::new(0.0, 0.0), Point::new(8.0, 0.0)], ..packet(1_000, 2_000) };
+        for (now, x) in [(500, 0.0), (1_000, 0.0), (1_250, 2.0), (1_500, 4.0), (2_000, 8.0), (9_000, 8.0)] {
+            assert_eq!(position(&shape, at(now)), Point::new(x, 0.0));
         }
     }
 
     #[test]
     fn walls_and_gates_stop_a_message() {
-        let late = Time::from_ms(1_990);
-        let mut packet = packet(1_000, 2_000);
-        packet.packet.held = true;
-        assert_eq!(packet_position(&packet, late).fraction, GATE);
-        packet.packet.cut = true;
-        assert_eq!(packet_position(&packet, late).fraction, WALL);
+        let mut packet = packet(1_000, 2_000).packet;
+        packet.held = true;
+        assert_eq!(fraction(&packet, at(1_990)), GATE);
+        packet.cut = true;
+        assert_eq!(fraction(&packet, at(1_990)), WALL);
     }
 
     #[test]
     fn still_messages_do_not_overlap() {
-        let mut packet = packet(1_000, 2_000);
-        assert_eq!(still_position(&packet).fraction, STILL_HEARTBEAT);
-        assert_eq!(still_position(&request_to(0, 1_000, 2_000)).fraction, GATE);
-        packet.packet.cut = true;
-        assert_eq!(still_position(&packet).fraction, WALL);
+        let (mut packet, still) = (packet(1_000, 2_000).packet, Moment { reduced_motion: true, ..at(0) });
+        assert_eq!(fraction(&packet, still), STILL_HEARTBEAT);
+        assert_eq!(fraction(&request_to(0, 1_000, 2_000).packet, still), GATE);
+        packet.cut = true;
+        assert_eq!(fraction(&packet, still), WALL);
     }
 
     #[test]
     fn a_message_without_delay_has_arrived() {
-        assert_eq!(packet_position(&request_to(0, 700, 700), Time::from_ms(700)).fraction, 1.0);
+        assert_eq!(fraction(&request_to(0, 700, 700).packet, at(700)), 1.0);
     }
 }

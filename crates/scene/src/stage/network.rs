@@ -5,9 +5,11 @@ use model::frame::{self, Frame, MessageKind};
 use model::ids::{Endpoint, ServerId};
 
 use super::cluster_queries::{is_cut, is_down, is_isolated};
-use super::layout::{Lane, Layout, StripSize};
+use super::layout::{Lane, Layout};
+use super::message::{self, Look};
 use super::partition;
-use crate::graphics::geometry::Route;
+use crate::graphics::geometry::{Point, Route};
+use crate::graphics::shape::Shape;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct LinkShape {
@@ -21,8 +23,6 @@ pub struct LinkShape {
 pub enum LinkKind {
     /// Two servers that can communicate in at least one direction.
     Working,
-    /// A customer and the server that it believes to be the leader.
-    Client,
     /// Messages in this direction are lost. A wall marks the link.
     Cut,
     /// Not a link, but the single wall between the two sides of a partition.
@@ -35,29 +35,16 @@ pub enum LinkKind {
 #[derive(Clone, Debug, PartialEq)]
 pub struct PacketShape {
     pub packet: frame::Packet,
-    pub route: Route,
-    /// The scale factor of the strips, if there are any. The message is then drawn at this scale, and
-    /// its entries or its cached reply look as they do in a strip.
-    pub strip_scale: Option<f64>,
-    /// True if an append shows how many entries it carries.
-    pub shows_batch_size: bool,
+    pub path: Vec<Point>,
+    /// Centred on the origin.
+    pub symbol: Vec<Shape>,
 }
 
 /// Adds the route to a message. `None` if the layout does not contain both of its endpoints.
-pub fn packet_shape(packet: &frame::Packet, layout: &Layout) -> Option<PacketShape> {
-    // Entries fly from log to log. The newest is in the last column, unless the log is still shorter.
-    let between_logs = packet.rpc.entries.last().and_then(|newest| {
-        let last_column = newest.index.min(StripSize::COLUMNS as u64) as f64 - 1.0;
-        let middle = last_column - (packet.rpc.entries.len() - 1) as f64 / 2.0;
-        layout.route_between_logs(packet.from, packet.to, middle)
-    });
-    let route = between_logs.or_else(|| layout.route(packet.from, packet.to, lane_of(packet.kind)))?;
-    Some(PacketShape {
-        packet: packet.clone(),
-        route,
-        strip_scale: layout.strips.map(|size| size.scale),
-        shows_batch_size: layout.crowd_chart.is_some(),
-    })
+pub fn packet_shape(packet: &frame::Packet, layout: &Layout, look: Look) -> Option<PacketShape> {
+    let path = layout.path(packet.from, packet.to, lane_of(packet.kind))?;
+    let symbol = message::symbol(packet, Some(path.first()?.heading_to(*path.last()?)), look);
+    Some(PacketShape { packet: packet.clone(), path, symbol })
 }
 
 fn lane_of(kind: MessageKind) -> Lane {
@@ -65,23 +52,11 @@ fn lane_of(kind: MessageKind) -> Lane {
 }
 
 /// The links to draw. Cut and held links come last, so that their walls and gates are drawn on top.
-pub(super) fn links(frame: &Frame, layout: &Layout) -> Vec<LinkShape> {
+pub fn links(frame: &Frame, layout: &Layout) -> Vec<LinkShape> {
     // The layout with logs has no room for walls.
     if layout.log_area.is_some() {
         return Vec::new();
     }
-    // Omit the customers' links in a narrow layout, where they would cross the centre text, and for a
-    // crowd, where they would cover everything. With strips, the annotations draw them.
-    let has_room = !layout.is_narrow() && !layout.has_crowd() && layout.strips.is_none();
-    let is_talking = |client: &&frame::Client| {
-        let client = Endpoint::Client(client.id);
-        frame.packets.iter().any(|packet| packet.from == client || packet.to == client)
-    };
-    let asking = frame.clients.iter().filter(move |client| has_room && is_talking(client));
-    let asks = asking.filter_map(|client| {
-        let route = layout.line(Endpoint::Client(client.id), Endpoint::Server(client.believed_leader))?;
-        Some(LinkShape { kind: LinkKind::Client, route, between: None })
-    });
     // An isolated server gets one outline instead of a wall on each link, and a crashed server needs no
     // walls.
     let needs_wall = |id| !is_isolated(frame, id) && !is_down(frame, id);
@@ -100,7 +75,7 @@ pub(super) fn links(frame: &Frame, layout: &Layout) -> Vec<LinkShape> {
         Some(LinkShape { kind, route: layout.route(link.from, link.to, Lane::Middle)?, between })
     });
     let whole = wall.iter().map(|wall| LinkShape { kind: LinkKind::Wall, route: wall.route, between: None });
-    working_links(frame, layout).chain(asks).chain(faulty).chain(whole).collect()
+    working_links(frame, layout).chain(faulty).chain(whole).collect()
 }
 
 /// The pairs of servers that can communicate in at least one direction.

@@ -1,19 +1,21 @@
-//! Turns a scene into SVG shapes: servers, timers, links and the floor. The live stage calls the function
+//! Turns a scene into SVG shapes: servers, links and the floor. The live stage calls the function
 //! for each layer separately, and `picture` combines all layers into a still picture.
 
 use model::frame::{Entry, Role, Server};
 use model::words::Words;
 
-use super::message::{bubble, bubble_half_width, cached_reply_icon, entry_tile, message, side_bubble};
-use super::motion::{self, PacketPosition};
+use super::bubble::{bubble, bubble_half_width, side_bubble};
+use super::message::{CHECK, receipt};
 use super::{
-    Floor, Gaze, LinkKind, LinkShape, PacketShape, Scene, ServerShape, Speech, annotations, center,
-    clock_badges, crowd, customer, logs, machines, operation_timeline, shopfront, single_disk, strip,
-    uncommitted_requests,
+    Face, Gaze, LinkKind, LinkShape, Scene, ServerShape, Speech, center, clock_badges, crowd, customer,
+    floor, logs, machines, motion, operation_timeline, shopfront, single_disk, strip, uncommitted_requests,
 };
+use crate::graphics::arrow::Arrow;
 use crate::graphics::geometry::{Point, Route};
+use crate::graphics::label::{FONT, Label};
 use crate::graphics::shape::{
-    Shape, circle, generation_class, group, path, path_shape, rounded_square, text, translate, units,
+    Shape, circle, generation_class, group, path, path_shape, rectangle, rounded_square, text, translate,
+    units,
 };
 
 /// Half the side length of a server.
@@ -28,14 +30,15 @@ pub(super) const CROWN: &str = "M-16 -45 L-8.5 -38.5 L0 -52 L8.5 -38.5 L16 -45 L
 pub fn server_class(server: &ServerShape) -> String {
     let paused = if server.paused { " paused" } else { "" };
     let newcomer = if server.has_vote { "" } else { " newcomer" };
-    format!("server {} {}{paused}{newcomer}", server.role.name(), generation_class(server.generation))
+    let colour = if server.is_lone { "gen-1 lone".to_string() } else { generation_class(server.generation) };
+    let selected = if server.is_selected { " selected" } else { "" };
+    format!("server {} {colour}{paused}{newcomer}{selected}", server.role.name())
 }
 
 /// The contents of a server's group, with its centre at the origin.
 pub fn server(server: &ServerShape, words: &Words) -> Vec<Shape> {
     let mut head = vec![rounded_square("body", Point::default(), SERVER_HALF_SIZE, 22.0)];
-    head.extend(eyes(server.gaze));
-    head.push(text("letter", 25.0, server.id.to_string()));
+    head.extend(face(server));
     head.push(path_shape("crown", CROWN));
     let mut shapes = vec![rounded_square("target", Point::default(), 48.0, 34.0)];
     shapes.push(group("head", head));
@@ -43,22 +46,26 @@ pub fn server(server: &ServerShape, words: &Words) -> Vec<Shape> {
         shapes.push(rounded_square("island", Point::default(), 56.0, 40.0));
     }
     shapes.extend(if server.disk_hangs { Some(hourglass()) } else { pile(server) });
-    shapes.extend(uncommitted_requests::paint(&server.orders));
     if server.has_cached_reply {
         let corner =
             if server.role == Role::Leader { Point::new(-46.0, 38.0) } else { Point::new(-36.0, 28.0) };
-        shapes.push(group("receipt-kept", cached_reply_icon()).with("transform", translate(corner)));
+        shapes.push(
+            group("receipt-kept", vec![receipt(Some(path_shape("mark", CHECK)), false)])
+                .with("transform", translate(corner)),
+        );
     }
     // Enlarge the badges of a small server, so that they stay legible.
-    let larger = (0.95 / server.scale).clamp(1.0, 1.4);
-    let at_corner = |corner| format!("{} scale({})", translate(corner), units(larger));
+    let larger = (1.0 / server.scale).max(1.0);
+    let at_corner = |corner| format!("{} scale({larger:.2})", translate(corner));
+    let orders = server.orders.as_ref().map(uncommitted_requests::paint);
+    shapes.extend(orders.map(|orders| group("", orders).with("transform", at_corner(Point::default()))));
     let pile_left = (!server.pile.is_empty()).then(|| pile_center(server).x - PILE_HALF_SIZE);
     shapes.extend(clock_badges::paint(server, larger, pile_left, words));
     if let Some(generation) = server.shown_generation {
         let badge = vec![circle("badge", 12.0), text("number", 5.0, generation.to_string())];
         shapes.push(group("generation", badge).with("transform", at_corner(Point::new(-36.0, -34.0))));
     }
-    let waiting = if server.orders.pending.is_empty() { server.queue + server.inbox } else { 0 };
+    let waiting = if server.orders.is_none() { server.queue + server.inbox } else { 0 };
     if waiting > 0 {
         let badge = vec![
             rounded_square("badge", Point::default(), 13.0, 6.0),
@@ -69,15 +76,34 @@ pub fn server(server: &ServerShape, words: &Words) -> Vec<Shape> {
     if let Some(speech) = &server.speech {
         let text = speech.text(words);
         let class = if matches!(speech, Speech::Message(_)) { "saying" } else { "speech" };
-        // A server at the top has no room above it, so its bubble goes to the right.
-        let is_at_the_top = server.at.y < 100.0 * server.scale;
-        let (position, bubble) = match is_at_the_top {
-            true => (Point::new(62.0 + larger * bubble_half_width(&text), -2.0), side_bubble(&text)),
+        let (half, side) = (larger * bubble_half_width(&text), server.room_beside.signum());
+        // A server at the top has no room above it.
+        let is_beside = server.room_beside.abs() >= (2.0 * half + 16.0) * server.scale
+            || server.at.y < 100.0 * server.scale;
+        let (position, bubble) = match is_beside {
+            true => (Point::new(side * (62.0 + half), -2.0), side_bubble(&text, side)),
             false => (Point::new(0.0, -34.0 - 36.0 * larger), bubble(&text, 0.0)),
         };
         shapes.push(group(class, bubble).with("transform", at_corner(position)));
     }
     vec![group("sized", shapes).with("transform", format!("scale({})", server.scale))]
+}
+
+/// The letter with the eyes above it or a caption below it. Texts keep their size when the server shrinks.
+fn face(server: &ServerShape) -> Vec<Shape> {
+    let least = (FONT / server.scale + 0.05).max(15.0);
+    let letter = |y: f64, size: f64| {
+        Label::new(server.id, 0.0, y).size(size.max(least)).bold().class("letter").shape()
+    };
+    match &server.face {
+        Face::Eyes(gaze) => [eyes(*gaze), vec![letter(16.5, 24.0)]].concat(),
+        Face::Caption { text, is_cited } => {
+            let caption = Label::new(text, 0.0, 15.0).size(least).class("caption");
+            let outline = is_cited.then(|| rectangle("cited", caption.rect().grown(2.5), 7.0));
+            [letter(-11.0, 26.0), caption.shape()].into_iter().chain(outline).collect()
+        }
+        Face::Plain => vec![letter(0.0, 34.0)],
+    }
 }
 
 pub fn eyes(gaze: Gaze) -> Vec<Shape> {
@@ -117,8 +143,7 @@ fn pile(server: &ServerShape) -> Option<Shape> {
         let aside = 4.0 * (nth + 1) as f64;
         rounded_square("older", Point::new(aside, -aside), PILE_HALF_SIZE, 8.0)
     });
-    let class = if newest.durable { "tile on-disk" } else { "tile" };
-    let shapes = older.rev().chain([entry_tile(class, Some(newest.item), PILE_HALF_SIZE)]).collect();
+    let shapes = older.rev().chain([newest.square(2.0 * PILE_HALF_SIZE)]).collect();
     Some(group("pile", shapes).with("transform", translate(pile_center(server))))
 }
 
@@ -129,51 +154,30 @@ fn pile_center(server: &ServerShape) -> Point {
 
 /// The ring around a server that shows how much of its election timeout is left. Its `pathLength` is
 /// 100, so dash offsets are percentages.
-pub fn timer_ring(class: &str) -> Shape {
-    rounded_square(class, Point::default(), 44.0, 32.0).with("pathLength", 100)
-}
-
-fn timer(server: &ServerShape, left: f64) -> Shape {
-    timer_ring(timer_class(left))
-        .with("transform", format!("{} scale({})", translate(server.at), server.scale))
-        .with("stroke-dasharray", "100")
-        .with("stroke-dashoffset", units(100.0 * (1.0 - left)))
-}
-
-/// The CSS class of a timer ring. The last quarter of the timeout is highlighted.
-pub fn timer_class(left: f64) -> &'static str {
-    if left < 0.25 { "timer soon" } else { "timer" }
+pub fn timer_ring() -> Shape {
+    Shape::new("path").with("d", "M-12 -44 h24 a32 32 0 0 1 32 32 v24 a32 32 0 0 1 -32 32 h-24 a32 32 0 0 1 -32 -32 v-24 a32 32 0 0 1 32 -32").with("pathLength", 100)
 }
 
 pub fn floors(scene: &Scene, words: &Words) -> Vec<Shape> {
-    let labels = scene.floors.iter().filter_map(|floor| floor.label);
-    let labels = labels.map(|(key, at)| text("coast", at.y, words.text(key)).with("x", units(at.x)));
-    scene.floors.iter().map(floor).chain(labels).collect()
+    scene.floors.iter().flat_map(|shape| floor::paint(shape, words)).collect()
 }
 
-/// Draws a floor in the colour of the leader's generation, or in grey if nothing can be committed.
-fn floor(floor: &Floor) -> Shape {
-    let corners: Vec<String> =
-        floor.corners.iter().map(|at| format!("{},{}", units(at.x), units(at.y))).collect();
-    let class = floor.generation.map_or_else(
-        || "floor dark".to_string(),
-        |generation| format!("floor {}", generation_class(generation)),
-    );
-    Shape::new("polygon")
-        .class(class)
-        .with("points", corners.join(" "))
-        .with("stroke-width", units(124.0 * floor.scale))
+/// The term in the centre of the ring, and the count in its corner.
+pub fn counts(scene: &Scene, words: &Words) -> Vec<Shape> {
+    let majority = scene.majority.iter().map(|(majority, corner)| majority.in_corner(*corner, words));
+    let throughput = scene.throughput.iter().flat_map(|(per_second, corner)| {
+        let Point { x, y } = corner.center();
+        let unit = Label::new(words.text("update-queue.game.chart-per-second"), x, y + 20.0);
+        [Label::new(per_second, x, y - 10.0).size(40.0).bold().shape(), unit.shape()]
+    });
+    scene.center.iter().map(|shape| center::paint(shape, words)).chain(majority).chain(throughput).collect()
 }
 
-pub fn center_shapes(scene: &Scene, words: &Words) -> Vec<Shape> {
-    scene.center.iter().map(|shape| center::paint(shape, words)).collect()
-}
-
-/// Draws what lies on the floor: the strips with their labels, or a lesson's wires between machines, its
+/// Draws what lies on the floor: the strips and the arrows of requests, or a lesson's wires between machines, its
 /// logs, a lone server's disk, the queue of customers, the chart of a crowd and the timeline of two
 /// operations.
 pub fn props(scene: &Scene, words: &Words) -> Vec<Shape> {
-    let strips = scene.strips.iter().map(strip::paint).chain([annotations::paint(&scene.annotations, words)]);
+    let strips = strip::paint(&scene.strips, words).into_iter().chain(scene.arrows.iter().map(Arrow::shape));
     let disk = scene.single_disk.iter().map(|single_disk| single_disk::paint(single_disk, words));
     let chart = scene.crowd_chart.iter().map(|chart| crowd::paint(chart, words));
     let operations = scene.operations.iter().map(|timeline| operation_timeline::paint(timeline, words));
@@ -196,7 +200,6 @@ fn link(link: &LinkShape) -> Vec<Shape> {
     let line = |class: &str| path_shape(class, &path(&link.route));
     match link.kind {
         LinkKind::Working => Vec::new(),
-        LinkKind::Client => vec![line("link asks")],
         LinkKind::Wall => vec![line("drawn-wall")],
         LinkKind::Cut => {
             let bricks = "M-4 -15 H4 V15 H-4 Z M-4 -5 H4 M-4 5 H4 M0 -15 V-5 M0 5 V15";
@@ -214,28 +217,18 @@ fn barrier(class: &str, route: &Route, fraction: f64, data: &str) -> Shape {
     path_shape(class, data).with("transform", transform)
 }
 
-fn packet(shape: &PacketShape, position: PacketPosition) -> Shape {
-    let lost = if position.is_lost { " lost" } else { "" };
-    group(&format!("{}{lost}", super::message::class(&shape.packet)), message(shape))
-        .with("transform", translate(position.at))
-}
-
 /// The complete still picture. Later groups are drawn on top of earlier ones.
 pub fn picture(scene: &Scene, words: &Words) -> Vec<Shape> {
-    let timers =
-        scene.servers.iter().filter_map(|server| Some(timer(server, motion::timer_left(server, scene.at)?)));
-    let servers = scene.servers.iter().map(|shape| {
-        group(&server_class(shape), server(shape, words)).with("transform", translate(shape.at))
-    });
-    let packets = scene.packets.iter().map(|shape| packet(shape, motion::packet_position(shape, scene.at)));
+    let servers =
+        scene.servers.iter().map(|shape| group(&server_class(shape), server(shape, words)).at(shape.at));
     vec![
         group("floors", floors(scene, words)),
         group("props", props(scene, words)),
         group("machines", machines::paint(scene)),
         group("links", links(scene, words)),
-        group("middles", center_shapes(scene, words)),
-        group("packets", packets.collect()),
-        group("timers", timers.collect()),
+        group("counts", counts(scene, words)),
+        group("overlay", scene.overlay.clone()),
+        motion::still(scene, words),
         group("servers", servers.collect()),
         group("clients", customer::customers(scene, words)),
     ]

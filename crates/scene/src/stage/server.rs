@@ -5,7 +5,6 @@ use model::frame::{self, Answer, DiskSpeed, Frame, Role, Timer};
 use model::ids::{Endpoint, ServerId};
 use model::lesson::LessonFocus;
 use model::rules::GenerationRule;
-use model::shop::Item;
 use model::time::Span;
 
 use super::cluster_queries::{all_accept_writes, is_free_play, is_isolated};
@@ -13,6 +12,8 @@ use super::layout::Layout;
 use super::speech::{Speech, announces_heartbeat, disputed_balance, message_of};
 use super::uncommitted_requests::{self, Orders};
 use crate::graphics::geometry::Point;
+use crate::graphics::ring::REACH;
+use crate::graphics::tile::Tile;
 
 /// A server shows its newest purchases as a pile of at most this many.
 const PILE_MAX: usize = 3;
@@ -29,20 +30,25 @@ pub struct ServerShape {
     pub generation: u64,
     /// `None` unless the server is behind the newest generation, or one of several leaders.
     pub shown_generation: Option<u64>,
-    pub gaze: Gaze,
+    pub face: Face,
+    /// The colour of a lone server in a lesson does not follow its term, which the lesson has not introduced.
+    pub is_lone: bool,
+    pub is_selected: bool,
+    /// The free width outside the ring beside the server. It is negative if that is to the left.
+    pub room_beside: f64,
     pub speech: Option<Speech>,
     /// True if the server is cut off from all others in both directions.
     pub is_isolated: bool,
     pub timer: Option<Timer>,
     /// The number of requests in a leader's update queue.
     pub queue: u32,
-    pub orders: Orders,
+    pub orders: Option<Orders>,
     /// True if the server has a cached reply. Only set in the lesson that shows the reply cache.
     pub has_cached_reply: bool,
     /// The number of messages and timers that wait because the process is paused.
     pub inbox: u32,
     /// The newest purchases in the log, newest first. Empty if the picture shows the log itself.
-    pub pile: Vec<PileEntry>,
+    pub pile: Vec<Tile>,
     pub entries_total: u64,
     pub committed: u64,
     /// True if the server's disk hangs.
@@ -50,7 +56,7 @@ pub struct ServerShape {
     pub clock_rate: ClockRate,
     /// The time left on a leader's lease, by its own clock, in whole tenths of a second.
     pub lease_left: Option<Span>,
-    /// Whether the space below the server is free for badges. Outside lessons it holds logs or labels.
+    /// Whether the space below the server is free for badges. Outside lessons, messages and strips need it.
     pub has_room_below: bool,
 }
 
@@ -59,6 +65,18 @@ impl ServerShape {
     pub fn without_text(self) -> ServerShape {
         ServerShape { speech: None, shown_generation: None, queue: 0, inbox: 0, lease_left: None, ..self }
     }
+}
+
+/// The content of a server's body, besides its letter.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Face {
+    Eyes(Gaze),
+    /// A line below the letter, such as the term.
+    Caption {
+        text: String,
+        is_cited: bool,
+    },
+    Plain,
 }
 
 /// How a server's eyes are drawn.
@@ -72,13 +90,7 @@ pub enum Gaze {
     Unknown,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct PileEntry {
-    pub item: Item,
-    pub durable: bool,
-}
-
-pub(super) fn server_shape(frame: &Frame, server: &frame::Server, layout: &Layout) -> Option<ServerShape> {
+pub fn server_shape(frame: &Frame, server: &frame::Server, layout: &Layout) -> Option<ServerShape> {
     let is_running = |server: &frame::Server| !matches!(server.role, Role::Down | Role::Unknown);
     let running = frame.servers.iter().filter(|server| is_running(server));
     let newest = running.map(|server| server.generation).max();
@@ -89,12 +101,13 @@ pub(super) fn server_shape(frame: &Frame, server: &frame::Server, layout: &Layou
     let is_rival = server.role == Role::Leader && leaders > 1;
     let counts = frame.rules.generation != GenerationRule::Ignored;
     let sold = server.log.iter().rev().filter(|entry| !is_refused(frame, server, entry));
-    let purchases = sold.filter_map(|entry| {
-        Some(PileEntry { item: entry.item?, durable: entry.index <= server.durable_index })
-    });
+    let purchases = sold.filter(|entry| entry.item.is_some()).map(|entry| Tile::of(server, entry));
+    let is_lone = frame.servers.len() == 1 && !is_free_play(frame);
+    let purchases = purchases.map(|tile| if is_lone { Tile { term: Some(1), ..tile } } else { tile });
+    let (at, reach) = (layout.at(Endpoint::Server(server.id))?, REACH * layout.scale);
     Some(ServerShape {
         id: server.id,
-        at: layout.at(Endpoint::Server(server.id))?,
+        at,
         scale: layout.scale,
         role: if all_accept_writes(frame) && server.role == Role::Leader {
             Role::Follower
@@ -106,13 +119,19 @@ pub(super) fn server_shape(frame: &Frame, server: &frame::Server, layout: &Layou
         generation: server.generation,
         shown_generation: ((is_behind || is_rival) && counts && !layout.form.is_comparison())
             .then_some(server.generation),
-        gaze: gaze(server, layout),
+        face: Face::Eyes(gaze(server, layout)),
+        is_lone,
+        is_selected: false,
+        room_beside: match at.x < layout.middle.x - 1.0 {
+            _ if layout.ring.is_none() || !layout.strips.is_empty() => 0.0,
+            true => (layout.area.left + reach - at.x).min(0.0),
+            false => layout.width - at.x - reach,
+        },
         speech: match (server.role, message_of(frame, Endpoint::Server(server.id), layout)) {
             (Role::Down | Role::Unknown, _) => None,
             (_, Some(message)) => Some(message),
-            // In a narrow layout, a long text would cover the text in the centre. With strips, it would
-            // cover a neighbour's log.
-            (Role::PreCandidate | Role::Candidate, _) if layout.is_narrow() || layout.strips.is_some() => {
+            // A phone has no room for a slogan outside the ring, and strips take its place.
+            (Role::PreCandidate | Role::Candidate, _) if layout.is_narrow() || !layout.strips.is_empty() => {
                 None
             }
             (Role::PreCandidate, _) => Some(Speech::Slogan("say.anyone")),
@@ -128,7 +147,7 @@ pub(super) fn server_shape(frame: &Frame, server: &frame::Server, layout: &Layou
             && frame.answers.iter().any(|saved| saved.server == server.id),
         inbox: server.inbox,
         pile: purchases
-            .take(if layout.log_area.is_some() || layout.strips.is_some() { 0 } else { PILE_MAX })
+            .take(if layout.log_area.is_some() || !layout.strips.is_empty() { 0 } else { PILE_MAX })
             .collect(),
         entries_total: server.last_index,
         committed: server.high_water_mark,

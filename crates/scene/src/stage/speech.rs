@@ -1,4 +1,4 @@
-//! Decides what the speech bubbles of servers and customers contain. `message.rs` draws them.
+//! Decides what the speech bubbles of servers and customers contain. `bubble.rs` draws them.
 
 use model::frame::{self, Frame, MessageKind, Promise, Verdict};
 use model::ids::{Endpoint, ServerId};
@@ -21,12 +21,13 @@ pub enum Speech {
 /// The speech bubble for the last client request or reply that `speaker` has in flight, if the layout
 /// has room for it.
 pub(super) fn message_of(frame: &Frame, speaker: Endpoint, layout: &Layout) -> Option<Speech> {
-    let has_room = !layout.has_crowd() && !layout.form.is_comparison() && layout.log_area.is_none();
-    let has_bubble = |packet: &frame::Packet| match packet.kind {
-        // With strips, an arrow and a label show a request and a cached reply.
-        MessageKind::Request => layout.strips.is_none(),
-        MessageKind::Answer => layout.strips.is_none() || !packet.is_saved,
-        kind => kind == MessageKind::Redirect,
+    // With strips, arrows and the headline tell of these messages.
+    let has_room = !layout.has_crowd()
+        && !layout.form.is_comparison()
+        && layout.log_area.is_none()
+        && layout.strips.is_empty();
+    let has_bubble = |packet: &frame::Packet| {
+        matches!(packet.kind, MessageKind::Request | MessageKind::Answer | MessageKind::Redirect)
     };
     let mut spoken = frame.packets.iter().filter(|packet| has_bubble(packet) && !packet.held);
     spoken

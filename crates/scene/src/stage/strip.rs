@@ -1,38 +1,28 @@
-//! The strip under each server: a receipt for its reply cache, and the newest entries of its log.
+//! The strip outside each server: a receipt for its reply cache, and the newest purchases in its log.
 
-use model::frame::{Entry, Frame, HeadlineKind, Server};
-use model::ids::{ClientId, Endpoint, ServerId};
+use model::frame::{Frame, HeadlineKind, Server};
+use model::ids::{ClientId, ServerId};
+use model::words::Words;
 
 use super::cluster_queries::leader;
-use super::layout::{Layout, StripSize};
-use crate::graphics::geometry::Point;
-use crate::graphics::icons;
-use crate::graphics::shape::{Shape, generation_class, group, path_shape, rounded_square, text, translate};
+use super::layout::{Layout, STRIP_STEP};
+use super::message::{receipt, request_number};
+use crate::graphics::geometry::{Point, Rect};
+use crate::graphics::label::{Anchor, Label};
+use crate::graphics::shape::{Shape, group, rounded_square};
+use crate::graphics::tile::Tile;
 
-/// At most this many columns stay empty for entries that the leader has and this server lacks.
-const MISSING_MAX: u64 = 2;
-const TILE_HALF_SIZE: f64 = 13.5;
+const TILE_SIZE: f64 = 27.0;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Strip {
-    pub at: Point,
-    pub scale: f64,
+    area: Rect,
     /// The number of the newest request in the reply cache.
     pub receipt: Option<u64>,
     /// True if the server has just answered from its reply cache.
     pub is_hit: bool,
-    /// Oldest first.
-    pub entries: Vec<StripEntry>,
-    /// The number of empty positions after the entries.
-    pub missing: usize,
-}
-
-#[derive(Clone, Debug, PartialEq)]
-pub struct StripEntry {
-    pub entry: Entry,
-    /// As far as this server knows.
-    pub is_committed: bool,
-    pub is_durable: bool,
+    /// Oldest first. `None` stands for a purchase that the leader has and this server lacks.
+    pub purchases: Vec<Option<Tile>>,
 }
 
 /// A request that a leader has recently answered from its reply cache.
@@ -55,80 +45,52 @@ pub(super) fn cache_hit(frame: &Frame) -> Option<CacheHit> {
 
 /// The strip of each server. Empty unless the layout has room for them.
 pub(super) fn strips(frame: &Frame, layout: &Layout) -> Vec<Strip> {
-    let Some(size) = layout.strips else { return Vec::new() };
-    let leader_last_index = leader(frame).map_or(0, |leader| leader.last_index);
     let hit = cache_hit(frame);
-    let strip = |server: &Server| {
+    let strip = |(server, (_, area)): (&Server, &(ServerId, Rect))| {
         let hit = hit.filter(|hit| hit.server == server.id);
         let cached = frame.answers.iter().filter(|saved| saved.server == server.id);
         let newest = cached.max_by_key(|saved| (saved.index, saved.number));
-        let missing = leader_last_index.saturating_sub(server.last_index).min(MISSING_MAX) as usize;
-        let shown = &server.log[server.log.len().saturating_sub(StripSize::COLUMNS - missing)..];
-        let entries = shown.iter().map(|entry| StripEntry {
-            entry: entry.clone(),
-            is_committed: entry.index <= server.high_water_mark,
-            is_durable: entry.index <= server.durable_index,
-        });
-        Some(Strip {
-            at: size.center(layout.at(Endpoint::Server(server.id))?),
-            scale: size.scale,
-            receipt: hit.map(|hit| hit.number).or(newest.map(|saved| saved.number)),
-            is_hit: hit.is_some(),
-            entries: entries.collect(),
-            missing,
-        })
-    };
-    frame.servers.iter().filter_map(strip).collect()
-}
-
-pub(super) fn paint(strip: &Strip) -> Shape {
-    let column = |nth: usize| Point::new(StripSize::column_x(nth as f64), 0.0);
-    let entries = strip.entries.iter().enumerate().map(|(nth, shown)| {
-        let committed = if shown.is_committed { " committed" } else { "" };
-        let durable = if shown.is_durable { "" } else { " not-durable" };
-        log_tile(&shown.entry, &format!("{committed}{durable}")).with("transform", translate(column(nth)))
-    });
-    let missing = (0..strip.missing)
-        .map(|nth| rounded_square("missing-entry", column(strip.entries.len() + nth), TILE_HALF_SIZE, 7.0));
-    let state = match (strip.receipt, strip.is_hit) {
-        (None, _) => " none",
-        (Some(_), true) => " hit",
-        (Some(_), false) => "",
-    };
-    let enlarged = if strip.is_hit { " scale(1.2)" } else { "" };
-    let receipt = group(&format!("cached-reply{state}"), receipt(strip.receipt, strip.scale))
-        .with("transform", format!("translate({} 1){enlarged}", StripSize::RECEIPT_X));
-    group("strip", std::iter::once(receipt).chain(entries).chain(missing).collect())
-        .with("transform", format!("{} scale({:.2})", translate(strip.at), strip.scale))
-}
-
-/// Draws a log entry in the colour of its generation. `state` holds further CSS classes, each after a
-/// space.
-pub(super) fn log_tile(entry: &Entry, state: &str) -> Shape {
-    let icon = match icons::entry(entry.item.map_or(entry.kind.name(), |item| item.name())) {
-        "" => "M-5 -3 H5 M-5 3 H2",
-        icon => icon,
-    };
-    let shapes = vec![
-        rounded_square("paper", Point::default(), TILE_HALF_SIZE, 7.0),
-        path_shape("entry-icon", icon).with("transform", "scale(1.17)"),
-    ];
-    group(&format!("log-tile {}{state}", generation_class(entry.generation)), shapes)
-}
-
-/// Draws a cached reply as a receipt with the number of its request. If the receipt will be drawn at a
-/// small `scale`, its text is enlarged to stay legible.
-pub(super) fn receipt(number: Option<u64>, scale: f64) -> Vec<Shape> {
-    let paper = path_shape("paper", "M-15 -16 H15 V16 l-5 -4 -5 4 -5 -4 -5 4 -5 -4 -5 4 Z");
-    let label = number.map(|number| {
-        let size = match number {
-            100.. => 10,
-            0..=9 if scale < 0.85 => 19,
-            _ => 14,
+        let own =
+            server.log.iter().filter(|entry| entry.item.is_some()).map(|entry| Some(Tile::of(server, entry)));
+        let leaders = leader(frame).into_iter().flat_map(|leader| &leader.log);
+        let missing = leaders.filter(|entry| entry.item.is_some() && entry.index > server.last_index);
+        let mut purchases: Vec<Option<Tile>> = own.chain(missing.map(|_| None)).collect();
+        let columns = (area.width / STRIP_STEP).round() as usize - 1;
+        purchases.drain(..purchases.len().saturating_sub(columns));
+        let receipt = hit.map(|hit| hit.number).or(newest.map(|saved| saved.number));
+        // A strip to the left of its server grows away from it.
+        let spare = if area.right() < layout.middle.x {
+            STRIP_STEP * (columns - purchases.len().max(1)) as f64
+        } else {
+            0.0
         };
-        text("request-number", 4.0, format!("#{number}")).with("font-size", size)
+        Strip { area: Rect { left: area.left + spare, ..*area }, receipt, is_hit: hit.is_some(), purchases }
+    };
+    frame.servers.iter().zip(&layout.strips).map(strip).collect()
+}
+
+/// Draws the strips, and names the parts of the first.
+pub(super) fn paint(strips: &[Strip], words: &Words) -> Vec<Shape> {
+    let names = strips.iter().take(1).flat_map(|Strip { area, .. }| {
+        let (x, y) = (area.left + STRIP_STEP, area.top - 9.0);
+        [
+            Label::new(words.text("strip.reply-cache"), x - 2.0, y).anchor(Anchor::End),
+            Label::new(words.text("strip.log"), x + 8.0, y).anchor(Anchor::Start),
+        ]
     });
-    std::iter::once(paper).chain(label).collect()
+    strips.iter().map(paint_one).chain(names.map(|name| name.stress(false).shape())).collect()
+}
+
+fn paint_one(strip: &Strip) -> Shape {
+    let column =
+        |nth: usize| Point::new(strip.area.left + STRIP_STEP * (nth as f64 + 0.5), strip.area.center().y);
+    let cache = receipt(strip.receipt.and_then(request_number), strip.is_hit);
+    let cache = group(if strip.receipt.is_some() { "" } else { "none" }, vec![cache]).at(column(0));
+    let purchases = strip.purchases.iter().enumerate().map(|(nth, tile)| match tile {
+        Some(tile) => tile.square(TILE_SIZE).at(column(nth + 1)),
+        None => rounded_square("empty-slot", column(nth + 1), TILE_SIZE / 2.0, 7.0),
+    });
+    group("strip", std::iter::once(cache).chain(purchases).collect())
 }
 
 #[cfg(test)]
@@ -142,14 +104,18 @@ mod tests {
     }
 
     #[test]
-    fn a_strip_shows_the_newest_entries_and_leaves_room_for_missing_ones() {
+    fn a_strip_shows_the_newest_purchases_and_leaves_room_for_missing_ones() {
         let strips = strips_of(&frame());
-        let indexes = |nth: usize| strips[nth].entries.iter().map(|it| it.entry.index).collect::<Vec<_>>();
-        assert_eq!((indexes(0), strips[0].missing), (vec![3, 4, 5, 6], 0));
-        assert_eq!((indexes(3), strips[3].missing), (vec![3, 4, 5], 1));
-        assert_eq!((indexes(4), strips[4].missing), (vec![2, 3], 2), "E is far behind");
-        let states = strips[2].entries.iter().map(|it| (it.is_committed, it.is_durable));
-        assert_eq!(states.collect::<Vec<_>>(), [(true, true), (true, true), (false, true), (false, false)]);
+        let states = |nth: usize| -> Vec<_> {
+            strips[nth]
+                .purchases
+                .iter()
+                .map(|tile| tile.map(|it| (it.is_committed, it.is_unsynced)))
+                .collect()
+        };
+        assert_eq!(states(2), [Some((true, false)), Some((false, false)), Some((false, true))]);
+        assert_eq!(states(3), [Some((true, false)), Some((false, false)), None]);
+        assert_eq!(states(4), [None; 3], "E is far behind");
     }
 
     #[test]

@@ -307,7 +307,7 @@ fn shape_of(kind: MessageKind, from: Endpoint, to: u8, sent_ms: i64, due_ms: i64
         due: Time::from_ms(due_ms),
         ..in_flight(1, kind, from, Endpoint::Server(id(to)))
     };
-    packet_shape(&packet, &Layout::of(&frame, Form::Wide)).unwrap()
+    packet_shape(&packet, &Layout::of(&frame, Form::Wide), Look::Items).unwrap()
 }
 
 #[test]
@@ -317,59 +317,38 @@ fn a_lesson_shows_the_newest_purchases_instead_of_the_logs() {
     let frame = in_lesson();
     let scene = draw(&frame, &Layout::of(&frame, Form::Wide));
     assert_eq!(scene.servers.iter().map(|server| server.pile.len()).collect::<Vec<_>>(), [3, 3, 3, 3, 2]);
-    assert!(scene.servers[1].pile[0].durable && !scene.servers[2].pile[0].durable, "C still writes");
+    assert!(!scene.servers[1].pile[0].is_unsynced && scene.servers[2].pile[0].is_unsynced, "C still writes");
 }
 
 #[test]
 fn followers_look_at_the_leader_and_crashed_servers_have_no_timer() {
     let frame = frame();
     let scene = draw(&frame, &Layout::of(&frame, Form::Wide));
-    let Gaze::Towards(direction) = scene.servers[1].gaze else { panic!("B is awake") };
+    let Face::Eyes(Gaze::Towards(direction)) = scene.servers[1].face else { panic!("B is awake") };
     assert!(direction.x < 0.0 && direction.y < 0.0, "A stands above B, to the left");
-    assert_eq!(scene.servers[4].gaze, Gaze::Dead);
+    assert_eq!(scene.servers[4].face, Face::Eyes(Gaze::Dead));
     let timed: Vec<bool> = scene.servers.iter().map(|server| server.timer.is_some()).collect();
     assert_eq!(timed, [false, true, true, true, false]);
 }
 
 #[test]
-fn center_shows_the_term_and_the_votes_that_have_arrived() {
-    let mut frame = frame();
-    let shown = |frame: &Frame| match center(frame, &Layout::of(frame, Form::Home))
-        .expect("five servers")
-        .text
-    {
-        CenterText::Term { generation, server, votes, .. } => (generation, server, votes.map(|it| it.have)),
-        other => panic!("{other:?}"),
-    };
-    frame.servers[3].voted_for = Some(id(3));
-    assert_eq!(shown(&frame), (2, id(0), Some(4)));
-    frame.packets[4].to = Endpoint::Server(id(0));
-    assert_eq!(shown(&frame), (2, id(0), Some(3)), "B's vote is still in flight");
-    frame.servers[2].generation = 3;
-    assert_eq!(shown(&frame), (2, id(0), None), "C has forgotten its vote");
-    frame.servers[3].generation = 3;
-    assert_eq!(shown(&frame), (3, id(3), Some(1)));
-}
-
-#[test]
-fn center_shows_copies_votes_or_leadership_in_a_lesson() {
+fn the_sockets_count_an_election_or_else_the_newest_purchase() {
+    use majority::Subject::{Copies, Votes};
+    let counted = |frame: &Frame| Majority::of_story(frame).map(|it| (it.subject, it.members));
     let mut frame = in_lesson();
-    let center_text =
-        |frame: &Frame| center(frame, &Layout::of(frame, Form::Wide)).expect("five servers").text;
+    assert_eq!(counted(&frame), Some((Votes, vec![id(3)])));
+    frame.servers[3].role = Role::Follower;
     let known = (0..5).map(|index| (id(index), if index < 3 { 6 } else { 5 })).collect();
     let commit =
         frame::CommitQuorum { leader: id(0), match_indexes: known, held_upto: 6, older_generation: None };
     frame.quorum.as_mut().unwrap().commit = Some(commit);
-    assert_eq!(center_text(&frame), CenterText::Copies { have: 3, of: 5, needed: 3 });
-    frame.quorum.as_mut().unwrap().commit.as_mut().unwrap().match_indexes.truncate(1);
     frame.servers[0].high_water_mark = 6;
-    assert_eq!(center_text(&frame), CenterText::Leads(id(0)), "a new leader does not know the copies yet");
-    frame.servers[0].log.retain(|entry| entry.item.is_none());
-    assert_eq!(center_text(&frame), CenterText::Leads(id(0)));
-    frame.servers[0].role = Role::Down;
-    assert_eq!(center_text(&frame), CenterText::Votes { candidate: id(3), have: 1, of: 5, needed: 3 });
-    frame.servers[3].role = Role::Follower;
-    assert_eq!(center_text(&frame), CenterText::NobodyLeads);
+    assert_eq!(counted(&frame), Some((Copies(6), vec![id(0), id(1), id(2)])), "a lesson keeps the count");
+    assert_eq!(counted(&Frame { game: None, ..frame.clone() }), None);
+    frame.quorum.as_mut().unwrap().commit.as_mut().unwrap().match_indexes.truncate(1);
+    assert_eq!(counted(&frame), None, "a new leader does not know the copies yet");
+    frame.servers[0].high_water_mark = 5;
+    assert_eq!(counted(&frame), Some((Copies(6), vec![id(0)])));
 }
 
 #[test]

@@ -1,66 +1,91 @@
-//! Draws the requests that the leader has accepted but not committed, for the lesson on the update
-//! queue. They form a queue, or a column if the leader processes them concurrently.
+//! Draws the leader's orders for the lesson on the update queue. They wait in one lane, or each has a lane of its
+//! own if the leader processes them concurrently.
 
-use model::frame::{Frame, Request, Server};
+use model::frame::{Answer, Frame, Request, Server};
 use model::lesson::LessonFocus;
 use model::rules::Queue;
-use model::shop::Item;
 
-use super::message::entry_tile;
-use crate::graphics::geometry::Point;
-use crate::graphics::shape::{Shape, circle, group, text, translate};
+use super::message::CROSS;
+use crate::graphics::geometry::{Point, Rect};
+use crate::graphics::shape::{Shape, circle, group, path_shape, rectangle, text};
+use crate::graphics::tile::Tile;
 
-/// The distance between two orders.
-const STEP: f64 = 44.0;
+/// The distance between two orders, and the width of a lane.
+const STEP: f64 = 48.0;
 
 /// The greatest distance between the first and the last order. In a longer queue, the orders overlap.
-const LENGTH_MAX: f64 = 132.0;
+const LENGTH_MAX: f64 = 2.0 * STEP;
 
-#[derive(Clone, Debug, Default, PartialEq)]
+/// The position of the first order, relative to the leader.
+const FIRST: Point = Point::new(-76.0, -8.0);
+
+#[derive(Clone, Debug, PartialEq)]
 pub struct Orders {
-    /// The item and the request number of each order, grouped by customer and oldest first.
-    pub pending: Vec<(Item, u64)>,
-    /// True if the leader processes the orders concurrently.
-    pub is_concurrent: bool,
-    /// True if the request numbers tell the orders apart, because all come from one customer.
-    pub has_numbers: bool,
+    /// Grouped by customer, and oldest first.
+    orders: Vec<Order>,
+    is_concurrent: bool,
 }
 
-/// The orders that this server has accepted but not committed. Empty unless it is the leader and the
-/// lesson shows the queue.
-pub fn orders(frame: &Frame, server: &Server) -> Orders {
-    if !frame.focuses_on(LessonFocus::UpdateQueue)
-        || super::leader(frame).is_none_or(|leader| leader.id != server.id)
-    {
-        return Orders::default();
-    }
-    let is_pending = |request: &&Request| {
-        request.timeline.accepted_at.is_some() && request.timeline.committed_at.is_none()
+#[derive(Clone, Debug, PartialEq)]
+struct Order {
+    tile: Tile,
+    /// Present if it tells the orders apart, because all come from one customer.
+    number: Option<u64>,
+    is_refused: bool,
+}
+
+/// The orders that this server has accepted. `None` unless it is the leader and the lesson shows the queue. A crowd's
+/// orders leave once they are committed. A single customer's stay, to show how each has ended.
+pub fn orders(frame: &Frame, server: &Server) -> Option<Orders> {
+    super::leader(frame)
+        .filter(|leader| leader.id == server.id && frame.focuses_on(LessonFocus::UpdateQueue))?;
+    let is_single = frame.clients.len() == 1;
+    let order = |request: &Request| {
+        let is_refused =
+            !matches!(request.answer, None | Some(Answer::Accepted | Answer::Done | Answer::Unknown));
+        let is_committed = request.timeline.committed_at.is_some();
+        let term = Some(server.generation).filter(|_| !is_refused);
+        let tile = Tile {
+            term,
+            item: Some(request.item),
+            is_committed: is_committed && !is_refused,
+            is_unsynced: false,
+        };
+        let is_shown = request.timeline.accepted_at.is_some() && (is_single || !is_committed);
+        is_shown.then_some(Order { tile, number: is_single.then_some(request.number), is_refused })
     };
     let requests = frame.clients.iter().flat_map(|client| client.requests.iter().rev());
-    let pending = requests.filter(is_pending).map(|request| (request.item, request.number)).collect();
-    Orders {
-        pending,
+    Some(Orders {
+        orders: requests.filter_map(order).collect(),
         is_concurrent: frame.rules.queue == Queue::ManyWriters,
-        has_numbers: frame.clients.len() == 1,
-    }
+    })
 }
 
-/// Draws the orders to the left of the leader, whose centre is the origin.
-pub fn paint(orders: &Orders) -> Vec<Shape> {
-    let last = orders.pending.len().saturating_sub(1) as f64;
-    let step = STEP.min(LENGTH_MAX / last);
-    let order = |(nth, (item, number)): (usize, &(Item, u64))| {
-        let nth = nth as f64;
-        let at = match orders.is_concurrent {
-            true => Point::new(-72.0, step * (nth - last / 2.0)),
-            false => Point::new(-72.0 - step * nth, 8.0),
-        };
-        let number = vec![circle("badge", 10.0), text("number", 5.0, number.to_string())];
-        let badge = group("of", number).with("transform", translate(Point::new(14.0, -14.0)));
-        let tile = entry_tile("tile", Some(*item), 17.0);
-        group("parcel gen-none", std::iter::once(tile).chain(orders.has_numbers.then_some(badge)).collect())
-            .with("transform", translate(at))
+/// Draws the lanes and the orders to the left of the leader, whose centre is the origin.
+pub fn paint(Orders { orders, is_concurrent }: &Orders) -> Vec<Shape> {
+    let last = orders.len().max(2) - 1;
+    let step = STEP.min(LENGTH_MAX / last as f64);
+    let position = |nth: usize| match is_concurrent {
+        true => Point::new(FIRST.x, FIRST.y - STEP / 2.0 + step * nth as f64),
+        false => Point::new(FIRST.x - step * nth as f64, FIRST.y),
     };
-    orders.pending.iter().enumerate().rev().map(order).collect()
+    let lane = |nth: usize| {
+        let (at, width) = (position(nth), STEP + if *is_concurrent { STEP / 2.0 } else { LENGTH_MAX });
+        rectangle(
+            "queue-lane",
+            Rect { left: at.x + STEP / 2.0 - width, top: at.y - 21.0, width, height: 42.0 },
+            12.0,
+        )
+    };
+    let order = |(nth, order): (usize, &Order)| {
+        let number = order.number.map(|number| {
+            let badge = vec![circle("badge", 10.0), text("number", 5.5, number.to_string())];
+            group("of", badge).at(Point::new(-15.0, -13.0))
+        });
+        let cross = order.is_refused.then(|| path_shape("refused", CROSS).with("transform", "scale(2.4)"));
+        let shapes = std::iter::once(order.tile.square(32.0)).chain(cross).chain(number);
+        group("parcel gen-none", shapes.collect()).at(position(nth))
+    };
+    let lanes = (0..=if *is_concurrent { last } else { 0 }).map(lane);
+    lanes.chain(orders.iter().enumerate().rev().map(order)).collect()
 }

@@ -1,13 +1,11 @@
 //! The rule line of the Raft view: the current step, its reasons and where the rule is described.
 
-use model::frame::{Document, Explanation, Frame, Ground, Section, Stride};
+use model::frame::{Document, Explanation, Frame, Ground, Pin, Section, Stride};
 use model::host::presses::Presses;
 use model::ids::ServerId;
 use model::words::{Args, Words, plain};
 
 use super::headline::{headline, of_line};
-
-pub use model::frame::Pin;
 
 /// Encloses the bold values in the text of a reason.
 const BOLD: char = '*';
@@ -16,7 +14,7 @@ const BOLD: char = '*';
 pub struct RuleLine {
     pub decision: String,
     pub source: Option<Source>,
-    /// At most two. The first is drawn with a diamond, the second with a star.
+    /// At most two.
     pub reasons: Vec<Reason>,
     /// The servers that the line names, the deciding one first.
     pub servers: Vec<ServerId>,
@@ -26,16 +24,14 @@ impl RuleLine {
     /// A sentence that is no server's decision, with an explanation that may be empty.
     pub fn plain(sentence: String, detail: String) -> RuleLine {
         let detail = Some(detail).filter(|detail| !detail.is_empty());
-        let reason =
-            detail.map(|text| Reason { parts: vec![(text, false)], is_skipped: false, pins: Vec::new() });
+        let reason = detail.map(|text| Reason { parts: vec![(text, false)], is_skipped: false });
         RuleLine { decision: sentence, source: None, reasons: Vec::from_iter(reason), servers: Vec::new() }
     }
 
     /// The decision and each reason that the server checked, as plain text.
     pub fn plain_lines(&self) -> Vec<String> {
         let text = |reason: &Reason| reason.parts.iter().map(|(text, _)| text.as_str()).collect::<String>();
-        let reasons = self.reasons.iter().zip(['◆', '★']).filter(|(reason, _)| !reason.is_skipped);
-        let reasons = reasons.map(|(reason, symbol)| format!("{symbol} {}", text(reason)));
+        let reasons = self.reasons.iter().filter(|reason| !reason.is_skipped).map(text);
         std::iter::once(self.decision.clone()).chain(reasons).collect()
     }
 }
@@ -52,7 +48,6 @@ pub struct Reason {
     pub parts: Vec<(String, bool)>,
     /// The server did not check this, because of a wrong rule. It is drawn struck out.
     pub is_skipped: bool,
-    pub pins: Vec<Pin>,
 }
 
 /// Explains the current step. One that is no server's decision gets the words of the Story view. `None` between
@@ -84,14 +79,17 @@ pub fn slide_caption(presses: &Presses, position: u16, words: &Words) -> Option<
     Some(RuleLine::plain(sentence, detail))
 }
 
-/// The values that the first and the second reason refer to.
-pub fn pins(frame: &Frame) -> [Vec<Pin>; 2] {
-    let grounds = frame.explanation().map_or(&[][..], |explanation| &explanation.grounds);
-    [0, 1].map(|nth| grounds.get(nth).map(|ground| ground.pins.clone()).unwrap_or_default())
+/// The values that the reasons of the current step cite.
+pub fn pins(frame: &Frame) -> impl Iterator<Item = Pin> {
+    frame
+        .explanation()
+        .into_iter()
+        .flat_map(|explanation| &explanation.grounds)
+        .flat_map(|ground| ground.pins.iter().copied())
 }
 
 /// The servers that the rule line names, the deciding one first.
-pub fn named_servers(frame: &Frame) -> Vec<ServerId> {
+fn named_servers(frame: &Frame) -> Vec<ServerId> {
     match frame.explanation() {
         Some(explanation) => explanation.servers.clone(),
         None => frame.step.iter().filter_map(|step| step.line.server).collect(),
@@ -104,7 +102,6 @@ fn reason(ground: &Ground, args: &Args, words: &Words) -> Reason {
     Reason {
         parts: parts.map(|(nth, part)| (part.to_string(), nth % 2 == 1)).collect(),
         is_skipped: ground.is_skipped,
-        pins: ground.pins.clone(),
     }
 }
 

@@ -14,17 +14,21 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use crate::graphics::geometry::Point;
+use crate::graphics::label::text_width;
 use crate::graphics::shape::{
     Shape, circle, generation_class, group, line, path_shape, rounded_square, text, translate, units,
 };
+use crate::graphics::tile::Tile;
 use crate::stage::Gaze;
 use crate::stage::customer::{Mood, face};
-use crate::stage::message::entry_tile;
 use crate::stage::paint::{SERVER_HALF_SIZE, eyes};
 use crate::text::labels;
 use crate::text::promises::worst;
 use axis::FOLD;
 pub use axis::{HEADER_LENGTH, TimeAxis, is_drawn};
+
+/// The type size of a label, as in `history.css`.
+const LABEL_SIZE: f64 = 16.0;
 
 /// The distance between two lanes.
 const LANE: f64 = 44.0;
@@ -126,7 +130,11 @@ impl Diagram {
             // If time runs downwards, a label reaches across other lanes, so all lanes share one row.
             let (row, along, half) = match self.is_vertical {
                 true => (0, self.axis.at(step.at), 6.0),
-                false => (step.lane, self.label_center(step.at, &content), width(&content) / 2.0),
+                false => (
+                    step.lane,
+                    self.label_center(step.at, &content),
+                    text_width(&content, LABEL_SIZE, true) / 2.0,
+                ),
             };
             if along - half >= free[row] {
                 free[row] = along + half + 6.0;
@@ -139,7 +147,7 @@ impl Diagram {
     /// The position of a horizontal label on the time axis. It keeps clear of the lane headers and of the
     /// end of the diagram.
     fn label_center(&self, time: Time, content: &str) -> f64 {
-        let half = width(content) / 2.0;
+        let half = text_width(content, LABEL_SIZE, true) / 2.0;
         self.axis.at(time).min(self.axis.length - half).max(HEADER_LENGTH + half)
     }
 
@@ -337,7 +345,10 @@ impl Diagram {
             (Some(EventKind::Leads), _) => {
                 path_shape("crown", "M-16 -8 L-8.5 -2 L0 -15 L8.5 -2 L16 -8 L12.5 10 H-12.5 Z")
             }
-            (_, Some(item)) => entry_tile("tile on-disk", Some(item), 11.0),
+            (_, Some(item)) => {
+                let term = step.state.map(|(_, term)| term);
+                Tile { term, item: Some(item), ..Tile::default() }.square(22.0)
+            }
             _ => circle("dot", 5.0),
         };
         let mut shapes = vec![circle("target", 14.0), symbol];
@@ -424,9 +435,4 @@ fn text_with_halo(class: &str, y: f64, content: &str, transform: &str) -> [Shape
 fn label(line: &Line, words: &Words) -> Option<String> {
     let key = format!("history.label.{}", line.kind);
     words.get(&key).map(|_| words.fill(&key, &line.args))
-}
-
-/// Estimates the width of a label. Korean characters are wider than ASCII ones.
-fn width(content: &str) -> f64 {
-    content.chars().map(|character| if character.is_ascii() { 8.0 } else { 15.0 }).sum()
 }

@@ -1,7 +1,7 @@
 //! Remembers what the state of a server does not show: what it was like before the current event, and the
 //! entry at which it saved each reply. From that it tells what each event has changed.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use model::frame::{Change, ChangeKind, LOG_COLUMNS, REQUESTS_MAX};
 use model::ids::{ClientId, Generation, Index, RequestNumber, SERVERS_MAX, ServerId};
@@ -23,6 +23,8 @@ pub(super) struct Remembered {
     pub generation: Generation,
     pub mark: Index,
     pub applied: Index,
+    /// The voters of a candidate. A leader no longer keeps them.
+    voters: BTreeSet<ServerId>,
     /// The last [`LOG_COLUMNS`] entries of its log.
     tail: Vec<Entry>,
 }
@@ -30,6 +32,7 @@ pub(super) struct Remembered {
 impl Remembered {
     fn update(&mut self, node: &Node) {
         (self.generation, self.mark, self.applied) = (node.generation(), node.mark(), node.applied());
+        self.voters = node.votes().into_iter().collect();
         let entries = node.log().entries_from(Index(1));
         self.tail.clear();
         self.tail.extend(&entries[entries.len().saturating_sub(LOG_COLUMNS)..]);
@@ -59,6 +62,9 @@ impl ChangeTracker {
             _ => None,
         });
         for (server, note) in notes.clone() {
+            if let Note::CountsVote { from, is_pre_vote: false, .. } = note {
+                self.servers[usize::from(server.index())].voters.insert(*from);
+            }
             changes.extend(self.change(server, note).map(|kind| Change { server, kind }));
             self.remember_saved_reply(server, note);
         }
@@ -91,7 +97,7 @@ impl ChangeTracker {
                 ChangeKind::CacheHit { client, number: number.0 }
             }
             Note::Votes { .. } | Note::Campaigns { .. } => ChangeKind::Voted,
-            Note::Leads { votes, .. } => ChangeKind::Elected { votes },
+            Note::Leads { .. } => ChangeKind::Elected { voters: before.voters.iter().copied().collect() },
             _ => return None,
         })
     }

@@ -12,6 +12,7 @@ use model::words::{Words, plain};
 use scene::export::svg;
 use scene::graphics::geometry::Point;
 use scene::graphics::inline_styles::light;
+use scene::graphics::label::{text_width, wrap};
 use scene::graphics::qr;
 use scene::graphics::shape::{Shape, group, translate};
 use scene::rulebook::note::{named_note, unnamed_note};
@@ -126,7 +127,7 @@ pub fn place(class_question: Option<&ClassQuestion>, words: &Words, site: Option
 /// Marks up a question with line breaks between sentences, provided that each sentence fits on one line.
 fn question(text: &str) -> Html {
     let sentences = sentences(text);
-    match sentences.iter().all(|sentence| width(sentence) <= 21.0) {
+    match sentences.iter().all(|sentence| text_width(sentence, 1.0, true) <= 21.0) {
         true => super::sentence_spans(&sentences),
         false => Html::text(text),
     }
@@ -320,7 +321,7 @@ impl Slide<'_> {
         let premise = question_picture::picture(&self.class_question.premise, self.words);
         shapes.push(premise.with("x", 40).with("y", top).with("width", 760).with("height", 1060.0 - top));
         let answers = self.answer_texts();
-        let widest = answers.iter().map(|answer| width(answer)).fold(0.0, f64::max);
+        let widest = answers.iter().map(|answer| text_width(answer, 1.0, true)).fold(0.0, f64::max);
         let size = (ANSWER_WIDTH / widest).clamp(SMALLEST_ANSWER, 56.0);
         for (nth, answer) in answers.iter().enumerate() {
             let y = 400.0 + 132.0 * nth as f64;
@@ -369,39 +370,11 @@ fn text_shape(content: &str, at: Point, size: f64) -> Shape {
     Shape::new("text").with("transform", translate(at)).with("font-size", size).with_text(content)
 }
 
-/// Estimates the width of bold text in ems, erring on the wide side.
-fn width(text: &str) -> f64 {
-    let width = |character: char| match character {
-        ' ' => 0.3,
-        'a'..='z' | '0'..='9' | '!'..='/' => 0.58,
-        character if character.is_ascii() => 0.7,
-        _ => 0.94,
-    };
-    text.chars().map(width).sum()
-}
-
 /// Wraps a text into as few lines as possible, and then balances their widths.
 fn lines(text: &str, widest: f64) -> Vec<String> {
-    let count = wrap_greedy(text, widest).len();
-    let narrower = (1..).map(|step| wrap_greedy(text, widest * (1.0 - 0.05 * f64::from(step))));
-    narrower
-        .take(10)
-        .take_while(|lines| lines.len() == count)
-        .last()
-        .unwrap_or_else(|| wrap_greedy(text, widest))
-}
-
-fn wrap_greedy(text: &str, widest: f64) -> Vec<String> {
-    let mut lines = vec![String::new()];
-    for word in text.split(' ') {
-        let line = lines.last_mut().expect("there is always a line");
-        if !line.is_empty() && width(line) + width(word) + 0.3 > widest {
-            lines.push(word.to_string());
-        } else {
-            *line = format!("{line} {word}").trim_start().to_string();
-        }
-    }
-    lines
+    let count = wrap(text, widest).len();
+    let narrower = (1..).map(|step| wrap(text, widest * (1.0 - 0.05 * f64::from(step))));
+    narrower.take(10).take_while(|lines| lines.len() == count).last().unwrap_or_else(|| wrap(text, widest))
 }
 
 /// Draws the page's URL and its QR code, so that the class can open the game. `None` if the site's URL
@@ -415,7 +388,7 @@ fn join_link(site: Option<&str>, path: &str) -> Option<Shape> {
     let (host, folder) = url.split_at(url.find('/').unwrap_or(url.len()));
     let path = format!("/{path}");
     let lines: Vec<&str> = [host, folder, &path].into_iter().filter(|line| !line.is_empty()).collect();
-    let widest = lines.iter().map(|line| width(line)).fold(0.0, f64::max);
+    let widest = lines.iter().map(|line| text_width(line, 1.0, true)).fold(0.0, f64::max);
     let size = (190.0 / widest).min(17.0);
     // Align the last line with the bottom of the QR code, excluding its quiet zone.
     let lines = lines.iter().rev().enumerate().map(|(nth, line)| {

@@ -53,8 +53,9 @@ pub fn premise_frame(lesson: LessonId, run: &mut Driver, end: Time) -> Result<Fr
 
 /// The frame as an `<svg>` element, which needs the page's style sheet.
 pub fn picture(frame: &Frame, words: &Words) -> Shape {
-    // The caption in the middle of the ring could give the answer away, and messages would cover servers.
-    let scene = Scene { center: None, packets: Vec::new(), ..draw(frame, &Layout::of(frame, Form::Narrow)) };
+    // The sockets could give the answer away, and messages would distract.
+    let scene =
+        Scene { majority: None, packets: Vec::new(), ..draw(frame, &Layout::of(frame, Form::Narrow)) };
     let (width, height) = (scene.width + 2.0 * MARGIN, scene.height + 2.0 * MARGIN);
     Shape::new("svg")
         .with("viewBox", format!("-{MARGIN} -{MARGIN} {width} {height}"))

@@ -4,6 +4,7 @@
 use anyhow::{Context, Result, anyhow, ensure};
 use model::frame::{EventKind, Frame, Stride};
 use model::host::embed_code::{EmbedCode, EmbedTarget};
+use model::host::panels::Panels;
 use model::host::presses::Presses;
 use model::host::url_params::StageView;
 use model::time::Time;
@@ -37,6 +38,9 @@ const BEGINNING: &str = "# The slide begins here.";
 /// The comment in a script whose slide shows only the steps of the Story view.
 const SKIPS_DETAILS: &str = "# The slide skips the details.";
 
+/// The comment in a script that names the panels of its slide.
+const PANELS: &str = "# Panels: ";
+
 /// The run of a script, which opens at [`BEGINNING`], and the time at which the script ends.
 pub(super) fn slide_run(script: &str) -> Result<(Start, Time)> {
     let run = |text: &str| Script::read(text).map(|script| script.run()).map_err(|why| anyhow!("{why}"));
@@ -51,6 +55,7 @@ struct StepSlide {
     name: &'static str,
     share: String,
     presses: Presses,
+    panels: Panels,
     /// The first picture, and the one after each step.
     frames: Vec<Frame>,
 }
@@ -59,6 +64,7 @@ impl StepSlide {
     fn play(name: &'static str, script: &str) -> Result<StepSlide> {
         let (start, end) = slide_run(script).with_context(|| format!("the slide {name}"))?;
         let stride = if script.contains(SKIPS_DETAILS) { Stride::Story } else { Stride::Raft };
+        let panels = script.lines().find_map(|line| Panels::parse(line.strip_prefix(PANELS)?));
         let mut driver = Driver::new();
         let mut frames = vec![stills::frame(&mut driver, ToWorker::Load(start.clone()))?];
         loop {
@@ -75,12 +81,14 @@ impl StepSlide {
             share: share.with_context(|| format!("{name} is too long for a link"))?,
             // One press for each step, and one for the point.
             presses: Presses { count: frames.len() as u16, stride, topic: Some(name.to_string()) },
+            panels: panels.with_context(|| format!("{name} lacks `{PANELS}`"))?,
             frames,
         })
     }
 
     fn url(&self) -> String {
-        embed_code("../sandbox/", self.presses.parameters(), &self.share).url(EmbedTarget::Address)
+        let parameters = [self.presses.parameters(), vec![("panels".to_string(), self.panels.to_string())]];
+        embed_code("../sandbox/", parameters.concat(), &self.share).url(EmbedTarget::Address)
     }
 
     /// The picture of the first step of this kind, as a link to the slide.
@@ -90,7 +98,7 @@ impl StepSlide {
         let frame = frame.with_context(|| format!("the slide {} has no step `{key_step}`", self.name))?;
         let link =
             [("class", "key-step"), ("href", &self.url()), ("tabindex", "-1"), ("aria-hidden", "true")];
-        Ok(Html::element("a", &link, Html::raw(raft_view::still(frame, None, words))))
+        Ok(Html::element("a", &link, Html::raw(raft_view::still(frame, None, self.panels, words))))
     }
 
     fn card(&self, key_step: EventKind, words: &Words) -> Result<Html> {
@@ -101,8 +109,14 @@ impl StepSlide {
         let about =
             [Html::text(&format!("{count} · ")), own("section"), Html::element("span", &[], own("about"))];
         let pictures = [("class", "pictures-link live"), ("href", &format!("{url}&pictures=1"))];
-        let deck_item =
-            format!("{}.{}.{}.{}", self.presses.count, self.share, self.presses.stride.into_str(), self.name);
+        let deck_item = format!(
+            "{}.{}.{}.{}.{}",
+            self.presses.count,
+            self.share,
+            self.presses.stride.into_str(),
+            self.name,
+            self.panels
+        );
         let choose = Html::void("input", &[("type", "checkbox"), ("value", &deck_item), ("checked", "")]);
         let copy = [("type", "button"), ("class", "copy live"), ("data-copied", words.text("share.copied"))];
         let content = Html::concat([
@@ -152,7 +166,8 @@ pub fn slide_list(words: &Words) -> Result<Html> {
     let text_of = |key: &str| Html::text(words.text(key));
     // Each card has its own link for programs that show only pictures.
     let program = program_select("step-by-step.code-for", words, |target| target != EmbedTarget::Office);
-    let presses = ["presses", "stride", "topic"].map(|name| (name.to_string(), "VALUE".to_string()));
+    let presses =
+        ["presses", "stride", "topic", "panels"].map(|name| (name.to_string(), "VALUE".to_string()));
     let missing = ("data-missing", words.text("card.missing"));
     let save = [("type", "button"), ("id", "save-lecture"), ("class", "big"), missing];
     let lecture = Html::concat([
@@ -207,7 +222,7 @@ mod tests {
     fn sentences(name: &str) -> Vec<String> {
         let words = toml_loader::load(&toml_loader::folder()).unwrap().remove(0).words;
         let line = |frame| scene::text::explanation::rule_line(frame, &words).unwrap();
-        frames(name)[1..].iter().map(|frame| line(frame).plain_lines().join(" ")).collect()
+        frames(name)[1..].iter().map(|frame| line(frame).plain_lines().join(" | ")).collect()
     }
 
     #[test]
@@ -215,7 +230,7 @@ mod tests {
         for (name, ..) in SCRIPTS {
             let sentences = sentences(name);
             println!("{name}: {sentences:#?}");
-            assert!(sentences.iter().all(|sentence| sentence.contains('◆')), "{name}: {sentences:#?}");
+            assert!(sentences.iter().all(|sentence| sentence.contains('|')), "{name}: {sentences:#?}");
         }
         for (name, key) in [("split-vote", "The vote is split"), ("figure-8", "A does not commit entry 4")] {
             assert!(sentences(name).iter().any(|sentence| sentence.starts_with(key)), "{name}");

@@ -1,6 +1,6 @@
 //! Lines a crowd up below the chart of its purchases.
 
-use super::ring::Ring;
+use super::space::Space;
 use super::{CustomerStyle, Form, Layout, Seat};
 use crate::graphics::geometry::{Point, Rect};
 
@@ -15,16 +15,16 @@ const COLUMN_MIN: f64 = 18.0;
 
 impl Layout {
     /// Replaces the customers' seats with one column each, and reserves the space above for the chart.
-    pub(super) fn with_crowd_chart(mut self, ring: &Ring) -> Layout {
+    pub(super) fn with_crowd_chart(mut self, space: &Space) -> Layout {
         let area = match self.form {
             Form::Home | Form::Lesson => {
-                Rect { left: 0.0, top: ring.height - 196.0, width: 440.0, height: 186.0 }
+                Rect { left: 0.0, top: space.height - 196.0, width: 440.0, height: 186.0 }
             }
             Form::Narrow | Form::Stacked => {
-                Rect { left: 6.0, top: ring.height, width: 388.0, height: self.height - ring.height }
+                Rect { left: 6.0, top: space.height, width: 388.0, height: self.height - space.height }
             }
             Form::Wide | Form::SideBySide => {
-                Rect { left: 4.0, top: 12.0, width: self.area.left - 20.0, height: ring.height - 24.0 }
+                Rect { left: 4.0, top: 12.0, width: self.area.left - 20.0, height: space.height - 24.0 }
             }
         };
         let column = area.width / self.clients.len() as f64;

@@ -6,10 +6,10 @@
 
 mod crowd;
 mod form;
-mod ring;
 mod routes;
 mod seats;
 pub mod shop;
+mod space;
 mod strips;
 
 use model::frame::{DETAILED_CLIENTS_MAX, Frame, Region};
@@ -21,14 +21,17 @@ use super::cluster_queries::is_free_play;
 use super::coasts;
 use super::single_disk::records;
 use crate::graphics::geometry::{Point, Rect};
+use crate::graphics::label::FONT;
+use crate::graphics::ring::{REACH, Ring};
 use form::customer_rows_height;
 pub use form::{Form, RUN_LABEL_HEIGHT};
-use ring::{Ring, on_ring, separate_regions};
+use routes::Detour;
 pub use routes::Lane;
 use seats::seat;
 pub use seats::{CustomerStyle, Seat};
 use shop::ShopView;
-pub use strips::{LABEL_HEIGHT, StripSize};
+use space::{Space, separate_regions};
+pub use strips::STRIP_STEP;
 
 /// The positions of everything in the picture.
 #[derive(Clone, Debug, PartialEq)]
@@ -39,6 +42,10 @@ pub struct Layout {
     pub height: f64,
     /// The centre of the ring.
     pub middle: Point,
+    /// `None` unless the servers stand on a ring.
+    pub ring: Option<Ring>,
+    /// The type size of the term in the centre of the ring, if it is shown.
+    pub(crate) term_size: Option<f64>,
     /// The scale factor of the servers, where 1 is the default size.
     pub scale: f64,
     /// The midpoint and width of the gap between two regions.
@@ -49,14 +56,13 @@ pub struct Layout {
     /// Where the messages of customers enter a picture that does not show them.
     door: Option<Point>,
     pub log_area: Option<LogArea>,
-    /// Present if each server has its reply cache and its log below it.
-    pub strips: Option<StripSize>,
+    /// The place of each server's reply cache and newest purchases. Empty if there is no room for them.
+    pub strips: Vec<(ServerId, Rect)>,
     /// The space for the chart of a crowd's purchases, if there is one.
     pub(crate) crowd_chart: Option<Rect>,
     pub(crate) area: Rect,
-    /// The bend of the route between two endpoints, which keeps it clear of other servers. The
-    /// lower endpoint comes first.
-    bends: Vec<((Endpoint, Endpoint), f64)>,
+    /// How the route between two endpoints keeps clear of other servers. The lower endpoint comes first.
+    detours: Vec<((Endpoint, Endpoint), Detour)>,
 }
 
 /// The position of a machine in lessons 1 and 2.
@@ -79,58 +85,66 @@ pub struct LogArea {
     pub step: f64,
 }
 
-/// The radius of a server of the usual size, including the ring of its timer.
-const SERVER_RADIUS: f64 = 46.0;
-
 impl Layout {
     /// Arranges a cluster of this size and its customers, without strips.
     pub fn new(form: Form, servers: u8, clients: &[ClientId]) -> Layout {
         let ids: Vec<ServerId> = ServerId::all(servers).collect();
-        Layout::of_cluster(&Ring::new(form, servers, clients.len(), None), &ids, &[], clients, false)
-            .with_routes()
+        Layout::of_cluster(&Space::new(form, clients.len(), None), &ids, &[], clients, 0.0).with_routes()
     }
 
-    /// Arranges the servers on the ring, without their routes. `far` lists the servers of a remote region,
-    /// which go on the left.
+    /// Arranges the servers on a ring with a `margin` on either side, without their routes. `far` lists the
+    /// servers of a remote region, which go on the left.
     fn of_cluster(
-        ring: &Ring,
+        space: &Space,
         ids: &[ServerId],
         far: &[ServerId],
         clients: &[ClientId],
-        has_disk: bool,
+        margin: f64,
     ) -> Layout {
-        let servers = ids.len() as u8;
-        let places = (0..servers).map(|place| match servers {
-            1 if has_disk => ring.area().at(0.14, 0.5),
-            1 => ring.middle,
-            _ => on_ring(ring, place, servers),
-        });
-        let mut servers: Vec<(ServerId, Point)> = ids.iter().copied().zip(places).collect();
-        let gap = separate_regions(ring, &mut servers, far);
-        Layout { scale: ring.scale, gap, servers, ..Layout::without_servers(ring, clients) }
+        let ring = space.ring(ids.len(), margin);
+        let mut servers: Vec<(ServerId, Point)> =
+            ids.iter().enumerate().map(|(nth, id)| (*id, ring.seat(nth))).collect();
+        let gap = separate_regions(space, &ring, &mut servers, far);
+        let Ring { middle, scale, .. } = ring;
+        let ring = Some(ring).filter(|_| gap.is_none() && ids.len() > 1);
+        Layout { middle, ring, scale, gap, servers, ..Layout::without_servers(space, clients) }
+    }
+
+    /// Adds the term in the centre, if the messages have room to pass it.
+    fn with_term(self) -> Layout {
+        let size = |ring: Ring| {
+            (ring.radius >= 20.0 * self.servers.len().max(5) as f64)
+                .then(|| (0.12 * ring.radius).max(FONT).round())
+        };
+        Layout { term_size: self.ring.and_then(size), ..self }
+    }
+
+    pub(crate) fn term_area(middle: Point, size: f64) -> Rect {
+        Rect::around(middle, 3.8 * size, size)
     }
 
     /// Arranges the servers of the GitHub incident on their two coasts, without their routes.
-    fn of_coasts(ring: &Ring, ids: &[ServerId], clients: &[ClientId]) -> Layout {
-        let positions = coasts::POSITIONS.map(|(x, y)| ring.area().at(x, y));
+    fn of_coasts(space: &Space, ids: &[ServerId], clients: &[ClientId]) -> Layout {
+        let (positions, scale) =
+            (coasts::POSITIONS.map(|(x, y)| space.area().at(x, y)), space.ring(ids.len(), 0.0).scale);
         let [east, _, west, ..] = positions;
-        let gap = (east.middle(west), east.x - west.x - 3.0 * SERVER_RADIUS * ring.scale);
+        let gap = (east.middle(west), east.x - west.x - 3.0 * REACH * scale);
         let servers = ids.iter().copied().zip(positions).collect();
-        Layout { scale: ring.scale, gap: Some(gap), servers, ..Layout::without_servers(ring, clients) }
+        Layout { scale, gap: Some(gap), servers, ..Layout::without_servers(space, clients) }
     }
 
-    /// A layout without customers, with the servers at the given positions and straight routes between them.
-    pub(crate) fn of_positions(
-        width: f64,
-        height: f64,
+    /// A layout of this size with nothing but servers.
+    pub(crate) fn of_servers(
+        size: Point,
+        ring: Option<Ring>,
         scale: f64,
         servers: Vec<(ServerId, Point)>,
     ) -> Layout {
-        let mean =
-            |of: fn(&Point) -> f64| servers.iter().map(|(_, at)| of(at)).sum::<f64>() / servers.len() as f64;
-        let middle = Point::new(mean(|at| at.x), mean(|at| at.y));
-        let empty = Layout::without_servers(&Ring::new(Form::Wide, 0, 0, None), &[]);
-        Layout { width, height, scale, middle, servers, door: None, ..empty }
+        let empty = Layout::without_servers(&Space::new(Form::Wide, 0, None), &[]);
+        let middle = ring.map_or(empty.middle, |ring| ring.middle);
+        let layout =
+            Layout { width: size.x, height: size.y, middle, ring, scale, servers, door: None, ..empty };
+        if ring.is_some() { layout.with_routes() } else { layout }
     }
 
     /// Bends each route around the servers that are in its way.
@@ -139,13 +153,13 @@ impl Layout {
         let pairs = places.iter().flat_map(|a| places.iter().filter(move |b| a < *b).map(move |b| (*a, *b)));
         // Customers do not talk to each other.
         let pairs = pairs.filter(|pair| !matches!(pair, (Endpoint::Client(_), Endpoint::Client(_))));
-        self.bends = pairs.map(|(a, b)| ((a, b), self.bend_between(a, b))).collect();
+        self.detours = pairs.map(|(a, b)| ((a, b), self.detour(a, b))).collect();
         self
     }
 
     /// Arranges a cluster so that there is room for the log beside each server.
-    fn with_logs(ring: &Ring, ids: &[ServerId], clients: &[ClientId]) -> Layout {
-        let (area, servers) = (ring.area(), ids.len() as u8);
+    fn with_logs(space: &Space, ids: &[ServerId], clients: &[ClientId]) -> Layout {
+        let (area, servers) = (space.area(), ids.len() as u8);
         let height = area.height / f64::from(servers);
         let row = |index: u8| area.top + height * (f64::from(index) + 0.5);
         let (column, first) = (area.left + 0.08 * area.width, area.left + 0.24 * area.width);
@@ -160,21 +174,21 @@ impl Layout {
                 positions: (0..servers).map(|index| Point::new(first, row(index))).collect(),
                 step: (0.135 * area.width).min(1.1 * height),
             }),
-            ..Layout::without_servers(ring, clients)
+            ..Layout::without_servers(space, clients)
         };
         // Bend routes to the left, so that they pass the servers in between without crossing the logs.
         let pairs = (0..servers).flat_map(|a| (a + 1..servers).map(move |b| (a, b)));
         let bend = |(a, b): (u8, u8)| {
             let ends = [a, b].map(|index| Endpoint::Server(ids[usize::from(index)]));
-            ((ends[0], ends[1]), 0.13 * area.width * f64::from(b - a).sqrt())
+            ((ends[0], ends[1]), Detour { bend: 0.13 * area.width * f64::from(b - a).sqrt(), approach: None })
         };
-        layout.bends = pairs.map(bend).collect();
+        layout.detours = pairs.map(bend).collect();
         layout
     }
 
     /// Arranges the machines of lessons 1 and 2, which have no cluster, and their customers.
-    fn of_machines(ring: &Ring, view: ShopView, ids: &[ServerId], clients: &[ClientId]) -> Layout {
-        let layout = Layout::without_servers(ring, clients);
+    fn of_machines(space: &Space, view: ShopView, ids: &[ServerId], clients: &[ClientId]) -> Layout {
+        let layout = Layout::without_servers(space, clients);
         Layout { machines: shop::place_machines(view, layout.area, layout.is_portrait(), ids), ..layout }
     }
 
@@ -193,27 +207,29 @@ impl Layout {
         self.area.height + 2.0 * self.area.top
     }
 
-    fn without_servers(ring: &Ring, clients: &[ClientId]) -> Layout {
-        let seats = clients.iter().enumerate().map(|(nth, id)| (*id, seat(ring, nth, clients.len())));
+    fn without_servers(space: &Space, clients: &[ClientId]) -> Layout {
+        let seats = clients.iter().enumerate().map(|(nth, id)| (*id, seat(space, nth, clients.len())));
         Layout {
-            form: ring.form,
-            width: ring.width,
-            height: ring.height + customer_rows_height(ring.form, clients.len()),
-            middle: ring.middle,
+            form: space.form,
+            width: space.width,
+            height: space.height + customer_rows_height(space.form, clients.len()),
+            middle: space.area().center(),
+            ring: None,
+            term_size: None,
             scale: 1.0,
             gap: None,
             servers: Vec::new(),
             machines: Vec::new(),
             clients: seats.collect(),
-            door: clients.is_empty().then(|| match ring.form {
-                Form::Narrow => Point::new(0.5 * ring.width, 0.94 * ring.height),
-                _ => Point::new(ring.width, 0.12 * ring.height),
+            door: clients.is_empty().then(|| match space.form {
+                Form::Narrow => Point::new(0.5 * space.width, 0.94 * space.height),
+                _ => Point::new(space.width, 0.12 * space.height),
             }),
             log_area: None,
-            strips: None,
+            strips: Vec::new(),
             crowd_chart: None,
-            area: ring.area(),
-            bends: Vec::new(),
+            area: space.area(),
+            detours: Vec::new(),
         }
     }
 
@@ -229,23 +245,27 @@ impl Layout {
         let far = far_servers(frame);
         let machines: Vec<ServerId> = frame.hosts.iter().map(|host| host.id).collect();
         let servers: Vec<ServerId> = frame.servers.iter().map(|server| server.id).collect();
-        let ring = Ring::new(form, servers.len() as u8, clients.len(), ratio);
+        let space = Space::new(form, clients.len(), ratio);
+        let cluster = |margin| Layout::of_cluster(&space, &servers, far, clients, margin);
         match ShopView::of(frame) {
-            Some(view) => Layout::of_machines(&ring, view, &machines, clients),
-            None if frame.focuses_on(LessonFocus::StageLogs) => Layout::with_logs(&ring, &servers, clients),
+            Some(view) => Layout::of_machines(&space, view, &machines, clients),
+            None if frame.focuses_on(LessonFocus::StageLogs) => Layout::with_logs(&space, &servers, clients),
             None if coasts::west(frame).is_some() => {
-                Layout::of_coasts(&ring, &servers, clients).with_routes()
+                Layout::of_coasts(&space, &servers, clients).with_routes()
             }
-            None if is_charted(frame) => {
-                Layout::of_cluster(&ring, &servers, far, clients, false).with_crowd_chart(&ring).with_routes()
+            None if is_charted(frame) => cluster(0.0).with_crowd_chart(&space).with_routes(),
+            None if records(frame).is_some() => {
+                Layout { servers: vec![(servers[0], space.area().at(0.14, 0.5))], ..cluster(0.0) }
+                    .with_routes()
             }
-            None => (is_free_play(frame) && servers.len() > 1 && !form.is_comparison())
-                .then(|| Layout::with_strips(&ring, &servers, far, clients))
-                .flatten()
-                .unwrap_or_else(|| {
-                    Layout::of_cluster(&ring, &servers, far, clients, records(frame).is_some())
-                })
-                .with_routes(),
+            None if is_free_play(frame) && !form.is_comparison() => {
+                // A phone has room for strips only beside the lower servers, and puts the others below.
+                let margin = if form == Form::Narrow { 54.0 } else { strips::strip_width(form) };
+                let with_strips =
+                    Some(cluster(margin)).filter(|it| it.ring.is_some()).and_then(Layout::with_strips);
+                with_strips.unwrap_or_else(|| cluster(0.0)).with_term().with_routes()
+            }
+            None => cluster(0.0).with_routes(),
         }
     }
 

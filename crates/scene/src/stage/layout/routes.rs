@@ -1,13 +1,14 @@
 //! Computes the curves that messages and links follow between two endpoints. A route bends as little as
-//! it must to stay clear of the other servers.
+//! it must to stay clear of the other servers and of texts.
 
 use model::ids::Endpoint;
 
-use super::{Layout, SERVER_RADIUS};
-use crate::graphics::geometry::{Point, Route};
+use super::Layout;
+use crate::graphics::geometry::{Point, Rect, Route};
+use crate::graphics::ring::{REACH, Ring};
 
-/// The smallest distance that a route should keep from other servers.
-const CLEARANCE: f64 = 16.0;
+/// The smallest distance that a route should keep from other servers and from texts, in addition to its lane.
+const CLEARANCE: f64 = 14.0;
 /// Routes are tried with bends in steps of `BEND`, up to `BENDS_MAX` steps to either side.
 const BEND: f64 = 20.0;
 const BENDS_MAX: i32 = 16;
@@ -28,70 +29,101 @@ impl Lane {
     pub(super) fn offset(self) -> f64 {
         match self {
             Lane::Inner => 4.0,
-            Lane::Middle => 8.0,
-            Lane::Outer => 10.0,
+            Lane::Middle => 7.0,
+            Lane::Outer => 8.0,
         }
     }
 }
 
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub(super) struct Detour {
+    /// The distance of the curve's control point from the straight line.
+    pub bend: f64,
+    /// If no single curve will do, a customer's message first takes this one to a gap between two servers.
+    pub approach: Option<Route>,
+}
+
 impl Layout {
-    /// The route of a message. It keeps to the right of the straight line and bends around servers
-    /// in between.
+    /// The path of a message. It keeps to the right of the straight line and bends around what is in its way.
+    pub fn path(&self, from: Endpoint, to: Endpoint, lane: Lane) -> Option<Vec<Point>> {
+        let curve = self.route(from, to, lane)?.points();
+        let approach = self.detour_of(from, to).approach.map(|route| route.points()).unwrap_or_default();
+        Some(if is_client(from) {
+            [approach, curve].concat()
+        } else {
+            curve.into_iter().chain(approach.into_iter().rev()).collect()
+        })
+    }
+
+    /// The curved part of that path.
     pub fn route(&self, from: Endpoint, to: Endpoint, lane: Lane) -> Option<Route> {
-        self.way(from, to, lane.offset())
+        self.way(from, to, lane.offset(), self.detour_of(from, to))
     }
 
     /// The line between two endpoints, for links that belong to neither direction.
     pub fn line(&self, from: Endpoint, to: Endpoint) -> Option<Route> {
-        self.way(from, to, 0.0)
+        self.way(from, to, 0.0, self.detour_of(from, to))
     }
 
-    fn way(&self, from: Endpoint, to: Endpoint, lane: f64) -> Option<Route> {
-        let (start, end) = self.ends(from, to)?;
-        // `bends` holds one value for both directions, so the sign depends on the direction.
+    fn detour_of(&self, from: Endpoint, to: Endpoint) -> Detour {
         let ends = (from.min(to), from.max(to));
-        let bend = self.bends.iter().find(|(pair, _)| *pair == ends).map_or(0.0, |(_, bend)| *bend);
-        let ahead = start.direction_to(end);
-        let (right, bend) = (ahead.perpendicular(), if from <= to { bend } else { -bend });
-        let aside = |point: Point| point.plus(right, lane);
-        Some(Route {
-            start: aside(start),
-            control: aside(start.middle(end).plus(right, bend)),
-            end: aside(end),
-        })
+        self.detours.iter().find(|(pair, _)| *pair == ends).map(|(_, detour)| *detour).unwrap_or_default()
     }
 
-    /// The ends of a route. They lie within the servers, which are drawn on top and hide them. If there are
-    /// strips, a customer's route ends beside the server's reply cache, which a request meets first.
-    fn ends(&self, from: Endpoint, to: Endpoint) -> Option<(Point, Point)> {
-        let strips = self.strips.filter(|_| is_with_customer(from, to));
-        let center_and_inset = |endpoint| match (endpoint, strips) {
-            (Endpoint::Server(_), Some(size)) => Some((size.receipt(self.at(endpoint)?), 24.0 * size.scale)),
-            _ => Some((self.at(endpoint)?, 0.6 * self.radius(endpoint))),
-        };
-        let ((start, start_inset), (end, end_inset)) = (center_and_inset(from)?, center_and_inset(to)?);
-        let ahead = start.direction_to(end);
-        Some((start.plus(ahead, start_inset), end.plus(ahead, -end_inset)))
-    }
-
-    /// The smallest bend that gives the route enough clearance, or else the bend with the most
-    /// clearance.
-    pub(super) fn bend_between(&self, from: Endpoint, to: Endpoint) -> f64 {
-        let Some((start, end)) = self.ends(from, to) else { return 0.0 };
+    /// The route ends outside the servers, so that a message can be seen and pressed as soon as it is sent.
+    fn way(
+        &self,
+        from: Endpoint,
+        to: Endpoint,
+        lane: f64,
+        Detour { bend, approach }: Detour,
+    ) -> Option<Route> {
+        let [start, end] =
+            [from, to].map(|end| approach.filter(|_| is_client(end)).map(|it| it.end).or(self.at(end)));
+        let (start, end) = (start?, end?);
         let right = start.direction_to(end).perpendicular();
-        let mut clearest = (f64::NEG_INFINITY, 0.0);
+        // A detour holds one bend for both directions, so the sign depends on the direction.
+        let control = start.middle(end).plus(right, lane + if from <= to { bend } else { -bend });
+        let leave = |endpoint, at: Point| {
+            let (at, ahead) = (at.plus(right, lane), at.direction_to(control));
+            // A server is a square, so its corners reach further.
+            let inset = (1.0 + 0.2 * (ahead.x * ahead.y).abs()) * self.radius(endpoint) + 6.0;
+            at.plus(ahead, if is_client(endpoint) { 0.0 } else { inset.min(0.94 * at.distance(control)) })
+        };
+        Some(Route { start: leave(from, start), control, end: leave(to, end) })
+    }
+
+    /// The smallest detour that gives the route enough clearance, or else the one with the most.
+    pub(super) fn detour(&self, from: Endpoint, to: Endpoint) -> Detour {
+        let obstacles = self.obstacles(from, to);
+        let clearance = |route: Route| {
+            let beside = |at: Point| {
+                let edge = at.x.min(at.y).min(self.width - at.x).min(self.height - at.y) + CLEARANCE;
+                obstacles.iter().map(|obstacle| obstacle.distance(at)).fold(edge, f64::min)
+            };
+            (1..24).map(|step| beside(route.at(f64::from(step) / 24.0))).fold(f64::INFINITY, f64::min)
+        };
+        let client = [from, to].into_iter().find(|end| is_client(*end)).and_then(|client| self.at(client));
+        let approach = self.ring.zip(client).and_then(|(ring, start)| {
+            let gaps = (0..self.servers.len()).map(|nth| ring.seat(nth).middle(ring.seat(nth + 1)));
+            let routes = gaps.flat_map(|end| {
+                [Point::new(end.x, start.y), Point::new(start.x, end.y), start.middle(end)]
+                    .map(|control| Route { start, control, end })
+            });
+            routes.map(|route| (clearance(route), route)).max_by(|one, other| one.0.total_cmp(&other.0))
+        });
+        let mut clearest = (f64::NEG_INFINITY, Detour::default());
         for step in std::iter::once(0).chain((1..=BENDS_MAX).flat_map(|step| [-step, step])) {
-            let bend = BEND * f64::from(step);
-            let clearance = self.route_clearance(
-                &Route { start, control: start.middle(end).plus(right, bend), end },
-                from,
-                to,
-            );
-            if clearance > clearest.0 {
-                clearest = (clearance, bend);
-            }
-            if clearance >= CLEARANCE {
-                break;
+            for (limit, approach) in std::iter::once((f64::INFINITY, None))
+                .chain(approach.map(|(limit, route)| (limit, Some(route))))
+            {
+                let detour = Detour { bend: BEND * f64::from(step), approach };
+                let found = self.way(from, to, 0.0, detour).map_or(0.0, clearance).min(limit);
+                if found >= CLEARANCE + Lane::Outer.offset() {
+                    return detour;
+                } else if found > clearest.0 {
+                    clearest = (found, detour);
+                }
             }
         }
         clearest.1
@@ -99,38 +131,28 @@ impl Layout {
 
     fn radius(&self, endpoint: Endpoint) -> f64 {
         match endpoint {
-            Endpoint::Server(id) if id.is_in_a_cluster() => SERVER_RADIUS * self.scale,
-            Endpoint::Server(id) => self.machine(id).map_or(0.0, |machine| SERVER_RADIUS * machine.scale),
+            Endpoint::Server(id) if id.is_in_a_cluster() => REACH * self.scale,
+            Endpoint::Server(id) => self.machine(id).map_or(0.0, |machine| REACH * machine.scale),
             Endpoint::Client(_) => 0.0,
         }
     }
 
-    /// The smallest distance between a route and other endpoints or the edge of the picture.
-    fn route_clearance(&self, route: &Route, from: Endpoint, to: Endpoint) -> f64 {
-        let mut others: Vec<(Point, f64)> = self
-            .places()
-            .filter(|endpoint| *endpoint != from && *endpoint != to)
-            .filter_map(|endpoint| Some((self.at(endpoint)?, self.radius(endpoint))))
-            .collect();
-        // Messages to and from customers also avoid the text in the centre of the ring, and the strips.
-        if is_with_customer(from, to) {
-            others.push((self.center().0, 75.0 * self.scale));
-            let passed = self.servers.iter().filter(|(id, _)| ![from, to].contains(&Endpoint::Server(*id)));
-            for (size, (_, at)) in passed.filter_map(|server| self.strips.zip(Some(server))) {
-                let along = |x: f64| size.center(*at).plus(Point::new(1.0, 0.0), x * size.scale);
-                others.extend([-64.0, -22.0, 22.0, 64.0].map(|x| (along(x), 14.0 * size.scale)));
-            }
-        }
-        let beside = |at: Point| {
-            let edge = at.x.min(at.y).min(self.width - at.x).min(self.height - at.y);
-            others
-                .iter()
-                .fold(edge, |clearance, (middle, radius)| clearance.min(at.distance(*middle) - radius))
-        };
-        (0..=24).map(|step| beside(route.at(f64::from(step) / 24.0))).fold(f64::INFINITY, f64::min)
+    /// The faces of the other servers, and the texts that a route could meet.
+    fn obstacles(&self, from: Endpoint, to: Endpoint) -> Vec<Rect> {
+        let others = self.places().filter(|endpoint| *endpoint != from && *endpoint != to);
+        let face =
+            |endpoint| Some(Rect::around(self.at(endpoint)?, 0.0, 0.0).grown(0.65 * self.radius(endpoint)));
+        let term = self.term_size.map(|size| Layout::term_area(self.middle, size));
+        let strips = self.strips.iter().map(|(_, strip)| *strip);
+        others
+            .filter_map(face)
+            .chain(term)
+            .chain(strips)
+            .chain(self.ring.iter().flat_map(Ring::corners))
+            .collect()
     }
 }
 
-fn is_with_customer(from: Endpoint, to: Endpoint) -> bool {
-    matches!(from, Endpoint::Client(_)) || matches!(to, Endpoint::Client(_))
+fn is_client(endpoint: Endpoint) -> bool {
+    matches!(endpoint, Endpoint::Client(_))
 }

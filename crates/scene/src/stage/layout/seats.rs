@@ -3,7 +3,7 @@
 use model::frame::DETAILED_CLIENTS_MAX;
 
 use super::form::{CROWD_COLUMN, CROWD_ROW, Form, RUN_LABEL_HEIGHT};
-use super::ring::{HOME_HEIGHT, Ring};
+use super::space::{HOME_HEIGHT, Space};
 use crate::graphics::geometry::Point;
 
 /// The size and arrangement of a customer.
@@ -37,7 +37,7 @@ pub struct Seat {
 
 /// The position of a customer: in a column on the left, or in rows at the bottom of a narrow
 /// picture.
-pub(super) fn seat(ring: &Ring, nth: usize, of: usize) -> Seat {
+pub(super) fn seat(space: &Space, nth: usize, of: usize) -> Seat {
     let seat = |style, x, y, anchor: (f64, f64)| Seat {
         style,
         scale: 1.0,
@@ -45,7 +45,7 @@ pub(super) fn seat(ring: &Ring, nth: usize, of: usize) -> Seat {
         anchor: Point::new(x + anchor.0, y + anchor.1),
     };
     let (row, column) = (nth as f64, |columns: usize| ((nth % columns) as f64, (nth / columns) as f64));
-    let (form, bottom) = (ring.form, ring.height);
+    let (form, bottom) = (space.form, space.height);
     match form {
         Form::Home => {
             // In a low window the texts above and below shrink, and the customers with them.
@@ -83,7 +83,7 @@ pub(super) fn seat(ring: &Ring, nth: usize, of: usize) -> Seat {
             ..seat(CustomerStyle::Small, 4.0, (0.12 + 0.42 * row) * bottom, (240.0, 26.0))
         },
         Form::Wide if of <= DETAILED_CLIENTS_MAX => {
-            let step = ring.height / of as f64;
+            let step = space.height / of as f64;
             let scale = f64::min(1.0, step / 76.0);
             Seat {
                 scale,
@@ -99,7 +99,7 @@ pub(super) fn seat(ring: &Ring, nth: usize, of: usize) -> Seat {
             Seat { scale, ..seat(CustomerStyle::Tall, 24.0, bottom - 262.0 * scale, (170.0 * scale, 40.0)) }
         }
         Form::SideBySide if of <= DETAILED_CLIENTS_MAX => {
-            let step = (ring.height - 70.0) / of as f64;
+            let step = (space.height - 70.0) / of as f64;
             let scale = f64::min(1.0, step / 76.0);
             Seat { scale, ..seat(CustomerStyle::Small, 12.0, 70.0 + step * row, (170.0 * scale, 20.0)) }
         }
@@ -111,7 +111,7 @@ pub(super) fn seat(ring: &Ring, nth: usize, of: usize) -> Seat {
         }
         Form::SideBySide => {
             let (row, column) = column(CROWD_COLUMN);
-            let step = (ring.height - 30.0) / CROWD_COLUMN as f64;
+            let step = (space.height - 30.0) / CROWD_COLUMN as f64;
             seat(CustomerStyle::Crowd, 24.0 + 36.0 * column, 40.0 + step * row, (0.0, 0.0))
         }
         Form::Narrow if of == 1 => seat(CustomerStyle::Row, 8.0, bottom + 6.0, (190.0, -2.0)),

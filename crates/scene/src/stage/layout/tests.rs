@@ -23,9 +23,9 @@ fn layouts() -> impl Iterator<Item = Layout> {
         let ratios = [1.0, 0.8, 1.2].map(|change| change * usual.width / usual.height);
         ratios.into_iter().flat_map(move |ratio| {
             (1..=9).map(move |servers| {
-                let ring = Ring::new(form, servers, number.into(), Some(ratio));
+                let space = Space::new(form, number.into(), Some(ratio));
                 let ids: Vec<ServerId> = ServerId::all(servers).collect();
-                Layout::of_cluster(&ring, &ids, &[], &clients(number), false).with_routes()
+                Layout::of_cluster(&space, &ids, &[], &clients(number), 0.0).with_routes()
             })
         })
     })
@@ -38,7 +38,7 @@ fn with_regions() -> impl Iterator<Item = Layout> {
         [(Form::Wide, 2.4), (Form::Narrow, 1.6)].map(|(form, ratio)| {
             let ids: Vec<ServerId> = ServerId::all(servers).collect();
             let far = &ids[usize::from(servers - far)..];
-            Layout::of_cluster(&Ring::new(form, servers, 0, Some(ratio)), &ids, far, &[], false)
+            Layout::of_cluster(&Space::new(form, 0, Some(ratio)), &ids, far, &[], 0.0)
         })
     })
 }
@@ -93,34 +93,18 @@ fn the_two_directions_never_share_a_line() {
     }
 }
 
-/// Such a message would cover the text in the centre of the ring.
 #[test]
-fn no_message_between_five_servers_crosses_the_middle() {
-    // Comparisons show no text in the centre.
-    for form in FORMS.into_iter().filter(|form| !form.is_comparison()) {
-        let layout = Layout::new(form, 5, &clients(1));
-        let servers = || ServerId::all(5).map(Endpoint::Server);
-        for (a, b) in servers().flat_map(|a| servers().filter(move |b| *b != a).map(move |b| (a, b))) {
-            let route = layout.route(a, b, Lane::Outer).unwrap();
-            let nearest = (0..=20).map(|step| route.at(f64::from(step) / 20.0).distance(layout.middle));
-            assert!(nearest.fold(f64::MAX, f64::min) > 24.0, "{form:?}: {a:?} to {b:?}");
-        }
+fn five_servers_have_strips_on_every_usual_screen() {
+    let frame = crate::stage::tests::frame();
+    let screens =
+        [(Form::Home, 2.45), (Form::Home, 2.1), (Form::Wide, 2.3), (Form::Narrow, 0.94), (Form::Narrow, 0.7)];
+    for (form, ratio) in screens {
+        assert_eq!(
+            Layout::fitting(&frame, &clients(1), form, Some(ratio)).strips.len(),
+            5,
+            "{form:?} at {ratio}"
+        );
     }
-}
-
-#[test]
-fn strips_stay_inside_the_picture_and_give_way_when_it_is_too_low() {
-    let ids: Vec<ServerId> = ServerId::all(5).collect();
-    let arrange =
-        |form, ratio| Layout::with_strips(&Ring::new(form, 5, 1, Some(ratio)), &ids, &[], &clients(1));
-    for (form, ratio) in [(Form::Home, 2.45), (Form::Home, 3.0), (Form::Wide, 2.3), (Form::Narrow, 0.94)] {
-        let layout = arrange(form, ratio).expect("there is room");
-        for area in layout.occupied_areas() {
-            assert!(area.left >= 0.0 && area.left + area.width <= layout.width, "{form:?}: {area:?}");
-            assert!(area.top >= 0.0 && area.top + area.height <= layout.height_above_customers());
-        }
-    }
-    assert_eq!(arrange(Form::Narrow, 1.4), None);
 }
 
 #[test]

@@ -80,6 +80,7 @@ impl Context<'_> {
             _ => None,
         })?;
         let (draft, pin) = (self.after_previous(draft)?.with("upto", upto), self.own_entry(upto));
+        let pin = pin.into_iter().chain([Pin::Durable(self.server)]);
         Some(if waits {
             draft.because("replies-after-sync", pin)
         } else if upto <= self.node.log().durable() && !self.skips(Check::SyncFirst) {

@@ -55,7 +55,7 @@ impl Context<'_> {
             Note::IgnoresSnapshot { upto } => Draft::paper("ignores-snapshot", "§7")
                 .with("entry", upto.index)
                 .with("old-applied", self.before.applied)
-                .because("applied-upto", [Pin::CommitIndex(self.server)]),
+                .because("applied-upto", [Pin::LastApplied(self.server)]),
             _ => return None,
         })
     }

@@ -8,7 +8,7 @@ mod routine;
 pub mod state;
 
 use model::command::Command;
-use model::frame::{Change, DETAILED_CLIENTS_MAX, HeadlineKind, Line, Step, Stride};
+use model::frame::{Arrival, Change, DETAILED_CLIENTS_MAX, HeadlineKind, Line, Step, Stride};
 use model::ids::Endpoint;
 use model::time::Time;
 use raft::TimerKind;
@@ -23,12 +23,27 @@ pub struct Report {
     pub line: Line,
     pub decided: Option<Decided>,
     pub changes: Vec<Change>,
+    arrival: Option<Arrival>,
 }
 
 impl Report {
+    pub fn new(event: &TraceEvent, line: Line, decided: Option<Decided>, changes: Vec<Change>) -> Report {
+        let arrival = match event.cause {
+            Cause::Arrived(message) | Cause::Lost { message, .. } => Some(Arrival {
+                kind: message.kind,
+                from: message.from,
+                to: message.to,
+                is_refusal: message.refused,
+                is_lost: matches!(event.cause, Cause::Lost { .. }),
+            }),
+            _ => None,
+        };
+        Report { line, decided, changes, arrival }
+    }
+
     fn step(&self) -> Step {
         let explanation = self.decided.as_ref().map(Decided::explanation);
-        Step { line: self.line.clone(), explanation, changes: self.changes.clone() }
+        Step { line: self.line.clone(), explanation, changes: self.changes.clone(), arrival: self.arrival }
     }
 }
 

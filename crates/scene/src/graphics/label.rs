@@ -1,0 +1,124 @@
+//! Text with an estimated size. SVG text cannot be measured without a browser, but a picture must know where its
+//! labels end to keep them apart.
+
+use super::geometry::{Point, Rect};
+use super::shape::{Shape, units};
+
+/// The type size of labels. A picture is scaled as a whole, so that this size is legible on its screen.
+pub const FONT: f64 = 16.0;
+
+/// The height of a line of labels.
+pub const LINE: f64 = 19.0;
+
+/// The distance from the middle of a line to its baseline, relative to the type size.
+const BASELINE: f64 = 0.36;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Anchor {
+    Start,
+    Middle,
+    End,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Label {
+    text: String,
+    /// The anchor point, halfway up the line.
+    at: Point,
+    size: f64,
+    anchor: Anchor,
+    is_bold: bool,
+    class: &'static str,
+}
+
+impl Label {
+    pub fn new(text: impl ToString, x: f64, y: f64) -> Label {
+        let (text, at) = (text.to_string(), Point::new(x, y));
+        Label { text, at, size: FONT, anchor: Anchor::Middle, is_bold: false, class: "" }
+    }
+
+    /// The first of these texts that is at most `width` wide in bold type.
+    pub fn fitting(texts: impl IntoIterator<Item = String>, at: Point, width: f64) -> Option<Label> {
+        let text = texts.into_iter().find(|text| text_width(text, FONT, true) <= width)?;
+        Some(Label::new(text, at.x, at.y))
+    }
+
+    pub fn anchor(self, anchor: Anchor) -> Label {
+        Label { anchor, ..self }
+    }
+
+    pub fn size(self, size: f64) -> Label {
+        Label { size, ..self }
+    }
+
+    pub fn bold(self) -> Label {
+        Label { is_bold: true, ..self }
+    }
+
+    pub fn class(self, class: &'static str) -> Label {
+        Label { class, ..self }
+    }
+
+    /// Bold if `is_important`, and grey otherwise.
+    pub fn stress(self, is_important: bool) -> Label {
+        if is_important { self.bold() } else { self.class("faint") }
+    }
+
+    pub fn width(&self) -> f64 {
+        text_width(&self.text, self.size, self.is_bold)
+    }
+
+    pub fn rect(&self) -> Rect {
+        let width = self.width();
+        let offset = match self.anchor {
+            Anchor::Start => width / 2.0,
+            Anchor::Middle => 0.0,
+            Anchor::End => -width / 2.0,
+        };
+        Rect::around(Point::new(self.at.x + offset, self.at.y), width, self.size)
+    }
+
+    pub fn shape(self) -> Shape {
+        let anchor = match self.anchor {
+            Anchor::Start => "starts",
+            Anchor::Middle => "",
+            Anchor::End => "ends",
+        };
+        let classes = [anchor, if self.is_bold { "bold" } else { "" }, self.class];
+        let classes: Vec<&str> = classes.into_iter().filter(|class| !class.is_empty()).collect();
+        Shape::new("text")
+            .class(classes.join(" "))
+            .with("x", units(self.at.x))
+            .with("y", units(self.at.y + BASELINE * self.size))
+            .with("font-size", units(self.size))
+            .with_text(self.text)
+    }
+}
+
+/// Estimates the width of a text in a typical sans-serif font.
+pub fn text_width(text: &str, size: f64, is_bold: bool) -> f64 {
+    let width = |character: char| match character {
+        'i' | 'l' | 'j' | 'I' | '.' | ',' | ':' | '!' | ' ' | '’' => 0.28,
+        'f' | 'r' | 't' | '-' | '(' | ')' => 0.38,
+        'm' | 'w' | 'M' | 'W' => 0.88,
+        'A'..='Z' => 0.66,
+        '–' | '≤' => 0.6,
+        _ if character.is_ascii() => 0.57,
+        _ => 0.94,
+    };
+    text.chars().map(width).sum::<f64>() * size * if is_bold { 1.05 } else { 1.0 }
+}
+
+/// Breaks a text into lines of bold type that are at most `width` times as wide as the type size.
+pub fn wrap(text: &str, width: f64) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for word in text.split(' ') {
+        match lines.last_mut() {
+            Some(line) if text_width(&format!("{line} {word}"), 1.0, true) <= width => {
+                line.extend([" ", word]);
+            }
+            _ => lines.push(word.to_string()),
+        }
+    }
+    lines
+}

@@ -1,0 +1,50 @@
+//! Draws a log entry. Its colour gives the term. It is pale until it is known to be committed, and dashed while it
+//! is not on disk.
+
+use model::frame::{Entry, Server};
+use model::shop::Item;
+
+use super::geometry::{Point, Rect};
+use super::items::draw_item;
+use super::shape::{Shape, generation_class, group, path_shape, rectangle};
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Tile {
+    /// `None` for a request that is in no log yet, and for entries of several terms.
+    pub term: Option<u64>,
+    /// `None` if the entry is no trade.
+    pub item: Option<Item>,
+    pub is_committed: bool,
+    pub is_unsynced: bool,
+}
+
+impl Tile {
+    /// An entry as this server knows it.
+    pub fn of(server: &Server, entry: &Entry) -> Tile {
+        Tile {
+            term: Some(entry.generation),
+            item: entry.item,
+            is_committed: entry.index <= server.high_water_mark,
+            is_unsynced: entry.index > server.durable_index,
+        }
+    }
+
+    /// A square around the origin that shows the item.
+    pub fn square(self, side: f64) -> Shape {
+        let icon = match self.item {
+            Some(item) => draw_item(item, Point::default(), 0.7 * side),
+            None => path_shape("mark", "M-5 -3 H5 M-5 3 H2"),
+        };
+        self.with_content(side, side, vec![icon])
+    }
+
+    /// A rectangle around the origin.
+    pub fn with_content(self, width: f64, height: f64, mut content: Vec<Shape>) -> Shape {
+        let paper = Rect::around(Point::default(), width, height);
+        content.insert(0, rectangle("paper", paper, 0.24 * width.min(height)));
+        let colour = generation_class(self.term.unwrap_or(0));
+        let committed = if self.is_committed { " committed" } else { "" };
+        let unsynced = if self.is_unsynced { " unsynced" } else { "" };
+        group(&format!("tile {colour}{committed}{unsynced}"), content)
+    }
+}

@@ -1,0 +1,167 @@
+//! The arrow and the name of the message that the current step explains.
+
+use model::frame::{Arrival, ChangeKind, MessageKind};
+use model::ids::Endpoint;
+
+use super::canvas::Canvas;
+use super::{clients, messages};
+use crate::graphics::arrow::{Arrow, ArrowKind};
+use crate::graphics::geometry::{Point, Rect, along};
+use crate::graphics::label::{Anchor, FONT, LINE, Label, text_width};
+use crate::graphics::shape::{Shape, group, translate, units};
+use crate::panels::message_card::rpc_name;
+use crate::stage::motion::{self, Moment};
+use crate::stage::paint::SERVER_HALF_SIZE;
+use crate::stage::{PacketShape, message, request_arrows};
+
+/// The distances of a name from its arrow on the ring, towards the centre. It takes the first that is free.
+const DISTANCES: [f64; 7] = [16.0, -16.0, 28.0, 40.0, 52.0, 64.0, 76.0];
+
+/// The arrows, and the names that belong to them.
+pub fn draw(canvas: &Canvas, packets: &[PacketShape]) -> (Vec<Shape>, Vec<Shape>) {
+    let frame = canvas.frame;
+    let moment = Moment { now: frame.at, reduced_motion: canvas.focus.reduced_motion };
+    let tokens: Vec<Point> = packets.iter().map(|shape| motion::position(shape, moment)).collect();
+    let (mut arrows, mut names) = (Vec::new(), Vec::new());
+    let mut add = |kind, from: Endpoint, to: Endpoint, name: Option<String>| {
+        let (path, place): (_, Placement) = match (clients::path(canvas, from, to), from, to) {
+            (Some(path), Endpoint::Client(_), _) => (path, above_path),
+            (Some(path), ..) => (path, below_path),
+            (None, Endpoint::Server(_), Endpoint::Server(_)) if canvas.layout.panels.ring => {
+                (canvas.layout.stage.line(from, to)?.points(), inside_ring)
+            }
+            (None, Endpoint::Server(from), Endpoint::Server(to)) => {
+                (messages::arc(canvas, from, to), beside_arc)
+            }
+            (None, ..) => return None,
+        };
+        names.extend(
+            name.filter(|_| canvas.focus.is_explained).and_then(|name| place(canvas, &name, &path, &tokens)),
+        );
+        arrows.push(Arrow { kind, path }.shape());
+        Some(())
+    };
+    let arrival = frame.step.as_ref().and_then(|step| step.arrival);
+    if let Some(arrival) = arrival {
+        let kind = if arrival.is_lost { ArrowKind::Missed } else { ArrowKind::Solid };
+        add(kind, arrival.from, arrival.to, name(canvas, arrival));
+        // A reply from the cache is part of the same step.
+        let mut replies =
+            frame.packets.iter().filter(|it| it.is_saved && (it.to, it.from) == (arrival.from, arrival.to));
+        if let Some(reply) = replies.next() {
+            add(ArrowKind::Solid, reply.from, reply.to, clients::message_name(canvas, reply.to, true));
+        }
+    }
+    let miss = request_arrows::miss(frame).filter(|_| canvas.layout.panels.caches);
+    if let Some((from, to)) = miss.filter(|(from, _)| arrival.is_none_or(|arrival| arrival.from != *from)) {
+        add(ArrowKind::Missed, from, to, None);
+    }
+    (arrows, names)
+}
+
+fn name(canvas: &Canvas, Arrival { kind, from, to, is_refusal, .. }: Arrival) -> Option<String> {
+    let verdict =
+        |what: &str| canvas.text(&format!("{what}-{}", if is_refusal { "refused" } else { "granted" }));
+    let appended = |server| {
+        canvas.frame.changes(server).find_map(|change| match *change {
+            ChangeKind::Appended { first, last } if first == last => Some(canvas.fill("one-entry", last)),
+            ChangeKind::Appended { first, last } => Some(canvas.fill("entries", format!("{first}–{last}"))),
+            _ => None,
+        })
+    };
+    Some(match (kind, to) {
+        (MessageKind::Request, _) => clients::message_name(canvas, from, false)?,
+        (MessageKind::Answer, _) => canvas.text("reply"),
+        (MessageKind::Redirect, _) => canvas.text("redirect"),
+        (MessageKind::VoteAnswer, _) => verdict("vote"),
+        (MessageKind::PreVoteAnswer, _) => verdict("pre-vote"),
+        (MessageKind::AppendAnswer, _) => verdict("append"),
+        (MessageKind::Append, Endpoint::Server(to))
+            if !canvas.layout.panels.ring
+                && let Some(entries) = appended(to) =>
+        {
+            entries
+        }
+        _ => rpc_name(kind, true, canvas.words),
+    })
+}
+
+/// Positions a name at its path, clear of the messages. Returns `None` if there is no room.
+type Placement = fn(&Canvas, &str, &[Point], &[Point]) -> Option<Shape>;
+
+fn inside_ring(canvas: &Canvas, name: &str, path: &[Point], tokens: &[Point]) -> Option<Shape> {
+    let stage = &canvas.layout.stage;
+    let (ring, middle) = (stage.ring?, along(path, 0.5));
+    let ahead = path.first()?.direction_to(*path.last()?);
+    let side = ahead.perpendicular();
+    let sign = (side.x * (ring.middle.x - middle.x) + side.y * (ring.middle.y - middle.y)).signum();
+    let body = 2.0 * SERVER_HALF_SIZE * ring.scale;
+    let is_free = |at: Point| {
+        let mut servers = (0..canvas.frame.servers.len()).map(|nth| Rect::around(ring.seat(nth), body, body));
+        at.distance(ring.middle) <= ring.radius && servers.all(|server| server.distance(at) > 0.6 * FONT)
+    };
+    DISTANCES
+        .into_iter()
+        .find_map(|distance| slanted(name, middle.plus(side, sign * distance), ahead, tokens, &is_free))
+}
+
+fn above_path(canvas: &Canvas, name: &str, path: &[Point], tokens: &[Point]) -> Option<Shape> {
+    beside_client(canvas, name, [path[0], path[1]], -1.0, tokens)
+}
+
+fn below_path(canvas: &Canvas, name: &str, path: &[Point], tokens: &[Point]) -> Option<Shape> {
+    beside_client(canvas, name, [path[path.len() - 1], path[path.len() - 2]], 1.0, tokens)
+}
+
+/// Writes a name above (-1) or below (1) the part of a path that begins at the client.
+fn beside_client(
+    canvas: &Canvas,
+    name: &str,
+    [start, end]: [Point; 2],
+    side: f64,
+    tokens: &[Point],
+) -> Option<Shape> {
+    let [left, right] = if start.x < end.x { [start, end] } else { [end, start] };
+    let ahead = left.direction_to(right);
+    let at = left.middle(right).plus(ahead.perpendicular(), side * (message::RADIUS + 0.65 * FONT));
+    let is_free = |at: Point| {
+        (left.x - 6.0..right.x + 6.0).contains(&at.x) && at.y < canvas.layout.stage.height - 0.5 * FONT
+    };
+    slanted(name, at, ahead, tokens, &is_free)
+}
+
+/// A name around a point that runs in a direction, unless a message or anything else is in its way.
+fn slanted(
+    name: &str,
+    at: Point,
+    ahead: Point,
+    tokens: &[Point],
+    is_free: &dyn Fn(Point) -> bool,
+) -> Option<Shape> {
+    let half = text_width(name, FONT, true) / 2.0;
+    let mut points = (-8..=8).map(|nth| at.plus(ahead, half * f64::from(nth) / 8.0));
+    let is_clear = |at: Point| {
+        is_free(at) && tokens.iter().all(|token| token.distance(at) > message::RADIUS + 0.6 * FONT)
+    };
+    let angle = (Point::default().heading_to(ahead) + 270.0) % 180.0 - 90.0;
+    let transform = format!("{} rotate({})", translate(at), units(angle));
+    points.all(is_clear).then(|| Label::new(name, 0.0, 0.0).bold().shape().with("transform", transform))
+}
+
+/// Writes a name to the right of all arcs, one word on each line.
+fn beside_arc(canvas: &Canvas, name: &str, path: &[Point], tokens: &[Point]) -> Option<Shape> {
+    let (apex, words) = (along(path, 0.5), name.split(' '));
+    let dots =
+        tokens.iter().filter(|at| at.x < canvas.layout.gutter_end && (at.y - apex.y).abs() < 2.0 * LINE);
+    let x = dots.map(|at| at.x + 4.0).fold(apex.x, f64::max) + 8.0;
+    let top = apex.y - LINE * (words.clone().count() - 1) as f64 / 2.0;
+    let line = |(nth, word): (usize, &str)| {
+        let label = Label::fitting(
+            [word.to_string()],
+            Point::new(x, top + LINE * nth as f64),
+            canvas.layout.gutter_end - x,
+        )?;
+        Some(label.anchor(Anchor::Start).bold().shape())
+    };
+    Some(group("", words.enumerate().map(line).collect::<Option<_>>()?))
+}

@@ -1,0 +1,71 @@
+//! The servers of the Raft view. On the ring, each shows its term in its body. In front of a row, it shows only its
+//! letter.
+
+use model::frame::{Pin, Role, Server};
+
+use super::canvas::Canvas;
+use super::layout::badge_scale;
+use crate::graphics::geometry::Point;
+use crate::graphics::label::{FONT, text_width};
+use crate::graphics::shape::{Shape, group};
+use crate::stage::paint::{self, SERVER_HALF_SIZE};
+use crate::stage::{Face, ServerShape, server_shape};
+
+/// The servers that can be pressed. Without the ring, they stand in front of their rows.
+pub fn shapes(canvas: &Canvas) -> Vec<ServerShape> {
+    let shape = |server: &Server| {
+        let shape = if canvas.layout.panels.ring { on_ring(canvas, server) } else { in_row(canvas, server) }?;
+        Some(ServerShape { is_selected: canvas.focus.selected == Some(server.id), ..shape })
+    };
+    canvas.frame.servers.iter().filter_map(shape).collect()
+}
+
+/// A copy of a server on the ring, for its row.
+pub fn badge(canvas: &Canvas, server: &Server) -> Option<Shape> {
+    let shape = in_row(canvas, server).filter(|_| canvas.layout.panels.ring)?;
+    let shape = ServerShape { is_isolated: false, ..shape };
+    // It must not be taken for a sixth server by the page or by a lecturer's script.
+    let class = paint::server_class(&shape).replacen("server", "log-owner", 1);
+    Some(group(&class, paint::server(&shape, canvas.words)).at(shape.at))
+}
+
+fn on_ring(canvas: &Canvas, server: &Server) -> Option<ServerShape> {
+    let shape = server_shape(canvas.frame, server, &canvas.layout.stage)?;
+    let is_cited = canvas.is_cited(Pin::Term(server.id));
+    let state = match server.role {
+        Role::Down => Some("role.down"),
+        _ if server.paused && !is_cited => Some("role.paused"),
+        _ => None,
+    };
+    let state = state.map(|key| canvas.words.text(key).to_string());
+    let captions =
+        state.into_iter().chain([canvas.fill("term", server.generation), server.generation.to_string()]);
+    let fits = |text: &String| text_width(text, FONT, false) <= 2.0 * SERVER_HALF_SIZE * shape.scale - 5.0;
+    let caption = captions.into_iter().find(fits).filter(|_| server.role != Role::Unknown);
+    let face = caption.map_or(Face::Plain, |text| Face::Caption { text, is_cited });
+    Some(ServerShape {
+        face,
+        speech: None,
+        shown_generation: None,
+        orders: None,
+        has_cached_reply: false,
+        pile: Vec::new(),
+        has_room_below: false,
+        ..shape
+    })
+}
+
+fn in_row(canvas: &Canvas, server: &Server) -> Option<ServerShape> {
+    let at = Point::new(canvas.layout.badge_x(), canvas.row_y(server.id));
+    let scale = badge_scale(canvas.layout.tile_height);
+    let shape = on_ring(canvas, server)?.without_text();
+    Some(ServerShape {
+        at,
+        scale,
+        face: Face::Plain,
+        timer: None,
+        disk_hangs: false,
+        clock_rate: Default::default(),
+        ..shape
+    })
+}

@@ -1,0 +1,84 @@
+//! Chooses the size of the type and the panels that fit into the space on the screen.
+
+use model::frame::{ChangeKind, Frame, HeadlineKind, Pin, Role};
+use model::host::panels::Panels;
+
+use crate::graphics::geometry::Point;
+use crate::graphics::label::FONT;
+use crate::text::explanation::pins;
+
+/// The smallest type, in pixels.
+const FONT_PX_MIN: f64 = 14.0;
+
+/// The width that all three panels need side by side, and the height that the ring needs above the logs.
+const WIDTH_FOR_ALL: f64 = 930.0;
+const HEIGHT_FOR_TWO: f64 = 410.0;
+
+/// With more servers than this, a phone has no room for both the ring and the logs.
+const STACKED_SERVERS_MAX: usize = 5;
+
+/// The space for the picture, in pixels, and what it should show.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Viewport {
+    pub width: f64,
+    pub height: f64,
+    /// A slide has larger type.
+    pub is_slide: bool,
+    pub panels: Panels,
+    /// The card of a selected server takes the place of the reply caches.
+    pub has_card: bool,
+}
+
+impl Viewport {
+    pub(super) fn is_upright(&self) -> bool {
+        self.width < 1.35 * self.height
+    }
+
+    /// The size of the space in the units of the picture.
+    pub(super) fn size(&self) -> Point {
+        let (columns, lines) = match self.is_slide {
+            _ if self.is_upright() => (27.0, 28.5),
+            true if self.panels == Panels::ALL => (60.0, 20.0),
+            true => (55.0, 20.0),
+            false => (66.0, 24.0),
+        };
+        let zoom = (self.width / columns).min(self.height / lines).max(FONT_PX_MIN) / FONT;
+        Point::new((self.width / zoom).floor(), (self.height / zoom).floor())
+    }
+
+    /// The panels to draw. If not all of them fit, the reply caches appear while a client is served, and the
+    /// ring otherwise.
+    pub fn panels_for(&self, frame: &Frame) -> Panels {
+        let caches = self.panels.caches && !frame.clients.is_empty();
+        let wanted =
+            Panels { caches, logs: self.panels.logs || self.panels.caches && !caches, ..self.panels };
+        let (size, is_upright) = (self.size(), self.is_upright());
+        let fits_two = !is_upright || frame.servers.len() <= STACKED_SERVERS_MAX && size.y >= HEIGHT_FOR_TWO;
+        let fits_all = !is_upright && (size.x >= WIDTH_FOR_ALL || !wanted.logs);
+        match wanted {
+            _ if !wanted.ring || !wanted.has_rows() || fits_all => wanted,
+            _ if caches && shows_client(frame) => Panels { ring: false, ..wanted },
+            _ if fits_two => Panels { caches: false, ..wanted },
+            _ if shows_election(frame) => Panels { ring: true, logs: false, caches: false },
+            _ => Panels { ring: false, ..wanted },
+        }
+    }
+}
+
+fn shows_election(frame: &Frame) -> bool {
+    let acting = frame.step.as_ref().and_then(|step| step.line.server);
+    let mut changes = acting.into_iter().flat_map(|server| frame.changes(server));
+    !frame.servers.iter().any(|server| server.role == Role::Leader)
+        || frame.servers.iter().any(|server| server.role == Role::Candidate)
+        || changes.any(|change| matches!(change, ChangeKind::Elected { .. }))
+}
+
+/// Whether a client's request is the subject. An election or a faulty link matters more.
+fn shows_client(frame: &Frame) -> bool {
+    use HeadlineKind::{ChargedOnce, Served};
+    let is_served = frame.clients.iter().flat_map(|client| &client.requests).any(|request| request.waiting)
+        || frame.packets.iter().any(|packet| packet.generation.is_none())
+        || matches!(frame.headline, Some((Served { .. } | ChargedOnce { .. }, _)));
+    is_served && frame.links.is_empty() && !shows_election(frame)
+        || pins(frame).any(|pin| matches!(pin, Pin::CacheRow { .. }))
+}

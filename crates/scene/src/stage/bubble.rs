@@ -1,0 +1,72 @@
+//! Words and draws the speech bubbles that `speech.rs` has chosen.
+
+use model::frame::{Answer, MessageKind, Packet, ReadFields};
+use model::words::{Words, plain, word};
+
+use super::Speech;
+use crate::graphics::geometry::{Point, Rect};
+use crate::graphics::label::{FONT, text_width};
+use crate::graphics::shape::{Shape, path_shape, rectangle, units};
+use crate::text::labels::{args, grouped};
+
+impl Speech {
+    pub fn text(&self, words: &Words) -> String {
+        match self {
+            Speech::Slogan(key) => words.text(key).to_string(),
+            Speech::Balance(won) => grouped(*won),
+            Speech::Message(packet) => bubble_text(packet, words),
+        }
+    }
+}
+
+fn bubble_text(packet: &Packet, words: &Words) -> String {
+    match (packet.kind, packet.item, packet.number) {
+        _ if let Some(ReadFields::StockRequest { .. }) = packet.rpc.read => {
+            words.text("say.view-stock").to_string()
+        }
+        _ if let Some(ReadFields::StockReply { swords, .. }) = packet.rpc.read => match swords {
+            0 => words.text("say.answer-sold-out").to_string(),
+            _ => words.fill("say.answer-stock", &args([("count", plain(grouped(swords)))])),
+        },
+        (MessageKind::Request, Some(item), Some(number)) => {
+            let item = word(format!("item-short.{}", item.name()));
+            words.fill("say.request", &args([("item", item), ("number", plain(number))]))
+        }
+        (MessageKind::Request, ..) => words.text("say.view").to_string(),
+        (MessageKind::Redirect, ..) => words.text("say.redirect").to_string(),
+        _ if packet.is_saved => {
+            words.fill("say.receipt", &args([("number", plain(packet.number.unwrap_or(0)))]))
+        }
+        _ => {
+            let answer = packet.answer.unwrap_or(Answer::Accepted);
+            let key = if packet.answer.is_some() { answer.name() } else { "view" };
+            words.text(&format!("say.answer-{key}")).to_string()
+        }
+    }
+}
+
+/// Draws a speech bubble centred on the origin. `tail_offset` shifts its tail horizontally, towards the
+/// speaker.
+pub fn bubble(text: &str, tail_offset: f64) -> Vec<Shape> {
+    bubble_with(path_shape("bubble", "M-16 14 L-22 30 L2 16 Z").at(Point::new(tail_offset, 0.0)), text)
+}
+
+/// Draws a speech bubble centred on the origin. `side` is 1 if it stands to the right of its speaker, and -1 if
+/// it stands to the left.
+pub fn side_bubble(text: &str, side: f64) -> Vec<Shape> {
+    let transform = format!("scale({side} 1) translate({} 0)", units(-bubble_half_width(text)));
+    bubble_with(path_shape("bubble", "M8 -9 L-14 2 L8 9 Z").with("transform", transform), text)
+}
+
+fn bubble_with(point: Shape, text: &str) -> Vec<Shape> {
+    let body = Rect::around(Point::default(), 2.0 * bubble_half_width(text), 36.0);
+    vec![
+        point,
+        rectangle("bubble", body, 14.0),
+        Shape::new("text").class("said").with("y", 6).with_text(text),
+    ]
+}
+
+pub fn bubble_half_width(text: &str) -> f64 {
+    text_width(text, FONT, true) / 2.0 + 13.0
+}

@@ -1,0 +1,163 @@
+//! The picture of a majority in every view: one socket for each vote or copy that is needed. The sockets fill with
+//! the servers that the candidate or the leader knows of.
+
+use std::cmp::Reverse;
+
+use model::frame::{ChangeKind, Frame, Role, Server};
+use model::ids::ServerId;
+use model::lesson::LessonFocus;
+use model::words::{Words, plain};
+
+use super::cluster_queries::{all_accept_writes, leader};
+use crate::graphics::geometry::{Point, Rect};
+use crate::graphics::label::{Anchor, LINE, Label};
+use crate::graphics::shape::{Shape, circle, generation_class, group, rectangle};
+use crate::text::labels::args;
+
+/// The distance between two sockets, and the height of their frame.
+const STEP: f64 = 29.0;
+pub const HEIGHT: f64 = 36.0;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Subject {
+    PreVotes,
+    Votes,
+    /// The copies of the entry at this index.
+    Copies(u64),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Majority {
+    /// The server that counts.
+    pub server: ServerId,
+    pub subject: Subject,
+    /// The counting server comes first, if it is among them.
+    pub members: Vec<ServerId>,
+    pub needed: usize,
+    /// Its own vote or copy does not count until it is on disk. Until then it takes a pale socket.
+    is_own_pending: bool,
+    term: u64,
+    /// False in a lesson, which may be asking how many are needed.
+    names_need: bool,
+}
+
+impl Majority {
+    fn new(frame: &Frame, server: &Server, subject: Subject, mut members: Vec<ServerId>) -> Option<Majority> {
+        let quorum = frame.quorum.as_ref().filter(|_| frame.voters() > 1 && !all_accept_writes(frame))?;
+        let needed: usize =
+            if matches!(subject, Subject::Copies(_)) { quorum.copies } else { quorum.votes }.into();
+        members.sort_by_key(|member| (*member != server.id, *member));
+        let (term, names_need) = (server.generation, frame.game.is_none());
+        let is_own_pending = server.has_vote && !members.contains(&server.id) && members.len() < needed;
+        Some(Majority { server: server.id, subject, members, needed, is_own_pending, term, names_need })
+    }
+
+    /// The votes of each candidate, and of a leader in the step in which it wins. The server of the current step
+    /// comes first, and then the strongest.
+    pub fn of_votes(frame: &Frame) -> Vec<Majority> {
+        let count = |server: &Server| {
+            let won = frame.changes(server.id).find_map(|change| match change {
+                ChangeKind::Elected { voters } => Some(voters.clone()),
+                _ => None,
+            });
+            match server.role {
+                Role::PreCandidate => Majority::new(frame, server, Subject::PreVotes, server.votes.clone()),
+                Role::Candidate => Majority::new(frame, server, Subject::Votes, server.votes.clone()),
+                Role::Leader => Majority::new(frame, server, Subject::Votes, won?),
+                _ => None,
+            }
+        };
+        let mut counts: Vec<Majority> = frame.servers.iter().filter_map(count).collect();
+        let acting = frame.step.as_ref().and_then(|step| step.line.server);
+        counts.sort_by_key(|it| Reverse((Some(it.server) == acting, it.term, it.members.len())));
+        counts
+    }
+
+    /// The copies of an entry that a leader knows of.
+    pub fn of_copies(frame: &Frame, leader: &Server, index: u64) -> Option<Majority> {
+        let commit = frame.quorum.as_ref()?.commit.as_ref().filter(|commit| commit.leader == leader.id);
+        // The frame has the count of the newest leader only.
+        let of_deposed = || {
+            let followers = leader.progress.iter().map(|progress| (progress.server, progress.matched));
+            followers.chain([(leader.id, leader.durable_index)]).collect()
+        };
+        let known: Vec<_> = commit.map_or_else(of_deposed, |commit| commit.match_indexes.clone());
+        let members = known.into_iter().filter(|(_, upto)| *upto >= index).map(|(server, _)| server);
+        Majority::new(frame, leader, Subject::Copies(index), members.collect())
+    }
+
+    /// The decision that the Story view counts: an election, or else the newest purchase until the step after its
+    /// commit. A lesson keeps the count, because its endings are about it.
+    pub fn of_story(frame: &Frame) -> Option<Majority> {
+        let leader = leader(frame);
+        let is_current = |votes: &Majority| leader.is_none_or(|leader| leader.generation <= votes.term);
+        let copies = || {
+            let leader = leader.filter(|_| !frame.focuses_on(LessonFocus::UpdateQueue))?;
+            let index = leader.log.iter().rfind(|entry| entry.item.is_some())?.index;
+            let copies = Majority::of_copies(frame, leader, index)?;
+            let has_committed = frame.changes(leader.id).any(|change| *change == ChangeKind::Committed);
+            // A new leader does not yet know of the copies of an entry that was committed before.
+            let stays = copies.members.len() >= copies.needed && (has_committed || frame.game.is_some());
+            (index > leader.high_water_mark || stays).then_some(copies)
+        };
+        Majority::of_votes(frame).into_iter().find(is_current).or_else(copies)
+    }
+
+    /// The caption, and a shorter one for a narrow place.
+    pub fn captions(&self, words: &Words) -> [String; 2] {
+        let subject = match self.subject {
+            Subject::PreVotes => "pre-votes",
+            Subject::Votes => "votes",
+            Subject::Copies(_) => "copies",
+        };
+        let (verb, count) = match self.members.len() {
+            have if have < self.needed && self.names_need => ("needs", self.needed),
+            have => ("has", have),
+        };
+        let values = args([("server", plain(self.server)), ("count", plain(count))]);
+        [format!("majority.{verb}-{subject}"), format!("majority.{subject}")]
+            .map(|key| words.fill(&key, &values))
+    }
+
+    /// The sockets around the origin, and their width. They overlap if they would be wider than `room`.
+    pub fn sockets(&self, room: f64) -> (Shape, f64) {
+        let gaps = (self.needed.max(self.members.len()).max(1) - 1) as f64;
+        let step = STEP.min((room - HEIGHT) / gaps);
+        let socket = |nth: usize| {
+            let (class, server) = match nth.checked_sub(usize::from(self.is_own_pending)) {
+                None => ("socket pending", Some(&self.server)),
+                Some(nth) if nth < self.members.len() => ("socket full", self.members.get(nth)),
+                Some(_) => ("socket", None),
+            };
+            let letter = server.map(|server| Label::new(server, 0.0, 0.0).bold().shape());
+            let shapes = std::iter::once(circle(class, 12.5)).chain(letter).collect();
+            group("", shapes).at(Point::new(step * (nth as f64 - gaps / 2.0), 0.0))
+        };
+        let width = step * gaps + HEIGHT;
+        let frame = rectangle("frame", Rect::around(Point::default(), width, HEIGHT), HEIGHT / 2.0);
+        let shapes = std::iter::once(frame).chain((0..=gaps as usize).map(socket)).collect();
+        (group(&format!("majority {}", generation_class(self.term)), shapes), width)
+    }
+
+    /// The sockets with their caption above them.
+    pub fn in_corner(&self, corner: Rect, words: &Words) -> Shape {
+        let (sockets, _) = self.sockets(corner.width);
+        let x = corner.center().x;
+        let caption =
+            Label::fitting(self.captions(words), Point::new(x, corner.top + LINE / 2.0), corner.width + 2.0);
+        let sockets = sockets.at(Point::new(x, corner.bottom() - HEIGHT / 2.0));
+        group("", std::iter::once(sockets).chain(caption.map(|caption| caption.bold().shape())).collect())
+    }
+
+    /// The sockets with their caption after them, at the right end of a line. Also returns where they begin.
+    pub fn in_line(&self, line: Rect, words: &Words) -> (Shape, f64) {
+        let y = line.center().y;
+        let [long, short] = self.captions(words);
+        let caption = Label::new(if line.width > 320.0 { long } else { short }, line.right(), y)
+            .bold()
+            .anchor(Anchor::End);
+        let end = caption.rect().left - 10.0;
+        let (sockets, width) = self.sockets(end - line.left);
+        (group("", vec![sockets.at(Point::new(end - width / 2.0, y)), caption.shape()]), end - width)
+    }
+}

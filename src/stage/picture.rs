@@ -1,0 +1,137 @@
+//! The live picture of a scene, in every view. A press selects a message, a link or a log entry, and a drag draws a
+//! partition.
+
+use leptos::prelude::*;
+use leptos::web_sys::{Element, MouseEvent};
+use wasm_bindgen::JsCast;
+
+use super::animation::animate;
+use super::lesson_input::LessonInput;
+use super::partition::{self, PartitionLine};
+use super::selection::{self, Selection, SelectionPopup};
+use super::server::Servers;
+use crate::panels::inspector;
+use crate::store::{Store, UiAction};
+use crate::widgets::frame_memo;
+use crate::widgets::shapes::ShapeGroup;
+use model::frame::Frame;
+use model::ids::ServerId;
+use model::words::Words;
+use scene::graphics::geometry::Point;
+use scene::graphics::shape::Shape;
+use scene::panels::inspector::InspectTarget;
+use scene::stage::layout::Layout;
+use scene::stage::{Scene, customer, motion, paint};
+use scene::text::labels;
+
+#[component]
+pub fn Picture(
+    store: Store,
+    scene: Memo<Option<Scene>>,
+    layout: Memo<Layout>,
+    /// The server whose menu is open. Without it, the user cannot act on the servers.
+    #[prop(optional_no_strip)]
+    menu: Option<RwSignal<Option<ServerId>>>,
+    /// The text keys of the picture's name if it shows a cluster, and if it shows machines.
+    #[prop(default = ["stage.name", "stage.machines"])]
+    names: [&'static str; 2],
+    /// The selected server. Only the Raft view has one.
+    #[prop(optional)]
+    selected: Option<RwSignal<Option<ServerId>>>,
+    /// Additional shapes, drawn between the servers and the customers.
+    #[prop(optional)]
+    overlay: Option<Signal<Vec<Shape>>>,
+) -> impl IntoView {
+    let is_raft = selected.is_some();
+    let has_cluster = frame_memo(store, Frame::has_cluster);
+    let name = move || store.text(names[usize::from(has_cluster.get() == Some(false))]);
+    let layer = move |draw: fn(&Scene, &Words) -> Vec<Shape>| {
+        Signal::derive(move || {
+            scene.with(|scene| {
+                scene.as_ref().map(|scene| draw(scene, &store.words.read_value())).unwrap_or_default()
+            })
+        })
+    };
+    let moving = NodeRef::new();
+    let moment = animate(store, scene, moving);
+    let (drawn_wall, selection) = (RwSignal::new(None), RwSignal::new(None));
+    // Drawing a partition line ends with a click event, which must not select anything.
+    let has_drawn = StoredValue::new(false);
+    let press = move |event: MouseEvent| {
+        let message_near = |at, reach| {
+            scene.with_untracked(|scene| motion::message_near(scene.as_ref()?, at, reach, moment.get_value()))
+        };
+        let found = layout.with_untracked(|layout| selection::hit_test(store, &event, layout, &message_near));
+        match (found, pressed_entry(&event)) {
+            _ if has_drawn.get_value() => {}
+            (Some(found), _) => {
+                store.dispatch(UiAction::Pause);
+                selection.set(Some(found));
+            }
+            (None, Some(index)) if inspector::is_available() => {
+                store.selected.set(Some(InspectTarget::Entry(index)));
+                inspector::focus_inspector();
+            }
+            _ => {}
+        }
+    };
+    view! {
+        <svg
+            class=if is_raft { "cluster raft" } else { "cluster" }
+            on:click=press
+            on:pointerdown=move |event| if menu.is_some() { partition::begin_drag(drawn_wall, &event) }
+            on:pointermove=move |event| partition::continue_drag(drawn_wall, &event)
+            on:pointerup=move |event| has_drawn.set_value(partition::end_drag(store, layout, drawn_wall, &event))
+            on:pointercancel=move |_| drawn_wall.set(None)
+            role="group"
+            aria-label=name
+            viewBox=move || layout.with(|layout| format!("0 0 {} {}", layout.width, layout.height))
+        >
+            <ShapeGroup class="floors" shapes=layer(paint::floors)/>
+            <ShapeGroup class="props" shapes=layer(paint::props)/>
+            <ShapeGroup class="links" shapes=layer(paint::links)/>
+            <ShapeGroup class="counts" shapes=layer(paint::counts)/>
+            // Screen readers get the same facts from the servers' names and from the tables.
+            <g aria-hidden="true"><ShapeGroup class="state" shapes=layer(|scene, _| scene.overlay.clone())/></g>
+            // A message that finds no way round a server passes behind it.
+            <g class="moving" aria-hidden="true" node_ref=moving></g>
+            <Servers store scene menu selected/>
+            {overlay.map(|shapes| view! { <ShapeGroup class="overlay" shapes/> })}
+            <ShapeGroup class="clients" shapes=layer(customer::customers)/>
+            {(!is_raft).then(|| view! { <LessonInput store layout/> })}
+            <PartitionLine drawn=drawn_wall/>
+        </svg>
+        <MessageList store selection/>
+        <SelectionPopup store selection/>
+    }
+}
+
+/// The index of the log entry under the pointer.
+fn pressed_entry(event: &MouseEvent) -> Option<u64> {
+    let tile = event.target()?.dyn_into::<Element>().ok()?.closest("[data-index]").ok()??;
+    tile.get_attribute("data-index")?.parse().ok()
+}
+
+/// The messages in flight, for screen readers. While the run is paused, each is a button that opens its card, and
+/// becomes visible when it has the keyboard focus.
+#[component]
+fn MessageList(store: Store, selection: RwSignal<Option<Selection>>) -> impl IntoView {
+    let messages = frame_memo(store, move |frame| {
+        let name = |packet| store.words.with_value(|words| labels::packet(packet, words));
+        frame.packets.iter().map(|packet| (packet.id, name(packet))).collect::<Vec<_>>()
+    });
+    let item = move |(id, name): (u64, String)| {
+        let open = move |_| {
+            let opened = Selection::new(store, InspectTarget::Message(id), Point::new(0.3, 0.5));
+            store.dispatch(UiAction::Pause);
+            selection.set(Some(opened));
+        };
+        let tab_index = move || if store.playing.get() { "-1" } else { "0" };
+        view! { <li><button type="button" aria-haspopup="dialog" tabindex=tab_index on:click=open>{name}</button></li> }
+    };
+    view! {
+        <ul class="message-list" aria-label=store.text("stage.messages")>
+            <For each=move || messages.get().unwrap_or_default() key=Clone::clone children=item/>
+        </ul>
+    }
+}

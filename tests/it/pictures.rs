@@ -1,0 +1,311 @@
+//! Reads the finished shapes of both views, with the frames of random runs, as a viewer would see them.
+
+use std::collections::BTreeMap;
+use std::sync::{LazyLock, Mutex};
+
+use model::frame::{ChangeKind, Frame, Pin};
+use model::host::panels::Panels;
+use model::wire::Start;
+use model::words::Words;
+use scene::graphics::geometry::{Point, Rect, along};
+use scene::graphics::label::{FONT, text_width};
+use scene::graphics::shape::{Content, Shape};
+use scene::raft_view::{self, Focus, RaftLayout, Viewport};
+use scene::stage::layout::{Form, Layout};
+use scene::stage::{self, PacketShape, Scene, message, paint};
+use scene::text::explanation::{pins, rule_line};
+use tests::{World, sample_size, words};
+
+use crate::explanations::for_each_step;
+
+static LANGUAGES: LazyLock<[Words; 2]> = LazyLock::new(|| [words("en"), words("ko")]);
+
+#[derive(Clone, Copy, Debug)]
+enum Screen {
+    /// The size of the picture in pixels, its panels, and the smallest type that it may have.
+    Raft(f64, f64, &'static str, f64),
+    Story(Form, f64),
+}
+
+const SCREENS: [Screen; 14] = [
+    Screen::Raft(1_200.0, 470.0, "ring-logs-caches", 14.0),
+    Screen::Raft(1_680.0, 770.0, "ring-logs-caches", 14.0),
+    Screen::Raft(632.0, 280.0, "ring-logs-caches", 13.0),
+    Screen::Raft(374.0, 400.0, "ring-logs-caches", 14.0),
+    Screen::Raft(374.0, 580.0, "ring-logs-caches", 14.0),
+    Screen::Raft(1_216.0, 490.0, "ring-logs-caches", 20.0),
+    Screen::Raft(1_216.0, 490.0, "ring-logs", 20.0),
+    Screen::Raft(1_216.0, 490.0, "logs-caches", 20.0),
+    Screen::Raft(1_216.0, 490.0, "ring-caches", 20.0),
+    Screen::Raft(1_216.0, 490.0, "logs", 20.0),
+    Screen::Raft(1_216.0, 490.0, "ring", 20.0),
+    Screen::Story(Form::Home, 2.45),
+    Screen::Story(Form::Wide, 2.2),
+    Screen::Story(Form::Narrow, 0.94),
+];
+
+/// A text as it stands in the picture.
+#[derive(Clone, Debug)]
+struct Text {
+    content: String,
+    /// The classes of the text and of its groups.
+    classes: String,
+    /// The position of its middle, and the direction in which it runs.
+    at: Point,
+    angle: f64,
+    width: f64,
+    size: f64,
+}
+
+impl Text {
+    fn is(&self, class: &str) -> bool {
+        self.classes.split(' ').any(|it| it == class)
+    }
+
+    /// The distance from a point to the letters.
+    fn distance(&self, to: Point) -> f64 {
+        let at = turned(Point::new(to.x - self.at.x, to.y - self.at.y), -self.angle);
+        Rect::around(Point::default(), self.width, 0.8 * self.size).distance(at)
+    }
+
+    fn outline(&self) -> impl Iterator<Item = Point> {
+        let points = (-6..=6).flat_map(|nth| [-0.35, 0.35].map(|y| (f64::from(nth) / 12.5, y)));
+        points.map(|(x, y)| {
+            let offset = turned(Point::new(x * self.width, y * self.size), self.angle);
+            Point::new(self.at.x + offset.x, self.at.y + offset.y)
+        })
+    }
+}
+
+fn turned(Point { x, y }: Point, angle: f64) -> Point {
+    Point::new(x * angle.cos() - y * angle.sin(), x * angle.sin() + y * angle.cos())
+}
+
+/// The origin, scale and angle of a group.
+type Placement = (Point, f64, f64);
+
+/// Collects the texts that carry their size. The style sheet sizes the others, so the browser tests check those.
+fn collect(
+    shape: &Shape,
+    (mut origin, mut scale, mut angle): Placement,
+    classes: &str,
+    texts: &mut Vec<Text>,
+) {
+    let attribute =
+        |name| shape.attributes.iter().find(|(key, _)| *key == name).map_or("", |(_, value)| value);
+    let moved = |origin: Point, scale: f64, angle, x: f64, y: f64| {
+        let offset = turned(Point::new(scale * x, scale * y), angle);
+        Point::new(origin.x + offset.x, origin.y + offset.y)
+    };
+    for (name, values) in attribute("transform").split(')').filter_map(|part| part.trim().split_once('(')) {
+        let values: Vec<f64> = values.split(' ').map(|value| value.parse().expect("a number")).collect();
+        match name {
+            "translate" => origin = moved(origin, scale, angle, values[0], values[1]),
+            "scale" => scale *= values[0],
+            _ => angle += values[0].to_radians(),
+        }
+    }
+    let classes = format!("{classes} {}", attribute("class"));
+    match (&shape.content, attribute("font-size").parse::<f64>()) {
+        (Content::Shapes(shapes), _) => {
+            shapes.iter().for_each(|it| collect(it, (origin, scale, angle), &classes, texts))
+        }
+        (Content::Text(content), Ok(size)) => {
+            let has = |class| attribute("class").contains(class);
+            let [x, y] = ["x", "y"].map(|name| attribute(name).parse::<f64>().expect("a number"));
+            let width = text_width(content, size, has("bold"));
+            let shift = width / 2.0 * (f64::from(has("starts")) - f64::from(has("ends")));
+            let at = moved(origin, scale, angle, x + shift, y - 0.36 * size);
+            texts.push(Text {
+                content: content.clone(),
+                classes,
+                at,
+                angle,
+                width: scale * width,
+                size: scale * size,
+            });
+        }
+        _ => {}
+    }
+}
+
+fn look(frame: &Frame, screen: Screen, words: &Words) -> (Scene, Vec<Text>) {
+    let scene = match screen {
+        Screen::Raft(width, height, panels, smallest) => {
+            let panels = Panels::parse(panels).unwrap();
+            let viewport = Viewport { width, height, is_slide: smallest == 20.0, panels, has_card: false };
+            let focus = Focus { is_explained: true, ..Focus::default() };
+            raft_view::draw(frame, &RaftLayout::new(frame, viewport), focus, words)
+        }
+        Screen::Story(form, ratio) => {
+            let clients: Vec<_> = frame.clients.iter().map(|client| client.id).collect();
+            stage::draw(frame, &Layout::fitting(frame, &clients, form, Some(ratio)))
+        }
+    };
+    let mut texts = Vec::new();
+    paint::picture(&scene, words)
+        .iter()
+        .for_each(|it| collect(it, (Point::default(), 1.0, 0.0), "", &mut texts));
+    (scene, texts)
+}
+
+fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
+    let (scene, texts) = look(frame, screen, words);
+    let mut faults = Vec::new();
+    let least = match screen {
+        Screen::Raft(width, height, _, smallest) => {
+            smallest / (width / scene.width).min(height / scene.height)
+        }
+        Screen::Story(..) => FONT,
+    };
+    faults.extend(
+        texts
+            .iter()
+            .filter(|text| text.size < least - 0.1)
+            .map(|text| format!("`{}` is too small", text.content)),
+    );
+    let standing: Vec<&Text> = texts.iter().filter(|text| !text.is("packet")).collect();
+    let picture = Rect { left: 0.0, top: 0.0, width: scene.width, height: scene.height };
+    for (nth, text) in standing.iter().enumerate() {
+        let content = &text.content;
+        faults.extend(
+            text.outline().any(|at| picture.distance(at) > 1.0).then(|| format!("`{content}` is clipped")),
+        );
+        let covered =
+            standing[..nth].iter().filter(|other| text.outline().any(|at| other.distance(at) == 0.0));
+        faults.extend(covered.map(|other| format!("`{content}` overlaps `{}`", other.content)));
+        // A name is gone as soon as the messages move.
+        let crosses = |shape: &&PacketShape| match text.is("message-name") {
+            true => is_on(
+                text,
+                shape,
+                stage::motion::position(
+                    shape,
+                    stage::motion::Moment { now: frame.at, reduced_motion: false },
+                ),
+            ),
+            false => (0..=30).any(|step| is_on(text, shape, along(&shape.path, f64::from(step) / 30.0))),
+        };
+        // In the Story view, a message that finds no way round a server passes behind it.
+        let is_in_front = text.is("letter") && matches!(screen, Screen::Story(..));
+        faults.extend(scene.packets.iter().filter(|_| !is_in_front).find(crosses).map(|shape| {
+            format!(
+                "a message {} crosses `{content}`",
+                if shape.packet.generation.is_some() { "of a server" } else { "of a client" }
+            )
+        }));
+    }
+    if matches!(screen, Screen::Raft(..)) {
+        faults.extend(false_tiles(frame, &standing));
+        faults.extend(false_count(frame, &standing));
+    }
+    faults
+}
+
+fn is_on(text: &Text, shape: &PacketShape, at: Point) -> bool {
+    let is_dot =
+        shape.packet.kind.is_heartbeat() || matches!(&shape.symbol[..], [only] if only.tag == "circle");
+    text.distance(at) < if is_dot { 5.0 } else { message::RADIUS - 2.0 }
+}
+
+/// Reads each term in a row together with the heading above it, and looks that entry up in the server's log.
+fn false_tiles(frame: &Frame, texts: &[&Text]) -> Vec<String> {
+    let is_badge = |text: &&&Text| {
+        text.is("letter") && (text.is("log-owner") || !texts.iter().any(|it| it.is("log-owner")))
+    };
+    let check = |tile: &&Text| {
+        let heading = texts.iter().find(|it| it.is("headings") && (it.at.x - tile.at.x).abs() < 12.0)?;
+        let (index, term) = (heading.content.parse::<u64>().ok()?, tile.content.parse::<u64>().ok()?);
+        let above = texts.iter().filter(is_badge).filter(|badge| badge.at.y < tile.at.y + 3.0).count();
+        let server = &frame.servers[above - 1];
+        let mut removed = frame.changes(server.id).flat_map(|change| match change {
+            ChangeKind::Truncated { removed } => removed.as_slice(),
+            _ => &[],
+        });
+        let entry =
+            if tile.is("removed") { removed.find(|it| it.index == index) } else { server.entry(index) };
+        (entry.map(|entry| entry.generation) != Some(term))
+            .then(|| format!("{} has no term {term} at {index}", server.id))
+    };
+    texts.iter().filter(|text| text.is("entries") || text.is("removed")).filter_map(check).collect()
+}
+
+/// Compares a count in the rule line, such as "It counts 2 of 5 votes", with the sockets of that server.
+fn false_count(frame: &Frame, texts: &[&Text]) -> Option<String> {
+    let explanation = frame.explanation()?;
+    let counts = ["votes-so-far", "votes", "copies-so-far", "older-term", "copies-on-disk", "copies-counted"];
+    let nth = explanation
+        .grounds
+        .iter()
+        .position(|it| counts.iter().any(|name| it.text == format!("explain.reason.{name}")))?;
+    let reason = rule_line(frame, &LANGUAGES[0])?.reasons.remove(nth);
+    let said: usize =
+        reason.parts.iter().find(|(_, is_value)| *is_value)?.0.split(' ').next()?.parse().ok()?;
+    let mut shown =
+        stage::majority::Majority::of_votes(frame).into_iter().find(|it| it.server == explanation.server);
+    let server = frame.servers.iter().find(|server| server.id == explanation.server)?;
+    if !pins(frame).any(|pin| matches!(pin, Pin::Votes(_))) {
+        let index = pins(frame)
+            .find_map(|pin| if let Pin::Entry { index, .. } = pin { Some(index) } else { None })?;
+        shown = stage::majority::Majority::of_copies(frame, server, index);
+    }
+    let shown = shown.filter(|_| {
+        server.role == model::frame::Role::Leader || server.role == model::frame::Role::Candidate
+    })?;
+    let is_drawn =
+        LANGUAGES.iter().any(|words| texts.iter().any(|text| shown.captions(words).contains(&text.content)));
+    (shown.members.len() != said || !is_drawn).then(|| {
+        format!(
+            "{} says {said}, but the sockets hold {} (drawn: {is_drawn})",
+            explanation.decision,
+            shown.members.len()
+        )
+    })
+}
+
+/// One example of each kind of fault.
+#[derive(Default)]
+struct Findings(Mutex<BTreeMap<String, String>>);
+
+impl Findings {
+    fn check(&self, frame: &Frame, turn: usize, origin: &str) {
+        let screen = SCREENS[turn % SCREENS.len()];
+        for fault in faults(frame, screen, &LANGUAGES[turn / SCREENS.len() % 2]) {
+            let kind =
+                format!("{screen:?}: {}", fault.replace(|it: char| it.is_numeric() || it.is_uppercase(), ""));
+            let example = format!("{origin} at {}, {} servers: {fault}", frame.at, frame.servers.len());
+            self.0.lock().unwrap().entry(kind).or_insert(example);
+        }
+    }
+
+    fn assert_none(self) {
+        let findings = self.0.into_inner().unwrap();
+        assert!(findings.is_empty(), "{findings:#?}");
+    }
+}
+
+#[test]
+fn random_runs_are_legible_and_true_to_their_indexes() {
+    let findings = Findings::default();
+    for_each_step(|seed, _, frame| {
+        let turn = (frame.event_count + u64::from(seed)) as usize;
+        if turn.is_multiple_of(sample_size(5, 1)) {
+            findings.check(frame, turn, &format!("seed {seed}"));
+        }
+    });
+    findings.assert_none();
+}
+
+#[test]
+fn every_cluster_size_fits() {
+    let findings = Findings::default();
+    for servers in 1..=9 {
+        let mut world = World::start(Start { servers: Some(servers), seed: 3, ..Start::default() });
+        world.buy();
+        for (turn, ms) in (0..9_000).step_by(sample_size(60, 10)).enumerate() {
+            world.advance(ms);
+            findings.check(&world.frame(), turn, "seed 3");
+        }
+    }
+    findings.assert_none();
+}
