@@ -2,6 +2,8 @@
 //! and are parsed by [`model::host::url_params`]. The page type and display state are attributes of
 //! `<html>`, shared with the start script and the style sheets.
 
+use std::cell::Cell;
+
 use leptos::prelude::{document, window};
 use web_sys::UrlSearchParams;
 
@@ -26,24 +28,46 @@ pub fn is_framed() -> bool {
     matches!(window().parent(), Ok(Some(parent)) if parent != window())
 }
 
-/// Whether the page shows only the stage, for example in a slide.
-pub fn is_embedded() -> bool {
-    document().document_element().is_some_and(|html| html.class_list().contains("embed"))
+/// The features that differ from page to page.
+#[derive(Clone, Copy)]
+pub struct Capabilities {
+    /// Only the stage is shown, for example in a slide.
+    pub is_embedded: bool,
+    /// The page's main heading shows the live headline.
+    pub has_live_heading: bool,
+    /// The page is for a first visit: it has a fixed heading and a rule to change, buys the first sword by itself,
+    /// and hides the clock and the menus of servers.
+    pub is_guided: bool,
+    /// Servers can be added and removed, and links and clocks can be changed.
+    pub has_all_actions: bool,
+    /// The "what if" sentences and the customer's card stand beside the picture.
+    pub has_what_if: bool,
+    /// The rules take the place of the stage until a run is shown.
+    pub has_rulebook: bool,
+    pub has_editor: bool,
 }
 
-/// Whether the page's main heading shows the live headline. Embedded pages have no such heading.
-pub fn shows_headline_in_heading() -> bool {
-    matches!(attribute("data-page").as_deref(), Some("home" | "lesson" | "sandbox")) && !is_embedded()
+thread_local!(static CAPABILITIES: Cell<Capabilities> = Cell::new(Capabilities::read()));
+
+impl Capabilities {
+    fn read() -> Capabilities {
+        let is_embedded =
+            document().document_element().is_some_and(|html| html.class_list().contains("embed"));
+        let page = attribute("data-page").unwrap_or_default();
+        Capabilities {
+            is_embedded,
+            has_live_heading: ["home", "lesson", "sandbox"].contains(&page.as_str()) && !is_embedded,
+            is_guided: page == "home" && !is_embedded,
+            has_all_actions: page == "sandbox",
+            has_what_if: page == "sandbox" && !is_embedded,
+            has_rulebook: page == "rulebook",
+            has_editor: page == "write",
+        }
+    }
 }
 
-/// Whether this is the full sandbox page, with its editable "what if" sentences. False when embedded.
-pub fn is_full_sandbox() -> bool {
-    is_sandbox() && !is_embedded()
-}
-
-/// Whether this is the full home page, with its editable rule. False when embedded.
-pub fn is_home() -> bool {
-    attribute("data-page").as_deref() == Some("home") && !is_embedded()
+pub fn capabilities() -> Capabilities {
+    CAPABILITIES.get()
 }
 
 /// The relative path to the current language's folder, from the home page or from one of its wrong-word
@@ -51,19 +75,6 @@ pub fn is_home() -> bool {
 pub fn language_root() -> String {
     let folder = attribute("data-choose").map(|lang| format!("{lang}/"));
     folder.unwrap_or_else(|| if attribute("data-word").is_some() { "../" } else { "" }.to_string())
-}
-
-pub fn is_sandbox() -> bool {
-    attribute("data-page").as_deref() == Some("sandbox")
-}
-
-pub fn is_rulebook() -> bool {
-    attribute("data-page").as_deref() == Some("rulebook")
-}
-
-/// Whether this is the editor page, "Write it yourself".
-pub fn is_editor() -> bool {
-    attribute("data-page").as_deref() == Some("write")
 }
 
 /// Updates `data-page` when a run of another kind is loaded, because the style sheets lay out lessons
@@ -76,6 +87,7 @@ pub fn set_page_kind(lesson: Option<LessonId>) {
         _ => return,
     };
     set_attribute("data-page", Some(page));
+    CAPABILITIES.set(Capabilities::read());
 }
 
 /// On the rulebook page, switches between the stage and the rules.

@@ -8,7 +8,7 @@ use leptos::web_sys::{Element, KeyboardEvent};
 use wasm_bindgen::JsCast;
 
 use super::buttons;
-use crate::browser::page_config::is_embedded;
+use crate::browser::page_config::capabilities;
 use crate::browser::toggle_full_screen;
 use crate::player::step_slide;
 use crate::store::{Store, UiAction};
@@ -40,7 +40,7 @@ pub fn on_key(store: Store, event: &KeyboardEvent) {
 /// Makes the shortcuts work before the user has clicked anything, while the middle of the stage is in the window.
 /// An embedded page leaves such keys to its host, and the keys that jump through the page keep doing so.
 pub fn listen_without_focus(store: Store, stage: NodeRef<Div>) {
-    if is_embedded() || step_slide::presses(store).is_some() {
+    if capabilities().is_embedded || step_slide::presses(store).is_some() {
         return;
     }
     let listener = window_event_listener(leptos::ev::keydown, move |event| {

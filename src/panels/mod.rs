@@ -17,7 +17,7 @@ pub mod servers;
 
 use leptos::prelude::*;
 
-use crate::browser::page_config::is_home;
+use crate::browser::page_config::capabilities;
 use crate::store::Store;
 use crate::store::types::Panel;
 use crate::widgets::frame_memo;
@@ -104,7 +104,7 @@ pub fn Panels(store: Store) -> impl IntoView {
     view! {
         <div class="inside">
             <h2>{store.text("table.inside")}</h2>
-            {is_home().then(|| view! { <p class="quiet">{store.text("home.real")}</p> })}
+            {capabilities().is_guided.then(|| view! { <p class="quiet">{store.text("home.real")}</p> })}
             <div class="tabs" role="group" aria-label=store.text("table.inside")>
                 <For each=move || all.get() key=|panel| *panel as u8 children=tab/>
             </div>

@@ -8,7 +8,7 @@ use leptos::prelude::*;
 use super::Player;
 use super::{question_slide, step_slide};
 use crate::browser::history::push_run_entry;
-use crate::browser::page_config::{is_editor, is_embedded, is_home, set_attribute, show_run};
+use crate::browser::page_config::{capabilities, set_attribute, show_run};
 use crate::browser::session_state::{self, SessionState};
 use crate::browser::{fresh_seed, shared_run};
 use crate::store::UiAction;
@@ -59,12 +59,16 @@ impl Player {
             UiAction::StartOver if step_slide::presses(self.store).is_some() => self.rewind_to_opening(),
             // A comparison, or a run in the editor, must keep its commands, so rewind it instead of
             // reloading it.
-            UiAction::StartOver if is_editor() || self.store.comparison.with_untracked(Option::is_some) => {
+            UiAction::StartOver
+                if capabilities().has_editor || self.store.comparison.with_untracked(Option::is_some) =>
+            {
                 let player = Rc::clone(self);
                 self.send(ToWorker::Seek { at: Time::ZERO }, move |_| player.play());
             }
             UiAction::StartOver => {
-                if is_home() && self.store.settings.with_value(|settings| settings.seed.is_none()) {
+                if capabilities().is_guided
+                    && self.store.settings.with_value(|settings| settings.seed.is_none())
+                {
                     self.start.borrow_mut().seed = fresh_seed();
                 }
                 self.load(|_| ());
@@ -151,7 +155,7 @@ impl Player {
 
     fn play_counterexample(self: &Rc<Self>, counterexample: Counterexample) {
         self.pause();
-        if is_home() && self.store.counterexample.with_untracked(Option::is_none) {
+        if capabilities().is_guided && self.store.counterexample.with_untracked(Option::is_none) {
             let player = Rc::clone(self);
             self.share(move |own| drop(player.own_run.replace(Some(own.file))));
         }
@@ -270,7 +274,7 @@ impl Player {
         let reduced_motion = store.settings.with_value(|settings| settings.reduced_motion);
         let is_game =
             store.frame.with_untracked(|frame| frame.as_ref().is_some_and(|frame| frame.game.is_some()));
-        let began_paused = is_embedded() || reduced_motion || shared_run().is_some();
+        let began_paused = capabilities().is_embedded || reduced_motion || shared_run().is_some();
         let waits = is_game || began_paused && self.playback.newest() == self.opened_at.get();
         let player = Rc::clone(self);
         self.send(request, move |done| {

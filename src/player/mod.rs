@@ -167,7 +167,7 @@ impl Player {
             Ok(opened) => {
                 store.notice.set(None);
                 let done = player.show_opened(opened);
-                if page_config::is_rulebook() {
+                if page_config::capabilities().has_rulebook {
                     store.counterexample.set(None);
                     page_config::show_run(true);
                     if !done.frame.rules.wrong().is_empty() {

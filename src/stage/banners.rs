@@ -3,7 +3,7 @@
 
 use leptos::prelude::*;
 
-use crate::browser::page_config::is_embedded;
+use crate::browser::page_config::capabilities;
 use crate::store::Store;
 use crate::store::types::Step;
 use crate::widgets::frame_memo;
@@ -45,7 +45,7 @@ fn names_rule(store: Store, frame: &Frame) -> bool {
     let is_from_address = store.settings.with_value(|settings| !settings.rules.is_empty());
     // A rule that is still wrong after the fix is a different one.
     let is_fixed = game.switch.is_some_and(|rule| !rule.is_wrong() && frame.rules.has(rule));
-    let has_ended_on_slide = is_embedded() && game.ending.is_some();
+    let has_ended_on_slide = capabilities().is_embedded && game.ending.is_some();
     store.slide_step.get() != Some(Step::Question) && (is_from_address || is_fixed || has_ended_on_slide)
 }
 

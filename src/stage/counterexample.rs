@@ -3,7 +3,7 @@
 
 use leptos::prelude::*;
 
-use crate::browser::page_config::shows_headline_in_heading;
+use crate::browser::page_config::capabilities;
 use crate::store::{Store, UiAction};
 use crate::widgets::concept::VerdictTag;
 use crate::widgets::frame_memo;
@@ -66,7 +66,7 @@ pub fn Outcome(store: Store) -> impl IntoView {
     };
     view! {
         <div class="outcome">
-            <div class="outcome-heading" role="status"><h1 id=shows_headline_in_heading().then_some("heading") prop:textContent=headline></h1>{verdict}</div>
+            <div class="outcome-heading" role="status"><h1 id=capabilities().has_live_heading.then_some("heading") prop:textContent=headline></h1>{verdict}</div>
             <ol>{move || steps().into_iter().map(step).collect_view()}</ol>
             <p class="goal" aria-live="polite" prop:textContent=why></p>
         </div>

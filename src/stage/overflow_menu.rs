@@ -6,7 +6,7 @@ use leptos::web_sys::KeyboardEvent;
 
 use super::bar_items::{Clock, IconButton};
 use super::view_switch::ViewSwitch;
-use crate::browser::page_config::{attribute, is_embedded, is_home, set_attribute};
+use crate::browser::page_config::{attribute, capabilities, set_attribute};
 use crate::browser::toggle_full_screen;
 use crate::controls::AddServer;
 use crate::controls::dropdowns::{Customer, ItemChoice, Speed};
@@ -96,11 +96,11 @@ pub fn Opened(store: Store) -> impl IntoView {
                     <IconButton store key="button.start-over" icon="start-over" action=|_| UiAction::StartOver/>
                 })}
                 <FullScreen store/>
-                {(is_home() && !is_raft).then(|| view! { <Clock store/> })}
+                {(capabilities().is_guided && !is_raft).then(|| view! { <Clock store/> })}
             </div>
             // Where the switch beside the picture has no room for it.
             {store.abilities().act.then(|| view! { <ViewSwitch store views=&[StageView::Timeline]/> })}
-            {(is_embedded() || is_raft).then(|| view! { <AddServer store/> })}
+            {(capabilities().is_embedded || is_raft).then(|| view! { <AddServer store/> })}
             <SymbolKey store/>
             <Speed store/>
             // The choices for a word of the sandbox take its place below the picture.

@@ -7,7 +7,7 @@ use wasm_bindgen::JsCast;
 
 use super::partition::pointer_position;
 use super::server_menu::clamp_to_window;
-use crate::browser::page_config::is_sandbox;
+use crate::browser::page_config::capabilities;
 use crate::later::{Part, later};
 use crate::panels::inspector;
 use crate::store::{Store, UiAction};
@@ -67,7 +67,7 @@ pub fn hit_test(
 
 /// Whether to offer links and the inspector. They would distract outside the sandbox and recordings.
 fn has_details(store: Store) -> bool {
-    is_sandbox() || !store.abilities().act
+    capabilities().has_all_actions || !store.abilities().act
 }
 
 fn link_at(target: &Element) -> Option<InspectTarget> {

@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use leptos::web_sys::{KeyboardEvent, PointerEvent};
 use wasm_bindgen::JsCast;
 
-use crate::browser::page_config::is_home;
+use crate::browser::page_config::capabilities;
 use crate::store::{Store, UiAction};
 use crate::widgets::focus::{focus_server, server_element_id};
 use crate::widgets::frame_memo;
@@ -86,7 +86,7 @@ fn Server(
             answer.into_iter().for_each(|(_, name)| store.dispatch(UiAction::MakeMove(name)))
         }
         // On the home page, a touch skips the menu and crashes or restarts the server directly.
-        (None, Some(_)) if is_touch && is_home() => {
+        (None, Some(_)) if is_touch && capabilities().is_guided => {
             store.dispatch(UiAction::Command(match untrack(is_down) {
                 true => Command::Restart { server: id },
                 false => Command::Crash { server: id },

@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use leptos::web_sys::{Element, HtmlElement, KeyboardEvent};
 use wasm_bindgen::{JsCast, JsValue};
 
-use crate::browser::page_config::is_sandbox;
+use crate::browser::page_config::capabilities;
 use crate::later::{Part, later};
 use crate::panels::inspector;
 use crate::store::{Store, UiAction};
@@ -67,7 +67,7 @@ pub fn Opened(
             let frame = frame.as_ref()?;
             Some([membership(frame, id), clock_and_stock(frame, id, store.client.get())].concat())
         });
-        let of_sandbox = of_sandbox.filter(|_| is_sandbox()).unwrap_or_default();
+        let of_sandbox = of_sandbox.filter(|_| capabilities().has_all_actions).unwrap_or_default();
         let all = of_server.map(|items| [items, of_sandbox, of_customer].concat()).unwrap_or_default();
         all.into_iter().filter(|item| item.disabled_reason.is_none()).collect::<Vec<_>>()
     });

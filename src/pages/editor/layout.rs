@@ -6,7 +6,7 @@ use leptos::prelude::*;
 
 use super::task_bar::{SidePanel, TaskBar};
 use super::{Buttons, CodePanel, Completion, EditorState, Heading, Outcome, RunCrowd, Snippets};
-use crate::browser::page_config::is_embedded;
+use crate::browser::page_config::capabilities;
 use crate::controls::shortcuts;
 use crate::later;
 use crate::share::ShareDialog;
@@ -61,7 +61,7 @@ pub fn EditorLayout(editor: EditorState) -> impl IntoView {
                 }}
             </Show>
             <Show when=move || !store.shows_raft()>
-                {is_embedded().then(|| view! { <div class="headline"><Heading editor/></div> })}
+                {capabilities().is_embedded.then(|| view! { <div class="headline"><Heading editor/></div> })}
                 <Show when=move || !is_hidden.get()><Snippets editor/></Show>
             </Show>
             <Buttons editor/>

@@ -25,7 +25,7 @@ use std::rc::Rc;
 use leptos::prelude::*;
 
 use crate::browser::files::on_file_drop;
-use crate::browser::page_config::is_embedded;
+use crate::browser::page_config::capabilities;
 use crate::browser::{mount, reload_on_run_fragment};
 use crate::player::Player;
 use crate::player::visibility;
@@ -45,7 +45,7 @@ pub use storage::{saved_body, solved_line};
 /// Mounts the editor and installs its listeners. Called once the first frame is available.
 pub fn show(store: Store, player: Rc<Player>) {
     let editor = EditorState::new(store, Rc::clone(&player));
-    if !is_embedded() {
+    if !capabilities().is_embedded {
         mount("lesson", move || view! { <Heading editor/> });
     }
     mount("stage", move || view! { <EditorLayout editor/> });

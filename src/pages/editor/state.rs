@@ -19,7 +19,7 @@ use super::storage::{self, StoredItem};
 use super::task_hunt::TaskHunt;
 use super::undo::UndoHistory;
 use crate::browser::files::TextFile;
-use crate::browser::page_config::{Settings, is_embedded};
+use crate::browser::page_config::{Settings, capabilities};
 use crate::browser::shared_run;
 use crate::player::Player;
 use crate::store::Store;
@@ -138,7 +138,7 @@ impl EditorState {
     /// Starts running the code. A user who has passed every task sees the completion card, unless the
     /// URL names a task or the page is embedded.
     pub fn begin(&self) {
-        let is_done = !is_embedded() && task_in_url().is_none() && self.next_task().is_none();
+        let is_done = !capabilities().is_embedded && task_in_url().is_none() && self.next_task().is_none();
         if is_done { self.finish() } else { self.recompile() }
     }
 
