@@ -49,7 +49,7 @@ async function film() {
   await press(page, 'Crash leader');
   await filmUntil('.screen .server.leader.gen-2', 3_500);
   await press(page, 'Retry request');
-  await filmUntil('.cache-row.hit', 2_500);
+  await filmUntil('.cache.hit', 2_500);
   const small = await Promise.all(frames.map(frame => sharp(frame).resize({ width: WIDTH }).png().toBuffer()));
   await sharp(small, { join: { animated: true } })
     .webp({ delay: frames.map(() => FRAME_MS), loop: 0, quality: 70, effort: 4 })
@@ -63,10 +63,10 @@ async function preview() {
   await page.locator('#button-buy:not([aria-disabled])').waitFor();
   await press(page, 'Crash leader');
   await page.locator('.screen .server.leader.gen-2').waitFor();
-  await page.locator('.screen .log-entry.gen-2.committed').nth(3).waitFor();
+  await page.locator('.screen .tile.gen-2.committed').nth(3).waitFor();
   await press(page, 'Retry request');
   await press(page, 'Pause');
-  while (!await page.locator('.cache-row.hit').count()) {
+  while (!await page.locator('.cache.hit').count()) {
     await press(page, 'Step forward');
     await page.waitForTimeout(1_500);
   }

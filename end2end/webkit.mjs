@@ -53,10 +53,10 @@ const CHECKS = {
   },
   'the Raft view: a step is explained, a message opens, a retry hits the cache': async () => {
     await open('en/sandbox/?view=raft&seed=7&at=6000&autoplay=0');
-    for (const name of ['Buy', 'Step forward', 'Step forward', '.rpc-tag', 'Duplicate', 'Play']) await press(name);
-    await until('a saved reply', () => document.querySelectorAll('.cache-row').length === 5);
+    for (const name of ['Buy', 'Step forward', 'Step forward', '.packet.append', 'Duplicate', 'Play']) await press(name);
+    await until('a saved reply', () => document.querySelectorAll('.cache .frame').length === 5);
     await press('Retry request');
-    await until('a cache hit', () => document.querySelector('.cache-row.hit'));
+    await until('a cache hit', () => document.querySelector('.cache.hit'));
     await press('Pause');
     await until('the rule line', () => document.querySelector('.rule-line'));
   },
@@ -188,7 +188,7 @@ async function press(name) {
   const find = (/** @type {string} */ name) => {
     const all = [...document.querySelectorAll(/^[#.]/.test(name) ? name : 'button, [role=menuitem]')];
     const named = (/** @type {Element} */ one) => one.getAttribute('aria-label') ?? one.textContent?.trim() ?? '';
-    const found = all.find(one => one.checkVisibility() && one.ariaDisabled !== 'true' && (all.length === 1 || named(one).startsWith(name)));
+    const found = all.find(one => one.checkVisibility() && one.ariaDisabled !== 'true' && (/^[#.]/.test(name) || named(one).startsWith(name)));
     if (!found) return null;
     const { top, bottom } = found.getBoundingClientRect();
     if (top < 0 || bottom > innerHeight) found.scrollIntoView({ block: 'center' });

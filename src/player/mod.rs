@@ -468,6 +468,7 @@ impl Player {
             self.store.lines.update(|lines| append_lines(lines, &frame));
         }
         self.store.frame.set(Some(frame));
+        self.store.redraw.notify();
         if !self.playback.is_animating() {
             self.playback.draw_soon();
         }

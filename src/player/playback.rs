@@ -237,6 +237,9 @@ impl Playback {
                 }
             });
         }
+        if !self.is_animating() {
+            self.store.redraw.notify();
+        }
     }
 }
 

@@ -17,11 +17,10 @@ pub fn animate(store: Store, scene: Memo<Option<Scene>>, layer: NodeRef<svg::G>)
     let reduced_motion = store.settings.with_value(|settings| settings.reduced_motion);
     let (moment, poses) =
         (StoredValue::new(Moment { now, reduced_motion }), StoredValue::new(Vec::<Pose>::new()));
-    let shown = StoredValue::new((None::<Scene>, Vec::<Shape>::new()));
     let draw = move |now: Time| {
         moment.set_value(Moment { now, reduced_motion });
         let Some(children) = layer.get_untracked().map(|layer| layer.children()) else { return };
-        let new: Vec<Pose> = shown.with_value(|(scene, _)| {
+        let new: Vec<Pose> = scene.with_untracked(|scene| {
             scene.iter().flat_map(|scene| motion::poses(scene, moment.get_value())).collect()
         });
         poses.update_value(|old| {
@@ -38,17 +37,17 @@ pub fn animate(store: Store, scene: Memo<Option<Scene>>, layer: NodeRef<svg::G>)
         });
     };
     store.set_animator(Callback::new(draw));
-    Effect::new(move |_| {
-        let (Some(layer), Some(new)) = (layer.get(), scene.get()) else { return };
-        let shapes = store.words.with_value(|words| motion::shapes(&new, words));
-        shown.update_value(|(scene, shown)| {
+    Effect::new(move |shown: Option<Vec<Shape>>| {
+        let mut shown = shown.unwrap_or_default();
+        let shapes = scene.with(|scene| Some(motion::shapes(scene.as_ref()?, &store.words.read_value())));
+        if let (Some(layer), Some(shapes)) = (layer.get(), shapes) {
             // An element that changes its kind is replaced, and has lost its pose.
             let kept = shown.iter().zip(&shapes).take_while(|(old, new)| old.tag == new.tag).count();
             poses.update_value(|poses| poses.truncate(kept));
-            repaint(&layer, shown, shapes);
-            *scene = Some(new);
-        });
-        draw(moment.get_value().now);
+            repaint(&layer, &mut shown, shapes);
+            draw(moment.get_value().now);
+        }
+        shown
     });
     moment
 }

@@ -1,6 +1,8 @@
 //! The live picture of a scene, in every view. A press selects a message, a link or a log entry, and a drag draws a
 //! partition.
 
+use std::str::FromStr;
+
 use leptos::prelude::*;
 use leptos::web_sys::{Element, MouseEvent};
 use wasm_bindgen::JsCast;
@@ -18,7 +20,7 @@ use model::frame::Frame;
 use model::ids::ServerId;
 use model::words::Words;
 use scene::graphics::geometry::Point;
-use scene::graphics::shape::Shape;
+use scene::graphics::shape::{Shape, circle};
 use scene::panels::inspector::InspectTarget;
 use scene::stage::layout::Layout;
 use scene::stage::{Scene, customer, motion, paint};
@@ -57,12 +59,23 @@ pub fn Picture(
     let (drawn_wall, selection) = (RwSignal::new(None), RwSignal::new(None));
     // Drawing a partition line ends with a click event, which must not select anything.
     let has_drawn = StoredValue::new(false);
+    let opened = Signal::derive(move || {
+        let Some(id) = selection.get().and_then(|it: Selection| it.message()) else { return Vec::new() };
+        let scene = scene.read();
+        let tokens = scene.iter().flat_map(|scene| &scene.packets).filter(|it| it.packet.id == id);
+        tokens.map(|it| circle("cited", 22.0).at(motion::position(it, moment.get_value()))).collect()
+    });
     let press = move |event: MouseEvent| {
         let message_near = |at, reach| {
             scene.with_untracked(|scene| motion::message_near(scene.as_ref()?, at, reach, moment.get_value()))
         };
         let found = layout.with_untracked(|layout| selection::hit_test(store, &event, layout, &message_near));
-        match (found, pressed_entry(&event)) {
+        // On the home page a tap crashes a server, so there only the small server in front of a log selects it.
+        selected
+            .zip(pressed(&event, "data-server"))
+            .into_iter()
+            .for_each(|(selected, id)| selected.set(Some(id)));
+        match (found, pressed(&event, "data-index")) {
             _ if has_drawn.get_value() => {}
             (Some(found), _) => {
                 store.dispatch(UiAction::Pause);
@@ -96,38 +109,40 @@ pub fn Picture(
             // A message that finds no way round a server passes behind it.
             <g class="moving" aria-hidden="true" node_ref=moving></g>
             <Servers store scene menu selected/>
+            <ShapeGroup class="mark-of-card" shapes=opened/>
             {overlay.map(|shapes| view! { <ShapeGroup class="overlay" shapes/> })}
             <ShapeGroup class="clients" shapes=layer(customer::customers)/>
             {(!is_raft).then(|| view! { <LessonInput store layout/> })}
             <PartitionLine drawn=drawn_wall/>
         </svg>
-        <MessageList store selection/>
+        <MessageList store selection=is_raft.then_some(selection)/>
         <SelectionPopup store selection/>
     }
 }
 
-/// The index of the log entry under the pointer.
-fn pressed_entry(event: &MouseEvent) -> Option<u64> {
-    let tile = event.target()?.dyn_into::<Element>().ok()?.closest("[data-index]").ok()??;
-    tile.get_attribute("data-index")?.parse().ok()
+/// The value of an attribute of the shape under the pointer.
+fn pressed<T: FromStr>(event: &MouseEvent, name: &str) -> Option<T> {
+    let shape = event.target()?.dyn_into::<Element>().ok()?.closest(&format!("[{name}]")).ok()??;
+    shape.get_attribute(name)?.parse().ok()
 }
 
-/// The messages in flight, for screen readers. While the run is paused, each is a button that opens its card, and
+/// The messages in flight, for screen readers. With a `selection`, each is a button that opens its card, and
 /// becomes visible when it has the keyboard focus.
 #[component]
-fn MessageList(store: Store, selection: RwSignal<Option<Selection>>) -> impl IntoView {
+pub fn MessageList(store: Store, selection: Option<RwSignal<Option<Selection>>>) -> impl IntoView {
     let messages = frame_memo(store, move |frame| {
         let name = |packet| store.words.with_value(|words| labels::packet(packet, words));
         frame.packets.iter().map(|packet| (packet.id, name(packet))).collect::<Vec<_>>()
     });
     let item = move |(id, name): (u64, String)| {
+        let Some(selection) = selection else { return view! { <li class="unseen">{name}</li> }.into_any() };
         let open = move |_| {
             let opened = Selection::new(store, InspectTarget::Message(id), Point::new(0.3, 0.5));
             store.dispatch(UiAction::Pause);
             selection.set(Some(opened));
         };
         let tab_index = move || if store.playing.get() { "-1" } else { "0" };
-        view! { <li><button type="button" aria-haspopup="dialog" tabindex=tab_index on:click=open>{name}</button></li> }
+        view! { <li><button type="button" aria-haspopup="dialog" tabindex=tab_index on:click=open>{name}</button></li> }.into_any()
     };
     view! {
         <ul class="message-list" aria-label=store.text("stage.messages")>

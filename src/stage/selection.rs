@@ -37,7 +37,7 @@ impl Selection {
         Selection { target, at, was_playing: store.playing.get_untracked() }
     }
 
-    fn message(&self) -> Option<u64> {
+    pub fn message(&self) -> Option<u64> {
         match self.target {
             InspectTarget::Message(id) => Some(id),
             _ => None,

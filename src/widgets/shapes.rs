@@ -55,16 +55,17 @@ pub fn repaint(parent: &Element, shown: &mut Vec<Shape>, shapes: Vec<Shape>) {
 
 /// Updates the children of `parent` from `old` to `new`.
 fn patch_children(parent: &Element, old: &[Shape], new: &[Shape]) {
-    let existing: Vec<Option<Element>> =
-        (0..old.len() as u32).map(|nth| parent.children().item(nth)).collect();
+    // A call into the DOM costs more than a comparison, so only the children that differ are looked up.
+    let child = |nth: usize| parent.children().item(nth as u32);
     for (nth, shape) in new.iter().enumerate() {
-        match (old.get(nth), existing.get(nth).cloned().flatten()) {
-            (Some(before), _) if before == shape => {}
-            (Some(before), Some(child)) if before.tag == shape.tag => patch_element(&child, before, shape),
-            (_, child) => replace_or_append(parent, child.as_ref(), shape),
+        match old.get(nth).map(|before| (before, (before != shape).then(|| child(nth)).flatten())) {
+            Some((_, None)) => {}
+            Some((before, Some(child))) if before.tag == shape.tag => patch_element(&child, before, shape),
+            Some((_, child)) => replace_or_append(parent, child.as_ref(), shape),
+            None => replace_or_append(parent, None, shape),
         }
     }
-    existing.iter().skip(new.len()).flatten().for_each(Element::remove);
+    (new.len()..old.len()).rev().filter_map(child).for_each(|child| child.remove());
 }
 
 /// Replaces `child` with a new element, or appends the element if there is no child.
@@ -79,10 +80,8 @@ fn replace_or_append(parent: &Element, child: Option<&Element>, shape: &Shape) {
 }
 
 fn patch_element(element: &Element, old: &Shape, new: &Shape) {
-    for (name, value) in &new.attributes {
-        if !old.attributes.contains(&(*name, value.clone())) {
-            let _ = element.set_attribute(name, value);
-        }
+    for (name, value) in new.attributes.iter().filter(|attribute| !old.attributes.contains(attribute)) {
+        let _ = element.set_attribute(name, value);
     }
     for (name, _) in &old.attributes {
         if !new.attributes.iter().any(|(kept, _)| kept == name) {

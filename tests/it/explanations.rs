@@ -286,8 +286,6 @@ fn stepping_stops_where_the_leader_goes_back_and_the_tail_is_replaced() {
         "C backs up and resends from entry 2. A refused: at index 2 it has term 1, where C has term 2. \
          The logs may still agree at index 1: nextIndex 3 → 2.",
     );
-    let a = ServerId::new(0);
-    assert_eq!(*changes(&back).last().unwrap(), ChangeKind::NextIndexBack { follower: a, from: 3, to: 2 });
     let append = back.packets.iter().rfind(|packet| packet.kind == MessageKind::Append).unwrap();
     let generations: Vec<u64> = append.rpc.entries.iter().map(|entry| entry.generation).collect();
     assert_eq!((append.rpc.prev, generations), (Some(EntryId { index: 1, generation: 1 }), vec![2, 3]));
@@ -296,7 +294,7 @@ fn stepping_stops_where_the_leader_goes_back_and_the_tail_is_replaced() {
     let removed = back.servers[0].log[1..].to_vec();
     assert!(changes(&replaced).contains(&ChangeKind::Truncated { removed }));
 
-    world.act(Command::Crash { server: a });
+    world.act(Command::Crash { server: ServerId::new(0) });
     assert_eq!(world.frame().explanation(), None);
     world.ask(ToWorker::Undo);
     let rewound = world.ask(ToWorker::SeekLine { event_number: back.event_count }).frame;

@@ -27,10 +27,11 @@ enum Screen {
     Story(Form, f64),
 }
 
-const SCREENS: [Screen; 14] = [
+const SCREENS: [Screen; 15] = [
     Screen::Raft(1_200.0, 470.0, "ring-logs-caches", 14.0),
     Screen::Raft(1_680.0, 770.0, "ring-logs-caches", 14.0),
     Screen::Raft(632.0, 280.0, "ring-logs-caches", 13.0),
+    Screen::Raft(360.0, 200.0, "ring-logs-caches", 8.0),
     Screen::Raft(374.0, 400.0, "ring-logs-caches", 14.0),
     Screen::Raft(374.0, 580.0, "ring-logs-caches", 14.0),
     Screen::Raft(1_216.0, 490.0, "ring-logs-caches", 20.0),
@@ -244,7 +245,7 @@ fn false_count(frame: &Frame, texts: &[&Text]) -> Option<String> {
     let mut shown =
         stage::majority::Majority::of_votes(frame).into_iter().find(|it| it.server == explanation.server);
     let server = frame.servers.iter().find(|server| server.id == explanation.server)?;
-    if !pins(frame).any(|pin| matches!(pin, Pin::Votes(_))) {
+    if !explanation.grounds[nth].text.contains("votes") {
         let index = pins(frame)
             .find_map(|pin| if let Pin::Entry { index, .. } = pin { Some(index) } else { None })?;
         shown = stage::majority::Majority::of_copies(frame, server, index);

@@ -16,16 +16,24 @@ const INDENT: &str = "  ";
 /// A single line of up to this many characters is shown in a large font.
 const LARGE_FONT_MAX_CHARS: usize = 24;
 
+/// The width of a character at the smallest size in `write.css`, and the padding around the code.
+const CHARACTER_PX_MIN: f64 = 7.8;
+const PADDING_PX: f64 = 23.0;
+
 #[component]
 pub fn CodeInput(editor: EditorState, evaluation: Memo<Option<Evaluation>>) -> impl IntoView {
     let textarea = editor.textarea;
+    let frame = NodeRef::new();
+    let frame_size = crate::widgets::aspect_ratio::size(frame);
+    let columns =
+        move || frame_size.get().map_or(0, |(width, _)| ((width - PADDING_PX) / CHARACTER_PX_MIN) as usize);
     let marks = Memo::new(move |_| {
         let head = editor.task.get().head().len();
         editor
             .body
             .with(|body| {
                 evaluation.with(|evaluation| {
-                    evaluation.as_ref().map(|evaluation| annotations(body, head, evaluation))
+                    evaluation.as_ref().map(|evaluation| annotations(body, head, columns(), evaluation))
                 })
             })
             .filter(|_| editor.code_error.with(Option::is_none))
@@ -39,7 +47,7 @@ pub fn CodeInput(editor: EditorState, evaluation: Memo<Option<Evaluation>>) -> i
     // A body without spaces is a single name, so it has no subexpression values to show.
     let is_bare = move || editor.body.with(|body| !body.contains(' '));
     view! {
-        <div class="code-input" class:large=is_large class:bare=is_bare style=("--columns", move || size().to_string())>
+        <div class="code-input" node_ref=frame class:large=is_large class:bare=is_bare style=("--columns", move || size().to_string())>
             <textarea
                 node_ref=textarea
                 spellcheck="false"

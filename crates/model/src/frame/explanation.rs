@@ -18,8 +18,6 @@ pub struct Explanation {
     pub grounds: Vec<Ground>,
     /// The values in the texts of the decision and of its grounds.
     pub args: Args,
-    /// The servers that the texts name, the deciding one first.
-    pub servers: Vec<ServerId>,
     /// Absent if the decision is not part of Raft.
     pub section: Option<Section>,
 }
@@ -40,7 +38,6 @@ pub enum Pin {
     Term(ServerId),
     VotedFor(ServerId),
     Timer(ServerId),
-    Votes(ServerId),
     Entry {
         server: ServerId,
         index: u64,

@@ -31,7 +31,7 @@ pub struct Step {
     pub arrival: Option<Arrival>,
 }
 
-/// A message at the end of its way.
+/// A message that has been delivered or lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Arrival {
     pub kind: MessageKind,
@@ -84,8 +84,6 @@ pub enum ChangeKind {
     Truncated { removed: Vec<Entry> },
     /// Its high-water mark rose, by its own decision or because the leader told it.
     Committed,
-    /// As leader, it lowered a follower's next index after a refusal.
-    NextIndexBack { follower: ServerId, from: u64, to: u64 },
     /// It found a request in its reply cache, when the request arrived or when it applied a second copy.
     CacheHit { client: ClientId, number: u64 },
     /// It granted its vote. A server that starts an election votes for itself.

@@ -26,8 +26,8 @@ pub enum Placement {
 }
 
 /// The annotations for a function body, in source order. `head` is the byte offset of the body within
-/// the evaluated source.
-pub fn annotations(body: &str, head: usize, evaluation: &Evaluation) -> Vec<Annotation> {
+/// the evaluated source. A line of more than `columns` characters wraps.
+pub fn annotations(body: &str, head: usize, columns: usize, evaluation: &Evaluation) -> Vec<Annotation> {
     let inside = |part: &model::frame::ExprValue| {
         let (begin, end) = ((part.begin as usize).checked_sub(head)?, (part.end as usize).checked_sub(head)?);
         let value = part.value.clone();
@@ -54,7 +54,7 @@ pub fn annotations(body: &str, head: usize, evaluation: &Evaluation) -> Vec<Anno
     // annotation.
     let is_number = |part: &&Annotation| !["true", "false", text(part)].contains(&part.value.as_str());
     let is_informative =
-        |part: &&Annotation| within(part, answer) && is_number(part) && is_free_below(body, part);
+        |part: &&Annotation| within(part, answer) && is_number(part) && is_free_below(body, part, columns);
     let inner: Vec<&Annotation> = parts.iter().filter(is_informative).collect();
     let largest = inner.iter().filter(|part| !inner.iter().any(|other| within(part, other)));
     let mut annotations: Vec<Annotation> = largest.map(|part| (*part).clone()).collect();
@@ -65,11 +65,12 @@ pub fn annotations(body: &str, head: usize, evaluation: &Evaluation) -> Vec<Anno
     annotations
 }
 
-/// True if the next line is short enough to leave room for a value below this expression.
-fn is_free_below(body: &str, part: &Annotation) -> bool {
+/// True if there is room for a value below this expression: its line does not wrap, and the next one is short.
+fn is_free_below(body: &str, part: &Annotation, columns: usize) -> bool {
     let column = body[..part.begin].chars().rev().take_while(|character| *character != '\n').count();
     let next = body[part.end..].split('\n').nth(1).unwrap_or_default();
-    next.chars().count() <= column
+    let rest = body[part.begin..].chars().take_while(|character| *character != '\n').count();
+    column + rest <= columns && next.chars().count() <= column
 }
 
 /// The error message in three parts: the text before the suggested fix, the fix, and the text after it.
@@ -84,4 +85,16 @@ pub fn error_message(CodeError { key, args, fix: repair, .. }: &CodeError, words
     let text = words.fill(key, &args.chain([("repair".to_string(), plain(HERE))]).collect());
     let (before, after) = text.split_once(HERE).unwrap_or((&text, ""));
     [before, fix_text.unwrap_or_default(), after].map(str::to_string)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_value_stands_below_a_line_that_wraps() {
+        let body = "me.last_term >= 1 && me.last_index >= 2";
+        let part = Annotation { begin: 0, end: 12, value: "3".to_string(), placement: Placement::Below };
+        assert_eq!([39, 38].map(|columns| is_free_below(body, &part, columns)), [true, false]);
+    }
 }

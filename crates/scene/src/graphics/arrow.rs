@@ -1,11 +1,11 @@
-//! Draws the way of a message as an arrow.
+//! Draws the path of a message as an arrow.
 
 use super::geometry::Point;
 use super::shape::{Shape, group, line, path_shape, translate, units};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ArrowKind {
-    /// The message is on its way.
+    /// The message is in flight.
     Dotted,
     /// It has arrived.
     Solid,

@@ -34,7 +34,7 @@ impl Ring {
             let scale = (ring.seat(0).distance(ring.seat(1)) / SPACING).clamp(scales.0, scales.1);
             ring = Ring::of_scale(count, area, margin, (100.0 * scale).round() / 100.0, has_corners);
         }
-        // If even the smallest servers would touch, the sockets make do with what is left of the corners.
+        // If even the smallest servers would touch, the ring takes space from the corners.
         let is_cramped =
             count > 1 && ring.seat(0).distance(ring.seat(1)) < (0.95 * SPACING * scales.0).max(60.0);
         if is_cramped && has_corners { Ring::fit(count, area, margin, scales, false) } else { ring }
@@ -50,6 +50,8 @@ impl Ring {
         let (below, beside, neighbour) = (extent(|at| at.y), extent(|at| at.x), direction(1, count));
         let mut radius =
             ((area.height - crown - reach) / (1.0 + below)).min((area.width / 2.0 - margin - reach) / beside);
+        // The disc beneath the servers must fit too.
+        radius = radius.min((area.height - crown) / 2.0);
         let mut top = crown;
         if has_corners && area.width / 2.0 - radius * neighbour.x - reach - 2.0 < CORNER.x {
             // The neighbours of the first server stay below the corners.
@@ -57,7 +59,7 @@ impl Ring {
             radius = radius.min((area.height - free - reach) / (below - neighbour.y).max(0.01));
             top = top.max(free - radius * (1.0 + neighbour.y));
         }
-        let spare = area.height - top - radius * (1.0 + below) - reach;
+        let spare = area.height - top - radius - radius.max(radius * below + reach);
         Ring {
             middle: Point::new(area.center().x, area.top + spare / 2.0 + top + radius),
             radius,
@@ -76,9 +78,9 @@ impl Ring {
         let reach = REACH * self.scale;
         let neighbour = self.seat(1);
         let top = (self.seat(0).y - CROWN_REACH * self.scale).min(neighbour.y - reach - CORNER.y).max(0.0);
-        let is_beside = neighbour.y - reach < top + CORNER.y - 10.0;
+        let is_beside = neighbour.y - reach < top + CORNER.y - 9.0;
         let gap = reach + 2.0 + if is_beside { neighbour.x - self.middle.x } else { 0.0 };
-        let width = CORNER.x.min(self.room / 2.0 - gap);
+        let width = (self.room / 2.0 - gap).clamp(0.0, CORNER.x);
         [-gap - width, gap].map(|x| Rect { left: self.middle.x + x, top, width, height: CORNER.y })
     }
 }

@@ -59,10 +59,9 @@ impl Shape {
 pub fn units(length: f64) -> String {
     // Formatting integers is much faster than formatting floats, and every frame needs hundreds.
     let tenths = (10.0 * length).round() as i64;
-    let (sign, whole) = (if tenths < 0 { "-" } else { "" }, tenths.abs() / 10);
     match tenths.abs() % 10 {
-        0 => format!("{sign}{whole}"),
-        decimal => format!("{sign}{whole}.{decimal}"),
+        0 => (tenths / 10).to_string(),
+        decimal => format!("{}{}.{decimal}", if tenths < 0 { "-" } else { "" }, tenths.abs() / 10),
     }
 }
 

@@ -31,7 +31,7 @@ pub fn draw(canvas: &Canvas, packets: &[PacketShape]) -> (Vec<Shape>, Vec<Shape>
                 (canvas.layout.stage.line(from, to)?.points(), inside_ring)
             }
             (None, Endpoint::Server(from), Endpoint::Server(to)) => {
-                (messages::arc(canvas, from, to), beside_arc)
+                (messages::arc(canvas, from, to)?, beside_arc)
             }
             (None, ..) => return None,
         };

@@ -13,7 +13,7 @@ use crate::graphics::label::LINE;
 use crate::stage::leader;
 use crate::text::explanation;
 
-/// The viewer's part in what is drawn.
+/// The state of the page that affects the picture.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Focus {
     /// The rule line gives the step's reasons, so the picture marks the values that they cite.
@@ -39,7 +39,12 @@ impl<'a> Canvas<'a> {
         let mut canvas =
             Canvas { frame, layout, focus, words, columns: Columns::default(), pins, notes: Vec::new() };
         if layout.panels.logs {
-            let cited: Vec<u64> = canvas.cited_cells().map(|(_, index)| index).collect();
+            let commits = frame
+                .servers
+                .iter()
+                .filter(|server| canvas.shows_commit_index(server.id))
+                .map(|server| server.high_water_mark);
+            let cited: Vec<u64> = canvas.cited_cells().map(|(_, index)| index).chain(commits).collect();
             canvas.columns = Columns::new(frame, layout, &cited);
         }
         canvas.notes = notes::choose(&canvas);
@@ -58,6 +63,17 @@ impl<'a> Canvas<'a> {
 
     pub fn is_cited(&self, pin: Pin) -> bool {
         self.pins.contains(&pin)
+    }
+
+    pub fn shows_commit_index(&self, id: ServerId) -> bool {
+        self.is_cited(Pin::CommitIndex(id))
+            || self.is_cited(Pin::LastApplied(id))
+            || self.focus.selected == Some(id)
+    }
+
+    /// False for a server that has left the cluster. Its last messages may still be in flight.
+    pub fn has_row(&self, id: ServerId) -> bool {
+        self.frame.servers.iter().any(|server| server.id == id)
     }
 
     /// The places in the logs that the reasons refer to, each as a server and an index.

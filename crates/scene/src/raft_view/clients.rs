@@ -57,9 +57,9 @@ fn of_step(canvas: &Canvas) -> Option<ClientId> {
 /// The first clients with their seats. The client of the step takes the last seat if it has none.
 fn seated<'a>(canvas: &Canvas<'a>) -> impl Iterator<Item = (&'a Client, Point)> + use<'a> {
     let (clients, seats) = (&canvas.frame.clients, &canvas.layout.seats);
-    let guest = clients.iter().skip(seats.len()).find(|client| Some(client.id) == of_step(canvas));
-    let regulars = clients.iter().take(seats.len().saturating_sub(usize::from(guest.is_some())));
-    regulars.chain(guest).zip(seats.iter().copied())
+    let involved = clients.iter().skip(seats.len()).find(|client| Some(client.id) == of_step(canvas));
+    let first = clients.iter().take(seats.len().saturating_sub(usize::from(involved.is_some())));
+    first.chain(involved).zip(seats.iter().copied())
 }
 
 /// The place that stands for all clients without a seat.
@@ -140,6 +140,7 @@ pub fn path(canvas: &Canvas, from: Endpoint, to: Endpoint) -> Option<Vec<Point>>
         (Endpoint::Server(server), Endpoint::Client(client)) => (client, server, LANE),
         _ => return None,
     };
+    canvas.has_row(server).then_some(())?;
     let seat = seated(canvas).find(|(it, _)| it.id == client).map(|(_, at)| at);
     let (end, y) = (layout.rows.right() + MARGIN, canvas.row_y(server));
     let mut path = match seat {

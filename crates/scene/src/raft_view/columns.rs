@@ -1,5 +1,5 @@
 //! Chooses which log indexes get a column. The columns follow the newest entry, and older stretches are folded
-//! into one column each. Cited entries, the end of every log and the first conflict in it stay visible.
+//! into one column each. Cited entries, the end of every log and snapshot, and the first conflict in it stay visible.
 
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
@@ -39,6 +39,7 @@ impl Columns {
             .copied()
             .chain(removed.map(|entry| entry.index))
             .chain(ends)
+            .chain(frame.servers.iter().map(|server| server.snapshot))
             .chain(conflicts)
             .collect();
         let newest = important.iter().copied().max().unwrap_or(0).max(1);
@@ -47,7 +48,7 @@ impl Columns {
         let least = STEPS.0.max(text_width(&widest.to_string(), FONT, true) + 2.0 * GAP);
         let indexes = fold(newest, &important, ((width / least) as usize).max(2));
         // Short logs leave room to grow, so that their tiles keep their size.
-        let step = (width / indexes.len().max(6) as f64).clamp(least, STEPS.1.max(least));
+        let step = (width / indexes.len().max(4) as f64).clamp(least, STEPS.1.max(least));
         Columns { left, step, indexes }
     }
 
@@ -57,9 +58,14 @@ impl Columns {
         self.left + self.step * (before.min(self.indexes.len().saturating_sub(1)) as f64 + 0.5)
     }
 
-    /// The boundary after an index. Index 0 is the start of the log.
+    /// The boundary after the last column that ends at this index or before it.
     pub fn x_after(&self, index: u64) -> f64 {
-        if index == 0 { self.left } else { self.x(index) + self.step / 2.0 }
+        self.left + self.step * self.indexes.iter().filter(|range| *range.end() <= index).count() as f64
+    }
+
+    /// Whether a column ends at this index. Index 0 is the start of the log.
+    pub fn has_boundary(&self, index: u64) -> bool {
+        index == 0 || self.indexes.iter().any(|range| *range.end() == index)
     }
 
     pub fn right(&self) -> f64 {

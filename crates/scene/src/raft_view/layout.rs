@@ -56,7 +56,7 @@ impl RaftLayout {
         let (mut panels, mut size) = (viewport.panels_for(frame), viewport.size());
         let card_width =
             if viewport.has_card && !is_upright && size.x > 3.0 * CARD_WIDTH { CARD_WIDTH } else { 0.0 };
-        panels.caches &= card_width == 0.0;
+        panels.caches &= card_width == 0.0 || !panels.ring && !panels.logs;
         let describes_entries =
             panels.logs && !viewport.is_slide && !is_upright && frame.recorded.is_none() && size.y > 380.0;
         let heading = if describes_entries { 2.0 * LINE + 12.0 } else { LINE + 9.0 };
@@ -97,7 +97,8 @@ impl RaftLayout {
         let gutter = if panels.ring || panels.caches || is_upright { 34.0 } else { 130.0 };
 
         // A leader does not grow here, so its crown needs less room than the ring leaves for it.
-        let ring_area = Rect { top: -CROWN_SAVING, height: ring_area.height + CROWN_SAVING, ..ring_area };
+        let saving = if count <= 5.0 { CROWN_SAVING } else { 0.0 };
+        let ring_area = Rect { top: -saving, height: ring_area.height + saving, ..ring_area };
         let scales = (SERVER_SCALES[0], SERVER_SCALES[if ring_area.height < 320.0 { 1 } else { 2 }]);
         let ring = panels.ring.then(|| Ring::fit(frame.servers.len(), ring_area, 0.0, scales, true));
         let in_row = |nth: usize| {
@@ -174,7 +175,7 @@ fn divide(whole: Rect, panels: Panels, is_upright: bool, around_rows: f64, count
             (Rect { height: top, ..whole }, Rect { top, height: whole.height - top, ..whole })
         }
         (true, false) => {
-            let others = if panels.caches && panels.logs { 580.0 } else { 380.0 };
+            let others = if panels.caches && panels.logs { 0.6 * whole.width } else { 380.0 };
             let width = (1.08 * whole.height).min(whole.width - others).clamp(330.0, 460.0);
             (Rect { width, ..whole }, Rect { left: width + 10.0, width: whole.width - width - 10.0, ..whole })
         }

@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use model::frame::{Entry, EntryKind, MessageKind, Pin, Role, Server};
+use model::frame::{Entry, EntryKind, EventKind, MessageKind, Pin, Role, Server};
 use model::ids::Endpoint;
 
 use super::canvas::Canvas;
@@ -100,7 +100,8 @@ fn row(canvas: &Canvas, server: &Server) -> Shape {
         let (first, cell) = (*range.start(), canvas.cell(server.id, *range.start()));
         let removed = notes::removed(canvas, server).find(|entry| entry.index == first);
         match removed {
-            _ if first <= server.snapshot => {}
+            _ if *range.end() <= server.snapshot
+                || first <= server.snapshot && server.last_index == server.snapshot => {}
             _ if first <= server.last_index => entries.push(entry(canvas, server, range).at(cell.center())),
             Some(entry) => marks.push(notes::struck(entry.generation, cell.center())),
             None if first <= arriving => marks.push(rectangle("empty-slot", cell, 8.0)),
@@ -137,7 +138,9 @@ fn entry(canvas: &Canvas, server: &Server, column: &RangeInclusive<u64>) -> Shap
     let (is_committed, is_unsynced) =
         (last <= server.high_water_mark, shows_disk && last > server.durable_index);
     let (width, height) = (canvas.columns.tile_width(), canvas.layout.tile_height);
-    let text = term.map_or("…".to_string(), |term| term.to_string());
+    // A recording gives 0 for a term that it does not reveal.
+    let text =
+        term.map_or("…".to_string(), |term| if term == 0 { "?".to_string() } else { term.to_string() });
     let size = if text.len() > 1 { FONT } else { (0.5 * height).clamp(FONT, 21.0) };
     // Under a wrong rule, two entries can have the same index and term, and differ only in their item.
     let differs = |entry: &&Entry| {
@@ -159,11 +162,12 @@ fn entry(canvas: &Canvas, server: &Server, column: &RangeInclusive<u64>) -> Shap
 }
 
 fn snapshot(canvas: &Canvas, server: &Server) -> Vec<Shape> {
-    if server.snapshot == 0 || !canvas.layout.panels.logs {
+    let end = canvas.columns.x_after(server.snapshot) - 3.0;
+    if end <= canvas.layout.columns.0 || !canvas.layout.panels.logs {
         return Vec::new();
     }
     let first = canvas.cell(server.id, 1);
-    let rect = Rect { width: canvas.cell(server.id, server.snapshot).right() - first.left, ..first };
+    let rect = Rect { width: end - first.left, ..first };
     let texts = [canvas.fill("snapshot-to", server.snapshot), format!("≤{}", server.snapshot)];
     let label = Label::fitting(texts, rect.center(), rect.width).map(Label::shape);
     let outline =
@@ -173,7 +177,8 @@ fn snapshot(canvas: &Canvas, server: &Server) -> Vec<Shape> {
 
 /// The bar after the last committed entry. A server that is down has none, because it is kept only in memory.
 fn commit_index(canvas: &Canvas, server: &Server) -> Option<Shape> {
-    let is_wanted = canvas.is_cited(Pin::CommitIndex(server.id)) || canvas.focus.selected == Some(server.id);
+    let is_wanted =
+        canvas.shows_commit_index(server.id) && canvas.columns.has_boundary(server.high_water_mark);
     let half = canvas.layout.tile_height / 2.0 + 1.0;
     let at = Point::new(canvas.columns.x_after(server.high_water_mark), canvas.row_y(server.id));
     let is_shown = is_wanted && server.role != Role::Down && canvas.layout.panels.logs;
@@ -182,13 +187,12 @@ fn commit_index(canvas: &Canvas, server: &Server) -> Option<Shape> {
 
 /// The slot that a retry has left empty, and its label if there is room for it.
 pub fn no_new_entry(canvas: &Canvas, server: &Server) -> Option<(Rect, Option<Label>)> {
-    let (client, number) = canvas.cache_hit(server.id).filter(|_| canvas.layout.panels.logs)?;
     // A duplicate that is caught only when it is applied does have an entry.
-    let copies =
-        server.log.iter().filter(|entry| entry.client == Some(client) && entry.number == Some(number));
+    let is_answered = canvas.frame.step.as_ref()?.line.kind == EventKind::AnswersFromCache;
+    canvas.cache_hit(server.id).filter(|_| is_answered && canvas.layout.panels.logs)?;
     let (left, height) = (canvas.columns.x_after(server.last_index) + 3.0, canvas.layout.tile_height);
     let width = (canvas.layout.gutter_end - 30.0 - left).clamp(0.0, 136.0);
     let slot = Rect { left, top: canvas.row_y(server.id) - height / 2.0, width, height };
     let label = Label::fitting([canvas.text("no-new-entry")], slot.center(), width - 8.0).map(Label::bold);
-    (copies.count() < 2).then_some((slot, label))
+    Some((slot, label))
 }

@@ -30,11 +30,8 @@ pub fn packets(canvas: &Canvas) -> Vec<PacketShape> {
         } else {
             !packet.kind.is_heartbeat()
         };
-        is_drawn.then(|| PacketShape {
-            packet: packet.clone(),
-            path: arc(canvas, from, to),
-            symbol: vec![circle("pulse", DOT_RADIUS)],
-        })
+        let path = is_drawn.then(|| arc(canvas, from, to))??;
+        Some(PacketShape { packet: packet.clone(), path, symbol: vec![circle("pulse", DOT_RADIUS)] })
     };
     let of_client = |packet: &Packet| {
         let path = clients::path(canvas, packet.from, packet.to)?;
@@ -56,8 +53,8 @@ pub fn last_carried(packet: &Packet) -> Option<u64> {
     }
 }
 
-/// The way from one row to another. It begins after the longest log and the last note, so it crosses neither.
-pub fn arc(canvas: &Canvas, from: ServerId, to: ServerId) -> Vec<Point> {
+/// The path from one row to another. It begins after the longest log and the last note, so it crosses neither.
+pub fn arc(canvas: &Canvas, from: ServerId, to: ServerId) -> Option<Vec<Point>> {
     let notes = canvas.notes.iter().flat_map(|(_, notes)| notes).map(|note| note.right());
     let slots = canvas.frame.servers.iter().filter_map(|server| logs::no_new_entry(canvas, server));
     let slots = slots.filter(|(_, label)| label.is_some()).map(|(slot, _)| slot.right());
@@ -68,7 +65,8 @@ pub fn arc(canvas: &Canvas, from: ServerId, to: ServerId) -> Vec<Point> {
     // Longer arcs swing wider, so that those of one broadcast stay apart.
     let widest = (canvas.layout.gutter_end - DOT_RADIUS - 2.0 - x).min(44.0);
     let width = widest * (start.distance(end) / canvas.layout.rows.height).sqrt();
-    Route { start, control: Point::new(x + 2.0 * width, start.middle(end).y), end }.points()
+    let arc = Route { start, control: Point::new(x + 2.0 * width, start.middle(end).y), end };
+    (canvas.has_row(from) && canvas.has_row(to)).then(|| arc.points())
 }
 
 /// The dotted paths of the messages.

@@ -33,6 +33,7 @@ pub fn draw(frame: &Frame, layout: &RaftLayout, focus: Focus, words: &Words) -> 
     let canvas = &Canvas::new(frame, layout, focus, words);
     let (stage, packets) = (&layout.stage, messages::packets(canvas));
     let (arrows, names) = arrival::draw(canvas, &packets);
+    let servers = servers::shapes(canvas);
     let overlay = vec![
         group("", Vec::from_iter(logs::highlight(canvas))),
         group("paths", [messages::trails(&packets), arrows].concat()),
@@ -40,12 +41,13 @@ pub fn draw(frame: &Frame, layout: &RaftLayout, focus: Focus, words: &Words) -> 
         group("notes", notes::draw(canvas)),
         group("caches", reply_caches::draw(canvas)),
         group("requesters", clients::draw(canvas)),
+        group("", servers::cited_timers(canvas, &servers)),
         group("counts", counts::draw(canvas)),
     ];
     let (floors, links) = match layout.panels.ring {
         true => (floors(frame, stage), links(frame, stage)),
         false => Default::default(),
     };
-    let (width, height, servers) = (stage.width, stage.height, servers::shapes(canvas));
+    let (width, height) = (stage.width, stage.height);
     Scene { at: frame.at, width, height, floors, links, servers, packets, names, overlay, ..Scene::default() }
 }

@@ -66,7 +66,9 @@ fn variables(canvas: &Canvas, server: &Server) -> Vec<(String, f64)> {
     let (id, columns, start) = (server.id, &canvas.columns, canvas.layout.rows.left);
     let progress =
         canvas.deciding_leader().and_then(|leader| leader.progress.iter().find(|it| it.server == id));
-    let at_index = |name: &str, index: u64| Some((format!("{name} {index}"), columns.x(index)));
+    let at_index = |name: &str, index: u64| {
+        Some((format!("{name} {index}"), if index == 0 { start } else { columns.x(index) }))
+    };
     let note = |pin: &Pin| match *pin {
         Pin::VotedFor(of) if of == id => Some((voted_for(canvas, server), start)),
         Pin::Term(of) if of == id && !canvas.layout.panels.ring => {

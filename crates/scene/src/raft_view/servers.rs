@@ -7,7 +7,7 @@ use super::canvas::Canvas;
 use super::layout::badge_scale;
 use crate::graphics::geometry::Point;
 use crate::graphics::label::{FONT, text_width};
-use crate::graphics::shape::{Shape, group};
+use crate::graphics::shape::{Shape, group, rounded_square};
 use crate::stage::paint::{self, SERVER_HALF_SIZE};
 use crate::stage::{Face, ServerShape, server_shape};
 
@@ -20,13 +20,20 @@ pub fn shapes(canvas: &Canvas) -> Vec<ServerShape> {
     canvas.frame.servers.iter().filter_map(shape).collect()
 }
 
+/// The outlines around the election timers that the step cites.
+pub fn cited_timers(canvas: &Canvas, servers: &[ServerShape]) -> Vec<Shape> {
+    let cited =
+        servers.iter().filter(|server| canvas.layout.panels.ring && canvas.is_cited(Pin::Timer(server.id)));
+    cited.map(|server| rounded_square("cited", server.at, 51.0 * server.scale, 38.0 * server.scale)).collect()
+}
+
 /// A copy of a server on the ring, for its row.
 pub fn badge(canvas: &Canvas, server: &Server) -> Option<Shape> {
     let shape = in_row(canvas, server).filter(|_| canvas.layout.panels.ring)?;
     let shape = ServerShape { is_isolated: false, ..shape };
     // It must not be taken for a sixth server by the page or by a lecturer's script.
     let class = paint::server_class(&shape).replacen("server", "log-owner", 1);
-    Some(group(&class, paint::server(&shape, canvas.words)).at(shape.at))
+    Some(group(&class, paint::server(&shape, canvas.words)).at(shape.at).with("data-server", server.id))
 }
 
 fn on_ring(canvas: &Canvas, server: &Server) -> Option<ServerShape> {
@@ -58,12 +65,13 @@ fn on_ring(canvas: &Canvas, server: &Server) -> Option<ServerShape> {
 fn in_row(canvas: &Canvas, server: &Server) -> Option<ServerShape> {
     let at = Point::new(canvas.layout.badge_x(), canvas.row_y(server.id));
     let scale = badge_scale(canvas.layout.tile_height);
-    let shape = on_ring(canvas, server)?.without_text();
+    let shape = on_ring(canvas, server)?;
     Some(ServerShape {
         at,
         scale,
         face: Face::Plain,
         timer: None,
+        lease_left: None,
         disk_hangs: false,
         clock_rate: Default::default(),
         ..shape

@@ -2,8 +2,8 @@
 
 use std::cmp::Reverse;
 
-use model::frame::{ChangeKind, Frame, Pin, Role};
-use model::ids::ServerId;
+use model::frame::{ChangeKind, Frame, MessageKind, Pin, Role};
+use model::ids::{Endpoint, ServerId};
 use model::words::Words;
 
 use super::reply_caches::reply;
@@ -56,8 +56,17 @@ pub fn variables(frame: &Frame, id: ServerId, words: &Words) -> Option<Variables
     }
     let progress = server.progress.iter().map(|progress| {
         let follower = progress.server;
+        let is_acknowledged = frame.step.as_ref().and_then(|step| step.arrival).is_some_and(|it| {
+            (it.kind, it.from, it.to)
+                == (MessageKind::AppendAnswer, Endpoint::Server(follower), Endpoint::Server(id))
+                && !it.is_refusal
+                && !it.is_lost
+        });
         let next = value(&progress.next, is_cited(Pin::NextIndex { follower }));
-        (follower, [next, value(&progress.matched, is_cited(Pin::MatchIndex { follower }))])
+        (
+            follower,
+            [next, value(&progress.matched, is_cited(Pin::MatchIndex { follower }) || is_acknowledged)],
+        )
     });
     let mut saved: Vec<_> = frame.answers.iter().filter(|saved| saved.server == id).collect();
     saved.sort_by_key(|saved| Reverse((saved.index, saved.number)));

@@ -10,7 +10,8 @@ use crate::text::explanation::pins;
 /// The smallest type, in pixels.
 const FONT_PX_MIN: f64 = 14.0;
 
-/// The width that all three panels need side by side, and the height that the ring needs above the logs.
+/// The widths that two and three panels need side by side, and the height that the ring needs above the logs.
+const WIDTH_FOR_TWO: f64 = 700.0;
 const WIDTH_FOR_ALL: f64 = 930.0;
 const HEIGHT_FOR_TWO: f64 = 410.0;
 
@@ -43,6 +44,9 @@ impl Viewport {
             false => (66.0, 24.0),
         };
         let zoom = (self.width / columns).min(self.height / lines).max(FONT_PX_MIN) / FONT;
+        // In a tiny frame, not even one panel fits at that size.
+        let least = if self.is_upright() { Point::new(340.0, 260.0) } else { Point::new(600.0, 260.0) };
+        let zoom = zoom.min(self.width / least.x).min(self.height / least.y);
         Point::new((self.width / zoom).floor(), (self.height / zoom).floor())
     }
 
@@ -53,8 +57,11 @@ impl Viewport {
         let wanted =
             Panels { caches, logs: self.panels.logs || self.panels.caches && !caches, ..self.panels };
         let (size, is_upright) = (self.size(), self.is_upright());
-        let fits_two = !is_upright || frame.servers.len() <= STACKED_SERVERS_MAX && size.y >= HEIGHT_FOR_TWO;
-        let fits_all = !is_upright && (size.x >= WIDTH_FOR_ALL || !wanted.logs);
+        let fits_two = match is_upright {
+            true => frame.servers.len() <= STACKED_SERVERS_MAX && size.y >= HEIGHT_FOR_TWO,
+            false => size.x >= WIDTH_FOR_TWO,
+        };
+        let fits_all = !is_upright && (size.x >= WIDTH_FOR_ALL || !wanted.logs && fits_two);
         match wanted {
             _ if !wanted.ring || !wanted.has_rows() || fits_all => wanted,
             _ if caches && shows_client(frame) => Panels { ring: false, ..wanted },

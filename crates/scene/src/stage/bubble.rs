@@ -1,4 +1,4 @@
-//! Words and draws the speech bubbles that `speech.rs` has chosen.
+//! The text and the shape of the speech bubbles that `speech.rs` has chosen.
 
 use model::frame::{Answer, MessageKind, Packet, ReadFields};
 use model::words::{Words, plain, word};

@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 
 use model::frame::{ChangeKind, Frame, Role, Server};
 use model::ids::ServerId;
-use model::lesson::LessonFocus;
+use model::lesson::{LessonFocus, LessonId};
 use model::words::{Words, plain};
 
 use super::cluster_queries::{all_accept_writes, leader};
@@ -37,7 +37,8 @@ pub struct Majority {
     /// Its own vote or copy does not count until it is on disk. Until then it takes a pale socket.
     is_own_pending: bool,
     term: u64,
-    /// False in a lesson, which may be asking how many are needed.
+    /// False in a lesson, which may be asking how many are needed, and for an entry of an older term, which no number
+    /// of copies commits.
     names_need: bool,
 }
 
@@ -47,7 +48,9 @@ impl Majority {
         let needed: usize =
             if matches!(subject, Subject::Copies(_)) { quorum.copies } else { quorum.votes }.into();
         members.sort_by_key(|member| (*member != server.id, *member));
-        let (term, names_need) = (server.generation, frame.game.is_none());
+        let term = server.generation;
+        let is_old = matches!(subject, Subject::Copies(index) if server.entry(index).is_none_or(|it| it.generation < term));
+        let names_need = frame.game.is_none() && !is_old;
         let is_own_pending = server.has_vote && !members.contains(&server.id) && members.len() < needed;
         Some(Majority { server: server.id, subject, members, needed, is_own_pending, term, names_need })
     }
@@ -75,11 +78,19 @@ impl Majority {
 
     /// The copies of an entry that a leader knows of.
     pub fn of_copies(frame: &Frame, leader: &Server, index: u64) -> Option<Majority> {
-        let commit = frame.quorum.as_ref()?.commit.as_ref().filter(|commit| commit.leader == leader.id);
+        // A recording does not reveal what a leader knows.
+        let commit = frame
+            .quorum
+            .as_ref()
+            .filter(|_| frame.recorded.is_none())?
+            .commit
+            .as_ref()
+            .filter(|commit| commit.leader == leader.id);
         // The frame has the count of the newest leader only.
         let of_deposed = || {
             let followers = leader.progress.iter().map(|progress| (progress.server, progress.matched));
-            followers.chain([(leader.id, leader.durable_index)]).collect()
+            let has_vote = |id| frame.servers.iter().any(|server| server.id == id && server.has_vote);
+            followers.chain([(leader.id, leader.durable_index)]).filter(|(id, _)| has_vote(*id)).collect()
         };
         let known: Vec<_> = commit.map_or_else(of_deposed, |commit| commit.match_indexes.clone());
         let members = known.into_iter().filter(|(_, upto)| *upto >= index).map(|(server, _)| server);
@@ -87,7 +98,7 @@ impl Majority {
     }
 
     /// The decision that the Story view counts: an election, or else the newest purchase until the step after its
-    /// commit. A lesson keeps the count, because its endings are about it.
+    /// commit. The lesson on majorities keeps the count, because its endings are about it.
     pub fn of_story(frame: &Frame) -> Option<Majority> {
         let leader = leader(frame);
         let is_current = |votes: &Majority| leader.is_none_or(|leader| leader.generation <= votes.term);
@@ -96,8 +107,9 @@ impl Majority {
             let index = leader.log.iter().rfind(|entry| entry.item.is_some())?.index;
             let copies = Majority::of_copies(frame, leader, index)?;
             let has_committed = frame.changes(leader.id).any(|change| *change == ChangeKind::Committed);
+            let is_subject = frame.game.as_ref().is_some_and(|game| game.lesson == LessonId::MajorityQuorum);
             // A new leader does not yet know of the copies of an entry that was committed before.
-            let stays = copies.members.len() >= copies.needed && (has_committed || frame.game.is_some());
+            let stays = copies.members.len() >= copies.needed && (has_committed || is_subject);
             (index > leader.high_water_mark || stays).then_some(copies)
         };
         Majority::of_votes(frame).into_iter().find(is_current).or_else(copies)

@@ -65,6 +65,7 @@ fn entries(packet: &Packet, look: Look) -> Vec<Shape> {
         tile.with_content((label.width() + 6.0).max(2.0 * RADIUS), 2.0 * RADIUS, vec![label.shape()])
     };
     vec![match (look, term) {
+        _ if packet.item.is_none() => tile.square(2.0 * RADIUS),
         (Look::Numbers, Some(term)) => number(term.to_string()),
         (Look::Numbers, None) => number("…".to_string()),
         (Look::Batches, _) if packet.entries > 1 => number(format!("×{}", packet.entries)),

@@ -115,6 +115,14 @@ pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
     let is_disputed = servers.iter().any(|server| matches!(server.speech, Some(Speech::Balance(_))));
     let corner =
         layout.ring.filter(|_| !is_disputed && !layout.form.is_comparison()).map(|ring| ring.corners());
+    // On a wide screen, the switch between the views stands in the right corner.
+    let below_switch = |corner: Rect| {
+        if layout.is_narrow() {
+            corner
+        } else {
+            Rect { left: corner.left + 36.0, top: corner.top + 48.0, ..corner }
+        }
+    };
     let look = if layout.crowd_chart.is_some() { Look::Batches } else { Look::Items };
     let packets: Vec<PacketShape> =
         frame.packets.iter().filter_map(|packet| packet_shape(packet, layout, look)).collect();
@@ -125,7 +133,8 @@ pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
         floors: floors(frame, layout),
         center: center::center(frame, layout, &packets).filter(|_| !is_disputed),
         majority: corner.and_then(|[left, _]| Some((Majority::of_story(frame)?, left))),
-        throughput: corner.and_then(|[_, right]| Some((Throughput::of(frame)?.per_second(), right))),
+        throughput: corner
+            .and_then(|[_, right]| Some((Throughput::of(frame)?.per_second(), below_switch(right)))),
         servers,
         strips: strip::strips(frame, layout),
         arrows: request_arrows::arrows(frame, layout),

@@ -7,7 +7,7 @@ use model::words::{Args, Words};
 
 use super::{PacketShape, Scene, paint};
 use crate::graphics::geometry::{Point, along};
-use crate::graphics::shape::{Shape, generation_class, group, translate};
+use crate::graphics::shape::{Shape, generation_class, group, translate, units};
 use crate::text::labels;
 
 /// Lost messages stop at the wall, at this fraction of their route.
@@ -33,8 +33,8 @@ pub struct Moment {
     pub reduced_motion: bool,
 }
 
-/// The attributes of a shape that change with time. Shapes with the same tag have the same ones, so that an element
-/// can be reused.
+/// The attributes of a shape that change with time. All groups use the same two, so that an element can be reused
+/// for another shape.
 pub type Pose = [(&'static str, String); 2];
 
 /// The timers, the messages and the names of messages, each without its [`Pose`].
@@ -57,7 +57,7 @@ pub fn poses(scene: &Scene, moment: Moment) -> impl Iterator<Item = Pose> {
     let timers = scene.servers.iter().filter_map(|server| server.timer.as_ref()).map(move |timer| {
         let left = time_left(timer, moment);
         let class = if left < 0.25 { "timer soon" } else { "timer" };
-        [("class", class.to_string()), ("stroke-dashoffset", format!("{:.0}", 100.0 * (1.0 - left)))]
+        [("class", class.to_string()), ("stroke-dashoffset", units((100.0 * (1.0 - left)).round()))]
     });
     let packets = scene.packets.iter().map(move |shape| {
         let packet = &shape.packet;

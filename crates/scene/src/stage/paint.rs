@@ -66,7 +66,7 @@ pub fn server(server: &ServerShape, words: &Words) -> Vec<Shape> {
         shapes.push(group("generation", badge).with("transform", at_corner(Point::new(-36.0, -34.0))));
     }
     let waiting = if server.orders.is_none() { server.queue + server.inbox } else { 0 };
-    if waiting > 0 {
+    if waiting > 0 && server.face != Face::Plain {
         let badge = vec![
             rounded_square("badge", Point::default(), 13.0, 6.0),
             text("number", 5.0, waiting.to_string()),

@@ -98,7 +98,7 @@ pub fn paint(disk: &SingleDisk, words: &Words) -> Shape {
             }
             RecordContent::Items(items) if items.is_empty() && disk_record.name == "items" => {
                 let value = words.text("client.owns-nothing");
-                shapes.push(text("holds nothing", middle + 6.0, value).with("x", units(disk.width - 14.0)));
+                shapes.push(text("holds no-items", middle + 6.0, value).with("x", units(disk.width - 14.0)));
             }
             RecordContent::Items(items) => shapes.extend(items.iter().enumerate().map(|(index, item)| {
                 draw_item(*item, Point::new(disk.width - 30.0 - 38.0 * index as f64, middle), 32.0)

@@ -21,7 +21,7 @@ pub enum Speech {
 /// The speech bubble for the last client request or reply that `speaker` has in flight, if the layout
 /// has room for it.
 pub(super) fn message_of(frame: &Frame, speaker: Endpoint, layout: &Layout) -> Option<Speech> {
-    // With strips, arrows and the headline tell of these messages.
+    // A layout with strips shows these messages as arrows instead.
     let has_room = !layout.has_crowd()
         && !layout.form.is_comparison()
         && layout.log_area.is_none()

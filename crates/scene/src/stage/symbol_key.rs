@@ -27,6 +27,7 @@ pub fn items() -> Vec<(String, Shape)> {
         ("timer", timer),
         ("heartbeat", circle("pulse", 6.0)),
         ("term", term),
+        ("majority", group("majority", vec![circle("socket full", 12.5), text("bold", 5.5, "A")])),
         ("not-durable", entry(false, true)),
         ("uncommitted", entry(false, false)),
         ("committed", entry(true, false)),

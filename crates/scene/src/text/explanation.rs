@@ -2,7 +2,6 @@
 
 use model::frame::{Document, Explanation, Frame, Ground, Pin, Section, Stride};
 use model::host::presses::Presses;
-use model::ids::ServerId;
 use model::words::{Args, Words, plain};
 
 use super::headline::{headline, of_line};
@@ -16,8 +15,6 @@ pub struct RuleLine {
     pub source: Option<Source>,
     /// At most two.
     pub reasons: Vec<Reason>,
-    /// The servers that the line names, the deciding one first.
-    pub servers: Vec<ServerId>,
 }
 
 impl RuleLine {
@@ -25,7 +22,7 @@ impl RuleLine {
     pub fn plain(sentence: String, detail: String) -> RuleLine {
         let detail = Some(detail).filter(|detail| !detail.is_empty());
         let reason = detail.map(|text| Reason { parts: vec![(text, false)], is_skipped: false });
-        RuleLine { decision: sentence, source: None, reasons: Vec::from_iter(reason), servers: Vec::new() }
+        RuleLine { decision: sentence, source: None, reasons: Vec::from_iter(reason) }
     }
 
     /// The decision and each reason that the server checked, as plain text.
@@ -53,17 +50,16 @@ pub struct Reason {
 /// Explains the current step. One that is no server's decision gets the words of the Story view. `None` between
 /// steps.
 pub fn rule_line(frame: &Frame, words: &Words) -> Option<RuleLine> {
-    let (servers, line) = (named_servers(frame), &frame.step.as_ref()?.line);
+    let line = &frame.step.as_ref()?.line;
     let Some(Explanation { decision, grounds, args, section, .. }) = frame.explanation() else {
         let told = headline(frame, words).filter(|_| line.stride == Stride::Story);
         let [decision, detail] = told.unwrap_or_else(|| of_line(line, words));
-        return Some(RuleLine { servers, ..RuleLine::plain(decision, detail) });
+        return Some(RuleLine::plain(decision, detail));
     };
     Some(RuleLine {
         decision: words.fill(decision, args),
         source: section.as_ref().map(|section| source(section, words)),
         reasons: grounds.iter().map(|ground| reason(ground, args, words)).collect(),
-        servers,
     })
 }
 
@@ -86,14 +82,6 @@ pub fn pins(frame: &Frame) -> impl Iterator<Item = Pin> {
         .into_iter()
         .flat_map(|explanation| &explanation.grounds)
         .flat_map(|ground| ground.pins.iter().copied())
-}
-
-/// The servers that the rule line names, the deciding one first.
-fn named_servers(frame: &Frame) -> Vec<ServerId> {
-    match frame.explanation() {
-        Some(explanation) => explanation.servers.clone(),
-        None => frame.step.iter().filter_map(|step| step.line.server).collect(),
-    }
 }
 
 fn reason(ground: &Ground, args: &Args, words: &Words) -> Reason {

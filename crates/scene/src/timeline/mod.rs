@@ -14,7 +14,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use crate::graphics::geometry::Point;
-use crate::graphics::label::text_width;
+use crate::graphics::label::{Label, text_width};
 use crate::graphics::shape::{
     Shape, circle, generation_class, group, line, path_shape, rounded_square, text, translate, units,
 };
@@ -31,7 +31,7 @@ pub use axis::{HEADER_LENGTH, TimeAxis, is_drawn};
 const LABEL_SIZE: f64 = 16.0;
 
 /// The distance between two lanes.
-const LANE: f64 = 44.0;
+const LANE: f64 = 42.0;
 const NARROW_LANE: f64 = 46.0;
 
 /// The laid-out timeline. Construction scans the whole run once, so that drawing a part of it is cheap.
@@ -85,7 +85,7 @@ impl Diagram {
     /// The width of all lanes together.
     pub fn breadth(&self) -> f64 {
         // The horizontal layout needs room below the lanes for the violation's label.
-        let (lane, rest) = if self.is_vertical { (NARROW_LANE, 12.0) } else { (LANE, 40.0) };
+        let (lane, rest) = if self.is_vertical { (NARROW_LANE, 12.0) } else { (LANE, 34.0) };
         lane * self.timeline.lanes.len() as f64 + rest
     }
 
@@ -388,7 +388,7 @@ impl Diagram {
                 Endpoint::Server(id) => {
                     let mut shapes = vec![rounded_square("body", Point::default(), SERVER_HALF_SIZE, 22.0)];
                     shapes.extend(eyes(Gaze::Towards(Point::new(1.0, 0.0))));
-                    shapes.push(text("letter", 25.0, id.to_string()));
+                    shapes.push(Label::new(id, 0.0, 16.5).size(24.0).bold().shape());
                     vec![group("sized", shapes).with("transform", "scale(0.6)")]
                 }
             };

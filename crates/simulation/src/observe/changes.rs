@@ -88,9 +88,6 @@ impl ChangeTracker {
                 ChangeKind::Truncated { removed: removed.map(entry).collect() }
             }
             Note::MarkRises { .. } => ChangeKind::Committed,
-            Note::GoesBack { follower, from, to, .. } => {
-                ChangeKind::NextIndexBack { follower, from: from.0, to: to.0 }
-            }
             Note::AnswersFromCache { client, number } => ChangeKind::CacheHit { client, number: number.0 },
             Note::Applies { entry, duplicate: true, .. } => {
                 let (client, number) = entry.payload.request()?;

@@ -239,6 +239,21 @@ mod tests {
     }
 
     #[test]
+    fn the_picture_of_the_election_has_at_most_45_texts() {
+        let words = toml_loader::load(&toml_loader::folder()).unwrap().remove(0).words;
+        let StepSlide { frames, panels, .. } = StepSlide::play("election", SCRIPTS[0].1).unwrap();
+        let viewport =
+            raft_view::Viewport { width: 1_216.0, height: 490.0, is_slide: true, panels, has_card: false };
+        let focus = raft_view::Focus { is_explained: true, ..Default::default() };
+        let count = |frame: &Frame| {
+            let scene = raft_view::draw(frame, &raft_view::RaftLayout::new(frame, viewport), focus, &words);
+            scene::export::svg::svg(&scene, &words).matches("<text").count()
+        };
+        let counts: Vec<usize> = frames.iter().map(count).collect();
+        assert!(counts.iter().all(|count| *count <= 45), "{counts:?}");
+    }
+
+    #[test]
     fn the_election_has_a_refusal_and_a_winner() {
         use EventKind::{Campaigns, Leads, RefusesVote, Votes};
         assert_steps(&frames("election"), &[Campaigns, RefusesVote, Votes, Votes, Leads]);

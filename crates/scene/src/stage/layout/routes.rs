@@ -57,12 +57,12 @@ impl Layout {
 
     /// The curved part of that path.
     pub fn route(&self, from: Endpoint, to: Endpoint, lane: Lane) -> Option<Route> {
-        self.way(from, to, lane.offset(), self.detour_of(from, to))
+        self.curve(from, to, lane.offset(), self.detour_of(from, to))
     }
 
     /// The line between two endpoints, for links that belong to neither direction.
     pub fn line(&self, from: Endpoint, to: Endpoint) -> Option<Route> {
-        self.way(from, to, 0.0, self.detour_of(from, to))
+        self.curve(from, to, 0.0, self.detour_of(from, to))
     }
 
     fn detour_of(&self, from: Endpoint, to: Endpoint) -> Detour {
@@ -71,7 +71,7 @@ impl Layout {
     }
 
     /// The route ends outside the servers, so that a message can be seen and pressed as soon as it is sent.
-    fn way(
+    fn curve(
         &self,
         from: Endpoint,
         to: Endpoint,
@@ -118,7 +118,7 @@ impl Layout {
                 .chain(approach.map(|(limit, route)| (limit, Some(route))))
             {
                 let detour = Detour { bend: BEND * f64::from(step), approach };
-                let found = self.way(from, to, 0.0, detour).map_or(0.0, clearance).min(limit);
+                let found = self.curve(from, to, 0.0, detour).map_or(0.0, clearance).min(limit);
                 if found >= CLEARANCE + Lane::Outer.offset() {
                     return detour;
                 } else if found > clearest.0 {

@@ -136,16 +136,6 @@ impl Draft {
         }
         args
     }
-
-    fn servers(&self, deciding: ServerId) -> Vec<ServerId> {
-        let named = self.values.iter().flat_map(|(_, value)| match *value {
-            Value::Server(server) => vec![server],
-            Value::Servers(servers) => servers.iter().collect(),
-            _ => Vec::new(),
-        });
-        let others: Members = named.filter(|server| *server != deciding).collect();
-        std::iter::once(deciding).chain(others.iter()).collect()
-    }
 }
 
 impl Value {
@@ -189,7 +179,6 @@ impl Decided {
             decision: format!("explain.decision.{}", draft.decision),
             grounds: draft.grounds.iter().map(ground).collect(),
             args: draft.args(),
-            servers: draft.servers(server),
             section: draft
                 .section
                 .map(|(document, numbers)| Section { document, numbers: numbers.to_string() }),

@@ -45,10 +45,7 @@ impl Context<'_> {
                     }
                 };
                 let draft = draft.with("peer", from).with("votes", votes).with("needed", needed);
-                draft
-                    .with("servers", servers)
-                    .because("votes-so-far", [Pin::Votes(self.server)])
-                    .decided_by(Decision::IsMajority)
+                draft.with("servers", servers).because("votes-so-far", []).decided_by(Decision::IsMajority)
             }
             Note::Leads { votes, .. } => self.victory(votes)?,
             _ => return None,
@@ -85,7 +82,7 @@ impl Context<'_> {
         });
         let draft = Draft::paper("campaigns", "§5.2");
         let draft = if let Some((votes, servers)) = pre_votes {
-            let draft = draft.with("votes", votes).because("pre-votes", [Pin::Votes(self.server)]);
+            let draft = draft.with("votes", votes).because("pre-votes", []);
             requiring_majority(draft, votes, servers).decided_by(Decision::IsMajority)
         } else if self.has_note(|note| matches!(note, Note::TimesOut { .. })) {
             self.after_timeout(draft)
@@ -99,8 +96,7 @@ impl Context<'_> {
 
     fn victory(&self, votes: u8) -> Option<Draft> {
         let draft = Draft::paper("leads", "§5.2, §8").with("votes", votes);
-        let draft =
-            requiring_majority(draft.because("votes", [Pin::Votes(self.server)]), votes, self.voters()?);
+        let draft = requiring_majority(draft.because("votes", []), votes, self.voters()?);
         let no_op = self.find(|note| match *note {
             Note::Appends { first, .. } => self.own_entry(first),
             _ => None,
