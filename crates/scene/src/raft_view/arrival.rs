@@ -42,7 +42,13 @@ pub fn draw(canvas: &Canvas, packets: &[PacketShape]) -> (Vec<Shape>, Vec<Shape>
         Some(())
     };
     let arrival = frame.step.as_ref().and_then(|step| step.arrival);
-    if let Some(arrival) = arrival {
+    // Without its name, the arrow of a request could be taken for the reply that the headline tells of.
+    let is_clear = |it: &Arrival| {
+        canvas.focus.is_explained
+            || it.is_lost
+            || matches!(it.kind, MessageKind::Request | MessageKind::Answer)
+    };
+    if let Some(arrival) = arrival.filter(is_clear) {
         let kind = if arrival.is_lost { ArrowKind::Missed } else { ArrowKind::Solid };
         add(kind, arrival.from, arrival.to, name(canvas, arrival));
         // A reply from the cache is part of the same step.
