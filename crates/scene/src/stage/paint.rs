@@ -227,7 +227,7 @@ pub fn picture(scene: &Scene, words: &Words) -> Vec<Shape> {
         group("machines", machines::paint(scene)),
         group("links", links(scene, words)),
         group("counts", counts(scene, words)),
-        group("overlay", scene.overlay.clone()),
+        group("state", scene.overlay.clone()),
         motion::still(scene, words),
         group("servers", servers.collect()),
         group("clients", customer::customers(scene, words)),
