@@ -8,6 +8,8 @@
 //   <p class="fragment" data-at="6500">…</p>     takes the frame of the slide to that moment
 (() => {
   'use strict';
+  // Server-side rendering imports this file too.
+  if (typeof document === 'undefined') return;
   // A module has no element. But errors name the script in which they arise, with line and column.
   const script = document.currentScript?.src ?? /\w+:\/\/\S+?(?=:\d+:\d+)/.exec(new Error().stack)?.[0];
   /** The folders of the site's languages, the default one first. */
@@ -92,11 +94,15 @@
       /** @param {HTMLElement} slide */
       const hasMoments = slide => slide.querySelector('.fragment[data-at]') !== null;
       /** @param {HTMLElement} slide */
+      const framesOf = slide => [slide, deck.getSlideBackground(slide)]
+        .flatMap(part => [...part?.querySelectorAll('iframe') ?? []]);
+      /** @param {HTMLElement} slide */
       const showMoment = slide => {
         if (!hasMoments(slide)) return;
-        const visible = [...slide.querySelectorAll('.fragment.visible[data-at]')];
+        const visible = [...slide.querySelectorAll('.fragment.visible[data-at]')]
+          .sort((one, other) => Number(one.dataset.fragmentIndex) - Number(other.dataset.fragmentIndex));
         const at = Number((visible.pop() ?? slide).dataset.at ?? 0);
-        for (const { src, contentWindow } of slide.querySelectorAll('iframe')) {
+        for (const { src, contentWindow } of framesOf(slide)) {
           // For a PDF, the deck may have replaced the slide by now.
           if (!contentWindow || !/[?&]embed=1/.test(src)) continue;
           contentWindow.postMessage({ playground: 1, cmd: 'pause' }, '*');
@@ -113,8 +119,9 @@
       }
       addEventListener('message', ({ source, data }) => {
         if (data?.playground !== 1 || data.ev !== 'ready') return;
-        const frames = [...document.querySelectorAll('section iframe')];
-        const slide = frames.find(frame => frame.contentWindow === source)?.closest('section');
+        const slides = [...document.querySelectorAll('section')];
+        // A stack of slides contains the frames of its own slides, which come after it.
+        const slide = slides.findLast(slide => framesOf(slide).some(frame => frame.contentWindow === source));
         if (!slide) return;
         // For a PDF, the deck copies the slide for each of its fragments.
         if (hasMoments(slide)) return soon(slide);

@@ -70,6 +70,20 @@ test('fragments take the frame of their slide to their moments, and back', async
   }
 });
 
+test('fragments move a background frame too, in the order of their indexes', async ({ page }) => {
+  const slide = `<section data-background-iframe="${SITE}en/?embed=1&host=slides">
+    <p class="fragment" data-fragment-index="2" data-at="6000">Later</p>
+    <p class="fragment" data-fragment-index="1" data-at="3000">Earlier</p></section>`;
+  await page.goto(`${HOSTS}deck.html?${new URLSearchParams({ site: SITE, slide })}`);
+  await page.waitForFunction(() => window.Reveal?.isReady());
+  await goTo(page, 7);
+  const time = page.frameLocator('.slide-background iframe').locator('input[type=range]');
+  for (const at of ['3000', '6000']) {
+    await page.evaluate(() => Reveal.next());
+    await expect(time).toHaveValue(at);
+  }
+});
+
 test('in a PDF the page of each fragment shows its own moment', async ({ page }) => {
   await page.goto(`${HOSTS}deck.html?print-pdf&site=${SITE}`);
   const frames = page.locator('.pdf-page iframe[title="Step by step"]');

@@ -21,6 +21,8 @@ test.beforeAll(() => {
   const npm = command => execSync(`npm ${command}`, { cwd, encoding: 'utf8' }).trim();
   const tarball = npm(`pack ${relative(cwd, ROOT)} --silent --ignore-scripts`); // the site is built already
   npm(`install --prefix . ${tarball}`);
+  // A server that renders pages imports the package without a `document`.
+  execSync(`node --input-type=module --eval "import 'consensus-playground'"`, { cwd });
   file = pathToFileURL(npm('exec --prefix . --offline --no -- consensus-playground --no-open')).href;
 });
 
