@@ -7,6 +7,7 @@ use leptos::prelude::*;
 
 use super::Player;
 use super::{question_slide, step_slide};
+use crate::browser::files::TextFile;
 use crate::browser::history::push_run_entry;
 use crate::browser::page_config::{capabilities, set_attribute, show_run};
 use crate::browser::session_state::{self, SessionState};
@@ -14,12 +15,14 @@ use crate::browser::{fresh_seed, shared_run};
 use crate::store::UiAction;
 use crate::store::hunt::HuntBudget;
 use crate::store::types::ChangedWord;
+use crate::store::types::ShareTab;
 use crate::store::types::SharedRun;
 use model::frame::{Frame, Stride};
 use model::host::url_params::StageView;
 use model::time::Time;
 use model::wire::{Counterexample, Part, Start, ToWorker};
 use scene::rulebook::home_rule::WrongChoice;
+use scene::rulebook::note::PAPER;
 
 impl Player {
     pub(super) fn register_action_handler(self: &Rc<Self>) {
@@ -55,6 +58,7 @@ impl Player {
             UiAction::ScrollLogs(first) => self.send(ToWorker::Columns { first }, |_| ()),
             UiAction::ShowRecordedRun(run) => self.show_recorded_run(run),
             UiAction::ShowDisk(of) => self.send(ToWorker::Disk { of }, |_| ()),
+            UiAction::SetUp { servers, is_paper } => self.set_up(servers, is_paper),
             UiAction::SetSpeed(speed) => self.set_speed(speed),
             UiAction::StartOver if step_slide::presses(self.store).is_some() => self.rewind_to_opening(),
             // A comparison, or a run in the editor, must keep its commands, so rewind it instead of
@@ -101,7 +105,12 @@ impl Player {
             }),
             UiAction::ShowView(view) => self.show_view(view),
             UiAction::GoToSlideStep(step) => question_slide::show(self, step, || ()),
-            UiAction::Share => self.open_share_dialog(),
+            UiAction::Share(tab) => self.open_share_dialog(tab),
+            UiAction::ListSlideSteps(file) => {
+                let steps = self.store.slide_steps;
+                self.simulation
+                    .slide_steps(file, self.opened_at.get(), move |listed| steps.set(Some(listed.into())));
+            }
             UiAction::ShareCounterexample(counterexample) => {
                 let store = self.store;
                 store.plays_after_share.set(false);
@@ -125,6 +134,24 @@ impl Player {
         self.send(ToWorker::NextKey, move |done| match commands(&done.frame) > before {
             true => player.play(),
             false => player.skip_to_next_command(),
+        });
+    }
+
+    /// Replaces the run, and offers to bring it back.
+    fn set_up(self: &Rc<Self>, servers: u8, is_paper: Option<bool>) {
+        let mut start = self.start().with_servers(servers);
+        if let Some(is_paper) = is_paper {
+            start.rules.retain(|rule| PAPER.iter().all(|paper| paper.pattern() != rule.pattern()));
+            start.rules.extend(PAPER.into_iter().filter(|_| is_paper));
+        }
+        let (player, store) = (Rc::clone(self), self.store);
+        self.share(move |before| {
+            let file = TextFile { name: store.text("button.undo"), text: Some(before.file) };
+            player.load_from(start, move |_| {
+                let notice = store.text("setup.restarted");
+                store.offered_file.set(Some((notice.clone(), "setup.undo", file)));
+                store.notice.set(Some(notice));
+            });
         });
     }
 
@@ -222,8 +249,9 @@ impl Player {
     }
 
     /// Pauses the run and opens the share dialog.
-    fn open_share_dialog(self: &Rc<Self>) {
+    fn open_share_dialog(self: &Rc<Self>, tab: ShareTab) {
         let store = self.store;
+        store.share_tab.set(tab);
         store.plays_after_share.set(store.playing.get_untracked());
         self.pause();
         self.share(move |shared| store.shared.set(Some(shared)));

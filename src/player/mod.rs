@@ -178,7 +178,7 @@ impl Player {
             Err(error) => {
                 let is_long = matches!(&error, OpenError::Unreadable { reason } if reason == "endless");
                 let message = format!("{}: {}", file.name, player.describe_open_error(error, true));
-                store.long_file.set(is_long.then(|| (message.clone(), file)));
+                store.offered_file.set(is_long.then(|| (message.clone(), "share.open-anyway", file)));
                 store.notice.set(Some(message));
             }
         });
@@ -267,6 +267,13 @@ impl Player {
         self.refresh_marks();
         if !opened.replays_identically {
             self.show_notice("share.other-engine");
+        }
+        if let Some(first) = opened.failed_expectations.first() {
+            let count = [("count".to_string(), model::words::plain(opened.failed_expectations.len()))];
+            self.store.notice.set(Some(format!(
+                "{} {first}",
+                self.store.fill("share.expectations-failed", &count.into())
+            )));
         }
         opened.done
     }

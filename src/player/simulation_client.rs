@@ -9,13 +9,16 @@ use crate::store::types::SharedRun;
 use model::frame::{Frame, SliderTrack, Stride};
 use model::time::Time;
 use model::timeline::History;
-use model::wire::{Abilities, CodeError, Counterexample, FrameReply, FromWorker, Start, ToWorker, Violation};
+use model::wire::{
+    Abilities, CodeError, Counterexample, FrameReply, FromWorker, SlideSteps, Start, ToWorker, Violation,
+};
 
 /// A run that was read from a link or a file.
 pub struct OpenedRun {
     pub start: Start,
     /// False if this version of the simulation may replay the run differently.
     pub replays_identically: bool,
+    pub failed_expectations: Vec<String>,
     pub done: FrameReply,
 }
 
@@ -104,8 +107,8 @@ impl SimulationClient {
     pub fn open(&self, request: &ToWorker, then: impl FnOnce(Result<OpenedRun, OpenError>) + 'static) {
         self.worker.send(request, move |answer| {
             then(match answer {
-                FromWorker::Opened { start, replays_identically, done } => {
-                    Ok(OpenedRun { start, replays_identically, done })
+                FromWorker::Opened { start, replays_identically, failed_expectations, done } => {
+                    Ok(OpenedRun { start, replays_identically, failed_expectations, done })
                 }
                 FromWorker::Unreadable { reason } => Err(OpenError::Unreadable { reason }),
                 FromWorker::FileError(why) => Err(OpenError::File(why)),
@@ -139,6 +142,15 @@ impl SimulationClient {
                 FromWorker::CodeError(code_error) => Err(code_error),
                 _ => panic!("RunUserCode is answered by UserCodeApplied or CodeError"),
             });
+        });
+    }
+
+    pub fn slide_steps(&self, file: String, opened_at: Time, then: impl FnOnce(SlideSteps) + 'static) {
+        self.worker.send(&ToWorker::SlideSteps { file, opened_at }, move |answer| {
+            let FromWorker::SlideSteps(steps) = answer else {
+                panic!("SlideSteps is answered by SlideSteps")
+            };
+            then(steps);
         });
     }
 

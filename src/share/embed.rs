@@ -11,7 +11,7 @@ use crate::browser::page_config::{attribute, is_framed};
 use crate::store::Store;
 use crate::store::types::SharedRun;
 use model::host::embed_code::{EmbedCode, EmbedTarget, SIZE, SIZE_BELOW_HEADING};
-use model::host::url_params::Theme;
+use model::host::url_params::{StageView, Theme};
 
 const SIZES: [(u32, u32); 4] = [SIZE, SIZE_BELOW_HEADING, (480, 270), (1280, 720)];
 
@@ -25,12 +25,16 @@ pub fn Embed(store: Store, shared: SharedRun) -> impl IntoView {
         (RwSignal::new(EmbedTarget::Html), RwSignal::new(SIZES[0]), RwSignal::new(Theme::Auto));
     let at_moment = RwSignal::new(shared.share.is_some());
     let share = StoredValue::new(shared.share.clone());
+    let view = Some(store.view.get_untracked()).filter(|view| *view != StageView::default());
+    let view =
+        StoredValue::new(Vec::from_iter(view.map(|view| ("view".to_string(), view.name().to_string()))));
     let embed_code = move || {
         let share = share.get_value().filter(|_| at_moment.get());
         // A document can load a local file from its own folder. Other targets need a public URL.
         let beside = if place.get().is_document() { Some(local_page_url()) } else { public_page_url() };
         EmbedCode {
-            parameters: if share.is_some() { Vec::new() } else { kept_parameters() },
+            parameters: [if share.is_some() { Vec::new() } else { kept_parameters() }, view.get_value()]
+                .concat(),
             share,
             theme: Some(theme.get()).filter(|theme| *theme != Theme::Auto).map(Theme::name),
             size: size.get(),
@@ -122,7 +126,7 @@ fn kept_parameters() -> Vec<(String, String)> {
 }
 
 #[component]
-fn Choice<N: Into<String> + Clone + 'static>(
+pub fn Choice<N: Into<String> + Clone + 'static>(
     name: String,
     options: Vec<(N, String)>,
     /// Called with the index of the chosen option.

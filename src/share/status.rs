@@ -1,4 +1,4 @@
-//! The status message that both tabs of the share dialog show after copying or saving something.
+//! The status message that all tabs of the share dialog show after copying or saving something.
 
 use leptos::prelude::*;
 use wasm_bindgen_futures::spawn_local;

@@ -247,7 +247,7 @@ fn ExportButtons(store: Store) -> impl IntoView {
             let saved = poster.and_then(|(svg, _)| files::text_blob(&svg, "image/svg+xml").ok());
             saved.into_iter().for_each(|blob| drop(files::download("run.svg", &blob)));
         }
-        true => store.dispatch(UiAction::Share),
+        true => store.dispatch(UiAction::Share(Default::default())),
     };
     view! {
         <p class="take">

@@ -101,6 +101,7 @@ pub fn Opened(store: Store) -> impl IntoView {
             // Where the switch beside the picture has no room for it.
             {store.abilities().act.then(|| view! { <ViewSwitch store views=&[StageView::Timeline]/> })}
             {(capabilities().is_embedded || is_raft).then(|| view! { <AddServer store/> })}
+            {capabilities().has_what_if.then(|| view! { <crate::controls::Setup store/> })}
             <SymbolKey store/>
             <Speed store/>
             // The choices for a word of the sandbox take its place below the picture.

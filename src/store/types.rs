@@ -28,6 +28,15 @@ pub struct SharedRun {
     pub script: String,
 }
 
+/// The tabs of the share dialog.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum ShareTab {
+    #[default]
+    Moment,
+    Embed,
+    Slide,
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Panel {
     Events,

@@ -22,17 +22,17 @@ pub fn Notice(store: Store) -> impl IntoView {
             </button>
         }
     };
-    let open_anyway = move || {
-        let (refusal, file) = store.long_file.get()?;
+    let offer = move || {
+        let (notice, key, file) = store.offered_file.get()?;
         let open = move |_| store.dispatch(UiAction::OpenLongFile(file.clone()));
-        (store.notice.get() == Some(refusal))
-            .then(|| view! { <button type="button" class="link" on:click=open>{store.text("share.open-anyway")}</button> })
+        (store.notice.get() == Some(notice))
+            .then(|| view! { <button type="button" class="link" on:click=open>{store.text(key)}</button> })
     };
     view! {
         <div class="notice" class:shown=move || store.notice.with(Option::is_some)>
             <p aria-live="polite" prop:textContent=store.notice></p>
             {reload_button(store)}
-            {open_anyway}
+            {offer}
             {move || store.notice.with(Option::is_some).then(close)}
         </div>
     }

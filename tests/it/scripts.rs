@@ -181,3 +181,18 @@ fn the_scripts_cover_every_wrong_rule() {
     let missing: Vec<&String> = all.difference(&under).collect();
     assert!(missing.is_empty(), "no script has an `under` line for {missing:?}");
 }
+
+#[test]
+fn the_page_learns_of_each_expectation_that_fails() {
+    let text =
+        "world seed=4\ntime-out server=A\nuntil A mark=1\nexpect A role=leader\nexpect B role=leader\n"
+            .to_string();
+    let FromWorker::Opened { failed_expectations, .. } = Driver::new().receive(ToWorker::OpenFile { text })
+    else {
+        panic!("the script opens")
+    };
+    assert!(
+        matches!(&failed_expectations[..], [only] if only.contains("expect B role=leader")),
+        "{failed_expectations:?}"
+    );
+}

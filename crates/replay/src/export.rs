@@ -42,7 +42,7 @@ pub fn print_as(form: ExportFormat, sources: &[String], has_limits: bool) -> Res
         Source::Run(shared) => (shared, Driver::new()),
         // A script is exported as the run that it plays.
         Source::Script(script) => {
-            let start = script.checked_run().map_err(|why| match why {
+            let (start, _) = script.checked_run().map_err(|why| match why {
                 Unplayable::TooLong(why) => past_limits(&sources[0], why),
                 Unplayable::TooManyActions(why) => anyhow!("{}: {why}", sources[0]),
             })?;

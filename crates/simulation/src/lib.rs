@@ -29,3 +29,4 @@ pub mod promise;
 pub mod script;
 pub mod share;
 pub mod sim;
+pub mod slide;

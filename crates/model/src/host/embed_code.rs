@@ -3,6 +3,9 @@
 
 use strum::IntoStaticStr;
 
+use super::panels::Panels;
+use super::presses::Presses;
+use super::url_params::StageView;
 use crate::escape::Escaped;
 
 /// The kinds of document that can embed the playground.
@@ -88,6 +91,23 @@ impl EmbedCode {
     /// An iframe that opens the page at the beginning, with default settings.
     pub fn new(page: String, title: String) -> EmbedCode {
         EmbedCode { page, title, share: None, theme: None, parameters: Vec::new(), size: SIZE }
+    }
+
+    /// A slide in the Raft view that a clicker steps through. `page` is the sandbox.
+    pub fn of_slide(
+        page: String,
+        title: String,
+        presses: &Presses,
+        panels: Panels,
+        share: String,
+    ) -> EmbedCode {
+        let view = [("present", "1"), ("view", StageView::Raft.name()), ("panels", &panels.to_string())];
+        let view = view.map(|(name, value)| (name.to_string(), value.to_string()));
+        EmbedCode {
+            parameters: [view.into(), presses.parameters()].concat(),
+            share: Some(share),
+            ..EmbedCode::new(page, title)
+        }
     }
 
     /// The iframe's URL.

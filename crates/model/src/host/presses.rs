@@ -2,9 +2,6 @@
 
 use crate::frame::Stride;
 
-/// The maximum of the parameters `steps` and `presses`.
-const COUNT_MAX: u16 = 200;
-
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Presses {
     /// The press after these turns the slide.
@@ -15,12 +12,15 @@ pub struct Presses {
 }
 
 impl Presses {
+    /// The maximum of the parameters `steps` and `presses`.
+    pub const COUNT_MAX: u16 = 200;
+
     /// The names of all URL parameters that describe presses.
     pub const PARAMETERS: [&str; 4] = ["steps", "presses", "stride", "topic"];
 
     /// Reads the parameter `steps`, which counts lines of the event list.
     pub fn of_lines(count: &str) -> Option<Presses> {
-        let count = count.parse().ok().filter(|count| (1..=COUNT_MAX).contains(count))?;
+        let count = count.parse().ok().filter(|count| (1..=Presses::COUNT_MAX).contains(count))?;
         Some(Presses { count, stride: Stride::Line, topic: None })
     }
 

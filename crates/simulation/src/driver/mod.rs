@@ -21,6 +21,7 @@ use crate::observed_run::{COMMANDS_MAX, Run};
 use crate::script::{self, Script, Unplayable};
 use crate::share::{self, SharedRun, Unreadable};
 use crate::sim::ENGINE;
+use crate::slide;
 use model::command::{Command, Refusal, Timed};
 use model::frame::{Frame, GoalDone, Line, Mark, Outlook, Stride};
 use model::ids::SERVERS_MAX;
@@ -38,7 +39,7 @@ use user_code::code_error;
 const LINES_AFTER_JUMP: usize = 80;
 
 /// How much simulated time a single step searches for the next event list line.
-const STEP_MAX: Span = Span::from_ms(10_000);
+pub(crate) const STEP_MAX: Span = Span::from_ms(10_000);
 
 /// How much simulated time a jump searches for the next key event.
 const KEY_MAX: Span = Span::from_ms(60_000);
@@ -153,6 +154,10 @@ impl Driver {
             ToWorker::OpenLongFile { text } => return self.open(share::open(&text)),
             ToWorker::Share => return self.share(),
             ToWorker::ShareCounterexample(Counterexample { start, at, .. }) => return shared(start, at),
+            ToWorker::SlideSteps { file, opened_at } => {
+                let steps = share::open(&file).map(|shared| slide::steps(&shared.start, opened_at));
+                return FromWorker::SlideSteps(steps.unwrap_or_default());
+            }
             ToWorker::History => return FromWorker::History(self.history()),
             ToWorker::StepTime(stride) => return FromWorker::StepTime(self.next_step_time(stride, STEP_MAX)),
             ToWorker::Marks => return FromWorker::Marks(self.track()),
@@ -218,6 +223,7 @@ impl Driver {
         FromWorker::Opened {
             start: Start { commands: Vec::new(), at: Time::ZERO, ..start },
             replays_identically: plays_alike,
+            failed_expectations: Vec::new(),
             done,
         }
     }
@@ -226,7 +232,13 @@ impl Driver {
         match script.map(|script| script.checked_run()) {
             Err(error) | Ok(Err(Unplayable::TooManyActions(error))) => FromWorker::FileError(error),
             Ok(Err(Unplayable::TooLong(_))) => self.open(Err(Unreadable::Endless)),
-            Ok(Ok(start)) => self.open(Ok(SharedRun { engine: ENGINE, start })),
+            Ok(Ok((start, failures))) => {
+                let mut opened = self.open(Ok(SharedRun { engine: ENGINE, start }));
+                if let FromWorker::Opened { failed_expectations, .. } = &mut opened {
+                    *failed_expectations = failures;
+                }
+                opened
+            }
         }
     }
 

@@ -19,7 +19,14 @@ impl Driver {
     pub(super) fn note_stride(&mut self, request: &ToWorker) {
         use ToWorker::{AdvanceToStep, Back, Columns, Disk, History, Marks, Share, State, Step, StepTime};
         self.stride = match *request {
-            Columns { .. } | Disk { .. } | History | Marks | Share | State | StepTime(_) => return,
+            Columns { .. }
+            | Disk { .. }
+            | History
+            | Marks
+            | Share
+            | State
+            | StepTime(_)
+            | ToWorker::SlideSteps { .. } => return,
             AdvanceToStep { stride, .. } if stride == self.stride => return,
             AdvanceToStep { stride, .. } | Step(stride) | Back(stride) => stride,
             ToWorker::SeekLine { .. } | ToWorker::NextKey | ToWorker::PreviousKey => Stride::Line,
@@ -92,7 +99,8 @@ impl Driver {
                 driver.lines.binary_search_by_key(&driver.run.sim.event_count(), |line| line.event_number);
             found.is_ok_and(|nth| driver.lines[nth].stride <= stride)
         };
-        self.play_to(self.run.sim.now() + STEP_MAX, is_step);
+        let next_action = self.commands.get(self.run.commands_done).map_or(Time::ZERO, |timed| timed.at);
+        self.play_to(next_action.max(self.run.sim.now() + STEP_MAX), is_step);
     }
 
     /// Plays a copy of the run until its sentence ends.

@@ -174,12 +174,12 @@ impl Script {
         self.run_of(Player::new(self, &[], true).play())
     }
 
-    /// Like [`Script::run`], for a user's script.
+    /// Like [`Script::run`], for a user's script. Also returns a message for each expectation that does not hold.
     ///
     /// # Errors
     ///
     /// If the script lasts too long, or has more actions than a run can hold.
-    pub fn checked_run(&self) -> std::result::Result<Start, Unplayable> {
+    pub fn checked_run(&self) -> std::result::Result<(Start, Vec<String>), Unplayable> {
         let player = Player::new(self, &[], true).play();
         match player.overrun {
             Some(line) => Err(Unplayable::TooLong(self.overrun_message(line))),
@@ -187,7 +187,18 @@ impl Script {
                 "a run holds at most {COMMANDS_MAX} actions, and this script has {}",
                 player.commands.len()
             ))),
-            None => Ok(self.run_of(player)),
+            None => {
+                // A run delays some commands by a millisecond, so only the script's own timing can fault it.
+                let failures = if player.failures.is_empty() {
+                    Vec::new()
+                } else {
+                    Player::new(self, &[], false).play().failures
+                };
+                Ok((
+                    self.run_of(player),
+                    failures.iter().map(|(line, found)| line.error_message(found)).collect(),
+                ))
+            }
         }
     }
 

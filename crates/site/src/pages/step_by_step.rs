@@ -6,20 +6,16 @@ use model::frame::{EventKind, Frame, Stride};
 use model::host::embed_code::{EmbedCode, EmbedTarget};
 use model::host::panels::Panels;
 use model::host::presses::Presses;
-use model::host::url_params::StageView;
 use model::time::Time;
-use model::wire::{Start, ToWorker};
+use model::wire::Start;
 use model::words::{Words, plain};
 use scene::raft_view;
 use scene::text::labels::args;
-use simulation::driver::Driver;
 use simulation::script::Script;
-use simulation::share::{self, SharedRun};
-use simulation::sim::ENGINE;
+use simulation::slide;
 
 use super::class_questions::{program_select, snippets};
 use crate::html::Html;
-use crate::stills;
 
 /// The name and the script of each slide, and the kind of step that its card shows, in the order of a lecture.
 const SCRIPTS: [(&str, &str, EventKind); 7] = [
@@ -65,17 +61,10 @@ impl StepSlide {
         let (start, end) = slide_run(script).with_context(|| format!("the slide {name}"))?;
         let stride = if script.contains(SKIPS_DETAILS) { Stride::Story } else { Stride::Raft };
         let panels = script.lines().find_map(|line| Panels::parse(line.strip_prefix(PANELS)?));
-        let mut driver = Driver::new();
-        let mut frames = vec![stills::frame(&mut driver, ToWorker::Load(start.clone()))?];
-        loop {
-            let frame = stills::frame(&mut driver, ToWorker::Step(stride))?;
-            if frame.at > end {
-                break;
-            }
-            frames.push(frame);
-        }
+        let frames: Vec<Frame> =
+            slide::pictures(&start, stride).take_while(|frame| frame.at <= end).collect();
         ensure!(frames.len() > 1, "nothing happens on the slide {name}");
-        let share = share::encode(&SharedRun { engine: ENGINE, start });
+        let share = slide::share(start);
         Ok(StepSlide {
             name,
             share: share.with_context(|| format!("{name} is too long for a link"))?,
@@ -86,9 +75,18 @@ impl StepSlide {
         })
     }
 
+    fn embed_code(&self, page: &str) -> EmbedCode {
+        EmbedCode::of_slide(
+            page.to_string(),
+            "TITLE".to_string(),
+            &self.presses,
+            self.panels,
+            self.share.clone(),
+        )
+    }
+
     fn url(&self) -> String {
-        let parameters = [self.presses.parameters(), vec![("panels".to_string(), self.panels.to_string())]];
-        embed_code("../sandbox/", parameters.concat(), &self.share).url(EmbedTarget::Address)
+        self.embed_code("../sandbox/").url(EmbedTarget::Address)
     }
 
     /// The picture of the first step of this kind, as a link to the slide.
@@ -135,14 +133,16 @@ impl StepSlide {
     }
 }
 
-fn embed_code(page: &str, presses: Vec<(String, String)>, share: &str) -> EmbedCode {
-    let view = [("present", "1"), ("view", StageView::Raft.name())];
-    EmbedCode {
-        parameters: [view.map(|(name, value)| (name.to_string(), value.to_string())).into(), presses]
-            .concat(),
-        share: Some(share.to_string()),
-        ..EmbedCode::new(page.to_string(), "TITLE".to_string())
-    }
+/// The code of any prepared slide, with placeholders that `lecturers.js` fills in.
+fn template() -> Result<EmbedCode> {
+    let (name, script, _) = SCRIPTS[0];
+    let mut code = StepSlide::play(name, script)?.embed_code("PAGE");
+    let own = code
+        .parameters
+        .iter_mut()
+        .filter(|(name, _)| name == "panels" || Presses::PARAMETERS.contains(&name.as_str()));
+    own.for_each(|(_, value)| *value = "VALUE".to_string());
+    Ok(EmbedCode { share: Some("VALUE".to_string()), ..code })
 }
 
 /// For the lecturers' page: a picture of the first slide, and a list of links to the cards of all slides.
@@ -166,8 +166,6 @@ pub fn slide_list(words: &Words) -> Result<Html> {
     let text_of = |key: &str| Html::text(words.text(key));
     // Each card has its own link for programs that show only pictures.
     let program = program_select("step-by-step.code-for", words, |target| target != EmbedTarget::Office);
-    let presses =
-        ["presses", "stride", "topic", "panels"].map(|name| (name.to_string(), "VALUE".to_string()));
     let missing = ("data-missing", words.text("card.missing"));
     let save = [("type", "button"), ("id", "save-lecture"), ("class", "big"), missing];
     let lecture = Html::concat([
@@ -180,7 +178,7 @@ pub fn slide_list(words: &Words) -> Result<Html> {
         program,
         Html::element("ul", &[("class", "shelf steps")], Html::concat(cards)),
         Html::element("section", &[("class", "lecture live")], lecture),
-        snippets(&embed_code("PAGE", presses.into(), "VALUE")),
+        snippets(&template()?),
     ]))
 }
 
