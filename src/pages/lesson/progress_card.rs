@@ -55,7 +55,7 @@ pub fn share_on_click(store: Store) {
                 Some((svg, size)) => image_export::png(&svg, size).await.ok(),
                 None => None,
             };
-            share_or_copy(store, text.unwrap_or_default(), public_url_of("../"), picture).await;
+            share_or_copy(store, text.unwrap_or_default(), public_url_of(""), picture).await;
         });
     });
     let added = button.add_event_listener_with_callback("click", clicked.as_ref().unchecked_ref());
