@@ -208,7 +208,7 @@
     }
     const label = text(cell.fits_link ? 'open-run' : 'save-run', { reason: cell.reason });
     const link = cell.fits_link
-      ? { href: `../sandbox/?s=${cell.run}`, target: '_blank' }
+      ? { href: `../sandbox/?cause=1&s=${cell.run}`, target: '_blank' }
       : { href: `data:text/plain,${cell.run}`, download: 'run.txt' };
     return element('a', { ...link, ariaLabel: label, title: label }, '✕');
   }

@@ -47,6 +47,8 @@ impl Player {
         match action {
             UiAction::Play => self.play(),
             UiAction::Pause => self.pause(),
+            UiAction::Step if self.step_in_chain(1) => {}
+            UiAction::Back if self.step_in_chain(-1) => {}
             UiAction::Step => self.step_forward(),
             UiAction::Back => self.step_back(),
             UiAction::NextKeyEvent => self.pause_and_request(ToWorker::NextKey),
@@ -66,8 +68,11 @@ impl Player {
             UiAction::StartOver
                 if capabilities().has_editor || self.store.comparison.with_untracked(Option::is_some) =>
             {
-                let player = Rc::clone(self);
-                self.send(ToWorker::Seek { at: Time::ZERO }, move |_| player.play());
+                self.play_from(Time::ZERO)
+            }
+            UiAction::PlayFromStart => {
+                let opening = |found: &Option<Counterexample>| Some(found.as_ref()?.start.at);
+                self.play_from(self.store.counterexample.with_untracked(opening).unwrap_or(Time::ZERO));
             }
             UiAction::StartOver => {
                 if capabilities().is_guided
@@ -77,7 +82,10 @@ impl Player {
                 }
                 self.load(|_| ());
             }
-            UiAction::PlayCounterexample(counterexample) => self.play_counterexample(counterexample),
+            UiAction::PlayCounterexample(found) => self.open_counterexample(found, Player::play),
+            UiAction::ExplainCounterexample(found) => self.open_counterexample(found, Player::show_cause),
+            UiAction::ShowCause => self.show_cause(),
+            UiAction::GoToStop(chain, nth) => self.go_to_stop(chain, nth),
             UiAction::ChangeWord(word) => self.change(word),
             UiAction::MakeMove(name) => self.make_move(name),
             UiAction::SkipToNextCommand => self.skip_to_next_command(),
@@ -155,7 +163,12 @@ impl Player {
         });
     }
 
-    fn show_view(self: &Rc<Self>, view: StageView) {
+    fn play_from(self: &Rc<Self>, at: Time) {
+        let player = Rc::clone(self);
+        self.send(ToWorker::Seek { at }, move |_| player.play());
+    }
+
+    pub(super) fn show_view(self: &Rc<Self>, view: StageView) {
         let before = self.store.stride();
         self.store.view.set(view);
         // The Story view has paused with a frame that lacks the steps which only the Raft view shows.
@@ -180,7 +193,7 @@ impl Player {
         self.send(ToWorker::Recorded { run }, move |_| player.refresh_history());
     }
 
-    fn play_counterexample(self: &Rc<Self>, counterexample: Counterexample) {
+    fn open_counterexample(self: &Rc<Self>, counterexample: Counterexample, then: fn(&Rc<Player>)) {
         self.pause();
         if capabilities().is_guided && self.store.counterexample.with_untracked(Option::is_none) {
             let player = Rc::clone(self);
@@ -191,7 +204,7 @@ impl Player {
         self.show_counterexample(start, move || {
             player.store.counterexample.set(Some(counterexample));
             push_run_entry();
-            player.play();
+            then(&player);
         });
     }
 
@@ -206,6 +219,9 @@ impl Player {
         }
         if word.is_none() && store.counterexample.with_untracked(Option::is_some) {
             store.counterexample.set(None);
+            if store.stop.with_untracked(Option::is_some) {
+                self.show_view(StageView::Ring);
+            }
             show_run(false);
             let player = Rc::clone(self);
             match self.own_run.take() {

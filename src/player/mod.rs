@@ -6,6 +6,7 @@
 //! worker.
 
 mod actions;
+mod chain;
 mod deck;
 pub mod host;
 mod playback;
@@ -312,6 +313,7 @@ impl Player {
             && !matches!(request, ToWorker::State | ToWorker::Columns { .. } | ToWorker::Disk { .. })
         {
             self.store.slide_caption.set(None);
+            self.leave_stop();
         }
         self.simulation.send(&request, move |done| {
             player.apply_response(&done, is_new_run);
@@ -378,6 +380,7 @@ impl Player {
         }
         self.finish_step();
         self.store.slide_caption.set(None);
+        self.leave_stop();
         self.store.playing.set(true);
         self.playback.start();
     }
@@ -448,6 +451,7 @@ impl Player {
         // different run.
         self.marks_event_count.set(u64::MAX);
         if is_new_run {
+            self.leave_stop();
             // Do not report the events that a new run starts with to the host.
             self.event_count.set(done.frame.event_count);
             self.opened_at.set(done.frame.at);

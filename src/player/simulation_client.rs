@@ -6,7 +6,9 @@ use std::rc::Rc;
 
 use crate::browser::worker::WorkerClient;
 use crate::store::types::SharedRun;
+use model::chain::Chain;
 use model::frame::{Frame, SliderTrack, Stride};
+use model::promise::PromiseId;
 use model::time::Time;
 use model::timeline::History;
 use model::wire::{
@@ -151,6 +153,14 @@ impl SimulationClient {
                 panic!("SlideSteps is answered by SlideSteps")
             };
             then(steps);
+        });
+    }
+
+    /// Requests the chain that leads to a violation of the current run.
+    pub fn chain(&self, violation: Option<(PromiseId, Time)>, then: impl FnOnce(Option<Chain>) + 'static) {
+        self.worker.send(&ToWorker::Chain { violation }, move |answer| {
+            let FromWorker::Chain(chain) = answer else { panic!("Chain is answered by Chain") };
+            then(chain);
         });
     }
 

@@ -48,3 +48,9 @@ pub fn IconButton(
         </button>
     }
 }
+
+/// Opens the chain of a counterexample.
+#[component]
+pub fn WhyButton(store: Store) -> impl IntoView {
+    view! { <button type="button" class="why" on:click=move |_| store.dispatch(UiAction::ShowCause)>{store.text("chain.why")}</button> }
+}

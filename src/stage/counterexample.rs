@@ -3,13 +3,14 @@
 
 use leptos::prelude::*;
 
+use super::bar_items::WhyButton;
 use crate::browser::page_config::capabilities;
 use crate::store::{Store, UiAction};
 use crate::widgets::concept::VerdictTag;
 use crate::widgets::frame_memo;
 use model::promise::PromiseId;
 use model::time::Time;
-use scene::playback::counterexample::{explain_cause, is_violation_shown};
+use scene::playback::counterexample::is_violation_shown;
 use scene::text::commands;
 use scene::text::promises::worst;
 
@@ -47,6 +48,7 @@ pub fn Outcome(store: Store) -> impl IntoView {
         worst(&frame.promises).map(|promise| promise.name).or(delay)
     });
     let verdict = move || broken.get().flatten().map(|promise| view! { <VerdictTag store promise/> });
+    let why = move || broken.get().flatten().map(|_| view! { <WhyButton store/> });
     let headline = move || match (store.changed_word.get(), broken.get().flatten()) {
         (Some(changed), broken) => store.text(&changed.key(broken.is_some())),
         (None, Some(promise)) => store.text(&format!("violation.{promise}")),
@@ -58,17 +60,14 @@ pub fn Outcome(store: Store) -> impl IntoView {
             counterexample.map(|counterexample| counterexample.steps().to_vec()).unwrap_or_default();
         store.words.with_value(|words| commands::told(&commands, words))
     };
-    let why = frame_memo(store, move |frame| store.words.with_value(|words| explain_cause(frame, words)));
-    let why = move || why.get().flatten();
     let step = move |(at, text): (Time, String)| {
         let is_done = move || now.get().is_some_and(|now| now >= at);
         view! { <li class:done=is_done prop:textContent=text></li> }
     };
     view! {
         <div class="outcome">
-            <div class="outcome-heading" role="status"><h1 id=capabilities().has_live_heading.then_some("heading") prop:textContent=headline></h1>{verdict}</div>
-            <ol>{move || steps().into_iter().map(step).collect_view()}</ol>
-            <p class="goal" aria-live="polite" prop:textContent=why></p>
+            <div class="outcome-heading" role="status"><h1 id=capabilities().has_live_heading.then_some("heading") prop:textContent=headline></h1>{verdict}{why}</div>
+            <ol class="commands">{move || steps().into_iter().map(step).collect_view()}</ol>
         </div>
     }
 }

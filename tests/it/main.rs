@@ -3,6 +3,7 @@
 
 mod basic_scenarios;
 mod batching;
+mod chain;
 mod challenges;
 mod clients;
 mod colours;

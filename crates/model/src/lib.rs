@@ -5,6 +5,7 @@
 //! contains neither simulation nor drawing code, so both can depend on it. `wire` defines their
 //! protocol, and `host` defines the interface to pages that embed the playground.
 
+pub mod chain;
 pub mod check;
 pub mod clock;
 pub mod command;

@@ -7,6 +7,7 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
+use model::check::Check;
 use model::ids::{ClientId, RequestNumber, WriteId};
 use model::rules::LogRule;
 use model::shop::{Item, Owner};
@@ -45,7 +46,7 @@ impl Node {
         out: &mut Outbox,
     ) -> bool {
         let changed = applied.outcome == Some(Outcome::Done) && !applied.duplicate;
-        if self.config.rules.log != LogRule::InPlace || !changed {
+        if !out.skips(self.config.rules.log == LogRule::InPlace && changed, Check::LogFirst) {
             return false;
         }
         let account = |owner: Owner| self.shop.accounts().get(&owner).cloned().unwrap_or_default();

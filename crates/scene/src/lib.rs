@@ -10,6 +10,7 @@
 //!
 //! The crate uses neither the browser nor a clock, and contains no simulation logic.
 
+pub mod chain;
 pub mod editor;
 pub mod export;
 pub mod graphics;

@@ -7,11 +7,11 @@ use crate::observe;
 use crate::observe::latency::LatencyTracker;
 use crate::observe::steps::{Report, Steps};
 use crate::observe::story::Story;
-use crate::observe::{ChangeTracker, Logs, Status, TimelineRecorder, TraceWriter};
+use crate::observe::{ChangeTracker, Focus, Logs, Status, TimelineRecorder, TraceWriter};
 use crate::promise::Promises;
 use crate::sim::{Sim, TraceEvent};
 use model::command::Timed;
-use model::frame::{Evaluation, Line, Mark};
+use model::frame::{Evaluation, Frame, Line, Mark, Stride};
 use model::time::{Span, Time};
 use model::wire::{Part, Start};
 use raft::decisions::{TracedCall, trace_calls};
@@ -107,9 +107,19 @@ impl Run {
         Some(self.see(&event))
     }
 
-    pub(crate) fn evaluation(&self) -> Option<Evaluation> {
+    fn evaluation(&self) -> Option<Evaluation> {
         let (event, call, logs) = self.last_call.as_ref()?;
         observe::evaluation(self.sim.rules().written?, event, call, logs.clone())
+    }
+
+    /// The picture of this instant, with the current step of `stride`.
+    pub(crate) fn frame(&self, stride: Stride, focus: Focus) -> Frame {
+        Frame {
+            headline: self.steps.headline(),
+            step: self.steps.step(stride),
+            evaluation: self.evaluation(),
+            ..observe::frame(&self.sim, &self.promises, &self.story, &self.changes, focus)
+        }
     }
 
     /// Passes an event to every observer and returns its line and marks.

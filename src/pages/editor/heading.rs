@@ -1,15 +1,14 @@
 //! The heading of the editor page. It describes the current `Outcome`, such as the progress of a hunt or
-//! the promise that the code broke, with a goal or the failing steps below it.
+//! the promise that the code broke, with a goal or the chain from its cause below it.
 
 use leptos::prelude::*;
 
 use super::text::with_bold;
 use super::{EditorState, Outcome};
+use crate::stage::chain::StopButtons;
 use crate::store::hunt::HuntState;
-use model::time::Time;
 use model::wire::{HuntStatus, Violation};
 use model::words::plain;
-use scene::text::commands;
 use scene::text::labels::{args, grouped};
 use scene::text::promises::visible_promise;
 
@@ -31,7 +30,7 @@ pub fn Heading(editor: EditorState) -> impl IntoView {
             HuntState::Running(HuntStatus { passed, .. }) => runs("write.searching", passed),
             _ => runs("write.searching", 0),
         },
-        Outcome::Violated(Violation { promise, .. }) => {
+        Outcome::Violated(Violation { promise, chain, .. }) => {
             let task = editor.task.get();
             // The expected failure of a task's starter code has its own headline.
             let is_first = editor.body.with(|body| *body == task.starter_code()) && promise == task.breaks;
@@ -40,11 +39,8 @@ pub fn Heading(editor: EditorState) -> impl IntoView {
             } else if let Some(key) = task.specific_verdict(promise) {
                 key.to_string()
             } else {
-                // Read the frame untracked: it is at the violation now, and the headline must not change
-                // when the user rewinds.
-                let seen = store
-                    .frame
-                    .with_untracked(|frame| Some(visible_promise(promise, &frame.as_ref()?.clients)));
+                let outcome = chain.as_ref().and_then(|chain| chain.stops.last());
+                let seen = outcome.map(|stop| visible_promise(promise, &stop.wrong.clients));
                 format!("write.violation.{}", seen.unwrap_or(promise))
             })
         }
@@ -66,7 +62,9 @@ pub fn Heading(editor: EditorState) -> impl IntoView {
                 .then(|| view! { <p class="goal">{text("write.all-passed-more")}</p> });
             all.into_any()
         }
-        Outcome::Violated(..) => view! { <Steps editor/> }.into_any(),
+        Outcome::Violated(Violation { chain, .. }) => {
+            chain.map(|chain| view! { <StopButtons store chain=chain.into()/> }).into_any()
+        }
         Outcome::Fixed => view! { <p class="goal">{text("write.fixed-more")}</p> }.into_any(),
         Outcome::Passed(_) => {
             let summary = text(&format!("write.summary.{}", editor.task.get().name()));
@@ -79,18 +77,4 @@ pub fn Heading(editor: EditorState) -> impl IntoView {
             {below}
         </div>
     }
-}
-
-/// The steps of the counterexample.
-#[component]
-fn Steps(editor: EditorState) -> impl IntoView {
-    let commands = editor
-        .hunt
-        .counterexample
-        .get_untracked()
-        .map(|counterexample| counterexample.steps().to_vec())
-        .unwrap_or_default();
-    let steps = editor.store.words.with_value(|words| commands::told(&commands, words));
-    let step = |(_, text): (Time, String)| view! { <li class="done" prop:textContent=text></li> };
-    view! { <ol>{steps.into_iter().map(step).collect_view()}</ol> }
 }

@@ -176,7 +176,11 @@ impl EditorState {
         Memo::new(move |_| {
             let (now, newest) = newest.get()?;
             let evaluation = match editor.outcome.get() {
-                Outcome::Violated(violation) if now >= violation.at => violation.evaluation.or(newest),
+                Outcome::Violated(violation)
+                    if now >= violation.at || editor.store.stop.with(Option::is_some) =>
+                {
+                    violation.evaluation.or(newest)
+                }
                 _ => newest,
             };
             let is_current =
@@ -286,10 +290,10 @@ impl EditorState {
             let is_fixed = editor.hunt.is_edited_since_failure(&body);
             editor.code_error.set(None);
             editor.running_body.set(body);
-            if violation.is_some() {
-                handle.pause()
-            } else {
-                handle.play()
+            match violation.as_ref().map(|violation| violation.chain.clone()) {
+                Some(Some(chain)) => handle.go_to_stop(chain.into(), 0),
+                Some(None) => handle.pause(),
+                None => handle.play(),
             }
             editor.outcome.set(match violation {
                 Some(violation) => Outcome::Violated(violation),
@@ -374,7 +378,7 @@ impl EditorState {
             let Some((promise, now)) = worst.get().flatten() else { return };
             if matches!(editor.outcome.get_untracked(), Outcome::Running | Outcome::Fixed) {
                 let at = now + promise.display_delay();
-                let violation = Violation { promise, at, evaluation: None, reasons: Vec::new() };
+                let violation = Violation { promise, at, evaluation: None, reasons: Vec::new(), chain: None };
                 editor.outcome.set(Outcome::Violated(violation));
             }
         });

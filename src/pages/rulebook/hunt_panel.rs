@@ -31,16 +31,19 @@ pub fn HuntPanel(store: Store, book: RwSignal<RulebookState>, game: RwSignal<Opt
         let start = book.with_untracked(|book| book.start(seed));
         client.with_value(|client| client.begin(start, HuntBudget::default()));
     });
-    // Pages about a bug link here with `find=1`, which starts the hunt immediately and plays the result.
+    // Pages about a bug link here with `find=1`, which starts the hunt immediately and opens the result.
     if store.settings.with_value(|settings| settings.find) {
         // Clear the flag, because this panel is mounted again after a saboteur game.
         store.settings.update_value(|settings| settings.find = false);
         begin.run(());
-        // Play only the result of this first hunt automatically.
+        // Open only the result of this first hunt automatically.
         Effect::new(move |has_ended: Option<bool>| match hunt_state.get() {
             HuntState::Ended(status) if has_ended != Some(true) => {
                 if let Some(counterexample) = status.counterexample {
-                    store.dispatch(UiAction::PlayCounterexample(counterexample));
+                    store.dispatch(match store.settings.with_value(|settings| settings.opens_at_cause) {
+                        true => UiAction::ExplainCounterexample(counterexample),
+                        false => UiAction::PlayCounterexample(counterexample),
+                    });
                 }
                 true
             }
@@ -174,7 +177,7 @@ fn Found(
     let words = words.into_iter().map(|(word, _)| view! { <li>{word}</li> }).collect_view();
     let variant = book.with_untracked(|book| variant(store, book));
     let is_wrong = variant.is_none();
-    let play = counterexample.clone();
+    let (explained, play) = (counterexample.clone(), counterexample.clone());
     let shared = counterexample.clone();
     let share = move |()| store.dispatch(UiAction::ShareCounterexample(shared.clone()));
     let found = if counterexample.is_scripted { "search.known" } else { "search.found" };
@@ -188,6 +191,8 @@ fn Found(
         <CounterexampleSteps store counterexample chosen_options=book.with_untracked(|book| book.environment.clone())/>
         <p>{why}</p>
         <div class="two-buttons">
+            <BigButton id="show-cause".to_string() icon="on" name=store.text("chain.show")
+                press=Callback::new(move |()| store.dispatch(UiAction::ExplainCounterexample(explained.clone())))/>
             <BigButton id="play-counterexample".to_string() icon="play" name=store.text("search.play")
                 press=Callback::new(move |()| store.dispatch(UiAction::PlayCounterexample(play.clone())))/>
             <BigButton id="share-counterexample".to_string() icon="share" name=store.text("search.share") press=Callback::new(share)/>

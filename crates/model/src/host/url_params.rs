@@ -89,6 +89,8 @@ pub struct Settings {
     pub predict: bool,
     /// Only in the rulebook: start a hunt immediately.
     pub find: bool,
+    /// Open the shared run, or the result of `find`, at the decision that causes its violation.
+    pub opens_at_cause: bool,
     pub view: StageView,
     /// The parts of the Raft view.
     pub panels: Panels,
@@ -221,6 +223,7 @@ impl Reader<'_> {
             reduced_motion,
             predict: self.switch("predict", true),
             find: self.switch("find", false),
+            opens_at_cause: self.switch("cause", false),
             view: self.one("view", StageView::of).unwrap_or_default(),
             panels: self.one("panels", Panels::parse).unwrap_or(Panels::ALL),
             presses: self.presses(),

@@ -57,8 +57,11 @@ impl RaftLayout {
         let card_width =
             if viewport.has_card && !is_upright && size.x > 3.0 * CARD_WIDTH { CARD_WIDTH } else { 0.0 };
         panels.caches &= card_width == 0.0 || !panels.ring && !panels.logs;
-        let describes_entries =
-            panels.logs && !viewport.is_slide && !is_upright && frame.recorded.is_none() && size.y > 380.0;
+        let describes_entries = panels.logs
+            && !viewport.is_slide
+            && !is_upright
+            && frame.recorded.is_none()
+            && size.y > (130.0 + 32.0 * count).min(380.0);
         let heading = if describes_entries { 2.0 * LINE + 12.0 } else { LINE + 9.0 };
         let footer = if is_upright && panels.ring { 0.0 } else { FOOTER_HEIGHT };
         let around_rows = heading + footer + if is_upright && panels.caches { 80.0 } else { 0.0 };

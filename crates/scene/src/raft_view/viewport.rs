@@ -10,6 +10,9 @@ use crate::text::explanation::pins;
 /// The smallest type, in pixels.
 const FONT_PX_MIN: f64 = 14.0;
 
+/// A space that is no wider and no lower than this has the layout of a phone, even if it is wider than high.
+const PHONE_PX: (f64, f64) = (440.0, 220.0);
+
 /// The widths that two and three panels need side by side, and the height that the ring needs above the logs.
 const WIDTH_FOR_TWO: f64 = 700.0;
 const WIDTH_FOR_ALL: f64 = 930.0;
@@ -32,7 +35,7 @@ pub struct Viewport {
 
 impl Viewport {
     pub(super) fn is_upright(&self) -> bool {
-        self.width < 1.35 * self.height
+        self.width < 1.35 * self.height || self.width <= PHONE_PX.0 && self.height >= PHONE_PX.1
     }
 
     /// The size of the space in the units of the picture.

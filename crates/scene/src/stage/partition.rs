@@ -23,6 +23,20 @@ impl Wall {
     }
 }
 
+/// The groups of servers between which every link is cut in both directions. Without a partition, there is one.
+pub fn groups(frame: &Frame) -> Vec<Vec<ServerId>> {
+    let mut groups: Vec<Vec<ServerId>> = Vec::new();
+    for id in frame.servers.iter().map(|server| server.id) {
+        let is_linked = |other: &ServerId| !is_cut(frame, id, *other) || !is_cut(frame, *other, id);
+        let joined = groups.extract_if(.., |group| group.iter().any(is_linked));
+        let mut group: Vec<ServerId> = joined.flatten().chain([id]).collect();
+        group.sort_unstable();
+        groups.push(group);
+    }
+    groups.sort_unstable();
+    groups
+}
+
 /// The wall between two groups of servers that cannot reach each other. `None` if there are no such
 /// groups, if one of them is a single server, or if a group's servers are not adjacent on the ring.
 pub fn wall(frame: &Frame, layout: &Layout) -> Option<Wall> {

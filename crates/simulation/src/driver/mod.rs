@@ -14,18 +14,20 @@ mod undo;
 mod user_code;
 mod walkthrough;
 
-use crate::hunt::Hunt;
+use crate::hunt::{self, Hunt, Plan, Shrunk};
 use crate::lesson::{Lesson, Setup};
-use crate::observe::{self, Focus, TimelineRecorder, TraceWriter};
+use crate::observe::{Focus, TimelineRecorder, TraceWriter};
 use crate::observed_run::{COMMANDS_MAX, Run};
 use crate::script::{self, Script, Unplayable};
 use crate::share::{self, SharedRun, Unreadable};
 use crate::sim::ENGINE;
 use crate::slide;
+use model::chain::Chain;
 use model::command::{Command, Refusal, Timed};
 use model::frame::{Frame, GoalDone, Line, Mark, Outlook, Stride};
 use model::ids::SERVERS_MAX;
 use model::lesson::LessonFocus;
+use model::promise::PromiseId;
 use model::rules::{Rule, Rules};
 use model::time::{Span, StoryClock, Time};
 use model::timeline::History;
@@ -158,6 +160,7 @@ impl Driver {
                 let steps = share::open(&file).map(|shared| slide::steps(&shared.start, opened_at));
                 return FromWorker::SlideSteps(steps.unwrap_or_default());
             }
+            ToWorker::Chain { violation } => return FromWorker::Chain(self.chain(violation)),
             ToWorker::History => return FromWorker::History(self.history()),
             ToWorker::StepTime(stride) => return FromWorker::StepTime(self.next_step_time(stride, STEP_MAX)),
             ToWorker::Marks => return FromWorker::Marks(self.track()),
@@ -242,6 +245,15 @@ impl Driver {
         }
     }
 
+    fn chain(&mut self, violation: Option<(PromiseId, Time)>) -> Option<Chain> {
+        let start = Start { commands: self.commands.clone(), ..self.start.clone() };
+        let plan = start.lesson.is_none().then(|| Plan::of(&start))?;
+        let (promise, at) = violation.or_else(|| plan.worst_violation(self.end))?;
+        let chain = hunt::chain(&Shrunk { plan, promise, at, trials: 0 })?;
+        self.run_to(chain.stops.last()?.wrong.at);
+        Some(chain)
+    }
+
     /// Replays the whole run and records the causal history for the timeline diagram.
     fn history(&self) -> History {
         let mut run = Run::new(&Setup::of(&self.start), &self.start);
@@ -316,23 +328,20 @@ impl Driver {
         self.last_sent_event = now;
         self.lines_reset = false;
         let what_if = self.what_if();
-        let Run { sim, promises, story, changes, steps, goal, .. } = &self.run;
+        let Run { sim, story, goal, .. } = &self.run;
         let mut frame = Frame {
             end: self.end,
             story_clock: self.story_clock,
             lines,
             lines_reset: reset,
-            headline: steps.headline(),
-            step: steps.step(self.stride),
             outlook: self.outlook,
             game: self.game_frame(),
             goal: self.goal(),
             tasks: goal.as_ref().map(|goal| goal.tasks(sim)).unwrap_or_default(),
             can_undo: !self.undo.is_empty(),
             can_redo: !self.redo.is_empty(),
-            evaluation: self.run.evaluation(),
             what_if,
-            ..observe::frame(sim, promises, story, changes, self.focus)
+            ..self.run.frame(self.stride, self.focus)
         };
         if frame.focuses_on(LessonFocus::Operations) {
             frame.operations = self.ending().and_then(|_| story.last_operations(sim));

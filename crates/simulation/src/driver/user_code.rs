@@ -5,7 +5,7 @@
 use dsl::{Diagnostic, Fix, Program, TextRange};
 
 use super::Driver;
-use crate::hunt::{Plan, Shrunk, blame, reasons};
+use crate::hunt::{Plan, Shrunk, blame, chain, reasons};
 use model::decisions::SIGNATURES;
 use model::promise::PromiseId;
 use model::rules::Rule;
@@ -38,6 +38,7 @@ impl Driver {
                 at: run.at + run.promise.display_delay(),
                 reasons: reasons(&run, blamed.as_ref()),
                 evaluation: blamed.map(|blamed| blamed.evaluation),
+                chain: chain(&run),
             }
         });
         self.seek(violation.as_ref().map_or(at, |violation| violation.at));

@@ -86,6 +86,20 @@ impl Plan {
     }
 }
 
+impl Plan {
+    /// The worst violation of a shared counterexample, whose link opens at `shared_at`. That may be before its first
+    /// command, or at a delay, which leaves no trace in the run.
+    pub fn worst_violation(&self, shared_at: Time) -> Option<(PromiseId, Time)> {
+        let last = self.commands.last().map_or(shared_at, |timed| timed.at.max(shared_at));
+        let found = self.find_violation(last + VIOLATION_WAIT).map(|run| (run.promise, run.at));
+        let delay = || Some(shared_at).filter(|at| self.delay(*at).is_some()).or_else(|| self.find_delay());
+        found.or_else(|| Some((PromiseId::WaitsLonger, delay()?)))
+    }
+}
+
+/// How long after its last command a run may still break a promise.
+const VIOLATION_WAIT: Span = Span::from_ms(80_000);
+
 /// Some wrong rules only cause delays. It counts as a violation if a customer gets a response at least
 /// this much later than under the correct rules.
 pub const DELAY_THRESHOLD: Span = Span::from_ms(1_500);
@@ -139,6 +153,12 @@ impl Plan {
             timeout.filter(|_| TimeoutRange::of(&self.rules, self.options.election).flaw().is_none());
         let lease = Some(Rule::Reads(Reads::Lease)).filter(|lease| self.rules.has(*lease));
         Plan { rules: timeout.map(Rule::written).into_iter().chain(lease).collect(), ..self.clone() }
+    }
+
+    /// The plan's rules without their mistakes. Correct variants stay, unless nothing else differs from the default.
+    pub(super) fn corrected_rules(&self) -> Rules {
+        let variants: Rules = self.rules.in_force().filter(|rule| rule.is_variant()).collect();
+        if variants == self.rules { Rules::default() } else { variants }
     }
 
     /// The delay that a customer has at `until`, with this plan's own seed.

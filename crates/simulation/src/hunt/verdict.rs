@@ -83,7 +83,7 @@ fn timeout_flaw(run: &Shrunk) -> Option<Reason> {
     })
 }
 
-fn wrong_answer(Blame { evaluation, correct_answer }: &Blame) -> Reason {
+fn wrong_answer(Blame { evaluation, correct_answer, .. }: &Blame) -> Reason {
     let Evaluation { at, server, decision, arguments, .. } = evaluation;
     let inputs: Vec<String> = arguments.iter().map(|(name, value)| format!("{name} = {value}")).collect();
     let args = [

@@ -22,7 +22,7 @@ mod trace_writer;
 pub use changes::ChangeTracker;
 pub use evaluation::{Logs, evaluation, logs};
 pub use event_list::{is_in_scripts, line};
-pub use explanation::{Decided, decision};
+pub use explanation::{Decided, decision, decision_among};
 pub use frame::{Focus, client_account, frame, initial_account};
 pub use machines::{service, shops as machine_shops};
 pub use marks::{Status, marks, thinned};

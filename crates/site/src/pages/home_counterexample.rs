@@ -57,7 +57,7 @@ impl HomeCounterexample {
         let steps = steps.map(|(_, step)| Html::element("li", &[], Html::text(&step)));
         let content = [
             Html::element("h1", &[("id", "heading")], heading),
-            Html::element("ol", &[], Html::concat(steps)),
+            Html::element("ol", &[("class", "commands")], Html::concat(steps)),
             noscript_note(words),
         ];
         Html::element("div", &[("class", "outcome")], Html::concat(content))

@@ -74,7 +74,7 @@ pub fn bug_page(bug: &Bug, words: &Words) -> Html {
         let heading = Html::element("h2", &[], Html::text(words.text(&format!("happened.{name}"))));
         Html::concat([heading, with_code(words.text(&format!("{}.{name}", bug.id)))])
     };
-    let run = format!("../rulebook/?rule={}&seed={}&find=1", bug.rule, bug.seed);
+    let run = format!("../rulebook/?rule={}&seed={}&find=1&cause=1", bug.rule, bug.seed);
     let watch =
         Html::element("a", &[("class", "big"), ("href", &run)], Html::text(words.text("happened.watch")));
     let location = Html::text(words.text(&format!("{}.where", bug.id)));

@@ -29,7 +29,18 @@ pub use draft::Decided;
 
 /// The most telling decision of an event, if it has one. `tracker` must not have seen the event yet.
 pub fn decision(sim: &Sim, event: &TraceEvent, tracker: &ChangeTracker) -> Option<Decided> {
-    let Detail::Noted { server, note } = event.details.iter().min_by_key(|detail| priority(detail))? else {
+    decision_among(sim, event, tracker, |_| true)
+}
+
+/// Like [`decision`], but chooses only among the wanted details of the event.
+pub fn decision_among(
+    sim: &Sim,
+    event: &TraceEvent,
+    tracker: &ChangeTracker,
+    is_wanted: impl Fn(&Detail) -> bool,
+) -> Option<Decided> {
+    let wanted = event.details.iter().filter(|detail| is_wanted(detail));
+    let Detail::Noted { server, note } = wanted.min_by_key(|detail| priority(detail))? else {
         return None;
     };
     if !server.is_in_a_cluster() || is_users_decision(&event.cause, note) {

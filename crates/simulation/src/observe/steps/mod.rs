@@ -28,23 +28,26 @@ pub struct Report {
 
 impl Report {
     pub fn new(event: &TraceEvent, line: Line, decided: Option<Decided>, changes: Vec<Change>) -> Report {
-        let arrival = match event.cause {
-            Cause::Arrived(message) | Cause::Lost { message, .. } => Some(Arrival {
-                kind: message.kind,
-                from: message.from,
-                to: message.to,
-                is_refusal: message.refused,
-                is_lost: matches!(event.cause, Cause::Lost { .. }),
-            }),
-            _ => None,
-        };
-        Report { line, decided, changes, arrival }
+        Report { line, decided, changes, arrival: arrival(event) }
     }
 
     fn step(&self) -> Step {
         let explanation = self.decided.as_ref().map(Decided::explanation);
         Step { line: self.line.clone(), explanation, changes: self.changes.clone(), arrival: self.arrival }
     }
+}
+
+/// The message that was delivered or lost in an event.
+pub fn arrival(event: &TraceEvent) -> Option<Arrival> {
+    let (Cause::Arrived(message) | Cause::Lost { message, .. }) = event.cause else { return None };
+    let is_lost = matches!(event.cause, Cause::Lost { .. });
+    Some(Arrival {
+        kind: message.kind,
+        from: message.from,
+        to: message.to,
+        is_refusal: message.refused,
+        is_lost,
+    })
 }
 
 #[derive(Clone, Debug, Default)]

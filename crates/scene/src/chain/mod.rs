@@ -1,0 +1,121 @@
+//! The words and pictures of a counterexample's stops. They come from the frames of the run, so no rule has texts of
+//! its own.
+
+mod receipt;
+
+use model::chain::{Chain, Input, Stop};
+use model::frame::{Frame, Pin, Role};
+use model::host::panels::Panels;
+use model::ids::ServerId;
+use model::promise::PromiseId;
+use model::words::{Words, plain};
+
+use crate::export::svg;
+use crate::panels::message_card::rpc_name;
+use crate::raft_view::{Focus, RaftLayout, Viewport, draw};
+use crate::stage::{paint, partition};
+use crate::text::explanation::{RuleLine, pins, rule_line};
+use crate::text::headline::headline;
+use crate::text::labels::{self, args};
+pub use receipt::{Receipt, receipt};
+
+/// The short name of a stop, for its button.
+pub fn label(chain: &Chain, nth: usize, words: &Words) -> String {
+    match &chain.stops[nth].wrong.step {
+        _ if nth == 0 => words.fill("chain.decision", &args([("server", plain(chain.server))])),
+        None => words.text(&format!("violation.{}", chain.promise)).to_string(),
+        Some(step) => match &step.explanation {
+            Some(explanation) => words.fill(&explanation.decision, &explanation.args),
+            None => words.fill(&step.line.text, &step.line.args),
+        },
+    }
+    .trim_end_matches('.')
+    .to_string()
+}
+
+/// The heading of a stop, and the line below it.
+pub fn heading(chain: &Chain, nth: usize, words: &Words) -> [String; 2] {
+    let frame = &chain.stops[nth].wrong;
+    let server = ("server", plain(chain.server));
+    let (title, lead) = if nth == 0 {
+        (words.fill("chain.heading", &args([server])), Some(input(chain, words)))
+    } else if nth + 1 == chain.stops.len() {
+        let text = |table| words.text(&format!("{table}.{}", chain.promise)).to_string();
+        return [text("violation"), text("violation-detail")];
+    } else {
+        let ms = frame.at.since(chain.stops[0].wrong.at).ms();
+        let seconds = ("seconds", plain(format!("{}.{}", ms / 1_000, ms % 1_000 / 100)));
+        let key = if ms < 100 { "chain.at-once" } else { "chain.later" };
+        (words.fill(key, &args([server, seconds])), None)
+    };
+    [title, lead.into_iter().chain(faults(frame, words)).collect::<Vec<_>>().join(" ")]
+}
+
+fn input(chain: &Chain, words: &Words) -> String {
+    let mut values = args([("server", plain(chain.server))]);
+    if let Input::Message { kind, from } = chain.input {
+        let (kind, from) = (rpc_name(kind, true, words), labels::place(from, words));
+        values.extend(args([("kind", plain(kind)), ("from", plain(from))]));
+    }
+    words.fill(&format!("chain.input.{}", <&str>::from(chain.input)), &values)
+}
+
+/// The faults in force, which the logs alone do not show.
+fn faults(frame: &Frame, words: &Words) -> Vec<String> {
+    let down: Vec<ServerId> =
+        frame.servers.iter().filter(|server| server.role == Role::Down).map(|server| server.id).collect();
+    let values = args([("servers", plain(letters(&down, ", "))), ("count", plain(down.len()))]);
+    let down = (!down.is_empty()).then(|| words.fill("chain.down", &values));
+    let groups: Vec<String> = partition::groups(frame).iter().map(|group| letters(group, "")).collect();
+    let network = match groups.len() {
+        2.. => Some(words.fill("chain.split", &args([("groups", plain(groups.join(" | ")))]))),
+        _ => frame.links.iter().any(|link| link.cut).then(|| words.text("chain.cut").to_string()),
+    };
+    down.into_iter().chain(network).collect()
+}
+
+fn letters(servers: &[ServerId], separator: &str) -> String {
+    servers.iter().map(ServerId::to_string).collect::<Vec<_>>().join(separator)
+}
+
+/// The sentence below one side's picture, with its reasons.
+pub fn caption(chain: &Chain, nth: usize, frame: &Frame, words: &Words) -> RuleLine {
+    let [sentence, detail] = match rule_line(frame, words) {
+        Some(line) => return line,
+        None if nth == 0 => {
+            [words.fill("chain.nothing", &args([("server", plain(chain.server))])), String::new()]
+        }
+        None if nth + 1 == chain.stops.len() && frame.rules == chain.stops[0].wrong.rules => {
+            [words.text(&format!("violation.{}", chain.promise)).to_string(), String::new()]
+        }
+        None => headline(frame, words).unwrap_or_default(),
+    };
+    RuleLine::plain(sentence, detail)
+}
+
+/// One side of a stop as an inline `<svg>` element of this size in pixels.
+pub fn picture(
+    chain: &Chain,
+    nth: usize,
+    frame: &Frame,
+    (width, height): (f64, f64),
+    words: &Words,
+) -> String {
+    let viewport = Viewport { width, height, is_slide: false, panels: panels(chain, nth), has_card: false };
+    let focus = Focus { is_explained: true, ..Focus::default() };
+    let scene = draw(frame, &RaftLayout::new(frame, viewport), focus, words);
+    let picture = svg::still("cluster still raft")
+        .with("viewBox", format!("0 0 {} {}", scene.width, scene.height))
+        .with("role", "img")
+        .with("aria-label", words.text("stage.still"));
+    svg::text(&picture.with_children(paint::picture(&scene, words)))
+}
+
+/// Both sides show the same panel: the ring if the counterexample is only about elections, and otherwise the logs.
+fn panels(chain: &Chain, nth: usize) -> Panels {
+    let Stop { wrong, correct } = &chain.stops[nth];
+    let ring = chain.promise == PromiseId::OneLeaderPerGeneration
+        || wrong.servers.iter().chain(&correct.servers).all(|server| server.last_index == 0);
+    let caches = pins(wrong).chain(pins(correct)).any(|pin| matches!(pin, Pin::CacheRow { .. }));
+    Panels { ring, logs: !ring, caches }
+}

@@ -1,0 +1,163 @@
+//! A stop of a counterexample's chain: the same instant under the correct rules and under the wrong ones, and the
+//! buttons that lead from the wrong decision to its outcome. It takes the place of the Raft view.
+
+use std::sync::Arc;
+
+use leptos::prelude::*;
+
+use super::raft_view::rule_line::sentences;
+use crate::store::{Store, UiAction};
+use crate::widgets::concept::VerdictTag;
+use crate::widgets::shapes::StaticPicture;
+use crate::widgets::{Icon, aspect_ratio};
+use model::chain::Chain;
+use model::frame::Frame;
+use model::host::url_params::StageView;
+use model::rules::Rule;
+use model::words::plain;
+use scene::chain::{self, Receipt};
+use scene::rulebook::changed_words;
+use scene::rulebook::note::mistakes;
+use scene::stage::customer::face;
+use scene::text::labels::args;
+
+#[component]
+pub fn ChainView(store: Store) -> impl IntoView {
+    let shown = Memo::new(move |_| store.stop.get().map(|(chain, _)| chain));
+    move || shown.get().map(|chain| view! { <Stops store chain/> })
+}
+
+#[component]
+fn Stops(store: Store, chain: Arc<Chain>) -> impl IntoView {
+    let (promise, last) = (chain.promise, chain.stops.len() - 1);
+    let nth = Memo::new(move |_| store.stop.with(|stop| stop.as_ref().map_or(0, |(_, nth)| last.min(*nth))));
+    let chain = StoredValue::new(chain);
+    let heading = move || chain::heading(&chain.read_value(), nth.get(), &store.words.read_value());
+    // A phone has room for only one of the pictures.
+    let shows_correct = RwSignal::new(false);
+    let is_last = move || nth.get() == last;
+    let next = move |_| {
+        let nth = if is_last() { 0 } else { nth.get() + 1 };
+        store.dispatch(UiAction::GoToStop(chain.get_value(), nth));
+    };
+    let play = move |_| {
+        store.dispatch(UiAction::ShowView(StageView::Ring));
+        store.dispatch(UiAction::PlayFromStart);
+    };
+    view! {
+        <div class="chain" class:shows-correct=shows_correct>
+            <div class="chain-heading" role="status">
+                <h1 prop:textContent=move || heading()[0].clone()></h1>
+                <p>
+                    <span prop:textContent=move || heading()[1].clone()></span>
+                    {move || is_last().then(|| view! { " "<VerdictTag store promise/> })}
+                </p>
+            </div>
+            <Side store chain nth is_wrong=false shows_correct/>
+            <Side store chain nth is_wrong=true shows_correct/>
+            <StopButtons store chain=chain.get_value()/>
+            <div class="chain-buttons">
+                <button type="button" class="next" on:click=next>
+                    <span prop:textContent=move || store.text(if is_last() { "chain.again" } else { "chain.next" })></span>
+                    <Icon name="on"/>
+                </button>
+                <button type="button" on:click=play><Icon name="play"/>{store.text("chain.play")}</button>
+            </div>
+        </div>
+    }
+}
+
+#[component]
+fn Side(
+    store: Store,
+    chain: StoredValue<Arc<Chain>>,
+    nth: Memo<usize>,
+    is_wrong: bool,
+    shows_correct: RwSignal<bool>,
+) -> impl IntoView {
+    let frame = move |chain: &Chain| -> Frame {
+        let stop = &chain.stops[nth.get()];
+        if is_wrong { stop.wrong.clone() } else { stop.correct.clone() }
+    };
+    let area = NodeRef::new();
+    let size = aspect_ratio::size(area);
+    let picture = move || {
+        let chain = chain.read_value();
+        let size = size.get().filter(|(_, height)| *height > 0.0)?;
+        Some(chain::picture(&chain, nth.get(), &frame(&chain), size, &store.words.read_value()))
+    };
+    let caption = move || {
+        let (chain, words) = (chain.read_value(), store.words.read_value());
+        let (frame, is_last) = (frame(&chain), nth.get() + 1 == chain.stops.len());
+        let receipt = chain::receipt(&chain, &frame, &words).filter(|_| is_last);
+        let mut caption = chain::caption(&chain, nth.get(), &frame, &words);
+        caption.reasons.retain(|_| receipt.is_none());
+        let caption =
+            receipt.as_ref().is_none_or(|receipt| !receipt.stands_alone).then(|| sentences(store, caption));
+        view! { {caption}{receipt.map(|receipt| receipt_view(store, receipt))} }
+    };
+    let (title, rule) = side_name(store, &chain.read_value().stops[0].wrong, is_wrong);
+    view! {
+        <section class="side" class:wrong=is_wrong on:click=move |_| shows_correct.set(!is_wrong)>
+            <h2><b>{title}</b>" "<span>{rule}</span></h2>
+            <div class="side-picture" node_ref=area inner_html=move || picture().unwrap_or_default()></div>
+            <div class="side-caption">{caption}</div>
+        </section>
+    }
+}
+
+/// The heading of a side, and its version of the words that differ.
+fn side_name(store: Store, frame: &Frame, is_wrong: bool) -> (String, String) {
+    let mistakes = mistakes(&frame.rules);
+    let kind = match mistakes[..] {
+        [] => "variant",
+        [.., Rule::Written(_)] => "code",
+        _ => "rule",
+    };
+    let differing = if mistakes.is_empty() { frame.rules.wrong() } else { mistakes };
+    let changed = changed_words(&differing, frame.servers.len(), &store.words.read_value());
+    let names: Vec<&str> = changed.iter().map(|sides| sides[usize::from(is_wrong)].as_str()).collect();
+    // A bug has no correct word of its own.
+    let unnamed = ["comparison.right", "comparison.default"].map(|key| store.text(key));
+    let names: Vec<&str> = names.into_iter().filter(|name| !unnamed.iter().any(|it| it == name)).collect();
+    let side = if is_wrong { "wrong" } else { "correct" };
+    (store.text(&format!("chain.{side}.{kind}")), names.join(", "))
+}
+
+fn receipt_view(
+    store: Store,
+    Receipt { client, name, mood, told, has, stands_alone }: Receipt,
+) -> impl IntoView {
+    let name = args([("name", plain(name))]);
+    let part = |key, lines: Vec<String>| {
+        view! { <div><dt>{store.fill(key, &name)}</dt>{lines.into_iter().map(|line| view! { <dd>{line}</dd> }).collect_view()}</div> }
+    };
+    view! {
+        <div class="outcome-for" class:alone=stands_alone>
+            {stands_alone.then(|| view! { <StaticPicture size=(100, 116) shapes=vec![face(client, mood, 1.0)]/> })}
+            <dl>{part("chain.told", told)}{part("chain.has", has)}</dl>
+        </div>
+    }
+}
+
+/// One button for each stop.
+#[component]
+pub fn StopButtons(store: Store, chain: Arc<Chain>) -> impl IntoView {
+    let button = |nth: usize| {
+        let (label, chain) = (chain::label(&chain, nth, &store.words.read_value()), Arc::clone(&chain));
+        let is_current = move || store.stop.with(|stop| stop.as_ref().is_some_and(|(_, at)| *at == nth));
+        view! {
+            <li>
+                <button
+                    type="button"
+                    aria-current=move || is_current().then_some("step")
+                    on:click=move |_| store.dispatch(UiAction::GoToStop(Arc::clone(&chain), nth))
+                >
+                    <span>{label}</span>
+                </button>
+            </li>
+        }
+    };
+    let name = store.fill("chain.name", &args([("count", plain(chain.stops.len()))]));
+    view! { <ol class="stops" aria-label=name>{(0..chain.stops.len()).map(button).collect_view()}</ol> }
+}

@@ -1,0 +1,104 @@
+//! Tests the chain that leads from a counterexample's cause to its outcome.
+
+use model::chain::Chain;
+use model::frame::{EventKind, Frame};
+use model::lesson::LessonId;
+use model::promise::{PromiseId, PromiseKind};
+use model::rules::Rule;
+use model::time::Time;
+use model::wire::{FromWorker, Start, ToWorker};
+use scene::chain::{caption, heading, label, receipt};
+use simulation::driver::Driver;
+use simulation::hunt::{Hunt, Shrunk, chain, parallel_for_each};
+
+use tests::{World, rule, words};
+
+fn counterexample(rules: Vec<Rule>) -> Option<Shrunk> {
+    Hunt::of(&Start { seed: LessonId::SEED, rules, ..Start::default() }).finish(3_000, |_, _| ())
+}
+
+fn chain_of(name: &str) -> Chain {
+    chain(&counterexample(vec![rule(name)]).unwrap()).unwrap()
+}
+
+#[test]
+fn each_chain_begins_with_a_decision_of_its_rule_and_goes_on_as_the_run_did() {
+    let rules: Vec<Rule> = Rule::all_wrong().collect();
+    let languages = ["en", "ko"].map(words);
+    parallel_for_each(0..rules.len() as u32, |nth| {
+        let rule = rules[nth as usize];
+        let Some(run) = counterexample(vec![rule]).filter(|run| run.promise.kind() > PromiseKind::Latency)
+        else {
+            return;
+        };
+        let chain = chain(&run).unwrap_or_else(|| panic!("{rule} has no chain"));
+        let (first, words) = (&chain.stops[0], &languages[0]);
+        assert!(!first.correct.rules.has(rule) && first.correct.at == first.wrong.at, "{rule}");
+        assert_ne!(
+            caption(&chain, 0, &first.wrong, words),
+            caption(&chain, 0, &first.correct, words),
+            "{rule}"
+        );
+        let others = |frame: &Frame| {
+            let others = frame.servers.iter().filter(|server| server.id != chain.server);
+            others.map(|it| (it.role, it.generation, it.last_index, it.high_water_mark)).collect::<Vec<_>>()
+        };
+        assert_eq!(others(&first.wrong), others(&first.correct), "{rule}: only one server has decided");
+
+        let mut world = World::start(run.plan.start(chain.stops.last().unwrap().wrong.at));
+        assert!(chain.stops.is_sorted_by_key(|stop| stop.wrong.event_count), "{rule}");
+        for (nth, stop) in chain.stops.iter().enumerate() {
+            let played = world.ask(ToWorker::SeekLine { event_number: stop.wrong.event_count }).frame;
+            assert_eq!(played.servers, stop.wrong.servers, "{rule}, stop {nth}");
+            if let Some(step) = stop.wrong.step.as_ref().filter(|_| nth > 0) {
+                assert_eq!(world.lines.last(), Some(&step.line), "{rule}, stop {nth}");
+            }
+            for words in &languages {
+                let texts = [label(&chain, nth, words), heading(&chain, nth, words).concat()];
+                assert!(
+                    texts.iter().all(|text| !text.is_empty() && !text.contains('{')),
+                    "{rule}: {texts:?}"
+                );
+            }
+        }
+    });
+}
+
+/// The voter also steps down for the new term, on both sides, and the same rule has let it give a pre-vote before.
+#[test]
+fn a_wrong_vote_leads_to_a_leader_that_overwrites_the_confirmed_purchase() {
+    let (chain, words) = (chain_of("log-check:length-only"), words("en"));
+    let decision = |frame: &Frame| frame.explanation().unwrap().decision.clone();
+    assert_eq!(decision(&chain.stops[0].wrong), "explain.decision.grants-vote");
+    assert_eq!(decision(&chain.stops[0].correct), "explain.decision.refuses-vote");
+    let kinds: Vec<_> =
+        chain.stops[1..].iter().filter_map(|stop| Some(stop.wrong.step.as_ref()?.line.kind)).collect();
+    assert_eq!(kinds, [EventKind::Leads, EventKind::Truncates]);
+    // Two unconfirmed purchases went through, so the number of swords alone would look like a double charge.
+    let receipt = receipt(&chain, &chain.stops.last().unwrap().wrong, &words).unwrap();
+    assert_eq!(receipt.told, ["2 × Legendary Sword (#1, #2): no reply", "1 × Legendary Sword (#3): bought"]);
+    assert_eq!(receipt.has, ["2 × Legendary Sword", "balance ₩80,000", "Leader B’s log lacks #3."]);
+}
+
+/// The first append already differs, because its entry lacks the request's number.
+#[test]
+fn a_hidden_mistake_is_shown_when_a_decision_depends_on_it() {
+    let first = &chain_of("dedupe:leader-memory").stops[0];
+    assert_eq!(first.wrong.explanation().unwrap().decision, "explain.decision.appends-entry");
+    assert_eq!(first.correct.explanation().unwrap().decision, "explain.decision.answers-from-cache");
+}
+
+#[test]
+fn a_link_to_a_counterexample_has_the_same_chain_wherever_it_opens() {
+    let code = Rule::compile_user_code("fn is_majority(count, servers) -> bool { count >= 1 }").unwrap();
+    for rule in [rule("quorum:one"), code] {
+        let run = counterexample(vec![rule]).unwrap();
+        for at in [Time::ZERO, run.at] {
+            let mut driver = Driver::new();
+            driver.receive(ToWorker::Load(run.plan.start(at)));
+            assert_eq!(driver.receive(ToWorker::Chain { violation: None }), FromWorker::Chain(chain(&run)));
+        }
+        assert!(chain(&run).is_some_and(|chain| chain.promise != PromiseId::WaitsLonger));
+    }
+    assert_eq!(Driver::new().receive(ToWorker::Chain { violation: None }), FromWorker::Chain(None));
+}
