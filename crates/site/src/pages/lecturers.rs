@@ -5,7 +5,7 @@ use anyhow::Result;
 use model::words::Words;
 
 use super::class_questions::{self, ClassQuestion};
-use super::{homework, step_by_step};
+use super::{homework, prepared_slides};
 use crate::html::Html;
 
 /// The id of each errand's heading, which is also the last segment of its text keys.
@@ -36,7 +36,7 @@ pub fn errands(questions: &[ClassQuestion], words: &Words, lang: &str, site: Opt
 
 fn animations(words: &Words) -> Result<Html> {
     let text_of = |key: &str| Html::text(words.text(key));
-    let (picture, links) = step_by_step::overview(words)?;
+    let (picture, links) = prepared_slides::overview(words)?;
     let open = [("class", "big"), ("href", "../step-by-step/")];
     let gallery = Html::element("a", &[("href", "../gallery/")], text_of("lecturers.gallery"));
     let share = Html::concat([text_of("lecturers.any-moment"), Html::text(" "), gallery]);

@@ -17,7 +17,7 @@ mod preview_image;
 mod principles;
 mod progress_card;
 mod question_picture;
-mod step_by_step;
+mod prepared_slides;
 mod text_pages;
 mod your_raft;
 

@@ -15,7 +15,7 @@ use simulation::promise::Promises;
 use super::class_questions::ClassQuestion;
 use super::heading;
 use super::principles;
-use super::{glossary, incidents, lecturers, step_by_step};
+use super::{glossary, incidents, lecturers, prepared_slides};
 use crate::html::Html;
 use crate::routes::{PageKind, Route};
 
@@ -62,7 +62,7 @@ impl TextPage<'_> {
         let parts = match kind {
             PageKind::Incidents => incidents::cards(self.words)?,
             PageKind::Bug(bug) => incidents::bug_page(bug, self.words),
-            PageKind::StepByStep => self.step_by_step()?,
+            PageKind::StepByStep => self.prepared_slides()?,
             PageKind::Gallery => self.gallery(),
             PageKind::Glossary => {
                 Html::concat([glossary::entries(self.words)?, principles::section(self.words)])
@@ -118,8 +118,8 @@ impl TextPage<'_> {
         ]))
     }
 
-    fn step_by_step(&self) -> Result<Html> {
-        let slides = step_by_step::slide_list(self.words)?;
+    fn prepared_slides(&self) -> Result<Html> {
+        let slides = prepared_slides::slide_list(self.words)?;
         Ok(Html::concat([slides, self.h2("lecturers.slides"), self.list("step-by-step.tip")]))
     }
 

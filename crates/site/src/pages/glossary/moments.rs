@@ -15,7 +15,7 @@ use simulation::driver::Driver;
 use simulation::share::{self, SharedRun};
 use simulation::sim::ENGINE;
 
-use crate::pages::step_by_step::slide_run;
+use crate::pages::prepared_slides::slide_run;
 use crate::stills;
 
 const ELECTION: &str = include_str!("../../../slides/election.txt");
