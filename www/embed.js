@@ -16,7 +16,7 @@
   const LANGUAGES = ['en', 'ko'];
   /** Attributes that are parameters of the frame's address under the same name. */
   const PARAMETERS = ['theme', 'autoplay', 'speed', 'controls', 'present', 'host', 'links', 'ctl',
-    'motion', 'predict', 'at', 'servers', 'seed', 'faces', 'view', 'find', 'saboteur',
+    'motion', 'predict', 'at', 'servers', 'seed', 'faces', 'view', 'find', 'cause', 'saboteur',
     'ask', 'answers', 'right', 'step', 'steps', 'presses', 'stride', 'topic', 'panels', 'pictures', 'deck', 'task',
     'embed', 'autosize', 'purchase'];
 

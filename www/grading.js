@@ -1,4 +1,4 @@
-// Grades homework on the lecturers' page. It passes the chosen files to web workers that run
+// Grades homework on the homework page. It passes the chosen files to web workers that run
 // `crates/worker/src/grader.rs`, and shows their results. The wasm module loads when files are chosen.
 (() => {
   'use strict';

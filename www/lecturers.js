@@ -1,14 +1,17 @@
-// The page for lecturers and "Raft, step by step": copies the code of a slide, and assembles slides into a lecture.
+// The pages for lecturers: copies the code of a slide or the link to homework, and assembles slides into a lecture.
 (() => {
   'use strict';
   const html = document.documentElement;
-  /** In the site as one file this page may come later, so nothing is looked up before it is needed. */
-  const shelf = () => document.querySelector('.shelf');
 
+  /** The key in `localStorage` of the lecturer's own slides: a JSON list of `{ item, title }`. */
+  const OWN_SLIDES = 'playground.own-slides';
+
+  // In the site as one file these pages may come later, so nothing is looked up before it is needed.
   addEventListener('click', event => {
-    const button = event.target instanceof Element ? event.target.closest('button') : null;
-    if (!button || !shelf()) return;
+    const button = event.target instanceof Element ? event.target.closest('main.text button') : null;
+    if (!(button instanceof HTMLButtonElement)) return;
     if (button.matches('.copy')) copy(button);
+    if (button.matches('.remove')) removeOwnSlide(button);
     if (button.dataset.lecture) choose(button.dataset.lecture.split(' '));
     if (button.id === 'save-lecture') save(button);
     if (button.id === 'print-lecture') print();
@@ -17,7 +20,67 @@
   addEventListener('change', event => {
     if (event.target instanceof HTMLInputElement && event.target.closest('.shelf')) show();
   });
-  addEventListener('DOMContentLoaded', () => { if (chosen().length) show(); });
+  addEventListener('load', () => {
+    showOwnSlides();
+    show();
+  });
+
+  /** @typedef {{ item: string, title: string }} OwnSlide */
+
+  /** @returns {OwnSlide[]} */
+  function storedSlides() {
+    try {
+      return [...JSON.parse(localStorage.getItem(OWN_SLIDES) ?? '[]')].filter(slide => isRun(slide?.item));
+    } catch {
+      return [];
+    }
+  }
+
+  /** @param {OwnSlide[]} slides */
+  function storeSlides(slides) {
+    try {
+      localStorage.setItem(OWN_SLIDES, JSON.stringify(slides));
+    } catch {
+      // Without storage, the page still has the slide in its URL.
+    }
+  }
+
+  /** @param {unknown} item */
+  function isRun(item) {
+    return typeof item === 'string' && /^\d+\.[\w-]+\.\w+\.\.[\w-]+$/.test(item);
+  }
+
+  /** Adds the slide that "Make a slide" has put into the URL to the stored ones, and gives each a card. */
+  function showOwnSlides() {
+    const template = document.getElementById('own-slide');
+    if (!(template instanceof HTMLTemplateElement)) return;
+    const query = new URLSearchParams(location.search);
+    const [added, slides] = [query.get('slide') ?? '', storedSlides()];
+    if (isRun(added) && slides.every(({ item }) => item !== added)) {
+      slides.push({ item: added, title: query.get('title') ?? '' });
+      storeSlides(slides);
+    }
+    for (const { item, title } of slides) {
+      const card = /** @type {DocumentFragment} */ (template.content.cloneNode(true));
+      const about = /** @type {HTMLElement} */ (card.querySelector('.about'));
+      about.textContent = about.dataset.says?.replace('{count}', slideOf(item).values.presses) ?? '';
+      Object.assign(card.querySelector('a') ?? {}, { textContent: title, href: `../sandbox/?${slideOf(item).parameters}` });
+      Object.assign(card.querySelector('input') ?? {}, { value: item, checked: true });
+      document.querySelector('.shelf.own')?.append(card);
+    }
+  }
+
+  /** @param {HTMLButtonElement} button */
+  function removeOwnSlide(button) {
+    const card = button.closest('li');
+    storeSlides(storedSlides().filter(({ item }) => item !== card?.querySelector('input')?.value));
+    card?.remove();
+    // A reload must not add it again.
+    const url = new URL(location.href);
+    ['slide', 'title'].forEach(name => url.searchParams.delete(name));
+    history.replaceState(null, '', url);
+    show();
+  }
 
   /**
    * Reads an item of the parameter `deck`: a lesson's name, or `<presses>.<share string>.<stride>.<topic>.<panels>`.
@@ -27,7 +90,7 @@
   function slideOf(item) {
     const [presses, s, stride, topic, panels] = item.split('.');
     if (!s) return { page: item, parameters: 'ask=1', values: {} };
-    const values = { presses, stride, topic, panels, s };
+    const values = { presses, stride, ...topic && { topic }, panels, s };
     return { page: 'sandbox', parameters: `embed=1&present=1&view=raft&${new URLSearchParams(values)}`, values };
   }
 
@@ -47,17 +110,16 @@
    */
   async function copy(button) {
     const card = button.closest('li');
-    const program = /** @type {HTMLSelectElement | null} */ (document.getElementById('program'));
+    const program = button.closest('.errand')?.querySelector('select');
     if (!card || !program) return;
     const title = card.querySelector('h2')?.textContent ?? '';
     if (program.value === 'office') {
       await copyPicture(imageUrl(card), `${card.id}.png`);
     } else {
-      const snippets = JSON.parse(document.getElementById('snippets')?.textContent ?? '{}');
       const isCode = program.value !== 'address';
       const slide = slideOf(card.querySelector('input')?.value ?? '');
       const [page, and] = [pageOf(slide.page), isCode ? '&amp;' : '&'];
-      const text = String(snippets[program.value])
+      const text = (program.selectedOptions[0].dataset.code ?? '')
         .replaceAll('PAGE?', () => page + (page.includes('?') ? and : '?'))
         .replaceAll('TITLE', () => escaped(title))
         .replaceAll(/(\w+)=VALUE/g, (_, name) => `${name}=${slide.values[name]}`);
@@ -163,9 +225,12 @@
       .filter(box => box instanceof HTMLInputElement);
   }
 
-  /** @param {string[]} lessons */
-  function choose(lessons) {
-    for (const box of boxes()) box.checked = lessons.includes(box.value);
+  /**
+   * Chooses a ready lecture. The lecturer's own slides stay as they are.
+   * @param {string[]} items
+   */
+  function choose(items) {
+    for (const box of boxes().filter(box => !box.closest('.own'))) box.checked = items.includes(box.value);
     show();
   }
 
@@ -185,12 +250,17 @@
   /** Says how long the lecture is, and lets it begin. */
   function show() {
     const lessons = chosen();
-    const minutes = lessons.map(name => Number(document.getElementById(name)?.dataset.minutes));
     const says = /** @type {HTMLOutputElement | null} */ (document.querySelector('.lecture output'));
     if (!says) return;
-    says.value = (says.dataset.says ?? '').replace('{count}', String(lessons.length))
-      .replace('{minutes}', String(minutes.reduce((sum, next) => sum + next, 0)));
+    const minutes = lessons.map(name => Number(document.getElementById(name)?.dataset.minutes)).filter(Boolean);
+    const slides = lessons.length - minutes.length;
+    says.value = [
+      slides && says.dataset.slides?.replace('{count}', String(slides)),
+      minutes.length && says.dataset.questions?.replace('{count}', String(minutes.length))
+        .replace('{minutes}', String(minutes.reduce((sum, next) => sum + next, 0))),
+    ].filter(Boolean).join(' + ');
     says.closest('section')?.classList.toggle('ready', lessons.length > 0);
+    says.closest('section')?.classList.toggle('has-questions', minutes.length > 0);
     document.getElementById('play-lecture')
       ?.setAttribute('href', `../${slideOf(lessons[0] ?? '').page}/?${parameters(lessons)}`);
   }

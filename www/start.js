@@ -13,6 +13,10 @@
   if (sharedRun) return location.replace(sharedRun);
   // Browsers load no programs from the disk, but everything is inside the site as one file.
   if (location.protocol === 'file:' && !isSingleFile) return openSingleFile();
+  if (html.dataset.moved) {
+    const [page, anchor] = html.dataset.moved.split('#');
+    return location.replace(`${page}${location.search}${location.hash || `#${anchor}`}`);
+  }
   // A lecture that was saved as one file begins with its first question.
   if (html.dataset.start && !location.search) return location.replace(html.dataset.start);
 
@@ -126,7 +130,7 @@
     showTemplate(() => {
       const pages = [...document.querySelectorAll('template[data-path]')];
       const languages = wantedLanguages(pages.map(({ lang }) => lang));
-      const wanted = [query.get('page'), ...languages.map(lang => `${lang}/`)];
+      const wanted = [query.get('page')?.replace(/(step-by-step|gallery)\/$/, 'lecturers/'), ...languages.map(lang => `${lang}/`)];
       const find = path => pages.find(({ dataset }) => dataset.path === path);
       const page = wanted.map(find).find(Boolean) ?? pages[0];
       html.lang = page.lang;
@@ -141,7 +145,8 @@
         all.append(...handouts.map(handout => handout.cloneNode(true)));
         page.content.append(all);
       }
-      // The file holds no gallery and no source code.
+      // The file holds no source code, and its pages cannot frame each other.
+      page.content.querySelectorAll('iframe').forEach(frame => frame.remove());
       for (const link of page.content.querySelectorAll('a[href]:not([href^="http"], [href^="#"])')) {
         const target = new URL(link.getAttribute('href'), `https://site/${page.dataset.path}`);
         if (!find(target.pathname.slice(1))) link.removeAttribute('href');

@@ -1,4 +1,4 @@
-// Grading a class on the lecturers' page.
+// Grading a class on the homework page.
 import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { test, expect } from '../support/test.mjs';
@@ -10,7 +10,7 @@ test('a folder of homework becomes a table and a CSV, and a failure opens its ru
   test.slow();
   const requests = [];
   context.on('request', request => requests.push(`${request.method()} ${request.url()}`));
-  await page.goto('en/lecturers/');
+  await page.goto('en/homework/');
   expect(requests.filter(request => request.includes('grader')), 'loaded before files are chosen').toEqual([]);
 
   await page.getByLabel('Choose a folder').setInputFiles(CLASS);
@@ -23,7 +23,9 @@ test('a folder of homework becomes a table and a CSV, and a failure opens its ru
 
   const opening = context.waitForEvent('page');
   await row('3-zip').getByRole('link', { name: 'confirmed: A confirmed purchase is lost.' }).press('Enter');
-  await expect((await opening).getByText('Safety violated at').first()).toBeVisible();
+  const run = await opening;
+  await expect(run.getByRole('heading', { name: /^The failure depends on this decision/ })).toBeVisible();
+  await expect(run.getByRole('heading', { name: /^Your code.*confirmed/ })).toBeVisible();
 
   const saving = page.waitForEvent('download');
   await page.getByRole('link', { name: 'Download CSV' }).click();

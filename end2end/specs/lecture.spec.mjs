@@ -13,7 +13,7 @@ const STEPS = ['question', 'game', 'answer'];
 async function copied(page, lesson, program) {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto('en/lecturers/');
-  await page.getByLabel('Program').selectOption({ label: program });
+  await page.getByRole('region', { name: 'Ask a question' }).getByLabel('Program').selectOption({ label: program });
   const card = page.locator(`#${lesson}`);
   await card.getByRole('button', { name: 'Copy' }).click();
   await expect(card.getByRole('button', { name: 'Copied' })).toBeVisible();
@@ -35,7 +35,7 @@ test('a ready lecture is one file, and the clicker leads through it and back', a
     await page.getByRole('button', { name: `${minutes} minutes` }).click();
     await expect(page.getByText(`Questions: ${count} · ${minutes} minutes`)).toBeVisible();
   }
-  const questions = await page.locator('.shelf > li').evaluateAll(cards =>
+  const questions = await page.locator('.shelf > li[data-minutes]').evaluateAll(cards =>
     cards.map(card => ({ lesson: card.id, asks: card.querySelector('h2').textContent })));
   const saving = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save as one file' }).click();

@@ -104,7 +104,7 @@ for (const lang of sampleFirst(['ko', 'en'])) {
     await lookOnEveryScreen(page, 'after a crash');
     await touchEverywhere(page);
     await word.click();
-    await page.locator('.outcome > .goal:not(:empty)').waitFor();
+    await page.locator('.outcome .why').waitFor();
     await lookOnEveryScreen(page, 'two worlds');
   });
 }

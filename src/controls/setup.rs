@@ -1,9 +1,10 @@
-//! The sandbox's controls for a situation of one's own: the number of servers, the rules of the Raft paper, and
-//! "Make a slide". They stand in the header, or in the "More" menu if it has no room.
+//! The sandbox's controls for a situation of one's own: the number of servers, the rules of the Raft paper, a
+//! partition, and "Make a slide". They stand in the header, or in the "More" menu if it has no room.
 
 use leptos::prelude::*;
 
 use super::dropdowns::Choice;
+use super::split::SplitNetwork;
 use crate::store::types::ShareTab;
 use crate::store::{Store, UiAction};
 use crate::widgets::frame_memo;
@@ -36,7 +37,8 @@ pub fn Setup(store: Store) -> impl IntoView {
                 />
                 <span>{store.text("variant.paper")}</span>
             </label>
-            <button type="button" aria-haspopup="dialog" on:click=move |_| store.dispatch(UiAction::Share(ShareTab::Slide))>
+            <SplitNetwork store/>
+            <button type="button" class="make-slide" aria-haspopup="dialog" on:click=move |_| store.dispatch(UiAction::Share(ShareTab::Slide))>
                 {store.text("make-slide.name")}
             </button>
         </div>

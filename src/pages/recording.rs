@@ -29,7 +29,7 @@ pub fn RecordingStage(store: Store) -> impl IntoView {
         <div class="stage recorded" tabindex="-1" on:keydown=move |event| shortcuts::on_key(store, &event)>
             <MainFinding store/>
             {move || match store.shows_raft() {
-                true => later::raft_view(store, false).into_any(),
+                true => later::raft_view(store, later::Raft::Live { has_menus: false }).into_any(),
                 false => view! { <Ring store/> }.into_any(),
             }}
             <ViewSwitch store views=&[StageView::Ring, StageView::Raft]/>

@@ -13,6 +13,7 @@ use super::{Player, deck, step_slide};
 use crate::browser::page_config::{attribute, is_framed, set_attribute};
 use crate::browser::{mount, shared_run};
 use crate::initial_start;
+use crate::later;
 use crate::stage::WrongRules;
 use crate::store::types::Step;
 use crate::store::{Store, UiAction};
@@ -104,6 +105,11 @@ pub fn install_listeners(store: Store) {
         return;
     }
     mount("question-note", move || view! { <WrongRules store/> });
+    // Behind a lesson's own question, the run is at its answer, which must stay hidden.
+    let shows_run = Memo::new(move |_| {
+        store.shows_raft() && answer_run().is_none() && store.slide_step.get() == Some(Step::Question)
+    });
+    mount("premise", move || move || shows_run.get().then(|| later::raft_view(store, later::Raft::Question)));
     window_event_listener(leptos::ev::keydown, move |event| {
         if let Some(is_forward) = direction(store, &event)
             && navigate(store, is_forward)

@@ -16,8 +16,9 @@ use model::frame::Stride;
 use model::host::embed_code::{EmbedCode, EmbedTarget, with_parameters};
 use model::host::panels::Panels;
 use model::host::presses::Presses;
+use model::host::url_params::DeckSlide;
 use model::wire::{SlideStep, SlideSteps};
-use model::words::plain;
+use model::words::{Words, plain};
 use scene::raft_view;
 use scene::text::explanation::rule_line;
 use scene::text::headline::headline;
@@ -81,15 +82,16 @@ fn Editor(store: Store, listed: Arc<SlideSteps>) -> impl IntoView {
     }
 }
 
+fn sentence(step: &SlideStep, words: &Words) -> String {
+    let state = || headline(&step.frame, words).map(|[sentence, _]| sentence);
+    rule_line(&step.frame, words).map(|line| line.decision).or_else(state).unwrap_or_default()
+}
+
 /// The sentences of the steps. Two vertical sliders beside them mark the first and the last.
 #[component]
 fn StepList(store: Store, listed: StoredValue<Arc<SlideSteps>>, range: RwSignal<Range>) -> impl IntoView {
-    let sentence = |step: &SlideStep| {
-        let words = store.words.read_value();
-        let state = || headline(&step.frame, &words).map(|[sentence, _]| sentence);
-        rule_line(&step.frame, &words).map(|line| line.decision).or_else(state).unwrap_or_default()
-    };
-    let sentences: Vec<String> = listed.read_value().steps.iter().map(sentence).collect();
+    let sentences: Vec<String> =
+        listed.read_value().steps.iter().map(|step| sentence(step, &store.words.read_value())).collect();
     let (count, sentences) = (sentences.len(), StoredValue::new(sentences));
     let sentence = move |nth: usize| sentences.read_value()[nth].clone();
     let item = move |nth: usize| {
@@ -202,9 +204,18 @@ fn Export(
         .filter(is_offered)
         .collect();
     let page = StoredValue::new(public.unwrap_or(beside));
+    let share = move || listed.read_value().steps[range.get().first].share.clone().unwrap_or_default();
     let code = move || {
-        let share = listed.read_value().steps[range.get().first].share.clone().unwrap_or_default();
-        EmbedCode::of_slide(page.get_value(), store.text("raft.name"), &presses(), panels.get(), share)
+        EmbedCode::of_slide(page.get_value(), store.text("raft.name"), &presses(), panels.get(), share())
+    };
+    let lecture = move || {
+        let slide = DeckSlide::Run { presses: presses(), panels: panels.get(), share: share() };
+        let title = sentence(&listed.read_value().steps[range.get().last], &store.words.read_value());
+        let [root, lang] = ["data-root", "lang"].map(|name| attribute(name).unwrap_or_default());
+        format!(
+            "{root}{lang}/lecturers/?slide={slide}&title={}#own-slides",
+            js_sys::encode_uri_component(&title)
+        )
     };
     let (target, status) = (RwSignal::new(EmbedTarget::Reveal), RwSignal::new(None));
     let names =
@@ -223,6 +234,7 @@ fn Export(
             <button type="button" class="main" on:click=copy>{store.text("make-slide.copy")}</button>
             <a href=url target="_blank">{store.text("make-slide.try")}</a>
             <a href=move || with_parameters(&url(), "pictures=1") target="_blank">{pictures}</a>
+            <a href=lecture target="_blank">{store.text("make-slide.add")}</a>
         </div>
         <label class="copied">
             <span class="unseen">{store.text("share.snippet")}</span>

@@ -150,10 +150,11 @@ pub fn StopButtons(store: Store, chain: Arc<Chain>) -> impl IntoView {
             <li>
                 <button
                     type="button"
+                    aria-label=label.clone()
                     aria-current=move || is_current().then_some("step")
                     on:click=move |_| store.dispatch(UiAction::GoToStop(Arc::clone(&chain), nth))
                 >
-                    <span>{label}</span>
+                    <span>{label.clone()}</span>
                 </button>
             </li>
         }

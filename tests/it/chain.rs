@@ -54,6 +54,12 @@ fn each_chain_begins_with_a_decision_of_its_rule_and_goes_on_as_the_run_did() {
                 assert_eq!(world.lines.last(), Some(&step.line), "{rule}, stop {nth}");
             }
             for words in &languages {
+                let told = caption(&chain, nth, &stop.wrong, words);
+                assert!(
+                    !format!("{:?}", told.reasons.iter().map(|it| &it.parts).collect::<Vec<_>>())
+                        .contains('{'),
+                    "{rule}"
+                );
                 let texts = [label(&chain, nth, words), heading(&chain, nth, words).concat()];
                 assert!(
                     texts.iter().all(|text| !text.is_empty() && !text.contains('{')),
@@ -78,6 +84,24 @@ fn a_wrong_vote_leads_to_a_leader_that_overwrites_the_confirmed_purchase() {
     let receipt = receipt(&chain, &chain.stops.last().unwrap().wrong, &words).unwrap();
     assert_eq!(receipt.told, ["2 × Legendary Sword (#1, #2): no reply", "1 × Legendary Sword (#3): bought"]);
     assert_eq!(receipt.has, ["2 × Legendary Sword", "balance ₩80,000", "Leader B’s log lacks #3."]);
+}
+
+#[test]
+fn a_later_decision_names_the_check_that_was_skipped_earlier() {
+    let first = &chain_of("bug:vote-forgotten-on-step-down").stops[0];
+    let grounds: Vec<&str> =
+        first.wrong.explanation().unwrap().grounds.iter().map(|it| it.text.as_str()).collect();
+    assert_eq!(grounds, ["explain.reason.not-voted", "explain.skipped.keep-vote"]);
+}
+
+#[test]
+fn a_server_that_always_truncates_is_not_blamed_for_a_real_conflict() {
+    let chain = chain_of("bug:always-truncates");
+    let decisions = chain.stops.iter().filter_map(|stop| Some(stop.wrong.explanation()?.decision.as_str()));
+    assert_eq!(
+        decisions.collect::<Vec<_>>(),
+        ["explain.decision.cuts-log", "explain.decision.replaces-entry"]
+    );
 }
 
 /// The first append already differs, because its entry lacks the request's number.

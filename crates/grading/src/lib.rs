@@ -1,4 +1,4 @@
-//! Grades the decision functions that a class has written. `replay judge` and the lecturers' page both
+//! Grades the decision functions that a class has written. `replay judge` and the homework page both
 //! use this crate, and `docs/judge.md` is their manual.
 //!
 //! Grading has three steps, so that callers can run the slow second one in parallel:

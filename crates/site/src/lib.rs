@@ -116,6 +116,11 @@ pub fn write_site(folder: &Path, wasm_files: Files, settings: &Settings) -> Resu
             write(folder, &format!("{path}{}", preview::OEMBED), preview.oembed())?;
         }
     }
+    for language in &languages {
+        for (name, anchor) in routes::MOVED {
+            write(folder, &format!("{}/{name}/index.html", language.lang), site.moved(language, anchor))?;
+        }
+    }
     #[cfg(feature = "previews")]
     for example in counterexamples.iter().filter(|_| address.is_some()) {
         write(folder, &preview::image_name(example.word), example.picture()?)?;

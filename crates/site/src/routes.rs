@@ -20,12 +20,10 @@ pub enum PageKind {
     Incidents,
     /// The page of one common implementation bug.
     Bug(&'static Bug),
-    /// Questions for slides and handouts, homework, and how to embed and cite the site.
+    /// Slides and questions for a lecture, and how to embed and cite the site.
     Lecturers,
-    /// "Raft, step by step": ready slides in the Raft view.
-    StepByStep,
-    /// Examples of embedded frames.
-    Gallery,
+    /// Sets homework and grades it.
+    Homework,
     Glossary,
     /// "How do we know?": the checks that the simulation has passed.
     Evidence,
@@ -34,6 +32,9 @@ pub enum PageKind {
     /// The editor, where the user writes the servers' decision functions.
     Editor,
 }
+
+/// Released pages that are now sections of the lecturers' page: the path segment of each, and its anchor there.
+pub const MOVED: [(&str, &str); 2] = [("step-by-step", "animation"), ("gallery", "gallery")];
 
 impl PageKind {
     /// All kinds of pages, with the lessons in order.
@@ -47,13 +48,7 @@ impl PageKind {
             PageKind::YourRaft,
             PageKind::Sandbox,
         ];
-        let texts = [
-            PageKind::Lecturers,
-            PageKind::StepByStep,
-            PageKind::Gallery,
-            PageKind::Glossary,
-            PageKind::Evidence,
-        ];
+        let texts = [PageKind::Lecturers, PageKind::Homework, PageKind::Glossary, PageKind::Evidence];
         let others = BUGS.iter().map(PageKind::Bug).chain(WRONG_CHOICES.iter().map(PageKind::WrongRule));
         first.into_iter().chain(lessons).chain(others).chain(texts)
     }
@@ -83,8 +78,7 @@ impl PageKind {
             PageKind::Bug(bug) => bug.id,
             PageKind::WrongRule(word) => word.id,
             PageKind::Lecturers => "lecturers",
-            PageKind::StepByStep => "step-by-step",
-            PageKind::Gallery => "gallery",
+            PageKind::Homework => "homework",
             PageKind::Glossary => "glossary",
             PageKind::Evidence => "evidence",
             PageKind::YourRaft => "your-raft",

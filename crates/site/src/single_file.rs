@@ -1,7 +1,6 @@
 //! Bundles the whole site into one HTML file, for lecture halls without a network. A page that is opened
 //! from disk cannot fetch other files, so this one embeds the compressed wasm modules, and every page as
-//! a `<template>`. `start.js` shows the one that `?page=` names. Only the gallery is left out, because
-//! its iframes load separate pages.
+//! a `<template>`. `start.js` shows the one that `?page=` names.
 
 use std::fmt::Write as _;
 use std::io::Write as _;
@@ -13,7 +12,7 @@ use flate2::Compression;
 use flate2::write::GzEncoder;
 
 use crate::html::escaped;
-use crate::routes::{PageKind, Route};
+use crate::routes::Route;
 use crate::template::{Page, Template};
 
 /// The file's name in the root of the site.
@@ -53,7 +52,7 @@ pub fn file(template: &Template, pages: &[(Route, Page)], site: Option<&str>) ->
         let _ = writeln!(html, "<script>{}</script>", template.text(name));
     }
     html.push_str("</head>\n<body>\n");
-    for (route, page) in pages.iter().filter(|(route, _)| route.kind != PageKind::Gallery) {
+    for (route, page) in pages {
         let (path, title) = (route.path(), escaped(&page.title));
         let _ = write!(html, "<template data-path=\"{path}\" data-title=\"{title}\"");
         for (name, value) in &page.attributes {

@@ -32,6 +32,11 @@ impl Site {
         Ok(Site { folder })
     }
 
+    /// Whether a page only forwards to another.
+    fn has_moved(&self, name: &str) -> bool {
+        self.page(name).contains(" data-moved=")
+    }
+
     fn page(&self, name: &str) -> String {
         fs::read_to_string(self.folder.join(name)).unwrap_or_else(|_| panic!("{name} is missing"))
     }
@@ -63,7 +68,9 @@ fn values<'a>(page: &'a str, attribute: &str) -> Vec<&'a str> {
 #[test]
 fn every_page_is_complete() {
     let site = &*WITHOUT_URL;
-    let pages = site.pages();
+    let (moved, pages): (Vec<_>, _) = site.pages().into_iter().partition(|name| site.has_moved(name));
+    assert_eq!(moved.len(), 2 * languages().len());
+    moved.iter().for_each(|name| check_links(site, name, &site.page(name)));
     assert!(pages.len() > 1 + 2 * Lesson::ALL.len(), "{pages:?}");
     for name in &pages {
         let page = site.page(name);
@@ -82,11 +89,7 @@ fn every_page_is_complete() {
     assert!(build_files.lines().all(|file| site.folder.join(file).is_file()), "{build_files}");
     assert!(site.page("index.html").contains("<template lang=\"ko\""), "the root page has both languages");
     let single = site.page("playground.html");
-    assert_eq!(
-        single.matches("\n<template data-path=").count(),
-        pages.len() - 1 - languages().len(),
-        "all but the galleries"
-    );
+    assert_eq!(single.matches("\n<template data-path=").count(), pages.len() - 1, "all but the root page");
 }
 
 /// Checks that no text still has a placeholder such as `{rate}`. Only code may contain braces.
@@ -150,7 +153,10 @@ fn a_site_with_a_url_can_be_found_and_embedded() {
     if cfg!(feature = "previews") {
         assert!(fs::read(site.folder.join("one-of-five.png")).unwrap().starts_with(b"\x89PNG"));
     }
-    assert_eq!(site.page("sitemap.xml").matches("<loc>").count(), site.pages().len());
+    assert_eq!(
+        site.page("sitemap.xml").matches("<loc>").count(),
+        site.pages().iter().filter(|name| !site.has_moved(name)).count()
+    );
     assert!(site.page("404.html").contains("href=\"/some/path/en/\""));
     for file in [page, site.page("_headers")] {
         assert!(

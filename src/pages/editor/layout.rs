@@ -51,7 +51,7 @@ pub fn EditorLayout(editor: EditorState) -> impl IntoView {
         <div class="stage" tabindex="-1" on:keydown=press>
             <Show when=move || !store.shows_raft()><TaskBar editor open/></Show>
             {move || match store.shows_raft() {
-                true => later::raft_view(store, false).into_any(),
+                true => later::raft_view(store, later::Raft::Live { has_menus: false }).into_any(),
                 false => view! { <CodeAndRun editor is_hidden/> }.into_any(),
             }}
             <Show when=move || is_hidden.get()>

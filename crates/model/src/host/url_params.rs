@@ -70,6 +70,18 @@ impl DeckSlide {
     }
 }
 
+impl std::fmt::Display for DeckSlide {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        match self {
+            DeckSlide::Question(lesson) => write!(f, "{lesson}"),
+            DeckSlide::Run { presses: Presses { count, stride, topic }, panels, share } => {
+                let topic = topic.as_deref().unwrap_or_default();
+                write!(f, "{count}.{share}.{}.{topic}.{panels}", stride.into_str())
+            }
+        }
+    }
+}
+
 /// The validated URL parameters, with defaults for those that are absent.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Settings {

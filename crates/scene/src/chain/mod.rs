@@ -4,18 +4,17 @@
 mod receipt;
 
 use model::chain::{Chain, Input, Stop};
-use model::frame::{Frame, Pin, Role};
+use model::frame::{EventKind, Frame, Pin, Role};
 use model::host::panels::Panels;
 use model::ids::ServerId;
 use model::promise::PromiseId;
 use model::words::{Words, plain};
 
-use crate::export::svg;
 use crate::panels::message_card::rpc_name;
-use crate::raft_view::{Focus, RaftLayout, Viewport, draw};
-use crate::stage::{paint, partition};
+use crate::raft_view::{self, Focus, Viewport};
+use crate::stage::partition;
 use crate::text::explanation::{RuleLine, pins, rule_line};
-use crate::text::headline::headline;
+use crate::text::headline::{headline, of_line};
 use crate::text::labels::{self, args};
 pub use receipt::{Receipt, receipt};
 
@@ -35,7 +34,7 @@ pub fn label(chain: &Chain, nth: usize, words: &Words) -> String {
 
 /// The heading of a stop, and the line below it.
 pub fn heading(chain: &Chain, nth: usize, words: &Words) -> [String; 2] {
-    let frame = &chain.stops[nth].wrong;
+    let Stop { wrong: frame, correct } = &chain.stops[nth];
     let server = ("server", plain(chain.server));
     let (title, lead) = if nth == 0 {
         (words.fill("chain.heading", &args([server])), Some(input(chain, words)))
@@ -48,7 +47,9 @@ pub fn heading(chain: &Chain, nth: usize, words: &Words) -> [String; 2] {
         let key = if ms < 100 { "chain.at-once" } else { "chain.later" };
         (words.fill(key, &args([server, seconds])), None)
     };
-    [title, lead.into_iter().chain(faults(frame, words)).collect::<Vec<_>>().join(" ")]
+    let on_both_sides =
+        faults(frame, words).into_iter().filter(|fault| faults(correct, words).contains(fault));
+    [title, lead.into_iter().chain(on_both_sides).collect::<Vec<_>>().join(" ")]
 }
 
 fn input(chain: &Chain, words: &Words) -> String {
@@ -81,6 +82,12 @@ fn letters(servers: &[ServerId], separator: &str) -> String {
 /// The sentence below one side's picture, with its reasons.
 pub fn caption(chain: &Chain, nth: usize, frame: &Frame, words: &Words) -> RuleLine {
     let [sentence, detail] = match rule_line(frame, words) {
+        // The Story view's words for a reply may praise the shop, although the reply is the trouble here.
+        Some(_)
+            if let Some(step) = frame.step.as_ref().filter(|step| step.line.kind == EventKind::Learns) =>
+        {
+            of_line(&step.line, words)
+        }
         Some(line) => return line,
         None if nth == 0 => {
             [words.fill("chain.nothing", &args([("server", plain(chain.server))])), String::new()]
@@ -102,13 +109,7 @@ pub fn picture(
     words: &Words,
 ) -> String {
     let viewport = Viewport { width, height, is_slide: false, panels: panels(chain, nth), has_card: false };
-    let focus = Focus { is_explained: true, ..Focus::default() };
-    let scene = draw(frame, &RaftLayout::new(frame, viewport), focus, words);
-    let picture = svg::still("cluster still raft")
-        .with("viewBox", format!("0 0 {} {}", scene.width, scene.height))
-        .with("role", "img")
-        .with("aria-label", words.text("stage.still"));
-    svg::text(&picture.with_children(paint::picture(&scene, words)))
+    raft_view::picture(frame, viewport, Focus { is_explained: true, ..Focus::default() }, words)
 }
 
 /// Both sides show the same panel: the ring if the counterexample is only about elections, and otherwise the logs.

@@ -57,19 +57,19 @@ fn told(client: &Client, words: &Words) -> Vec<String> {
         Some(Answer::Done) if request.kind == EntryKind::Sell => "answer.sold".to_string(),
         Some(answer) => format!("answer.{}", answer.name()),
     };
-    let mut replies: Vec<((Item, String), Vec<&Request>)> = Vec::new();
+    let mut replies: Vec<((EntryKind, Item, String), Vec<&Request>)> = Vec::new();
     for request in client.requests.iter().rev() {
-        let reply = (request.item, status(request));
+        let reply = (request.kind, request.item, status(request));
         match replies.iter_mut().find(|(known, _)| *known == reply) {
             Some((_, requests)) => requests.push(request),
             None => replies.push((reply, vec![request])),
         }
     }
-    let line = |((item, status), requests): ((Item, String), Vec<&Request>)| {
+    let line = |((kind, item, status), requests): ((EntryKind, Item, String), Vec<&Request>)| {
         let goods = goods(item, requests.iter().map(|request| i64::from(request.count)).sum(), words);
         let values =
             [("goods", plain(goods)), ("numbers", plain(numbers(&requests))), ("reply", word(status))];
-        words.fill("chain.reply", &args(values))
+        words.fill(if kind == EntryKind::Sell { "chain.sale-reply" } else { "chain.reply" }, &args(values))
     };
     // A frame has only the newest requests.
     let earlier = client.requests.last().filter(|oldest| oldest.number > 1).map(|_| "…".to_string());

@@ -26,7 +26,7 @@ use crate::stage::{Scene, floors, links};
 use canvas::Canvas;
 pub use canvas::Focus;
 pub use layout::RaftLayout;
-pub use still::still;
+pub use still::{picture, still};
 pub use viewport::Viewport;
 
 pub fn draw(frame: &Frame, layout: &RaftLayout, focus: Focus, words: &Words) -> Scene {

@@ -1,4 +1,4 @@
-//! The Raft view with its rule line as one 1280 by 720 picture, for slides in other programs.
+//! The Raft view as a picture that does not move: alone, or with its rule line as a 1280 by 720 slide.
 
 use model::frame::Frame;
 use model::host::panels::Panels;
@@ -44,6 +44,16 @@ pub fn still(frame: &Frame, caption: Option<RuleLine>, panels: Panels, words: &W
         .with("role", "img")
         .with("aria-label", line.map_or_else(|| words.text("stage.still").to_string(), |line| line.decision));
     svg::text(&picture.with_children([shapes, footer].concat()))
+}
+
+/// The picture alone, as an inline `<svg>` element for the page.
+pub fn picture(frame: &Frame, viewport: Viewport, focus: Focus, words: &Words) -> String {
+    let scene = draw(frame, &RaftLayout::new(frame, viewport), focus, words);
+    let picture = svg::still("cluster still raft")
+        .with("viewBox", format!("0 0 {} {}", scene.width, scene.height))
+        .with("role", "img")
+        .with("aria-label", words.text("stage.still"));
+    svg::text(&picture.with_children(paint::picture(&scene, words)))
 }
 
 /// The decision and its reasons, and where they end.

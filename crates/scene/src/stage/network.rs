@@ -74,7 +74,11 @@ pub fn links(frame: &Frame, layout: &Layout) -> Vec<LinkShape> {
         };
         Some(LinkShape { kind, route: layout.route(link.from, link.to, Lane::Middle)?, between })
     });
-    let whole = wall.iter().map(|wall| LinkShape { kind: LinkKind::Wall, route: wall.route, between: None });
+    let whole = wall.iter().flat_map(|wall| &wall.routes).map(|route| LinkShape {
+        kind: LinkKind::Wall,
+        route: *route,
+        between: None,
+    });
     working_links(frame, layout).chain(faulty).chain(whole).collect()
 }
 

@@ -1,5 +1,5 @@
-//! Detects a network partition with two sides and positions a single wall between them. On the stage,
-//! one wall is easier to read than a wall on every cut link.
+//! Detects a network partition and positions a wall between its sides. On the stage, that is easier to read than a
+//! wall on every cut link.
 
 use model::frame::Frame;
 use model::ids::{Endpoint, ServerId};
@@ -12,14 +12,14 @@ use crate::graphics::geometry::Route;
 const OVERHANG: f64 = 70.0;
 
 pub struct Wall {
-    pub route: Route,
-    /// The servers on one side.
-    part: Vec<ServerId>,
+    pub routes: Vec<Route>,
+    /// The servers on each side. Those of the last side may be left out.
+    sides: Vec<Vec<ServerId>>,
 }
 
 impl Wall {
     pub fn is_between(&self, one: ServerId, other: ServerId) -> bool {
-        self.part.contains(&one) != self.part.contains(&other)
+        self.sides.iter().any(|side| side.contains(&one) != side.contains(&other))
     }
 }
 
@@ -37,9 +37,28 @@ pub fn groups(frame: &Frame) -> Vec<Vec<ServerId>> {
     groups
 }
 
+pub fn wall(frame: &Frame, layout: &Layout) -> Option<Wall> {
+    spokes(frame, layout).or_else(|| chord(frame, layout))
+}
+
+/// The walls from the middle of the ring between three or more groups. `None` if a group's servers are not adjacent.
+fn spokes(frame: &Frame, layout: &Layout) -> Option<Wall> {
+    let sides = Some(groups(frame)).filter(|all| all.iter().filter(|group| group.len() > 1).count() > 2)?;
+    let mut wall = Wall { routes: Vec::new(), sides };
+    let ids = frame.servers.iter().map(|server| server.id);
+    for (one, next) in ids.clone().zip(ids.cycle().skip(1)) {
+        if wall.is_between(one, next) {
+            let gap = layout.at(Endpoint::Server(one))?.middle(layout.at(Endpoint::Server(next))?);
+            let end = gap.plus(layout.middle.direction_to(gap), OVERHANG * layout.scale);
+            wall.routes.push(Route { start: layout.middle, control: layout.middle.middle(end), end });
+        }
+    }
+    (wall.routes.len() == wall.sides.len()).then_some(wall)
+}
+
 /// The wall between two groups of servers that cannot reach each other. `None` if there are no such
 /// groups, if one of them is a single server, or if a group's servers are not adjacent on the ring.
-pub fn wall(frame: &Frame, layout: &Layout) -> Option<Wall> {
+fn chord(frame: &Frame, layout: &Layout) -> Option<Wall> {
     let ids: Vec<ServerId> = frame.servers.iter().map(|server| server.id).collect();
     let count = ids.len();
     let is_apart = |(first, last): &(usize, usize)| {
@@ -58,5 +77,5 @@ pub fn wall(frame: &Frame, layout: &Layout) -> Option<Wall> {
     let (ahead, beyond) = (start.direction_to(end), OVERHANG * layout.scale);
     let route =
         Route { start: start.plus(ahead, -beyond), control: start.middle(end), end: end.plus(ahead, beyond) };
-    Some(Wall { route, part: ids[first..last].to_vec() })
+    Some(Wall { routes: vec![route], sides: vec![ids[first..last].to_vec()] })
 }

@@ -1,12 +1,15 @@
 //! Derives a counterexample's chain from its run: the decision that is to blame, the few steps that lead from there
 //! to the violation, and the outcome. Nothing here knows any particular rule.
 
+use std::collections::BTreeMap;
+
 use model::chain::{Chain, Input, Stop};
 use model::command::{Command, Timed};
-use model::frame::{EventKind, Frame, Line, Step, Stride};
+use model::frame::{EventKind, Explanation, Frame, Ground, Line, Step, Stride};
 use model::ids::{Endpoint, ServerId};
 use model::promise::PromiseKind;
 use model::time::Time;
+use raft::Note;
 
 use super::blame::blamed_event;
 use super::shrink::Shrunk;
@@ -38,12 +41,8 @@ pub fn chain(run: &Shrunk) -> Option<Chain> {
     let mut correct = wrong.clone();
     correct.run.sim.replace_rules(run.plan.corrected_rules());
 
-    let mut fork = Fork::after(wrong, correct)?;
-    // A mistake can stay hidden in a server's state, until a later decision depends on it.
-    let in_step = std::iter::successors(Some(fork.clone()), Fork::next).take_while(Fork::has_same_input);
-    fork = in_step.into_iter().find(Fork::differs).unwrap_or(fork);
-
-    let Fork { mut wrong, mut correct, stop, events: [event, expected] } = fork;
+    let Fork { mut wrong, mut correct, stop, events: [event, expected] } =
+        Fork::after(wrong, correct)?.first_difference();
     let (server, mut stops) = (server(&event).or(server(&expected))?, vec![stop]);
     for event_number in telling_steps(wrong.clone(), run, server) {
         wrong.play_through(event_number);
@@ -137,8 +136,35 @@ impl<'a> Fork<'a> {
         Some(Fork { wrong, correct, stop, events: [event, expected] })
     }
 
-    fn next(&self) -> Option<Fork<'a>> {
-        Fork::after(self.wrong.clone(), self.correct.clone())
+    /// A mistake can stay hidden in a server's state until a later decision depends on it. This is that decision, and it
+    /// names the check that the server had skipped.
+    fn first_difference(self) -> Fork<'a> {
+        let next = |fork: &Fork<'a>| Fork::after(fork.wrong.clone(), fork.correct.clone());
+        let mut skipped = BTreeMap::new();
+        for mut fork in std::iter::successors(Some(self.clone()), next).take_while(Fork::has_same_input) {
+            for detail in &fork.events[0].details {
+                if let Detail::Noted { server, note: Note::Skips(check) } = detail {
+                    skipped.insert(*server, <&str>::from(check));
+                }
+            }
+            if !fork.differs() {
+                continue;
+            }
+            let explanation = fork.stop.wrong.step.as_mut().and_then(|step| step.explanation.as_mut());
+            if let Some(Explanation { server, grounds, .. }) = explanation
+                && let Some(check) =
+                    skipped.get(server).filter(|_| grounds.iter().all(|ground| !ground.is_skipped))
+            {
+                grounds.truncate(1);
+                grounds.push(Ground {
+                    text: format!("explain.skipped.{check}"),
+                    is_skipped: true,
+                    pins: Vec::new(),
+                });
+            }
+            return fork;
+        }
+        self
     }
 
     fn has_same_input(&self) -> bool {

@@ -4,7 +4,7 @@
 
 use anyhow::{Result, anyhow};
 use model::frame::Frame;
-use model::host::embed_code::{EmbedCode, EmbedTarget};
+use model::host::embed_code::EmbedCode;
 use model::ids::ClientId;
 use model::lesson::LessonId;
 use model::wire::{FromWorker, ToWorker};
@@ -23,30 +23,10 @@ use scene::text::labels::args;
 use simulation::driver::Driver;
 use simulation::lesson::{Lesson, Question};
 
+use super::lecturers::program_select;
 use super::question_picture;
 use crate::html::Html;
 use crate::{stills, thumbnails};
-
-/// The presentation software on offer, each with its embedding format.
-const PRESENTATION_APPS: [(&str, EmbedTarget); 7] = [
-    ("PowerPoint", EmbedTarget::Office),
-    ("Google Slides", EmbedTarget::Office),
-    ("Keynote", EmbedTarget::Office),
-    ("reveal.js", EmbedTarget::Reveal),
-    ("Quarto", EmbedTarget::Quarto),
-    ("Slidev", EmbedTarget::Slidev),
-    ("Marp", EmbedTarget::Marp),
-];
-
-/// The lessons of a 45-minute lecture. All questions together take 90 minutes.
-const SHORT_LECTURE: [LessonId; 6] = [
-    LessonId::WriteAheadLog,
-    LessonId::LeaderAndFollowers,
-    LessonId::Heartbeat,
-    LessonId::MajorityQuorum,
-    LessonId::IdempotentReceiver,
-    LessonId::GitHub2018,
-];
 
 /// The questions whose right answer is moved to the top. The lessons list it second or third, and a class
 /// would soon learn never to choose the first.
@@ -117,6 +97,7 @@ pub fn place(class_question: Option<&ClassQuestion>, words: &Words, site: Option
             Html::element("div", &[("id", "question-note"), ("class", "banners")], Html::default()),
             Html::element("h2", &[], question),
             Html::raw(svg::text(&cheolsu)),
+            Html::element("div", &[("id", "premise")], Html::default()),
             Html::element("ol", &[], answers),
             Html::element("button", &attempt, Html::text(words.text("slide.try"))),
             Html::raw(join_link(site, path).as_ref().map(svg::text).unwrap_or_default()),
@@ -137,8 +118,7 @@ fn cheolsu() -> Shape {
     face(ClientId::of_customer(1), Mood::Waiting, 1.0)
 }
 
-/// The questions on the lecturers' page: a card for each question, and the controls to assemble a
-/// lecture.
+/// The questions on the lecturers' page: a card for each.
 pub fn question_list(
     class_questions: &[ClassQuestion],
     words: &Words,
@@ -150,66 +130,13 @@ pub fn question_list(
             .card(join_link(site, &format!("{lang}/{}/", class_questions.lesson.id)))
     });
     let cards = cards.collect::<Result<Vec<Html>>>()?;
+    let parameters = vec![("ask".to_string(), "1".to_string())];
+    let code = EmbedCode { parameters, ..EmbedCode::new("PAGE".to_string(), "TITLE".to_string()) };
     Ok(Html::concat([
         Html::element("p", &[], Html::text(words.text("lecturers.questions"))),
-        program_select("lecturers.paste-into", words, |_| true),
+        program_select("lecturers.paste-into", &code, words, |_| true),
         Html::element("ul", &[("class", "shelf")], Html::concat(cards)),
-        lecture(words),
-        snippets(&EmbedCode {
-            parameters: vec![("ask".to_string(), "1".to_string())],
-            ..EmbedCode::new("PAGE".to_string(), "TITLE".to_string())
-        }),
     ]))
-}
-
-/// The drop-down list of presentation software, after the text with the key `label`.
-pub fn program_select(label: &str, words: &Words, is_offered: fn(EmbedTarget) -> bool) -> Html {
-    let option = |(name, format): (&str, EmbedTarget)| {
-        Html::element("option", &[("value", format.name())], Html::text(name))
-    };
-    let options =
-        PRESENTATION_APPS.into_iter().chain([(words.text("lecturers.anything"), EmbedTarget::Address)]);
-    let options = options.filter(|(_, format)| is_offered(*format));
-    let program = [("id", "program"), ("class", "gold"), ("aria-label", words.text("lecturers.program"))];
-    let select = Html::element("select", &program, Html::concat(options.map(option)));
-    Html::element("p", &[("class", "code-for live")], Html::concat([Html::text(words.text(label)), select]))
-}
-
-/// The embed code for each format, as JSON. `lecturers.js` replaces the placeholders in it, such as `PAGE`,
-/// with the values of a slide.
-pub fn snippets(code: &EmbedCode) -> Html {
-    let codes = EmbedTarget::ALL.map(|format| (format.name().to_string(), code.slide(format).into()));
-    Html::json_script("snippets", &serde_json::Value::Object(codes.into_iter().collect()).to_string())
-}
-
-/// The controls that assemble questions into a lecture, and play, save or print it.
-fn lecture(words: &Words) -> Html {
-    let text_of = |key: &str| Html::text(words.text(&format!("lecturers.{key}")));
-    let preset_button = |is_wanted: &dyn Fn(LessonId) -> bool| {
-        let wanted = Lesson::with_questions().filter(|(lesson, _)| is_wanted(lesson.id));
-        let (names, minutes): (Vec<&str>, Vec<u32>) =
-            wanted.map(|(lesson, question)| (lesson.id.name(), u32::from(question.minutes))).unzip();
-        let minutes = args([("minutes", plain(minutes.iter().sum::<u32>()))]);
-        let button = [("type", "button"), ("class", "big"), ("data-lecture", &names.join(" "))];
-        Html::element("button", &button, Html::text(&words.fill("lecturers.minutes", &minutes)))
-    };
-    let buttons = Html::concat([preset_button(&|id| SHORT_LECTURE.contains(&id)), preset_button(&|_| true)]);
-    let output_attributes = [("data-says", words.text("lecturers.chosen"))];
-    let play = [("id", "play-lecture"), ("class", "big")];
-    let missing = ("data-missing", words.text("card.missing"));
-    let save = [("type", "button"), ("id", "save-lecture"), ("class", "big"), missing];
-    let print = [("type", "button"), ("id", "print-lecture"), ("class", "big")];
-    let answers = Html::void("input", &[("type", "checkbox"), ("id", "with-answers")]);
-    let content = Html::concat([
-        Html::element("h2", &[], text_of("lecture")),
-        buttons,
-        Html::element("output", &output_attributes, Html::default()),
-        Html::element("a", &play, text_of("play")),
-        Html::element("button", &save, text_of("save")),
-        Html::element("button", &print, text_of("print")),
-        Html::element("label", &[], Html::concat([answers, text_of("answers")])),
-    ]);
-    Html::element("section", &[("class", "lecture live")], content)
 }
 
 /// A question in one language.
@@ -404,15 +331,6 @@ fn join_link(site: Option<&str>, path: &str) -> Option<Shape> {
 mod tests {
     use super::*;
     use model::words::toml_loader;
-
-    #[test]
-    fn a_lecture_takes_45_minutes_or_90() {
-        let minutes = |is_wanted: fn(LessonId) -> bool| -> u32 {
-            let wanted = Lesson::with_questions().filter(|(lesson, _)| is_wanted(lesson.id));
-            wanted.map(|(_, question)| u32::from(question.minutes)).sum()
-        };
-        assert_eq!([minutes(|id| SHORT_LECTURE.contains(&id)), minutes(|_| true)], [45, 90]);
-    }
 
     #[test]
     fn slide_image_and_handout_show_the_url_if_it_is_known() {

@@ -1,4 +1,4 @@
-//! Generates the part of the lecturers' page that grades a class: a drop zone, and an empty table that
+//! Generates the part of the homework page that grades a class: a drop zone, and an empty table that
 //! `grading.js` fills.
 
 use std::collections::BTreeMap;

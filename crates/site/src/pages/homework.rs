@@ -1,4 +1,4 @@
-//! Generates the homework section of the lecturers' page: a checkbox for each function to assign, and
+//! Generates the homework page: a checkbox for each function to assign, and
 //! the place to grade the submissions. In the browser, `lecturers.js` copies the link to the assignment.
 
 use anyhow::Result;

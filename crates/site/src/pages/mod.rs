@@ -3,6 +3,7 @@
 //! comes from the other modules.
 
 pub mod class_questions;
+mod gallery;
 mod glossary;
 mod grading;
 pub mod home_counterexample;
@@ -12,12 +13,12 @@ mod lecturers;
 pub mod lesson;
 pub mod lesson_list;
 mod navigation;
+mod prepared_slides;
 #[cfg(feature = "previews")]
 mod preview_image;
 mod principles;
 mod progress_card;
 mod question_picture;
-mod prepared_slides;
 mod text_pages;
 mod your_raft;
 
@@ -114,6 +115,29 @@ impl Site<'_> {
             title,
             head: Html::default(),
             body: Html::element("main", &[("class", "lost")], texts),
+        })
+    }
+
+    /// A page that has become a section of the lecturers' page. `start.js` follows `data-moved`.
+    pub fn moved(&self, language: &Language, anchor: &str) -> String {
+        let target = format!("../{}#{anchor}", PageKind::Lecturers.path());
+        let name = language.words.text("lecturers.link");
+        let refresh =
+            Html::void("meta", &[("http-equiv", "refresh"), ("content", &format!("0; url={target}"))]);
+        self.template.fill(&Page {
+            attributes: vec![
+                ("lang", language.lang.to_string()),
+                ("data-root", "../../".to_string()),
+                ("data-moved", target.clone()),
+            ],
+            root: "../../".to_string(),
+            title: language.words.text("lecturers.title").to_string(),
+            head: Html::element("noscript", &[], refresh),
+            body: Html::element(
+                "main",
+                &[("class", "text")],
+                Html::element("a", &[("href", &target)], Html::text(name)),
+            ),
         })
     }
 
@@ -268,8 +292,8 @@ impl Site<'_> {
     /// scripts in its own head instead.
     fn script(&self, kind: PageKind, root: &str) -> Html {
         let names: &[&str] = match kind {
-            PageKind::Lecturers => &["lecturers.js", "grading.js"],
-            PageKind::StepByStep => &["lecturers.js"],
+            PageKind::Lecturers => &["lecturers.js"],
+            PageKind::Homework => &["lecturers.js", "grading.js"],
             PageKind::YourRaft => &["your-raft.js"],
             _ => &[],
         };
@@ -284,7 +308,7 @@ impl Site<'_> {
             Html::element("a", &[("href", &url)], name)
         };
         let dot = Html::text(" · ");
-        let others = [PageKind::Evidence, PageKind::Glossary, PageKind::Lecturers, PageKind::Gallery];
+        let others = [PageKind::Evidence, PageKind::Glossary, PageKind::Lecturers, PageKind::Homework];
         let others = others.map(|kind| Html::concat([dot.clone(), link(kind)]));
         let links = Html::concat([link(PageKind::YourRaft)].into_iter().chain(others));
         footer(&language.words, &self.template.build, links)

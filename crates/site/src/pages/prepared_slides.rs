@@ -1,11 +1,12 @@
-//! Generates the page "Raft, step by step". Each of its slides is a script in `crates/site/slides/`, which
-//! the sandbox shows in the Raft view.
+//! Generates the prepared slides of the lecturers' page. Each is a script in `crates/site/slides/`, which the sandbox
+//! shows in the Raft view.
 
 use anyhow::{Context, Result, anyhow, ensure};
 use model::frame::{EventKind, Frame, Stride};
 use model::host::embed_code::{EmbedCode, EmbedTarget};
 use model::host::panels::Panels;
 use model::host::presses::Presses;
+use model::host::url_params::DeckSlide;
 use model::time::Time;
 use model::wire::Start;
 use model::words::{Words, plain};
@@ -14,7 +15,7 @@ use scene::text::labels::args;
 use simulation::script::Script;
 use simulation::slide;
 
-use super::class_questions::{program_select, snippets};
+use super::lecturers::program_select;
 use crate::html::Html;
 
 /// The name and the script of each slide, and the kind of step that its card shows, in the order of a lecture.
@@ -85,6 +86,11 @@ impl StepSlide {
         )
     }
 
+    fn deck_item(&self) -> String {
+        DeckSlide::Run { presses: self.presses.clone(), panels: self.panels, share: self.share.clone() }
+            .to_string()
+    }
+
     fn url(&self) -> String {
         self.embed_code("../sandbox/").url(EmbedTarget::Address)
     }
@@ -107,15 +113,7 @@ impl StepSlide {
         let about =
             [Html::text(&format!("{count} · ")), own("section"), Html::element("span", &[], own("about"))];
         let pictures = [("class", "pictures-link live"), ("href", &format!("{url}&pictures=1"))];
-        let deck_item = format!(
-            "{}.{}.{}.{}.{}",
-            self.presses.count,
-            self.share,
-            self.presses.stride.into_str(),
-            self.name,
-            self.panels
-        );
-        let choose = Html::void("input", &[("type", "checkbox"), ("value", &deck_item), ("checked", "")]);
+        let choose = Html::void("input", &[("type", "checkbox"), ("value", &self.deck_item())]);
         let copy = [("type", "button"), ("class", "copy live"), ("data-copied", words.text("share.copied"))];
         let content = Html::concat([
             Html::element(
@@ -145,41 +143,21 @@ fn template() -> Result<EmbedCode> {
     Ok(EmbedCode { share: Some("VALUE".to_string()), ..code })
 }
 
-/// For the lecturers' page: a picture of the first slide, and a list of links to the cards of all slides.
-pub fn overview(words: &Words) -> Result<(Html, Html)> {
-    let (name, script, key_step) = SCRIPTS[0];
-    let link = |(name, ..): (&str, &str, EventKind)| {
-        let title = Html::text(words.text(&format!("topic.{name}.title")));
-        let link = Html::element("a", &[("href", &format!("../step-by-step/#{name}"))], title);
-        Html::element("li", &[], link)
-    };
-    let picture = StepSlide::play(name, script)?.picture_link(key_step, words)?;
-    Ok((picture, Html::element("ul", &[], Html::concat(SCRIPTS.map(link)))))
-}
-
-/// A card for each slide, and the controls that play or save the chosen ones as a lecture.
-pub fn slide_list(words: &Words) -> Result<Html> {
-    let cards = SCRIPTS
-        .into_iter()
-        .map(|(name, script, key_step)| StepSlide::play(name, script)?.card(key_step, words));
-    let cards = cards.collect::<Result<Vec<Html>>>()?;
-    let text_of = |key: &str| Html::text(words.text(key));
-    // Each card has its own link for programs that show only pictures.
-    let program = program_select("step-by-step.code-for", words, |target| target != EmbedTarget::Office);
-    let missing = ("data-missing", words.text("card.missing"));
-    let save = [("type", "button"), ("id", "save-lecture"), ("class", "big"), missing];
-    let lecture = Html::concat([
-        Html::element("h2", &[], text_of("lecturers.lecture")),
-        Html::element("output", &[("data-says", words.text("step-by-step.chosen"))], Html::default()),
-        Html::element("a", &[("id", "play-lecture"), ("class", "big")], text_of("lecturers.play")),
-        Html::element("button", &save, text_of("lecturers.save")),
-    ]);
-    Ok(Html::concat([
-        program,
+/// A card for each slide. Also returns the slides as items of the parameter `deck`.
+pub fn slide_list(words: &Words) -> Result<(Html, Vec<String>)> {
+    let (mut cards, mut items) = (Vec::new(), Vec::new());
+    for (name, script, key_step) in SCRIPTS {
+        let slide = StepSlide::play(name, script)?;
+        cards.push(slide.card(key_step, words)?);
+        items.push(slide.deck_item());
+    }
+    let list = Html::concat([
+        Html::element("p", &[], Html::text(words.text("step-by-step.goal"))),
+        // Each card has its own link for programs that show only pictures.
+        program_select("step-by-step.code-for", &template()?, words, |target| target != EmbedTarget::Office),
         Html::element("ul", &[("class", "shelf steps")], Html::concat(cards)),
-        Html::element("section", &[("class", "lecture live")], lecture),
-        snippets(&template()?),
-    ]))
+    ]);
+    Ok((list, items))
 }
 
 #[cfg(test)]

@@ -111,6 +111,9 @@ impl Context<'_> {
             Note::FindsConflict { generation } => Some(generation),
             _ => None,
         });
+        // A server that always truncates does not look for a conflict, but may remove one nevertheless.
+        let successor = self.node.log().id_at(from.index).map(|entry| entry.generation);
+        let conflict = conflict.or(successor.filter(|generation| *generation != from.generation));
         let pin = self.own_entry(from.index);
         Some(match conflict {
             Some(generation) => self
