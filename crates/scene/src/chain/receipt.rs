@@ -50,6 +50,9 @@ pub fn receipt(chain: &Chain, frame: &Frame, words: &Words) -> Option<Receipt> {
     })
 }
 
+/// What was requested, and the text key of the answer.
+type Reply = (EntryKind, Item, String);
+
 /// The replies to a customer's requests, with equal ones on one line, and the results of their reads.
 fn told(client: &Client, words: &Words) -> Vec<String> {
     let status = |request: &Request| match request.answer {
@@ -57,7 +60,7 @@ fn told(client: &Client, words: &Words) -> Vec<String> {
         Some(Answer::Done) if request.kind == EntryKind::Sell => "answer.sold".to_string(),
         Some(answer) => format!("answer.{}", answer.name()),
     };
-    let mut replies: Vec<((EntryKind, Item, String), Vec<&Request>)> = Vec::new();
+    let mut replies: Vec<(Reply, Vec<&Request>)> = Vec::new();
     for request in client.requests.iter().rev() {
         let reply = (request.kind, request.item, status(request));
         match replies.iter_mut().find(|(known, _)| *known == reply) {
@@ -65,7 +68,7 @@ fn told(client: &Client, words: &Words) -> Vec<String> {
             None => replies.push((reply, vec![request])),
         }
     }
-    let line = |((kind, item, status), requests): ((EntryKind, Item, String), Vec<&Request>)| {
+    let line = |((kind, item, status), requests): (Reply, Vec<&Request>)| {
         let goods = goods(item, requests.iter().map(|request| i64::from(request.count)).sum(), words);
         let values =
             [("goods", plain(goods)), ("numbers", plain(numbers(&requests))), ("reply", word(status))];
