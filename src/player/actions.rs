@@ -129,8 +129,8 @@ impl Player {
             UiAction::PreparePrint => self.prepare_print(),
             UiAction::OpenFile(file) => self.open_file(file, true),
             UiAction::OpenLongFile(file) => self.open_file(file, false),
-            UiAction::Command(command) => self.send_command(ToWorker::Do(command)),
-            UiAction::Commands(commands) => self.send_command(ToWorker::DoAll(commands)),
+            UiAction::Command(command) => self.send_command(ToWorker::Press(vec![command])),
+            UiAction::Commands(commands) => self.send_command(ToWorker::Press(commands)),
         }
     }
 

@@ -80,7 +80,7 @@ fn one_undo_reverts_commands_sent_together() {
     let before = world.hash();
     let far = Command::Option { name: "region-DE".to_string(), value: 70 };
     let both = vec![Command::SlowDisk { server: C, ms: None }, far];
-    assert_eq!(world.ask(ToWorker::DoAll(both)).refused, None);
+    assert_eq!(world.ask(ToWorker::Press(both)).refused, None);
     assert_ne!(world.hash(), before);
     world.ask(ToWorker::Undo);
     assert_eq!(world.hash(), before);

@@ -183,7 +183,7 @@ fn no_sentence_is_false_after_random_clicks() {
         };
         for _ in 0..6 {
             let command = click(&mut rng, &screen.frame);
-            if screen.press(ToWorker::Do(command.clone())) {
+            if screen.press(ToWorker::Press(vec![command.clone()])) {
                 let step = screen.frame.step.as_ref().map(|step| step.line.at);
                 assert_eq!(step, Some(screen.frame.at), "seed {seed}: the words do not follow {command:?}");
             }

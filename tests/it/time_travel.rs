@@ -2,8 +2,7 @@
 //! equal that of a fresh run up to that point.
 
 use model::command::{Command, Timed};
-use model::frame::MarkKind;
-use model::frame::Stride;
+use model::frame::{EventKind, MarkKind, Stride};
 use model::rules::Rules;
 use model::time::Time;
 use model::wire::{FrameReply, Start, ToWorker};
@@ -29,6 +28,18 @@ fn a_seek_gives_the_state_of_a_fresh_run() {
         let fresh = World::start(Start { at, ..eventful_run() }).hash();
         assert_eq!(there.hash, fresh, "at {ms} ms");
     }
+}
+
+#[test]
+fn a_click_does_not_take_back_the_step_on_the_screen() {
+    let options = vec![("jitter-ms".to_string(), 0)];
+    let mut world = World::start(Start { seed: 11, options, ..Start::default() });
+    world.until_led();
+    world.buy();
+    let commit = std::iter::repeat_with(|| world.ask(ToWorker::Step(Stride::Raft)).frame.step)
+        .find_map(|step| step.filter(|step| step.line.kind == EventKind::Commits));
+    assert_eq!(world.ask(ToWorker::Press(vec![Command::CrashLeader])).refused, None);
+    assert!(world.lines.contains(&commit.unwrap().line));
 }
 
 #[test]

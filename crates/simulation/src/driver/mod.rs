@@ -176,8 +176,8 @@ impl Driver {
                 *self = Driver::of(&start);
                 self.seek(start.at.max(self.opens_at));
             }
-            ToWorker::Do(command) => refused = self.execute(command).err(),
-            ToWorker::DoAll(commands) => refused = self.execute_all(commands).err(),
+            ToWorker::Do(command) => refused = self.execute(command, false).err(),
+            ToWorker::Press(commands) => refused = self.press(commands).err(),
             ToWorker::Choose { name } => refused = self.make_move(&name).err(),
             ToWorker::Step(Stride::Line) => self.next_line(STEP_MAX, |_| true),
             ToWorker::Step(stride) => self.next_step(stride),

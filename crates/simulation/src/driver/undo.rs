@@ -3,7 +3,7 @@
 
 use crate::observe;
 use model::command::{Command, Refusal, Timed};
-use model::frame::{Branch, Mark, SliderTrack};
+use model::frame::{Branch, Mark, SliderTrack, Stride};
 use model::shop::Owner;
 use model::time::Time;
 use model::wire::Start;
@@ -97,12 +97,12 @@ impl Driver {
     /// Executes a command at the current time, rounded up to a whole millisecond.
     ///
     /// On replay, a command precedes all events with the same timestamp. If some of those events have
-    /// already happened, we therefore rewind and execute the command before them. That fails if the
-    /// command depends on them, for example if it drops a message that was just sent. In that case it is
-    /// executed one millisecond later.
-    pub(super) fn execute(&mut self, command: Command) -> Result<(), Refusal> {
+    /// already happened, we either rewind and execute the command before them, or execute it one millisecond
+    /// later. With `is_late`, the latter is tried first. Either can fail, for
+    /// example if the command drops a message that was just sent or is about to arrive.
+    pub(super) fn execute(&mut self, command: Command, is_late: bool) -> Result<(), Refusal> {
         if let Some(mut joined) = self.with_customer_of(&command) {
-            joined.execute(command)?;
+            joined.execute(command, is_late)?;
             *self = joined;
             return Ok(());
         }
@@ -117,14 +117,28 @@ impl Driver {
         if at == next {
             return self.execute_at(self.run.clone(), at, command);
         }
-        let before = self.checkpoint(|run| run.sim.now() < at);
-        let first_try = self.execute_at(before, at, command.clone());
-        first_try.or_else(|_| self.execute_at(self.run.clone(), next, command))
+        let mut tries = [(self.checkpoint(|run| run.sim.now() < at), at), (self.run.clone(), next)];
+        if is_late {
+            tries.reverse();
+        }
+        let [(run, at), (other_run, other_at)] = tries;
+        self.execute_at(run, at, command.clone()).or_else(|_| self.execute_at(other_run, other_at, command))
     }
 
-    pub(super) fn execute_all(&mut self, commands: Vec<Command>) -> Result<(), Refusal> {
+    /// Whether a step has happened at this instant. Actions in a row share their instant, so theirs do not count.
+    fn has_just_stepped(&self) -> bool {
+        let at = self.run.sim.now();
+        let past = self.lines.partition_point(|line| line.event_number <= self.run.sim.event_count());
+        let mut lines = self.lines[..past].iter().rev().take_while(|line| line.at == at);
+        let has_acted = self.commands[..self.run.commands_done].last().is_some_and(|timed| timed.at == at);
+        !has_acted && lines.any(|line| line.stride <= Stride::Raft)
+    }
+
+    /// Executes the commands of a click, which must not take back the step that the user sees.
+    pub(super) fn press(&mut self, commands: Vec<Command>) -> Result<(), Refusal> {
         let mut before = std::mem::take(&mut self.undo);
-        let done = commands.into_iter().try_for_each(|command| self.execute(command));
+        let done =
+            commands.into_iter().try_for_each(|command| self.execute(command, self.has_just_stepped()));
         before.extend(self.undo.drain(..).next());
         self.undo = before;
         done
