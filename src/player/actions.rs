@@ -116,8 +116,10 @@ impl Player {
             UiAction::Share(tab) => self.open_share_dialog(tab),
             UiAction::ListSlideSteps(file) => {
                 let steps = self.store.slide_steps;
-                self.simulation
-                    .slide_steps(file, self.opened_at.get(), move |listed| steps.set(Some(listed.into())));
+                let stride = super::step_slide::stride_of_new_slide(self.store);
+                self.simulation.slide_steps(file, self.opened_at.get(), stride, move |listed| {
+                    steps.set(Some(listed.into()))
+                });
             }
             UiAction::ShareCounterexample(counterexample) => {
                 let store = self.store;
@@ -318,7 +320,9 @@ impl Player {
         let reduced_motion = store.settings.with_value(|settings| settings.reduced_motion);
         let is_game =
             store.frame.with_untracked(|frame| frame.as_ref().is_some_and(|frame| frame.game.is_some()));
-        let began_paused = capabilities().is_embedded || reduced_motion || shared_run().is_some();
+        let is_brought =
+            shared_run().is_some() || store.settings.with_value(|settings| settings.logs.is_some());
+        let began_paused = capabilities().is_embedded || reduced_motion || is_brought;
         let waits = is_game || began_paused && self.playback.newest() == self.opened_at.get();
         let player = Rc::clone(self);
         self.send(request, move |done| {

@@ -133,6 +133,20 @@ impl Player {
         self.open_run(&ToWorker::Open { share }, then, move |then| player.load(then));
     }
 
+    /// Opens the history of the parameter `logs`: at its end, or at its beginning if a clicker steps through it.
+    pub fn open_logs(self: &Rc<Self>, logs: &str, then: impl FnOnce(&FrameReply) + 'static) {
+        let request = ToWorker::OpenFile { text: format!("logs {}", logs.replace(['\n', '\r'], "/")) };
+        let (player, fallback) = (Rc::clone(self), Rc::clone(self));
+        let opened = move |done: &FrameReply| {
+            if step_slide::presses(player.store).is_none() {
+                return then(done);
+            }
+            player.opened_at.set(Time::ZERO);
+            player.send(ToWorker::Seek { at: Time::ZERO }, then);
+        };
+        self.open_run(&request, opened, move |opened| fallback.load(opened));
+    }
+
     /// Loads a counterexample and shows it beside the same run under the correct rules.
     pub fn show_counterexample(self: &Rc<Self>, run: Start, then: impl FnOnce() + 'static) {
         self.adopt(Start { commands: Vec::new(), at: Time::ZERO, ..run.clone() });

@@ -4,6 +4,7 @@
 
 use std::rc::Rc;
 
+use crate::browser::solver;
 use crate::browser::worker::WorkerClient;
 use crate::store::types::SharedRun;
 use model::chain::Chain;
@@ -105,10 +106,17 @@ impl SimulationClient {
         });
     }
 
-    /// Sends an `Open`, `OpenFile` or `OpenLongFile` request.
+    /// Sends an `Open`, `OpenFile` or `OpenLongFile` request. Asks the solver if a script starts from logs.
     pub fn open(&self, request: &ToWorker, then: impl FnOnce(Result<OpenedRun, OpenError>) + 'static) {
+        let client = SimulationClient::new(Rc::clone(&self.worker));
         self.worker.send(request, move |answer| {
-            then(match answer {
+            let result = match answer {
+                FromWorker::NeedsHistory { logs, text, has_limits } => {
+                    return wasm_bindgen_futures::spawn_local(async move {
+                        let history = solver::history(logs).await;
+                        client.open(&ToWorker::OpenWithHistory { text, has_limits, history }, then);
+                    });
+                }
                 FromWorker::Opened { start, replays_identically, failed_expectations, done } => {
                     Ok(OpenedRun { start, replays_identically, failed_expectations, done })
                 }
@@ -116,7 +124,8 @@ impl SimulationClient {
                 FromWorker::FileError(why) => Err(OpenError::File(why)),
                 FromWorker::CodeError(code_error) => Err(OpenError::Code(code_error)),
                 _ => panic!("Open is answered by Opened, Unreadable, FileError or CodeError"),
-            });
+            };
+            then(result);
         });
     }
 
@@ -147,8 +156,14 @@ impl SimulationClient {
         });
     }
 
-    pub fn slide_steps(&self, file: String, opened_at: Time, then: impl FnOnce(SlideSteps) + 'static) {
-        self.worker.send(&ToWorker::SlideSteps { file, opened_at }, move |answer| {
+    pub fn slide_steps(
+        &self,
+        file: String,
+        opened_at: Time,
+        stride: Stride,
+        then: impl FnOnce(SlideSteps) + 'static,
+    ) {
+        self.worker.send(&ToWorker::SlideSteps { file, opened_at, stride }, move |answer| {
             let FromWorker::SlideSteps(steps) = answer else {
                 panic!("SlideSteps is answered by SlideSteps")
             };

@@ -31,6 +31,11 @@ pub fn stride(store: Store) -> Stride {
     presses(store).map_or_else(|| store.stride(), |presses| presses.stride)
 }
 
+/// The stride of "Make a slide". A history that is shown a term at a time stays so.
+pub fn stride_of_new_slide(store: Store) -> Stride {
+    if stride(store) == Stride::Term { Stride::Term } else { Stride::Raft }
+}
+
 /// On such a slide, goes to the first picture and listens to the clicker.
 pub fn install(player: &Rc<Player>) {
     let store = player.store();
@@ -46,6 +51,8 @@ pub fn install(player: &Rc<Player>) {
         });
     } else if settings.opens_at_last_step {
         (0..steps).for_each(|_| player.step_at_once(|| ()));
+    } else if settings.autoplay && settings.logs.is_some() {
+        player.step_forward();
     }
     let player = Rc::clone(player);
     window_event_listener(leptos::ev::keydown, move |event| {

@@ -8,10 +8,14 @@ use leptos::prelude::*;
 
 use super::{Player, step_slide};
 use crate::browser::shared_run;
+use model::frame::Stride;
 use model::time::Time;
 use model::wire::ToWorker;
 use scene::playback::pacer::step_duration_ms;
 use scene::text::explanation::{RuleLine, slide_caption};
+
+/// How long a whole term takes to play.
+const TERM_MS: f64 = 3_500.0;
 
 #[derive(Default)]
 pub struct Stepping {
@@ -72,8 +76,15 @@ impl Player {
     /// Plays until just before `at`, because later events can have the same time as the next step. Returns
     /// false if there is nothing to play.
     fn glide_towards(&self, at: Time) -> bool {
-        let duration_ms =
+        let mut duration_ms =
             self.store.frame.with_untracked(|frame| Some(step_duration_ms(frame.as_ref()?, at)));
+        if step_slide::stride(self.store) == Stride::Term {
+            // The sentences of a whole term would pass too quickly to be read.
+            self.store
+                .slide_caption
+                .set(Some(RuleLine::plain(self.store.text("raft.next-term"), String::new())));
+            duration_ms = Some(TERM_MS);
+        }
         duration_ms.is_some_and(|duration_ms| self.playback.glide(Time::from_us(at.us() - 1), duration_ms))
     }
 
@@ -107,9 +118,10 @@ impl Player {
     pub(super) fn rewind_to_opening(self: &Rc<Self>) {
         self.pause();
         self.set_step_position(0);
-        match shared_run() {
-            Some(share) => self.open(share, |_| ()),
-            None => self.load(|_| ()),
+        match (shared_run(), self.store.settings.with_value(|settings| settings.logs.clone())) {
+            (Some(share), _) => self.open(share, |_| ()),
+            (None, Some(logs)) => self.open_logs(&logs, |_| ()),
+            (None, None) => self.load(|_| ()),
         }
     }
 }

@@ -10,9 +10,9 @@ use super::embed::Choice;
 use super::public_url_of;
 use super::status::{StatusMessage, copy_text};
 use crate::browser::page_config::attribute;
+use crate::player::step_slide::stride_of_new_slide;
 use crate::store::types::SharedRun;
 use crate::store::{Store, UiAction};
-use model::frame::Stride;
 use model::host::embed_code::{EmbedCode, EmbedTarget, with_parameters};
 use model::host::panels::Panels;
 use model::host::presses::Presses;
@@ -191,7 +191,7 @@ fn Export(
 ) -> impl IntoView {
     let presses = move || {
         let Range { first, last, .. } = range.get();
-        Presses { count: (last - first + 1) as u16, stride: Stride::Raft, topic: None }
+        Presses { count: (last - first + 1) as u16, stride: stride_of_new_slide(store), topic: None }
     };
     // Without a public address, a document can still load the single file from its own folder.
     let beside = format!("playground.html?page={}/sandbox/", attribute("lang").unwrap_or_default());

@@ -53,9 +53,10 @@ fn the_scripts_are_up_to_date() {
 fn the_examples_in_the_docs_play_as_written() {
     let page = include_str!("../../docs/scripts.md");
     let examples: Vec<&str> = page.split("```").filter_map(|part| part.strip_prefix("text\n")).collect();
-    assert_eq!(examples.len(), 5);
+    assert_eq!(examples.len(), 6);
     for example in examples {
-        let played = Script::read(example).expect("it makes sense").play(&words("en"));
+        let solve = |logs: &str| solver::script::of_text(logs, &words("en"));
+        let played = Script::read_solving(example, &solve).expect("it makes sense").play(&words("en"));
         assert_eq!(played.text, example);
         assert_eq!(played.failures, Vec::<String>::new());
     }

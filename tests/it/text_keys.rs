@@ -20,8 +20,9 @@ const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/..");
 /// The folders of the code that runs in the browser and chooses texts.
 const BROWSER_CODE: [&str; 4] = ["src", "crates/scene/src", "crates/simulation/src", "crates/recording/src"];
 
-/// Two pages receive further texts: a part of the paths of their code, and the prefix of those keys.
-const PAGE_TEXTS: [(&str, &str); 2] = [("editor", "write."), ("recording", "recording.")];
+/// Three pages receive further texts: a part of the paths of their code, and the prefix of those keys.
+const PAGE_TEXTS: [(&str, &str); 3] =
+    [("editor", "write."), ("exercise", "solver."), ("recording", "recording.")];
 
 /// The keys of the texts that every page receives.
 fn shared_keys() -> BTreeSet<String> {

@@ -229,6 +229,10 @@ commands! {
         },
         /// From now on, the server's clock and its timers run at this percentage of the true speed.
         ClockRate "clock-rate" { server: ServerId, percent: u32 },
+        /// This leader appends one entry without a command.
+        AppendEmpty "append-empty" { server: ServerId },
+        /// Sums up the newest term in one step. It has no effect on the cluster.
+        Recap "recap",
     }
 }
 
@@ -291,6 +295,10 @@ pub enum Refusal {
     LastServer,
     /// The target of a leadership transfer already leads, or is not a voting member.
     NotAFollower,
+    /// Only a leader can do this.
+    NotALeader,
+    /// The running servers' votes show no winner of the newest term.
+    NoWinner,
 }
 
 impl Refusal {

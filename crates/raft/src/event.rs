@@ -43,6 +43,8 @@ pub enum Event {
     Change(Change),
     /// The operator asks the leader to hand over to this server.
     TransferLeadership(ServerId),
+    /// The user asks the leader for one more entry without a command.
+    AppendEmpty,
 }
 
 /// A client's request. Its number makes it safe to send twice.

@@ -8,11 +8,12 @@
 //!   and prints each violation with its file and line.
 //! - `replay hunt` searches for runs that break a promise.
 //! - `replay judge` grades the decision functions that a class has written (`docs/judge.md`).
+//! - `replay solve` decides whether given logs can occur (`docs/exercises.md`).
 //! - `replay evidence` prints the figures for the page "How do we know?".
 //!
 //! The exit code is 0 if all promises were kept, 1 if a promise broke or a script's expectation failed,
 //! and 2 if the arguments or the script are invalid. A batch hunt also exits with 1 if a cluster did not
-//! recover, or if the runs exercised too little.
+//! recover, or if the runs exercised too little. `replay solve` exits with 3 if it cannot decide.
 
 // `println!` and `eprintln!` panic on a closed pipe. Use `print` and `print_stderr` instead.
 #![warn(clippy::print_stdout, clippy::print_stderr)]
@@ -28,6 +29,7 @@ mod progress;
 mod recording_report;
 mod report;
 mod report_lines;
+mod solve;
 mod terminal;
 
 use std::process::ExitCode;
@@ -46,6 +48,7 @@ Examples:
   replay hunt --rule quorum=one       Find a run that a wrong rule breaks
   replay hunt --code my-raft.txt      Test your own functions
   replay judge homework/              Grade a class's submissions
+  replay solve \"1 1 / 1 2 / 1\"        Could these logs occur?
 
 Exit codes:
   0  No fault was found, or --as printed the run
@@ -94,6 +97,9 @@ enum CliCommand {
     /// Grade the functions that a class has submitted
     #[command(after_help = judge::EXAMPLES)]
     Judge(judge::JudgeArgs),
+    /// Decide whether given logs can occur, who can win, and which entries are safe
+    #[command(after_help = solve::EXAMPLES)]
+    Solve(solve::SolveArgs),
     /// Run all checks and print the figures for docs/evidence.toml (takes an hour or more)
     #[command(after_help = evidence::EXAMPLES)]
     Evidence,
@@ -106,12 +112,15 @@ pub enum Outcome {
     Kept,
     /// A promise was broken, or an expectation failed.
     Broken,
+    /// The solver has found neither a history nor a proof.
+    Undecided,
 }
 
 fn main() -> ExitCode {
     match command() {
         Ok(Outcome::Kept) => ExitCode::SUCCESS,
         Ok(Outcome::Broken) => ExitCode::from(1),
+        Ok(Outcome::Undecided) => ExitCode::from(3),
         Err(error) => {
             print_stderr(&format!("replay: {error:#}"));
             ExitCode::from(2)
@@ -129,6 +138,7 @@ fn command() -> Result<Outcome> {
     match command {
         Some(CliCommand::Hunt(arguments)) => hunt::hunt(arguments),
         Some(CliCommand::Judge(arguments)) => judge::judge(arguments),
+        Some(CliCommand::Solve(arguments)) => solve::solve(arguments),
         Some(CliCommand::Evidence) => evidence::evidence(),
         None => {
             ensure!(!sources.is_empty(), "expected a share string, a link or a file. See `replay --help`.");

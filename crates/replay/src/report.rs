@@ -102,7 +102,9 @@ pub fn read(sources: &[String], has_limits: bool) -> Result<Source> {
         }
     }
     if is_script {
-        let script = Script::read(&decode_text(bytes)).map_err(|reason| named(source, reason))?;
+        let words = english()?;
+        let script = Script::read_solving(&decode_text(bytes), &|logs| solver::script::of_text(logs, &words))
+            .map_err(|reason| named(source, reason))?;
         return Ok(Source::Script(if has_limits { script } else { script.without_limits() }));
     }
     match share::open(&text) {

@@ -52,3 +52,26 @@ fn closed_pipes_do_not_change_the_exit_code() {
         assert_eq!(status.expect("the program starts").code(), Some(code), "{arguments}");
     }
 }
+
+#[test]
+fn solve_tells_the_verdict_by_its_exit_code_in_every_format() {
+    for (logs, code, start) in [
+        ("1 1 1 / 1 1 2 2 2 / 1 1", 0, "Possible."),
+        ("-/2,1/1", 1, "Impossible."),
+        ("1 / x y / 1", 2, ""),
+        ("1 / 1 / 2 2 / 2 3", 3, "No history found up to term 6."),
+    ] {
+        let script = if code == 0 { "world " } else { "" };
+        let svg = if code == 2 { "" } else { "<svg " };
+        for (flags, start) in [("", start), ("--as script", script), ("--as svg", svg)] {
+            let (found, stdout, stderr) = output(&format!("solve {logs} {flags}"));
+            assert_eq!(found, Some(code), "{logs} {flags}");
+            assert!(stdout.starts_with(start), "{stdout}");
+            assert_eq!(
+                (stdout.is_empty(), stderr.is_empty()),
+                (start.is_empty(), !start.is_empty()),
+                "{stderr}"
+            );
+        }
+    }
+}

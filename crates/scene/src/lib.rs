@@ -12,6 +12,7 @@
 
 pub mod chain;
 pub mod editor;
+pub mod exercise;
 pub mod export;
 pub mod graphics;
 pub mod lesson_prompt;

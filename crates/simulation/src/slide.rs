@@ -37,10 +37,10 @@ pub fn share(start: Start) -> Option<String> {
 
 /// The newest steps of a shared run. By default, its slide leads from the first action since `opened_at` to the moment
 /// of sharing, or through all steps if the run has not been played yet.
-pub fn steps(start: &Start, opened_at: Time) -> SlideSteps {
+pub fn steps(start: &Start, opened_at: Time, stride: Stride) -> SlideSteps {
     let acted_at = start.commands.last().map_or(Time::ZERO, |timed| timed.at);
     let (mut frames, mut ahead) = (VecDeque::new(), 0);
-    for frame in pictures(&Start { at: Time::ZERO, ..start.clone() }, Stride::Raft) {
+    for frame in pictures(&Start { at: Time::ZERO, ..start.clone() }, stride) {
         ahead += usize::from(frame.at > start.at.max(acted_at));
         if ahead > STEPS_AHEAD {
             break;
@@ -54,8 +54,10 @@ pub fn steps(start: &Start, opened_at: Time) -> SlideSteps {
     let mut before = frames.pop_front().map_or(Time::ZERO, |frame| frame.at);
     let step = |frame: Frame| {
         // A link opens after all events of an instant, so a slide cannot begin between two of them.
-        let at = Some(Time::from_us(frame.at.us() - 1))
-            .filter(|_| frame.at > std::mem::replace(&mut before, frame.at));
+        let previous = std::mem::replace(&mut before, frame.at);
+        // A whole term plays during its press.
+        let at = if stride == Stride::Term { previous } else { Time::from_us(frame.at.us() - 1) };
+        let at = Some(at).filter(|_| frame.at > previous);
         SlideStep { share: at.and_then(|at| share(Start { at, ..start.clone() })), frame }
     };
     let steps: Vec<SlideStep> = frames.into_iter().map(step).collect();
@@ -81,7 +83,7 @@ mod tests {
 
     #[test]
     fn the_default_slide_leads_from_the_first_action_to_now() {
-        let SlideSteps { steps, first, last } = steps(&run(CRASH), Time::ZERO);
+        let SlideSteps { steps, first, last } = steps(&run(CRASH), Time::ZERO, Stride::Raft);
         let kind = |nth: usize| steps[nth].frame.step.as_ref().unwrap().line.kind;
         assert_eq!((kind(first), kind(last)), (EventKind::Crash, EventKind::Leads));
         assert!(first > 0 && last + 1 < steps.len(), "earlier and later steps are offered too");
@@ -89,7 +91,7 @@ mod tests {
 
     #[test]
     fn a_slide_from_any_step_plays_exactly_the_listed_steps() {
-        let listed = steps(&run(CRASH), Time::ZERO).steps;
+        let listed = steps(&run(CRASH), Time::ZERO, Stride::Raft).steps;
         let openings = listed.iter().enumerate().filter_map(|(nth, step)| Some((nth, step.share.as_ref()?)));
         assert!(openings.clone().count() > 5);
         for (nth, share) in openings {
@@ -103,7 +105,7 @@ mod tests {
     fn a_long_run_offers_its_newest_steps() {
         let elections = "time-out server=B\npass ms=3000\ntime-out server=A\npass ms=3000\n".repeat(20);
         let start = run(&format!("world seed=4 pre-vote=off check-quorum=off\n{elections}"));
-        let SlideSteps { steps, first, last } = steps(&start, Time::ZERO);
+        let SlideSteps { steps, first, last } = steps(&start, Time::ZERO, Stride::Raft);
         assert_eq!((steps.len(), first, last), (200, 0, 199));
         assert!(steps[last].frame.at > start.commands.last().unwrap().at);
     }

@@ -42,7 +42,8 @@ const IN_ROOT: [&str; 5] = ["favicon.svg", "preview.png", "embed.js", "embed.d.t
 const REQUIRED_CSS_FEATURES: &str = "selector(&) and selector(:has(a)) and (grid-template-rows: subgrid)";
 
 /// Scripts of `www/` that only our own pages load.
-const SCRIPTS: [&str; 6] = ["start.js", "launch.js", "boot.js", "grading.js", "lecturers.js", "your-raft.js"];
+const SCRIPTS: [&str; 7] =
+    ["start.js", "launch.js", "boot.js", "exercises.js", "grading.js", "lecturers.js", "your-raft.js"];
 
 #[derive(Default)]
 pub struct Settings {
@@ -86,6 +87,7 @@ pub fn write_site(folder: &Path, wasm_files: Files, settings: &Settings) -> Resu
         app.insert(name.to_string(), read(&www.join(name))?);
     }
     app.extend(languages.iter().map(words::language_file).collect::<Result<Files>>()?);
+    app.extend(languages.iter().map(words::solver_file).collect::<Result<Files>>()?);
     app.insert("style.css".to_string(), styles(&www.join("css"))?.into_bytes());
     let html = [folder, Path::new(ROOT)].iter().find_map(|folder| read_text(&folder.join("index.html")).ok());
     let html = html.context("there is no index.html")?;

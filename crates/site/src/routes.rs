@@ -24,6 +24,8 @@ pub enum PageKind {
     Lecturers,
     /// Sets homework and grades it.
     Homework,
+    /// "Could these logs occur?"
+    Exercises,
     Glossary,
     /// "How do we know?": the checks that the simulation has passed.
     Evidence,
@@ -48,7 +50,13 @@ impl PageKind {
             PageKind::YourRaft,
             PageKind::Sandbox,
         ];
-        let texts = [PageKind::Lecturers, PageKind::Homework, PageKind::Glossary, PageKind::Evidence];
+        let texts = [
+            PageKind::Lecturers,
+            PageKind::Homework,
+            PageKind::Exercises,
+            PageKind::Glossary,
+            PageKind::Evidence,
+        ];
         let others = BUGS.iter().map(PageKind::Bug).chain(WRONG_CHOICES.iter().map(PageKind::WrongRule));
         first.into_iter().chain(lessons).chain(others).chain(texts)
     }
@@ -79,6 +87,7 @@ impl PageKind {
             PageKind::WrongRule(word) => word.id,
             PageKind::Lecturers => "lecturers",
             PageKind::Homework => "homework",
+            PageKind::Exercises => "exercises",
             PageKind::Glossary => "glossary",
             PageKind::Evidence => "evidence",
             PageKind::YourRaft => "your-raft",

@@ -24,7 +24,8 @@ const POLICY: &str = "default-src 'none'; script-src 'unsafe-inline' 'wasm-unsaf
     base-uri 'none'; form-action 'none'";
 
 /// The files that are inlined uncompressed, because the browser needs them at startup.
-const INLINED: [&str; 5] = ["style.css", "start.js", "launch.js", "lecturers.js", "your-raft.js"];
+const INLINED: [&str; 6] =
+    ["style.css", "start.js", "launch.js", "exercises.js", "lecturers.js", "your-raft.js"];
 
 /// The homework grader, which is large and is not needed in a lecture.
 const LEFT_OUT: [&str; 3] = ["grading.js", "grader.js", "grader_bg.wasm"];

@@ -34,3 +34,9 @@ pub fn language_file(language: &Language) -> Result<(String, Vec<u8>)> {
     let texts = serde_json::to_vec(&language.live)?;
     Ok((format!("{}.json", language.lang), texts))
 }
+
+/// Like [`language_file`], for the texts that only the solver's worker needs.
+pub fn solver_file(language: &Language) -> Result<(String, Vec<u8>)> {
+    let texts = language.words.iter().filter(|(key, _)| *key == CODE || key.starts_with("solver."));
+    Ok((format!("solver-{}.json", language.lang), serde_json::to_vec(&texts.collect::<BTreeMap<_, _>>())?))
+}

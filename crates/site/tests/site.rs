@@ -80,7 +80,7 @@ fn every_page_is_complete() {
         assert!(page.contains("<title>") && page.contains("<h1 id=\"heading\">"), "{name}");
         let has_simulation = !values(&page, "data-page").is_empty();
         assert!(page.contains("<svg") || !has_simulation, "{name}: a still picture");
-        assert_eq!(page.contains("<noscript>"), has_simulation, "{name}");
+        assert_eq!(page.contains("<noscript>"), has_simulation || name.contains("/exercises/"), "{name}");
         assert!(!page.contains("canonical"), "{name}: without an address there are no absolute links");
     }
     check_policy("404.html", &site.page("404.html"));

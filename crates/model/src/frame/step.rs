@@ -12,6 +12,8 @@ use crate::time::Time;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, IntoStaticStr)]
 #[strum(serialize_all = "kebab-case", const_into_str)]
 pub enum Stride {
+    /// The action `recap`, which ends each term of a history that the solver has found.
+    Term,
     /// The steps that the Story view tells.
     Story,
     /// Every step: each action, each fault and each decision of a server.

@@ -103,6 +103,10 @@ pub struct Settings {
     pub find: bool,
     /// Open the shared run, or the result of `find`, at the decision that causes its violation.
     pub opens_at_cause: bool,
+    /// Only in the sandbox: the logs whose history is the run, in the notation of `docs/exercises.md`.
+    pub logs: Option<String>,
+    /// Open the dialog "Make a slide".
+    pub makes_slide: bool,
     pub view: StageView,
     /// The parts of the Raft view.
     pub panels: Panels,
@@ -203,7 +207,8 @@ impl Reader<'_> {
         let answers = answers.filter(|answer| !answer.trim().is_empty()).count().min(ANSWERS_MAX);
         self.one("right", |value| value.parse().ok().filter(|right| (1..=answers).contains(right)));
         let reduced_motion = self.reduced_motion(context.prefers_reduced_motion);
-        let waits = embed || context.framed || context.shared || reduced_motion;
+        let logs = self.values("logs").next().filter(|_| context.page == Page::Sandbox).map(str::to_string);
+        let waits = embed || context.framed || context.shared || logs.is_some() || reduced_motion;
         // An incident does not play until the user triggers it.
         let is_incident = matches!(context.page, Page::Lesson(id) if LessonId::INCIDENTS.contains(&id));
         let plays_at_once = !waits && !is_incident && context.page != Page::Rulebook;
@@ -236,6 +241,8 @@ impl Reader<'_> {
             predict: self.switch("predict", true),
             find: self.switch("find", false),
             opens_at_cause: self.switch("cause", false),
+            logs,
+            makes_slide: self.switch("make-slide", false),
             view: self.one("view", StageView::of).unwrap_or_default(),
             panels: self.one("panels", Panels::parse).unwrap_or(Panels::ALL),
             presses: self.presses(),
@@ -340,7 +347,7 @@ fn id(value: &str) -> Option<String> {
 }
 
 fn stride(value: &str) -> Option<Stride> {
-    [Stride::Story, Stride::Raft].into_iter().find(|stride| stride.into_str() == value)
+    [Stride::Term, Stride::Story, Stride::Raft].into_iter().find(|stride| stride.into_str() == value)
 }
 
 fn servers(value: &str) -> Option<u8> {

@@ -17,7 +17,7 @@ pub type Result<T> = std::result::Result<T, String>;
 const DEFAULT: &str = "en";
 
 /// The files that do not belong to a lesson.
-const FILES: [&str; 15] = [
+const FILES: [&str; 16] = [
     "raft-view.toml",
     "glossary.toml",
     "invariants.toml",
@@ -33,6 +33,7 @@ const FILES: [&str; 15] = [
     "your-raft.toml",
     "written.toml",
     "write.toml",
+    "solver.toml",
 ];
 
 /// All file names: `FILES`, plus one for each lesson and each incident.

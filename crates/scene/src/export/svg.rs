@@ -6,7 +6,9 @@ use std::fmt::Write;
 use model::escape::Escaped;
 use model::words::Words;
 
-use crate::graphics::shape::{Content, Shape};
+use crate::graphics::geometry::Point;
+use crate::graphics::inline_styles::inline;
+use crate::graphics::shape::{Content, Shape, group, units};
 use crate::stage::Scene;
 use crate::stage::paint;
 
@@ -26,6 +28,21 @@ pub fn svg(scene: &Scene, words: &Words) -> String {
 /// `display="none"`, which the style sheet overrides.
 pub fn still(class: &str) -> Shape {
     Shape::new("svg").class(class).with("display", "none")
+}
+
+/// A standalone file in the page's light theme, with a margin around the shapes.
+pub fn file(shapes: Vec<Shape>, width: f64, height: f64, margin: f64) -> String {
+    let (width, height) = (units(width + 2.0 * margin), units(height + 2.0 * margin));
+    let background = Shape::new("rect").class("ground").with("width", &width).with("height", &height);
+    let picture = group("cluster", shapes);
+    let picture = if margin > 0.0 { picture.at(Point::new(margin, margin)) } else { picture };
+    let file = Shape::new("svg")
+        .with("xmlns", "http://www.w3.org/2000/svg")
+        .with("viewBox", format!("0 0 {width} {height}"))
+        .with("width", width)
+        .with("height", height)
+        .with_children(vec![background, picture]);
+    text(&inline(&file))
 }
 
 /// Renders a shape and its children.

@@ -9,10 +9,10 @@ use super::shape::{Content, Shape};
 /// The style sheet that defines the page's colours and other design tokens.
 const TOKENS: &str = include_str!("../../../../www/css/tokens.css");
 
-/// A copy of the relevant rules of `stage.css` and `history.css`, as pairs of classes and declarations.
+/// A copy of the relevant rules of `stage.css`, `history.css` and `exercises.css`, as pairs of classes and declarations.
 /// The first class must be on the shape itself, and the others may be on an ancestor. Later rules
 /// override earlier ones.
-const STYLE_RULES: [(&str, &str); 51] = [
+const STYLE_RULES: [(&str, &str); 63] = [
     ("cluster", "fill: var(--ink); font-family: var(--font); text-anchor: middle"),
     ("band", "fill: none; stroke: var(--gen); stroke-width: 6"),
     ("band customer", "stroke: var(--ink); stroke-width: 4"),
@@ -60,6 +60,18 @@ const STYLE_RULES: [(&str, &str); 51] = [
     ("floor dark", "fill: var(--dark-floor); stroke: var(--dark-floor)"),
     ("empty", "fill: none; stroke: var(--edge); stroke-width: 2; stroke-dasharray: 5 4"),
     ("bold", "font-weight: 700"),
+    ("starts", "text-anchor: start"),
+    ("faint", "fill: var(--quiet)"),
+    ("alarm", "fill: var(--harm)"),
+    ("cited", "fill: none; stroke: var(--ink); stroke-width: 2.5"),
+    ("flawed", "fill: none; stroke: var(--harm); stroke-width: 2.5"),
+    ("frame majority", "fill: var(--page); stroke: var(--ink); stroke-width: 2"),
+    ("socket", "fill: var(--page); stroke: var(--edge); stroke-width: 1.5; stroke-dasharray: 3 3"),
+    ("socket full", "fill: var(--gen); stroke: var(--page); stroke-dasharray: none"),
+    ("owner", "fill: var(--page); stroke: var(--ink); stroke-width: 1.8"),
+    ("owner down", "fill: var(--soft); stroke: var(--edge); stroke-dasharray: 5 3"),
+    ("padlock", "fill: var(--ink)"),
+    ("doomed", "fill: none; stroke: var(--harm); stroke-width: 1.8; stroke-linecap: round"),
     ("white", "fill: var(--white); stroke: var(--hair); stroke-width: 2"),
     ("pupil", "fill: var(--hair)"),
     ("shirt", "fill: var(--soft); stroke: var(--ink); stroke-width: 2.8"),
@@ -143,7 +155,13 @@ mod tests {
     fn style_rules_match_the_style_sheets() {
         let stage = include_str!("../../../../www/css/stage.css");
         let history = include_str!("../../../../www/css/history.css");
-        let rules = || stage.split('}').chain(history.split('}')).filter_map(|rule| rule.rsplit_once('{'));
+        let exercises = include_str!("../../../../www/css/exercises.css");
+        let rules = || {
+            [stage, history, exercises]
+                .into_iter()
+                .flat_map(|sheet| sheet.split('}'))
+                .filter_map(|rule| rule.rsplit_once('{'))
+        };
         for (classes, declarations) in STYLE_RULES {
             for declaration in
                 declarations.split("; ").filter(|declaration| !declaration.starts_with("fill-opacity"))

@@ -58,6 +58,13 @@ fn headings(canvas: &Canvas) -> Vec<Shape> {
             Label::fitting([text, "…".to_string()], Point::new(columns.x(first), y), columns.step - 2.0);
         let entry =
             reference_entry(canvas.frame, first).filter(|_| first == last && layout.describes_entries);
+        // Only the first of a term's empty entries is its no-op.
+        let is_filler = |entry: &&Entry| {
+            let before = reference_entry(canvas.frame, first - 1);
+            entry.kind == EntryKind::Empty
+                && before.is_some_and(|before| before.generation == entry.generation)
+        };
+        let entry = entry.filter(|entry| !is_filler(entry));
         let label = label.map(|label| label.stress(is_important && first == last).shape());
         label.into_iter().chain(entry.into_iter().flat_map(|entry| describe(canvas, entry, low)))
     };

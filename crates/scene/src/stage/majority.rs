@@ -2,6 +2,7 @@
 //! the servers that the candidate or the leader knows of.
 
 use std::cmp::Reverse;
+use std::fmt::Display;
 
 use model::frame::{ChangeKind, Frame, Role, Server};
 use model::ids::ServerId;
@@ -133,22 +134,7 @@ impl Majority {
 
     /// The sockets around the origin, and their width. They overlap if they would be wider than `room`.
     pub fn sockets(&self, room: f64) -> (Shape, f64) {
-        let gaps = (self.needed.max(self.members.len()).max(1) - 1) as f64;
-        let step = STEP.min((room - HEIGHT) / gaps);
-        let socket = |nth: usize| {
-            let (class, server) = match nth.checked_sub(usize::from(self.is_own_pending)) {
-                None => ("socket pending", Some(&self.server)),
-                Some(nth) if nth < self.members.len() => ("socket full", self.members.get(nth)),
-                Some(_) => ("socket", None),
-            };
-            let letter = server.map(|server| Label::new(server, 0.0, 0.0).bold().shape());
-            let shapes = std::iter::once(circle(class, 12.5)).chain(letter).collect();
-            group("", shapes).at(Point::new(step * (nth as f64 - gaps / 2.0), 0.0))
-        };
-        let width = step * gaps + HEIGHT;
-        let frame = rectangle("frame", Rect::around(Point::default(), width, HEIGHT), HEIGHT / 2.0);
-        let shapes = std::iter::once(frame).chain((0..=gaps as usize).map(socket)).collect();
-        (group(&format!("majority {}", generation_class(self.term)), shapes), width)
+        sockets(&self.members, self.is_own_pending.then_some(&self.server), self.needed, self.term, room)
     }
 
     /// The sockets with their caption above them.
@@ -172,4 +158,30 @@ impl Majority {
         let (sockets, width) = self.sockets(end - line.left);
         (group("", vec![sockets.at(Point::new(end - width / 2.0, y)), caption.shape()]), end - width)
     }
+}
+
+/// See [`Majority::sockets`]. A `pending` server takes the first socket, which stays pale.
+pub fn sockets<T: Display>(
+    members: &[T],
+    pending: Option<&T>,
+    needed: usize,
+    term: u64,
+    room: f64,
+) -> (Shape, f64) {
+    let gaps = (needed.max(members.len()).max(1) - 1) as f64;
+    let step = STEP.min((room - HEIGHT) / gaps);
+    let socket = |nth: usize| {
+        let (class, server) = match nth.checked_sub(usize::from(pending.is_some())) {
+            None => ("socket pending", pending),
+            Some(nth) if nth < members.len() => ("socket full", members.get(nth)),
+            Some(_) => ("socket", None),
+        };
+        let letter = server.map(|server| Label::new(server, 0.0, 0.0).bold().shape());
+        let shapes = std::iter::once(circle(class, 12.5)).chain(letter).collect();
+        group("", shapes).at(Point::new(step * (nth as f64 - gaps / 2.0), 0.0))
+    };
+    let width = step * gaps + HEIGHT;
+    let frame = rectangle("frame", Rect::around(Point::default(), width, HEIGHT), HEIGHT / 2.0);
+    let shapes = std::iter::once(frame).chain((0..=gaps as usize).map(socket)).collect();
+    (group(&format!("majority {}", generation_class(term)), shapes), width)
 }

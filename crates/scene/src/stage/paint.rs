@@ -24,7 +24,7 @@ pub const SERVER_HALF_SIZE: f64 = 34.0;
 const PILE_HALF_SIZE: f64 = 15.0;
 
 /// The path of a leader's crown, relative to the server's center.
-pub(super) const CROWN: &str = "M-16 -45 L-8.5 -38.5 L0 -52 L8.5 -38.5 L16 -45 L12.5 -26 H-12.5 Z";
+pub(crate) const CROWN: &str = "M-16 -45 L-8.5 -38.5 L0 -52 L8.5 -38.5 L16 -45 L12.5 -26 H-12.5 Z";
 
 /// The CSS class of a server's group.
 pub fn server_class(server: &ServerShape) -> String {

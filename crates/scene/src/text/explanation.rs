@@ -52,7 +52,7 @@ pub struct Reason {
 pub fn rule_line(frame: &Frame, words: &Words) -> Option<RuleLine> {
     let line = &frame.step.as_ref()?.line;
     let Some(Explanation { decision, grounds, args, section, .. }) = frame.explanation() else {
-        let told = headline(frame, words).filter(|_| line.stride == Stride::Story);
+        let told = headline(frame, words).filter(|_| line.stride <= Stride::Story);
         let [decision, detail] = told.unwrap_or_else(|| of_line(line, words));
         return Some(RuleLine::plain(decision, detail));
     };

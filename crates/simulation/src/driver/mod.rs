@@ -145,10 +145,13 @@ impl Driver {
             }
             ToWorker::Open { share } => return self.open(share::decode(&share)),
             ToWorker::OpenFile { text } if script::is_script(&text) => {
-                return self.open_script(Script::read(&text));
+                return self.open_script(text, true, None);
             }
             ToWorker::OpenLongFile { text } if script::is_script(&text) => {
-                return self.open_script(Script::read(&text).map(Script::without_limits));
+                return self.open_script(text, false, None);
+            }
+            ToWorker::OpenWithHistory { text, has_limits, history } => {
+                return self.open_script(text, has_limits, Some(history));
             }
             ToWorker::OpenFile { text } => {
                 return self.open(share::open(&text).and_then(share::check_length));
@@ -156,8 +159,8 @@ impl Driver {
             ToWorker::OpenLongFile { text } => return self.open(share::open(&text)),
             ToWorker::Share => return self.share(),
             ToWorker::ShareCounterexample(Counterexample { start, at, .. }) => return shared(start, at),
-            ToWorker::SlideSteps { file, opened_at } => {
-                let steps = share::open(&file).map(|shared| slide::steps(&shared.start, opened_at));
+            ToWorker::SlideSteps { file, opened_at, stride } => {
+                let steps = share::open(&file).map(|shared| slide::steps(&shared.start, opened_at, stride));
                 return FromWorker::SlideSteps(steps.unwrap_or_default());
             }
             ToWorker::Chain { violation } => return FromWorker::Chain(self.chain(violation)),
@@ -231,7 +234,18 @@ impl Driver {
         }
     }
 
-    fn open_script(&mut self, script: script::Result<Script>) -> FromWorker {
+    fn open_script(
+        &mut self,
+        text: String,
+        has_limits: bool,
+        history: Option<script::Result<String>>,
+    ) -> FromWorker {
+        let script = match (script::logs(&text), history) {
+            (Some(logs), None) => return FromWorker::NeedsHistory { logs, text, has_limits },
+            (_, Some(history)) => Script::read_solving(&text, &|_| history.clone()),
+            (None, None) => Script::read(&text),
+        };
+        let script = if has_limits { script } else { script.map(Script::without_limits) };
         match script.map(|script| script.checked_run()) {
             Err(error) | Ok(Err(Unplayable::TooManyActions(error))) => FromWorker::FileError(error),
             Ok(Err(Unplayable::TooLong(_))) => self.open(Err(Unreadable::Endless)),

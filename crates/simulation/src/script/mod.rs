@@ -82,6 +82,16 @@ impl Script {
     ///
     /// If the script is empty, a line is invalid, or there are too many `under` lines.
     pub fn read(script: &str) -> Result<Script> {
+        Script::read_solving(script, &|_| Err("a script cannot start from logs here".to_string()))
+    }
+
+    /// Like [`Script::read`], for a script that may begin with a `logs` line. `solve` returns the script that leads to
+    /// these logs, which then plays in place of that line.
+    ///
+    /// # Errors
+    ///
+    /// Also those of `solve`.
+    pub fn read_solving(script: &str, solve: &dyn Fn(&str) -> Result<String>) -> Result<Script> {
         let mut start: Option<Start> = None;
         let mut read = |line: &Line| match &mut start {
             Some(start) if line.name() == "written" => {
@@ -89,6 +99,14 @@ impl Script {
                 Ok(Step::Begin)
             }
             Some(_) => Step::read(line).map_err(|why| line.error_message(&why)),
+            None if let Some(logs) = line.logs() => {
+                let history = solve(logs)
+                    .and_then(|text| Script::read(&text))
+                    .map_err(|why| line.error_message(&why))?;
+                start = Some(history.start);
+                let lines = history.blocks.into_iter().flat_map(|block| block.lines);
+                Ok(Step::History(lines.map(|(_, step)| step).collect()))
+            }
             None => {
                 start = Some(step::world(line).map_err(|why| line.error_message(&why))?);
                 Ok(Step::Begin)
@@ -208,10 +226,20 @@ impl Script {
 }
 
 /// Whether a text is a script, meaning that its first non-comment line is `world` followed only by
-/// `name=value` pairs.
+/// `name=value` pairs, or a `logs` line.
 pub fn is_script(text: &str) -> bool {
-    let first = lines::blocks(text).into_iter().flat_map(|(_, lines)| lines).next();
-    first.is_some_and(|line| line.name() == "world" && line.subject().next().is_none())
+    first_line(text).is_some_and(|line| {
+        line.name() == "world" && line.subject().next().is_none() || line.logs().is_some()
+    })
+}
+
+/// The logs from which a script starts.
+pub fn logs(text: &str) -> Option<String> {
+    first_line(text)?.logs().map(str::to_string)
+}
+
+fn first_line(text: &str) -> Option<Line> {
+    lines::blocks(text).into_iter().flat_map(|(_, lines)| lines).next()
 }
 
 /// Parses an enum variant from its serde name, and rewords the error for script authors.

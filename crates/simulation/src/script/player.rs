@@ -96,6 +96,7 @@ impl<'a> Player<'a> {
     fn perform(&mut self, line: &'a Line, step: &Step) -> Result<(), Refusal> {
         match step {
             Step::Begin | Step::Under { .. } => Ok(()),
+            Step::History(steps) => steps.iter().try_for_each(|step| self.perform(line, step)),
             Step::Pass(span) => {
                 self.run_to(self.run.sim.now() + *span);
                 Ok(())

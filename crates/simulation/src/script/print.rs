@@ -1,6 +1,7 @@
 //! Plays a script and prints it with the resulting events below each block, which is the format of the
 //! golden files. It also handles `replay_under` lines by replaying the script under a wrong rule.
 
+use model::frame::{self, EventKind};
 use model::promise::PromiseId;
 use model::rules::Rule;
 use model::words::Words;
@@ -45,7 +46,8 @@ fn happened<'a>(
     }
     let known = player.lines.len();
     let refused = player.step(line, step).err();
-    let new = player.lines[known..].iter().filter(|_| !line.is_silent);
+    let is_printed = |new: &&frame::Line| !matches!(step, Step::History(_)) || new.kind == EventKind::Recap;
+    let new = player.lines[known..].iter().filter(|_| !line.is_silent).filter(is_printed);
     let new = new.map(|line| format!("{} {}\n", line.at, words.fill(&line.text, &line.args)));
     // A refused command is reported even if its line is in parentheses.
     let refused = refused.map(|why| format!("{} {line}: {}\n", player.run.sim.now(), words.text(&why.key())));

@@ -19,6 +19,8 @@ use super::{PARTS, Result, command};
 pub enum Step {
     /// The `world` line or a `written` block of user code. Both only configure the run.
     Begin,
+    /// The steps that lead to the logs of a `logs` line.
+    History(Vec<Step>),
     Pass(Span),
     Until(Vec<Expectation>),
     UntilSent(MessagePattern),
@@ -74,6 +76,7 @@ impl Step {
     pub fn read(line: &Line) -> Result<Step> {
         match line.name() {
             "world" => Err("there is a world already; a script has only one".to_string()),
+            "logs" => Err("`logs` takes the place of `world`, so it must be the first line".to_string()),
             "pass" => pass(line),
             "until" if MessagePattern::is_named(line) => {
                 MessagePattern::read(&command::fields(line)?).map(Step::UntilSent)

@@ -94,6 +94,15 @@ impl Sim {
                 self.deliver_event(*server, Event::DeclareFinal(Index(*index)), details);
                 Ok(())
             }
+            Command::AppendEmpty { server } => {
+                self.check_up(*server)?;
+                if self.server(*server).paused || self.leaders().all(|(leader, _)| leader != *server) {
+                    return Err(Refusal::NotALeader);
+                }
+                self.deliver_event(*server, Event::AppendEmpty, details);
+                Ok(())
+            }
+            Command::Recap => self.newest_winner().map(drop).ok_or(Refusal::NoWinner),
             Command::Bet { server } => self.check_server(*server),
             Command::SlowDisk { server, ms: None } => self.set_disk_speed(*server, DiskSpeed::Hangs),
             Command::SlowDisk { server, ms: Some(ms) } if *ms <= MS_MAX => {

@@ -3,6 +3,7 @@
 //! comes from the other modules.
 
 pub mod class_questions;
+mod exercises;
 mod gallery;
 mod glossary;
 mod grading;
@@ -216,10 +217,10 @@ impl Site<'_> {
     fn body(&self, language: &Language, kind: PageKind, root: &str) -> Result<Html> {
         let words = &language.words;
         let navigation = Navigation { language, page: kind, root };
-        if kind == PageKind::YourRaft {
+        if matches!(kind, PageKind::YourRaft | PageKind::Exercises) {
             return Ok(Html::concat([
                 navigation.header(self.languages),
-                your_raft::main(words)?,
+                if kind == PageKind::YourRaft { your_raft::main(words)? } else { exercises::main(words) },
                 self.footer(language, root),
                 words::own(language, kind)?,
             ]));
@@ -294,6 +295,7 @@ impl Site<'_> {
         let names: &[&str] = match kind {
             PageKind::Lecturers => &["lecturers.js"],
             PageKind::Homework => &["lecturers.js", "grading.js"],
+            PageKind::Exercises => &["exercises.js"],
             PageKind::YourRaft => &["your-raft.js"],
             _ => &[],
         };

@@ -9,7 +9,10 @@ use crate::routes::{PageKind, Route};
 
 /// Each audience's text key and pages. The home page stands for its list of lessons.
 const AUDIENCES: [(&str, &[PageKind]); 3] = [
-    ("students", &[PageKind::Home, PageKind::Rulebook, PageKind::Editor, PageKind::Glossary]),
+    (
+        "students",
+        &[PageKind::Home, PageKind::Rulebook, PageKind::Editor, PageKind::Exercises, PageKind::Glossary],
+    ),
     ("lecturers", &[PageKind::Lecturers, PageKind::Homework]),
     ("engineers", &[PageKind::Sandbox, PageKind::Incidents, PageKind::YourRaft, PageKind::Evidence]),
 ];

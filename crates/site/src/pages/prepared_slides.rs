@@ -40,7 +40,11 @@ const PANELS: &str = "# Panels: ";
 
 /// The run of a script, which opens at [`BEGINNING`], and the time at which the script ends.
 pub(super) fn slide_run(script: &str) -> Result<(Start, Time)> {
-    let run = |text: &str| Script::read(text).map(|script| script.run()).map_err(|why| anyhow!("{why}"));
+    // Only the solver's comments and error messages would need words.
+    let solve = |logs: &str| solver::script::of_text(logs, &Words::default());
+    let run = |text: &str| {
+        Script::read_solving(text, &solve).map(|script| script.run()).map_err(|why| anyhow!("{why}"))
+    };
     let (prelude, _) =
         script.split_once(BEGINNING).with_context(|| format!("the script lacks `{BEGINNING}`"))?;
     let whole = run(script)?;
@@ -253,10 +257,13 @@ mod tests {
     }
 
     #[test]
-    fn log_repair_makes_seven_different_logs_equal() {
+    fn log_repair_opens_with_figure_7_and_makes_its_logs_equal() {
         let frames = frames("log-repair");
         let logs = |frame: &Frame| frame.servers.iter().map(terms).collect::<std::collections::BTreeSet<_>>();
-        assert_eq!(logs(&frames[0]).len(), 7);
+        let digits = |server| terms(server).iter().map(u64::to_string).collect::<String>();
+        let figure_7 =
+            ["1114455666", "111445566", "1114", "11144556666", "111445566677", "1114444", "11122233333"];
+        assert_eq!(frames[0].servers.iter().map(digits).collect::<Vec<_>>(), figure_7);
         assert_eq!(logs(frames.last().unwrap()), [vec![1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8]].into());
     }
 

@@ -342,6 +342,11 @@ fn command_text(sim: &Sim, command: &Command, details: &[Detail]) -> EventText {
         Command::DeclareFinal { server, index } => {
             EventText::at(EventKind::DeclareFinal, *server).with("entry", plain(index)).key()
         }
+        Command::AppendEmpty { server } => {
+            let last = sim.node(*server).map_or(0, |node| node.log().last().index.0);
+            EventText::at(EventKind::AppendEmpty, *server).with("entry", plain(last))
+        }
+        Command::Recap => recap_text(sim),
         Command::Bet { server } => EventText::at(EventKind::Bet, *server),
         Command::SlowDisk { server, ms: None } => {
             EventText::at(EventKind::SlowDisk, *server).variant(".hangs").key()
@@ -358,6 +363,18 @@ fn command_text(sim: &Sim, command: &Command, details: &[Detail]) -> EventText {
         Command::Network { .. } => EventText::new(EventKind::Network),
         Command::Pace { .. } => EventText::new(EventKind::Pace),
     }
+}
+
+fn recap_text(sim: &Sim) -> EventText {
+    let (winner, node, votes) = sim.newest_winner().expect("otherwise the command is refused");
+    let entries = node.log().entries_from(node.log().start().index.next());
+    let count = entries.iter().filter(|entry| entry.id.generation == node.generation()).count();
+    EventText::at(EventKind::Recap, winner)
+        .variant(if count == 0 { "-without-entry" } else { "" })
+        .with("term", plain(node.generation()))
+        .with("votes", plain(votes))
+        .with("count", plain(count))
+        .key()
 }
 
 /// The text for a burst of requests. In a cluster, named customers send them, so we count the requests

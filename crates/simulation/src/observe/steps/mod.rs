@@ -8,7 +8,7 @@ mod routine;
 pub mod state;
 
 use model::command::Command;
-use model::frame::{Arrival, Change, DETAILED_CLIENTS_MAX, HeadlineKind, Line, Step, Stride};
+use model::frame::{Arrival, Change, DETAILED_CLIENTS_MAX, EventKind, HeadlineKind, Line, Step, Stride};
 use model::ids::Endpoint;
 use model::time::Time;
 use raft::TimerKind;
@@ -159,7 +159,11 @@ impl Steps {
         }
         let first = self.broadcasts.first_receiver(sim, &report.line, is_command);
         if told.is_some() || first.is_none() && !routine::is_routine(sim, event, report) {
-            report.line.stride = if told.is_some() { Stride::Story } else { Stride::Raft };
+            report.line.stride = match told {
+                _ if report.line.kind == EventKind::Recap => Stride::Term,
+                Some(_) => Stride::Story,
+                None => Stride::Raft,
+            };
             self.step = Some(report.clone());
             self.step_since = event.number;
         } else if let Some(step) = self.step.as_mut().filter(|step| Some(step.line.event_number) == first) {
@@ -174,7 +178,7 @@ impl Steps {
             return;
         }
         // The Raft view borrows the headline for a step that is no decision.
-        self.step.take_if(|step| step.line.stride == Stride::Story && step.decided.is_none());
+        self.step.take_if(|step| step.line.stride <= Stride::Story && step.decided.is_none());
         let state = state::describe(sim);
         if state != self.headline {
             self.headline_since = event.number;

@@ -1,0 +1,259 @@
+//! The page "Could these logs occur?": what it shows for the logs that a user has typed, and for an exercise.
+
+mod picture;
+
+use model::words::Words;
+use serde::Serialize;
+use solver::practice::{Exercise, Question};
+use solver::sentences::{Sentences, VerdictText};
+use solver::{Picture, Verdict, letter};
+
+use crate::export::svg;
+use crate::graphics::shape::{generation_class, units};
+use picture::{HEAD, Marks, PITCH};
+
+/// The picture is scaled within these bounds. The lower one gives type of 14 px.
+const ZOOMS: (f64, f64) = (0.875, 1.7);
+
+/// The width of a picture that is saved as a file, unless its logs need more.
+const FILE_WIDTH: f64 = 1_600.0;
+
+/// The room for the picture, in pixels.
+#[derive(Clone, Copy)]
+pub struct Room {
+    pub width: f64,
+    pub height: f64,
+}
+
+/// `www/exercises.js` describes each field.
+#[derive(Debug, Default, Serialize)]
+pub struct Screen {
+    pub heading: String,
+    pub task: String,
+    pub picture: String,
+    pub zoom: f64,
+    pub file: String,
+    pub word: String,
+    pub is_bad: bool,
+    pub detail: String,
+    pub rounds: Vec<[String; 3]>,
+    pub notes: Vec<String>,
+    pub run_notes: Vec<String>,
+    pub spoken: Vec<String>,
+    pub run: Option<String>,
+    pub question: &'static str,
+    pub choices: Vec<Choice>,
+}
+
+#[derive(Debug, Serialize)]
+pub struct Choice {
+    pub label: String,
+    /// Empty until the answer is checked, and for a choice that was rightly left out.
+    pub mark: String,
+    pub is_mistake: bool,
+}
+
+/// The answers for typed logs. With `round`, the picture shows the logs after that line of the history.
+pub fn check(picture: &Picture, round: Option<usize>, room: Room, words: &Words) -> Screen {
+    let verdict = picture.verdict();
+    answered(picture, &verdict, marks_of(&verdict, round), room, words)
+}
+
+fn answered(picture: &Picture, verdict: &Verdict, marks: Marks, room: Room, words: &Words) -> Screen {
+    let text = Sentences { picture, words };
+    let VerdictText { word, detail, rounds, note } = text.verdict(verdict);
+    let history = if let Verdict::Possible(history) = verdict { &history[..] } else { &[] };
+    let line = |([term, what], round): ([String; 2], &solver::Round)| {
+        [term, what, generation_class(round.term.into())]
+    };
+    let mut screen = Screen {
+        word,
+        is_bad: matches!(verdict, Verdict::Impossible(_)),
+        detail,
+        rounds: rounds.into_iter().zip(history).map(line).collect(),
+        notes: Vec::from_iter(note),
+        ..drawn(picture, marks, room, words)
+    };
+    if matches!(verdict, Verdict::Possible(_)) {
+        let answers = [text.winners(), text.fates()].into_iter().flatten();
+        screen.spoken.extend(answers.flat_map(|(question, lines)| [vec![question], lines].concat()));
+        screen.notes.extend(text.winners().is_none().then(|| text.fill("solver.unknown-logs", &[])));
+        screen.run_notes = text.remarks(history);
+        screen.run = Some(picture.to_string());
+    }
+    screen
+}
+
+/// An exercise. `given` holds the positions of the student's choices, once they are to be checked.
+pub fn practice(
+    exercise: &Exercise,
+    given: Option<&[usize]>,
+    round: Option<usize>,
+    room: Room,
+    words: &Words,
+) -> Screen {
+    let Exercise { question, picture } = exercise;
+    let (text, answer) = (Sentences { picture, words }, exercise.answer());
+    let say = |key: &str| text.fill(&format!("solver.practice.{key}"), &[]);
+    let longest = (0..picture.servers.len()).map(|server| text.log(server).len()).max().unwrap_or(0);
+    let labels: Vec<String> = match question {
+        Question::Winners => (0..picture.servers.len()).map(letter).collect(),
+        Question::Safe => {
+            [say("none")].into_iter().chain((1..=longest).map(|index| index.to_string())).collect()
+        }
+        Question::Occur => vec![say("yes"), say("no")],
+    };
+    let choice = |(nth, label)| {
+        let mark = given.and_then(|given| match (given.contains(&nth), answer.contains(&nth)) {
+            (true, true) => Some("correct"),
+            (true, false) => Some("wrong"),
+            (false, true) => Some(if *question == Question::Winners { "missed" } else { "correct" }),
+            (false, false) => None,
+        });
+        Choice {
+            label,
+            mark: mark.map(say).unwrap_or_default(),
+            is_mistake: matches!(mark, Some("wrong" | "missed")),
+        }
+    };
+    let verdict = picture.verdict();
+    let marks = match (question, marks_of(&verdict, round)) {
+        (Question::Occur, Marks::Future { .. }) => Marks::None,
+        (Question::Occur, marks) => marks,
+        _ => Marks::Future {
+            has_fates: *question == Question::Safe,
+            has_votes: *question == Question::Winners,
+        },
+    };
+    let mut screen = match given {
+        None => drawn(picture, Marks::None, room, words),
+        Some(_) => answered(picture, &verdict, marks, room, words),
+    };
+    if let Some(given) = given {
+        screen.is_bad = given != answer;
+        let verdict =
+            std::mem::replace(&mut screen.word, say(if screen.is_bad { "not-quite" } else { "right" }));
+        match question {
+            Question::Occur => screen.detail = format!("{verdict} {}", screen.detail),
+            Question::Winners => {
+                let servers = answer.iter().copied().map(letter).collect::<Vec<_>>().join(", ");
+                screen.detail = text.fill("solver.practice.winners-are", &[("servers", &servers)]);
+                screen.notes = vec![say("voting-rule")];
+            }
+            Question::Safe => {
+                let key = if answer == [0] {
+                    "solver.practice.nothing-is-safe"
+                } else {
+                    "solver.practice.safe-up-to"
+                };
+                screen.detail = text.fill(key, &[("index", &answer[0])]);
+                screen.notes = Vec::from_iter(text.threat());
+            }
+        }
+        screen.rounds.retain(|_| *question == Question::Occur);
+    }
+    Screen {
+        heading: say(&format!("{}-heading", question.name())),
+        task: say(&format!("{}-task", question.name())),
+        question: question.name(),
+        choices: labels.into_iter().enumerate().map(choice).collect(),
+        run: None,
+        run_notes: Vec::new(),
+        ..screen
+    }
+}
+
+/// The picture with its answers as a standalone SVG file.
+pub fn file(picture: &Picture, verdict: &Verdict, words: &Words) -> String {
+    file_with(picture, marks_of(verdict, None), words)
+}
+
+fn file_with(picture: &Picture, marks: Marks, words: &Words) -> String {
+    let drawing = picture::draw(picture, marks, FILE_WIDTH, words);
+    svg::file(drawing.shapes, drawing.width, drawing.height, 12.0)
+}
+
+fn marks_of(verdict: &Verdict, round: Option<usize>) -> Marks<'_> {
+    match verdict {
+        Verdict::Possible(history) if let Some(round) = round.and_then(|nth| history.get(nth)) => {
+            Marks::Round(round)
+        }
+        Verdict::Possible(_) => Marks::Future { has_fates: true, has_votes: true },
+        Verdict::Impossible(flaw) => Marks::Flaw(flaw),
+        Verdict::NotFound { .. } => Marks::None,
+    }
+}
+
+/// A screen with only the picture. Its scale does not depend on the marks, so that the rows keep their places.
+fn drawn(picture: &Picture, marks: Marks, room: Room, words: &Words) -> Screen {
+    let height = HEAD + PITCH * (picture.servers.len().max(5) + 1) as f64;
+    let zoom = (room.height / height).min(room.width / 600.0).clamp(ZOOMS.0, ZOOMS.1);
+    let drawing = picture::draw(picture, marks, room.width / zoom - 2.0, words);
+    let inline = svg::still("cluster still")
+        .with("viewBox", format!("0 0 {} {}", units(drawing.width), units(drawing.height)))
+        .with("width", units(zoom * drawing.width))
+        .with("height", units(zoom * drawing.height))
+        .with("aria-hidden", "true");
+    let text = Sentences { picture, words };
+    Screen {
+        picture: svg::text(&inline.with_children(drawing.shapes)),
+        zoom,
+        file: file_with(picture, marks, words),
+        spoken: (0..picture.servers.len()).map(|server| text.server(server)).collect(),
+        ..Screen::default()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::stage::tests::words;
+
+    const PHONE: Room = Room { width: 358.0, height: 300.0 };
+
+    #[test]
+    fn course_sized_pictures_fit_a_phone_in_both_languages() {
+        let figure_7 = "1 1 1 4 4 5 5 6 6 6 / 1 1 1 4 4 5 5 6 6 / 1 1 1 4 / 1 1 1 4 4 5 5 6 6 6 6 / 1 1 1 4 4 5 5 6 6 6 7 7 \
+            / 1 1 1 4 4 4 4 / 1 1 1 2 2 2 3 3 3 3 3";
+        for logs in [
+            figure_7,
+            "1 1 1 1 / 1 1 2 2 / 1 1 3 / 1 1 4 / 1 1",
+            "1 / 2 / 3",
+            "1 3 / 2 3 / ?",
+            "1 leader 2 / 1 down / -",
+        ] {
+            for words in [words("en"), words("ko")] {
+                let screen = check(&Picture::read(logs).unwrap(), None, PHONE, &words);
+                let width: f64 = screen
+                    .picture
+                    .split("width=\"")
+                    .nth(1)
+                    .unwrap()
+                    .split('"')
+                    .next()
+                    .unwrap()
+                    .parse()
+                    .unwrap();
+                assert!(width <= PHONE.width, "{logs}: {width}");
+            }
+        }
+    }
+
+    #[test]
+    fn an_exercise_gives_nothing_away_until_it_is_checked_and_then_marks_the_mistakes() {
+        let exercise =
+            Exercise { question: Question::Winners, picture: Picture::read("1 1 1 / 1 2 / 1 2").unwrap() };
+        let asked = practice(&exercise, None, None, PHONE, &words("en"));
+        assert!(!asked.file.contains("yes") && asked.spoken.len() == 3 && asked.word.is_empty());
+        let checked = practice(&exercise, Some(&[0, 1]), None, PHONE, &words("en"));
+        let marks: Vec<&str> = checked.choices.iter().map(|choice| choice.mark.as_str()).collect();
+        assert_eq!((checked.word.as_str(), marks), ("Not quite.", vec!["wrong", "correct", "missed"]));
+        assert_eq!(practice(&exercise, Some(&[1, 2]), None, PHONE, &words("en")).word, "Right.");
+    }
+
+    #[test]
+    fn a_name_stays_text() {
+        let screen = check(&Picture::read("a&b\": 1 / 1 / 1").unwrap(), None, PHONE, &words("en"));
+        assert!(screen.picture.contains("a&amp;b&quot;") && screen.file.contains("a&amp;b&quot;"));
+    }
+}

@@ -1,0 +1,7 @@
+//! Tests the solver against a brute force, against runs of the simulation, and on pictures of our own.
+
+mod brute_force;
+mod input;
+mod practice;
+mod runs;
+mod verdicts;

@@ -1,0 +1,86 @@
+// The page "Could these logs occur?", and the runs that it leads to.
+import AxeBuilder from '@axe-core/playwright';
+import { test, expect } from '../support/test.mjs';
+
+const verdict = page => page.locator('#verdict');
+const headline = page => page.locator('.raft-heading').getByRole('status');
+
+test('the answer follows the input, which stays in the URL', async ({ page }) => {
+  await page.goto('en/exercises/');
+  const field = page.getByLabel('One line of terms per server');
+  await field.fill('1 1\n1 2\n1 4');
+  await expect(verdict(page)).toContainText('Impossible. The leader of term 4');
+  await expect(page.locator('#drawing .flawed')).toHaveCount(2);
+  await expect(page.getByRole('link', { name: 'Play how it happened' })).toBeDisabled();
+
+  await field.fill('1 1\n1 x\n1');
+  await expect(page.getByRole('alert')).toContainText('Line 2: “x” is not a term.');
+  await expect(page.locator('#drawing .tile'), 'the last picture stays').toHaveCount(6);
+
+  await field.fill('1 1\n1 2 2\n1');
+  await page.getByRole('button', { name: /^Term 1/ }).click();
+  await expect(page.locator('#drawing .tile')).toHaveCount(4);
+  await expect(page).toHaveURL(/\?logs=1\+1\/1\+2\+2\/1$/);
+  await page.getByRole('link', { name: '한국어' }).click();
+  await expect(verdict(page)).toContainText('가능합니다.');
+  await expect(page.getByRole('textbox')).toHaveValue('1 1\n1 2 2\n1');
+});
+
+test('the history plays a term per step, goes on in the sandbox, and becomes a slide', async ({ page }) => {
+  const open = async name => {
+    await page.goto('en/exercises/?logs=1+1/1+2+2/1');
+    await page.getByRole('link', { name }).click();
+  };
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await open('Play how it happened');
+  await expect(headline(page)).toContainText('A won term 1 with 3 votes and appended 2 entries.');
+  await page.getByRole('button', { name: 'Step forward' }).click();
+  await expect(headline(page)).toContainText('B won term 2 with 2 votes and appended 2 entries.');
+
+  await open('Continue from here');
+  await expect(page.locator('.log .tile')).toHaveCount(6);
+  await expect(page.getByRole('checkbox', { name: 'Raft as in the paper' })).toBeChecked();
+
+  await open('Make a slide');
+  await expect(page.locator('.slide-steps .chosen')).toHaveText([/^A won term 1/, /^B won term 2/]);
+  await page.goto(await page.getByRole('link', { name: 'Try it' }).getAttribute('href'));
+  await expect(page.locator('html[data-ready]')).toHaveCount(1);
+  await expect(page.locator('.log .tile')).toHaveCount(0);
+  await page.keyboard.press('PageDown');
+  await page.keyboard.press('PageDown');
+  await expect(page.locator('.log .tile')).toHaveCount(6);
+});
+
+test('the sandbox loads the solver only for logs, also where there can be no workers', async ({ page }) => {
+  const requested = [];
+  page.on('request', request => requested.push(request.url()));
+  await page.addInitScript(() => { delete window.Worker; });
+  await page.goto('en/sandbox/?view=raft&autoplay=0');
+  await expect(page.locator('html[data-ready]')).toHaveCount(1);
+  expect(requested.filter(url => url.includes('solv'))).toEqual([]);
+  await page.goto('en/sandbox/?view=raft&logs=2+1/1/1');
+  await expect(page.getByText(/Impossible\. In A’s log, the term falls/)).toBeVisible();
+});
+
+test('a seed gives an exercise, and checking it marks the mistakes', async ({ page }) => {
+  await page.goto('en/exercises/?seed=3');
+  for (const name of ['A', 'B']) await page.getByRole('checkbox', { name }).check();
+  await page.getByRole('button', { name: 'Check my answer' }).click();
+  await expect(verdict(page)).toHaveText('Not quite. B, C, D could win.');
+  await expect(page.locator('#choices label')).toHaveText(['A wrong', 'B correct', 'C missed', 'D missed', 'E']);
+  await page.getByLabel('Other questions').selectOption('What is safe?');
+  await expect(page.getByRole('heading', { name: 'Which entries are safe?' })).toBeVisible();
+  await expect(verdict(page)).toBeEmpty();
+  await expect(page).toHaveURL(/\?seed=\d+&question=safe$/);
+});
+
+for (const path of ['en/exercises/?theme=light', 'ko/exercises/?theme=dark&seed=3']) {
+  test(`${path} fits a phone, and axe finds nothing`, async ({ page }) => {
+    await page.setViewportSize({ width: 320, height: 664 });
+    await page.goto(path);
+    await expect(page.locator('html[data-ready]')).toHaveCount(1);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+    const { violations } = await new AxeBuilder({ page }).analyze();
+    expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map(node => node.target).join()}`)).toEqual([]);
+  });
+}

@@ -1,0 +1,32 @@
+//! The connection to the solver's worker, which `www/launch.js` loads on first use.
+
+use serde::{Deserialize, Serialize};
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::JsFuture;
+
+#[derive(Serialize)]
+struct Request {
+    history: String,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "lowercase")]
+enum Response {
+    Script(String),
+    Mistake(String),
+}
+
+/// The script that leads to these logs, or the reason why there is none.
+pub async fn history(logs: String) -> Result<String, String> {
+    let request = serde_wasm_bindgen::to_value(&Request { history: logs }).expect("a string can be sent");
+    let response = JsFuture::from(solve(request)).await.expect("the promise is never rejected");
+    match serde_wasm_bindgen::from_value(response).expect("the solver is from the same build") {
+        Response::Script(script) => Ok(script),
+        Response::Mistake(mistake) => Err(mistake),
+    }
+}
+
+#[wasm_bindgen]
+extern "C" {
+    fn solve(request: JsValue) -> js_sys::Promise;
+}

@@ -1,0 +1,303 @@
+// The page "Could these logs occur?". It keeps the input in the URL, sends it to the solver's worker
+// (`crates/worker/src/solving.rs`), and shows the response.
+(() => {
+  'use strict';
+
+  /**
+   * @typedef {{label: string, mark: string, is_mistake: boolean}} Choice
+   * @typedef {object} Screen
+   * @property {string} [mistake] The input is invalid, and no other field is present.
+   * @property {string} heading The question of an exercise.
+   * @property {string} task How to answer it.
+   * @property {string} question Its name in the URL.
+   * @property {Choice[]} choices
+   * @property {string} picture An SVG element.
+   * @property {number} zoom Its pixels per unit.
+   * @property {string} file The picture as a file.
+   * @property {string[]} spoken What the picture shows, for screen readers.
+   * @property {string} word The verdict.
+   * @property {boolean} is_bad
+   * @property {string} detail
+   * @property {[term: string, text: string, colour: string][]} rounds The history.
+   * @property {string[]} notes
+   * @property {string[]} run_notes Where the run differs from the picture.
+   * @property {string | null} run The logs for the sandbox, if they are possible.
+   */
+
+  const phone = matchMedia('(max-width: 700px)');
+  const query = new URLSearchParams(location.search);
+
+  /** Safari refuses to change the URL more than ten times a second. */
+  const URL_DELAY_MS = 150;
+
+  /** The room beside an exercise for its checkboxes, as in `exercises.css`. */
+  const CHOICES_PX = 100;
+
+  /** @type {number | undefined} The selected line of the history. */
+  let round;
+
+  /** @type {number[] | undefined} The answer that is being checked. */
+  let given;
+
+  /** @type {Screen | undefined} */
+  let shown;
+  let ownHeading = '';
+  let isSolving = false;
+  let isStale = false;
+  let urlTimer = 0;
+
+  addEventListener('DOMContentLoaded', () => {
+    if (document.getElementById('exercises') && 'solve' in window) start();
+  });
+
+  function start() {
+    ownHeading = byId('heading').textContent ?? '';
+    if (!/^\d{1,9}$/.test(query.get('seed') ?? '')) query.delete('seed');
+    setLogs(query.get('logs') ?? field().value);
+    field().addEventListener('input', () => change({ logs: oneLine(field().value, '/') }));
+    // Replacing the text would move the caret, so only a phone does that.
+    for (const name of ['focus', 'blur']) field().addEventListener(name, () => phone.matches && setLogs(field().value));
+    phone.addEventListener('change', () => setLogs(field().value));
+    onChoice('examples', logs => {
+      setLogs(logs);
+      change({ logs: oneLine(logs, '/') });
+    });
+    onChoice('questions', question => change({ seed: freshSeed(), question }));
+    onClick('check-logs', () => change({ seed: null, question: null }));
+    onClick('practice', () => query.has('seed') || change({ seed: freshSeed() }));
+    onClick('new-logs', () => change({ seed: freshSeed() }));
+    onClick('check-answer', checkAnswer);
+    onClick('copy-link', () => copy(url({}).href));
+    onClick('copy-code', () => copy(embedCode()));
+    let width = innerWidth;
+    addEventListener('resize', () => {
+      // A phone's keyboard changes only the height.
+      if (innerWidth !== width || !phone.matches) update();
+      width = innerWidth;
+    });
+    update();
+  }
+
+  /** @param {string} id */
+  function byId(id) {
+    return /** @type {HTMLElement} */ (document.getElementById(id));
+  }
+
+  function field() {
+    return /** @type {HTMLTextAreaElement} */ (byId('logs'));
+  }
+
+  /**
+   * @param {string} id
+   * @param {() => unknown} action
+   */
+  function onClick(id, action) {
+    byId(id).addEventListener('click', action);
+  }
+
+  /**
+   * @param {string} id
+   * @param {(value: string) => void} action
+   */
+  function onChoice(id, action) {
+    const select = /** @type {HTMLSelectElement} */ (byId(id));
+    select.addEventListener('change', () => action(select.value));
+  }
+
+  function freshSeed() {
+    return String(Math.floor(Math.random() * 100_000));
+  }
+
+  /**
+   * @param {string} text
+   * @param {string} separator
+   */
+  function oneLine(text, separator) {
+    return text.replace(/ *[\n/] */g, separator);
+  }
+
+  /**
+   * Shows a line for each server. A phone has room for that only while the field has the focus.
+   * @param {string} text
+   */
+  function setLogs(text) {
+    field().value = oneLine(text, phone.matches && document.activeElement !== field() ? ' / ' : '\n');
+  }
+
+  /**
+   * The URL of this screen, with some parameters added.
+   * @param {Record<string, string>} added
+   */
+  function url(added) {
+    const parameters = new URLSearchParams({ ...Object.fromEntries(query), ...added });
+    if (query.has('seed')) parameters.delete('logs');
+    return new URL(`?${String(parameters).replaceAll('%2F', '/')}`, location.href);
+  }
+
+  /** @param {Record<string, string | null>} parameters `null` removes one. */
+  function change(parameters) {
+    for (const [name, value] of Object.entries(parameters)) {
+      if (value === null) query.delete(name);
+      else query.set(name, value);
+    }
+    round = given = undefined;
+    if ('seed' in parameters) byId('choices').replaceChildren();
+    if (!query.has('question')) Reflect.set(byId('questions'), 'value', '');
+    if (field() === document.activeElement) Reflect.set(byId('examples'), 'value', '');
+    clearTimeout(urlTimer);
+    // A sandboxed frame may not change its URL.
+    urlTimer = window.setTimeout(() => window.origin !== 'null' && history.replaceState(null, '', url({})), URL_DELAY_MS);
+    update();
+  }
+
+  function checkAnswer() {
+    const inputs = [...byId('choices').querySelectorAll('input')];
+    // The browser asks for a choice if the question needs one.
+    if (!inputs.length || !inputs[0].reportValidity()) return;
+    given = inputs.flatMap((input, nth) => input.checked ? [nth] : []);
+    update();
+  }
+
+  /** Only one request is under way at a time, so fast typing does not pile up work. */
+  async function update() {
+    isStale = isSolving;
+    if (isSolving) return;
+    isSolving = true;
+    const isPractice = query.has('seed');
+    byId('exercises').dataset.mode = isPractice ? 'practice' : 'check';
+    byId('check-logs').ariaPressed = String(!isPractice);
+    byId('practice').ariaPressed = String(isPractice);
+    const lines = field().value.split(/[\n/]/);
+    byId('exercises').style.setProperty('--lines', String(lines.length));
+    byId('exercises').style.setProperty('--longest', String(Math.max(...lines.slice(0, 20).map(line => line.length))));
+    const input = isPractice ? { seed: Number(query.get('seed')), question: query.get('question'), given } : { logs: field().value };
+    const screen = await Reflect.get(window, 'solve')({ ...input, round, ...room(isPractice) });
+    isSolving = false;
+    if (isStale) update();
+    else show(screen);
+  }
+
+  /** @param {boolean} isPractice */
+  function room(isPractice) {
+    const work = /** @type {HTMLElement} */ (byId('figure').parentElement);
+    const beside = isPractice ? CHOICES_PX : phone.matches ? 0 : (field().parentElement?.offsetWidth ?? 0) + 32;
+    return { width: work.clientWidth - beside, height: innerHeight * (document.documentElement.matches('.embed') ? 0.54 : 0.5) };
+  }
+
+  /** @param {Screen} screen */
+  function show(screen) {
+    const main = byId('exercises');
+    setText('mistake', screen.mistake ?? '');
+    field().ariaInvalid = String(Boolean(screen.mistake));
+    main.toggleAttribute('data-outdated', Boolean(screen.mistake));
+    showLinks(screen);
+    if (screen.mistake) return;
+    main.style.setProperty('--zoom', String(screen.zoom));
+    main.dataset.question = screen.question;
+    setText('heading', screen.heading || ownHeading);
+    setText('task', screen.task);
+    // The history must not move away under the pointer.
+    byId('figure').style.minHeight = round === undefined ? '' : `${byId('figure').offsetHeight}px`;
+    byId('drawing').innerHTML = screen.picture;
+    byId('spoken').replaceChildren(...screen.spoken.map(text => element('li', '', text)));
+    if (screen.word !== shown?.word || screen.detail !== shown.detail) {
+      const parts = screen.word ? [element('b', screen.is_bad ? 'bad' : '', screen.word), ` ${screen.detail}`] : [];
+      byId('verdict').replaceChildren(...parts);
+    }
+    if (String(screen.rounds) !== String(shown?.rounds)) byId('rounds').replaceChildren(...screen.rounds.map(historyLine));
+    byId('rounds').querySelectorAll('button').forEach((button, nth) => { button.ariaPressed = String(nth === round); });
+    const runNotes = screen.run_notes.map(text => element('p', 'of-run', text));
+    byId('notes').replaceChildren(...screen.notes.map(text => element('p', '', text)), ...runNotes);
+    showChoices(screen);
+    byId('save-picture').setAttribute('href', `data:image/svg+xml,${encodeURIComponent(screen.file)}`);
+    shown = screen;
+    document.documentElement.dataset.ready = '';
+  }
+
+  /** @param {Screen} screen */
+  function showLinks({ run, rounds }) {
+    byId('exercises').toggleAttribute('data-run', Boolean(run));
+    const terms = `&panels=ring-logs&stride=term&presses=${rounds?.length}`;
+    const links = { continue: '', play: `${terms}&at=0&autoplay=1`, slide: `${terms}&step=last&make-slide=1` };
+    for (const [id, parameters] of Object.entries(links)) {
+      const isOffered = run && (id === 'continue' || rounds.length > 0);
+      Object.assign(byId(id), { role: 'link', ariaDisabled: String(!isOffered) });
+      if (isOffered) byId(id).setAttribute('href', `../sandbox/?view=raft${parameters}&${new URLSearchParams({ logs: run })}`);
+      else byId(id).removeAttribute('href');
+    }
+    const language = document.querySelector('a.language');
+    const search = new URLSearchParams(url({}).search);
+    search.delete('page');
+    language?.setAttribute('href', `${language.getAttribute('href')?.split('?')[0]}?${search}`);
+  }
+
+  /**
+   * @param {Screen['rounds'][0]} line
+   * @param {number} nth
+   */
+  function historyLine([term, text, colour], nth) {
+    const button = element('button', '', element('b', colour, term), ' ', element('span', '', text));
+    button.addEventListener('click', () => {
+      round = round === nth ? undefined : nth;
+      update();
+    });
+    return element('li', '', button);
+  }
+
+  /** @param {Screen} screen */
+  function showChoices({ choices, question }) {
+    const list = byId('choices');
+    if (list.children.length !== choices.length) {
+      list.replaceChildren(...choices.map(({ label }) => {
+        const type = question === 'winners' ? 'checkbox' : 'radio';
+        const input = Object.assign(element('input', ''), { type, name: 'choice', required: type === 'radio' });
+        return element('label', '', input, element('span', '', label), ' ', element('small', ''));
+      }));
+    }
+    choices.forEach(({ mark, is_mistake: isMistake }, nth) => {
+      const label = list.children[nth];
+      label.className = isMistake ? 'bad' : '';
+      Object.assign(label.firstElementChild ?? {}, { disabled: Boolean(given) });
+      Object.assign(label.lastElementChild ?? {}, { textContent: mark });
+    });
+    byId('check-answer').ariaDisabled = String(Boolean(given));
+  }
+
+  function embedCode() {
+    const frame = Object.assign(document.createElement('iframe'), { width: '1280', height: '720', title: byId('heading').textContent });
+    frame.setAttribute('src', url({ embed: '1' }).href);
+    return frame.outerHTML;
+  }
+
+  /**
+   * The text also stays selected in a field, in case the browser refuses to copy.
+   * @param {string} text
+   */
+  async function copy(text) {
+    const copied = Object.assign(/** @type {HTMLInputElement} */ (byId('copied-text')), { value: text });
+    copied.style.display = 'block';
+    copied.select();
+    const isCopied = await navigator.clipboard?.writeText(text).then(() => true, () => false);
+    setText('copied', isCopied ? byId('copied').dataset.done ?? '' : '');
+  }
+
+  /**
+   * Leaves an unchanged text alone, so that a screen reader does not repeat it.
+   * @param {string} id
+   * @param {string} text
+   */
+  function setText(id, text) {
+    if (byId(id).textContent !== text) byId(id).textContent = text;
+  }
+
+  /**
+   * @param {string} tag
+   * @param {string} className
+   * @param {(Node | string)[]} children
+   */
+  function element(tag, className, ...children) {
+    const created = Object.assign(document.createElement(tag), { className });
+    created.append(...children);
+    return created;
+  }
+})();
