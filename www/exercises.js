@@ -13,7 +13,6 @@
    * @property {Choice[]} choices
    * @property {string} picture An SVG element.
    * @property {number} zoom Its pixels per unit.
-   * @property {string} file The picture as a file.
    * @property {string[]} spoken What the picture shows, for screen readers.
    * @property {string} word The verdict.
    * @property {boolean} is_bad
@@ -69,6 +68,7 @@
     onClick('check-answer', checkAnswer);
     onClick('copy-link', () => copy(url({}).href));
     onClick('copy-code', () => copy(embedCode()));
+    onClick('save-picture', savePicture);
     let width = innerWidth;
     addEventListener('resize', () => {
       // A phone's keyboard changes only the height.
@@ -170,11 +170,25 @@
     const lines = field().value.split(/[\n/]/);
     byId('exercises').style.setProperty('--lines', String(lines.length));
     byId('exercises').style.setProperty('--longest', String(Math.max(...lines.slice(0, 20).map(line => line.length))));
-    const input = isPractice ? { seed: Number(query.get('seed')), question: query.get('question'), given } : { logs: field().value };
-    const screen = await Reflect.get(window, 'solve')({ ...input, round, ...room(isPractice) });
+    const screen = await solve(room(isPractice));
     isSolving = false;
     if (isStale) update();
     else show(screen);
+  }
+
+  /**
+   * @param {{width?: number, height?: number}} size
+   * @returns {Promise<Screen>}
+   */
+  function solve(size) {
+    const input = query.has('seed') ? { seed: Number(query.get('seed')), question: query.get('question'), given } : { logs: field().value };
+    return Reflect.get(window, 'solve')({ ...input, round, ...size });
+  }
+
+  async function savePicture() {
+    const { mistake, picture } = await solve({});
+    if (mistake) return setText('copied', mistake);
+    Object.assign(element('a', ''), { href: `data:image/svg+xml,${encodeURIComponent(picture)}`, download: 'logs.svg' }).click();
   }
 
   /** @param {boolean} isPractice */
@@ -209,7 +223,6 @@
     const runNotes = screen.run_notes.map(text => element('p', 'of-run', text));
     byId('notes').replaceChildren(...screen.notes.map(text => element('p', '', text)), ...runNotes);
     showChoices(screen);
-    byId('save-picture').setAttribute('href', `data:image/svg+xml,${encodeURIComponent(screen.file)}`);
     shown = screen;
     document.documentElement.dataset.ready = '';
   }

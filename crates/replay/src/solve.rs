@@ -4,6 +4,7 @@ use std::io::{self, Read as _};
 
 use anyhow::{Context, Result, anyhow};
 use clap::{Args, ValueEnum};
+use scene::exercise::{self, Room};
 use solver::sentences::Sentences;
 use solver::{Picture, Verdict};
 
@@ -57,7 +58,9 @@ pub fn solve(SolveArgs { logs, rest, form }: SolveArgs) -> Result<Outcome> {
     };
     match (form, &verdict) {
         (None, _) => print(&sentences.answers(&verdict), outcome),
-        (Some(Format::Svg), _) => print(&(scene::exercise::file(picture, &verdict, words) + "\n"), outcome),
+        (Some(Format::Svg), _) => {
+            print(&(exercise::check(picture, None, Room::File, words).picture + "\n"), outcome)
+        }
         (Some(Format::Script), Verdict::Possible(rounds)) => {
             print(&solver::script::write(picture, rounds, words), outcome)
         }

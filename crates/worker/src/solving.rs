@@ -6,6 +6,8 @@
 //! | `{logs, round?, width, height}` | a `Screen`, or `{mistake}` |
 //! | `{seed, question?, given?, round?, width, height}` | a `Screen` |
 //! | `{history}`, with logs | `{script}`, or `{mistake}` |
+//!
+//! Without `width` and `height`, the picture is a standalone file.
 
 use model::words::Words;
 use scene::exercise::{self, Room};
@@ -33,8 +35,9 @@ pub fn start(port: MessagePort, words: &str) {
 
 fn respond(request: &Value, words: &Words) -> Value {
     let position = |value: &Value| Some(value.as_u64()? as usize);
-    let [width, height] = ["width", "height"].map(|name| request[name].as_f64().unwrap_or_default());
-    let (room, round) = (Room { width, height }, position(&request["round"]));
+    let size = request["width"].as_f64().zip(request["height"].as_f64());
+    let room = size.map_or(Room::File, |(width, height)| Room::Page { width, height });
+    let round = position(&request["round"]);
     let response = if let Some(logs) = request["history"].as_str() {
         solver::script::of_text(logs, words).map(|script| json!({ "script": script }))
     } else if let Some(seed) = request["seed"].as_u64() {

@@ -18,11 +18,13 @@ const ZOOMS: (f64, f64) = (0.875, 1.7);
 /// The width of a picture that is saved as a file, unless its logs need more.
 const FILE_WIDTH: f64 = 1_600.0;
 
-/// The room for the picture, in pixels.
+/// Where the picture goes.
 #[derive(Clone, Copy)]
-pub struct Room {
-    pub width: f64,
-    pub height: f64,
+pub enum Room {
+    /// Into this many pixels of the page.
+    Page { width: f64, height: f64 },
+    /// Into a standalone SVG file.
+    File,
 }
 
 /// `www/exercises.js` describes each field.
@@ -32,7 +34,6 @@ pub struct Screen {
     pub task: String,
     pub picture: String,
     pub zoom: f64,
-    pub file: String,
     pub word: String,
     pub is_bad: bool,
     pub detail: String,
@@ -163,16 +164,6 @@ pub fn practice(
     }
 }
 
-/// The picture with its answers as a standalone SVG file.
-pub fn file(picture: &Picture, verdict: &Verdict, words: &Words) -> String {
-    file_with(picture, marks_of(verdict, None), words)
-}
-
-fn file_with(picture: &Picture, marks: Marks, words: &Words) -> String {
-    let drawing = picture::draw(picture, marks, FILE_WIDTH, words);
-    svg::file(drawing.shapes, drawing.width, drawing.height, 12.0)
-}
-
 fn marks_of(verdict: &Verdict, round: Option<usize>) -> Marks<'_> {
     match verdict {
         Verdict::Possible(history) if let Some(round) = round.and_then(|nth| history.get(nth)) => {
@@ -186,9 +177,16 @@ fn marks_of(verdict: &Verdict, round: Option<usize>) -> Marks<'_> {
 
 /// A screen with only the picture. Its scale does not depend on the marks, so that the rows keep their places.
 fn drawn(picture: &Picture, marks: Marks, room: Room, words: &Words) -> Screen {
-    let height = HEAD + PITCH * (picture.servers.len().max(5) + 1) as f64;
-    let zoom = (room.height / height).min(room.width / 600.0).clamp(ZOOMS.0, ZOOMS.1);
-    let drawing = picture::draw(picture, marks, room.width / zoom - 2.0, words);
+    let Room::Page { width, height } = room else {
+        let drawing = picture::draw(picture, marks, FILE_WIDTH, words);
+        return Screen {
+            picture: svg::file(drawing.shapes, drawing.width, drawing.height, 12.0),
+            ..Screen::default()
+        };
+    };
+    let rows = HEAD + PITCH * (picture.servers.len().max(5) + 1) as f64;
+    let zoom = (height / rows).min(width / 600.0).clamp(ZOOMS.0, ZOOMS.1);
+    let drawing = picture::draw(picture, marks, width / zoom - 2.0, words);
     let inline = svg::still("cluster still")
         .with("viewBox", format!("0 0 {} {}", units(drawing.width), units(drawing.height)))
         .with("width", units(zoom * drawing.width))
@@ -198,7 +196,6 @@ fn drawn(picture: &Picture, marks: Marks, room: Room, words: &Words) -> Screen {
     Screen {
         picture: svg::text(&inline.with_children(drawing.shapes)),
         zoom,
-        file: file_with(picture, marks, words),
         spoken: (0..picture.servers.len()).map(|server| text.server(server)).collect(),
         ..Screen::default()
     }
@@ -209,7 +206,7 @@ mod tests {
     use super::*;
     use crate::stage::tests::words;
 
-    const PHONE: Room = Room { width: 358.0, height: 300.0 };
+    const PHONE: Room = Room::Page { width: 358.0, height: 300.0 };
 
     #[test]
     fn course_sized_pictures_fit_a_phone_in_both_languages() {
@@ -234,7 +231,7 @@ mod tests {
                     .unwrap()
                     .parse()
                     .unwrap();
-                assert!(width <= PHONE.width, "{logs}: {width}");
+                assert!(width <= 358.0, "{logs}: {width}");
             }
         }
     }
@@ -244,7 +241,7 @@ mod tests {
         let exercise =
             Exercise { question: Question::Winners, picture: Picture::read("1 1 1 / 1 2 / 1 2").unwrap() };
         let asked = practice(&exercise, None, None, PHONE, &words("en"));
-        assert!(!asked.file.contains("yes") && asked.spoken.len() == 3 && asked.word.is_empty());
+        assert!(!asked.picture.contains("yes") && asked.spoken.len() == 3 && asked.word.is_empty());
         let checked = practice(&exercise, Some(&[0, 1]), None, PHONE, &words("en"));
         let marks: Vec<&str> = checked.choices.iter().map(|choice| choice.mark.as_str()).collect();
         assert_eq!((checked.word.as_str(), marks), ("Not quite.", vec!["wrong", "correct", "missed"]));
@@ -253,7 +250,9 @@ mod tests {
 
     #[test]
     fn a_name_stays_text() {
-        let screen = check(&Picture::read("a&b\": 1 / 1 / 1").unwrap(), None, PHONE, &words("en"));
-        assert!(screen.picture.contains("a&amp;b&quot;") && screen.file.contains("a&amp;b&quot;"));
+        for room in [PHONE, Room::File] {
+            let screen = check(&Picture::read("a&b\": 1 / 1 / 1").unwrap(), None, room, &words("en"));
+            assert!(screen.picture.contains("a&amp;b&quot;"));
+        }
     }
 }

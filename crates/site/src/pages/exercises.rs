@@ -74,7 +74,7 @@ pub fn main(words: &Words) -> Html {
     let sharing = Html::concat([
         button("copy-link", ""),
         button("copy-code", ""),
-        Html::element("a", &[("id", "save-picture"), ("download", "logs.svg")], text("save-picture")),
+        button("save-picture", ""),
         Html::element(
             "input",
             &[("id", "copied-text"), ("readonly", ""), ("aria-label", word("copied-text"))],
