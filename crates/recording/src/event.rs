@@ -174,6 +174,8 @@ pub enum SymptomKind {
     PriorityTakeover,
     /// The server is being shut down.
     Stops,
+    /// Vault was sealed, which stops its Raft while the process runs on.
+    Sealed,
 }
 
 impl SymptomKind {
@@ -192,6 +194,7 @@ impl SymptomKind {
             SymptomKind::AskedToLead => "is-asked",
             SymptomKind::PriorityTakeover => "is-preferred",
             SymptomKind::Stops => "stops",
+            SymptomKind::Sealed => "sealed",
         }
     }
 }

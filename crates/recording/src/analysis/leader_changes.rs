@@ -13,6 +13,9 @@ use crate::text::localized;
 /// Symptoms more than this long before a leader change are considered unrelated.
 const SYMPTOM_WINDOW_US: i64 = 30_000_000;
 
+/// The old leader may report a handover this long after it.
+const REPORT_US: i64 = 1_000_000;
+
 /// An election win, with its likely reason.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LeaderChange {
@@ -120,9 +123,28 @@ fn reason(
         _ => (shown, symptom),
     });
     let planned = find(before, SymptomKind::TransfersLeadership).or_else(|| find(before, SymptomKind::Stops));
-    let planned = planned.or(asked).or_else(|| find(leader, SymptomKind::PriorityTakeover));
+    // Nomad logs a transfer once it is complete.
+    let is_transfer =
+        |symptom: &Symptom| (symptom.kind, symptom.other) == (SymptomKind::TransfersLeadership, Some(leader));
+    let soon = (nth..events.len()).take_while(|later| events[*later].at - events[nth].at <= REPORT_US);
+    let reported = soon
+        .filter(|later| events[*later].server == before)
+        .find_map(|later| Some((later, events[later].symptom.filter(is_transfer)?)));
+    let planned = planned
+        .or_else(|| find(before, SymptomKind::Sealed))
+        .or(reported)
+        .or(asked)
+        .or_else(|| find(leader, SymptomKind::PriorityTakeover));
     if let Some(found) = planned.filter(|_| leader != before) {
         return to_reason(found);
+    }
+    // Unsealing starts Raft again, but the server has not restarted.
+    let has = |kind| {
+        led.clone()
+            .any(|nth| events[nth].server == before && events[nth].symptom.is_some_and(|it| it.kind == kind))
+    };
+    if leader == before && has(SymptomKind::Sealed) && !has(SymptomKind::Stops) {
+        return (Reason::Reelected, None);
     }
     if let Some(restarts) = restarts {
         return (Reason::Restarted, Some(restarts));

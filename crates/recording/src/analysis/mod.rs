@@ -143,7 +143,9 @@ impl Run {
             proof.chain(silent.iter().copied()).collect(),
         );
         let wrote = spans(&events, servers);
-        let story = files.info.as_ref().map_or_else(Vec::new, |info| story(&events, servers, info.ends_at));
+        let story = files.info.as_ref().map_or_else(Vec::new, |info| {
+            story(&events, servers, info.end_after(events[events.len() - 1].at))
+        });
         // A single server's vendor log may not mention its peers, so they can be missing without
         // appearing in `silent`.
         let is_alone = log.is_some() && wrote.iter().flatten().count() < 2;

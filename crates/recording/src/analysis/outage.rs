@@ -140,6 +140,8 @@ impl OpenOutage {
     /// Lets the outage begin with the leader's step-down instead of a follower's earlier suspicion.
     pub fn begin_again(&mut self, nth: usize, event: &Event, cause: Cause) {
         (self.nth, self.server, self.cause, self.since) = (nth, event.server, cause, event.at);
+        // The earlier campaigns failed while there was a leader.
+        (self.attempts, self.latest_attempts) = Default::default();
         self.add_sign(event, false);
     }
 
@@ -147,7 +149,8 @@ impl OpenOutage {
     pub fn add_sign(&mut self, event: &Event, is_explicit: bool) {
         (self.latest, self.is_explicit) = (event.at, is_explicit);
         self.affected.add(event.server);
-        if event.at - self.since <= SILENCE_US {
+        // Servers that lose the same leader notice that within an election timeout of each other.
+        if event.at - self.since <= 2 * ORDINARY_WAIT_US {
             self.first_affected.add(event.server);
         }
     }

@@ -108,13 +108,29 @@ impl Story<'_> {
     }
 
     fn see(&mut self, nth: usize, event: &Event) {
-        use SymptomKind::{AskedToLead, NoMajority, PriorityTakeover, Resigns, Stops, TransfersLeadership};
+        use SymptomKind::{
+            AskedToLead, NoMajority, PriorityTakeover, Resigns, Sealed, Stops, TransfersLeadership,
+        };
         self.expire_outage(event.at);
+        // In an excerpt, a handover may be the only sign of the old leader.
+        let old_leader = event.symptom.and_then(|symptom| match symptom.kind {
+            AskedToLead => symptom.other,
+            TransfersLeadership => Some(event.server),
+            _ => None,
+        });
+        self.tenure =
+            self.tenure.or(old_leader.map(|leader| Tenure { leader, term: 0, nth, has_ended: false }));
         let (events, symptom) = (self.events, event.symptom.map(|symptom| symptom.kind));
         let writer = self.writer(event.server);
         match symptom {
             Some(kind @ (NoMajority | Resigns | Stops | TransfersLeadership)) => {
                 writer.trouble = Some((event.at, kind))
+            }
+            // Vault also seals itself when it shuts down.
+            Some(Sealed)
+                if writer.trouble.is_none_or(|(at, kind)| kind != Stops || event.at - at > SILENCE_US) =>
+            {
+                writer.trouble = Some((event.at, Sealed))
             }
             Some(AskedToLead | PriorityTakeover) => writer.takes_over = Some(event.at),
             _ => {}
@@ -132,8 +148,17 @@ impl Story<'_> {
         }
         let says_so = event.hint == Some(Hint::StepsDown) || symptom == Some(NoMajority);
         let is_repeated = writer.stepped_down.is_some_and(|at| led.is_some() || event.at - at <= SILENCE_US);
-        if says_so || led.is_some() && (!leads || symptom == Some(Stops)) {
+        if says_so || led.is_some() && (!leads || matches!(symptom, Some(Stops | Sealed))) {
             self.see_step_down(nth, event, is_repeated);
+        }
+        // The log of a server that has stopped shows nothing about the others.
+        let is_alone = |outage: &OpenOutage| {
+            outage.affected == Members::from_iter([event.server])
+                && !matches!(outage.cause, Cause::StepsDown(_))
+        };
+        if symptom == Some(Stops) && self.outage.as_ref().is_some_and(is_alone) {
+            self.close_outage(End::Silence);
+            self.lost_at = None;
         }
         match event.hint {
             Some(Hint::Leader(leader)) => self.see_named_leader(nth, event, leader),

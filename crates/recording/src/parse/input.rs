@@ -84,13 +84,15 @@ fn without_leading_zeros(bytes: &[u8]) -> &[u8] {
     &bytes[bytes.iter().position(|byte| *byte != 0).unwrap_or(0)..]
 }
 
-/// A power failure can leave zeros in a log, so they do not count if they follow lines of text.
+/// A power failure can leave zeros in a log, so they do not count if the rest is text.
 fn is_binary(bytes: &[u8]) -> bool {
     let bytes = without_leading_zeros(bytes);
-    let Some(zero) = bytes.iter().take(4_000).position(|byte| *byte == 0) else { return false };
-    let is_text = |byte: &u8| !byte.is_ascii_control() || b"\t\n\r\x1b".contains(byte);
-    let follows_lines = bytes[..zero].contains(&b'\n') && bytes[..zero].iter().all(is_text);
-    !is_utf16(bytes) && !follows_lines
+    let start = &bytes[..bytes.len().min(4_000)];
+    let is_text = |byte: &u8| !byte.is_ascii_control() || b"\0\t\n\r\x1b".contains(byte);
+    // Archives and UTF-16 have many separate runs of zeros.
+    let runs = start.chunk_by(|one, next| (*one == 0) == (*next == 0)).filter(|run| run[0] == 0).count();
+    let is_damaged_text = runs <= 3 && start.iter().all(is_text) && bytes.contains(&b'\n');
+    runs > 0 && !is_utf16(bytes) && !is_damaged_text
 }
 
 /// Older versions of PowerShell write UTF-16.

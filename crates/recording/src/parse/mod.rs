@@ -36,8 +36,8 @@ pub struct Log {
     pub remarks: Vec<LocalizedText>,
     /// Present for vendor logs, which cover only elections.
     pub info: Option<LogInfo>,
-    /// Sorted by time.
-    pub events: Vec<Event>,
+    /// The events, sorted by time. Vendor logs have another list after each restore.
+    pub histories: Vec<Vec<Event>>,
 }
 
 pub fn read(files: &[File]) -> Result<Log, LocalizedText> {
@@ -56,13 +56,13 @@ pub fn read(files: &[File]) -> Result<Log, LocalizedText> {
     if files.len() > 1 {
         remarks.push(localized("remark.files", &[("count", files.len().to_string())]));
     }
-    let (mut events, info) = if traces.iter().any(|trace| !trace.events.is_empty()) {
+    let (mut histories, info) = if traces.iter().any(|trace| !trace.events.is_empty()) {
         let sum = |count: fn(&Trace) -> usize| traces.iter().map(count).sum();
         remarks.extend(count_remark("other-lines", sum(|trace| trace.other_lines)));
         remarks.extend(error);
         remarks.extend(untimed_remark(sum(|trace| trace.untimed), sum(|trace| trace.events.len())));
         is_cut_off |= traces.iter().any(|trace| trace.is_cut_off);
-        (in_order(traces), None)
+        (vec![in_order(traces)], None)
     } else {
         names = Names::default();
         match logs::events(&mut names, &file_names, &texts, &mut remarks)? {
@@ -79,12 +79,18 @@ pub fn read(files: &[File]) -> Result<Log, LocalizedText> {
             }
         }
     };
-    remarks.extend(unused_files_remark(&file_names, &events));
+    // A file may hold only copies of other files' lines.
+    let has_copies = remarks.iter().any(|remark| remark.text.ends_with("duplicates"));
+    remarks.extend(unused_files_remark(&file_names, &histories).filter(|_| !has_copies));
     remarks.extend(is_cut_off.then(|| localized("remark.cut-off", &[])));
-    let names: Rc<[String]> = names.sort(&mut events).into();
-    remarks.extend(clock_skew::align(&mut events, names.len(), files.len()));
-    let events = inferred_state::add_inferred_events(events, info.is_some());
-    Ok(Log { names, files: files.iter().map(|file| file.name.clone()).collect(), remarks, info, events })
+    let names: Rc<[String]> = names.sort(histories.iter_mut().flatten()).into();
+    let clocks = histories.iter_mut().map(|events| clock_skew::align(events, names.len(), files.len()));
+    remarks.extend(clocks.reduce(Option::or).flatten());
+    let histories = histories
+        .into_iter()
+        .map(|events| inferred_state::add_inferred_events(events, info.is_some()))
+        .collect();
+    Ok(Log { names, files: files.iter().map(|file| file.name.clone()).collect(), remarks, info, histories })
 }
 
 /// Returns a remark that gives a number of lines, unless that is zero.
@@ -96,9 +102,9 @@ fn untimed_remark(untimed: usize, all: usize) -> Option<LocalizedText> {
     if untimed == all { Some(localized("remark.no-times", &[])) } else { count_remark("some-times", untimed) }
 }
 
-fn unused_files_remark(files: &[&str], events: &[Event]) -> Option<LocalizedText> {
+fn unused_files_remark(files: &[&str], histories: &[Vec<Event>]) -> Option<LocalizedText> {
     let mut is_used = vec![false; files.len()];
-    events.iter().for_each(|event| is_used[usize::from(event.position.0)] = true);
+    histories.iter().flatten().for_each(|event| is_used[usize::from(event.position.0)] = true);
     let mut unused: Vec<&str> =
         files.iter().zip(is_used).filter(|(_, is_used)| !is_used).map(|(file, _)| *file).collect();
     let count = unused.len();

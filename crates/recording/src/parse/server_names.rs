@@ -52,7 +52,7 @@ impl Names {
 
     /// Sorts the servers by name, numerically if possible, and renumbers `events`. Returns the sorted
     /// names.
-    pub fn sort(self, events: &mut [Event]) -> Vec<String> {
+    pub fn sort<'e>(self, events: impl Iterator<Item = &'e mut Event>) -> Vec<String> {
         // Most implementations write 0 for "no vote", but some have a server 0.
         let exists = |member: &usize| self.names[*member] != "0" || self.seen.has(*member as Member);
         let mut order: Vec<usize> = (0..self.names.len()).filter(exists).collect();
@@ -79,6 +79,7 @@ impl Names {
                 symptom.other = symptom.other.map(new);
             }
         }
-        order.iter().map(|member| self.names[*member].clone()).collect()
+        // A line break in a name would forge a line of the report.
+        order.iter().map(|member| self.names[*member].replace(char::is_control, "\u{fffd}")).collect()
     }
 }

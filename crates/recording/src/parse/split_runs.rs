@@ -12,25 +12,32 @@ use crate::text::localized;
 impl Log {
     /// Takes the events out of the log and returns them grouped by run.
     pub fn runs(&mut self) -> Vec<Vec<Event>> {
-        let events = std::mem::take(&mut self.events);
-        // Detect clusters only in vendor logs. In a trace, servers need not mention each other.
-        let clusters = if self.info.is_some() { clusters(&events) } else { Vec::new() };
-        if clusters.len() < 2 {
-            return split_at_restarts(events, self.names.len());
+        let histories = std::mem::take(&mut self.histories).into_iter();
+        // In a trace, servers need not mention each other.
+        if self.info.is_none() {
+            return histories.flat_map(|events| split_at_restarts(events, self.names.len())).collect();
         }
-        self.remarks.push(localized("remark.clusters", &[("count", clusters.len().to_string())]));
-        let mut of_clusters = vec![Vec::new(); clusters.len()];
-        for event in events {
-            let index = clusters.iter().position(|cluster| cluster.has(event.server));
-            of_clusters[index.expect("every server has a cluster")].push(event);
+        let runs: Vec<Vec<Vec<Event>>> = histories.map(split_into_clusters).collect();
+        if let Some(count) = runs.iter().map(Vec::len).max().filter(|count| *count > 1) {
+            self.remarks.push(localized("remark.clusters", &[("count", count.to_string())]));
         }
-        of_clusters.retain(|events| !events.is_empty());
-        of_clusters.sort_by_key(|events| events[0].at);
-        of_clusters.into_iter().flat_map(|events| split_at_restarts(events, self.names.len())).collect()
+        runs.into_iter().flatten().collect()
     }
 }
 
-/// Splits events into consecutive runs. A run starts where every server restarts with its initial state,
+fn split_into_clusters(events: Vec<Event>) -> Vec<Vec<Event>> {
+    let clusters = clusters(&events);
+    let mut of_clusters = vec![Vec::new(); clusters.len()];
+    for event in events {
+        let index = clusters.iter().position(|cluster| cluster.has(event.server));
+        of_clusters[index.expect("every server has a cluster")].push(event);
+    }
+    of_clusters.retain(|events| !events.is_empty());
+    of_clusters.sort_by_key(|events| events[0].at);
+    of_clusters
+}
+
+/// Splits a trace into consecutive runs. A run starts where every server restarts with its initial state,
 /// in a term below the highest so far. The initial state is taken from each server's first event,
 /// because some implementations count terms from 1.
 fn split_at_restarts(events: Vec<Event>, servers: usize) -> Vec<Vec<Event>> {

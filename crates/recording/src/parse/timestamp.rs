@@ -91,6 +91,11 @@ pub fn find(line: &str) -> Option<Timestamp> {
     })
 }
 
+/// Whether a text begins with a date.
+pub fn begins(text: &str) -> bool {
+    date(text).is_some()
+}
+
 /// Finds a Unix time at the start of a line or after a key such as `"ts":`.
 fn number(line: &str) -> Option<Timestamp> {
     const NAMES: [&str; 4] = ["\"ts\":", "\"time\":", "\"timestamp\":", "TIMESTAMP\":"];

@@ -4,6 +4,7 @@
 
 use std::borrow::Cow;
 use std::fmt;
+use std::str::FromStr;
 
 use model::frame::{MessageKind, Role};
 use serde::Deserialize;
@@ -57,13 +58,13 @@ pub struct RawMessage<'a> {
     pub from: Text<'a>,
     #[serde(borrow)]
     pub to: Text<'a>,
-    #[serde(default)]
+    #[serde(default, deserialize_with = "number_or_zero")]
     pub id: u64,
-    #[serde(default)]
+    #[serde(default, deserialize_with = "number_or_zero")]
     pub term: u64,
-    #[serde(default)]
+    #[serde(default, deserialize_with = "number_or_zero")]
     pub index: i64,
-    #[serde(default)]
+    #[serde(default, deserialize_with = "number_or_zero")]
     pub entries: u64,
     #[serde(default)]
     pub reject: bool,
@@ -145,11 +146,15 @@ impl RawMessage<'_> {
 
 /// Deserializes a number that may also be written as a string or with a trailing `.0`.
 fn number<'de, D: Deserializer<'de>>(deserializer: D) -> Result<u64, D::Error> {
-    let number = optional_number(deserializer)?.and_then(|number| number.try_into().ok());
+    let number = optional_number::<D, i64>(deserializer)?.and_then(|number| number.try_into().ok());
     number.ok_or_else(|| D::Error::custom("`term` is no number"))
 }
 
-fn optional_number<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<i64>, D::Error> {
+fn number_or_zero<'de, D: Deserializer<'de>, N: FromStr + Default>(deserializer: D) -> Result<N, D::Error> {
+    optional_number(deserializer).map(Option::unwrap_or_default)
+}
+
+fn optional_number<'de, D: Deserializer<'de>, N: FromStr>(deserializer: D) -> Result<Option<N>, D::Error> {
     let Text(text) = Text::deserialize(deserializer)?;
     match text.strip_suffix(".0").unwrap_or(&text) {
         "" => Ok(None),

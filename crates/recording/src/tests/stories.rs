@@ -118,7 +118,7 @@ fn english(text: &LocalizedText) -> String {
 }
 
 /// Returns each run's server names and story. None of these logs may be accused of a violation.
-fn story_of(files: &[&str]) -> Vec<String> {
+pub fn story_of(files: &[&str]) -> Vec<String> {
     let file =
         |(nth, text): (usize, &&str)| File { name: format!("log{nth}.txt"), bytes: text.as_bytes().to_vec() };
     let recording = Recording::open(&files.iter().enumerate().map(file).collect::<Vec<_>>()).unwrap();

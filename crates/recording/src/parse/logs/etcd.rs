@@ -27,6 +27,20 @@ pub fn read(line: &str) -> Option<(Kind, ParsedLine<'_>)> {
         return None;
     }
     let words = words(line);
+    // These lines quote a client's keys and values, which can contain any text.
+    if line.contains("request")
+        && (line.contains("request took too long") || line.contains("\" took too long"))
+    {
+        let symptom = Symptom {
+            kind: SymptomKind::SlowRequest,
+            duration_us: Some(duration_after(&words, &["took", "long"])?),
+            other: None,
+        };
+        return Some((Kind::Etcd, ParsedLine { symptom: Some(symptom), ..ParsedLine::default() }));
+    }
+    if line.contains("trace[") || line.contains("request stats") {
+        return None;
+    }
     let Some(parsed) = (0..words.len()).find_map(|nth| parse_election(line, &words, nth)) else {
         return Some((Kind::Etcd, symptom(line, &words)?));
     };

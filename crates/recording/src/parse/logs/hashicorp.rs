@@ -4,14 +4,16 @@
 
 use model::frame::{MessageKind, Role};
 
-use super::{Name, ParsedLine, VoteMessage, after, is_address, number, words};
+use super::{Name, ParsedLine, VoteMessage, after, begins_statement, is_address, number, words};
 use crate::event::{Hint, Symptom, SymptomKind};
 
 /// Parses lines such as `raft: entering candidate state: node="Node at 10.0.0.1:8300 [Candidate]"
 /// term=12`.
 pub fn read(line: &str) -> Option<ParsedLine<'_>> {
-    const KEYWORDS: [&str; 9] = [
+    const KEYWORDS: [&str; 11] = [
         "raft",
+        "marked as sealed",
+        "transferred leadership",
         "hutting down server",
         "shutdown triggered",
         "from active operation",
@@ -28,8 +30,9 @@ pub fn read(line: &str) -> Option<ParsedLine<'_>> {
     // Take the address in "Node at 10.0.0.1:8300 [Leader]" from the raw line, because an IPv6 address
     // contains brackets.
     let server = line.split_once("Node at ").and_then(|(_, rest)| Some(rest.split_once(" [")?.0.into()));
-    let parsed = (0..words.len()).find_map(|nth| parse_message(line, &words[nth..]))?;
-    Some(ParsedLine { server, ..parsed })
+    let mut statements = (0..words.len()).filter(|nth| begins_statement(line, words[*nth]));
+    let parsed = statements.find_map(|nth| parse_message(line, &words[nth..]))?;
+    Some(ParsedLine { server: server.or(parsed.server.clone()), ..parsed })
 }
 
 fn parse_message<'a>(line: &str, words: &[&'a str]) -> Option<ParsedLine<'a>> {
@@ -86,7 +89,7 @@ fn parse_message<'a>(line: &str, words: &[&'a str]) -> Option<ParsedLine<'a>> {
             let name = after(rest, &["payload"]).or(rest.first().copied())?;
             of_any_agent(ParsedLine::with_hint(Hint::Leader(name.into())))
         }
-        ["since", "we", "have", "a", "leader", ..] => {
+        ["rejecting" | "Rejecting", ..] if line.contains("since we have a leader") => {
             Some(ParsedLine::with_hint(Hint::Leader(address_after(&["leader"])?.into())))
         }
         ["No", "cluster", "leader", ..] => of_any_agent(ParsedLine::with_hint(Hint::NoLeader)),
@@ -106,7 +109,7 @@ fn parse_message<'a>(line: &str, words: &[&'a str]) -> Option<ParsedLine<'a>> {
         ["initial" | "Initial", "configuration", ..] => {
             // Index 0 means an empty data directory, so the server restarts its terms.
             let term = after(words, &["index"]).and_then(number).filter(|index| *index == 0);
-            Some(ParsedLine { starts: true, term, ..members(words) })
+            Some(ParsedLine { starts: true, is_empty: term.is_some(), term, ..members(words) })
         }
         ["updating" | "Updating", "configuration", ..] => Some(members(words)),
         ["heartbeat" | "Heartbeat", "timeout", ..] if line.contains("starting election") => with_symptom(
@@ -123,6 +126,12 @@ fn parse_message<'a>(line: &str, words: &[&'a str]) -> Option<ParsedLine<'a>> {
         ["starting", "leadership", "transfer", "id", other, ..] => {
             with_symptom(SymptomKind::TransfersLeadership, Some(other).filter(|other| *other != "<nil>"))
         }
+        // Nomad's former leader writes this when the transfer is complete.
+        ["transferred", "leadership", ..] => Some(ParsedLine {
+            server: Some(address_after(&["from_peer_addr"])?.into()),
+            ..with_symptom(SymptomKind::TransfersLeadership, address_after(&["to_peer_addr"]))?
+        }),
+        ["marked", "as", "sealed", ..] => with_symptom(SymptomKind::Sealed, None),
         ["stepping", "down", "from", "active", "operation", ..] => {
             with_symptom(SymptomKind::TransfersLeadership, None)
         }

@@ -54,7 +54,7 @@ pub fn read(line: &str) -> Option<ParsedLine<'_>> {
             };
             ParsedLine {
                 symptom: Some(Symptom { kind, duration_us: None, other: None }),
-                may_be_observer: kind == SymptomKind::Stops,
+                may_be_observer: matches!(kind, SymptomKind::Stops | SymptomKind::ElectionTimeout),
                 ..ParsedLine::default()
             }
         }
@@ -90,14 +90,17 @@ fn transition<'a>(server: &'a str, state: &str, fields: &[&'a str]) -> Option<Pa
     };
     let voters = fields.iter().skip_while(|word| **word != "voters").skip(1);
     let voters: Vec<Name> = voters.map_while(name).collect();
-    // Brokers replicate the log but do not vote.
-    let may_be_observer = !voters.is_empty() && voters.iter().all(|voter| voter != server);
     let vote = find_id(fields, |fields| match *fields {
         ["votedId", vote, ..]
         | ["votedKey", "ReplicaKey", "id", vote, ..]
         | ["votedKey", _, "ReplicaKey", "id", vote, ..] => Some(vote),
         _ => None,
     });
+    // Brokers follow the leader too, and a new node does not know the voters yet.
+    let may_be_observer = role == Role::Follower
+        && vote.is_none()
+        && !state.starts_with("Resigned")
+        && voters.iter().all(|voter| voter != server);
     let leader = leader(fields);
     let term = number(after(fields, &["epoch"])?);
     let election_timeout = duration_after(fields, &["fetchTimeoutMs"]).map(|ms| ms / 1_000);

@@ -1,14 +1,19 @@
 //! Parsers for vendor logs: the ordinary logs of products that embed Raft. Each vendor has a module that
-//! turns a line into a [`ParsedLine`], and [`events`] takes those through the remaining steps. This
-//! module also holds the shared types and tokenizing helpers.
+//! turns a line into a [`ParsedLine`]. Before anything is analyzed, [`events`] works out who wrote each line
+//! (`writers`), drops `duplicates`, finds out whom each name meant at that time (`directory`), and splits the lines at each
+//! restore (`histories`). This module also holds the shared types and tokenizing helpers.
 
+mod directory;
+mod duplicates;
 mod etcd;
 mod hashicorp;
+mod histories;
 mod kafka;
 mod mongodb;
 mod order;
+mod prefix;
 mod reconstruct;
-mod selection;
+pub mod selection;
 mod writers;
 
 use std::borrow::Cow;
@@ -21,8 +26,13 @@ use super::timestamp::{Calendar, DAY, format_clock};
 use super::{count_remark, untimed_remark};
 use crate::event::{Event, Hint, Symptom};
 use crate::text::localized;
+use directory::Directory;
+use histories::Histories;
 use order::Clock;
-use writers::Writers;
+use selection::Line;
+
+/// The events between two restores.
+type History = Vec<Event>;
 
 /// A server's name as it appears in a line.
 pub type Name<'a> = Cow<'a, str>;
@@ -52,6 +62,11 @@ impl Kind {
             Kind::MongoDb => "mongodb",
         }
     }
+
+    /// Whether servers are named by their addresses, which can change, and not by IDs.
+    fn names_addresses(self) -> bool {
+        matches!(self, Kind::Hashicorp | Kind::MongoDb)
+    }
 }
 
 /// The facts that one line gives about one server. Empty fields mean "unchanged".
@@ -63,6 +78,8 @@ pub struct ParsedLine<'a> {
     pub starts: bool,
     /// A process starts, so the next line with a role is the server's first.
     pub precedes_start: bool,
+    /// The server has no data, so it begins again at term 0.
+    pub is_empty: bool,
     pub role: Option<Role>,
     pub term: Option<u64>,
     /// The candidate that the server voted for in this term.
@@ -75,8 +92,12 @@ pub struct ParsedLine<'a> {
     pub hint: Option<Hint<Name<'a>>>,
     /// The server's election timeout, in microseconds.
     pub election_timeout: Option<i64>,
-    /// Pairs of an alias and the server's canonical name.
+    /// Pairs of an ID or a node name, and the address that it has now.
     pub aliases: Vec<(Name<'a>, Name<'a>)>,
+    /// The hosts of a MongoDB configuration. A vote names its candidate by the position in this list.
+    pub hosts: Vec<Name<'a>>,
+    /// The version of that configuration, or of the one that a vote refers to.
+    pub version: Option<u64>,
     /// The Raft group, if several write to the same file.
     pub group: Option<&'a str>,
     /// The ID by which other lines refer to the writer.
@@ -115,35 +136,63 @@ pub struct VoteMessage<'a> {
 pub struct LogInfo {
     pub log: Kind,
     /// The time of the files' last line.
-    pub ends_at: i64,
+    ends_at: i64,
+    /// When each history but the first begins.
+    restores: Vec<i64>,
     /// How to print times, or `None` if the files have none.
     clock: Option<Clock>,
 }
 
 impl LogInfo {
+    /// Up to when the files show the run whose last event is at this time.
+    pub fn end_after(&self, last: i64) -> i64 {
+        if self.restores.iter().any(|at| *at > last) { last } else { self.ends_at }
+    }
+
     /// Formats a time in the files' zone, with the date if the events span several days.
     pub fn format_time(&self, at: i64) -> Option<String> {
         self.clock.map(|clock| format_clock(at + clock.utc_offset, clock.calendar))
     }
 }
 
-/// Converts vendor logs to events, and adds remarks on the lines that it leaves out. Returns `None` if no
+/// Converts vendor logs to the events of each history, and adds remarks on the lines that it leaves out. Returns `None` if no
 /// line says anything about leadership.
 pub fn events(
     names: &mut Names,
     files: &[&str],
     texts: &[&str],
     remarks: &mut Vec<LocalizedText>,
-) -> Result<Option<(Vec<Event>, LogInfo)>, LocalizedText> {
+) -> Result<Option<(Vec<History>, LogInfo)>, LocalizedText> {
     let (mut lines, other_lines) = selection::election_lines(files, texts)?;
     let Some(log) = selection::select(&mut lines, remarks) else { return Ok(None) };
     remarks.extend(count_remark("other-lines", other_lines));
     remarks.extend(untimed_remark(lines.iter().filter(|line| line.time.is_none()).count(), lines.len()));
     let mut clock = order::sort(&mut lines);
-    let writers = Writers::new(files, &lines, log);
-    remarks.extend(writers.remarks(files, &lines));
-    let events = reconstruct::events(names, &writers, lines, log)?;
-    let times = || events.iter().map(|event| event.at);
+    let mut writers = writers::assign(files, &mut lines, log);
+    if writers.servers.is_empty() && log.names_addresses() {
+        return Err(localized(
+            "refused.mixed",
+            &[("file", files[usize::from(lines[0].source.file)].to_string())],
+        ));
+    }
+    remarks.append(&mut writers.remarks);
+    let copies = duplicates::join_copies(&mut lines, |label| writers.servers[label].is_empty());
+    writers.servers.retain(|label, _| !copies.contains(label));
+    remarks.extend(count_remark("duplicates", duplicates::remove(&mut lines)));
+    mongodb::name_candidates(&mut lines);
+    let mut by_time: Vec<&Line> = lines.iter().collect();
+    by_time.sort_by_key(|line| line.at);
+    let (directory, histories) = (Directory::new(&writers, &by_time, log), Histories::new(&by_time));
+    let mut of_histories: Vec<Vec<Line>> = Vec::new();
+    for line in lines {
+        let nth = histories.of(&line);
+        of_histories.resize_with(of_histories.len().max(nth + 1), Vec::new);
+        of_histories[nth].push(line);
+    }
+    let events = of_histories.into_iter().map(|lines| reconstruct::events(names, &directory, lines, log));
+    let mut events = events.collect::<Result<Vec<_>, _>>()?;
+    events.retain(|events| !events.is_empty());
+    let times = || events.iter().flatten().map(|event| event.at);
     let (Some(first), Some(last)) = (times().min(), times().max()) else { return Ok(None) };
     let utc_offset = clock.map_or(0, |clock| clock.utc_offset);
     let day = |at: i64| (at + utc_offset).div_euclid(DAY);
@@ -152,7 +201,18 @@ pub fn events(
     }
     let ends = texts.iter().flat_map(|text| selection::outer_times(text)).filter(|_| clock.is_some());
     let ends_at = ends.map(|time| time.resolve(Some(last), utc_offset)).fold(last, i64::max);
-    Ok(Some((events, LogInfo { log, ends_at, clock })))
+    let restores =
+        events[1..].iter().filter_map(|events| events.iter().map(|event| event.at).min()).collect();
+    let info = LogInfo { log, ends_at, restores, clock };
+    if let Some(first) = info.restores.first() {
+        let args =
+            [("count", events.len().to_string()), ("clock", info.format_time(*first).unwrap_or_default())];
+        remarks.push(localized(
+            if clock.is_some() { "remark.restored" } else { "remark.restored-untimed" },
+            &args,
+        ));
+    }
+    Ok(Some((events, info)))
 }
 
 fn read(line: &str) -> Option<(Kind, ParsedLine<'_>)> {
@@ -194,6 +254,12 @@ fn words(line: &str) -> Vec<&str> {
     };
     let words = line.split(is_separator).map(|word| word.trim_matches(':'));
     words.filter(|word| !word.is_empty()).collect()
+}
+
+/// Whether a word of a line begins a statement, and does not continue a sentence.
+fn begins_statement(line: &str, word: &str) -> bool {
+    let before = &line[..word.as_ptr() as usize - line.as_ptr() as usize];
+    !before.strip_suffix(' ').is_some_and(|before| before.ends_with(|last: char| last.is_ascii_lowercase()))
 }
 
 /// Returns the word after the first of `names` that occurs.

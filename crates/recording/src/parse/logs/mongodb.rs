@@ -2,20 +2,32 @@
 //! describes the server that writes the file. Votes identify a candidate by its index in the
 //! configuration.
 
+use std::collections::BTreeMap;
+
 use model::frame::{MessageKind, Role};
 
-use super::{Name, ParsedLine, VoteMessage, after, duration_after, number, words};
+use super::selection::Line;
+use super::{Kind, Name, ParsedLine, VoteMessage, after, duration_after, number, words};
 use crate::event::{Hint, Symptom, SymptomKind};
+
+const COMPONENTS: [&str; 4] = ["ELECTION", "REPL", "REPL_HB", "CONTROL"];
 
 /// Parses lines such as `"msg":"Election succeeded, assuming primary role","attr":{"term":3}`, and their
 /// plain text equivalents.
 pub fn read(line: &str) -> Option<ParsedLine<'_>> {
-    let is_ours = ["ELECTION", "REPL", "CONTROL"].iter().any(|component| line.contains(component));
-    if !is_ours {
+    if !COMPONENTS.iter().any(|component| line.contains(component)) {
         return None;
     }
+    // Other messages quote these, and so can a client's query. So only the beginning of the message is matched.
     let words = words(line);
-    (0..words.len()).find_map(|nth| parse_message(&words[nth..]))
+    let message = match words.iter().position(|word| *word == "msg") {
+        Some(key) if let Some(component) = after(&words[..key], &["c"]) => {
+            COMPONENTS.contains(&component).then_some(key + 1)?
+        }
+        // In plain text, the component is followed by the thread's name.
+        _ => words.iter().position(|word| COMPONENTS.contains(word))? + 2,
+    };
+    parse_message(words.get(message..)?)
 }
 
 fn parse_message<'a>(words: &[&'a str]) -> Option<ParsedLine<'a>> {
@@ -30,6 +42,9 @@ fn parse_message<'a>(words: &[&'a str]) -> Option<ParsedLine<'a>> {
     };
     match *words {
         ["MongoDB", "starting", ..] => Some(ParsedLine { starts: true, ..ParsedLine::default() }),
+        ["Did", "not", "find", "local", "replica", "set", "configuration", ..] => {
+            Some(ParsedLine { is_empty: true, term: Some(0), ..ParsedLine::default() })
+        }
         ["Found", "self", "in", "config", ..] => {
             Some(ParsedLine { server: Some(after(words, &["hostAndPort"])?.into()), ..ParsedLine::default() })
         }
@@ -40,7 +55,7 @@ fn parse_message<'a>(words: &[&'a str]) -> Option<ParsedLine<'a>> {
         ["Conducting" | "conducting", "a", "dry", "run", ..] => {
             becomes(Role::PreCandidate, value(&["currentTerm", "term"]))
         }
-        ["election" | "Election", "run", "succeeded", ..] | ["dry", "run", "and", "running", ..] => {
+        ["dry" | "Dry", "election", "run", "succeeded", ..] | ["skipping" | "Skipping", "dry", "run", ..] => {
             // Before version 3.6 this line has no term and is skipped.
             becomes(Role::Candidate, Some(value(&["newTerm", "term"])?))
         }
@@ -75,10 +90,11 @@ fn parse_message<'a>(words: &[&'a str]) -> Option<ParsedLine<'a>> {
         ["Responding", "to", "vote", "request", ..] => {
             let is_dry = after(words, &["dryRun"])? == "true";
             let kind = if is_dry { MessageKind::PreVoteAnswer } else { MessageKind::VoteAnswer };
-            let other = format!("#{}", value(&["candidateIndex"])?).into();
+            let other = after(words, &["candidateIndex"])?.into();
             let is_refused = after(words, &["voteGranted"])? != "true";
             let messages = vec![VoteMessage { is_sent: true, kind, other, is_refused }];
-            Some(ParsedLine { term: Some(value(&["term"])?), messages, ..ParsedLine::default() })
+            let version = value(&["configVersion"]);
+            Some(ParsedLine { term: Some(value(&["term"])?), messages, version, ..ParsedLine::default() })
         }
         ["Starting", "an", "election", "since", ..] => {
             let ms = duration_after(words, &["electionTimeoutPeriodMillis"]).map(|ms| ms / 1_000);
@@ -90,7 +106,7 @@ fn parse_message<'a>(words: &[&'a str]) -> Option<ParsedLine<'a>> {
         ["Starting", "an", "election", "due", "to", "step", "up", ..] => {
             with_symptom(SymptomKind::AskedToLead, None, None)
         }
-        ["see", "a", "majority", "of", "the", "set", "relinquishing", ..] => {
+        ["can" | "Can", "t", "see", "a", "majority", "of", "the", "set", "relinquishing", ..] => {
             with_symptom(SymptomKind::NoMajority, None, None)
         }
         ["Handing", "off", "election", ..] => {
@@ -133,14 +149,14 @@ fn received_vote<'a>(term: u64, is_dry: bool, vote: &str, voter: &'a str) -> Par
     ParsedLine { term: Some(term), messages, ..ParsedLine::default() }
 }
 
-/// Parses a configuration. Each host gets the alias `#<index>`, and hosts with `votes: 0` are not
-/// voters.
+/// Parses a configuration. Hosts with `votes: 0` are not voters.
 fn members<'a>(words: &[&'a str]) -> ParsedLine<'a> {
-    let mut parsed = ParsedLine::default();
+    let mut parsed =
+        ParsedLine { version: after(words, &["version"]).and_then(number), ..ParsedLine::default() };
     for words in words.windows(2) {
         match *words {
             ["host", host] => {
-                parsed.aliases.push((format!("#{}", parsed.aliases.len()).into(), host.into()));
+                parsed.hosts.push(host.into());
                 parsed.voters.push(host.into());
             }
             ["votes", "0"] => drop(parsed.voters.pop()),
@@ -148,6 +164,37 @@ fn members<'a>(words: &[&'a str]) -> ParsedLine<'a> {
         }
     }
     parsed
+}
+
+/// Replaces the position by which a vote names its candidate with the host. Positions shift when a member is removed, so
+/// the configuration is the voter's own at that time, or the newer one that the request names. Without it, the vote is dropped.
+pub fn name_candidates(lines: &mut [Line]) {
+    let configuration = |line: &Line<'_>| !line.parsed.hosts.is_empty();
+    let mut own: BTreeMap<_, Vec<usize>> = BTreeMap::new();
+    let mut of_version: BTreeMap<Option<u64>, Vec<usize>> = BTreeMap::new();
+    let mut configurations: Vec<usize> = (0..lines.len()).filter(|nth| configuration(&lines[*nth])).collect();
+    configurations.sort_by_key(|nth| lines[*nth].at);
+    for nth in configurations {
+        own.entry(lines[nth].writer.clone()).or_default().push(nth);
+        of_version.entry(lines[nth].parsed.version).or_default().push(nth);
+    }
+    for nth in 0..lines.len() {
+        let Line { log, at, writer, parsed, .. } = &lines[nth];
+        let Some(vote) = parsed.messages.first().filter(|message| *log == Kind::MongoDb && message.is_sent)
+        else {
+            continue;
+        };
+        let count = |all: &[usize]| all.partition_point(|other| lines[*other].at <= *at);
+        let in_force = own.get(writer).and_then(|all| all[..count(all)].last());
+        let in_force =
+            in_force.filter(|own| lines[**own].parsed.version.is_none_or(|own| Some(own) >= parsed.version));
+        let named = || of_version.get(&parsed.version).map(|all| &all[count(all).saturating_sub(1)]);
+        let position = vote.other.parse::<usize>().ok();
+        match in_force.or_else(named).and_then(|found| lines[*found].parsed.hosts.get(position?)).cloned() {
+            Some(host) => lines[nth].parsed.messages[0].other = host,
+            None => lines[nth].parsed.messages.clear(),
+        }
+    }
 }
 
 #[cfg(test)]
@@ -171,15 +218,12 @@ mod tests {
     fn a_vote_names_its_candidate_by_index() {
         let config = r#"{"c":"REPL","msg":"New replica set config in use","attr":{"config":{"members":[{"_id":4,"host":"a:1","votes":1},{"_id":7,"host":"b:1","votes":0}]}}}"#;
         let parsed = read(config).expect("a configuration");
-        assert_eq!(
-            (parsed.voters.as_slice(), &parsed.aliases[1]),
-            (&["a:1".into()][..], &("#1".into(), "b:1".into()))
-        );
+        assert_eq!((parsed.voters.as_slice(), parsed.hosts.len()), (&["a:1".into()][..], 2));
         let vote = r#"{"c":"ELECTION","msg":"Responding to vote request","attr":{"request":"{ replSetRequestVotes: 1, setName: \"rs0\", dryRun: false, term: 3, candidateIndex: 1, configVersion: 1 }","response":"{ term: 3, voteGranted: true, reason: \"\" }"}}"#;
         let parsed = read(vote).expect("a vote");
         assert_eq!(
             (parsed.term, parsed.messages[0].other.as_ref(), parsed.messages[0].is_refused),
-            (Some(3), "#1", false)
+            (Some(3), "1", false)
         );
     }
 }

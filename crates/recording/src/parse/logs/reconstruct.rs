@@ -6,28 +6,29 @@ use std::collections::{BTreeMap, BTreeSet};
 use model::frame::recording::LocalizedText;
 use model::frame::{MessageKind, Role};
 
+use super::directory::Directory;
 use super::selection::Line;
-use super::writers::Writers;
 use super::{Kind as LogKind, Name, ParsedLine, VoteMessage};
 use crate::event::{Event, Hint, Kind, Member, Members, Message, Symptom, SymptomKind};
 use crate::parse::server_names::Names;
 
 /// A repeated symptom is suppressed for this long, unless its duration is greater.
-const REPEAT_SUPPRESSION_US: i64 = 10_000_000;
+pub const REPEAT_SUPPRESSION_US: i64 = 10_000_000;
 
 /// Converts the ordered lines to events. Lines whose writer is unknown are skipped.
 pub fn events<'a>(
     names: &mut Names,
-    writers: &Writers<'a>,
+    directory: &Directory<'a>,
     mut lines: Vec<Line<'a>>,
     log: LogKind,
 ) -> Result<Vec<Event>, LocalizedText> {
     mark_starts(&mut lines);
     if log == LogKind::Hashicorp {
-        correct_lost_pre_votes(&mut lines, writers);
+        mark_own_leadership(&mut lines, directory);
+        correct_lost_pre_votes(&mut lines);
     }
     let (states, symptoms, events) = Default::default();
-    let mut reconstructor = Reconstructor { names, writers, log, states, symptoms, events };
+    let mut reconstructor = Reconstructor { names, directory, log, states, symptoms, events };
     for line in &lines {
         reconstructor.add_line(line)?;
     }
@@ -49,12 +50,25 @@ fn mark_starts(lines: &mut Vec<Line>) {
     });
 }
 
+/// A leader that refuses a vote names itself. In an excerpt, that may be the only sign of its role.
+fn mark_own_leadership<'a>(lines: &mut [Line<'a>], directory: &Directory<'a>) {
+    let mut with_role = BTreeSet::new();
+    for Line { at, writer, parsed, .. } in lines {
+        let names_itself =
+            matches!(&parsed.hint, Some(Hint::Leader(name)) if directory.peer(name, *at) == *writer);
+        if names_itself && !parsed.may_be_observer && parsed.role.is_none() && !with_role.contains(writer) {
+            parsed.role = Some(Role::Leader);
+        }
+        with_role.extend(parsed.role.map(|_| writer.clone()));
+    }
+}
+
 /// Since version 1.7, HashiCorp's library logs "entering candidate state" with the next term before the pre-vote.
 /// If the pre-vote then fails, the server was only a pre-candidate and stays in its old term.
-fn correct_lost_pre_votes<'a>(lines: &mut [Line<'a>], writers: &Writers<'a>) {
+fn correct_lost_pre_votes(lines: &mut [Line]) {
     let mut next_roles = BTreeMap::new();
     for line in lines.iter_mut().rev() {
-        let (Some(server), Some(role)) = (writers.of(line), line.parsed.role) else { continue };
+        let (Some(server), Some(role)) = (line.writer.clone(), line.parsed.role) else { continue };
         if next_roles.insert(server, role) == Some(Role::PreCandidate) && role == Role::Candidate {
             line.parsed.role = Some(Role::PreCandidate);
             line.parsed.term = line.parsed.term.map(|term| term.saturating_sub(1));
@@ -78,7 +92,7 @@ type SymptomKey = (Member, SymptomKind, Option<Member>);
 
 struct Reconstructor<'a, 'n> {
     names: &'n mut Names,
-    writers: &'n Writers<'a>,
+    directory: &'n Directory<'a>,
     log: LogKind,
     states: BTreeMap<Member, ElectionState>,
     /// When each server last reported each symptom about each peer, and with what duration.
@@ -88,12 +102,12 @@ struct Reconstructor<'a, 'n> {
 
 impl<'a> Reconstructor<'a, '_> {
     fn add_line(&mut self, line: &Line<'a>) -> Result<(), LocalizedText> {
-        let Some(name) = self.writers.of(line) else { return Ok(()) };
-        let (at, parsed, server) = (line.at, &line.parsed, self.names.member(&name)?);
+        let Some(name) = &line.writer else { return Ok(()) };
+        let (at, parsed, server) = (line.at, &line.parsed, self.names.member(name)?);
         let before = self.states.get(&server).cloned();
-        let current = self.next(server, before.clone(), parsed)?;
+        let current = self.next(server, at, before.clone(), parsed)?;
         let symptom = self.symptom(server, at, &current, parsed)?;
-        let hint = self.hint(server, before.as_ref(), &current, parsed)?;
+        let hint = self.hint(server, at, before.as_ref(), &current, parsed)?;
         self.states.insert(server, current.clone());
         if parsed.starts {
             self.forget_first_state(server, at);
@@ -126,7 +140,7 @@ impl<'a> Reconstructor<'a, '_> {
         let first = self.events.len();
         for VoteMessage { is_sent, kind, other, is_refused } in &parsed.messages {
             // Skip a candidate's messages to itself.
-            let Some(other) = self.writers.peer(other).filter(|other| *other != name) else { continue };
+            let Some(other) = self.directory.peer(other, at).filter(|other| other != name) else { continue };
             let other = self.names.member(&other)?;
             let (from, to) = if *is_sent { (server, other) } else { (other, server) };
             let (id, index, entries, term) = (0, 0, 0, parsed.term.unwrap_or(term));
@@ -168,6 +182,7 @@ impl<'a> Reconstructor<'a, '_> {
     fn next(
         &mut self,
         server: Member,
+        at: i64,
         before: Option<ElectionState>,
         parsed: &ParsedLine<'a>,
     ) -> Result<ElectionState, LocalizedText> {
@@ -181,7 +196,7 @@ impl<'a> Reconstructor<'a, '_> {
             election_timeout,
         });
         let mut member = |name: &Name<'a>| {
-            let name = self.writers.peer(name);
+            let name = self.directory.peer(name, at);
             name.map(|name| self.names.member(&name)).transpose()
         };
         let [mut vote, leader] =
@@ -243,6 +258,7 @@ impl<'a> Reconstructor<'a, '_> {
     fn hint(
         &mut self,
         server: Member,
+        at: i64,
         before: Option<&ElectionState>,
         current: &ElectionState,
         parsed: &ParsedLine<'a>,
@@ -255,9 +271,11 @@ impl<'a> Reconstructor<'a, '_> {
             return Ok((is_new && campaigns).then_some(Hint::Campaigns));
         };
         let other = match hint {
-            Hint::Leader(name) => Some(self.names.member(&self.writers.canonical(name))?),
+            Hint::Leader(name) => {
+                self.directory.leader(name, at).map(|name| self.names.member(&name)).transpose()?
+            }
             // A server that nothing else mentions cannot be the current leader.
-            Hint::NotLeader(name) => self.names.find(&self.writers.canonical(name)),
+            Hint::NotLeader(name) => self.directory.leader(name, at).and_then(|name| self.names.find(&name)),
             Hint::Campaigns | Hint::StepsDown | Hint::NoLeader => None,
         };
         Ok(hint.with_server(other.filter(|other| *other != server)))
@@ -274,8 +292,8 @@ impl<'a> Reconstructor<'a, '_> {
         let duration_us =
             duration_us.or(current.election_timeout.filter(|_| *kind == SymptomKind::ElectionTimeout));
         let other = other.as_ref().and_then(|other| match kind {
-            SymptomKind::ElectionTimeout => Some(self.writers.canonical(other)),
-            _ => self.writers.peer(other),
+            SymptomKind::ElectionTimeout => self.directory.leader(other, at),
+            _ => self.directory.peer(other, at),
         });
         let other = other.map(|other| self.names.member(&other)).transpose()?;
         let latest = self.symptoms.get(&(server, *kind, other));

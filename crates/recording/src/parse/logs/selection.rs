@@ -6,7 +6,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use model::frame::recording::LocalizedText;
 use model::words::word;
 
-use super::{Kind, ParsedLine};
+use super::reconstruct::REPEAT_SUPPRESSION_US;
+use super::{Kind, Name, ParsedLine, prefix};
+use crate::event::SymptomKind;
 use crate::parse::input::{RECORDS_MAX, too_many_records};
 use crate::parse::timestamp::{self, Timestamp};
 use crate::text::localized;
@@ -38,6 +40,8 @@ pub struct Line<'a> {
     pub stretch_start: i64,
     pub log: Kind,
     pub parsed: ParsedLine<'a>,
+    /// The label of the server that wrote it, set by [`super::writers`]. `None` if that is unknown.
+    pub writer: Option<Name<'a>>,
 }
 
 /// Parses the files and returns the lines that concern elections, with the number of other lines.
@@ -45,31 +49,52 @@ pub fn election_lines<'a>(
     files: &[&str],
     texts: &[&'a str],
 ) -> Result<(Vec<Line<'a>>, usize), LocalizedText> {
-    let (mut lines, mut other_lines) = (Vec::new(), 0);
+    let (mut lines, mut other_lines) = (Vec::<Line>::new(), 0);
     for (file, text) in (0..).zip(texts) {
-        let mut rest = (1..).zip(text.lines().map(truncate));
+        let (mut rest, mut sources) =
+            ((1..).zip(text.lines().map(truncate)), BTreeMap::<&str, Option<usize>>::new());
         while let Some((number, line)) = rest.next() {
             let Some((log, parsed)) = super::read(line) else {
                 other_lines += usize::from(!line.trim().is_empty());
                 continue;
             };
+            let following = || rest.clone().take(TIME_LOOKAHEAD).find_map(|(_, line)| timestamp::find(line));
+            // A banner has no time, so its prefix is known only from the lines before.
+            let known = || {
+                sources.keys().rfind(|known| {
+                    line.strip_prefix(**known).is_some_and(|rest| rest.starts_with([' ', ':']))
+                })
+            };
+            let prefix =
+                Some(prefix::of(line)).filter(|prefix| !prefix.is_empty()).or_else(|| known().copied());
+            let source = Source { file, prefix: prefix.unwrap_or_default(), part: 0 };
+            let time = timestamp::find(line).or_else(following);
+            let line = Line { source, number, time, at: 0, stretch_start: 0, log, parsed, writer: None };
+            let slow_request = sources.entry(source.prefix).or_default();
+            if slow_duration(&line).is_some() {
+                if slow_request.is_some_and(|before| adds_nothing(&line, &lines[before])) {
+                    continue;
+                }
+                *slow_request = Some(lines.len());
+            }
             if lines.len() == RECORDS_MAX {
                 return Err(too_many_records(files[usize::from(file)]));
             }
-            let following = || rest.clone().take(TIME_LOOKAHEAD).find_map(|(_, line)| timestamp::find(line));
-            let (source, time) = (Source { file, prefix: prefix(line), part: 0 }, timestamp::find(line));
-            lines.push(Line {
-                source,
-                number,
-                time: time.or_else(following),
-                at: 0,
-                stretch_start: 0,
-                log,
-                parsed,
-            });
+            lines.push(line);
         }
     }
     Ok((lines, other_lines))
+}
+
+fn slow_duration(line: &Line) -> Option<i64> {
+    line.parsed.symptom.as_ref().filter(|symptom| symptom.kind == SymptomKind::SlowRequest)?.duration_us
+}
+
+/// An overloaded server logs millions of slow requests. One that closely follows a slower one is not kept.
+fn adds_nothing(line: &Line, before: &Line) -> bool {
+    let gap = |(one, other): (Timestamp, Timestamp)| (one.resolve(None, 0) - other.resolve(None, 0)).abs();
+    slow_duration(line) <= slow_duration(before)
+        && line.time.zip(before.time).map_or(0, gap) < REPEAT_SUPPRESSION_US
 }
 
 /// Returns the first and the last timestamp of a file, whichever line has them.
@@ -81,27 +106,6 @@ pub fn outer_times(text: &str) -> impl Iterator<Item = Timestamp> {
 
 fn truncate(line: &str) -> &str {
     &line[..line.floor_char_boundary(LINE_BYTES_MAX)]
-}
-
-/// Returns the container, pod or host name that tools prepend when they merge several logs, or an empty
-/// string.
-fn prefix(line: &str) -> &str {
-    let line = line.trim_start();
-    if let Some((name, _)) = line.split_once("] ").filter(|(name, _)| name.starts_with("[pod/")) {
-        return &name[1..];
-    }
-    let is_name = |name: &str| name.len() < 64 && !name.trim_end().contains([' ', '"']);
-    if let Some((name, _)) = line.split_once('|').filter(|(name, _)| is_name(name)) {
-        return name.trim_end();
-    }
-    let mut words = line.split_whitespace().take(8).peekable();
-    while let Some(word) = words.next() {
-        // In syslog, the host precedes the program: `node-1 etcd[812]:`.
-        if words.peek().is_some_and(|program| program.ends_with("]:") && program.contains('[')) {
-            return word;
-        }
-    }
-    ""
 }
 
 /// Keeps only the most frequent product and Raft group, and returns the product. Returns `None` if no
@@ -124,9 +128,14 @@ pub fn select(lines: &mut Vec<Line>, remarks: &mut Vec<LocalizedText>) -> Option
     }
 
     // Brokers and client agents outnumber the servers, and matter only if no server's log is there.
-    let servers = lines.iter().filter(|line| !line.parsed.may_be_observer);
-    let servers: BTreeSet<Source> = servers.map(|line| line.source).collect();
-    if lines.iter().any(|line| !line.parsed.may_be_observer && line.parsed.concerns_leadership()) {
+    let voters: BTreeSet<Name> = lines.iter().flat_map(|line| line.parsed.voters.iter().cloned()).collect();
+    let is_of_server = |line: &&Line| {
+        !line.parsed.may_be_observer
+            || line.parsed.role.is_some()
+                && line.parsed.server.as_ref().is_some_and(|id| voters.is_empty() || voters.contains(id))
+    };
+    let servers: BTreeSet<Source> = lines.iter().filter(is_of_server).map(|line| line.source).collect();
+    if lines.iter().filter(is_of_server).any(|line| line.parsed.concerns_leadership()) {
         let dropped = drop_lines(lines, |line| !servers.contains(&line.source));
         remarks.extend(dropped.map(|dropped| localized("remark.observers", &[count(dropped)])));
     }

@@ -1,5 +1,5 @@
-//! Determines which server wrote each line of a vendor log, and resolves the different names by which
-//! the lines refer to one server.
+//! Determines which server wrote each line of a vendor log. Few lines name their server, so the others belong to
+//! whoever wrote their source at that time.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,42 +7,42 @@ use model::frame::Role;
 use model::frame::recording::LocalizedText;
 
 use super::selection::{Line, Source};
-use super::{Kind, Name, is_address};
-use crate::event::{Hint, SymptomKind};
+use super::{Kind, Name};
+use crate::event::SymptomKind;
 use crate::text::localized;
 
-/// A leader is announced within this time after its election.
-const ANNOUNCEMENT_US: i64 = 15_000_000;
+/// No server starts twice within this time.
+const RESTART_US: i64 = 500_000;
 
-pub struct Writers<'a> {
-    log: Kind,
-    /// The writer of each source. A source is missing if its writer is unknown.
-    names: BTreeMap<Source<'a>, Name<'a>>,
-    /// The names of all writers.
-    all: BTreeSet<Name<'a>>,
-    aliases: BTreeMap<Name<'a>, Name<'a>>,
-    /// The sources that do not name their server, which is therefore named after its file.
-    unnamed: BTreeSet<Source<'a>>,
+/// The time in which a source's lines call its writer by one name.
+#[derive(Clone)]
+pub struct Stretch<'a> {
+    pub name: Name<'a>,
+    pub from: i64,
+    pub to: i64,
 }
 
-impl<'a> Writers<'a> {
-    pub fn new(files: &[&str], lines: &[Line<'a>], log: Kind) -> Writers<'a> {
-        let aliases = lines.iter().flat_map(|line| line.parsed.aliases.iter().cloned());
-        let aliases = aliases.filter(|(alias, name)| !alias.is_empty() && alias != name).collect();
-        let (names, all, unnamed) = Default::default();
-        let mut writers = Writers { log, names, all, aliases, unnamed };
-        let mut own: BTreeMap<Source, [BTreeSet<Name>; 2]> = BTreeMap::new();
-        for line in lines {
-            let [names, ids] = own.entry(line.source).or_default();
-            names.extend(writers.named_in(line));
-            ids.extend(line.parsed.own_id.as_ref().map(|id| writers.canonical(id)));
-        }
-        let file_names = names_of_files(files);
-        // The lines of other products usually name their server, but an excerpt may have none of those.
-        let is_anonymous = own.values().flatten().all(BTreeSet::is_empty);
-        for (source, [names, ids]) in own {
-            let names = if names.is_empty() { ids } else { names };
-            if names.is_empty() && (is_anonymous || matches!(log, Kind::Hashicorp | Kind::MongoDb)) {
+/// Each server is identified by its label, which is its first name.
+#[derive(Default)]
+pub struct Writers<'a> {
+    /// By label: the names that the server has called itself. Empty if the label comes from a file or a prefix.
+    pub servers: BTreeMap<Name<'a>, Vec<Stretch<'a>>>,
+    pub remarks: Vec<LocalizedText>,
+}
+
+/// Sets [`Line::writer`] wherever it is certain.
+pub fn assign<'a>(files: &[&str], lines: &mut [Line<'a>], log: Kind) -> Writers<'a> {
+    let mut sources: BTreeMap<Source, Vec<&mut Line>> = BTreeMap::new();
+    // The lines of other products usually name their server, but an excerpt may have none of those.
+    let takes_file_names = log.names_addresses() || lines.iter().all(|line| own_name(line).is_none());
+    let peers: BTreeSet<Vec<Name>> = lines.iter().map(|line| line.parsed.voters.clone()).collect();
+    lines.iter_mut().for_each(|line| sources.entry(line.source).or_default().push(line));
+    let mut sources: Vec<_> = sources.into_iter().collect();
+    sources.sort_by_key(|(_, lines)| lines[0].at);
+    let (file_names, mut writers) = (names_of_files(files), Writers::default());
+    for (source, mut lines) in sources {
+        match stretches(&lines).filter(|stretches| !log.names_addresses() || !are_peers(stretches, &peers)) {
+            Some(stretches) if stretches.is_empty() && takes_file_names && !is_mixed(&lines) => {
                 let name = if source.prefix.is_empty() {
                     &file_names[usize::from(source.file)]
                 } else {
@@ -50,106 +50,135 @@ impl<'a> Writers<'a> {
                 };
                 let name =
                     if source.part > 0 { format!("{name} ({})", source.part) } else { name.to_string() };
-                writers.names.insert(source, name.into());
-                writers.unnamed.insert(source);
-            } else if let (1, Some(name)) = (names.len(), names.first()) {
-                writers.names.insert(source, name.clone());
+                lines.iter_mut().for_each(|line| line.writer = Some(name.clone().into()));
+                writers.servers.entry(name.into()).or_default();
             }
-            writers.all.extend(names);
+            Some(stretches) if log.names_addresses() && !stretches.is_empty() => {
+                let label = writers.add(stretches.into_iter().map(|(_, stretch)| stretch).collect());
+                lines.iter_mut().for_each(|line| line.writer = Some(label.clone()));
+            }
+            // A new ID is a new member, even if it writes to the same file.
+            Some(stretches) => {
+                let ends: Vec<usize> =
+                    stretches.iter().skip(1).map(|(first, _)| *first).chain([lines.len()]).collect();
+                for ((first, stretch), end) in stretches.into_iter().zip(ends) {
+                    let label = writers.add(vec![stretch]);
+                    lines[first..end].iter_mut().for_each(|line| line.writer = Some(label.clone()));
+                }
+            }
+            None => lines.iter_mut().for_each(|line| line.writer = own_name(line).cloned()),
         }
-        writers.all.extend(writers.names.values().cloned());
-        for line in lines {
-            if let (Some(id), Some(writer)) = (&line.parsed.own_id, writers.of(line)) {
-                writers.aliases.entry(id.clone()).or_insert(writer);
-            }
-        }
-        writers.link_announced_leaders(lines);
-        writers
-    }
-
-    /// Finds out which server an announced leader is. Consul announces a node name where Raft logs an
-    /// address, and a MongoDB log may never give its own host name. The announcement follows the
-    /// election closely, so it refers to the server that has just won, or that the writer follows.
-    fn link_announced_leaders(&mut self, lines: &[Line<'a>]) {
-        let mut by_time: Vec<&Line> = lines.iter().collect();
-        by_time.sort_by_key(|line| line.at);
-        let mut winner: Option<&Line> = None;
-        // By source: the leader's address in its latest role, and the node name announced since.
-        let (mut followed, mut announced) = (BTreeMap::new(), BTreeMap::new());
-        for line in by_time {
-            let (source, parsed) = (line.source, &line.parsed);
-            if let Some(role) = parsed.role {
-                let other_winner = winner.filter(|winner| winner.source != source);
-                winner = if role == Role::Leader { Some(line) } else { other_winner };
-                followed.remove(&source);
-                announced.remove(&source);
-            }
-            let timeout =
-                parsed.symptom.as_ref().filter(|symptom| symptom.kind == SymptomKind::ElectionTimeout);
-            if let Some(address) = timeout.and_then(|timeout| timeout.other.clone())
-                && let Some(name) = announced.remove(&source)
-            {
-                self.aliases.entry(name).or_insert(address);
-            }
-            let Some(Hint::Leader(name)) = &parsed.hint else { continue };
-            let is_node_name = self.log == Kind::Hashicorp && !is_address(name);
-            if !is_node_name {
-                followed.insert(source, (line.at, name.clone()));
-            }
-            if self.aliases.contains_key(name) || self.all.contains(name) {
-                continue;
-            }
-            let is_recent = |at: i64| line.at - at <= ANNOUNCEMENT_US;
-            let is_unnamed = |winner: &Line| winner.source != source && self.unnamed.contains(&winner.source);
-            let winner = winner.filter(|winner| is_recent(winner.at) && (is_node_name || is_unnamed(winner)));
-            let followed = followed.get(&source).filter(|(at, _)| is_node_name && is_recent(*at));
-            match followed.map(|(_, address)| self.canonical(address)).or_else(|| self.of(winner?)) {
-                Some(server) => drop(self.aliases.insert(name.clone(), server)),
-                None if is_node_name => drop(announced.insert(source, name.clone())),
-                None => {}
+        for line in &lines {
+            if let Some(name) = line.writer.clone().filter(|name| !writers.servers.contains_key(name)) {
+                writers.add(vec![Stretch { name, from: line.at, to: line.at }]);
             }
         }
     }
+    writers.remarks = remarks(files, lines, writers.servers.len());
+    writers
+}
 
-    /// Notes for the user on files that hold several servers' lines without saying whose they are.
-    pub fn remarks(&self, files: &[&str], lines: &[Line<'a>]) -> Vec<LocalizedText> {
-        let file = |line: &Line| ("file", files[usize::from(line.source.file)].to_string());
-        let nameless =
-            || lines.iter().filter(|line| self.named_in(line).is_none() && !line.parsed.precedes_start);
-        let dropped = || nameless().filter(|line| !self.names.contains_key(&line.source));
-        let joined = nameless().find(|line| line.source.part > 0 && self.names.contains_key(&line.source));
-        let joined =
-            joined.filter(|_| self.all.len() > 1).map(|line| localized("remark.joined", &[file(line)]));
-        let count = ("count", dropped().count().to_string());
-        let dropped = dropped().next().map(|line| localized("remark.unknown-writer", &[file(line), count]));
-        joined.into_iter().chain(dropped).collect()
-    }
-
-    pub fn canonical(&self, name: &Name<'a>) -> Name<'a> {
-        self.aliases.get(name).unwrap_or(name).clone()
-    }
-
-    fn named_in(&self, line: &Line<'a>) -> Option<Name<'a>> {
-        line.parsed.server.as_ref().filter(|name| !is_wildcard(name)).map(|name| self.canonical(name))
-    }
-
-    /// Returns the server that wrote a line, or `None` if that is unknown.
-    pub fn of(&self, line: &Line<'a>) -> Option<Name<'a>> {
-        self.named_in(line).or_else(|| self.names.get(&line.source).cloned())
-    }
-
-    /// Resolves the name of a peer. Returns `None` if it may be another name for one of the writers.
-    pub fn peer(&self, name: &Name<'a>) -> Option<Name<'a>> {
-        let name = self.canonical(name);
-        // These are a MongoDB member's index and a HashiCorp server's ID.
-        let is_alias = name.starts_with('#') || self.log == Kind::Hashicorp && !is_address(&name);
-        (self.all.contains(&name) || !is_alias && self.unnamed.is_empty()).then_some(name)
+impl<'a> Writers<'a> {
+    /// Returns the label of the server that has these names. Sources with a common name belong to one server, as rotated
+    /// logs do, unless they have different names at the same time. Then an address has passed to another server.
+    fn add(&mut self, stretches: Vec<Stretch<'a>>) -> Name<'a> {
+        let any = |known: &[Stretch], test: fn(&Stretch, &Stretch) -> bool| {
+            known.iter().any(|one| stretches.iter().any(|other| test(one, other)))
+        };
+        let is_same = |known: &[Stretch]| {
+            any(known, |one, other| one.name == other.name)
+                && !any(known, |one, other| {
+                    one.name != other.name && one.from < other.to && other.from < one.to
+                })
+        };
+        let found = self.servers.iter().find(|(_, known)| is_same(known)).map(|(label, _)| label.clone());
+        let label = found.unwrap_or_else(|| match &stretches[0].name {
+            taken if self.servers.contains_key(taken) => {
+                format!("{taken} ({})", self.servers.len() + 1).into()
+            }
+            name => name.clone(),
+        });
+        self.servers.entry(label.clone()).or_default().extend(stretches);
+        label
     }
 }
 
-/// Whether this is a wildcard address such as `0.0.0.0:8300`, which identifies no server.
-fn is_wildcard(name: &str) -> bool {
-    ["0.0.0.0", "[::]", ":"].iter().any(|any| name.starts_with(any))
+/// A wildcard address such as `0.0.0.0:8300` identifies no server.
+fn own_name<'l, 'a>(line: &'l Line<'a>) -> Option<&'l Name<'a>> {
+    line.parsed
+        .server
+        .as_ref()
+        .filter(|name| !["0.0.0.0", "[::]", ":"].iter().any(|any| name.starts_with(any)))
+}
+
+/// The names of a source's writer, each with the position of its first line. Returns `None` if the name changes without a
+/// restart, because then several servers write to this source. A new configuration can also rename a MongoDB server.
+fn stretches<'a>(lines: &[&mut Line<'a>]) -> Option<Vec<(usize, Stretch<'a>)>> {
+    let named: Vec<(usize, &Name)> =
+        lines.iter().enumerate().filter_map(|(nth, line)| Some((nth, own_name(line)?))).collect();
+    let starts = |nth: &usize| lines[*nth].parsed.starts || lines[*nth].parsed.precedes_start;
+    let stops =
+        |nth: &usize| lines[*nth].parsed.symptom.as_ref().is_some_and(|it| it.kind == SymptomKind::Stops);
+    let renames = |hosts: &[Name], old: usize, new: &Name| {
+        hosts.contains(new) && own_name(lines[old]).is_some_and(|old| !hosts.contains(old))
+    };
+    let (mut stretches, mut previous): (Vec<(usize, Stretch)>, Option<usize>) = (Vec::new(), None);
+    for run in named.chunk_by(|one, next| one.1 == next.1) {
+        let ((first, name), (last, _)) = (run[0], run[run.len() - 1]);
+        let begins = match previous.replace(last) {
+            None => 0,
+            Some(previous) => (previous + 1..=first)
+                .find(starts)
+                .or_else(|| (previous..first).rfind(stops).map(|stop| stop + 1))
+                // etcd names itself twice before it logs its start.
+                .or_else(|| (first..=last).take(3).any(|nth| starts(&nth)).then_some(first))
+                .or_else(|| {
+                    (previous + 1..first).find(|nth| renames(&lines[*nth].parsed.hosts, previous, name))
+                })?,
+        };
+        if let Some((_, before)) = stretches.last_mut() {
+            before.to = lines[begins].at;
+        }
+        stretches.push((
+            begins,
+            Stretch { name: name.clone(), from: lines[begins].at, to: lines[lines.len() - 1].at },
+        ));
+    }
+    Some(stretches)
+}
+
+/// Whether one configuration lists two of these names, which therefore belong to different servers.
+fn are_peers(stretches: &[(usize, Stretch)], configurations: &BTreeSet<Vec<Name>>) -> bool {
+    let is_listed = |voter: &&Name| stretches.iter().any(|(_, stretch)| stretch.name == **voter);
+    stretches.len() > 1 && configurations.iter().any(|voters| voters.iter().filter(is_listed).count() > 1)
+}
+
+/// Whether lines without names cannot be those of one server: two start at once, or a leader campaigns although the
+/// source would show its step-down.
+fn is_mixed(lines: &[&mut Line]) -> bool {
+    let starts: Vec<i64> = lines
+        .iter()
+        .filter(|line| line.parsed.starts)
+        .filter_map(|line| line.time.map(|_| line.at))
+        .collect();
+    let role = |line: &&mut Line| {
+        if line.parsed.starts || line.parsed.precedes_start { Some(Role::Unknown) } else { line.parsed.role }
+    };
+    let roles: Vec<Role> = lines.iter().filter_map(role).collect();
+    starts.windows(2).any(|pair| (pair[1] - pair[0]).abs() < RESTART_US)
+        || roles.contains(&Role::Follower)
+            && roles.windows(2).any(|pair| pair == [Role::Leader, Role::Candidate])
+}
+
+/// Notes for the user on files that hold several servers' lines without saying whose they are.
+fn remarks(files: &[&str], lines: &[Line], servers: usize) -> Vec<LocalizedText> {
+    let file = |line: &Line| ("file", files[usize::from(line.source.file)].to_string());
+    let nameless = || lines.iter().filter(|line| own_name(line).is_none() && !line.parsed.precedes_start);
+    let joined = nameless().find(|line| line.source.part > 0 && line.writer.is_some() && servers > 1);
+    let dropped = || nameless().filter(|line| line.writer.is_none());
+    let count = ("count", dropped().count().to_string());
+    let dropped = dropped().next().map(|line| localized("remark.unknown-writer", &[file(line), count]));
+    joined.map(|line| localized("remark.joined", &[file(line)])).into_iter().chain(dropped).collect()
 }
 
 /// Derives a server name from each file name. The extension is dropped so that rotated logs get the same

@@ -1,0 +1,223 @@
+//! Says whom a name meant at a given time. Lines refer to other servers by address, ID or node name, and an address can
+//! change or pass to another server.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use model::frame::Role;
+
+use super::selection::Line;
+use super::writers::Writers;
+use super::{Kind, Name, is_address};
+use crate::event::{Hint, SymptomKind};
+
+/// A leader is announced within this time after its election.
+const ANNOUNCEMENT_US: i64 = 15_000_000;
+
+/// The meanings of each name, with the times from which they hold.
+#[derive(Default)]
+struct Meanings<'a>(BTreeMap<Name<'a>, Vec<(i64, Name<'a>)>>);
+
+impl<'a> Meanings<'a> {
+    fn add(&mut self, name: &Name<'a>, at: i64, meaning: &Name<'a>) {
+        let all = self.0.entry(name.clone()).or_default();
+        let nth = all.partition_point(|(since, _)| *since <= at);
+        if all[..nth].last().is_none_or(|(_, before)| before != meaning) {
+            all.insert(nth, (at, meaning.clone()));
+        }
+    }
+
+    /// The first meaning also holds before its time, because a log rarely begins with it.
+    fn get(&self, name: &str, at: i64) -> Option<&Name<'a>> {
+        let all = self.0.get(name)?;
+        Some(&all[all.partition_point(|(since, _)| *since <= at).saturating_sub(1)].1)
+    }
+}
+
+pub struct Directory<'a> {
+    log: Kind,
+    /// From an ID or a node name to an address.
+    addresses: Meanings<'a>,
+    /// From a name to the label of its server.
+    owners: Meanings<'a>,
+    /// The servers that are named after their files, and whose addresses are unknown.
+    unlinked: BTreeSet<Name<'a>>,
+    /// The names of leaders that may be one of these.
+    doubtful: BTreeSet<Name<'a>>,
+}
+
+/// The latest election that a server has won according to its own log.
+struct Win<'a> {
+    writer: Name<'a>,
+    at: i64,
+    term: Option<u64>,
+    is_in_office: bool,
+    is_unnamed: bool,
+}
+
+impl<'a> Directory<'a> {
+    /// The lines must be in the order of their times.
+    pub fn new(writers: &Writers<'a>, lines: &[&Line<'a>], log: Kind) -> Directory<'a> {
+        let (addresses, owners, unlinked, doubtful) = Default::default();
+        let mut directory = Directory { log, addresses, owners, unlinked, doubtful };
+        for (label, stretches) in &writers.servers {
+            stretches.iter().for_each(|stretch| directory.owners.add(&stretch.name, stretch.from, label));
+            directory.unlinked.extend(stretches.is_empty().then(|| label.clone()));
+        }
+        for line in lines {
+            let aliases =
+                line.parsed.aliases.iter().filter(|(alias, address)| !alias.is_empty() && alias != address);
+            aliases.for_each(|(alias, address)| directory.addresses.add(alias, line.at, address));
+        }
+        for line in lines {
+            if let (Some(id), Some(writer)) = (&line.parsed.own_id, &line.writer) {
+                directory.link(id, line.at, writer);
+            }
+        }
+        directory.follow_moves(false);
+        directory.link_leaders(writers, lines);
+        directory.link_node_names(lines);
+        directory.link_last_writer(writers, lines);
+        directory.follow_moves(true);
+        directory
+    }
+
+    fn address<'s>(&'s self, name: &'s Name<'a>, at: i64) -> &'s Name<'a> {
+        self.addresses.get(name, at).unwrap_or(name)
+    }
+
+    fn owner(&self, name: &Name<'a>, at: i64) -> Option<Name<'a>> {
+        self.owners.get(self.address(name, at), at).cloned()
+    }
+
+    /// Records that a name belongs to a server, unless its owner is known.
+    fn link(&mut self, name: &Name<'a>, at: i64, label: &Name<'a>) {
+        if self.owner(name, at).is_none() {
+            self.owners.add(&self.address(name, at).clone(), at, label);
+            self.unlinked.remove(label);
+        }
+    }
+
+    /// An ID or a node name keeps its server when its address changes. With `adds_servers`, that is also applied to
+    /// servers without a file.
+    fn follow_moves(&mut self, adds_servers: bool) {
+        for moves in self.addresses.0.values().filter(|moves| moves.len() > 1) {
+            let known = moves.iter().find_map(|(at, address)| self.owners.get(address, *at)).cloned();
+            let is_missing = adds_servers && self.unlinked.is_empty();
+            let Some(mut label) = known.or_else(|| is_missing.then(|| moves[0].1.clone())) else { continue };
+            for (at, address) in moves {
+                match self.owners.get(address, *at) {
+                    Some(owner) => label = owner.clone(),
+                    None => self.owners.add(address, *at, &label),
+                }
+            }
+        }
+    }
+
+    /// Finds out which server a named leader is. In JSON, HashiCorp's library never names the writer, and a MongoDB
+    /// excerpt may not either. A leader that is named right after a win is the winner. So is the last leader of a server
+    /// that campaigns in the very next term.
+    fn link_leaders(&mut self, writers: &Writers<'a>, lines: &[&Line<'a>]) {
+        let mut win: Option<Win> = None;
+        // By writer: the term of its latest campaign, and the leader that it has just lost.
+        let (mut terms, mut lost) = (BTreeMap::new(), BTreeMap::new());
+        for Line { at, writer, parsed, .. } in lines.iter().copied() {
+            let Some(writer) = writer else { continue };
+            terms.extend(parsed.term.map(|term| (writer, term)));
+            if parsed.role == Some(Role::Leader) {
+                let (term, is_unnamed) = (terms.get(writer).copied(), writers.servers[writer].is_empty());
+                win = Some(Win { writer: writer.clone(), at: *at, term, is_in_office: true, is_unnamed });
+            }
+            let Some(win) = &mut win else { continue };
+            let is_winner = win.writer == *writer;
+            win.is_in_office &=
+                !is_winner || !parsed.starts && parsed.role.is_none_or(|role| role == Role::Leader);
+            let timeout =
+                parsed.symptom.as_ref().filter(|symptom| symptom.kind == SymptomKind::ElectionTimeout);
+            let (name, is_certain) = match (&parsed.hint, timeout.and_then(|timeout| timeout.other.as_ref()))
+            {
+                (_, Some(name)) => (*lost.entry(writer).insert_entry(name).get(), false),
+                (Some(Hint::Leader(name)), _) => {
+                    (name, win.is_in_office && (is_winner || at - win.at <= ANNOUNCEMENT_US))
+                }
+                (Some(Hint::Campaigns), _) if let Some(name) = lost.remove(writer) => (
+                    name,
+                    !is_winner
+                        && win.term.is_some()
+                        && win.term.map(|term| term.saturating_add(1)) == parsed.term,
+                ),
+                _ => continue,
+            };
+            if is_certain && (win.is_unnamed || self.is_alias(self.address(name, *at))) {
+                self.link(name, *at, &win.writer);
+            } else if self.unlinked.contains(&win.writer) {
+                self.doubtful.insert(self.address(name, *at).clone());
+            }
+        }
+    }
+
+    /// Consul announces a node name where Raft logs an address. Without the leader's own log, the two belong together if a
+    /// server logs both about the leader that it follows.
+    fn link_node_names(&mut self, lines: &[&Line<'a>]) {
+        // By writer: the leader's address in its latest role, and the node name announced since.
+        let (mut followed, mut announced) = (BTreeMap::new(), BTreeMap::new());
+        for Line { at, writer, parsed, .. } in lines.iter().copied() {
+            if parsed.role.is_some() {
+                followed.remove(writer);
+                announced.remove(writer);
+            }
+            let timeout =
+                parsed.symptom.as_ref().filter(|symptom| symptom.kind == SymptomKind::ElectionTimeout);
+            if let Some(address) = timeout.and_then(|timeout| timeout.other.as_ref())
+                && let Some((name, since)) = announced.remove(writer)
+            {
+                self.addresses.add(name, since, address);
+            }
+            match &parsed.hint {
+                Some(Hint::Leader(address)) if !self.is_alias(address) => {
+                    followed.insert(writer, (*at, address));
+                }
+                Some(Hint::Leader(name))
+                    if self.is_alias(self.address(name, *at)) && self.owner(name, *at).is_none() =>
+                {
+                    match followed.get(writer).filter(|(since, _)| at - since <= ANNOUNCEMENT_US) {
+                        Some((_, address)) => self.addresses.add(name, *at, address),
+                        None => _ = announced.insert(writer, (name, *at)),
+                    }
+                }
+                _ => {}
+            }
+        }
+    }
+
+    /// If there is a file for every voter, the one address that remains belongs to the one file that remains.
+    fn link_last_writer(&mut self, writers: &Writers<'a>, lines: &[&Line<'a>]) {
+        self.follow_moves(false);
+        let voters: BTreeMap<&Name, i64> =
+            lines.iter().flat_map(|line| line.parsed.voters.iter().map(|voter| (voter, line.at))).collect();
+        let unowned: Vec<_> = voters.iter().filter(|(voter, at)| self.owner(voter, **at).is_none()).collect();
+        if let ([(voter, at)], Some(writer)) = (&unowned[..], self.unlinked.first().cloned())
+            && self.unlinked.len() == 1
+            && writers.servers.len() == voters.len()
+        {
+            self.link(voter, **at, &writer);
+        }
+    }
+
+    /// Whether this is a HashiCorp server's ID or node name.
+    fn is_alias(&self, name: &str) -> bool {
+        self.log == Kind::Hashicorp && !is_address(name)
+    }
+
+    /// The label of a peer. Returns `None` if the name may be another one for a server that has a file.
+    pub fn peer(&self, name: &Name<'a>, at: i64) -> Option<Name<'a>> {
+        let address = self.address(name, at);
+        self.owner(name, at)
+            .or_else(|| (self.unlinked.is_empty() && !self.is_alias(address)).then(|| address.clone()))
+    }
+
+    /// Like [`Directory::peer`] for a leader. A server with a file would have logged its win, so this is less strict.
+    pub fn leader(&self, name: &Name<'a>, at: i64) -> Option<Name<'a>> {
+        let address = self.address(name, at);
+        self.owner(name, at).or_else(|| (!self.doubtful.contains(address)).then(|| address.clone()))
+    }
+}

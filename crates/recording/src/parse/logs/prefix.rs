@@ -1,0 +1,87 @@
+//! Finds the host, pod or container that tools write before each line when they combine the logs of several servers.
+
+use crate::parse::timestamp;
+
+const NAME_BYTES_MAX: usize = 128;
+
+/// Words that a program itself writes before or after its time.
+const LEVELS: [&str; 10] =
+    ["trace", "debug", "info", "notice", "warn", "warning", "err", "error", "fatal", "raft"];
+
+/// Returns an empty string if the line has no such prefix.
+pub fn of(line: &str) -> &str {
+    let line = line.trim_start();
+    // `kubectl logs --prefix` writes `[pod/etcd-0/etcd] `, and Docker Compose `etcd1  | `.
+    if let Some((name, _)) = line.split_once("] ").filter(|(name, _)| name.starts_with("[pod/")) {
+        return &name[1..];
+    }
+    if let Some(name) = line.split_once('|').map(|(name, _)| name.trim_end()).filter(|name| is_name(name)) {
+        return name;
+    }
+    let words: Vec<&str> = line.split_whitespace().take(8).collect();
+    let rest = |nth: usize| &line[words[nth].as_ptr() as usize - line.as_ptr() as usize..];
+    let begins_log =
+        |nth: &usize| words[*nth].starts_with('{') || timestamp::begins(rest(*nth).trim_start_matches('['));
+    match (0..words.len()).find(begins_log) {
+        // After its own time, syslog writes the host and the program: `node-1 etcd[812]:` or `node-1 etcd:`.
+        Some(0) if !words[0].starts_with('{') => {
+            let after_time = words.iter().position(|word| word.contains(':')).map_or(0, |time| time + 1);
+            match words[after_time..] {
+                [host, program, ..] if is_name(host) && program.ends_with(':') => host,
+                _ => "",
+            }
+        }
+        // A host name, or stern's pod and container.
+        Some(count @ 1..=3) if words[..count].iter().all(|word| is_name(word.trim_end_matches(':'))) => {
+            line[..line.len() - rest(count).len()].trim_end().trim_end_matches(':')
+        }
+        _ => words
+            .windows(2)
+            .find(|pair| pair[1].ends_with("]:") && pair[1].contains('['))
+            .map_or("", |pair| pair[0]),
+    }
+}
+
+fn is_name(word: &str) -> bool {
+    let is_allowed = |character: char| character.is_alphanumeric() || "-_./".contains(character);
+    let is_address = word.parse::<std::net::Ipv4Addr>().is_ok();
+    (2..NAME_BYTES_MAX).contains(&word.len())
+        && word.chars().all(is_allowed)
+        && (is_address || word.contains(char::is_alphabetic))
+        && !LEVELS.iter().any(|level| level.eq_ignore_ascii_case(word))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_names_that_tools_add_are_prefixes() {
+        let text = "2026-03-01T10:00:00.000Z [INFO]  raft: entering follower state";
+        for (before, expected) in [
+            ("", ""),
+            ("[pod/vault-0/vault] ", "pod/vault-0/vault"),
+            ("vault1  | ", "vault1"),
+            ("vault-0 vault ", "vault-0 vault"),
+            ("prod vault-0 vault ", "prod vault-0 vault"),
+            ("node-1: ", "node-1"),
+            ("10.0.0.1 ", "10.0.0.1"),
+            ("Mar  1 10:00:00 node-1 nomad: ", "node-1"),
+            ("2026-03-01T10:00:00+0000 node-1 nomad[812]: ", "node-1"),
+            ("2026-03-01T10:00:00.1Z stderr F ", ""),
+            ("1772359200100\t", ""),
+            ("INFO ", ""),
+            ("level=info ", ""),
+        ] {
+            assert_eq!(of(&format!("{before}{text}")), expected, "{before}");
+        }
+        assert_eq!(of("vault-0 vault {\"@level\":\"info\"}"), "vault-0 vault");
+        for line in [
+            "2026/03/01 10:00:00 INFO raft: a",
+            "2026-03-01 10:00:00.1 W | wal: a",
+            "raft2026/03/01 10:00:00 INFO: a",
+        ] {
+            assert_eq!(of(line), "", "{line}");
+        }
+    }
+}

@@ -1,0 +1,285 @@
+//! Tests that routine maintenance, and the ways in which logs are collected, lead to no false statement, and that real
+//! violations are still found.
+
+use super::stories::story_of;
+use super::*;
+
+/// Gives each line, which begins with its minute and second, a date.
+fn log(lines: &[&str], format: fn(&str, &str) -> String) -> String {
+    let line = |line: &&str| {
+        let (time, text) = line.split_once(' ').unwrap();
+        format(&format!("2026-03-01T10:{time}.000Z"), text) + "\n"
+    };
+    lines.iter().map(line).collect()
+}
+
+fn plain(time: &str, text: &str) -> String {
+    format!("{time} [INFO]  raft: {text}")
+}
+
+/// A line of Vault or Nomad in JSON. Its message and its fields are separated by `|`.
+fn json(time: &str, text: &str) -> String {
+    let (message, fields) = text.split_once('|').unwrap_or((text, r#""node":{}"#));
+    format!(r#"{{"@message":"{message}","@module":"raft","@timestamp":"{time}",{fields}}}"#)
+}
+
+fn mongodb(time: &str, text: &str) -> String {
+    let (message, fields) = text.split_once('|').unwrap_or((text, ""));
+    format!(
+        r#"{{"t":{{"$date":"{time}"}},"s":"I","c":"REPL","ctx":"a","msg":"{message}","attr":{{{fields}}}}}"#
+    )
+}
+
+fn story(files: &[String]) -> Vec<String> {
+    story_of(&files.iter().map(String::as_str).collect::<Vec<_>>())
+}
+
+fn violations(files: &[String]) -> Vec<PromiseId> {
+    let recording =
+        Recording::open(&files.iter().map(|text| file(text.as_str())).collect::<Vec<_>>()).unwrap();
+    recording.findings().concat().iter().map(|finding| finding.promise).collect()
+}
+
+/// A wins term 2. Then the servers in `restored` start at term 1, and B wins term 2 with C's vote.
+fn second_term_2(restored: &[&str]) -> [String; 3] {
+    let before = [
+        vec!["00:01 a1 became leader at term 2"],
+        vec!["00:00 b2 became follower at term 1", "00:00 raft.node: b2 elected leader a1 at term 1"],
+        vec!["00:01 c3 [logterm: 1, index: 3, vote: 0] cast MsgVote for a1 [logterm: 1, index: 3] at term 2"],
+    ];
+    let after = [
+        vec![],
+        vec!["05:02 b2 became candidate at term 2", "05:03 b2 became leader at term 2"],
+        vec!["05:02 c3 [logterm: 1, index: 3, vote: 0] cast MsgVote for b2 [logterm: 1, index: 3] at term 2"],
+    ];
+    let mut files = [0, 1, 2].map(|nth| log(&before[nth], plain));
+    files[2].insert_str(0, &log(&["00:01 c3 became follower at term 2"], plain));
+    for (nth, id) in ["a1", "b2", "c3"].into_iter().enumerate() {
+        let start = format!("05:00 newRaft {id} [peers: [a1,b2,c3], term: 1, commit: 3]");
+        let lines: Vec<&str> =
+            restored.contains(&id).then_some(start.as_str()).into_iter().chain(after[nth].clone()).collect();
+        files[nth] += &log(&lines, plain);
+    }
+    files
+}
+
+#[test]
+fn a_restore_begins_a_new_history_but_one_forgetful_server_is_a_fault() {
+    let story = story(&second_term_2(&["a1", "b2", "c3"]));
+    assert!(
+        story.iter().any(|line| line.ends_with("A is the leader."))
+            && story.contains(&"10:05:03: B is the leader.".to_string()),
+        "{story:?}"
+    );
+    assert!(violations(&second_term_2(&["c3"])).contains(&PromiseId::OneLeaderPerGeneration));
+}
+
+const CONFIGURATION: &str = r#"00:00 initial configuration|"index":1,"servers":"[{Suffrage:Voter ID:a Address:10.0.0.1:1} {Suffrage:Voter ID:b Address:10.0.0.2:1} {Suffrage:Voter ID:c Address:10.0.0.3:1}]""#;
+const EMPTY: &str = r#"09:00 initial configuration|"index":0,"servers":"[]""#;
+
+/// The first server leads and is shut down, and the second takes over.
+fn handover_in_json() -> [String; 3] {
+    let follows = "00:00 entering follower state";
+    let first = [
+        CONFIGURATION,
+        follows,
+        r#"00:01 entering candidate state|"term":2"#,
+        "00:02 entering leader state",
+        "05:00 shutting down server",
+    ];
+    let timeout = r#"05:01 heartbeat timeout reached, starting election|"last-leader-addr":"10.0.0.1:1""#;
+    let second = [
+        CONFIGURATION,
+        follows,
+        timeout,
+        r#"05:01 entering candidate state|"term":3"#,
+        "05:02 entering leader state",
+    ];
+    [log(&first, json), log(&second, json), log(&[CONFIGURATION, follows], json)]
+}
+
+const HANDOVER: [&str; 3] = [
+    "10:00:02: A is the leader.",
+    "10:05:00: The leader, A, is told to shut down. There is no leader for 2 s.",
+    "10:05:02: B takes over after A was told to shut down.",
+];
+
+#[test]
+fn servers_that_never_name_themselves_count_once() {
+    let story = story(&handover_in_json());
+    assert_eq!(story[0], "A = log0, B = log1, C = log2");
+    assert_eq!(story[1..], HANDOVER);
+}
+
+#[test]
+fn a_cluster_that_is_set_up_again_may_repeat_a_term_and_a_wiped_follower_changes_nothing() {
+    let mut files = handover_in_json();
+    files[2] += &log(&[EMPTY], json);
+    assert_eq!(story(&files)[1..], HANDOVER);
+    files[2] += &log(&[r#"09:01 entering candidate state|"term":2"#, "09:02 entering leader state"], json);
+    files[..2].iter_mut().for_each(|file| *file += &log(&[EMPTY], json));
+    assert_eq!(story(&files).last().unwrap(), "10:09:02: C is the leader.");
+}
+
+#[test]
+fn a_combined_file_needs_a_prefix_of_any_kind() {
+    let combined = |prefix: fn(usize) -> String| {
+        let files = handover_in_json();
+        let mut lines: Vec<(usize, &str)> = files
+            .iter()
+            .enumerate()
+            .flat_map(|(nth, file)| file.lines().map(move |line| (nth, line)))
+            .collect();
+        lines.sort_by_key(|(_, line)| line.split("@timestamp").nth(1).map(|rest| &rest[..27]));
+        lines.into_iter().map(|(nth, line)| format!("{}{line}\n", prefix(nth))).collect::<String>()
+    };
+    assert_eq!(story(&[combined(|nth| format!("vault-{nth} vault "))])[1..], HANDOVER);
+    assert_eq!(
+        Recording::open(&[file(combined(|_| String::new()))]).err().unwrap().text,
+        "recording.refused.mixed"
+    );
+}
+
+#[test]
+fn a_line_in_two_files_counts_once() {
+    let files = handover_in_json();
+    assert_eq!(story(&[&files[..], &files[..2]].concat()), story(&files));
+}
+
+#[test]
+fn a_server_keeps_its_letter_when_two_swap_their_addresses() {
+    let role =
+        |time, role, host| format!(r#"{time} entering {role} state: node="Node at 10.0.0.{host}:1 [x]""#);
+    let restart = "05:10 initial configuration: index=1 servers=[]";
+    let first =
+        [&role("00:02", "leader", 1), "05:00 shutting down server", restart, &role("05:10", "follower", 2)];
+    let second =
+        [&role("00:00", "follower", 2), restart, &role("05:10", "follower", 1), &role("05:12", "leader", 1)];
+    let third = [
+        &role("00:00", "follower", 3),
+        "09:00 rejecting vote request since we have a leader: leader=10.0.0.1:1",
+    ];
+    let story = story(&[log(&first, plain), log(&second, plain), log(&third, plain)]);
+    assert_eq!(
+        (story.len(), story[0].as_str()),
+        (4, "A = 10.0.0.1:1, B = 10.0.0.2:1, C = 10.0.0.3:1"),
+        "{story:?}"
+    );
+    assert_eq!(story[3], "10:05:12: B takes over after A was told to shut down.");
+}
+
+#[test]
+fn a_mongodb_vote_goes_to_the_host_that_had_this_position_then() {
+    let members = |time, version, hosts: &[&str]| {
+        let hosts: Vec<String> = hosts.iter().map(|host| format!(r#"{{"host":"{host}:1"}}"#)).collect();
+        format!(
+            r#"{time} New replica set config in use|"config":{{"version":{version},"members":[{}]}}"#,
+            hosts.join(",")
+        )
+    };
+    let vote = |time, position, version| {
+        format!(
+            r#"{time} Responding to vote request|"request":"{{ dryRun: false, term: 1, candidateIndex: {position}, configVersion: {version} }}","response":"{{ voteGranted: true }}""#
+        )
+    };
+    let voter = |second_position| {
+        let own = r#"00:00 Found self in config|"hostAndPort":"d:1""#;
+        let (before, after) =
+            (members("00:00", 1, &["a", "b", "c", "d"]), members("05:00", 2, &["b", "c", "d"]));
+        [log(
+            &[
+                &before,
+                own,
+                "00:00 transition to SECONDARY from STARTUP2",
+                &vote("00:01", 1, 1),
+                &after,
+                &vote("05:01", second_position, 2),
+            ],
+            mongodb,
+        )]
+    };
+    assert_eq!(violations(&voter(0)), []);
+    assert_eq!(violations(&voter(1)), [PromiseId::OneVotePerGeneration]);
+}
+
+#[test]
+fn words_inside_another_message_are_no_statement() {
+    let quoted = r#"apply request took too long","took":"1s","request":"key:\"b2 became leader at term 2\""#;
+    for file in [
+        log(
+            &[
+                r#"00:01 Election succeeded, assuming primary role|"term":1"#,
+                "05:00 Added a field. Upon transition to SECONDARY, it is removed",
+            ],
+            mongodb,
+        ),
+        log(
+            &[
+                "00:01 entering leader state",
+                "05:00 a check failed while entering follower state",
+                "05:00 not shutting down server",
+            ],
+            plain,
+        ),
+        log(&["00:01 a1 became leader at term 2", &format!("05:00 {quoted}")], plain),
+    ] {
+        assert_eq!(story(&[file])[1..], ["10:00:01: A is the leader."]);
+    }
+}
+
+#[test]
+fn a_broker_that_does_not_know_the_voters_yet_is_no_server() {
+    let line = |id, state| format!("00:01 [RaftManager id={id}] Completed transition to {state} from null");
+    let files = [
+        line(1, "FollowerState(epoch=1, leader=2, voters=[1, 2, 3])"),
+        line(101, "UnattachedState(epoch=0, voters=[])"),
+    ];
+    assert!(!story(&files.map(|line| log(&[&line], plain)))[0].contains("101"));
+}
+
+#[test]
+fn handovers_and_seals_are_named() {
+    let (leads, wins) = (
+        r#"00:01 entering leader state: leader="Node at 10.0.0.1:1 [Leader]""#,
+        r#"05:00 entering leader state: leader="Node at 10.0.0.2:1 [Leader]""#,
+    );
+    for (line, expected) in [
+        (
+            "05:00 transferred leadership: from_peer_addr=10.0.0.1:1 to_peer_addr=10.0.0.2:1",
+            "A transfers leadership to B.",
+        ),
+        ("04:59 core: marked as sealed", "B takes over after A was sealed."),
+    ] {
+        let story =
+            story(&[log(&[wins], plain), log(&[leads, line, "06:00 initial configuration: index=1"], plain)]);
+        assert_eq!(story.last().unwrap(), &format!("10:05:00: {expected}"));
+    }
+    let excerpt = log(
+        &[
+            "05:00 b2 [term 5] received MsgTimeoutNow from a1 and starts an election",
+            "05:00 b2 became leader at term 6",
+        ],
+        plain,
+    );
+    assert_eq!(story(&[excerpt])[1..], ["10:05:00: A transfers leadership to B."]);
+    let excerpt = log(
+        &[
+            "00:00 Adding LAN server one (Addr: tcp/10.0.0.1:1)",
+            "00:00 voting for self: id=one",
+            "05:00 rejecting vote request since we have a leader: leader=10.0.0.1:1",
+        ],
+        plain,
+    );
+    assert_eq!(story(&[excerpt])[1..], ["10:05:00: A is the leader."]);
+}
+
+#[test]
+fn slow_requests_are_thinned_out() {
+    let slow = |ms| format!(r#"00:05 apply request took too long","took":"{ms}ms""#);
+    let lines: Vec<String> = ["00:01 a1 became leader at term 2".to_string()]
+        .into_iter()
+        .chain([300, 200, 300, 900, 400].map(slow))
+        .collect();
+    let text = log(&lines.iter().map(String::as_str).collect::<Vec<_>>(), plain);
+    assert_eq!(crate::parse::logs::selection::election_lines(&["a"], &[&text]).unwrap().0.len(), 3);
+}
