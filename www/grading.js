@@ -21,7 +21,17 @@
   /** @type {Record<string, string>} */
   let words = {};
 
+  /**
+   * The latest class, which is graded again when the lecturer ticks other tasks.
+   * @type {Entry[] | Promise<Entry[]> | undefined}
+   */
+  let chosen;
+
+  /** The verdict on each source that has been tested. */
+  const verdictOf = new Map();
+
   addEventListener('change', ({ target }) => {
+    if (chosen && target instanceof Element && target.closest('.functions')) grade(chosen);
     if (!(target instanceof HTMLInputElement) || !target.closest('#class-drop') || !target.files?.length) return;
     grade([...target.files].map(file => [file.webkitRelativePath || file.name, file]));
     target.value = ''; // so that the same file can be chosen again
@@ -70,6 +80,8 @@
 
   /** @param {Entry[] | Promise<Entry[]>} entries */
   async function grade(entries) {
+    const isNewClass = entries !== chosen;
+    chosen = entries;
     latest.abort();
     const current = latest = new AbortController();
     const { signal } = current;
@@ -80,13 +92,15 @@
       const [program, files] = await Promise.all([load(), entries]);
       signal.throwIfAborted();
       const grader = startGrader(program, signal);
-      const { sources, refusal } = await grader('read', files);
+      const tasks = [...document.querySelectorAll('.functions :checked')].map(box => box.getAttribute('value'));
+      const { sources, refusal } = await grader('read', [tasks, files]);
       if (refusal) return showStatus(refusal, 'failed');
       const count = Math.min(sources.length, navigator.hardwareConcurrency || 2, WORKERS_MAX);
       const graders = Array.from({ length: count }, (_, nth) => nth ? startGrader(program, signal) : grader);
       const verdicts = await judgeAll(sources, graders);
       const { table, csv, summary } = await grader('table', JSON.stringify(verdicts));
       showTable(table, csv);
+      if (isNewClass) byId('grades').scrollIntoView({ block: 'nearest' });
       showStatus(summary, 'done');
     } catch (error) {
       if (!signal.aborted) showStatus(text('failed', { error: String(error) }), 'failed');
@@ -106,7 +120,8 @@
     showStatus(text('testing'), 'busy', done, sources.length);
     await Promise.all(graders.map(async grader => {
       for (const [nth, source] of queue) {
-        verdicts[nth] = await grader('judge', source);
+        verdicts[nth] = verdictOf.get(source) ?? await grader('judge', source);
+        verdictOf.set(source, verdicts[nth]);
         showStatus(text('testing'), 'busy', ++done, sources.length);
       }
     }));
@@ -175,13 +190,13 @@
   function showTable({ functions, rows }, csv) {
     const head = element('tr', {},
       element('th', { scope: 'col', className: 'name' }, text('student')),
-      element('th', { scope: 'col', className: 'mark' }, element('span', {}, text('passed'))),
+      element('th', { scope: 'col', className: 'score' }, text('passed')),
       ...functions.map(name =>
         element('th', { scope: 'col', className: 'mark', translate: false }, element('span', {}, name))),
       element('th', { scope: 'col', className: 'reason' }, text('reason')));
     const body = rows.map(({ name, passed, cells, reason }) => element('tr', {},
       element('th', { scope: 'row', className: 'name', translate: false }, name),
-      element('td', { className: 'mark' }, element('b', {}, String(passed))),
+      element('td', { className: 'score' }, element('b', {}, text('score', { passed: `${passed}`, of: `${cells.length}` }))),
       ...cells.map(cell => element('td', { className: 'mark' }, mark(cell))),
       element('td', { className: 'reason' }, ...withCode(reason))));
     byId('grades-table').replaceChildren(element('thead', {}, head), element('tbody', {}, ...body));
@@ -189,7 +204,6 @@
     URL.revokeObjectURL(download.href);
     download.href = URL.createObjectURL(new Blob([csv], { type: 'text/csv' }));
     byId('grades').hidden = false;
-    byId('grades').scrollIntoView({ block: 'nearest' });
   }
 
   /**

@@ -17,8 +17,9 @@ test('a folder of homework becomes a table and a CSV, and a failure opens its ru
   await expect(page.getByRole('progressbar')).toBeVisible();
   await expect(page.getByText('Graded 9 submissions.')).toBeVisible({ timeout: 240_000 });
   const row = name => page.getByRole('row', { name });
-  await expect(row('김철수_8').getByRole('cell')).toHaveText(['2', '✓', '✓', '']);
-  await expect(row('9-nothing').getByRole('cell')).toHaveText(['0', '–', '–', /There is no function/]);
+  await expect(row('김철수_8').getByRole('cell')).toHaveText(['2 of 5', '✓', '✓', '–', '–', '–', '']);
+  for (const name of ['already_done', 'on_message', 'grants_vote']) await page.getByRole('checkbox', { name }).uncheck();
+  await expect(row('9-nothing').getByRole('cell')).toHaveText(['0 of 2', '–', '–', /There is no function/]);
   expect(requests.filter(request => !request.startsWith('GET ')), 'uploads').toEqual([]);
 
   const opening = context.waitForEvent('page');

@@ -35,10 +35,11 @@ use model::ids::ClientId;
 use model::lesson::LessonId;
 use model::time::Time;
 use model::wire::{
-    Abilities, CodeError, Counterexample, FrameReply, PrecomputedReplies, Start, ToWorker, Violation,
+    Abilities, CodeError, Counterexample, FrameReply, PrecomputedReplies, Start, ToWorker,
 };
 use playback::Playback;
 use scene::editor::annotations::error_message;
+pub use simulation_client::Findings;
 use simulation_client::{Advanced, OpenError, OpenedRun, SimulationClient};
 use stepping::Stepping;
 
@@ -337,21 +338,20 @@ impl Player {
     }
 
     /// Makes the servers run this user code, either in the counterexample `before` or in the current
-    /// run. `then` gets the resulting violation, if any, with the evaluation that caused it, or else the
-    /// compile error.
+    /// run. `then` gets the findings, or else the compile error.
     pub fn run_user_code(
         self: &Rc<Self>,
         code: String,
         before: Option<Counterexample>,
-        then: impl FnOnce(Result<Option<Violation>, CodeError>) + 'static,
+        then: impl FnOnce(Result<Findings, CodeError>) + 'static,
     ) {
         self.finish_step();
         let player = Rc::clone(self);
         self.simulation.run_user_code(code, before, move |result| match result {
-            Ok((violation, done)) => {
+            Ok((findings, done)) => {
                 player.apply_response(&done, false);
                 player.refresh_marks();
-                then(Ok(violation));
+                then(Ok(findings));
             }
             Err(code_error) => then(Err(code_error)),
         });

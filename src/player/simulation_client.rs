@@ -45,6 +45,12 @@ pub enum Advanced {
     },
 }
 
+/// What is wrong with user code that compiles.
+pub struct Findings {
+    pub violation: Option<Violation>,
+    pub lint: Option<CodeError>,
+}
+
 pub struct SimulationClient {
     worker: Rc<WorkerClient>,
 }
@@ -139,17 +145,19 @@ impl SimulationClient {
         });
     }
 
-    /// Compiles user code and runs it, in the counterexample if there is one. `then` gets the violation,
-    /// if any, and the new frame, or else the compile error.
+    /// Compiles user code and runs it, in the counterexample if there is one. `then` gets the findings
+    /// and the new frame, or else the compile error.
     pub fn run_user_code(
         &self,
         code: String,
         counterexample: Option<Counterexample>,
-        then: impl FnOnce(Result<(Option<Violation>, FrameReply), CodeError>) + 'static,
+        then: impl FnOnce(Result<(Findings, FrameReply), CodeError>) + 'static,
     ) {
         self.worker.send(&ToWorker::RunUserCode { code, counterexample }, move |answer| {
             then(match answer {
-                FromWorker::UserCodeApplied { violation, done } => Ok((violation, done)),
+                FromWorker::UserCodeApplied { violation, lint, done } => {
+                    Ok((Findings { violation, lint }, done))
+                }
                 FromWorker::CodeError(code_error) => Err(code_error),
                 _ => panic!("RunUserCode is answered by UserCodeApplied or CodeError"),
             });

@@ -112,10 +112,10 @@ fn a_code_error_in_a_script_reports_its_position() {
 
 /// In this code, `// 2` is a comment. Earlier releases accepted it, so stored runs may contain it.
 #[test]
-fn code_with_a_lint_gets_no_verdict_but_its_links_and_scripts_open() {
+fn code_with_a_lint_runs_and_its_links_and_scripts_open() {
     let code = "fn is_majority(count, servers) {\n    count > servers // 2\n}";
     let reply = Driver::new().receive(ToWorker::RunUserCode { code: code.to_string(), counterexample: None });
-    assert!(matches!(reply, FromWorker::CodeError(error) if error.is_lint));
+    assert!(matches!(reply, FromWorker::UserCodeApplied { lint: Some(_), .. }));
     let shared =
         SharedRun { engine: ENGINE, start: Start { rules: vec![Rule::written(code)], ..Start::home(1) } };
     assert_eq!(share::decode(&share::encode(&shared).expect("a short run")), Ok(shared.clone()));
@@ -127,6 +127,7 @@ fn code_with_a_lint_gets_no_verdict_but_its_links_and_scripts_open() {
 fn election_timeouts_that_meet_the_requirement_pass() {
     let variants = include_str!("../../crates/dsl/tests/variants.txt").split("\n--- ").skip(1);
     let sources = variants.filter_map(|variant| Some(variant.split_once('\n')?.1));
+    let sources = sources.filter(|source| Program::check(source, &SIGNATURES) == Ok(None));
     let programs = sources.filter_map(|source| Program::compile(source, &SIGNATURES).ok());
     let all = programs.map(|program| Rules::from(Rule::Written(Some(program))));
     let timeouts: Vec<Rules> = all.filter(hunt::needs_only_verdict_runs).collect();

@@ -6,7 +6,9 @@ use std::ops::Range;
 
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::is_line_break;
-use crate::head::{Head, Style, head, is_part_of_parameter, skip_return_type, split_parameters};
+use crate::head::{
+    Head, Style, head, is_part_of_parameter, is_part_of_type, skip_return_type, split_parameters,
+};
 use crate::lexer::{Kind, NormalizedSource, Token, normalize_line_breaks};
 use crate::parameter_order;
 use crate::program::Program;
@@ -20,6 +22,8 @@ pub struct Definition {
     pub name: String,
     /// The index of the signature with this name. `None` if the name is unknown, usually a typo.
     pub signature: Option<usize>,
+    /// False for `main` and unit tests, whatever they are called.
+    pub has_parameters: bool,
     /// The whole definition. If its braces do not close, it ends where the next definition begins.
     pub range: Range<usize>,
     /// The names of the parameters, in the signature's order even if they were written in another.
@@ -29,16 +33,28 @@ pub struct Definition {
     pub body: Range<usize>,
 }
 
+/// A function that compiles on its own.
+#[derive(Debug)]
+pub struct CheckedSource {
+    pub source: String,
+    pub lint: Option<Diagnostic>,
+}
+
 impl Definition {
-    /// Returns the source of this function, if it compiles on its own. `text` is the text in which it was found.
+    /// Compiles this function. `text` is the text in which it was found, and diagnostics have their position in it.
     ///
     /// # Errors
-    /// Returns the first error, with its position in `text`.
-    pub fn checked_source(&self, text: &str, signatures: &'static [Signature]) -> Result<String, Diagnostic> {
+    /// Returns the first error.
+    pub fn checked_source(
+        &self,
+        text: &str,
+        signatures: &'static [Signature],
+    ) -> Result<CheckedSource, Diagnostic> {
         let source = normalize_line_breaks(text[self.range.clone()].trim_end());
-        Program::check(&source, signatures)
-            .map_err(|diagnostic| diagnostic.moved_by(self.range.start as u32).with_line_and_column(text))?;
-        Ok(source)
+        let in_text =
+            |diagnostic: Diagnostic| diagnostic.moved_by(self.range.start as u32).with_line_and_column(text);
+        let lint = Program::check(&source, signatures).map_err(in_text)?.map(in_text);
+        Ok(CheckedSource { source, lint })
     }
 
     /// The body, with the parameters renamed to those of `signature`. A variable that already has one of
@@ -150,12 +166,33 @@ impl<'a> Finder<'a> {
                 Style::Keyword => has_parenthesis && close.is_none() || tokens[head.open].is("<"),
                 _ => has_parenthesis && tokens[head.open + 1].is("{"),
             };
-        (opener.is_some() || is_broken || has_unusual_parameters).then(|| Start {
+        let is_foreign = || is_known && has_parenthesis && self.precedes_body(head.open);
+        (opener.is_some() || is_broken || has_unusual_parameters || is_foreign()).then(|| Start {
             first,
             head,
             close: close.unwrap_or(head.open),
             opener,
         })
+    }
+
+    /// Whether the parentheses that begin at `open` hold parameters and are followed by a body, in whatever syntax.
+    /// Such a function is a definition even if the parser refuses it, so that its author learns why.
+    fn precedes_body(&self, open: usize) -> bool {
+        let (list, mut depth) = (&self.tokens[open..self.tokens.len().min(open + PARAMETER_TOKENS_MAX)], 0);
+        let Some(close) = list.iter().position(|token| {
+            depth += i32::from(token.is("(")) - i32::from(token.is(")"));
+            depth == 0
+        }) else {
+            return false;
+        };
+        let is_qualifier = |token: &&Token| {
+            !token.begins_line && (is_part_of_type(**token) || token.is_any(&["let", ":", "->", "?"]))
+        };
+        let next = list[close + 1..].iter().find(|token| !is_qualifier(token));
+        let opens_body = |token: &Token| {
+            token.is_any(&["{", "="]) || &self.text[token.range.to_range()] == "=>" || token.is("return")
+        };
+        list[1].kind != Kind::Number && close > 1 && next.is_some_and(opens_body)
     }
 
     /// `limit` is the index of the first token of the next definition, or of the `Kind::End` token.
@@ -192,6 +229,7 @@ impl<'a> Finder<'a> {
         Definition {
             name: name.text.to_string(),
             signature,
+            has_parameters: !(tokens[open].is("(") && tokens[open + 1].is(")")),
             range: begin(start.first)..last,
             parameters,
             body,

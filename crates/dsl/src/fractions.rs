@@ -3,18 +3,25 @@
 use crate::bytecode::{Cell, Step};
 use crate::checker::{Checker, Fraction, literal, range_of, steps};
 use crate::diagnostic::{Diagnostic, Lint};
-use crate::head::{Head, MODIFIERS, Style};
+use crate::head::{Head, MODIFIERS, Parameter, Style};
 use crate::lexer::Token;
 use crate::suggest::position;
 
 pub(crate) const FLOATS: [&str; 6] = ["float", "double", "float32", "float64", "f32", "f64"];
 
 /// Whether the function that consists of these tokens is Python or JavaScript, or names a float type.
-pub(crate) fn are_expected(source: &str, tokens: &[Token], head: Head, checker: &Checker) -> bool {
+pub(crate) fn are_expected(
+    source: &str,
+    tokens: &[Token],
+    head: Head,
+    parameters: &[Parameter],
+    checker: &Checker,
+) -> bool {
     let first = tokens.iter().find(|token| !token.is_any(&MODIFIERS)).unwrap_or(&head.name);
     let keyword = &source[first.range.to_range()];
-    // In Java, a method has a return type before its name.
-    let is_javascript_method = first.range == head.name.range;
+    // In Java and C++, a method has a return type before its name, and so has each parameter.
+    let has_type_first = |parameter: &Parameter| parameter.range.begin < parameter.name.range.begin;
+    let is_javascript_method = first.range == head.name.range && !parameters.iter().any(has_type_first);
     let is_float =
         |token: &Token| position(token.text, &FLOATS).is_some() && checker.variable(token.text).is_none();
     head.style == Style::Assigned

@@ -177,6 +177,12 @@ pub fn normalize_line_breaks(text: &str) -> String {
     normalized
 }
 
+/// The tokens of a source without its comments and whitespace, for comparing two versions of a function.
+pub fn bare_code(source: &str) -> String {
+    let normalized = NormalizedSource::new(&normalize_line_breaks(source));
+    normalized.tokens().iter().map(|token| token.text).collect()
+}
+
 /// Maps full-width characters, typographic quotes and dashes, and all kinds of whitespace to ASCII.
 fn normalize_char(character: char) -> char {
     match character {

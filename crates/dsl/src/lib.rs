@@ -22,7 +22,7 @@
 //!
 //! Compilation takes a single pass. `lexer` produces tokens; `parser`, `statement`, `expression` and
 //! `builtin` implement the grammar; and `checker` checks names and types and emits bytecode, which
-//! `bytecode` interprets. `lint` then looks for code that compiles but misleads its author.
+//! `bytecode` interprets. `lint` then looks for code that compiles but may mislead its author.
 //!
 //! There are no loops, and no operation can fail. Every call therefore returns a value, after executing
 //! each instruction at most once.
@@ -49,9 +49,9 @@ mod statement;
 mod suggest;
 
 pub use bytecode::{Argument, LIST_MAX};
-pub use definitions::{Definition, find_definitions};
+pub use definitions::{CheckedSource, Definition, find_definitions};
 pub use diagnostic::{Diagnostic, Fix, TextRange};
-pub use lexer::normalize_line_breaks;
+pub use lexer::{bare_code, normalize_line_breaks};
 pub use parser::{DEPTH_MAX, SOURCE_MAX, STEPS_MAX};
 pub use program::{Program, TracedExpr};
 pub use signature::{ParameterType, Signature, Type};

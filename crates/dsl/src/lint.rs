@@ -1,6 +1,6 @@
-//! Finds code that compiles but does not do what its author meant, usually because of a habit from
-//! another language. A search would blame such code for a bug that is not in the author's reasoning, so
-//! `Program::compile` refuses it. Stored runs may contain it, so `Program::load` accepts it.
+//! Finds code that compiles but may not do what its author meant, usually because of a habit from another
+//! language. A lint is a guess, and correct code can have one. So it has no suggested fix, and callers report
+//! it as an error only if the function also fails its tests.
 
 use crate::bytecode::{Argument, Cell, Step};
 use crate::checker::{Checker, literal, range_of, steps};
@@ -26,8 +26,7 @@ pub(crate) fn division_read_as_comment(source: &str, tokens: &[Token]) -> Lint {
             && !tokens[line_start..at].iter().any(|token| token.is_any(&["*", "+", "-"]));
         (!is_divided && !is_label && (is_halved || is_divisor(&comment, &tokens[..at]))).then(|| {
             let begin = tokens[at].range.end + (gap.len() - gap.trim_start().len()) as u32;
-            let range = TextRange { begin, end: begin + 2 };
-            Diagnostic::new("written.floor-division", range).with_fix(range, "/")
+            Diagnostic::new("written.floor-division", TextRange { begin, end: begin + 2 })
         })
     })
 }
@@ -86,18 +85,13 @@ fn minus_one_for_nobody(checker: &Checker) -> Lint {
         let number = literal(checker, other)?;
         let [low, high] =
             values.map(|value| if a == field { compare(&value, &number) } else { compare(&number, &value) });
-        (low != high).then_some(other)
+        Some(low != high)
     };
-    if steps(checker).any(|(_, step)| separates(step, [0, 1]).is_some()) {
+    if steps(checker).any(|(_, step)| separates(step, [0, 1]) == Some(true)) {
         return None;
     }
-    steps(checker).find_map(|(cell, step)| {
-        let number = range_of(checker, separates(step, [-1, 0])?);
-        let diagnostic =
-            Diagnostic::new("written.never-negative", range_of(checker, cell)).with("name", name);
-        let is_equality = matches!(step, Step::Equal(..) | Step::NotEqual(..));
-        Some(if is_equality { diagnostic.with_fix(number, "0") } else { diagnostic })
-    })
+    let (cell, _) = steps(checker).find(|(_, step)| separates(*step, [-1, 0]) == Some(true))?;
+    Some(Diagnostic::new("written.never-negative", range_of(checker, cell)).with("name", name))
 }
 
 /// Finds Python's `list[-1]`. The index may be computed, so this calls the function with a few lists and

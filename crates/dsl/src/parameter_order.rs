@@ -10,42 +10,41 @@ use crate::suggest::{is_same, position};
 /// Words that do not tell parameters apart, as in `num_peers` or `node_count`.
 const FILLERS: [&str; 7] = ["n", "num", "number", "of", "count", "cnt", "ms"];
 
-pub(crate) fn lint(source: &str, parameters: &[Parameter], signature: &Signature) -> Lint {
+pub(crate) fn lint(parameters: &[Parameter], signature: &Signature) -> Lint {
     let standard: Vec<&str> = signature.parameters.iter().map(|(name, _)| *name).collect();
     let (one, other) = swapped_pair(parameters, signature)?;
-    // In Go's `(servers, count int)`, the type belongs to both names, so it stays.
-    let pair = [parameters[one], parameters[other]];
-    let moves_types = pair.iter().all(|parameter| parameter.kind.is_some())
-        || pair.iter().any(|parameter| parameter.kind.and_then(|kind| place(kind, signature)).is_some());
-    let [first, second] =
-        pair.map(|parameter| if moves_types { parameter.range } else { parameter.name.range });
-    let range = first.to(second);
-    let diagnostic = Diagnostic::new("written.swapped", range)
-        .with("name", standard[one])
-        .with("names", &standard.join(", "));
-    let between = &source[first.end as usize..second.begin as usize];
-    Some(
-        diagnostic
-            .with_fix(range, &[&source[second.to_range()], between, &source[first.to_range()]].concat()),
-    )
+    let diagnostic = Diagnostic::new("written.swapped", parameters[one].range.to(parameters[other].range));
+    Some(diagnostic.with("name", standard[one]).with("names", &standard.join(", ")))
 }
 
-/// Puts the parameters in the order of the signature.
+/// Puts the parameters in the order of the signature, if it is certain that they are not.
 pub(crate) fn restore<'a>(mut parameters: Vec<Parameter<'a>>, signature: &Signature) -> Vec<Parameter<'a>> {
+    // One name is too little for two numbers: in `(a, count)`, the second may count the servers.
+    let is_certain = |nth: usize, parameters: &[Parameter]| {
+        is_record(nth, signature) || place(parameters[nth].name, signature).is_some()
+    };
     if parameters.len() == signature.parameters.len() {
         // Each swap puts one parameter in its place.
         for _ in 1..parameters.len() {
-            let Some((one, other)) = swapped_pair(&parameters, signature) else { break };
-            parameters.swap(one, other);
+            match swapped_pair(&parameters, signature) {
+                Some((one, other)) if is_certain(one, &parameters) && is_certain(other, &parameters) => {
+                    parameters.swap(one, other);
+                }
+                _ => break,
+            }
         }
     }
     parameters
 }
 
+fn is_record(nth: usize, signature: &Signature) -> bool {
+    matches!(signature.parameters[nth].1, ParameterType::Record(_))
+}
+
 fn swapped_pair(parameters: &[Parameter], signature: &Signature) -> Option<(usize, usize)> {
-    let is_record = |nth: &usize| matches!(signature.parameters[*nth].1, ParameterType::Record(_));
     let meant = |parameter: &Parameter| {
-        place(parameter.name, signature).or_else(|| place(parameter.kind?, signature).filter(is_record))
+        place(parameter.name, signature)
+            .or_else(|| place(parameter.kind?, signature).filter(|nth| is_record(*nth, signature)))
     };
     parameters.iter().enumerate().find_map(|(nth, parameter)| {
         // In `(votes, count)`, the first name is in its place, so the second counts the servers.

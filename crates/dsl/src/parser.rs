@@ -63,9 +63,7 @@ fn compile_tokens(source: &str, tokens: &[Token], signatures: &'static [Signatur
         (Err(_), Some(division)) if division.range <= cursor.token().range => return Err(division.clone()),
         (result, _) => result?,
     };
-    let is_empty = compiled.functions.iter().all(Option::is_none);
-    let empty = is_empty.then(|| Diagnostic::new("written.no-function", TextRange::default()));
-    compiled.lint = division.or(empty).map(|lint| *lint).or(compiled.lint);
+    compiled.lint = division.map(|lint| *lint).or(compiled.lint);
     Ok(compiled)
 }
 
@@ -160,7 +158,7 @@ fn function<'a>(
     let names: Vec<Token> = parameters.iter().map(|parameter| parameter.name).collect();
     let mut parser = Parser { cursor, checker: Checker::new(signature, &names), depth: 0 };
     let open = parser.cursor.token().range;
-    let swapped = parameter_order::lint(parser.cursor.source, &parameters, signature);
+    let swapped = parameter_order::lint(&parameters, signature);
     let always_returns = if is_arrow && !parser.cursor.is("{") {
         parser.value().and_then(|value| parser.checker.emit_return(value)).map(|()| true)
     } else {
@@ -176,8 +174,13 @@ fn function<'a>(
     if checker.code.steps.len() > STEPS_MAX {
         return Err(limit("written.too-complex", head.name.range, STEPS_MAX));
     }
-    let has_fractions =
-        fractions::are_expected(cursor.source, &cursor.tokens[start..cursor.next], head, &checker);
+    let has_fractions = fractions::are_expected(
+        cursor.source,
+        &cursor.tokens[start..cursor.next],
+        head,
+        &parameters,
+        &checker,
+    );
     let lint = swapped.or_else(|| lint::in_body(&checker, has_fractions));
     let lint = lint.or_else(|| fractions::rounded_too_late(head, &checker).filter(|_| !has_fractions));
     let has_braces = cursor.tokens[cursor.next - 1].is("}");
@@ -204,7 +207,7 @@ fn parameters<'a>(
             cursor.advance();
         }
         let follows_name = cursor.tokens[cursor.next - 1].kind == Kind::Name;
-        if !follows_name && cursor.is("{") || cursor.token().is_any(&["=", "|", "\""]) {
+        if !follows_name && cursor.is("{") || cursor.token().is_any(&["=", "|", "\"", "let", "@", "?"]) {
             return Err(plain_parameters(cursor.token().range, signature));
         }
         cursor.expect_closing(open, ")", true)?;
@@ -218,7 +221,7 @@ fn parameters<'a>(
     Err(Diagnostic::new("written.parameters", range).with_fix(range, &signature.parameter_list()))
 }
 
-/// The diagnostic for generics, patterns, default values and unusual types in a function's head.
+/// The diagnostic for generics, patterns, default values, qualifiers and unusual types in a function's head.
 fn plain_parameters(range: TextRange, signature: &Signature) -> Box<Diagnostic> {
     Diagnostic::new("written.plain-parameters", range).with("usage", &signature.header())
 }

@@ -44,26 +44,26 @@ impl Program {
     /// Compiles code that is about to be tested. The source need not define every function.
     ///
     /// # Errors
-    /// Returns the first error, or else the first lint: a place where the code probably does not do what
-    /// its author meant.
+    /// Returns the first error. A source without any function is one.
     pub fn compile(text: &str, signatures: &'static [Signature]) -> Result<Program, Diagnostic> {
-        Ok(Program::with_functions(text, signatures, parse(text, signatures, true)?))
+        Ok(Program::with_functions(text, signatures, parse_for_testing(text, signatures)?.functions))
     }
 
-    /// Compiles the code of a stored run. It ignores lints, because the run must play as it always did.
+    /// Compiles the code of a stored run, which may have no function.
     ///
     /// # Errors
     /// Returns the first error.
     pub fn load(text: &str, signatures: &'static [Signature]) -> Result<Program, Diagnostic> {
-        Ok(Program::with_functions(text, signatures, parse(text, signatures, false)?))
+        Ok(Program::with_functions(text, signatures, parse(text, signatures)?.functions))
     }
 
-    /// Like [`Program::compile`], but does not keep the program.
+    /// Like [`Program::compile`], but does not keep the program. Returns its first lint instead: a place where
+    /// the code may not do what its author meant.
     ///
     /// # Errors
-    /// Returns the first error or lint.
-    pub fn check(text: &str, signatures: &'static [Signature]) -> Result<(), Diagnostic> {
-        parse(text, signatures, true).map(drop)
+    /// Returns the first error.
+    pub fn check(text: &str, signatures: &'static [Signature]) -> Result<Option<Diagnostic>, Diagnostic> {
+        Ok(parse_for_testing(text, signatures)?.lint.map(|lint| lint.with_line_and_column(text)))
     }
 
     fn with_functions(
@@ -145,16 +145,15 @@ impl Program {
     }
 }
 
-fn parse(
-    text: &str,
-    signatures: &'static [Signature],
-    denies_lints: bool,
-) -> Result<Vec<Option<Function>>, Diagnostic> {
-    let Compiled { functions, lint } =
-        parser::compile(text, signatures).map_err(|error| error.with_line_and_column(text))?;
-    match lint.filter(|_| denies_lints) {
-        Some(lint) => Err(lint.with_line_and_column(text)),
-        None => Ok(functions),
+fn parse(text: &str, signatures: &'static [Signature]) -> Result<Compiled, Diagnostic> {
+    parser::compile(text, signatures).map_err(|error| error.with_line_and_column(text))
+}
+
+fn parse_for_testing(text: &str, signatures: &'static [Signature]) -> Result<Compiled, Diagnostic> {
+    let compiled = parse(text, signatures)?;
+    match compiled.functions.iter().any(Option::is_some) {
+        true => Ok(compiled),
+        false => Err(Diagnostic::new("written.no-function", TextRange::default()).with_line_and_column(text)),
     }
 }
 

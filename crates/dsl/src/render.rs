@@ -8,15 +8,15 @@ use crate::diagnostic::is_line_break;
 const CONTEXT_MAX: usize = 100;
 
 impl Diagnostic {
-    /// `source` is the text that was compiled, and `file` is its name. The result has several lines and
+    /// `source` is the text that was compiled, and `file` is its name. `level` is "error" or "hint". The result has several lines and
     /// no final line break. It contains no other control characters, whatever the source contains.
-    pub fn render(&self, file: &str, source: &str) -> String {
+    pub fn render(&self, level: &str, file: &str, source: &str) -> String {
         let margin = " ".repeat(self.line.to_string().len());
         let range = self.range.to_range();
         let (before, rest) = (line_before(&source[..range.start]), line_after(&source[range.start..]));
         let marked = line_after(&source[range]);
         let mut lines = vec![
-            format!("error: {}", printable(&self.message())),
+            format!("{level}: {}", printable(&self.message())),
             format!("{margin}--> {}:{}:{}", printable(file), self.line, self.column),
             format!("{margin} |"),
             format!("{} | {before}{rest}", self.line),

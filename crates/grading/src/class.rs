@@ -3,6 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use model::decisions::{Decision, SIGNATURES};
+
 use crate::encoding::decode_text;
 use crate::file::{File, without_ignored};
 use crate::formats::{self, HEAD_BYTES, Package};
@@ -16,6 +18,8 @@ pub(crate) const CSV_START: &str = "name,hold,";
 pub struct Class {
     /// Sorted by name.
     pub(crate) submissions: Vec<Submission>,
+    /// The functions to grade, by their index in `SIGNATURES`.
+    pub(crate) tasks: BTreeSet<usize>,
 }
 
 /// The files of each file or folder at one level, by its name. Their paths begin with that name.
@@ -35,9 +39,25 @@ impl Class {
             return Err(file.problem(Reason::TooManyFiles(limits::CLASS_FILES)));
         }
         let students = students(unwrap(level(files))?);
-        Ok(Class {
-            submissions: students.into_iter().map(|(name, files)| Submission::read(name, files)).collect(),
-        })
+        let submissions: Vec<Submission> =
+            students.into_iter().map(|(name, files)| Submission::read(name, files)).collect();
+        Ok(Class { tasks: submitted(&submissions), submissions })
+    }
+
+    /// Grades these functions instead of all that anybody has submitted. An empty list changes nothing.
+    pub fn with_tasks(self, tasks: &[Decision]) -> Class {
+        match tasks {
+            [] => self,
+            _ => Class { tasks: tasks.iter().map(|task| *task as usize).collect(), ..self },
+        }
+    }
+
+    /// The names of the functions that were submitted, but are not among the tasks.
+    pub fn unassigned(&self) -> Vec<&'static str> {
+        submitted(&self.submissions)
+            .difference(&self.tasks)
+            .map(|function| SIGNATURES[*function].name)
+            .collect()
     }
 
     pub fn student_count(&self) -> usize {
@@ -51,9 +71,16 @@ impl Class {
 
     /// The functions to judge. Many submissions contain identical ones, which are listed once.
     pub fn sources(&self) -> Vec<&str> {
-        let sources = self.submissions.iter().flat_map(|submission| submission.functions.values().flatten());
-        sources.map(String::as_str).collect::<BTreeSet<_>>().into_iter().collect()
+        let functions = self.submissions.iter().flat_map(|submission| &submission.functions);
+        let assigned = functions.filter(|(task, _)| self.tasks.contains(task));
+        let sources: BTreeSet<&str> =
+            assigned.filter_map(|(_, function)| function.source.as_deref()).collect();
+        sources.into_iter().collect()
     }
+}
+
+fn submitted(submissions: &[Submission]) -> BTreeSet<usize> {
+    submissions.iter().flat_map(|submission| submission.functions.keys().copied()).collect()
 }
 
 fn level(files: Vec<File>) -> Level {

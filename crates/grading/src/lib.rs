@@ -11,6 +11,7 @@
 //! a sentence in its student's row and does not affect other students.
 
 mod class;
+mod cleaning;
 mod encoding;
 mod file;
 mod formats;

@@ -51,7 +51,7 @@ fn code(text: &str, at: usize) -> Option<Result<&'static str, Reason>> {
             });
             Some(code.map(|code| code.text()).ok_or(Reason::LinkWithoutCode))
         }
-        Err(Unreadable::Mistake(diagnostic)) => Some(Err(Reason::Code(diagnostic))),
+        Err(Unreadable::Mistake(diagnostic)) => Some(Err(Reason::Code(Box::new(diagnostic), None))),
         // Unrelated text can resemble a share string, so report the error only for an actual link.
         Err(_) => is_in_url(text, at).then_some(Err(Reason::BrokenLink)),
     }

@@ -46,13 +46,17 @@ pub struct CanvasName<'a> {
 }
 
 pub fn canvas(file: &str) -> Option<CanvasName<'_>> {
+    split_canvas(file, true)
+}
+
+/// A short number is either a part of a group's name, as in `team_2_1002_50003_a.txt`, or a user ID.
+fn split_canvas(file: &str, has_numbered_groups: bool) -> Option<CanvasName<'_>> {
     let is_id =
         |part: &str| part.starts_with(|first| first != '0') && part.bytes().all(|byte| byte.is_ascii_digit());
     let is_late = |part: &str| part.eq_ignore_ascii_case("late");
     let parts: Vec<&str> = file.split('_').collect();
     let first = usize::from(parts[0] == "LATE");
-    // A group's name may contain a small number, as in `team_2_1002_50003_a.txt`.
-    let is_long_id = |part: &str| is_id(part) && part.len() > 2;
+    let is_long_id = |part: &str| has_numbered_groups && is_id(part) && part.len() > 2;
     let after_group =
         (1..parts.len()).find(|nth| is_long_id(parts[*nth])).filter(|nth| match parts[nth + 1..] {
             ["text.html" | "link.html"] => true,
@@ -93,7 +97,19 @@ pub fn canvas_originals<'a>(files: impl Iterator<Item = &'a str>) -> Vec<&'a str
 /// Names such as `kim_2026_3_hw.txt` have the same form, so the result is empty unless the IDs are
 /// consistent.
 pub fn canvas_students<'a>(files: &[&'a str]) -> BTreeMap<&'a str, String> {
-    let parsed: Vec<_> = files.iter().filter_map(|file| Some((*file, canvas(file)?))).collect();
+    let readings =
+        [true, false].map(|has_numbered_groups| consistent_canvas_students(files, has_numbered_groups));
+    // The wrong reading takes file IDs for users, and so makes a student of every file.
+    let count = |students: &BTreeMap<&str, String>| students.values().collect::<BTreeSet<_>>().len();
+    readings.into_iter().flatten().min_by_key(count).unwrap_or_default()
+}
+
+fn consistent_canvas_students<'a>(
+    files: &[&'a str],
+    has_numbered_groups: bool,
+) -> Option<BTreeMap<&'a str, String>> {
+    let parsed: Vec<_> =
+        files.iter().filter_map(|file| Some((*file, split_canvas(file, has_numbered_groups)?))).collect();
     let (mut name_of_user, mut user_of_file) = (BTreeMap::new(), BTreeMap::new());
     let mut users_by_name: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
     for (_, CanvasName { name, user, file, .. }) in &parsed {
@@ -101,7 +117,7 @@ pub fn canvas_students<'a>(files: &[&'a str]) -> BTreeMap<&'a str, String> {
         let has_other_user =
             file.and_then(|file| user_of_file.insert(file, user)).is_some_and(|other| other != user);
         if has_other_name || has_other_user {
-            return BTreeMap::new();
+            return None;
         }
         users_by_name.entry(name).or_default().insert(user);
     }
@@ -110,7 +126,7 @@ pub fn canvas_students<'a>(files: &[&'a str]) -> BTreeMap<&'a str, String> {
         _ if *name == "anon" || users_by_name[name].len() > 1 => format!("{name}_{user}"),
         _ => name.to_string(),
     };
-    parsed.iter().map(|(file, name)| (*file, student(name))).collect()
+    Some(parsed.iter().map(|(file, name)| (*file, student(name))).collect())
 }
 
 pub struct BlackboardName<'a> {

@@ -15,7 +15,8 @@ pub struct Problem {
 /// If a student has several problems, the row shows the first in this order.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Reason {
-    Code(Diagnostic),
+    /// An error or a lint, and the function that has it.
+    Code(Box<Diagnostic>, Option<&'static str>),
     /// The function is defined differently at the position `other`.
     Conflict {
         function: &'static str,
@@ -50,7 +51,9 @@ impl Problem {
     pub fn describe(&self, words: &Words) -> String {
         let count = |limit: usize| limit as u64;
         let (key, limit) = match &self.reason {
-            Reason::Code(diagnostic) => return self.describe_diagnostic(diagnostic, words),
+            Reason::Code(diagnostic, function) => {
+                return self.describe_diagnostic(diagnostic, *function, words);
+            }
             Reason::Conflict { function, other } => {
                 let args =
                     [("function", *function), ("first", &shorten(&self.file)), ("second", &shorten(other))];
@@ -78,13 +81,14 @@ impl Problem {
         format!("{}: {sentence}", self.file_name())
     }
 
-    fn describe_diagnostic(&self, diagnostic: &Diagnostic, words: &Words) -> String {
+    fn describe_diagnostic(&self, diagnostic: &Diagnostic, function: Option<&str>, words: &Words) -> String {
         let Diagnostic { line, column, key, args, fix, .. } = diagnostic;
         let mut args: Vec<(&str, &str)> = args.iter().map(|(name, value)| (*name, value.as_str())).collect();
         let repair = fix.as_ref().map(|fix| format!("`{}`", fix.text.trim()));
         args.extend(repair.as_deref().map(|repair| ("repair", repair)));
         let file = if self.file.is_empty() { String::new() } else { self.file_name() + ":" };
-        format!("{file}{line}:{column}: {}", fill(words, key, &args))
+        let function = function.map(|name| format!("{name}: ")).unwrap_or_default();
+        format!("{file}{line}:{column}: {function}{}", fill(words, key, &args))
     }
 
     fn file_name(&self) -> String {

@@ -12,7 +12,7 @@ use crate::verdict::Verdict;
 
 #[derive(Serialize)]
 pub struct Table {
-    /// The names of the functions that any student submitted.
+    /// The names of the functions that were graded.
     pub functions: Vec<&'static str>,
     pub rows: Vec<Row>,
 }
@@ -24,7 +24,7 @@ pub struct Row {
     /// The number of functions that pass.
     pub passed: usize,
     pub cells: Vec<Cell>,
-    /// Describes the first error, the first failure, and why functions may be missing.
+    /// Describes each function that cannot be read, the first failure, and why functions may be missing.
     pub reason: String,
 }
 
@@ -46,14 +46,12 @@ pub enum Cell {
 impl Table {
     /// `verdicts` must contain each of the class's sources.
     pub fn new(class: &Class, verdicts: &BTreeMap<&str, Verdict>, words: &Words) -> Table {
-        let columns = class.submissions.iter().flat_map(|submission| submission.functions.keys());
-        let columns: BTreeSet<usize> = columns.copied().collect();
         Table {
-            functions: columns.iter().map(|function| SIGNATURES[*function].name).collect(),
+            functions: class.tasks.iter().map(|function| SIGNATURES[*function].name).collect(),
             rows: class
                 .submissions
                 .iter()
-                .map(|submission| Row::new(submission, &columns, verdicts, words))
+                .map(|submission| Row::new(submission, &class.tasks, verdicts, words))
                 .collect(),
         }
     }
@@ -82,27 +80,38 @@ impl Row {
         verdicts: &BTreeMap<&str, Verdict>,
         words: &Words,
     ) -> Row {
-        let cell = |function: &usize| match submission.functions.get(function).and_then(Option::as_deref) {
-            None => Cell::Missing,
-            Some(source) => match &verdicts[source] {
-                Verdict::Passes => Cell::Passes,
-                Verdict::Fails { sentences, run, fits_link } => {
+        let mut errors = Vec::new();
+        let cell = |task: &usize| {
+            let Some(function) = submission.functions.get(task) else { return Cell::Missing };
+            errors.extend(&function.error);
+            match (function.source.as_deref().map(|source| &verdicts[source]), &function.lint) {
+                (None, _) => Cell::Missing,
+                (Some(Verdict::Passes), _) => Cell::Passes,
+                // The failure comes from a misunderstanding of the language rather than of Raft.
+                (Some(Verdict::Fails { .. }), Some(lint)) => {
+                    errors.push(lint);
+                    Cell::Missing
+                }
+                (Some(Verdict::Fails { sentences, run, fits_link }), None) => {
                     let sentences: Vec<String> =
                         sentences.iter().map(|sentence| words.fill(&sentence.key, &sentence.args)).collect();
-                    let reason = format!("{}: {}", SIGNATURES[*function].name, sentences.join(" "));
+                    let reason = format!("{}: {}", SIGNATURES[*task].name, sentences.join(" "));
                     Cell::Fails { reason, run: run.clone(), fits_link: *fits_link }
                 }
-            },
+            }
         };
         let cells: Vec<Cell> = columns.iter().map(cell).collect();
+        errors.extend(&submission.error);
         let failure = cells.iter().find_map(|cell| match cell {
             Cell::Fails { reason, .. } => Some(reason.clone()),
             _ => None,
         });
-        let lacks_functions = !submission.has_code || submission.functions.len() < columns.len();
-        let hint = submission.hint.as_ref().filter(|_| lacks_functions && submission.error.is_none());
-        let [error, hint] = [submission.error.as_ref(), hint].map(|problem| Some(problem?.describe(words)));
-        let reasons: Vec<String> = [error, failure, hint].into_iter().flatten().collect();
+        let lacks_functions =
+            !submission.has_code || columns.iter().any(|task| !submission.functions.contains_key(task));
+        let hint = submission.hint.as_ref().filter(|_| lacks_functions && errors.is_empty());
+        let errors = errors.iter().map(|error| error.describe(words));
+        let reasons: Vec<String> =
+            errors.chain(failure).chain(hint.map(|hint| hint.describe(words))).collect();
         Row {
             name: single_line(&submission.name),
             passed: cells.iter().filter(|cell| matches!(cell, Cell::Passes)).count(),

@@ -12,7 +12,8 @@ use std::thread::available_parallelism;
 
 use anyhow::{Context, Result, anyhow, bail, ensure};
 use clap::Args;
-use dsl::{Program, SOURCE_MAX, normalize_line_breaks};
+use dsl::{CheckedSource, Diagnostic, Program, SOURCE_MAX, find_definitions, normalize_line_breaks};
+use grading::Verdict;
 
 use model::decisions::SIGNATURES;
 use model::rules::{Rule, Rules, WRITTEN};
@@ -223,10 +224,21 @@ fn code(file: &str) -> Result<Rule> {
     compile(file, &normalize_line_breaks(&model::text_file::decode(&bytes)))
 }
 
-/// Unlike the code of a link, code that gets a verdict must also be free of lints.
+/// A lint is the likely cause if its function fails, so it is then an error. Otherwise it is printed as a hint.
 fn compile(file: &str, text: &str) -> Result<Rule> {
     let text = text.trim_end();
-    let program = Program::compile(text, &SIGNATURES).map_err(|error| anyhow!(error.render(file, text)))?;
+    let error = |diagnostic: Diagnostic| anyhow!(diagnostic.render("error", file, text));
+    let program = Program::compile(text, &SIGNATURES).map_err(error)?;
+    for definition in find_definitions(text, &SIGNATURES) {
+        let Ok(CheckedSource { source, lint: Some(lint) }) = definition.checked_source(text, &SIGNATURES)
+        else {
+            continue;
+        };
+        if grading::judge(&source) != Verdict::Passes {
+            return Err(error(lint));
+        }
+        print_stderr(&lint.render("hint", file, text));
+    }
     Ok(Rule::Written(Some(program)))
 }
 

@@ -44,6 +44,18 @@ The functions are is_majority, may_buy.
 }
 
 #[test]
+fn hunt_reports_a_lint_as_an_error_only_if_its_own_function_fails() {
+    let correct = "fn is_majority(count, servers) {\n    count * 2 > servers // 3/5\n}\n";
+    let with_other_bug = format!("{correct}fn confirmed(log) {{ log.last_index }}");
+    let files = [("a.txt", with_other_bug.as_str()), ("b.txt", &correct.replace("* 2 >", ">"))];
+    let folder = folder("lints", &files);
+    for (file, expected, level) in [("a.txt", 1, "hint"), ("b.txt", 2, "error")] {
+        let (code, output) = replay(&folder, &["hunt", "--code", file]);
+        assert!(code == Some(expected) && output.contains(&format!("{level}: `//` begins")), "{output}");
+    }
+}
+
+#[test]
 fn a_run_with_long_code_replays_without_escape_sequences() {
     let code = HALF.replace("{\n", &format!("{{ /* \x1b]0;title\x07 {} */\n", "x".repeat(3_000)));
     let class = folder("long-code", &[("kim.txt", &code)]);
@@ -85,6 +97,7 @@ fn input_without_functions_is_refused_with_the_reason() {
         (&["judge", "no/such/folder"], "no/such/folder: "),
         (&["judge", "kim.txt"], "kim.txt is neither a folder nor a zip file"),
         (&["judge", "cut.zip"], "cut.zip: This file is damaged"),
+        (&["judge", ".", "--task", "quorum"], "the functions are is_majority, "),
         (&["judge", "."], "kim.txt: There is no function"),
     ] {
         let (code, output) = replay(&class, arguments);

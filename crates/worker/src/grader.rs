@@ -1,9 +1,9 @@
-//! The web worker that grades homework on the lecturers' page. `www/grading.js` starts one per processor
+//! The web worker that grades homework on the homework page. `www/grading.js` starts one per processor
 //! core, and sends them requests of the form `[name, value]`. Each response is JSON.
 //!
 //! | request | response |
 //! |---|---|
-//! | `read`, an array of `[path, Blob]`, or `[path]` for a folder | `{sources}` to judge, or `{refusal}` |
+//! | `read`, the names of the tasks, and an array of `[path, Blob]`, or `[path]` for a folder | `{sources}` to judge, or `{refusal}` |
 //! | `judge`, a source | its verdict |
 //! | `table`, the verdicts as JSON, in the order of the sources | `{table, csv, summary}` |
 
@@ -11,6 +11,7 @@ use std::io::{self, BufReader, Read, Seek, SeekFrom};
 
 use grading::{Class, File, Table, Verdict};
 use js_sys::{Array, ArrayBuffer, Uint8Array};
+use model::decisions::Decision;
 use model::words::{Words, plain};
 use serde_json::{Value, json};
 use wasm_bindgen::prelude::*;
@@ -42,7 +43,12 @@ impl Grader {
     fn respond(&mut self, request: &str, value: &JsValue) -> Value {
         let text = value.as_string().unwrap_or_default();
         match request {
-            "read" => self.read(&Array::from(value)),
+            "read" => {
+                let [tasks, files] = [0, 1].map(|nth| Array::from(&Array::from(value).get(nth)));
+                let tasks: Vec<_> =
+                    tasks.iter().filter_map(|name| Decision::named(&name.as_string()?)).collect();
+                self.read(&tasks, &files)
+            }
             "judge" => json!(grading::judge(&text)),
             "table" => {
                 self.table(serde_json::from_str(&text).expect("the page returns the verdicts unchanged"))
@@ -51,21 +57,25 @@ impl Grader {
         }
     }
 
-    fn read(&mut self, files: &Array) -> Value {
+    fn read(&mut self, tasks: &[Decision], files: &Array) -> Value {
         match Class::read(files.iter().map(|entry| file(&Array::from(&entry))).collect()) {
             Err(problem) => json!({ "refusal": problem.describe(&self.words) }),
             Ok(class) if class.student_count() == 0 => {
                 json!({ "refusal": self.words.text("grading.no-submissions") })
             }
-            Ok(class) => json!({ "sources": self.class.insert(class).sources() }),
+            Ok(class) => json!({ "sources": self.class.insert(class.with_tasks(tasks)).sources() }),
         }
     }
 
     fn table(&self, verdicts: Vec<Verdict>) -> Value {
         let class = self.class.as_ref().expect("the page has sent the files to this worker");
         let table = Table::new(class, &class.sources().into_iter().zip(verdicts).collect(), &self.words);
-        let summary =
-            self.words.fill("grading.done", &[("count".to_string(), plain(table.rows.len()))].into());
+        let fill = |key, name: &str, value| self.words.fill(key, &[(name.to_string(), value)].into());
+        let mut summary = fill("grading.done", "count", plain(table.rows.len()));
+        if !class.unassigned().is_empty() {
+            summary =
+                summary + " " + &fill("grading.unassigned", "names", plain(class.unassigned().join(", ")));
+        }
         json!({ "csv": table.csv_file(), "table": table, "summary": summary })
     }
 }

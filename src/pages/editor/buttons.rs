@@ -1,5 +1,6 @@
 //! The buttons below the editor. The main button depends on the `Outcome`: it starts a hunt ("Run tests"),
-//! stops it, goes to the next task, or shares the finished code. A hint is offered beside it after a failure.
+//! stops it, goes to the next task, or shares the finished code. A hint is offered beside it after a failure,
+//! and homework can be submitted at any time.
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
@@ -46,6 +47,8 @@ pub fn Buttons(editor: EditorState) -> impl IntoView {
         editor.code_error.with(Option::is_some)
             || editor.outcome.with(|outcome| matches!(outcome, Outcome::Violated(..)))
     };
+    let offers_file =
+        move || kind.get() != ButtonSet::Share && (editor.is_homework() || editor.progress.save_failed.get());
     view! {
         <div class="dock" class:needs-edit=needs_edit role="group" aria-label=store.text("controls.actions")>
             {move || match kind.get() {
@@ -60,13 +63,13 @@ pub fn Buttons(editor: EditorState) -> impl IntoView {
                     view! {
                         <BigButton id="run-tests".to_string() icon="play" name=store.text("write.run-tests") press=search/>
                         <Hint editor/>
-                        <Show when=move || editor.progress.save_failed.get()><SaveCode editor/></Show>
                         <Show when=move || editor.progress.is_imported.get()>
                             <a class="link" href="./">{store.text("write.back-to-mine")}</a>
                         </Show>
                     }.into_any()
                 }
             }}
+            <Show when=offers_file><SaveCode editor/></Show>
         </div>
     }
 }
@@ -107,14 +110,15 @@ fn KeepTrying(editor: EditorState) -> impl IntoView {
             );
         }
     };
-    move || {
-        match editor.background_hunt.runs_passed(Some(editor.task.get())) {
+    move || match editor.background_hunt.runs_passed(Some(editor.task.get())) {
         Some(runs) => {
             let text = store.fill("write.trying", &args([("runs", plain(grouped(runs.into())))]));
             view! { <p class="trying" translate="no">{text}</p> }.into_any()
         }
-        None => view! { <button type="button" class="link" id="more" on:click=press>{store.text("write.more")}</button> }.into_any(),
-    }
+        None => {
+            view! { <button type="button" class="link" on:click=press>{store.text("write.more")}</button> }
+                .into_any()
+        }
     }
 }
 

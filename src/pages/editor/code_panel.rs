@@ -134,12 +134,12 @@ fn Undo(editor: EditorState) -> impl IntoView {
     }
 }
 
-/// The message for a compile error. If there is a suggested fix, it is a highlighted button that applies
-/// it.
+/// The message for a compile error or a lint. If there is a suggested fix, it is a highlighted button that
+/// applies it. A lint is only a quiet hint, unless the code has failed.
 #[component]
 fn ErrorMessage(editor: EditorState) -> impl IntoView {
     let sentence = move || {
-        let code_error = editor.code_error.get()?;
+        let code_error = editor.diagnostic()?;
         let [before, fix_label, after] =
             editor.store.words.with_value(|words| error_message(&code_error, words));
         let button = code_error.fix.map(|(span, text)| {
@@ -153,7 +153,8 @@ fn ErrorMessage(editor: EditorState) -> impl IntoView {
         });
         Some(view! { {with_code(&before)}{button}{with_code(&after)} })
     };
-    view! { <p class="code-error" aria-live="polite">{sentence}</p> }
+    let is_lint = move || editor.code_error.with(Option::is_none);
+    view! { <p class="code-error" class:lint=is_lint aria-live="polite">{sentence}</p> }
 }
 
 /// The range of the body that a fix replaces. Unlike with `body_range`, it can be empty, for an insertion.

@@ -51,13 +51,15 @@ fn save(editor: EditorState) {
     let saved = files::text_blob(&editor.program(), "text/plain")
         .and_then(|blob| files::download("my-raft.txt", &blob));
     if saved.is_ok() && editor.is_homework() {
-        editor.store.notice.set(Some(editor.store.text("write.saved")));
+        let counts = args([("passed", plain(editor.passed_count())), ("of", plain(editor.tasks().len()))]);
+        editor.store.notice.set(Some(editor.store.fill("write.saved", &counts)));
     }
 }
 
+/// In homework, this submits the code as it is, however many tasks have passed.
 #[component]
 pub fn SaveCode(editor: EditorState) -> impl IntoView {
-    let name = editor.store.text("write.save");
+    let name = editor.store.text(if editor.is_homework() { "write.submit" } else { "write.save" });
     view! { <button type="button" class="link" id="save-code" on:click=move |_| save(editor)>{name}</button> }
 }
 

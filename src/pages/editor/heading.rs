@@ -20,7 +20,9 @@ pub fn Heading(editor: EditorState) -> impl IntoView {
     let runs = move |key: &str, runs: u32| store.fill(key, &args([("runs", plain(grouped(runs.into())))]));
     let headline = Memo::new(move |_| match editor.outcome.get() {
         _ if editor.code_error.with(Option::is_some) => text("write.has-error"),
-        Outcome::Running => text("write.heading"),
+        Outcome::Running => {
+            text(if editor.is_homework() { "write.homework-heading" } else { "write.heading" })
+        }
         Outcome::Searching => match hunt_state.get() {
             HuntState::Running(HuntStatus { counterexample: Some(_), passed, .. })
             | HuntState::Ended(HuntStatus { counterexample: Some(_), passed, .. }) => match passed {
@@ -51,11 +53,13 @@ pub fn Heading(editor: EditorState) -> impl IntoView {
         }
     });
     let below = move || match editor.outcome.get() {
-        _ if editor.code_error.get().is_some_and(|error| editor.plays_despite(&error)) => ().into_any(),
         _ if editor.code_error.with(Option::is_some) => {
             view! { <p class="goal">{text("write.waiting")}</p> }.into_any()
         }
-        Outcome::Running => view! { <p class="goal">{text("write.goal")}</p> }.into_any(),
+        Outcome::Running => {
+            let goal = text(if editor.is_homework() { "write.homework-goal" } else { "write.goal" });
+            view! { <p class="goal">{goal}</p> }.into_any()
+        }
         Outcome::Searching => ().into_any(),
         Outcome::AllPassed => {
             let all = (!editor.is_homework())

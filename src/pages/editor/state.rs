@@ -21,7 +21,7 @@ use super::undo::UndoHistory;
 use crate::browser::files::TextFile;
 use crate::browser::page_config::{Settings, capabilities};
 use crate::browser::shared_run;
-use crate::player::Player;
+use crate::player::{Findings, Player};
 use crate::store::Store;
 use crate::store::hunt::HuntState;
 use crate::store::types::SharedRun;
@@ -67,6 +67,8 @@ pub struct EditorState {
     pub history: UndoHistory,
     pub progress: Progress,
     pub code_error: RwSignal<Option<CodeError>>,
+    /// A hint about code that compiles. It never keeps the code from being tested.
+    pub lint: RwSignal<Option<CodeError>>,
     pub outcome: RwSignal<Outcome>,
     pub has_hint: RwSignal<bool>,
     pub hunt: TaskHunt,
@@ -103,6 +105,7 @@ impl EditorState {
             history: UndoHistory::new(),
             progress,
             code_error: RwSignal::new(None),
+            lint: RwSignal::new(None),
             outcome: RwSignal::new(Outcome::Running),
             has_hint: RwSignal::new(false),
             hunt: TaskHunt::new(store),
@@ -207,6 +210,7 @@ impl EditorState {
             self.store.notice.set(Some(self.store.text("write.storage-full")));
         }
         self.code_error.set(None);
+        self.lint.set(None);
         self.body.set(body);
     }
 
@@ -275,17 +279,14 @@ impl EditorState {
             if editor.revision.get_value() != revision {
                 return;
             }
-            let violation = match result {
-                Ok(violation) => violation,
+            let Findings { violation, lint } = match result {
+                Ok(findings) => findings,
                 Err(code_error) => {
-                    if editor.plays_despite(&code_error) {
-                        handle.play()
-                    } else {
-                        handle.pause()
-                    }
+                    handle.pause();
                     return editor.code_error.set(Some(code_error));
                 }
             };
+            editor.lint.set(lint);
             let body = editor.body.get_untracked();
             let is_fixed = editor.hunt.is_edited_since_failure(&body);
             editor.code_error.set(None);
@@ -303,11 +304,9 @@ impl EditorState {
         });
     }
 
-    /// Whether the run keeps playing with this error. Imported code with a lint does, until it is edited.
-    pub fn plays_despite(&self, code_error: &CodeError) -> bool {
-        code_error.is_lint
-            && self.progress.is_imported.get_untracked()
-            && !untrack(|| self.history.can_undo())
+    /// The compile error, or else the lint.
+    pub fn diagnostic(&self) -> Option<CodeError> {
+        self.code_error.get().or_else(|| self.lint.get())
     }
 
     /// Starts a hunt for a counterexample, provided that the code compiles.
@@ -391,6 +390,7 @@ impl EditorState {
         self.task.set(task);
         self.body.set(self.progress.body_of(task));
         self.code_error.set(None);
+        self.lint.set(None);
         self.hunt.clear_failures();
         self.has_hint.set(false);
         self.history.clear();
@@ -434,7 +434,7 @@ impl EditorState {
     pub fn open_failing_task(&self, counterexample: Counterexample) {
         let (editor, revision, run) = (*self, self.invalidate_pending(), counterexample.clone());
         self.player.get_value().run_user_code(self.program(), Some(counterexample), move |result| {
-            let evaluation = result.ok().flatten().and_then(|violation| violation.evaluation);
+            let evaluation = result.ok().and_then(|findings| findings.violation?.evaluation);
             if let Some(evaluation) = evaluation.filter(|_| editor.revision.get_value() == revision) {
                 editor.open_task(Task::of(evaluation.decision), Some(run));
             }
@@ -457,6 +457,11 @@ impl EditorState {
         let is_open = |task: &&&Task| !self.progress.has_passed(task);
         let index = all.iter().position(|task| task.decision == here).unwrap_or(0);
         all[index..].iter().chain(&all[..index]).find(is_open).copied()
+    }
+
+    /// The number of tasks whose current code has passed.
+    pub fn passed_count(&self) -> usize {
+        self.tasks().into_iter().filter(|task| self.progress.has_passed(task)).count()
     }
 
     /// The one-based number of the current task, and the number of tasks.

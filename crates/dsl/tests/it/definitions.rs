@@ -15,6 +15,7 @@ fn comments_and_prose_are_not_definitions() {
         "\"\"\"\ndef fits(previous, me):\n    return True\n\"\"\"",
         "My function confirmed(log) returns the index. I'm sure that `fn confirmed(log)` is right.",
         "The function f(x) = x grows {",
+        "I checked that is_majority(3, 5) = true.",
     ] {
         for line_end in ["\n", "\r\n", "\r"] {
             let text = [around, code, around].join("\n").replace('\n', line_end);
@@ -41,6 +42,24 @@ fn a_broken_definition_ends_at_the_next_one_and_reports_its_position() {
 }
 
 #[test]
+fn a_function_with_a_foreign_head_is_found_and_gets_an_error() {
+    for text in [
+        "bool may_commit(const Entry& entry, const Me& me) { return entry.term == me.term; }",
+        "bool Raft::is_majority(int count, int servers) const { return count > servers / 2; }",
+        "boolean isMajority(@Positive int count, int servers) { return count > servers / 2; }",
+        "public bool IsMajority(int count, int servers) => count > servers / 2;",
+        "fun isMajority(count: Int, servers: Int): Boolean = count > servers / 2",
+        "function is_majority(count, servers)\n  return count > servers / 2\nend",
+    ] {
+        let [definition] = &find_definitions(text, &SIGNATURES)[..] else { panic!("one function: {text}") };
+        assert!(
+            definition.signature.is_some() && definition.checked_source(text, &SIGNATURES).is_err(),
+            "{text}"
+        );
+    }
+}
+
+#[test]
 fn calls_and_variables_named_like_a_function_are_not_definitions() {
     for line in [
         "let is_majority = count >= servers / 2 + 1;",
@@ -59,6 +78,7 @@ fn swapped_parameters_keep_their_meaning_under_the_standard_names() {
     for (text, body) in [
         ("fn is_majority(servers, count) {count > servers / 2}", "count > servers / 2"),
         ("fn is_majority(num_peers, votes) {votes > num_peers / 2}", "count > servers / 2"),
+        ("fn is_majority(a, count) {a > count / 2}", "count > servers / 2"),
         ("fn may_buy(shop, customer, cost) {customer.money >= cost}", "customer.money >= price"),
     ] {
         let definition = &find_definitions(text, &SIGNATURES)[0];
@@ -71,7 +91,7 @@ fn swapped_parameters_keep_their_meaning_under_the_standard_names() {
 fn a_lone_carriage_return_ends_a_comment_in_a_file_but_not_in_stored_code() {
     let text = "fn committed(copies) { // old\rreturn 1;\n2 }";
     let answer = |code: &str| Program::load(code, &SIGNATURES).unwrap().call(nth("committed"), &[List(&[])]);
-    let from_file = find_definitions(text, &SIGNATURES)[0].checked_source(text, &SIGNATURES).unwrap();
+    let from_file = find_definitions(text, &SIGNATURES)[0].checked_source(text, &SIGNATURES).unwrap().source;
     assert_eq!([answer(&from_file), answer(text)], [Some(1), Some(2)]);
 }
 

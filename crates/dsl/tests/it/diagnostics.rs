@@ -94,7 +94,7 @@ const BODIES: &[(&str, &str, &str, &str)] = &[
     ("committed", "copies.sort(reverse=True); copies[2]", "Lists can only be sorted", NONE),
     ("committed", "copies[1:][0]", "There are no slices.", NONE),
     ("committed", "copies.sort(); copies[2]", "A list cannot", "let copies = copies.sorted(); copies[2]"),
-    ("committed", "copies[copies.len() // 2]\n", "`//` begins a comment.", "copies[copies.len() / 2]\n"),
+    ("committed", "copies[copies.len() // 2]\n", "`//` begins a comment.", NONE),
     // Types
     ("is_majority", "!count", "Expected `true` or `false`, but this is a number.", NONE),
     ("is_majority", r#""yes""#, "Expected `true` or `false` here.", NONE),
@@ -106,7 +106,6 @@ const BODIES: &[(&str, &str, &str, &str)] = &[
     ("is_majority", "return", "Expected a value here.", NONE),
     // Numbers and non-ASCII characters
     ("is_majority", "count > servers * 0.5", "There are no fractions", NONE),
-    ("is_majority", "count > Math.ceil(servers / 2 + 1)", "There are no fractions", NONE),
     ("is_majority", "count > 99999999999999999999", "This number is too large.", NONE),
     ("is_majority", "ㄱㄷ셔구 count", "Unexpected `ㄱㄷ셔구`. Outside comments", NONE),
 ];
@@ -119,52 +118,27 @@ const SOURCES: &[(&str, &str, &str)] = &[
     ("fn confirmed(log) { 1", "This `{` is never closed.", "fn confirmed(log) { 1}"),
     ("fn confirmed(log) { 1 }}", "This `}` has no opening bracket.", "fn confirmed(log) { 1 }"),
     ("fn confirmed(log) { return 1; } 2 }", "The function ends here", NONE),
-    (
-        "fn follower_commit(me, n) { me.same_upto }",
-        "`leader_commit` comes first.",
-        "fn follower_commit(n, me) { me.same_upto }",
-    ),
+    ("fn follower_commit(me, n) { me.same_upto }", "`leader_commit` comes first.", NONE),
     ("fn confirmed(log) 1 }", "Expected `{` here.", "fn confirmed(log) { 1 }"),
     ("const NOBODY = 0; fn confirmed(log) { 1 }", "`const` is outside any function.", NONE),
     ("fn confirm(log) { 1 }", "Unknown name `confirm`. Did you mean `confirmed`?", "fn confirmed(log) { 1 }"),
     ("fn confirmed(log) { 1 } fn confirmed(log) { 2 }", "`confirmed` is defined twice.", NONE),
+    ("// nothing yet", "There is no function here.", NONE),
 ];
 
-/// Code that earlier releases accepted, and that stored runs may therefore contain. Each case is the
-/// source, the start of the message, the source after the fix, and the result for the arguments 3, 5, 7
-/// and so on.
-const LINTS: &[(&str, &str, &str, Option<i64>)] = &[
-    ("// nothing yet", "There is no function here.", NONE, None),
-    ("fn is_majority(a, b) { a > b // 2\n}", "`//` begins", "fn is_majority(a, b) { a > b / 2\n}", Some(0)),
-    (
-        "fn confirmed(log) { let two = 2; 8 //two + 1 # half\n}",
-        "`//` begins",
-        "fn confirmed(log) { let two = 2; 8 /two + 1 # half\n}",
-        Some(8),
-    ),
-    (
-        "fn grants_vote(c, me) { me.voted_for != -1 }",
-        "`voted_for` is never -1. Nobody is 0.",
-        "fn grants_vote(c, me) { me.voted_for != 0 }",
-        Some(1),
-    ),
-    ("fn grants_vote(c, me) { me.voted_for < 0 }", "`voted_for` is never -1.", NONE, Some(0)),
-    ("fn confirmed(log) { let a = 1; if true { let a = 2; } a }", "This `a` is never used", NONE, Some(1)),
-    ("fn confirmed(log) { var a = 1; if (false) var a = 2; a }", "This `a` is never used", NONE, Some(0)),
-    (
-        "fn committed(all) { all.sorted()[-(all.len() / 2 + 1)] }",
-        "A list has no index below 0.",
-        NONE,
-        Some(0),
-    ),
-    ("fn committed(all) { all[all.len() / 2 - all.len()] }", "A list has no index below 0.", NONE, Some(0)),
-    (
-        "fn is_majority(servers, count) { count > servers }",
-        "`count` comes first.",
-        "fn is_majority(count, servers) { count > servers }",
-        Some(1),
-    ),
-    ("fn is_majority(a, b) { a as f64 > b / 2 }", "There are no fractions", NONE, Some(1)),
+/// Each case is a source with a lint, the start of the message, and the result for the arguments 3, 5, 7 and so on.
+const LINTS: &[(&str, &str, i64)] = &[
+    ("fn is_majority(a, b) { a > b // 2\n}", "`//` begins", 0),
+    ("fn confirmed(log) { let two = 2; 8 //two + 1 # half\n}", "`//` begins", 8),
+    ("fn grants_vote(c, me) { me.voted_for != -1 }", "`voted_for` is never -1. Nobody is 0.", 1),
+    ("fn grants_vote(c, me) { me.voted_for < 0 }", "`voted_for` is never -1.", 0),
+    ("fn confirmed(log) { let a = 1; if true { let a = 2; } a }", "This `a` is never used", 1),
+    ("fn confirmed(log) { var a = 1; if (false) var a = 2; a }", "This `a` is never used", 0),
+    ("fn committed(all) { all.sorted()[-(all.len() / 2 + 1)] }", "A list has no index below 0.", 0),
+    ("fn committed(all) { all[all.len() / 2 - all.len()] }", "A list has no index below 0.", 0),
+    ("fn is_majority(servers, count) { count > servers }", "`count` comes first.", 1),
+    ("fn is_majority(a, b) { a as f64 > b / 2 }", "There are no fractions", 1),
+    ("fn is_majority(a, b) { a > Math.ceil(b / 2 + 1) }", "There are no fractions", 0),
 ];
 
 #[test]
@@ -172,9 +146,7 @@ fn each_error_has_the_expected_message_and_fix() {
     let bodies = BODIES.iter().map(|(name, body, message, fixed)| {
         (wrap_body(name, body), *message, (*fixed != NONE).then(|| wrap_body(name, fixed)))
     });
-    let lints = LINTS.iter().map(|(source, message, fixed, _)| (*source, *message, *fixed));
-    let sources = SOURCES.iter().copied().chain(lints);
-    let sources = sources.map(|(source, message, fixed)| {
+    let sources = SOURCES.iter().copied().map(|(source, message, fixed)| {
         (source.to_string(), message, (fixed != NONE).then(|| fixed.to_string()))
     });
     let mut wrong = String::new();
@@ -190,12 +162,32 @@ fn each_error_has_the_expected_message_and_fix() {
 }
 
 #[test]
-fn stored_code_with_a_lint_runs_as_before() {
-    for (source, .., result) in LINTS {
-        let program = Program::load(source, &SIGNATURES).expect(source);
+fn code_with_a_lint_runs_as_written_and_gets_no_fix() {
+    for (source, message, result) in LINTS {
+        let lint = Program::check(source, &SIGNATURES).expect(source).expect(source);
+        assert!(lint.message().starts_with(message) && lint.fix.is_none(), "{source}: {lint}");
+        let program = Program::compile(source, &SIGNATURES).expect(source);
         let arguments = [3, 5, 7, 9, 11, 13].map(Argument::Number);
-        assert_eq!((0..SIGNATURES.len()).find_map(|nth| program.call(nth, &arguments)), *result, "{source}");
+        assert_eq!(
+            (0..SIGNATURES.len()).find_map(|nth| program.call(nth, &arguments)),
+            Some(*result),
+            "{source}"
+        );
     }
+}
+
+#[test]
+fn stored_code_may_have_no_function() {
+    assert_eq!(Program::load("// nothing yet", &SIGNATURES).expect("a program").call(0, &[]), None);
+}
+
+#[test]
+fn a_method_with_typed_parameters_divides_integers() {
+    let has_lint = |parameters| {
+        let source = format!("isMajority({parameters}) {{ return count >= servers / 2 + 1; }}");
+        Program::check(&source, &SIGNATURES).expect(&source).is_some()
+    };
+    assert_eq!(["int count, int servers", "count: number, servers: number"].map(has_lint), [false, true]);
 }
 
 #[test]
@@ -227,7 +219,10 @@ error: Unknown name `copeis`. Did you mean `copies`?
 3 |     /* 정렬 \u{fffd} */ copeis[0]
   |                  ^^^^^^
   = help: /* 정렬 \u{fffd} */ copies[0]";
-    assert_eq!(Program::compile(source, &SIGNATURES).expect_err("a typo").render("my.txt", source), expected);
+    assert_eq!(
+        Program::compile(source, &SIGNATURES).expect_err("a typo").render("error", "my.txt", source),
+        expected
+    );
 }
 
 #[test]
@@ -250,8 +245,10 @@ fn interning_invalid_source_does_not_hide_its_error() {
 
 #[test]
 fn halving_the_servers_is_recognized_even_if_a_remark_follows() {
-    let compile =
-        |body| Program::compile(&format!("fn is_majority(count, servers) {{ {body}\n}}"), &SIGNATURES);
-    assert!(compile("count > servers // 2 (rounded down)").is_err());
-    assert!(compile("count * 2 > servers // 2 of 3 are enough").is_ok());
+    let has_lint = |body| {
+        let source = format!("fn is_majority(count, servers) {{ {body}\n}}");
+        Program::check(&source, &SIGNATURES).expect(&source).is_some()
+    };
+    assert!(has_lint("count > servers // 2 (rounded down)"));
+    assert!(!has_lint("count * 2 > servers // 2 of 3 are enough"));
 }

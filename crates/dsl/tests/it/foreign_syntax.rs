@@ -62,7 +62,8 @@ const FOREIGN_FUNCTIONS: &[&str] = &[
 
 fn assert_same(name: &str, foreign: &str, rust: &str) {
     let program = |text: &str| {
-        Program::compile(text, &SIGNATURES).unwrap_or_else(|diagnostic| panic!("{text}\n{diagnostic}"))
+        assert_eq!(Program::check(text, &SIGNATURES), Ok(None), "{text}");
+        Program::compile(text, &SIGNATURES).expect(text)
     };
     let (foreign, rust) = (program(foreign), program(rust));
     let mut rng = Rng(7);

@@ -19,7 +19,7 @@ fn compiles_after_fixes(mut source: String, rng: &mut Rng) -> bool {
     for definition in find_definitions(&source, &SIGNATURES) {
         definition.standard_body(&source, &SIGNATURES[definition.signature.unwrap_or(0)]);
         if let Err(diagnostic) = definition.checked_source(&source, &SIGNATURES) {
-            assert!(!diagnostic.render("", &source).contains(|c: char| c.is_control() && c != '\n'));
+            assert!(!diagnostic.render("", "", &source).contains(|c: char| c.is_control() && c != '\n'));
         }
     }
     let mut already_fixed = Vec::new();

@@ -42,17 +42,22 @@ fn correct_code_keeps_its_meaning_or_gets_a_diagnostic() {
         let [definition] = &find_definitions(&email, &SIGNATURES)[..] else {
             panic!("one function: {email}")
         };
-        let mut compiled = Program::compile(source, &SIGNATURES);
-        for error in [compiled.clone().err(), definition.checked_source(&email, &SIGNATURES).err()] {
-            if error.as_ref().map(|diagnostic| diagnostic.key) != expected.as_deref() {
-                wrong += &format!("{source}\n  {error:?}\n");
+        let [alone, in_email] = [
+            Program::check(source, &SIGNATURES),
+            definition.checked_source(&email, &SIGNATURES).map(|checked| checked.lint),
+        ]
+        .map(|result| result.unwrap_or_else(Some));
+        for diagnostic in [&alone, &in_email] {
+            if diagnostic.as_ref().map(|diagnostic| diagnostic.key) != expected.as_deref() {
+                wrong += &format!("{source}\n  {diagnostic:?}\n");
             }
         }
-        if let Some(fix) = compiled.as_ref().err().and_then(|diagnostic| diagnostic.fix.clone()) {
-            compiled = Program::compile(&fix.apply(source), &SIGNATURES);
-            assert!(compiled.is_ok(), "{source}\n{compiled:?}");
-        }
-        let Ok(program) = compiled else { continue };
+        let fixed = match alone.map(|diagnostic| diagnostic.fix) {
+            None => source.to_string(),
+            Some(Some(fix)) => fix.apply(source),
+            Some(None) => continue,
+        };
+        let program = Program::compile(&fixed, &SIGNATURES).expect(&fixed);
         let (nth, mut rng) = (definition.signature.expect("a known name"), Rng(1));
         for _ in 0..3_000 {
             let list = rng.list();

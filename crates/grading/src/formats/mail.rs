@@ -42,9 +42,7 @@ pub fn read(bytes: &[u8]) -> Result<(Document, Vec<File>), Reason> {
     let body = if html.is_empty() {
         Document { is_autocorrected: true, ..Document::plain(text) }
     } else {
-        let mut body = Document::from_html(html);
-        body.candidates.push(text);
-        body
+        Document::from_html(html)
     };
     let file = |part: &MessagePart| {
         File::from_bytes(part.attachment_name().unwrap_or("attachment").as_bytes(), part.contents())

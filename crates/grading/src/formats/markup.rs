@@ -3,15 +3,21 @@
 
 use html_escape::decode_html_entities;
 
-/// How to treat the whitespace in the source.
+use super::indentation;
+
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Whitespace {
-    /// As in a browser: outside `<pre>`, each sequence of whitespace is one space.
-    Collapse,
-    Keep,
-    /// Keep it, except for the line breaks and indentation between tags.
+pub enum Dialect {
+    /// As in a browser: outside `<pre>`, each sequence of whitespace is one space. Pasted code keeps its lines.
+    Html,
+    PreformattedHtml,
+    /// Plain text with some HTML, as in Markdown and Blackboard's receipts. Only common tags are tags.
+    Mixed,
+    /// Whitespace counts, except for the line breaks and indentation between tags.
     Xml,
 }
+
+const INLINE: [&str; 14] =
+    ["a", "b", "i", "u", "em", "strong", "span", "code", "br", "font", "ul", "ol", "script", "style"];
 
 const BLOCKS: [&str; 20] = [
     "p",
@@ -55,6 +61,9 @@ const HIDDEN: [&str; 12] = [
 /// The most spaces that one `<text:s>` expands to.
 const SPACES_MAX: usize = 40;
 
+/// Blocks that are nested deeper add no indentation.
+const DEPTH_MAX: usize = 40;
+
 struct Tag<'a> {
     /// In lowercase.
     name: String,
@@ -74,13 +83,17 @@ struct Converter {
     is_struck: bool,
     /// Whether the text ends with collapsed whitespace, or at the start of a line.
     is_after_space: bool,
+    /// Whether the current block has code that was pasted with its line breaks.
+    has_pasted_code: bool,
+    /// The name of each open block, and the number of spaces by which it indents its lines.
+    blocks: Vec<(String, usize)>,
 }
 
-pub fn to_text(markup: &str, whitespace: Whitespace) -> String {
+pub fn to_text(markup: &str, dialect: Dialect) -> String {
     let mut converter = Converter { is_after_space: true, ..Converter::default() };
     let mut rest = markup;
-    while let Some(at) = find_tag(rest) {
-        converter.push_text(&rest[..at], whitespace);
+    while let Some(at) = find_tag(rest, dialect) {
+        converter.push_text(&rest[..at], dialect);
         rest = &rest[at + 1..];
         if let Some(comment) = rest.strip_prefix("!--") {
             rest = comment.split_once("-->").map_or("", |(_, after)| after);
@@ -93,14 +106,37 @@ pub fn to_text(markup: &str, whitespace: Whitespace) -> String {
         }
         converter.push_tag(&tag);
     }
-    converter.push_text(rest, whitespace);
+    converter.push_text(rest, dialect);
     converter.text.replace('\u{a0}', " ")
 }
 
 /// As in a browser, a `<` that is followed by a space or a digit is text.
-fn find_tag(text: &str) -> Option<usize> {
-    let begins_tag = |next: char| next.is_ascii_alphabetic() || "/!?".contains(next);
-    text.match_indices('<').map(|(at, _)| at).find(|at| text[at + 1..].starts_with(begins_tag))
+fn find_tag(text: &str, dialect: Dialect) -> Option<usize> {
+    let begins_tag = |rest: &str| match dialect {
+        Dialect::Mixed => begins_common_tag(rest),
+        _ => rest.starts_with(|next: char| next.is_ascii_alphabetic() || "/!?".contains(next)),
+    };
+    text.match_indices('<').map(|(at, _)| at).find(|at| begins_tag(&text[at + 1..]))
+}
+
+/// Tells `<b>` and `<p class=…>` from `a <b && c > d` and `List<Integer>`, given the text after `<`.
+fn begins_common_tag(text: &str) -> bool {
+    fn split_name(text: &str) -> (&str, &str) {
+        text.split_at(
+            text.find(|next: char| !next.is_ascii_alphanumeric() && next != '-').unwrap_or(text.len()),
+        )
+    }
+    let (name, rest) = split_name(text.trim_start_matches('/'));
+    let is_common = BLOCKS.iter().chain(&INLINE).chain(&HIDDEN).any(|tag| tag.eq_ignore_ascii_case(name));
+    let (attribute, after) = split_name(rest.trim_start());
+    let has_attribute = !attribute.is_empty() && after.starts_with('=');
+    is_common && (rest.starts_with('>') || rest.trim_start().starts_with("/>") || has_attribute)
+}
+
+/// Whether a line of this text opens a function's body, which continues on the next line.
+fn has_lines_of_code(text: &str) -> bool {
+    let opens_body = |line: &str| line.ends_with('{') || (line.ends_with(':') && line.contains('('));
+    text.trim_end().rsplit('\n').skip(1).any(|line| opens_body(line.trim_end()))
 }
 
 /// Parses the text after `<`. Returns the tag and the text after it.
@@ -130,23 +166,29 @@ fn skip_to_end_tag<'a>(text: &'a str, name: &str) -> &'a str {
 
 impl Tag<'_> {
     fn attribute(&self, name: &str) -> Option<&str> {
-        self.attributes.split_once(name)?.1.split(['"', '\'']).nth(1)
+        let (_, rest) = self.attributes.split_once(name)?;
+        let value = &rest[rest.find(['"', '\''])?..];
+        value[1..].split(&value[..1]).next()
     }
 }
 
 impl Converter {
     fn push(&mut self, text: &str) {
         if self.hidden == 0 && !self.is_struck && !text.is_empty() {
+            if !text.starts_with('\n') && (self.text.is_empty() || self.text.ends_with('\n')) {
+                self.text += &" ".repeat(SPACES_MAX.min(self.blocks.iter().map(|(_, spaces)| spaces).sum()));
+            }
             self.text += text;
             self.is_after_space = text.ends_with([' ', '\n']);
         }
     }
 
-    fn push_text(&mut self, source: &str, whitespace: Whitespace) {
+    fn push_text(&mut self, source: &str, dialect: Dialect) {
         let text = decode_html_entities(source);
-        match whitespace {
-            Whitespace::Xml if source.contains('\n') && source.trim_ascii().is_empty() => {}
-            Whitespace::Collapse if self.preformatted == 0 => {
+        self.has_pasted_code |= has_lines_of_code(&text);
+        match dialect {
+            Dialect::Xml if source.contains('\n') && source.trim_ascii().is_empty() => {}
+            Dialect::Html if self.preformatted == 0 && !self.has_pasted_code => {
                 for (nth, word) in text.split(|character: char| character.is_ascii_whitespace()).enumerate() {
                     if nth > 0 && !self.is_after_space {
                         self.push(" ");
@@ -155,6 +197,18 @@ impl Converter {
                 }
             }
             _ => self.push(&text),
+        }
+    }
+
+    fn nest_block(&mut self, tag: &Tag) {
+        // The start of any block also ends a paragraph.
+        let ended = if tag.is_end { &tag.name } else { "p" };
+        if let Some(open) = self.blocks.iter().rposition(|(name, _)| name == ended) {
+            self.blocks.truncate(open);
+        }
+        if !tag.is_end && !tag.is_empty && tag.name != "hr" && self.blocks.len() < DEPTH_MAX {
+            let spaces = tag.attribute("style=").map_or(0, indentation::of_style);
+            self.blocks.push((tag.name.clone(), spaces));
         }
     }
 
@@ -177,6 +231,12 @@ impl Converter {
             "br" | "w:br" | "w:cr" | "text:line-break" | "hp:linebreak" => self.push("\n"),
             "w:tab" | "text:tab" | "hp:tab" => self.push("\t"),
             "hp:nbspace" | "hp:fwspace" => self.push(" "),
+            "w:ind" => {
+                let twips = ["w:left=", "w:start=", "w:firstLine="].map(|side| tag.attribute(side));
+                if let Some((_, spaces)) = self.blocks.last_mut() {
+                    *spaces = twips.into_iter().flatten().map(indentation::of_twips).sum();
+                }
+            }
             "w:nobreakhyphen" => self.push("-"),
             "text:s" => {
                 let count = tag.attribute("text:c").and_then(|count| count.parse().ok()).unwrap_or(1);
@@ -184,7 +244,10 @@ impl Converter {
             }
             _ => {}
         }
+        self.has_pasted_code &= tag.name != "br";
         if BLOCKS.contains(&tag.name.as_str()) {
+            self.has_pasted_code = false;
+            self.nest_block(tag);
             // An empty paragraph of a document is a line, and counts in the positions of errors.
             let ends_paragraph = tag.name.contains(':') && (tag.is_end || tag.is_empty);
             if ends_paragraph || !(self.text.is_empty() || self.text.ends_with('\n')) {

@@ -1,12 +1,13 @@
 //! Recognizes file formats, and converts those that can be read reliably to plain text.
 
+mod indentation;
 pub mod mail;
 mod markup;
 mod rtf;
 
 use crate::encoding::decode_text;
 use crate::file::File;
-use markup::Whitespace;
+use markup::Dialect;
 
 /// The bytes at the start of a file that are enough to recognize zip files and binary data.
 pub const HEAD_BYTES: u64 = 4_096;
@@ -63,9 +64,7 @@ pub fn package(files: &[File]) -> Package<'_> {
 
 /// The contents of one file.
 pub struct Document {
-    /// The plain text. Where a file is ambiguous, there are several candidates, the most likely first.
-    /// For example, a text file may contain HTML, and a line break in HTML may be visible or not.
-    pub candidates: Vec<String>,
+    pub text: String,
     /// Whether the text comes from a program that capitalizes the start of each paragraph.
     pub is_autocorrected: bool,
     /// The text with its markup, which contains the targets of hyperlinks.
@@ -74,31 +73,24 @@ pub struct Document {
 
 impl Document {
     pub fn plain(text: String) -> Document {
-        Document { candidates: vec![text], is_autocorrected: false, source: String::new() }
+        Document { text, is_autocorrected: false, source: String::new() }
     }
 
     pub fn from_xml(source: String) -> Document {
-        Document {
-            candidates: vec![markup::to_text(&source, Whitespace::Xml)],
-            is_autocorrected: true,
-            source,
-        }
+        Document { text: markup::to_text(&source, Dialect::Xml), is_autocorrected: true, source }
     }
 
     fn from_html(source: String) -> Document {
-        let mut candidates =
-            [Whitespace::Collapse, Whitespace::Keep].map(|whitespace| markup::to_text(&source, whitespace));
-        if source.contains("white-space: pre") || source.contains("white-space:pre") {
-            candidates.reverse();
-        }
-        Document { candidates: candidates.into(), is_autocorrected: true, source }
+        let is_preformatted = source.contains("white-space: pre") || source.contains("white-space:pre");
+        let dialect = if is_preformatted { Dialect::PreformattedHtml } else { Dialect::Html };
+        Document { text: markup::to_text(&source, dialect), is_autocorrected: true, source }
     }
 
     /// Converts plain text, HTML, XML or RTF.
     pub fn from_bytes(path: &str, bytes: &[u8]) -> Document {
         let text = decode_text(bytes);
         if bytes.starts_with(b"{\\rtf") {
-            return Document { candidates: vec![rtf::to_text(bytes)], is_autocorrected: true, source: text };
+            return Document { text: rtf::to_text(bytes), is_autocorrected: true, source: text };
         }
         let contains = |parts: &[&str]| parts.iter().any(|part| text.contains(part));
         if text.starts_with("<?xml") && contains(&["<w:p", "<text:p"]) {
@@ -110,16 +102,11 @@ impl Document {
         {
             return Document::from_html(text);
         }
-        let text = without_html_comments(&text);
-        let contains = |parts: &[&str]| parts.iter().any(|part| text.contains(part));
-        // Markdown and Blackboard's receipts mix plain text with HTML.
-        let has_paragraphs = contains(&["</p>", "</div>"]);
-        if !has_paragraphs && !contains(&["</", "<br", "&gt;", "&lt;", "&amp;", "&nbsp;", "&#"]) {
-            return Document::plain(text);
+        let source = without_html_comments(&text);
+        if !["</", "<br", "&gt;", "&lt;", "&amp;", "&nbsp;", "&#"].iter().any(|part| source.contains(part)) {
+            return Document::plain(source);
         }
-        let mut candidates = vec![markup::to_text(&text, Whitespace::Keep)];
-        candidates.insert(usize::from(has_paragraphs), text.clone());
-        Document { candidates, is_autocorrected: false, source: text }
+        Document { text: markup::to_text(&source, Dialect::Mixed), is_autocorrected: false, source }
     }
 }
 

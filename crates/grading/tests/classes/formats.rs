@@ -11,6 +11,8 @@ use simulation::sim::ENGINE;
 use crate::{COMMIT, HALF, MAJORITY, assert_rows, folder, rows, zip};
 
 const HEAD: &str = "fn is_majority(count, servers) {";
+const DEF: &str = "def is_majority(count, servers):";
+const RETURN: &str = "return count &gt; servers // 2";
 
 fn docx(paragraphs: &[&str]) -> Vec<u8> {
     let body: String =
@@ -36,6 +38,21 @@ pub fn correct_files() -> Vec<(&'static str, Vec<u8>)> {
         ("tag.md", format!("# 1\n<b>Answer</b>\n```rust\n{commented}```\nIs a <b or b> a?")),
         ("entities.html", format!("<p>{HEAD}&#160;count&nbsp;&#x3E; servers / 2 }}</p>")),
         ("wrapped.html", format!("<div>{HEAD}<br>// more than\nhalf<br>count &gt; servers / 2<br>}}</div>")),
+        ("canvas.html", format!("<p>{DEF}</p>\n<p style=\"padding-left: 40px;\">{RETURN}</p>")),
+        ("moodle.html", format!("<p>{DEF}<div style='margin-left: 30px;'><p>{RETURN}</p></div><p>Thanks")),
+        (
+            "gmail.html",
+            format!(
+                "<div>{DEF}</div><blockquote style=\"margin:0 0 0 40px\"><div>{RETURN}</div></blockquote>"
+            ),
+        ),
+        ("comparison.md", "<b>1</b> fn is_majority(a, b) { let s = b / 2; s<a && a>s }".to_string()),
+        ("factor.txt", format!("1. {HEAD}\n2 * count > servers\n}}")),
+        ("unit-test.rs", format!("{MAJORITY}\n#[test]\nfn majority() {{ assert!(is_majority(3, 5)); }}")),
+        (
+            "same-name.rs",
+            format!("{MAJORITY}\nmod tests {{\n#[test]\nfn is_majority() {{ assert!(true); }}\n}}"),
+        ),
         ("unwrapped.html", format!("<p>{commented}</p>")),
         (
             "pre.html",
@@ -80,6 +97,10 @@ pub fn correct_files() -> Vec<(&'static str, Vec<u8>)> {
         ("cp949.txt", EUC_KR.encode(&commented.replace("count >", "count　＞")).0.to_vec()),
         ("utf-16-be.txt", utf16(&format!("\u{feff}{commented}"), u16::to_be_bytes)),
         ("utf-16-without-mark.txt", utf16(&commented, u16::to_le_bytes)),
+        (
+            "indented.docx",
+            docx(&[DEF, &format!("</w:t><w:pPr><w:ind w:left=\"720\"/></w:pPr><w:t>{RETURN}")]),
+        ),
         ("tracked.docx", docx(&[HEAD, deleted, "}"])),
         (
             "capitals.docx",
@@ -131,6 +152,17 @@ fn links_add_the_functions_that_no_file_defines() {
 }
 
 #[test]
+fn every_function_that_cannot_be_read_is_named() {
+    let code =
+        "bool fits(const P& previous, Me me) { return true; }\nint confirmed(const Log& log) { return 1; }";
+    let rows = rows(&folder(&[("kim.cpp", format!("{MAJORITY}\n{code}"))]));
+    assert!(
+        rows[0].starts_with("kim 1 3:15: confirmed: Write the") && rows[0].contains(" – 2:11: fits: "),
+        "{rows:?}"
+    );
+}
+
+#[test]
 fn errors_have_their_position_in_the_file() {
     let typo = "fn is_majority(count, servers) { cuont > 1 }";
     let message = Program::compile(typo, &SIGNATURES).unwrap_err().message();
@@ -142,5 +174,12 @@ fn errors_have_their_position_in_the_file() {
         ("c/2.txt", format!("\n{MAJORITY}")),
     ]);
     let conflict = "c 0 is_majority has two different versions, at c/1.txt:1 and c/2.txt:2.";
-    assert_rows(&class, &[&format!("a 1 2:37: {message}"), &format!("b 1 2.txt:3:1: {message}"), conflict]);
+    assert_rows(
+        &class,
+        &[
+            &format!("a 1 2:37: is_majority: {message}"),
+            &format!("b 1 2.txt:3:1: is_majority: {message}"),
+            conflict,
+        ],
+    );
 }

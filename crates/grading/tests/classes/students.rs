@@ -154,6 +154,15 @@ fn canvas_groups_repeated_uploads_and_numbered_groups() {
 }
 
 #[test]
+fn a_short_canvas_id_is_not_taken_for_the_number_of_a_group() {
+    for second in ["lee_42_50012_20260001_b.txt", "lee_42_50012_20260002_b.txt"] {
+        let files =
+            [("lee_42_50011_20260001_a.txt", MAJORITY), (second, COMMIT), ("li_1002_50013_a.txt", MAJORITY)];
+        assert_rows(&zipped(&files), &["lee 2", "li 1"]);
+    }
+}
+
+#[test]
 fn files_that_programs_add_are_not_students() {
     let class = zipped(&[
         ("kim.txt", MAJORITY),

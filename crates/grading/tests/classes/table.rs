@@ -1,6 +1,7 @@
 //! Verdicts, and the table and CSV that show them.
 
 use grading::{Cell, Class, Table, judge};
+use model::decisions::Decision;
 use simulation::share;
 
 use crate::{COMMIT, HALF, LANGUAGES, MAJORITY, folder, unjudged};
@@ -33,11 +34,25 @@ fn an_order_dropped_as_a_duplicate_is_not_reported_as_slow() {
 }
 
 #[test]
-fn a_habit_from_another_language_gets_an_error_instead_of_a_verdict() {
-    let class = folder(&[("a.txt", "fn is_majority(count, servers) {\n    count > servers // 2\n}")]);
-    assert!(
-        class.sources().is_empty()
-            && judged(&class).rows[0].reason.starts_with("2:21: `//` begins a comment.")
+fn a_lint_is_an_error_only_if_the_function_fails() {
+    let code = |body: &str| format!("fn is_majority(count, servers) {{\n    {body}\n}}");
+    let table = judged(&folder(&[
+        ("a.txt", code("count > servers // 2")),
+        ("b.txt", code("count * 2 > servers // 3/5")),
+    ]));
+    assert!(table.rows[0].reason.starts_with("2:21: is_majority: `//` begins a comment."));
+    assert!(matches!(table.rows[0].cells[..], [Cell::Missing]));
+    assert_eq!((table.rows[1].passed, table.rows[1].reason.as_str()), (1, ""));
+}
+
+#[test]
+fn the_columns_are_the_tasks_that_the_lecturer_chose() {
+    let code = format!("{MAJORITY}\n{COMMIT}\nfn fits(previous, me) {{ ? }}");
+    let class = folder(&[("a.txt", code)]).with_tasks(&[Decision::Confirmed, Decision::IsMajority]);
+    assert_eq!((class.sources(), class.unassigned()), (vec![MAJORITY], vec!["fits", "may_commit"]));
+    assert_eq!(
+        unjudged(&class, &LANGUAGES[0]).csv(),
+        "name,hold,is_majority,confirmed,harm,run\r\n\"a\",1,1,,\"\",\r\n"
     );
 }
 

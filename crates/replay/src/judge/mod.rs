@@ -13,6 +13,7 @@ use clap::Args;
 use unicode_width::UnicodeWidthStr;
 
 use grading::{Cell, Class, File, Row, Table, Verdict};
+use model::decisions::{Decision, SIGNATURES};
 use simulation::hunt::{VERDICT_RUNS, parallel_for_each};
 
 use crate::english_texts::english;
@@ -38,13 +39,22 @@ pub struct JudgeArgs {
     /// of the table
     #[arg(long, value_name = "FILE", allow_hyphen_values = true)]
     csv: Option<PathBuf>,
+
+    /// Grade these functions, as in `--task is_majority,confirmed`. The default is all that anybody submitted
+    #[arg(long = "task", value_name = "FUNCTIONS", value_delimiter = ',', value_parser = task)]
+    tasks: Vec<Decision>,
 }
 
-pub fn judge(JudgeArgs { folder, csv }: JudgeArgs) -> Result<Outcome> {
+fn task(name: &str) -> Result<Decision> {
+    let names = SIGNATURES.each_ref().map(|signature| signature.name).join(", ");
+    Decision::named(name).with_context(|| format!("the functions are {names}"))
+}
+
+pub fn judge(JudgeArgs { folder, csv, tasks }: JudgeArgs) -> Result<Outcome> {
     let words = english()?;
     let files = files::list(folder.as_ref()).with_context(|| folder.clone())?;
     ensure!(files.first().is_some_and(File::is_folder_or_zip), "{folder} is neither a folder nor a zip file");
-    let class = Class::read(files).map_err(|problem| anyhow!(problem.describe(&words)))?;
+    let class = Class::read(files).map_err(|problem| anyhow!(problem.describe(&words)))?.with_tasks(&tasks);
     ensure!(class.student_count() > 0, "{folder} contains no submissions");
     let table = Table::new(&class, &verdicts(&class), &words);
     let text = match csv {

@@ -14,19 +14,17 @@ use model::wire::{CodeError, Counterexample, FromWorker, Start, Violation};
 
 impl Driver {
     pub(super) fn apply_user_code(&mut self, code: &str, before: Option<Counterexample>) -> FromWorker {
+        let lint = Program::check(code, &SIGNATURES).ok().flatten().map(code_error);
         let code = match Program::compile(code, &SIGNATURES) {
             Ok(code) => code,
-            Err(diagnostic) => {
-                let is_lint = Program::load(code, &SIGNATURES).is_ok();
-                return FromWorker::CodeError(CodeError { is_lint, ..code_error(diagnostic) });
-            }
+            Err(diagnostic) => return FromWorker::CodeError(code_error(diagnostic)),
         };
         let rules = vec![Rule::Written(Some(code))];
         let Some(Counterexample { start, promise, at, .. }) = before else {
             let now = self.run.sim.now();
             *self = self.with_rules(rules);
             self.seek(now);
-            return FromWorker::UserCodeApplied { violation: None, done: self.done(None) };
+            return FromWorker::UserCodeApplied { violation: None, lint, done: self.done(None) };
         };
         *self = Driver::of(&Start { rules, ..start });
         // With different code, the same violation may occur slightly later.
@@ -42,7 +40,7 @@ impl Driver {
             }
         });
         self.seek(violation.as_ref().map_or(at, |violation| violation.at));
-        FromWorker::UserCodeApplied { violation, done: self.done(None) }
+        FromWorker::UserCodeApplied { violation, lint, done: self.done(None) }
     }
 
     /// Replays the run up to `until` and returns its worst violation, considering `promise` and the
@@ -67,6 +65,5 @@ pub(super) fn code_error(
         key: key.to_string(),
         args: args.into_iter().map(|(name, value)| (name.to_string(), value)).collect(),
         fix: repair.map(|Fix { range: place, text }| (bytes(place), text)),
-        is_lint: false,
     }
 }
