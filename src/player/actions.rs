@@ -158,9 +158,7 @@ impl Player {
         self.share(move |before| {
             let file = TextFile { name: store.text("button.undo"), text: Some(before.file) };
             player.load_from(start, move |_| {
-                let notice = store.text("setup.restarted");
-                store.offered_file.set(Some((notice.clone(), "setup.undo", file)));
-                store.notice.set(Some(notice));
+                store.offer(store.text("setup.restarted"), "setup.undo", UiAction::OpenLongFile(file));
             });
         });
     }

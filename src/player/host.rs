@@ -132,7 +132,7 @@ impl Host {
             Request::State => ToWorker::State,
             Request::Step => self.pause_before(ToWorker::Step(Stride::Line)),
             Request::Back => self.pause_before(ToWorker::Back(Stride::Line)),
-            Request::Seek { at } => ToWorker::Seek { at },
+            Request::Seek { at } => ToWorker::SeekWithinLimits { at },
             Request::Act(command) => ToWorker::Do(command),
             Request::Reset => return self.start_over(reference),
             Request::Load { lesson, share } => return self.load(reference, lesson, share),

@@ -34,9 +34,7 @@ use model::frame::{Frame, Line};
 use model::ids::ClientId;
 use model::lesson::LessonId;
 use model::time::Time;
-use model::wire::{
-    Abilities, CodeError, Counterexample, FrameReply, PrecomputedReplies, Start, ToWorker,
-};
+use model::wire::{Abilities, CodeError, Counterexample, FrameReply, PrecomputedReplies, Start, ToWorker};
 use playback::Playback;
 use scene::editor::annotations::error_message;
 pub use simulation_client::Findings;
@@ -114,6 +112,18 @@ impl Player {
         self.send(ToWorker::Load(self.start()), then);
     }
 
+    /// Like `load`, for a time from the URL. If it is too far away, the run opens at its beginning.
+    pub fn load_within_limits(self: &Rc<Self>, then: impl FnOnce(&FrameReply) + 'static) {
+        let (player, store) = (Rc::clone(self), self.store);
+        self.send(ToWorker::LoadWithinLimits(self.start()), move |done| {
+            if done.refused.is_some() {
+                let at = std::mem::replace(&mut player.start.borrow_mut().at, Time::ZERO);
+                store.offer(store.text("share.endless"), "share.open-anyway", UiAction::Seek(at));
+            }
+            then(done);
+        });
+    }
+
     /// Like `load`, but immediately shows a precomputed first frame from the static page. If the worker
     /// is still loading, requests queue up in the port until it is ready.
     pub fn load_with_first_frame(
@@ -177,7 +187,7 @@ impl Player {
         let Some(text) = file.text.clone() else {
             return store.notice.set(Some(format!("{}: {}", file.name, store.text("share.too-large"))));
         };
-        store.notice.set((!has_limits).then(|| format!("{}: {}", file.name, store.text("share.opening"))));
+        store.notice.set((!has_limits).then(|| store.text("share.opening")));
         let request = if has_limits { ToWorker::OpenFile { text } } else { ToWorker::OpenLongFile { text } };
         self.simulation.open(&request, move |result| match result {
             Ok(opened) => {
@@ -192,10 +202,12 @@ impl Player {
                 }
             }
             Err(error) => {
-                let is_long = matches!(&error, OpenError::Unreadable { reason } if reason == "endless");
-                let message = format!("{}: {}", file.name, player.describe_open_error(error, true));
-                store.offered_file.set(is_long.then(|| (message.clone(), "share.open-anyway", file)));
-                store.notice.set(Some(message));
+                let is_long = error.is_too_long();
+                let notice = format!("{}: {}", file.name, player.describe_open_error(error, true));
+                match is_long {
+                    true => store.offer(notice, "share.open-anyway", UiAction::OpenLongFile(file)),
+                    false => store.notice.set(Some(notice)),
+                }
             }
         });
     }
@@ -267,11 +279,19 @@ impl Player {
     ) {
         self.finish_step();
         let player = Rc::clone(self);
-        let is_file = !matches!(request, ToWorker::Open { .. });
+        let link = if let ToWorker::Open { share } = request { Some(share.clone()) } else { None };
         self.simulation.open(request, move |result| match result {
             Ok(opened) => then(&player.show_opened(opened)),
             Err(error) => {
-                player.store.notice.set(Some(player.describe_open_error(error, is_file)));
+                let (store, is_long) = (player.store, error.is_too_long());
+                let notice = player.describe_open_error(error, link.is_none());
+                match link.filter(|_| is_long) {
+                    Some(share) => {
+                        let file = TextFile { name: store.text("share.link"), text: Some(share) };
+                        store.offer(notice, "share.open-anyway", UiAction::OpenLongFile(file));
+                    }
+                    None => store.notice.set(Some(notice)),
+                }
                 otherwise(then);
             }
         });
@@ -323,7 +343,8 @@ impl Player {
     pub fn send(self: &Rc<Self>, request: ToWorker, then: impl FnOnce(&FrameReply) + 'static) {
         self.finish_step();
         let player = Rc::clone(self);
-        let is_new_run = matches!(request, ToWorker::Load(_) | ToWorker::Recorded { .. });
+        let is_new_run =
+            matches!(request, ToWorker::Load(_) | ToWorker::LoadWithinLimits(_) | ToWorker::Recorded { .. });
         if !is_new_run
             && !matches!(request, ToWorker::State | ToWorker::Columns { .. } | ToWorker::Disk { .. })
         {
@@ -381,6 +402,9 @@ impl Player {
         self.simulation.history(move |history| {
             // Drop the response if the user has switched views since the request.
             if is_shown() == was_shown {
+                if history.is_cut && !was_shown {
+                    store.notice.set(Some(store.text("history.cut")));
+                }
                 store.history.set(Some(Arc::new(history)));
             }
         });

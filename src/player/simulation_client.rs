@@ -35,6 +35,13 @@ pub enum OpenError {
     Code(CodeError),
 }
 
+impl OpenError {
+    /// Whether the run would open without the limits.
+    pub fn is_too_long(&self) -> bool {
+        matches!(self, OpenError::Unreadable { reason } if reason == "endless")
+    }
+}
+
 /// The result of advancing the run.
 #[expect(clippy::large_enum_variant, reason = "it is passed straight to a callback and never stored")]
 pub enum Advanced {

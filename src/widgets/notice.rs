@@ -5,7 +5,7 @@ use leptos::prelude::*;
 
 use super::Icon;
 use crate::later::reload_button;
-use crate::store::{Store, UiAction};
+use crate::store::Store;
 
 /// The live region always exists, so that screen readers announce new text in it.
 #[component]
@@ -23,8 +23,11 @@ pub fn Notice(store: Store) -> impl IntoView {
         }
     };
     let offer = move || {
-        let (notice, key, file) = store.offered_file.get()?;
-        let open = move |_| store.dispatch(UiAction::OpenLongFile(file.clone()));
+        let (notice, key, action) = store.offer.get()?;
+        let open = move |_| {
+            store.notice.set(None);
+            store.dispatch(action.clone());
+        };
         (store.notice.get() == Some(notice))
             .then(|| view! { <button type="button" class="link" on:click=open>{store.text(key)}</button> })
     };

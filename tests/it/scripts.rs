@@ -106,6 +106,30 @@ fn a_script_stops_at_the_line_that_exceeds_a_limit() {
     assert!(overrun(&busy).starts_with("line 3: "));
     let endless_elections = "world servers=9 heartbeat-ms=10 election-ms=10 latency-ms=30\npass ms=600000\n";
     assert_eq!(overrun(endless_elections), format!("line 2: {too_long}"));
+    assert_eq!(overrun("world servers=9 heartbeat-ms=10\npass ms=43000000\n"), format!("line 2: {too_long}"));
+}
+
+#[test]
+fn until_stops_waiting_at_a_limit() {
+    let text =
+        format!("world servers=9 election-ms=10\nuntil A role=down\n{}", "under quorum=one\n".repeat(100));
+    let played = Script::read(&text).expect("a script").play(&words("en"));
+    assert!(played.overrun.is_some_and(|overrun| overrun.starts_with("line 2: ")));
+    // Each of the 101 passes may have 5,000 lines.
+    assert!(played.text.lines().count() < 6_000);
+}
+
+#[test]
+fn an_invalid_argument_is_answered_with_the_valid_ones() {
+    for (line, expected) in [
+        ("clock-rate server=A percent=9", "percent goes from 10 to 1000"),
+        ("network loss_percent=101", "loss_percent goes from 0 to 100"),
+        ("pace election_ms=1", "election_ms goes from 10 to "),
+        ("cut from=A to=A", "a link connects two different servers"),
+    ] {
+        let played = Script::read(&format!("world\n{line}\n")).expect(line).play(&words("en"));
+        assert!(played.text.contains(&format!("{line}: {expected}")), "{}", played.text);
+    }
 }
 
 #[test]

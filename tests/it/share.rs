@@ -155,6 +155,25 @@ fn a_file_beyond_twelve_hours_opens_only_on_request() {
 }
 
 #[test]
+fn a_time_beyond_the_limits_is_refused_before_it_is_simulated() {
+    let start = Start { options: vec![("election-ms".to_string(), 10)], at: TIME_MAX, ..Start::default() };
+    let mut driver = Driver::new();
+    let share = share::encode(&shared(start.clone())).expect("a link");
+    assert_eq!(
+        driver.receive(ToWorker::Open { share }),
+        FromWorker::Unreadable { reason: "endless".to_string() }
+    );
+    let mut outcome = |request| match driver.receive(request) {
+        FromWorker::Done(done) => (done.refused, done.frame.at),
+        other => panic!("{other:?}"),
+    };
+    let (refused, soon) = (Some(model::command::Refusal::TooLong), Time::from_ms(100));
+    assert_eq!(outcome(ToWorker::LoadWithinLimits(start)), (refused, Time::ZERO));
+    assert_eq!(outcome(ToWorker::SeekWithinLimits { at: soon }), (None, soon));
+    assert_eq!(outcome(ToWorker::SeekWithinLimits { at: TIME_MAX }), (refused, soon));
+}
+
+#[test]
 fn a_run_with_a_changed_or_missing_character_never_opens_as_another_one() {
     for seed in 0..sample_size(3, 20) {
         let run = shared(run(seed));

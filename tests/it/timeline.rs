@@ -6,8 +6,9 @@ use model::frame::{Line, Role};
 use model::ids::{Endpoint, ServerId};
 use model::time::Time;
 use model::timeline::History;
-use model::wire::Start;
+use model::wire::{Start, ToWorker};
 use scene::timeline::text_formats;
+use simulation::driver::Driver;
 use std::collections::{BTreeMap, BTreeSet};
 
 use tests::{CHEOLSU, World, sample_size, words};
@@ -44,6 +45,14 @@ fn causes_of(history: &History, step: usize) -> BTreeSet<usize> {
         }
     }
     found
+}
+
+#[test]
+fn the_timeline_of_a_long_run_ends_early_and_says_so() {
+    let mut driver = Driver::new();
+    driver.receive(ToWorker::Load(Start { at: Time::from_ms(60_000), ..Start::default() }));
+    let (cut, whole) = (driver.history(100), driver.history(100_000));
+    assert!(cut.is_cut && cut.end < whole.end && !whole.is_cut && whole.end == Time::from_ms(60_000));
 }
 
 #[test]

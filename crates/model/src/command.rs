@@ -299,6 +299,8 @@ pub enum Refusal {
     NotALeader,
     /// The running servers' votes show no winner of the newest term.
     NoWinner,
+    /// Simulating up to that time would exceed the limits of a run.
+    TooLong,
 }
 
 impl Refusal {

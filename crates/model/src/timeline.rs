@@ -8,6 +8,9 @@ use crate::ids::Endpoint;
 use crate::shop::Item;
 use crate::time::Time;
 
+/// The most events of a simulated run that its timeline or trace holds, so that it fits into memory.
+pub const TIMELINE_EVENTS_MAX: u64 = 2_000_000;
+
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct History {
     /// Customers first, then servers.
@@ -22,6 +25,8 @@ pub struct History {
     pub promises: Vec<Promise>,
     /// How far the run has been simulated.
     pub end: Time,
+    /// Whether the run goes on after `end`, but has too many events.
+    pub is_cut: bool,
     /// Only in a recording: the indexes of the steps that prove a violation.
     pub proof: Vec<usize>,
     /// Only in a recording: the factor by which times are stretched, the same as in its frames.

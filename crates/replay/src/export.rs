@@ -6,7 +6,7 @@ use std::sync::Arc;
 use anyhow::{Context, Result, anyhow, bail};
 use clap::ValueEnum;
 
-use model::timeline::History;
+use model::timeline::{History, TIMELINE_EVENTS_MAX};
 use model::wire::{FromWorker, Start, ToWorker};
 use model::words::Words;
 use scene::timeline::Diagram;
@@ -17,8 +17,11 @@ use simulation::share::{self, SharedRun};
 use simulation::sim::ENGINE;
 
 use crate::english_texts::english;
-use crate::report::{Source, past_limits, read};
+use crate::report::{Source, frame_of, past_limits, read};
 use crate::{Outcome, picture, print, print_stderr};
+
+/// The most events and messages in an SVG file. Each takes several kilobytes of memory while it is drawn.
+const PICTURE_MARKS_MAX: usize = 200_000;
 
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum ExportFormat {
@@ -38,25 +41,40 @@ pub enum ExportFormat {
 
 pub fn print_as(form: ExportFormat, sources: &[String], has_limits: bool) -> Result<Outcome> {
     let words = english()?;
-    let (shared, mut driver) = match read(sources, has_limits)? {
-        Source::Run(shared) => (shared, Driver::new()),
+    let timeline = |history: History, words: &Words| {
+        let marks = Diagram::mark_count(&history);
+        if has_limits && form == ExportFormat::Svg && marks > PICTURE_MARKS_MAX {
+            let why =
+                format!("a picture holds {PICTURE_MARKS_MAX} events and messages, and this one has {marks}");
+            return Err(past_limits(&sources[0], why));
+        }
+        picture_as(form, history, words).context("a recording can be printed as svg, mermaid or shiviz")
+    };
+    let shared = match read(sources, has_limits)? {
+        Source::Run(shared) => shared,
         // A script is exported as the run that it plays.
         Source::Script(script) => {
             let (start, _) = script.checked_run().map_err(|why| match why {
                 Unplayable::TooLong(why) => past_limits(&sources[0], why),
                 Unplayable::TooManyActions(why) => anyhow!("{}: {why}", sources[0]),
             })?;
-            (SharedRun { engine: ENGINE, start }, Driver::new())
+            SharedRun { engine: ENGINE, start }
         }
         Source::Recording(mut recording) => {
             let FromWorker::History(history) = recording.receive(ToWorker::History) else {
                 bail!("the recording has no history");
             };
-            let text = picture_as(form, history, &words.with_recording_overrides());
-            return print_text(form, &text.context("a recording can be printed as svg, mermaid or shiviz")?);
+            return print_text(form, &timeline(history, &words.with_recording_overrides())?);
         }
     };
-    driver.receive(ToWorker::Load(shared.start.clone()));
+    let mut driver = Driver::new();
+    let events = frame_of(driver.receive(ToWorker::Load(shared.start.clone())))?.event_count;
+    if has_limits && events > TIMELINE_EVENTS_MAX && !matches!(form, ExportFormat::Script | ExportFormat::Run)
+    {
+        let why =
+            format!("a timeline or a trace holds {TIMELINE_EVENTS_MAX} events, and this run has {events}");
+        return Err(past_limits(&sources[0], why));
+    }
     let text = match form {
         // Take the commands from the driver, because they include a game's opening.
         ExportFormat::Script => {
@@ -66,10 +84,7 @@ pub fn print_as(form: ExportFormat, sources: &[String], has_limits: bool) -> Res
         ExportFormat::Run => share::encode(&shared).unwrap_or_else(|| share::save(&shared)) + "\n",
         ExportFormat::Trace => driver.export_trace(),
         ExportFormat::Svg | ExportFormat::Mermaid | ExportFormat::Shiviz => {
-            let FromWorker::History(history) = driver.receive(ToWorker::History) else {
-                bail!("the simulation has no history");
-            };
-            picture_as(form, history, &words).expect("these formats are timelines")
+            timeline(driver.history(events), &words)?
         }
     };
     print_text(form, &text)

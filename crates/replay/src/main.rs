@@ -83,7 +83,7 @@ struct Cli {
     #[arg(long = "as", value_name = "FORMAT")]
     form: Option<export::ExportFormat>,
 
-    /// Play a saved run or a script that exceeds the limits on size, simulated time or events
+    /// Play or draw a run that exceeds the limits on size, simulated time or events
     #[arg(long)]
     no_limits: bool,
 }

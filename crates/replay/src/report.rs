@@ -80,14 +80,13 @@ pub fn read(sources: &[String], has_limits: bool) -> Result<Source> {
         false => Ok(Source::Run(shared)),
     };
     if !Path::new(source).exists() {
-        // `replay hunt` prints share strings of any length. Those that are no links have a file's limits.
-        return match share::decode(source).map_err(|_| share::open(source)) {
-            Ok(link) => Ok(Source::Run(link)),
-            Err(Ok(shared)) => run("the share string", shared),
-            Err(Err(reason @ Unreadable::NoShare)) => {
+        // `replay hunt` prints share strings of any length, so the length of a link does not apply.
+        return match share::open(source) {
+            Ok(shared) => run("the share string", shared),
+            Err(reason @ Unreadable::NoShare) => {
                 Err(named(source, format!("no such file. As a run: {reason}")))
             }
-            Err(Err(reason)) => Err(anyhow!("{reason}")),
+            Err(reason) => Err(anyhow!("{reason}")),
         };
     }
     let files = log_files::read(sources)?;
@@ -151,7 +150,7 @@ fn play(start: Start) -> Result<(Vec<Line>, Frame)> {
     Ok(([before, last.lines.clone()].concat(), last))
 }
 
-fn frame_of(answer: FromWorker) -> Result<Frame> {
+pub fn frame_of(answer: FromWorker) -> Result<Frame> {
     match answer {
         FromWorker::Done(done) => Ok(done.frame),
         other => bail!("unexpected answer from the simulation: {other:?}"),

@@ -339,3 +339,30 @@ fn a_script_reports_failed_expectations_and_syntax_errors() {
         assert!(ended == Some(code) && output.contains(expected), "{script}: {output}");
     }
 }
+
+fn temporary_file(name: &str, text: &str) -> String {
+    let path = format!("{}/{name}", env!("CARGO_TARGET_TMPDIR"));
+    fs::write(&path, text).expect("a file");
+    path
+}
+
+#[test]
+fn a_short_link_has_the_limits_of_a_saved_run() {
+    let options = vec![("election-ms".to_string(), 10)];
+    let start = Start { options, at: share::TIME_MAX, ..Start::default() };
+    let link = share::encode(&SharedRun { engine: ENGINE, start }).expect("a link");
+    let (code, output) = replay(&[&link]);
+    assert!(code == Some(2) && output.contains("add --no-limits"), "{output}");
+}
+
+#[test]
+fn a_picture_shows_unknown_roles_and_has_a_limit() {
+    let send = r#"{"event":{"name":"Send","nid":1,"role":"Leader","state":{"term":1},"msg":{"type":"MsgVote","from":1,"to":2,"term":1}}}"#;
+    let draw = |count: usize| {
+        replay(&[&temporary_file("sends.ndjson", &format!("{send}\n").repeat(count)), "--as", "svg"])
+    };
+    let (code, output) = draw(1);
+    assert!(code == Some(0) && output.starts_with("<svg "), "{output}");
+    let (code, output) = draw(200_001);
+    assert!(code == Some(2) && output.contains("a picture holds 200000"), "{output:.300}");
+}

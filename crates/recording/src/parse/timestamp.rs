@@ -127,8 +127,8 @@ const MONTHS: [&str; 12] =
 /// the start of `text`.
 fn date(text: &str) -> Option<Timestamp> {
     let mut rest = Cursor(text);
-    let month = MONTHS.iter().position(|month| text.starts_with(month));
     let digits = text.bytes().take_while(u8::is_ascii_digit).count();
+    let month = MONTHS.iter().position(|month| digits == 0 && text.starts_with(month));
     let (year, month, day) = match (month, digits) {
         (Some(month), _) => {
             rest.0 = text[3..].trim_start_matches(char::is_lowercase).trim_start();

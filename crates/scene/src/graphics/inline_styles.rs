@@ -12,11 +12,12 @@ const TOKENS: &str = include_str!("../../../../www/css/tokens.css");
 /// A copy of the relevant rules of `stage.css`, `history.css` and `exercises.css`, as pairs of classes and declarations.
 /// The first class must be on the shape itself, and the others may be on an ancestor. Later rules
 /// override earlier ones.
-const STYLE_RULES: [(&str, &str); 63] = [
+const STYLE_RULES: [(&str, &str); 64] = [
     ("cluster", "fill: var(--ink); font-family: var(--font); text-anchor: middle"),
     ("band", "fill: none; stroke: var(--gen); stroke-width: 6"),
     ("band customer", "stroke: var(--ink); stroke-width: 4"),
     ("band down", "stroke: var(--quiet); stroke-width: 2; stroke-dasharray: 6 6"),
+    ("band unknown", "stroke: var(--line); stroke-width: 2"),
     ("ground", "fill: var(--page)"),
     ("edge", "fill: none; stroke: var(--quiet); stroke-width: 1.5"),
     ("time", "font-size: 16px; font-weight: 700"),
@@ -135,7 +136,7 @@ fn resolve_variable(value: &str, classes: &str) -> String {
     let Some(token) = value.strip_prefix("var(").and_then(|rest| rest.strip_suffix(')')) else {
         return value.to_string();
     };
-    let generation = classes.split(' ').find(|class| class.starts_with("gen-")).unwrap_or_default();
+    let generation = classes.split(' ').find(|class| class.starts_with("gen-")).unwrap_or("gen-0");
     light(&if token == "--gen" { format!("--{generation}") } else { token.to_string() })
 }
 

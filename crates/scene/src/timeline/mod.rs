@@ -255,6 +255,12 @@ impl Diagram {
         self.timeline.steps.get(self.selected?)?.line.as_ref()
     }
 
+    /// The number of steps and messages that a diagram of this history shows.
+    pub fn mark_count(timeline: &History) -> usize {
+        let steps = timeline.steps.iter().filter(|step| step.line.is_some());
+        steps.count() + timeline.messages.iter().filter(|message| is_drawn(timeline, message)).count()
+    }
+
     /// The last listed step at or before `now`, or the first listed step if there is none.
     pub fn latest(&self, now: Time) -> Option<usize> {
         let latest =

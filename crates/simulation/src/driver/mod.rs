@@ -30,7 +30,7 @@ use model::lesson::LessonFocus;
 use model::promise::PromiseId;
 use model::rules::{Rule, Rules};
 use model::time::{Span, StoryClock, Time};
-use model::timeline::History;
+use model::timeline::{History, TIMELINE_EVENTS_MAX};
 use model::wire::{Abilities, Counterexample, FrameReply, FromWorker, Start, ToWorker};
 
 use latency_causes::LatencyCauses;
@@ -143,7 +143,9 @@ impl Driver {
             ToWorker::AdvanceToStep { to, stops_at_heartbeats, .. } => {
                 return self.advance(|driver| driver.play_step(to, stops_at_heartbeats));
             }
-            ToWorker::Open { share } => return self.open(share::decode(&share)),
+            ToWorker::Open { share } => {
+                return self.open(share::decode(&share).and_then(share::check_length));
+            }
             ToWorker::OpenFile { text } if script::is_script(&text) => {
                 return self.open_script(text, true, None);
             }
@@ -164,7 +166,7 @@ impl Driver {
                 return FromWorker::SlideSteps(steps.unwrap_or_default());
             }
             ToWorker::Chain { violation } => return FromWorker::Chain(self.chain(violation)),
-            ToWorker::History => return FromWorker::History(self.history()),
+            ToWorker::History => return FromWorker::History(self.history(TIMELINE_EVENTS_MAX)),
             ToWorker::StepTime(stride) => return FromWorker::StepTime(self.next_step_time(stride, STEP_MAX)),
             ToWorker::Marks => return FromWorker::Marks(self.track()),
             ToWorker::RunUserCode { code, counterexample: before } => {
@@ -179,6 +181,12 @@ impl Driver {
                 *self = Driver::of(&start);
                 self.seek(start.at.max(self.opens_at));
             }
+            ToWorker::LoadWithinLimits(start) => {
+                *self = Driver::of(&start);
+                refused = self.seek_within_limits(start.at).err();
+                self.run_to(self.opens_at);
+            }
+            ToWorker::SeekWithinLimits { at } => refused = self.seek_within_limits(at).err(),
             ToWorker::Do(command) => refused = self.execute(command, false).err(),
             ToWorker::Press(commands) => refused = self.press(commands).err(),
             ToWorker::Choose { name } => refused = self.make_move(&name).err(),
@@ -268,17 +276,21 @@ impl Driver {
         Some(chain)
     }
 
-    /// Replays the whole run and records the causal history for the timeline diagram.
-    fn history(&self) -> History {
+    /// Replays the whole run and records the causal history for the timeline diagram, up to `events_max`
+    /// events.
+    pub fn history(&self, events_max: u64) -> History {
         let mut run = Run::new(&Setup::of(&self.start), &self.start);
         let joins =
             |timed: &&Timed| matches!(timed.command, Command::AddServer | Command::ReplaceServer { .. });
         let joining = self.commands.iter().filter(joins).count().min(usize::from(SERVERS_MAX)) as u8;
         run.recorder = Some(TimelineRecorder::new(&run.sim, joining));
-        while run.next(&self.commands, self.end).is_some() {}
-        run.sim.advance_to(self.end);
-        let recorder = run.recorder.take();
-        recorder.map(|recorder| recorder.finish(&run.sim, &run.promises)).unwrap_or_default()
+        while run.sim.event_count() <= events_max && run.next(&self.commands, self.end).is_some() {}
+        let is_cut = run.sim.event_count() > events_max;
+        if !is_cut {
+            run.sim.advance_to(self.end);
+        }
+        let history = run.recorder.take().map(|recorder| recorder.finish(&run.sim, &run.promises));
+        History { is_cut, ..history.unwrap_or_default() }
     }
 
     /// Replays the run and exports it as a trace file in the format of `docs/your-raft.md`.

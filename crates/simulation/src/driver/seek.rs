@@ -2,11 +2,13 @@
 //! restores the nearest earlier checkpoint and simulates forward from there.
 
 use crate::lesson::Setup;
+use model::command::Refusal;
 use model::frame::{Line, Stride};
 use model::time::{Span, Time};
 
 use super::Driver;
 use crate::observed_run::{EventOutput, Run};
+use crate::share;
 
 /// Simulated time between two checkpoints.
 const CHECKPOINT_EVERY: Span = Span::from_ms(2_000);
@@ -73,6 +75,16 @@ impl Driver {
             self.rewind(|run| run.sim.now() <= at);
         }
         self.run_to(at);
+    }
+
+    /// Seeks, unless `at` is not simulated yet and getting there would exceed the limits of a run.
+    pub(super) fn seek_within_limits(&mut self, at: Time) -> Result<(), Refusal> {
+        let pending = &self.commands[self.run.commands_done..];
+        if at > self.end && !share::is_within_limits(self.run.sim.clone(), pending, at) {
+            return Err(Refusal::TooLong);
+        }
+        self.seek(at);
+        Ok(())
     }
 
     pub(super) fn seek_line(&mut self, event_number: u64) {

@@ -4,7 +4,7 @@
 
 use model::command::Command;
 use model::frame::{self, DiskSpeed, Region};
-use model::ids::ServerId;
+use model::ids::{EntryId, Index, ServerId};
 use model::time::{Span, Time};
 use raft::{Node, Note, Role};
 
@@ -16,6 +16,8 @@ use crate::sim::{self, Answer, Cause, Detail, Sim, TraceEvent};
 #[derive(Clone, Debug, Default)]
 pub struct LatencyTracker {
     newest: Option<(OrderId, frame::Purchase)>,
+    /// The leader's term and last index when it was requested. In that term, its entry comes later.
+    log_end: Option<EntryId>,
     previous_latency: Option<Span>,
     leaders: u32,
     downtime: Span,
@@ -63,6 +65,8 @@ impl LatencyTracker {
             copies: Vec::new(),
             needed: 0,
         };
+        let leader = sim.leader().and_then(|leader| sim.node(leader));
+        self.log_end = leader.map(|node| EntryId { generation: node.generation(), ..node.log().last() });
         self.newest = Some(((id, request.number), purchase));
     }
 
@@ -78,7 +82,8 @@ impl LatencyTracker {
         if purchase.copies.len() >= usize::from(node.members().count()) {
             return;
         }
-        let mut entries = node.log().entries_from(model::ids::Index(1)).iter().rev();
+        let log_end = self.log_end.filter(|end| end.generation == node.generation());
+        let mut entries = node.log().entries_from(log_end.map_or(Index(1), |end| end.index)).iter().rev();
         let Some(entry) = entries.find(|entry| entry.payload.request() == Some(*id)) else { return };
         if purchase.replied_at.is_none() {
             (purchase.leader, purchase.needed) = (Some(leader), node.copies_needed());

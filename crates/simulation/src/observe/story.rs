@@ -4,7 +4,7 @@
 //! commits it, not when some number of servers has it on disk. It reports that nothing was lost only
 //! after checking every acknowledged purchase.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use model::command::Command;
 use model::frame::{
@@ -30,6 +30,8 @@ pub struct Story {
     operations: OperationTracker,
     /// Each account as displayed to its customer.
     client_accounts: BTreeMap<ClientId, ClientAccount>,
+    /// The customers who have lost a purchase or paid twice.
+    harmed: BTreeSet<ClientId>,
     leaders_crashed: u32,
     requests_repeated: u32,
     /// The leader before the current event.
@@ -97,10 +99,6 @@ impl Story {
         self.orders_of(client).any(|order| order.is_acknowledged && order.sale.is_none())
     }
 
-    fn is_harmed(&self, client: ClientId) -> bool {
-        self.orders_of(client).any(|order| order.is_lost || order.is_paid_twice)
-    }
-
     /// Call this after every event, like [`crate::promise::Promises::see`]. Returns the event's headline, if it
     /// has one.
     pub fn see(&mut self, sim: &Sim, event: &TraceEvent) -> Option<HeadlineKind> {
@@ -147,7 +145,7 @@ impl Story {
         let Some(shop) = newest_shop(sim).or_else(|| Some(of_leader()?.shop())) else { return };
         for client in sim.clients().iter().take(DETAILED_CLIENTS_MAX) {
             let waits = client.requests.iter().any(|request| request.waiting.is_some());
-            let is_harmed = self.is_harmed(client.id);
+            let is_harmed = self.harmed.contains(&client.id);
             let account = shop.accounts().get(&client.id.owner()).filter(|_| !waits || is_harmed);
             if let Some(account) = account {
                 self.client_accounts.insert(client.id, super::client_account(account, is_harmed));
@@ -223,6 +221,7 @@ impl Story {
         let is_lost = sim.leaders().any(|(leader, _)| self.is_lost(sim, leader, id));
         let order = self.orders.get_mut(&id)?;
         order.is_lost |= is_lost;
+        self.harmed.extend(is_lost.then_some(client));
         let is_cheolsus_sword = client == ClientId::of_customer(1) && goods.item == Item::LegendarySword;
         let headlines = [
             (is_lost, HeadlineKind::SaleLost { client }),
@@ -319,6 +318,7 @@ impl Story {
         let (client, RequestNumber(number)) = order;
         let is_paid_twice = &mut self.orders.entry(order).or_default().is_paid_twice;
         if is_second && !std::mem::replace(is_paid_twice, true) {
+            self.harmed.insert(order.0);
             return Some(HeadlineKind::PaidTwice { client });
         }
         // Followers also find the second copy in their caches, but they answer nobody.
@@ -340,6 +340,7 @@ impl Story {
         let lost: Vec<OrderId> = acknowledged.filter(|id| self.is_lost(sim, leader, *id)).collect();
         for id in &lost {
             self.orders.entry(*id).or_default().is_lost = true;
+            self.harmed.insert(id.0);
         }
         lost.first().map(|(client, _)| *client)
     }

@@ -60,9 +60,11 @@ fn could_win(sim: &Sim, candidate: &Node, group: Members) -> bool {
 /// Whether a leader passes its quorum check only thanks to servers whose disks are too slow. Heartbeats
 /// need no disk, so it stays in office, and its followers refuse to vote for anybody else.
 fn is_stalled_leader(node: &Node, neighbors: Members, healthy: Members) -> bool {
+    if !matches!(node.role(), Role::Leader(_)) || neighbors.iter().all(|id| healthy.contains(id)) {
+        return false;
+    }
     let members = members_in_log(node);
-    matches!(node.role(), Role::Leader(_))
-        && is_majority(neighbors.iter(), members)
+    is_majority(neighbors.iter(), members)
         && !is_majority(neighbors.iter().filter(|id| healthy.contains(*id)), members)
 }
 

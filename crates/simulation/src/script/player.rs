@@ -145,9 +145,11 @@ impl<'a> Player<'a> {
     /// Plays events until the condition holds or [`TIMEOUT`] has elapsed.
     fn run_until(&mut self, condition: impl Fn(&Player) -> bool) {
         let end = self.run.sim.now() + TIMEOUT;
-        while !condition(self) {
+        while !self.is_past_limits && !condition(self) {
             let Some(event) = self.run.sim.step_until(end) else { break };
             self.see(&event);
+            // The condition may hold at the next event, so nothing is extrapolated.
+            self.check_limits(event.at);
         }
     }
 

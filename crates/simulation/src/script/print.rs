@@ -6,6 +6,8 @@ use model::promise::PromiseId;
 use model::rules::Rule;
 use model::words::Words;
 
+use crate::sim::check_arguments;
+
 use super::lines::Line;
 use super::player::Player;
 use super::step::Step;
@@ -50,7 +52,11 @@ fn happened<'a>(
     let new = player.lines[known..].iter().filter(|_| !line.is_silent).filter(is_printed);
     let new = new.map(|line| format!("{} {}\n", line.at, words.fill(&line.text, &line.args)));
     // A refused command is reported even if its line is in parentheses.
-    let refused = refused.map(|why| format!("{} {line}: {}\n", player.run.sim.now(), words.text(&why.key())));
+    let refused = refused.map(|refusal| {
+        let invalid = if let Step::Act(command) = step { check_arguments(command).err() } else { None };
+        let why = invalid.unwrap_or_else(|| words.text(&refusal.key()).to_string());
+        format!("{} {line}: {why}\n", player.run.sim.now())
+    });
     new.chain(refused).collect()
 }
 

@@ -91,8 +91,9 @@ impl Disk {
         }
         let known = self.stored.synced;
         self.stored.synced = last_index(&self.stored);
-        let records = self.stored.records.iter().map(|record| &record.entry);
-        records.filter(|entry| entry.id.index > known).copied().collect()
+        let records = &self.stored.records;
+        let first = records.partition_point(|record| record.entry.id.index <= known);
+        records[first..].iter().map(|record| record.entry).collect()
     }
 
     /// Loses everything that was not synced.

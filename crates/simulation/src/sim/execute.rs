@@ -9,23 +9,20 @@ use model::shop::{Item, ReadTarget};
 use model::time::Span;
 use raft::shop::{Goods, Trade};
 use raft::{Event, TimerKind};
-use std::collections::BTreeSet;
 
 use super::Sim;
+use super::arguments::check_arguments;
 use super::client::{Answer, Client};
 use super::event_queue::Scheduled;
 use super::machines::check_users;
 use super::network::MessageId;
-use super::options::{MS_MAX, NEEDS_RESET, PACE_MS_MIN};
+use super::options::{MS_MAX, NEEDS_RESET};
 use super::trace::{Cause, Detail, TraceEvent};
-
-/// The maximum number of items in one request. No shop has more in stock, and the total price cannot
-/// overflow.
-const COUNT_MAX: u32 = 1_000_000;
 
 impl Sim {
     /// Executes a command at the current time.
     pub fn execute(&mut self, command: &Command) -> Result<TraceEvent, Refusal> {
+        check_arguments(command).map_err(|_| Refusal::BadMessage)?;
         let mut details = Vec::new();
         self.dispatch(command, &mut details)?;
         self.drive_membership_changes(&mut details);
@@ -72,12 +69,10 @@ impl Sim {
                 Ok(())
             }
             Command::Buy { client, item, count, server } => {
-                let goods = goods(*item, *count)?;
-                self.request(*client, Trade::Buy(goods), *server, details)
+                self.request(*client, Trade::Buy(goods(*item, *count)), *server, details)
             }
             Command::Sell { client, item, count, server } => {
-                let goods = goods(*item, *count)?;
-                self.request(*client, Trade::Sell(goods), *server, details)
+                self.request(*client, Trade::Sell(goods(*item, *count)), *server, details)
             }
             Command::View { client, server } => self.view(*client, ReadTarget::Account, *server, details),
             Command::ViewStock { .. } if self.machines.is_some() => Err(Refusal::NotInThisLesson),
@@ -105,10 +100,9 @@ impl Sim {
             Command::Recap => self.newest_winner().map(drop).ok_or(Refusal::NoWinner),
             Command::Bet { server } => self.check_server(*server),
             Command::SlowDisk { server, ms: None } => self.set_disk_speed(*server, DiskSpeed::Hangs),
-            Command::SlowDisk { server, ms: Some(ms) } if *ms <= MS_MAX => {
+            Command::SlowDisk { server, ms: Some(ms) } => {
                 self.set_disk_speed(*server, DiskSpeed::Slow(Span::from_ms(u64::from(*ms))))
             }
-            Command::SlowDisk { .. } => Err(Refusal::BadMessage),
             Command::AddServer => self.add_server(details),
             Command::RemoveServer { server } => self.remove_server(*server, details),
             Command::ReplaceServer { server } => self.replace_server(*server, details),
@@ -118,10 +112,12 @@ impl Sim {
             Command::RetryAsNew { client } => self.retry_as_new(*client, details),
             Command::Rule(rule) => self.set_rule(*rule),
             Command::Network { loss_percent, latency_ms, jitter_ms, reorder } => {
-                self.set_network(*loss_percent, [*latency_ms, *jitter_ms], *reorder)
+                self.set_network(*loss_percent, [*latency_ms, *jitter_ms], *reorder);
+                Ok(())
             }
             Command::Pace { heartbeat_ms, election_ms, sync_ms } => {
-                self.set_pace([*heartbeat_ms, *election_ms, *sync_ms])
+                self.set_pace([*heartbeat_ms, *election_ms, *sync_ms]);
+                Ok(())
             }
         }
     }
@@ -273,8 +269,7 @@ impl Sim {
 
     fn check_pair(&self, from: ServerId, to: ServerId) -> Result<(), Refusal> {
         self.check_server(from)?;
-        self.check_server(to)?;
-        if from == to { Err(Refusal::BadMessage) } else { Ok(()) }
+        self.check_server(to)
     }
 
     fn set_cut(&mut self, from: ServerId, to: ServerId, both: bool, cut: bool) -> Result<(), Refusal> {
@@ -300,12 +295,7 @@ impl Sim {
     /// Cuts every link between servers in different groups and heals all others. A server that is in no
     /// group is isolated. If `customers` is set, customers can reach only that server's group.
     fn partition(&mut self, groups: &[Vec<ServerId>], customers: Option<ServerId>) -> Result<(), Refusal> {
-        let named: BTreeSet<ServerId> = groups.iter().flatten().copied().collect();
-        let mentioned = groups.iter().map(Vec::len).sum();
-        if named.len() < mentioned {
-            return Err(Refusal::BadMessage);
-        }
-        named.into_iter().chain(customers).try_for_each(|server| self.check_server(server))?;
+        groups.iter().flatten().copied().chain(customers).try_for_each(|server| self.check_server(server))?;
         let together = |one: ServerId, other: ServerId| {
             one == other || groups.iter().any(|group| group.contains(&one) && group.contains(&other))
         };
@@ -352,14 +342,11 @@ impl Sim {
     /// Makes `count` users send a request at the same time. In a cluster, these are the named customers.
     fn burst(&mut self, count: u32, details: &mut Vec<Detail>) -> Result<(), Refusal> {
         check_users(count)?;
-        match count {
-            0 => Err(Refusal::BadMessage),
-            _ if self.machines.is_some() => {
-                self.with_machines(details, |machines, context| machines.burst(count, context));
-                Ok(())
-            }
-            _ => self.customers_buy(count, details),
+        if self.machines.is_none() {
+            return self.customers_buy(count, details);
         }
+        self.with_machines(details, |machines, context| machines.burst(count, context));
+        Ok(())
     }
 
     /// Makes up to `count` customers buy a sword at the same time. Customers with no requests yet send a
@@ -404,32 +391,16 @@ impl Sim {
         Ok(())
     }
 
-    fn set_network(
-        &mut self,
-        loss_percent: Option<u8>,
-        times: [Option<u32>; 2],
-        reorder: Option<bool>,
-    ) -> Result<(), Refusal> {
-        if loss_percent.is_some_and(|percent| percent > 100)
-            || times.into_iter().flatten().any(|ms| ms > MS_MAX)
-        {
-            return Err(Refusal::BadMessage);
-        }
+    fn set_network(&mut self, loss_percent: Option<u8>, times: [Option<u32>; 2], reorder: Option<bool>) {
         let options = &mut self.options;
         options.loss_percent = loss_percent.unwrap_or(options.loss_percent);
         options.reorder = reorder.unwrap_or(options.reorder);
         let [latency, jitter] = times.map(|ms| ms.map(|ms| Span::from_ms(u64::from(ms))));
         options.latency = latency.unwrap_or(options.latency);
         options.jitter = jitter.unwrap_or(options.jitter);
-        Ok(())
     }
 
-    fn set_pace(&mut self, times: [Option<u32>; 3]) -> Result<(), Refusal> {
-        let [heartbeat, election, sync] = times;
-        let too_short = [heartbeat, election].into_iter().flatten().any(|ms| ms < PACE_MS_MIN);
-        if too_short || times.into_iter().flatten().any(|ms| ms > MS_MAX) {
-            return Err(Refusal::BadMessage);
-        }
+    fn set_pace(&mut self, [heartbeat, election, sync]: [Option<u32>; 3]) {
         let span = |ms: u32| Span::from_ms(u64::from(ms));
         let options = &mut self.options;
         options.heartbeat = heartbeat.map_or(options.heartbeat, span);
@@ -440,7 +411,6 @@ impl Sim {
         }
         self.configure_servers();
         self.shorten_timers();
-        Ok(())
     }
 
     /// Restarts all running syncs after the sync time has changed.
@@ -485,7 +455,6 @@ impl Sim {
     }
 }
 
-fn goods(item: Item, count: Option<u32>) -> Result<Goods, Refusal> {
-    let count = count.unwrap_or(1);
-    if (1..=COUNT_MAX).contains(&count) { Ok(Goods { item, count }) } else { Err(Refusal::BadMessage) }
+fn goods(item: Item, count: Option<u32>) -> Goods {
+    Goods { item, count: count.unwrap_or(1) }
 }

@@ -2,7 +2,7 @@
 //! reach them through the simulated network, exactly as clients reach a cluster.
 
 use model::command::Refusal;
-use model::ids::{Endpoint, ServerId, WEB_SERVERS_MAX};
+use model::ids::{Endpoint, ServerId};
 use raft::Event;
 
 use super::Sim;
@@ -92,9 +92,6 @@ impl Sim {
     pub(super) fn set_web_servers(&mut self, count: u8, details: &mut Vec<Detail>) -> Result<(), Refusal> {
         if self.machines.is_none() || self.options.web_servers == 0 {
             return Err(Refusal::NotInThisLesson);
-        }
-        if !(1..=WEB_SERVERS_MAX).contains(&count) {
-            return Err(Refusal::BadMessage);
         }
         self.options.web_servers = count;
         self.with_machines(details, |machines, context| machines.set_web_servers(count, context));

@@ -14,6 +14,7 @@
 //! servers' effects: it delivers, delays or loses their messages, makes writes durable when a sync
 //! completes, and fires their timers. Servers communicate only through the [`network`].
 
+mod arguments;
 mod client;
 mod clock;
 mod disk;
@@ -43,6 +44,7 @@ use crate::load::Machines;
 use event_queue::{EventQueue, Scheduled};
 use server::RunningTimer;
 
+pub use arguments::check_arguments;
 pub use client::{Answer, Client, Request, Viewing, Waiting};
 pub use disk::Disk;
 pub use network::{Content, Flight, Link, Loss, MessageId, Network};

@@ -249,8 +249,9 @@ fn is_address(name: &str) -> bool {
 /// Splits a line into words and drops the punctuation, so that plain text, JSON and text embedded in
 /// JSON parse alike.
 fn words(line: &str) -> Vec<&str> {
-    let is_separator = |character: char| {
-        character.is_whitespace() || character.is_control() || "\"',;=\\()[]{}‹›".contains(character)
+    let is_separator = |character: char| match character {
+        '"' | '\'' | ',' | ';' | '=' | '\\' | '(' | ')' | '[' | ']' | '{' | '}' | '‹' | '›' => true,
+        _ => character.is_whitespace() || character.is_control(),
     };
     let words = line.split(is_separator).map(|word| word.trim_matches(':'));
     words.filter(|word| !word.is_empty()).collect()
