@@ -176,11 +176,11 @@ impl World {
     }
 }
 
-/// The leader of the highest generation, if any.
+/// The leader of the highest term, if any.
 pub fn leader(frame: &Frame) -> Option<ServerId> {
     use model::frame::Role;
     let leaders = frame.servers.iter().filter(|server| server.role == Role::Leader);
-    leaders.max_by_key(|server| server.generation).map(|server| server.id)
+    leaders.max_by_key(|server| server.term).map(|server| server.id)
 }
 
 /// Cheolsu's account on every running server.

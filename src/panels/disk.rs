@@ -90,8 +90,8 @@ pub fn DiskTable(
 
 #[component]
 fn Record(row: Row) -> impl IntoView {
-    let class = match row.generation {
-        Some(generation) => format!("{} {}", row.state.name(), shape::generation_class(generation)),
+    let class = match row.term {
+        Some(term) => format!("{} {}", row.state.name(), shape::term_class(term)),
         None => row.state.name().to_string(),
     };
     view! {

@@ -1,6 +1,6 @@
 //! The logs panel of "Look inside", with a row per server and a column per index. A cell's number and
-//! color show the entry's generation, its border shows how safely the entry is stored, and a thick line
-//! shows the high-water mark. Markers below a follower's log show the leader's match index and next
+//! color show the entry's term, its border shows how safely the entry is stored, and a thick line
+//! shows the commit index. Markers below a follower's log show the leader's match index and next
 //! index for it.
 //!
 //! Long logs are shown through a fixed-width window, which follows the newest entries until the user
@@ -9,7 +9,7 @@
 use leptos::prelude::*;
 use leptos::web_sys::KeyboardEvent;
 
-use super::high_water_mark::HighWaterMarkExplanation;
+use super::commit_rule::CommitRule;
 use crate::store::{Store, UiAction};
 use crate::widgets::frame_memo;
 use model::frame::{Entry, Frame, LOG_COLUMNS, Progress, Server};
@@ -71,7 +71,7 @@ pub fn Logs(store: Store) -> impl IntoView {
                     </tbody>
                 </table>
             </div>
-            <HighWaterMarkExplanation store/>
+            <CommitRule store/>
         </section>
     }
 }
@@ -193,7 +193,7 @@ fn on_key(store: Store, event: &KeyboardEvent) {
 #[derive(Clone, PartialEq)]
 struct Cell {
     class: String,
-    generation: u64,
+    term: u64,
     icon: &'static str,
     text: String,
 }
@@ -201,13 +201,13 @@ struct Cell {
 fn cell(store: Store, server: &Server, found: &Entry) -> Cell {
     Cell {
         class: paint::entry_class(server, found),
-        generation: found.generation,
+        term: found.term,
         icon: labels::entry_icon(found),
         text: store.words.with_value(|words| labels::cell(server, found, words)),
     }
 }
 
-/// The replication progress of this server, as tracked by the leader with the highest generation.
+/// The replication progress of this server, as tracked by the leader with the highest term.
 fn leader_progress(frame: &Frame, id: ServerId) -> Option<Progress> {
     leader(frame)?.progress.iter().find(|progress| progress.server == id).cloned()
 }
@@ -235,7 +235,7 @@ fn LogRow(
                 server
                     .as_ref()
                     .and_then(Option::as_ref)
-                    .is_some_and(|server| server.high_water_mark == first.get() + nth)
+                    .is_some_and(|server| server.commit_index == first.get() + nth)
             })
         });
         let known = move |select: fn(&Progress) -> u64| {
@@ -254,7 +254,7 @@ fn LogRow(
 #[component]
 fn LogCell(
     shown: Memo<Option<Cell>>,
-    /// The high-water mark is right after this entry.
+    /// The commit index is right after this entry.
     at_mark: Memo<bool>,
     /// The leader knows that the logs match up to here.
     matched: Memo<bool>,
@@ -267,7 +267,7 @@ fn LogCell(
     view! {
         <td class:at-mark=at_mark class:is-matched=matched class:is-next=next>
             <span class=class aria-hidden="true" translate="no">
-                {move || shown.with(|cell| cell.as_ref().map(|cell| cell.generation.to_string()))}
+                {move || shown.with(|cell| cell.as_ref().map(|cell| cell.term.to_string()))}
                 <EntryIcon name=icon/>
             </span>
             <span class="unseen" prop:textContent=move || shown.with(|cell| cell.as_ref().map(|cell| cell.text.clone()))></span>

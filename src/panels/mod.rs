@@ -4,9 +4,9 @@
 
 pub mod accounts;
 mod command_button;
+mod commit_rule;
 pub mod disk;
 pub mod events;
-mod high_water_mark;
 pub mod inspector;
 pub mod logs;
 pub mod machine_load;

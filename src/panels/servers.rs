@@ -1,4 +1,4 @@
-//! The servers panel of "Look inside". It shows each server's Raft state as a table: role, generation,
+//! The servers panel of "Look inside". It shows each server's Raft state as a table: role, term,
 //! vote, and the last, durable, committed and applied indexes.
 
 use leptos::prelude::*;
@@ -17,13 +17,13 @@ const COLUMNS: [Column; 7] = [
     ("table.role", |store, server| {
         store.words.with_value(|words| labels::role(server.role, server.paused, words))
     }),
-    ("table.generation", |_, server| server.generation.to_string()),
+    ("table.generation", |_, server| server.term.to_string()),
     ("table.voted-for", |store, server| {
         server.voted_for.map_or_else(|| store.text("table.nothing"), |id| id.to_string())
     }),
     ("table.last", |_, server| server.last_index.to_string()),
     ("table.durable", |_, server| server.durable_index.to_string()),
-    ("table.mark", |_, server| server.high_water_mark.to_string()),
+    ("table.mark", |_, server| server.commit_index.to_string()),
     ("table.applied", |_, server| server.applied.to_string()),
 ];
 
@@ -65,9 +65,7 @@ fn ServerRow(
     let of = move |select: fn(Store, &Server) -> String| {
         server.with(|server| server.as_ref()?.as_ref().map(|server| select(store, server)))
     };
-    let class = move || {
-        of(|_, server| format!("{} {}", server.role.name(), shape::generation_class(server.generation)))
-    };
+    let class = move || of(|_, server| format!("{} {}", server.role.name(), shape::term_class(server.term)));
     let cells =
         COLUMNS.map(|(_, select)| view! { <td prop:textContent=Memo::new(move |_| of(select))></td> });
     view! {

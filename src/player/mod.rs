@@ -27,8 +27,8 @@ use crate::browser::files::TextFile;
 use crate::browser::page_config;
 use crate::browser::session_state::SessionState;
 use crate::browser::worker::WorkerClient;
+use crate::store::types::QuestionStep;
 use crate::store::types::SharedRun;
-use crate::store::types::Step;
 use crate::store::{Store, UiAction};
 use model::frame::{Frame, Line};
 use model::ids::ClientId;
@@ -413,7 +413,7 @@ impl Player {
     /// Starts playback, except while a question slide is shown. Time advances only while the page is
     /// visible.
     pub fn play(self: &Rc<Self>) {
-        if self.store.slide_step.get_untracked() == Some(Step::Question) {
+        if self.store.slide_step.get_untracked() == Some(QuestionStep::Question) {
             return;
         }
         self.finish_step();

@@ -15,7 +15,7 @@ use crate::browser::{mount, shared_run};
 use crate::initial_start;
 use crate::later;
 use crate::stage::WrongRules;
-use crate::store::types::Step;
+use crate::store::types::QuestionStep;
 use crate::store::{Store, UiAction};
 use crate::widgets::{BigButton, frame_memo};
 use model::frame::Frame;
@@ -27,30 +27,30 @@ use scene::text::labels::args;
 /// While the answer plays, it pauses at each decision of the game for this long.
 const DECISION_PAUSE: Duration = Duration::from_millis(1_500);
 
-impl Step {
+impl QuestionStep {
     /// The current step, or `None` if this is not a question slide. The start script sets the first step
     /// from the URL.
-    pub fn from_page() -> Option<Step> {
+    pub fn from_page() -> Option<QuestionStep> {
         match attribute("data-step")?.as_str() {
-            "question" => Some(Step::Question),
-            "game" => Some(Step::Game),
-            "fix" if fix().is_some() => Some(Step::Fix),
-            _ => Some(Step::Answer),
+            "question" => Some(QuestionStep::Question),
+            "game" => Some(QuestionStep::Game),
+            "fix" if fix().is_some() => Some(QuestionStep::Fix),
+            _ => Some(QuestionStep::Answer),
         }
     }
 
     const fn name(self) -> &'static str {
         match self {
-            Step::Question => "question",
-            Step::Game => "game",
-            Step::Answer => "answer",
-            Step::Fix => "fix",
+            QuestionStep::Question => "question",
+            QuestionStep::Game => "game",
+            QuestionStep::Answer => "answer",
+            QuestionStep::Fix => "fix",
         }
     }
 
     /// Whether this step plays a prepared run, in which the class has nothing to decide.
     pub const fn is_replay(self) -> bool {
-        matches!(self, Step::Answer | Step::Fix)
+        matches!(self, QuestionStep::Answer | QuestionStep::Fix)
     }
 }
 
@@ -66,16 +66,16 @@ fn fix() -> Option<String> {
 }
 
 /// Goes to a step. `then` is called with its first frame.
-pub fn show(player: &Rc<Player>, step: Step, then: impl FnOnce() + 'static) {
+pub fn show(player: &Rc<Player>, step: QuestionStep, then: impl FnOnce() + 'static) {
     player.pause();
     set_attribute("data-step", Some(step.name()));
     player.store().slide_step.set(Some(step));
     let handle = Rc::clone(player);
-    let prepared = if step == Step::Fix { fix() } else { answer_run() };
+    let prepared = if step == QuestionStep::Fix { fix() } else { answer_run() };
     match (prepared, shared_run()) {
         // Open the answer run behind the question, so that a printout shows its final state below the
         // question.
-        (Some(run), _) if step == Step::Question => player.open(run, move |_| then()),
+        (Some(run), _) if step == QuestionStep::Question => player.open(run, move |_| then()),
         (Some(run), _) if step.is_replay() => player.open(run, move |_| {
             then();
             let playing = Rc::clone(&handle);
@@ -83,7 +83,7 @@ pub fn show(player: &Rc<Player>, step: Step, then: impl FnOnce() + 'static) {
         }),
         (_, Some(run)) => player.open(run, move |_| {
             then();
-            if step != Step::Question {
+            if step != QuestionStep::Question {
                 handle.play();
             }
         }),
@@ -91,7 +91,7 @@ pub fn show(player: &Rc<Player>, step: Step, then: impl FnOnce() + 'static) {
             let start = handle.store().settings.with_value(initial_start);
             player.load_from(start, move |_| {
                 then();
-                if step != Step::Question {
+                if step != QuestionStep::Question {
                     handle.play_unless_waiting();
                 }
             });
@@ -107,7 +107,7 @@ pub fn install_listeners(store: Store) {
     mount("question-note", move || view! { <WrongRules store/> });
     // Behind a lesson's own question, the run is at its answer, which must stay hidden.
     let shows_run = Memo::new(move |_| {
-        store.shows_raft() && answer_run().is_none() && store.slide_step.get() == Some(Step::Question)
+        store.shows_raft() && answer_run().is_none() && store.slide_step.get() == Some(QuestionStep::Question)
     });
     mount("premise", move || move || shows_run.get().then(|| later::raft_view(store, later::Raft::Question)));
     window_event_listener(leptos::ev::keydown, move |event| {
@@ -128,7 +128,7 @@ pub fn install_listeners(store: Store) {
     let is_waiting = |frame: &Frame| !is_over(frame) && frame.game.as_ref().is_some_and(|game| game.pauses);
     Effect::new(move |_| {
         let waits = store.frame.with(|frame| frame.as_ref().is_some_and(is_waiting));
-        if waits && store.slide_step.get_untracked().is_some_and(Step::is_replay) {
+        if waits && store.slide_step.get_untracked().is_some_and(QuestionStep::is_replay) {
             set_timeout(move || store.dispatch(UiAction::Play), DECISION_PAUSE);
         }
     });
@@ -137,7 +137,7 @@ pub fn install_listeners(store: Store) {
 /// Maps a key to forward (`true`) or back (`false`). Clickers send PageUp and PageDown. During the
 /// question, the arrows, Space and Enter also navigate, since they have no other use yet.
 fn direction(store: Store, event: &KeyboardEvent) -> Option<bool> {
-    let is_asked = store.slide_step.get_untracked() == Some(Step::Question);
+    let is_asked = store.slide_step.get_untracked() == Some(QuestionStep::Question);
     let on_button =
         event.target().is_some_and(|target| target.has_type::<leptos::web_sys::HtmlButtonElement>());
     match event.key().as_str() {
@@ -167,12 +167,12 @@ fn next_step_callback(store: Store) -> Callback<()> {
     })
 }
 
-fn steps() -> Vec<Step> {
+fn steps() -> Vec<QuestionStep> {
     let steps = [
-        Some(Step::Question),
-        Some(Step::Game),
-        answer_run().map(|_| Step::Answer),
-        fix().map(|_| Step::Fix),
+        Some(QuestionStep::Question),
+        Some(QuestionStep::Game),
+        answer_run().map(|_| QuestionStep::Answer),
+        fix().map(|_| QuestionStep::Fix),
     ];
     steps.into_iter().flatten().collect()
 }
@@ -181,7 +181,7 @@ fn steps() -> Vec<Step> {
 /// of the lecture.
 fn navigate(store: Store, is_forward: bool) -> bool {
     let here = store.slide_step.get_untracked().filter(|step| steps().contains(step));
-    match deck::adjacent(&steps(), &here.unwrap_or(Step::Question), is_forward) {
+    match deck::adjacent(&steps(), &here.unwrap_or(QuestionStep::Question), is_forward) {
         Some(step) => store.dispatch(UiAction::GoToSlideStep(step)),
         None => return deck::turn(store, is_forward),
     }

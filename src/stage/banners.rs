@@ -5,7 +5,7 @@ use leptos::prelude::*;
 
 use crate::browser::page_config::capabilities;
 use crate::store::Store;
-use crate::store::types::Step;
+use crate::store::types::QuestionStep;
 use crate::widgets::frame_memo;
 use model::frame::{Frame, Verdict};
 use model::words::{plain, word};
@@ -46,7 +46,8 @@ fn names_rule(store: Store, frame: &Frame) -> bool {
     // A rule that is still wrong after the fix is a different one.
     let is_fixed = game.switch.is_some_and(|rule| !rule.is_wrong() && frame.rules.has(rule));
     let has_ended_on_slide = capabilities().is_embedded && game.ending.is_some();
-    store.slide_step.get() != Some(Step::Question) && (is_from_address || is_fixed || has_ended_on_slide)
+    store.slide_step.get() != Some(QuestionStep::Question)
+        && (is_from_address || is_fixed || has_ended_on_slide)
 }
 
 /// Names the first broken promise and its time. The live region always exists, so that screen

@@ -3,7 +3,7 @@
 use scene::rulebook::home_rule::WrongChoice;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Step {
+pub enum QuestionStep {
     Question,
     Game,
     Answer,

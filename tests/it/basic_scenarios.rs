@@ -148,5 +148,5 @@ fn a_resumed_follower_does_not_campaign_against_a_living_leader() {
     world.advance(now + 12_000);
     let frame = world.frame();
     assert_eq!(leader(&frame), Some(leading));
-    assert!(frame.servers.iter().all(|server| server.generation == 1), "{}", world.event_list());
+    assert!(frame.servers.iter().all(|server| server.term == 1), "{}", world.event_list());
 }

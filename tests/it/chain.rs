@@ -41,7 +41,7 @@ fn each_chain_begins_with_a_decision_of_its_rule_and_goes_on_as_the_run_did() {
         );
         let others = |frame: &Frame| {
             let others = frame.servers.iter().filter(|server| server.id != chain.server);
-            others.map(|it| (it.role, it.generation, it.last_index, it.high_water_mark)).collect::<Vec<_>>()
+            others.map(|it| (it.role, it.term, it.last_index, it.commit_index)).collect::<Vec<_>>()
         };
         assert_eq!(others(&first.wrong), others(&first.correct), "{rule}: only one server has decided");
 

@@ -7,12 +7,12 @@ use model::ids::ClientId;
 use model::lesson::LessonId;
 use model::shop::Item;
 use model::wire::{Part, Start};
-use simulation::lesson::{Challenge, Lesson, Resolved, Step, resolve};
+use simulation::lesson::{Challenge, Lesson, LessonStep, Resolved, resolve};
 
 use tests::{CHEOLSU, World, rule};
 
 /// Plays an attempt at a challenge and returns the last frame.
-fn attempt(lesson: LessonId, challenge: &Challenge, steps: Vec<Step>) -> Frame {
+fn attempt(lesson: LessonId, challenge: &Challenge, steps: Vec<LessonStep>) -> Frame {
     let (setup, seed) = ((challenge.setup)(), LessonId::SEED);
     let sim = setup.world(setup.options.clone(), setup.rules, seed, |_, _| ());
     let Resolved { commands, opens } = resolve(sim, steps);
@@ -21,7 +21,7 @@ fn attempt(lesson: LessonId, challenge: &Challenge, steps: Vec<Step>) -> Frame {
 }
 
 /// If the steps solve the challenge, returns their number of actions and that of the reference solution.
-fn solved(lesson: LessonId, challenge: &Challenge, steps: Vec<Step>) -> Option<(u32, u32)> {
+fn solved(lesson: LessonId, challenge: &Challenge, steps: Vec<LessonStep>) -> Option<(u32, u32)> {
     attempt(lesson, challenge, steps).goal.map(|goal| (goal.actions, goal.par))
 }
 
@@ -31,7 +31,7 @@ fn each_reference_solution_works_and_needs_its_last_action() {
         let Some(challenge) = &lesson.challenge else { continue };
         let (par, mut steps) = (challenge.par(), (challenge.solution)());
         assert_eq!(solved(lesson.id, challenge, steps.clone()), Some((par, par)), "{}", lesson.id);
-        let last = steps.iter().rposition(|step| matches!(step, Step::Do(_) | Step::Choose(_)));
+        let last = steps.iter().rposition(|step| matches!(step, LessonStep::Do(_) | LessonStep::Choose(_)));
         steps.remove(last.expect("something is done"));
         let less = solved(lesson.id, challenge, steps);
         assert_eq!(less, None, "{} without its last action", lesson.id);
@@ -40,28 +40,47 @@ fn each_reference_solution_works_and_needs_its_last_action() {
 
 #[test]
 fn a_failed_attempt_says_why() {
-    let buy =
-        || Step::Do(Command::Buy { client: CHEOLSU, item: Item::LegendarySword, count: None, server: None });
-    let look = Step::Do(Command::View { client: CHEOLSU, server: Some("E".parse().expect("a server")) });
-    let crash_after = |ms| vec![buy(), Step::Later(ms), Step::Do(Command::CrashLeader), Step::Later(100)];
+    let buy = || {
+        LessonStep::Do(Command::Buy {
+            client: CHEOLSU,
+            item: Item::LegendarySword,
+            count: None,
+            server: None,
+        })
+    };
+    let look =
+        LessonStep::Do(Command::View { client: CHEOLSU, server: Some("E".parse().expect("a server")) });
+    let crash_after =
+        |ms| vec![buy(), LessonStep::Later(ms), LessonStep::Do(Command::CrashLeader), LessonStep::Later(100)];
     let split = |tries: &[(i64, &str)]| {
         let time_out = |(ms, server): &(i64, &str)| {
-            [Step::At(*ms), Step::Do(Command::TimeOut { server: server.parse().expect("a server") })]
+            [
+                LessonStep::At(*ms),
+                LessonStep::Do(Command::TimeOut { server: server.parse().expect("a server") }),
+            ]
         };
-        let crash = [Step::Do(Command::CrashLeader)];
-        [&crash[..], &tries.iter().flat_map(time_out).collect::<Vec<_>>(), &[Step::Later(6_000)]].concat()
+        let crash = [LessonStep::Do(Command::CrashLeader)];
+        [&crash[..], &tries.iter().flat_map(time_out).collect::<Vec<_>>(), &[LessonStep::Later(6_000)]]
+            .concat()
     };
-    let crowd = vec![Step::Do(Command::Users { count: 400_000 }), Step::Do(Command::WebServers { count: 4 })];
+    let crowd = vec![
+        LessonStep::Do(Command::Users { count: 400_000 }),
+        LessonStep::Do(Command::WebServers { count: 4 }),
+    ];
     let attempts = [
-        (LessonId::StatelessWebServers, [crowd, vec![Step::Later(4_000)]].concat(), "busy-many"),
+        (LessonId::StatelessWebServers, [crowd, vec![LessonStep::Later(4_000)]].concat(), "busy-many"),
         (LessonId::WriteAheadLog, crash_after(150), "sold-once-waits"),
         (LessonId::IdempotentReceiver, crash_after(150), "sold-once-waits"),
-        (LessonId::LeaderAndFollowers, vec![buy(), Step::Later(3_000), look, Step::Later(1_000)], "old-late"),
+        (
+            LessonId::LeaderAndFollowers,
+            vec![buy(), LessonStep::Later(3_000), look, LessonStep::Later(1_000)],
+            "old-late",
+        ),
         (LessonId::Heartbeat, split(&[]), "split-one"),
         (LessonId::Heartbeat, split(&[(3_150, "B")]), "split-slow"),
         (LessonId::Heartbeat, split(&[(3_150, "B"), (3_150, "C"), (3_600, "D")]), "split-helped"),
         (LessonId::GenerationClock, crash_after(3_000), "old-crashed"),
-        (LessonId::MajorityQuorum, vec![buy(), Step::Later(3_000)], "gives-up-answered"),
+        (LessonId::MajorityQuorum, vec![buy(), LessonStep::Later(3_000)], "gives-up-answered"),
         (LessonId::HighWaterMark, crash_after(50), "orphan-early"),
         (LessonId::HighWaterMark, crash_after(3_000), "orphan-late"),
     ];
@@ -79,11 +98,11 @@ fn an_overdraft_fails_the_queue_challenge() {
     let buy = |customer| {
         let client = ClientId::of_customer(customer);
         let sword = Command::Buy { client, item: Item::LegendarySword, count: None, server: None };
-        [Step::Do(sword), Step::Later(60)]
+        [LessonStep::Do(sword), LessonStep::Later(60)]
     };
-    let one_by_one: Vec<Step> = (1..=20).flat_map(buy).chain([Step::Later(2_000)]).collect();
+    let one_by_one: Vec<LessonStep> = (1..=20).flat_map(buy).chain([LessonStep::Later(2_000)]).collect();
     assert_eq!(solved(lesson.id, challenge, one_by_one.clone()), Some((20, 4)));
-    let several = Step::Do(Command::Rule(rule("queue:many-writers")));
+    let several = LessonStep::Do(Command::Rule(rule("queue:many-writers")));
     let twice = [several, buy(1)[0].clone()].into_iter().chain(one_by_one).collect();
     assert_eq!(solved(lesson.id, challenge, twice), None);
 }

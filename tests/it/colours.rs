@@ -8,7 +8,7 @@
 use std::collections::BTreeMap;
 use std::fs;
 
-use scene::graphics::shape::GENERATION_COLOURS;
+use scene::graphics::shape::TERM_COLOURS;
 
 type Rgb = [f64; 3];
 
@@ -108,22 +108,21 @@ fn themes() -> Vec<(String, BTreeMap<String, String>)> {
 }
 
 #[test]
-fn adjacent_generation_colours_differ_under_colour_blindness() {
+fn adjacent_term_colours_differ_under_colour_blindness() {
     for (theme, tokens) in themes() {
-        let generation = |number: u64| linear(&tokens[&format!("gen-{number}")]);
-        for number in 1..=GENERATION_COLOURS {
-            let next = number % GENERATION_COLOURS + 1;
+        let term = |number: u64| linear(&tokens[&format!("gen-{number}")]);
+        for number in 1..=TERM_COLOURS {
+            let next = number % TERM_COLOURS + 1;
             for (name, vision) in [
                 ("anybody", TRICHROMACY),
                 ("protanopia", PROTANOPIA),
                 ("deuteranopia", DEUTERANOPIA),
                 ("tritanopia", TRITANOPIA),
             ] {
-                let distance =
-                    distance(seen_by(&vision, generation(number)), seen_by(&vision, generation(next)));
+                let distance = distance(seen_by(&vision, term(number)), seen_by(&vision, term(next)));
                 assert!(
                     distance >= 20.0,
-                    "{theme}: generations {number} and {next} are {distance:.1} apart for {name}"
+                    "{theme}: terms {number} and {next} are {distance:.1} apart for {name}"
                 );
             }
         }
@@ -155,7 +154,7 @@ fn text_and_lines_have_enough_contrast_in_every_theme() {
 }
 
 #[test]
-fn the_number_of_a_generation_can_be_read_on_its_colour() {
+fn the_number_of_a_term_can_be_read_on_its_colour() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../www/css/stage.css");
     let sheet = fs::read_to_string(path).expect("the styles of the stage");
     let mut checked = 0;
@@ -171,5 +170,5 @@ fn the_number_of_a_generation_can_be_read_on_its_colour() {
             checked += 1;
         }
     }
-    assert!(checked >= GENERATION_COLOURS, "every colour is there");
+    assert!(checked >= TERM_COLOURS, "every colour is there");
 }

@@ -105,15 +105,16 @@ fn every_decision_of_random_runs_is_explained_with_the_servers_values() {
 fn is_decision(kind: EventKind) -> bool {
     use EventKind::*;
     let elections = [StartsPreVote, WouldVote, Campaigns, Votes, RefusesVote, CountsVote, Leads, StepsDown];
-    let generations = [AdoptsGeneration, RejectsOldGeneration, IgnoresRival, SendsTimeoutNow, AbortsTransfer];
-    let log = [Appends, Truncates, RefusesAppend, MissesEntry, Matched, SendsAgain, Commits, LearnsMark];
+    let terms = [AdoptsTerm, RejectsOldTerm, IgnoresRival, SendsTimeoutNow, AbortsTransfer];
+    let log =
+        [Appends, Truncates, RefusesAppend, MissesEntry, Matched, SendsAgain, Commits, LearnsCommitIndex];
     let requests = [Applies, AnswersFromCache, KnowsRequest, Queues, QueueFull, DecidesBeforeWriting];
     let sessions =
         [Redirects, RefusesExpired, RefusesGivenUp, SessionExpires, ConfirmsLead, Shows, DefersElection];
     let disk = [Restart, Recovers, RefusesToStart, CutsTornRecord, OverwritesInPlace];
     let snapshots = [TakesSnapshot, SendsSnapshot, InstallsSnapshot, IgnoresSnapshot];
     let members = [CatchesUp, ChangesMembers, RefusesChange];
-    [&elections[..], &generations, &log, &requests, &sessions, &disk, &snapshots, &members]
+    [&elections[..], &terms, &log, &requests, &sessions, &disk, &snapshots, &members]
         .iter()
         .any(|kinds| kinds.contains(&kind))
 }
@@ -152,7 +153,7 @@ fn value_problems(before: &Frame, frame: &Frame, explanation: &Explanation) -> V
     };
     let decision = explanation.decision.trim_start_matches("explain.decision.");
     let has = |key: &str| explanation.grounds.iter().any(|ground| ground.text.ends_with(key));
-    let term_at = |server: &Server, name| Some(server.entry(number(name)?)?.generation);
+    let term_at = |server: &Server, name| Some(server.entry(number(name)?)?.term);
     let progress =
         |server: &Server| server.progress.iter().find(|known| Some(known.server) == named("peer")).cloned();
     let arrived =
@@ -163,19 +164,18 @@ fn value_problems(before: &Frame, frame: &Frame, explanation: &Explanation) -> V
     // During a membership change, the frame also lists votes that do not count.
     let is_counting = decision.starts_with("counts-") && frame.servers.iter().all(|server| server.has_vote);
     let expected = [
-        ("term", Some(new.generation)),
-        ("old-term", Some(old.generation)),
+        ("term", Some(new.term)),
+        ("old-term", Some(old.term)),
         ("own-last", Some(new.last_index)),
-        ("own-last-term", Some(new.last_generation)),
-        ("commit", Some(new.high_water_mark)),
+        ("own-last-term", Some(new.last_term)),
+        ("commit", Some(new.commit_index)),
         ("old-applied", Some(old.applied)),
         ("snapshot", Some(new.snapshot)),
         ("last", Some(if decision.starts_with("replaces") { old.last_index } else { new.last_index })),
         ("first", Some(old.last_index + 1).filter(|_| decision.starts_with("a"))),
         (
             "entry",
-            Some(new.high_water_mark)
-                .filter(|_| decision.starts_with("commits") || decision == "learns-commit"),
+            Some(new.commit_index).filter(|_| decision.starts_with("commits") || decision == "learns-commit"),
         ),
         ("entry-term", term_at(new, "entry")),
         ("removed-term", term_at(old, "first")),
@@ -187,8 +187,8 @@ fn value_problems(before: &Frame, frame: &Frame, explanation: &Explanation) -> V
         ("votes", Some(new.votes.len() as u64).filter(|_| is_counting && is_right)),
         ("prev", packet.and_then(|packet| packet.rpc.prev.map(|id| id.index).or(packet.rpc.rejected))),
         ("their-last", packet.and_then(|packet| Some(packet.rpc.last?.index))),
-        ("their-last-term", packet.and_then(|packet| Some(packet.rpc.last?.generation))),
-        ("their-term", packet.and_then(|packet| packet.generation).filter(|_| has("reason.terms"))),
+        ("their-last-term", packet.and_then(|packet| Some(packet.rpc.last?.term))),
+        ("their-term", packet.and_then(|packet| packet.term).filter(|_| has("reason.terms"))),
         ("leader-commit", packet.and_then(|packet| packet.rpc.leader_commit)),
     ];
     let differs = |(name, value): &(&str, Option<u64>)| number(name).zip(*value).is_some_and(|(a, b)| a != b);
@@ -208,7 +208,7 @@ fn value_problems(before: &Frame, frame: &Frame, explanation: &Explanation) -> V
     };
     let facts = [
         ("vote", named("vote").is_none_or(|vote| new.voted_for == Some(vote))),
-        ("not-voted", !has("not-voted") || old.generation < new.generation || old.voted_for.is_none()),
+        ("not-voted", !has("not-voted") || old.term < new.term || old.voted_for.is_none()),
         ("role", decision != "leads" || new.role == Role::Leader),
         ("pins", explanation.grounds.iter().flat_map(|ground| &ground.pins).all(holds)),
         ("skipped", !is_right || explanation.grounds.iter().all(|ground| !ground.is_skipped)),
@@ -287,8 +287,8 @@ fn stepping_stops_where_the_leader_goes_back_and_the_tail_is_replaced() {
          The logs may still agree at index 1: nextIndex 3 → 2.",
     );
     let append = back.packets.iter().rfind(|packet| packet.kind == MessageKind::Append).unwrap();
-    let generations: Vec<u64> = append.rpc.entries.iter().map(|entry| entry.generation).collect();
-    assert_eq!((append.rpc.prev, generations), (Some(EntryId { index: 1, generation: 1 }), vec![2, 3]));
+    let terms: Vec<u64> = append.rpc.entries.iter().map(|entry| entry.term).collect();
+    assert_eq!((append.rpc.prev, terms), (Some(EntryId { index: 1, term: 1 }), vec![2, 3]));
 
     let replaced = step_to(&mut world, "Its entry 2 had term 1, not term 2, so it truncates its log there.");
     let removed = back.servers[0].log[1..].to_vec();

@@ -219,7 +219,7 @@ fn check(plan: &Plan, end: Time) {
         }
         match story.see(&sim, &event) {
             Some(HeadlineKind::Sold { have, .. }) => {
-                let committed = |node: &Node| node.has_committed_in_own_generation();
+                let committed = |node: &Node| node.has_committed_in_own_term();
                 assert!(have > 0 && sim.leaders().any(|(_, node)| committed(node)), "at {}", event.at);
             }
             Some(HeadlineKind::Elected { leader }) => {

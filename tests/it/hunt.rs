@@ -120,9 +120,9 @@ fn a_hunt_notices_wrong_rules() {
         ("writes:any-server", PromiseId::LeaderAppendsOnly),
         ("writes:any-server", PromiseId::LogsMatch),
         ("reads:any-server", PromiseId::LatestIsLatest),
-        ("votes:many", PromiseId::OneLeaderPerGeneration),
+        ("votes:many", PromiseId::OneLeaderPerTerm),
         ("votes:forgotten-by-crash", PromiseId::LogsMatch),
-        ("votes:forgotten-by-crash", PromiseId::OneLeaderPerGeneration),
+        ("votes:forgotten-by-crash", PromiseId::OneLeaderPerTerm),
         ("log-check:off", PromiseId::CommittedStays),
         ("log-check:length-only", PromiseId::CommittedStays),
         ("generation:ignored", PromiseId::SameOrder),
@@ -156,7 +156,7 @@ fn the_search_finds_nothing_under_the_right_rules() {
 
 /// Each of these bugs needs several faults in the right order, as in Figure 8 of the Raft paper.
 #[test]
-fn the_search_finds_rare_bugs_without_known_counterexamples() {
+fn the_search_finds_rare_bugs_without_prepared_counterexamples() {
     let rare = [
         "commit:index-only",
         "commit:nth-ascending",
@@ -169,14 +169,14 @@ fn the_search_finds_rare_bugs_without_known_counterexamples() {
     parallel_for_each(0..rare.len() as u32, |nth| {
         let wrong = rare[nth as usize];
         let mut hunt =
-            Hunt::of(&Start { seed: 1, rules: vec![rule(wrong)], ..Start::default() }).without_known();
+            Hunt::of(&Start { seed: 1, rules: vec![rule(wrong)], ..Start::default() }).without_prepared();
         while hunt.first_violation(PromiseKind::Latency).is_none() {
             assert!(hunt.runs() < 20_000, "{wrong}");
             hunt.step();
         }
         let found =
             hunt.finish(hunt.runs(), |_, _| ()).expect("the violation is reported when the runs are used up");
-        assert!(!hunt.is_known() && found.plan.breaks(&[found.promise], found.at).is_some(), "{wrong}");
+        assert!(!hunt.is_prepared() && found.plan.breaks(&[found.promise], found.at).is_some(), "{wrong}");
     });
 }
 
@@ -185,7 +185,8 @@ fn the_search_finds_rare_bugs_without_known_counterexamples() {
 #[test]
 fn the_search_finds_the_bug_of_2015_without_a_comparison() {
     let start = Start { seed: 1, rules: vec![rule("first-change:at-once")], ..Start::default() };
-    let found = Hunt::of(&start).without_known().without_reference().finish(hunt::RUNS_FOR_SAFETY, |_, _| ());
+    let found =
+        Hunt::of(&start).without_prepared().without_reference().finish(hunt::RUNS_FOR_SAFETY, |_, _| ());
     assert_eq!(found.map(|found| found.promise.kind()), Some(PromiseKind::Safety));
 }
 

@@ -8,7 +8,7 @@ use raft::{AppendAnswer, Body, Config, Message, TimerKind};
 
 use crate::single_node_harness::{Disk, Server, id};
 
-/// The leader's log in figure 7 of the paper, just before it wins generation 8.
+/// The leader's log in figure 7 of the paper, just before it wins term 8.
 const LEADERS: [u64; 10] = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6];
 
 /// The followers' logs in figure 7, and how many appends each of them refuses until the leader has
@@ -16,24 +16,23 @@ const LEADERS: [u64; 10] = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6];
 const FIGURE_7: [(&str, &[u64], usize); 6] = [
     ("a: one entry is missing", &[1, 1, 1, 4, 4, 5, 5, 6, 6], 1),
     ("b: many entries are missing", &[1, 1, 1, 4], 1),
-    ("c: one extra entry, of the leader's last generation", &[1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6], 0),
-    ("d: two extra entries, of a later generation", &[1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7], 0),
+    ("c: one extra entry, of the leader's last term", &[1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6], 0),
+    ("d: two extra entries, of a later term", &[1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7], 0),
     ("e: some entries are missing, and two are extra", &[1, 1, 1, 4, 4, 4, 4], 1),
     ("f: only the beginning agrees", &[1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3], 1),
 ];
 
-/// Server A wins the election after `generation` and repairs the log of its follower B. All messages
+/// Server A wins the election after `term` and repairs the log of its follower B. All messages
 /// between them are delivered. Returns both servers and the number of appends that B refused.
 fn repair_log(
     leaders: &[u64],
     followers: &[u64],
-    generation: u64,
+    term: u64,
     entries_per_append: u16,
 ) -> (Server, Server, usize) {
     let config = |letter| Config { entries_per_append, ..Server::config(letter, 3) };
-    let mut leader = Server::start_with(config('A'), Disk { generation, log: leaders, ..Disk::default() });
-    let mut follower =
-        Server::start_with(config('B'), Disk { generation, log: followers, ..Disk::default() });
+    let mut leader = Server::start_with(config('A'), Disk { term, log: leaders, ..Disk::default() });
+    let mut follower = Server::start_with(config('B'), Disk { term, log: followers, ..Disk::default() });
     // C votes for A and is down afterwards. B might refuse its vote, because its log may be more up to
     // date.
     leader.win_election();
@@ -66,12 +65,11 @@ fn exchange_messages(leader: &mut Server, follower: &mut Server) -> usize {
     panic!("they never stop");
 }
 
-/// How many generations have an entry that is in only one of the logs.
-fn differing_generations(one: &[u64], other: &[u64]) -> usize {
+/// How many terms have an entry that is in only one of the logs.
+fn differing_terms(one: &[u64], other: &[u64]) -> usize {
     let ids = |log: &[u64]| log.iter().copied().enumerate().collect::<BTreeSet<_>>();
-    let generations: BTreeSet<u64> =
-        ids(one).symmetric_difference(&ids(other)).map(|(_, generation)| *generation).collect();
-    generations.len()
+    let terms: BTreeSet<u64> = ids(one).symmetric_difference(&ids(other)).map(|(_, term)| *term).collect();
+    terms.len()
 }
 
 #[test]
@@ -81,23 +79,23 @@ fn the_leader_repairs_the_six_followers_of_figure_7() {
             let (leader, follower, refused) = repair_log(&LEADERS, followers, 7, entries_per_append);
             assert_eq!(leader.log(), [&LEADERS[..], &[8]].concat(), "a leader only appends to its own log");
             assert_eq!(follower.log(), leader.log(), "{what}");
-            assert_eq!(follower.mark(), 11, "{what}: leader and follower are a majority");
+            assert_eq!(follower.commit_index(), 11, "{what}: leader and follower are a majority");
             assert_eq!(refused, refusals, "{what}");
-            assert!(refused <= differing_generations(&LEADERS, followers), "{what}");
+            assert!(refused <= differing_terms(&LEADERS, followers), "{what}");
         }
     }
 }
 
-/// Tries all pairs of logs with up to four entries from three generations that can exist in one
+/// Tries all pairs of logs with up to four entries from three terms that can exist in one
 /// cluster.
 #[test]
-fn a_repair_takes_at_most_one_refusal_for_each_differing_generation() {
+fn a_repair_takes_at_most_one_refusal_for_each_differing_term() {
     let (logs, mut pairs) = (small_logs(), 0);
     for leaders in &logs {
         for followers in logs.iter().filter(|followers| can_coexist(leaders, followers)) {
             let (leader, follower, refused) = repair_log(leaders, followers, 3, 64);
             assert_eq!(follower.log(), leader.log(), "{followers:?} repaired to {leaders:?}");
-            let differing = differing_generations(leaders, followers);
+            let differing = differing_terms(leaders, followers);
             assert!(refused <= differing, "{followers:?} refused {refused} appends of {leaders:?}");
             pairs += 1;
         }
@@ -105,7 +103,7 @@ fn a_repair_takes_at_most_one_refusal_for_each_differing_generation() {
     assert_eq!((logs.len(), pairs), (35, 919));
 }
 
-/// All logs with up to four entries from three generations. Generations never decrease within a log.
+/// All logs with up to four entries from three terms. Terms never decrease within a log.
 fn small_logs() -> Vec<Vec<u64>> {
     let mut logs = vec![Vec::new()];
     let mut done = 0;
@@ -113,7 +111,7 @@ fn small_logs() -> Vec<Vec<u64>> {
         let log: Vec<u64> = logs[done].clone();
         if log.len() < 4 {
             let lowest = log.last().copied().unwrap_or(1);
-            logs.extend((lowest..=3).map(|generation| [&log[..], &[generation]].concat()));
+            logs.extend((lowest..=3).map(|term| [&log[..], &[term]].concat()));
         }
         done += 1;
     }

@@ -58,9 +58,9 @@ fn without_votes_no_candidate_wins() {
             world.drop_next(MessageKind::VoteAnswer);
         }
         world.until_led();
-        world.frame().servers.iter().map(|server| server.generation).max()
+        world.frame().servers.iter().map(|server| server.term).max()
     };
-    assert_eq!((led_after(0), led_after(4)), (Some(1), Some(2)), "nobody wins generation 1");
+    assert_eq!((led_after(0), led_after(4)), (Some(1), Some(2)), "nobody wins term 1");
 }
 
 #[test]

@@ -1,5 +1,5 @@
 //! Measures how long a cluster takes to commit again after six faults that are known to stall Raft: five
-//! partial network failures, and generation starvation.
+//! partial network failures, and term starvation.
 //!
 //! The metric is the longest gap between two commits, rounded to whole ticks, and the baseline is
 //! raft-rs 0.7 with pre-vote and check-quorum. In both, the leader sends a heartbeat every 2 ticks, a
@@ -104,10 +104,11 @@ impl Cluster {
 
     fn observe(&mut self, event: &TraceEvent) {
         for detail in &event.details {
-            if let Detail::Noted { note: Note::MarkRises { mark, decided: true, .. }, .. } = detail
-                && *mark > self.highest
+            if let Detail::Noted { note: Note::CommitIndexRises { commit_index, decided: true, .. }, .. } =
+                detail
+                && *commit_index > self.highest
             {
-                self.highest = *mark;
+                self.highest = *commit_index;
                 self.longest = self.longest.max(event.at.since(self.committed_at));
                 self.committed_at = event.at;
             }
@@ -213,10 +214,10 @@ fn trials() -> u32 {
     from_env("TOPOLOGY_TRIALS", 60)
 }
 
-/// One server is isolated and campaigns repeatedly, which raises its generation. Then two others crash,
+/// One server is isolated and campaigns repeatedly, which raises its term. Then two others crash,
 /// leaving three. The isolated server cannot win, because its log is too old, and the other two can win
-/// only after learning its generation (openraft #1796).
-fn starve_a_generation(cluster: &mut Cluster) {
+/// only after learning its term (openraft #1796).
+fn starve_a_term(cluster: &mut Cluster) {
     let (leader, [behind, crashes, ..]) = (cluster.leader(), cluster.followers());
     let pre_vote = |value: &str| Command::Rule(rule(&format!("pre-vote:{value}")));
     for server in ServerId::all(5).filter(|server| *server != behind) {
@@ -227,8 +228,8 @@ fn starve_a_generation(cluster: &mut Cluster) {
         cluster.tick();
     }
     cluster.act(pre_vote("on"));
-    let generation = |server| cluster.sim.server(server).node.as_ref().expect("it is up").generation();
-    assert!(generation(behind) > generation(leader), "it has campaigned alone");
+    let term = |server| cluster.sim.server(server).node.as_ref().expect("it is up").term();
+    assert!(term(behind) > term(leader), "it has campaigned alone");
     for server in [leader, crashes] {
         cluster.act(Command::Crash { server });
     }
@@ -267,18 +268,13 @@ fn in_bad_networks_the_gap_is_no_longer_than_with_raft_rs() {
 /// with longer delays. With the lessons' delay (a third of a tick), a leader emerges within three
 /// maximum election timeouts. With a delay of one tick it may take longer, but no cluster gets stuck.
 #[test]
-fn a_cluster_recovers_from_a_starving_generation() {
+fn a_cluster_recovers_from_a_starving_term() {
     for (latency, most) in
         [(Span::ZERO, THREE_TIMEOUTS), (Span::from_ms(33), THREE_TIMEOUTS), (TICK, 2 * THREE_TIMEOUTS)]
     {
         let (gaps, stuck) =
-            measure(trials(), |seed| gap_after(starve_a_generation, Rules::default(), latency, seed));
-        println!(
-            "a starving generation, {} ms a message: {} / {} ticks",
-            latency.ms(),
-            gaps.median,
-            gaps.max
-        );
+            measure(trials(), |seed| gap_after(starve_a_term, Rules::default(), latency, seed));
+        println!("a starving term, {} ms a message: {} / {} ticks", latency.ms(), gaps.median, gaps.max);
         assert_eq!(stuck, 0);
         assert!(gaps.max <= most, "{} ms: {gaps:?}", latency.ms());
     }
@@ -291,7 +287,7 @@ fn without_the_rule_against_it_a_fault_stops_the_cluster() {
     for (name, fault, wrong) in [
         ("leader can send but not receive", deafen_the_leader as Fault, rule("check-quorum:off")),
         ("bridge", build_a_bridge, rule("check-quorum:off")),
-        ("a generation that starves", starve_a_generation, rule("bug:pre-vote-hides-generation")),
+        ("a term that starves", starve_a_term, rule("bug:pre-vote-hides-generation")),
     ] {
         let (_, stuck) = measure(4, |seed| gap_after(fault, wrong.into(), TICK, seed));
         assert_eq!(stuck, 4, "{name} with {wrong}");

@@ -192,7 +192,7 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
         faults.extend(scene.packets.iter().filter(|_| !is_in_front).find(crosses).map(|shape| {
             format!(
                 "a message {} crosses `{content}`",
-                if shape.packet.generation.is_some() { "of a server" } else { "of a client" }
+                if shape.packet.term.is_some() { "of a server" } else { "of a client" }
             )
         }));
     }
@@ -225,7 +225,7 @@ fn false_tiles(frame: &Frame, texts: &[&Text]) -> Vec<String> {
         });
         let entry =
             if tile.is("removed") { removed.find(|it| it.index == index) } else { server.entry(index) };
-        (entry.map(|entry| entry.generation) != Some(term))
+        (entry.map(|entry| entry.term) != Some(term))
             .then(|| format!("{} has no term {term} at {index}", server.id))
     };
     texts.iter().filter(|text| text.is("entries") || text.is("removed")).filter_map(check).collect()

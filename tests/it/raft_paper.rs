@@ -3,17 +3,17 @@
 //! Votes are tested in `votes.rs`, figure 7 in `log_repair.rs`, and the randomness of timeouts in
 //! `crates/simulation/src/sim/rng.rs`. This implementation deliberately differs from the paper:
 //!
-//! * A server first asks whether it would win (pre-vote). It starts a new generation only if a majority
+//! * A server first asks whether it would win (pre-vote). It starts a new term only if a majority
 //!   would vote for it.
 //! * A server's own vote and its own copy of an entry count only once they are durable.
 //! * A candidate that a majority has refused stays a candidate until its timeout expires, unless it
-//!   first learns of a leader or a newer generation.
+//!   first learns of a leader or a newer term.
 //! * A new leader appends an empty entry, so its first request gets a higher index.
 //! * Heartbeats are a separate message type. They carry no entries, and name the last entry that the
 //!   leader and the receiver are known to share.
 //! * A client's first request appends an extra entry, which opens the session.
 
-use model::ids::{EntryId, Generation, Index, Round};
+use model::ids::{EntryId, Index, Round, Term};
 use model::time::{Span, Time};
 use raft::shop::{Outcome, Shop};
 use raft::{AppendAnswer, Body, Config, Entry, Note, Payload, Reply, Snapshot, StepDown, TimerKind, Write};
@@ -24,8 +24,8 @@ use crate::single_node_harness::{
 
 const START: EntryId = entry_id(0, 0);
 
-pub fn heartbeat(mark: u64, matched: EntryId) -> Body {
-    Body::Heartbeat { mark: Index(mark), matched, round: Round(0) }
+pub fn heartbeat(commit_index: u64, matched: EntryId) -> Body {
+    Body::Heartbeat { commit_index: Index(commit_index), matched, round: Round(0) }
 }
 
 pub fn snapshot(last: EntryId) -> Body {
@@ -44,30 +44,30 @@ pub fn matched(upto: u64) -> Body {
 }
 
 /// Server A of three as follower, pre-candidate, candidate and leader. The first two are in
-/// generation 1, the others in generation 2.
+/// term 1, the others in term 2.
 fn in_each_role() -> [Server; 4] {
     let roles: [fn(&mut Server); 4] =
         [|_| (), |server| server.fire(TimerKind::Election), Server::campaign, Server::win_election];
     roles.map(|take_role| {
-        let mut server = Server::start('A', 3, Disk { generation: 1, ..Disk::default() });
+        let mut server = Server::start('A', 3, Disk { term: 1, ..Disk::default() });
         take_role(&mut server);
         let _ = (server.take_sent(), server.take_notes(), server.take_timers(TimerKind::Election));
         server
     })
 }
 
-// Section 5.1: generations.
+// Section 5.1: terms.
 
 #[test]
-fn a_newer_generation_makes_any_server_a_follower() {
+fn a_newer_term_makes_any_server_a_follower() {
     for body in [append(START, &[], 0), heartbeat(0, START), snapshot(entry_id(1, 1))] {
         for mut server in in_each_role() {
             let before = server.role();
             server.receive('B', 7, body.clone());
-            assert_eq!((server.role(), server.generation()), ("follower", 7), "was {before}");
+            assert_eq!((server.role(), server.term()), ("follower", 7), "was {before}");
             assert_eq!(server.node.leader(), Some(id('B')));
-            assert_eq!(server.node.voted_for(), None, "it has not voted in the new generation");
-            let steps_down = Note::StepsDown { why: StepDown::NewerGeneration };
+            assert_eq!(server.node.voted_for(), None, "it has not voted in the new term");
+            let steps_down = Note::StepsDown { why: StepDown::NewerTerm };
             let must_step_down = ["leader", "candidate"].contains(&before);
             assert_eq!(server.take_notes().contains(&steps_down), must_step_down, "was {before}");
         }
@@ -83,24 +83,24 @@ fn a_vote_from_an_earlier_election_does_not_count() {
 
 /// This is how a leader that was cut off learns that it has been replaced.
 #[test]
-fn a_newer_generation_in_an_answer_makes_a_leader_step_down() {
+fn a_newer_term_in_an_answer_makes_a_leader_step_down() {
     let answers = [
         matched(1),
         refused(1, START),
         Body::HeartbeatAnswer { round: Some(Round(0)) },
         Body::VoteAnswer { granted: false },
-        Body::PreVoteAnswer { granted: false, asked: Generation(1), round: ROUND },
+        Body::PreVoteAnswer { granted: false, asked: Term(1), round: ROUND },
     ];
     for answer in answers {
         for mut server in in_each_role() {
             server.receive('B', 7, answer.clone());
-            assert_eq!((server.role(), server.generation(), server.node.leader()), ("follower", 7, None));
+            assert_eq!((server.role(), server.term(), server.node.leader()), ("follower", 7, None));
         }
     }
 }
 
 #[test]
-fn a_message_from_an_older_generation_is_answered_with_the_newer_one() {
+fn a_message_from_an_older_term_is_answered_with_the_newer_one() {
     let out_of_date = Body::AppendAnswer(AppendAnswer::OutOfDate);
     let last = last_of(&[1, 1, 1]);
     for (body, answer) in [
@@ -109,7 +109,7 @@ fn a_message_from_an_older_generation_is_answered_with_the_newer_one() {
         (heartbeat(2, entry_id(1, 2)), Body::HeartbeatAnswer { round: None }),
         (Body::Vote { last }, Body::VoteAnswer { granted: false }),
     ] {
-        let mut server = Server::start('A', 3, Disk { generation: 5, log: &[1, 1], ..Disk::default() });
+        let mut server = Server::start('A', 3, Disk { term: 5, log: &[1, 1], ..Disk::default() });
         let before = server.node.clone();
         server.receive('B', 4, body);
         assert_eq!(server.node, before, "{answer:?}");
@@ -119,8 +119,8 @@ fn a_message_from_an_older_generation_is_answered_with_the_newer_one() {
 }
 
 #[test]
-fn an_answer_from_an_older_generation_changes_nothing() {
-    let mut leader = Server::start('A', 3, Disk { generation: 1, ..Disk::default() });
+fn an_answer_from_an_older_term_changes_nothing() {
+    let mut leader = Server::start('A', 3, Disk { term: 1, ..Disk::default() });
     leader.win_election();
     let heard = Body::HeartbeatAnswer { round: Some(Round(0)) };
     for late in [matched(1), refused(0, START), heard, Body::VoteAnswer { granted: true }] {
@@ -132,17 +132,15 @@ fn an_answer_from_an_older_generation_changes_nothing() {
     }
 }
 
-/// Otherwise the server could forget the generation in a crash, and vote in it a second time.
+/// Otherwise the server could forget the term in a crash, and vote in it a second time.
 #[test]
-fn a_newer_generation_is_durable_before_the_server_sends_anything_in_it() {
+fn a_newer_term_is_durable_before_the_server_sends_anything_in_it() {
     let mut server = Server::new(3);
     let _ = server.take_writes();
     server.slow_disk = true;
     server.receive('B', 7, heartbeat(0, START));
     assert_eq!(server.take_sent(), []);
-    assert!(
-        matches!(server.take_writes()[..], [Write::Vote { generation, voted_for: None }] if generation.0 == 7)
-    );
+    assert!(matches!(server.take_writes()[..], [Write::Vote { term, voted_for: None }] if term.0 == 7));
     server.sync();
     assert_eq!(server.take_only_message(), ('B', 7, Body::HeartbeatAnswer { round: Some(Round(0)) }));
 }
@@ -151,12 +149,11 @@ fn a_newer_generation_is_durable_before_the_server_sends_anything_in_it() {
 
 #[test]
 fn a_server_starts_as_a_follower_without_a_leader() {
-    for disk in
-        [Disk::default(), Disk { generation: 4, voted_for: Some(id('A')), log: &[1, 4], ..Disk::default() }]
+    for disk in [Disk::default(), Disk { term: 4, voted_for: Some(id('A')), log: &[1, 4], ..Disk::default() }]
     {
         let mut server = Server::start('A', 3, disk);
         assert_eq!((server.role(), server.node.leader()), ("follower", None));
-        assert_eq!(server.generation(), disk.generation);
+        assert_eq!(server.term(), disk.term);
         assert_eq!(server.take_sent(), [], "it waits for a leader");
         assert_eq!(server.take_timers(TimerKind::Election), [(ELECTION, ELECTION.doubled())]);
     }
@@ -183,7 +180,7 @@ fn a_leader_sends_heartbeats_at_once_and_then_regularly() {
 /// This ensures that a follower applies only entries that it is known to share with the leader.
 #[test]
 fn a_heartbeat_names_the_last_entry_that_the_follower_has_acknowledged() {
-    let mut leader = Server::start('A', 3, Disk { generation: 1, log: &[1, 1], ..Disk::default() });
+    let mut leader = Server::start('A', 3, Disk { term: 1, log: &[1, 1], ..Disk::default() });
     leader.win_election();
     leader.receive_ack('B', 3);
     let _ = leader.take_sent();
@@ -196,10 +193,10 @@ fn a_heartbeat_names_the_last_entry_that_the_follower_has_acknowledged() {
 fn a_server_without_a_leader_starts_a_pre_vote_and_then_campaigns() {
     let [follower, pre_candidate, candidate, _] = in_each_role();
     for mut server in [follower, pre_candidate, candidate] {
-        let (before, generation) = (server.role(), server.generation());
+        let (before, term) = (server.role(), server.term());
         let _ = server.take_writes();
         server.fire(TimerKind::Election);
-        assert_eq!((server.role(), server.generation()), ("pre-candidate", generation), "was {before}");
+        assert_eq!((server.role(), server.term()), ("pre-candidate", term), "was {before}");
         assert_eq!(
             server.take_sent(),
             ['B', 'C'].map(|to| (to, Body::PreVote { last: START, round: ROUND }))
@@ -207,9 +204,9 @@ fn a_server_without_a_leader_starts_a_pre_vote_and_then_campaigns() {
         assert_eq!(server.take_writes(), [], "a pre-vote changes nothing");
         assert_eq!(server.take_timers(TimerKind::Election), [(ELECTION, ELECTION.doubled())]);
 
-        let asked = server.node.generation();
-        server.receive('C', generation, Body::PreVoteAnswer { granted: true, asked, round: ROUND });
-        assert_eq!((server.role(), server.generation()), ("candidate", generation + 1), "was {before}");
+        let asked = server.node.term();
+        server.receive('C', term, Body::PreVoteAnswer { granted: true, asked, round: ROUND });
+        assert_eq!((server.role(), server.term()), ("candidate", term + 1), "was {before}");
         assert_eq!(server.node.voted_for(), Some(id('A')));
         assert_eq!(server.node.votes(), [id('A')].into());
         assert_eq!(server.take_sent(), ['B', 'C'].map(|to| (to, Body::Vote { last: START })));
@@ -217,28 +214,28 @@ fn a_server_without_a_leader_starts_a_pre_vote_and_then_campaigns() {
     }
 }
 
-/// The server stays in its generation, so it does not disrupt the others when it reconnects.
+/// The server stays in its term, so it does not disrupt the others when it reconnects.
 #[test]
 fn a_server_that_cannot_win_does_not_campaign() {
     let mut server = Server::new(5);
     for _ in 0..10 {
         server.fire(TimerKind::Election);
-        let asked = server.node.generation();
+        let asked = server.node.term();
         for (from, granted) in [('B', true), ('B', true), ('C', false), ('D', false), ('E', false)] {
             server.receive(from, 0, Body::PreVoteAnswer { granted, asked, round: ROUND });
         }
-        assert_eq!((server.role(), server.generation()), ("pre-candidate", 0));
+        assert_eq!((server.role(), server.term()), ("pre-candidate", 0));
         assert_eq!(server.node.votes(), [id('A'), id('B')].into(), "these would vote for it");
     }
 }
 
-/// A pre-vote granted in generation 1 applies to the next election, not to the one after generation 2.
+/// A pre-vote granted in term 1 applies to the next election, not to the one after term 2.
 #[test]
 fn an_answer_to_an_earlier_pre_vote_does_not_count() {
     let [_, _, mut server, _] = in_each_role();
     server.fire(TimerKind::Election);
     for (asked, role) in [(1, "pre-candidate"), (2, "candidate")] {
-        server.receive('B', 2, Body::PreVoteAnswer { granted: true, asked: Generation(asked), round: ROUND });
+        server.receive('B', 2, Body::PreVoteAnswer { granted: true, asked: Term(asked), round: ROUND });
         assert_eq!(server.role(), role);
     }
 }
@@ -254,7 +251,7 @@ fn a_leader_that_reaches_no_majority_steps_down() {
             leader.receive(from, 1, Body::HeartbeatAnswer { round: Some(Round(0)) });
         }
         leader.fire(TimerKind::CheckQuorum);
-        assert_eq!((leader.role(), leader.generation()), (role, 1), "heard {heard:?}");
+        assert_eq!((leader.role(), leader.term()), (role, 1), "heard {heard:?}");
         leader.fire(TimerKind::CheckQuorum);
         assert_eq!(leader.role(), "follower", "only answers since the last check count");
     }
@@ -294,7 +291,7 @@ fn a_majority_of_votes_wins_the_election() {
         for (from, granted) in answers {
             candidate.receive(from, 1, Body::VoteAnswer { granted });
         }
-        assert_eq!((candidate.role(), candidate.generation()), (role, 1), "{yes:?} of {servers} vote for it");
+        assert_eq!((candidate.role(), candidate.term()), (role, 1), "{yes:?} of {servers} vote for it");
     }
 }
 
@@ -317,7 +314,7 @@ fn a_vote_is_not_durable_before_the_writes_that_came_first() {
     candidate.receive('B', 1, append(START, &[1], 0));
     candidate.campaign();
     candidate.receive('C', 2, Body::VoteAnswer { granted: true });
-    for _ in ["the generation that B leads", "its entry"] {
+    for _ in ["the term that B leads", "its entry"] {
         candidate.sync_oldest();
         assert_eq!((candidate.role(), candidate.node.votes()), ("candidate", [id('C')].into()));
         let is_vote = |(_, body): &(char, Body)| matches!(body, Body::Vote { .. });
@@ -328,15 +325,15 @@ fn a_vote_is_not_durable_before_the_writes_that_came_first() {
 }
 
 #[test]
-fn a_candidate_follows_the_leader_of_its_generation() {
+fn a_candidate_follows_the_leader_of_its_term() {
     for body in [append(START, &[2], 0), heartbeat(0, START), snapshot(entry_id(1, 1))] {
-        for generation in [2, 3] {
+        for term in [2, 3] {
             let [_, _, mut candidate, _] = in_each_role();
-            candidate.receive('B', generation, body.clone());
-            assert_eq!((candidate.role(), candidate.generation()), ("follower", generation));
+            candidate.receive('B', term, body.clone());
+            assert_eq!((candidate.role(), candidate.term()), ("follower", term));
             assert_eq!(candidate.node.leader(), Some(id('B')));
-            let own_vote = (generation == 2).then(|| id('A'));
-            assert_eq!(candidate.node.voted_for(), own_vote, "its vote stays given in this generation");
+            let own_vote = (term == 2).then(|| id('A'));
+            assert_eq!(candidate.node.voted_for(), own_vote, "its vote stays given in this term");
         }
     }
 }
@@ -360,11 +357,11 @@ fn a_leader_appends_a_request_and_sends_it_to_all_followers() {
     acknowledged_by_both(&mut leader, 1);
     let _ = (leader.take_sent(), leader.take_writes());
     leader.receive_request(1);
-    assert_eq!((leader.log(), leader.mark()), (vec![1, 1, 1], 1), "appended, but not committed");
+    assert_eq!((leader.log(), leader.commit_index()), (vec![1, 1, 1], 1), "appended, but not committed");
     let new = leader.node.log().entries_from(Index(2)).to_vec();
     assert!(matches!(new[0].payload, Payload::Open { .. }), "first an entry opens the session");
     assert!(matches!(new[1].payload, Payload::Request { .. }));
-    let body = Body::Append { prev: entry_id(1, 1), entries: new.clone(), mark: Index(1) };
+    let body = Body::Append { prev: entry_id(1, 1), entries: new.clone(), commit_index: Index(1) };
     assert_eq!(leader.take_sent(), ['B', 'C'].map(|to| (to, body.clone())), "to all, at once");
     let [Write::Records { truncate_from: None, records }] = &leader.take_writes()[..] else {
         panic!("one write")
@@ -386,7 +383,7 @@ fn a_committed_entry_is_applied_and_answered_and_followers_learn_of_it() {
     leader.receive_request(1);
     let _ = (leader.take_sent(), leader.take_notes());
     leader.receive_ack('B', 3);
-    assert_eq!(leader.mark(), 3);
+    assert_eq!(leader.commit_index(), 3);
     assert_eq!(leader.take_applied(), [entry_id(1, 2), entry_id(1, 3)]);
     assert_eq!(leader.take_replies(), [Reply::Outcome(Outcome::Done)]);
     leader.fire(TimerKind::Heartbeat);
@@ -394,7 +391,7 @@ fn a_committed_entry_is_applied_and_answered_and_followers_learn_of_it() {
     assert_eq!(leader.take_sent(), expected);
     leader.receive_request(2);
     for (_, body) in leader.take_sent() {
-        assert!(matches!(body, Body::Append { mark: Index(3), .. }), "{body:?}");
+        assert!(matches!(body, Body::Append { commit_index: Index(3), .. }), "{body:?}");
     }
 }
 
@@ -431,7 +428,7 @@ fn an_entry_is_committed_once_a_majority_has_it_on_disk() {
         for peer in leader.peers() {
             leader.receive_ack(peer.letter(), 1);
         }
-        assert_eq!(leader.mark(), 1);
+        assert_eq!(leader.commit_index(), 1);
         leader.slow_disk = true;
         leader.receive_request(1);
         for from in acknowledged.chars() {
@@ -440,8 +437,12 @@ fn an_entry_is_committed_once_a_majority_has_it_on_disk() {
         if on_own_disk {
             leader.sync();
         }
-        let mark = if committed { 3 } else { 1 };
-        assert_eq!(leader.mark(), mark, "{acknowledged:?} of {servers}, own disk: {on_own_disk}");
+        let commit_index = if committed { 3 } else { 1 };
+        assert_eq!(
+            leader.commit_index(),
+            commit_index,
+            "{acknowledged:?} of {servers}, own disk: {on_own_disk}"
+        );
         assert_eq!(
             leader.take_replies().len(),
             usize::from(committed),
@@ -453,32 +454,36 @@ fn an_entry_is_committed_once_a_majority_has_it_on_disk() {
 /// Acknowledgements may arrive late, or twice.
 #[test]
 fn a_late_acknowledgement_does_not_lower_what_the_leader_knows() {
-    let mut leader = Server::start('A', 5, Disk { generation: 1, log: &[1, 1, 1], ..Disk::default() });
+    let mut leader = Server::start('A', 5, Disk { term: 1, log: &[1, 1, 1], ..Disk::default() });
     leader.win_election();
-    for (from, upto, mark) in [('B', 4, 0), ('B', 1, 0), ('C', 2, 0), ('C', 4, 4), ('C', 3, 4)] {
+    for (from, upto, commit_index) in [('B', 4, 0), ('B', 1, 0), ('C', 2, 0), ('C', 4, 4), ('C', 3, 4)] {
         leader.receive_ack(from, upto);
-        assert_eq!(leader.mark(), mark, "{from} up to {upto}");
+        assert_eq!(leader.commit_index(), commit_index, "{from} up to {upto}");
     }
 }
 
 #[test]
 fn committing_an_entry_commits_all_entries_before_it() {
     for log in [&[][..], &[2], &[1, 2], &[1], &[1, 1, 2, 2]] {
-        let mut leader = Server::start('A', 3, Disk { generation: 2, log, ..Disk::default() });
+        let mut leader = Server::start('A', 3, Disk { term: 2, log, ..Disk::default() });
         leader.win_election();
         assert_eq!(leader.take_applied(), []);
         let own = log.len() as u64 + 1;
         leader.receive_ack('C', own);
         let all: Vec<EntryId> = entries(1, &[log, &[3]].concat()).iter().map(|entry| entry.id).collect();
-        assert_eq!((leader.mark(), leader.take_applied()), (own, all), "{log:?}, once each, in order");
+        assert_eq!(
+            (leader.commit_index(), leader.take_applied()),
+            (own, all),
+            "{log:?}, once each, in order"
+        );
     }
 }
 
-/// The follower's log; the previous entry (generation, index) of the append; the generations of its
-/// entries; the leader's high-water mark; the follower's resulting mark.
-type MarkCase = (&'static [u64], (u64, u64), &'static [u64], u64, u64);
+/// The follower's log; the previous entry (term, index) of the append; the terms of its
+/// entries; the leader's commit index; the follower's resulting mark.
+type CommitCase = (&'static [u64], (u64, u64), &'static [u64], u64, u64);
 
-const MARKS: [MarkCase; 9] = [
+const MARKS: [CommitCase; 9] = [
     (&[], (0, 0), &[1], 0, 0),
     (&[], (0, 0), &[1], 1, 1),
     (&[], (0, 0), &[1, 1], 1, 1),
@@ -495,20 +500,20 @@ const MARKS: [MarkCase; 9] = [
 
 #[test]
 fn a_follower_applies_committed_entries_that_it_shares_with_the_leader() {
-    for (log, (generation, index), sent, leaders_mark, mark) in MARKS {
-        let mut follower = Server::start('A', 3, Disk { generation: 2, log, ..Disk::default() });
-        follower.receive('B', 2, append(entry_id(generation, index), sent, leaders_mark));
+    for (log, (term, index), sent, leader_commit, commit_index) in MARKS {
+        let mut follower = Server::start('A', 3, Disk { term: 2, log, ..Disk::default() });
+        follower.receive('B', 2, append(entry_id(term, index), sent, leader_commit));
         let applied: Vec<u64> = follower.take_applied().iter().map(|id| id.index.0).collect();
-        let expected = (mark, (1..=mark).collect());
-        assert_eq!((follower.mark(), applied), expected, "{log:?} {sent:?} {leaders_mark}");
+        let expected = (commit_index, (1..=commit_index).collect());
+        assert_eq!((follower.commit_index(), applied), expected, "{log:?} {sent:?} {leader_commit}");
     }
 }
 
 /// Each case: the follower's log, the last entry that it shares with the leader, the leader's high-water
 /// mark, and the follower's resulting mark.
 #[test]
-fn a_heartbeat_raises_the_mark_up_to_the_last_shared_entry() {
-    for (log, shared, leaders_mark, mark) in [
+fn a_heartbeat_raises_the_commit_index_up_to_the_last_shared_entry() {
+    for (log, shared, leader_commit, commit_index) in [
         (&[1, 1, 1][..], (1, 3), 3, 3),
         (&[1, 1, 1], (1, 3), 2, 2),
         (&[1, 1, 1], (1, 2), 3, 2),
@@ -516,13 +521,13 @@ fn a_heartbeat_raises_the_mark_up_to_the_last_shared_entry() {
         (&[1, 1, 1], (2, 3), 3, 0),
         (&[1], (1, 3), 3, 0),
     ] {
-        let mut follower = Server::start('A', 3, Disk { generation: 2, log, ..Disk::default() });
-        follower.receive('B', 2, heartbeat(leaders_mark, entry_id(shared.0, shared.1)));
-        assert_eq!(follower.mark(), mark, "{log:?} {shared:?} {leaders_mark}");
+        let mut follower = Server::start('A', 3, Disk { term: 2, log, ..Disk::default() });
+        follower.receive('B', 2, heartbeat(leader_commit, entry_id(shared.0, shared.1)));
+        assert_eq!(follower.commit_index(), commit_index, "{log:?} {shared:?} {leader_commit}");
     }
 }
 
-/// The follower's log has one entry of generation 1 and one of generation 2.
+/// The follower's log has one entry of term 1 and one of term 2.
 #[test]
 fn a_follower_refuses_an_append_if_it_lacks_the_entry_before() {
     for (prev, answer) in [
@@ -539,7 +544,7 @@ fn a_follower_refuses_an_append_if_it_lacks_the_entry_before() {
         (entry_id(1, 3), refused(3, entry_id(1, 1))),
         (entry_id(3, 9), refused(9, entry_id(2, 2))),
     ] {
-        let mut follower = Server::start('A', 3, Disk { generation: 3, log: &[1, 2], ..Disk::default() });
+        let mut follower = Server::start('A', 3, Disk { term: 3, log: &[1, 2], ..Disk::default() });
         let _ = follower.take_writes();
         follower.receive('B', 3, append(prev, &[], 0));
         assert_eq!(follower.take_only_message(), ('B', 3, answer), "after {prev}");
@@ -547,7 +552,7 @@ fn a_follower_refuses_an_append_if_it_lacks_the_entry_before() {
     }
 }
 
-/// The previous entry (generation, index) of the append; the generations of its entries; the follower's
+/// The previous entry (term, index) of the append; the terms of its entries; the follower's
 /// resulting log; the last index that it acknowledges; the first index that it truncates.
 type AppendCase = ((u64, u64), &'static [u64], &'static [u64], u64, Option<u64>);
 
@@ -568,12 +573,12 @@ const APPENDS: [AppendCase; 9] = [
 
 #[test]
 fn a_follower_appends_new_entries_and_removes_only_conflicting_ones() {
-    for ((generation, index), sent, log, acknowledged, removed) in APPENDS {
-        let disk = Disk { generation: 4, log: &[1, 2, 2], ..Disk::default() };
+    for ((term, index), sent, log, acknowledged, removed) in APPENDS {
+        let disk = Disk { term: 4, log: &[1, 2, 2], ..Disk::default() };
         let mut follower = Server::start('A', 3, disk);
         let _ = follower.take_writes();
         follower.slow_disk = true;
-        follower.receive('B', 4, append(entry_id(generation, index), sent, 0));
+        follower.receive('B', 4, append(entry_id(term, index), sent, 0));
         assert_eq!(follower.log(), log);
         let wrote = !follower.take_writes().iter().all(|write| {
             let Write::Records { truncate_from, records } = write else { panic!("only records: {write:?}") };
@@ -597,33 +602,33 @@ fn a_follower_appends_new_entries_and_removes_only_conflicting_ones() {
 #[test]
 fn a_candidate_sends_the_id_of_its_last_entry() {
     for log in [&[][..], &[1], &[1, 2], &[1, 2, 2, 2]] {
-        let mut server = Server::start('A', 3, Disk { generation: 2, log, ..Disk::default() });
+        let mut server = Server::start('A', 3, Disk { term: 2, log, ..Disk::default() });
         let last = last_of(log);
         server.campaign();
         let asked = [Body::PreVote { last, round: ROUND }, Body::Vote { last }];
         let expected: Vec<_> =
             asked.iter().flat_map(|body| ['B', 'C'].map(|to| (to, body.clone()))).collect();
         assert_eq!(server.take_sent(), expected);
-        assert_eq!(server.generation(), 3);
+        assert_eq!(server.term(), 3);
     }
 }
 
-/// Figure 8: an entry from an earlier generation may be on a majority and still be replaced.
+/// Figure 8: an entry from an earlier term may be on a majority and still be replaced.
 #[test]
-fn a_leader_commits_only_entries_of_its_own_generation_by_counting() {
-    for (acknowledged, mark) in [(1, 0), (2, 0), (3, 3)] {
-        let mut leader = Server::start('A', 3, Disk { generation: 2, log: &[1, 2], ..Disk::default() });
+fn a_leader_commits_only_entries_of_its_own_term_by_counting() {
+    for (acknowledged, commit_index) in [(1, 0), (2, 0), (3, 3)] {
+        let mut leader = Server::start('A', 3, Disk { term: 2, log: &[1, 2], ..Disk::default() });
         leader.win_election();
-        assert_eq!((leader.log(), leader.generation()), (vec![1, 2, 3], 3));
+        assert_eq!((leader.log(), leader.term()), (vec![1, 2, 3], 3));
         acknowledged_by_both(&mut leader, acknowledged);
-        assert_eq!(leader.mark(), mark, "all have entry {acknowledged}");
+        assert_eq!(leader.commit_index(), commit_index, "all have entry {acknowledged}");
     }
 }
 
 /// An entry that was written after the last sync may survive one crash and be lost in the next.
 #[test]
 fn after_a_restart_a_follower_acknowledges_an_unsynced_entry_only_after_a_sync() {
-    let disk = Disk { generation: 1, log: &[1, 1], unsynced: 1, slow: true, ..Disk::default() };
+    let disk = Disk { term: 1, log: &[1, 1], unsynced: 1, slow: true, ..Disk::default() };
     let mut follower = Server::start('A', 3, disk);
     assert_eq!(follower.node.log().durable(), Index(1));
     follower.receive('B', 1, append(last_of(&[1]), &[1], 0));
@@ -654,7 +659,7 @@ fn requests_that_arrive_while_a_batch_is_prepared_join_it() {
 
 #[test]
 fn a_late_refusal_changes_nothing() {
-    let mut leader = Server::start('A', 3, Disk { generation: 1, log: &[1, 1], ..Disk::default() });
+    let mut leader = Server::start('A', 3, Disk { term: 1, log: &[1, 1], ..Disk::default() });
     leader.win_election();
     leader.receive_ack('B', 3);
     let before = leader.node.clone();
@@ -666,8 +671,8 @@ fn a_late_refusal_changes_nothing() {
 fn the_time_in_a_log_never_goes_back() {
     let late = Time::from_ms(5);
     let sent = vec![Entry { stamp: late, ..entries(1, &[1])[0] }];
-    let mut server = Server::start('A', 3, Disk { generation: 1, ..Disk::default() });
-    server.receive('B', 1, Body::Append { prev: START, entries: sent, mark: Index(0) });
+    let mut server = Server::start('A', 3, Disk { term: 1, ..Disk::default() });
+    server.receive('B', 1, Body::Append { prev: START, entries: sent, commit_index: Index(0) });
     server.win_election();
     let stamp = server.node.log().get(Index(2)).map(|entry| entry.stamp);
     assert_eq!(stamp, Some(late), "although its own clock says 0");

@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 
 use model::command::Command;
 use model::promise::PromiseId::{
-    self, CommittedStays, LeaderAppendsOnly, OneLeaderPerGeneration, SameOrder, ServersKeepCommitted,
+    self, CommittedStays, LeaderAppendsOnly, OneLeaderPerTerm, SameOrder, ServersKeepCommitted,
 };
-use model::rules::{LogRule, Mark, Rule, Rules, Votes};
+use model::rules::{CommitIndexRule, LogRule, Rule, Rules, Votes};
 use recording::{File, Recording};
 use simulation::hunt::{self, parallel_for_each};
 use simulation::observe::TraceWriter;
@@ -69,11 +69,11 @@ fn a_vendor_log_of_a_correct_run_has_no_findings() {
 #[test]
 fn a_vendor_log_reveals_two_leaders() {
     let rules = Rules::from(Rule::Votes(Votes::Many));
-    let two = |promises: &BTreeSet<PromiseId>| promises.contains(&OneLeaderPerGeneration);
+    let two = |promises: &BTreeSet<PromiseId>| promises.contains(&OneLeaderPerTerm);
     let mut broken = 0;
     for seed in 0..from_env("RECORDED_RUNS", 5) {
         let run = hunt::run(seed, 1_000, rules);
-        let is_broken = run.broken.iter().any(|(promise, _)| *promise == OneLeaderPerGeneration);
+        let is_broken = run.broken.iter().any(|(promise, _)| *promise == OneLeaderPerTerm);
         broken += u32::from(is_broken);
         let text = trace_of(&run);
         for log in VENDORS {
@@ -91,10 +91,13 @@ fn trace_findings_agree_with_the_simulation() {
     for rule in Rule::all_wrong() {
         for seed in 0..from_env("RECORDED_RUNS", 50) / 25 {
             let [broken, found, _] = judge(seed, Rules::from(rule));
-            let has_two = [&broken, &found].map(|promises| promises.contains(&OneLeaderPerGeneration));
+            let has_two = [&broken, &found].map(|promises| promises.contains(&OneLeaderPerTerm));
             assert_eq!(has_two[0], has_two[1], "{rule}, seed {seed}: two leaders");
             // Under these rules, entries are applied without being committed, or are renumbered.
-            let is_odd = matches!(rule, Rule::Mark(Mark::ApplyOnAppend) | Rule::LogRule(LogRule::InPlace));
+            let is_odd = matches!(
+                rule,
+                Rule::CommitIndexRule(CommitIndexRule::ApplyOnAppend) | Rule::LogRule(LogRule::InPlace)
+            );
             let judged = if is_odd {
                 &[][..]
             } else {
@@ -106,5 +109,5 @@ fn trace_findings_agree_with_the_simulation() {
             named.extend(found.intersection(&broken).copied());
         }
     }
-    assert_eq!(named, [OneLeaderPerGeneration, CommittedStays, SameOrder].into());
+    assert_eq!(named, [OneLeaderPerTerm, CommittedStays, SameOrder].into());
 }

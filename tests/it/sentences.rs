@@ -26,16 +26,16 @@ const CLAIMS: &[(&str, Claim)] = &[
             let copies = frame.servers.iter().filter(|one| one.durable_index >= index).count();
             known + usize::from(leader.durable_index >= index) == have && copies >= have
         };
-        purchases(leader).any(|index| index <= leader.high_water_mark && is_it(index))
+        purchases(leader).any(|index| index <= leader.commit_index && is_it(index))
     }),
     ("_ logs the purchase and sends it to the others.", |frame, is| {
         let leader = server(frame, is[0]);
-        leader.role == Role::Leader && purchases(leader).any(|index| index > leader.high_water_mark)
+        leader.role == Role::Leader && purchases(leader).any(|index| index > leader.commit_index)
     }),
-    ("_ commits entry _.", |frame, is| server(frame, is[0]).high_water_mark >= number(is[1]) as u64),
+    ("_ commits entry _.", |frame, is| server(frame, is[0]).commit_index >= number(is[1]) as u64),
     ("_ accepts entry _.", |frame, is| server(frame, is[0]).last_index >= number(is[1]) as u64),
     ("_ of _ have it on disk", |frame, is| {
-        let committed = leaders(frame).map(|leader| leader.high_water_mark).min().unwrap_or_default();
+        let committed = leaders(frame).map(|leader| leader.commit_index).min().unwrap_or_default();
         frame.servers.iter().filter(|one| one.durable_index >= committed).count() >= number(is[0])
     }),
     ("Cheolsu has his sword.", |frame, _| {
@@ -50,21 +50,20 @@ const CLAIMS: &[(&str, Claim)] = &[
     ("_ sends heartbeats", |frame, is| is_newest_leader(frame, is[0]) && !server(frame, is[0]).paused),
     ("_ leads term _.", |frame, is| {
         let leader = server(frame, is[0]);
-        (leader.role, leader.generation) == (Role::Leader, number(is[1]) as u64)
+        (leader.role, leader.term) == (Role::Leader, number(is[1]) as u64)
     }),
     ("_ still acts as leader", |frame, is| {
         let old = server(frame, is[0]);
-        old.role == Role::Leader && !old.paused && leaders(frame).any(|new| new.generation > old.generation)
+        old.role == Role::Leader && !old.paused && leaders(frame).any(|new| new.term > old.term)
     }),
     ("There is no leader.", |frame, _| leaders(frame).count() == 0),
     ("No heartbeats. _ asks", |frame, is| server(frame, is[0]).role == Role::PreCandidate),
     ("_ starts an election", |frame, is| server(frame, is[0]).role == Role::Candidate),
     ("_ grants its vote to _.", |frame, is| server(frame, is[0]).voted_for == Some(server(frame, is[1]).id)),
     ("The vote is split", |frame, _| {
-        let newest = running(frame).map(|one| one.generation).max();
-        let candidates: Vec<&Server> = running(frame)
-            .filter(|one| one.role == Role::Candidate && Some(one.generation) == newest)
-            .collect();
+        let newest = running(frame).map(|one| one.term).max();
+        let candidates: Vec<&Server> =
+            running(frame).filter(|one| one.role == Role::Candidate && Some(one.term) == newest).collect();
         let is_counted = |voter: &Server| candidates.iter().any(|one| one.votes.contains(&voter.id));
         candidates.len() > 1 && running(frame).all(is_counted)
     }),
@@ -104,7 +103,7 @@ fn leaders(frame: &Frame) -> impl Iterator<Item = &Server> {
 
 fn is_newest_leader(frame: &Frame, letter: &str) -> bool {
     let named = server(frame, letter);
-    named.role == Role::Leader && leaders(frame).all(|leader| leader.generation <= named.generation)
+    named.role == Role::Leader && leaders(frame).all(|leader| leader.term <= named.term)
 }
 
 fn purchases(server: &Server) -> impl Iterator<Item = u64> {

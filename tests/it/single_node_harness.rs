@@ -5,7 +5,7 @@
 
 use std::collections::VecDeque;
 
-use model::ids::{ClientId, EntryId, Generation, Index, RequestNumber, ServerId, ViewNumber, WriteId};
+use model::ids::{ClientId, EntryId, Index, RequestNumber, ServerId, Term, ViewNumber, WriteId};
 use model::rules::Rules;
 use model::shop::Item;
 use model::time::{Span, Time};
@@ -29,9 +29,9 @@ const CUSTOMER: ClientId = ClientId::of_customer(1);
 /// The content of a server's disk when it starts.
 #[derive(Clone, Copy, Default)]
 pub struct Disk<'a> {
-    pub generation: u64,
+    pub term: u64,
     pub voted_for: Option<ServerId>,
-    /// The generation of each entry, in order.
+    /// The term of each entry, in order.
     pub log: &'a [u64],
     /// The number of entries at the end of the log that are not synced.
     pub unsynced: u64,
@@ -93,7 +93,7 @@ impl Server {
         };
         server.handle(Event::Restart(Recovered {
             identity: Some(config.id),
-            generation: Generation(disk.generation),
+            term: Term(disk.term),
             voted_for: disk.voted_for,
             records: entries(1, disk.log).into_iter().map(Record::of).collect(),
             synced: Index(disk.log.len() as u64 - disk.unsynced),
@@ -145,8 +145,8 @@ impl Server {
         self.handle_without_sync(Event::Durable(write));
     }
 
-    pub fn receive(&mut self, from: char, generation: u64, body: Body) {
-        self.receive_message(id(from), Message { generation: Generation(generation), body });
+    pub fn receive(&mut self, from: char, term: u64, body: Body) {
+        self.receive_message(id(from), Message { term: Term(term), body });
     }
 
     pub fn receive_message(&mut self, from: ServerId, message: Message) {
@@ -160,10 +160,10 @@ impl Server {
     /// Fires the election timeout and grants all pre-votes.
     pub fn campaign(&mut self) {
         self.fire(TimerKind::Election);
-        let generation = self.node.generation();
+        let term = self.node.term();
         for peer in self.peers() {
-            let body = Body::PreVoteAnswer { granted: true, asked: generation, round: ROUND };
-            self.receive_message(peer, Message { generation, body });
+            let body = Body::PreVoteAnswer { granted: true, asked: term, round: ROUND };
+            self.receive_message(peer, Message { term, body });
         }
         // A server without peers has won already.
         assert!(matches!(self.node.role(), Role::Candidate(_) | Role::Leader(_)), "it campaigns");
@@ -173,8 +173,7 @@ impl Server {
     pub fn win_election(&mut self) {
         self.campaign();
         for peer in self.peers() {
-            let message =
-                Message { generation: self.node.generation(), body: Body::VoteAnswer { granted: true } };
+            let message = Message { term: self.node.term(), body: Body::VoteAnswer { granted: true } };
             self.receive_message(peer, message);
         }
         assert!(matches!(self.node.role(), Role::Leader(_)), "it leads");
@@ -183,7 +182,7 @@ impl Server {
     /// Delivers a follower's acknowledgment of the log up to `upto`.
     pub fn receive_ack(&mut self, from: char, upto: u64) {
         let body = Body::AppendAnswer(AppendAnswer::Matched { upto: Index(upto) });
-        self.receive(from, self.node.generation().0, body);
+        self.receive(from, self.node.term().0, body);
     }
 
     /// Delivers a request to buy a sword.
@@ -216,12 +215,12 @@ impl Server {
         self.take_messages().into_iter().map(|(to, message)| (to.letter(), message.body)).collect()
     }
 
-    /// Takes the only sent message, as receiver, generation and body.
+    /// Takes the only sent message, as receiver, term and body.
     pub fn take_only_message(&mut self) -> (char, u64, Body) {
         let mut sent = self.take_messages();
         assert_eq!(sent.len(), 1, "one message: {sent:?}");
         let (to, message) = sent.remove(0);
-        (to.letter(), message.generation.0, message.body)
+        (to.letter(), message.term.0, message.body)
     }
 
     pub fn take_notes(&mut self) -> Vec<Note> {
@@ -249,17 +248,17 @@ impl Server {
         std::mem::take(&mut self.replies)
     }
 
-    /// The generation of each log entry.
+    /// The term of each log entry.
     pub fn log(&self) -> Vec<u64> {
-        self.node.log().entries_from(Index(1)).iter().map(|entry| entry.id.generation.0).collect()
+        self.node.log().entries_from(Index(1)).iter().map(|entry| entry.id.term.0).collect()
     }
 
-    pub fn generation(&self) -> u64 {
-        self.node.generation().0
+    pub fn term(&self) -> u64 {
+        self.node.term().0
     }
 
-    pub fn mark(&self) -> u64 {
-        self.node.mark().0
+    pub fn commit_index(&self) -> u64 {
+        self.node.commit_index().0
     }
 
     pub fn role(&self) -> &'static str {
@@ -277,27 +276,27 @@ pub fn id(letter: char) -> ServerId {
 }
 
 /// (0, 0) is the start that all logs share.
-pub const fn entry_id(generation: u64, index: u64) -> EntryId {
-    EntryId { generation: Generation(generation), index: Index(index) }
+pub const fn entry_id(term: u64, index: u64) -> EntryId {
+    EntryId { term: Term(term), index: Index(index) }
 }
 
-/// The last entry of a log with these generations.
+/// The last entry of a log with these terms.
 pub fn last_of(log: &[u64]) -> EntryId {
     entry_id(log.last().copied().unwrap_or(0), log.len() as u64)
 }
 
-/// Builds empty entries of these generations, starting at index `first`.
-pub fn entries(first: u64, generations: &[u64]) -> Vec<Entry> {
-    let empty = |(generation, index): (&u64, u64)| Entry {
-        id: entry_id(*generation, index),
+/// Builds empty entries of these terms, starting at index `first`.
+pub fn entries(first: u64, terms: &[u64]) -> Vec<Entry> {
+    let empty = |(term, index): (&u64, u64)| Entry {
+        id: entry_id(*term, index),
         stamp: Time::ZERO,
         payload: Payload::Empty,
     };
-    generations.iter().zip(first..).map(empty).collect()
+    terms.iter().zip(first..).map(empty).collect()
 }
 
-/// An append of entries with these generations after `prev`, from a leader that has committed up to
-/// `mark`.
-pub fn append(prev: EntryId, generations: &[u64], mark: u64) -> Body {
-    Body::Append { prev, entries: entries(prev.index.0 + 1, generations), mark: Index(mark) }
+/// An append of entries with these terms after `prev`, from a leader that has committed up to
+/// `commit_index`.
+pub fn append(prev: EntryId, terms: &[u64], commit_index: u64) -> Body {
+    Body::Append { prev, entries: entries(prev.index.0 + 1, terms), commit_index: Index(commit_index) }
 }

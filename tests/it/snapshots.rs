@@ -12,7 +12,7 @@ use crate::single_node_harness::{Disk, Server, append, entry_id};
 #[test]
 fn a_snapshot_is_acknowledged_only_once_it_is_durable() {
     for unsynced in [0, 5] {
-        let disk = Disk { generation: 2, log: &[1; 5], unsynced, slow: true, ..Disk::default() };
+        let disk = Disk { term: 2, log: &[1; 5], unsynced, slow: true, ..Disk::default() };
         let mut follower = Server::start('A', 3, disk);
         follower.receive('B', 2, snapshot(entry_id(2, 3)));
         if unsynced > 0 {
@@ -28,7 +28,7 @@ fn a_snapshot_is_acknowledged_only_once_it_is_durable() {
 #[test]
 fn entries_after_a_snapshot_stay_only_if_the_log_agrees_with_it() {
     for (last, rest) in [(entry_id(1, 3), &[1, 1][..]), (entry_id(2, 3), &[])] {
-        let disk = Disk { generation: 2, log: &[1; 5], ..Disk::default() };
+        let disk = Disk { term: 2, log: &[1; 5], ..Disk::default() };
         let mut follower = Server::start('A', 3, disk);
         follower.receive('B', 2, snapshot(last));
         assert_eq!(follower.log(), rest, "after a snapshot up to {last}");
@@ -47,15 +47,15 @@ fn after_a_snapshot_conflicting_entries_still_go() {
     assert_eq!(follower.node.log().last(), entry_id(2, 3));
 }
 
-/// A correct follower ignores snapshots that end before its high-water mark. This one has a bug that
+/// A correct follower ignores snapshots that end before its commit index. This one has a bug that
 /// installs them.
 #[test]
-fn installing_a_snapshot_never_lowers_the_high_water_mark() {
+fn installing_a_snapshot_never_lowers_the_commit_index() {
     let rules = Rules { bug: Bug::OldSnapshotWins, ..Rules::default() };
     let config = Config { rules, ..Server::config('A', 3) };
-    let mut follower = Server::start_with(config, Disk { generation: 1, log: &[1; 4], ..Disk::default() });
+    let mut follower = Server::start_with(config, Disk { term: 1, log: &[1; 4], ..Disk::default() });
     follower.receive('B', 1, heartbeat(4, entry_id(1, 4)));
     follower.receive('B', 1, snapshot(entry_id(1, 2)));
     assert_eq!(follower.node.log().start(), entry_id(1, 2), "the snapshot is installed");
-    assert_eq!((follower.mark(), follower.node.applied()), (4, Index(4)));
+    assert_eq!((follower.commit_index(), follower.node.applied()), (4, Index(4)));
 }

@@ -125,7 +125,7 @@ fn an_answer_depends_on_the_election_and_not_the_other_way_round() {
     world.until_answered(1);
     let history = world.history();
     assert_eq!(history.end, world.frame().at);
-    let leads = |step: &model::timeline::Step| step.state.is_some_and(|(role, _)| role == Role::Leader);
+    let leads = |step: &model::timeline::LaneStep| step.state.is_some_and(|(role, _)| role == Role::Leader);
     let elected = history.steps.iter().position(leads).expect("a leader");
     let answered =
         history.steps.iter().rposition(|step| matches!(history.lanes[step.lane], Endpoint::Client(_)));

@@ -32,7 +32,7 @@ const AVOIDED: &[(&str, &str, &str, &[&str])] = &[
     ("ko", "약속", "불변식", &["table.promises", "definition.invariant"]),
 ];
 
-/// Matches whole English words, also in the plural, but not placeholders such as `{generation}`. A Korean
+/// Matches whole English words, also in the plural, but not placeholders such as `{term}`. A Korean
 /// word matches anywhere, because particles are attached to it.
 fn contains_word(text: &str, word: &str) -> bool {
     let text = text.to_lowercase();

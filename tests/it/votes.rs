@@ -7,9 +7,9 @@ use crate::single_node_harness::{Disk, ROUND, Server, entry_id, id, last_of};
 
 /// Sends server A a vote or pre-vote request from candidate B. Returns `Ok` if it is granted, and
 /// otherwise the reason.
-fn ask_for_vote(voter: &mut Server, generation: u64, question: Body) -> Result<(), VoteRefusal> {
+fn ask_for_vote(voter: &mut Server, term: u64, question: Body) -> Result<(), VoteRefusal> {
     let _ = (voter.take_sent(), voter.take_notes());
-    voter.receive('B', generation, question);
+    voter.receive('B', term, question);
     let why = voter.take_notes().into_iter().find_map(|note| match note {
         Note::RefusesVote { candidate, why, .. } if candidate == id('B') => Some(why),
         _ => None,
@@ -22,22 +22,22 @@ fn ask_for_vote(voter: &mut Server, generation: u64, question: Body) -> Result<(
     why.map_or(Ok(()), Err)
 }
 
-/// Each case: the voter's log, the candidate's last entry (generation, index), and whether the
+/// Each case: the voter's log, the candidate's last entry (term, index), and whether the
 /// candidate's log is at least as up to date.
 const UP_TO_DATE: [(&[u64], (u64, u64), bool); 15] = [
     (&[], (0, 0), true),
     (&[], (1, 1), true),
     (&[1], (0, 0), false),
-    // Equal generations: the longer log is more up to date. An equal log is enough.
+    // Equal terms: the longer log is more up to date. An equal log is enough.
     (&[1], (1, 1), true),
     (&[1], (1, 2), true),
     (&[1, 1], (1, 1), false),
-    // The candidate's last entry has a newer generation, so the lengths do not matter.
+    // The candidate's last entry has a newer term, so the lengths do not matter.
     (&[1], (2, 1), true),
     (&[1], (2, 2), true),
     (&[1, 1], (2, 1), true),
     (&[1, 1, 1, 1], (4, 2), true),
-    // The voter's last entry has a newer generation, so the lengths do not matter.
+    // The voter's last entry has a newer term, so the lengths do not matter.
     (&[2], (1, 1), false),
     (&[2], (1, 2), false),
     (&[1, 2], (1, 9), false),
@@ -48,26 +48,26 @@ const UP_TO_DATE: [(&[u64], (u64, u64), bool); 15] = [
 
 #[test]
 fn only_a_candidate_with_an_up_to_date_log_gets_a_vote() {
-    for (log, (generation, index), granted) in UP_TO_DATE {
-        let theirs = entry_id(generation, index);
+    for (log, (term, index), granted) in UP_TO_DATE {
+        let theirs = entry_id(term, index);
         let expected =
             if granted { Ok(()) } else { Err(VoteRefusal::LogBehind { mine: last_of(log), theirs }) };
         for question in [Body::Vote { last: theirs }, Body::PreVote { last: theirs, round: ROUND }] {
-            let mut voter = Server::start('A', 3, Disk { generation: 5, log, ..Disk::default() });
+            let mut voter = Server::start('A', 3, Disk { term: 5, log, ..Disk::default() });
             assert_eq!(ask_for_vote(&mut voter, 6, question), expected, "{log:?}, asked with {theirs}");
         }
     }
 }
 
-/// Server A is in generation 5, and B asks for its vote.
+/// Server A is in term 5, and B asks for its vote.
 struct Case {
     voted_for: Option<char>,
     /// A has just heard from the leader, C.
     hears_leader: bool,
-    /// The generation of B's request.
+    /// The term of B's request.
     asked: u64,
     answer: Result<(), VoteRefusal>,
-    /// A's resulting generation and vote.
+    /// A's resulting term and vote.
     after: (u64, Option<char>),
 }
 
@@ -80,7 +80,7 @@ fn case(
 }
 
 fn vote_cases() -> [Case; 13] {
-    let (old, alive) = (Err(VoteRefusal::OldGeneration), Err(VoteRefusal::LeaderAlive));
+    let (old, alive) = (Err(VoteRefusal::OldTerm), Err(VoteRefusal::LeaderAlive));
     let voted_for_c = Err(VoteRefusal::VotedFor(id('C')));
     [
         case((None, false, 4), old, (5, None)),
@@ -91,19 +91,19 @@ fn vote_cases() -> [Case; 13] {
         case((Some('B'), false, 5), Ok(()), (5, Some('B'))),
         case((Some('C'), false, 5), voted_for_c, (5, Some('C'))),
         case((Some('C'), true, 5), voted_for_c, (5, Some('C'))),
-        // C has already won this generation with a majority, so this vote is harmless.
+        // C has already won this term with a majority, so this vote is harmless.
         case((None, true, 5), Ok(()), (5, Some('B'))),
         case((None, false, 6), Ok(()), (6, Some('B'))),
         case((Some('C'), false, 6), Ok(()), (6, Some('B'))),
         case((Some('C'), false, 9), Ok(()), (9, Some('B'))),
-        // B must not depose a healthy leader, so A does not even adopt the newer generation.
+        // B must not depose a healthy leader, so A does not even adopt the newer term.
         case((None, true, 6), alive, (5, None)),
         case((Some('C'), true, 9), alive, (5, Some('C'))),
     ]
 }
 
-fn in_generation_5(voted_for: Option<char>, hears_leader: bool) -> Server {
-    let disk = Disk { generation: 5, voted_for: voted_for.map(id), log: &[1], ..Disk::default() };
+fn in_term_5(voted_for: Option<char>, hears_leader: bool) -> Server {
+    let disk = Disk { term: 5, voted_for: voted_for.map(id), log: &[1], ..Disk::default() };
     let mut voter = Server::start('A', 3, disk);
     if hears_leader {
         voter.receive('C', 5, heartbeat());
@@ -112,7 +112,7 @@ fn in_generation_5(voted_for: Option<char>, hears_leader: bool) -> Server {
 }
 
 fn heartbeat() -> Body {
-    Body::Heartbeat { mark: Index(0), matched: EntryId::default(), round: Default::default() }
+    Body::Heartbeat { commit_index: Index(0), matched: EntryId::default(), round: Default::default() }
 }
 
 fn voted_for(voter: &Server) -> Option<char> {
@@ -120,35 +120,35 @@ fn voted_for(voter: &Server) -> Option<char> {
 }
 
 #[test]
-fn a_server_votes_once_in_a_generation_and_never_deposes_a_healthy_leader() {
+fn a_server_votes_once_in_a_term_and_never_deposes_a_healthy_leader() {
     for Case { voted_for: before, hears_leader, asked, answer, after } in vote_cases() {
-        let mut voter = in_generation_5(before, hears_leader);
+        let mut voter = in_term_5(before, hears_leader);
         let what = format!("voted for {before:?}, hears a leader: {hears_leader}, asked for {asked}");
         assert_eq!(ask_for_vote(&mut voter, asked, Body::Vote { last: last_of(&[1]) }), answer, "{what}");
-        assert_eq!((voter.generation(), voted_for(&voter)), after, "{what}");
+        assert_eq!((voter.term(), voted_for(&voter)), after, "{what}");
     }
 }
 
 #[test]
 fn a_leader_that_has_fallen_silent_can_be_replaced() {
-    let mut voter = in_generation_5(Some('C'), true);
+    let mut voter = in_term_5(Some('C'), true);
     voter.fire(TimerKind::LeaderSilent);
     assert_eq!(ask_for_vote(&mut voter, 6, Body::Vote { last: last_of(&[1]) }), Ok(()));
-    assert_eq!((voter.generation(), voted_for(&voter)), (6, Some('B')));
+    assert_eq!((voter.term(), voted_for(&voter)), (6, Some('B')));
 }
 
-/// Each case: A's vote so far, whether it hears a leader, B's generation, and A's answer.
+/// Each case: A's vote so far, whether it hears a leader, B's term, and A's answer.
 #[test]
 fn a_pre_vote_changes_nothing_and_ignores_the_vote_so_far() {
     for (before, hears_leader, asked, answer) in [
-        (None, false, 4, Err(VoteRefusal::OldGeneration)),
+        (None, false, 4, Err(VoteRefusal::OldTerm)),
         (None, false, 5, Ok(())),
         (Some('C'), false, 5, Ok(())),
         (None, false, 9, Ok(())),
         (None, true, 5, Err(VoteRefusal::LeaderAlive)),
         (None, true, 9, Err(VoteRefusal::LeaderAlive)),
     ] {
-        let mut voter = in_generation_5(before, hears_leader);
+        let mut voter = in_term_5(before, hears_leader);
         let node = voter.node.clone();
         let _ = (voter.take_writes(), voter.take_timers(TimerKind::Election));
         assert_eq!(
@@ -166,15 +166,13 @@ fn a_pre_vote_changes_nothing_and_ignores_the_vote_so_far() {
 
 #[test]
 fn a_vote_is_durable_before_the_candidate_hears_of_it() {
-    let mut voter = in_generation_5(None, false);
+    let mut voter = in_term_5(None, false);
     let _ = (voter.take_sent(), voter.take_writes());
     voter.slow_disk = true;
     voter.receive('B', 6, Body::Vote { last: last_of(&[1]) });
     assert_eq!(voter.take_sent(), [], "no answer yet");
     let written = voter.take_writes().pop().expect("the vote is on its way");
-    assert!(
-        matches!(written, Write::Vote { generation, voted_for: Some(b) } if generation.0 == 6 && b == id('B'))
-    );
+    assert!(matches!(written, Write::Vote { term, voted_for: Some(b) } if term.0 == 6 && b == id('B')));
     voter.sync();
     assert_eq!(voter.take_only_message(), ('B', 6, Body::VoteAnswer { granted: true }));
 }
@@ -183,7 +181,7 @@ fn a_vote_is_durable_before_the_candidate_hears_of_it() {
 #[test]
 fn only_a_vote_that_is_granted_restarts_the_election_timer() {
     for (log, timers) in [(&[1][..], 1), (&[], 0)] {
-        let mut voter = in_generation_5(None, false);
+        let mut voter = in_term_5(None, false);
         let _ = voter.take_timers(TimerKind::Election);
         voter.receive('B', 6, Body::Vote { last: last_of(log) });
         assert_eq!(voter.take_timers(TimerKind::Election).len(), timers, "asked with {log:?}");

@@ -1,8 +1,8 @@
 //! Tests edge cases of wrong rules on a single server. They occur too rarely for a simulated run to
 //! cover them.
 
-use model::ids::{ClientId, Generation, Index, RequestNumber};
-use model::rules::{Bug, Dedupe, GenerationRule, LogRule, Quorum, Reads, Rules, Writes};
+use model::ids::{ClientId, Index, RequestNumber, Term};
+use model::rules::{Bug, Dedupe, LogRule, Quorum, Reads, Rules, TermRule, Writes};
 use model::shop::Item;
 use raft::shop::{Goods, Outcome, Trade};
 use raft::{Body, Config, Entry, Note, Payload, Reply, TimerKind};
@@ -12,15 +12,15 @@ use crate::single_node_harness::{Disk, ROUND, Server, append, entries, entry_id,
 
 fn start_under(rules: Rules, servers: u8) -> Server {
     let config = Config { rules, ..Server::config('A', servers) };
-    Server::start_with(config, Disk { generation: 1, ..Disk::default() })
+    Server::start_with(config, Disk { term: 1, ..Disk::default() })
 }
 
 #[test]
-fn a_server_that_ignores_generations_adopts_any_generation() {
-    let rules = Rules { generation: GenerationRule::Ignored, ..Rules::default() };
+fn a_server_that_ignores_terms_adopts_any_term() {
+    let rules = Rules { term: TermRule::Ignored, ..Rules::default() };
     let mut follower = start_under(rules, 3);
     follower.receive('B', 7, heartbeat(0, entry_id(0, 0)));
-    assert_eq!(follower.generation(), 7);
+    assert_eq!(follower.term(), 7);
     let mut candidate = start_under(rules, 3);
     candidate.campaign();
     candidate.receive('B', 1, Body::VoteAnswer { granted: true });
@@ -29,7 +29,7 @@ fn a_server_that_ignores_generations_adopts_any_generation() {
 
 #[test]
 fn a_server_that_joins_elections_late_remembers_its_vote_in_the_current_one() {
-    let mut server = start_under(Rules { bug: Bug::AdoptsGenerationLate, ..Rules::default() }, 3);
+    let mut server = start_under(Rules { bug: Bug::AdoptsTermLate, ..Rules::default() }, 3);
     server.receive('B', 1, Body::Vote { last: entry_id(0, 0) });
     assert_eq!(server.node.voted_for(), Some(id('B')));
 }
@@ -56,19 +56,15 @@ fn a_leader_that_takes_its_lead_for_granted_still_waits_for_its_first_commit() {
 fn a_majority_of_the_living_wins_elections() {
     let mut server = start_under(Rules { quorum: Quorum::OfTheLiving, ..Rules::default() }, 5);
     server.fire(TimerKind::Election);
-    for (generation, granted, role) in [(1, false, "pre-candidate"), (1, true, "candidate")] {
-        server.receive(
-            'B',
-            generation,
-            Body::PreVoteAnswer { granted, asked: Generation(generation), round: ROUND },
-        );
+    for (term, granted, role) in [(1, false, "pre-candidate"), (1, true, "candidate")] {
+        server.receive('B', term, Body::PreVoteAnswer { granted, asked: Term(term), round: ROUND });
         server.fire(TimerKind::Election);
         assert_eq!(server.role(), role);
     }
     server.receive('B', 2, Body::VoteAnswer { granted: false });
     server.fire(TimerKind::Election);
     assert_eq!(server.role(), "pre-candidate", "one vote of two is no majority");
-    server.receive('B', 2, Body::PreVoteAnswer { granted: true, asked: Generation(2), round: ROUND });
+    server.receive('B', 2, Body::PreVoteAnswer { granted: true, asked: Term(2), round: ROUND });
     server.fire(TimerKind::Election);
     server.receive('B', 3, Body::VoteAnswer { granted: true });
     server.fire(TimerKind::Election);
@@ -97,7 +93,11 @@ fn a_repeat_has_the_outcome_of_the_first_time_or_always_succeeds() {
         .collect();
     for (bug, repeat) in [(Bug::None, Outcome::SoldOut), (Bug::RepeatsAlwaysSucceed, Outcome::Done)] {
         let mut follower = start_under(Rules { bug, ..Rules::default() }, 3);
-        follower.receive('B', 1, Body::Append { prev: entry_id(0, 0), entries: log.clone(), mark: Index(3) });
+        follower.receive(
+            'B',
+            1,
+            Body::Append { prev: entry_id(0, 0), entries: log.clone(), commit_index: Index(3) },
+        );
         let outcome = |note| if let Note::Applies { outcome, .. } = note { outcome } else { None };
         let outcomes: Vec<Outcome> = follower.take_notes().into_iter().filter_map(outcome).collect();
         assert_eq!(outcomes, [Outcome::SoldOut, repeat], "{bug:?}");
@@ -111,11 +111,11 @@ fn without_a_log_a_purchase_waits_for_the_writes_that_came_first() {
     server.receive_request(1);
     server.slow_disk = true;
     let _ = server.take_notes();
-    // The disk writes the new generation first, and then the purchase.
+    // The disk writes the new term first, and then the purchase.
     server.receive('B', 3, heartbeat(3, entry_id(2, 3)));
     server.sync_oldest();
     let wrote = |note: &Note| matches!(note, Note::OverwritesInPlace { .. });
-    assert!(!server.take_notes().iter().any(wrote), "only the generation is durable");
+    assert!(!server.take_notes().iter().any(wrote), "only the term is durable");
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Parses calls to the built-in functions, under their own names and those of other languages. These
 //! methods extend the `Parser` from `parser.rs`.
 
-use crate::bytecode::{Cell, Step};
+use crate::bytecode::{Cell, Instruction};
 use crate::checker::{Fraction, Value, check_type, unknown_with_suggestion};
 use crate::diagnostic::{Diagnostic, ParseResult, TextRange};
 use crate::fractions::FLOATS;
@@ -23,7 +23,7 @@ pub(crate) struct Builtin {
 
 enum Action {
     /// Emits an instruction. A function with one argument receives the same cell twice.
-    Emit(fn(Cell, Cell) -> Step),
+    Emit(fn(Cell, Cell) -> Instruction),
     /// Returns the argument. Lists are immutable, so a copy is the same as the original.
     Copy,
     RoundDown,
@@ -48,30 +48,30 @@ pub(crate) const INTEGERS: [&str; 15] = [
 
 /// The first five are documented. The others exist so that code from other languages keeps its meaning.
 static BUILTINS: [Builtin; 11] = [
-    define(&["min"], "min(a, b)", &[Number, Number], Number, Action::Emit(Step::Min)),
-    define(&["max"], "max(a, b)", &[Number, Number], Number, Action::Emit(Step::Max)),
+    define(&["min"], "min(a, b)", &[Number, Number], Number, Action::Emit(Instruction::Min)),
+    define(&["max"], "max(a, b)", &[Number, Number], Number, Action::Emit(Instruction::Max)),
     define(
         &["len", "length", "size"],
         "list.len()",
         &[List],
         Number,
-        Action::Emit(|list, _| Step::Len(list)),
+        Action::Emit(|list, _| Instruction::Len(list)),
     ),
     define(
         &["sorted", "sort", "toSorted"],
         "list.sorted()",
         &[List],
         List,
-        Action::Emit(|list, _| Step::Sorted(list)),
+        Action::Emit(|list, _| Instruction::Sorted(list)),
     ),
     define(
         &["contains", "includes", "has"],
         "list.contains(a)",
         &[List, Number],
         Flag,
-        Action::Emit(Step::Contains),
+        Action::Emit(Instruction::Contains),
     ),
-    define(&["get", "at"], "list[a]", &[List, Number], Number, Action::Emit(Step::Item)),
+    define(&["get", "at"], "list[a]", &[List, Number], Number, Action::Emit(Instruction::Item)),
     define(
         &["clone", "copy", "slice", "to_vec", "to_owned", "list"],
         "list.clone()",
@@ -79,8 +79,8 @@ static BUILTINS: [Builtin; 11] = [
         List,
         Action::Copy,
     ),
-    define(&["floorDiv"], "a / b", &[Number, Number], Number, Action::Emit(Step::DivideDown)),
-    define(&["div_ceil"], "a.div_ceil(b)", &[Number, Number], Number, Action::Emit(Step::DivideUp)),
+    define(&["floorDiv"], "a / b", &[Number, Number], Number, Action::Emit(Instruction::DivideDown)),
+    define(&["div_ceil"], "a.div_ceil(b)", &[Number, Number], Number, Action::Emit(Instruction::DivideUp)),
     define(&INTEGERS, "floor(a / b)", &[Number], Number, Action::RoundDown),
     define(&["ceil"], "ceil(a / b)", &[Number], Number, Action::RoundUp),
 ];
@@ -107,9 +107,11 @@ impl Parser<'_, '_> {
         let range = begin.to(self.cursor.previous_range());
         let (step, most) = match (&builtin.action, self.checker.step_of(first)) {
             (Action::Emit(step), _) => (step(first, last), Fraction::Spread),
-            (Action::RoundUp, Some(Step::Divide(a, b))) => (Step::DivideUp(a, b), Fraction::Dropped),
-            (Action::RoundDown, _) => (Step::Copy(first), Fraction::Dropped),
-            (Action::Copy | Action::RoundUp, _) => (Step::Copy(first), Fraction::None),
+            (Action::RoundUp, Some(Instruction::Divide(a, b))) => {
+                (Instruction::DivideUp(a, b), Fraction::Dropped)
+            }
+            (Action::RoundDown, _) => (Instruction::Copy(first), Fraction::Dropped),
+            (Action::Copy | Action::RoundUp, _) => (Instruction::Copy(first), Fraction::None),
         };
         // Rounding gives the exact result only if its argument is at most this far off.
         if self.checker.fraction(first) > most {

@@ -1,4 +1,4 @@
-//! The bytecode and its interpreter. Each instruction (`Step`) computes one value and stores it in a
+//! The bytecode and its interpreter. Each instruction (`Instruction`) computes one value and stores it in a
 //! cell of its own, so after a call the cells hold the value of every subexpression, which the editor
 //! displays.
 //!
@@ -23,7 +23,7 @@ pub(crate) type Cell = u16;
 const SORTED: i64 = 1 << 32;
 
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Step {
+pub(crate) enum Instruction {
     Constant(i64),
     Copy(Cell),
     Or(Cell, Cell),
@@ -63,7 +63,7 @@ pub(crate) enum Step {
 #[derive(Debug, Default)]
 pub(crate) struct Bytecode {
     pub argument_count: usize,
-    pub steps: Vec<Step>,
+    pub steps: Vec<Instruction>,
 }
 
 impl Bytecode {
@@ -81,38 +81,42 @@ impl Bytecode {
         while let Some(step) = self.steps.get(at) {
             let cell = |cell: Cell| cells[usize::from(cell)];
             let value = match *step {
-                Step::Constant(number) => number,
-                Step::Copy(a) => cell(a),
-                Step::Or(a, b) => cell(a) | cell(b),
-                Step::And(a, b) => cell(a) & cell(b),
-                Step::Not(a) => cell(a) ^ 1,
-                Step::Equal(a, b) => i64::from(cell(a) == cell(b)),
-                Step::NotEqual(a, b) => i64::from(cell(a) != cell(b)),
-                Step::Less(a, b) => i64::from(cell(a) < cell(b)),
-                Step::LessOrEqual(a, b) => i64::from(cell(a) <= cell(b)),
-                Step::Plus(a, b) => cell(a).saturating_add(cell(b)),
-                Step::Minus(a, b) => cell(a).saturating_sub(cell(b)),
-                Step::Times(a, b) => cell(a).saturating_mul(cell(b)),
-                Step::Divide(a, b) => divided(cell(a), cell(b)),
-                Step::DivideDown(a, b) => divided(cell(a), cell(b)) + remainder_sign(cell(a), cell(b)).min(0),
-                Step::DivideUp(a, b) => divided(cell(a), cell(b)) + remainder_sign(cell(a), cell(b)).max(0),
-                Step::Remainder(a, b) => cell(a).checked_rem(cell(b)).unwrap_or(0),
-                Step::Min(a, b) => cell(a).min(cell(b)),
-                Step::Max(a, b) => cell(a).max(cell(b)),
-                Step::Sorted(list) => cell(list) | SORTED,
-                Step::Len(list) => items(args, cell(list)).len() as i64,
-                Step::Contains(list, item) => i64::from(items(args, cell(list)).contains(&cell(item))),
-                Step::Item(list, nth) => item(args, cell(list), cell(nth)),
-                Step::Branch { condition, otherwise } => {
+                Instruction::Constant(number) => number,
+                Instruction::Copy(a) => cell(a),
+                Instruction::Or(a, b) => cell(a) | cell(b),
+                Instruction::And(a, b) => cell(a) & cell(b),
+                Instruction::Not(a) => cell(a) ^ 1,
+                Instruction::Equal(a, b) => i64::from(cell(a) == cell(b)),
+                Instruction::NotEqual(a, b) => i64::from(cell(a) != cell(b)),
+                Instruction::Less(a, b) => i64::from(cell(a) < cell(b)),
+                Instruction::LessOrEqual(a, b) => i64::from(cell(a) <= cell(b)),
+                Instruction::Plus(a, b) => cell(a).saturating_add(cell(b)),
+                Instruction::Minus(a, b) => cell(a).saturating_sub(cell(b)),
+                Instruction::Times(a, b) => cell(a).saturating_mul(cell(b)),
+                Instruction::Divide(a, b) => divided(cell(a), cell(b)),
+                Instruction::DivideDown(a, b) => {
+                    divided(cell(a), cell(b)) + remainder_sign(cell(a), cell(b)).min(0)
+                }
+                Instruction::DivideUp(a, b) => {
+                    divided(cell(a), cell(b)) + remainder_sign(cell(a), cell(b)).max(0)
+                }
+                Instruction::Remainder(a, b) => cell(a).checked_rem(cell(b)).unwrap_or(0),
+                Instruction::Min(a, b) => cell(a).min(cell(b)),
+                Instruction::Max(a, b) => cell(a).max(cell(b)),
+                Instruction::Sorted(list) => cell(list) | SORTED,
+                Instruction::Len(list) => items(args, cell(list)).len() as i64,
+                Instruction::Contains(list, item) => i64::from(items(args, cell(list)).contains(&cell(item))),
+                Instruction::Item(list, nth) => item(args, cell(list), cell(nth)),
+                Instruction::Branch { condition, otherwise } => {
                     at = if cell(condition) == 0 { usize::from(otherwise) } else { at + 1 };
                     continue;
                 }
-                Step::EndBranch { value, to, next } => {
+                Instruction::EndBranch { value, to, next } => {
                     cells[usize::from(to)] = cell(value);
                     at = usize::from(next);
                     continue;
                 }
-                Step::Return(a) => return cell(a),
+                Instruction::Return(a) => return cell(a),
             };
             cells[self.argument_count + at] = value;
             at += 1;
@@ -126,11 +130,11 @@ impl Bytecode {
         while let Some(step) = self.steps.get(at) {
             reached[at] = true;
             at = match *step {
-                Step::Branch { condition, otherwise } if cells[usize::from(condition)] == 0 => {
+                Instruction::Branch { condition, otherwise } if cells[usize::from(condition)] == 0 => {
                     otherwise.into()
                 }
-                Step::EndBranch { next, .. } => next.into(),
-                Step::Return(_) => break,
+                Instruction::EndBranch { next, .. } => next.into(),
+                Instruction::Return(_) => break,
                 _ => at + 1,
             };
         }

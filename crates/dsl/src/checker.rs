@@ -1,7 +1,7 @@
 //! Name resolution, type checking and code generation for one function. There is no syntax tree: the
 //! parser calls the checker as it reads, and the checker either emits bytecode or returns a diagnostic.
 
-use crate::bytecode::{Bytecode, Cell, Step};
+use crate::bytecode::{Bytecode, Cell, Instruction};
 use crate::diagnostic::{Diagnostic, ParseResult, TextRange};
 use crate::lexer::Token;
 use crate::signature::{ParameterType, Signature, Type};
@@ -62,7 +62,7 @@ pub(crate) struct Checker<'a> {
     fractions: Vec<Fraction>,
     pub expressions: Vec<ExprInfo>,
     /// The calls that are spelled `sort`, which changes the list in other languages.
-    pub sorted_in_place: Vec<(Step, TextRange)>,
+    pub sorted_in_place: Vec<(Instruction, TextRange)>,
     /// The first lint that was found during parsing. See `lint.rs`.
     pub lint: Option<Box<Diagnostic>>,
 }
@@ -129,7 +129,7 @@ impl<'a> Checker<'a> {
     }
 
     /// The instruction that computes a cell. `None` for an argument.
-    pub fn step_of(&self, cell: Cell) -> Option<Step> {
+    pub fn step_of(&self, cell: Cell) -> Option<Instruction> {
         self.code.steps.get(usize::from(cell).checked_sub(self.code.argument_count)?).copied()
     }
 
@@ -138,17 +138,21 @@ impl<'a> Checker<'a> {
         step.and_then(|step| self.fractions.get(step).copied()).unwrap_or(Fraction::None)
     }
 
-    fn fraction_after(&self, step: Step) -> Fraction {
+    fn fraction_after(&self, step: Instruction) -> Fraction {
         let is_whole = |cell| self.fraction(cell) == Fraction::None;
         match step {
-            Step::Divide(a, b) if is_whole(a) && is_whole(b) => Fraction::Dropped,
-            Step::Min(a, b) | Step::Max(a, b) => self.fraction(a).max(self.fraction(b)),
-            Step::Plus(a, b) | Step::Minus(a, b) if is_whole(b) => self.fraction(a),
-            Step::Plus(a, b) if is_whole(a) => self.fraction(b),
-            Step::Times(a, b) | Step::Remainder(a, b) if is_whole(a) && is_whole(b) => Fraction::None,
-            Step::Plus(..) | Step::Minus(..) | Step::Times(..) | Step::Divide(..) | Step::Remainder(..) => {
-                Fraction::Spread
+            Instruction::Divide(a, b) if is_whole(a) && is_whole(b) => Fraction::Dropped,
+            Instruction::Min(a, b) | Instruction::Max(a, b) => self.fraction(a).max(self.fraction(b)),
+            Instruction::Plus(a, b) | Instruction::Minus(a, b) if is_whole(b) => self.fraction(a),
+            Instruction::Plus(a, b) if is_whole(a) => self.fraction(b),
+            Instruction::Times(a, b) | Instruction::Remainder(a, b) if is_whole(a) && is_whole(b) => {
+                Fraction::None
             }
+            Instruction::Plus(..)
+            | Instruction::Minus(..)
+            | Instruction::Times(..)
+            | Instruction::Divide(..)
+            | Instruction::Remainder(..) => Fraction::Spread,
             _ => Fraction::None,
         }
     }
@@ -158,7 +162,7 @@ impl<'a> Checker<'a> {
         self.code.steps.len() as u16
     }
 
-    pub fn step(&mut self, step: Step) -> Cell {
+    pub fn step(&mut self, step: Instruction) -> Cell {
         self.fractions.push(self.fraction_after(step));
         self.code.steps.push(step);
         (self.code.cells() - 1) as Cell
@@ -171,7 +175,7 @@ impl<'a> Checker<'a> {
     }
 
     /// Emits an instruction and records the expression that it computes.
-    pub fn emit_expression(&mut self, step: Step, kind: Type, range: TextRange) -> Value {
+    pub fn emit_expression(&mut self, step: Instruction, kind: Type, range: TextRange) -> Value {
         let cell = self.code.cells() as Cell;
         let value = self.known(cell, kind, range);
         self.step(step);
@@ -182,7 +186,7 @@ impl<'a> Checker<'a> {
     /// the value of the whole `if`.
     pub fn branch(&mut self, condition: Value) -> ParseResult<Cell> {
         check_type(condition, Type::Flag)?;
-        Ok(self.step(Step::Branch { condition: condition.cell, otherwise: 0 }))
+        Ok(self.step(Instruction::Branch { condition: condition.cell, otherwise: 0 }))
     }
 
     /// Emits the jump at the end of a branch, which copies `value`, if any, to the cell `to`. Returns
@@ -191,7 +195,7 @@ impl<'a> Checker<'a> {
         let value = value.map_or(to, |value| value.cell);
         self.fractions[usize::from(to) - self.code.argument_count] =
             self.fraction(to).max(self.fraction(value));
-        self.step(Step::EndBranch { value, to, next: 0 });
+        self.step(Instruction::EndBranch { value, to, next: 0 });
         self.code.steps.len() - 1
     }
 
@@ -199,7 +203,7 @@ impl<'a> Checker<'a> {
     pub fn otherwise(&mut self, branch: Cell) {
         let next_index = self.next_index();
         let step = usize::from(branch) - self.code.argument_count;
-        if let Step::Branch { otherwise, .. } = &mut self.code.steps[step] {
+        if let Instruction::Branch { otherwise, .. } = &mut self.code.steps[step] {
             *otherwise = next_index;
         }
     }
@@ -208,7 +212,7 @@ impl<'a> Checker<'a> {
     pub fn join(&mut self, left: [usize; 2]) {
         let next_index = self.next_index();
         for step in left {
-            if let Step::EndBranch { next, .. } = &mut self.code.steps[step] {
+            if let Instruction::EndBranch { next, .. } = &mut self.code.steps[step] {
                 *next = next_index;
             }
         }
@@ -216,7 +220,7 @@ impl<'a> Checker<'a> {
 
     pub fn emit_return(&mut self, value: Value) -> ParseResult<()> {
         check_type(value, self.signature.answer)?;
-        self.step(Step::Return(value.cell));
+        self.step(Instruction::Return(value.cell));
         Ok(())
     }
 
@@ -283,9 +287,9 @@ pub(crate) fn check_type(value: Value, kind: Type) -> ParseResult<()> {
 /// The value of a literal, which may be negated.
 pub(crate) fn literal(checker: &Checker, cell: Cell) -> Option<i64> {
     match checker.step_of(cell)? {
-        Step::Constant(number) => Some(number),
-        Step::Minus(zero, number) => match (checker.step_of(zero)?, checker.step_of(number)?) {
-            (Step::Constant(0), Step::Constant(number)) => Some(-number),
+        Instruction::Constant(number) => Some(number),
+        Instruction::Minus(zero, number) => match (checker.step_of(zero)?, checker.step_of(number)?) {
+            (Instruction::Constant(0), Instruction::Constant(number)) => Some(-number),
             _ => None,
         },
         _ => None,
@@ -298,6 +302,6 @@ pub(crate) fn range_of(checker: &Checker, cell: Cell) -> TextRange {
 }
 
 /// The instructions, each with the cell that holds its result.
-pub(crate) fn steps<'a>(checker: &'a Checker) -> impl Iterator<Item = (Cell, Step)> + 'a {
+pub(crate) fn steps<'a>(checker: &'a Checker) -> impl Iterator<Item = (Cell, Instruction)> + 'a {
     (checker.code.argument_count as Cell..).zip(checker.code.steps.iter().copied())
 }

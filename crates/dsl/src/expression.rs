@@ -2,7 +2,7 @@
 //! emit bytecode through the checker as they go.
 
 use crate::builtin::{INTEGERS, NAMESPACES, builtin};
-use crate::bytecode::{Cell, Step};
+use crate::bytecode::{Cell, Instruction};
 use crate::checker::{Binding, Value, check_type, unknown, unknown_with_suggestion};
 use crate::diagnostic::{Diagnostic, ParseResult, TextRange};
 use crate::fractions::FLOATS;
@@ -95,7 +95,7 @@ impl<'a> Parser<'a, '_> {
                 Some(middle) => {
                     let second = self.emit_binary(token, *precedence, *make, middle, right)?;
                     self.checker.emit_expression(
-                        Step::And(left.cell, second.cell),
+                        Instruction::And(left.cell, second.cell),
                         Type::Flag,
                         left.range.to(right.range),
                     )
@@ -134,8 +134,8 @@ impl<'a> Parser<'a, '_> {
         check_type(item, Type::Number)?;
         check_type(list, Type::List)?;
         let range = item.range.to(list.range);
-        let contains = Step::Contains(list.cell, item.cell);
-        let step = if is_negated { Step::Not(self.checker.step(contains)) } else { contains };
+        let contains = Instruction::Contains(list.cell, item.cell);
+        let step = if is_negated { Instruction::Not(self.checker.step(contains)) } else { contains };
         Ok(Some(self.checker.emit_expression(step, Type::Flag, range)))
     }
 
@@ -188,13 +188,17 @@ impl<'a> Parser<'a, '_> {
             let value =
                 if symbol.text == "not" { self.parse_binary(COMPARISON - 1)? } else { self.parse_unary()? };
             check_type(value, Type::Flag)?;
-            self.checker.emit_expression(Step::Not(value.cell), Type::Flag, symbol.range.to(value.range))
+            self.checker.emit_expression(
+                Instruction::Not(value.cell),
+                Type::Flag,
+                symbol.range.to(value.range),
+            )
         } else if self.cursor.eat("-") {
             let value = self.parse_unary()?;
             check_type(value, Type::Number)?;
-            let zero = self.checker.step(Step::Constant(0));
+            let zero = self.checker.step(Instruction::Constant(0));
             let range = symbol.range.to(value.range);
-            self.checker.emit_expression(Step::Minus(zero, value.cell), Type::Number, range)
+            self.checker.emit_expression(Instruction::Minus(zero, value.cell), Type::Number, range)
         } else if self.cursor.eat("&") || (self.is_dereference() && self.cursor.eat("*")) {
             // Accept and ignore Rust references, as in `done.contains(&number)`.
             self.parse_unary()?
@@ -225,7 +229,11 @@ impl<'a> Parser<'a, '_> {
                 }
                 self.cursor.expect_closing(open, "]", self.cursor.operators_since(inside) == 0)?;
                 let range = value.range.to(self.cursor.previous_range());
-                value = self.checker.emit_expression(Step::Item(value.cell, nth.cell), Type::Number, range);
+                value = self.checker.emit_expression(
+                    Instruction::Item(value.cell, nth.cell),
+                    Type::Number,
+                    range,
+                );
             } else if self.cursor.eat(".") {
                 let name = self.cursor.expect_name()?;
                 // Accept and ignore Rust's conversions to `String`.
@@ -251,7 +259,7 @@ impl<'a> Parser<'a, '_> {
 
     fn parse_primary(&mut self) -> ParseResult<Value> {
         let token = self.cursor.advance();
-        let constant = |number, kind| Ok((Step::Constant(number), kind));
+        let constant = |number, kind| Ok((Instruction::Constant(number), kind));
         let (step, kind) = match (token.kind, token.text) {
             (Kind::Number, _) => constant(self.number(token)?, Type::Number),
             (Kind::Symbol, "true") => constant(1, Type::Flag),
@@ -266,7 +274,7 @@ impl<'a> Parser<'a, '_> {
                 let list = self.value()?;
                 check_type(list, Type::List)?;
                 self.cursor.expect_closing(token.range, "]", false)?;
-                Ok((Step::Copy(list.cell), Type::List))
+                Ok((Instruction::Copy(list.cell), Type::List))
             }
             (Kind::Symbol, "if") => {
                 let condition = self.condition()?;

@@ -1,6 +1,6 @@
 //! The lint for code that counts on `5 / 2` being 2.5. See `lint.rs`.
 
-use crate::bytecode::{Cell, Step};
+use crate::bytecode::{Cell, Instruction};
 use crate::checker::{Checker, Fraction, literal, range_of, steps};
 use crate::diagnostic::{Diagnostic, Lint};
 use crate::head::{Head, MODIFIERS, Parameter, Style};
@@ -36,18 +36,18 @@ pub(crate) fn lost(checker: &Checker, has_fractions: bool) -> Lint {
     let is_ratio = |cell| !is_whole(cell) && has_variable_divisor(checker, cell);
     let (cell, _) = steps(checker).find(|(_, step)| match *step {
         // `1 / 2`, and `3 / 2` as a factor.
-        Step::Divide(a, b) => literal(checker, a)
+        Instruction::Divide(a, b) => literal(checker, a)
             .zip(literal(checker, b))
             .is_some_and(|(a, b)| a > 0 && b > 0 && (a < b || (has_fractions && a % b != 0))),
         _ if !has_fractions => false,
         // Rounding `x` down changes neither `x < whole` nor `whole <= x`, but it can change any other
         // comparison.
-        Step::Less(x, whole) | Step::LessOrEqual(whole, x) => {
+        Instruction::Less(x, whole) | Instruction::LessOrEqual(whole, x) => {
             !is_whole(whole) || checker.fraction(x) == Fraction::Spread
         }
-        Step::Equal(a, b) | Step::NotEqual(a, b) => !is_whole(a) || !is_whole(b),
+        Instruction::Equal(a, b) | Instruction::NotEqual(a, b) => !is_whole(a) || !is_whole(b),
         // `count / servers * 100`
-        Step::Times(a, b) => is_ratio(a) || is_ratio(b),
+        Instruction::Times(a, b) => is_ratio(a) || is_ratio(b),
         _ => false,
     })?;
     Some(Diagnostic::new("written.whole", range_of(checker, cell)))
@@ -56,13 +56,13 @@ pub(crate) fn lost(checker: &Checker, has_fractions: bool) -> Lint {
 /// Finds Java's `Math.ceil(servers / 2)`, which rounds a quotient that has already lost its fraction.
 /// Here it would round up.
 pub(crate) fn rounded_too_late(head: Head, checker: &Checker) -> Lint {
-    let (cell, _) = steps(checker).find(|(_, step)| matches!(step, Step::DivideUp(..)))?;
+    let (cell, _) = steps(checker).find(|(_, step)| matches!(step, Instruction::DivideUp(..)))?;
     (head.style == Style::Typed).then(|| Diagnostic::new("written.whole", range_of(checker, cell)))
 }
 
 /// Whether the cell is a quotient whose divisor is not a literal, possibly with something added.
 fn has_variable_divisor(checker: &Checker, cell: Cell) -> bool {
-    let is_ratio =
-        |cell| matches!(checker.step_of(cell), Some(Step::Divide(_, b)) if literal(checker, b).is_none());
-    is_ratio(cell) || matches!(checker.step_of(cell), Some(Step::Plus(a, b)) if is_ratio(a) || is_ratio(b))
+    let is_ratio = |cell| matches!(checker.step_of(cell), Some(Instruction::Divide(_, b)) if literal(checker, b).is_none());
+    is_ratio(cell)
+        || matches!(checker.step_of(cell), Some(Instruction::Plus(a, b)) if is_ratio(a) || is_ratio(b))
 }

@@ -2,7 +2,7 @@
 //! language. A lint is a guess, and correct code can have one. So it has no suggested fix, and callers report
 //! it as an error only if the function also fails its tests.
 
-use crate::bytecode::{Argument, Cell, Step};
+use crate::bytecode::{Argument, Cell, Instruction};
 use crate::checker::{Checker, literal, range_of, steps};
 use crate::diagnostic::{Diagnostic, Lint, TextRange, is_line_break};
 use crate::fractions;
@@ -74,11 +74,11 @@ fn minus_one_for_nobody(checker: &Checker) -> Lint {
     let (name, _) = checker.signature.absent_field().filter(|(_, value)| *value == 0)?;
     let field = checker.signature.arguments().position(|(field, _)| field == name)? as Cell;
     // Whether a comparison with a literal gives different results for these two values of the field.
-    let separates = |step: Step, values: [i64; 2]| {
+    let separates = |step: Instruction, values: [i64; 2]| {
         let (a, b, compare): (Cell, Cell, fn(&i64, &i64) -> bool) = match step {
-            Step::Equal(a, b) | Step::NotEqual(a, b) => (a, b, i64::eq),
-            Step::Less(a, b) => (a, b, i64::lt),
-            Step::LessOrEqual(a, b) => (a, b, i64::le),
+            Instruction::Equal(a, b) | Instruction::NotEqual(a, b) => (a, b, i64::eq),
+            Instruction::Less(a, b) => (a, b, i64::lt),
+            Instruction::LessOrEqual(a, b) => (a, b, i64::le),
             _ => return None,
         };
         let other = if a == field { b } else { (b == field).then_some(a)? };
@@ -108,7 +108,7 @@ fn negative_index(checker: &Checker) -> Lint {
         (checker.code.reached(&cells), cells)
     });
     steps(checker).enumerate().find_map(|(nth, (cell, step))| {
-        let Step::Item(_, index) = step else { return None };
+        let Instruction::Item(_, index) = step else { return None };
         let indexes =
             calls.iter().filter(|(reached, _)| reached[nth]).map(|(_, cells)| cells[usize::from(index)]);
         let largest = literal(checker, index).or(indexes.max())?;
@@ -119,9 +119,10 @@ fn negative_index(checker: &Checker) -> Lint {
 /// Finds `let sorted = copies.sort(); copies[1]`. In JavaScript, that also sorts `copies`.
 fn read_after_sort(checker: &Checker) -> Lint {
     checker.sorted_in_place.iter().find_map(|(sort, range)| {
-        let Step::Sorted(list) = *sort else { return None };
+        let Instruction::Sorted(list) = *sort else { return None };
         let is_read = |(cell, step)| {
-            matches!(step, Step::Item(read, _) if read == list) && range_of(checker, cell).begin > range.end
+            matches!(step, Instruction::Item(read, _) if read == list)
+                && range_of(checker, cell).begin > range.end
         };
         steps(checker).any(is_read).then(|| Diagnostic::new("written.sort-in-place", *range))
     })

@@ -83,7 +83,7 @@ commands! {
         Crash "crash" { server: ServerId },
         /// The server starts again from its disk.
         Restart "restart" { server: ServerId },
-        /// Crashes the leader of the highest generation.
+        /// Crashes the leader of the highest term.
         CrashLeader "crash-leader",
         /// Suspends the process: messages to it and its timers wait until it resumes.
         PauseServer "pause-server" { server: ServerId },

@@ -1,5 +1,5 @@
 //! Identifiers for servers, clients, requests and log entries, shared by the Raft implementation, the
-//! simulation and the page. Each is its own type, so that an index cannot be mistaken for a generation.
+//! simulation and the page. Each is its own type, so that an index cannot be mistaken for a term.
 
 use std::fmt;
 use std::str::FromStr;
@@ -225,9 +225,9 @@ macro_rules! number {
 }
 
 number! {
-    /// The generation clock, which the Raft paper calls the term. Each election increments it. Zero
+    /// A term of the Raft paper, also known as a generation clock. Each election increments it. Zero
     /// means that there has been no election yet.
-    Generation
+    Term
 }
 number! {
     /// The index of an entry in the log, counted from 1. Zero means that there is no entry.
@@ -261,18 +261,18 @@ pub enum Ask {
 }
 
 /// Identifies an entry across all logs. Two logs with the same `EntryId` are equal up to that entry
-/// (Raft paper, section 5.3, Log Matching). The order is by generation, then by index, because that
+/// (Raft paper, section 5.3, Log Matching). The order is by term, then by index, because that
 /// decides which of two logs is more up to date (section 5.4.1).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct EntryId {
-    /// The generation of the leader that appended it.
-    pub generation: Generation,
+    /// The term of the leader that appended it.
+    pub term: Term,
     pub index: Index,
 }
 
 impl fmt::Display for EntryId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "entry {} of generation {}", self.index, self.generation)
+        write!(f, "entry {} of term {}", self.index, self.term)
     }
 }
 
@@ -300,8 +300,8 @@ mod tests {
     }
 
     #[test]
-    fn a_later_generation_is_more_up_to_date_than_a_longer_log() {
-        let id = |generation, index| EntryId { generation: Generation(generation), index: Index(index) };
+    fn a_later_term_is_more_up_to_date_than_a_longer_log() {
+        let id = |term, index| EntryId { term: Term(term), index: Index(index) };
         assert!(id(3, 1) > id(2, 9));
         assert!(id(2, 3) > id(2, 2));
     }

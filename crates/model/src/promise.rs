@@ -15,7 +15,9 @@ use crate::time::Span;
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case", const_into_str)]
 pub enum PromiseId {
-    OneLeaderPerGeneration,
+    #[serde(rename = "one-leader-per-generation")]
+    #[strum(serialize = "one-leader-per-generation")]
+    OneLeaderPerTerm,
     LeaderAppendsOnly,
     LogsMatch,
     CommittedStays,
@@ -28,12 +30,16 @@ pub enum PromiseId {
     ServesAgain,
     ServersKeepCommitted,
     LeaseIsExclusive,
-    /// No server votes twice in a generation. Checked only in recordings; in the simulation, a double
+    /// No server votes twice in a term. Checked only in recordings; in the simulation, a double
     /// vote is detected when it leads to two leaders.
-    OneVotePerGeneration,
-    /// A server's high-water mark never decreases. Checked only in recordings.
-    MarkNeverFalls,
-    /// No server accepts entries from a leader of an earlier generation. Checked only in recordings.
+    #[serde(rename = "one-vote-per-generation")]
+    #[strum(serialize = "one-vote-per-generation")]
+    OneVotePerTerm,
+    /// A server's commit index never decreases. Checked only in recordings.
+    #[serde(rename = "mark-never-falls")]
+    #[strum(serialize = "mark-never-falls")]
+    CommitIndexNeverFalls,
+    /// No server accepts entries from a leader of an earlier term. Checked only in recordings.
     OldLeadersAreRefused,
     /// After a restart, a server still has the entries that it acknowledged. Checked only in recordings.
     RestartsForgetNothing,

@@ -16,7 +16,7 @@ pub struct History {
     /// Customers first, then servers.
     pub lanes: Vec<Endpoint>,
     /// In the order in which they happened.
-    pub steps: Vec<Step>,
+    pub steps: Vec<LaneStep>,
     /// In the order in which they were sent.
     pub messages: Vec<Message>,
     /// Commands that concern no server in particular, such as a partition.
@@ -35,7 +35,7 @@ pub struct History {
 
 /// An event at one server or customer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Step {
+pub struct LaneStep {
     pub at: Time,
     /// An index into [`History::lanes`].
     pub lane: usize,
@@ -45,7 +45,7 @@ pub struct Step {
     pub vector_clock: Vec<u32>,
     /// The item of a purchase that has just become durable on this server.
     pub item: Option<Item>,
-    /// The server's role and generation afterwards; absent for customers.
+    /// The server's role and term afterwards; absent for customers.
     pub state: Option<(Role, u64)>,
 }
 

@@ -5,7 +5,7 @@
 use std::sync::Arc;
 
 use model::check::Check;
-use model::ids::{Ask, ClientId, Generation, Index, ServerId, WriteId};
+use model::ids::{Ask, ClientId, Index, ServerId, Term, WriteId};
 use model::shop::{Owner, ReadTarget};
 use model::time::{Span, Time};
 
@@ -55,8 +55,8 @@ pub enum Effect {
 pub enum Write {
     /// Mark the disk as this server's.
     Identity(ServerId),
-    /// Store the generation, and the vote given in it.
-    Vote { generation: Generation, voted_for: Option<ServerId> },
+    /// Store the term, and the vote given in it.
+    Vote { term: Term, voted_for: Option<ServerId> },
     /// Append records to the log.
     Records {
         /// First drop all records from this index on.

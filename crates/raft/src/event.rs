@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use model::ids::{ClientId, Generation, Index, RequestNumber, ServerId, ViewNumber, WriteId};
+use model::ids::{ClientId, Index, RequestNumber, ServerId, Term, ViewNumber, WriteId};
 use model::shop::{Owner, ReadTarget};
 
 use super::members::Change;
@@ -63,8 +63,8 @@ pub struct Request {
 pub struct Recovered {
     /// The server that this disk belongs to. `None` if the disk is empty.
     pub identity: Option<ServerId>,
-    pub generation: Generation,
-    /// The candidate that got this server's vote in that generation.
+    pub term: Term,
+    /// The candidate that got this server's vote in that term.
     pub voted_for: Option<ServerId>,
     /// The state that the log continues from. `None` if the log begins with entry 1.
     pub snapshot: Option<Arc<Snapshot>>,

@@ -5,7 +5,7 @@
 //! from the leader, grants a vote, or starts an election itself. Refusing a vote does not restart it: a
 //! candidate that cannot win must not keep the others from trying.
 //!
-//! Heartbeats also carry the high-water mark and the last entry that the follower has acknowledged. That
+//! Heartbeats also carry the commit index and the last entry that the follower has acknowledged. That
 //! way followers learn what is committed even while no new requests arrive, and the leader learns if a
 //! follower has lost entries.
 
@@ -44,7 +44,12 @@ impl Node {
         let matched: Vec<(ServerId, Index)> = leader.matched().collect();
         for (peer, index) in matched {
             let matched = self.log.id_at(index).unwrap_or_default();
-            self.send(peer, Body::Heartbeat { mark: self.advertised_mark(), matched, round }, None, out);
+            self.send(
+                peer,
+                Body::Heartbeat { commit_index: self.advertised_commit_index(), matched, round },
+                None,
+                out,
+            );
         }
     }
 }
@@ -54,7 +59,7 @@ impl Node {
     pub(super) fn receive_heartbeat(
         &mut self,
         from: ServerId,
-        mark: Index,
+        commit_index: Index,
         matched: EntryId,
         round: Round,
         out: &mut Outbox,
@@ -64,7 +69,7 @@ impl Node {
         }
         self.follow(from, out);
         if self.log.holds(matched) {
-            self.learn_mark(mark, matched.index, out);
+            self.learn_commit_index(commit_index, matched.index, out);
         } else {
             self.report_if_lost(from, matched, out);
         }

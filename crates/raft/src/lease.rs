@@ -12,7 +12,7 @@
 //!   early.
 //! * A restarted server has forgotten when it last heard from a leader, so it waits a whole timeout.
 //! * TimeoutNow releases the servers from their promise. It may arrive at any later time, even after the
-//!   transfer was aborted, so a leader that has sent one holds no lease for the rest of its generation.
+//!   transfer was aborted, so a leader that has sent one holds no lease for the rest of its term.
 //! * The majority is counted at each read, among the current members. An acknowledgement from a server
 //!   that has left no longer counts.
 //!
@@ -22,7 +22,7 @@ use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 
 use model::clock::ClockRate;
-use model::ids::{Generation, Round};
+use model::ids::{Round, Term};
 use model::rules::Reads;
 use model::time::{Span, Time};
 
@@ -64,7 +64,7 @@ impl Node {
     /// The time left on this server's lease when its own clock shows `now`. `None` if it holds none.
     pub fn lease_left(&self, now: Time) -> Option<Span> {
         let Role::Leader(leader) = &self.role else { return None };
-        if leader.lease.is_given_up || !self.has_committed_in_own_generation() {
+        if leader.lease.is_given_up || !self.has_committed_in_own_term() {
             return None;
         }
         let (_, sent) = leader.lease.sent.iter().rfind(|(round, _)| self.is_confirmed(**round))?;
@@ -108,10 +108,10 @@ impl Node {
         self.uses_leases() && !self.is_leader() && self.leader_is_alive()
     }
 
-    /// Assumes that the server acknowledged a heartbeat just before it crashed. In generation 0 it has
+    /// Assumes that the server acknowledged a heartbeat just before it crashed. In term 0 it has
     /// never acknowledged one.
     pub(super) fn renew_promise_after_restart(&mut self, out: &mut Outbox) {
-        if self.uses_leases() && self.generation > Generation(0) {
+        if self.uses_leases() && self.term > Term(0) {
             self.presume_leader_alive(out);
         }
     }

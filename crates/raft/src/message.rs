@@ -1,9 +1,9 @@
 //! The messages that servers exchange for elections, replication and heartbeats. Each carries its
-//! sender's generation. A server sends them with `Effect::Send` and receives them as `Event::Receive`.
+//! sender's term. A server sends them with `Effect::Send` and receives them as `Event::Receive`.
 
 use std::sync::Arc;
 
-use model::ids::{EntryId, Generation, Index, Round};
+use model::ids::{EntryId, Index, Round, Term};
 
 use super::candidate::PreVoteRound;
 use super::snapshot::Snapshot;
@@ -12,15 +12,15 @@ use super::write_ahead_log::Entry;
 /// A message from one server to another.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Message {
-    /// The sender's generation when it created the message. A receiver in a newer generation rejects the
-    /// message, and one in an older generation learns that it is out of date.
-    pub generation: Generation,
+    /// The sender's term when it created the message. A receiver in a newer term rejects the
+    /// message, and one in an older term learns that it is out of date.
+    pub term: Term,
     pub body: Body,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Body {
-    /// "Would you vote for me in the next generation?" A server asks this before it campaigns, so
+    /// "Would you vote for me in the next term?" A server asks this before it campaigns, so
     /// that a server that cannot win does not disturb the others (Raft dissertation, section 9.6).
     PreVote {
         /// The last entry of the sender's log.
@@ -31,13 +31,13 @@ pub enum Body {
     /// server.
     PreVoteAnswer {
         granted: bool,
-        /// The generation of the request. The reply counts only while the receiver is still in that
-        /// generation.
-        asked: Generation,
+        /// The term of the request. The reply counts only while the receiver is still in that
+        /// term.
+        asked: Term,
         /// The round of the request. A leader may have come back since an earlier round.
         round: PreVoteRound,
     },
-    /// "Vote for me in this generation" (Raft paper, section 5.2).
+    /// "Vote for me in this term" (Raft paper, section 5.2).
     Vote {
         /// The last entry of the candidate's log.
         last: EntryId,
@@ -51,15 +51,15 @@ pub enum Body {
         prev: EntryId,
         /// Empty if the leader only wants to know whether the follower has `prev`.
         entries: Vec<Entry>,
-        /// The leader's high-water mark.
-        mark: Index,
+        /// The leader's commit index.
+        commit_index: Index,
     },
     /// Answers [`Body::Append`] and [`Body::Snapshot`].
     AppendAnswer(AppendAnswer),
     /// "I am alive, and I lead." The leader sends this to every follower at regular intervals.
     Heartbeat {
-        /// The leader's high-water mark.
-        mark: Index,
+        /// The leader's commit index.
+        commit_index: Index,
         /// The last entry that the leader knows to be in this follower's log. The follower may
         /// apply committed entries up to here.
         matched: EntryId,
@@ -69,7 +69,7 @@ pub enum Body {
     },
     /// Answers [`Body::Heartbeat`].
     HeartbeatAnswer {
-        /// The round that this answers. `None` if the heartbeat came from an older generation,
+        /// The round that this answers. `None` if the heartbeat came from an older term,
         /// whose rounds have nothing to do with the current leader's.
         round: Option<Round>,
     },
@@ -100,11 +100,11 @@ pub enum AppendAnswer {
     Refused {
         /// The index of `prev`. It tells the leader which append this answers.
         prev: Index,
-        /// The follower's last entry up to `prev` whose generation is not newer than that of
+        /// The follower's last entry up to `prev` whose term is not newer than that of
         /// `prev`. The logs cannot agree on any entry after it.
         hint: EntryId,
     },
-    /// The append came from an older generation. This says nothing about the follower's log.
+    /// The append came from an older term. This says nothing about the follower's log.
     OutOfDate,
     /// The follower lacks an entry that it had acknowledged, as it has learned from a heartbeat.
     /// Under the right rules that cannot happen.

@@ -2,7 +2,7 @@
 //! list, the explanations, the promise checkers and the test scripts read them.
 
 use model::check::Check;
-use model::ids::{ClientId, EntryId, Generation, Index, RequestNumber, ServerId, ViewNumber};
+use model::ids::{ClientId, EntryId, Index, RequestNumber, ServerId, Term, ViewNumber};
 use model::shop::ReadTarget;
 use model::time::Span;
 
@@ -22,14 +22,14 @@ pub enum Note {
     /// Its election timeout passed without a message from a leader. It asks its peers whether they would
     /// vote for it.
     StartsPreVote,
-    /// It starts a new generation and asks for votes.
+    /// It starts a new term and asks for votes.
     Campaigns {
-        generation: Generation,
+        term: Term,
     },
     /// It votes for a candidate. The vote is on its way to the disk.
     Votes {
         candidate: ServerId,
-        /// Its vote in this generation before the request.
+        /// Its vote in this term before the request.
         earlier: Option<ServerId>,
         /// The last entries of its own log and of the candidate's.
         mine: EntryId,
@@ -48,8 +48,8 @@ pub enum Note {
     RefusesVote {
         candidate: ServerId,
         why: VoteRefusal,
-        /// The generation of the request.
-        asked: Generation,
+        /// The term of the request.
+        asked: Term,
         is_pre_vote: bool,
     },
     /// It counts a vote or a pre-vote for itself.
@@ -63,7 +63,7 @@ pub enum Note {
     },
     /// It has won the election.
     Leads {
-        generation: Generation,
+        term: Term,
         /// The number of votes that it won with.
         votes: u8,
     },
@@ -77,21 +77,21 @@ pub enum Note {
         reached: u8,
         servers: u8,
     },
-    /// It has heard of a newer generation and joins it.
-    AdoptsGeneration {
+    /// It has heard of a newer term and joins it.
+    AdoptsTerm {
         from: ServerId,
-        generation: Generation,
+        term: Term,
     },
-    /// It rejects a message from an older generation, and answers with its own.
-    RejectsOldGeneration {
+    /// It rejects a message from an older term, and answers with its own.
+    RejectsOldTerm {
         from: ServerId,
-        theirs: Generation,
-        mine: Generation,
+        theirs: Term,
+        mine: Term,
     },
-    /// It acts on a message from another generation. Only a wrong rule lets that happen.
-    IgnoresGeneration {
+    /// It acts on a message from another term. Only a wrong rule lets that happen.
+    IgnoresTerm {
         from: ServerId,
-        theirs: Generation,
+        theirs: Term,
     },
     /// An append has passed the consistency check, and it acknowledges the log up to `upto`.
     AcceptsAppend {
@@ -102,9 +102,9 @@ pub enum Note {
         /// The acknowledgement waits for the disk.
         waits: bool,
     },
-    /// The leader has an entry of this generation where its own log has another one.
+    /// The leader has an entry of this term where its own log has another one.
     FindsConflict {
-        generation: Generation,
+        term: Term,
     },
     /// It appends entries to its log. They are on their way to the disk.
     Appends {
@@ -113,12 +113,12 @@ pub enum Note {
     },
     /// It removes entries from the end of its log.
     Truncates {
-        /// The first removed entry, by index and generation: another entry will take its place.
+        /// The first removed entry, by index and term: another entry will take its place.
         from: EntryId,
         /// The last removed entry.
         to: Index,
-        /// The generation of the leader whose entries replace them.
-        generation: Generation,
+        /// The term of the leader whose entries replace them.
+        term: Term,
         /// They conflict with the leader's. Only a wrong rule removes other entries.
         is_conflict: bool,
     },
@@ -166,18 +166,18 @@ pub enum Note {
         holders: Members,
         servers: u8,
     },
-    /// As follower, it finds that the leader's high-water mark lets it raise its own.
-    LearnsMark {
+    /// As follower, it finds that the leader's commit index lets it raise its own.
+    LearnsCommitIndex {
         leaders: Index,
         /// Both logs are known to agree up to here.
         agree_upto: Index,
     },
-    /// Its high-water mark rises: all entries up to `mark` are committed.
-    MarkRises {
-        mark: Index,
+    /// Its commit index rises: all entries up to `commit_index` are committed.
+    CommitIndexRises {
+        commit_index: Index,
         /// It made that decision itself, as leader. Otherwise the leader told it.
         decided: bool,
-        /// How many servers are known to have the entry at `mark` on disk. Only a leader knows.
+        /// How many servers are known to have the entry at `commit_index` on disk. Only a leader knows.
         holders: u8,
     },
     /// It treats its own entry as committed without replicating it first (`writes=any-server` only).
@@ -347,8 +347,8 @@ pub enum Note {
 /// The content of a follower's log at the index that an append follows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Found {
-    /// An entry of this generation.
-    Entry(Generation),
+    /// An entry of this term.
+    Entry(Term),
     /// A snapshot has replaced the entry.
     InSnapshot,
     /// The log ends before that index.
@@ -361,7 +361,7 @@ pub enum ChangeRefusal {
     NoLeader,
     /// The previous change is not committed yet.
     AnotherChange,
-    /// No entry of this leader's own generation is committed yet.
+    /// No entry of this leader's own term is committed yet.
     NothingCommittedYet,
     /// The last member cannot be removed.
     LastMember,
@@ -382,9 +382,9 @@ pub enum StartRefusal {
 /// Why a server refuses its vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum VoteRefusal {
-    /// The candidate is in an older generation.
-    OldGeneration,
-    /// The server has voted for another candidate in this generation.
+    /// The candidate is in an older term.
+    OldTerm,
+    /// The server has voted for another candidate in this term.
     VotedFor(ServerId),
     /// The candidate's log is less up to date than the server's. These are their last entries.
     LogBehind { mine: EntryId, theirs: EntryId },
@@ -397,9 +397,9 @@ pub enum VoteRefusal {
 /// Why a leader or candidate becomes a follower.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum StepDown {
-    /// A newer generation has begun.
-    NewerGeneration,
-    /// Another server has won the election in this generation.
+    /// A newer term has begun.
+    NewerTerm,
+    /// Another server has won the election in this term.
     AnotherLeads(ServerId),
     /// The leader has not heard from a majority for an election timeout.
     NoMajority,

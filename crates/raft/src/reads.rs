@@ -6,7 +6,7 @@
 //! elsewhere. It answers from its current accounts, which include everything that was committed when the
 //! read arrived (Raft dissertation, section 6.4).
 //!
-//! A new leader also has to wait until an entry of its own generation is committed. Only then does it
+//! A new leader also has to wait until an entry of its own term is committed. Only then does it
 //! know everything that earlier leaders have committed.
 //!
 //! A [`lease`](super::lease) saves the round of heartbeats, but relies on clocks.
@@ -111,7 +111,7 @@ impl Node {
     /// Answers all reads whose round of heartbeats a majority has answered.
     pub(super) fn answer_confirmed_views(&mut self, out: &mut Outbox) {
         let Role::Leader(leader) = &self.role else { return };
-        if leader.views.waiting.is_empty() || !self.has_committed_in_own_generation() {
+        if leader.views.waiting.is_empty() || !self.has_committed_in_own_term() {
             return;
         }
         let ready: Vec<(Read, Round)> =
@@ -128,8 +128,8 @@ impl Node {
     }
 
     /// Whether this server, as leader, knows everything that earlier leaders have committed.
-    pub fn has_committed_in_own_generation(&self) -> bool {
-        self.log.id_at(self.mark).is_some_and(|id| id.generation == self.generation)
+    pub fn has_committed_in_own_term(&self) -> bool {
+        self.log.id_at(self.commit_index).is_some_and(|id| id.term == self.term)
     }
 
     /// Tells the clients that wait for the latest value that this server no longer leads.

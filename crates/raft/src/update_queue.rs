@@ -127,7 +127,7 @@ impl Node {
     fn may_continue_after(&self, last: Index) -> bool {
         match self.config.rules.queue {
             // Another wrong rule may have removed the entry, in which case it will never be committed.
-            Queue::OneAtATime => last.min(self.log.last().index) <= self.mark,
+            Queue::OneAtATime => last.min(self.log.last().index) <= self.commit_index,
             _ => self.pending_write(last).is_none(),
         }
     }

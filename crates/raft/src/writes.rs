@@ -50,10 +50,10 @@ impl Node {
         self.append(None, entries.clone(), out);
         let last = self.log.last().index;
         out.note(Note::CommitsAlone { upto: last });
-        self.raise_mark(last, true, out);
+        self.raise_commit_index(last, true, out);
         if let Some(outcome) = self.sessions.saved_reply(client, number) {
             out.push(Effect::Reply { client, ask: Ask::Request(number), reply: Reply::Outcome(outcome) });
         }
-        self.send_to_all(&Body::Append { prev, entries, mark: last }, out);
+        self.send_to_all(&Body::Append { prev, entries, commit_index: last }, out);
     }
 }

@@ -155,7 +155,7 @@ impl Searches {
         let results = Mutex::new(Vec::new());
         parallel_for_each(seeds.clone(), |seed| {
             let start = Start { seed, rules: vec![rule], ..Start::default() };
-            let mut hunt = adjust(Hunt::of(&start).without_known());
+            let mut hunt = adjust(Hunt::of(&start).without_prepared());
             while hunt.first_violation(goal).is_none() && hunt.runs() < limit {
                 hunt.step();
             }

@@ -69,8 +69,8 @@ pub struct HuntArgs {
     runs: Option<u32>,
 
     /// Only search, and never fall back on a prepared scenario. Not with --seeds
-    #[arg(long)]
-    no_known: bool,
+    #[arg(long = "no-known")]
+    no_prepared: bool,
 
     /// Instead of searching, play one random run for each seed, as in `--seeds 0..10000`. The end of
     /// the range is excluded
@@ -84,7 +84,7 @@ pub struct HuntArgs {
 
 pub fn hunt(arguments: HuntArgs) -> Result<Outcome> {
     let batch = match read(arguments)? {
-        Mode::Search { start, runs, no_known } => return search(&start, runs, no_known),
+        Mode::Search { start, runs, no_prepared } => return search(&start, runs, no_prepared),
         Mode::Batch(batch) => batch,
     };
     print(&format!("{batch}\n"), Outcome::Kept)?;
@@ -97,16 +97,16 @@ pub fn hunt(arguments: HuntArgs) -> Result<Outcome> {
 }
 
 enum Mode {
-    Search { start: Start, runs: Option<u32>, no_known: bool },
+    Search { start: Start, runs: Option<u32>, no_prepared: bool },
     Batch(Batch),
 }
 
-fn search(start: &Start, runs: Option<u32>, no_known: bool) -> Result<Outcome> {
+fn search(start: &Start, runs: Option<u32>, no_prepared: bool) -> Result<Outcome> {
     let is_short = needs_only_verdict_runs(&start.rules.iter().copied().collect());
     let limit = runs.unwrap_or(if is_short { VERDICT_RUNS } else { RUNS_MAX });
     let mut hunt = Hunt::of(start).with_threads(available_parallelism().unwrap_or(NonZeroUsize::MIN));
-    if no_known {
-        hunt = hunt.without_known();
+    if no_prepared {
+        hunt = hunt.without_prepared();
     }
     let bar = start_bar(&format!("Searching up to {limit} runs for a broken promise"), limit.into());
     let found = hunt.finish(limit, |hunt, progress| {
@@ -121,14 +121,14 @@ fn search(start: &Start, runs: Option<u32>, no_known: bool) -> Result<Outcome> {
     let Some(found) = found else { return print(&format!("no harm in {limit} runs\n"), Outcome::Kept) };
     let (runs, count) = (hunt.runs(), found.plan.commands.len() - 1);
     let link = found.link().unwrap_or_else(|| found.file());
-    let known = if hunt.is_known() { ", by a known run" } else { "" };
+    let prepared = if hunt.is_prepared() { ", by a prepared run" } else { "" };
     let (promise, changed_options) = (found.promise, changed_options(start, &found.plan.options));
     let words = english()?;
     let verdict = verdict_line(promise, &words);
     let reasons = if found.plan.rules.written.is_some() { explain(&found) } else { Vec::new() };
     let reasons: String = reasons.iter().map(|reason| words.fill(&reason.key, &reason.args) + "\n").collect();
     let text = format!(
-        "{changed_options}{promise} after {runs} runs{known}; steps: {count}\n{verdict}{reasons}replay {link}\n"
+        "{changed_options}{promise} after {runs} runs{prepared}; steps: {count}\n{verdict}{reasons}replay {link}\n"
     );
     print(&text, Outcome::Broken)
 }
@@ -164,13 +164,13 @@ fn timed(batch: &Batch) -> (Report, f64) {
 
 /// Loads the user code, and checks that the arguments describe either a search or a batch.
 fn read(arguments: HuntArgs) -> Result<Mode> {
-    let HuntArgs { rules, code: file, options, seed, runs, no_known, seeds, events } = arguments;
+    let HuntArgs { rules, code: file, options, seed, runs, no_prepared, seeds, events } = arguments;
     let rules: Rules = rules.into_iter().chain(file.as_deref().map(code).transpose()?).collect();
     Ok(match seeds {
         Some(_) if seed.is_some() || !options.is_empty() => {
             bail!("--seed and --option are for a search: leave out --seeds")
         }
-        Some(_) if runs.is_some() || no_known => {
+        Some(_) if runs.is_some() || no_prepared => {
             bail!("--runs and --no-known are for a search: leave out --seeds")
         }
         Some(seeds) => Mode::Batch(Batch { seeds, events: events.unwrap_or(EVENTS), rules }),
@@ -180,7 +180,7 @@ fn read(arguments: HuntArgs) -> Result<Mode> {
         None if events.is_some() => bail!("--events is only for --seeds"),
         None => {
             let (seed, rules) = (seed.unwrap_or(1), rules.wrong());
-            Mode::Search { start: Start { seed, rules, options, ..Start::default() }, runs, no_known }
+            Mode::Search { start: Start { seed, rules, options, ..Start::default() }, runs, no_prepared }
         }
     })
 }

@@ -1,14 +1,14 @@
-//! Tracks the candidates of each generation and whether one of them won. A lesson and the hunt's
+//! Tracks the candidates of each term and whether one of them won. A lesson and the hunt's
 //! counters use this to detect split votes, which no single server can report.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::sim::{Detail, TraceEvent};
-use model::ids::{Generation, ServerId};
+use model::ids::{ServerId, Term};
 use raft::Note;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct ElectionTracker(BTreeMap<Generation, Election>);
+pub struct ElectionTracker(BTreeMap<Term, Election>);
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Election {
@@ -21,24 +21,24 @@ impl ElectionTracker {
         for detail in &event.details {
             let Detail::Noted { server, note } = detail else { continue };
             match note {
-                Note::Campaigns { generation } => {
-                    self.0.entry(*generation).or_default().candidates.insert(*server);
+                Note::Campaigns { term } => {
+                    self.0.entry(*term).or_default().candidates.insert(*server);
                 }
-                Note::Leads { generation, .. } => self.0.entry(*generation).or_default().won = true,
+                Note::Leads { term, .. } => self.0.entry(*term).or_default().won = true,
                 _ => {}
             }
         }
     }
 
-    /// The generations with several candidates and no leader so far.
-    pub fn split_votes(&self) -> impl Iterator<Item = Generation> {
+    /// The terms with several candidates and no leader so far.
+    pub fn split_votes(&self) -> impl Iterator<Item = Term> {
         let is_split = |election: &Election| !election.won && election.candidates.len() > 1;
-        self.0.iter().filter(move |(_, election)| is_split(election)).map(|(generation, _)| *generation)
+        self.0.iter().filter(move |(_, election)| is_split(election)).map(|(term, _)| *term)
     }
 
-    /// The latest generation that had candidates, and those candidates.
-    pub fn newest(&self) -> Option<(Generation, &BTreeSet<ServerId>)> {
-        self.0.last_key_value().map(|(generation, election)| (*generation, &election.candidates))
+    /// The latest term that had candidates, and those candidates.
+    pub fn newest(&self) -> Option<(Term, &BTreeSet<ServerId>)> {
+        self.0.last_key_value().map(|(term, election)| (*term, &election.candidates))
     }
 }
 
@@ -59,13 +59,13 @@ mod tests {
     #[test]
     fn a_vote_is_split_when_two_campaign_and_none_wins() {
         let mut elections = ElectionTracker::default();
-        let campaigns = |generation| Note::Campaigns { generation: Generation(generation) };
-        // In generation 1, one candidate campaigns twice. Generations 2 and 3 each have two candidates.
-        for (index, generation) in [(0, 1), (0, 1), (0, 2), (1, 2), (1, 3), (2, 3)] {
-            see(&mut elections, index, campaigns(generation));
+        let campaigns = |term| Note::Campaigns { term: Term(term) };
+        // In term 1, one candidate campaigns twice. Terms 2 and 3 each have two candidates.
+        for (index, term) in [(0, 1), (0, 1), (0, 2), (1, 2), (1, 3), (2, 3)] {
+            see(&mut elections, index, campaigns(term));
         }
-        assert_eq!(elections.split_votes().collect::<Vec<_>>(), [Generation(2), Generation(3)]);
-        see(&mut elections, 0, Note::Leads { generation: Generation(2), votes: 3 });
-        assert_eq!(elections.split_votes().collect::<Vec<_>>(), [Generation(3)]);
+        assert_eq!(elections.split_votes().collect::<Vec<_>>(), [Term(2), Term(3)]);
+        see(&mut elections, 0, Note::Leads { term: Term(2), votes: 3 });
+        assert_eq!(elections.split_votes().collect::<Vec<_>>(), [Term(3)]);
     }
 }

@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 
 use model::frame::RequestTimeline;
-use model::ids::{ClientId, EntryId, Generation, RequestNumber};
+use model::ids::{ClientId, EntryId, RequestNumber, Term};
 use raft::Note;
 
 use crate::sim::{Answer, Detail, TraceEvent};
@@ -32,8 +32,8 @@ pub struct Order {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sale {
     pub entry: EntryId,
-    /// The generation of the leader that applied it.
-    pub generation: Generation,
+    /// The term of the leader that applied it.
+    pub term: Term,
     /// How many servers were known to hold the entry when it was applied.
     pub confirmed: u8,
     /// Whether the client retried and the server answered from its reply cache.

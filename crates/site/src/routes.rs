@@ -2,7 +2,7 @@
 
 use model::lesson::LessonId;
 use model::promise::PromiseId;
-use model::rules::{self, Commit, Dedupe, GenerationRule, LogCheck, LogRule, Mark, Quorum, Rule, Votes};
+use model::rules::{self, Commit, CommitIndexRule, Dedupe, LogCheck, LogRule, Quorum, Rule, TermRule, Votes};
 use scene::rulebook::home_rule::{WRONG_CHOICES, WrongChoice};
 use simulation::lesson::Lesson;
 
@@ -150,18 +150,13 @@ pub(crate) const fn bug(id: &'static str, rule: Rule, seed: u32, breaks: Promise
 }
 
 pub const BUGS: &[Bug] = &[
-    bug("two-leaders-in-one-term", Rule::Votes(Votes::Many), 1, PromiseId::OneLeaderPerGeneration),
-    bug(
-        "expected-one-leader-got-none",
-        Rule::Bug(rules::Bug::AdoptsGenerationLate),
-        6,
-        PromiseId::ServesAgain,
-    ),
+    bug("two-leaders-in-one-term", Rule::Votes(Votes::Many), 1, PromiseId::OneLeaderPerTerm),
+    bug("expected-one-leader-got-none", Rule::Bug(rules::Bug::AdoptsTermLate), 6, PromiseId::ServesAgain),
     bug("elections-never-end", Rule::Bug(rules::Bug::FixedElectionTimeout), 2, PromiseId::ServesAgain),
     bug("nothing-commits-while-one-server-is-down", Rule::Quorum(Quorum::All), 1, PromiseId::ServesAgain),
     bug(
         "old-leader-keeps-leading-after-a-partition",
-        Rule::GenerationRule(GenerationRule::Ignored),
+        Rule::TermRule(TermRule::Ignored),
         1,
         PromiseId::DoneIsKept,
     ),
@@ -178,7 +173,12 @@ pub const BUGS: &[Bug] = &[
         7,
         PromiseId::DoneIsKept,
     ),
-    bug("servers-apply-different-commands-at-one-index", Rule::Mark(Mark::Blind), 2, PromiseId::SameAccounts),
+    bug(
+        "servers-apply-different-commands-at-one-index",
+        Rule::CommitIndexRule(CommitIndexRule::Blind),
+        2,
+        PromiseId::SameAccounts,
+    ),
     bug(
         "entry-commits-without-a-majority",
         Rule::Bug(rules::Bug::AckCoversEverything),
@@ -189,7 +189,7 @@ pub const BUGS: &[Bug] = &[
     bug("duplicate-command-applied-twice", Rule::Dedupe(Dedupe::AtPropose), 1, PromiseId::AtMostOnce),
     bug(
         "follower-never-catches-up-after-installsnapshot",
-        Rule::Bug(rules::Bug::SnapshotForgetsGeneration),
+        Rule::Bug(rules::Bug::SnapshotForgetsTerm),
         3,
         PromiseId::ServesAgain,
     ),

@@ -8,7 +8,7 @@ use wasm_bindgen::JsCast;
 
 use crate::pages::editor::solved_line;
 use crate::store::Store;
-use crate::store::types::Step;
+use crate::store::types::QuestionStep;
 use crate::widgets::frame_memo;
 use model::decisions::Decision;
 use model::lesson::LessonId;
@@ -27,7 +27,10 @@ pub fn track_endings(store: Store) {
     Effect::new(move |_| {
         let Some((lesson, ending)) = ending.get().flatten() else { return };
         // The question and answer steps show a prepared run, so its ending is not the user's.
-        if matches!(store.slide_step.get_untracked(), Some(Step::Question | Step::Answer | Step::Fix)) {
+        if matches!(
+            store.slide_step.get_untracked(),
+            Some(QuestionStep::Question | QuestionStep::Answer | QuestionStep::Fix)
+        ) {
             return;
         }
         // Merge with the stored endings, because another tab may have added some.

@@ -180,7 +180,7 @@ fn Found(
     let (explained, play) = (counterexample.clone(), counterexample.clone());
     let shared = counterexample.clone();
     let share = move |()| store.dispatch(UiAction::ShareCounterexample(shared.clone()));
-    let found = if counterexample.is_scripted { "search.known" } else { "search.found" };
+    let found = if counterexample.is_prepared { "search.prepared" } else { "search.found" };
     let found = store.fill(found, &args([("runs", plain(grouped(runs.into())))]));
     let restore =
         move |_| book.update(|book| book.rules.extend(mistakes(&book.rules).into_iter().map(Rule::right)));

@@ -14,10 +14,10 @@ use std::collections::BTreeMap;
 pub struct Disk {
     /// Whether the disk records which server it belongs to. False for a new, empty disk.
     pub has_identity: bool,
-    pub generation: u64,
-    /// The vote in that generation.
+    pub term: u64,
+    /// The vote in that term.
     pub voted_for: Option<ServerId>,
-    /// Whether the generation and the vote have been synced.
+    /// Whether the term and the vote have been synced.
     pub vote_durable: bool,
     /// The snapshot replaces the log up to this entry. 0: there is no snapshot.
     pub snapshot: u64,

@@ -25,7 +25,9 @@ use strum::{Display, IntoStaticStr, VariantNames};
 pub enum EventKind {
     AbortsTransfer,
     AddServer,
-    AdoptsGeneration,
+    #[serde(rename = "adopts-generation")]
+    #[strum(serialize = "adopts-generation")]
+    AdoptsTerm,
     AnswersFromCache,
     AppendEmpty,
     Appends,
@@ -64,7 +66,9 @@ pub enum EventKind {
     KnowsRequest,
     Leads,
     Learns,
-    LearnsMark,
+    #[serde(rename = "learns-mark")]
+    #[strum(serialize = "learns-mark")]
+    LearnsCommitIndex,
     LoseAnswer,
     Lost,
     Matched,
@@ -87,7 +91,9 @@ pub enum EventKind {
     RefusesGivenUp,
     RefusesToStart,
     RefusesVote,
-    RejectsOldGeneration,
+    #[serde(rename = "rejects-old-generation")]
+    #[strum(serialize = "rejects-old-generation")]
+    RejectsOldTerm,
     Release,
     RemoveServer,
     ReplaceServer,

@@ -10,8 +10,8 @@ use crate::words::Args;
 pub struct Explanation {
     /// The server that decided.
     pub server: ServerId,
-    /// Its generation before the event, if the event changed it.
-    pub previous_generation: Option<u64>,
+    /// Its term before the event, if the event changed it.
+    pub previous_term: Option<u64>,
     /// The text key of the decision, such as `explain.decision.grants-vote`.
     pub decision: String,
     /// At most two.

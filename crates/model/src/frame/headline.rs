@@ -98,7 +98,7 @@ pub enum HeadlineKind {
     Campaign {
         server: ServerId,
     },
-    /// All votes of a generation are counted, and none of its candidates has won.
+    /// All votes of a term are counted, and none of its candidates has won.
     SplitVote,
     /// A server was elected. Its log has every purchase that was confirmed to a client.
     Elected {

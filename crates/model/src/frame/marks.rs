@@ -28,7 +28,7 @@ pub enum MarkKind {
     /// The server becomes leader.
     Leads {
         server: ServerId,
-        generation: u64,
+        term: u64,
     },
     /// An entry was committed.
     Commits,

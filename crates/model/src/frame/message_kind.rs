@@ -9,7 +9,7 @@ use strum::IntoStaticStr;
 #[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case", const_into_str)]
 pub enum MessageKind {
-    /// The leader tells a follower that it is alive, and where its high-water mark is.
+    /// The leader tells a follower that it is alive, and where its commit index is.
     Heartbeat,
     /// The follower acknowledges a heartbeat.
     HeartbeatAnswer,

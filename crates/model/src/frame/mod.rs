@@ -305,20 +305,20 @@ pub struct Server {
     pub paused: bool,
     /// It is down and would refuse to start, because its disk is damaged.
     pub stays_down: bool,
-    /// The highest generation that it has seen.
-    pub generation: u64,
-    /// Its vote in that generation.
+    /// The highest term that it has seen.
+    pub term: u64,
+    /// Its vote in that term.
     pub voted_for: Option<ServerId>,
     /// The leader that it follows, or itself if it leads.
     pub leader: Option<ServerId>,
     /// The index of the last entry of its log.
     pub last_index: u64,
-    /// The generation of that entry.
-    pub last_generation: u64,
+    /// The term of that entry.
+    pub last_term: u64,
     /// The last entry that is durable on its disk.
     pub durable_index: u64,
     /// The last entry that it knows to be committed (Raft: commit index).
-    pub high_water_mark: u64,
+    pub commit_index: u64,
     /// The last entry that it has applied.
     pub applied: u64,
     /// A snapshot replaces the log up to this entry. 0: there is no snapshot.
@@ -376,8 +376,8 @@ pub struct Timer {
 pub struct Entry {
     /// Counted from 1.
     pub index: u64,
-    /// The generation of the leader that appended it.
-    pub generation: u64,
+    /// The term of the leader that appended it.
+    pub term: u64,
     pub kind: EntryKind,
     /// The client that the entry belongs to, if any.
     pub client: Option<ClientId>,
@@ -418,8 +418,8 @@ pub struct Packet {
     /// Unique in a run.
     pub id: u64,
     pub kind: MessageKind,
-    /// The sender's generation; absent between clients and servers.
-    pub generation: Option<u64>,
+    /// The sender's term; absent between clients and servers.
+    pub term: Option<u64>,
     pub from: Endpoint,
     pub to: Endpoint,
     pub sent: Time,

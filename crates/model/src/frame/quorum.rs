@@ -1,5 +1,5 @@
 //! Quorum sizes and commit progress, as part of a frame. The page uses them to explain how the leader
-//! computes its high-water mark, and why a cluster cannot make progress.
+//! computes its commit index, and why a cluster cannot make progress.
 
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
@@ -14,7 +14,7 @@ pub struct Quorum {
     pub votes: u8,
     /// How many servers must have an entry on disk to commit it.
     pub copies: u8,
-    /// The progress of the leader with the highest generation; absent without a leader.
+    /// The progress of the leader with the highest term; absent without a leader.
     pub commit: Option<CommitQuorum>,
     /// Present while the cluster cannot make progress until a server is restarted or a link is repaired.
     pub stuck: Option<Stuck>,
@@ -37,7 +37,7 @@ pub enum Stuck {
     LogBehind { only: Option<ServerId> },
 }
 
-/// The inputs from which a leader computes its high-water mark.
+/// The inputs from which a leader computes its commit index.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CommitQuorum {
     pub leader: ServerId,
@@ -46,8 +46,8 @@ pub struct CommitQuorum {
     pub match_indexes: Vec<(ServerId, u64)>,
     /// The last entry that a quorum has on disk.
     pub held_upto: u64,
-    /// The generation of the entry at `held_upto`, if that is why it is not committed yet: a leader
-    /// commits entries from older generations only together with one of its own (Raft paper, section
+    /// The term of the entry at `held_upto`, if that is why it is not committed yet: a leader
+    /// commits entries from older terms only together with one of its own (Raft paper, section
     /// 5.4.2).
-    pub older_generation: Option<u64>,
+    pub older_term: Option<u64>,
 }

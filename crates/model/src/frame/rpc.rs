@@ -8,16 +8,16 @@ use crate::ids::{self, ServerId};
 /// How many entries of an append a frame holds, counted from the first.
 pub const RPC_ENTRIES_MAX: usize = 4;
 
-/// Identifies a log entry. Index 0 of generation 0 stands for the start of every log.
+/// Identifies a log entry. Index 0 of term 0 stands for the start of every log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EntryId {
     pub index: u64,
-    pub generation: u64,
+    pub term: u64,
 }
 
 impl From<ids::EntryId> for EntryId {
     fn from(id: ids::EntryId) -> EntryId {
-        EntryId { index: id.index.0, generation: id.generation.0 }
+        EntryId { index: id.index.0, term: id.term.0 }
     }
 }
 
@@ -29,7 +29,7 @@ pub struct RpcFields {
     pub prev: Option<EntryId>,
     /// The first [`RPC_ENTRIES_MAX`] entries of an append.
     pub entries: Vec<Entry>,
-    /// In an append or a heartbeat: the leader's high-water mark.
+    /// In an append or a heartbeat: the leader's commit index.
     pub leader_commit: Option<u64>,
     /// The last entry of a candidate's log, or the last one that a snapshot covers.
     pub last: Option<EntryId>,
@@ -41,8 +41,8 @@ pub struct RpcFields {
     pub hint: Option<EntryId>,
     /// In a heartbeat and its reply: the round that confirms pending reads.
     pub round: Option<u64>,
-    /// In the reply to a pre-vote: the generation of the request.
-    pub asked_generation: Option<u64>,
+    /// In the reply to a pre-vote: the term of the request.
+    pub asked_term: Option<u64>,
     /// A vote request that a leadership transfer has prompted.
     pub is_transfer: bool,
     /// In a redirect: the leader, if the sender knows it.

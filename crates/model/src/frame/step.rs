@@ -55,7 +55,7 @@ pub struct Outlook {
     pub until: Time,
     pub sequel: Sequel,
     /// The run leads somewhere without the user: it has further commands, or is a game that offers no move.
-    pub is_scripted: bool,
+    pub is_prepared: bool,
     /// The time between two heartbeats, in microseconds.
     pub heartbeat_us: u64,
 }
@@ -84,7 +84,7 @@ pub enum ChangeKind {
     /// It removed entries from the end of its log. At most the last
     /// [`LOG_COLUMNS`](super::LOG_COLUMNS) of them are listed.
     Truncated { removed: Vec<Entry> },
-    /// Its high-water mark rose, by its own decision or because the leader told it.
+    /// Its commit index rose, by its own decision or because the leader told it.
     Committed,
     /// It found a request in its reply cache, when the request arrived or when it applied a second copy.
     CacheHit { client: ClientId, number: u64 },

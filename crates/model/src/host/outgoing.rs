@@ -158,12 +158,15 @@ impl SavedAnswer {
 struct Server {
     id: ServerId,
     role: Role,
-    generation: u64,
+    #[serde(rename = "generation")]
+    term: u64,
     voted_for: Option<ServerId>,
     last_index: u64,
-    last_generation: u64,
+    #[serde(rename = "last_generation")]
+    last_term: u64,
     durable_index: u64,
-    high_water_mark: u64,
+    #[serde(rename = "high_water_mark")]
+    commit_index: u64,
     applied: u64,
     sends_to: Vec<ServerId>,
     log: Vec<Entry>,
@@ -174,7 +177,8 @@ struct Server {
 #[derive(Debug, Serialize)]
 struct Entry {
     index: u64,
-    generation: u64,
+    #[serde(rename = "generation")]
+    term: u64,
     kind: EntryKind,
     text: String,
 }
@@ -264,12 +268,12 @@ impl Server {
         Server {
             id: server.id,
             role: server.role,
-            generation: server.generation,
+            term: server.term,
             voted_for: server.voted_for,
             last_index: server.last_index,
-            last_generation: server.last_generation,
+            last_term: server.last_term,
             durable_index: server.durable_index,
-            high_water_mark: server.high_water_mark,
+            commit_index: server.commit_index,
             applied: server.applied,
             sends_to: server.sends_to.clone(),
             log: server.log.iter().map(|entry| Entry::new(entry, words)).collect(),
@@ -284,7 +288,7 @@ impl Entry {
         let key = format!("host.entry-{}", entry.kind.name());
         Entry {
             index: entry.index,
-            generation: entry.generation,
+            term: entry.term,
             kind: entry.kind,
             text: words.fill(&key, &arguments(entry)),
         }
@@ -294,7 +298,7 @@ impl Entry {
 /// The arguments for the text that describes a log entry.
 fn arguments(entry: &frame::Entry) -> Args {
     let named = [
-        ("generation", Some(plain(entry.generation))),
+        ("term", Some(plain(entry.term))),
         ("name", entry.client.map(|client| word(format!("name.{}", client.owner().name())))),
         ("count", entry.count.map(plain)),
         ("item", entry.item.map(|item| word(format!("item.{}", item.name())))),

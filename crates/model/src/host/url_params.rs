@@ -388,7 +388,7 @@ impl Theme {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::rules::{Dedupe, Mark};
+    use crate::rules::{CommitIndexRule, Dedupe};
 
     fn context(page: Page, framed: bool) -> PageContext {
         PageContext { lang: "en".to_string(), page, framed, shared: false, prefers_reduced_motion: false }
@@ -523,7 +523,10 @@ mod tests {
         let query = "rule=dedupe:off&rule=mark:blind&servers=3&option=sync-ms:500&option=loss-percent:10";
         let (settings, warnings) = read_at(&context(Page::Sandbox, false), query);
         assert_eq!(warnings, Vec::<String>::new());
-        assert_eq!(settings.rules, [Rule::Dedupe(Dedupe::Off), Rule::Mark(Mark::Blind)]);
+        assert_eq!(
+            settings.rules,
+            [Rule::Dedupe(Dedupe::Off), Rule::CommitIndexRule(CommitIndexRule::Blind)]
+        );
         assert_eq!(settings.servers, Some(3));
         let expected = [("sync-ms", 500), ("loss-percent", 10)];
         assert_eq!(settings.options, expected.map(|(name, value)| (name.to_string(), value)));

@@ -47,7 +47,7 @@ pub struct Entry {
 
 impl From<EntryId> for Entry {
     fn from(id: EntryId) -> Entry {
-        Entry { index: id.index.0 as i64, term: id.generation.0 as i64 }
+        Entry { index: id.index.0 as i64, term: id.term.0 as i64 }
     }
 }
 

@@ -20,9 +20,6 @@
 //!
 //! The other modules decide *when* to call these functions and how to act on the results. They also
 //! implement the wrong rules that are not a variation of one decision, which includes most `bug:` rules.
-//!
-//! This module uses the Raft paper's vocabulary: a *term* is what the rest of the code calls a
-//! generation.
 
 mod call_trace;
 pub mod inputs;
@@ -32,7 +29,7 @@ mod user_code;
 use std::cmp::min;
 
 use model::rules::{
-    Bug, Commit, Dedupe, GenerationRule, LogCheck, LogRule, Mark, Queue, Quorum, Rules, Votes,
+    Bug, Commit, CommitIndexRule, Dedupe, LogCheck, LogRule, Queue, Quorum, Rules, TermRule, Votes,
 };
 
 use super::Node;
@@ -85,7 +82,7 @@ impl Question for GrantsVote {
         let voted_for = if rules.votes == Votes::Many { 0 } else { me.voted_for };
         let has_vote = voted_for == 0 || voted_for == candidate.id;
         match rules.log_check {
-            LogCheck::GenerationThenIndex => grants_vote(candidate, &Voter { voted_for, ..*me }),
+            LogCheck::TermThenIndex => grants_vote(candidate, &Voter { voted_for, ..*me }),
             LogCheck::LengthOnly => has_vote && candidate.last_index >= me.last_index,
             LogCheck::Off => has_vote,
         }
@@ -110,8 +107,8 @@ pub struct OnMessage(pub Message, pub Server);
 impl Question for OnMessage {
     fn answer(&self, rules: &Rules) -> &'static str {
         let OnMessage(message, me) = self;
-        match rules.generation {
-            GenerationRule::Ignored if message.is_about_log => {
+        match rules.term {
+            TermRule::Ignored if message.is_about_log => {
                 if message.term > me.term && !me.leads {
                     "join"
                 } else {
@@ -264,8 +261,8 @@ pub struct FollowerCommit(pub i64, pub Replica);
 impl Question for FollowerCommit {
     fn answer(&self, rules: &Rules) -> i64 {
         let FollowerCommit(leader_commit, me) = self;
-        let index = match rules.mark {
-            Mark::Blind => min(*leader_commit, me.last_index),
+        let index = match rules.commit_index {
+            CommitIndexRule::Blind => min(*leader_commit, me.last_index),
             _ => follower_commit(*leader_commit, me),
         };
         index.max(me.commit_index)
@@ -352,8 +349,11 @@ mod tests {
             let indexes: i64 = if servers <= 7 { 4 } else { 3 };
             for number in 0..indexes.pow(servers) {
                 let copies = List((0..servers).map(|index| number / indexes.pow(index) % indexes).collect());
-                let holders = |mark| (0..copies.len()).filter(|index| copies[*index] >= mark).count();
-                let highest = (0..=3).rev().find(|mark| is_majority(holders(*mark) as i64, copies.len()));
+                let holders =
+                    |commit_index| (0..copies.len()).filter(|index| copies[*index] >= commit_index).count();
+                let highest = (0..=3)
+                    .rev()
+                    .find(|commit_index| is_majority(holders(*commit_index) as i64, copies.len()));
                 assert_eq!(Some(committed(&copies)), highest, "{number} in base {indexes}, {servers} digits");
             }
         }

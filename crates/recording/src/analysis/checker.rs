@@ -17,12 +17,12 @@ use crate::text::localized;
 
 /// The promises that a recording can be checked against.
 pub const CHECKED: [PromiseId; 9] = [
-    PromiseId::OneLeaderPerGeneration,
-    PromiseId::OneVotePerGeneration,
+    PromiseId::OneLeaderPerTerm,
+    PromiseId::OneVotePerTerm,
     PromiseId::LeaderAppendsOnly,
     PromiseId::CommittedStays,
     PromiseId::ServersKeepCommitted,
-    PromiseId::MarkNeverFalls,
+    PromiseId::CommitIndexNeverFalls,
     PromiseId::OldLeadersAreRefused,
     PromiseId::RestartsForgetNothing,
     PromiseId::MajorityHasCommitted,
@@ -113,15 +113,15 @@ pub enum ViolationKind {
 impl ViolationKind {
     pub fn promise(self) -> PromiseId {
         match self {
-            ViolationKind::TwoLeaders { .. } => PromiseId::OneLeaderPerGeneration,
-            ViolationKind::TwoVotes { .. } => PromiseId::OneVotePerGeneration,
+            ViolationKind::TwoLeaders { .. } => PromiseId::OneLeaderPerTerm,
+            ViolationKind::TwoVotes { .. } => PromiseId::OneVotePerTerm,
             ViolationKind::LeaderTruncates { .. } => PromiseId::LeaderAppendsOnly,
             ViolationKind::TruncatesCommitted { .. } => PromiseId::ServersKeepCommitted,
             ViolationKind::LacksCommitted { .. } | ViolationKind::CommittedTwice { .. } => {
                 PromiseId::CommittedStays
             }
             ViolationKind::CommitsOther { .. } => PromiseId::SameOrder,
-            ViolationKind::CommitFalls { .. } => PromiseId::MarkNeverFalls,
+            ViolationKind::CommitFalls { .. } => PromiseId::CommitIndexNeverFalls,
             ViolationKind::ObeysOldLeader { .. } => PromiseId::OldLeadersAreRefused,
             ViolationKind::ForgetsAcknowledged { .. } => PromiseId::RestartsForgetNothing,
             ViolationKind::CommitsWithoutMajority { .. } => PromiseId::MajorityHasCommitted,
@@ -539,12 +539,12 @@ impl Checker {
     pub fn finish(mut self) -> (Vec<Violation>, Vec<PromiseId>) {
         let is_unclear = self.resolve_doubtful_votes();
         let rank = |promise| match promise {
-            PromiseId::OneLeaderPerGeneration => 0,
+            PromiseId::OneLeaderPerTerm => 0,
             PromiseId::OldLeadersAreRefused | PromiseId::RestartsForgetNothing => 1,
             PromiseId::CommittedStays | PromiseId::ServersKeepCommitted | PromiseId::SameOrder => 2,
             PromiseId::MajorityHasCommitted => 3,
             PromiseId::LeaderAppendsOnly => 4,
-            PromiseId::OneVotePerGeneration => 5,
+            PromiseId::OneVotePerTerm => 5,
             _ => 6,
         };
         self.violations.sort_by_key(|violation| rank(violation.kind.promise()));
@@ -552,8 +552,8 @@ impl Checker {
             PromiseId::OldLeadersAreRefused => self.has_met_old_leader,
             PromiseId::RestartsForgetNothing => self.has_restarted,
             PromiseId::MajorityHasCommitted => !self.commits.is_empty() && !self.acknowledged.is_empty(),
-            PromiseId::OneLeaderPerGeneration => !self.leaders.is_empty(),
-            PromiseId::OneVotePerGeneration => !self.votes.is_empty() && !is_unclear,
+            PromiseId::OneLeaderPerTerm => !self.leaders.is_empty(),
+            PromiseId::OneVotePerTerm => !self.votes.is_empty() && !is_unclear,
             PromiseId::LeaderAppendsOnly => self.has_log && !self.leaders.is_empty(),
             _ => !self.commits.is_empty(),
         };

@@ -133,8 +133,7 @@ impl Run {
         }
         let (found, mut checked) = checker.finish();
         // In HashiCorp logs only candidates log votes, and not always, so double votes can go unseen.
-        checked
-            .retain(|promise| log != Some(LogKind::Hashicorp) || *promise != PromiseId::OneVotePerGeneration);
+        checked.retain(|promise| log != Some(LogKind::Hashicorp) || *promise != PromiseId::OneVotePerTerm);
         let (median_delay, silent) = (median_message_delay(&events, &sent_by), silent(&events, servers));
         let proof = found.iter().flat_map(|found| &found.proof).map(|nth| events[*nth].server);
         let shown_servers = ShownServers::new(
@@ -310,8 +309,8 @@ impl Run {
                 if led != leads && led.is_some() {
                     mark(MarkKind::Ends { server });
                 }
-                if let Some(generation) = leads.filter(|_| led != leads) {
-                    mark(MarkKind::Leads { server, generation });
+                if let Some(term) = leads.filter(|_| led != leads) {
+                    mark(MarkKind::Leads { server, term });
                 }
                 led = leads;
             }

@@ -140,10 +140,12 @@ impl Change {
             Change::Appends { first, last } => {
                 (EventKind::Appends, "", vec![number("first", first), number("last", last)])
             }
-            Change::EntersTerm { term } => (EventKind::AdoptsGeneration, "", vec![number("term", term)]),
-            Change::LearnsCommit { entry } => (EventKind::LearnsMark, "", vec![number("entry", entry)]),
+            Change::EntersTerm { term } => (EventKind::AdoptsTerm, "", vec![number("term", term)]),
+            Change::LearnsCommit { entry } => {
+                (EventKind::LearnsCommitIndex, "", vec![number("entry", entry)])
+            }
             Change::CommitFalls { from, to } => {
-                (EventKind::LearnsMark, "-back", vec![number("from", from), number("to", to)])
+                (EventKind::LearnsCommitIndex, "-back", vec![number("from", from), number("to", to)])
             }
             Change::Symptom(Symptom { kind, duration_us, other }) => {
                 let kind =

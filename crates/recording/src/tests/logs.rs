@@ -135,7 +135,7 @@ fn servers_that_never_mention_each_other_are_separate_clusters() {
     assert!(remarks(&recording).contains(&"clusters".to_string()));
     // Now both candidates ask the same server, so they belong to one cluster.
     let recording = files(&[&one, &other.replace("d2", B)]);
-    assert_eq!(recording.findings().concat()[0].promise, PromiseId::OneLeaderPerGeneration);
+    assert_eq!(recording.findings().concat()[0].promise, PromiseId::OneLeaderPerTerm);
 }
 
 #[test]
@@ -185,7 +185,7 @@ fn followers_name_their_leader() {
     assert_eq!(leaders(&open(one.clone())), [(0.0, B.to_string(), 5)]);
     let other = etcd(&["raft.node: d1 changed leader from B to C at term 5", "d1 became follower at term 5"]);
     let findings = files(&[&one, &other]).findings().concat();
-    assert_eq!(findings[0].promise, PromiseId::OneLeaderPerGeneration);
+    assert_eq!(findings[0].promise, PromiseId::OneLeaderPerTerm);
 }
 
 #[test]

@@ -71,7 +71,7 @@ fn a_restore_begins_a_new_history_but_one_forgetful_server_is_a_fault() {
             && story.contains(&"10:05:03: B is the leader.".to_string()),
         "{story:?}"
     );
-    assert!(violations(&second_term_2(&["c3"])).contains(&PromiseId::OneLeaderPerGeneration));
+    assert!(violations(&second_term_2(&["c3"])).contains(&PromiseId::OneLeaderPerTerm));
 }
 
 const CONFIGURATION: &str = r#"00:00 initial configuration|"index":1,"servers":"[{Suffrage:Voter ID:a Address:10.0.0.1:1} {Suffrage:Voter ID:b Address:10.0.0.2:1} {Suffrage:Voter ID:c Address:10.0.0.3:1}]""#;
@@ -199,7 +199,7 @@ fn a_mongodb_vote_goes_to_the_host_that_had_this_position_then() {
         )]
     };
     assert_eq!(violations(&voter(0)), []);
-    assert_eq!(violations(&voter(1)), [PromiseId::OneVotePerGeneration]);
+    assert_eq!(violations(&voter(1)), [PromiseId::OneVotePerTerm]);
 }
 
 #[test]

@@ -342,7 +342,7 @@ fn a_pre_vote_of_tikv_is_not_a_vote() {
     assert!(english(&recording.file_remarks()[0]).contains("TiKV"));
     assert_eq!((recording.run().events[0].kind, recording.run().events[0].term), (event::Kind::Starts, 5));
     let findings = open(TIKV.replace("MsgRequestPreVote", "MsgRequestVote")).findings().concat();
-    assert_eq!(findings[0].promise, PromiseId::OneVotePerGeneration);
+    assert_eq!(findings[0].promise, PromiseId::OneVotePerTerm);
 }
 
 #[test]

@@ -110,13 +110,13 @@ fn server(run: &Run, (id, member): (ServerId, Member), upto: usize, columns: Opt
         role: state.role,
         paused: false,
         stays_down: false,
-        generation: state.term,
+        term: state.term,
         voted_for: state.vote.and_then(|vote| run.shown_servers.id(vote)),
         leader,
         last_index: state.log.last,
-        last_generation: state.log.at(state.log.last),
+        last_term: state.log.at(state.log.last),
         durable_index: state.log.last,
-        high_water_mark: state.commit,
+        commit_index: state.commit,
         applied: state.commit,
         snapshot: 0,
         queue: 0,
@@ -151,7 +151,7 @@ fn packets(run: &Run, upto: usize, at: Time) -> Vec<Packet> {
         (due > at && message.from != message.to).then_some(Packet {
             id: nth as u64,
             kind: message.kind,
-            generation: Some(message.term),
+            term: Some(message.term),
             from: Endpoint::Server(run.shown_servers.id(message.from)?),
             to: Endpoint::Server(run.shown_servers.id(message.to)?),
             sent,
@@ -175,8 +175,7 @@ fn packets(run: &Run, upto: usize, at: Time) -> Vec<Packet> {
 /// Returns the fields that the files reveal. The terms of entries come from the sender's log.
 fn rpc_fields(message: Message, sender: Option<&ServerState>) -> RpcFields {
     let Some(ServerState { log, .. }) = sender else { return RpcFields::default() };
-    let known =
-        |index| Some(EntryId { index, generation: log.at(index) }).filter(|id| id.generation != UNKNOWN);
+    let known = |index| Some(EntryId { index, term: log.at(index) }).filter(|id| id.term != UNKNOWN);
     let mut fields = RpcFields::default();
     match message.kind {
         MessageKind::Append => {

@@ -15,7 +15,7 @@ const LOOKBACK: usize = 1_000;
 fn entries(log: &LogTerms, first: u64) -> Vec<Entry> {
     let entry = |index| Entry {
         index,
-        generation: log.at(index),
+        term: log.at(index),
         kind: EntryKind::Unknown,
         client: None,
         number: None,

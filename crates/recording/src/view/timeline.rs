@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use model::frame::Role;
 use model::ids::Endpoint;
 use model::time::{Span, Time};
-use model::timeline::{History, Message, Step};
+use model::timeline::{History, LaneStep, Message};
 
 use super::frame::slowdown;
 use crate::analysis::Run;
@@ -42,7 +42,7 @@ impl Recorder<'_> {
     fn new(run: &Run) -> Recorder<'_> {
         let lanes: Vec<Endpoint> = run.shown_servers.members().map(|(id, _)| Endpoint::Server(id)).collect();
         let count = lanes.len();
-        let step = |lane: usize| Step {
+        let step = |lane: usize| LaneStep {
             at: Time::ZERO,
             lane,
             line: None,
@@ -111,7 +111,7 @@ impl Recorder<'_> {
             .for_each(|(known, sender_clock)| *known = (*known).max(*sender_clock));
         knows[lane] += 1;
         self.latest[lane] = self.history.steps.len();
-        self.history.steps.push(Step {
+        self.history.steps.push(LaneStep {
             at: self.run.time(nth),
             lane,
             line: None,
@@ -129,7 +129,7 @@ impl Recorder<'_> {
         let proof = run.found().first().map(|found| found.proof.as_slice()).unwrap_or_default();
         let step_of = |nth: &usize| {
             let is_it =
-                |step: &Step| step.line.as_ref().is_some_and(|line| line.event_number == *nth as u64 + 1);
+                |step: &LaneStep| step.line.as_ref().is_some_and(|line| line.event_number == *nth as u64 + 1);
             history.steps.iter().position(is_it)
         };
         let proof = proof.iter().filter_map(step_of).collect();

@@ -115,7 +115,7 @@ pub fn picture(
 /// Both sides show the same panel: the ring if the counterexample is only about elections, and otherwise the logs.
 fn panels(chain: &Chain, nth: usize) -> Panels {
     let Stop { wrong, correct } = &chain.stops[nth];
-    let ring = chain.promise == PromiseId::OneLeaderPerGeneration
+    let ring = chain.promise == PromiseId::OneLeaderPerTerm
         || wrong.servers.iter().chain(&correct.servers).all(|server| server.last_index == 0);
     let caches = pins(wrong).chain(pins(correct)).any(|pin| matches!(pin, Pin::CacheRow { .. }));
     Panels { ring, logs: !ring, caches }

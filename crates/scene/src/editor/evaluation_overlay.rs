@@ -53,7 +53,7 @@ fn logs(evaluation: &Evaluation, layout: &Layout) -> Vec<Shape> {
         let y = layout.middle.y + size * 1.2 * (nth as f64 - 0.5);
         let newest = &log[log.len().saturating_sub(MAX_ENTRIES)..];
         let entry = |(nth, entry): (usize, &Entry)| {
-            square(Tile { term: Some(entry.generation), item: entry.item, ..Tile::default() }, nth, size)
+            square(Tile { term: Some(entry.term), item: entry.item, ..Tile::default() }, nth, size)
         };
         let name = text("letter", size * 0.3, server.to_string()).with("x", units(-size * 0.6));
         let shapes = [name].into_iter().chain(newest.iter().enumerate().map(entry)).collect();

@@ -9,7 +9,7 @@ use solver::sentences::{Sentences, VerdictText};
 use solver::{Picture, Verdict, letter};
 
 use crate::export::svg;
-use crate::graphics::shape::{generation_class, units};
+use crate::graphics::shape::{term_class, units};
 use picture::{HEAD, Marks, PITCH};
 
 /// The picture is scaled within these bounds. The lower one gives type of 14 px.
@@ -64,9 +64,8 @@ fn answered(picture: &Picture, verdict: &Verdict, marks: Marks, room: Room, word
     let text = Sentences { picture, words };
     let VerdictText { word, detail, rounds, note } = text.verdict(verdict);
     let history = if let Verdict::Possible(history) = verdict { &history[..] } else { &[] };
-    let line = |([term, what], round): ([String; 2], &solver::Round)| {
-        [term, what, generation_class(round.term.into())]
-    };
+    let line =
+        |([term, what], round): ([String; 2], &solver::Round)| [term, what, term_class(round.term.into())];
     let mut screen = Screen {
         word,
         is_bad: matches!(verdict, Verdict::Impossible(_)),

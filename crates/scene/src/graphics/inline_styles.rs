@@ -136,8 +136,8 @@ fn resolve_variable(value: &str, classes: &str) -> String {
     let Some(token) = value.strip_prefix("var(").and_then(|rest| rest.strip_suffix(')')) else {
         return value.to_string();
     };
-    let generation = classes.split(' ').find(|class| class.starts_with("gen-")).unwrap_or("gen-0");
-    light(&if token == "--gen" { format!("--{generation}") } else { token.to_string() })
+    let term = classes.split(' ').find(|class| class.starts_with("gen-")).unwrap_or("gen-0");
+    light(&if token == "--gen" { format!("--{term}") } else { token.to_string() })
 }
 
 /// The light theme's value of a token such as `--ink`.

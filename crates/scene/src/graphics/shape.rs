@@ -124,19 +124,19 @@ pub fn rounded_square(class: &str, at: Point, half: f64, round: f64) -> Shape {
     rectangle(class, Rect::around(at, 2.0 * half, 2.0 * half), round)
 }
 
-/// The CSS class that sets the colour of a generation.
-pub fn generation_class(generation: u64) -> String {
-    format!("gen-{}", generation_colour(generation))
+/// The CSS class that sets the colour of a term.
+pub fn term_class(term: u64) -> String {
+    format!("gen-{}", term_colour(term))
 }
 
-/// The number of colours that generations cycle through.
-pub const GENERATION_COLOURS: u64 = 8;
+/// The number of colours that terms cycle through.
+pub const TERM_COLOURS: u64 = 8;
 
-/// The colour number of a generation: 0 before the first election, then cycling from 1 to
-/// [`GENERATION_COLOURS`].
-pub fn generation_colour(generation: u64) -> u64 {
-    match generation {
+/// The colour number of a term: 0 before the first election, then cycling from 1 to
+/// [`TERM_COLOURS`].
+pub fn term_colour(term: u64) -> u64 {
+    match term {
         0 => 0,
-        _ => (generation - 1) % GENERATION_COLOURS + 1,
+        _ => (term - 1) % TERM_COLOURS + 1,
     }
 }

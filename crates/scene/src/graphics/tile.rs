@@ -6,7 +6,7 @@ use model::shop::Item;
 
 use super::geometry::{Point, Rect};
 use super::items::draw_item;
-use super::shape::{Shape, generation_class, group, path_shape, rectangle};
+use super::shape::{Shape, group, path_shape, rectangle, term_class};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Tile {
@@ -22,9 +22,9 @@ impl Tile {
     /// An entry as this server knows it.
     pub fn of(server: &Server, entry: &Entry) -> Tile {
         Tile {
-            term: Some(entry.generation),
+            term: Some(entry.term),
             item: entry.item,
-            is_committed: entry.index <= server.high_water_mark,
+            is_committed: entry.index <= server.commit_index,
             is_unsynced: entry.index > server.durable_index,
         }
     }
@@ -42,7 +42,7 @@ impl Tile {
     pub fn with_content(self, width: f64, height: f64, mut content: Vec<Shape>) -> Shape {
         let paper = Rect::around(Point::default(), width, height);
         content.insert(0, rectangle("paper", paper, 0.24 * width.min(height)));
-        let colour = generation_class(self.term.unwrap_or(0));
+        let colour = term_class(self.term.unwrap_or(0));
         let committed = if self.is_committed { " committed" } else { "" };
         let unsynced = if self.is_unsynced { " unsynced" } else { "" };
         group(&format!("tile {colour}{committed}{unsynced}"), content)

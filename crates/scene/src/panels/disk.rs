@@ -28,8 +28,8 @@ pub struct DiskView {
 pub struct Row {
     /// A log index, or the owner of an account.
     pub name: String,
-    /// The generation that wrote the record. It determines the colour.
-    pub generation: Option<u64>,
+    /// The term that wrote the record. It determines the colour.
+    pub term: Option<u64>,
     /// The content of the record.
     pub content: String,
     pub state: RecordState,
@@ -77,7 +77,7 @@ fn facts(disk: &Disk, without_log: bool, words: &Words) -> Vec<String> {
     let vote = if disk.voted_for.is_some() { "vote" } else { "no-vote" };
     let state = if disk.vote_durable { RecordState::Synced } else { RecordState::Written };
     let vote_args = args([
-        ("generation", plain(disk.generation)),
+        ("term", plain(disk.term)),
         ("candidate", plain(disk.voted_for.map(|id| id.to_string()).unwrap_or_default())),
         ("state", word(state_key(state))),
     ]);
@@ -99,7 +99,7 @@ fn log(disk: &Disk, words: &Words) -> Vec<Row> {
         };
         Row {
             name: record.entry.index.to_string(),
-            generation: Some(record.entry.generation),
+            term: Some(record.entry.term),
             content,
             state: record.state,
             state_label: words.text(&state_key(record.state)).to_string(),
@@ -114,7 +114,7 @@ fn in_place(account: &InPlace, words: &Words) -> [Row; 2] {
     let row = |content, is_durable: bool| {
         let state = if is_durable { RecordState::Synced } else { RecordState::Written };
         let state_label = words.text(&state_key(state)).to_string();
-        Row { name: words.name(&account.owner), generation: None, content, state, state_label }
+        Row { name: words.name(&account.owner), term: None, content, state, state_label }
     };
     [
         row(labels::money(account.money, words), account.money_durable),
@@ -177,7 +177,7 @@ mod tests {
     fn disk(records: Vec<Record>) -> Disk {
         Disk {
             has_identity: true,
-            generation: 1,
+            term: 1,
             voted_for: None,
             vote_durable: true,
             snapshot: 0,

@@ -70,7 +70,7 @@ fn server(frame: &Frame, server: &Server, words: &Words) -> Inspection {
     let is_known = !matches!(server.role, Role::Down | Role::Unknown);
     if is_known {
         sentences.extend(server.voted_for.map(|candidate| {
-            let args = args([("candidate", plain(candidate)), ("generation", plain(server.generation))]);
+            let args = args([("candidate", plain(candidate)), ("term", plain(server.term))]);
             words.fill("inspect.voted", &args)
         }));
     }
@@ -138,7 +138,7 @@ fn describe_role(frame: &Frame, server: &Server, words: &Words) -> String {
     };
     let args = args([
         ("server", plain(server.id)),
-        ("generation", plain(server.generation)),
+        ("term", plain(server.term)),
         ("leader", plain(server.leader.map(|id| id.to_string()).unwrap_or_default())),
         ("votes", plain(votes)),
         ("needed", plain(frame.quorum.as_ref().map_or(0, |quorum| quorum.votes))),
@@ -160,9 +160,9 @@ fn log(server: &Server, words: &Words) -> String {
     let key = if server.last_index == 0 { "inspect.log-empty" } else { "inspect.log" };
     let args = args([
         ("entry", plain(server.last_index)),
-        ("generation", plain(server.last_generation)),
+        ("term", plain(server.last_term)),
         ("durable", plain(server.durable_index)),
-        ("mark", plain(server.high_water_mark)),
+        ("commit", plain(server.commit_index)),
         ("applied", plain(server.applied)),
     ]);
     words.fill(key, &args)
@@ -287,8 +287,8 @@ fn direction_actions(frame: &Frame, from: ServerId, to: ServerId) -> [MenuAction
 fn entry(frame: &Frame, index: u64, words: &Words) -> Option<Inspection> {
     let held = |server: &Server| server.entry(index).cloned();
     let mut found: Vec<Entry> = frame.servers.iter().filter_map(held).collect();
-    found.sort_by_key(|entry| entry.generation);
-    found.dedup_by_key(|entry| entry.generation);
+    found.sort_by_key(|entry| entry.term);
+    found.dedup_by_key(|entry| entry.term);
     let sentences: Vec<String> = found.iter().flat_map(|entry| describe_entry(frame, entry, words)).collect();
     (!sentences.is_empty()).then(|| Inspection {
         title: words.fill("inspect.entry", &args([("entry", plain(index))])),
@@ -314,7 +314,7 @@ fn describe_entry(frame: &Frame, entry: &Entry, words: &Words) -> [String; 2] {
     let holders = frame
         .servers
         .iter()
-        .filter(|server| server.entry(entry.index).is_some_and(|held| held.generation == entry.generation));
+        .filter(|server| server.entry(entry.index).is_some_and(|held| held.term == entry.term));
     let names = |servers: Vec<&Server>| match servers.is_empty() {
         true => words.text("inspect.nobody").to_string(),
         false => servers.iter().map(|server| server.id.to_string()).collect::<Vec<_>>().join(", "),
@@ -323,11 +323,11 @@ fn describe_entry(frame: &Frame, entry: &Entry, words: &Words) -> [String; 2] {
     let of = |knows: fn(&Server, u64) -> bool| {
         names(holders.iter().copied().filter(|server| knows(server, entry.index)).collect())
     };
-    let what = args([("generation", plain(entry.generation)), ("what", plain(labels::entry(entry, words)))]);
+    let what = args([("term", plain(entry.term)), ("what", plain(labels::entry(entry, words)))]);
     let where_ = args([
         ("holders", plain(names(holders.clone()))),
         ("durable", plain(of(|server, index| server.durable_index >= index))),
-        ("committed", plain(of(|server, index| server.high_water_mark >= index))),
+        ("committed", plain(of(|server, index| server.commit_index >= index))),
         ("needed", plain(frame.quorum.as_ref().map_or(0, |quorum| quorum.copies))),
     ]);
     [words.fill("inspect.entry-is", &what), words.fill("inspect.entry-held", &where_)]
@@ -405,7 +405,7 @@ mod tests {
         let found = inspect(&frame, InspectTarget::Entry(1), &words()).expect("every log has it");
         assert_eq!(found.sentences.len(), 2, "one entry: what, and where");
         assert_eq!(found.others.len(), 1, "there is a next one");
-        frame.servers[1].log[0].generation = 9;
+        frame.servers[1].log[0].term = 9;
         let found = inspect(&frame, InspectTarget::Entry(1), &words()).expect("every log has it");
         assert_eq!(found.sentences.len(), 4, "two different entries");
         assert_eq!(inspect(&frame, InspectTarget::Entry(99), &words()), None);

@@ -71,10 +71,10 @@ fn fields(packet: &Packet, words: &Words) -> Vec<(&'static str, String)> {
     let number = |value: Option<u64>| value.map(|value| value.to_string());
     let (index, term) = (
         |id: Option<EntryId>| number(id.map(|id| id.index)),
-        |id: Option<EntryId>| number(id.map(|id| id.generation)),
+        |id: Option<EntryId>| number(id.map(|id| id.term)),
     );
     let sender = Some(labels::place(packet.from, words));
-    add("term", number(packet.generation));
+    add("term", number(packet.term));
     match packet.kind {
         MessageKind::Append | MessageKind::Heartbeat | MessageKind::Snapshot => add("leaderId", sender),
         MessageKind::Vote | MessageKind::PreVote => add("candidateId", sender),
@@ -91,7 +91,7 @@ fn fields(packet: &Packet, words: &Words) -> Vec<(&'static str, String)> {
     add("transfer", rpc.is_transfer.then(|| true.to_string()));
     let verdict = if packet.kind == MessageKind::AppendAnswer { "success" } else { "voteGranted" };
     add(verdict, packet.granted.map(|granted| granted.to_string()));
-    add("requestTerm", number(rpc.asked_generation));
+    add("requestTerm", number(rpc.asked_term));
     add("matchIndex", number(rpc.matched));
     add("rejectedIndex", number(rpc.rejected));
     add("hintIndex", index(rpc.hint));
@@ -140,11 +140,8 @@ fn entries(packet: &Packet, words: &Words) -> String {
             (EntryKind::Members, ..) => words.text("raft.config").to_string(),
             _ => words.text("raft.no-op").to_string(),
         };
-        let values = args([
-            ("index", plain(entry.index)),
-            ("term", plain(entry.generation)),
-            ("content", plain(content)),
-        ]);
+        let values =
+            args([("index", plain(entry.index)), ("term", plain(entry.term)), ("content", plain(content))]);
         words.fill("raft.listed-entry", &values)
     };
     let mut lines: Vec<String> = packet.rpc.entries.iter().map(line).collect();

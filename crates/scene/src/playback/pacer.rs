@@ -108,10 +108,10 @@ impl Pacer {
         elapsed_ms: f64,
     ) -> (f64, Option<Time>) {
         let goal = viewer.goal.filter(|goal| *goal > now);
-        let is_scripted = outlook.is_scripted || goal.is_some();
+        let is_prepared = outlook.is_prepared || goal.is_some();
         let left_us = goal.map_or(outlook.until, |goal| goal.min(outlook.until)).us() - now.us();
         let (left_ms, messages) = (left_us.max(0) as f64 / 1_000.0, speed_for(frame, false));
-        let is_rest = !is_scripted && messages.is_none() && left_us >= outlook.heartbeat_us as i64;
+        let is_rest = !is_prepared && messages.is_none() && left_us >= outlook.heartbeat_us as i64;
         self.count_time(outlook, is_rest, elapsed_ms);
 
         let patience = ((PATIENCE_MS - self.busy_ms) / 1_000.0).clamp(-8.0, 0.0).exp2();
@@ -126,7 +126,7 @@ impl Pacer {
         let unread_ms = reading_ms * patience - self.shown_ms;
         // Heartbeats come once a second, however often real servers send them.
         let usual = (outlook.heartbeat_us as f64 / 1e6).min(1.0);
-        if unread_ms <= 0.0 && messages.is_none() && (is_scripted || outlook.sequel != Sequel::Nothing) {
+        if unread_ms <= 0.0 && messages.is_none() && (is_prepared || outlook.sequel != Sequel::Nothing) {
             self.hurry = self.hurry.or(Some(left_ms / (WAIT_MS * patience)).filter(|hurry| *hurry > usual));
         }
         let limits = [

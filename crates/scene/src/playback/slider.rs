@@ -1,5 +1,5 @@
 //! The track of the time slider. It shows the leaders of the whole run as bands in the colours of
-//! their generations, and icons for key events. Two leaders at the same time share the height of
+//! their terms, and icons for key events. Two leaders at the same time share the height of
 //! the band.
 //!
 //! Horizontal positions are in percent, so the track fits a slider of any width without distorting
@@ -9,7 +9,7 @@ use model::frame::{Branch, Mark, MarkKind, SliderTrack};
 use model::ids::ServerId;
 use model::time::Time;
 
-use crate::graphics::shape::{Shape, generation_class};
+use crate::graphics::shape::{Shape, term_class};
 
 /// The height of the track in pixels. Icons are at the top, then the bands, then the discarded future.
 pub const HEIGHT: u32 = 28;
@@ -39,7 +39,7 @@ pub struct Band {
     pub from: f64,
     /// The end, in percent of the slider.
     pub to: f64,
-    /// The leaders and their generations, in the order in which they were elected. Empty if there
+    /// The leaders and their terms, in the order in which they were elected. Empty if there
     /// was none.
     pub leaders: Vec<(ServerId, u64)>,
 }
@@ -59,9 +59,9 @@ pub fn bands(marks: &[Mark], end: Time, length: Time) -> Vec<Band> {
     };
     for mark in marks {
         match mark.kind {
-            MarkKind::Leads { server, generation } => {
+            MarkKind::Leads { server, term } => {
                 until(mark.at, &leaders);
-                leaders.push((server, generation));
+                leaders.push((server, term));
             }
             MarkKind::Ends { server } => {
                 until(mark.at, &leaders);
@@ -126,8 +126,8 @@ fn band(band: &Band) -> Shape {
 fn bars(band: &Band, y: u32, height: u32) -> Vec<Shape> {
     let range = (band.from, band.to);
     let share = height / (band.leaders.len() as u32).max(1);
-    let of_leader = |(nth, (_, generation)): (usize, &(ServerId, u64))| {
-        bar(range, y + nth as u32 * share, share).class(generation_class(*generation))
+    let of_leader = |(nth, (_, term)): (usize, &(ServerId, u64))| {
+        bar(range, y + nth as u32 * share, share).class(term_class(*term))
     };
     match band.leaders.is_empty() {
         true => vec![bar(range, y, height).class("nobody")],
@@ -191,8 +191,8 @@ mod tests {
         Mark { event_number: ms as u64, at: Time::from_ms(ms), kind }
     }
 
-    fn leads(ms: i64, index: u8, generation: u64) -> Mark {
-        mark(ms, MarkKind::Leads { server: ServerId::new(index), generation })
+    fn leads(ms: i64, index: u8, term: u64) -> Mark {
+        mark(ms, MarkKind::Leads { server: ServerId::new(index), term })
     }
 
     fn ends(ms: i64, index: u8) -> Mark {

@@ -43,7 +43,7 @@ impl<'a> Canvas<'a> {
                 .servers
                 .iter()
                 .filter(|server| canvas.shows_commit_index(server.id))
-                .map(|server| server.high_water_mark);
+                .map(|server| server.commit_index);
             let cited: Vec<u64> = canvas.cited_cells().map(|(_, index)| index).chain(commits).collect();
             canvas.columns = Columns::new(frame, layout, &cited);
         }

@@ -43,7 +43,7 @@ impl Columns {
             .chain(conflicts)
             .collect();
         let newest = important.iter().copied().max().unwrap_or(0).max(1);
-        let widest = frame.servers.iter().map(|server| server.generation).fold(newest, u64::max);
+        let widest = frame.servers.iter().map(|server| server.term).fold(newest, u64::max);
         let (left, width) = layout.columns;
         let least = STEPS.0.max(text_width(&widest.to_string(), FONT, true) + 2.0 * GAP);
         let indexes = fold(newest, &important, ((width / least) as usize).max(2));
@@ -83,9 +83,8 @@ pub fn reference_entry(frame: &Frame, index: u64) -> Option<&Entry> {
 }
 
 fn first_conflict(frame: &Frame, server: &Server) -> Option<u64> {
-    let differs = |entry: &&Entry| {
-        reference_entry(frame, entry.index).is_some_and(|other| other.generation != entry.generation)
-    };
+    let differs =
+        |entry: &&Entry| reference_entry(frame, entry.index).is_some_and(|other| other.term != entry.term);
     server.log.iter().find(differs).map(|entry| entry.index)
 }
 

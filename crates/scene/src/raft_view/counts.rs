@@ -20,13 +20,13 @@ pub fn counted_index(canvas: &Canvas) -> Option<u64> {
     });
     match cited {
         _ if frame.changes(leader.id).any(|change| *change == ChangeKind::Committed) => {
-            Some(leader.high_water_mark)
+            Some(leader.commit_index)
         }
         Some(index) if pins(frame).any(|pin| matches!(pin, Pin::MatchIndex { .. })) => Some(index),
         _ => leader
             .log
             .last()
-            .filter(|last| last.index > leader.high_water_mark && last.kind != EntryKind::Empty)
+            .filter(|last| last.index > leader.commit_index && last.kind != EntryKind::Empty)
             .map(|last| last.index),
     }
 }

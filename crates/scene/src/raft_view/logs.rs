@@ -61,8 +61,7 @@ fn headings(canvas: &Canvas) -> Vec<Shape> {
         // Only the first of a term's empty entries is its no-op.
         let is_filler = |entry: &&Entry| {
             let before = reference_entry(canvas.frame, first - 1);
-            entry.kind == EntryKind::Empty
-                && before.is_some_and(|before| before.generation == entry.generation)
+            entry.kind == EntryKind::Empty && before.is_some_and(|before| before.term == entry.term)
         };
         let entry = entry.filter(|entry| !is_filler(entry));
         let label = label.map(|label| label.stress(is_important && first == last).shape());
@@ -110,7 +109,7 @@ fn row(canvas: &Canvas, server: &Server) -> Shape {
             _ if *range.end() <= server.snapshot
                 || first <= server.snapshot && server.last_index == server.snapshot => {}
             _ if first <= server.last_index => entries.push(entry(canvas, server, range).at(cell.center())),
-            Some(entry) => marks.push(notes::struck(entry.generation, cell.center())),
+            Some(entry) => marks.push(notes::struck(entry.term, cell.center())),
             None if first <= arriving => marks.push(rectangle("empty-slot", cell, 8.0)),
             None => {}
         }
@@ -139,11 +138,11 @@ fn row(canvas: &Canvas, server: &Server) -> Shape {
 /// The tile for the entries of a server in one column.
 fn entry(canvas: &Canvas, server: &Server, column: &RangeInclusive<u64>) -> Shape {
     let (first, last) = (*column.start(), server.last_index.min(*column.end()));
-    let term_at = |index| server.entry(index).map(|entry| entry.generation);
+    let term_at = |index| server.entry(index).map(|entry| entry.term);
     let term = term_at(first).filter(|term| Some(*term) == term_at(last));
     let shows_disk = canvas.is_cited(Pin::Durable(server.id)) || canvas.focus.selected == Some(server.id);
     let (is_committed, is_unsynced) =
-        (last <= server.high_water_mark, shows_disk && last > server.durable_index);
+        (last <= server.commit_index, shows_disk && last > server.durable_index);
     let (width, height) = (canvas.columns.tile_width(), canvas.layout.tile_height);
     // A recording gives 0 for a term that it does not reveal.
     let text =
@@ -151,8 +150,7 @@ fn entry(canvas: &Canvas, server: &Server, column: &RangeInclusive<u64>) -> Shap
     let size = if text.len() > 1 { FONT } else { (0.5 * height).clamp(FONT, 21.0) };
     // Under a wrong rule, two entries can have the same index and term, and differ only in their item.
     let differs = |entry: &&Entry| {
-        reference_entry(canvas.frame, first)
-            .is_some_and(|other| other.generation == entry.generation && other != *entry)
+        reference_entry(canvas.frame, first).is_some_and(|other| other.term == entry.term && other != *entry)
     };
     let item = server
         .entry(first)
@@ -184,10 +182,9 @@ fn snapshot(canvas: &Canvas, server: &Server) -> Vec<Shape> {
 
 /// The bar after the last committed entry. A server that is down has none, because it is kept only in memory.
 fn commit_index(canvas: &Canvas, server: &Server) -> Option<Shape> {
-    let is_wanted =
-        canvas.shows_commit_index(server.id) && canvas.columns.has_boundary(server.high_water_mark);
+    let is_wanted = canvas.shows_commit_index(server.id) && canvas.columns.has_boundary(server.commit_index);
     let half = canvas.layout.tile_height / 2.0 + 1.0;
-    let at = Point::new(canvas.columns.x_after(server.high_water_mark), canvas.row_y(server.id));
+    let at = Point::new(canvas.columns.x_after(server.commit_index), canvas.row_y(server.id));
     let is_shown = is_wanted && server.role != Role::Down && canvas.layout.panels.logs;
     is_shown.then(|| path_shape("commit-index", &format!("M0 -{0} V{0}", units(half))).at(at))
 }

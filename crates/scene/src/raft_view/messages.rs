@@ -7,7 +7,7 @@ use model::ids::{Endpoint, ServerId};
 use super::canvas::Canvas;
 use super::{clients, logs};
 use crate::graphics::geometry::{Point, Route};
-use crate::graphics::shape::{Shape, circle, generation_class, line, path_shape};
+use crate::graphics::shape::{Shape, circle, line, path_shape, term_class};
 use crate::stage::message::{Look, symbol};
 use crate::stage::{PacketShape, packet_shape};
 
@@ -38,7 +38,7 @@ pub fn packets(canvas: &Canvas) -> Vec<PacketShape> {
         Some(PacketShape { packet: packet.clone(), path, symbol: symbol(packet, None, Look::Numbers) })
     };
     let (of_servers, of_clients): (Vec<&Packet>, Vec<&Packet>) =
-        packets.partition(|packet| packet.generation.is_some());
+        packets.partition(|packet| packet.term.is_some());
     let of_servers =
         of_servers.into_iter().flat_map(|packet| on_ring(packet).into_iter().chain(on_arc(packet)));
     of_servers.chain(of_clients.into_iter().filter_map(of_client).take(CLIENT_MESSAGES_MAX)).collect()
@@ -72,7 +72,7 @@ pub fn arc(canvas: &Canvas, from: ServerId, to: ServerId) -> Option<Vec<Point>> 
 /// The dotted paths of the messages.
 pub fn trails(packets: &[PacketShape]) -> Vec<Shape> {
     let trail = |shape: &PacketShape| {
-        let colour = shape.packet.generation.map_or("gen-none".to_string(), generation_class);
+        let colour = shape.packet.term.map_or("gen-none".to_string(), term_class);
         path_shape(&format!("trail {colour}"), &line(&shape.path))
     };
     let drawn = packets.iter().filter(|shape| !shape.packet.kind.is_heartbeat());

@@ -72,12 +72,12 @@ fn variables(canvas: &Canvas, server: &Server) -> Vec<(String, f64)> {
     let note = |pin: &Pin| match *pin {
         Pin::VotedFor(of) if of == id => Some((voted_for(canvas, server), start)),
         Pin::Term(of) if of == id && !canvas.layout.panels.ring => {
-            Some((canvas.fill("term", server.generation), start))
+            Some((canvas.fill("term", server.term), start))
         }
         _ if !canvas.layout.panels.logs => None,
         Pin::MatchIndex { follower } if follower == id => at_index("matchIndex", progress?.matched),
         Pin::NextIndex { follower } if follower == id => at_index("nextIndex", progress?.next),
-        Pin::CommitIndex(of) if of == id => at_index("commitIndex", server.high_water_mark),
+        Pin::CommitIndex(of) if of == id => at_index("commitIndex", server.commit_index),
         Pin::LastApplied(of) if of == id => at_index("lastApplied", server.applied),
         Pin::Durable(of) if of == id && server.durable_index < server.last_index => {
             Some((canvas.text("not-on-disk"), columns.x(server.last_index)))
@@ -119,7 +119,7 @@ pub fn removed<'a>(canvas: &'a Canvas, server: &Server) -> impl Iterator<Item = 
 
 fn replaced_entries(canvas: &Canvas, server: &Server) -> Vec<Note> {
     let note = |entry: &Entry| Note {
-        text: entry.generation.to_string(),
+        text: entry.term.to_string(),
         x: canvas.columns.x(entry.index),
         kind: Kind::Struck,
     };

@@ -45,15 +45,14 @@ fn on_ring(canvas: &Canvas, server: &Server) -> Option<ServerShape> {
         _ => None,
     };
     let state = state.map(|key| canvas.words.text(key).to_string());
-    let captions =
-        state.into_iter().chain([canvas.fill("term", server.generation), server.generation.to_string()]);
+    let captions = state.into_iter().chain([canvas.fill("term", server.term), server.term.to_string()]);
     let fits = |text: &String| text_width(text, FONT, false) <= 2.0 * SERVER_HALF_SIZE * shape.scale - 5.0;
     let caption = captions.into_iter().find(fits).filter(|_| server.role != Role::Unknown);
     let face = caption.map_or(Face::Plain, |text| Face::Caption { text, is_cited });
     Some(ServerShape {
         face,
         speech: None,
-        shown_generation: None,
+        shown_term: None,
         orders: None,
         has_cached_reply: false,
         pile: Vec::new(),

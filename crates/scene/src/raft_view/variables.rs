@@ -37,15 +37,15 @@ pub fn variables(frame: &Frame, id: ServerId, words: &Words) -> Option<Variables
     let has_changed = |kind| frame.changes(id).any(|change| *change == kind);
     let value = |text: &dyn ToString, is_marked| Value { text: text.to_string(), is_marked };
     let vote = server.voted_for.map_or_else(|| words.text("raft.none").to_string(), |id| id.to_string());
-    let has_new_term = decision.is_some_and(|decision| decision.previous_generation.is_some());
+    let has_new_term = decision.is_some_and(|decision| decision.previous_term.is_some());
     let mut values = vec![
-        ("currentTerm", value(&server.generation, has_new_term)),
+        ("currentTerm", value(&server.term, has_new_term)),
         ("votedFor", value(&vote, has_changed(ChangeKind::Voted))),
     ];
     // These are kept only in memory, and recordings reveal no more than the first.
     if server.role != Role::Down {
         let has_committed = has_changed(ChangeKind::Committed);
-        values.push(("commitIndex", value(&server.high_water_mark, has_committed)));
+        values.push(("commitIndex", value(&server.commit_index, has_committed)));
         values
             .extend(frame.recorded.is_none().then(|| ("lastApplied", value(&server.applied, has_committed))));
     }

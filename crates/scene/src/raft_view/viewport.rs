@@ -87,7 +87,7 @@ fn shows_election(frame: &Frame) -> bool {
 fn shows_client(frame: &Frame) -> bool {
     use HeadlineKind::{ChargedOnce, Served};
     let is_served = frame.clients.iter().flat_map(|client| &client.requests).any(|request| request.waiting)
-        || frame.packets.iter().any(|packet| packet.generation.is_none())
+        || frame.packets.iter().any(|packet| packet.term.is_none())
         || matches!(frame.headline, Some((Served { .. } | ChargedOnce { .. }, _)));
     is_served && frame.links.is_empty() && !shows_election(frame)
         || pins(frame).any(|pin| matches!(pin, Pin::CacheRow { .. }))

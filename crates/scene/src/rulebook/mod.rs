@@ -9,8 +9,8 @@ pub mod note;
 use model::clock::ClockRate;
 use model::decisions::{self, Decision};
 use model::rules::{
-    Bug, CheckQuorum, Commit, Dedupe, DiskRule, Expiry, FirstChange, GenerationRule, LogCheck, LogRule, Mark,
-    MemberRule, PreVote, Queue, Quorum, Reads, Rule, Rules, Votes, WRITTEN, Writes,
+    Bug, CheckQuorum, Commit, CommitIndexRule, Dedupe, DiskRule, Expiry, FirstChange, LogCheck, LogRule,
+    MemberRule, PreVote, Queue, Quorum, Reads, Rule, Rules, TermRule, Votes, WRITTEN, Writes,
 };
 use model::wire::Start;
 use model::words::{Args, Words, particle_after, plain};
@@ -95,20 +95,14 @@ pub const SLOTS: [Slot; 24] = [
     slot(
         "log",
         &[
-            rule(Rule::LogCheck(LogCheck::GenerationThenIndex)),
+            rule(Rule::LogCheck(LogCheck::TermThenIndex)),
             rule(Rule::LogCheck(LogCheck::LengthOnly)),
             rule(Rule::LogCheck(LogCheck::Off)),
         ],
     ),
-    slot(
-        "old",
-        &[
-            rule(Rule::GenerationRule(GenerationRule::Checked)),
-            rule(Rule::GenerationRule(GenerationRule::Ignored)),
-        ],
-    ),
+    slot("old", &[rule(Rule::TermRule(TermRule::Checked)), rule(Rule::TermRule(TermRule::Ignored))]),
     slot("cut-off", &[rule(Rule::CheckQuorum(CheckQuorum::On)), rule(Rule::CheckQuorum(CheckQuorum::Off))]),
-    slot("since", &[rule(Rule::Commit(Commit::OwnGeneration)), rule(Rule::Commit(Commit::IndexOnly))]),
+    slot("since", &[rule(Rule::Commit(Commit::OwnTerm)), rule(Rule::Commit(Commit::IndexOnly))]),
     slot(
         "copies",
         &[
@@ -122,10 +116,10 @@ pub const SLOTS: [Slot; 24] = [
     slot(
         "applies",
         &[
-            rule(Rule::Mark(Mark::Matched)),
-            rule(Rule::Mark(Mark::Blind)),
-            rule(Rule::Mark(Mark::ApplyOnAppend)),
-            rule(Rule::Mark(Mark::NeverTold)),
+            rule(Rule::CommitIndexRule(CommitIndexRule::Matched)),
+            rule(Rule::CommitIndexRule(CommitIndexRule::Blind)),
+            rule(Rule::CommitIndexRule(CommitIndexRule::ApplyOnAppend)),
+            rule(Rule::CommitIndexRule(CommitIndexRule::NeverTold)),
         ],
     ),
     slot(
@@ -217,7 +211,7 @@ pub const CONCEPTS: [&[Concept]; 13] = [
     &[Concept::Leader, Concept::ConsistencyCheck],
     &[Concept::Election, Concept::PreVote],
     &[Concept::Vote, Concept::ElectionRestriction],
-    &[Concept::Generation, Concept::CheckQuorum],
+    &[Concept::Term, Concept::CheckQuorum],
     &[Concept::Committed, Concept::CommitRule],
     &[Concept::HighWaterMark],
     &[Concept::UpdateQueue, Concept::Batching],
@@ -698,8 +692,7 @@ mod tests {
         for rule in wrong_rules() {
             assert!(describe(&[rule]).contains(' '), "{rule}");
         }
-        let (old, cut_off) =
-            (Rule::GenerationRule(GenerationRule::Ignored), Rule::CheckQuorum(CheckQuorum::Off));
+        let (old, cut_off) = (Rule::TermRule(TermRule::Ignored), Rule::CheckQuorum(CheckQuorum::Off));
         assert_eq!(describe(&[old, cut_off]), describe(&[cut_off, old]), "one sentence contains both");
         for servers in 2..=9 {
             let describe = wrong_sentences(&[Rule::Quorum(Quorum::One)], servers, &words);

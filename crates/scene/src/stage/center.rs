@@ -33,17 +33,17 @@ pub(super) fn center(frame: &Frame, layout: &Layout, packets: &[PacketShape]) ->
     let text = Layout::term_area(layout.middle, size).grown(super::message::RADIUS - 2.0);
     let crosses =
         |it: &PacketShape| (0..=30).any(|step| text.distance(along(&it.path, f64::from(step) / 30.0)) == 0.0);
-    if packets.iter().filter(|it| it.packet.generation.is_none()).any(crosses) {
+    if packets.iter().filter(|it| it.packet.term.is_none()).any(crosses) {
         return None;
     }
     let active = frame.servers.iter().filter(|server| matches!(server.role, Role::Leader | Role::Candidate));
-    Some(Center::Term { at: layout.middle, term: active.map(|server| server.generation).max()?, size })
+    Some(Center::Term { at: layout.middle, term: active.map(|server| server.term).max()?, size })
 }
 
 pub(super) fn paint(center: &Center, words: &Words) -> Shape {
     match *center {
         Center::Term { at, term, size } => {
-            let text = words.fill("center.term", &args([("generation", plain(term))]));
+            let text = words.fill("center.term", &args([("term", plain(term))]));
             Label::new(text, at.x, at.y).size(size).bold().class("faint").shape()
         }
         Center::Cable { at, length, ping_ms } => {

@@ -18,10 +18,10 @@ pub fn is_free_play(frame: &Frame) -> bool {
     frame.game.is_none() && frame.recorded.is_none()
 }
 
-/// The leader of the highest generation.
+/// The leader of the highest term.
 pub fn leader(frame: &Frame) -> Option<&frame::Server> {
     let leaders = frame.servers.iter().filter(|server| server.role == Role::Leader);
-    leaders.max_by_key(|server| server.generation)
+    leaders.max_by_key(|server| server.term)
 }
 
 /// True if this server or machine is down.

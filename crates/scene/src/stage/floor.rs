@@ -9,13 +9,13 @@ use super::cluster_queries::leader;
 use super::coasts;
 use super::layout::{self, Layout};
 use crate::graphics::geometry::Point;
-use crate::graphics::shape::{Shape, circle, generation_class, text, units};
+use crate::graphics::shape::{Shape, circle, term_class, text, units};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Floor {
     outline: Outline,
-    /// The leader's generation. `None` if nothing can be committed, which makes the floor dark.
-    pub generation: Option<u64>,
+    /// The leader's term. `None` if nothing can be committed, which makes the floor dark.
+    pub term: Option<u64>,
     /// The text key and the position of the region's name, if it has one.
     label: Option<(&'static str, Point)>,
 }
@@ -35,13 +35,13 @@ enum Outline {
 
 pub fn floors(frame: &Frame, layout: &Layout) -> Vec<Floor> {
     let can_decide = frame.quorum.as_ref().is_some_and(|quorum| quorum.stuck.is_none());
-    let generation = leader(frame).filter(|_| can_decide).map(|leader| leader.generation);
+    let term = leader(frame).filter(|_| can_decide).map(|leader| leader.term);
     if frame.servers.len() < 2 {
         return Vec::new();
     }
     if let Some(ring) = layout.ring {
         let outline = Outline::Disc { middle: ring.middle, radius: ring.radius };
-        return vec![Floor { outline, generation, label: None }];
+        return vec![Floor { outline, term, label: None }];
     }
     let far = if layout.gap.is_some() { layout::far_servers(frame) } else { &[] };
     let has_coasts = !far.is_empty() && coasts::west(frame).is_some();
@@ -50,13 +50,13 @@ pub fn floors(frame: &Frame, layout: &Layout) -> Vec<Floor> {
         let servers: Vec<Point> = there.filter_map(|server| layout.at(Endpoint::Server(server.id))).collect();
         servers.first()?;
         let label = coasts::label(is_far, &servers, layout.scale).filter(|_| has_coasts);
-        Some(Floor { outline: Outline::Around { servers, scale: layout.scale }, generation, label })
+        Some(Floor { outline: Outline::Around { servers, scale: layout.scale }, term, label })
     };
     [false, true].into_iter().filter_map(floor).collect()
 }
 
 pub(super) fn paint(floor: &Floor, words: &Words) -> impl Iterator<Item = Shape> + use<> {
-    let class = format!("floor {}", floor.generation.map_or("dark".to_string(), generation_class));
+    let class = format!("floor {}", floor.term.map_or("dark".to_string(), term_class));
     let ground = match &floor.outline {
         Outline::Disc { middle, radius } => circle(&class, *radius).at(*middle),
         Outline::Around { servers, scale } => {

@@ -5,12 +5,12 @@ use crate::text::labels::{args, grouped, money, place, role};
 use model::ids::Endpoint;
 use model::words::{Words, plain};
 
-/// The screen reader description of a server: "Server A, leader, generation 3, 5 entries, 4 committed".
+/// The screen reader description of a server: "Server A, leader, term 3, 5 entries, 4 committed".
 pub fn server(server: &ServerShape, words: &Words) -> String {
     let args = args([
         ("server", plain(server.id)),
         ("role", plain(role(server.role, server.paused, words))),
-        ("generation", plain(server.generation)),
+        ("term", plain(server.term)),
         ("entries", plain(server.entries_total)),
         ("committed", plain(server.committed)),
     ]);

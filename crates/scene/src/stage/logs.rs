@@ -1,5 +1,5 @@
 //! Draws each server's log as a row beside it on the stage, starting at the first purchase. A line under
-//! each row shows the server's high-water mark. Only lessons that focus on the logs use this layout.
+//! each row shows the server's commit index. Only lessons that focus on the logs use this layout.
 
 use model::frame::{EntryKind, Frame, Server};
 use model::ids::ClientId;
@@ -8,7 +8,7 @@ use super::Scene;
 use super::customer::{Mood, head};
 use super::layout::Layout;
 use crate::graphics::geometry::Point;
-use crate::graphics::shape::{Shape, circle, generation_class, group, path_shape, text, translate, units};
+use crate::graphics::shape::{Shape, circle, group, path_shape, term_class, text, translate, units};
 use crate::graphics::tile::Tile;
 
 /// The maximum number of entries shown per log.
@@ -46,7 +46,7 @@ pub fn stage_logs(frame: &Frame, layout: &Layout) -> Vec<StageLog> {
             owner: entry.client.filter(|_| frame.clients.len() > 1),
         });
         let entries: Vec<StageLogEntry> = converted.collect();
-        let committed = (server.high_water_mark + 1).saturating_sub(first) as usize;
+        let committed = (server.commit_index + 1).saturating_sub(first) as usize;
         StageLog { at: *at, step: stage_logs.step, committed: committed.min(entries.len()), entries }
     };
     frame.servers.iter().zip(&stage_logs.positions).map(stage_log).collect()
@@ -59,19 +59,18 @@ pub fn servers_with_purchases(frame: &Frame, count: usize) -> usize {
 }
 
 pub fn paint(scene: &Scene) -> Vec<Shape> {
-    // Show generation numbers only if the entries have different ones.
-    let generations =
-        || scene.logs.iter().flat_map(|stage_log| &stage_log.entries).map(|entry| entry.tile.term);
-    let shows_generations = generations().min() != generations().max();
-    scene.logs.iter().map(|stage_log| self::stage_log(stage_log, shows_generations)).collect()
+    // Show term numbers only if the entries have different ones.
+    let terms = || scene.logs.iter().flat_map(|stage_log| &stage_log.entries).map(|entry| entry.tile.term);
+    let shows_terms = terms().min() != terms().max();
+    scene.logs.iter().map(|stage_log| self::stage_log(stage_log, shows_terms)).collect()
 }
 
-fn stage_log(stage_log: &StageLog, shows_generations: bool) -> Shape {
+fn stage_log(stage_log: &StageLog, shows_terms: bool) -> Shape {
     let half = 0.38 * stage_log.step;
     let entry = |(nth, entry): (usize, &StageLogEntry)| {
         let mut shapes = vec![entry.tile.square(2.0 * half)];
         let term = entry.tile.term.unwrap_or(0);
-        if shows_generations {
+        if shows_terms {
             let number = text("number", 5.0, term.to_string());
             let corner = translate(Point::new(0.8 * half, -0.8 * half));
             shapes.push(group("of", vec![circle("badge", 11.0), number]).with("transform", corner));
@@ -83,7 +82,7 @@ fn stage_log(stage_log: &StageLog, shows_generations: bool) -> Shape {
             group("face", head(owner, Mood::Calm)).with("transform", transform)
         }));
         let transform = translate(Point::new(stage_log.step * nth as f64, 0.0));
-        group(&format!("parcel {}", generation_class(term)), shapes).with("transform", transform)
+        group(&format!("parcel {}", term_class(term)), shapes).with("transform", transform)
     };
     let mut shapes: Vec<Shape> = stage_log.entries.iter().enumerate().map(entry).collect();
     let (from, to) = (-0.5 * stage_log.step, stage_log.step * (stage_log.committed as f64 - 0.5));

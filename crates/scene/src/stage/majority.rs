@@ -12,7 +12,7 @@ use model::words::{Words, plain};
 use super::cluster_queries::{all_accept_writes, leader};
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::{Anchor, LINE, Label};
-use crate::graphics::shape::{Shape, circle, generation_class, group, rectangle};
+use crate::graphics::shape::{Shape, circle, group, rectangle, term_class};
 use crate::text::labels::args;
 
 /// The distance between two sockets, and the height of their frame.
@@ -49,8 +49,9 @@ impl Majority {
         let needed: usize =
             if matches!(subject, Subject::Copies(_)) { quorum.copies } else { quorum.votes }.into();
         members.sort_by_key(|member| (*member != server.id, *member));
-        let term = server.generation;
-        let is_old = matches!(subject, Subject::Copies(index) if server.entry(index).is_none_or(|it| it.generation < term));
+        let term = server.term;
+        let is_old =
+            matches!(subject, Subject::Copies(index) if server.entry(index).is_none_or(|it| it.term < term));
         let names_need = frame.game.is_none() && !is_old;
         let is_own_pending = server.has_vote && !members.contains(&server.id) && members.len() < needed;
         Some(Majority { server: server.id, subject, members, needed, is_own_pending, term, names_need })
@@ -102,7 +103,7 @@ impl Majority {
     /// commit. The lesson on majorities keeps the count, because its endings are about it.
     pub fn of_story(frame: &Frame) -> Option<Majority> {
         let leader = leader(frame);
-        let is_current = |votes: &Majority| leader.is_none_or(|leader| leader.generation <= votes.term);
+        let is_current = |votes: &Majority| leader.is_none_or(|leader| leader.term <= votes.term);
         let copies = || {
             let leader = leader.filter(|_| !frame.focuses_on(LessonFocus::UpdateQueue))?;
             let index = leader.log.iter().rfind(|entry| entry.item.is_some())?.index;
@@ -111,7 +112,7 @@ impl Majority {
             let is_subject = frame.game.as_ref().is_some_and(|game| game.lesson == LessonId::MajorityQuorum);
             // A new leader does not yet know of the copies of an entry that was committed before.
             let stays = copies.members.len() >= copies.needed && (has_committed || is_subject);
-            (index > leader.high_water_mark || stays).then_some(copies)
+            (index > leader.commit_index || stays).then_some(copies)
         };
         Majority::of_votes(frame).into_iter().find(is_current).or_else(copies)
     }
@@ -183,5 +184,5 @@ pub fn sockets<T: Display>(
     let width = step * gaps + HEIGHT;
     let frame = rectangle("frame", Rect::around(Point::default(), width, HEIGHT), HEIGHT / 2.0);
     let shapes = std::iter::once(frame).chain((0..=gaps as usize).map(socket)).collect();
-    (group(&format!("majority {}", generation_class(term)), shapes), width)
+    (group(&format!("majority {}", term_class(term)), shapes), width)
 }

@@ -7,7 +7,7 @@ use model::words::{Args, Words};
 
 use super::{PacketShape, Scene, paint};
 use crate::graphics::geometry::{Point, along};
-use crate::graphics::shape::{Shape, generation_class, group, translate, units};
+use crate::graphics::shape::{Shape, group, term_class, translate, units};
 use crate::text::labels;
 
 /// Lost messages stop at the wall, at this fraction of their route.
@@ -61,7 +61,7 @@ pub fn poses(scene: &Scene, moment: Moment) -> impl Iterator<Item = Pose> {
     });
     let packets = scene.packets.iter().map(move |shape| {
         let packet = &shape.packet;
-        let colour = packet.generation.map_or_else(|| "gen-none".to_string(), generation_class);
+        let colour = packet.term.map_or_else(|| "gen-none".to_string(), term_class);
         let lost = if packet.cut && fraction(packet, moment) >= WALL { " lost" } else { "" };
         let class = format!("packet {} {colour}{lost}", packet.kind.name());
         [("class", class), ("transform", translate(position(shape, moment)))]

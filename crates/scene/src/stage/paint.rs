@@ -14,8 +14,7 @@ use crate::graphics::arrow::Arrow;
 use crate::graphics::geometry::{Point, Route};
 use crate::graphics::label::{FONT, Label};
 use crate::graphics::shape::{
-    Shape, circle, generation_class, group, path, path_shape, rectangle, rounded_square, text, translate,
-    units,
+    Shape, circle, group, path, path_shape, rectangle, rounded_square, term_class, text, translate, units,
 };
 
 /// Half the side length of a server.
@@ -30,7 +29,7 @@ pub(crate) const CROWN: &str = "M-16 -45 L-8.5 -38.5 L0 -52 L8.5 -38.5 L16 -45 L
 pub fn server_class(server: &ServerShape) -> String {
     let paused = if server.paused { " paused" } else { "" };
     let newcomer = if server.has_vote { "" } else { " newcomer" };
-    let colour = if server.is_lone { "gen-1 lone".to_string() } else { generation_class(server.generation) };
+    let colour = if server.is_lone { "gen-1 lone".to_string() } else { term_class(server.term) };
     let selected = if server.is_selected { " selected" } else { "" };
     format!("server {} {colour}{paused}{newcomer}{selected}", server.role.name())
 }
@@ -61,8 +60,8 @@ pub fn server(server: &ServerShape, words: &Words) -> Vec<Shape> {
     shapes.extend(orders.map(|orders| group("", orders).with("transform", at_corner(Point::default()))));
     let pile_left = (!server.pile.is_empty()).then(|| pile_center(server).x - PILE_HALF_SIZE);
     shapes.extend(clock_badges::paint(server, larger, pile_left, words));
-    if let Some(generation) = server.shown_generation {
-        let badge = vec![circle("badge", 12.0), text("number", 5.0, generation.to_string())];
+    if let Some(term) = server.shown_term {
+        let badge = vec![circle("badge", 12.0), text("number", 5.0, term.to_string())];
         shapes.push(group("generation", badge).with("transform", at_corner(Point::new(-36.0, -34.0))));
     }
     let waiting = if server.orders.is_none() { server.queue + server.inbox } else { 0 };
@@ -234,10 +233,10 @@ pub fn picture(scene: &Scene, words: &Words) -> Vec<Shape> {
     ]
 }
 
-/// The CSS classes of a log entry: its generation, and whether it is committed and durable on this
+/// The CSS classes of a log entry: its term, and whether it is committed and durable on this
 /// server.
 pub fn entry_class(server: &Server, entry: &Entry) -> String {
-    let certainty = if entry.index <= server.high_water_mark { "committed" } else { "uncommitted" };
+    let certainty = if entry.index <= server.commit_index { "committed" } else { "uncommitted" };
     let durable = if entry.index <= server.durable_index { "" } else { " not-durable" };
-    format!("entry {} {certainty}{durable}", generation_class(entry.generation))
+    format!("entry {} {certainty}{durable}", term_class(entry.term))
 }

@@ -4,7 +4,7 @@ use model::clock::ClockRate;
 use model::frame::{self, Answer, DiskSpeed, Frame, Role, Timer};
 use model::ids::{Endpoint, ServerId};
 use model::lesson::LessonFocus;
-use model::rules::GenerationRule;
+use model::rules::TermRule;
 use model::time::Span;
 
 use super::cluster_queries::{all_accept_writes, is_free_play, is_isolated};
@@ -27,9 +27,9 @@ pub struct ServerShape {
     pub role: Role,
     pub has_vote: bool,
     pub paused: bool,
-    pub generation: u64,
-    /// `None` unless the server is behind the newest generation, or one of several leaders.
-    pub shown_generation: Option<u64>,
+    pub term: u64,
+    /// `None` unless the server is behind the newest term, or one of several leaders.
+    pub shown_term: Option<u64>,
     pub face: Face,
     /// The colour of a lone server in a lesson does not follow its term, which the lesson has not introduced.
     pub is_lone: bool,
@@ -63,7 +63,7 @@ pub struct ServerShape {
 impl ServerShape {
     /// Removes the speech bubble and the number badges, for pictures without text.
     pub fn without_text(self) -> ServerShape {
-        ServerShape { speech: None, shown_generation: None, queue: 0, inbox: 0, lease_left: None, ..self }
+        ServerShape { speech: None, shown_term: None, queue: 0, inbox: 0, lease_left: None, ..self }
     }
 }
 
@@ -93,13 +93,13 @@ pub enum Gaze {
 pub fn server_shape(frame: &Frame, server: &frame::Server, layout: &Layout) -> Option<ServerShape> {
     let is_running = |server: &frame::Server| !matches!(server.role, Role::Down | Role::Unknown);
     let running = frame.servers.iter().filter(|server| is_running(server));
-    let newest = running.map(|server| server.generation).max();
-    let is_behind = is_running(server) && newest != Some(server.generation);
+    let newest = running.map(|server| server.term).max();
+    let is_behind = is_running(server) && newest != Some(server.term);
     let leaders = frame.servers.iter().filter(|server| server.role == Role::Leader).count();
-    // With several leaders, the generation shows which one is current. It is hidden under the wrong rule
-    // that ignores generations.
+    // With several leaders, the term shows which one is current. It is hidden under the wrong rule
+    // that ignores terms.
     let is_rival = server.role == Role::Leader && leaders > 1;
-    let counts = frame.rules.generation != GenerationRule::Ignored;
+    let counts = frame.rules.term != TermRule::Ignored;
     let sold = server.log.iter().rev().filter(|entry| !is_refused(frame, server, entry));
     let purchases = sold.filter(|entry| entry.item.is_some()).map(|entry| Tile::of(server, entry));
     let is_lone = frame.servers.len() == 1 && !is_free_play(frame);
@@ -116,9 +116,9 @@ pub fn server_shape(frame: &Frame, server: &frame::Server, layout: &Layout) -> O
         },
         has_vote: server.has_vote,
         paused: server.paused,
-        generation: server.generation,
-        shown_generation: ((is_behind || is_rival) && counts && !layout.form.is_comparison())
-            .then_some(server.generation),
+        term: server.term,
+        shown_term: ((is_behind || is_rival) && counts && !layout.form.is_comparison())
+            .then_some(server.term),
         face: Face::Eyes(gaze(server, layout)),
         is_lone,
         is_selected: false,
@@ -150,7 +150,7 @@ pub fn server_shape(frame: &Frame, server: &frame::Server, layout: &Layout) -> O
             .take(if layout.log_area.is_some() || !layout.strips.is_empty() { 0 } else { PILE_MAX })
             .collect(),
         entries_total: server.last_index,
-        committed: server.high_water_mark,
+        committed: server.commit_index,
         disk_hangs: server.disk_speed == DiskSpeed::Hangs,
         clock_rate: server.clock_rate,
         has_room_below: !is_free_play(frame),

@@ -6,7 +6,7 @@ use model::shop::Item;
 use super::message::{receipt, request_number};
 use super::paint::{CROWN, timer_ring};
 use crate::graphics::geometry::Point;
-use crate::graphics::shape::{Shape, circle, generation_class, group, path_shape, text, translate};
+use crate::graphics::shape::{Shape, circle, group, path_shape, term_class, text, translate};
 use crate::graphics::tile::Tile;
 use crate::playback::slider::Icon;
 
@@ -38,7 +38,7 @@ pub fn items() -> Vec<(String, Shape)> {
         (format!("symbols.slider-{}", icon.name), group("track", vec![shape]))
     });
     let center = translate(Point::new(f64::from(SAMPLE_SIZE) / 2.0, f64::from(SAMPLE_SIZE) / 2.0));
-    let class = format!("cluster {}", generation_class(1));
+    let class = format!("cluster {}", term_class(1));
     let on_stage = on_stage.into_iter().map(|(name, shape)| (format!("symbols.{name}"), shape));
     let centered = |(key, shape)| (key, group(&class, vec![shape]).with("transform", &center));
     on_stage.chain(on_slider).map(centered).collect()

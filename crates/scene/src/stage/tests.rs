@@ -2,7 +2,7 @@
 
 use super::layout::Form;
 use super::*;
-use crate::graphics::shape::{self, generation_colour};
+use crate::graphics::shape::{self, term_colour};
 use model::frame::{
     self, Account, Answer, Client, ClientAccount, DiskSpeed, Entry, EntryKind, Host, HostKind, Link, Load,
     MessageKind, Packet, Promise, Quorum, Request, RequestTimeline, Role, Server, Timer, Verdict, View,
@@ -17,11 +17,11 @@ fn id(index: u8) -> ServerId {
     ServerId::new(index)
 }
 
-fn entry(index: u64, generation: u64) -> Entry {
+fn entry(index: u64, term: u64) -> Entry {
     let buys = index > 1;
     Entry {
         index,
-        generation,
+        term,
         kind: if buys { EntryKind::Buy } else { EntryKind::Empty },
         client: buys.then(|| ClientId::of_customer(1)),
         number: buys.then_some(index - 1),
@@ -30,7 +30,7 @@ fn entry(index: u64, generation: u64) -> Entry {
     }
 }
 
-pub(crate) fn server(index: u8, role: Role, entries: u64, mark: u64) -> Server {
+pub(crate) fn server(index: u8, role: Role, entries: u64, commit_index: u64) -> Server {
     let waits = matches!(role, Role::Follower | Role::Candidate);
     Server {
         id: id(index),
@@ -38,14 +38,14 @@ pub(crate) fn server(index: u8, role: Role, entries: u64, mark: u64) -> Server {
         has_vote: true,
         paused: false,
         stays_down: false,
-        generation: 2,
+        term: 2,
         voted_for: Some(id(0)),
         leader: Some(id(0)),
         last_index: entries,
-        last_generation: 2,
+        last_term: 2,
         durable_index: entries.saturating_sub(u64::from(index == 2)),
-        high_water_mark: mark,
-        applied: mark,
+        commit_index,
+        applied: commit_index,
         snapshot: 0,
         queue: 0,
         inbox: 0,
@@ -86,7 +86,7 @@ fn in_flight(id: u64, kind: MessageKind, from: Endpoint, to: Endpoint) -> Packet
     Packet {
         id,
         kind,
-        generation: between_servers.then_some(2),
+        term: between_servers.then_some(2),
         from,
         to,
         sent: Time::from_ms(2_000),
@@ -116,7 +116,7 @@ fn request(number: u64, answer: Option<Answer>) -> Request {
     }
 }
 
-/// Five servers: A leads generation 2, D is a candidate, and E is down. Most kinds of messages are
+/// Five servers: A leads term 2, D is a candidate, and E is down. Most kinds of messages are
 /// in flight.
 pub(crate) fn frame() -> Frame {
     let server_at = |index| Endpoint::Server(id(index));
@@ -339,25 +339,24 @@ fn the_sockets_count_an_election_or_else_the_newest_purchase() {
     assert_eq!(counted(&frame), Some((Votes, vec![id(3)])));
     frame.servers[3].role = Role::Follower;
     let known = (0..5).map(|index| (id(index), if index < 3 { 6 } else { 5 })).collect();
-    let commit =
-        frame::CommitQuorum { leader: id(0), match_indexes: known, held_upto: 6, older_generation: None };
+    let commit = frame::CommitQuorum { leader: id(0), match_indexes: known, held_upto: 6, older_term: None };
     frame.quorum.as_mut().unwrap().commit = Some(commit);
-    frame.servers[0].high_water_mark = 6;
+    frame.servers[0].commit_index = 6;
     assert_eq!(counted(&frame), Some((Copies(6), vec![id(0), id(1), id(2)])), "a lesson keeps the count");
     assert_eq!(counted(&Frame { game: None, ..frame.clone() }), None);
     frame.quorum.as_mut().unwrap().commit.as_mut().unwrap().match_indexes.truncate(1);
     assert_eq!(counted(&frame), None, "a new leader does not know the copies yet");
-    frame.servers[0].high_water_mark = 5;
+    frame.servers[0].commit_index = 5;
     assert_eq!(counted(&frame), Some((Copies(6), vec![id(0)])));
 }
 
 #[test]
 fn floor_is_dark_without_a_quorum() {
     let mut frame = frame();
-    let generation = |frame: &Frame| floors(frame, &Layout::of(frame, Form::Wide))[0].generation;
-    assert_eq!(generation(&frame), Some(2));
+    let term = |frame: &Frame| floors(frame, &Layout::of(frame, Form::Wide))[0].term;
+    assert_eq!(term(&frame), Some(2));
     frame.quorum.as_mut().unwrap().stuck = Some(frame::Stuck::NoMajority { together: 2 });
-    assert_eq!(generation(&frame), None);
+    assert_eq!(term(&frame), None);
 }
 
 #[test]
@@ -479,11 +478,11 @@ fn accounts_are_in_the_database_or_in_each_web_server() {
 }
 
 #[test]
-fn neighbouring_generations_differ_in_colour_and_zero_has_its_own() {
-    assert_eq!(generation_colour(0), 0);
-    for generation in 1..20 {
-        assert_ne!(generation_colour(generation), 0);
-        assert_ne!(generation_colour(generation), generation_colour(generation + 1));
+fn neighbouring_terms_differ_in_colour_and_zero_has_its_own() {
+    assert_eq!(term_colour(0), 0);
+    for term in 1..20 {
+        assert_ne!(term_colour(term), 0);
+        assert_ne!(term_colour(term), term_colour(term + 1));
     }
 }
 

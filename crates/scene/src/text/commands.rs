@@ -10,7 +10,7 @@ use model::words::{Words, plain, word};
 use super::labels::{self, args};
 
 /// The data for one sentence. Related commands with the same time are merged into one step.
-struct Step {
+struct CommandGroup {
     at: Time,
     /// The suffix of the sentence's text key.
     key: &'static str,
@@ -23,7 +23,7 @@ struct Step {
 
 /// Describes the commands in order, and returns each sentence with its time.
 pub fn told(commands: &[Timed], words: &Words) -> Vec<(Time, String)> {
-    let mut steps: Vec<Step> = Vec::new();
+    let mut steps: Vec<CommandGroup> = Vec::new();
     for timed in commands {
         let mut next = step(timed);
         if next.key == "partition" && is_partitioned(&steps) {
@@ -38,7 +38,7 @@ pub fn told(commands: &[Timed], words: &Words) -> Vec<(Time, String)> {
 }
 
 /// True if these steps leave the network partitioned. A further partition then replaces the current one.
-fn is_partitioned(steps: &[Step]) -> bool {
+fn is_partitioned(steps: &[CommandGroup]) -> bool {
     let mut keys = steps.iter().rev().map(|step| step.key);
     keys.find(|key| key.starts_with("partition") || *key == "heal").is_some_and(|key| key != "heal")
 }
@@ -66,7 +66,7 @@ fn list<'a>(options: impl Iterator<Item = &'a (String, u32)>, words: &Words) -> 
 }
 
 /// Merges `next` into `last` if one sentence can describe both. Returns whether it did.
-fn try_merge(last: &mut Step, next: &Step) -> bool {
+fn try_merge(last: &mut CommandGroup, next: &CommandGroup) -> bool {
     let same_servers = last.servers == next.servers;
     match (last.key, next.key) {
         ("crash", "restart") if same_servers => last.key = "reboot",
@@ -85,7 +85,7 @@ fn try_merge(last: &mut Step, next: &Step) -> bool {
     true
 }
 
-fn step(timed: &Timed) -> Step {
+fn step(timed: &Timed) -> CommandGroup {
     let one = |server: &ServerId| vec![*server];
     let (key, client, servers, other) = match &timed.command {
         Command::Buy { client, server: None, .. } => ("buy", Some(*client), vec![], None),
@@ -133,10 +133,10 @@ fn step(timed: &Timed) -> Step {
         Command::Buy { item, count, .. } | Command::Sell { item, count, .. } => (Some(item), count),
         _ => (None, None),
     };
-    Step { at: timed.at, key, client, servers, other, item, count: count.unwrap_or(1).max(1) }
+    CommandGroup { at: timed.at, key, client, servers, other, item, count: count.unwrap_or(1).max(1) }
 }
 
-fn sentence(step: &Step, words: &Words) -> String {
+fn sentence(step: &CommandGroup, words: &Words) -> String {
     let names: Vec<String> = step.servers.iter().map(ServerId::to_string).collect();
     let servers = match names.split_last() {
         Some((last, others)) if !others.is_empty() => {

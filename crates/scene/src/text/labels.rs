@@ -49,7 +49,7 @@ pub fn packet(packet: &Packet, words: &Words) -> String {
 
 /// Describes a message without its held or cut state: "append, term 2, from A to B".
 pub fn packet_name(packet: &Packet, words: &Words) -> String {
-    let key = if packet.generation.is_some() { "message.between-servers" } else { "message.with-client" };
+    let key = if packet.term.is_some() { "message.between-servers" } else { "message.with-client" };
     fill_packet(key, packet, words)
 }
 
@@ -60,7 +60,7 @@ fn fill_packet(key: &str, packet: &Packet, words: &Words) -> String {
     };
     let args = args([
         ("kind", word(kind)),
-        ("generation", plain(packet.generation.unwrap_or(0))),
+        ("term", plain(packet.term.unwrap_or(0))),
         ("from", plain(place(packet.from, words))),
         ("to", plain(place(packet.to, words))),
     ]);
@@ -106,12 +106,12 @@ pub fn entry(entry: &Entry, words: &Words) -> String {
 /// (#1), committed".
 pub fn cell(server: &Server, log_entry: &Entry, words: &Words) -> String {
     let state = match log_entry.index {
-        index if index <= server.high_water_mark => "log.committed",
+        index if index <= server.commit_index => "log.committed",
         index if index <= server.durable_index => "log.uncommitted",
         _ => "log.not-durable",
     };
     let args = args([
-        ("generation", plain(log_entry.generation)),
+        ("term", plain(log_entry.term)),
         ("entry", plain(entry(log_entry, words))),
         ("state", word(state)),
     ]);

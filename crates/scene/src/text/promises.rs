@@ -12,7 +12,7 @@ use super::labels::args;
 
 /// The promises that check the five properties in Figure 3 of the Raft paper, in its order.
 pub const FIGURE_3: [PromiseId; 5] = [
-    PromiseId::OneLeaderPerGeneration,
+    PromiseId::OneLeaderPerTerm,
     PromiseId::LeaderAppendsOnly,
     PromiseId::LogsMatch,
     PromiseId::CommittedStays,

@@ -8,7 +8,7 @@ pub mod text_formats;
 use model::frame::{EventKind, Line, Role};
 use model::ids::Endpoint;
 use model::time::Time;
-use model::timeline::{History, Message, Step};
+use model::timeline::{History, LaneStep, Message};
 use model::words::{Words, plain};
 use std::ops::Range;
 use std::sync::Arc;
@@ -16,7 +16,7 @@ use std::sync::Arc;
 use crate::graphics::geometry::Point;
 use crate::graphics::label::{Label, text_width};
 use crate::graphics::shape::{
-    Shape, circle, generation_class, group, line, path_shape, rounded_square, text, translate, units,
+    Shape, circle, group, line, path_shape, rounded_square, term_class, text, translate, units,
 };
 use crate::graphics::tile::Tile;
 use crate::stage::Gaze;
@@ -51,7 +51,7 @@ pub struct Diagram {
     labels: Vec<(usize, String)>,
 }
 
-/// A segment of a lane in which the role, the generation and the dimming do not change.
+/// A segment of a lane in which the role, the term and the dimming do not change.
 #[derive(Clone, Debug, PartialEq)]
 struct Band {
     lane: usize,
@@ -93,7 +93,7 @@ impl Diagram {
     /// past or future.
     fn bands_of(&self, lane: usize) -> Vec<Band> {
         let steps = self.timeline.steps.iter().enumerate().filter(|(_, step)| step.lane == lane);
-        let steps: Vec<(usize, &Step)> = steps.collect();
+        let steps: Vec<(usize, &LaneStep)> = steps.collect();
         let mut bands: Vec<Band> = Vec::new();
         for (nth, (index, step)) in steps.iter().enumerate() {
             let next = steps.get(nth + 1);
@@ -199,7 +199,7 @@ impl Diagram {
     }
 
     /// The steps that have a line in the event list.
-    fn listed_steps(&self) -> impl DoubleEndedIterator<Item = (usize, &Step)> {
+    fn listed_steps(&self) -> impl DoubleEndedIterator<Item = (usize, &LaneStep)> {
         self.timeline.steps.iter().enumerate().filter(|(_, step)| step.line.is_some())
     }
 
@@ -213,9 +213,9 @@ impl Diagram {
     /// The step closest in time in the nearest non-empty lane above (`direction` is -1) or below (1).
     pub fn nearest_in_adjacent_lane(&self, step: usize, direction: isize) -> Option<usize> {
         let here = self.timeline.steps.get(step)?;
-        let further = |other: &Step| (other.lane as isize - here.lane as isize) * direction;
+        let further = |other: &LaneStep| (other.lane as isize - here.lane as isize) * direction;
         let others = self.listed_steps().filter(|(_, other)| further(other) > 0);
-        let distance = |other: &Step| (further(other), (other.at.us() - here.at.us()).abs());
+        let distance = |other: &LaneStep| (further(other), (other.at.us() - here.at.us()).abs());
         others.min_by_key(|(_, other)| distance(other)).map(|(index, _)| index)
     }
 
@@ -278,7 +278,7 @@ impl Diagram {
             None => format!("band customer{dim}"),
             Some((Role::Down, _)) => format!("band down{dim}"),
             Some((Role::Unknown, _)) => format!("band unknown{dim}"),
-            Some((_, generation)) => format!("band {}{dim}", generation_class(generation)),
+            Some((_, term)) => format!("band {}{dim}", term_class(term)),
         };
         path_shape(&class, &line(&[band.time.start, band.time.end].map(|at| self.place(at, band.lane))))
     }
@@ -344,7 +344,7 @@ impl Diagram {
         group(&class, vec![path_shape("way", &line(&[from, end])), symbol])
     }
 
-    fn step(&self, index: usize, step: &Step) -> Shape {
+    fn step(&self, index: usize, step: &LaneStep) -> Shape {
         let kind = step.line.as_ref().map(|line| line.kind);
         let symbol = match (kind, step.item) {
             (Some(EventKind::Crash), _) => path_shape("cross", "M-8 -8 L8 8 M8 -8 L-8 8"),
@@ -425,7 +425,7 @@ impl Diagram {
         self.oriented_point(self.axis.at(time), self.across(lane))
     }
 
-    fn position_of(&self, step: &Step) -> Point {
+    fn position_of(&self, step: &LaneStep) -> Point {
         self.place(step.at, step.lane)
     }
 }

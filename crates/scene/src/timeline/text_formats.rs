@@ -2,7 +2,7 @@
 //! vector clocks for ShiViz. Both the page and `replay` offer these formats.
 
 use model::frame::EventKind;
-use model::timeline::{History, Step};
+use model::timeline::{History, LaneStep};
 use model::words::Words;
 
 use super::is_drawn;
@@ -27,7 +27,7 @@ pub fn mermaid(timeline: &History, words: &Words) -> String {
         ((message.ends, message.caused.unwrap_or(usize::MAX), 0), line)
     });
     // Arrivals get no note, because the arrow already shows them.
-    let needs_note = |step: &Step| step.line.as_ref().is_some_and(|line| line.kind != EventKind::Arrives);
+    let needs_note = |step: &LaneStep| step.line.as_ref().is_some_and(|line| line.kind != EventKind::Arrives);
     let steps =
         described_steps(timeline).filter(|(_, step, _)| needs_note(step)).map(|(index, step, text)| {
             ((step.at, index, 1), format!("  Note over P{}: {}\n", step.lane, escape_mermaid(&text(words))))
@@ -70,7 +70,9 @@ pub fn shiviz(timeline: &History, words: &Words) -> String {
 
 /// The steps that have an event list line, each with its index and a function that formats its time and
 /// text.
-fn described_steps(timeline: &History) -> impl Iterator<Item = (usize, &Step, impl Fn(&Words) -> String)> {
+fn described_steps(
+    timeline: &History,
+) -> impl Iterator<Item = (usize, &LaneStep, impl Fn(&Words) -> String)> {
     let steps = timeline.steps.iter().enumerate();
     steps.filter_map(|(index, step)| {
         let line = step.line.as_ref()?;

@@ -125,13 +125,13 @@ impl Driver {
         let until = std::mem::replace(&mut self.run, now).sim.now();
         let plays_alone =
             self.game().is_some() && self.ending().is_none() && self.offered_moves().next().is_none();
-        let is_scripted = plays_alone || self.run.commands_done < self.commands.len();
+        let is_prepared = plays_alone || self.run.commands_done < self.commands.len();
         Outlook {
             sentence,
             actions: self.run.commands_done,
             until,
             sequel,
-            is_scripted,
+            is_prepared,
             heartbeat_us: heartbeat.us(),
         }
     }

@@ -7,8 +7,8 @@ mod linearizability;
 mod model_check;
 
 use model::rules::{
-    Bug, Commit, Dedupe, FirstChange, GenerationRule, LogCheck, LogRule, Mark, MemberRule, PreVote, Quorum,
-    Rule, Rules, Votes,
+    Bug, Commit, CommitIndexRule, Dedupe, FirstChange, LogCheck, LogRule, MemberRule, PreVote, Quorum, Rule,
+    Rules, TermRule, Votes,
 };
 
 pub use linearizability::is_linearizable;
@@ -67,7 +67,7 @@ fn without_pre_votes(wrong: Option<Rule>) -> Rules {
 
 pub fn expected_violations() -> Vec<ExpectedViolation> {
     let [lost, twice, rivals] =
-        ["a committed entry was lost", "one order was applied twice", "two leaders in one generation"];
+        ["a committed entry was lost", "one order was applied twice", "two leaders in one term"];
     let expect = |rule, limits, breaks| ExpectedViolation { rule, limits, breaks };
     vec![
         expect(Rule::Votes(Votes::Many), Limits { elections: 2, requests: 0, ..BASELINE }, rivals),
@@ -78,11 +78,15 @@ pub fn expected_violations() -> Vec<ExpectedViolation> {
         ),
         expect(Rule::LogCheck(LogCheck::Off), BASELINE, lost),
         expect(Rule::LogCheck(LogCheck::LengthOnly), Limits { elections: 2, requests: 2, ..BASELINE }, lost),
-        expect(Rule::GenerationRule(GenerationRule::Ignored), BASELINE, lost),
+        expect(Rule::TermRule(TermRule::Ignored), BASELINE, lost),
         expect(Rule::Quorum(Quorum::One), BASELINE, lost),
         expect(Rule::Quorum(Quorum::OfTheLiving), Limits { heartbeats: 2, ..BASELINE }, lost),
-        expect(Rule::Mark(Mark::Blind), Limits { requests: 2, heartbeats: 1, ..BASELINE }, lost),
-        expect(Rule::Mark(Mark::ApplyOnAppend), BASELINE, lost),
+        expect(
+            Rule::CommitIndexRule(CommitIndexRule::Blind),
+            Limits { requests: 2, heartbeats: 1, ..BASELINE },
+            lost,
+        ),
+        expect(Rule::CommitIndexRule(CommitIndexRule::ApplyOnAppend), BASELINE, lost),
         expect(
             Rule::LogRule(LogRule::AckBeforeSync),
             Limits { crashes: 1, slow_disks: true, ..BASELINE },

@@ -51,7 +51,7 @@ pub struct Limits {
 
 /// A state transition at one server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Step {
+pub enum Transition {
     /// The message with this ID arrives. IDs are assigned in the order in which messages were first
     /// sent.
     Receive(usize),
@@ -71,7 +71,7 @@ pub struct Exploration {
     /// Whether the whole state space was explored.
     pub is_complete: bool,
     /// A broken promise and the shortest sequence of steps that breaks it.
-    pub counterexample: Option<(&'static str, Vec<(ServerId, Step)>)>,
+    pub counterexample: Option<(&'static str, Vec<(ServerId, Transition)>)>,
 }
 
 /// Explores the state space breadth-first, stopping at the first violation or after `max_states` states.
@@ -109,7 +109,7 @@ pub fn explore(limits: Limits, rules: Rules, max_states: usize) -> Exploration {
 struct Visited {
     state: State,
     /// The index of the parent state, and the step that led from it to this one.
-    parent: Option<(usize, ServerId, Step)>,
+    parent: Option<(usize, ServerId, Transition)>,
 }
 
 /// The global state. Servers, messages and logs are stored as IDs interned by [`Explorer`].
@@ -119,7 +119,7 @@ struct State {
     /// All messages that were ever sent.
     network: BTreeSet<usize>,
     remaining: Limits,
-    /// The leader of each generation.
+    /// The leader of each term.
     leaders: BTreeMap<u64, ServerId>,
     /// The ID of the longest log prefix that any server has considered committed. These entries must
     /// never change.
@@ -188,7 +188,7 @@ struct Explorer {
     servers: Interner<Server>,
     messages: Interner<Sent>,
     logs: Interner<Vec<Entry>>,
-    reactions: BTreeMap<(usize, Step, bool), Rc<Reaction>>,
+    reactions: BTreeMap<(usize, Transition, bool), Rc<Reaction>>,
 }
 
 impl Explorer {
@@ -203,9 +203,9 @@ impl Explorer {
             leaders: BTreeMap::new(),
             committed: self.logs.intern(Vec::new()),
         };
-        let begins = self.machines().map(|id| (id, Step::Restart));
+        let begins = self.machines().map(|id| (id, Transition::Restart));
         let mut next: VecDeque<_> =
-            begins.chain([(ServerId::new(0), Step::TimeOut(TimerKind::Election))]).collect();
+            begins.chain([(ServerId::new(0), Transition::TimeOut(TimerKind::Election))]).collect();
         while let Some((server, step)) = next.pop_front() {
             let Some(after) = self.after(&state, server, step).expect("nothing can go wrong yet") else {
                 continue;
@@ -213,7 +213,7 @@ impl Explorer {
             state = after;
             let sent = std::mem::take(&mut state.network);
             next.extend(
-                sent.into_iter().map(|message| (self.messages.all[message].to, Step::Receive(message))),
+                sent.into_iter().map(|message| (self.messages.all[message].to, Transition::Receive(message))),
             );
         }
         State { remaining: limits, ..state }
@@ -224,27 +224,30 @@ impl Explorer {
         ServerId::all(self.limits.servers + self.limits.joins)
     }
 
-    fn steps(&self, state: &State) -> Vec<(ServerId, Step)> {
-        let receive = |message: &usize| (self.messages.all[*message].to, Step::Receive(*message));
+    fn steps(&self, state: &State) -> Vec<(ServerId, Transition)> {
+        let receive = |message: &usize| (self.messages.all[*message].to, Transition::Receive(*message));
         let mut steps: Vec<_> = state.network.iter().map(receive).collect();
         for (id, number) in self.machines().zip(state.servers) {
             let server = &self.servers.all[number];
             let Some(node) = &server.node else {
-                steps.push((id, Step::Restart));
+                steps.push((id, Transition::Restart));
                 continue;
             };
             let may_fire = |timer: &&TimerKind| match timer {
                 TimerKind::Election => state.remaining.elections > 0,
                 _ => state.remaining.heartbeats > 0,
             };
-            steps.extend(server.timers.iter().filter(may_fire).map(|timer| (id, Step::TimeOut(*timer))));
-            steps.extend((!server.unsynced.is_empty()).then_some((id, Step::Sync)));
-            steps.extend((state.remaining.crashes > 0).then_some((id, Step::Crash)));
+            steps
+                .extend(server.timers.iter().filter(may_fire).map(|timer| (id, Transition::TimeOut(*timer))));
+            steps.extend((!server.unsynced.is_empty()).then_some((id, Transition::Sync)));
+            steps.extend((state.remaining.crashes > 0).then_some((id, Transition::Crash)));
             if matches!(node.role(), Role::Leader(_)) && state.remaining.requests > 0 {
-                steps.extend(Item::ALL.map(|item| (id, Step::Buy(item))));
+                steps.extend(Item::ALL.map(|item| (id, Transition::Buy(item))));
             }
             if matches!(node.role(), Role::Leader(_)) {
-                steps.extend(self.changes(node, &state.remaining).map(|change| (id, Step::Change(change))));
+                steps.extend(
+                    self.changes(node, &state.remaining).map(|change| (id, Transition::Change(change))),
+                );
             }
         }
         steps
@@ -259,9 +262,14 @@ impl Explorer {
 
     /// Returns the state after a step, or `None` if the step changes nothing. The error describes a
     /// broken promise.
-    fn after(&mut self, state: &State, id: ServerId, step: Step) -> Result<Option<State>, &'static str> {
+    fn after(
+        &mut self,
+        state: &State,
+        id: ServerId,
+        step: Transition,
+    ) -> Result<Option<State>, &'static str> {
         let mut next = self.apply_step(state.clone(), id, step)?;
-        if let Step::Receive(message) = step
+        if let Transition::Receive(message) = step
             && !state.remaining.slow_answers
         {
             let asked = self.messages.all[message].from;
@@ -270,14 +278,19 @@ impl Explorer {
                 next.network.difference(&state.network).filter(is_answer).copied().collect();
             for answer in answers {
                 next.network.remove(&answer);
-                next = self.apply_step(next, asked, Step::Receive(answer))?;
+                next = self.apply_step(next, asked, Transition::Receive(answer))?;
             }
         }
         Ok((next != *state).then_some(next))
     }
 
     /// Applies one step to a server, charges it against the limits and checks the promises.
-    fn apply_step(&mut self, mut state: State, id: ServerId, step: Step) -> Result<State, &'static str> {
+    fn apply_step(
+        &mut self,
+        mut state: State,
+        id: ServerId,
+        step: Transition,
+    ) -> Result<State, &'static str> {
         let index = usize::from(id.index());
         let key = (state.servers[index], step, state.remaining.slow_disks);
         let reaction = match self.reactions.get(&key) {
@@ -289,13 +302,13 @@ impl Explorer {
             }
         };
         match step {
-            Step::TimeOut(TimerKind::Election) => state.remaining.elections -= 1,
-            Step::TimeOut(_) => state.remaining.heartbeats -= 1,
-            Step::Crash => state.remaining.crashes -= 1,
-            Step::Buy(_) => state.remaining.requests -= 1,
-            Step::Change(Change::Add(_)) => state.remaining.joins -= 1,
-            Step::Change(Change::Remove(_)) => state.remaining.leaves -= 1,
-            Step::Receive(_) | Step::Sync | Step::Restart => {}
+            Transition::TimeOut(TimerKind::Election) => state.remaining.elections -= 1,
+            Transition::TimeOut(_) => state.remaining.heartbeats -= 1,
+            Transition::Crash => state.remaining.crashes -= 1,
+            Transition::Buy(_) => state.remaining.requests -= 1,
+            Transition::Change(Change::Add(_)) => state.remaining.joins -= 1,
+            Transition::Change(Change::Remove(_)) => state.remaining.leaves -= 1,
+            Transition::Receive(_) | Transition::Sync | Transition::Restart => {}
         }
         state.network.extend(&reaction.sent);
         if state.servers[index] != reaction.server {
@@ -320,10 +333,10 @@ impl Explorer {
         let log = node.log().entries_from(node.log().start().index.next());
         let known = &self.logs.all[state.committed];
         if let Role::Leader(_) = node.role() {
-            let generation = node.generation();
-            let is_newest = state.leaders.keys().all(|earlier| *earlier < generation.0);
-            if *state.leaders.entry(generation.0).or_insert(id) != id {
-                return Err("two leaders in one generation");
+            let term = node.term();
+            let is_newest = state.leaders.keys().all(|earlier| *earlier < term.0);
+            if *state.leaders.entry(term.0).or_insert(id) != id {
+                return Err("two leaders in one term");
             }
             // Only the newest leader must hold all committed entries. Late votes can elect a stale
             // leader after its successor has already committed more.
@@ -335,7 +348,7 @@ impl Explorer {
         if Item::ALL.iter().any(|item| customer.count(*item) > 1) {
             return Err("one order was applied twice");
         }
-        let own = log.get(..node.mark().max(node.applied()).0 as usize);
+        let own = log.get(..node.commit_index().max(node.applied()).0 as usize);
         if own.is_none_or(|own| own.iter().zip(known).any(|(own, known)| own != known)) {
             return Err("a committed entry was lost");
         }
@@ -345,29 +358,29 @@ impl Explorer {
         Ok(())
     }
 
-    fn react(&mut self, id: ServerId, before: usize, step: Step, slow_disk: bool) -> Reaction {
+    fn react(&mut self, id: ServerId, before: usize, step: Transition, slow_disk: bool) -> Reaction {
         let mut server = self.servers.all[before].clone();
         let mut reaction = Reaction::default();
         let event = match step {
-            Step::Receive(message) => {
+            Transition::Receive(message) => {
                 let Sent { from, message, .. } = self.messages.all[message].clone();
                 Some(Event::Receive { from, message })
             }
-            Step::TimeOut(timer) => {
+            Transition::TimeOut(timer) => {
                 server.timers.remove(&timer);
                 Some(Event::Timer(timer))
             }
-            Step::Sync => None,
-            Step::Crash => {
+            Transition::Sync => None,
+            Transition::Crash => {
                 server.disk.crash();
                 server = Server::down(server.disk);
                 None
             }
-            Step::Restart => {
+            Transition::Restart => {
                 server.node = Some(Node::new(self.config(id), Shop::open(1, 100_000, 10)));
                 Some(Event::Restart(server.disk.stored().clone()))
             }
-            Step::Buy(item) => {
+            Transition::Buy(item) => {
                 let request = Request {
                     number: RequestNumber(if item == Item::LegendarySword { 1 } else { 2 }),
                     first_outstanding: RequestNumber(1),
@@ -375,13 +388,13 @@ impl Explorer {
                 };
                 Some(Event::Request { client: CUSTOMER, request })
             }
-            Step::Change(change) => Some(Event::Change(change)),
+            Transition::Change(change) => Some(Event::Change(change)),
         };
         if let Some(event) = event {
             self.handle(id, &mut server, event, &mut reaction);
         }
         // A fast disk completes all writes at once.
-        let writes = if slow_disk { usize::from(step == Step::Sync) } else { usize::MAX };
+        let writes = if slow_disk { usize::from(step == Transition::Sync) } else { usize::MAX };
         for _ in 0..writes {
             let Some(write) = server.unsynced.pop_front() else { break };
             server.disk.end_sync(write);

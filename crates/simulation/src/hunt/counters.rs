@@ -58,7 +58,7 @@ fn minimum(in_a_thousand: u64, runs: u32, events: u64) -> u64 {
 counters! {
     elections "elections" 2_500,
     campaigns "candidates" 3_000,
-    /// Generations with at least two candidates and no leader.
+    /// Terms with at least two candidates and no leader.
     split_votes "split votes" 100,
     steps_down "leaders that stepped down" 300,
     timeouts_now "TimeoutNow messages" 100,
@@ -114,7 +114,7 @@ impl Counters {
             Note::StepsDown { .. } => self.steps_down += 1,
             Note::SendsTimeoutNow { .. } => self.timeouts_now += 1,
             Note::Truncates { .. } => self.truncations += 1,
-            Note::MarkRises { decided: true, .. } => self.commits += 1,
+            Note::CommitIndexRises { decided: true, .. } => self.commits += 1,
             Note::TakesSnapshot { .. } => self.snapshots += 1,
             Note::InstallsSnapshot { .. } => self.installs += 1,
             Note::AnswersFromCache { .. } | Note::Applies { duplicate: true, .. } => self.duplicates += 1,

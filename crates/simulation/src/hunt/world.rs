@@ -123,7 +123,7 @@ pub fn decider(event: &TraceEvent) -> Option<ServerId> {
                 | Note::StepsDown { .. }
                 | Note::Appends { .. }
                 | Note::Truncates { .. }
-                | Note::MarkRises { decided: true, .. }
+                | Note::CommitIndexRises { decided: true, .. }
                 | Note::Applies { .. }
                 | Note::TakesSnapshot { .. }
                 | Note::InstallsSnapshot { .. },

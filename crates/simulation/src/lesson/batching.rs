@@ -10,11 +10,11 @@ use raft::Role;
 
 use super::busy_shop::{BUYERS, shop_with};
 use super::game::{bad_ending, good_ending};
-use super::{Chapter, Cue, Game, Move, Setup, Situation, Step};
+use super::{Chapter, Cue, Game, LessonStep, Move, Setup, Situation};
 
 pub(super) const GAME: Game = Game {
     setup,
-    opening: || vec![Step::At(300)],
+    opening: || vec![LessonStep::At(300)],
     switch: Some(Rule::Queue(Queue::Batched)),
     moves: &[
         Move {
@@ -23,7 +23,11 @@ pub(super) const GAME: Game = Game {
             steps: |sim, _| {
                 let accept = Command::Option { name: "tells-accepted".to_string(), value: 1 };
                 let accept = (sim.rules().queue == Queue::Batched).then_some(accept);
-                accept.into_iter().chain([Command::Burst { count: BUYERS.into() }]).map(Step::Do).collect()
+                accept
+                    .into_iter()
+                    .chain([Command::Burst { count: BUYERS.into() }])
+                    .map(LessonStep::Do)
+                    .collect()
             },
             ..Move::BUTTON
         },
@@ -31,7 +35,7 @@ pub(super) const GAME: Game = Game {
             name: "crash",
             is_live: true,
             is_possible: is_only_accepted,
-            steps: |_, _| vec![Step::Do(Command::CrashLeader)],
+            steps: |_, _| vec![LessonStep::Do(Command::CrashLeader)],
             ..Move::BUTTON
         },
     ],

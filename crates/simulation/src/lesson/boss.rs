@@ -1,6 +1,6 @@
 //! The boss level, which recreates figure 8 of the Raft paper. A purchase that is on disk on three of
 //! five servers can still be overwritten, unless leaders count replicas only for entries of their own
-//! generation.
+//! term.
 
 use crate::sim::{Options, Sim};
 use model::command::Command;
@@ -15,7 +15,7 @@ use raft::shop::Trade;
 
 use super::game::{breaks, good_ending};
 use super::helpers::{A, B, C, CHEOLSU, D, E, buy, client_got_reply, heartbeat_fired};
-use super::{Chapter, Cue, Game, Lesson, Move, Question, Setup, Situation, Step};
+use super::{Chapter, Cue, Game, Lesson, LessonStep, Move, Question, Setup, Situation};
 
 pub const LESSON: Lesson = Lesson {
     id: LessonId::Boss,
@@ -23,21 +23,71 @@ pub const LESSON: Lesson = Lesson {
     game: Game {
         setup: || Setup { rules: Rules { commit: Commit::IndexOnly, ..Rules::default() }, ..setup() },
         opening,
-        switch: Some(Rule::Commit(Commit::OwnGeneration)),
+        switch: Some(Rule::Commit(Commit::OwnTerm)),
         moves: &[
             // This move has no steps; it only resumes time.
             Move { name: "go", ..Move::BUTTON },
             // Exactly one move of each pair is possible at a time, so each server always offers one.
-            decision("crash-a", A, |now| now.is_up(A), |_, _| vec![Step::Do(Command::Crash { server: A })]),
-            decision("wake-a", A, |now| !now.is_up(A), |_, _| vec![Step::Do(Command::Restart { server: A })]),
-            decision("crash-b", B, |now| now.is_up(B), |_, _| vec![Step::Do(Command::Crash { server: B })]),
-            decision("wake-b", B, |now| !now.is_up(B), |_, _| vec![Step::Do(Command::Restart { server: B })]),
-            decision("crash-c", C, |now| now.is_up(C), |_, _| vec![Step::Do(Command::Crash { server: C })]),
-            decision("wake-c", C, |now| !now.is_up(C), |_, _| vec![Step::Do(Command::Restart { server: C })]),
-            decision("crash-d", D, |now| now.is_up(D), |_, _| vec![Step::Do(Command::Crash { server: D })]),
-            decision("wake-d", D, |now| !now.is_up(D), |_, _| vec![Step::Do(Command::Restart { server: D })]),
-            decision("crash-e", E, |now| now.is_up(E), |_, _| vec![Step::Do(Command::Crash { server: E })]),
-            decision("wake-e", E, |now| !now.is_up(E), |_, _| vec![Step::Do(Command::Restart { server: E })]),
+            decision(
+                "crash-a",
+                A,
+                |now| now.is_up(A),
+                |_, _| vec![LessonStep::Do(Command::Crash { server: A })],
+            ),
+            decision(
+                "wake-a",
+                A,
+                |now| !now.is_up(A),
+                |_, _| vec![LessonStep::Do(Command::Restart { server: A })],
+            ),
+            decision(
+                "crash-b",
+                B,
+                |now| now.is_up(B),
+                |_, _| vec![LessonStep::Do(Command::Crash { server: B })],
+            ),
+            decision(
+                "wake-b",
+                B,
+                |now| !now.is_up(B),
+                |_, _| vec![LessonStep::Do(Command::Restart { server: B })],
+            ),
+            decision(
+                "crash-c",
+                C,
+                |now| now.is_up(C),
+                |_, _| vec![LessonStep::Do(Command::Crash { server: C })],
+            ),
+            decision(
+                "wake-c",
+                C,
+                |now| !now.is_up(C),
+                |_, _| vec![LessonStep::Do(Command::Restart { server: C })],
+            ),
+            decision(
+                "crash-d",
+                D,
+                |now| now.is_up(D),
+                |_, _| vec![LessonStep::Do(Command::Crash { server: D })],
+            ),
+            decision(
+                "wake-d",
+                D,
+                |now| !now.is_up(D),
+                |_, _| vec![LessonStep::Do(Command::Restart { server: D })],
+            ),
+            decision(
+                "crash-e",
+                E,
+                |now| now.is_up(E),
+                |_, _| vec![LessonStep::Do(Command::Crash { server: E })],
+            ),
+            decision(
+                "wake-e",
+                E,
+                |now| !now.is_up(E),
+                |_, _| vec![LessonStep::Do(Command::Restart { server: E })],
+            ),
         ],
         endings: &[
             good_ending("still", "crash-a"),
@@ -67,7 +117,7 @@ const fn decision(
     name: &'static str,
     server: ServerId,
     is_possible: fn(&Situation) -> bool,
-    steps: fn(&Sim, u32) -> Vec<Step>,
+    steps: fn(&Sim, u32) -> Vec<LessonStep>,
 ) -> Move {
     Move { name, server: Some(server), is_possible, steps, ..Move::BUTTON }
 }
@@ -83,43 +133,48 @@ fn setup() -> Setup {
 
 /// A appends a sword purchase and replicates it only to B. E leads briefly and appends an entry that
 /// only E has. A is reelected and replicates the old entry to C. Then the link between A and C is cut.
-fn opening() -> Vec<Step> {
-    let partition = |groups| Step::Do(Command::Partition { groups, customers: None });
-    let cut = |one, other| Step::Do(Command::Cut { from: one, to: other, both: true });
-    let time_out = |server| Step::Do(Command::TimeOut { server });
+fn opening() -> Vec<LessonStep> {
+    let partition = |groups| LessonStep::Do(Command::Partition { groups, customers: None });
+    let cut = |one, other| LessonStep::Do(Command::Cut { from: one, to: other, both: true });
+    let time_out = |server| LessonStep::Do(Command::TimeOut { server });
     vec![
         time_out(A),
-        Step::After(|sim, _| sim.leader() == Some(A)),
+        LessonStep::After(|sim, _| sim.leader() == Some(A)),
         // The sale is refused, but it registers Cheolsu's session, so the purchase needs only one entry.
-        Step::Do(Command::Sell { client: CHEOLSU, item: Item::LegendarySword, count: None, server: Some(A) }),
-        Step::After(client_got_reply),
-        Step::After(heartbeat_fired),
-        Step::Later(250),
+        LessonStep::Do(Command::Sell {
+            client: CHEOLSU,
+            item: Item::LegendarySword,
+            count: None,
+            server: Some(A),
+        }),
+        LessonStep::After(client_got_reply),
+        LessonStep::After(heartbeat_fired),
+        LessonStep::Later(250),
         partition(vec![vec![A, B], vec![C, D, E]]),
-        Step::Do(buy(Item::LegendarySword, Some(A))),
-        Step::After(|sim, _| has_sword(sim, B)),
-        Step::Do(Command::Crash { server: A }),
+        LessonStep::Do(buy(Item::LegendarySword, Some(A))),
+        LessonStep::After(|sim, _| has_sword(sim, B)),
+        LessonStep::Do(Command::Crash { server: A }),
         // Only E can reach both C and D, so only E can be elected.
         cut(C, D),
-        Step::Later(3_100),
+        LessonStep::Later(3_100),
         time_out(E),
-        Step::After(|sim, _| sim.leader() == Some(E) && last_is_durable(sim, E)),
-        Step::Do(Command::Crash { server: E }),
-        Step::Do(Command::Restart { server: A }),
+        LessonStep::After(|sim, _| sim.leader() == Some(E) && last_is_durable(sim, E)),
+        LessonStep::Do(Command::Crash { server: E }),
+        LessonStep::Do(Command::Restart { server: A }),
         partition(vec![vec![A, B, C], vec![D], vec![E]]),
         cut(B, C),
         time_out(A),
-        // A's first attempt fails, because the others have seen a newer generation.
-        Step::After(|sim, _| sim.node(A).is_some_and(|node| node.generation().0 > 1)),
+        // A's first attempt fails, because the others have seen a newer term.
+        LessonStep::After(|sim, _| sim.node(A).is_some_and(|node| node.term().0 > 1)),
         time_out(A),
-        Step::After(|sim, _| sim.leader() == Some(A)),
+        LessonStep::After(|sim, _| sim.leader() == Some(A)),
         // A lost Cheolsu's pending request in the crash.
-        Step::Do(Command::Retry { client: CHEOLSU }),
-        Step::After(|sim, _| knows_three_copies(sim)),
+        LessonStep::Do(Command::Retry { client: CHEOLSU }),
+        LessonStep::After(|sim, _| knows_three_copies(sim)),
         cut(A, C),
         // If A considers the entry committed, the reply reaches Cheolsu during this wait.
-        Step::Later(250),
-        Step::Do(Command::HealAll),
+        LessonStep::Later(250),
+        LessonStep::Do(Command::HealAll),
         cut(A, C),
     ]
 }
@@ -136,12 +191,12 @@ fn has_sword(sim: &Sim, server: ServerId) -> bool {
     sword(sim, server).is_some()
 }
 
-/// Whether the server's last entry is on disk and from its current generation, as a new leader's first
+/// Whether the server's last entry is on disk and from its current term, as a new leader's first
 /// entry is.
 pub fn last_is_durable(sim: &Sim, server: ServerId) -> bool {
     sim.node(server).is_some_and(|node| {
         let last = node.log().last();
-        node.log().durable() == last.index && last.generation == node.generation()
+        node.log().durable() == last.index && last.term == node.term()
     })
 }
 
@@ -153,7 +208,7 @@ fn knows_three_copies(sim: &Sim) -> bool {
 fn ending(now: &Situation) -> Option<&'static str> {
     let leader = now.settled_leader().filter(|_| now.idle_for(1_500))?;
     let node = now.sim.node(leader)?;
-    let is_old = |sword| node.log().id_at(sword).is_some_and(|id| id.generation < node.generation());
+    let is_old = |sword| node.log().id_at(sword).is_some_and(|id| id.term < node.term());
     match now.sim.rules().commit {
         _ if sword(now.sim, leader).is_some_and(is_old) => Some("still"),
         Commit::IndexOnly => Some("overwritten"),

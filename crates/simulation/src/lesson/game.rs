@@ -13,14 +13,14 @@ use model::rules::Rule;
 use model::time::Span;
 use raft::shop::{Account, Outcome};
 
-use super::{Chapter, Setup, Step};
+use super::{Chapter, LessonStep, Setup};
 
 pub struct Game {
     /// The initial setup. It usually lacks the rule that the lesson teaches.
     pub setup: fn() -> Setup,
     /// The steps that run before the page opens, and those that continue while the user has not moved
     /// yet.
-    pub opening: fn() -> Vec<Step>,
+    pub opening: fn() -> Vec<LessonStep>,
     /// A rule that the user can switch on after the first ending.
     pub switch: Option<Rule>,
     pub moves: &'static [Move],
@@ -82,7 +82,7 @@ pub struct Move {
     pub outlasts_ending: bool,
     pub is_possible: fn(&Situation) -> bool,
     /// Returns the steps that carry out the move. The number is the slider's value, or 0 for a button.
-    pub steps: fn(&Sim, u32) -> Vec<Step>,
+    pub steps: fn(&Sim, u32) -> Vec<LessonStep>,
 }
 
 impl Move {
@@ -196,11 +196,11 @@ impl Situation<'_> {
         newest_shop(self.sim)?.accounts().get(&id.owner())
     }
 
-    /// Returns the newest leader once it has committed in its own generation, and so knows of all
+    /// Returns the newest leader once it has committed in its own term, and so knows of all
     /// earlier commits.
     pub fn settled_leader(&self) -> Option<ServerId> {
         let leader = self.sim.leader()?;
-        self.sim.node(leader)?.has_committed_in_own_generation().then_some(leader)
+        self.sim.node(leader)?.has_committed_in_own_term().then_some(leader)
     }
 
     pub fn is_up(&self, server: ServerId) -> bool {

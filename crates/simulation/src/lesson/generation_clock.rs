@@ -1,5 +1,5 @@
 //! Lesson 6: generation clock. A partition leaves the cluster with two leaders, and the user picks which
-//! one receives an order. If servers ignore generations, their logs diverge; if they check them, the old
+//! one receives an order. If servers ignore terms, their logs diverge; if they check them, the old
 //! leader steps down.
 
 use crate::sim::{Answer, Cause, Detail, Options, Sim, TraceEvent};
@@ -8,7 +8,7 @@ use model::frame::ChallengeTask;
 use model::ids::{ClientId, Index, RequestNumber, ServerId};
 use model::lesson::LessonId;
 use model::promise::PromiseId;
-use model::rules::{CheckQuorum, GenerationRule, Rule, Rules};
+use model::rules::{CheckQuorum, Rule, Rules, TermRule};
 use model::shop::Item;
 use model::time::{Span, StoryClock};
 use raft::shop::Outcome;
@@ -19,7 +19,7 @@ use std::collections::BTreeSet;
 use super::game::{breaks, good_ending};
 use super::goal::task;
 use super::helpers::{A, B, C, CHEOLSU, D, E, buy_at, client_got_reply};
-use super::{Challenge, Chapter, Game, Goal, Lesson, Move, Question, Setup, Situation, Step, led_by_a};
+use super::{Challenge, Chapter, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, led_by_a};
 
 /// The story clock reads 10:00 at time zero. One story minute lasts six simulated seconds.
 pub(super) const CLOCK: StoryClock = StoryClock { start_minute: 10 * 60, minute: Span::from_ms(6_000) };
@@ -30,10 +30,10 @@ pub const LESSON: Lesson = Lesson {
     game: Game {
         setup: || {
             let setup = two_leaders();
-            Setup { rules: Rules { generation: GenerationRule::Ignored, ..setup.rules }, ..setup }
+            Setup { rules: Rules { term: TermRule::Ignored, ..setup.rules }, ..setup }
         },
         opening,
-        switch: Some(Rule::GenerationRule(GenerationRule::Checked)),
+        switch: Some(Rule::TermRule(TermRule::Checked)),
         moves: &[
             Move {
                 name: "ask-a",
@@ -66,13 +66,13 @@ pub const LESSON: Lesson = Lesson {
         solution: || {
             vec![
                 cut_off_a(),
-                Step::After(|sim, _| sim.leader().is_some_and(|leader| leader != A)),
-                Step::Do(buy_at(B, Item::LegendarySword, 1)),
-                Step::After(client_got_reply),
-                Step::Do(buy_at(A, Item::LegendarySword, 1)),
-                Step::Later(1_000),
-                Step::Do(Command::HealAll),
-                Step::Later(15_000),
+                LessonStep::After(|sim, _| sim.leader().is_some_and(|leader| leader != A)),
+                LessonStep::Do(buy_at(B, Item::LegendarySword, 1)),
+                LessonStep::After(client_got_reply),
+                LessonStep::Do(buy_at(A, Item::LegendarySword, 1)),
+                LessonStep::Later(1_000),
+                LessonStep::Do(Command::HealAll),
+                LessonStep::Later(15_000),
             ]
         },
     }),
@@ -103,36 +103,36 @@ fn two_leaders() -> Setup {
     Setup { rules, story_clock: Some(CLOCK), ..led_by_a(options) }
 }
 
-fn at(minute: u32) -> Step {
-    Step::At(CLOCK.after(minute).ms())
+fn at(minute: u32) -> LessonStep {
+    LessonStep::At(CLOCK.after(minute).ms())
 }
 
-fn cut_off_a() -> Step {
-    Step::Do(Command::Partition { groups: vec![vec![A], vec![B, C, D, E]], customers: None })
+fn cut_off_a() -> LessonStep {
+    LessonStep::Do(Command::Partition { groups: vec![vec![A], vec![B, C, D, E]], customers: None })
 }
 
 /// A is cut off at 10:01, the others elect B, and Cheolsu buys a sword from B at 10:03.
-fn opening() -> Vec<Step> {
+fn opening() -> Vec<LessonStep> {
     vec![
         at(1),
         cut_off_a(),
-        Step::After(|_, event| {
+        LessonStep::After(|_, event| {
             matches!(event.cause, Cause::TimerFired { server: B, kind: TimerKind::LeaderSilent })
         }),
-        Step::Do(Command::TimeOut { server: B }),
+        LessonStep::Do(Command::TimeOut { server: B }),
         at(3),
-        Step::Do(buy_at(B, Item::LegendarySword, 1)),
-        Step::After(client_got_reply),
+        LessonStep::Do(buy_at(B, Item::LegendarySword, 1)),
+        LessonStep::After(client_got_reply),
         at(4),
     ]
 }
 
 /// Cheolsu orders two swords from `server`. The partition heals at the start of the next story minute,
 /// which is 10:05 unless the user has let time pass.
-fn order(sim: &Sim, server: ServerId) -> Vec<Step> {
+fn order(sim: &Sim, server: ServerId) -> Vec<LessonStep> {
     let minute = sim.now().ms() as u32 / CLOCK.minute.ms() as u32;
-    let swords = Step::Do(buy_at(server, Item::LegendarySword, 2));
-    vec![swords, at(minute + 1), Step::Do(Command::HealAll)]
+    let swords = LessonStep::Do(buy_at(server, Item::LegendarySword, 2));
+    vec![swords, at(minute + 1), LessonStep::Do(Command::HealAll)]
 }
 
 /// Whether Cheolsu has ordered two swords from `server`.
@@ -144,11 +144,11 @@ fn has_asked(now: &Situation, server: ServerId) -> bool {
 fn ending(now: &Situation) -> Option<&'static str> {
     // Two successful requests: one sword in the opening, then two more.
     let has_three = now.bought(CHEOLSU) == Some(2);
-    match now.sim.rules().generation {
+    match now.sim.rules().term {
         _ if !has_three => None,
-        GenerationRule::Ignored if now.is_broken(PromiseId::SameOrder) => Some("two-truths"),
-        GenerationRule::Ignored => has_asked(now, B).then_some("lucky"),
-        GenerationRule::Checked => (now.sim.leaders().count() == 1).then_some("stepped-down"),
+        TermRule::Ignored if now.is_broken(PromiseId::SameOrder) => Some("two-truths"),
+        TermRule::Ignored => has_asked(now, B).then_some("lucky"),
+        TermRule::Checked => (now.sim.leaders().count() == 1).then_some("stepped-down"),
     }
 }
 
@@ -158,7 +158,7 @@ type RequestId = (ClientId, RequestNumber);
 /// every server must apply all requests that were answered with "done".
 #[derive(Clone, Default)]
 struct TwoLeadersChallenge {
-    /// Leaders that accepted a request while another server already led a newer generation.
+    /// Leaders that accepted a request while another server already led a newer term.
     outdated: BTreeSet<ServerId>,
     /// One of the `outdated` leaders has stepped down.
     stepped_down: bool,
@@ -229,10 +229,8 @@ impl TwoLeadersChallenge {
 }
 
 /// Whether `server` is a leader while another server leads a newer (`Greater`) or older (`Less`)
-/// generation.
+/// term.
 fn has_rival_leader(sim: &Sim, server: ServerId, other: Ordering) -> bool {
-    let own_generation = sim.leaders().find(|(id, _)| *id == server).map(|(_, node)| node.generation());
-    own_generation.is_some_and(|own_generation| {
-        sim.leaders().any(|(_, node)| node.generation().cmp(&own_generation) == other)
-    })
+    let own_term = sim.leaders().find(|(id, _)| *id == server).map(|(_, node)| node.term());
+    own_term.is_some_and(|own_term| sim.leaders().any(|(_, node)| node.term().cmp(&own_term) == other))
 }

@@ -7,7 +7,7 @@ use crate::observe::steps::state::is_split;
 use crate::sim::{Cause, Detail, Options, Sim, TraceEvent};
 use model::command::Command;
 use model::frame::ChallengeTask;
-use model::ids::Generation;
+use model::ids::Term;
 use model::lesson::LessonId;
 use model::promise::PromiseId;
 use model::rules::{Rule, Votes};
@@ -18,26 +18,28 @@ use std::collections::BTreeSet;
 use super::game::{breaks, good_ending, random_ending};
 use super::goal::task;
 use super::helpers::{A, B, C, D, E};
-use super::{Challenge, Chapter, Cue, Game, Goal, Lesson, Move, Question, Setup, Situation, Step, led_by_a};
+use super::{
+    Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, led_by_a,
+};
 
 pub const LESSON: Lesson = Lesson {
     id: LessonId::Heartbeat,
     question: Some(Question { right: 2, walkthrough: "crash 2000 b", minutes: 10 }),
     game: Game {
         setup,
-        opening: || vec![Step::At(1_400)],
+        opening: || vec![LessonStep::At(1_400)],
         switch: Some(Rule::Votes(Votes::Many)),
         moves: &[
             Move {
                 name: "crash",
                 is_possible: |now| now.is_up(A),
-                steps: |_, _| vec![Step::Do(Command::Crash { server: A })],
+                steps: |_, _| vec![LessonStep::Do(Command::Crash { server: A })],
                 ..Move::BUTTON
             },
-            Move { server: Some(B), ..bet("b", |_, _| vec![Step::Do(Command::Bet { server: B })]) },
-            Move { server: Some(C), ..bet("c", |_, _| vec![Step::Do(Command::Bet { server: C })]) },
-            Move { server: Some(D), ..bet("d", |_, _| vec![Step::Do(Command::Bet { server: D })]) },
-            Move { server: Some(E), ..bet("e", |_, _| vec![Step::Do(Command::Bet { server: E })]) },
+            Move { server: Some(B), ..bet("b", |_, _| vec![LessonStep::Do(Command::Bet { server: B })]) },
+            Move { server: Some(C), ..bet("c", |_, _| vec![LessonStep::Do(Command::Bet { server: C })]) },
+            Move { server: Some(D), ..bet("d", |_, _| vec![LessonStep::Do(Command::Bet { server: D })]) },
+            Move { server: Some(E), ..bet("e", |_, _| vec![LessonStep::Do(Command::Bet { server: E })]) },
             bet("together", together),
         ],
         endings: &[
@@ -46,7 +48,7 @@ pub const LESSON: Lesson = Lesson {
             random_ending("guessed"),
             good_ending("split", "crash 2000 together"),
             good_ending("second-round", "crash 2000 together 15000"),
-            breaks(PromiseId::OneLeaderPerGeneration, "two-winners", "switch crash 2000 together"),
+            breaks(PromiseId::OneLeaderPerTerm, "two-winners", "switch crash 2000 together"),
         ],
         chapters: &[
             Chapter {
@@ -73,12 +75,12 @@ pub const LESSON: Lesson = Lesson {
         goal: || Goal::new(SplitVoteChallenge::observe, SplitVoteChallenge::tasks),
         solution: || {
             vec![
-                Step::Do(Command::CrashLeader),
-                Step::Later(3_150),
-                Step::Do(Command::TimeOut { server: B }),
-                Step::Do(Command::TimeOut { server: C }),
-                Step::Later(400),
-                Step::After(|sim, _| sim.leader().is_some()),
+                LessonStep::Do(Command::CrashLeader),
+                LessonStep::Later(3_150),
+                LessonStep::Do(Command::TimeOut { server: B }),
+                LessonStep::Do(Command::TimeOut { server: C }),
+                LessonStep::Later(400),
+                LessonStep::After(|sim, _| sim.leader().is_some()),
             ]
         },
     }),
@@ -109,7 +111,7 @@ fn setup() -> Setup {
     led_by_a(Options { customers: 1, jitter: Span::ZERO, ..Options::default() })
 }
 
-const fn bet(name: &'static str, steps: fn(&Sim, u32) -> Vec<Step>) -> Move {
+const fn bet(name: &'static str, steps: fn(&Sim, u32) -> Vec<LessonStep>) -> Move {
     Move { name, is_possible: may_bet, steps, ..Move::BUTTON }
 }
 
@@ -131,20 +133,22 @@ fn campaigned_together(now: &Situation) -> bool {
 
 /// Makes several followers campaign at once, after they notice that A's heartbeats have stopped. Three
 /// candidates split the vote. If servers grant every request, two candidates are used, and both win.
-fn together(_: &Sim, _: u32) -> Vec<Step> {
+fn together(_: &Sim, _: u32) -> Vec<LessonStep> {
     vec![
-        Step::After(|_, event| {
+        LessonStep::After(|_, event| {
             matches!(event.cause, Cause::TimerFired { server: E, kind: TimerKind::LeaderSilent })
         }),
-        Step::Do(Command::TimeOut { server: B }),
-        Step::Do(Command::TimeOut { server: C }),
-        Step::Choose(|sim| (sim.rules().votes != Votes::Many).then_some(Command::TimeOut { server: D })),
+        LessonStep::Do(Command::TimeOut { server: B }),
+        LessonStep::Do(Command::TimeOut { server: C }),
+        LessonStep::Choose(|sim| {
+            (sim.rules().votes != Votes::Many).then_some(Command::TimeOut { server: D })
+        }),
     ]
 }
 
 fn ending(now: &Situation) -> Option<&'static str> {
     if now.sim.rules().votes == Votes::Many && campaigned_together(now) {
-        return now.is_broken(PromiseId::OneLeaderPerGeneration).then_some("two-winners");
+        return now.is_broken(PromiseId::OneLeaderPerTerm).then_some("two-winners");
     }
     if now.is_up(A) {
         return None;
@@ -160,13 +164,13 @@ fn ending(now: &Situation) -> Option<&'static str> {
     }
 }
 
-/// The challenge: cause a split vote, then let a later generation elect a leader without changing a
+/// The challenge: cause a split vote, then let a later term elect a leader without changing a
 /// timer again.
 #[derive(Clone, Default)]
 struct SplitVoteChallenge {
     elections: ElectionTracker,
     /// Split votes that do not count, because the user changed a timer afterwards.
-    disqualified: BTreeSet<Generation>,
+    disqualified: BTreeSet<Term>,
     /// The number of candidates in the latest successful election.
     candidates: Option<usize>,
 }
@@ -178,11 +182,9 @@ impl SplitVoteChallenge {
         }
         self.elections.see(event);
         event.details.iter().any(|detail| match detail {
-            Detail::Noted { note: Note::Leads { generation, .. }, .. } => {
+            Detail::Noted { note: Note::Leads { term, .. }, .. } => {
                 self.candidates = self.elections.newest().map(|(_, candidates)| candidates.len());
-                self.elections
-                    .split_votes()
-                    .any(|split| split < *generation && !self.disqualified.contains(&split))
+                self.elections.split_votes().any(|split| split < *term && !self.disqualified.contains(&split))
             }
             _ => false,
         })

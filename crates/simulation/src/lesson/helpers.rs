@@ -1,5 +1,5 @@
 //! Building blocks that several lessons use: constants for servers and customers, predicates for
-//! `Step::After`, and common commands.
+//! `LessonStep::After`, and common commands.
 
 use crate::sim::{Cause, Detail, Sim, TraceEvent};
 use model::command::Command;
@@ -8,7 +8,7 @@ use model::rules::{Quorum, Rule};
 use model::shop::Item;
 use raft::{Note, TimerKind};
 
-use super::Step;
+use super::LessonStep;
 
 pub const CHEOLSU: ClientId = ClientId::of_customer(1);
 pub const YEONGHUI: ClientId = ClientId::of_customer(2);
@@ -50,14 +50,14 @@ pub fn buy_at(server: ServerId, item: Item, count: u32) -> Command {
 
 /// The rack with A and B loses power, and their messages in flight are lost. The quorum rule changes to
 /// majority and E is restarted if necessary, so that the remaining three can elect a leader.
-pub fn rack_fails() -> Vec<Step> {
+pub fn rack_fails() -> Vec<LessonStep> {
     vec![
-        Step::Do(Command::Rule(Rule::Quorum(Quorum::Majority))),
-        Step::Do(Command::Partition { groups: vec![vec![A, B], vec![C, D, E]], customers: None }),
-        Step::Do(Command::Crash { server: A }),
-        Step::Do(Command::Crash { server: B }),
-        Step::Do(Command::Restart { server: E }),
-        Step::Later(1_500),
-        Step::Do(Command::HealAll),
+        LessonStep::Do(Command::Rule(Rule::Quorum(Quorum::Majority))),
+        LessonStep::Do(Command::Partition { groups: vec![vec![A, B], vec![C, D, E]], customers: None }),
+        LessonStep::Do(Command::Crash { server: A }),
+        LessonStep::Do(Command::Crash { server: B }),
+        LessonStep::Do(Command::Restart { server: E }),
+        LessonStep::Later(1_500),
+        LessonStep::Do(Command::HealAll),
     ]
 }

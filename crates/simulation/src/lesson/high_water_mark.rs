@@ -8,7 +8,7 @@ use model::frame::ChallengeTask;
 use model::ids::{ClientId, EntryId, Index, RequestNumber, ServerId};
 use model::lesson::LessonId;
 use model::promise::PromiseId;
-use model::rules::{Mark, Quorum, Rule, Rules};
+use model::rules::{CommitIndexRule, Quorum, Rule, Rules};
 use model::shop::Item;
 use model::time::Span;
 use raft::Note;
@@ -18,7 +18,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::game::{breaks, good_ending};
 use super::goal::task;
 use super::helpers::{A, C, CHEOLSU, D, E, YEONGHUI, buy, client_got_reply, heartbeat_fired, rack_fails};
-use super::{Challenge, Chapter, Cue, Game, Goal, Lesson, Move, Question, Setup, Situation, Step, led_by_a};
+use super::{
+    Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, led_by_a,
+};
 
 pub const LESSON: Lesson = Lesson {
     id: LessonId::HighWaterMark,
@@ -32,7 +34,7 @@ pub const LESSON: Lesson = Lesson {
             Setup { rules, sessions: vec![CHEOLSU, YEONGHUI], ..led_by_a(options) }
         },
         opening,
-        switch: Some(Rule::Mark(Mark::ApplyOnAppend)),
+        switch: Some(Rule::CommitIndexRule(CommitIndexRule::ApplyOnAppend)),
         moves: &[Move {
             name: "final",
             slider_values: &[2, 3, 4, 5],
@@ -62,10 +64,10 @@ pub const LESSON: Lesson = Lesson {
         goal: || Goal::new(UnannouncedCommitChallenge::observe, UnannouncedCommitChallenge::tasks),
         solution: || {
             vec![
-                Step::Do(buy(Item::LegendarySword, None)),
-                Step::After(client_got_reply),
-                Step::Do(Command::CrashLeader),
-                Step::Later(15_000),
+                LessonStep::Do(buy(Item::LegendarySword, None)),
+                LessonStep::After(client_got_reply),
+                LessonStep::Do(Command::CrashLeader),
+                LessonStep::Later(15_000),
             ]
         },
     }),
@@ -86,24 +88,24 @@ pub const LESSON: Lesson = Lesson {
 };
 
 /// Makes five purchases. As far as A knows, B has all five, C has four, D three and E two.
-fn opening() -> Vec<Step> {
-    let buy = |client, item| Step::Do(Command::Buy { client, item, count: None, server: Some(A) });
-    let cut = |server| Step::Do(Command::Cut { from: A, to: server, both: true });
+fn opening() -> Vec<LessonStep> {
+    let buy = |client, item| LessonStep::Do(Command::Buy { client, item, count: None, server: Some(A) });
+    let cut = |server| LessonStep::Do(Command::Cut { from: A, to: server, both: true });
     vec![
-        Step::After(heartbeat_fired),
-        Step::Later(10),
+        LessonStep::After(heartbeat_fired),
+        LessonStep::Later(10),
         buy(YEONGHUI, Item::LegendarySword),
         buy(CHEOLSU, Item::MagicShield),
-        Step::After(|sim, _| known_copies(sim, 2) == 5),
+        LessonStep::After(|sim, _| known_copies(sim, 2) == 5),
         cut(E),
         buy(CHEOLSU, Item::MagicShield),
-        Step::After(|sim, _| known_copies(sim, 3) == 4),
+        LessonStep::After(|sim, _| known_copies(sim, 3) == 4),
         cut(D),
         buy(YEONGHUI, Item::MagicShield),
-        Step::After(|sim, _| known_copies(sim, 4) == 3),
+        LessonStep::After(|sim, _| known_copies(sim, 4) == 3),
         cut(C),
         buy(CHEOLSU, Item::LegendarySword),
-        Step::After(|sim, _| known_copies(sim, 5) == 2),
+        LessonStep::After(|sim, _| known_copies(sim, 5) == 2),
     ]
 }
 
@@ -125,15 +127,15 @@ fn has_declared(now: &Situation) -> bool {
 
 /// Raises A's high-water mark to this purchase. The links heal just before A's second heartbeat, which
 /// announces the mark. Then A and B fail before they can send anything else.
-fn declare(sim: &Sim, purchase: u32) -> Vec<Step> {
+fn declare(sim: &Sim, purchase: u32) -> Vec<LessonStep> {
     let upto = sale(sim, A, purchase as usize);
-    let declare = upto.map(|upto| Step::Do(Command::DeclareFinal { server: A, index: upto.0 }));
+    let declare = upto.map(|upto| LessonStep::Do(Command::DeclareFinal { server: A, index: upto.0 }));
     let announce = vec![
-        Step::After(heartbeat_fired),
-        Step::Later(990),
-        Step::Do(Command::HealAll),
-        Step::After(heartbeat_fired),
-        Step::Later(125),
+        LessonStep::After(heartbeat_fired),
+        LessonStep::Later(990),
+        LessonStep::Do(Command::HealAll),
+        LessonStep::After(heartbeat_fired),
+        LessonStep::Later(125),
     ];
     [declare.into_iter().collect(), announce, rack_fails()].concat()
 }
@@ -144,7 +146,7 @@ fn ending(now: &Situation) -> Option<&'static str> {
     if !has_declared(now) || now.is_up(A) {
         return None;
     }
-    if now.sim.rules().mark == Mark::ApplyOnAppend {
+    if now.sim.rules().commit_index == CommitIndexRule::ApplyOnAppend {
         return now.is_broken(PromiseId::SameOrder).then_some("impatient");
     }
     now.settled_leader()?;
@@ -162,7 +164,7 @@ fn ending(now: &Situation) -> Option<&'static str> {
 
 /// Whether all running servers know that the nth purchase is committed.
 fn all_know(sim: &Sim, nth: usize) -> bool {
-    sim.nodes().all(|(id, node)| sale(sim, id, nth).is_some_and(|sale| node.mark() >= sale))
+    sim.nodes().all(|(id, node)| sale(sim, id, nth).is_some_and(|sale| node.commit_index() >= sale))
 }
 
 /// The challenge: a leader confirms a purchase and crashes before any other server knows that it is
@@ -195,7 +197,8 @@ impl UnannouncedCommitChallenge {
                     self.answered.extend(self.applied.get(&(*client, *number)));
                 }
                 Detail::Crashed { server } if self.leader == Some(*server) => {
-                    let is_known = |id: &EntryId| sim.nodes().any(|(_, node)| node.mark() >= id.index);
+                    let is_known =
+                        |id: &EntryId| sim.nodes().any(|(_, node)| node.commit_index() >= id.index);
                     self.orphans.extend(self.answered.iter().filter(|id| !is_known(id)));
                     let sold = self.newest.and_then(|newest| self.applied.get(&newest));
                     let is_answered = sold.is_some_and(|id| self.answered.contains(id));

@@ -17,7 +17,9 @@ use super::crash_challenge::{CrashChallenge, Stage};
 use super::game::{breaks, good_ending};
 use super::goal::task;
 use super::helpers::{A, CHEOLSU, appended, buy, client_got_reply, heartbeat_fired};
-use super::{Challenge, Chapter, Cue, Game, Goal, Lesson, Move, Question, Setup, Situation, Step, led_by_a};
+use super::{
+    Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, led_by_a,
+};
 
 pub const LESSON: Lesson = Lesson {
     id: LessonId::IdempotentReceiver,
@@ -29,11 +31,11 @@ pub const LESSON: Lesson = Lesson {
         },
         opening: || {
             vec![
-                Step::After(heartbeat_fired),
-                Step::Later(200),
-                Step::Do(buy(Item::LegendarySword, None)),
-                Step::After(|sim, _| reply_in_flight(sim).is_some()),
-                Step::Later(20),
+                LessonStep::After(heartbeat_fired),
+                LessonStep::Later(200),
+                LessonStep::Do(buy(Item::LegendarySword, None)),
+                LessonStep::After(|sim, _| reply_in_flight(sim).is_some()),
+                LessonStep::Later(20),
             ]
         },
         switch: Some(Rule::Dedupe(Dedupe::Replicated)),
@@ -42,7 +44,9 @@ pub const LESSON: Lesson = Lesson {
                 name: "catch",
                 is_possible: |now| reply_in_flight(now.sim).is_some() && !has_asked_again(now),
                 steps: |_, _| {
-                    vec![Step::Choose(|sim| reply_in_flight(sim).map(|message| Command::Drop { message }))]
+                    vec![LessonStep::Choose(|sim| {
+                        reply_in_flight(sim).map(|message| Command::Drop { message })
+                    })]
                 },
                 ..Move::BUTTON
             },
@@ -50,7 +54,7 @@ pub const LESSON: Lesson = Lesson {
                 name: "ask-again",
                 // Cheolsu can retry even if the reply was not dropped.
                 is_possible: |now| has_to_decide(now) || now.bought(CHEOLSU) == Some(1),
-                steps: |_, _| vec![Step::Do(Command::Retry { client: CHEOLSU })],
+                steps: |_, _| vec![LessonStep::Do(Command::Retry { client: CHEOLSU })],
                 ..Move::BUTTON
             },
             Move {
@@ -60,9 +64,9 @@ pub const LESSON: Lesson = Lesson {
                 // on his own until a server replies.
                 steps: |_, _| {
                     vec![
-                        Step::After(heartbeat_fired),
-                        Step::Later(400),
-                        Step::Do(Command::Crash { server: A }),
+                        LessonStep::After(heartbeat_fired),
+                        LessonStep::Later(400),
+                        LessonStep::Do(Command::Crash { server: A }),
                     ]
                 },
                 ..Move::BUTTON
@@ -82,9 +86,9 @@ pub const LESSON: Lesson = Lesson {
         setup: one_customer,
         goal: || Goal::new(ExactlyOnceChallenge::observe, ExactlyOnceChallenge::tasks),
         solution: || {
-            let buy = || Step::Do(buy(Item::LegendarySword, None));
+            let buy = || LessonStep::Do(buy(Item::LegendarySword, None));
             let restart = || {
-                Step::Choose(|sim| {
+                LessonStep::Choose(|sim| {
                     let (server, _) = sim.servers().find(|(_, server)| server.node.is_none())?;
                     Some(Command::Restart { server })
                 })
@@ -95,19 +99,19 @@ pub const LESSON: Lesson = Lesson {
             };
             vec![
                 buy(),
-                Step::After(appended),
-                Step::Do(Command::CrashLeader),
-                Step::After(client_got_reply),
+                LessonStep::After(appended),
+                LessonStep::Do(Command::CrashLeader),
+                LessonStep::After(client_got_reply),
                 buy(),
-                Step::After(is_sold),
-                Step::Do(Command::CrashLeader),
+                LessonStep::After(is_sold),
+                LessonStep::Do(Command::CrashLeader),
                 restart(),
                 restart(),
-                Step::After(client_got_reply),
+                LessonStep::After(client_got_reply),
                 buy(),
-                Step::After(client_got_reply),
-                Step::Do(Command::CrashLeader),
-                Step::Later(500),
+                LessonStep::After(client_got_reply),
+                LessonStep::Do(Command::CrashLeader),
+                LessonStep::Later(500),
             ]
         },
     }),

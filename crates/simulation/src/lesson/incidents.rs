@@ -14,7 +14,7 @@ use model::time::{Span, Time};
 
 use super::game::{breaks, good_ending};
 use super::helpers::{A, B, C, CHEOLSU, D, E, YEONGHUI, client_got_reply, heartbeat_fired};
-use super::{Chapter, Ending, Game, Lesson, Question, Setup, Situation, Step, led_by_a};
+use super::{Chapter, Ending, Game, Lesson, LessonStep, Question, Setup, Situation, led_by_a};
 
 pub const ALL: &[Lesson] = &[
     with_question(3, CLOUDFLARE),
@@ -32,7 +32,7 @@ pub const ALL: &[Lesson] = &[
 const fn incident(
     id: LessonId,
     setup: fn() -> Setup,
-    opening: fn() -> Vec<Step>,
+    opening: fn() -> Vec<LessonStep>,
     fix: Rule,
     endings: &'static [Ending],
     ending: fn(&Situation) -> Option<&'static str>,
@@ -77,27 +77,27 @@ fn options(customers: u8) -> Options {
     Options { customers, latency: Span::from_ms(50), jitter: Span::ZERO, ..Options::default() }
 }
 
-fn buy(client: ClientId, item: Item, server: Option<ServerId>) -> Step {
-    Step::Do(Command::Buy { client, item, count: None, server })
+fn buy(client: ClientId, item: Item, server: Option<ServerId>) -> LessonStep {
+    LessonStep::Do(Command::Buy { client, item, count: None, server })
 }
 
-fn view(server: Option<ServerId>) -> Step {
-    Step::Do(Command::View { client: CHEOLSU, server })
+fn view(server: Option<ServerId>) -> LessonStep {
+    LessonStep::Do(Command::View { client: CHEOLSU, server })
 }
 
-fn partition(groups: &[&[ServerId]]) -> Step {
+fn partition(groups: &[&[ServerId]]) -> LessonStep {
     let groups = groups.iter().map(|group| group.to_vec()).collect();
-    Step::Do(Command::Partition { groups, customers: None })
+    LessonStep::Do(Command::Partition { groups, customers: None })
 }
 
-fn cut(one: ServerId, other: ServerId) -> Step {
-    Step::Do(Command::Cut { from: one, to: other, both: true })
+fn cut(one: ServerId, other: ServerId) -> LessonStep {
+    LessonStep::Do(Command::Cut { from: one, to: other, both: true })
 }
 
 const SWORD: Item = Item::LegendarySword;
 
 /// A partially failed switch, with etcd's default settings at the time (no pre-vote). C cannot hear the
-/// leader and keeps campaigning. Then one heartbeat gets through, and the higher generation in C's reply
+/// leader and keeps campaigning. Then one heartbeat gets through, and the higher term in C's reply
 /// deposes the leader.
 const CLOUDFLARE: Lesson = incident(
     LessonId::Cloudflare2020,
@@ -110,17 +110,17 @@ const CLOUDFLARE: Lesson = incident(
     },
     || {
         vec![
-            Step::Open,
-            Step::At(2_500),
+            LessonStep::Open,
+            LessonStep::At(2_500),
             cut(A, C),
             // By now, C has campaigned at least once. Let only A's next heartbeat and its reply through.
-            Step::At(14_000),
-            Step::After(heartbeat_fired),
-            Step::Later(900),
-            Step::Do(Command::Heal { from: A, to: C, both: true }),
-            Step::Later(250),
+            LessonStep::At(14_000),
+            LessonStep::After(heartbeat_fired),
+            LessonStep::Later(900),
+            LessonStep::Do(Command::Heal { from: A, to: C, both: true }),
+            LessonStep::Later(250),
             cut(A, C),
-            Step::Later(2_300),
+            LessonStep::Later(2_300),
             buy(CHEOLSU, SWORD, None),
         ]
     },
@@ -156,15 +156,15 @@ const GITHUB: Lesson = incident(
     },
     || {
         vec![
-            Step::Open,
-            Step::At(2_500),
+            LessonStep::Open,
+            LessonStep::At(2_500),
             partition(&[&[A, B], &[C, D, E]]),
-            Step::Later(2_500),
+            LessonStep::Later(2_500),
             buy(CHEOLSU, SWORD, None),
-            Step::Later(9_000),
+            LessonStep::Later(9_000),
             buy(YEONGHUI, SWORD, Some(C)),
-            Step::Later(5_000),
-            Step::Do(Command::HealAll),
+            LessonStep::Later(5_000),
+            LessonStep::Do(Command::HealAll),
         ]
     },
     Rule::Quorum(Quorum::Majority),
@@ -186,12 +186,12 @@ const ROBUSTIRC: Lesson = incident(
     },
     || {
         vec![
-            Step::Open,
-            Step::At(2_500),
-            Step::Do(Command::SlowDisk { server: A, ms: None }),
-            Step::Later(2_500),
+            LessonStep::Open,
+            LessonStep::At(2_500),
+            LessonStep::Do(Command::SlowDisk { server: A, ms: None }),
+            LessonStep::Later(2_500),
             buy(CHEOLSU, SWORD, None),
-            Step::Later(2_500),
+            LessonStep::Later(2_500),
             buy(YEONGHUI, Item::MagicShield, None),
         ]
     },
@@ -217,7 +217,7 @@ const ROBUSTIRC: Lesson = incident(
     ],
 );
 
-/// Two candidates run in the same generation, and servers vote for both.
+/// Two candidates run in the same term, and servers vote for both.
 const ZEEBE: Lesson = incident(
     LessonId::Zeebe5356,
     || Setup {
@@ -227,21 +227,21 @@ const ZEEBE: Lesson = incident(
     },
     || {
         vec![
-            Step::Open,
-            Step::At(2_500),
+            LessonStep::Open,
+            LessonStep::At(2_500),
             cut(A, B),
-            Step::Later(2_000),
-            Step::Do(Command::TimeOut { server: A }),
-            Step::Do(Command::TimeOut { server: B }),
-            Step::Later(2_000),
+            LessonStep::Later(2_000),
+            LessonStep::Do(Command::TimeOut { server: A }),
+            LessonStep::Do(Command::TimeOut { server: B }),
+            LessonStep::Later(2_000),
             buy(YEONGHUI, Item::MagicShield, Some(A)),
-            Step::Later(2_000),
+            LessonStep::Later(2_000),
             buy(CHEOLSU, SWORD, Some(B)),
         ]
     },
     Rule::Votes(Votes::OneDurable),
-    &[breaks(PromiseId::OneLeaderPerGeneration, "happened", ""), good_ending("cured", "switch")],
-    |now| ends(now, 5, 4_000, now.is_broken(PromiseId::OneLeaderPerGeneration)),
+    &[breaks(PromiseId::OneLeaderPerTerm, "happened", ""), good_ending("cured", "switch")],
+    |now| ends(now, 5, 4_000, now.is_broken(PromiseId::OneLeaderPerTerm)),
     &[
         (
             "Raft elects two leaders at the same term (Zeebe issue 5356)",
@@ -277,24 +277,24 @@ const KAFKA: Lesson = incident(
     },
     || {
         vec![
-            Step::After(|sim, _| append_to_b(sim, 0).is_some()),
-            Step::Choose(|sim| Some(Command::Duplicate { message: append_to_b(sim, 0)? })),
-            Step::Choose(|sim| Some(Command::Delay { message: append_to_b(sim, 1)?, ms: Some(8_000) })),
-            Step::Open,
-            Step::Later(2_500),
+            LessonStep::After(|sim, _| append_to_b(sim, 0).is_some()),
+            LessonStep::Choose(|sim| Some(Command::Duplicate { message: append_to_b(sim, 0)? })),
+            LessonStep::Choose(|sim| Some(Command::Delay { message: append_to_b(sim, 1)?, ms: Some(8_000) })),
+            LessonStep::Open,
+            LessonStep::Later(2_500),
             partition(&[&[A, B, C], &[D, E]]),
-            Step::Later(2_500),
+            LessonStep::Later(2_500),
             buy(CHEOLSU, SWORD, None),
-            Step::After(client_got_reply),
+            LessonStep::After(client_got_reply),
             // The delayed duplicate arrives. Cut A off before it can resend the purchase to B.
-            Step::After(|sim, _| append_to_b(sim, 0).is_none()),
+            LessonStep::After(|sim, _| append_to_b(sim, 0).is_none()),
             partition(&[&[A, C], &[B, D, E]]),
-            Step::Later(2_500),
+            LessonStep::Later(2_500),
             // The purchase is gone from B's log, but stays in its accounts until it restarts.
-            Step::Do(Command::Crash { server: B }),
-            Step::Do(Command::Restart { server: B }),
-            Step::Later(11_000),
-            Step::Do(Command::HealAll),
+            LessonStep::Do(Command::Crash { server: B }),
+            LessonStep::Do(Command::Restart { server: B }),
+            LessonStep::Later(11_000),
+            LessonStep::Do(Command::HealAll),
         ]
     },
     Rule::Bug(Bug::None),
@@ -315,16 +315,16 @@ const ETCD: Lesson = incident(
     },
     || {
         vec![
-            Step::Open,
-            Step::At(2_500),
+            LessonStep::Open,
+            LessonStep::At(2_500),
             buy(CHEOLSU, SWORD, None),
-            Step::Later(1_200),
-            Step::Do(Command::Crash { server: A }),
-            Step::Later(2_500),
-            Step::Do(Command::Restart { server: A }),
-            Step::Later(12_000),
+            LessonStep::Later(1_200),
+            LessonStep::Do(Command::Crash { server: A }),
+            LessonStep::Later(2_500),
+            LessonStep::Do(Command::Restart { server: A }),
+            LessonStep::Later(12_000),
             view(Some(B)),
-            Step::Later(2_500),
+            LessonStep::Later(2_500),
             view(Some(A)),
         ]
     },
@@ -353,21 +353,21 @@ const NURAFT: Lesson = incident(
     },
     || {
         vec![
-            Step::Open,
-            Step::At(2_500),
+            LessonStep::Open,
+            LessonStep::At(2_500),
             partition(&[&[A, B], &[C]]),
-            Step::Later(2_500),
+            LessonStep::Later(2_500),
             buy(CHEOLSU, SWORD, None),
-            Step::After(client_got_reply),
-            Step::Later(2_000),
-            Step::Do(Command::Crash { server: B }),
-            Step::Do(Command::Damage { server: B, index: None }),
-            Step::Later(2_500),
+            LessonStep::After(client_got_reply),
+            LessonStep::Later(2_000),
+            LessonStep::Do(Command::Crash { server: B }),
+            LessonStep::Do(Command::Damage { server: B, index: None }),
+            LessonStep::Later(2_500),
             partition(&[&[A], &[B, C]]),
-            Step::Later(2_500),
-            Step::Do(Command::Restart { server: B }),
-            Step::Later(11_000),
-            Step::Do(Command::HealAll),
+            LessonStep::Later(2_500),
+            LessonStep::Do(Command::Restart { server: B }),
+            LessonStep::Later(11_000),
+            LessonStep::Do(Command::HealAll),
         ]
     },
     Rule::Bug(Bug::None),
@@ -391,13 +391,13 @@ const MONGODB: Lesson = incident(
     || Setup { rules: Rules { quorum: Quorum::One, ..Rules::default() }, ..led_by_a(options(1)) },
     || {
         vec![
-            Step::Open,
-            Step::At(2_500),
+            LessonStep::Open,
+            LessonStep::At(2_500),
             partition(&[&[A], &[B, C, D, E]]),
-            Step::Later(2_500),
+            LessonStep::Later(2_500),
             buy(CHEOLSU, SWORD, None),
-            Step::Later(12_000),
-            Step::Do(Command::HealAll),
+            LessonStep::Later(12_000),
+            LessonStep::Do(Command::HealAll),
         ]
     },
     Rule::Quorum(Quorum::Majority),
@@ -422,22 +422,22 @@ const RAFT: Lesson = incident(
     },
     || {
         vec![
-            Step::Open,
-            Step::At(2_500),
-            Step::Do(Command::AddServer),
+            LessonStep::Open,
+            LessonStep::At(2_500),
+            LessonStep::Do(Command::AddServer),
             partition(&[&[A, E], &[B, C, D]]),
             // Only B can win the next election.
             cut(C, D),
-            Step::After(|sim, _| sim.leader() == Some(B)),
-            Step::Do(Command::RemoveServer { server: A }),
+            LessonStep::After(|sim, _| sim.leader() == Some(B)),
+            LessonStep::Do(Command::RemoveServer { server: A }),
             partition(&[&[A, D, E], &[B, C]]),
             // Only A can win the election after B's.
             cut(D, E),
-            Step::Later(2_500),
+            LessonStep::Later(2_500),
             buy(CHEOLSU, SWORD, Some(B)),
-            Step::After(|sim, _| sim.leader() == Some(A)),
-            Step::Later(2_500),
-            Step::Do(Command::HealAll),
+            LessonStep::After(|sim, _| sim.leader() == Some(A)),
+            LessonStep::Later(2_500),
+            LessonStep::Do(Command::HealAll),
         ]
     },
     Rule::FirstChange(FirstChange::AfterOwnEntry),

@@ -18,14 +18,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::game::{breaks, good_ending};
 use super::goal::task;
 use super::helpers::{A, B, CHEOLSU, D, E, buy, client_got_reply};
-use super::{Challenge, Chapter, Game, Goal, Lesson, Move, Question, Setup, Situation, Step, led_by_a};
+use super::{Challenge, Chapter, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, led_by_a};
 
 pub const LESSON: Lesson = Lesson {
     id: LessonId::LeaderAndFollowers,
     question: Some(Question { right: 2, walkthrough: "at-once", minutes: 5 }),
     game: Game {
         setup: || Setup { rules: Rules { writes: Writes::AnyServer, ..Rules::default() }, ..poor_cheolsu() },
-        opening: || vec![Step::At(500)],
+        opening: || vec![LessonStep::At(500)],
         switch: Some(Rule::Writes(Writes::LeaderOnly)),
         moves: &[
             Move {
@@ -37,7 +37,7 @@ pub const LESSON: Lesson = Lesson {
             Move {
                 name: "in-turn",
                 is_possible: has_not_bought,
-                steps: |_, _| vec![sword(), Step::After(|sim, _| has_purchase(sim, D)), shield()],
+                steps: |_, _| vec![sword(), LessonStep::After(|sim, _| has_purchase(sim, D)), shield()],
                 ..Move::BUTTON
             },
         ],
@@ -59,9 +59,16 @@ pub const LESSON: Lesson = Lesson {
         },
         goal: || Goal::new(StaleReadChallenge::observe, StaleReadChallenge::tasks),
         solution: || {
-            let look = || Step::Do(Command::View { client: CHEOLSU, server: Some(E) });
-            let buy = Step::Do(buy(Item::LegendarySword, None));
-            vec![buy, Step::After(client_got_reply), look(), Step::Later(3_000), look(), Step::Later(1_000)]
+            let look = || LessonStep::Do(Command::View { client: CHEOLSU, server: Some(E) });
+            let buy = LessonStep::Do(buy(Item::LegendarySword, None));
+            vec![
+                buy,
+                LessonStep::After(client_got_reply),
+                look(),
+                LessonStep::Later(3_000),
+                look(),
+                LessonStep::Later(1_000),
+            ]
         },
     }),
     decisions: &["may_buy", "fits"],
@@ -82,12 +89,12 @@ fn poor_cheolsu() -> Setup {
     Setup { sessions: vec![CHEOLSU], ..led_by_a(options) }
 }
 
-fn sword() -> Step {
-    Step::Do(buy(Item::LegendarySword, Some(B)))
+fn sword() -> LessonStep {
+    LessonStep::Do(buy(Item::LegendarySword, Some(B)))
 }
 
-fn shield() -> Step {
-    Step::Do(buy(Item::MagicShield, Some(D)))
+fn shield() -> LessonStep {
+    LessonStep::Do(buy(Item::MagicShield, Some(D)))
 }
 
 fn has_not_bought(now: &Situation) -> bool {

@@ -17,7 +17,9 @@ use std::collections::BTreeSet;
 use super::game::{breaks, good_ending};
 use super::goal::task;
 use super::helpers::{A, B, C, CHEOLSU, D, E, buy, client_got_reply, rack_fails};
-use super::{Challenge, Chapter, Cue, Game, Goal, Lesson, Move, Question, Setup, Situation, Step, led_by_a};
+use super::{
+    Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, led_by_a,
+};
 
 pub const LESSON: Lesson = Lesson {
     id: LessonId::MajorityQuorum,
@@ -26,13 +28,13 @@ pub const LESSON: Lesson = Lesson {
         setup,
         opening: || {
             vec![
-                Step::At(500),
-                Step::Do(buy(Item::LegendarySword, Some(A))),
-                Step::After(|sim, _| newest_sale(sim).is_some()),
-                Step::Open,
+                LessonStep::At(500),
+                LessonStep::Do(buy(Item::LegendarySword, Some(A))),
+                LessonStep::After(|sim, _| newest_sale(sim).is_some()),
+                LessonStep::Open,
                 // Crash E before its copy arrives.
-                Step::Later(1_000),
-                Step::Do(Command::Crash { server: E }),
+                LessonStep::Later(1_000),
+                LessonStep::Do(Command::Crash { server: E }),
             ]
         },
         switch: None,
@@ -44,10 +46,10 @@ pub const LESSON: Lesson = Lesson {
                     !has_declared(now) && now.answers(CHEOLSU).is_none() && newest_sale(now.sim).is_some()
                 },
                 steps: |_, _| {
-                    let declare = Step::Choose(|sim| {
+                    let declare = LessonStep::Choose(|sim| {
                         Some(Command::DeclareFinal { server: A, index: newest_sale(sim)?.0 })
                     });
-                    [vec![declare, Step::After(client_got_reply)], rack_fails()].concat()
+                    [vec![declare, LessonStep::After(client_got_reply)], rack_fails()].concat()
                 },
                 ..Move::BUTTON
             },
@@ -87,14 +89,14 @@ pub const LESSON: Lesson = Lesson {
         goal: || Goal::new(LateCommitChallenge::observe, LateCommitChallenge::tasks),
         solution: || {
             vec![
-                Step::Do(Command::Crash { server: C }),
-                Step::Do(Command::Crash { server: D }),
-                Step::Do(Command::Crash { server: E }),
-                Step::Do(buy(Item::LegendarySword, None)),
+                LessonStep::Do(Command::Crash { server: C }),
+                LessonStep::Do(Command::Crash { server: D }),
+                LessonStep::Do(Command::Crash { server: E }),
+                LessonStep::Do(buy(Item::LegendarySword, None)),
                 // Wait until Cheolsu gives up.
-                Step::After(client_got_reply),
-                Step::Do(Command::Restart { server: C }),
-                Step::Later(15_000),
+                LessonStep::After(client_got_reply),
+                LessonStep::Do(Command::Restart { server: C }),
+                LessonStep::Later(15_000),
             ]
         },
     }),

@@ -12,7 +12,7 @@ use raft::decisions::is_majority;
 
 use super::game::{bad_ending, good_ending};
 use super::helpers::{A, B, C, CHEOLSU, buy};
-use super::{Chapter, Cue, Game, Lesson, Move, Question, Situation, Step, led_by_a};
+use super::{Chapter, Cue, Game, Lesson, LessonStep, Move, Question, Situation, led_by_a};
 
 /// The old machines, in the order in which they are removed. The leader goes last.
 const OLD: [ServerId; 3] = [C, B, A];
@@ -93,16 +93,16 @@ fn is_quiet(now: &Situation) -> bool {
     now.sim.pending_changes().is_empty() && now.answers(CHEOLSU).is_some() && old(now.sim).next().is_some()
 }
 
-fn with_purchase(change: Command) -> Vec<Step> {
-    vec![Step::Do(change), Step::Do(buy(Item::MagicShield, None))]
+fn with_purchase(change: Command) -> Vec<LessonStep> {
+    vec![LessonStep::Do(change), LessonStep::Do(buy(Item::MagicShield, None))]
 }
 
 /// Destroys the old machines and their disks, then has Cheolsu order a sword.
-fn scrap(sim: &Sim, _: u32) -> Vec<Step> {
+fn scrap(sim: &Sim, _: u32) -> Vec<LessonStep> {
     let gone = old(sim).flat_map(|server| {
-        [Command::Crash { server }, Command::Damage { server, index: Some(0) }].map(Step::Do)
+        [Command::Crash { server }, Command::Damage { server, index: Some(0) }].map(LessonStep::Do)
     });
-    gone.chain([Step::Do(buy(Item::LegendarySword, None))]).collect()
+    gone.chain([LessonStep::Do(buy(Item::LegendarySword, None))]).collect()
 }
 
 /// The ending depends on how many of the voters are still running.

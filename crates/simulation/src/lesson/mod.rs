@@ -21,10 +21,10 @@ mod incidents;
 mod leader_and_followers;
 mod majority_quorum;
 mod membership_change;
-mod scripted_steps;
 mod single_server;
 mod stale_reads;
 mod stateless_web_servers;
+mod steps;
 mod update_queue;
 mod write_ahead_log;
 
@@ -41,7 +41,7 @@ pub use chapter::{Chapter, Cue};
 pub use game::{Ending, Game, Move, Situation};
 pub use goal::Goal;
 pub(crate) use helpers::{A, B, CHEOLSU, buy, client_got_reply, heartbeat_fired};
-pub use scripted_steps::{Resolved, Step, resolve};
+pub use steps::{LessonStep, Resolved, resolve};
 
 /// Everything about a lesson except its texts.
 pub struct Lesson {
@@ -81,13 +81,16 @@ pub struct Challenge {
     /// Creates the tracker that detects when the task is solved.
     pub goal: fn() -> Goal,
     /// The shortest known solution.
-    pub solution: fn() -> Vec<Step>,
+    pub solution: fn() -> Vec<LessonStep>,
 }
 
 impl Challenge {
     /// The number of actions in the reference solution.
     pub fn par(&self) -> u32 {
-        (self.solution)().iter().filter(|step| matches!(step, Step::Do(_) | Step::Choose(_))).count() as u32
+        (self.solution)()
+            .iter()
+            .filter(|step| matches!(step, LessonStep::Do(_) | LessonStep::Choose(_)))
+            .count() as u32
     }
 }
 

@@ -13,7 +13,7 @@ use std::ops::RangeInclusive;
 
 use super::game::{bad_ending, good_ending};
 use super::goal::{task, task_with_count};
-use super::{Challenge, Chapter, Game, Goal, Lesson, Move, Question, Setup, Situation, Step, buy};
+use super::{Challenge, Chapter, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, buy};
 
 pub const LESSON: Lesson = Lesson {
     id: LessonId::SingleServer,
@@ -41,7 +41,11 @@ pub const LESSON: Lesson = Lesson {
                 is_possible: |now| is_measured(now, 95_000..=999_999),
                 // Let a queue build up before Cheolsu orders.
                 steps: |_, _| {
-                    vec![Step::Do(Command::Users { count: 1_000_000 }), Step::Later(3_000), Step::Do(order())]
+                    vec![
+                        LessonStep::Do(Command::Users { count: 1_000_000 }),
+                        LessonStep::Later(3_000),
+                        LessonStep::Do(order()),
+                    ]
                 },
                 ..PRESS
             },
@@ -64,7 +68,7 @@ pub const LESSON: Lesson = Lesson {
     challenge: Some(Challenge {
         setup: || machines(0, 1_000),
         goal: || Goal::new(HighestLoadChallenge::observe, HighestLoadChallenge::tasks),
-        solution: || vec![Step::Do(Command::Users { count: USERS_WANTED }), Step::Later(10_100)],
+        solution: || vec![LessonStep::Do(Command::Users { count: USERS_WANTED }), LessonStep::Later(10_100)],
     }),
     decisions: &[],
     code: &["load/machine.rs", "load/route.rs"],
@@ -108,8 +112,8 @@ const MEASURING_TIME: Span = Span::from_ms(10_000);
 /// Near full utilization the queue fluctuates more slowly, so the measurement takes longer.
 const MEASURING_TIME_NEARLY_FULL: Span = Span::from_ms(60_000);
 
-fn set_users(count: u32) -> Vec<Step> {
-    vec![Step::Do(Command::Users { count }), Step::Do(order())]
+fn set_users(count: u32) -> Vec<LessonStep> {
+    vec![LessonStep::Do(Command::Users { count }), LessonStep::Do(order())]
 }
 
 /// Whether the number of users is in this range, and has been constant long enough for a measurement.

@@ -17,7 +17,7 @@ use raft::TimerKind;
 
 use super::game::{breaks, good_ending};
 use super::helpers::{A, B, C, CHEOLSU, YEONGHUI, buy};
-use super::{Chapter, Cue, Game, Lesson, Move, Setup, Situation, Step, led_by_a};
+use super::{Chapter, Cue, Game, Lesson, LessonStep, Move, Setup, Situation, led_by_a};
 
 pub const LESSON: Lesson = Lesson {
     id: LessonId::StaleReads,
@@ -53,7 +53,8 @@ pub const LESSON: Lesson = Lesson {
                 name: "compare",
                 is_possible: |now| now.done.len() == 1 && stock_shown(now).is_some(),
                 steps: |_, _| {
-                    [vec![Step::Do(Command::Rule(Rule::Reads(Reads::Confirmed)))], read_at(Some(A))].concat()
+                    [vec![LessonStep::Do(Command::Rule(Rule::Reads(Reads::Confirmed)))], read_at(Some(A))]
+                        .concat()
                 },
                 ..Move::BUTTON
             },
@@ -137,31 +138,31 @@ fn last_sword(reads: Reads) -> Setup {
 }
 
 /// Opens when the followers have acknowledged the first heartbeat.
-fn opening() -> Vec<Step> {
-    vec![Step::At(250)]
+fn opening() -> Vec<LessonStep> {
+    vec![LessonStep::At(250)]
 }
 
 /// Cuts A off from the other servers, but not from the customers. B campaigns as early as it may.
-fn cut_off_a(_: &Sim, _: u32) -> Vec<Step> {
+fn cut_off_a(_: &Sim, _: u32) -> Vec<LessonStep> {
     vec![
-        Step::Do(Command::Partition { groups: vec![vec![A], vec![B, C]], customers: None }),
-        Step::After(|_, event| {
+        LessonStep::Do(Command::Partition { groups: vec![vec![A], vec![B, C]], customers: None }),
+        LessonStep::After(|_, event| {
             matches!(event.cause, Cause::TimerFired { server: B, kind: TimerKind::LeaderSilent })
         }),
-        Step::Do(Command::TimeOut { server: B }),
+        LessonStep::Do(Command::TimeOut { server: B }),
     ]
 }
 
-fn order(sim: &Sim) -> Vec<Step> {
-    vec![Step::Do(buy(Item::LegendarySword, sim.leader()))]
+fn order(sim: &Sim) -> Vec<LessonStep> {
+    vec![LessonStep::Do(buy(Item::LegendarySword, sim.leader()))]
 }
 
-fn read_at(server: Option<ServerId>) -> Vec<Step> {
-    vec![Step::Do(Command::ViewStock { client: YEONGHUI, server })]
+fn read_at(server: Option<ServerId>) -> Vec<LessonStep> {
+    vec![LessonStep::Do(Command::ViewStock { client: YEONGHUI, server })]
 }
 
-fn set_clock(rate: ClockRate) -> Vec<Step> {
-    vec![Step::Do(Command::ClockRate { server: A, percent: rate.percent() })]
+fn set_clock(rate: ClockRate) -> Vec<LessonStep> {
+    vec![LessonStep::Do(Command::ClockRate { server: A, percent: rate.percent() })]
 }
 
 fn is_opening(now: &Situation) -> bool {

@@ -13,7 +13,7 @@ use model::time::{Span, Time};
 use super::game::{bad_ending, good_ending};
 use super::goal::task;
 use super::single_server::machines;
-use super::{Challenge, Chapter, Cue, Game, Goal, Lesson, Move, Question, Situation, Step};
+use super::{Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Situation};
 
 pub const LESSON: Lesson = Lesson {
     id: LessonId::StatelessWebServers,
@@ -28,7 +28,9 @@ pub const LESSON: Lesson = Lesson {
                 name: "add",
                 is_live: true,
                 is_possible: |now| web_servers(now) < WEB_SERVERS_MAX,
-                steps: |sim, _| vec![Step::Do(Command::WebServers { count: sim.options().web_servers + 1 })],
+                steps: |sim, _| {
+                    vec![LessonStep::Do(Command::WebServers { count: sim.options().web_servers + 1 })]
+                },
                 ..Move::BUTTON
             },
             crash("crash-web-1", ServerId::web(1), |_, _| vec![crashes(ServerId::web(1))]),
@@ -61,11 +63,11 @@ pub const LESSON: Lesson = Lesson {
         goal: || Goal::new(FewestWebServersChallenge::observe, FewestWebServersChallenge::tasks),
         solution: || {
             vec![
-                Step::Do(Command::Users { count: 400_000 }),
-                Step::Do(Command::WebServers { count: FEWEST }),
-                Step::Later(4_000),
-                Step::Do(Command::Crash { server: ServerId::web(1) }),
-                Step::Later(3_000),
+                LessonStep::Do(Command::Users { count: 400_000 }),
+                LessonStep::Do(Command::WebServers { count: FEWEST }),
+                LessonStep::Later(4_000),
+                LessonStep::Do(Command::Crash { server: ServerId::web(1) }),
+                LessonStep::Later(3_000),
             ]
         },
     }),
@@ -86,13 +88,13 @@ const WEB_SERVERS_MAX: u8 = 4;
 
 /// A move that crashes the server that the user taps. It is available once adding web servers has
 /// stopped helping.
-const fn crash(name: &'static str, server: ServerId, steps: fn(&Sim, u32) -> Vec<Step>) -> Move {
+const fn crash(name: &'static str, server: ServerId, steps: fn(&Sim, u32) -> Vec<LessonStep>) -> Move {
     let is_possible: fn(&Situation) -> bool = |now| ending(now) == Some("still-a-line");
     Move { name, server: Some(server), outlasts_ending: true, is_possible, steps, ..Move::BUTTON }
 }
 
-fn crashes(server: ServerId) -> Step {
-    Step::Do(Command::Crash { server })
+fn crashes(server: ServerId) -> LessonStep {
+    LessonStep::Do(Command::Crash { server })
 }
 
 fn web_servers(now: &Situation) -> u8 {

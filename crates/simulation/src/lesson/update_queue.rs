@@ -18,14 +18,16 @@ use super::busy_shop::{BUYERS, QUEUE_LIMIT, shop_with};
 use super::game::{breaks, good_ending};
 use super::goal::{task, task_with_count};
 use super::helpers::{CHEOLSU, buy};
-use super::{Challenge, Chapter, Cue, Game, Goal, Lesson, Move, Question, Setup, Situation, Step, batching};
+use super::{
+    Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, batching,
+};
 
 pub const LESSON: Lesson = Lesson {
     id: LessonId::UpdateQueue,
     question: Some(Question { right: 2, walkthrough: "buy 150 buy", minutes: 5 }),
     game: Game {
         setup: || Setup { rules: Rules { queue: Queue::ManyWriters, ..Rules::default() }, ..shop_with(1) },
-        opening: || vec![Step::At(300)],
+        opening: || vec![LessonStep::At(300)],
         switch: Some(Rule::Queue(Queue::Batched)),
         moves: &[
             Move {
@@ -39,7 +41,7 @@ pub const LESSON: Lesson = Lesson {
                 name: "twice",
                 is_live: true,
                 is_possible: |now| now.requests(CHEOLSU).is_empty(),
-                steps: |_, _| vec![click(), Step::Later(40), click()],
+                steps: |_, _| vec![click(), LessonStep::Later(40), click()],
                 ..Move::BUTTON
             },
         ],
@@ -59,7 +61,10 @@ pub const LESSON: Lesson = Lesson {
     challenge: Some(Challenge {
         setup: || shop_with(BUYERS),
         goal: || Goal::new(ServeAllChallenge::observe, ServeAllChallenge::tasks),
-        solution: || vec![[Step::Do(Command::Burst { count: BUYERS.into() }), Step::Later(450)]; 4].concat(),
+        solution: || {
+            vec![[LessonStep::Do(Command::Burst { count: BUYERS.into() }), LessonStep::Later(450)]; 4]
+                .concat()
+        },
     }),
     decisions: &["on_request"],
     code: &["raft/update_queue.rs"],
@@ -76,8 +81,8 @@ pub const LESSON: Lesson = Lesson {
     ],
 };
 
-fn click() -> Step {
-    Step::Do(buy(Item::LegendarySword, None))
+fn click() -> LessonStep {
+    LessonStep::Do(buy(Item::LegendarySword, None))
 }
 
 fn ending(now: &Situation) -> Option<&'static str> {

@@ -15,14 +15,16 @@ use super::crash_challenge::{CrashChallenge, Stage};
 use super::game::{breaks, good_ending};
 use super::goal::task;
 use super::helpers::{A, CHEOLSU, appended, buy, client_got_reply};
-use super::{Challenge, Chapter, Cue, Game, Goal, Lesson, Move, Question, Setup, Situation, Step};
+use super::{Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation};
 
 pub const LESSON: Lesson = Lesson {
     id: LessonId::WriteAheadLog,
     question: Some(Question { right: 2, walkthrough: "1600 pull", minutes: 5 }),
     game: Game {
         setup: || Setup { rules: Rules { log: LogRule::InPlace, ..Rules::default() }, ..slow_disk(500) },
-        opening: || vec![Step::Open, Step::At(ORDER_MS), Step::Do(buy(Item::LegendarySword, None))],
+        opening: || {
+            vec![LessonStep::Open, LessonStep::At(ORDER_MS), LessonStep::Do(buy(Item::LegendarySword, None))]
+        },
         switch: Some(Rule::LogRule(LogRule::Ahead)),
         moves: &[
             Move {
@@ -31,9 +33,9 @@ pub const LESSON: Lesson = Lesson {
                 is_possible: |now| has_ordered(now) && !has_crashed(now),
                 steps: |_, _| {
                     vec![
-                        Step::Do(Command::Crash { server: A }),
-                        Step::Later(1_000),
-                        Step::Do(Command::Restart { server: A }),
+                        LessonStep::Do(Command::Crash { server: A }),
+                        LessonStep::Later(1_000),
+                        LessonStep::Do(Command::Restart { server: A }),
                     ]
                 },
                 ..Move::BUTTON
@@ -55,14 +57,20 @@ pub const LESSON: Lesson = Lesson {
         setup: || slow_disk(100),
         goal: || Goal::new(observe, tasks),
         solution: || {
-            let pull = [Step::Do(Command::Crash { server: A }), Step::Do(Command::Restart { server: A })];
+            let pull = [
+                LessonStep::Do(Command::Crash { server: A }),
+                LessonStep::Do(Command::Restart { server: A }),
+            ];
             let is_saved = |_: &Sim, event: &TraceEvent| {
                 let is_sale = |detail: &Detail| matches!(detail, Detail::Durable { entry, .. } if entry.payload.request().is_some());
                 event.details.iter().any(is_sale)
             };
-            let buy = vec![Step::Do(buy(Item::LegendarySword, None)), Step::After(appended)];
-            let stages =
-                [vec![Step::After(is_saved)], vec![Step::After(client_got_reply)], vec![Step::Later(4_000)]];
+            let buy = vec![LessonStep::Do(buy(Item::LegendarySword, None)), LessonStep::After(appended)];
+            let stages = [
+                vec![LessonStep::After(is_saved)],
+                vec![LessonStep::After(client_got_reply)],
+                vec![LessonStep::Later(4_000)],
+            ];
             stages.into_iter().fold(buy, |steps, then| [steps, pull.to_vec(), then].concat())
         },
     }),

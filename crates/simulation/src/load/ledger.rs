@@ -8,7 +8,7 @@
 //! that keep a ledger (the wrong rule `web-state=in-web-servers`) hold it in memory and lose it in a
 //! crash.
 
-use model::ids::{Ask, ClientId, EntryId, Generation, Index, RequestNumber};
+use model::ids::{Ask, ClientId, EntryId, Index, RequestNumber, Term};
 use model::rules::Dedupe;
 use model::shop::ReadTarget;
 use model::time::Time;
@@ -72,7 +72,7 @@ impl Ledger {
         self.replies.insert((client, number), outcome);
         let dedupe = Dedupe::Replicated;
         let payload = Payload::Request { client, number, trade, first_outstanding, dedupe, decided: None };
-        let id = EntryId { generation: Generation(0), index: self.applied };
+        let id = EntryId { term: Term(0), index: self.applied };
         let entry = Entry { id, stamp: now, payload };
         (Note::Applies { entry, outcome: Some(outcome), duplicate: false }, outcome)
     }

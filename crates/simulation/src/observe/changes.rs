@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use model::frame::{Change, ChangeKind, LOG_COLUMNS, REQUESTS_MAX};
-use model::ids::{ClientId, Generation, Index, RequestNumber, SERVERS_MAX, ServerId};
+use model::ids::{ClientId, Index, RequestNumber, SERVERS_MAX, ServerId, Term};
 use raft::{Entry, Node, Note};
 
 use super::entries::entry;
@@ -20,8 +20,8 @@ pub struct ChangeTracker {
 /// A server's state after the last event that the tracker has seen.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Remembered {
-    pub generation: Generation,
-    pub mark: Index,
+    pub term: Term,
+    pub commit_index: Index,
     pub applied: Index,
     /// The voters of a candidate. A leader no longer keeps them.
     voters: BTreeSet<ServerId>,
@@ -31,7 +31,7 @@ pub(super) struct Remembered {
 
 impl Remembered {
     fn update(&mut self, node: &Node) {
-        (self.generation, self.mark, self.applied) = (node.generation(), node.mark(), node.applied());
+        (self.term, self.commit_index, self.applied) = (node.term(), node.commit_index(), node.applied());
         self.voters = node.votes().into_iter().collect();
         let entries = node.log().entries_from(Index(1));
         self.tail.clear();
@@ -87,7 +87,7 @@ impl ChangeTracker {
                 let removed = before.tail.iter().filter(|old| old.id.index >= from.index);
                 ChangeKind::Truncated { removed: removed.map(entry).collect() }
             }
-            Note::MarkRises { .. } => ChangeKind::Committed,
+            Note::CommitIndexRises { .. } => ChangeKind::Committed,
             Note::AnswersFromCache { client, number } => ChangeKind::CacheHit { client, number: number.0 },
             Note::Applies { entry, duplicate: true, .. } => {
                 let (client, number) = entry.payload.request()?;

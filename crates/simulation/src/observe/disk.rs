@@ -17,9 +17,9 @@ pub(super) fn disk(disk: &sim::Disk) -> Disk {
         |(owner, account): (&Owner, &Account)| in_place(*owner, account, stored.in_place.get(owner));
     Disk {
         has_identity: written.identity.is_some(),
-        generation: written.generation.0,
+        term: written.term.0,
         voted_for: written.voted_for,
-        vote_durable: (stored.generation, stored.voted_for) == (written.generation, written.voted_for),
+        vote_durable: (stored.term, stored.voted_for) == (written.term, written.voted_for),
         snapshot: written.snapshot.as_ref().map_or(0, |snapshot| snapshot.last.index.0),
         synced: stored.synced.0,
         records: written.records[earlier..].iter().map(record).collect(),

@@ -5,16 +5,9 @@ use raft::shop::{Goods, Outcome, Trade};
 use raft::{Entry as LogEntry, Payload};
 
 pub(super) fn entry(entry: &LogEntry) -> Entry {
-    let (index, generation) = (entry.id.index.0, entry.id.generation.0);
-    let empty = Entry {
-        index,
-        generation,
-        kind: EntryKind::Empty,
-        client: None,
-        number: None,
-        item: None,
-        count: None,
-    };
+    let (index, term) = (entry.id.index.0, entry.id.term.0);
+    let empty =
+        Entry { index, term, kind: EntryKind::Empty, client: None, number: None, item: None, count: None };
     match entry.payload {
         Payload::Empty => empty,
         Payload::Members(_) => Entry { kind: EntryKind::Members, ..empty },

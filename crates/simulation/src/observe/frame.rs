@@ -102,13 +102,13 @@ fn running_server(sim: &Sim, id: ServerId, server: &SimServer, node: &Node, colu
         has_vote: sim.members().contains(id),
         paused: server.paused,
         stays_down: false,
-        generation: node.generation().0,
+        term: node.term().0,
         voted_for: node.voted_for(),
         leader: node.leader(),
         last_index: last.index.0,
-        last_generation: last.generation.0,
+        last_term: last.term.0,
         durable_index: node.log().durable().0,
-        high_water_mark: node.mark().0,
+        commit_index: node.commit_index().0,
         applied: node.applied().0,
         snapshot: node.log().start().index.0,
         queue: queue(node),
@@ -137,13 +137,13 @@ fn crashed_server(sim: &Sim, id: ServerId, server: &SimServer, columns: Option<u
         has_vote: sim.members().contains(id),
         paused: false,
         stays_down: refuses_to_start(sim, id, server),
-        generation: disk.generation.0,
+        term: disk.term.0,
         voted_for: disk.voted_for,
         leader: None,
         last_index: last.index.0,
-        last_generation: last.generation.0,
+        last_term: last.term.0,
         durable_index: disk.synced.0,
-        high_water_mark: 0,
+        commit_index: 0,
         applied: 0,
         snapshot: start.index.0,
         queue: 0,
@@ -204,17 +204,17 @@ fn entries_from(entries: &[LogEntry], first: Option<u64>) -> Vec<Entry> {
 }
 
 fn packet(sim: &Sim, story: &Story, id: MessageId, flight: &Flight) -> Packet {
-    let (generation, entries) = match &flight.content {
-        Content::Message(Message { generation, body: Body::Append { entries, .. } }) => {
-            (Some(generation.0), entries.len() as u32)
+    let (term, entries) = match &flight.content {
+        Content::Message(Message { term, body: Body::Append { entries, .. } }) => {
+            (Some(term.0), entries.len() as u32)
         }
-        Content::Message(message) => (Some(message.generation.0), 0),
+        Content::Message(message) => (Some(message.term.0), 0),
         Content::Request(_) | Content::View { .. } | Content::Reply { .. } => (None, 0),
     };
     Packet {
         id: id.0,
         kind: flight.content.kind(),
-        generation,
+        term,
         from: flight.from,
         to: flight.to,
         sent: flight.sent,

@@ -66,7 +66,7 @@ impl LatencyTracker {
             needed: 0,
         };
         let leader = sim.leader().and_then(|leader| sim.node(leader));
-        self.log_end = leader.map(|node| EntryId { generation: node.generation(), ..node.log().last() });
+        self.log_end = leader.map(|node| EntryId { term: node.term(), ..node.log().last() });
         self.newest = Some(((id, request.number), purchase));
     }
 
@@ -82,7 +82,7 @@ impl LatencyTracker {
         if purchase.copies.len() >= usize::from(node.members().count()) {
             return;
         }
-        let log_end = self.log_end.filter(|end| end.generation == node.generation());
+        let log_end = self.log_end.filter(|end| end.term == node.term());
         let mut entries = node.log().entries_from(log_end.map_or(Index(1), |end| end.index)).iter().rev();
         let Some(entry) = entries.find(|entry| entry.payload.request() == Some(*id)) else { return };
         if purchase.replied_at.is_none() {

@@ -14,7 +14,7 @@ use std::collections::BTreeSet;
 /// each event.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Status {
-    /// The leaders and their generations. There may be several at once, because an isolated leader has
+    /// The leaders and their terms. There may be several at once, because an isolated leader has
     /// not heard of its successor, and because wrong rules may elect two.
     leaders: Vec<(ServerId, u64)>,
     /// The number of broken promises.
@@ -23,13 +23,13 @@ pub struct Status {
 
 impl Status {
     pub fn of(sim: &Sim, promises: &Promises) -> Status {
-        let leaders = sim.leaders().map(|(id, node)| (id, node.generation().0)).collect();
+        let leaders = sim.leaders().map(|(id, node)| (id, node.term().0)).collect();
         Status { leaders, broken: promises.broken().count() }
     }
 
     /// The marks at the beginning of a run. A lesson may begin with a leader.
     pub fn first_marks(&self, event_number: u64) -> Vec<Mark> {
-        let leads = self.leaders.iter().map(|&(server, generation)| MarkKind::Leads { server, generation });
+        let leads = self.leaders.iter().map(|&(server, term)| MarkKind::Leads { server, term });
         leads.map(|kind| Mark { event_number, at: Time::ZERO, kind }).collect()
     }
 }
@@ -38,11 +38,11 @@ pub fn marks(event: &TraceEvent, before: &Status, after: &Status) -> Vec<Mark> {
     let ended = before.leaders.iter().filter(|leader| !after.leaders.contains(leader));
     let ended = ended.map(|&(server, _)| MarkKind::Ends { server });
     let began = after.leaders.iter().filter(|leader| !before.leaders.contains(leader));
-    let began = began.map(|&(server, generation)| MarkKind::Leads { server, generation });
+    let began = began.map(|&(server, term)| MarkKind::Leads { server, term });
     let breaks = (after.broken > before.broken).then_some(MarkKind::Breaks);
     let of_details = event.details.iter().filter_map(|detail| match detail {
         Detail::Crashed { .. } => Some(MarkKind::Crash),
-        Detail::Noted { note: Note::MarkRises { decided: true, .. }, .. } => Some(MarkKind::Commits),
+        Detail::Noted { note: Note::CommitIndexRises { decided: true, .. }, .. } => Some(MarkKind::Commits),
         Detail::Learned { answer, .. } if *answer != Answer::Accepted => Some(MarkKind::Answers),
         _ => None,
     });

@@ -42,19 +42,19 @@ fn message_fields(body: &Body) -> RpcFields {
     match body {
         Body::PreVote { last, .. } | Body::Vote { last } => RpcFields { last: Some((*last).into()), ..none },
         Body::TransferVote { last } => RpcFields { last: Some((*last).into()), is_transfer: true, ..none },
-        Body::PreVoteAnswer { asked, .. } => RpcFields { asked_generation: Some(asked.0), ..none },
-        Body::Append { prev, entries, mark } => RpcFields {
+        Body::PreVoteAnswer { asked, .. } => RpcFields { asked_term: Some(asked.0), ..none },
+        Body::Append { prev, entries, commit_index } => RpcFields {
             prev: Some((*prev).into()),
             entries: entries.iter().take(RPC_ENTRIES_MAX).map(entry).collect(),
-            leader_commit: Some(mark.0),
+            leader_commit: Some(commit_index.0),
             ..none
         },
         Body::AppendAnswer(AppendAnswer::Matched { upto }) => RpcFields { matched: Some(upto.0), ..none },
         Body::AppendAnswer(
             AppendAnswer::Refused { prev: index, hint } | AppendAnswer::Lost { matched: index, hint },
         ) => RpcFields { rejected: Some(index.0), hint: Some((*hint).into()), ..none },
-        Body::Heartbeat { mark, matched, round } => RpcFields {
-            leader_commit: Some(mark.0),
+        Body::Heartbeat { commit_index, matched, round } => RpcFields {
+            leader_commit: Some(commit_index.0),
             matched: Some(matched.index.0),
             round: Some(round.0),
             ..none

@@ -11,7 +11,7 @@ use model::frame::{
     ClientAccount, DETAILED_CLIENTS_MAX, HeadlineKind, MessageKind, OperationPair, RequestTimeline, Score,
     Stuck,
 };
-use model::ids::{ClientId, Endpoint, Generation, Index, RequestNumber, ServerId};
+use model::ids::{ClientId, Endpoint, Index, RequestNumber, ServerId, Term};
 use model::rules::Writes;
 use model::shop::Item;
 
@@ -277,9 +277,7 @@ impl Story {
             Note::Campaigns { .. } => Some(HeadlineKind::Campaign { server }),
             Note::StartsPreVote => Some(HeadlineKind::PreVote { server }),
             // Late votes can elect a server when there is, or was, a newer leader.
-            Note::Leads { generation, .. }
-                if sim.leader() != Some(server) || self.has_sales_after(*generation) =>
-            {
+            Note::Leads { term, .. } if sim.leader() != Some(server) || self.has_sales_after(*term) => {
                 Some(HeadlineKind::OldLeader { server })
             }
             Note::Leads { .. } => Some(match self.record_losses(sim, server) {
@@ -306,7 +304,7 @@ impl Story {
             let have = node.holders(entry.id.index).max(1);
             self.orders.entry(order).or_default().sale = Some(Sale {
                 entry: entry.id,
-                generation: node.generation(),
+                term: node.term(),
                 confirmed: have,
                 is_repeated: false,
                 is_charged: false,
@@ -329,9 +327,9 @@ impl Story {
         })
     }
 
-    fn has_sales_after(&self, generation: Generation) -> bool {
+    fn has_sales_after(&self, term: Term) -> bool {
         let mut sales = self.orders.values().filter_map(|order| order.sale.as_ref());
-        sales.any(|sale| sale.generation > generation)
+        sales.any(|sale| sale.term > term)
     }
 
     /// Marks the acknowledged purchases that a new leader lacks as lost. Returns one affected client.
@@ -349,7 +347,7 @@ impl Story {
     fn is_lost(&self, sim: &Sim, leader: ServerId, order: OrderId) -> bool {
         match self.sale(order) {
             Some(sale) => {
-                let is_later = sim.node(leader).is_some_and(|node| sale.generation < node.generation());
+                let is_later = sim.node(leader).is_some_and(|node| sale.term < node.term());
                 is_later && !has_entry_or_request(sim, leader, sale.entry, order)
             }
             // A wrong rule lets the leader say "done" before any server has applied the entry.
@@ -360,13 +358,13 @@ impl Story {
 
 /// The authoritative accounts: those of the newest leader or, in lessons 1 and 2, of a machine. `None`
 /// if any server may accept writes, if two servers won the same election, or if the leader has not yet
-/// applied an entry of its own generation and so may still be missing its predecessor's sales.
+/// applied an entry of its own term and so may still be missing its predecessor's sales.
 pub(crate) fn newest_shop(sim: &Sim) -> Option<&Shop> {
     if sim.rules().writes == Writes::AnyServer {
         return None;
     }
-    let newest = sim.leaders().map(|(_, node)| node.generation()).max();
-    if sim.leaders().filter(|(_, node)| Some(node.generation()) == newest).count() > 1 {
+    let newest = sim.leaders().map(|(_, node)| node.term()).max();
+    if sim.leaders().filter(|(_, node)| Some(node.term()) == newest).count() > 1 {
         return None;
     }
     let Some(leader) = sim.leader() else {
@@ -374,7 +372,7 @@ pub(crate) fn newest_shop(sim: &Sim) -> Option<&Shop> {
     };
     let node = sim.node(leader)?;
     let applied = node.log().id_at(node.applied())?;
-    (applied.generation == node.generation()).then(|| node.shop())
+    (applied.term == node.term()).then(|| node.shop())
 }
 
 /// The request ID of an entry, if the entry is a purchase.

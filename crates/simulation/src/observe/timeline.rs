@@ -8,7 +8,7 @@ use model::frame::{Line, Role};
 use model::ids::{Endpoint, SERVERS_MAX, ServerId};
 use model::shop::Item;
 use model::time::Time;
-use model::timeline::{History, Message, Step};
+use model::timeline::{History, LaneStep, Message};
 use raft::Payload;
 use raft::shop::Trade;
 use std::collections::{BTreeMap, BTreeSet};
@@ -115,11 +115,11 @@ impl TimelineRecorder {
         clock[lane] += 1;
         let state = match self.history.lanes[lane] {
             Endpoint::Server(id) => {
-                Some(sim.node(id).map_or((Role::Down, 0), |node| (role(node.role()), node.generation().0)))
+                Some(sim.node(id).map_or((Role::Down, 0), |node| (role(node.role()), node.term().0)))
             }
             Endpoint::Client(_) => None,
         };
-        self.history.steps.push(Step { at, lane, line, item: None, vector_clock: clock, state });
+        self.history.steps.push(LaneStep { at, lane, line, item: None, vector_clock: clock, state });
     }
 
     fn lane(&self, endpoint: Endpoint) -> Option<usize> {

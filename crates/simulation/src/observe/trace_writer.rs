@@ -38,10 +38,10 @@ impl State {
                 Role::Candidate(_) => "Candidate",
                 Role::Leader(_) => "Leader",
             },
-            term: node.generation().0,
+            term: node.term().0,
             // A vote counts only once it is durable.
-            vote: disk.voted_for.filter(|_| disk.generation == node.generation()),
-            commit: node.mark().0,
+            vote: disk.voted_for.filter(|_| disk.term == node.term()),
+            commit: node.commit_index().0,
             last: node.log().last().index.0,
             voters: node.members(),
         }
@@ -171,7 +171,7 @@ fn message(id: MessageId, from: ServerId, to: ServerId, flight: &Flight) -> Opti
         MessageKind::Snapshot => "MsgSnap",
         _ => return None,
     };
-    let (number, term) = (id.0 + 1, message.generation);
+    let (number, term) = (id.0 + 1, message.term);
     let refused = flight.content.granted() == Some(false);
     Some(format!(
         "{{\"id\":{number},\"type\":\"{kind}\",\"from\":\"{from}\",\"to\":\"{to}\",\"term\":{term},\

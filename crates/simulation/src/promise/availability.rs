@@ -44,7 +44,7 @@ pub(super) fn reaches_majority(sim: &Sim, node: &Node) -> bool {
 /// newer than its own.
 fn could_win(sim: &Sim, candidate: &Node, group: Members) -> bool {
     let id = candidate.config().id;
-    // Without pre-vote, a rival whose member list omits the candidate keeps raising its generation and never
+    // Without pre-vote, a rival whose member list omits the candidate keeps raising its term and never
     // sends the candidate a vote request. The candidate catches up only by chance, so no time limit applies.
     let outruns = |voter: &Node| {
         sim.rules().pre_vote == PreVote::Off

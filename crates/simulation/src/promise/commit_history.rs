@@ -1,7 +1,7 @@
-//! Records which entries were committed, and in which generation (Raft: term).
+//! Records which entries were committed, and in which term.
 //!
-//! A leader of an earlier generation need not hold a committed entry, even if its last votes or its
-//! messages arrive after the commit. That is why the generation must be recorded at commit time. A
+//! A leader of an earlier term need not hold a committed entry, even if its last votes or its
+//! messages arrive after the commit. That is why the term must be recorded at commit time. A
 //! well-known specification derived it from the logs instead, and its invariant failed on correct runs.
 //!
 //! With `mark=apply-on-append`, servers apply entries without ever deciding to commit them, so there is
@@ -9,15 +9,15 @@
 
 use super::{Broken, ensure};
 use crate::sim::{Detail, Sim};
-use model::ids::{EntryId, Generation, Index, ServerId};
+use model::ids::{EntryId, Index, ServerId, Term};
 use raft::{Entry, Note};
 use std::collections::BTreeMap;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CommitHistory {
-    /// The first entry committed at each index, and the generation in which that happened.
-    committed: BTreeMap<Index, (Entry, Generation)>,
-    /// The leader that raised its high-water mark in this event. The entries that it applies next
+    /// The first entry committed at each index, and the term in which that happened.
+    committed: BTreeMap<Index, (Entry, Term)>,
+    /// The leader that raised its commit index in this event. The entries that it applies next
     /// are those that it has just committed.
     deciding: Option<ServerId>,
 }
@@ -28,9 +28,9 @@ impl CommitHistory {
         let Detail::Noted { server, note } = detail else { return Ok(()) };
         match (note, sim.node(*server)) {
             (Note::Recovers { .. }, _) if sim.keeps_only_accounts() => *self = CommitHistory::default(),
-            (Note::MarkRises { decided: true, .. }, _) => self.deciding = Some(*server),
+            (Note::CommitIndexRises { decided: true, .. }, _) => self.deciding = Some(*server),
             (Note::Applies { entry, .. }, Some(node)) if self.deciding == Some(*server) => {
-                let (first, _) = self.committed.entry(entry.id.index).or_insert((*entry, node.generation()));
+                let (first, _) = self.committed.entry(entry.id.index).or_insert((*entry, node.term()));
                 return ensure(first == entry);
             }
             _ => {}
@@ -42,14 +42,14 @@ impl CommitHistory {
         self.deciding = None;
     }
 
-    /// Whether the entry was committed in `generation` or earlier.
-    pub fn is_committed(&self, id: EntryId, generation: Generation) -> bool {
+    /// Whether the entry was committed in `term` or earlier.
+    pub fn is_committed(&self, id: EntryId, term: Term) -> bool {
         let committed = self.committed.get(&id.index);
-        committed.is_some_and(|(entry, committed_in)| entry.id == id && *committed_in <= generation)
+        committed.is_some_and(|(entry, committed_in)| entry.id == id && *committed_in <= term)
     }
 
-    pub fn committed_before(&self, generation: Generation) -> impl Iterator<Item = EntryId> {
-        let before = self.committed.values().filter(move |(_, committed_in)| *committed_in < generation);
+    pub fn committed_before(&self, term: Term) -> impl Iterator<Item = EntryId> {
+        let before = self.committed.values().filter(move |(_, committed_in)| *committed_in < term);
         before.map(|(entry, _)| entry.id)
     }
 }

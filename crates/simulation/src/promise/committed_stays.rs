@@ -1,5 +1,5 @@
 //! Checks that a committed entry is never lost (Raft paper, figure 3: Leader Completeness). No other entry
-//! may be committed at its index, and every leader of a later generation (Raft: term) must hold it.
+//! may be committed at its index, and every leader of a later term must hold it.
 
 use super::commit_history::CommitHistory;
 use super::{Broken, Check, ensure, holds};
@@ -14,8 +14,8 @@ pub struct CommittedStays {
 impl Check for CommittedStays {
     fn see(&mut self, sim: &Sim, detail: &Detail) -> Result<(), Broken> {
         self.history.see(sim, detail)?;
-        let Detail::Noted { server, note: Note::Leads { generation, .. } } = detail else { return Ok(()) };
-        ensure(self.history.committed_before(*generation).all(|entry| holds(sim, *server, entry)))
+        let Detail::Noted { server, note: Note::Leads { term, .. } } = detail else { return Ok(()) };
+        ensure(self.history.committed_before(*term).all(|entry| holds(sim, *server, entry)))
     }
 
     fn after(&mut self, _sim: &Sim, _event: &TraceEvent) -> Result<(), Broken> {
@@ -49,7 +49,7 @@ mod tests {
             (commits(fixture.follower, purchase), Ok(())),
             // A follower does not decide commits. `same-order` checks the entries that it applies.
             (vec![applies(fixture.follower, another)], Ok(())),
-            // The leader raised its high-water mark in the previous event, not in this one.
+            // The leader raised its commit index in the previous event, not in this one.
             (vec![applies(fixture.leader, another)], Ok(())),
         ] {
             assert_eq!(check_after_purchase(&fixture, now.clone()), verdict, "{now:?}");
@@ -72,17 +72,17 @@ mod tests {
     }
 
     #[test]
-    fn a_leader_of_a_later_generation_holds_it() {
+    fn a_leader_of_a_later_term_holds_it() {
         let fixture = fixture();
-        let (this, later) = fixture.generations();
-        for (server, generation, verdict) in [
+        let (this, later) = fixture.terms();
+        for (server, term, verdict) in [
             (fixture.lagging, later, Err(Broken)),
             (fixture.follower, later, Ok(())),
-            // Elected by late votes, in a generation that was over before the commit.
+            // Elected by late votes, in a term that was over before the commit.
             (fixture.lagging, this, Ok(())),
         ] {
-            let leads = vec![leads(server, generation)];
-            assert_eq!(check_after_purchase(&fixture, leads), verdict, "{server} in {generation}");
+            let leads = vec![leads(server, term)];
+            assert_eq!(check_after_purchase(&fixture, leads), verdict, "{server} in {term}");
         }
     }
 
@@ -92,7 +92,7 @@ mod tests {
         let committed = commits(plain.leader, plain.entry(PURCHASE));
         let log = compact.sim.server(compact.leader).node.as_ref().map(|node| node.log().start().index);
         assert_eq!(log, Some(Index(PURCHASE)), "the entry itself is gone");
-        let leads = vec![leads(compact.leader, compact.generations().1)];
+        let leads = vec![leads(compact.leader, compact.terms().1)];
         assert_eq!(run_check::<CommittedStays>(&compact.sim, &[committed, leads]), Ok(()));
     }
 }

@@ -2,8 +2,8 @@
 //! least the same request in another entry that it will apply. (`committed-stays` checks that the entry
 //! itself survives.)
 //!
-//! "Later" means of a later generation. Votes may arrive so late that a server starts leading a
-//! generation that is already over, and that server need not hold what has been committed since. A later
+//! "Later" means of a later term. Votes may arrive so late that a server starts leading a
+//! term that is already over, and that server need not hold what has been committed since. A later
 //! leader may also already be in office when the client receives the reply.
 //!
 //! Under some wrong rules, a server replies before any server has applied the request, so there is no
@@ -16,7 +16,7 @@
 use super::{Broken, Check, ensure, holds};
 use crate::order_tracker::OrderId;
 use crate::sim::{Answer, Detail, Sim};
-use model::ids::{ClientId, EntryId, Generation, Index, RequestNumber, ServerId};
+use model::ids::{ClientId, EntryId, Index, RequestNumber, ServerId, Term};
 use model::rules::LogRule;
 use raft::shop::Outcome;
 use raft::{Node, Note};
@@ -24,18 +24,18 @@ use std::collections::BTreeMap;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DoneIsKept {
-    /// The entry from which each server applied a request, and the server's generation at that time. The
-    /// entry was committed in that generation or earlier.
-    applied: BTreeMap<(ClientId, RequestNumber), BTreeMap<ServerId, (EntryId, Generation)>>,
-    /// Entries whose outcome a client has received, each with the generation by which it was committed
+    /// The entry from which each server applied a request, and the server's term at that time. The
+    /// entry was committed in that term or earlier.
+    applied: BTreeMap<(ClientId, RequestNumber), BTreeMap<ServerId, (EntryId, Term)>>,
+    /// Entries whose outcome a client has received, each with the term by which it was committed
     /// and its request.
-    acknowledged: BTreeMap<EntryId, (Generation, OrderId)>,
+    acknowledged: BTreeMap<EntryId, (Term, OrderId)>,
     /// Requests that were answered before any server had applied them, each with the reported outcome
-    /// and the generation of the server that replied.
-    answered_early: BTreeMap<(ClientId, RequestNumber), (Outcome, Generation)>,
-    /// The generation in which a server queued a request. With `queue=answer-on-enqueue` it replies
-    /// then, and may be in a newer generation by the time the client receives the reply.
-    queued: BTreeMap<(ClientId, RequestNumber, ServerId), Generation>,
+    /// and the term of the server that replied.
+    answered_early: BTreeMap<(ClientId, RequestNumber), (Outcome, Term)>,
+    /// The term in which a server queued a request. With `queue=answer-on-enqueue` it replies
+    /// then, and may be in a newer term by the time the client receives the reply.
+    queued: BTreeMap<(ClientId, RequestNumber, ServerId), Term>,
     /// Without a cluster: the last purchase that each machine has acknowledged from its own ledger.
     /// It must still be there after a restart.
     in_ledger: BTreeMap<ServerId, Index>,
@@ -50,7 +50,7 @@ impl Check for DoneIsKept {
                 }
             }
             Detail::Noted { server, note: Note::Queues { client, number, .. } } => {
-                self.queued.insert((*client, *number, *server), generation_of(sim, *server));
+                self.queued.insert((*client, *number, *server), term_of(sim, *server));
             }
             Detail::Learned {
                 client, number, answer: Answer::Outcome(reported), from: Some(server), ..
@@ -66,11 +66,10 @@ impl Check for DoneIsKept {
             Detail::Noted { server, note: Note::Recovers { last, .. } } => {
                 return ensure(self.in_ledger.get(server).is_none_or(|acknowledged| acknowledged <= last));
             }
-            Detail::Noted { server, note: Note::Leads { generation, .. } } => {
+            Detail::Noted { server, note: Note::Leads { term, .. } } => {
                 let mut before =
-                    self.acknowledged.iter().filter(|(_, (committed_by, _))| committed_by < generation);
-                let mut early =
-                    self.answered_early.iter().filter(|(_, (_, answered_in))| answered_in < generation);
+                    self.acknowledged.iter().filter(|(_, (committed_by, _))| committed_by < term);
+                let mut early = self.answered_early.iter().filter(|(_, (_, answered_in))| answered_in < term);
                 return ensure(
                     before.all(|(entry, (_, request))| has_entry_or_request(sim, *server, *entry, *request))
                         && early.all(|(request, _)| has_request(sim, *server, *request)),
@@ -93,7 +92,7 @@ impl DoneIsKept {
         entry: EntryId,
         outcome: Option<Outcome>,
     ) -> Result<(), Broken> {
-        let committed_by = sim.node(server).map_or(entry.generation, Node::generation);
+        let committed_by = sim.node(server).map_or(entry.term, Node::term);
         self.queued.remove(&(request.0, request.1, server));
         if outcome.is_some() {
             self.applied.entry(request).or_default().insert(server, (entry, committed_by));
@@ -107,16 +106,16 @@ impl DoneIsKept {
         }
     }
 
-    /// Handles a client receiving the outcome of an entry. Leaders of later generations must already
+    /// Handles a client receiving the outcome of an entry. Leaders of later terms must already
     /// hold the entry.
     fn on_reply(
         &mut self,
         sim: &Sim,
         entry: EntryId,
-        committed_by: Generation,
+        committed_by: Term,
         request: OrderId,
     ) -> Result<(), Broken> {
-        // A later leader may have repeated the reply, so keep the earliest generation.
+        // A later leader may have repeated the reply, so keep the earliest term.
         let (first, _) = self.acknowledged.entry(entry).or_insert((committed_by, request));
         *first = committed_by.min(*first);
         ensure(
@@ -125,7 +124,7 @@ impl DoneIsKept {
     }
 
     /// Handles a client receiving an outcome before any server has applied the request. Leaders of later
-    /// generations must already have the request.
+    /// terms must already have the request.
     fn on_early_reply(
         &mut self,
         sim: &Sim,
@@ -134,7 +133,7 @@ impl DoneIsKept {
         by: ServerId,
     ) -> Result<(), Broken> {
         let queued_in = self.queued.get(&(request.0, request.1, by));
-        let answered_in = queued_in.copied().unwrap_or_else(|| generation_of(sim, by));
+        let answered_in = queued_in.copied().unwrap_or_else(|| term_of(sim, by));
         self.answered_early.insert(request, (reported, answered_in));
         ensure(leaders_after(sim, answered_in).all(|leader| has_request(sim, leader, request)))
     }
@@ -146,14 +145,14 @@ impl DoneIsKept {
         client: ClientId,
         number: RequestNumber,
         server: ServerId,
-    ) -> Option<(EntryId, Generation)> {
+    ) -> Option<(EntryId, Term)> {
         let entries = self.applied.get(&(client, number))?;
         entries.get(&server).or_else(|| entries.values().next()).copied()
     }
 }
 
-fn leaders_after(sim: &Sim, generation: Generation) -> impl Iterator<Item = ServerId> {
-    sim.leaders().filter(move |(_, node)| node.generation() > generation).map(|(id, _)| id)
+fn leaders_after(sim: &Sim, term: Term) -> impl Iterator<Item = ServerId> {
+    sim.leaders().filter(move |(_, node)| node.term() > term).map(|(id, _)| id)
 }
 
 /// Whether a server holds an entry, or the same request in another one.
@@ -166,10 +165,10 @@ pub fn retains_entry(sim: &Sim, server: ServerId, entry: EntryId) -> bool {
     sim.rules().log == LogRule::InPlace || holds(sim, server, entry)
 }
 
-/// A server's generation, read from its disk if it is down.
-fn generation_of(sim: &Sim, server: ServerId) -> Generation {
+/// A server's term, read from its disk if it is down.
+fn term_of(sim: &Sim, server: ServerId) -> Term {
     let server = sim.server(server);
-    server.node.as_ref().map_or(server.disk.stored().generation, |node| node.generation())
+    server.node.as_ref().map_or(server.disk.stored().term, |node| node.term())
 }
 
 /// Whether a running server has a request in its log or its reply cache.
@@ -214,16 +213,16 @@ mod tests {
     #[test]
     fn a_later_leader_holds_an_acknowledged_entry() {
         let fixture = fixture();
-        let (this, later) = fixture.generations();
+        let (this, later) = fixture.terms();
         let done = vec![learned(CHEOLSU, Answer::Outcome(Outcome::Done))];
-        for (server, generation, verdict) in [
+        for (server, term, verdict) in [
             (fixture.lagging, later, Err(Broken)),
             (fixture.follower, later, Ok(())),
-            // Elected by late votes, in a generation that was over before the reply.
+            // Elected by late votes, in a term that was over before the reply.
             (fixture.lagging, this, Ok(())),
         ] {
-            let leads = leads(server, generation);
-            assert_eq!(check_after_reply(&fixture, done.clone(), leads), verdict, "{server} in {generation}");
+            let leads = leads(server, term);
+            assert_eq!(check_after_reply(&fixture, done.clone(), leads), verdict, "{server} in {term}");
         }
     }
 
@@ -231,22 +230,22 @@ mod tests {
     fn a_refused_purchase_counts_as_acknowledged() {
         let fixture = fixture();
         let refused = vec![learned(CHEOLSU, Answer::Outcome(Outcome::SoldOut))];
-        let later = leads(fixture.lagging, fixture.generations().1);
+        let later = leads(fixture.lagging, fixture.terms().1);
         assert_eq!(check_after_reply(&fixture, refused, later), Err(Broken));
     }
 
     #[test]
     fn after_an_early_reply_every_later_leader_has_the_request_in_its_log() {
         let fixture = fixture();
-        let (this, later) = fixture.generations();
+        let (this, later) = fixture.terms();
         let reported = || vec![learned(CHEOLSU, Answer::Outcome(Outcome::Done))];
-        for (server, generation, verdict) in [
+        for (server, term, verdict) in [
             (fixture.lagging, later, Err(Broken)),
             (fixture.follower, later, Ok(())),
             (fixture.lagging, this, Ok(())),
         ] {
-            let events = [reported(), vec![leads(server, generation)]];
-            assert_eq!(run_check::<DoneIsKept>(&fixture.sim, &events), verdict, "{server} in {generation}");
+            let events = [reported(), vec![leads(server, term)]];
+            assert_eq!(run_check::<DoneIsKept>(&fixture.sim, &events), verdict, "{server} in {term}");
         }
         // Once it is applied, it is an acknowledged entry like any other.
         let applied = vec![applies(fixture.leader, fixture.entry(PURCHASE))];
@@ -261,12 +260,12 @@ mod tests {
     fn a_saved_reply_in_a_snapshot_is_as_good_as_the_request_in_the_log() {
         let fixture = fixture_with_snapshot();
         let reported = vec![learned(CHEOLSU, Answer::Outcome(Outcome::Done))];
-        let events = [reported, vec![leads(fixture.leader, fixture.generations().1)]];
+        let events = [reported, vec![leads(fixture.leader, fixture.terms().1)]];
         assert_eq!(run_check::<DoneIsKept>(&fixture.sim, &events), Ok(()));
     }
 
     #[test]
-    fn an_early_reply_counts_for_the_generation_that_queued_the_request() {
+    fn an_early_reply_counts_for_the_term_that_queued_the_request() {
         let rules = Rules { queue: Queue::AnswerOnEnqueue, ..Rules::default() };
         let Fixture { mut sim, leader, .. } = Fixture::with_rules(rules);
         let (client, number) = (CHEOLSU, RequestNumber(2));
@@ -277,28 +276,27 @@ mod tests {
         execute(&mut sim, Command::Crash { server: leader });
         let later = until_served(&mut sim);
         execute(&mut sim, Command::Restart { server: leader });
-        while generation_of(&sim, leader) < generation_of(&sim, later) {
+        while term_of(&sim, leader) < term_of(&sim, later) {
             sim.step();
         }
         assert_eq!(check.see(&sim, &learned_of(number, leader)), Err(Broken));
     }
 
-    /// The reply arrives when another server already leads a later generation.
+    /// The reply arrives when another server already leads a later term.
     #[test]
     fn a_leader_is_checked_when_the_reply_arrives() {
         let Fixture { mut sim, leader, .. } = fixture();
         execute(&mut sim, Command::Crash { server: leader });
         let later = until_served(&mut sim);
-        let generation = generation_of(&sim, later);
+        let term = term_of(&sim, later);
         let (client, number) = (CHEOLSU, RequestNumber(2));
         let reported = learned_of(number, leader);
         let last = sim.node(later).expect("it leads").log().last().index;
-        for (entry, verdict) in [
-            (EntryId { generation, index: last }, Ok(())),
-            (EntryId { generation, index: last.next() }, Err(Broken)),
-        ] {
+        for (entry, verdict) in
+            [(EntryId { term, index: last }, Ok(())), (EntryId { term, index: last.next() }, Err(Broken))]
+        {
             let mut check = DoneIsKept::default();
-            let before = Generation(generation.0 - 1);
+            let before = Term(term.0 - 1);
             check.applied.entry((client, number)).or_default().insert(leader, (entry, before));
             assert_eq!(check.see(&sim, &reported), verdict, "{entry:?}");
         }
@@ -326,7 +324,7 @@ mod tests {
         for (rules, verdict) in [(Rules::default(), Err(Broken)), (rules, Ok(()))] {
             let fixture = Fixture::with_rules(rules);
             let done = vec![learned(CHEOLSU, Answer::Outcome(Outcome::Done))];
-            let leads = leads(fixture.lagging, fixture.generations().1);
+            let leads = leads(fixture.lagging, fixture.terms().1);
             assert_eq!(check_after_reply(&fixture, done, leads), verdict);
         }
     }
@@ -340,7 +338,7 @@ mod tests {
             vec![learned(CHEOLSU, Answer::Accepted)],
             vec![gave_up()],
         ] {
-            let later = leads(fixture.lagging, fixture.generations().1);
+            let later = leads(fixture.lagging, fixture.terms().1);
             assert_eq!(check_after_reply(&fixture, reply.clone(), later), Ok(()), "{reply:?}");
         }
     }

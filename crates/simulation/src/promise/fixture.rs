@@ -4,7 +4,7 @@
 use super::{Broken, Check};
 use crate::sim::{Answer, Cause, Detail, Options, Sim, TraceEvent};
 use model::command::Command;
-use model::ids::{ClientId, EntryId, Generation, Index, RequestNumber, ServerId};
+use model::ids::{ClientId, EntryId, Index, RequestNumber, ServerId, Term};
 use model::rules::{Dedupe, LogRule, Rules};
 use model::shop::Item;
 use model::time::Time;
@@ -69,9 +69,9 @@ impl Fixture {
         *log.get(Index(index)).expect("the log reaches this far")
     }
 
-    /// The leader's generation and the next one.
-    pub fn generations(&self) -> (Generation, Generation) {
-        let this = self.sim.server(self.leader).node.as_ref().expect("it leads").generation();
+    /// The leader's term and the next one.
+    pub fn terms(&self) -> (Term, Term) {
+        let this = self.sim.server(self.leader).node.as_ref().expect("it leads").term();
         (this, this.next())
     }
 }
@@ -87,13 +87,13 @@ fn applied(sim: &Sim, server: ServerId) -> Index {
     sim.server(server).node.as_ref().expect("it is up").applied()
 }
 
-/// Runs the simulation until a leader has committed an entry of its own generation.
+/// Runs the simulation until a leader has committed an entry of its own term.
 pub fn until_served(sim: &mut Sim) -> ServerId {
     loop {
         sim.step();
         let serves = sim.servers().find(|(_, server)| {
             server.node.as_ref().is_some_and(|node| {
-                matches!(node.role(), Role::Leader(_)) && node.has_committed_in_own_generation()
+                matches!(node.role(), Role::Leader(_)) && node.has_committed_in_own_term()
             })
         });
         if let Some((leader, _)) = serves {
@@ -119,13 +119,13 @@ fn see(check: &mut impl Check, sim: &Sim, details: &[Detail]) -> Result<(), Brok
     seen.and(check.after(sim, &event))
 }
 
-/// An entry of the first generation.
+/// An entry of the first term.
 pub fn entry(index: u64, payload: Payload) -> Entry {
     Entry { id: id(1, index), stamp: Time::ZERO, payload }
 }
 
-pub fn id(generation: u64, index: u64) -> EntryId {
-    EntryId { generation: Generation(generation), index: Index(index) }
+pub fn id(term: u64, index: u64) -> EntryId {
+    EntryId { term: Term(term), index: Index(index) }
 }
 
 pub fn request(client: ClientId, number: RequestNumber) -> Payload {
@@ -151,12 +151,12 @@ pub fn applies(server: ServerId, entry: Entry) -> Detail {
 
 /// The details for a leader committing an entry.
 pub fn commits(server: ServerId, entry: Entry) -> Vec<Detail> {
-    let rises = Note::MarkRises { mark: entry.id.index, decided: true, holders: 3 };
+    let rises = Note::CommitIndexRises { commit_index: entry.id.index, decided: true, holders: 3 };
     vec![noted(server, rises), applies(server, entry)]
 }
 
-pub fn leads(server: ServerId, generation: Generation) -> Detail {
-    noted(server, Note::Leads { generation, votes: 2 })
+pub fn leads(server: ServerId, term: Term) -> Detail {
+    noted(server, Note::Leads { term, votes: 2 })
 }
 
 pub fn asked(client: ClientId, attempt: u32) -> Detail {

@@ -25,12 +25,9 @@ mod tests {
     #[test]
     fn a_follower_may_truncate_its_log_and_a_leader_may_not() {
         let fixture = fixture();
-        let generation = fixture.generations().0;
+        let term = fixture.terms().0;
         let truncates = |server| {
-            [vec![noted(
-                server,
-                Note::Truncates { from: id(1, 3), to: Index(3), generation, is_conflict: true },
-            )]]
+            [vec![noted(server, Note::Truncates { from: id(1, 3), to: Index(3), term, is_conflict: true })]]
         };
         assert_eq!(run_check::<LeaderAppendsOnly>(&fixture.sim, &truncates(fixture.leader)), Err(Broken));
         assert_eq!(run_check::<LeaderAppendsOnly>(&fixture.sim, &truncates(fixture.follower)), Ok(()));

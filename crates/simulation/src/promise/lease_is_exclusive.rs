@@ -1,29 +1,29 @@
-//! Checks that no server holds a lease once a leader of a later generation has been elected. A lease that
+//! Checks that no server holds a lease once a leader of a later term has been elected. A lease that
 //! lasts too long causes a stale read only if a purchase and a read also fit into the excess, which is
 //! rare. This check needs only the election.
 
 use super::{Broken, Check, ensure};
 use crate::sim::{Detail, Sim, TraceEvent};
-use model::ids::Generation;
+use model::ids::Term;
 use model::rules::Reads;
 use raft::Note;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LeaseIsExclusive {
-    /// The newest generation that has had a leader. That leader may have committed entries and crashed.
-    newest: Generation,
+    /// The newest term that has had a leader. That leader may have committed entries and crashed.
+    newest: Term,
 }
 
 impl Check for LeaseIsExclusive {
     fn see(&mut self, _sim: &Sim, detail: &Detail) -> Result<(), Broken> {
-        if let Detail::Noted { note: Note::Leads { generation, .. }, .. } = detail {
-            self.newest = self.newest.max(*generation);
+        if let Detail::Noted { note: Note::Leads { term, .. }, .. } = detail {
+            self.newest = self.newest.max(*term);
         }
         Ok(())
     }
 
     fn after(&mut self, sim: &Sim, _event: &TraceEvent) -> Result<(), Broken> {
-        let mut replaced = sim.leaders().filter(|(_, node)| node.generation() < self.newest);
+        let mut replaced = sim.leaders().filter(|(_, node)| node.term() < self.newest);
         ensure(sim.rules().reads != Reads::Lease || replaced.all(|(id, _)| sim.lease_left(id).is_none()))
     }
 }

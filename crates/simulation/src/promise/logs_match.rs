@@ -1,7 +1,7 @@
 //! Checks that logs that share an entry are identical up to that entry (Raft paper, figure 3: Log
 //! Matching).
 //!
-//! We compare each appended entry with the first one that had the same generation and index: both must
+//! We compare each appended entry with the first one that had the same term and index: both must
 //! have the same content and follow the same entry. By induction this proves the whole property, at the
 //! cost of one lookup per entry.
 
@@ -60,7 +60,7 @@ mod tests {
         }
     }
 
-    /// In two runs the leader of generation 1 writes its first entry at different times, so the
+    /// In two runs the leader of term 1 writes its first entry at different times, so the
     /// entries share their id but not their content.
     #[test]
     fn one_id_with_two_contents_breaks_it() {
@@ -76,7 +76,7 @@ mod tests {
     fn one_entry_after_two_different_entries_breaks_it() {
         let fixture = fixture();
         let (first, second) = (fixture.entry(1).id, fixture.entry(2));
-        let elsewhere = EntryId { generation: first.generation.next(), ..first };
+        let elsewhere = EntryId { term: first.term.next(), ..first };
         for (before, verdict) in [(first, Ok(())), (elsewhere, Err(Broken))] {
             let mut check = LogsMatch::default();
             check.appended.insert(second.id, (before, second));

@@ -19,7 +19,7 @@ mod leader_appends_only;
 mod lease_is_exclusive;
 mod logs_match;
 mod money_and_goods;
-mod one_leader_per_generation;
+mod one_leader_per_term;
 mod same_accounts;
 mod same_order;
 mod servers_keep_committed;
@@ -41,7 +41,7 @@ use leader_appends_only::LeaderAppendsOnly;
 use lease_is_exclusive::LeaseIsExclusive;
 use logs_match::LogsMatch;
 use money_and_goods::MoneyAndGoods;
-use one_leader_per_generation::OneLeaderPerGeneration;
+use one_leader_per_term::OneLeaderPerTerm;
 use same_accounts::SameAccounts;
 use same_order::SameOrder;
 use servers_keep_committed::ServersKeepCommitted;
@@ -146,8 +146,8 @@ macro_rules! promises {
                 match promise {
                     $(PromiseId::$check => self.$field.broken_at,)*
                     PromiseId::WaitsLonger
-                    | PromiseId::OneVotePerGeneration
-                    | PromiseId::MarkNeverFalls
+                    | PromiseId::OneVotePerTerm
+                    | PromiseId::CommitIndexNeverFalls
                     | PromiseId::OldLeadersAreRefused
                     | PromiseId::RestartsForgetNothing
                     | PromiseId::MajorityHasCommitted => None,
@@ -158,7 +158,7 @@ macro_rules! promises {
 }
 
 promises! {
-    one_leader_per_generation: OneLeaderPerGeneration,
+    one_leader_per_term: OneLeaderPerTerm,
     leader_appends_only: LeaderAppendsOnly,
     logs_match: LogsMatch,
     committed_stays: CommittedStays,

@@ -20,10 +20,10 @@ impl Check for ServersKeepCommitted {
     fn see(&mut self, sim: &Sim, detail: &Detail) -> Result<(), Broken> {
         // `committed-stays` reports a second commit at one index.
         let _ = self.history.see(sim, detail);
-        let Detail::Noted { note: Note::Truncates { from, generation, .. }, .. } = detail else {
+        let Detail::Noted { note: Note::Truncates { from, term, .. }, .. } = detail else {
             return Ok(());
         };
-        ensure(!self.history.is_committed(*from, *generation))
+        ensure(!self.history.is_committed(*from, *term))
     }
 
     fn after(&mut self, _sim: &Sim, _event: &TraceEvent) -> Result<(), Broken> {
@@ -36,13 +36,10 @@ impl Check for ServersKeepCommitted {
 mod tests {
     use super::*;
     use crate::promise::fixture::{Fixture, PURCHASE, applies, commits, fixture, id, noted, run_check};
-    use model::ids::{EntryId, Generation, Index, ServerId};
+    use model::ids::{EntryId, Index, ServerId, Term};
 
-    fn truncates(server: ServerId, from: EntryId, generation: Generation) -> Vec<Detail> {
-        vec![noted(
-            server,
-            Note::Truncates { from, to: Index(from.index.0 + 2), generation, is_conflict: true },
-        )]
+    fn truncates(server: ServerId, from: EntryId, term: Term) -> Vec<Detail> {
+        vec![noted(server, Note::Truncates { from, to: Index(from.index.0 + 2), term, is_conflict: true })]
     }
 
     fn check_after_purchase(fixture: &Fixture, now: Vec<Detail>) -> Result<(), Broken> {
@@ -54,21 +51,21 @@ mod tests {
     fn a_server_that_holds_it_does_not_truncate_it() {
         let fixture = fixture();
         let committed = fixture.entry(PURCHASE).id;
-        let of_another_generation = EntryId { generation: committed.generation.next(), ..committed };
-        let after_it = id(committed.generation.0, PURCHASE + 1);
-        let (this, later) = fixture.generations();
-        for (from, generation, verdict) in [
+        let of_another_term = EntryId { term: committed.term.next(), ..committed };
+        let after_it = id(committed.term.0, PURCHASE + 1);
+        let (this, later) = fixture.terms();
+        for (from, term, verdict) in [
             (committed, this, Err(Broken)),
             (committed, later, Err(Broken)),
             // A server that was paused still follows an older leader, which could not know about the
             // commit.
-            (committed, Generation(this.0 - 1), Ok(())),
+            (committed, Term(this.0 - 1), Ok(())),
             // At the same index, but not the committed entry.
-            (of_another_generation, later, Ok(())),
+            (of_another_term, later, Ok(())),
             (after_it, later, Ok(())),
         ] {
-            let cut = truncates(fixture.follower, from, generation);
-            assert_eq!(check_after_purchase(&fixture, cut), verdict, "{from:?} in {generation}");
+            let cut = truncates(fixture.follower, from, term);
+            assert_eq!(check_after_purchase(&fixture, cut), verdict, "{from:?} in {term}");
         }
     }
 
@@ -77,7 +74,7 @@ mod tests {
         let fixture = fixture();
         let committed = (1..=PURCHASE).map(|index| commits(fixture.leader, fixture.entry(index)));
         for first in 1..=PURCHASE {
-            let cut = truncates(fixture.follower, fixture.entry(first).id, fixture.generations().1);
+            let cut = truncates(fixture.follower, fixture.entry(first).id, fixture.terms().1);
             let events: Vec<Vec<Detail>> = committed.clone().chain([cut]).collect();
             assert_eq!(
                 run_check::<ServersKeepCommitted>(&fixture.sim, &events),
@@ -92,7 +89,7 @@ mod tests {
         let fixture = fixture();
         let purchase = fixture.entry(PURCHASE);
         let applied = vec![applies(fixture.follower, purchase)];
-        let cut = truncates(fixture.follower, purchase.id, fixture.generations().1);
+        let cut = truncates(fixture.follower, purchase.id, fixture.terms().1);
         assert_eq!(run_check::<ServersKeepCommitted>(&fixture.sim, &[applied, cut]), Ok(()));
     }
 }

@@ -3,7 +3,7 @@
 //!
 //! - No subject: `leader` (a server or `none`), or a promise (`kept`, `waiting`, `broken`).
 //! - `events`: a kind of event. The value is the number of its lines in the event list.
-//! - A server: `role`, `generation`, `voted`, `leader`, `log` (the generation of each entry), `start`
+//! - A server: `role`, `generation`, `voted`, `leader`, `log` (the term of each entry), `start`
 //!   (the last entry in the snapshot), `last`, `durable`, `mark`, `applied`, `members` and `lease`
 //!   (the milliseconds left, by its own clock).
 //! - A server and an owner: `money`, or an item.
@@ -219,14 +219,14 @@ fn node_value(node: &Node, key: &str) -> Option<String> {
     let log = node.log();
     Some(match key {
         "role" => role(node.role()).to_string(),
-        "generation" => node.generation().to_string(),
+        "generation" => node.term().to_string(),
         "voted" => name_or_none(node.voted_for()),
         "leader" => name_or_none(node.leader()),
-        "log" => generations(node),
+        "log" => terms(node),
         "start" => log.start().index.to_string(),
         "last" => log.last().index.to_string(),
         "durable" => log.durable().to_string(),
-        "mark" => node.mark().to_string(),
+        "mark" => node.commit_index().to_string(),
         "applied" => node.applied().to_string(),
         "members" => node.members().iter().map(ServerId::letter).collect(),
         _ => return None,
@@ -242,11 +242,11 @@ fn role(role: &Role) -> &'static str {
     }
 }
 
-/// The generation of each entry after the snapshot, as in the figures of the Raft paper.
-fn generations(node: &Node) -> String {
+/// The term of each entry after the snapshot, as in the figures of the Raft paper.
+fn terms(node: &Node) -> String {
     let entries = node.log().entries_from(node.log().start().index.next());
-    let generations: Vec<String> = entries.iter().map(|entry| entry.id.generation.to_string()).collect();
-    generations.join(".")
+    let terms: Vec<String> = entries.iter().map(|entry| entry.id.term.to_string()).collect();
+    terms.join(".")
 }
 
 fn account_value(sim: &Sim, id: ServerId, owner: Owner, key: &str) -> Option<String> {

@@ -25,7 +25,7 @@ use crate::observed_run::COMMANDS_MAX;
 use crate::share::{FILE_DURATION_MAX, Unreadable, WorkLimit};
 use lines::Line;
 use player::Player;
-use step::Step;
+use step::ScriptStep;
 
 pub use write::write;
 
@@ -62,7 +62,7 @@ pub enum Unplayable {
 struct Block {
     /// The original text, including comments and blank lines.
     source: String,
-    lines: Vec<(Line, Step)>,
+    lines: Vec<(Line, ScriptStep)>,
 }
 
 /// The outcome of a script.
@@ -96,20 +96,20 @@ impl Script {
         let mut read = |line: &Line| match &mut start {
             Some(start) if line.name() == "written" => {
                 start.rules.push(line.code()?);
-                Ok(Step::Begin)
+                Ok(ScriptStep::Begin)
             }
-            Some(_) => Step::read(line).map_err(|why| line.error_message(&why)),
+            Some(_) => ScriptStep::read(line).map_err(|why| line.error_message(&why)),
             None if let Some(logs) = line.logs() => {
                 let history = solve(logs)
                     .and_then(|text| Script::read(&text))
                     .map_err(|why| line.error_message(&why))?;
                 start = Some(history.start);
                 let lines = history.blocks.into_iter().flat_map(|block| block.lines);
-                Ok(Step::History(lines.map(|(_, step)| step).collect()))
+                Ok(ScriptStep::History(lines.map(|(_, step)| step).collect()))
             }
             None => {
                 start = Some(step::world(line).map_err(|why| line.error_message(&why))?);
-                Ok(Step::Begin)
+                Ok(ScriptStep::Begin)
             }
         };
         let mut blocks = Vec::new();
@@ -134,14 +134,14 @@ impl Script {
         let (mut time, (limit, _)) = (Time::ZERO, self.limits()?);
         let mut lines = self.blocks.iter().flat_map(|block| &block.lines);
         lines.find_map(|(line, step)| {
-            let Step::Pass(span) = step else { return None };
+            let ScriptStep::Pass(span) = step else { return None };
             time += *span;
             (time > limit).then_some(line)
         })
     }
 
     fn replays(&self) -> u64 {
-        self.steps().filter(|step| matches!(step, Step::Under { .. })).count() as u64
+        self.steps().filter(|step| matches!(step, ScriptStep::Under { .. })).count() as u64
     }
 
     /// The time and the amount of work at which one pass through the script ends. All passes share
@@ -157,7 +157,7 @@ impl Script {
         line.error_message(&format!("{}{replays}", Unreadable::Endless))
     }
 
-    fn steps(&self) -> impl Iterator<Item = &Step> {
+    fn steps(&self) -> impl Iterator<Item = &ScriptStep> {
         self.blocks.iter().flat_map(|block| &block.lines).map(|(_, step)| step)
     }
 
@@ -170,7 +170,9 @@ impl Script {
     /// no such line.
     pub fn breaks(&self, wrong: Rule) -> Option<PromiseId> {
         self.steps().find_map(|step| match step {
-            Step::Under { rule, breaks } if *rule == wrong => Some(breaks.unwrap_or(PromiseId::WaitsLonger)),
+            ScriptStep::Under { rule, breaks } if *rule == wrong => {
+                Some(breaks.unwrap_or(PromiseId::WaitsLonger))
+            }
             _ => None,
         })
     }

@@ -16,7 +16,7 @@ use model::time::{Span, Time};
 use super::Script;
 use super::expectation::{Expectation, View};
 use super::lines::Line;
-use super::step::{MessagePattern, Step};
+use super::step::{MessagePattern, ScriptStep};
 
 /// How much simulated time a script waits for a condition or a message.
 const TIMEOUT: Span = Span::from_ms(60_000);
@@ -76,7 +76,7 @@ impl<'a> Player<'a> {
     /// # Errors
     ///
     /// If a command is refused.
-    pub fn step(&mut self, line: &'a Line, step: &Step) -> Result<(), Refusal> {
+    pub fn step(&mut self, line: &'a Line, step: &ScriptStep) -> Result<(), Refusal> {
         if self.overrun.is_some() {
             return Ok(());
         }
@@ -93,29 +93,29 @@ impl<'a> Player<'a> {
         self.is_past_limits |= self.limits.as_ref().is_some_and(is_past);
     }
 
-    fn perform(&mut self, line: &'a Line, step: &Step) -> Result<(), Refusal> {
+    fn perform(&mut self, line: &'a Line, step: &ScriptStep) -> Result<(), Refusal> {
         match step {
-            Step::Begin | Step::Under { .. } => Ok(()),
-            Step::History(steps) => steps.iter().try_for_each(|step| self.perform(line, step)),
-            Step::Pass(span) => {
+            ScriptStep::Begin | ScriptStep::Under { .. } => Ok(()),
+            ScriptStep::History(steps) => steps.iter().try_for_each(|step| self.perform(line, step)),
+            ScriptStep::Pass(span) => {
                 self.run_to(self.run.sim.now() + *span);
                 Ok(())
             }
-            Step::Until(expectations) => {
+            ScriptStep::Until(expectations) => {
                 self.run_until(|player| player.mismatch(expectations).is_none());
                 self.expect(line, expectations);
                 Ok(())
             }
-            Step::UntilSent(pattern) => {
+            ScriptStep::UntilSent(pattern) => {
                 self.run_until(|player| player.find(pattern).is_some());
                 self.find(pattern).map(drop).ok_or(Refusal::NoSuchMessage)
             }
-            Step::Expect(expectations) => {
+            ScriptStep::Expect(expectations) => {
                 self.expect(line, expectations);
                 Ok(())
             }
-            Step::Act(command) => self.execute(self.next_command_time(), command.clone()),
-            Step::ActOn(pattern, command) => self.execute_on_message(pattern, command.clone()),
+            ScriptStep::Act(command) => self.execute(self.next_command_time(), command.clone()),
+            ScriptStep::ActOn(pattern, command) => self.execute_on_message(pattern, command.clone()),
         }
     }
 

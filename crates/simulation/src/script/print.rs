@@ -10,7 +10,7 @@ use crate::sim::check_arguments;
 
 use super::lines::Line;
 use super::player::Player;
-use super::step::Step;
+use super::step::ScriptStep;
 use super::{Block, Played, Script};
 
 pub fn print(script: &Script, words: &Words) -> Played {
@@ -39,21 +39,22 @@ fn happened<'a>(
     player: &mut Player<'a>,
     words: &Words,
     line: &'a Line,
-    step: &Step,
+    step: &ScriptStep,
 ) -> String {
-    if let Step::Under { rule, breaks } = step
+    if let ScriptStep::Under { rule, breaks } = step
         && player.overrun.is_none()
     {
         return replay_under(script, player, line, *rule, *breaks);
     }
     let known = player.lines.len();
     let refused = player.step(line, step).err();
-    let is_printed = |new: &&frame::Line| !matches!(step, Step::History(_)) || new.kind == EventKind::Recap;
+    let is_printed =
+        |new: &&frame::Line| !matches!(step, ScriptStep::History(_)) || new.kind == EventKind::Recap;
     let new = player.lines[known..].iter().filter(|_| !line.is_silent).filter(is_printed);
     let new = new.map(|line| format!("{} {}\n", line.at, words.fill(&line.text, &line.args)));
     // A refused command is reported even if its line is in parentheses.
     let refused = refused.map(|refusal| {
-        let invalid = if let Step::Act(command) = step { check_arguments(command).err() } else { None };
+        let invalid = if let ScriptStep::Act(command) = step { check_arguments(command).err() } else { None };
         let why = invalid.unwrap_or_else(|| words.text(&refusal.key()).to_string());
         format!("{} {line}: {why}\n", player.run.sim.now())
     });

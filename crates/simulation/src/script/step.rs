@@ -1,4 +1,4 @@
-//! Parses each script line into a `Step` for the script player. The first line, `world`, is parsed into
+//! Parses each script line into a `ScriptStep` for the script player. The first line, `world`, is parsed into
 //! the run's initial configuration instead.
 
 use crate::lesson::Setup;
@@ -16,11 +16,11 @@ use super::expectation::{Expectation, promise};
 use super::lines::Line;
 use super::{PARTS, Result, command};
 
-pub enum Step {
+pub enum ScriptStep {
     /// The `world` line or a `written` block of user code. Both only configure the run.
     Begin,
     /// The steps that lead to the logs of a `logs` line.
-    History(Vec<Step>),
+    History(Vec<ScriptStep>),
     Pass(Span),
     Until(Vec<Expectation>),
     UntilSent(MessagePattern),
@@ -71,18 +71,18 @@ impl MessagePattern {
     }
 }
 
-impl Step {
+impl ScriptStep {
     /// Parses any line except the first.
-    pub fn read(line: &Line) -> Result<Step> {
+    pub fn read(line: &Line) -> Result<ScriptStep> {
         match line.name() {
             "world" => Err("there is a world already; a script has only one".to_string()),
             "logs" => Err("`logs` takes the place of `world`, so it must be the first line".to_string()),
             "pass" => pass(line),
             "until" if MessagePattern::is_named(line) => {
-                MessagePattern::read(&command::fields(line)?).map(Step::UntilSent)
+                MessagePattern::read(&command::fields(line)?).map(ScriptStep::UntilSent)
             }
-            "until" => Expectation::read(line).map(Step::Until),
-            "expect" => Expectation::read(line).map(Step::Expect),
+            "until" => Expectation::read(line).map(ScriptStep::Until),
+            "expect" => Expectation::read(line).map(ScriptStep::Expect),
             "under" => under(line),
             _ => act(line).map_err(|why| {
                 let is_unknown = why.starts_with(&format!("there is no `{}`", line.name()));
@@ -92,34 +92,34 @@ impl Step {
     }
 }
 
-fn pass(line: &Line) -> Result<Step> {
+fn pass(line: &Line) -> Result<ScriptStep> {
     let ms = match line.pairs()[..] {
         [("ms", ms)] if line.subject().next().is_none() => ms.parse::<u32>().ok(),
         _ => None,
     };
     let ms = ms.ok_or("`pass` takes a time in milliseconds, such as: pass ms=500")?;
-    Ok(Step::Pass(Span::from_ms(ms.into())))
+    Ok(ScriptStep::Pass(Span::from_ms(ms.into())))
 }
 
-fn under(line: &Line) -> Result<Step> {
+fn under(line: &Line) -> Result<ScriptStep> {
     let (pattern, value, breaks) = match line.pairs()[..] {
         [(pattern, value)] => (pattern, value, None),
         [(pattern, value), ("breaks", name)] => (pattern, value, Some(promise(name)?)),
         _ => return Err("`under` takes one rule, such as: under quorum=one breaks=done-is-kept".to_string()),
     };
     let rule = Rule::read_from(pattern, value)?;
-    Ok(Step::Under { rule, breaks })
+    Ok(ScriptStep::Under { rule, breaks })
 }
 
-fn act(line: &Line) -> Result<Step> {
+fn act(line: &Line) -> Result<ScriptStep> {
     let mut fields = command::fields(line)?;
     if !["drop", "duplicate", "delay"].contains(&line.name()) || fields.0.contains_key("message") {
-        return command::command(line.name(), &fields).map(Step::Act);
+        return command::command(line.name(), &fields).map(ScriptStep::Act);
     }
     let pattern = MessagePattern::read(&fields)?;
     fields.0.retain(|name, _| !MessagePattern::NAMES.contains(&name.as_str()));
     fields.0.insert("message".to_string(), FieldValue::Number(0));
-    Ok(Step::ActOn(pattern, command::command(line.name(), &fields)?))
+    Ok(ScriptStep::ActOn(pattern, command::command(line.name(), &fields)?))
 }
 
 /// Parses the `world` line. Without a lesson, jitter defaults to zero.

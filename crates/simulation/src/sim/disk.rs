@@ -155,8 +155,8 @@ fn last_index(disk: &Recovered) -> Index {
 fn apply(disk: &mut Recovered, write: Write) {
     match write {
         Write::Identity(server) => disk.identity = Some(server),
-        Write::Vote { generation, voted_for } => {
-            disk.generation = generation;
+        Write::Vote { term, voted_for } => {
+            disk.term = term;
             disk.voted_for = voted_for;
         }
         Write::Records { truncate_from, records } => {
@@ -182,16 +182,16 @@ fn install_snapshot(disk: &mut Recovered, snapshot: Arc<Snapshot>, keep_rest: bo
 #[cfg(test)]
 mod tests {
     use super::*;
-    use model::ids::{EntryId, Generation};
+    use model::ids::{EntryId, Term};
     use model::time::Time;
     use raft::Payload;
 
-    fn vote(generation: u64) -> Write {
-        Write::Vote { generation: Generation(generation), voted_for: None }
+    fn vote(term: u64) -> Write {
+        Write::Vote { term: Term(term), voted_for: None }
     }
 
     fn record(index: u64) -> Record {
-        let id = EntryId { generation: Generation(1), index: Index(index) };
+        let id = EntryId { term: Term(1), index: Index(index) };
         Record::of(Entry { id, stamp: Time::ZERO, payload: Payload::Empty })
     }
 
@@ -222,7 +222,7 @@ mod tests {
         disk.write(WriteId(2), vote(2));
         assert_eq!(disk.begin_sync(), None, "only one sync runs at a time");
         disk.end_sync(WriteId(1));
-        assert_eq!(disk.stored().generation, Generation(1));
+        assert_eq!(disk.stored().term, Term(1));
         assert_eq!(disk.begin_sync(), Some(WriteId(2)));
     }
 

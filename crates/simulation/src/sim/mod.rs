@@ -203,26 +203,24 @@ impl Sim {
         stable_hash(self)
     }
 
-    /// The running leader of the highest generation, if any.
+    /// The running leader of the highest term, if any.
     pub fn leader(&self) -> Option<ServerId> {
-        self.leaders().map(|(id, node)| (node.generation(), id)).max().map(|(_, id)| id)
+        self.leaders().map(|(id, node)| (node.term(), id)).max().map(|(_, id)| id)
     }
 
     /// The running server for which a majority has voted in the newest term, and the number of these votes. It may have
     /// restarted since.
     pub fn newest_winner(&self) -> Option<(ServerId, &Node, usize)> {
-        let newest = self.nodes().map(|(_, node)| node.generation()).max()?;
+        let newest = self.nodes().map(|(_, node)| node.term()).max()?;
         let votes = |id| {
-            self.nodes()
-                .filter(|(_, node)| (node.generation(), node.voted_for()) == (newest, Some(id)))
-                .count()
+            self.nodes().filter(|(_, node)| (node.term(), node.voted_for()) == (newest, Some(id))).count()
         };
         let mut counts = self.nodes().map(|(id, node)| (id, node, votes(id)));
         counts.find(|(_, node, votes)| 2 * votes > node.members().count().into())
     }
 
     /// Every running server that believes it is the leader. There may be several, each in a
-    /// generation of its own.
+    /// term of its own.
     pub fn leaders(&self) -> impl Iterator<Item = (ServerId, &Node)> {
         self.nodes().filter(|(_, node)| matches!(node.role(), Role::Leader(_)))
     }

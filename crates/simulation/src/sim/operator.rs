@@ -97,7 +97,7 @@ impl Sim {
         let is_met = |pending: &Change| members.after(*pending) == members;
         // A leader that has removed itself must stay on until it has handed over.
         let is_committed =
-            leader.has_committed_in_own_generation() && !leader.is_changing() && members.contains(id);
+            leader.has_committed_in_own_term() && !leader.is_changing() && members.contains(id);
         // A running server cannot be switched off while the leader's link to it is cut.
         let is_in_reach = |pending: &Change| match pending {
             Change::Remove(server) if self.is_up(*server) => {

@@ -125,12 +125,12 @@ fn commit(leader: ServerId, node: &Node) -> Option<CommitQuorum> {
     let mut known: Vec<(ServerId, u64)> = copies.map(|(server, index)| (server, index.0)).collect();
     known.sort_by_key(|(server, index)| (Reverse(*index), *server));
     let held = node.held_by_a_quorum()?;
-    let written_in = node.log().id_at(held).map(|id| id.generation);
-    let waits = held > node.mark() && written_in.is_some_and(|written| written < node.generation());
+    let written_in = node.log().id_at(held).map(|id| id.term);
+    let waits = held > node.commit_index() && written_in.is_some_and(|written| written < node.term());
     Some(CommitQuorum {
         leader,
         match_indexes: known,
         held_upto: held.0,
-        older_generation: written_in.filter(|_| waits).map(|generation| generation.0),
+        older_term: written_in.filter(|_| waits).map(|term| term.0),
     })
 }

@@ -185,7 +185,7 @@ mod tests {
     }
 
     fn terms(server: &Server) -> Vec<u64> {
-        server.log.iter().map(|entry| entry.generation).collect()
+        server.log.iter().map(|entry| entry.term).collect()
     }
 
     #[test]
@@ -246,14 +246,14 @@ mod tests {
         assert!(frames.iter().any(|frame| frame.servers.iter().filter(has_two).count() == 2));
         let servers = frames.iter().flat_map(|frame| &frame.servers);
         let led: Vec<u64> =
-            servers.filter(|server| server.role == Role::Leader).map(|server| server.generation).collect();
+            servers.filter(|server| server.role == Role::Leader).map(|server| server.term).collect();
         assert_eq!(led, [3], "nobody wins term 2");
     }
 
     #[test]
     fn replication_goes_from_the_request_to_the_reply() {
-        use EventKind::{Appends, Buy, Commits, Learns, LearnsMark};
-        assert_steps(&frames("replication"), &[Buy, Appends, Appends, Commits, LearnsMark, Learns]);
+        use EventKind::{Appends, Buy, Commits, Learns, LearnsCommitIndex};
+        assert_steps(&frames("replication"), &[Buy, Appends, Appends, Commits, LearnsCommitIndex, Learns]);
     }
 
     #[test]
@@ -274,7 +274,7 @@ mod tests {
         let copies: Vec<usize> =
             frames.iter().map(|frame| frame.servers.iter().filter(has_it).count()).collect();
         assert_eq!((copies[0], copies.iter().max(), copies.last()), (2, Some(&3), Some(&1)));
-        assert!(frames.iter().flat_map(|frame| &frame.servers).all(|server| server.high_water_mark < 4));
+        assert!(frames.iter().flat_map(|frame| &frame.servers).all(|server| server.commit_index < 4));
     }
 
     #[test]

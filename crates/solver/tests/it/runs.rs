@@ -12,8 +12,7 @@ use tests::{World, sample_size, words};
 use crate::verdicts::random_logs;
 
 fn logs_in(frame: &model::frame::Frame) -> Vec<Log> {
-    let terms =
-        |server: &model::frame::Server| server.log.iter().map(|entry| entry.generation as Term).collect();
+    let terms = |server: &model::frame::Server| server.log.iter().map(|entry| entry.term as Term).collect();
     frame.servers.iter().map(terms).collect()
 }
 

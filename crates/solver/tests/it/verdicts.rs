@@ -123,7 +123,7 @@ fn the_logs_of_simulated_runs_are_never_called_impossible() {
             let terms = |(_, node): (_, &raft::Node)| {
                 let (log, last) = (node.log(), node.log().last().index.0);
                 (1..=last)
-                    .map(|index| Some(log.get(Index(index))?.id.generation.0 as Term))
+                    .map(|index| Some(log.get(Index(index))?.id.term.0 as Term))
                     .collect::<Option<Log>>()
             };
             let now: Option<Vec<Log>> = sim.nodes().map(terms).collect();

@@ -36,7 +36,7 @@ pub enum Group {
     Event,
     /// How the servers' logs compare.
     Logs,
-    /// The servers' roles and generations, and whether they reach the leader.
+    /// The servers' roles and terms, and whether they reach the leader.
     Roles,
     /// How far the followers lag behind the leader, and how well it knows that.
     Replication,
@@ -117,7 +117,7 @@ fn late_message(sim: &Sim) -> Option<MessageKind> {
 /// Describes each server by whether its log is the newest or the oldest, the longest or the shortest.
 fn logs(sim: &Sim) -> u64 {
     let lasts = || sim.servers().map(|(_, server)| last_entry(server));
-    let generations = bounds(lasts().map(|last| last.generation.0));
+    let terms = bounds(lasts().map(|last| last.term.0));
     let indexes = bounds(lasts().map(|last| last.index.0));
     let members = sim.members();
     set_of(sim.servers().map(|(_, server)| {
@@ -125,7 +125,7 @@ fn logs(sim: &Sim) -> u64 {
         let node = server.node.as_ref();
         let leads = node.is_some_and(|node| matches!(node.role(), Role::Leader(_)));
         let disagrees = node.is_some_and(|node| node.members() != members);
-        digest(&(rank(last.generation.0, generations), rank(last.index.0, indexes), leads, disagrees))
+        digest(&(rank(last.term.0, terms), rank(last.index.0, indexes), leads, disagrees))
     }))
 }
 
@@ -142,12 +142,12 @@ fn rank(value: u64, (least, most): (u64, u64)) -> u8 {
 }
 
 fn roles(sim: &Sim) -> u64 {
-    let newest = sim.nodes().map(|(_, node)| node.generation()).max();
+    let newest = sim.nodes().map(|(_, node)| node.term()).max();
     let leader = sim.leader();
     set_of(sim.servers().map(|(id, server)| {
         let role = server.node.as_ref().map(|node| {
             let reaches = |leader| sim.network().is_open(Endpoint::Server(id), Endpoint::Server(leader));
-            (discriminant(node.role()), Some(node.generation()) == newest, leader.is_some_and(reaches))
+            (discriminant(node.role()), Some(node.term()) == newest, leader.is_some_and(reaches))
         });
         digest(&role)
     }))

@@ -33,7 +33,7 @@ impl Threat {
 }
 
 fn last_committed(sim: &Sim) -> Option<EntryId> {
-    let entries = sim.nodes().filter_map(|(_, node)| node.log().id_at(node.mark()));
+    let entries = sim.nodes().filter_map(|(_, node)| node.log().id_at(node.commit_index()));
     entries.filter(|entry| entry.index.0 > 0).max_by_key(|entry| entry.index)
 }
 

@@ -16,15 +16,15 @@ pub(crate) fn note_text(server: ServerId, note: &Note) -> Option<EventText> {
     let at = |kind| EventText::at(kind, server);
     Some(match note {
         Note::StartsPreVote => at(EventKind::StartsPreVote),
-        Note::Campaigns { generation } => at(EventKind::Campaigns).with("generation", plain(generation)),
-        Note::Leads { generation, votes } => {
-            let text = at(EventKind::Leads).with("generation", plain(generation)).key();
+        Note::Campaigns { term } => at(EventKind::Campaigns).with("term", plain(term)),
+        Note::Leads { term, votes } => {
+            let text = at(EventKind::Leads).with("term", plain(term)).key();
             if *votes == 1 { text.variant("-alone") } else { text.with("votes", plain(votes)) }
         }
         Note::StepsDown { why } => {
             let text = at(EventKind::StepsDown).key();
             match why {
-                StepDown::NewerGeneration => text.variant(".newer-generation"),
+                StepDown::NewerTerm => text.variant(".newer-generation"),
                 StepDown::NoMajority => text.variant(".no-majority"),
                 StepDown::DiskHangs => text.variant(".disk-hangs"),
                 StepDown::Left => text.variant(".left"),
@@ -59,7 +59,7 @@ pub(crate) fn note_text(server: ServerId, note: &Note) -> Option<EventText> {
             .with("last", plain(to)),
         Note::RefusesAppend { prev, .. } => {
             let text = at(EventKind::RefusesAppend).with("entry", plain(prev.index));
-            text.with("generation", plain(prev.generation))
+            text.with("term", plain(prev.term))
         }
         Note::MissesEntry { entry } => at(EventKind::MissesEntry).with("entry", plain(entry.index)).key(),
         Note::Matched { follower, upto, holders, .. } => {
@@ -67,11 +67,13 @@ pub(crate) fn note_text(server: ServerId, note: &Note) -> Option<EventText> {
             text.with("entry", plain(upto)).with("holders", plain(holders))
         }
         Note::SendsAgain { follower } => at(EventKind::SendsAgain).with("follower", plain(follower)),
-        Note::MarkRises { mark, decided: true, holders } => {
+        Note::CommitIndexRises { commit_index, decided: true, holders } => {
             let text = at(EventKind::Commits).variant(".quorum").key();
-            text.with("entry", plain(mark)).with("holders", plain(holders))
+            text.with("entry", plain(commit_index)).with("holders", plain(holders))
         }
-        Note::MarkRises { mark, decided: false, .. } => at(EventKind::LearnsMark).with("entry", plain(mark)),
+        Note::CommitIndexRises { commit_index, decided: false, .. } => {
+            at(EventKind::LearnsCommitIndex).with("entry", plain(commit_index))
+        }
         Note::Applies { entry, duplicate, .. } => {
             let text = at(EventKind::Applies).with("entry", plain(entry.id.index));
             match entry.payload {
@@ -107,11 +109,11 @@ pub(crate) fn note_text(server: ServerId, note: &Note) -> Option<EventText> {
             at(EventKind::InstallsSnapshot).with("entry", plain(upto.index))
         }
         Note::IgnoresSnapshot { upto } => at(EventKind::IgnoresSnapshot).with("entry", plain(upto.index)),
-        Note::AdoptsGeneration { from, generation } => {
-            at(EventKind::AdoptsGeneration).with("from", plain(from)).with("generation", plain(generation))
+        Note::AdoptsTerm { from, term } => {
+            at(EventKind::AdoptsTerm).with("from", plain(from)).with("term", plain(term))
         }
-        Note::RejectsOldGeneration { from, theirs, mine } => {
-            let text = at(EventKind::RejectsOldGeneration).with("from", plain(from));
+        Note::RejectsOldTerm { from, theirs, mine } => {
+            let text = at(EventKind::RejectsOldTerm).with("from", plain(from));
             text.with("theirs", plain(theirs)).with("mine", plain(mine))
         }
         Note::AnswersFromCache { client, number } => {
@@ -184,13 +186,13 @@ pub(crate) fn note_text(server: ServerId, note: &Note) -> Option<EventText> {
         Note::AcceptsAppend { .. }
         | Note::GoesBack { .. }
         | Note::IgnoresRefusal { .. }
-        | Note::IgnoresGeneration { .. } => return None,
+        | Note::IgnoresTerm { .. } => return None,
         // These only give the reasons for another note of the same event.
         Note::TimesOut { .. }
         | Note::MissesQuorum { .. }
         | Note::FindsConflict { .. }
         | Note::CountsCopies { .. }
-        | Note::LearnsMark { .. }
+        | Note::LearnsCommitIndex { .. }
         | Note::UsesLease { .. }
         | Note::ConfirmsRead { .. }
         | Note::Skips(_) => return None,
@@ -203,7 +205,7 @@ fn client_text(kind: EventKind, server: ServerId, client: ClientId) -> EventText
 
 fn refusal_text(text: EventText, why: VoteRefusal) -> EventText {
     match why {
-        VoteRefusal::OldGeneration => text.variant(".old-generation"),
+        VoteRefusal::OldTerm => text.variant(".old-generation"),
         VoteRefusal::LeaderAlive => text.variant(".leader-alive"),
         VoteRefusal::Lease => text.variant(".lease"),
         VoteRefusal::VotedFor(other) => text.variant(".voted-for").with("other", plain(other)),
@@ -211,8 +213,8 @@ fn refusal_text(text: EventText, why: VoteRefusal) -> EventText {
             let text = text
                 .variant(".log-behind")
                 .with("mine", plain(mine.index))
-                .with("mine-generation", plain(mine.generation));
-            text.with("theirs", plain(theirs.index)).with("theirs-generation", plain(theirs.generation))
+                .with("mine-term", plain(mine.term));
+            text.with("theirs", plain(theirs.index)).with("theirs-term", plain(theirs.term))
         }
     }
 }

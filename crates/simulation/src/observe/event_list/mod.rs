@@ -2,7 +2,7 @@
 //!
 //! A line holds a text key and its arguments, so that the page can show it in any language. If an event
 //! has several consequences, the line describes the most important one. Heartbeats get a line only if
-//! they change a high-water mark, a role or a generation, or lead to a snapshot or the answer to a read.
+//! they change a commit index, a role or a term, or lead to a snapshot or the answer to a read.
 
 mod decision_texts;
 mod single_server;
@@ -169,7 +169,7 @@ pub(super) fn priority(detail: &Detail) -> u8 {
         Note::StartsPreVote | Note::DefersElection | Note::CommitsAlone { .. } => 3,
         Note::CatchesUp { .. } | Note::ChangesMembers { .. } | Note::RefusesChange { .. } => 3,
         Note::SendsTimeoutNow { .. } | Note::AbortsTransfer { .. } => 3,
-        Note::MarkRises { decided: true, .. } => 4,
+        Note::CommitIndexRises { decided: true, .. } => 4,
         Note::AnswersFromCache { .. } | Note::KnowsRequest { .. } | Note::Redirects { .. } => 5,
         Note::QueueFull { .. }
         | Note::RefusesExpired { .. }
@@ -183,23 +183,23 @@ pub(super) fn priority(detail: &Detail) -> u8 {
         | Note::OverwritesInPlace { .. } => 5,
         Note::Truncates { .. } => 6,
         Note::Votes { .. } | Note::RefusesVote { .. } | Note::WouldVote { .. } => 7,
-        Note::MissesEntry { .. } | Note::RefusesAppend { .. } | Note::RejectsOldGeneration { .. } => 8,
+        Note::MissesEntry { .. } | Note::RefusesAppend { .. } | Note::RejectsOldTerm { .. } => 8,
         Note::Applies { duplicate: true, .. } => 9,
         Note::Appends { .. } => 10,
         Note::SendsSnapshot { .. } | Note::TakesSnapshot { .. } | Note::ConfirmsLead { .. } => 10,
         Note::Matched { .. } | Note::CountsVote { .. } | Note::SendsAgain { .. } => 11,
-        Note::AdoptsGeneration { .. } => 12,
-        Note::MarkRises { decided: false, .. } => 13,
+        Note::AdoptsTerm { .. } => 12,
+        Note::CommitIndexRises { decided: false, .. } => 13,
         Note::Applies { .. } => 14,
         Note::Recovers { .. } | Note::Queues { .. } | Note::IgnoresSnapshot { .. } => 15,
         Note::AcceptsAppend { .. } | Note::GoesBack { .. } | Note::IgnoresRefusal { .. } => 16,
-        Note::IgnoresGeneration { .. } => 17,
+        Note::IgnoresTerm { .. } => 17,
         // These only give the reasons for another note of the same event.
         Note::TimesOut { .. }
         | Note::MissesQuorum { .. }
         | Note::FindsConflict { .. }
         | Note::CountsCopies { .. }
-        | Note::LearnsMark { .. }
+        | Note::LearnsCommitIndex { .. }
         | Note::UsesLease { .. }
         | Note::ConfirmsRead { .. }
         | Note::Skips(_) => u8::MAX,
@@ -368,10 +368,10 @@ fn command_text(sim: &Sim, command: &Command, details: &[Detail]) -> EventText {
 fn recap_text(sim: &Sim) -> EventText {
     let (winner, node, votes) = sim.newest_winner().expect("otherwise the command is refused");
     let entries = node.log().entries_from(node.log().start().index.next());
-    let count = entries.iter().filter(|entry| entry.id.generation == node.generation()).count();
+    let count = entries.iter().filter(|entry| entry.id.term == node.term()).count();
     EventText::at(EventKind::Recap, winner)
         .variant(if count == 0 { "-without-entry" } else { "" })
-        .with("term", plain(node.generation()))
+        .with("term", plain(node.term()))
         .with("votes", plain(votes))
         .with("count", plain(count))
         .key()
@@ -482,19 +482,19 @@ fn trade_text(kind: EventKind, details: &[Detail]) -> EventText {
     text.with("item", word(format!("item.{}", item.name()))).with("count", plain(count)).key()
 }
 
-/// Whether a note reports a change of high-water mark, role or generation. Heartbeats are so
+/// Whether a note reports a change of commit index, role or term. Heartbeats are so
 /// frequent that the event list shows only those that cause such a change.
 fn is_change(note: &Note) -> bool {
     matches!(
         note,
-        Note::MarkRises { .. }
+        Note::CommitIndexRises { .. }
             | Note::MissesEntry { .. }
             | Note::StartsPreVote
             | Note::Campaigns { .. }
             | Note::Leads { .. }
             | Note::StepsDown { .. }
-            | Note::AdoptsGeneration { .. }
-            | Note::RejectsOldGeneration { .. }
+            | Note::AdoptsTerm { .. }
+            | Note::RejectsOldTerm { .. }
             | Note::SendsTimeoutNow { .. }
     )
 }

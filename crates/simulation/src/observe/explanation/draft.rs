@@ -3,7 +3,7 @@
 
 use model::decisions::Decision;
 use model::frame::{Document, Explanation, Ground, Pin, Section};
-use model::ids::{ClientId, EntryId, Generation, Index, RequestNumber, ServerId};
+use model::ids::{ClientId, EntryId, Index, RequestNumber, ServerId, Term};
 use model::words::{Arg, Args, plain, word};
 use raft::Members;
 use raft::shop::Outcome;
@@ -55,7 +55,7 @@ values! {
     u64: Value::Number;
     u8: |count: u8| Value::Number(count.into());
     Index: |index: Index| Value::Number(index.0);
-    Generation: |generation: Generation| Value::Number(generation.0);
+    Term: |term: Term| Value::Number(term.0);
     RequestNumber: |number: RequestNumber| Value::Number(number.0);
     ServerId: Value::Server;
     Members: Value::Servers;
@@ -82,9 +82,9 @@ impl Draft {
         self
     }
 
-    /// Adds the index and the generation of an entry, under these two names.
-    pub fn with_entry(self, [index, generation]: [&'static str; 2], entry: EntryId) -> Draft {
-        self.with(index, entry.index).with(generation, entry.generation)
+    /// Adds the index and the term of an entry, under these two names.
+    pub fn with_entry(self, [index, term]: [&'static str; 2], entry: EntryId) -> Draft {
+        self.with(index, entry.index).with(term, entry.term)
     }
 
     /// Adds a reason, if there is room for it.
@@ -156,7 +156,7 @@ impl Value {
 #[derive(Clone, Debug)]
 pub struct Decided {
     pub(super) server: ServerId,
-    pub(super) previous_generation: Option<Generation>,
+    pub(super) previous_term: Option<Term>,
     pub(super) draft: Draft,
 }
 
@@ -167,7 +167,7 @@ impl Decided {
     }
 
     pub fn explanation(&self) -> Explanation {
-        let Decided { server, previous_generation, ref draft } = *self;
+        let Decided { server, previous_term, ref draft } = *self;
         let ground = |DraftGround { key, is_skipped, pins }: &DraftGround| Ground {
             text: format!("explain.{}.{key}", if *is_skipped { "skipped" } else { "reason" }),
             is_skipped: *is_skipped,
@@ -175,7 +175,7 @@ impl Decided {
         };
         Explanation {
             server,
-            previous_generation: previous_generation.map(|generation| generation.0),
+            previous_term: previous_term.map(|term| term.0),
             decision: format!("explain.decision.{}", draft.decision),
             grounds: draft.grounds.iter().map(ground).collect(),
             args: draft.args(),

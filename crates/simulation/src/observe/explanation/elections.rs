@@ -1,10 +1,10 @@
-//! Explains timeouts, votes, elections and changes of the generation.
+//! Explains timeouts, votes, elections and changes of the term.
 
 use model::check::Check;
 use model::decisions::Decision;
 use model::frame::Pin;
-use model::ids::{EntryId, Generation, ServerId};
-use model::rules::GenerationRule;
+use model::ids::{EntryId, ServerId, Term};
+use model::rules::TermRule;
 use raft::{Note, Role, StepDown, VoteRefusal, votes_needed};
 
 use super::{Context, Draft, entry_pin, requiring_majority};
@@ -90,7 +90,7 @@ impl Context<'_> {
             Draft::dissertation("campaigns", "§3.10").because("told-to-campaign", [])
         };
         draft
-            .with("old-term", self.before.generation)
+            .with("old-term", self.before.term)
             .because("votes-for-itself", [Pin::Term(self.server), Pin::VotedFor(self.server)])
     }
 
@@ -140,16 +140,10 @@ impl Context<'_> {
         }
     }
 
-    fn vote_refusal(
-        &self,
-        candidate: ServerId,
-        why: VoteRefusal,
-        asked: Generation,
-        is_pre_vote: bool,
-    ) -> Draft {
+    fn vote_refusal(&self, candidate: ServerId, why: VoteRefusal, asked: Term, is_pre_vote: bool) -> Draft {
         let decision = if is_pre_vote { "refuses-pre-vote" } else { "refuses-vote" };
         match why {
-            VoteRefusal::OldGeneration => self.rejection(decision, candidate, asked),
+            VoteRefusal::OldTerm => self.rejection(decision, candidate, asked),
             VoteRefusal::LeaderAlive => {
                 let draft = Draft::dissertation(decision, "§4.2.3").with("peer", candidate);
                 match self.node.role() {
@@ -184,16 +178,12 @@ impl Context<'_> {
 }
 
 impl Context<'_> {
-    pub(super) fn generation(&self, note: &Note) -> Option<Draft> {
+    pub(super) fn term(&self, note: &Note) -> Option<Draft> {
         Some(match *note {
             Note::StepsDown { why } => self.step_down(why)?,
-            Note::AdoptsGeneration { .. } => self.adoption("adopts-term")?,
-            Note::RejectsOldGeneration { from, theirs, .. } => {
-                self.rejection("rejects-message", from, theirs)
-            }
-            Note::IgnoresGeneration { from, .. } => {
-                Draft::paper("accepts-message", "§5.1").with("peer", from)
-            }
+            Note::AdoptsTerm { .. } => self.adoption("adopts-term")?,
+            Note::RejectsOldTerm { from, theirs, .. } => self.rejection("rejects-message", from, theirs),
+            Note::IgnoresTerm { from, .. } => Draft::paper("accepts-message", "§5.1").with("peer", from),
             Note::IgnoresRival { from } => Draft::paper("ignores-rival", "§5.1")
                 .with("peer", from)
                 .because("other-leader", [Pin::Term(from)])
@@ -204,7 +194,7 @@ impl Context<'_> {
 
     fn step_down(&self, why: StepDown) -> Option<Draft> {
         Some(match why {
-            StepDown::NewerGeneration => self.adoption("steps-down")?,
+            StepDown::NewerTerm => self.adoption("steps-down")?,
             StepDown::AnotherLeads(leader) => Draft::paper("steps-down", "§5.2")
                 .with("peer", leader)
                 .because("other-leader", [Pin::Term(leader)])
@@ -231,23 +221,22 @@ impl Context<'_> {
 
     fn adoption(&self, decision: &'static str) -> Option<Draft> {
         let from = self.find(|note| match *note {
-            Note::AdoptsGeneration { from, .. } => Some(from),
+            Note::AdoptsTerm { from, .. } => Some(from),
             _ => None,
         })?;
-        let draft =
-            Draft::paper(decision, "§5.1").with("peer", from).with("old-term", self.before.generation);
+        let draft = Draft::paper(decision, "§5.1").with("peer", from).with("old-term", self.before.term);
         if self.skips(Check::PreVoteKeepsTerm) {
             return Some(draft);
         }
         let draft = draft.because("newer-term", [Pin::Term(from), Pin::Term(self.server)]);
-        let draft = match self.rules.generation {
-            GenerationRule::Checked => draft.because("newest-term-wins", []),
-            GenerationRule::Ignored => draft,
+        let draft = match self.rules.term {
+            TermRule::Checked => draft.because("newest-term-wins", []),
+            TermRule::Ignored => draft,
         };
         Some(draft.decided_by(Decision::OnMessage))
     }
 
-    fn rejection(&self, decision: &'static str, sender: ServerId, theirs: Generation) -> Draft {
+    fn rejection(&self, decision: &'static str, sender: ServerId, theirs: Term) -> Draft {
         Draft::paper(decision, "§5.1")
             .with("peer", sender)
             .with("their-term", theirs)

@@ -47,19 +47,18 @@ pub fn decision_among(
         return None;
     }
     let (server, before) = (*server, tracker.remembered(*server));
-    let mut previous_generation = None;
+    let mut previous_term = None;
     let draft = if let Note::RefusesToStart { why } = note {
         restart_and_snapshot::refusal_to_start(*why)
     } else {
         let node = sim.node(server)?;
         let context = Context { sim, server, node, before, rules: sim.rules(), event, tracker };
         let has_restarted = context.has_note(|note| matches!(note, Note::Recovers { .. }));
-        previous_generation =
-            Some(before.generation).filter(|old| *old != node.generation() && !has_restarted);
+        previous_term = Some(before.term).filter(|old| *old != node.term() && !has_restarted);
         context.explain(note)?
     };
     let draft = draft.with("server", server).naming_user_code(sim.rules().written);
-    Some(Decided { server, previous_generation, draft })
+    Some(Decided { server, previous_term, draft })
 }
 
 /// Whether the event is a command whose own line says more than the server's reaction to it.
@@ -88,7 +87,7 @@ struct Context<'a> {
 impl Context<'_> {
     fn explain(&self, note: &Note) -> Option<Draft> {
         let topics =
-            [Self::election, Self::generation, Self::replication, Self::client, Self::storage, Self::members];
+            [Self::election, Self::term, Self::replication, Self::client, Self::storage, Self::members];
         let draft = topics.into_iter().find_map(|topic| topic(self, note))?;
         let skipped = self.notes().filter_map(|note| match note {
             // These cite the values of one decision, which adds them itself.
@@ -96,10 +95,9 @@ impl Context<'_> {
             Note::Skips(check) => Some(check.into()),
             _ => None,
         });
-        let draft =
-            skipped.fold(draft, |draft, key| draft.skipping(key, [])).with("term", self.node.generation());
+        let draft = skipped.fold(draft, |draft, key| draft.skipping(key, [])).with("term", self.node.term());
         let stale = self.find(|note| match *note {
-            Note::IgnoresGeneration { theirs, .. } => Some(theirs),
+            Note::IgnoresTerm { theirs, .. } => Some(theirs),
             _ => None,
         });
         Some(match stale {

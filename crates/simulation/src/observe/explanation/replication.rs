@@ -24,9 +24,8 @@ impl Context<'_> {
                 .with("entry", entry.index)
                 .because("had-confirmed", self.own_entry(entry.index)),
             Note::Matched { follower, upto, holders, before, matched } => {
-                let is_old =
-                    self.node.log().id_at(upto).is_some_and(|id| id.generation != self.node.generation());
-                let could_commit = upto > self.node.mark() && holders >= self.node.copies_needed();
+                let is_old = self.node.log().id_at(upto).is_some_and(|id| id.term != self.node.term());
+                let could_commit = upto > self.node.commit_index() && holders >= self.node.copies_needed();
                 let decision = if is_old && could_commit { "does-not-commit" } else { "matches" };
                 let draft = Draft::paper(decision, "§5.3, §5.4.2")
                     .with("peer", follower)
@@ -51,8 +50,10 @@ impl Context<'_> {
             Note::SendsAgain { follower } => {
                 self.continuing(Draft::paper("sends-again", "§5.3").because("no-reply", []), follower)
             }
-            Note::MarkRises { mark, decided: true, .. } => self.commit(mark)?,
-            Note::MarkRises { mark, decided: false, .. } => self.learned_commit(mark)?,
+            Note::CommitIndexRises { commit_index, decided: true, .. } => self.commit(commit_index)?,
+            Note::CommitIndexRises { commit_index, decided: false, .. } => {
+                self.learned_commit(commit_index)?
+            }
             Note::CommitsAlone { upto } => Draft::paper("commits-alone", "§5.3")
                 .with("entry", upto)
                 .skipping("only-leader", self.own_entry(upto)),
@@ -101,25 +102,25 @@ impl Context<'_> {
         Some(match found {
             _ if prev.index == Index(0) => draft.because("log-begins", []),
             Found::InSnapshot => draft.because("previous-in-snapshot", [Pin::Snapshot(self.server)]),
-            _ if found == Found::Entry(prev.generation) => draft.because("has-previous", pins),
+            _ if found == Found::Entry(prev.term) => draft.because("has-previous", pins),
             _ => draft.skipping("previous", pins),
         })
     }
 
     fn truncation(&self, from: EntryId, to: Index) -> Option<Draft> {
         let conflict = self.find(|note| match *note {
-            Note::FindsConflict { generation } => Some(generation),
+            Note::FindsConflict { term } => Some(term),
             _ => None,
         });
         // A server that always truncates does not look for a conflict, but may remove one nevertheless.
-        let successor = self.node.log().id_at(from.index).map(|entry| entry.generation);
-        let conflict = conflict.or(successor.filter(|generation| *generation != from.generation));
+        let successor = self.node.log().id_at(from.index).map(|entry| entry.term);
+        let conflict = conflict.or(successor.filter(|term| *term != from.term));
         let pin = self.own_entry(from.index);
         Some(match conflict {
-            Some(generation) => self
+            Some(term) => self
                 .after_previous(span(["replaces-entry", "replaces-entries"], from.index, to))?
-                .with("removed-term", from.generation)
-                .with("first-term", generation)
+                .with("removed-term", from.term)
+                .with("first-term", term)
                 .because("conflict", pin),
             None => self
                 .after_previous(Draft::paper("cuts-log", "§5.3").with("first", from.index))?
@@ -135,8 +136,8 @@ impl Context<'_> {
             .decided_by(Decision::Fits);
         let last = self.node.log().last().index;
         match found {
-            Found::Entry(generation) => {
-                draft.with("found-term", generation).because("term-there", self.own_entry(prev.index))
+            Found::Entry(term) => {
+                draft.with("found-term", term).because("term-there", self.own_entry(prev.index))
             }
             Found::InSnapshot => draft.skipping("snapshot-matches", [Pin::Snapshot(self.server)]),
             Found::Nothing => draft.with("own-last", last).because("log-ends", self.own_entry(last)),
@@ -147,10 +148,9 @@ impl Context<'_> {
         let draft = Draft::paper("goes-back", "§5.3").with("peer", follower).with("prev", refused);
         let pins = self.in_both_logs(follower, refused);
         match self.node.log().id_at(refused) {
-            Some(own) if hint.index == refused && hint != own => draft
-                .with("their-term", hint.generation)
-                .with("prev-term", own.generation)
-                .because("refused-term", pins),
+            Some(own) if hint.index == refused && hint != own => {
+                draft.with("their-term", hint.term).with("prev-term", own.term).because("refused-term", pins)
+            }
             _ => draft.because("refused", pins),
         }
     }
@@ -176,67 +176,69 @@ impl Context<'_> {
     fn not_committing(&self, draft: Draft, index: Index, holders: u8) -> Draft {
         let (node, pin) = (self.node, self.own_entry(index));
         let (draft, needed) = (draft.with("entry", index), node.copies_needed());
-        if index <= node.mark() {
+        if index <= node.commit_index() {
             return draft
-                .with("commit", node.mark())
+                .with("commit", node.commit_index())
                 .because("already-committed", [Pin::CommitIndex(self.server)]);
         }
         let draft = draft.with("count", holders).with("servers", node.members().count());
         match node.log().id_at(index) {
-            Some(id) if holders >= needed && id.generation != node.generation() => draft
-                .with("entry-term", id.generation)
-                .because("older-term", pin)
-                .decided_by(Decision::MayCommit),
+            Some(id) if holders >= needed && id.term != node.term() => {
+                draft.with("entry-term", id.term).because("older-term", pin).decided_by(Decision::MayCommit)
+            }
             _ if holders >= needed => draft.decided_by(Decision::Committed).decided_by(Decision::MayCommit),
             _ => draft.with("needed", needed).because("copies-so-far", pin).decided_by(Decision::Committed),
         }
     }
 
-    fn commit(&self, mark: Index) -> Option<Draft> {
-        let (generation, holders, servers) = self.find(|note| match *note {
-            Note::CountsCopies { entry, holders, servers } if entry.index == mark => {
-                Some((entry.generation, holders, servers))
+    fn commit(&self, commit_index: Index) -> Option<Draft> {
+        let (term, holders, servers) = self.find(|note| match *note {
+            Note::CountsCopies { entry, holders, servers } if entry.index == commit_index => {
+                Some((entry.term, holders, servers))
             }
             _ => None,
         })?;
-        let decision = if mark == self.before.mark.next() { "commits-entry" } else { "commits-entries" };
+        let decision =
+            if commit_index == self.before.commit_index.next() { "commits-entry" } else { "commits-entries" };
         // A wrong rule may let a server acknowledge an entry that it does not have on disk.
-        let is_on_disk = holders.iter().all(|holder| self.sim.server(holder).disk.stored().synced >= mark);
+        let is_on_disk =
+            holders.iter().all(|holder| self.sim.server(holder).disk.stored().synced >= commit_index);
         let copies = match holders.count() {
             0 => "no-copies",
             _ if is_on_disk => "copies-on-disk",
             _ => "copies-counted",
         };
         let draft = Draft::paper(decision, "§5.3, §5.4.2")
-            .with("entry", mark)
-            .with("entry-term", generation)
+            .with("entry", commit_index)
+            .with("entry-term", term)
             .with("count", holders.count())
             .with("holders", holders)
-            .because(copies, holders.iter().filter_map(|holder| entry_pin(holder, mark)))
+            .because(copies, holders.iter().filter_map(|holder| entry_pin(holder, commit_index)))
             .decided_by(Decision::Committed)
             .decided_by(Decision::MayCommit);
-        let (draft, term) = (requiring_majority(draft, holders.count(), servers), [Pin::Term(self.server)]);
-        let is_unsynced = |node: &Node| node.log().durable() < mark && mark <= node.log().last().index;
+        let (draft, pins) = (requiring_majority(draft, holders.count(), servers), [Pin::Term(self.server)]);
+        let is_unsynced =
+            |node: &Node| node.log().durable() < commit_index && commit_index <= node.log().last().index;
         let counts_unsynced = holders.iter().filter_map(|holder| self.sim.node(holder)).any(is_unsynced);
-        Some(match generation == self.node.generation() && !self.skips(Check::OwnTerm) {
+        Some(match term == self.node.term() && !self.skips(Check::OwnTerm) {
             true if counts_unsynced => draft.skipping("sync-first", []),
-            true => draft.because("own-term", term),
-            false => draft.skipping("own-term", term),
+            true => draft.because("own-term", pins),
+            false => draft.skipping("own-term", pins),
         })
     }
 
-    fn learned_commit(&self, mark: Index) -> Option<Draft> {
+    fn learned_commit(&self, commit_index: Index) -> Option<Draft> {
         let (leaders, agree_upto) = self.find(|note| match *note {
-            Note::LearnsMark { leaders, agree_upto } => Some((leaders, agree_upto)),
+            Note::LearnsCommitIndex { leaders, agree_upto } => Some((leaders, agree_upto)),
             _ => None,
         })?;
         let draft = Draft::paper("learns-commit", "§5.3")
-            .with("entry", mark)
+            .with("entry", commit_index)
             .with("leader-commit", leaders)
             .with("agreed", agree_upto)
             .because("leader-commit", [Pin::CommitIndex(self.server)])
             .decided_by(Decision::FollowerCommit);
-        Some(if mark <= agree_upto && !self.skips(Check::LogsAgree) {
+        Some(if commit_index <= agree_upto && !self.skips(Check::LogsAgree) {
             draft.because("logs-agree", self.own_entry(agree_upto))
         } else {
             draft.skipping("logs-agree", self.own_entry(agree_upto))

@@ -1,7 +1,7 @@
 //! Explains restarts and snapshots.
 
 use model::frame::Pin;
-use model::ids::{Generation, Index};
+use model::ids::{Index, Term};
 use model::rules::Reads;
 use raft::{Note, StartRefusal};
 
@@ -20,9 +20,7 @@ impl Context<'_> {
     pub(super) fn storage(&self, note: &Note) -> Option<Draft> {
         let snapshot = [Pin::Snapshot(self.server)];
         Some(match *note {
-            Note::Recovers { last, .. }
-                if self.rules.reads == Reads::Lease && self.node.generation() > Generation(0) =>
-            {
+            Note::Recovers { last, .. } if self.rules.reads == Reads::Lease && self.node.term() > Term(0) => {
                 Draft::dissertation("restarts", "§3.8")
                     .with("own-last", last)
                     .because("reads-disk", [Pin::Term(self.server)].into_iter().chain(self.own_entry(last)))

@@ -78,15 +78,15 @@ impl Broadcasts {
     /// If another server has just done the same as in `line`, the number of that event.
     pub fn first_receiver(&mut self, sim: &Sim, line: &Line, is_command: bool) -> Option<u64> {
         use EventKind::{
-            AdoptsGeneration, Appends, Applies, Campaigns, Leads, LearnsMark, RefusesVote,
-            RejectsOldGeneration, SessionExpires, StartsPreVote, TakesSnapshot, WouldVote,
+            AdoptsTerm, Appends, Applies, Campaigns, Leads, LearnsCommitIndex, RefusesVote, RejectsOldTerm,
+            SessionExpires, StartsPreVote, TakesSnapshot, WouldVote,
         };
         if is_command || matches!(line.kind, StartsPreVote | Campaigns | Leads) {
             self.0.clear();
         }
         let may_repeat = match line.kind {
-            AdoptsGeneration | Applies | LearnsMark | RejectsOldGeneration | SessionExpires
-            | TakesSnapshot | WouldVote => true,
+            AdoptsTerm | Applies | LearnsCommitIndex | RejectsOldTerm | SessionExpires | TakesSnapshot
+            | WouldVote => true,
             Appends => !sim.leaders().any(|(leader, _)| Some(leader) == line.server),
             RefusesVote => line.text.ends_with("leader-alive"),
             _ => false,

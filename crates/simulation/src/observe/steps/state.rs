@@ -52,19 +52,19 @@ pub fn is_true(sim: &Sim, headline: &HeadlineKind) -> bool {
 }
 
 /// The headline for a purchase, if `leader` has committed it. A leader that has committed nothing of its own
-/// generation does not know how many servers have it.
+/// term does not know how many servers have it.
 pub fn sale(sim: &Sim, leader: ServerId, index: Index) -> Option<HeadlineKind> {
     let (_, node) = sim.leaders().find(|(id, _)| *id == leader)?;
     let (have, of) = (node.holders(index).max(1), node.members().count());
     let on_disk = sim.servers().filter(|(_, server)| server.disk.stored().synced >= index).count();
     let is_saved = on_disk >= usize::from(have);
-    let is_committed = node.mark() >= index && node.has_committed_in_own_generation();
+    let is_committed = node.commit_index() >= index && node.has_committed_in_own_term();
     is_committed.then_some(HeadlineKind::Sold { leader, index: index.0, have, of, is_saved })
 }
 
 fn is_old_leader(sim: &Sim, server: ServerId) -> bool {
-    let newest = sim.leaders().map(|(_, node)| node.generation()).max();
-    let is_old = sim.leaders().any(|(id, node)| id == server && Some(node.generation()) < newest);
+    let newest = sim.leaders().map(|(_, node)| node.term()).max();
+    let is_old = sim.leaders().any(|(id, node)| id == server && Some(node.term()) < newest);
     is_old && !sim.server(server).paused
 }
 
@@ -74,9 +74,8 @@ fn is_answered(sim: &Sim, client: ClientId) -> bool {
 }
 
 fn is_copying(leader: &Node) -> bool {
-    let uncommitted = leader.log().entries_from(leader.mark().next());
-    let is_own_purchase =
-        |entry: &Entry| entry.id.generation == leader.generation() && purchase_of(entry).is_some();
+    let uncommitted = leader.log().entries_from(leader.commit_index().next());
+    let is_own_purchase = |entry: &Entry| entry.id.term == leader.term() && purchase_of(entry).is_some();
     leader.members().count() > 1 && uncommitted.iter().any(is_own_purchase)
 }
 
@@ -93,13 +92,11 @@ fn election(sim: &Sim) -> Option<HeadlineKind> {
     Some(if is_split(sim) { HeadlineKind::SplitVote } else { HeadlineKind::Campaign { server } })
 }
 
-/// The candidates of the newest generation.
+/// The candidates of the newest term.
 fn candidates(sim: &Sim) -> impl Iterator<Item = (ServerId, &Node)> {
-    let newest = sim.nodes().map(|(_, node)| node.generation()).max();
+    let newest = sim.nodes().map(|(_, node)| node.term()).max();
     sim.nodes().filter(move |(id, node)| {
-        matches!(node.role(), Role::Candidate(_))
-            && Some(node.generation()) == newest
-            && !sim.server(*id).paused
+        matches!(node.role(), Role::Candidate(_)) && Some(node.term()) == newest && !sim.server(*id).paused
     })
 }
 

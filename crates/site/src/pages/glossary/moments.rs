@@ -77,7 +77,9 @@ fn moment(concept: Concept) -> (&'static str, Shows) {
     use Shows::{Event, Message, State, Violation};
     match concept {
         C::Consensus | C::Committed | C::Quorum => (REPLICATION, Event(E::Commits)),
-        C::StateMachine | C::ReplicaConsistency | C::HighWaterMark => (REPLICATION, Event(E::LearnsMark)),
+        C::StateMachine | C::ReplicaConsistency | C::HighWaterMark => {
+            (REPLICATION, Event(E::LearnsCommitIndex))
+        }
         C::Leader | C::Log | C::Entry | C::LeaderAppendOnly => (REPLICATION, Event(E::Appends)),
         C::Follower | C::LogReplication | C::WriteAheadLog | C::Sync => {
             (REPLICATION, State(follower_is_writing))
@@ -104,7 +106,7 @@ fn moment(concept: Concept) -> (&'static str, Shows) {
         C::Partition => (PARTITION, Event(E::Partition)),
         C::PreVote => (PARTITION, Event(E::StartsPreVote)),
         C::CheckQuorum => (PARTITION, Event(E::StepsDown)),
-        C::Generation => (PARTITION, Event(E::AdoptsGeneration)),
+        C::Term => (PARTITION, Event(E::AdoptsTerm)),
         C::Heartbeat => (OPERATIONS, Message(MessageKind::Heartbeat)),
         C::ReadIndex => (OPERATIONS, Event(E::ConfirmsLead)),
         C::Record => (OPERATIONS, Event(E::Torn)),
@@ -118,7 +120,7 @@ fn moment(concept: Concept) -> (&'static str, Shows) {
         C::Linearizability | C::StaleRead => (STALE_READ, State(stale_value_is_shown)),
         C::Lease => (LEASE, Event(E::Shows)),
         C::ClockDrift => (SLOW_CLOCK, State(stale_value_is_shown)),
-        C::ElectionSafety | C::Invariant => (TWO_LEADERS, Violation(PromiseId::OneLeaderPerGeneration)),
+        C::ElectionSafety | C::Invariant => (TWO_LEADERS, Violation(PromiseId::OneLeaderPerTerm)),
         C::LeaderCompleteness => (OUTDATED_LEADER, Violation(PromiseId::CommittedStays)),
         C::Safety | C::Durability => (OUTDATED_LEADER, Violation(PromiseId::DoneIsKept)),
         C::StateMachineSafety => (OUTDATED_LEADER, Violation(PromiseId::SameOrder)),

@@ -108,7 +108,7 @@ impl Mover<'_> {
         }
     }
 
-    /// Makes a server time out until it leads. Its first attempt may only teach it the newest generation.
+    /// Makes a server time out until it leads. Its first attempt may only teach it the newest term.
     fn campaign(&mut self, candidate: ServerId, voters: &[ServerId]) {
         self.wait_for_silence(voters);
         let options = self.trial.sim().options();

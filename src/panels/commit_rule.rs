@@ -1,4 +1,4 @@
-//! Explains, below the logs panel, how the leader computes the high-water mark. It lists the match index
+//! Explains, below the logs panel, how the leader computes the commit index. It lists the match index
 //! of each server in descending order and highlights the one that completes the quorum.
 
 use leptos::prelude::*;
@@ -7,14 +7,14 @@ use crate::store::Store;
 use crate::widgets::frame_memo;
 use model::frame::{CommitQuorum, Frame};
 use model::words::plain;
-use scene::panels::high_water_mark;
+use scene::panels::commit_rule;
 use scene::text::labels;
 
 #[component]
-pub fn HighWaterMarkExplanation(store: Store) -> impl IntoView {
+pub fn CommitRule(store: Store) -> impl IntoView {
     let known = move |frame: &Frame| {
         let commit = frame.quorum.as_ref()?.commit.clone()?;
-        let sentence = store.words.with_value(|words| high_water_mark::sentence(frame, words))?;
+        let sentence = store.words.with_value(|words| commit_rule::sentence(frame, words))?;
         Some((commit, frame.quorum.as_ref()?.copies, sentence))
     };
     let known = frame_memo(store, known);

@@ -16,7 +16,7 @@ pub type Predicate = fn(&Sim, &TraceEvent) -> bool;
 
 /// One instruction in a sequence. Each starts when the previous one has finished.
 #[derive(Clone)]
-pub enum Step {
+pub enum LessonStep {
     /// Waits until this time, in milliseconds. The next command runs before all other events of
     /// that time.
     At(i64),
@@ -41,23 +41,23 @@ pub struct Resolved {
 }
 
 /// Runs the steps from this state. Stops early if an awaited event does not occur.
-pub fn resolve(mut sim: Sim, steps: Vec<Step>) -> Resolved {
+pub fn resolve(mut sim: Sim, steps: Vec<LessonStep>) -> Resolved {
     let (mut commands, mut opens) = (Vec::new(), None);
     for step in steps {
         match step {
-            Step::At(ms) => wait_before(&mut sim, Time::from_ms(ms)),
-            Step::Later(ms) => {
+            LessonStep::At(ms) => wait_before(&mut sim, Time::from_ms(ms)),
+            LessonStep::Later(ms) => {
                 let time = sim.now().round_up_to_ms() + Span::from_ms(ms);
                 wait_before(&mut sim, time);
             }
-            Step::After(predicate) => {
+            LessonStep::After(predicate) => {
                 if !wait_for(&mut sim, predicate) {
                     break;
                 }
             }
-            Step::Do(command) => act(&mut sim, |_| Some(command), &mut commands),
-            Step::Choose(command) => act(&mut sim, command, &mut commands),
-            Step::Open => opens = Some(sim.now()),
+            LessonStep::Do(command) => act(&mut sim, |_| Some(command), &mut commands),
+            LessonStep::Choose(command) => act(&mut sim, command, &mut commands),
+            LessonStep::Open => opens = Some(sim.now()),
         }
     }
     Resolved { commands, opens: opens.unwrap_or(sim.now().round_up_to_ms()) }

@@ -1,21 +1,21 @@
-//! Checks that each generation (Raft: term) has at most one leader (Raft paper, figure 3: Election
+//! Checks that each term has at most one leader (Raft paper, figure 3: Election
 //! Safety).
 
 use super::{Broken, Check, ensure};
 use crate::sim::{Detail, Sim};
-use model::ids::{Generation, ServerId};
+use model::ids::{ServerId, Term};
 use raft::Note;
 use std::collections::BTreeMap;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct OneLeaderPerGeneration {
-    leaders: BTreeMap<Generation, ServerId>,
+pub struct OneLeaderPerTerm {
+    leaders: BTreeMap<Term, ServerId>,
 }
 
-impl Check for OneLeaderPerGeneration {
+impl Check for OneLeaderPerTerm {
     fn see(&mut self, _sim: &Sim, detail: &Detail) -> Result<(), Broken> {
-        let Detail::Noted { server, note: Note::Leads { generation, .. } } = detail else { return Ok(()) };
-        ensure(self.leaders.entry(*generation).or_insert(*server) == server)
+        let Detail::Noted { server, note: Note::Leads { term, .. } } = detail else { return Ok(()) };
+        ensure(self.leaders.entry(*term).or_insert(*server) == server)
     }
 }
 
@@ -25,19 +25,19 @@ mod tests {
     use crate::promise::fixture::{fixture, leads, run_check};
 
     #[test]
-    fn a_generation_has_one_leader_and_the_next_may_have_another() {
+    fn a_term_has_one_leader_and_the_next_may_have_another() {
         let sim = fixture().sim;
         let [a, b] = [0, 1].map(ServerId::new);
-        let [first, second] = [1, 2].map(Generation);
+        let [first, second] = [1, 2].map(Term);
         for (before, now, verdict) in [
             (leads(a, first), leads(b, first), Err(Broken)),
             (leads(a, first), leads(b, second), Ok(())),
-            // Late votes: the leader of the older generation is elected last.
+            // Late votes: the leader of the older term is elected last.
             (leads(a, second), leads(b, first), Ok(())),
             (leads(a, first), leads(a, first), Ok(())),
         ] {
             let events = [vec![before], vec![now]];
-            assert_eq!(run_check::<OneLeaderPerGeneration>(&sim, &events), verdict, "{events:?}");
+            assert_eq!(run_check::<OneLeaderPerTerm>(&sim, &events), verdict, "{events:?}");
         }
     }
 }

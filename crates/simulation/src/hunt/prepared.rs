@@ -1,9 +1,9 @@
 //! Hand-written counterexamples for wrong rules that the search often needs too long for. They are
-//! scripts in `known/`, except for figure 8 of the Raft paper, which is built here. A hunt falls back on
+//! scripts in `prepared/`, except for figure 8 of the Raft paper, which is built here. A hunt falls back on
 //! them and shrinks them like any other failing run.
 
 use crate::lesson::{
-    A, B, CHEOLSU, Step, buy, client_got_reply, heartbeat_fired, last_is_durable, resolve, sword,
+    A, B, CHEOLSU, LessonStep, buy, client_got_reply, heartbeat_fired, last_is_durable, resolve, sword,
 };
 use crate::script::Script;
 use crate::sim::{Options, Sim};
@@ -21,7 +21,7 @@ use super::search::OPENING;
 
 macro_rules! scripts {
     ($($name:literal)*) => {
-        &[$(include_str!(concat!("known/", $name, ".txt"))),*]
+        &[$(include_str!(concat!("prepared/", $name, ".txt"))),*]
     };
 }
 
@@ -34,9 +34,9 @@ const SCRIPTS: &[&str] = scripts![
     "vote_counted_twice"
 ];
 
-/// Returns the known counterexample for a single wrong rule, provided that it still fails with the
+/// Returns the prepared counterexample for a single wrong rule, provided that it still fails with the
 /// requested options.
-pub fn known(rules: &Rules, requested: &RequestedOptions) -> Option<FailingRun> {
+pub fn prepared(rules: &Rules, requested: &RequestedOptions) -> Option<FailingRun> {
     let [rule] = rules.wrong()[..] else { return None };
     let (promise, plan) = match rule {
         FIGURE_8 => (PromiseId::DoneIsKept, figure_8(requested)),
@@ -67,42 +67,47 @@ const FIGURE_8: Rule = Rule::Commit(Commit::IndexOnly);
 ///
 /// This is not a script because scripts cannot express "all other servers".
 fn figure_8(requested: &RequestedOptions) -> Plan {
-    let time_out = |server| Step::Do(Command::TimeOut { server });
+    let time_out = |server| LessonStep::Do(Command::TimeOut { server });
     let steps = vec![
-        Step::Do(OPENING),
-        Step::After(|sim, _| sim.leader() == Some(A)),
+        LessonStep::Do(OPENING),
+        LessonStep::After(|sim, _| sim.leader() == Some(A)),
         // This sale is refused, but it opens Cheolsu's session, so the purchase below takes only one
         // entry.
-        Step::Do(Command::Sell { client: CHEOLSU, item: Item::LegendarySword, count: None, server: Some(A) }),
-        Step::After(client_got_reply),
-        Step::After(heartbeat_fired),
-        Step::Later(250),
-        Step::Choose(|sim| cut_off(A, sim)),
-        Step::Do(buy(Item::LegendarySword, Some(A))),
-        Step::Later(500),
-        Step::Do(Command::Crash { server: A }),
+        LessonStep::Do(Command::Sell {
+            client: CHEOLSU,
+            item: Item::LegendarySword,
+            count: None,
+            server: Some(A),
+        }),
+        LessonStep::After(client_got_reply),
+        LessonStep::After(heartbeat_fired),
+        LessonStep::Later(250),
+        LessonStep::Choose(|sim| cut_off(A, sim)),
+        LessonStep::Do(buy(Item::LegendarySword, Some(A))),
+        LessonStep::Later(500),
+        LessonStep::Do(Command::Crash { server: A }),
         // After this delay the others are willing to vote, and B's is the only election timer to fire.
-        Step::Later(2_260),
+        LessonStep::Later(2_260),
         time_out(B),
-        Step::After(|sim, _| sim.leader() == Some(B) && last_is_durable(sim, B)),
-        Step::Do(Command::Crash { server: B }),
-        Step::Choose(|sim| cut_off(B, sim)),
-        Step::Do(Command::Restart { server: A }),
+        LessonStep::After(|sim, _| sim.leader() == Some(B) && last_is_durable(sim, B)),
+        LessonStep::Do(Command::Crash { server: B }),
+        LessonStep::Choose(|sim| cut_off(B, sim)),
+        LessonStep::Do(Command::Restart { server: A }),
         time_out(A),
-        // The first attempt fails because the others are in a newer generation. The second succeeds.
-        Step::After(|sim, _| sim.node(A).is_some_and(|node| node.generation().0 > 1)),
+        // The first attempt fails because the others are in a newer term. The second succeeds.
+        LessonStep::After(|sim, _| sim.node(A).is_some_and(|node| node.term().0 > 1)),
         time_out(A),
-        Step::After(|sim, _| sim.leader() == Some(A)),
+        LessonStep::After(|sim, _| sim.leader() == Some(A)),
         // A lost the pending request in the crash, so Cheolsu must retry to get a reply.
-        Step::Do(Command::Retry { client: CHEOLSU }),
-        Step::After(|sim, _| sword_has_majority(sim)),
-        Step::Choose(|sim| cut_off(A, sim)),
-        Step::Later(250),
-        Step::Do(Command::Crash { server: A }),
-        Step::Do(Command::Restart { server: B }),
-        Step::Later(2_660),
+        LessonStep::Do(Command::Retry { client: CHEOLSU }),
+        LessonStep::After(|sim, _| sword_has_majority(sim)),
+        LessonStep::Choose(|sim| cut_off(A, sim)),
+        LessonStep::Later(250),
+        LessonStep::Do(Command::Crash { server: A }),
+        LessonStep::Do(Command::Restart { server: B }),
+        LessonStep::Later(2_660),
         time_out(B),
-        Step::After(|sim, _| sim.node(B).is_some_and(|node| node.generation().0 > 2)),
+        LessonStep::After(|sim, _| sim.node(B).is_some_and(|node| node.term().0 > 2)),
         time_out(B),
     ];
     let options = Options { servers: 3, customers: 1, jitter: Span::ZERO, ..Options::default() };
@@ -129,23 +134,26 @@ mod tests {
     use model::wire::Start;
 
     #[test]
-    fn each_known_counterexample_needs_its_wrong_rule() {
+    fn each_prepared_counterexample_needs_its_wrong_rule() {
         for rule in Rule::all_wrong().filter(|rule| *rule == FIGURE_8 || script_for(*rule).is_some()) {
             let requested = RequestedOptions { options: Options::default(), chosen: Vec::new() };
-            let known = known(&rule.into(), &requested).unwrap_or_else(|| panic!("{rule}"));
-            let right = Plan { rules: Rules::default(), ..known.plan };
-            assert_eq!(right.breaks(&[known.promise], known.at), None, "{rule}");
+            let prepared = prepared(&rule.into(), &requested).unwrap_or_else(|| panic!("{rule}"));
+            let right = Plan { rules: Rules::default(), ..prepared.plan };
+            assert_eq!(right.breaks(&[prepared.promise], prepared.at), None, "{rule}");
         }
     }
 
     #[test]
-    fn known_counterexamples_adapt_to_the_size_of_the_cluster() {
+    fn prepared_counterexamples_adapt_to_the_size_of_the_cluster() {
         for rule in [FIGURE_8, Rule::LogRule(LogRule::AckBeforeSync)] {
             for servers in 3..=7 {
                 let requested = RequestedOptions::of(&Start { servers: Some(servers), ..Start::default() });
-                let known =
-                    known(&rule.into(), &requested).unwrap_or_else(|| panic!("{rule}, {servers} servers"));
-                assert_eq!((known.promise, known.plan.options.servers), (PromiseId::DoneIsKept, servers));
+                let prepared =
+                    prepared(&rule.into(), &requested).unwrap_or_else(|| panic!("{rule}, {servers} servers"));
+                assert_eq!(
+                    (prepared.promise, prepared.plan.options.servers),
+                    (PromiseId::DoneIsKept, servers)
+                );
             }
         }
     }
