@@ -9,7 +9,7 @@
 use std::collections::BTreeSet;
 
 use model::ids::ServerId;
-use model::rules::{Bug, Rules};
+use model::rules::Rules;
 
 use super::decisions::{Committed, IsMajority, ask, without_tracing};
 use super::{Node, Role};
@@ -60,15 +60,5 @@ impl Node {
     fn are_enough(&self, count: u8, living: u8) -> bool {
         let (servers, living) = (self.members.count().into(), living.into());
         count > 0 && self.ask(IsMajority { count: count.into(), servers, living })
-    }
-
-    /// Whether a leader may answer a read after `count` servers, including itself, have acknowledged a
-    /// round of heartbeats.
-    pub(super) fn may_answer_reads(&self, count: u8, living: &BTreeSet<ServerId>) -> bool {
-        match self.config.rules.bug {
-            _ if self.skips_leadership_check() => count > 0,
-            Bug::ReadQuorumTooSmall => self.are_enough_of(count + 1, living),
-            _ => self.are_enough_of(count, living),
-        }
     }
 }

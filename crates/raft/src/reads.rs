@@ -17,7 +17,7 @@
 use std::collections::BTreeMap;
 
 use model::ids::{Ask, ClientId, Round, ServerId, ViewNumber};
-use model::rules::{Bug, Reads};
+use model::rules::Reads;
 use model::shop::ReadTarget;
 
 use super::effect::{Effect, Outbox, Reply, View};
@@ -77,13 +77,6 @@ impl Node {
         }
         self.record_round(out.now());
         self.send_heartbeats(out);
-    }
-
-    /// Under these wrong rules, the leader skips the confirmation and assumes that it has not been
-    /// replaced. Its last quorum check found a majority, but that majority may have elected another
-    /// leader since.
-    pub(super) fn skips_leadership_check(&self) -> bool {
-        self.config.rules.reads == Reads::Unconfirmed || self.has(Bug::TrustsLastQuorumCheck)
     }
 
     /// A follower has answered a round of heartbeats.

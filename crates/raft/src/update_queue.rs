@@ -87,7 +87,7 @@ impl Node {
 
     /// Registers the client as waiting for the outcome, which it gets when the entry is applied. If
     /// `tells_accepted` is set, also replies at once that the request was accepted.
-    fn accept_request(&mut self, client: ClientId, number: RequestNumber, out: &mut Outbox) {
+    pub(super) fn accept_request(&mut self, client: ClientId, number: RequestNumber, out: &mut Outbox) {
         let Role::Leader(leader) = &mut self.role else { return };
         leader.waiting.insert((client, number));
         if self.config.tells_accepted {
@@ -155,7 +155,12 @@ impl Node {
 
     /// Appends one entry for each request. If a client has no session yet, an entry that opens one
     /// comes first.
-    fn append_requests(&mut self, batch: &[(ClientId, Request)], decided: Option<Outcome>, out: &mut Outbox) {
+    pub(super) fn append_requests(
+        &mut self,
+        batch: &[(ClientId, Request)],
+        decided: Option<Outcome>,
+        out: &mut Outbox,
+    ) {
         let dedupe = self.config.rules.dedupe;
         let mut payloads = Vec::with_capacity(batch.len() + 1);
         for (client, Request { number, first_outstanding, trade }) in batch.iter().copied() {
@@ -178,15 +183,5 @@ impl Node {
             let ask = Ask::Request(request.number);
             out.push(Effect::Reply { client: *client, ask, reply: Reply::NotLeader { leader } });
         }
-    }
-
-    /// The wrong rule `queue=many-writers`: decides the request based on the current accounts, and
-    /// appends it together with that decision.
-    fn decide_and_append(&mut self, client: ClientId, request: Request, out: &mut Outbox) {
-        let (number, outcome) =
-            (request.number, self.shop.check(client.owner(), request.trade, &self.config.rules));
-        out.note(Note::DecidesBeforeWriting { client, number, outcome });
-        self.accept_request(client, number, out);
-        self.append_requests(&[(client, request)], Some(outcome), out);
     }
 }

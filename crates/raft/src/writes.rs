@@ -11,9 +11,7 @@ use model::rules::Writes;
 use super::Node;
 use super::effect::{Effect, Outbox, Reply};
 use super::event::Request;
-use super::message::Body;
 use super::note::Note;
-use super::write_ahead_log::Payload;
 
 impl Node {
     /// A client wants to buy or sell something.
@@ -32,28 +30,5 @@ impl Node {
         let leader = self.leader();
         out.note(Note::Redirects { client, leader });
         out.push(Effect::Reply { client, ask, reply: Reply::NotLeader { leader } });
-    }
-
-    /// The wrong rule `writes=any-server`: this server appends the request to its own log, applies it
-    /// and replies, all without replicating it first. Then it sends the entry to the others, which may
-    /// already have another entry at that index.
-    fn write_without_leading(&mut self, client: ClientId, request: Request, out: &mut Outbox) {
-        let Request { number, first_outstanding, trade } = request;
-        let dedupe = self.config.rules.dedupe;
-        let mut payloads =
-            vec![Payload::Request { client, number, trade, first_outstanding, dedupe, decided: None }];
-        if !self.has_session(client, out.now()) {
-            payloads.insert(0, Payload::Open { client });
-        }
-        let prev = self.log.last();
-        let entries = self.new_entries(&payloads, out);
-        self.append(None, entries.clone(), out);
-        let last = self.log.last().index;
-        out.note(Note::CommitsAlone { upto: last });
-        self.raise_commit_index(last, true, out);
-        if let Some(outcome) = self.sessions.saved_reply(client, number) {
-            out.push(Effect::Reply { client, ask: Ask::Request(number), reply: Reply::Outcome(outcome) });
-        }
-        self.send_to_all(&Body::Append { prev, entries, commit_index: last }, out);
     }
 }

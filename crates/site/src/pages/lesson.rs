@@ -196,7 +196,7 @@ pub fn source_files(lesson: &Lesson) -> impl Iterator<Item = &'static str> {
 /// The source of a decision function's correct implementation, including its doc comment.
 fn decision_source(decision: &str) -> &'static str {
     let declaration = format!("\npub fn {decision}(");
-    let found = DECISIONS.split_inclusive("\n}\n").find(|item| item.contains(&declaration));
+    let found = DECISIONS.split("\n\n").find(|item| item.contains(&declaration));
     found.expect("lessons name only questions that exist").trim()
 }
 
@@ -219,7 +219,7 @@ mod tests {
         let mut shown: Vec<&str> = Lesson::ALL.iter().flat_map(|lesson| lesson.decisions).copied().collect();
         shown.sort_unstable();
         shown.dedup();
-        assert_eq!(shown.len(), DECISIONS.matches("\nimpl Question for ").count());
+        assert_eq!(shown.len(), DECISIONS.matches("\npub fn ").count());
         let text = decision_source("is_majority");
         assert!(
             text.starts_with("/// Decides whether") && text.ends_with("count > servers / 2\n}"),
