@@ -1,6 +1,7 @@
 //! Helpers for the integration tests. `World` runs the simulation through the driver, as the page does,
 //! and collects its frames and event list.
 
+use driver::Driver;
 use model::command::{Command, Refusal, Timed};
 use model::frame::{Account, Frame, Line, Mark, MessageKind, SliderTrack};
 use model::ids::{ClientId, ServerId};
@@ -10,7 +11,6 @@ use model::time::Time;
 use model::timeline::History;
 use model::wire::{FrameReply, FromWorker, Start, ToWorker};
 use model::words::Words;
-use simulation::driver::Driver;
 
 pub const CHEOLSU: ClientId = ClientId::of_customer(1);
 

@@ -1,11 +1,11 @@
 //! Tests the figures that the second game of lesson 9 shows.
 
+use driver::Driver;
+use driver::lesson::Lesson;
 use model::frame::{Answer, Frame};
 use model::lesson::LessonId;
 use model::wire::{Part, Start, ToWorker};
 use scene::stage::crowd::Throughput;
-use simulation::driver::Driver;
-use simulation::lesson::Lesson;
 
 use tests::World;
 

@@ -1,5 +1,8 @@
 //! Tests the chain that leads from a counterexample's cause to its outcome.
 
+use driver::Driver;
+use driver::counterexample;
+use driver::counterexample::chain;
 use model::chain::Chain;
 use model::frame::{EventKind, Frame};
 use model::lesson::LessonId;
@@ -8,13 +11,12 @@ use model::rules::Rule;
 use model::time::Time;
 use model::wire::{FromWorker, Start, ToWorker};
 use scene::chain::{caption, heading, label, receipt};
-use simulation::driver::Driver;
-use simulation::hunt::{Hunt, Shrunk, chain, parallel_for_each};
+use search::{Shrunk, parallel_for_each};
 
 use tests::{World, rule, words};
 
 fn counterexample(rules: Vec<Rule>) -> Option<Shrunk> {
-    Hunt::of(&Start { seed: LessonId::SEED, rules, ..Start::default() }).finish(3_000, |_, _| ())
+    counterexample::hunt(&Start { seed: LessonId::SEED, rules, ..Start::default() }).finish(3_000, |_, _| ())
 }
 
 fn chain_of(name: &str) -> Chain {

@@ -1,13 +1,13 @@
 //! Tests the lessons' challenges: each reference solution works and needs its last action, and failed
 //! attempts get the right explanation.
 
+use driver::lesson::{Challenge, Lesson, LessonStep, Resolved, resolve};
 use model::command::Command;
 use model::frame::Frame;
 use model::ids::ClientId;
 use model::lesson::LessonId;
 use model::shop::Item;
 use model::wire::{Part, Start};
-use simulation::lesson::{Challenge, Lesson, LessonStep, Resolved, resolve};
 
 use tests::{CHEOLSU, World, rule};
 

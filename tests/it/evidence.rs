@@ -7,8 +7,8 @@
 use std::sync::atomic::{AtomicU32, Ordering};
 use tests::{rule, sample_size};
 
-use simulation::evidence::{Exploration, configurations, expected_violations, explore, is_linearizable};
-use simulation::hunt::{correct_rules, parallel_for_each};
+use search::evidence::{Exploration, configurations, expected_violations, explore, is_linearizable};
+use search::{correct_rules, parallel_for_each};
 
 use super::hunt::from_env;
 

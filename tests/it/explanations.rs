@@ -4,6 +4,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Mutex;
 
+use driver::Driver;
+use driver::script::Script;
 use model::command::Command;
 use model::frame::{
     ChangeKind, EntryId, EventKind, Explanation, Frame, HeadlineKind, MessageKind, Pin, REQUESTS_MAX, Role,
@@ -15,9 +17,7 @@ use model::time::Time;
 use model::wire::{FromWorker, Start, ToWorker};
 use model::words::{Arg, Words, placeholders};
 use scene::text::explanation::{RuleLine, rule_line};
-use simulation::driver::Driver;
-use simulation::hunt::{self, Rng, parallel_for_each};
-use simulation::script::Script;
+use search::{Rng, parallel_for_each};
 use tests::{World, rule, sample_size, words};
 
 /// Decision functions that are wrong in different ways.
@@ -44,7 +44,7 @@ fn rules_of(seed: u32) -> Rules {
 /// press to `check`. Each run is sampled: the presses begin at a random time before its last fault.
 pub fn for_each_step(check: impl Fn(u32, &Frame, &Frame) + Sync) {
     parallel_for_each(0..sample_size(300, 1_000), |seed| {
-        let plan = hunt::run(seed, 600, rules_of(seed)).plan;
+        let plan = search::run(seed, 600, rules_of(seed)).plan;
         let last_fault = plan.commands.last().map_or(0, |timed| timed.at.ms() as u64);
         let begin = Time::from_ms(Rng::new(seed, 11).below(last_fault + 1) as i64);
         let mut driver = Driver::new();

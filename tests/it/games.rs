@@ -1,6 +1,8 @@
 //! Tests the lessons' games. Each ending must be reachable by its walkthrough with nearly every seed,
 //! and under the right rule no sequence of moves may break a promise.
 
+use driver::Driver;
+use driver::lesson::{Chapter, Ending, Lesson};
 use model::command::{Command, Refusal};
 use model::frame::{Frame, Hint, MainButton, Role, Server, Verdict};
 use model::ids::ServerId;
@@ -9,8 +11,6 @@ use model::promise::PromiseId;
 use model::rules::{CheckQuorum, Rule, Rules};
 use model::time::Time;
 use model::wire::{Part, Start, ToWorker};
-use simulation::driver::Driver;
-use simulation::lesson::{Chapter, Ending, Lesson};
 
 use std::collections::BTreeSet;
 

@@ -1,11 +1,11 @@
 //! Checks determinism: the runs in `tests/hashes.json` must end with their recorded state hashes.
 //! `end2end/specs/frame.spec.mjs` checks the same runs in a browser.
 
+use driver::Driver;
 use model::lesson::LessonId;
 use model::time::Time;
 use model::wire::{FromWorker, Start, ToWorker};
 use serde::{Deserialize, Serialize};
-use simulation::driver::Driver;
 use simulation::share::{self, SharedRun};
 use simulation::sim::ENGINE;
 

@@ -1,5 +1,6 @@
 //! Tests that the headline reports what happens to a purchase and to the cluster. `sentences.rs` checks its words.
 
+use driver::observe::story::Story;
 use model::command::Command;
 use model::frame::{HeadlineKind, Stuck};
 use model::ids::{ClientId, RequestNumber, ServerId};
@@ -9,8 +10,7 @@ use model::time::Time;
 use model::wire::Start;
 use raft::Node;
 use raft::shop::{Goods, Trade};
-use simulation::hunt::{self, Plan};
-use simulation::observe::story::Story;
+use search::Plan;
 use simulation::sim::{Answer, Cause, Detail, Options, Sim, TraceEvent};
 use tests::{CHEOLSU, World, leader, rule};
 
@@ -249,7 +249,7 @@ fn headlines_of_random_runs_are_true() {
     let seeds = std::env::var("HUNT_SEEDS").map_or(100, |seeds| seeds.parse().expect("a number"));
     // With seed 1014, delayed votes elect a server after a newer leader has committed a sale.
     for seed in (0..seeds).chain([1_014]) {
-        let run = hunt::run(seed, 1_500, Rules::default());
+        let run = search::run(seed, 1_500, Rules::default());
         check(&run.plan, run.end);
     }
 }

@@ -4,12 +4,13 @@
 //! The environment variables `HUNT_SEEDS`, `HUNT_COMBINATIONS` and `HUNT_RUNS` set the number of runs;
 //! `cargo xtask test --all` uses many more.
 
+use driver::counterexample;
 use model::command::{Command, Timed};
 use model::promise::{PromiseId, PromiseKind};
 use model::rules::{Rule, Rules};
 use model::wire::{Start, ToWorker};
 use raft::Note;
-use simulation::hunt::{self, Batch, Hunt, Progress, Rng, parallel_for_each};
+use search::{Batch, Hunt, Progress, Rng, parallel_for_each};
 use simulation::sim::{Detail, Options};
 use std::num::NonZeroUsize;
 use std::sync::atomic::{AtomicU32, Ordering};
@@ -34,7 +35,7 @@ fn all_promises_are_kept_without_pre_vote_and_check_quorum() {
 
 fn check_random_runs(rules: Rules) {
     let seeds = 0..from_env("HUNT_SEEDS", 1_000);
-    let batch = Batch { seeds, events: hunt::EVENTS, rules };
+    let batch = Batch { seeds, events: search::EVENTS, rules };
     let begin = std::time::Instant::now();
     let report = batch.run();
     let seconds = begin.elapsed().as_secs_f64();
@@ -49,10 +50,10 @@ fn check_random_runs(rules: Rules) {
 #[test]
 fn no_follower_loses_what_it_has_acknowledged() {
     parallel_for_each(0..200, |seed| {
-        let run = hunt::run(seed, 1_000, Rules::default());
+        let run = search::run(seed, 1_000, Rules::default());
         let is_loss =
             |detail: &Detail| matches!(detail, Detail::Noted { note: Note::MissesEntry { .. }, .. });
-        let loss = hunt::play(&mut run.plan.sim(), &run.plan.commands, run.end, |_, event| {
+        let loss = search::play(&mut run.plan.sim(), &run.plan.commands, run.end, |_, event| {
             event.details.iter().any(is_loss).then_some(event.at)
         });
         assert_eq!(loss, None, "seed {seed}");
@@ -61,7 +62,7 @@ fn no_follower_loses_what_it_has_acknowledged() {
 
 #[test]
 fn a_seed_always_gives_the_same_run() {
-    let (one, other) = (hunt::run(3, 1_000, Rules::default()), hunt::run(3, 1_000, Rules::default()));
+    let (one, other) = (search::run(3, 1_000, Rules::default()), search::run(3, 1_000, Rules::default()));
     assert!(one.counters.commits > 0, "something happened");
     assert_eq!((one.plan, one.counters, one.hash), (other.plan, other.counters, other.hash));
 }
@@ -70,7 +71,7 @@ fn a_seed_always_gives_the_same_run() {
 #[test]
 fn the_sandbox_can_replay_a_random_run() {
     for seed in 0..sample_size(15, 50) {
-        let run = hunt::run(seed, 1_000, Rules::default());
+        let run = search::run(seed, 1_000, Rules::default());
         let replayed = World::start(run.plan.start(run.end)).hash();
         assert_eq!(replayed, format!("{:016x}", run.hash), "seed {seed}");
     }
@@ -102,7 +103,7 @@ fn no_rule_and_no_combination_of_rules_makes_an_assertion_fail() {
     parallel_for_each(0..combinations + each.len() as u32, |number| {
         let rules = each.get(number as usize).copied().unwrap_or_else(|| any_rules(number));
         for seed in 0..seeds {
-            let run = std::panic::catch_unwind(|| hunt::run(seed, 400, rules));
+            let run = std::panic::catch_unwind(|| search::run(seed, 400, rules));
             assert!(run.is_ok(), "seed {seed} with {:?}", rules.wrong());
         }
     });
@@ -139,8 +140,9 @@ fn a_hunt_notices_wrong_rules() {
         ("bug:always-truncates", PromiseId::ServersKeepCommitted),
         ("bug:snapshot-drops-later-entries", PromiseId::ServersKeepCommitted),
     ] {
-        let breaks =
-            |seed| hunt::run(seed, 1_500, rule(wrong).into()).broken.iter().any(|(name, _)| *name == promise);
+        let breaks = |seed| {
+            search::run(seed, 1_500, rule(wrong).into()).broken.iter().any(|(name, _)| *name == promise)
+        };
         assert!((0..2_000).any(breaks), "{wrong} does not break {promise} in 2,000 runs");
     }
 }
@@ -149,8 +151,8 @@ fn a_hunt_notices_wrong_rules() {
 /// minutes.
 #[test]
 fn the_search_finds_nothing_under_the_right_rules() {
-    parallel_for_each(0..from_env("HUNT_RUNS", 10_000) / hunt::RUNS_PER_SEARCH, |seed| {
-        assert_eq!(hunt::search_correct_rules(seed).map(|found| found.file()), None, "search {seed}");
+    parallel_for_each(0..from_env("HUNT_RUNS", 10_000) / search::thresholds::RUNS_PER_SEARCH, |seed| {
+        assert_eq!(search::search_correct_rules(seed).map(|found| found.file()), None, "search {seed}");
     });
 }
 
@@ -168,8 +170,7 @@ fn the_search_finds_rare_bugs_without_prepared_counterexamples() {
     ];
     parallel_for_each(0..rare.len() as u32, |nth| {
         let wrong = rare[nth as usize];
-        let mut hunt =
-            Hunt::of(&Start { seed: 1, rules: vec![rule(wrong)], ..Start::default() }).without_prepared();
+        let mut hunt = Hunt::of(&Start { seed: 1, rules: vec![rule(wrong)], ..Start::default() });
         while hunt.first_violation(PromiseKind::Latency).is_none() {
             assert!(hunt.runs() < 20_000, "{wrong}");
             hunt.step();
@@ -185,8 +186,7 @@ fn the_search_finds_rare_bugs_without_prepared_counterexamples() {
 #[test]
 fn the_search_finds_the_bug_of_2015_without_a_comparison() {
     let start = Start { seed: 1, rules: vec![rule("first-change:at-once")], ..Start::default() };
-    let found =
-        Hunt::of(&start).without_prepared().without_reference().finish(hunt::RUNS_FOR_SAFETY, |_, _| ());
+    let found = Hunt::of(&start).without_reference().finish(search::thresholds::RUNS_FOR_SAFETY, |_, _| ());
     assert_eq!(found.map(|found| found.promise.kind()), Some(PromiseKind::Safety));
 }
 
@@ -194,8 +194,8 @@ fn the_search_finds_the_bug_of_2015_without_a_comparison() {
 fn a_seed_gives_the_same_runs_on_any_number_of_threads() {
     let [one, three] = [1, 3].map(|threads| {
         let threads = NonZeroUsize::new(threads).expect("at least one");
-        let mut hunt = Hunt::of(&Start::default()).with_threads(threads);
-        hunt.finish(hunt::RUNS_PER_SEARCH + 100, |_, _| ());
+        let mut hunt = counterexample::hunt(&Start::default()).with_threads(threads);
+        hunt.finish(search::thresholds::RUNS_PER_SEARCH + 100, |_, _| ());
         hunt.advance()
     });
     assert!(one.crashes > 0 && one.swords.iter().any(|runs| *runs != 0));
@@ -213,7 +213,8 @@ fn a_found_run_has_the_options_that_were_asked_for() {
         let (name, value) = asked[(number / seeds) as usize];
         let rules = vec![rule("quorum:one")];
         let options = vec![(name.to_string(), value)];
-        let mut hunt = Hunt::of(&Start { seed: number % seeds, rules, options, ..Start::default() });
+        let mut hunt =
+            counterexample::hunt(&Start { seed: number % seeds, rules, options, ..Start::default() });
         let found = loop {
             match hunt.step() {
                 Progress::Done(found) => break found,
@@ -245,7 +246,7 @@ fn unusual(name: &str) -> u32 {
 fn the_search_changes_an_option_that_hides_the_bug() {
     let rules = vec![rule("bug:snapshot-without-sessions")];
     let options = vec![("snapshot-every".to_string(), 0)];
-    let mut hunt = Hunt::of(&Start { rules, options, ..Start::default() });
+    let mut hunt = counterexample::hunt(&Start { rules, options, ..Start::default() });
     let found = loop {
         if let Progress::Done(found) = hunt.step() {
             break found;
@@ -263,7 +264,8 @@ fn counterexamples_for_two_wrong_rules_replay_on_the_page() {
     parallel_for_each(0..pairs, |number| {
         let mut rng = Rng::new(number, 5);
         let rules = vec![rng.pick(&each), rng.pick(&each)];
-        let mut hunt = Hunt::of(&Start { seed: number, rules: rules.clone(), ..Start::default() });
+        let mut hunt =
+            counterexample::hunt(&Start { seed: number, rules: rules.clone(), ..Start::default() });
         let counterexample = loop {
             match hunt.advance().counterexample {
                 Some(counterexample) if counterexample.is_minimal => break counterexample,
@@ -291,7 +293,7 @@ fn counterexamples_for_two_wrong_rules_replay_on_the_page() {
 fn rules_that_change_in_a_run_make_no_assertion_fail() {
     let all: Vec<Rule> = Rule::ALL.iter().copied().filter(|rule| !rule.needs_reset()).collect();
     for seed in 0..sample_size(30, 100) {
-        let run = hunt::run(seed, 1_000, Rules::default());
+        let run = search::run(seed, 1_000, Rules::default());
         let mut start = run.plan.start(run.end);
         let mut rng = Rng::new(seed, 4);
         let mut changed = |at| Timed { at, command: Command::Rule(rng.pick(&all)) };

@@ -1,11 +1,12 @@
 //! Leader leases under random faults: no stale read while the clocks keep to the drift bound, and one
 //! that the search finds beyond it. The scripts whose names contain "lease" show the single cases.
 
+use driver::counterexample;
 use model::clock::ClockRate;
 use model::promise::PromiseId;
 use model::rules::Rules;
 use model::wire::Start;
-use simulation::hunt::{Batch, EVENTS, Hunt};
+use search::{Batch, EVENTS};
 use tests::{rule, sample_size};
 
 #[test]
@@ -23,7 +24,7 @@ fn the_search_finds_a_stale_read_only_with_a_lease_and_a_clock_beyond_the_bound(
     let search = |reads: &str, rate: ClockRate| {
         let options = vec![("clock-percent".to_string(), rate.percent())];
         let start = Start { seed: 1, rules: vec![rule(reads)], options, ..Start::default() };
-        Hunt::of(&start).finish(3_000, |_, _| ()).map(|found| found.promise)
+        counterexample::hunt(&start).finish(3_000, |_, _| ()).map(|found| found.promise)
     };
     assert_eq!(search("reads:lease", ClockRate::SLOW), Some(PromiseId::LatestIsLatest));
     assert_eq!(search("reads:lease", ClockRate::SLOWEST_SAFE), None);

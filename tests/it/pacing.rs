@@ -1,6 +1,8 @@
 //! Plays runs with the page's pacer at 60 frames per second, and measures how long each sentence and each
 //! heartbeat is on the screen. `--nocapture` prints the measurements.
 
+use driver::Driver;
+use driver::counterexample;
 use model::command::Command;
 use model::frame::{MainButton, MessageKind, Stride};
 use model::ids::ServerId;
@@ -8,8 +10,7 @@ use model::lesson::LessonId;
 use model::shop::Item;
 use model::time::Time;
 use model::wire::{FromWorker, HuntStatus, Start, ToWorker};
-use simulation::driver::Driver;
-use simulation::hunt::{Hunt, parallel_for_each};
+use search::parallel_for_each;
 use tests::{CHEOLSU, rule, words};
 
 use crate::screen::{Screen, View};
@@ -147,7 +148,7 @@ fn a_counterexample_reaches_its_violation_soon() {
         "quorum:all",
         "bug:fixed-election-timeout",
     ] {
-        let mut hunt = Hunt::of(&Start { seed: 1, rules: vec![rule(name)], ..Start::default() });
+        let mut hunt = counterexample::hunt(&Start { seed: 1, rules: vec![rule(name)], ..Start::default() });
         let status = std::iter::repeat_with(|| hunt.advance()).find(HuntStatus::is_over);
         let found = status.and_then(|status| status.counterexample).expect("the hunt is over");
         let mut screen = Screen::open(found.start, View::Story);

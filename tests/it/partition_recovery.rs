@@ -21,7 +21,7 @@ use raft::Note;
 use simulation::sim::{Detail, Options, Sim, TraceEvent};
 
 use crate::hunt::from_env;
-use simulation::hunt::parallel_for_each;
+use search::parallel_for_each;
 use tests::{CHEOLSU, rule};
 
 const TICK: Span = Span::from_ms(100);

@@ -3,23 +3,23 @@
 
 use std::collections::BTreeSet;
 
+use driver::observe::TraceWriter;
 use model::command::Command;
 use model::promise::PromiseId::{
     self, CommittedStays, LeaderAppendsOnly, OneLeaderPerTerm, SameOrder, ServersKeepCommitted,
 };
 use model::rules::{CommitIndexRule, LogRule, Rule, Rules, Votes};
 use recording::{File, Recording};
-use simulation::hunt::{self, parallel_for_each};
-use simulation::observe::TraceWriter;
+use search::parallel_for_each;
 
 use crate::hunt::from_env;
 use crate::vendor_logs::{VENDORS, files};
 
 /// Exports a run as a trace.
-fn trace_of(run: &hunt::RunResult) -> String {
+fn trace_of(run: &search::RunResult) -> String {
     let mut sim = run.plan.sim();
     let mut writer = TraceWriter::new(&sim);
-    hunt::play(&mut sim, &run.plan.commands, run.end, |sim, event| {
+    search::play(&mut sim, &run.plan.commands, run.end, |sim, event| {
         writer.see(sim, event);
         None::<()>
     });
@@ -34,7 +34,7 @@ fn found(files: &[File]) -> BTreeSet<PromiseId> {
 /// Plays a random run. Returns the broken promises according to the simulation, the trace, and the trace
 /// without messages.
 fn judge(seed: u32, rules: Rules) -> [BTreeSet<PromiseId>; 3] {
-    let run = hunt::run(seed, 1_000, rules);
+    let run = search::run(seed, 1_000, rules);
     let found = |text: String| found(&[File { name: "raft.ndjson".to_string(), bytes: text.into_bytes() }]);
     let text = trace_of(&run);
     let states = text.split_inclusive('\n').filter(|line| !line.contains("\"msg\"")).collect();
@@ -57,7 +57,7 @@ fn a_trace_of_a_correct_run_has_no_findings() {
 #[test]
 fn a_vendor_log_of_a_correct_run_has_no_findings() {
     parallel_for_each(0..from_env("RECORDED_RUNS", 5), |seed| {
-        let text = trace_of(&hunt::run(seed, 1_000, Rules::default()));
+        let text = trace_of(&search::run(seed, 1_000, Rules::default()));
         for log in VENDORS {
             let recording = Recording::open(&files(log, &text)).expect("a run that was just written");
             assert_eq!(recording.findings().concat(), [], "seed {seed}, {log:?}");
@@ -72,7 +72,7 @@ fn a_vendor_log_reveals_two_leaders() {
     let two = |promises: &BTreeSet<PromiseId>| promises.contains(&OneLeaderPerTerm);
     let mut broken = 0;
     for seed in 0..from_env("RECORDED_RUNS", 5) {
-        let run = hunt::run(seed, 1_000, rules);
+        let run = search::run(seed, 1_000, rules);
         let is_broken = run.broken.iter().any(|(promise, _)| *promise == OneLeaderPerTerm);
         broken += u32::from(is_broken);
         let text = trace_of(&run);

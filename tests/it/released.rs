@@ -3,6 +3,7 @@
 
 use std::fs;
 
+use driver::Driver;
 use model::frame::Frame;
 use model::frame::Stride;
 use model::host::url_params::{self, Page, PageContext, contains_shared_run};
@@ -10,7 +11,6 @@ use model::rules::Rule;
 use model::time::Time;
 use model::wire::{FromWorker, Start, ToWorker};
 use percent_encoding::percent_decode_str;
-use simulation::driver::Driver;
 use simulation::share;
 use simulation::sim::Options;
 use tests::World;

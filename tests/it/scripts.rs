@@ -9,12 +9,11 @@
 use std::collections::BTreeSet;
 use std::fs;
 
+use driver::Driver;
+use driver::script::{self, Script};
 use model::rules::{Rule, Rules};
 use model::time::{Span, Time};
 use model::wire::{FromWorker, Start, ToWorker};
-use simulation::driver::Driver;
-use simulation::hunt;
-use simulation::script::{self, Script};
 use simulation::share::SharedRun;
 use simulation::sim::ENGINE;
 use tests::{sample_size, words};
@@ -65,7 +64,7 @@ fn the_examples_in_the_docs_play_as_written() {
 #[test]
 fn a_run_that_is_written_as_a_script_can_be_read_again() {
     for seed in 0..sample_size(50, 200) {
-        let played = hunt::run(seed, 400, Rules::default());
+        let played = search::run(seed, 400, Rules::default());
         let start = played.plan.start(played.end);
         let text = script::write(&SharedRun { engine: ENGINE, start: start.clone() });
         let opened = Script::read(&text).expect("it was just written").run();
@@ -171,7 +170,7 @@ fn damaged_scripts_are_played_or_refused() {
         (scripts().into_iter().map(without_output).collect(), words("en"));
     let mut played = 0;
     for seed in 0..500 * from_env("FUZZ_FACTOR", 1) {
-        let mut rng = hunt::Rng::new(seed, 0);
+        let mut rng = search::Rng::new(seed, 0);
         let lines = scripts[rng.below(scripts.len() as u64) as usize].split_inclusive('\n');
         let lines = lines.filter(|line| !line.starts_with('#'));
         let mut pieces: Vec<&str> = lines.flat_map(|line| line.split_inclusive([' ', '=', '\n'])).collect();

@@ -10,7 +10,7 @@ use model::ids::ServerId;
 use model::rules::Rule;
 use model::shop::Item;
 use model::wire::{Start, ToWorker};
-use simulation::hunt::{Rng, parallel_for_each};
+use search::{Rng, parallel_for_each};
 use tests::{CHEOLSU, sample_size, words};
 
 use crate::screen::{Screen, View};

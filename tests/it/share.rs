@@ -4,6 +4,7 @@
 use std::fs;
 use std::path::Path;
 
+use driver::Driver;
 use model::command::{Command, Timed};
 use model::frame::Stride;
 use model::ids::{ClientId, ServerId};
@@ -12,15 +13,13 @@ use model::rules::{PreVote, Rule, Rules};
 use model::shop::Item;
 use model::time::Time;
 use model::wire::{FromWorker, Part, Start, ToWorker};
-use simulation::driver::Driver;
-use simulation::hunt;
 use simulation::share::{self, SharedRun, TIME_MAX, Unreadable};
 use simulation::sim::ENGINE;
 use tests::{CHEOLSU, World, rule, sample_size};
 
 /// A random run. Its options are random, too, and it has almost every kind of command.
 fn run(seed: u32) -> Start {
-    let run = hunt::run(seed, 1_000, Rules::default());
+    let run = search::run(seed, 1_000, Rules::default());
     run.plan.start(run.end)
 }
 
@@ -222,7 +221,7 @@ fn a_run_opens_however_it_was_wrapped() {
         for between in between {
             for after in after {
                 seed += 1;
-                let run = shared(hunt::run(seed, 100, Rules::default()).plan.start(Time::from_ms(1_000)));
+                let run = shared(search::run(seed, 100, Rules::default()).plan.start(Time::from_ms(1_000)));
                 let width = if between == "\0" { 1 } else { 5 + seed as usize % 72 };
                 let link = share::save(&run);
                 let lines: Vec<&str> =

@@ -1,11 +1,12 @@
 //! Tests shrinking, which reduces a run that breaks a promise to a minimal one that fits into a link.
 
+use driver::counterexample;
 use model::frame::Frame;
 use model::promise::PromiseId;
 use model::rules::Rules;
 use model::time::Time;
 use model::wire::Start;
-use simulation::hunt::{self, Hunt, Progress, Shrunk};
+use search::{Progress, Shrunk};
 use simulation::share::{self, SharedRun};
 use simulation::sim::ENGINE;
 
@@ -13,7 +14,7 @@ use tests::{World, rule};
 
 /// Returns the shrunk counterexample for a wrong rule.
 fn found(wrong: &str) -> Shrunk {
-    let mut hunt = Hunt::of(&Start { rules: vec![rule(wrong)], ..Start::default() });
+    let mut hunt = counterexample::hunt(&Start { rules: vec![rule(wrong)], ..Start::default() });
     loop {
         assert!(hunt.runs() < 10_000, "{wrong} does harm sooner");
         if let Progress::Done(found) = hunt.step() {
@@ -47,7 +48,7 @@ fn the_link_opens_at_the_moment_when_the_promise_breaks() {
 
 #[test]
 fn a_hunt_finds_a_run_and_shrinks_it_step_by_step() {
-    let mut hunt = Hunt::of(&Start { rules: vec![rule("quorum:one")], ..Start::default() });
+    let mut hunt = counterexample::hunt(&Start { rules: vec![rule("quorum:one")], ..Start::default() });
     let mut smaller = Vec::new();
     let found = loop {
         match hunt.step() {
@@ -64,7 +65,7 @@ fn a_hunt_finds_a_run_and_shrinks_it_step_by_step() {
 fn shrinking_may_find_a_worse_violation() {
     let promises = |seed| {
         let rules = vec![rule("dedupe:last-five")];
-        let mut hunt = Hunt::of(&Start { seed, rules, ..Start::default() });
+        let mut hunt = counterexample::hunt(&Start { seed, rules, ..Start::default() });
         let mut promises = Vec::new();
         loop {
             match hunt.step() {
@@ -93,13 +94,13 @@ fn a_shrunk_run_has_no_superfluous_command() {
 
 #[test]
 fn a_run_that_keeps_a_promise_is_not_shrunk() {
-    let run = hunt::run(1, 300, Rules::default());
-    assert_eq!(hunt::shrink(&run, PromiseId::AtMostOnce), None);
+    let run = search::run(1, 300, Rules::default());
+    assert_eq!(search::shrink(&run, PromiseId::AtMostOnce), None);
 }
 
 #[test]
 fn a_run_that_is_too_long_for_a_link_fits_into_a_file() {
-    let run = hunt::run(1, 3 * hunt::EVENTS, Rules::default());
+    let run = search::run(1, 3 * search::EVENTS, Rules::default());
     let found = Shrunk { plan: run.plan.clone(), promise: PromiseId::AtMostOnce, at: run.end, trials: 0 };
     assert!(found.link().is_none(), "{} actions", run.plan.commands.len());
     let file = found.file();

@@ -18,7 +18,8 @@ use tests::words;
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/..");
 
 /// The folders of the code that runs in the browser and chooses texts.
-const BROWSER_CODE: [&str; 4] = ["src", "crates/scene/src", "crates/simulation/src", "crates/recording/src"];
+const BROWSER_CODE: [&str; 5] =
+    ["src", "crates/scene/src", "crates/simulation/src", "crates/driver/src", "crates/recording/src"];
 
 /// Three pages receive further texts: a part of the paths of their code, and the prefix of those keys.
 const PAGE_TEXTS: [(&str, &str); 3] =

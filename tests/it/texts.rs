@@ -3,12 +3,12 @@
 
 use std::collections::BTreeSet;
 
+use driver::lesson::{Game, Lesson};
 use model::command::Command;
 use model::rules::Rule;
 use model::wire::{Part, Start};
 use model::words::placeholders;
 use scene::text::commands::describe_options;
-use simulation::lesson::{Game, Lesson};
 use simulation::sim::Options;
 
 use tests::{CHEOLSU, World, rule, words};

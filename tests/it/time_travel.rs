@@ -6,7 +6,7 @@ use model::frame::{EventKind, MarkKind, Stride};
 use model::rules::Rules;
 use model::time::Time;
 use model::wire::{FrameReply, Start, ToWorker};
-use simulation::hunt::{self, Rng};
+use search::Rng;
 
 use tests::{CHEOLSU, World, rule, sample_size, timed};
 
@@ -325,7 +325,7 @@ fn assert_same(there: &FrameReply, fresh: &FrameReply, context: &str) {
 #[test]
 fn in_random_runs_seeks_and_branches_give_the_state_of_a_fresh_run() {
     for seed in 0..sample_size(6, 30) {
-        let run = hunt::run(seed, 800, Rules::default());
+        let run = search::run(seed, 800, Rules::default());
         let start = run.plan.start(run.end);
         let (all, end) = (start.commands.clone(), start.at.ms() as u64);
         let mut world = World::start(start.clone());

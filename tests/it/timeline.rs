@@ -1,6 +1,7 @@
 //! Tests the timeline of a run: its happened-before relation, its agreement with the event list, and its
 //! export to ShiViz.
 
+use driver::Driver;
 use model::command::Command;
 use model::frame::{Line, Role};
 use model::ids::{Endpoint, ServerId};
@@ -8,7 +9,6 @@ use model::time::Time;
 use model::timeline::History;
 use model::wire::{Start, ToWorker};
 use scene::timeline::text_formats;
-use simulation::driver::Driver;
 use std::collections::{BTreeMap, BTreeSet};
 
 use tests::{CHEOLSU, World, sample_size, words};

@@ -1,14 +1,15 @@
 //! Tests user code on simulated clusters. Correct code must behave like the built-in decisions, no code
 //! may cause a panic, and the hunt must find typical bugs and blame the right call.
 
+use driver::Driver;
+use driver::counterexample;
+use driver::script::{self, Script};
 use dsl::{ParameterType, Program, Signature, Type};
 use model::decisions::SIGNATURES;
 use model::rules::{Rule, Rules};
 use model::wire::{FromWorker, Start, ToWorker};
 use scene::editor::tasks::{TASKS, Task};
-use simulation::driver::Driver;
-use simulation::hunt::{self, Hunt, Progress, Rng, RunResult, Shrunk, parallel_for_each};
-use simulation::script::{self, Script};
+use search::{Progress, Rng, RunResult, Shrunk, parallel_for_each};
 use simulation::share::{self, SharedRun};
 use simulation::sim::{ENGINE, TraceEvent};
 use tests::{World, sample_size};
@@ -21,8 +22,8 @@ fn user_code(text: &str) -> Rules {
 
 /// Returns all events of a run's plan, played under these rules.
 fn events(run: &RunResult, rules: Rules) -> Vec<TraceEvent> {
-    let (plan, mut events) = (hunt::Plan { rules, ..run.plan.clone() }, Vec::new());
-    hunt::play(&mut plan.sim(), &plan.commands, run.end, |_, event| {
+    let (plan, mut events) = (search::Plan { rules, ..run.plan.clone() }, Vec::new());
+    search::play(&mut plan.sim(), &plan.commands, run.end, |_, event| {
         events.push(event.clone());
         None::<()>
     });
@@ -33,7 +34,7 @@ fn events(run: &RunResult, rules: Rules) -> Vec<TraceEvent> {
 fn right_answers_change_nothing() {
     let rules = user_code(RIGHT);
     for seed in 0..sample_size(15, 40) {
-        let run = hunt::run(seed, 2_000, Rules::default());
+        let run = search::run(seed, 2_000, Rules::default());
         let (built_in, user_code) = (events(&run, Rules::default()), events(&run, rules));
         let same = built_in.iter().zip(&user_code).take_while(|(one, other)| one == other).count();
         assert_eq!(built_in.get(same), user_code.get(same), "seed {seed}, event {same}");
@@ -77,7 +78,7 @@ fn whatever_the_code_answers_no_assertion_fails() {
             (rng.below(3) == 0).then_some(answer)
         });
         let code: String = all.collect();
-        let run = std::panic::catch_unwind(|| hunt::run(seed, 400, user_code(&code)));
+        let run = std::panic::catch_unwind(|| search::run(seed, 400, user_code(&code)));
         assert!(run.is_ok(), "seed {seed} with {code}");
     });
 }
@@ -130,12 +131,12 @@ fn election_timeouts_that_meet_the_requirement_pass() {
     let sources = sources.filter(|source| Program::check(source, &SIGNATURES) == Ok(None));
     let programs = sources.filter_map(|source| Program::compile(source, &SIGNATURES).ok());
     let all = programs.map(|program| Rules::from(Rule::Written(Some(program))));
-    let timeouts: Vec<Rules> = all.filter(hunt::needs_only_verdict_runs).collect();
+    let timeouts: Vec<Rules> = all.filter(counterexample::needs_only_verdict_runs).collect();
     assert_eq!(timeouts.len(), 6);
     parallel_for_each(0..sample_size(2, timeouts.len() as u32), |nth| {
         let rules = timeouts[nth as usize];
-        assert_eq!(hunt::verdict(rules), None);
-        for run in (0..20).map(|seed| hunt::run(seed, 2_000, rules)) {
+        assert_eq!(counterexample::verdict(rules), None);
+        for run in (0..20).map(|seed| search::run(seed, 2_000, rules)) {
             assert_eq!(
                 (run.broken, run.stuck),
                 (Vec::new(), None),
@@ -156,7 +157,7 @@ fn a_liveness_verdict_says_what_was_slower_and_why() {
         (timeout("100 * shortest + random"), &["timeout-long"]),
         (r#"fn on_request(queue) { "busy" }"#.to_string(), &["waits", "answer"]),
     ] {
-        let reasons = hunt::explain(&found(&code));
+        let reasons = counterexample::explain(&found(&code));
         let keys: Vec<&str> =
             reasons.iter().map(|reason| reason.key.trim_start_matches("written.why.")).collect();
         assert_eq!(keys, expected, "{code}");
@@ -186,7 +187,8 @@ fn the_search_finds_bugs_in_user_code() {
 
 /// Returns the counterexample for this code. It must be found before the page would give up.
 fn found(code: &str) -> Shrunk {
-    let mut hunt = Hunt::of(&Start { seed: 1, rules: user_code(code).wrong(), ..Start::default() });
+    let mut hunt =
+        counterexample::hunt(&Start { seed: 1, rules: user_code(code).wrong(), ..Start::default() });
     loop {
         match hunt.step() {
             Progress::Done(found) => return found,
@@ -203,7 +205,7 @@ fn blame_falls_on_the_call_that_makes_the_violation_inevitable() {
         ("fn may_commit(entry, me) { entry.index > 0 }", "A", "true", "false"),
         ("fn grants_vote(candidate, me) { candidate.last_index >= me.last_index }", "D", "true", "false"),
     ] {
-        let blamed = hunt::blame(&found(code)).expect("a wrong answer");
+        let blamed = counterexample::blame(&found(code)).expect("a wrong answer");
         assert_eq!(
             (
                 blamed.evaluation.server.to_string(),
@@ -224,7 +226,7 @@ fn in_each_task_only_the_right_snippet_passes() {
         let (task, snippet) = snippets[nth as usize];
         let body = task.body_with(snippet);
         let rules = user_code(&task.function(&body)).wrong();
-        let mut hunt = Hunt::of(&Start { seed: task.seed, rules, ..Start::default() });
+        let mut hunt = counterexample::hunt(&Start { seed: task.seed, rules, ..Start::default() });
         // The page may stop after this many runs.
         let mut found = None;
         let runs = if body == task.solution() { sample_size(300, 3_000) } else { 3_000 };

@@ -1,5 +1,6 @@
 //! Judges one function with a hunt, in a cluster that makes all other decisions correctly.
 
+use driver::counterexample::{blame, explain, reasons, verdict};
 use model::decisions::Decision;
 use model::promise::PromiseId;
 use model::rules::{Rule, Rules, WRITTEN};
@@ -7,8 +8,8 @@ use model::wire::Reason;
 use model::words::Args;
 use scene::editor::tasks::Task;
 use scene::text::promises;
+use search::Shrunk;
 use serde::{Deserialize, Serialize};
-use simulation::hunt::{Shrunk, blame, explain, reasons, verdict};
 use simulation::share;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -95,18 +95,4 @@ impl PromiseId {
     pub const fn display_delay(self) -> Span {
         Span::from_ms(if self.needs_cluster() { 50 } else { 1_500 })
     }
-
-    /// The minimum number of runs before a hunt reports this violation, because it may still find a
-    /// worse one.
-    pub const fn runs_before_reporting(self) -> u32 {
-        match self {
-            PromiseId::DoneIsKept | PromiseId::AtMostOnce | PromiseId::MoneyAndGoods => 0,
-            PromiseId::WaitsLonger => 2_000,
-            // A different order is invisible to users as long as the accounts agree.
-            PromiseId::SameOrder => 3_000,
-            // The stale read that it allows is easier to understand.
-            PromiseId::LeaseIsExclusive => 3_000,
-            _ => 200,
-        }
-    }
 }

@@ -8,11 +8,12 @@ use std::sync::Mutex;
 
 use anyhow::{Context, Result};
 
+use driver::script::Script;
 use model::promise::PromiseKind::{self, Latency, Liveness, Safety};
 use model::rules::{Rule, WRITTEN};
 use model::wire::Start;
-use simulation::hunt::{Hunt, RUNS_FOR_SAFETY, VERDICT_RUNS, parallel_for_each};
-use simulation::script::Script;
+use search::thresholds::{RUNS_FOR_SAFETY, VERDICT_RUNS};
+use search::{Hunt, parallel_for_each};
 
 const SEEDS: u32 = 10;
 
@@ -155,7 +156,7 @@ impl Searches {
         let results = Mutex::new(Vec::new());
         parallel_for_each(seeds.clone(), |seed| {
             let start = Start { seed, rules: vec![rule], ..Start::default() };
-            let mut hunt = adjust(Hunt::of(&start).without_prepared());
+            let mut hunt = adjust(Hunt::of(&start));
             while hunt.first_violation(goal).is_none() && hunt.runs() < limit {
                 hunt.step();
             }

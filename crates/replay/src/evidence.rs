@@ -7,10 +7,9 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use anyhow::{Result, ensure};
 
 use model::rules::Rules;
-use simulation::evidence::{FIGURE_8, configurations, expected_violations, explore, is_linearizable};
-use simulation::hunt::{
-    Batch, EVENTS, RUNS_PER_SEARCH, correct_rules, parallel_for_each, search_correct_rules,
-};
+use search::evidence::{FIGURE_8, configurations, expected_violations, explore, is_linearizable};
+use search::thresholds::RUNS_PER_SEARCH;
+use search::{Batch, EVENTS, correct_rules, parallel_for_each, search_correct_rules};
 
 use crate::progress::start_bar;
 use crate::{Outcome, print};

@@ -6,13 +6,13 @@ use std::sync::Arc;
 use anyhow::{Context, Result, anyhow, bail};
 use clap::ValueEnum;
 
+use driver::Driver;
+use driver::script::{self, Unplayable};
 use model::timeline::{History, TIMELINE_EVENTS_MAX};
 use model::wire::{FromWorker, Start, ToWorker};
 use model::words::Words;
 use scene::timeline::Diagram;
 use scene::timeline::text_formats::{self, MERMAID_MAX};
-use simulation::driver::Driver;
-use simulation::script::{self, Unplayable};
 use simulation::share::{self, SharedRun};
 use simulation::sim::ENGINE;
 

@@ -15,12 +15,13 @@ use clap::Args;
 use dsl::{CheckedSource, Diagnostic, Program, SOURCE_MAX, find_definitions, normalize_line_breaks};
 use grading::Verdict;
 
+use driver::counterexample;
+use driver::counterexample::{explain, needs_only_verdict_runs};
 use model::decisions::SIGNATURES;
 use model::rules::{Rule, Rules, WRITTEN};
 use model::wire::Start;
-use simulation::hunt::{
-    Batch, EVENTS, Hunt, Progress, Report, VERDICT_RUNS, explain, needs_only_verdict_runs,
-};
+use search::thresholds::VERDICT_RUNS;
+use search::{Batch, EVENTS, Hunt, Progress, Report};
 use simulation::sim::Options;
 
 use crate::english_texts::english;
@@ -104,10 +105,8 @@ enum Mode {
 fn search(start: &Start, runs: Option<u32>, no_prepared: bool) -> Result<Outcome> {
     let is_short = needs_only_verdict_runs(&start.rules.iter().copied().collect());
     let limit = runs.unwrap_or(if is_short { VERDICT_RUNS } else { RUNS_MAX });
-    let mut hunt = Hunt::of(start).with_threads(available_parallelism().unwrap_or(NonZeroUsize::MIN));
-    if no_prepared {
-        hunt = hunt.without_prepared();
-    }
+    let hunt = if no_prepared { Hunt::of(start) } else { counterexample::hunt(start) };
+    let mut hunt = hunt.with_threads(available_parallelism().unwrap_or(NonZeroUsize::MIN));
     let bar = start_bar(&format!("Searching up to {limit} runs for a broken promise"), limit.into());
     let found = hunt.finish(limit, |hunt, progress| {
         bar.set_position(hunt.runs().into());

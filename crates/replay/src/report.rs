@@ -10,6 +10,8 @@ use std::path::Path;
 
 use anyhow::{Result, anyhow, bail};
 
+use driver::Driver;
+use driver::script::{self, Script};
 use model::frame::{Frame, Line, Verdict};
 use model::rules::{Rule, Rules};
 use model::text_file;
@@ -19,8 +21,6 @@ use model::words::Words;
 use recording::{File, Recording};
 use scene::rulebook::note::variant_name;
 use scene::text::promises::worst;
-use simulation::driver::Driver;
-use simulation::script::{self, Script};
 use simulation::share::{self, SharedRun, Unreadable};
 use simulation::sim::ENGINE;
 
@@ -76,7 +76,7 @@ pub fn read(sources: &[String], has_limits: bool) -> Result<Source> {
         _ => return open_recording(sources, &log_files::read(sources)?),
     };
     let run = |name: &str, shared: SharedRun| match has_limits {
-        true => share::check_length(shared).map(Source::Run).map_err(|why| past_limits(name, why)),
+        true => driver::limits::check_length(shared).map(Source::Run).map_err(|why| past_limits(name, why)),
         false => Ok(Source::Run(shared)),
     };
     if !Path::new(source).exists() {

@@ -19,13 +19,13 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context, Result, anyhow, bail};
+use driver::lesson::Lesson;
 use model::words::toml_loader;
 use pages::Site;
 use pages::class_questions::ClassQuestion;
 use pages::home_counterexample::HomeCounterexample;
 use pages::lesson;
 use routes::Route;
-use simulation::lesson::Lesson;
 use template::{Page, Template};
 
 /// File contents by file name.

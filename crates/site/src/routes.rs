@@ -1,10 +1,10 @@
 //! The routes of the site: which pages exist, and the URL of each in every language.
 
+use driver::lesson::Lesson;
 use model::lesson::LessonId;
 use model::promise::PromiseId;
 use model::rules::{self, Commit, CommitIndexRule, Dedupe, LogCheck, LogRule, Quorum, Rule, TermRule, Votes};
 use scene::rulebook::home_rule::{WRONG_CHOICES, WrongChoice};
-use simulation::lesson::Lesson;
 
 /// The pages that every language has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

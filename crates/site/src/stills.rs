@@ -3,6 +3,7 @@
 //! loaded.
 
 use anyhow::{Result, anyhow};
+use driver::Driver;
 use model::frame::Frame;
 use model::lesson::LessonId;
 use model::time::Time;
@@ -12,7 +13,6 @@ use scene::export::svg;
 use scene::rulebook::note::{RuleNote, unnamed_note};
 use scene::stage::draw;
 use scene::stage::layout::{Form, Layout};
-use simulation::driver::Driver;
 
 use crate::html::Html;
 use crate::routes::PageKind;

@@ -6,8 +6,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
+use driver::lesson::Lesson;
 use model::words::{placeholders, toml_loader};
-use simulation::lesson::Lesson;
 use simulation::share;
 
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");

@@ -4,9 +4,9 @@
 
 mod port;
 
+use driver::Driver;
 use js_sys::Date;
 use model::wire::{FromWorker, ToWorker};
-use simulation::driver::Driver;
 use wasm_bindgen::prelude::*;
 use web_sys::MessagePort;
 

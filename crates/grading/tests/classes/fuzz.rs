@@ -4,7 +4,7 @@
 use std::panic::catch_unwind;
 
 use grading::{Class, File};
-use simulation::hunt::Rng;
+use search::Rng;
 
 use crate::formats::correct_files;
 use crate::{MAJORITY, file, rows, zip};

@@ -14,7 +14,8 @@ use unicode_width::UnicodeWidthStr;
 
 use grading::{Cell, Class, File, Row, Table, Verdict};
 use model::decisions::{Decision, SIGNATURES};
-use simulation::hunt::{VERDICT_RUNS, parallel_for_each};
+use search::parallel_for_each;
+use search::thresholds::VERDICT_RUNS;
 
 use crate::english_texts::english;
 use crate::progress::start_bar;

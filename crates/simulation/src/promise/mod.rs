@@ -24,7 +24,7 @@ mod same_accounts;
 mod same_order;
 mod servers_keep_committed;
 mod serves_again;
-mod trade_outcome;
+pub mod trade_outcome;
 
 use crate::sim::{Detail, Sim, TraceEvent};
 use model::ids::{EntryId, ServerId};
@@ -35,7 +35,7 @@ use at_most_once::AtMostOnce;
 pub use availability::can_make_progress;
 use committed_stays::CommittedStays;
 use done_is_kept::DoneIsKept;
-pub(crate) use done_is_kept::{has_entry_or_request, has_request, retains_entry};
+pub use done_is_kept::{has_entry_or_request, has_request, retains_entry};
 use latest_is_latest::LatestIsLatest;
 use leader_appends_only::LeaderAppendsOnly;
 use lease_is_exclusive::LeaseIsExclusive;
@@ -47,7 +47,7 @@ use same_order::SameOrder;
 use servers_keep_committed::ServersKeepCommitted;
 use serves_again::ServesAgain;
 pub use serves_again::{nothing_waits, serving};
-pub(crate) use trade_outcome::trade_outcome;
+pub use trade_outcome::trade_outcome;
 
 /// The error of a check whose promise does not hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -25,7 +25,7 @@ mod network;
 mod operator;
 pub(crate) mod options;
 pub mod quorum;
-pub(crate) mod regions;
+pub mod regions;
 pub(crate) mod rng;
 mod route;
 mod server;

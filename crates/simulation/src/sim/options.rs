@@ -10,6 +10,7 @@ use model::ids::ServerId;
 use model::rules::Rules;
 use model::shop::Prices;
 use model::time::Span;
+use model::wire::Start;
 use raft::shop::Shop;
 use raft::{Config, Members};
 
@@ -130,6 +131,15 @@ impl Options {
     /// The shop at the start, before any purchase.
     pub fn shop(&self) -> Shop {
         Shop::open(self.customers, self.money, self.stock).with_prices(self.prices)
+    }
+
+    /// The options of a sandbox run. Unknown or out-of-range ones are ignored.
+    pub fn of(start: &Start) -> Options {
+        let mut options = Options::default();
+        for (name, value) in &start.options {
+            let _ = options.set(name, *value);
+        }
+        Options { servers: start.servers.unwrap_or(options.servers), ..options }
     }
 
     /// Sets an option. Times are in milliseconds; for a flag, 1 means on.

@@ -3,6 +3,8 @@
 //! web pages.
 
 use anyhow::{Result, anyhow};
+use driver::Driver;
+use driver::lesson::{Lesson, Question};
 use model::frame::Frame;
 use model::host::embed_code::EmbedCode;
 use model::ids::ClientId;
@@ -20,8 +22,6 @@ use scene::stage::customer::{Mood, face};
 use scene::stage::layout::Form;
 use scene::text::headline::sentences;
 use scene::text::labels::args;
-use simulation::driver::Driver;
-use simulation::lesson::{Lesson, Question};
 
 use super::lecturers::program_select;
 use super::question_picture;

@@ -3,6 +3,8 @@
 //! correct run.
 
 use anyhow::{Context, Result, bail};
+use driver::Driver;
+use driver::counterexample;
 use model::frame::Frame;
 use model::wire::{Counterexample, FromWorker, ToWorker};
 use model::words::Words;
@@ -11,8 +13,6 @@ use scene::rulebook::home_rule::{self, WRONG_CHOICES, WrongChoice};
 use scene::stage::draw;
 use scene::stage::layout::{Form, Layout};
 use scene::text::commands;
-use simulation::driver::Driver;
-use simulation::hunt::Hunt;
 
 use super::noscript_note;
 use crate::html::Html;
@@ -26,7 +26,7 @@ pub struct HomeCounterexample {
 impl HomeCounterexample {
     pub fn find_all() -> Result<Vec<HomeCounterexample>> {
         let found = WRONG_CHOICES.iter().map(|word| {
-            let mut hunt = Hunt::of(&word.start());
+            let mut hunt = counterexample::hunt(&word.start());
             let mut searches =
                 std::iter::repeat_with(|| hunt.advance()).take_while(|status| status.runs < 20_000);
             let counterexample =

@@ -102,10 +102,9 @@ fn with_code(text: &str) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use driver::{Driver, counterexample};
     use model::wire::{Counterexample, Start, ToWorker};
     use recording::{File, Recording};
-    use simulation::driver::Driver;
-    use simulation::hunt::Hunt;
 
     /// Exports a counterexample as a trace file and opens it as a recording.
     fn to_recording(found: &Counterexample) -> Recording {
@@ -121,7 +120,8 @@ mod tests {
     fn each_bug_breaks_the_promise_that_its_page_is_about() {
         let mut named = Vec::new();
         for bug in BUGS {
-            let mut hunt = Hunt::of(&Start { seed: bug.seed, rules: vec![bug.rule], ..Start::default() });
+            let mut hunt =
+                counterexample::hunt(&Start { seed: bug.seed, rules: vec![bug.rule], ..Start::default() });
             let found = std::iter::repeat_with(|| hunt.advance()).find_map(|status| {
                 assert!(status.runs < 20_000, "{}: nothing found", bug.id);
                 status.counterexample.filter(|counterexample| counterexample.is_minimal)

@@ -2,12 +2,12 @@
 //! and questions. `lecturers.js` makes it work.
 
 use anyhow::Result;
+use driver::lesson::Lesson;
 use model::host::embed_code::{EmbedCode, EmbedTarget};
 use model::lesson::LessonId;
 use model::wire::VERSION;
 use model::words::{Words, plain};
 use scene::text::labels::args;
-use simulation::lesson::Lesson;
 
 use super::text_pages::TextPage;
 use super::{class_questions, prepared_slides};

@@ -2,13 +2,13 @@
 //! extras. An incident gets a shorter article with facts and sources.
 
 use anyhow::{Result, bail};
+use driver::Driver;
+use driver::lesson::Lesson;
 use model::lesson::LessonId;
 use model::wire::{FromWorker, ToWorker};
 use model::words::Words;
 use scene::editor::tasks::Task;
 use scene::lesson_prompt::prompt;
-use simulation::driver::Driver;
-use simulation::lesson::Lesson;
 
 use crate::html::Html;
 

@@ -4,8 +4,8 @@ use anyhow::Result;
 use model::lesson::LessonId;
 use model::words::Words;
 
+use driver::lesson::Lesson;
 use scene::editor::tasks::Task;
-use simulation::lesson::Lesson;
 
 use crate::html::Html;
 use crate::thumbnails;

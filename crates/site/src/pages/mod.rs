@@ -26,13 +26,13 @@ mod your_raft;
 use anyhow::{Context, Result};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use driver::lesson::Lesson;
 use model::decisions::Decision;
 use model::lesson::LessonId;
 use model::wire::pack;
 use model::words::Words;
 use scene::rulebook::{CONCEPTS, RulebookState, SENTENCES};
 use scene::text::headline::sentences;
-use simulation::lesson::Lesson;
 
 use super::html::Html;
 use super::preview::Preview;

@@ -2,6 +2,8 @@
 //! shows in the Raft view.
 
 use anyhow::{Context, Result, anyhow, ensure};
+use driver::script::Script;
+use driver::slide;
 use model::frame::{EventKind, Frame, Stride};
 use model::host::embed_code::{EmbedCode, EmbedTarget};
 use model::host::panels::Panels;
@@ -12,8 +14,6 @@ use model::wire::Start;
 use model::words::{Words, plain};
 use scene::raft_view;
 use scene::text::labels::args;
-use simulation::script::Script;
-use simulation::slide;
 
 use super::lecturers::program_select;
 use crate::html::Html;

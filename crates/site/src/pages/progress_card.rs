@@ -3,12 +3,12 @@
 //! in which the user has broken a promise.
 
 use anyhow::Result;
+use driver::lesson::Lesson;
 use model::lesson::LessonId;
 use model::words::Words;
 use scene::export::svg;
 use scene::graphics::geometry::Point;
 use scene::graphics::shape::{Shape, group, text, translate};
-use simulation::lesson::Lesson;
 
 use crate::html::Html;
 use crate::thumbnails;

@@ -2,6 +2,7 @@
 //! picture is a frame of the lesson from before the answer shows.
 
 use anyhow::Result;
+use driver::Driver;
 use model::frame::{Frame, Role};
 use model::lesson::LessonId;
 use model::time::{Span, Time};
@@ -11,7 +12,6 @@ use scene::graphics::shape::{Shape, group};
 use scene::stage::layout::{Form, Layout};
 use scene::stage::logs::servers_with_purchases;
 use scene::stage::{Scene, draw, paint};
-use simulation::driver::Driver;
 
 use crate::stills;
 

@@ -1,11 +1,11 @@
 //! Plays the scripts of histories on the real servers.
 
+use driver::script::Script;
+use driver::slide;
 use model::frame::Stride;
 use model::time::Time;
 use model::wire::Start;
-use simulation::hunt::Rng;
-use simulation::script::Script;
-use simulation::slide;
+use search::Rng;
 use solver::{Log, Picture, Term, Verdict, script};
 use tests::{World, sample_size, words};
 

@@ -3,7 +3,7 @@
 use model::command::Command;
 use model::ids::Index;
 use model::rules::Rules;
-use simulation::hunt::{self, Rng};
+use search::Rng;
 use solver::sentences::Sentences;
 use solver::{Log, Picture, Term, Verdict};
 use tests::{sample_size, words};
@@ -110,7 +110,7 @@ fn the_logs_of_simulated_runs_are_never_called_impossible() {
         matches!(command, Command::AddServer | Command::RemoveServer { .. } | Command::ReplaceServer { .. })
     };
     let pictures = (0..).filter_map(|seed| {
-        let run = hunt::run(seed, 600, Rules::default());
+        let run = search::run(seed, 600, Rules::default());
         // The cluster heals at the end, so look at it earlier, and before its members change.
         let commands = &run.plan.commands;
         let until = commands
@@ -119,7 +119,7 @@ fn the_logs_of_simulated_runs_are_never_called_impossible() {
             .or(commands.get(commands.len() * 2 / 3))?
             .at;
         let (mut sim, mut logs) = (run.plan.sim(), Vec::new());
-        hunt::play(&mut sim, commands, until, |sim, event| {
+        search::play(&mut sim, commands, until, |sim, event| {
             let terms = |(_, node): (_, &raft::Node)| {
                 let (log, last) = (node.log(), node.log().last().index.0);
                 (1..=last)

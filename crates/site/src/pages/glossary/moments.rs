@@ -5,13 +5,13 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use anyhow::{Context, Result, anyhow, bail};
+use driver::Driver;
 use model::frame::{EventKind, Frame, Host, MessageKind, Role, Stride, Verdict};
 use model::promise::PromiseId;
 use model::time::Span;
 use model::wire::{Start, ToWorker};
 use scene::text::concepts::Concept;
 use scene::text::promises::worst;
-use simulation::driver::Driver;
 use simulation::share::{self, SharedRun};
 use simulation::sim::ENGINE;
 

@@ -1,0 +1,97 @@
+//! Grades user code and explains the result. `replay hunt`, the grader and the editor share this, so that
+//! they give the same verdict for the same reasons.
+
+use model::decisions::Decision;
+use model::frame::Evaluation;
+use model::promise::PromiseId;
+use model::rules::Rules;
+use model::wire::{Reason, Start};
+use model::words::{Arg, plain};
+use raft::decisions::{TimeoutFlaw, TimeoutRange};
+
+use search::thresholds::VERDICT_RUNS;
+use search::{DELAY_THRESHOLD, Delay, Shrunk};
+
+use super::{Blame, blame, hunt};
+
+/// The shrunk counterexample to the user code in these rules, or `None` if it passes. These are the
+/// first runs of `replay hunt --code`.
+pub fn verdict(rules: Rules) -> Option<Shrunk> {
+    hunt(&Start { seed: 1, rules: rules.wrong(), ..Start::default() }).finish(VERDICT_RUNS, |_, _| ())
+}
+
+/// Whether the rules change only the election timeout. No timeout can break a safety promise, and more
+/// runs would only find rarer delays, so a search should stop after [`VERDICT_RUNS`].
+pub fn needs_only_verdict_runs(rules: &Rules) -> bool {
+    let Some(code) = rules.written.filter(|_| rules.wrong().len() == 1) else { return false };
+    let defined = Decision::ALL.into_iter().filter(|decision| code.source(*decision as usize).is_some());
+    defined.eq([Decision::ElectionTimeout])
+}
+
+/// Explains a counterexample to user code: what was slower, if that is the violation, and then the cause.
+pub fn explain(run: &Shrunk) -> Vec<Reason> {
+    let blamed = blame(run);
+    let mut reasons = reasons(run, blamed.as_ref());
+    // No single timeout is wrong, so the flaw of their range takes the place of a wrong answer.
+    reasons.extend(blamed.filter(|blamed| !is_timeout(blamed)).map(|blamed| wrong_answer(&blamed)));
+    reasons
+}
+
+/// Like [`explain`], but without the wrong answer, which the editor shows in the code.
+pub fn reasons(run: &Shrunk, blamed: Option<&Blame>) -> Vec<Reason> {
+    let delay = (run.promise == PromiseId::WaitsLonger).then(|| delay(run)).flatten();
+    let is_liveness = matches!(run.promise, PromiseId::WaitsLonger | PromiseId::ServesAgain);
+    let flaw = blamed.filter(|blamed| is_liveness && is_timeout(blamed)).and_then(|_| timeout_flaw(run));
+    delay.into_iter().chain(flaw).collect()
+}
+
+fn is_timeout(blamed: &Blame) -> bool {
+    blamed.evaluation.decision == Decision::ElectionTimeout
+}
+
+fn reason<const COUNT: usize>(name: &str, args: [(&str, Arg); COUNT]) -> Reason {
+    Reason {
+        key: format!("written.why.{name}"),
+        args: args.map(|(name, value)| (name.to_string(), value)).into(),
+    }
+}
+
+fn delay(run: &Shrunk) -> Option<Reason> {
+    let (name, client) = match run.plan.delay(run.at)? {
+        Delay::Request(client) => ("waits", client),
+        Delay::Balance(client) => ("stale", client),
+    };
+    let customer = Arg::Word(format!("name.{}", client.owner().name()));
+    Some(reason(
+        name,
+        [("customer", customer), ("at", plain(run.at)), ("by", plain(run.at - DELAY_THRESHOLD))],
+    ))
+}
+
+fn timeout_flaw(run: &Shrunk) -> Option<Reason> {
+    let range = TimeoutRange::of(&run.plan.rules, run.plan.options.election);
+    let TimeoutRange { shortest, least, most, .. } = range;
+    Some(match range.flaw()? {
+        TimeoutFlaw::TooShort => {
+            reason("timeout-short", [("least", plain(least)), ("shortest", plain(shortest))])
+        }
+        TimeoutFlaw::TooEven { needed } => {
+            reason("timeout-even", [("spread", plain(most - least)), ("needed", plain(needed))])
+        }
+        TimeoutFlaw::TooLong { limit } => reason("timeout-long", [("limit", plain(limit))]),
+    })
+}
+
+fn wrong_answer(Blame { evaluation, correct_answer, .. }: &Blame) -> Reason {
+    let Evaluation { at, server, decision, arguments, .. } = evaluation;
+    let inputs: Vec<String> = arguments.iter().map(|(name, value)| format!("{name} = {value}")).collect();
+    let args = [
+        ("at", plain(at)),
+        ("name", plain(decision.signature().name)),
+        ("server", plain(server)),
+        ("answer", plain(evaluation.return_value())),
+        ("right", plain(correct_answer)),
+        ("inputs", plain(inputs.join(", "))),
+    ];
+    reason("answer", args)
+}

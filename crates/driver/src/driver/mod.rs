@@ -1,0 +1,406 @@
+//! Plays a run for the page: handles its requests and responds with frames. The web worker wraps a
+//! `Driver`, but the driver has no browser dependency, so tests use it exactly as the page does.
+//!
+//! A run is fully determined by its start and its timed commands. To go back in time, the driver
+//! restores the nearest earlier checkpoint and simulates forward from there. A command issued in the
+//! past discards the rest of the run, and undo restores it.
+
+mod game;
+mod latency_causes;
+mod main_button;
+mod playback;
+mod seek;
+mod undo;
+mod user_code;
+mod walkthrough;
+
+use crate::counterexample;
+use crate::lesson::{Lesson, Setup};
+use crate::observe::{Focus, TimelineRecorder, TraceWriter};
+use crate::observed_run::{COMMANDS_MAX, Run};
+use crate::script::{self, Script, Unplayable};
+use crate::slide;
+use model::chain::Chain;
+use model::command::{Command, Refusal, Timed};
+use model::frame::{Frame, GoalDone, Line, Mark, Outlook, Stride};
+use model::ids::SERVERS_MAX;
+use model::lesson::LessonFocus;
+use model::promise::PromiseId;
+use model::rules::{Rule, Rules};
+use model::time::{Span, StoryClock, Time};
+use model::timeline::{History, TIMELINE_EVENTS_MAX};
+use model::wire::{Abilities, Counterexample, FrameReply, FromWorker, Start, ToWorker};
+use search::{Hunt, Plan, Shrunk};
+use simulation::share::{self, SharedRun, Unreadable};
+use simulation::sim::ENGINE;
+
+use latency_causes::LatencyCauses;
+use undo::Version;
+use user_code::code_error;
+
+/// The maximum number of event list lines that are resent to the page after a jump in time.
+const LINES_AFTER_JUMP: usize = 80;
+
+/// How much simulated time a single step searches for the next event list line.
+pub(crate) const STEP_MAX: Span = Span::from_ms(10_000);
+
+/// How much simulated time a jump searches for the next key event.
+const KEY_MAX: Span = Span::from_ms(60_000);
+
+pub struct Driver {
+    /// The run's initial configuration. Its commands and time are cleared, because `commands` and `run`
+    /// hold them.
+    start: Start,
+    story_clock: Option<StoryClock>,
+    commands: Vec<Timed>,
+    /// The state of the run at the playback position.
+    run: Run,
+    checkpoints: Vec<Run>,
+    /// The lines of the event list and the marks on the slider, up to `end`.
+    lines: Vec<Line>,
+    marks: Vec<Mark>,
+    /// The earliest time at which a loaded run is shown, which is after the game's opening if it has
+    /// one.
+    opens_at: Time,
+    /// How far the run has been simulated.
+    end: Time,
+    undo: Vec<Version>,
+    redo: Vec<Version>,
+    /// In comparison mode, the same run under the correct rules.
+    comparison: Option<Box<Driver>>,
+    /// The search for a counterexample. It is independent of the current run.
+    hunt: Option<Hunt>,
+    focus: Focus,
+    /// The stride of the latest request that has moved the run.
+    stride: Stride,
+    /// Known only while the run plays on undisturbed.
+    outlook: Option<Outlook>,
+    latency_causes: Option<LatencyCauses>,
+    /// The number of the last event sent to the page.
+    last_sent_event: u64,
+    /// Whether the page must clear its event list, because the run was rewound or its later events were
+    /// discarded.
+    lines_reset: bool,
+}
+
+impl Default for Driver {
+    fn default() -> Driver {
+        Driver::new()
+    }
+}
+
+impl Driver {
+    /// Creates a driver with the home page's default run. The page then loads the run it needs.
+    pub fn new() -> Driver {
+        Driver::of(&Start::default())
+    }
+
+    fn of(start: &Start) -> Driver {
+        let setup = Setup::of(start);
+        let run = Run::new(&setup, start);
+        let marks = run.status.first_marks(run.sim.event_count());
+        let (commands, opens_at) = match game::opening(start, &run) {
+            Some(opening) => (opening.commands, opening.opens),
+            None => (start.commands.iter().take(COMMANDS_MAX).cloned().collect(), Time::ZERO),
+        };
+        Driver {
+            start: Start { commands: Vec::new(), at: Time::ZERO, ..start.clone() },
+            story_clock: setup.story_clock,
+            commands,
+            run,
+            checkpoints: Vec::new(),
+            lines: Vec::new(),
+            marks,
+            end: Time::ZERO,
+            undo: Vec::new(),
+            redo: Vec::new(),
+            opens_at,
+            comparison: None,
+            hunt: None,
+            focus: Focus::default(),
+            stride: Stride::Raft,
+            outlook: None,
+            latency_causes: None,
+            last_sent_event: 0,
+            lines_reset: true,
+        }
+    }
+
+    /// The handshake message, which tells the page the engine version and capabilities.
+    pub fn hello(&self) -> FromWorker {
+        FromWorker::Hello { engine: ENGINE, can: Abilities { act: true, share: true, customers: true } }
+    }
+
+    /// All commands of the run, including those after the playback position.
+    pub fn commands(&self) -> &[Timed] {
+        &self.commands
+    }
+
+    pub fn receive(&mut self, request: ToWorker) -> FromWorker {
+        let mut refused = None;
+        self.note_stride(&request);
+        match request {
+            ToWorker::Advance { to } => return self.advance(|driver| driver.play_to(to, |_| false)),
+            ToWorker::AdvanceToStep { to, stops_at_heartbeats, .. } => {
+                return self.advance(|driver| driver.play_step(to, stops_at_heartbeats));
+            }
+            ToWorker::Open { share } => {
+                return self.open(share::decode(&share).and_then(crate::limits::check_length));
+            }
+            ToWorker::OpenFile { text } if script::is_script(&text) => {
+                return self.open_script(text, true, None);
+            }
+            ToWorker::OpenLongFile { text } if script::is_script(&text) => {
+                return self.open_script(text, false, None);
+            }
+            ToWorker::OpenWithHistory { text, has_limits, history } => {
+                return self.open_script(text, has_limits, Some(history));
+            }
+            ToWorker::OpenFile { text } => {
+                return self.open(share::open(&text).and_then(crate::limits::check_length));
+            }
+            ToWorker::OpenLongFile { text } => return self.open(share::open(&text)),
+            ToWorker::Share => return self.share(),
+            ToWorker::ShareCounterexample(Counterexample { start, at, .. }) => return shared(start, at),
+            ToWorker::SlideSteps { file, opened_at, stride } => {
+                let steps = share::open(&file).map(|shared| slide::steps(&shared.start, opened_at, stride));
+                return FromWorker::SlideSteps(steps.unwrap_or_default());
+            }
+            ToWorker::Chain { violation } => return FromWorker::Chain(self.chain(violation)),
+            ToWorker::History => return FromWorker::History(self.history(TIMELINE_EVENTS_MAX)),
+            ToWorker::StepTime(stride) => return FromWorker::StepTime(self.next_step_time(stride, STEP_MAX)),
+            ToWorker::Marks => return FromWorker::Marks(self.track()),
+            ToWorker::RunUserCode { code, counterexample: before } => {
+                return self.apply_user_code(&code, before);
+            }
+            ToWorker::Hunt(start) => {
+                self.hunt = Some(counterexample::hunt(&start));
+                return self.continue_hunt();
+            }
+            ToWorker::ContinueHunt => return self.continue_hunt(),
+            ToWorker::Load(start) => {
+                *self = Driver::of(&start);
+                self.seek(start.at.max(self.opens_at));
+            }
+            ToWorker::LoadWithinLimits(start) => {
+                *self = Driver::of(&start);
+                refused = self.seek_within_limits(start.at).err();
+                self.run_to(self.opens_at);
+            }
+            ToWorker::SeekWithinLimits { at } => refused = self.seek_within_limits(at).err(),
+            ToWorker::Do(command) => refused = self.execute(command, false).err(),
+            ToWorker::Press(commands) => refused = self.press(commands).err(),
+            ToWorker::Choose { name } => refused = self.make_move(&name).err(),
+            ToWorker::Step(Stride::Line) => self.next_line(STEP_MAX, |_| true),
+            ToWorker::Step(stride) => self.next_step(stride),
+            ToWorker::Back(stride) => self.previous_line(|line| line.stride <= stride),
+            ToWorker::Seek { at } => self.seek(at),
+            ToWorker::SeekLine { event_number: happened } => self.seek_line(happened),
+            ToWorker::NextKey => self.next_line(KEY_MAX, |line| line.key),
+            ToWorker::PreviousKey => self.previous_line(|line| line.key),
+            ToWorker::Undo => self.undo(),
+            ToWorker::Redo => self.redo(),
+            ToWorker::Columns { first } => self.focus.columns = first.map(|first| first.max(1)),
+            ToWorker::Disk { of } => self.focus.disk_of = of,
+            ToWorker::CompareRight => {
+                self.comparison = Some(Box::new(self.with_rules(Rules::default().in_force().collect())));
+            }
+            // Only a recording has several runs.
+            ToWorker::State | ToWorker::Recorded { .. } => (),
+        }
+        FromWorker::Done(self.done(refused))
+    }
+
+    /// Exports the run up to the playback position as a link, a file and a script.
+    fn share(&self) -> FromWorker {
+        // While a game's opening or a move is still playing, include its pending commands. If the user
+        // has rewound to a decision point, leave them out.
+        let is_newest = self.run.sim.now() >= self.end;
+        let include_pending = self.game().is_some() && (is_newest || self.possible_moves().next().is_none());
+        let count = if include_pending { self.commands.len() } else { self.run.commands_done };
+        let start =
+            Start { commands: self.commands[..count].to_vec(), at: self.run.sim.now(), ..self.start.clone() };
+        shared(start, self.run.sim.now())
+    }
+
+    /// Opens a shared run at its saved time. If it could not be decoded, the current run is left
+    /// unchanged.
+    fn open(&mut self, read: Result<SharedRun, Unreadable>) -> FromWorker {
+        let shared = match read {
+            Ok(shared) => shared,
+            Err(Unreadable::Mistake(error)) => return FromWorker::CodeError(code_error(error)),
+            Err(reason) => return FromWorker::Unreadable { reason: reason.name().to_string() },
+        };
+        let (plays_alike, start) = (shared.plays_alike(), shared.start);
+        *self = Driver::of(&start);
+        self.seek(start.at);
+        let done = self.done(None);
+        FromWorker::Opened {
+            start: Start { commands: Vec::new(), at: Time::ZERO, ..start },
+            replays_identically: plays_alike,
+            failed_expectations: Vec::new(),
+            done,
+        }
+    }
+
+    fn open_script(
+        &mut self,
+        text: String,
+        has_limits: bool,
+        history: Option<script::Result<String>>,
+    ) -> FromWorker {
+        let script = match (script::logs(&text), history) {
+            (Some(logs), None) => return FromWorker::NeedsHistory { logs, text, has_limits },
+            (_, Some(history)) => Script::read_solving(&text, &|_| history.clone()),
+            (None, None) => Script::read(&text),
+        };
+        let script = if has_limits { script } else { script.map(Script::without_limits) };
+        match script.map(|script| script.checked_run()) {
+            Err(error) | Ok(Err(Unplayable::TooManyActions(error))) => FromWorker::FileError(error),
+            Ok(Err(Unplayable::TooLong(_))) => self.open(Err(Unreadable::Endless)),
+            Ok(Ok((start, failures))) => {
+                let mut opened = self.open(Ok(SharedRun { engine: ENGINE, start }));
+                if let FromWorker::Opened { failed_expectations, .. } = &mut opened {
+                    *failed_expectations = failures;
+                }
+                opened
+            }
+        }
+    }
+
+    fn chain(&mut self, violation: Option<(PromiseId, Time)>) -> Option<Chain> {
+        let start = Start { commands: self.commands.clone(), ..self.start.clone() };
+        let plan = start.lesson.is_none().then(|| Plan::of(&start))?;
+        let (promise, at) = violation.or_else(|| plan.worst_violation(self.end))?;
+        let chain = counterexample::chain(&Shrunk { plan, promise, at, trials: 0 })?;
+        self.run_to(chain.stops.last()?.wrong.at);
+        Some(chain)
+    }
+
+    /// Replays the whole run and records the causal history for the timeline diagram, up to `events_max`
+    /// events.
+    pub fn history(&self, events_max: u64) -> History {
+        let mut run = Run::new(&Setup::of(&self.start), &self.start);
+        let joins =
+            |timed: &&Timed| matches!(timed.command, Command::AddServer | Command::ReplaceServer { .. });
+        let joining = self.commands.iter().filter(joins).count().min(usize::from(SERVERS_MAX)) as u8;
+        run.recorder = Some(TimelineRecorder::new(&run.sim, joining));
+        while run.sim.event_count() <= events_max && run.next(&self.commands, self.end).is_some() {}
+        let is_cut = run.sim.event_count() > events_max;
+        if !is_cut {
+            run.sim.advance_to(self.end);
+        }
+        let history = run.recorder.take().map(|recorder| recorder.finish(&run.sim, &run.promises));
+        History { is_cut, ..history.unwrap_or_default() }
+    }
+
+    /// Replays the run and exports it as a trace file in the format of `docs/your-raft.md`.
+    pub fn export_trace(&self) -> String {
+        let mut run = Run::new(&Setup::of(&self.start), &self.start);
+        run.writer = Some(TraceWriter::new(&run.sim));
+        while run.next(&self.commands, self.end).is_some() {}
+        run.writer.map(TraceWriter::finish).unwrap_or_default()
+    }
+
+    fn done(&mut self, refused: Option<Refusal>) -> FrameReply {
+        FrameReply { refused, hash: format!("{:016x}", self.run.sim.hash()), frame: self.frame() }
+    }
+
+    fn continue_hunt(&mut self) -> FromWorker {
+        FromWorker::HuntStatus(self.hunt.as_mut().map(Hunt::advance).unwrap_or_default())
+    }
+
+    /// Creates a driver at time zero with the same start and commands but different rules.
+    fn with_rules(&self, rules: Vec<Rule>) -> Driver {
+        let commands = self.commands.clone();
+        Driver::of(&Start { rules, commands, ..self.start.clone() })
+    }
+
+    /// Syncs a comparison run with the main run by adopting its commands and seeking to its time.
+    fn sync_with(&mut self, commands: &[Timed], now: Time) {
+        if self.commands != commands {
+            self.replace_commands(commands.to_vec());
+        }
+        self.seek(now);
+    }
+
+    /// Brings the comparison run to the current time. Returns true if no event happened in it.
+    fn advance_comparison(&mut self) -> bool {
+        let Some(other) = &mut self.comparison else { return true };
+        let before = other.run.sim.event_count();
+        other.sync_with(&self.commands, self.run.sim.now());
+        other.run.sim.event_count() == before
+    }
+
+    /// The time at which the event lists of the two compared runs first differ, or `None` if they match
+    /// so far.
+    fn diverges_at(&self) -> Option<Time> {
+        let (other, now) = (self.comparison.as_ref()?, self.run.sim.now());
+        let up_to_now = |lines: &'_ [Line]| lines.partition_point(|line| line.at <= now);
+        let ours = &self.lines[..up_to_now(&self.lines)];
+        let theirs = &other.lines[..up_to_now(&other.lines)];
+        let content = |line: &Line| (line.at, line.text.clone(), line.args.clone());
+        let same = ours.iter().zip(theirs).take_while(|(one, other)| content(one) == content(other)).count();
+        [ours.get(same), theirs.get(same)].into_iter().flatten().map(|line| line.at).min()
+    }
+
+    fn frame(&mut self) -> Frame {
+        let (now, reset) = (self.run.sim.event_count(), self.lines_reset);
+        let first = if reset { 0 } else { self.last_sent_event + 1 };
+        let new = self.lines.iter().filter(|line| (first..=now).contains(&line.event_number));
+        let mut lines: Vec<Line> = new.cloned().collect();
+        if reset {
+            lines.drain(..lines.len().saturating_sub(LINES_AFTER_JUMP));
+        }
+        self.last_sent_event = now;
+        self.lines_reset = false;
+        let what_if = self.what_if();
+        let Run { sim, story, goal, .. } = &self.run;
+        let mut frame = Frame {
+            end: self.end,
+            story_clock: self.story_clock,
+            lines,
+            lines_reset: reset,
+            outlook: self.outlook,
+            game: self.game_frame(),
+            goal: self.goal(),
+            tasks: goal.as_ref().map(|goal| goal.tasks(sim)).unwrap_or_default(),
+            can_undo: !self.undo.is_empty(),
+            can_redo: !self.redo.is_empty(),
+            what_if,
+            ..self.run.frame(self.stride, self.focus)
+        };
+        if frame.focuses_on(LessonFocus::Operations) {
+            frame.operations = self.ending().and_then(|_| story.last_operations(sim));
+        } else if let Some(customer) = frame.clients.first_mut() {
+            customer.account.has_violation |= self.has_ended_badly();
+        }
+        frame.comparison = self.comparison_frame();
+        frame
+    }
+
+    /// The result of the lesson's challenge, once it has been solved.
+    fn goal(&self) -> Option<GoalDone> {
+        let at = self.run.goal.as_ref()?.done_at()?;
+        let done = &self.commands[..self.run.commands_done];
+        let actions = done.iter().filter(|timed| timed.at <= at).count() as u32;
+        let par = Lesson::of(self.start.lesson?).challenge.as_ref()?.par();
+        Some(GoalDone { at, actions, par })
+    }
+
+    /// The comparison run's frame at the current time. It has no lines, because the page shows only one
+    /// event list.
+    fn comparison_frame(&mut self) -> Option<Box<Frame>> {
+        self.advance_comparison();
+        let frame = self.comparison.as_mut()?.frame();
+        Some(Box::new(Frame { lines: Vec::new(), ..frame }))
+    }
+}
+
+/// Encodes a run as a link, a file and a script. The script plays up to `end`.
+fn shared(start: Start, end: Time) -> FromWorker {
+    let shared = SharedRun { engine: ENGINE, start };
+    let (share, file) = (share::encode(&shared), share::save(&shared));
+    let start = Start { at: end, ..shared.start };
+    FromWorker::Shared { share, file, script: script::write(&SharedRun { start, ..shared }) }
+}

@@ -1,0 +1,168 @@
+//! Seeking and checkpoints for the driver. Moving forward simulates one event at a time. Moving backward
+//! restores the nearest earlier checkpoint and simulates forward from there.
+
+use crate::lesson::Setup;
+use model::command::Refusal;
+use model::frame::{Line, Stride};
+use model::time::{Span, Time};
+
+use super::Driver;
+use crate::limits;
+use crate::observed_run::{EventOutput, Run};
+
+/// Simulated time between two checkpoints.
+const CHECKPOINT_EVERY: Span = Span::from_ms(2_000);
+
+/// Above this many checkpoints, every second one is dropped, so older ones become sparse. The limit is
+/// low because a cluster checkpoint holds every server's log, which takes megabytes after thousands of
+/// purchases.
+const CLUSTER_CHECKPOINTS_MAX: usize = 24;
+
+/// The checkpoint limit without a cluster. It is higher because machines have no logs, so their
+/// checkpoints are small, and because replaying the requests of a million users is slow.
+const MACHINE_CHECKPOINTS_MAX: usize = 200;
+
+impl Driver {
+    /// Executes the next command or event and returns its event list line, if it has one. The outer
+    /// `None` means that nothing is due by `limit`.
+    pub(super) fn next(&mut self, limit: Time) -> Option<Option<Line>> {
+        let output = self.run.next(&self.commands, limit)?;
+        let line = output.line.clone();
+        self.keep(output);
+        self.checkpoint_if_due();
+        Some(line)
+    }
+
+    /// Stores an event's line and marks unless they are already stored. They are when events up to `end`
+    /// are replayed after a rewind.
+    pub(super) fn keep(&mut self, output: EventOutput) {
+        let known = self.lines.last().map_or(0, |line| line.event_number);
+        self.lines.extend(output.line.filter(|line| line.event_number > known));
+        let known = self.marks.last().map_or(0, |mark| mark.event_number);
+        self.marks.extend(output.marks.into_iter().filter(|mark| mark.event_number > known));
+    }
+
+    fn checkpoint_if_due(&mut self) {
+        let last = self.checkpoints.last().map_or(Time::ZERO, |run| run.sim.now());
+        if self.run.sim.now() < last + CHECKPOINT_EVERY {
+            return;
+        }
+        self.checkpoints.push(self.run.clone());
+        let has_machines = self.run.sim.machines().is_some();
+        let limit = if has_machines { MACHINE_CHECKPOINTS_MAX } else { CLUSTER_CHECKPOINTS_MAX };
+        if self.checkpoints.len() > limit {
+            let mut keep = false;
+            self.checkpoints.retain(|_| {
+                keep = !keep;
+                keep
+            });
+        }
+    }
+
+    /// Advances to `to`. Does nothing if `to` is in the past.
+    pub(super) fn run_to(&mut self, to: Time) {
+        if to < self.run.sim.now() {
+            return;
+        }
+        while self.next(to).is_some() {}
+        self.run.sim.advance_to(to);
+        self.end = self.end.max(to);
+    }
+
+    pub(super) fn seek(&mut self, at: Time) {
+        let at = at.max(Time::ZERO);
+        if at < self.run.sim.now() {
+            self.rewind(|run| run.sim.now() <= at);
+        }
+        self.run_to(at);
+    }
+
+    /// Seeks, unless `at` is not simulated yet and getting there would exceed the limits of a run.
+    pub(super) fn seek_within_limits(&mut self, at: Time) -> Result<(), Refusal> {
+        let pending = &self.commands[self.run.commands_done..];
+        if at > self.end && !limits::is_within_limits(self.run.sim.clone(), pending, at) {
+            return Err(Refusal::TooLong);
+        }
+        self.seek(at);
+        Ok(())
+    }
+
+    pub(super) fn seek_line(&mut self, event_number: u64) {
+        if event_number < self.run.sim.event_count() {
+            self.rewind(|run| run.sim.event_count() <= event_number);
+        }
+        let end = self.end;
+        while self.run.sim.event_count() < event_number && self.next(end).is_some() {}
+    }
+
+    /// Rewinds to the latest checkpoint that satisfies `predicate`, or to the start of the run.
+    pub(super) fn rewind(&mut self, predicate: impl Fn(&Run) -> bool) {
+        self.run = self.checkpoint(predicate);
+        self.lines_reset = true;
+    }
+
+    /// Clones the latest checkpoint that satisfies `predicate`, or creates a fresh run if there is none.
+    pub(super) fn checkpoint(&self, predicate: impl Fn(&Run) -> bool) -> Run {
+        let checkpoint = self.checkpoints.iter().rev().find(|run| predicate(run)).cloned();
+        checkpoint.unwrap_or_else(|| Run::new(&Setup::of(&self.start), &self.start))
+    }
+
+    /// Advances to the next line that satisfies `predicate`, but by no more than `limit`.
+    pub(super) fn next_line(&mut self, max_span: Span, predicate: impl Fn(&Line) -> bool) {
+        let limit = self.run.sim.now() + max_span;
+        while let Some(line) = self.next(limit) {
+            if line.is_some_and(|line| predicate(&line)) {
+                self.end = self.end.max(self.run.sim.now());
+                return;
+            }
+        }
+        self.run_to(limit);
+    }
+
+    /// The time of the next line at which `stride` stops, if it comes within `max_span`.
+    pub(super) fn next_step_time(&self, stride: Stride, max_span: Span) -> Option<Time> {
+        let mut run = self.run.clone();
+        let limit = run.sim.now() + max_span;
+        let mut outputs = std::iter::from_fn(|| run.next(&self.commands, limit));
+        outputs.find_map(|output| output.line.filter(|line| line.stride <= stride)).map(|line| line.at)
+    }
+
+    /// Rewinds to the previous line that satisfies `predicate`, or to the start of the run.
+    pub(super) fn previous_line(&mut self, predicate: impl Fn(&Line) -> bool) {
+        let now = self.run.sim.event_count();
+        match self.lines.iter().rev().find(|line| line.event_number < now && predicate(line)) {
+            Some(line) => self.seek_line(line.event_number),
+            None => self.rewind(|_| false),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use model::command::{Command, Timed};
+    use model::ids::ClientId;
+    use model::shop::Item;
+    use model::wire::Start;
+
+    use super::*;
+
+    #[test]
+    fn checkpoints_of_a_long_run_hold_few_copies_of_the_log() {
+        let (client, item) = (ClientId::of_customer(1), Item::MagicShield);
+        let buy = Command::Buy { client, item, count: None, server: None };
+        let commands =
+            (1..=1_500).map(|nth| Timed { at: Time::from_ms(5_000 + nth * 300), command: buy.clone() });
+        let mut driver = Driver::of(&Start { seed: 7, commands: commands.collect(), ..Start::default() });
+        driver.run_to(Time::from_ms(460_000));
+        let log = |run: &Run| {
+            run.sim.leader().map_or(0, |id| run.sim.node(id).map_or(0, |node| node.log().last().index.0))
+        };
+        assert!(log(&driver.run) > 1_500);
+        let kept: u64 = driver.checkpoints.iter().map(log).sum();
+        assert!(
+            kept < 15 * log(&driver.run),
+            "{kept} entries per server in {} checkpoints",
+            driver.checkpoints.len()
+        );
+    }
+}

@@ -1,0 +1,118 @@
+//! Tracks the challenges that ask the user to crash the leader at each stage of a purchase. It records
+//! how far the newest request had progressed at each crash, and checks that every answered request was
+//! applied exactly once.
+
+use model::frame::ChallengeTask;
+use model::ids::{Index, ServerId};
+use raft::{Entry, Note};
+use simulation::order_tracker::OrderId;
+use simulation::sim::{Answer, Detail, Sim, TraceEvent};
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::goal::task;
+
+/// How far a request has progressed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Stage {
+    /// The request is in the leader's log, but not committed.
+    Appended,
+    /// A server has applied the request, but the client has no reply yet. On a single server, this stage
+    /// begins as soon as the entry is on disk, even before the server learns that.
+    Committed,
+    /// The client has received the reply.
+    Answered,
+}
+
+impl Stage {
+    const ALL: [Stage; 3] = [Stage::Appended, Stage::Committed, Stage::Answered];
+}
+
+#[derive(Clone, Default)]
+pub struct CrashChallenge {
+    stages: BTreeMap<OrderId, Stage>,
+    /// The last request that a leader has appended.
+    newest: Option<OrderId>,
+    /// The leader before the current event. After its crash, the simulation no longer reports it as
+    /// leader.
+    leader: Option<ServerId>,
+    /// The newest request and its stage at each leader crash.
+    crashed_at: BTreeSet<(Stage, OrderId)>,
+    /// The log indexes at which each request was applied. There should be only one.
+    applied: BTreeMap<OrderId, BTreeSet<Index>>,
+}
+
+impl CrashChallenge {
+    pub fn observe(&mut self, sim: &Sim, event: &TraceEvent) {
+        let is_alone = sim.options().servers == 1;
+        for detail in &event.details {
+            match detail {
+                Detail::Crashed { server } if self.leader == Some(*server) => {
+                    let newest = self.newest.and_then(|id| Some((*self.stages.get(&id)?, id)));
+                    self.crashed_at.extend(newest);
+                }
+                Detail::Durable { entry, .. } if is_alone => self.advance_to(entry, Stage::Committed),
+                Detail::Learned { client, number, answer: Answer::Outcome(_), .. } => {
+                    self.stages.insert((*client, *number), Stage::Answered);
+                }
+                Detail::Noted { server, note: Note::Appends { first, .. } }
+                    if sim.leader() == Some(*server) =>
+                {
+                    for entry in
+                        sim.node(*server).into_iter().flat_map(|node| node.log().entries_from(*first))
+                    {
+                        self.advance_to(entry, Stage::Appended);
+                        self.newest = entry.payload.request().or(self.newest);
+                    }
+                }
+                Detail::Noted {
+                    note: Note::Applies { entry, outcome: Some(_), duplicate: false }, ..
+                } => {
+                    self.advance_to(entry, Stage::Committed);
+                    if let Some(id) = entry.payload.request() {
+                        self.applied.entry(id).or_default().insert(entry.id.index);
+                    }
+                }
+                // A recovering server reapplies all entries after its snapshot, so forget those.
+                Detail::Noted { note: Note::Recovers { snapshot, .. }, .. } if is_alone => {
+                    self.applied.values_mut().for_each(|entries| entries.retain(|index| index <= snapshot));
+                }
+                _ => (),
+            }
+        }
+        self.leader = sim.leader();
+    }
+
+    fn advance_to(&mut self, entry: &Entry, stage: Stage) {
+        if let Some(id) = entry.payload.request() {
+            let known = self.stages.entry(id).or_insert(stage);
+            *known = (*known).max(stage);
+        }
+    }
+
+    fn is_answered(&self, id: &OrderId) -> bool {
+        self.stages.get(id) == Some(&Stage::Answered)
+    }
+
+    /// Whether a request that was at this stage during a crash has since been answered.
+    pub fn survived(&self, at: Stage) -> bool {
+        self.crashed_at.iter().any(|(stage, id)| *stage == at && self.is_answered(id))
+    }
+
+    /// Whether each answered request was applied exactly once.
+    fn sold_once(&self) -> bool {
+        let is_kept = |id: &OrderId| self.applied.get(id).is_some_and(|entries| entries.len() == 1);
+        self.stages.keys().filter(|id| self.is_answered(id)).all(is_kept)
+    }
+
+    /// Whether a crash was survived at every stage, with no request lost or applied twice.
+    pub fn survived_all(&self) -> bool {
+        Stage::ALL.into_iter().all(|stage| self.survived(stage)) && self.sold_once()
+    }
+
+    /// Returns the task that is done once a crash was survived and no request was lost or applied twice.
+    pub fn sold_once_task(&self) -> ChallengeTask {
+        let is_done = Stage::ALL.into_iter().any(|stage| self.survived(stage)) && self.sold_once();
+        let waits = !is_done && self.crashed_at.iter().any(|(_, id)| !self.is_answered(id));
+        task(if waits { "sold-once-waits" } else { "sold-once" }, is_done)
+    }
+}

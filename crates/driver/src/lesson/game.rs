@@ -1,0 +1,209 @@
+//! The types that define a lesson's game: its setup, the moves that the user can make, and its endings.
+//! Each lesson declares a `Game`, and the driver plays it. An ending is detected from the simulation's
+//! state, regardless of which moves led there.
+
+use crate::observe::story::{Story, newest_shop};
+use model::command::{Command, Timed};
+use model::frame::Hint;
+use model::ids::{ClientId, ServerId};
+use model::promise::PromiseId;
+use model::rules::Rule;
+use model::time::Span;
+use raft::shop::{Account, Outcome};
+use simulation::promise::Promises;
+use simulation::sim::{Answer, Request, Sim};
+
+use super::{Chapter, LessonStep, Setup};
+
+pub struct Game {
+    /// The initial setup. It usually lacks the rule that the lesson teaches.
+    pub setup: fn() -> Setup,
+    /// The steps that run before the page opens, and those that continue while the user has not moved
+    /// yet.
+    pub opening: fn() -> Vec<LessonStep>,
+    /// A rule that the user can switch on after the first ending.
+    pub switch: Option<Rule>,
+    pub moves: &'static [Move],
+    pub endings: &'static [Ending],
+    /// The runs through which the main button leads, in order.
+    pub chapters: &'static [Chapter],
+    /// Returns the name of the ending that has been reached, if any.
+    pub ending: fn(&Situation) -> Option<&'static str>,
+    /// The playback speed, in percent of real time. Only for machines under load, which have no steps.
+    pub speed_percent: Option<fn(&Situation) -> u16>,
+}
+
+impl Game {
+    /// Returns a hint for reaching `ending`. `is_switched` says whether the lesson's rule is switched
+    /// on.
+    pub fn hint(&self, ending: &Ending, is_switched: bool) -> Hint {
+        let Some(walkthrough) = ending.walkthrough else { return Hint::Chance };
+        if walkthrough.split_whitespace().any(|word| word == "switch") != is_switched {
+            return Hint::Switch;
+        }
+        // The same moves can lead to different endings, depending on timing or the slider position.
+        let (moves, number) = split(walkthrough);
+        let others = self.endings.iter().filter_map(|other| Some(split(other.walkthrough?)));
+        let others: Vec<u32> = others.filter(|other| other.0 == moves).map(|other| other.1).collect();
+        let is_first = others.iter().all(|other| number <= *other);
+        let is_last = others.iter().all(|other| number >= *other);
+        let by_slider = walkthrough.ends_with(|character: char| character.is_ascii_digit());
+        match (is_first, is_last) {
+            (false, false) => Hint::Between,
+            (true, false) if by_slider => Hint::Left,
+            (true, false) => Hint::Earlier,
+            (false, true) if by_slider => Hint::Right,
+            (false, true) => Hint::Later,
+            (true, true) => match moves.rsplit(' ').next().unwrap_or_default() {
+                "" | "second" | "switch" => Hint::Wait,
+                last => Hint::Move(last.trim_end_matches('-').to_string()),
+            },
+        }
+    }
+}
+
+/// Splits a walkthrough into its text without digits and the number that the digits form.
+fn split(walkthrough: &str) -> (String, u32) {
+    let (digits, moves): (String, String) = walkthrough.chars().partition(char::is_ascii_digit);
+    (moves, digits.parse().unwrap_or_default())
+}
+
+/// A button or a slider. A button's text key is `<lesson>.game.move-<name>`.
+pub struct Move {
+    pub name: &'static str,
+    /// The slider's values, in ascending order, or empty for a button. Each value is a separate choice,
+    /// such as `final-3`.
+    pub slider_values: &'static [u32],
+    /// The server that the user taps to make this move. If `None`, the move has a button.
+    pub server: Option<ServerId>,
+    /// Whether time keeps running while this move is on offer.
+    pub is_live: bool,
+    /// Whether the move remains available after an ending, so that it can lead to another.
+    pub outlasts_ending: bool,
+    pub is_possible: fn(&Situation) -> bool,
+    /// Returns the steps that carry out the move. The number is the slider's value, or 0 for a button.
+    pub steps: fn(&Sim, u32) -> Vec<LessonStep>,
+}
+
+impl Move {
+    /// The defaults: a button that does nothing, and pauses time until it is pressed.
+    pub const BUTTON: Move = Move {
+        name: "",
+        slider_values: &[],
+        server: None,
+        is_live: false,
+        outlasts_ending: false,
+        is_possible: |_| true,
+        steps: |_, _| Vec::new(),
+    };
+
+    /// A move that only resumes playback, for a user who declines the main button's suggestion.
+    pub const fn go(is_possible: fn(&Situation) -> bool) -> Move {
+        Move { name: "go", is_live: true, is_possible, ..Move::BUTTON }
+    }
+
+    pub fn has_choice(&self, name: &str) -> bool {
+        self.choices().iter().any(|(known, _)| known == name)
+    }
+
+    /// Returns the names by which the move can be chosen, each with its slider value.
+    pub fn choices(&self) -> Vec<(String, u32)> {
+        match self.slider_values {
+            [] => vec![(self.name.to_string(), 0)],
+            slider_values => {
+                slider_values.iter().map(|value| (format!("{}-{value}", self.name), *value)).collect()
+            }
+        }
+    }
+}
+
+/// One possible outcome of a game. Its text keys are `<lesson>.game.ending-<name>` and
+/// `<lesson>.game.ending-<name>-more`.
+pub struct Ending {
+    pub name: &'static str,
+    /// The walkthrough that reaches this ending: move names, and milliseconds to wait between them. A
+    /// leading `second` selects the lesson's second game, and then `switch` turns on `Game::switch`. `None`
+    /// if the ending depends on randomness.
+    pub walkthrough: Option<&'static str>,
+    /// The promise that this ending breaks.
+    pub breaks: Option<PromiseId>,
+    /// Whether this is a bad outcome, with or without a broken promise.
+    pub is_bad: bool,
+}
+
+pub const fn good_ending(name: &'static str, walkthrough: &'static str) -> Ending {
+    Ending { name, walkthrough: Some(walkthrough), breaks: None, is_bad: false }
+}
+
+pub const fn breaks(promise: PromiseId, name: &'static str, walkthrough: &'static str) -> Ending {
+    Ending { name, walkthrough: Some(walkthrough), breaks: Some(promise), is_bad: true }
+}
+
+/// A bad ending that breaks no promise. Promises cover clusters and customers, not machines under load.
+pub const fn bad_ending(name: &'static str, walkthrough: &'static str) -> Ending {
+    Ending { name, walkthrough: Some(walkthrough), breaks: None, is_bad: true }
+}
+
+pub const fn random_ending(name: &'static str) -> Ending {
+    Ending { name, walkthrough: None, breaks: None, is_bad: false }
+}
+
+/// A read-only view of the run, from which moves and endings are determined.
+pub struct Situation<'a> {
+    pub sim: &'a Sim,
+    /// The commands so far, including those of the opening.
+    pub done: &'a [Timed],
+    pub promises: &'a Promises,
+    pub story: &'a Story,
+}
+
+impl Situation<'_> {
+    pub fn did(&self, predicate: fn(&Command) -> bool) -> bool {
+        self.done.iter().any(|timed| predicate(&timed.command))
+    }
+
+    pub fn is_broken(&self, promise: PromiseId) -> bool {
+        self.promises.broken_at(promise).is_some()
+    }
+
+    /// Whether the last command was at least this many milliseconds ago.
+    pub fn idle_for(&self, ms: u64) -> bool {
+        self.done.last().is_some_and(|last| self.sim.now().since(last.at) >= Span::from_ms(ms))
+    }
+
+    /// The requests of a client so far.
+    pub fn requests(&self, id: ClientId) -> &[Request] {
+        let client = self.sim.clients().iter().find(|client| client.id == id);
+        client.map(|client| client.requests.as_slice()).unwrap_or_default()
+    }
+
+    /// Returns the replies to all of a client's requests, or `None` while any is pending.
+    pub fn answers(&self, id: ClientId) -> Option<Vec<Option<Answer>>> {
+        let requests = self.requests(id);
+        let waits = requests.iter().any(|request| request.waiting.is_some());
+        (!waits).then(|| requests.iter().map(|request| request.answer).collect())
+    }
+
+    /// Returns how many of a client's requests succeeded, or `None` while any is pending.
+    pub fn bought(&self, id: ClientId) -> Option<usize> {
+        let done = Some(Answer::Outcome(Outcome::Done));
+        self.answers(id).map(|answers| answers.into_iter().filter(|answer| *answer == done).count())
+    }
+
+    /// Returns the client's account on the newest leader, or `None` while that leader may lack its
+    /// predecessor's sales.
+    pub fn account(&self, id: ClientId) -> Option<&Account> {
+        newest_shop(self.sim)?.accounts().get(&id.owner())
+    }
+
+    /// Returns the newest leader once it has committed in its own term, and so knows of all
+    /// earlier commits.
+    pub fn settled_leader(&self) -> Option<ServerId> {
+        let leader = self.sim.leader()?;
+        self.sim.node(leader)?.has_committed_in_own_term().then_some(leader)
+    }
+
+    pub fn is_up(&self, server: ServerId) -> bool {
+        self.sim.node(server).is_some()
+    }
+}

@@ -1,0 +1,236 @@
+//! Lesson 6: generation clock. A partition leaves the cluster with two leaders, and the user picks which
+//! one receives an order. If servers ignore terms, their logs diverge; if they check them, the old
+//! leader steps down.
+
+use model::command::Command;
+use model::frame::ChallengeTask;
+use model::ids::{ClientId, Index, RequestNumber, ServerId};
+use model::lesson::LessonId;
+use model::promise::PromiseId;
+use model::rules::{CheckQuorum, Rule, Rules, TermRule};
+use model::shop::Item;
+use model::time::{Span, StoryClock};
+use raft::shop::Outcome;
+use raft::{Note, TimerKind};
+use simulation::sim::{Answer, Cause, Detail, Options, Sim, TraceEvent};
+use std::cmp::Ordering;
+use std::collections::BTreeSet;
+
+use super::game::{breaks, good_ending};
+use super::goal::task;
+use super::helpers::{A, B, C, CHEOLSU, D, E, buy_at, client_got_reply};
+use super::{Challenge, Chapter, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, led_by_a};
+
+/// The story clock reads 10:00 at time zero. One story minute lasts six simulated seconds.
+pub(super) const CLOCK: StoryClock = StoryClock { start_minute: 10 * 60, minute: Span::from_ms(6_000) };
+
+pub const LESSON: Lesson = Lesson {
+    id: LessonId::GenerationClock,
+    question: Some(Question { right: 2, walkthrough: "switch ask-a", minutes: 5 }),
+    game: Game {
+        setup: || {
+            let setup = two_leaders();
+            Setup { rules: Rules { term: TermRule::Ignored, ..setup.rules }, ..setup }
+        },
+        opening,
+        switch: Some(Rule::TermRule(TermRule::Checked)),
+        moves: &[
+            Move {
+                name: "ask-a",
+                server: Some(A),
+                is_possible: |now| !has_asked(now, A) && !has_asked(now, B),
+                steps: |sim, _| order(sim, A),
+                ..Move::BUTTON
+            },
+            Move {
+                name: "ask-b",
+                server: Some(B),
+                is_possible: |now| !has_asked(now, A) && !has_asked(now, B),
+                steps: |sim, _| order(sim, B),
+                ..Move::BUTTON
+            },
+        ],
+        endings: &[
+            breaks(PromiseId::SameOrder, "two-truths", "ask-a"),
+            good_ending("lucky", "ask-b"),
+            good_ending("stepped-down", "switch ask-a"),
+        ],
+        chapters: &[Chapter::failure(&["two-truths"], &[]), Chapter::fix(&["stepped-down"], &[])],
+        ending,
+        speed_percent: None,
+    },
+    second_game: None,
+    challenge: Some(Challenge {
+        setup: two_leaders,
+        goal: || Goal::new(TwoLeadersChallenge::observe, TwoLeadersChallenge::tasks),
+        solution: || {
+            vec![
+                cut_off_a(),
+                LessonStep::After(|sim, _| sim.leader().is_some_and(|leader| leader != A)),
+                LessonStep::Do(buy_at(B, Item::LegendarySword, 1)),
+                LessonStep::After(client_got_reply),
+                LessonStep::Do(buy_at(A, Item::LegendarySword, 1)),
+                LessonStep::Later(1_000),
+                LessonStep::Do(Command::HealAll),
+                LessonStep::Later(15_000),
+            ]
+        },
+    }),
+    decisions: &["on_message"],
+    code: &["raft/generation_clock.rs"],
+    example_url: "https://raft.github.io/raft.pdf",
+    sources: &[
+        (
+            "Patterns of Distributed Systems: Generation Clock",
+            "https://martinfowler.com/articles/patterns-of-distributed-systems/generation.html",
+        ),
+        ("Ongaro: Consensus: Bridging Theory and Practice, 6.2", "https://github.com/ongardie/dissertation"),
+    ],
+};
+
+/// Turns off `check-quorum`, so that an isolated leader does not step down and two servers can lead for
+/// as long as the story needs. Cheolsu waits 1.5 story minutes before he tries another server.
+fn two_leaders() -> Setup {
+    let options = Options {
+        customers: 1,
+        money: 50_000,
+        // Without jitter, B's vote requests are sent first and also arrive first.
+        jitter: Span::ZERO,
+        client_timeout: Span::from_ms(9_000),
+        ..Options::default()
+    };
+    let rules = Rules { check_quorum: CheckQuorum::Off, ..Rules::default() };
+    Setup { rules, story_clock: Some(CLOCK), ..led_by_a(options) }
+}
+
+fn at(minute: u32) -> LessonStep {
+    LessonStep::At(CLOCK.after(minute).ms())
+}
+
+fn cut_off_a() -> LessonStep {
+    LessonStep::Do(Command::Partition { groups: vec![vec![A], vec![B, C, D, E]], customers: None })
+}
+
+/// A is cut off at 10:01, the others elect B, and Cheolsu buys a sword from B at 10:03.
+fn opening() -> Vec<LessonStep> {
+    vec![
+        at(1),
+        cut_off_a(),
+        LessonStep::After(|_, event| {
+            matches!(event.cause, Cause::TimerFired { server: B, kind: TimerKind::LeaderSilent })
+        }),
+        LessonStep::Do(Command::TimeOut { server: B }),
+        at(3),
+        LessonStep::Do(buy_at(B, Item::LegendarySword, 1)),
+        LessonStep::After(client_got_reply),
+        at(4),
+    ]
+}
+
+/// Cheolsu orders two swords from `server`. The partition heals at the start of the next story minute,
+/// which is 10:05 unless the user has let time pass.
+fn order(sim: &Sim, server: ServerId) -> Vec<LessonStep> {
+    let minute = sim.now().ms() as u32 / CLOCK.minute.ms() as u32;
+    let swords = LessonStep::Do(buy_at(server, Item::LegendarySword, 2));
+    vec![swords, at(minute + 1), LessonStep::Do(Command::HealAll)]
+}
+
+/// Whether Cheolsu has ordered two swords from `server`.
+fn has_asked(now: &Situation, server: ServerId) -> bool {
+    let swords = buy_at(server, Item::LegendarySword, 2);
+    now.done.iter().any(|timed| timed.command == swords)
+}
+
+fn ending(now: &Situation) -> Option<&'static str> {
+    // Two successful requests: one sword in the opening, then two more.
+    let has_three = now.bought(CHEOLSU) == Some(2);
+    match now.sim.rules().term {
+        _ if !has_three => None,
+        TermRule::Ignored if now.is_broken(PromiseId::SameOrder) => Some("two-truths"),
+        TermRule::Ignored => has_asked(now, B).then_some("lucky"),
+        TermRule::Checked => (now.sim.leaders().count() == 1).then_some("stepped-down"),
+    }
+}
+
+type RequestId = (ClientId, RequestNumber);
+
+/// The challenge: make two leaders accept a purchase each. The older leader must then step down, and
+/// every server must apply all requests that were answered with "done".
+#[derive(Clone, Default)]
+struct TwoLeadersChallenge {
+    /// Leaders that accepted a request while another server already led a newer term.
+    outdated: BTreeSet<ServerId>,
+    /// One of the `outdated` leaders has stepped down.
+    stepped_down: bool,
+    /// The newer leader has answered a request while the older one still led.
+    newer_has_answered: bool,
+    /// A server has crashed. The task then explains that a crashed server cannot accept an order.
+    crashed: bool,
+    /// Requests that were answered with "done".
+    answered: BTreeSet<RequestId>,
+}
+
+impl TwoLeadersChallenge {
+    fn observe(&mut self, sim: &Sim, event: &TraceEvent) -> bool {
+        for detail in &event.details {
+            match detail {
+                Detail::Noted { server, note: Note::Queues { .. } }
+                    if has_rival_leader(sim, *server, Ordering::Greater) =>
+                {
+                    self.outdated.insert(*server);
+                }
+                Detail::Noted { server, note: Note::StepsDown { .. } } => {
+                    self.stepped_down |= self.outdated.contains(server);
+                }
+                Detail::Crashed { server } => {
+                    self.outdated.remove(server);
+                    self.crashed = true;
+                }
+                Detail::Learned { client, number, answer: Answer::Outcome(Outcome::Done), from, .. } => {
+                    self.answered.insert((*client, *number));
+                    self.newer_has_answered |=
+                        from.is_some_and(|from| has_rival_leader(sim, from, Ordering::Less));
+                }
+                _ => (),
+            }
+        }
+        self.stepped_down && self.newer_has_answered && self.has_converged(sim)
+    }
+
+    /// Whether all servers are up and have applied the same entries, among them every request that
+    /// was answered with "done".
+    fn has_converged(&self, sim: &Sim) -> bool {
+        let Some(nodes) = sim.servers().map(|(_, server)| server.node.as_ref()).collect::<Option<Vec<_>>>()
+        else {
+            return false;
+        };
+        let first = nodes[0].applied();
+        nodes.iter().all(|node| {
+            let entries = node.log().entries_from(Index(1)).iter();
+            let applied = entries.take_while(|entry| entry.id.index <= first);
+            let applied: Vec<RequestId> = applied.filter_map(|entry| entry.payload.request()).collect();
+            // The entry may have been compacted, but the snapshot keeps its cached reply.
+            let is_there = |(client, number): &RequestId| {
+                applied.contains(&(*client, *number))
+                    || node.sessions().saved_reply(*client, *number).is_some()
+            };
+            node.applied() == first && self.answered.iter().all(is_there)
+        })
+    }
+
+    fn tasks(&self, sim: &Sim) -> Vec<ChallengeTask> {
+        let is_old = self.stepped_down || !self.outdated.is_empty();
+        vec![
+            task(if !is_old && self.crashed { "old-crashed" } else { "old" }, is_old),
+            task("new", self.newer_has_answered),
+            task("whole", self.stepped_down && self.has_converged(sim)),
+        ]
+    }
+}
+
+/// Whether `server` is a leader while another server leads a newer (`Greater`) or older (`Less`)
+/// term.
+fn has_rival_leader(sim: &Sim, server: ServerId, other: Ordering) -> bool {
+    let own_term = sim.leaders().find(|(id, _)| *id == server).map(|(_, node)| node.term());
+    own_term.is_some_and(|own_term| sim.leaders().any(|(_, node)| node.term().cmp(&own_term) == other))
+}

@@ -1,0 +1,205 @@
+//! Lesson 5: heartbeat and leader election. The user crashes the leader and then bets on its successor,
+//! or makes several servers campaign at once. That splits the vote or, if servers may vote more than
+//! once, elects two leaders.
+
+use crate::observe::steps::state::is_split;
+use model::command::Command;
+use model::frame::ChallengeTask;
+use model::ids::Term;
+use model::lesson::LessonId;
+use model::promise::PromiseId;
+use model::rules::{Rule, Votes};
+use model::time::{Span, Time};
+use raft::{Note, Role, TimerKind};
+use simulation::election_tracker::ElectionTracker;
+use simulation::sim::{Cause, Detail, Options, Sim, TraceEvent};
+use std::collections::BTreeSet;
+
+use super::game::{breaks, good_ending, random_ending};
+use super::goal::task;
+use super::helpers::{A, B, C, D, E};
+use super::{
+    Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, led_by_a,
+};
+
+pub const LESSON: Lesson = Lesson {
+    id: LessonId::Heartbeat,
+    question: Some(Question { right: 2, walkthrough: "crash 2000 b", minutes: 10 }),
+    game: Game {
+        setup,
+        opening: || vec![LessonStep::At(1_400)],
+        switch: Some(Rule::Votes(Votes::Many)),
+        moves: &[
+            Move {
+                name: "crash",
+                is_possible: |now| now.is_up(A),
+                steps: |_, _| vec![LessonStep::Do(Command::Crash { server: A })],
+                ..Move::BUTTON
+            },
+            Move { server: Some(B), ..bet("b", |_, _| vec![LessonStep::Do(Command::Bet { server: B })]) },
+            Move { server: Some(C), ..bet("c", |_, _| vec![LessonStep::Do(Command::Bet { server: C })]) },
+            Move { server: Some(D), ..bet("d", |_, _| vec![LessonStep::Do(Command::Bet { server: D })]) },
+            Move { server: Some(E), ..bet("e", |_, _| vec![LessonStep::Do(Command::Bet { server: E })]) },
+            bet("together", together),
+        ],
+        endings: &[
+            good_ending("elected", "crash"),
+            random_ending("missed"),
+            random_ending("guessed"),
+            good_ending("split", "crash 2000 together"),
+            good_ending("second-round", "crash 2000 together 15000"),
+            breaks(PromiseId::OneLeaderPerTerm, "two-winners", "switch crash 2000 together"),
+        ],
+        chapters: &[
+            Chapter {
+                name: "election",
+                is_switched: false,
+                cues: &[Cue::resume("watch", is_watching), Cue::resume("elect", may_bet)],
+                endings: &["elected", "missed", "guessed"],
+            },
+            Chapter { is_switched: true, ..Chapter::failure(&["two-winners"], &[TOGETHER]) },
+            Chapter {
+                is_switched: false,
+                ..Chapter::fix(
+                    &["second-round"],
+                    &[TOGETHER, Cue::resume("retry", |now| ending(now) == Some("split"))],
+                )
+            },
+        ],
+        ending,
+        speed_percent: None,
+    },
+    second_game: None,
+    challenge: Some(Challenge {
+        setup,
+        goal: || Goal::new(SplitVoteChallenge::observe, SplitVoteChallenge::tasks),
+        solution: || {
+            vec![
+                LessonStep::Do(Command::CrashLeader),
+                LessonStep::Later(3_150),
+                LessonStep::Do(Command::TimeOut { server: B }),
+                LessonStep::Do(Command::TimeOut { server: C }),
+                LessonStep::Later(400),
+                LessonStep::After(|sim, _| sim.leader().is_some()),
+            ]
+        },
+    }),
+    decisions: &["election_timeout", "grants_vote"],
+    code: &["raft/heartbeat.rs", "raft/election.rs", "raft/candidate.rs"],
+    example_url: "https://blog.cloudflare.com/a-byzantine-failure-in-the-real-world/",
+    sources: &[
+        (
+            "Patterns of Distributed Systems: HeartBeat",
+            "https://martinfowler.com/articles/patterns-of-distributed-systems/heartbeat.html",
+        ),
+        (
+            "Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm, 5.2",
+            "https://raft.github.io/raft.pdf",
+        ),
+    ],
+};
+
+const TOGETHER: Cue = Cue::press("together", |_| true);
+
+/// Whether the first three heartbeats are still being shown.
+fn is_watching(now: &Situation) -> bool {
+    now.is_up(A) && now.sim.now() < Time::from_ms(4_400)
+}
+
+/// Turns off jitter, so that vote requests sent at the same time also arrive at the same time.
+fn setup() -> Setup {
+    led_by_a(Options { customers: 1, jitter: Span::ZERO, ..Options::default() })
+}
+
+const fn bet(name: &'static str, steps: fn(&Sim, u32) -> Vec<LessonStep>) -> Move {
+    Move { name, is_possible: may_bet, steps, ..Move::BUTTON }
+}
+
+/// Bets open once A is down and the election timers have run long enough to differ visibly. They close when the
+/// first timer runs out.
+fn may_bet(now: &Situation) -> bool {
+    let all_follow = now.sim.nodes().all(|(_, node)| matches!(node.role(), Role::Follower(_)));
+    all_follow && !has_bet(now) && now.idle_for(2_000)
+}
+
+fn has_bet(now: &Situation) -> bool {
+    campaigned_together(now) || now.did(|command| matches!(command, Command::Bet { .. }))
+}
+
+/// Whether several timeouts were forced. A single one may have come from a server's menu.
+fn campaigned_together(now: &Situation) -> bool {
+    now.done.iter().filter(|timed| matches!(timed.command, Command::TimeOut { .. })).count() > 1
+}
+
+/// Makes several followers campaign at once, after they notice that A's heartbeats have stopped. Three
+/// candidates split the vote. If servers grant every request, two candidates are used, and both win.
+fn together(_: &Sim, _: u32) -> Vec<LessonStep> {
+    vec![
+        LessonStep::After(|_, event| {
+            matches!(event.cause, Cause::TimerFired { server: E, kind: TimerKind::LeaderSilent })
+        }),
+        LessonStep::Do(Command::TimeOut { server: B }),
+        LessonStep::Do(Command::TimeOut { server: C }),
+        LessonStep::Choose(|sim| {
+            (sim.rules().votes != Votes::Many).then_some(Command::TimeOut { server: D })
+        }),
+    ]
+}
+
+fn ending(now: &Situation) -> Option<&'static str> {
+    if now.sim.rules().votes == Votes::Many && campaigned_together(now) {
+        return now.is_broken(PromiseId::OneLeaderPerTerm).then_some("two-winners");
+    }
+    if now.is_up(A) {
+        return None;
+    }
+    let bet = now.done.iter().find_map(|timed| match timed.command {
+        Command::Bet { server } => Some(server),
+        _ => None,
+    });
+    match (now.settled_leader(), bet) {
+        (Some(leader), Some(bet)) => Some(if bet == leader { "guessed" } else { "missed" }),
+        (Some(_), None) => Some(if campaigned_together(now) { "second-round" } else { "elected" }),
+        (None, _) => (has_bet(now) && is_split(now.sim)).then_some("split"),
+    }
+}
+
+/// The challenge: cause a split vote, then let a later term elect a leader without changing a
+/// timer again.
+#[derive(Clone, Default)]
+struct SplitVoteChallenge {
+    elections: ElectionTracker,
+    /// Split votes that do not count, because the user changed a timer afterwards.
+    disqualified: BTreeSet<Term>,
+    /// The number of candidates in the latest successful election.
+    candidates: Option<usize>,
+}
+
+impl SplitVoteChallenge {
+    fn observe(&mut self, _: &Sim, event: &TraceEvent) -> bool {
+        if let Cause::Command(Command::TimeOut { .. } | Command::Pace { .. }) = event.cause {
+            self.disqualified.extend(self.elections.split_votes());
+        }
+        self.elections.see(event);
+        event.details.iter().any(|detail| match detail {
+            Detail::Noted { note: Note::Leads { term, .. }, .. } => {
+                self.candidates = self.elections.newest().map(|(_, candidates)| candidates.len());
+                self.elections.split_votes().any(|split| split < *term && !self.disqualified.contains(&split))
+            }
+            _ => false,
+        })
+    }
+
+    fn tasks(&self, _: &Sim) -> Vec<ChallengeTask> {
+        let is_split = self.elections.split_votes().any(|split| !self.disqualified.contains(&split));
+        // After a failed attempt, the task explains what was missing.
+        let split = match self.candidates {
+            _ if is_split => "split",
+            _ if !self.disqualified.is_empty() => "split-helped",
+            None => "split",
+            Some(1) => "split-one",
+            Some(_) => "split-slow",
+        };
+        vec![task(split, is_split), task("alone", false)]
+    }
+}

@@ -1,0 +1,219 @@
+//! Lesson 8: high-water mark. Five purchases have reached different numbers of servers, and the user
+//! chooses how many of them to declare committed. Then two servers fail, which shows whether the choice
+//! was safe.
+
+use model::command::Command;
+use model::frame::ChallengeTask;
+use model::ids::{ClientId, EntryId, Index, RequestNumber, ServerId};
+use model::lesson::LessonId;
+use model::promise::PromiseId;
+use model::rules::{CommitIndexRule, Quorum, Rule, Rules};
+use model::shop::Item;
+use model::time::Span;
+use raft::Note;
+use raft::shop::Outcome;
+use simulation::sim::{Answer, Detail, Options, Sim, TraceEvent};
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::game::{breaks, good_ending};
+use super::goal::task;
+use super::helpers::{A, C, CHEOLSU, D, E, YEONGHUI, buy, client_got_reply, heartbeat_fired, rack_fails};
+use super::{
+    Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, led_by_a,
+};
+
+pub const LESSON: Lesson = Lesson {
+    id: LessonId::HighWaterMark,
+    question: Some(Question { right: 2, walkthrough: "switch final-4", minutes: 5 }),
+    game: Game {
+        setup: || {
+            // A short timeout, so that clients soon try the next server.
+            let patience = Span::from_ms(2_500);
+            let options = Options { jitter: Span::ZERO, client_timeout: patience, ..Options::default() };
+            let rules = Rules { quorum: Quorum::All, ..Rules::default() };
+            Setup { rules, sessions: vec![CHEOLSU, YEONGHUI], ..led_by_a(options) }
+        },
+        opening,
+        switch: Some(Rule::CommitIndexRule(CommitIndexRule::ApplyOnAppend)),
+        moves: &[Move {
+            name: "final",
+            slider_values: &[2, 3, 4, 5],
+            is_possible: |now| !has_declared(now),
+            steps: declare,
+            ..Move::BUTTON
+        }],
+        endings: &[
+            breaks(PromiseId::DoneIsKept, "too-far", "final-5"),
+            good_ending("stingy", "final-3"),
+            good_ending("announced", "final-4"),
+            breaks(PromiseId::SameOrder, "impatient", "switch final-4"),
+        ],
+        chapters: &[
+            Chapter::failure(&["too-far"], &[Cue::press("final-5", |_| true)]),
+            Chapter {
+                is_switched: false,
+                ..Chapter::fix(&["announced"], &[Cue::press("final-4", |_| true)])
+            },
+        ],
+        ending,
+        speed_percent: None,
+    },
+    second_game: None,
+    challenge: Some(Challenge {
+        setup: || led_by_a(Options { customers: 1, ..Options::default() }),
+        goal: || Goal::new(UnannouncedCommitChallenge::observe, UnannouncedCommitChallenge::tasks),
+        solution: || {
+            vec![
+                LessonStep::Do(buy(Item::LegendarySword, None)),
+                LessonStep::After(client_got_reply),
+                LessonStep::Do(Command::CrashLeader),
+                LessonStep::Later(15_000),
+            ]
+        },
+    }),
+    decisions: &["may_commit", "follower_commit"],
+    code: &["raft/high_water_mark.rs", "raft/majority_quorum.rs"],
+    example_url: "https://kafka.apache.org/documentation/#replication",
+    sources: &[
+        (
+            "Patterns of Distributed Systems: High-Water Mark",
+            "https://martinfowler.com/articles/patterns-of-distributed-systems/high-watermark.html",
+        ),
+        (
+            "Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm, 5.4",
+            "https://raft.github.io/raft.pdf",
+        ),
+        ("Howard, Malkhi, Spiegelman: Flexible Paxos", "https://arxiv.org/abs/1608.06696"),
+    ],
+};
+
+/// Makes five purchases. As far as A knows, B has all five, C has four, D three and E two.
+fn opening() -> Vec<LessonStep> {
+    let buy = |client, item| LessonStep::Do(Command::Buy { client, item, count: None, server: Some(A) });
+    let cut = |server| LessonStep::Do(Command::Cut { from: A, to: server, both: true });
+    vec![
+        LessonStep::After(heartbeat_fired),
+        LessonStep::Later(10),
+        buy(YEONGHUI, Item::LegendarySword),
+        buy(CHEOLSU, Item::MagicShield),
+        LessonStep::After(|sim, _| known_copies(sim, 2) == 5),
+        cut(E),
+        buy(CHEOLSU, Item::MagicShield),
+        LessonStep::After(|sim, _| known_copies(sim, 3) == 4),
+        cut(D),
+        buy(YEONGHUI, Item::MagicShield),
+        LessonStep::After(|sim, _| known_copies(sim, 4) == 3),
+        cut(C),
+        buy(CHEOLSU, Item::LegendarySword),
+        LessonStep::After(|sim, _| known_copies(sim, 5) == 2),
+    ]
+}
+
+/// Returns the index of the nth purchase in a server's log, counted from 1.
+fn sale(sim: &Sim, server: ServerId, nth: usize) -> Option<Index> {
+    let entries = sim.node(server)?.log().entries_from(Index(1)).iter();
+    let mut sales = entries.filter(|entry| entry.payload.request().is_some());
+    sales.nth(nth - 1).map(|entry| entry.id.index)
+}
+
+/// How many servers have A's nth purchase, as far as A knows.
+fn known_copies(sim: &Sim, nth: usize) -> u8 {
+    sim.node(A).zip(sale(sim, A, nth)).map_or(0, |(node, sale)| node.holders(sale))
+}
+
+fn has_declared(now: &Situation) -> bool {
+    now.did(|command| matches!(command, Command::DeclareFinal { .. }))
+}
+
+/// Raises A's high-water mark to this purchase. The links heal just before A's second heartbeat, which
+/// announces the mark. Then A and B fail before they can send anything else.
+fn declare(sim: &Sim, purchase: u32) -> Vec<LessonStep> {
+    let upto = sale(sim, A, purchase as usize);
+    let declare = upto.map(|upto| LessonStep::Do(Command::DeclareFinal { server: A, index: upto.0 }));
+    let announce = vec![
+        LessonStep::After(heartbeat_fired),
+        LessonStep::Later(990),
+        LessonStep::Do(Command::HealAll),
+        LessonStep::After(heartbeat_fired),
+        LessonStep::Later(125),
+    ];
+    [declare.into_iter().collect(), announce, rack_fails()].concat()
+}
+
+/// Determines the ending once another server leads. It depends on which purchases were confirmed to the
+/// customers, and on whether they survived.
+fn ending(now: &Situation) -> Option<&'static str> {
+    if !has_declared(now) || now.is_up(A) {
+        return None;
+    }
+    if now.sim.rules().commit_index == CommitIndexRule::ApplyOnAppend {
+        return now.is_broken(PromiseId::SameOrder).then_some("impatient");
+    }
+    now.settled_leader()?;
+    let was_confirmed = |id: ClientId| {
+        let newest = now.requests(id).last();
+        newest.is_some_and(|request| request.answer == Some(Answer::Outcome(Outcome::Done)))
+    };
+    Some(match was_confirmed(YEONGHUI) {
+        _ if now.is_broken(PromiseId::DoneIsKept) => "too-far",
+        // Wait until Cheolsu has retried and received his sword from the new leader.
+        true => return now.answers(CHEOLSU).filter(|_| all_know(now.sim, 4)).map(|_| "announced"),
+        false => "stingy",
+    })
+}
+
+/// Whether all running servers know that the nth purchase is committed.
+fn all_know(sim: &Sim, nth: usize) -> bool {
+    sim.nodes().all(|(id, node)| sale(sim, id, nth).is_some_and(|sale| node.commit_index() >= sale))
+}
+
+/// The challenge: a leader confirms a purchase and crashes before any other server knows that it is
+/// committed. A later leader must apply it.
+#[derive(Clone, Default)]
+struct UnannouncedCommitChallenge {
+    leader: Option<ServerId>,
+    applied: BTreeMap<(ClientId, RequestNumber), EntryId>,
+    answered: BTreeSet<EntryId>,
+    /// Confirmed entries whose leader crashed before any other server learned of the commit.
+    orphans: BTreeSet<EntryId>,
+    newest: Option<(ClientId, RequestNumber)>,
+    /// The task that explains why the last leader crash left no orphan.
+    missed: Option<&'static str>,
+}
+
+impl UnannouncedCommitChallenge {
+    fn observe(&mut self, sim: &Sim, event: &TraceEvent) -> bool {
+        let mut survives = false;
+        for detail in &event.details {
+            match detail {
+                Detail::Noted { note: Note::Queues { client, number, .. }, .. } => {
+                    self.newest = Some((*client, *number));
+                }
+                Detail::Noted { note: Note::Applies { entry, .. }, .. } => {
+                    survives |= self.orphans.contains(&entry.id);
+                    self.applied.extend(entry.payload.request().map(|request| (request, entry.id)));
+                }
+                Detail::Learned { client, number, answer: Answer::Outcome(Outcome::Done), .. } => {
+                    self.answered.extend(self.applied.get(&(*client, *number)));
+                }
+                Detail::Crashed { server } if self.leader == Some(*server) => {
+                    let is_known =
+                        |id: &EntryId| sim.nodes().any(|(_, node)| node.commit_index() >= id.index);
+                    self.orphans.extend(self.answered.iter().filter(|id| !is_known(id)));
+                    let sold = self.newest.and_then(|newest| self.applied.get(&newest));
+                    let is_answered = sold.is_some_and(|id| self.answered.contains(id));
+                    self.missed = Some(if is_answered { "orphan-late" } else { "orphan-early" });
+                }
+                _ => (),
+            }
+        }
+        self.leader = sim.leader();
+        survives
+    }
+
+    fn tasks(&self, _: &Sim) -> Vec<ChallengeTask> {
+        let is_orphan = !self.orphans.is_empty();
+        let name = self.missed.filter(|_| !is_orphan).unwrap_or("orphan");
+        vec![task(name, is_orphan), task("survives", false)]
+    }
+}

@@ -1,0 +1,190 @@
+//! Lesson 4: leader and followers. Cheolsu can afford one item, but orders two from different servers.
+//! If any server accepts writes, both orders can succeed; a single leader orders them and refuses the
+//! second.
+
+use model::command::Command;
+use model::frame::ChallengeTask;
+use model::ids::{ClientId, Endpoint, Index, ServerId, ViewNumber};
+use model::lesson::LessonId;
+use model::promise::PromiseId;
+use model::rules::{Rule, Rules, Writes};
+use model::shop::{Item, Owner};
+use model::time::Span;
+use raft::shop::{Account, Outcome};
+use raft::{Note, View};
+use simulation::sim::{Answer, Detail, Options, Sim, TraceEvent};
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::game::{breaks, good_ending};
+use super::goal::task;
+use super::helpers::{A, B, CHEOLSU, D, E, buy, client_got_reply};
+use super::{Challenge, Chapter, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, led_by_a};
+
+pub const LESSON: Lesson = Lesson {
+    id: LessonId::LeaderAndFollowers,
+    question: Some(Question { right: 2, walkthrough: "at-once", minutes: 5 }),
+    game: Game {
+        setup: || Setup { rules: Rules { writes: Writes::AnyServer, ..Rules::default() }, ..poor_cheolsu() },
+        opening: || vec![LessonStep::At(500)],
+        switch: Some(Rule::Writes(Writes::LeaderOnly)),
+        moves: &[
+            Move {
+                name: "at-once",
+                is_possible: has_not_bought,
+                steps: |_, _| vec![sword(), shield()],
+                ..Move::BUTTON
+            },
+            Move {
+                name: "in-turn",
+                is_possible: has_not_bought,
+                steps: |_, _| vec![sword(), LessonStep::After(|sim, _| has_purchase(sim, D)), shield()],
+                ..Move::BUTTON
+            },
+        ],
+        endings: &[
+            breaks(PromiseId::SameOrder, "two-sold", "at-once"),
+            good_ending("too-slow", "in-turn"),
+            good_ending("ask-a", "switch at-once"),
+        ],
+        chapters: &[Chapter::failure(&["two-sold"], &[]), Chapter::fix(&["ask-a"], &[])],
+        ending,
+        speed_percent: None,
+    },
+    second_game: None,
+    challenge: Some(Challenge {
+        setup: || {
+            // Messages from A reach E late, so E serves stale reads.
+            let late = (Endpoint::Server(A), Endpoint::Server(E), Span::from_ms(700));
+            Setup { delays: vec![late], ..poor_cheolsu() }
+        },
+        goal: || Goal::new(StaleReadChallenge::observe, StaleReadChallenge::tasks),
+        solution: || {
+            let look = || LessonStep::Do(Command::View { client: CHEOLSU, server: Some(E) });
+            let buy = LessonStep::Do(buy(Item::LegendarySword, None));
+            vec![
+                buy,
+                LessonStep::After(client_got_reply),
+                look(),
+                LessonStep::Later(3_000),
+                look(),
+                LessonStep::Later(1_000),
+            ]
+        },
+    }),
+    decisions: &["may_buy", "fits"],
+    code: &["raft/writes.rs", "raft/reads.rs"],
+    example_url: "https://kafka.apache.org/documentation/#replication",
+    sources: &[
+        (
+            "Patterns of Distributed Systems: Leader and Followers",
+            "https://martinfowler.com/articles/patterns-of-distributed-systems/leader-follower.html",
+        ),
+        ("Ongaro: Consensus: Bridging Theory and Practice, 6.4", "https://github.com/ongardie/dissertation"),
+    ],
+};
+
+/// Cheolsu can afford only one item.
+fn poor_cheolsu() -> Setup {
+    let options = Options { customers: 1, money: 10_000, ..Options::default() };
+    Setup { sessions: vec![CHEOLSU], ..led_by_a(options) }
+}
+
+fn sword() -> LessonStep {
+    LessonStep::Do(buy(Item::LegendarySword, Some(B)))
+}
+
+fn shield() -> LessonStep {
+    LessonStep::Do(buy(Item::MagicShield, Some(D)))
+}
+
+fn has_not_bought(now: &Situation) -> bool {
+    now.requests(CHEOLSU).is_empty()
+}
+
+/// Whether the server's log contains a purchase.
+fn has_purchase(sim: &Sim, server: ServerId) -> bool {
+    let entries = sim.node(server).map(|node| node.log().entries_from(Index(1))).unwrap_or_default();
+    entries.iter().any(|entry| entry.payload.request().is_some())
+}
+
+fn ending(now: &Situation) -> Option<&'static str> {
+    let answers = now.answers(CHEOLSU).filter(|answers| answers.len() == 2)?;
+    let is_refused = answers.contains(&Some(Answer::Outcome(Outcome::NotEnoughMoney)));
+    match now.sim.rules().writes {
+        _ if now.is_broken(PromiseId::SameOrder) => Some("two-sold"),
+        Writes::AnyServer => is_refused.then_some("too-slow"),
+        Writes::LeaderOnly => is_refused.then_some("ask-a"),
+    }
+}
+
+/// How up to date an account was when a server showed it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Age {
+    /// The account has changed since.
+    Stale,
+    /// It includes the last entry that any server has applied.
+    Current,
+    /// Only other accounts have changed since. This counts as neither stale nor current.
+    Between,
+}
+
+/// The challenge: make a server show a customer a stale value, and later the current one.
+#[derive(Clone, Default)]
+struct StaleReadChallenge {
+    /// The highest index that any server has applied. `accounts` is the state at that index.
+    newest: Index,
+    accounts: BTreeMap<Owner, Account>,
+    /// The age of each value at the time when a server sent it.
+    shown: BTreeMap<(ClientId, ViewNumber, ServerId, Index), Age>,
+    /// Clients that were shown a stale value, each with the server that showed it.
+    old: BTreeSet<(ClientId, ServerId)>,
+}
+
+impl StaleReadChallenge {
+    fn observe(&mut self, sim: &Sim, event: &TraceEvent) -> bool {
+        self.learn_newest(sim);
+        let mut done = false;
+        for detail in &event.details {
+            match detail {
+                Detail::Noted { server, note: Note::Shows { client, number, as_of, latest: false, .. } } => {
+                    let age = self.age(sim, *server, client.owner(), *as_of);
+                    self.shown.entry((*client, *number, *server, *as_of)).or_insert(age);
+                }
+                Detail::Saw { client, number, server, latest: false, view: View { as_of, .. } } => {
+                    match self.shown.get(&(*client, *number, *server, *as_of)) {
+                        Some(Age::Stale) => drop(self.old.insert((*client, *server))),
+                        Some(Age::Current) => done |= self.old.contains(&(*client, *server)),
+                        _ => (),
+                    }
+                }
+                _ => (),
+            }
+        }
+        done
+    }
+
+    fn learn_newest(&mut self, sim: &Sim) {
+        for (_, node) in sim.nodes() {
+            if node.applied() > self.newest {
+                self.newest = node.applied();
+                self.accounts = node.shop().accounts().clone();
+            }
+        }
+    }
+
+    fn age(&self, sim: &Sim, server: ServerId, owner: Owner, as_of: Index) -> Age {
+        let node = sim.server(server).node.as_ref();
+        let shown = node.and_then(|node| node.shop().accounts().get(&owner));
+        match () {
+            () if as_of == self.newest => Age::Current,
+            () if shown != self.accounts.get(&owner) => Age::Stale,
+            () => Age::Between,
+        }
+    }
+
+    fn tasks(&self, _: &Sim) -> Vec<ChallengeTask> {
+        let was_current = self.shown.values().any(|age| *age == Age::Current);
+        let old = if self.old.is_empty() && was_current { "old-late" } else { "old" };
+        vec![task(old, !self.old.is_empty()), task("current", false)]
+    }
+}

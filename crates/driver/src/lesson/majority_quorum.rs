@@ -1,0 +1,202 @@
+//! Lesson 7: majority quorum. A purchase reaches the followers one by one, and the user chooses when to
+//! confirm it. Then two servers fail: confirming too early loses the purchase, and waiting for all five
+//! never ends.
+
+use model::command::Command;
+use model::frame::ChallengeTask;
+use model::ids::{ClientId, Endpoint, Index, RequestNumber, ServerId};
+use model::lesson::LessonId;
+use model::promise::PromiseId;
+use model::rules::{Quorum, Rules};
+use model::shop::Item;
+use model::time::Span;
+use raft::Note;
+use simulation::sim::{Answer, Detail, Options, Sim, TraceEvent};
+use std::collections::BTreeSet;
+
+use super::game::{breaks, good_ending};
+use super::goal::task;
+use super::helpers::{A, B, C, CHEOLSU, D, E, buy, client_got_reply, rack_fails};
+use super::{
+    Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, led_by_a,
+};
+
+pub const LESSON: Lesson = Lesson {
+    id: LessonId::MajorityQuorum,
+    question: Some(Question { right: 2, walkthrough: "700 bought", minutes: 10 }),
+    game: Game {
+        setup,
+        opening: || {
+            vec![
+                LessonStep::At(500),
+                LessonStep::Do(buy(Item::LegendarySword, Some(A))),
+                LessonStep::After(|sim, _| newest_sale(sim).is_some()),
+                LessonStep::Open,
+                // Crash E before its copy arrives.
+                LessonStep::Later(1_000),
+                LessonStep::Do(Command::Crash { server: E }),
+            ]
+        },
+        switch: None,
+        moves: &[
+            Move {
+                name: "bought",
+                is_live: true,
+                is_possible: |now| {
+                    !has_declared(now) && now.answers(CHEOLSU).is_none() && newest_sale(now.sim).is_some()
+                },
+                steps: |_, _| {
+                    let declare = LessonStep::Choose(|sim| {
+                        Some(Command::DeclareFinal { server: A, index: newest_sale(sim)?.0 })
+                    });
+                    [vec![declare, LessonStep::After(client_got_reply)], rack_fails()].concat()
+                },
+                ..Move::BUTTON
+            },
+            Move::go(|now| matches!(copies(now), Some(2 | 3))),
+        ],
+        endings: &[
+            breaks(PromiseId::DoneIsKept, "too-early", "150 bought"),
+            good_ending("lucky", "450 bought"),
+            good_ending("safe", "700 bought"),
+            good_ending("forever", ""),
+        ],
+        chapters: &[
+            Chapter::failure(
+                &["too-early"],
+                &[
+                    Cue::resume("start", |now| matches!(copies(now), Some(..2))),
+                    Cue::press("bought", |now| copies(now) == Some(2)),
+                ],
+            ),
+            Chapter {
+                is_switched: false,
+                ..Chapter::fix(
+                    &["safe"],
+                    &[
+                        Cue::resume("start", |now| matches!(copies(now), Some(..3))),
+                        Cue::press("bought", |now| copies(now) == Some(3)),
+                    ],
+                )
+            },
+        ],
+        ending,
+        speed_percent: None,
+    },
+    second_game: None,
+    challenge: Some(Challenge {
+        setup: || led_by_a(Options { customers: 1, ..Options::default() }),
+        goal: || Goal::new(LateCommitChallenge::observe, LateCommitChallenge::tasks),
+        solution: || {
+            vec![
+                LessonStep::Do(Command::Crash { server: C }),
+                LessonStep::Do(Command::Crash { server: D }),
+                LessonStep::Do(Command::Crash { server: E }),
+                LessonStep::Do(buy(Item::LegendarySword, None)),
+                // Wait until Cheolsu gives up.
+                LessonStep::After(client_got_reply),
+                LessonStep::Do(Command::Restart { server: C }),
+                LessonStep::Later(15_000),
+            ]
+        },
+    }),
+    decisions: &["is_majority", "committed"],
+    code: &["raft/majority_quorum.rs", "raft/high_water_mark.rs"],
+    example_url: "https://etcd.io/docs/v3.5/faq/",
+    sources: &[
+        (
+            "Patterns of Distributed Systems: Majority Quorum",
+            "https://martinfowler.com/articles/patterns-of-distributed-systems/majority-quorum.html",
+        ),
+        (
+            "Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm, 5.3",
+            "https://raft.github.io/raft.pdf",
+        ),
+    ],
+};
+
+/// A waits for all five copies, so the user can confirm earlier. B has the purchase after 100 ms, C
+/// after 300 ms and D after 700 ms. Their acknowledgments reach A after 200, 600 and 900 ms.
+fn setup() -> Setup {
+    let options = Options {
+        customers: 1,
+        jitter: Span::ZERO,
+        client_timeout: Span::from_ms(6_000),
+        tries: 1,
+        ..Options::default()
+    };
+    let pair = |server: ServerId, out_ms: u64, back_ms: u64| {
+        let (a, other) = (Endpoint::Server(A), Endpoint::Server(server));
+        // Subtract the 20 ms that the follower's disk takes.
+        [(a, other, Span::from_ms(out_ms - 20)), (other, a, Span::from_ms(back_ms))]
+    };
+    let (cheolsu, a) = (Endpoint::Client(CHEOLSU), Endpoint::Server(A));
+    let customer = [(cheolsu, a, Span::from_ms(2)), (a, cheolsu, Span::from_ms(2))];
+    let delays = [pair(B, 100, 100), pair(C, 300, 300), pair(D, 700, 200), pair(E, 1_100, 20), customer];
+    let rules = Rules { quorum: Quorum::All, ..Rules::default() };
+    Setup { rules, delays: delays.concat(), sessions: vec![CHEOLSU], ..led_by_a(options) }
+}
+
+/// Returns the index of the last purchase in A's log.
+fn newest_sale(sim: &Sim) -> Option<Index> {
+    let entries = sim.node(A)?.log().entries_from(Index(1));
+    let newest = entries.iter().rev().find(|entry| entry.payload.request().is_some());
+    newest.map(|entry| entry.id.index)
+}
+
+/// How many servers have the purchase, as far as A knows. `None` once the user has confirmed it.
+fn copies(now: &Situation) -> Option<u8> {
+    let sale = newest_sale(now.sim).filter(|_| !has_declared(now))?;
+    Some(now.sim.node(A)?.holders(sale))
+}
+
+fn has_declared(now: &Situation) -> bool {
+    now.did(|command| matches!(command, Command::DeclareFinal { .. }))
+}
+
+fn ending(now: &Situation) -> Option<&'static str> {
+    let bought = now.bought(CHEOLSU)?;
+    if !has_declared(now) {
+        let has_given_up = now.answers(CHEOLSU)?.contains(&Some(Answer::Unknown));
+        return has_given_up.then_some("forever");
+    }
+    now.settled_leader().filter(|leader| *leader != A)?;
+    let has_sword = now.account(CHEOLSU)?.count(Item::LegendarySword) > 0;
+    Some(match now.story.confirmed(CHEOLSU) {
+        _ if bought == 1 && !has_sword => "too-early",
+        Some(3..) => "safe",
+        _ => "lucky",
+    })
+}
+
+/// The challenge: a client gives up, and its request is applied later.
+#[derive(Clone, Default)]
+struct LateCommitChallenge {
+    given_up: BTreeSet<(ClientId, RequestNumber)>,
+    answered: bool,
+}
+
+impl LateCommitChallenge {
+    fn observe(&mut self, _: &Sim, event: &TraceEvent) -> bool {
+        event.details.iter().any(|detail| match detail {
+            Detail::Learned { client, number, answer: Answer::Unknown, .. } => {
+                self.given_up.insert((*client, *number));
+                false
+            }
+            Detail::Learned { answer: Answer::Outcome(_), .. } => {
+                self.answered = true;
+                false
+            }
+            Detail::Noted { note: Note::Applies { entry, duplicate: false, .. }, .. } => {
+                entry.payload.request().is_some_and(|request| self.given_up.contains(&request))
+            }
+            _ => false,
+        })
+    }
+
+    fn tasks(&self, _: &Sim) -> Vec<ChallengeTask> {
+        let gives_up = !self.given_up.is_empty();
+        let name = if !gives_up && self.answered { "gives-up-answered" } else { "gives-up" };
+        vec![task(name, gives_up), task("sold", false)]
+    }
+}

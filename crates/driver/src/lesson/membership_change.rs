@@ -1,0 +1,124 @@
+//! The level after the boss: membership changes. The user moves the shop from three old machines to
+//! three new ones without downtime. Dead servers still count as voters, so scrapping the old machines
+//! before removing them loses the quorum permanently.
+
+use model::command::Command;
+use model::ids::ServerId;
+use model::lesson::LessonId;
+use model::shop::Item;
+use model::time::Span;
+use raft::decisions::is_majority;
+use simulation::sim::{Answer, Options, Sim};
+
+use super::game::{bad_ending, good_ending};
+use super::helpers::{A, B, C, CHEOLSU, buy};
+use super::{Chapter, Cue, Game, Lesson, LessonStep, Move, Question, Situation, led_by_a};
+
+/// The old machines, in the order in which they are removed. The leader goes last.
+const OLD: [ServerId; 3] = [C, B, A];
+const NEW: usize = 3;
+
+const JOIN: Cue = Cue::press("join", |_| true);
+
+pub const LESSON: Lesson = Lesson {
+    id: LessonId::NewMachines,
+    question: Some(Question { right: 3, walkthrough: "join 5000 join 5000 join 5000 scrap", minutes: 5 }),
+    game: Game {
+        setup: || {
+            // Cheolsu tries the next server quickly, and retries long enough to outlast an election.
+            let (patience, tries) = (Span::from_ms(1_000), 8);
+            led_by_a(Options {
+                servers: 3,
+                customers: 1,
+                client_timeout: patience,
+                tries,
+                ..Options::default()
+            })
+        },
+        opening: Vec::new,
+        switch: None,
+        moves: &[
+            Move {
+                name: "join",
+                is_possible: |now| is_quiet(now) && new(now.sim).count() < NEW,
+                steps: |_, _| with_purchase(Command::AddServer),
+                ..Move::BUTTON
+            },
+            Move {
+                name: "leave",
+                is_possible: |now| is_quiet(now) && now.sim.members().count() > 1,
+                steps: |sim, _| {
+                    let leave = |server| with_purchase(Command::RemoveServer { server });
+                    old(sim).next().map(leave).unwrap_or_default()
+                },
+                ..Move::BUTTON
+            },
+            Move { name: "scrap", is_possible: is_quiet, steps: scrap, ..Move::BUTTON },
+        ],
+        endings: &[
+            bad_ending("closed", "join 5000 join 5000 join 5000 scrap"),
+            good_ending("edge", "join 5000 join 5000 join 5000 leave 5000 scrap"),
+            good_ending("moved", "join 5000 join 5000 join 5000 leave 5000 leave 5000 leave"),
+        ],
+        chapters: &[
+            Chapter::failure(&["closed"], &[JOIN, Cue::press("scrap", |_| true)]),
+            Chapter {
+                is_switched: false,
+                ..Chapter::fix(&["moved"], &[JOIN, Cue::press("leave", |_| true)])
+            },
+        ],
+        ending,
+        speed_percent: None,
+    },
+    second_game: None,
+    challenge: None,
+    decisions: &[],
+    code: &["raft/members.rs", "sim/operator.rs"],
+    example_url: "https://etcd.io/docs/v3.5/faq/",
+    sources: &[],
+};
+
+/// The old machines that are still running.
+fn old(sim: &Sim) -> impl Iterator<Item = ServerId> {
+    OLD.into_iter().filter(|server| sim.node(*server).is_some())
+}
+
+fn new(sim: &Sim) -> impl Iterator<Item = ServerId> {
+    sim.servers().map(|(id, _)| id).filter(|id| !OLD.contains(id))
+}
+
+/// Whether the next move is allowed: no membership change or request is pending, and an old machine
+/// remains.
+fn is_quiet(now: &Situation) -> bool {
+    now.sim.pending_changes().is_empty() && now.answers(CHEOLSU).is_some() && old(now.sim).next().is_some()
+}
+
+fn with_purchase(change: Command) -> Vec<LessonStep> {
+    vec![LessonStep::Do(change), LessonStep::Do(buy(Item::MagicShield, None))]
+}
+
+/// Destroys the old machines and their disks, then has Cheolsu order a sword.
+fn scrap(sim: &Sim, _: u32) -> Vec<LessonStep> {
+    let gone = old(sim).flat_map(|server| {
+        [Command::Crash { server }, Command::Damage { server, index: Some(0) }].map(LessonStep::Do)
+    });
+    gone.chain([LessonStep::Do(buy(Item::LegendarySword, None))]).collect()
+}
+
+/// The ending depends on how many of the voters are still running.
+fn ending(now: &Situation) -> Option<&'static str> {
+    if old(now.sim).next().is_some() || !now.sim.pending_changes().is_empty() {
+        return None;
+    }
+    let last = now.answers(CHEOLSU)?.pop()?;
+    let members = now.sim.members();
+    let alive = members.iter().filter(|server| now.is_up(*server)).count() as i64;
+    let is_enough = |count| is_majority(count, members.count().into());
+    match last {
+        Some(Answer::Unknown) => Some("closed"),
+        _ if is_enough(alive - 1) => Some("moved"),
+        _ if is_enough(alive) => Some("edge"),
+        // The quorum is lost, but Cheolsu's request has not timed out yet.
+        _ => None,
+    }
+}

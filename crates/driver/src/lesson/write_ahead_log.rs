@@ -1,0 +1,172 @@
+//! Lesson 3: write-ahead log. The user cuts the power to a single server during a purchase. With
+//! in-place updates, a crash between two writes takes the money without delivering the sword; with a
+//! log, the purchase is atomic.
+
+use model::command::{Command, Timed};
+use model::frame::ChallengeTask;
+use model::lesson::LessonId;
+use model::promise::PromiseId;
+use model::rules::{LogRule, Rule, Rules};
+use model::shop::Item;
+use model::time::{Span, Time};
+use simulation::sim::{Detail, Options, Sim, TraceEvent};
+
+use super::crash_challenge::{CrashChallenge, Stage};
+use super::game::{breaks, good_ending};
+use super::goal::task;
+use super::helpers::{A, CHEOLSU, appended, buy, client_got_reply};
+use super::{Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation};
+
+pub const LESSON: Lesson = Lesson {
+    id: LessonId::WriteAheadLog,
+    question: Some(Question { right: 2, walkthrough: "1600 pull", minutes: 5 }),
+    game: Game {
+        setup: || Setup { rules: Rules { log: LogRule::InPlace, ..Rules::default() }, ..slow_disk(500) },
+        opening: || {
+            vec![LessonStep::Open, LessonStep::At(ORDER_MS), LessonStep::Do(buy(Item::LegendarySword, None))]
+        },
+        switch: Some(Rule::LogRule(LogRule::Ahead)),
+        moves: &[
+            Move {
+                name: "pull",
+                is_live: true,
+                is_possible: |now| has_ordered(now) && !has_crashed(now),
+                steps: |_, _| {
+                    vec![
+                        LessonStep::Do(Command::Crash { server: A }),
+                        LessonStep::Later(1_000),
+                        LessonStep::Do(Command::Restart { server: A }),
+                    ]
+                },
+                ..Move::BUTTON
+            },
+            Move::go(is_first_write_durable),
+        ],
+        endings: &[
+            good_ending("too-early", "1000 pull"),
+            breaks(PromiseId::MoneyAndGoods, "half", "1600 pull"),
+            good_ending("too-late", "3500 pull"),
+            good_ending("all-or-nothing", "switch 1200 pull"),
+        ],
+        chapters: &[Chapter::failure(&["half"], CUES), Chapter::fix(&["all-or-nothing"], CUES)],
+        ending,
+        speed_percent: None,
+    },
+    second_game: None,
+    challenge: Some(Challenge {
+        setup: || slow_disk(100),
+        goal: || Goal::new(observe, tasks),
+        solution: || {
+            let pull = [
+                LessonStep::Do(Command::Crash { server: A }),
+                LessonStep::Do(Command::Restart { server: A }),
+            ];
+            let is_saved = |_: &Sim, event: &TraceEvent| {
+                let is_sale = |detail: &Detail| matches!(detail, Detail::Durable { entry, .. } if entry.payload.request().is_some());
+                event.details.iter().any(is_sale)
+            };
+            let buy = vec![LessonStep::Do(buy(Item::LegendarySword, None)), LessonStep::After(appended)];
+            let stages = [
+                vec![LessonStep::After(is_saved)],
+                vec![LessonStep::After(client_got_reply)],
+                vec![LessonStep::Later(4_000)],
+            ];
+            stages.into_iter().fold(buy, |steps, then| [steps, pull.to_vec(), then].concat())
+        },
+    }),
+    decisions: &["confirmed"],
+    code: &["raft/write_ahead_log.rs", "raft/in_place.rs"],
+    example_url: "https://www.postgresql.org/docs/current/wal-intro.html",
+    sources: &[
+        (
+            "Patterns of Distributed Systems: Write-Ahead Log",
+            "https://martinfowler.com/articles/patterns-of-distributed-systems/write-ahead-log.html",
+        ),
+        (
+            "Mohan et al.: ARIES: A Transaction Recovery Method Supporting Fine-Granularity Locking (1992)",
+            "https://doi.org/10.1145/128765.128770",
+        ),
+    ],
+};
+
+/// When Cheolsu orders his sword.
+const ORDER_MS: i64 = 700;
+
+/// Both chapters cut the power at the same moment.
+const CUES: &[Cue] = &[
+    Cue::resume("start", |now| !has_ordered(now) && !has_crashed(now)),
+    Cue::press("pull", is_first_write_durable),
+];
+
+/// One server with a disk slow enough to watch. In the game, Cheolsu does not retry, because that would
+/// hide the effect of the crash.
+fn slow_disk(sync_ms: u64) -> Setup {
+    let begin = Time::from_ms(-6_000);
+    Setup {
+        options: Options {
+            servers: 1,
+            customers: 1,
+            sync: Span::from_ms(sync_ms),
+            sync_report: Span::from_ms(50),
+            // Commands run at whole milliseconds. The extra 0.4 ms keeps events off those times, so a
+            // crash right after a step follows the event that the step showed.
+            latency: Span::from_us(100_400),
+            jitter: Span::ZERO,
+            heartbeat: Span::from_ms(300),
+            election: Span::from_ms(1_000),
+            tries: if sync_ms > 100 { 1 } else { 3 },
+            ..Options::default()
+        },
+        begin,
+        prelude: vec![Timed { at: begin, command: Command::TimeOut { server: A } }],
+        sessions: vec![CHEOLSU],
+        ..Setup::default()
+    }
+}
+
+fn has_ordered(now: &Situation) -> bool {
+    !now.requests(CHEOLSU).is_empty()
+}
+
+/// Whether the purchase's first write has reached the disk, and the server has not heard of that yet. The write
+/// is the payment or, with a log, the whole entry.
+fn is_first_write_durable(now: &Situation) -> bool {
+    let options = now.sim.options();
+    let durable = Time::from_ms(ORDER_MS) + options.latency + options.sync;
+    !has_crashed(now) && (durable..durable + options.sync_report).contains(&now.sim.now())
+}
+
+fn has_crashed(now: &Situation) -> bool {
+    now.did(|command| matches!(command, Command::Crash { .. }))
+}
+
+/// Determines the ending once Cheolsu has a reply or has given up, and the server has recovered.
+fn ending(now: &Situation) -> Option<&'static str> {
+    now.answers(CHEOLSU).filter(|_| has_crashed(now))?;
+    now.settled_leader()?;
+    let account = now.account(CHEOLSU)?;
+    let has_paid = account.money < now.sim.options().money as i64;
+    Some(match (now.sim.rules().log, has_paid, account.count(Item::LegendarySword)) {
+        (LogRule::Ahead, ..) => "all-or-nothing",
+        (_, false, _) => "too-early",
+        (_, true, 0) => "half",
+        (_, true, _) => "too-late",
+    })
+}
+
+/// The challenge: crash the only server at each stage of a purchase. In the end it must be running, and
+/// every answered purchase must have been applied exactly once.
+fn observe(crashes: &mut CrashChallenge, sim: &Sim, event: &TraceEvent) -> bool {
+    crashes.observe(sim, event);
+    let is_alone_and_up = sim.options().servers == 1 && sim.node(A).is_some();
+    is_alone_and_up && crashes.survived_all()
+}
+
+fn tasks(crashes: &CrashChallenge, _: &Sim) -> Vec<ChallengeTask> {
+    vec![
+        task("before-saving", crashes.survived(Stage::Appended)),
+        task("after-saving", crashes.survived(Stage::Committed)),
+        task("after-bought", crashes.survived(Stage::Answered)),
+        crashes.sold_once_task(),
+    ]
+}

@@ -1,0 +1,92 @@
+//! The limits on the work that it takes to play a link, a saved run or a script. Reaching one takes many seconds,
+//! so both are extrapolated from the start of the run.
+
+use model::command::Timed;
+use model::time::{Span, Time};
+
+use crate::lesson::Setup;
+use crate::observe;
+use crate::observed_run::Run;
+use simulation::share::{FILE_DURATION_MAX, FILE_EVENTS_MAX, FILE_LINES_MAX, SharedRun, Unreadable};
+use simulation::sim::{Cause, Sim, TraceEvent};
+
+/// Lines are extrapolated only after this many since the last command, so that the burst after a command is
+/// not taken for a steady rate.
+const LINES_SAMPLE: u64 = 25_000;
+
+/// This long after a command, its effects have died down and events come at a steady rate.
+const SETTLING: Span = Span::from_ms(10_000);
+
+/// A steady rate is extrapolated after this many events. So small a sample must promise twice the limit.
+const STEADY_SAMPLE: u64 = 25_000;
+
+/// Refuses a run that would take long to open. Commands after the opening time do not count, because
+/// they are simulated only when the user plays on.
+pub fn check_length(shared: SharedRun) -> Result<SharedRun, Unreadable> {
+    let start = &shared.start;
+    let is_short = is_within_limits(Run::new(&Setup::of(start), start).sim, &start.commands, start.at);
+    if is_short { Ok(shared) } else { Err(Unreadable::Endless) }
+}
+
+/// Whether `sim` gets to `end` within the limits, if it executes `commands` on the way.
+pub(crate) fn is_within_limits(mut sim: Sim, mut commands: &[Timed], end: Time) -> bool {
+    if end > Time::ZERO + FILE_DURATION_MAX {
+        return false;
+    }
+    let mut limit = WorkLimit { last_command: (sim.now(), 0), ..WorkLimit::shared_by(1) };
+    while let Some(event) = sim.play(&mut commands, end) {
+        limit.see(&event, observe::line(&sim, &event).is_some());
+        let next_command = commands.first().map_or(end, |timed| timed.at.min(end));
+        if limit.is_exceeded(&sim, next_command, end) {
+            return false;
+        }
+    }
+    true
+}
+
+pub(crate) struct WorkLimit {
+    events_max: u64,
+    lines_max: u64,
+    lines: u64,
+    /// The time of the last command, and the number of lines before it.
+    last_command: (Time, u64),
+    /// The number of events since the last command has settled.
+    steady_events: u64,
+}
+
+impl WorkLimit {
+    /// The limit for one of several passes through a run.
+    pub fn shared_by(passes: u64) -> WorkLimit {
+        WorkLimit {
+            events_max: FILE_EVENTS_MAX / passes,
+            lines_max: FILE_LINES_MAX / passes,
+            lines: 0,
+            last_command: (Time::ZERO, 0),
+            steady_events: 0,
+        }
+    }
+
+    pub fn see(&mut self, event: &TraceEvent, has_line: bool) {
+        if matches!(event.cause, Cause::Command(_)) {
+            self.last_command = (event.at, self.lines);
+            self.steady_events = 0;
+        }
+        self.steady_events += u64::from(event.at > self.last_command.0 + SETTLING);
+        self.lines += u64::from(has_line);
+    }
+
+    /// Whether the run will have too many lines or events by `next_command`, or too many events by `end`.
+    pub fn is_exceeded(&self, sim: &Sim, next_command: Time, end: Time) -> bool {
+        let will_exceed = |count: u64, most: u64, since: Time, until: Time| {
+            let us = |time: Time| u128::from(time.since(since).us());
+            u128::from(count) * us(until) > u128::from(most) * us(sim.now())
+        };
+        let (events, (since, earlier)) = (sim.event_count(), self.last_command);
+        let recent = self.lines - earlier;
+        self.lines > self.lines_max
+            || (recent > LINES_SAMPLE && will_exceed(recent, self.lines_max - earlier, since, next_command))
+            || (self.steady_events > STEADY_SAMPLE
+                && will_exceed(self.steady_events, 2 * self.events_max, since + SETTLING, next_command))
+            || (events > self.events_max / 20 && will_exceed(events, self.events_max, Time::ZERO, end))
+    }
+}

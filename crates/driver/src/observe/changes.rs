@@ -1,0 +1,111 @@
+//! Remembers what the state of a server does not show: what it was like before the current event, and the
+//! entry at which it saved each reply. From that it tells what each event has changed.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use model::frame::{Change, ChangeKind, LOG_COLUMNS, REQUESTS_MAX};
+use model::ids::{ClientId, Index, RequestNumber, SERVERS_MAX, ServerId, Term};
+use raft::{Entry, Node, Note};
+
+use super::entries::entry;
+use simulation::sim::{Detail, Sim, TraceEvent};
+
+/// Part of a run's checkpoints, so it is correct after seeking and undo.
+#[derive(Clone, Debug, Default)]
+pub struct ChangeTracker {
+    servers: [Remembered; SERVERS_MAX as usize],
+    saved_at: BTreeMap<(ServerId, ClientId), BTreeMap<RequestNumber, Index>>,
+}
+
+/// A server's state after the last event that the tracker has seen.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Remembered {
+    pub term: Term,
+    pub commit_index: Index,
+    pub applied: Index,
+    /// The voters of a candidate. A leader no longer keeps them.
+    voters: BTreeSet<ServerId>,
+    /// The last [`LOG_COLUMNS`] entries of its log.
+    tail: Vec<Entry>,
+}
+
+impl Remembered {
+    fn update(&mut self, node: &Node) {
+        (self.term, self.commit_index, self.applied) = (node.term(), node.commit_index(), node.applied());
+        self.voters = node.votes().into_iter().collect();
+        let entries = node.log().entries_from(Index(1));
+        self.tail.clear();
+        self.tail.extend(&entries[entries.len().saturating_sub(LOG_COLUMNS)..]);
+    }
+}
+
+impl ChangeTracker {
+    /// The entry at which a server saved its reply to a request.
+    pub(super) fn saved_at(
+        &self,
+        server: ServerId,
+        client: ClientId,
+        number: RequestNumber,
+    ) -> Option<Index> {
+        self.saved_at.get(&(server, client))?.get(&number).copied()
+    }
+
+    pub(super) fn remembered(&self, server: ServerId) -> &Remembered {
+        &self.servers[usize::from(server.index())]
+    }
+
+    /// Call this after every event. Returns what the event has changed.
+    pub fn see(&mut self, sim: &Sim, event: &TraceEvent) -> Vec<Change> {
+        let mut changes = Vec::new();
+        let notes = event.details.iter().filter_map(|detail| match detail {
+            Detail::Noted { server, note } if server.is_in_a_cluster() => Some((*server, note)),
+            _ => None,
+        });
+        for (server, note) in notes.clone() {
+            if let Note::CountsVote { from, is_pre_vote: false, .. } = note {
+                self.servers[usize::from(server.index())].voters.insert(*from);
+            }
+            changes.extend(self.change(server, note).map(|kind| Change { server, kind }));
+            self.remember_saved_reply(server, note);
+        }
+        let mut previous = None;
+        for (server, _) in notes {
+            if previous.replace(server) != Some(server)
+                && let Some(node) = sim.node(server)
+            {
+                self.servers[usize::from(server.index())].update(node);
+            }
+        }
+        changes
+    }
+
+    fn change(&self, server: ServerId, note: &Note) -> Option<ChangeKind> {
+        let before = self.remembered(server);
+        Some(match *note {
+            Note::Appends { first, last } => ChangeKind::Appended { first: first.0, last: last.0 },
+            Note::Truncates { from, .. } => {
+                let removed = before.tail.iter().filter(|old| old.id.index >= from.index);
+                ChangeKind::Truncated { removed: removed.map(entry).collect() }
+            }
+            Note::CommitIndexRises { .. } => ChangeKind::Committed,
+            Note::AnswersFromCache { client, number } => ChangeKind::CacheHit { client, number: number.0 },
+            Note::Applies { entry, duplicate: true, .. } => {
+                let (client, number) = entry.payload.request()?;
+                ChangeKind::CacheHit { client, number: number.0 }
+            }
+            Note::Votes { .. } | Note::Campaigns { .. } => ChangeKind::Voted,
+            Note::Leads { .. } => ChangeKind::Elected { voters: before.voters.iter().copied().collect() },
+            _ => return None,
+        })
+    }
+
+    fn remember_saved_reply(&mut self, server: ServerId, note: &Note) {
+        let Note::Applies { entry, outcome: Some(_), duplicate: false } = note else { return };
+        let Some((client, number)) = entry.payload.request() else { return };
+        let indexes = self.saved_at.entry((server, client)).or_default();
+        indexes.insert(number, entry.id.index);
+        if indexes.len() > REQUESTS_MAX {
+            indexes.pop_first();
+        }
+    }
+}

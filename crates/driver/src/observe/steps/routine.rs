@@ -1,0 +1,108 @@
+//! Tells steps from the routine lines of the event list.
+
+use model::frame::{EventKind, HeadlineKind, Line};
+use model::words::word;
+use raft::{Note, Role};
+
+use super::Report;
+use simulation::sim::{Detail, Sim, TraceEvent};
+
+/// How many broadcasts may overlap.
+const BROADCASTS_MAX: usize = 8;
+
+/// Whether a line without a headline only reports that things take their course.
+pub fn is_routine(sim: &Sim, event: &TraceEvent, report: &Report) -> bool {
+    let decision = report.decided.as_ref().map(|decided| decided.name());
+    match report.line.kind {
+        EventKind::Synced | EventKind::Waits | EventKind::SendsAgain | EventKind::CountsVote => true,
+        EventKind::Arrives => decision != Some("goes-back"),
+        EventKind::Matched => decision != Some("does-not-commit"),
+        EventKind::Applies => decision.is_none(),
+        // Those that concern a customer have a headline.
+        EventKind::Learns | EventKind::Lost => true,
+        EventKind::Votes | EventKind::WouldVote | EventKind::RefusesVote => event
+            .details
+            .iter()
+            .any(|detail| matches!(detail, Detail::Noted { note, .. } if is_late_vote(sim, note))),
+        _ => false,
+    }
+}
+
+/// Whether the election that a vote is about has been decided.
+fn is_late_vote(sim: &Sim, note: &Note) -> bool {
+    let role = |candidate| sim.node(candidate).map(|node| node.role());
+    match *note {
+        Note::WouldVote { candidate, .. } | Note::RefusesVote { candidate, is_pre_vote: true, .. } => {
+            !matches!(role(candidate), Some(Role::PreCandidate(_)))
+        }
+        Note::Votes { candidate, .. } | Note::RefusesVote { candidate, .. } => {
+            matches!(role(candidate), Some(Role::Leader(_)))
+        }
+        _ => false,
+    }
+}
+
+/// Whether the Story view tells a line that has no headline of its own.
+pub fn concerns_story(sim: &Sim, line: &Line) -> bool {
+    use EventKind::{
+        AsksViewAgain, Commits, ConfirmsLead, KnowsRequest, Leads, Learns, Lost, MissesEntry, QueueFull,
+        RefusesGivenUp, StepsDown,
+    };
+    match line.kind {
+        AsksViewAgain | ConfirmsLead | KnowsRequest | QueueFull | RefusesGivenUp => true,
+        Commits | Leads | MissesEntry => false,
+        // A message to a client has no server.
+        Lost => line.server.is_none(),
+        Learns => line.args.get("answer") != Some(&word("answer.accepted")),
+        // A candidate that gives up is no news, unlike a leader.
+        StepsDown => sim.leader().is_none() && !line.text.ends_with("newer-generation"),
+        _ => line.key,
+    }
+}
+
+/// Whether a headline would drown in a crowd of customers.
+pub fn concerns_one_customer(headline: &HeadlineKind) -> bool {
+    use HeadlineKind::{Campaign, Elected, Event, OldLeader, PreVote, SplitVote};
+    match headline {
+        PreVote { .. } | Campaign { .. } | SplitVote | Elected { .. } | OldLeader { .. } => false,
+        Event(line) => line.args.contains_key("name"),
+        other => !other.is_violation(),
+    }
+}
+
+/// The recent lines that other servers may repeat, because they got the same message.
+#[derive(Clone, Debug, Default)]
+pub struct Broadcasts(Vec<Line>);
+
+impl Broadcasts {
+    /// If another server has just done the same as in `line`, the number of that event.
+    pub fn first_receiver(&mut self, sim: &Sim, line: &Line, is_command: bool) -> Option<u64> {
+        use EventKind::{
+            AdoptsTerm, Appends, Applies, Campaigns, Leads, LearnsCommitIndex, RefusesVote, RejectsOldTerm,
+            SessionExpires, StartsPreVote, TakesSnapshot, WouldVote,
+        };
+        if is_command || matches!(line.kind, StartsPreVote | Campaigns | Leads) {
+            self.0.clear();
+        }
+        let may_repeat = match line.kind {
+            AdoptsTerm | Applies | LearnsCommitIndex | RejectsOldTerm | SessionExpires | TakesSnapshot
+            | WouldVote => true,
+            Appends => !sim.leaders().any(|(leader, _)| Some(leader) == line.server),
+            RefusesVote => line.text.ends_with("leader-alive"),
+            _ => false,
+        };
+        if !may_repeat {
+            return None;
+        }
+        let mut line = line.clone();
+        line.args.remove("server");
+        if let Some(first) =
+            self.0.iter().find(|first| (&first.text, &first.args) == (&line.text, &line.args))
+        {
+            return Some(first.event_number);
+        }
+        self.0.push(line);
+        self.0.drain(..self.0.len().saturating_sub(BROADCASTS_MAX));
+        None
+    }
+}

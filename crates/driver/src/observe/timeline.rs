@@ -1,0 +1,180 @@
+//! Records the causal history of a run for the timeline diagram and its exports. Each server and client
+//! has a lane of steps, each step carries a vector clock, and messages connect the lanes.
+
+use model::command::Command;
+use model::frame::{Line, Role};
+use model::ids::{Endpoint, SERVERS_MAX, ServerId};
+use model::shop::Item;
+use model::time::Time;
+use model::timeline::{History, LaneStep, Message};
+use raft::Payload;
+use raft::shop::Trade;
+use simulation::promise::Promises;
+use simulation::sim::{Cause, Detail, MessageId, Sim, TraceEvent};
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::frame::{role, verdicts};
+
+#[derive(Clone, Debug, Default)]
+pub struct TimelineRecorder {
+    history: History,
+    /// Maps each message in flight to its index in `history.messages`.
+    in_flight: BTreeMap<MessageId, usize>,
+}
+
+impl TimelineRecorder {
+    /// Creates one lane per client and server, each with an initial step that represents everything
+    /// before the recording. `joining` is the number of extra lanes for servers that join later.
+    pub fn new(sim: &Sim, joining: u8) -> TimelineRecorder {
+        let clients = sim.clients().iter().map(|client| Endpoint::Client(client.id));
+        let count = (sim.options().servers + joining).min(SERVERS_MAX);
+        let lanes: Vec<Endpoint> = clients.chain(ServerId::all(count).map(Endpoint::Server)).collect();
+        let mut recorder = TimelineRecorder {
+            history: History { lanes, ..History::default() },
+            ..TimelineRecorder::default()
+        };
+        for lane in 0..recorder.history.lanes.len() {
+            let clock = vec![0; recorder.history.lanes.len()];
+            recorder.add_step(sim, sim.now(), lane, None, clock);
+        }
+        recorder.add_messages(sim, None);
+        recorder
+    }
+
+    pub fn finish(mut self, sim: &Sim, promises: &Promises) -> History {
+        // Update the arrival times, because a message may have been delayed or held since it was sent.
+        for (id, nth) in &self.in_flight {
+            if let Some(flight) = sim.network().flight(*id) {
+                self.history.messages[*nth].ends = flight.due.max(sim.now());
+            }
+        }
+        History { end: sim.now(), promises: verdicts(promises), ..self.history }
+    }
+
+    /// Records an event and its line in the event list.
+    pub fn see(&mut self, sim: &Sim, event: &TraceEvent, mut line: Option<Line>) {
+        let ended = self.end_message(sim, event);
+        let copied = match event.cause {
+            Cause::Command(Command::Duplicate { message }) => {
+                self.in_flight.get(&MessageId(message)).copied()
+            }
+            _ => None,
+        };
+        let of_details = event.details.iter().filter_map(endpoint_of_detail);
+        let endpoints = of_details.chain(endpoint_of_cause(&event.cause));
+        let lanes: BTreeSet<usize> = endpoints.filter_map(|endpoint| self.lane(endpoint)).collect();
+        for lane in lanes {
+            let mut clock = self.history.steps[self.latest(lane)].vector_clock.clone();
+            if let Some(message) = ended.map(|ended| &mut self.history.messages[ended]) {
+                message.caused = Some(self.history.steps.len());
+                let sender_clock = &self.history.steps[message.from].vector_clock;
+                clock
+                    .iter_mut()
+                    .zip(sender_clock)
+                    .for_each(|(known, sender_clock)| *known = (*known).max(*sender_clock));
+            }
+            // Only the first lane gets the line, even if the event involves several customers.
+            self.add_step(sim, event.at, lane, line.take(), clock);
+            if let Some(step) = self.history.steps.last_mut() {
+                step.item = event
+                    .details
+                    .iter()
+                    .find_map(|detail| durable_purchase(detail, self.history.lanes[lane]));
+            }
+        }
+        self.history.global_events.extend(line.filter(|_| matches!(event.cause, Cause::Command(_))));
+        self.add_messages(sim, copied);
+    }
+
+    /// Records the end of the message that this event delivered or lost, if any. Returns its index in
+    /// the history if it was delivered.
+    fn end_message(&mut self, sim: &Sim, event: &TraceEvent) -> Option<usize> {
+        let gone = self.in_flight.keys().copied().find(|id| sim.network().flight(*id).is_none())?;
+        let nth = self.in_flight.remove(&gone)?;
+        let message = &mut self.history.messages[nth];
+        message.ends = event.at;
+        message.is_lost = !matches!(event.cause, Cause::Arrived(_));
+        (!message.is_lost).then_some(nth)
+    }
+
+    /// Records newly sent messages. Each originates at its sender's latest step, except that a duplicate
+    /// shares the origin of the message at index `copied`.
+    fn add_messages(&mut self, sim: &Sim, copied: Option<usize>) {
+        let flights = sim.network().flights().rev();
+        let new: Vec<_> = flights.take_while(|(id, _)| !self.in_flight.contains_key(id)).collect();
+        for (id, flight) in new.into_iter().rev() {
+            let (Some(from), Some(to)) = (self.lane(flight.from), self.lane(flight.to)) else { continue };
+            let from = copied.map_or_else(|| self.latest(from), |copied| self.history.messages[copied].from);
+            let (kind, ends) = (flight.content.kind(), flight.due);
+            self.in_flight.insert(id, self.history.messages.len());
+            self.history.messages.push(Message { kind, from, to, ends, caused: None, is_lost: false });
+        }
+    }
+
+    fn add_step(&mut self, sim: &Sim, at: Time, lane: usize, line: Option<Line>, mut clock: Vec<u32>) {
+        clock[lane] += 1;
+        let state = match self.history.lanes[lane] {
+            Endpoint::Server(id) => {
+                Some(sim.node(id).map_or((Role::Down, 0), |node| (role(node.role()), node.term().0)))
+            }
+            Endpoint::Client(_) => None,
+        };
+        self.history.steps.push(LaneStep { at, lane, line, item: None, vector_clock: clock, state });
+    }
+
+    fn lane(&self, endpoint: Endpoint) -> Option<usize> {
+        self.history.lanes.iter().position(|lane| *lane == endpoint)
+    }
+
+    /// The index of a lane's latest step.
+    fn latest(&self, lane: usize) -> usize {
+        self.history.steps.iter().rposition(|step| step.lane == lane).expect("each lane begins with a step")
+    }
+}
+
+/// The purchased item, if this detail says that a purchase became durable at `endpoint`.
+fn durable_purchase(detail: &Detail, endpoint: Endpoint) -> Option<Item> {
+    match detail {
+        Detail::Durable { server, entry } if Endpoint::Server(*server) == endpoint => match entry.payload {
+            Payload::Request { trade: Trade::Buy(goods), .. } => Some(goods.item),
+            _ => None,
+        },
+        _ => None,
+    }
+}
+
+/// The server or client at which an event happened. Commands and lost messages have none.
+fn endpoint_of_cause(cause: &Cause) -> Option<Endpoint> {
+    match cause {
+        Cause::Arrived(message) => Some(message.to),
+        Cause::TimerFired { server, .. }
+        | Cause::CaughtUp { server }
+        | Cause::Synced { server, .. }
+        | Cause::SyncReported { server }
+        | Cause::Served { server } => Some(Endpoint::Server(*server)),
+        Cause::ClientTimedOut { client, .. } => Some(Endpoint::Client(*client)),
+        Cause::Command(_)
+        | Cause::Lost { .. }
+        | Cause::Held(_)
+        | Cause::SessionOpened { .. }
+        | Cause::UserRequest => None,
+    }
+}
+
+fn endpoint_of_detail(detail: &Detail) -> Option<Endpoint> {
+    match detail {
+        Detail::Noted { server, .. }
+        | Detail::Crashed { server }
+        | Detail::SwitchedOff { server }
+        | Detail::Durable { server, .. }
+        | Detail::OutOfMemory { server }
+        | Detail::Requests { server, .. }
+        | Detail::Torn { server, .. } => Some(Endpoint::Server(*server)),
+        Detail::Asked { client, .. }
+        | Detail::Learned { client, .. }
+        | Detail::AskedView { client, .. }
+        | Detail::Saw { client, .. }
+        | Detail::GaveUpView { client, .. } => Some(Endpoint::Client(*client)),
+        Detail::Intercepted(_) => None,
+    }
+}

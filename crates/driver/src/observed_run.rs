@@ -1,0 +1,156 @@
+//! A simulation together with its observers, such as the promise checkers and the steps. The driver
+//! and the script player advance a `Run` one event at a time and collect the event list lines and slider
+//! marks that it produces.
+
+use crate::lesson::{Goal, Lesson, Setup};
+use crate::observe;
+use crate::observe::latency::LatencyTracker;
+use crate::observe::steps::{Report, Steps};
+use crate::observe::story::Story;
+use crate::observe::{ChangeTracker, Focus, Logs, Status, TimelineRecorder, TraceWriter};
+use model::command::Timed;
+use model::frame::{Evaluation, Frame, Line, Mark, Stride};
+use model::time::{Span, Time};
+use model::wire::{Part, Start};
+use raft::decisions::{TracedCall, trace_calls};
+use simulation::promise::Promises;
+use simulation::sim::{Sim, TraceEvent};
+
+/// The maximum number of commands in a run.
+pub(crate) const COMMANDS_MAX: usize = 2_000;
+
+/// The state of a run at one point in time. A clone serves as a checkpoint.
+#[derive(Clone)]
+pub(crate) struct Run {
+    pub(crate) sim: Sim,
+    pub(crate) promises: Promises,
+    pub(crate) story: Story,
+    pub(crate) latency: LatencyTracker,
+    pub(crate) changes: ChangeTracker,
+    pub(crate) steps: Steps,
+    /// How many of the run's commands have been executed.
+    pub(crate) commands_done: usize,
+    /// Compared before and after each event to derive the slider marks.
+    pub(crate) status: Status,
+    /// Tracks progress in the lesson's challenge, if one is being played.
+    pub(crate) goal: Option<Goal>,
+    /// Set only while the timeline is being recorded, because recording uses a lot of memory.
+    pub(crate) recorder: Option<TimelineRecorder>,
+    /// Set only while the run is being exported as a trace file.
+    pub(crate) writer: Option<TraceWriter>,
+    /// The most recent call to user code, with the event that triggered it and the relevant logs at that
+    /// time.
+    last_call: Option<(TraceEvent, TracedCall, Logs)>,
+}
+
+/// The event list line and slider marks produced by one event. A refused command produces neither.
+#[derive(Default)]
+pub(crate) struct EventOutput {
+    pub(crate) line: Option<Line>,
+    pub(crate) marks: Vec<Mark>,
+}
+
+impl Run {
+    pub(crate) fn new(setup: &Setup, start: &Start) -> Run {
+        let mut options = setup.options.clone();
+        for (name, value) in &start.options {
+            // A hand-crafted link must not turn a lesson about machines under load into a cluster, or
+            // vice versa.
+            if name == "servers" || (name == "web-servers" && options.web_servers == 0) {
+                continue;
+            }
+            // Ignore unknown or out-of-range options and keep the lesson's value.
+            let _ = options.set(name, *value);
+        }
+        let servers = start.servers.filter(|servers| (1..=9).contains(servers) && options.servers > 0);
+        options.servers = servers.unwrap_or(options.servers);
+        let mut rules = setup.rules;
+        rules.extend(start.rules.iter().copied());
+        let (mut promises, mut story, mut changes) = <(Promises, Story, ChangeTracker)>::default();
+        let sim = setup.world(options, rules, start.seed, |sim, event| {
+            promises.see(sim, event);
+            story.see(sim, event);
+            changes.see(sim, event);
+        });
+        let status = Status::of(&sim, &promises);
+        let challenge = start.lesson.filter(|_| start.part == Part::Challenge).map(Lesson::of);
+        let goal = challenge.and_then(|lesson| Some((lesson.challenge.as_ref()?.goal)()));
+        Run {
+            steps: Steps::new(&sim),
+            sim,
+            promises,
+            story,
+            latency: LatencyTracker::default(),
+            changes,
+            commands_done: 0,
+            status,
+            goal,
+            recorder: None,
+            writer: None,
+            last_call: None,
+        }
+    }
+
+    /// Executes the next command or event. Returns `None` if nothing is due by `limit`.
+    pub(crate) fn next(&mut self, commands: &[Timed], limit: Time) -> Option<EventOutput> {
+        let mut left = &commands[self.commands_done..];
+        let (event, traced) = match self.sim.rules().written {
+            Some(_) => trace_calls(|| self.sim.play(&mut left, limit)),
+            None => (self.sim.play(&mut left, limit), Vec::new()),
+        };
+        self.commands_done = commands.len() - left.len();
+        let event = event?;
+        if let Some(traced) = traced.into_iter().next_back() {
+            let logs = observe::logs(&self.sim, &event, &traced);
+            self.last_call = Some((event.clone(), traced, logs));
+        }
+        Some(self.see(&event))
+    }
+
+    fn evaluation(&self) -> Option<Evaluation> {
+        let (event, call, logs) = self.last_call.as_ref()?;
+        observe::evaluation(self.sim.rules().written?, event, call, logs.clone())
+    }
+
+    /// The picture of this instant, with the current step of `stride`.
+    pub(crate) fn frame(&self, stride: Stride, focus: Focus) -> Frame {
+        Frame {
+            headline: self.steps.headline(),
+            step: self.steps.step(stride),
+            evaluation: self.evaluation(),
+            ..observe::frame(&self.sim, &self.promises, &self.story, &self.changes, focus)
+        }
+    }
+
+    /// Passes an event to every observer and returns its line and marks.
+    pub(crate) fn see(&mut self, event: &TraceEvent) -> EventOutput {
+        self.promises.see(&self.sim, event);
+        let headline = self.story.see(&self.sim, event);
+        self.latency.see(&self.sim, event);
+        if let Some(goal) = &mut self.goal {
+            goal.observe(&self.sim, event);
+        }
+        let before = std::mem::replace(&mut self.status, Status::of(&self.sim, &self.promises));
+        let line = observe::line(&self.sim, event);
+        let decided = line.as_ref().and_then(|_| observe::decision(&self.sim, event, &self.changes));
+        let changes = self.changes.see(&self.sim, event);
+        let report = line.map(|line| Report::new(event, line, decided, changes));
+        let line = self.steps.see(&self.sim, event, headline, report);
+        if let Some(writer) = &mut self.writer {
+            writer.see(&self.sim, event);
+        }
+        if let Some(recorder) = &mut self.recorder {
+            recorder.see(&self.sim, event, line.clone());
+        }
+        EventOutput { line, marks: observe::marks(event, &before, &self.status) }
+    }
+
+    /// Plays everything strictly before `time`, which must be a whole millisecond. A command can then
+    /// still be executed at `time`, ahead of the events due at that time.
+    pub(crate) fn advance_before(&mut self, commands: &[Timed], time: Time) -> Vec<EventOutput> {
+        let last = time - Span::from_us(1);
+        let outputs = std::iter::from_fn(|| self.next(commands, last)).collect();
+        self.sim.advance_to(time);
+        outputs
+    }
+}

@@ -1,0 +1,112 @@
+//! Turns a run into a slide: the pictures that a presenter's clicker shows, one for each press. Prepared slides and
+//! those of "Make a slide" both come from here.
+
+use std::collections::VecDeque;
+
+use model::frame::{Frame, Stride};
+use model::host::presses::Presses;
+use model::time::Time;
+use model::wire::{FromWorker, SlideStep, SlideSteps, Start, ToWorker};
+
+use crate::driver::{Driver, STEP_MAX};
+use simulation::share::{self, SharedRun};
+use simulation::sim::ENGINE;
+
+/// How many steps are offered after the moment at which the run was shared.
+const STEPS_AHEAD: usize = 30;
+
+/// The picture at `start.at`, and then the one after each press, until a press would find no step.
+pub fn pictures(start: &Start, stride: Stride) -> impl Iterator<Item = Frame> + use<> {
+    let mut driver = Driver::new();
+    let mut show = move |request| match driver.receive(request) {
+        FromWorker::Done(done) => Some(done.frame),
+        _ => None,
+    };
+    std::iter::successors(show(ToWorker::Load(start.clone())), move |before: &Frame| {
+        let frame = show(ToWorker::Step(stride))?;
+        let is_step = frame.step.as_ref().is_some_and(|step| step.line.event_number > before.event_count);
+        // A lesson also stops at its questions.
+        (is_step || frame.at < before.at + STEP_MAX).then_some(frame)
+    })
+}
+
+/// The share string of a slide that opens at `start.at`. `None` if the run is too long for a link.
+pub fn share(start: Start) -> Option<String> {
+    share::encode(&SharedRun { engine: ENGINE, start })
+}
+
+/// The newest steps of a shared run. By default, its slide leads from the first action since `opened_at` to the moment
+/// of sharing, or through all steps if the run has not been played yet.
+pub fn steps(start: &Start, opened_at: Time, stride: Stride) -> SlideSteps {
+    let acted_at = start.commands.last().map_or(Time::ZERO, |timed| timed.at);
+    let (mut frames, mut ahead) = (VecDeque::new(), 0);
+    for frame in pictures(&Start { at: Time::ZERO, ..start.clone() }, stride) {
+        ahead += usize::from(frame.at > start.at.max(acted_at));
+        if ahead > STEPS_AHEAD {
+            break;
+        }
+        frames.push_back(frame);
+        // The oldest frame only tells when the step before the first one was.
+        if frames.len() > usize::from(Presses::COUNT_MAX) + 1 {
+            frames.pop_front();
+        }
+    }
+    let mut before = frames.pop_front().map_or(Time::ZERO, |frame| frame.at);
+    let step = |frame: Frame| {
+        // A link opens after all events of an instant, so a slide cannot begin between two of them.
+        let previous = std::mem::replace(&mut before, frame.at);
+        // A whole term plays during its press.
+        let at = if stride == Stride::Term { previous } else { Time::from_us(frame.at.us() - 1) };
+        let at = Some(at).filter(|_| frame.at > previous);
+        SlideStep { share: at.and_then(|at| share(Start { at, ..start.clone() })), frame }
+    };
+    let steps: Vec<SlideStep> = frames.into_iter().map(step).collect();
+    let until = |at: Time| steps.partition_point(|step| step.frame.at <= at);
+    let action = start.commands.iter().find(|timed| timed.at >= opened_at && timed.at > Time::ZERO);
+    let last = if start.at < acted_at { steps.len() } else { until(start.at) }.saturating_sub(1);
+    let first = action.map_or(0, |timed| until(Time::from_us(timed.at.us() - 1))).min(last);
+    SlideSteps { steps, first, last }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::script::Script;
+    use model::frame::EventKind;
+
+    fn run(script: &str) -> Start {
+        Script::read(script).unwrap().run()
+    }
+
+    const CRASH: &str =
+        "world seed=4 servers=3\ntime-out server=A\npass ms=25000\ncrash server=A\nuntil events leads=2";
+
+    #[test]
+    fn the_default_slide_leads_from_the_first_action_to_now() {
+        let SlideSteps { steps, first, last } = steps(&run(CRASH), Time::ZERO, Stride::Raft);
+        let kind = |nth: usize| steps[nth].frame.step.as_ref().unwrap().line.kind;
+        assert_eq!((kind(first), kind(last)), (EventKind::Crash, EventKind::Leads));
+        assert!(first > 0 && last + 1 < steps.len(), "earlier and later steps are offered too");
+    }
+
+    #[test]
+    fn a_slide_from_any_step_plays_exactly_the_listed_steps() {
+        let listed = steps(&run(CRASH), Time::ZERO, Stride::Raft).steps;
+        let openings = listed.iter().enumerate().filter_map(|(nth, step)| Some((nth, step.share.as_ref()?)));
+        assert!(openings.clone().count() > 5);
+        for (nth, share) in openings {
+            let played =
+                pictures(&share::decode(share).unwrap().start, Stride::Raft).skip(1).map(|frame| frame.step);
+            assert!(played.eq(listed[nth..].iter().map(|step| step.frame.step.clone())), "from step {nth}");
+        }
+    }
+
+    #[test]
+    fn a_long_run_offers_its_newest_steps() {
+        let elections = "time-out server=B\npass ms=3000\ntime-out server=A\npass ms=3000\n".repeat(20);
+        let start = run(&format!("world seed=4 pre-vote=off check-quorum=off\n{elections}"));
+        let SlideSteps { steps, first, last } = steps(&start, Time::ZERO, Stride::Raft);
+        assert_eq!((steps.len(), first, last), (200, 0, 199));
+        assert!(steps[last].frame.at > start.commands.last().unwrap().at);
+    }
+}
