@@ -32,7 +32,6 @@ mod world;
 pub use batch::{Batch, FailureGroup, Report, parallel_for_each};
 pub use correct_rules::{correct_rules, search_correct_rules};
 pub use counters::{Counters, Row};
-pub use guided::OPENING;
 pub use hunt::{Hunt, Progress, Suggestion};
 pub use plan::{DELAY_THRESHOLD, Delay, FailingRun, Plan, play};
 pub use random_run::{RunResult, options, run};

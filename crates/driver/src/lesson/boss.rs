@@ -180,7 +180,7 @@ fn opening() -> Vec<LessonStep> {
 }
 
 /// Returns the index of the sword purchase, if it is on this server's disk.
-pub fn sword(sim: &Sim, server: ServerId) -> Option<Index> {
+fn sword(sim: &Sim, server: ServerId) -> Option<Index> {
     let log = sim.node(server)?.log();
     let is_sword = |payload: &Payload| matches!(payload, Payload::Request { trade: Trade::Buy(_), .. });
     let found = log.entries_from(Index(1)).iter().find(|entry| is_sword(&entry.payload))?;
@@ -193,7 +193,7 @@ fn has_sword(sim: &Sim, server: ServerId) -> bool {
 
 /// Whether the server's last entry is on disk and from its current term, as a new leader's first
 /// entry is.
-pub fn last_is_durable(sim: &Sim, server: ServerId) -> bool {
+fn last_is_durable(sim: &Sim, server: ServerId) -> bool {
     sim.node(server).is_some_and(|node| {
         let last = node.log().last();
         node.log().durable() == last.index && last.term == node.term()

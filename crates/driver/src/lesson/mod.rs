@@ -36,11 +36,9 @@ use model::time::{Span, StoryClock, Time};
 use model::wire::{Part, Start};
 use simulation::sim::{Options, Sim, TraceEvent};
 
-pub(crate) use boss::{last_is_durable, sword};
 pub use chapter::{Chapter, Cue};
 pub use game::{Ending, Game, Move, Situation};
 pub use goal::Goal;
-pub(crate) use helpers::{A, B, CHEOLSU, buy, client_got_reply, heartbeat_fired};
 pub use steps::{LessonStep, Resolved, resolve};
 
 /// Everything about a lesson except its texts.

@@ -13,7 +13,8 @@ use std::ops::RangeInclusive;
 
 use super::game::{bad_ending, good_ending};
 use super::goal::{task, task_with_count};
-use super::{Challenge, Chapter, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, buy};
+use super::helpers::buy;
+use super::{Challenge, Chapter, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation};
 
 pub const LESSON: Lesson = Lesson {
     id: LessonId::SingleServer,

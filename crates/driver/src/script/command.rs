@@ -17,7 +17,7 @@ pub fn fields(line: &Line) -> Result<Fields> {
     ))
 }
 
-fn parse_value(name: &str, value: &str) -> FieldValue {
+pub fn parse_value(name: &str, value: &str) -> FieldValue {
     let text = |value: &str| FieldValue::Text(value.to_string());
     let letters =
         |group: &str| FieldValue::List(group.chars().map(|letter| text(&letter.to_string())).collect());

@@ -115,6 +115,15 @@ impl<'a> Player<'a> {
                 Ok(())
             }
             ScriptStep::Act(command) => self.execute(self.next_command_time(), command.clone()),
+            ScriptStep::PartitionFromOthers(command) => {
+                let mut command = command.clone();
+                if let Command::Partition { groups, .. } = &mut command {
+                    let (mut others, named) = (self.run.sim.server_ids(), groups.concat());
+                    others.retain(|server| !named.contains(server));
+                    groups.push(others);
+                }
+                self.execute(self.next_command_time(), command)
+            }
             ScriptStep::ActOn(pattern, command) => self.execute_on_message(pattern, command.clone()),
         }
     }

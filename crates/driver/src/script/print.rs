@@ -54,7 +54,12 @@ fn happened<'a>(
     let new = new.map(|line| format!("{} {}\n", line.at, words.fill(&line.text, &line.args)));
     // A refused command is reported even if its line is in parentheses.
     let refused = refused.map(|refusal| {
-        let invalid = if let ScriptStep::Act(command) = step { check_arguments(command).err() } else { None };
+        let invalid = match step {
+            ScriptStep::Act(command) | ScriptStep::PartitionFromOthers(command) => {
+                check_arguments(command).err()
+            }
+            _ => None,
+        };
         let why = invalid.unwrap_or_else(|| words.text(&refusal.key()).to_string());
         format!("{} {line}: {why}\n", player.run.sim.now())
     });

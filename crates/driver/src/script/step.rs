@@ -32,6 +32,8 @@ pub enum ScriptStep {
         breaks: Option<PromiseId>,
     },
     Act(Command),
+    /// A partition whose last group is `others`: all servers that the other groups do not name.
+    PartitionFromOthers(Command),
     /// Waits for a message, and then acts on it.
     ActOn(MessagePattern, Command),
 }
@@ -113,6 +115,11 @@ fn under(line: &Line) -> Result<ScriptStep> {
 
 fn act(line: &Line) -> Result<ScriptStep> {
     let mut fields = command::fields(line)?;
+    let groups = line.pairs().into_iter().find(|(name, _)| line.name() == "partition" && *name == "groups");
+    if let Some(named) = groups.and_then(|(_, groups)| groups.strip_suffix("/others")) {
+        fields.0.insert("groups".to_string(), command::parse_value("groups", named));
+        return command::command(line.name(), &fields).map(ScriptStep::PartitionFromOthers);
+    }
     if !["drop", "duplicate", "delay"].contains(&line.name()) || fields.0.contains_key("message") {
         return command::command(line.name(), &fields).map(ScriptStep::Act);
     }
