@@ -197,7 +197,9 @@
   function markEarlyPresses() {
     addEventListener('click', event => {
       const button = event.target.closest?.('button.live');
-      if (button && !('ready' in html.dataset)) button.dataset.early = '';
+      if (!button?.id || 'ready' in html.dataset || 'early' in button.dataset) return;
+      button.dataset.early = '';
+      html.dataset.early = `${html.dataset.early ?? ''} ${button.id}`;
     }, true);
   }
 

@@ -19,6 +19,7 @@ pub mod lesson;
 pub mod promise;
 pub mod rules;
 pub mod shop;
+pub mod sort;
 pub mod text_file;
 pub mod time;
 pub mod timeline;

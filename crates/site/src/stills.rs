@@ -64,7 +64,22 @@ pub fn still(kind: PageKind, words: &Words) -> Result<Html> {
         |class: &str, form| Html::element("div", &[("class", class)], picture(&frame, form, words));
     let banner = banner(unnamed_note(&frame, words));
     let content = [banner, container("pictures", form), container("pictures for-phones", Form::Narrow)];
-    Ok(Html::element("div", &[("class", "stage")], Html::concat(content)))
+    let dock = if kind == PageKind::Home { early_buttons(words) } else { Html::default() };
+    Ok(Html::element("div", &[("class", "stage")], Html::concat([Html::concat(content), dock])))
+}
+
+/// The home page's buttons until the app has loaded. `start.js` records their presses by ID, and the app repeats
+/// them on its own buttons. The first purchase is still under way, so the last button is disabled.
+fn early_buttons(words: &Words) -> Html {
+    let button = |key: &str, attributes: &[(&str, &str)]| {
+        Html::element("button", &[&[("type", "button")], attributes].concat(), Html::text(words.text(key)))
+    };
+    let buttons = [
+        button("button.crash-leader", &[("id", "button-crash-leader"), ("class", "big live")]),
+        button("button.retry", &[("id", "button-retry"), ("class", "big live")]),
+        button("button.buy-another", &[("class", "big"), ("aria-disabled", "true")]),
+    ];
+    Html::element("div", &[("class", "dock live")], Html::concat(buttons))
 }
 
 pub fn first_frame(start: Start) -> Result<Frame> {

@@ -8,6 +8,7 @@ use model::command::{Command, Timed};
 use model::frame::{EventKind, Explanation, Frame, Ground, Line, Step, Stride};
 use model::ids::{Endpoint, ServerId};
 use model::promise::PromiseKind;
+use model::sort::SortFew;
 use model::time::Time;
 use raft::Note;
 
@@ -242,7 +243,7 @@ fn telling_steps(mut replay: Replay, run: &Shrunk, blamed: ServerId) -> Vec<u64>
         .chain(of_blamed.iter().filter_map(|kind| latest(kind, Some(blamed))).filter(|_| is_safety))
         .chain(of_outage.iter().filter_map(|kind| latest(kind, None)).filter(|_| !is_safety));
     let mut chosen: Vec<u64> = lines.map(|line| line.event_number).take(STEPS_MAX).collect();
-    chosen.sort_unstable();
+    chosen.sort_few_by_key(|item| *item);
     chosen.dedup();
     chosen
 }

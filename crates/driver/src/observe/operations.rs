@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use model::frame::{Operation, OperationPair, OperationResult, OrderVerdict};
 use model::ids::{Ask, ClientId, ServerId};
 use model::shop::{Item, ReadTarget};
+use model::sort::SortFew;
 use model::time::Time;
 use raft::Note;
 use raft::shop::{Outcome, Trade};
@@ -64,7 +65,7 @@ impl OperationTracker {
     /// The last two operations, once there are two.
     pub fn pair(&self, sim: &Sim) -> Option<OperationPair> {
         let mut operations = [self.last[0]?, self.last[1]?];
-        operations.sort_by_key(|operation| operation.result != OperationResult::Bought);
+        operations.sort_few_by_key(|operation| operation.result != OperationResult::Bought);
         Some(OperationPair { operations, orders: orders(sim, operations) })
     }
 }

@@ -10,6 +10,7 @@ use crate::observed_run::Run;
 use model::command::{Command, Refusal, Timed};
 use model::frame;
 use model::rules::Rule;
+use model::sort::SortFew;
 use model::time::{Span, Time};
 use simulation::sim::{MessageId, TraceEvent};
 
@@ -120,7 +121,7 @@ impl<'a> Player<'a> {
                 if let Command::Partition { groups, .. } = &mut command {
                     let (mut others, named) = (self.run.sim.server_ids(), groups.concat());
                     others.retain(|server| !named.contains(server));
-                    groups.push(others);
+                    groups.extend(Some(others).filter(|others| !others.is_empty()));
                 }
                 self.execute(self.next_command_time(), command)
             }
@@ -222,7 +223,7 @@ impl<'a> Player<'a> {
     /// Describes the broken promises, earliest first.
     pub fn broken(&self) -> Vec<String> {
         let mut broken: Vec<_> = self.run.promises.broken().collect();
-        broken.sort_by_key(|(_, at)| *at);
+        broken.sort_few_by_key(|(_, at)| *at);
         broken.into_iter().map(|(name, at)| format!("{name} breaks at {at}")).collect()
     }
 }

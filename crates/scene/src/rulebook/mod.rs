@@ -12,6 +12,7 @@ use model::rules::{
     Bug, CheckQuorum, Commit, CommitIndexRule, Dedupe, DiskRule, Expiry, FirstChange, LogCheck, LogRule,
     MemberRule, PreVote, Queue, Quorum, Reads, Rule, Rules, TermRule, Votes, WRITTEN, Writes,
 };
+use model::sort::SortFew;
 use model::wire::Start;
 use model::words::{Args, Words, particle_after, plain};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
@@ -315,7 +316,7 @@ impl RulebookState {
         let mut functions = self.rules.written.map(|code| bodies(code.text())).unwrap_or_default();
         functions.retain(|(other, _)| *other != decision);
         functions.extend(body.map(|body| (decision, body.to_string())));
-        functions.sort();
+        functions.sort_few_by_key(|(decision, _)| *decision);
         let functions: Vec<_> =
             functions.into_iter().map(|(decision, body)| (Task::of(decision), body)).collect();
         self.rules.set(if functions.is_empty() {
@@ -474,7 +475,7 @@ pub fn quiz_answer(seed: u32, round: usize) -> Suspect {
             .find(|(slot_name, name, _)| (*slot_name, *name) == (slot.name, choice.name))
             .map(|(.., steps)| *steps)
     };
-    culprits.sort_by_key(steps);
+    culprits.sort_few_by_key(steps);
     culprits[round % ROUNDS]
 }
 

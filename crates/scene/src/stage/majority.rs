@@ -7,6 +7,7 @@ use std::fmt::Display;
 use model::frame::{ChangeKind, Frame, Role, Server};
 use model::ids::ServerId;
 use model::lesson::{LessonFocus, LessonId};
+use model::sort::SortFew;
 use model::words::{Words, plain};
 
 use super::cluster_queries::{all_accept_writes, leader};
@@ -48,7 +49,7 @@ impl Majority {
         let quorum = frame.quorum.as_ref().filter(|_| frame.voters() > 1 && !all_accept_writes(frame))?;
         let needed: usize =
             if matches!(subject, Subject::Copies(_)) { quorum.copies } else { quorum.votes }.into();
-        members.sort_by_key(|member| (*member != server.id, *member));
+        members.sort_few_by_key(|member| (*member != server.id, *member));
         let term = server.term;
         let is_old =
             matches!(subject, Subject::Copies(index) if server.entry(index).is_none_or(|it| it.term < term));
@@ -74,7 +75,7 @@ impl Majority {
         };
         let mut counts: Vec<Majority> = frame.servers.iter().filter_map(count).collect();
         let acting = frame.step.as_ref().and_then(|step| step.line.server);
-        counts.sort_by_key(|it| Reverse((Some(it.server) == acting, it.term, it.members.len())));
+        counts.sort_few_by_key(|it| Reverse((Some(it.server) == acting, it.term, it.members.len())));
         counts
     }
 

@@ -3,6 +3,7 @@
 
 use model::frame::Frame;
 use model::ids::{Endpoint, ServerId};
+use model::sort::SortFew;
 
 use super::is_cut;
 use super::layout::Layout;
@@ -30,10 +31,10 @@ pub fn groups(frame: &Frame) -> Vec<Vec<ServerId>> {
         let is_linked = |other: &ServerId| !is_cut(frame, id, *other) || !is_cut(frame, *other, id);
         let joined = groups.extract_if(.., |group| group.iter().any(is_linked));
         let mut group: Vec<ServerId> = joined.flatten().chain([id]).collect();
-        group.sort_unstable();
+        group.sort_few_by_key(|item| *item);
         groups.push(group);
     }
-    groups.sort_unstable();
+    groups.sort_few_by_key(Vec::clone);
     groups
 }
 

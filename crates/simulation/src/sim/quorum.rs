@@ -7,6 +7,7 @@ use std::cmp::Reverse;
 use model::frame::{CommitQuorum, DiskSpeed, Quorum, Stuck};
 use model::ids::{Endpoint, ServerId};
 use model::rules::Writes;
+use model::sort::SortFew;
 
 use super::Sim;
 use raft::{Node, Role, copies_needed, votes_needed};
@@ -123,7 +124,7 @@ fn commit(leader: ServerId, node: &Node) -> Option<CommitQuorum> {
     let members = node.members();
     let copies = node.known_copies().into_iter().filter(|(server, _)| members.contains(*server));
     let mut known: Vec<(ServerId, u64)> = copies.map(|(server, index)| (server, index.0)).collect();
-    known.sort_by_key(|(server, index)| (Reverse(*index), *server));
+    known.sort_few_by_key(|(server, index)| (Reverse(*index), *server));
     let held = node.held_by_a_quorum()?;
     let written_in = node.log().id_at(held).map(|id| id.term);
     let waits = held > node.commit_index() && written_in.is_some_and(|written| written < node.term());

@@ -2,6 +2,7 @@
 //! server. It gains a point for each load that the user tries.
 
 use model::frame::{Load, Point as Measured};
+use model::sort::SortFew;
 use model::words::{Words, plain};
 
 use crate::graphics::geometry::Point;
@@ -45,7 +46,7 @@ pub fn curve(plot: &Plot, load: &Load, words: &Words) -> Vec<Shape> {
     let bottom = top + height;
     // Newest first, so that deduplication keeps the newest measurement for each number of users.
     let mut points: Vec<&Measured> = load.point.iter().chain(load.points.iter().rev()).collect();
-    points.sort_by_key(|point| point.users);
+    points.sort_few_by_key(|point| point.users);
     points.dedup_by_key(|point| point.users);
     let positions: Vec<Point> =
         points.iter().map(|point| plot.at(point.users, point.mean_us as f64 / 1_000.0)).collect();

@@ -5,6 +5,7 @@ use crate::plan::DELAY_THRESHOLD;
 use model::command::Command;
 use model::frame::{DiskSpeed, MessageKind};
 use model::ids::{ClientId, Endpoint, ServerId};
+use model::sort::SortFew;
 use model::time::Span;
 use raft::{Node, Role};
 use simulation::sim::{Flight, Sim};
@@ -63,7 +64,7 @@ impl Mover<'_> {
             members.iter().filter(|id| *id != server && exists.contains(id)).collect();
         self.rng.shuffle(&mut group);
         let leader = self.sim().leader();
-        group.sort_by_key(|voter| Some(*voter) == leader);
+        group.sort_few_by_key(|voter| Some(*voter) == leader);
         group.truncate(usize::from(members.count() / 2 + u8::from(!members.contains(server))));
         group.iter().for_each(|voter| self.revive(*voter));
         group.push(server);

@@ -10,6 +10,7 @@ use crate::world::decider;
 use model::command::Command;
 use model::ids::{ClientId, ServerId};
 use model::shop::Item;
+use model::sort::SortFew;
 use model::time::Span;
 use simulation::sim::{Answer, Sim};
 
@@ -210,7 +211,7 @@ impl Mover<'_> {
 
     /// Partitions the network into `group` and the rest.
     fn split(&mut self, mut group: Vec<ServerId>) {
-        group.sort();
+        group.sort_few_by_key(|item| *item);
         let mut rest = self.sim().server_ids();
         rest.retain(|server| !group.contains(server));
         if rest.is_empty() {

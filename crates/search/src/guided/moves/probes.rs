@@ -3,6 +3,7 @@
 use crate::plan::DELAY_THRESHOLD;
 use model::command::Command;
 use model::ids::{ClientId, ServerId};
+use model::sort::SortFew;
 use model::time::{Span, Time};
 use raft::Members;
 use simulation::promise::{can_make_progress, nothing_waits};
@@ -103,7 +104,7 @@ impl Mover<'_> {
         let mut running: Vec<ServerId> =
             self.sim().nodes().map(|(id, _)| id).filter(|id| members.contains(*id)).collect();
         self.rng.shuffle(&mut running);
-        running.sort_by_key(|server| key(*server));
+        running.sort_few_by_key(|server| key(*server));
         let spare = running.into_iter().skip(usize::from(members.count() / 2 + 1));
         self.execute_all(spare.map(|server| Command::Crash { server }));
     }
