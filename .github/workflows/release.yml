@@ -32,7 +32,8 @@ jobs:
     env:
       TARGET: ${{ matrix.target }}
       BINARY: target/${{ matrix.target }}/cli/replay${{ matrix.suffix }}
-      # Link the C runtime statically, so that Windows users need no Visual C++ Redistributable.
+      # Link the C runtime statically, so that the program needs no particular glibc and no Visual C++ Redistributable.
+      CARGO_TARGET_X86_64_UNKNOWN_LINUX_GNU_RUSTFLAGS: -C target-feature=+crt-static
       CARGO_TARGET_X86_64_PC_WINDOWS_MSVC_RUSTFLAGS: -C target-feature=+crt-static
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
@@ -48,6 +49,9 @@ jobs:
         run: |
           rm -r words
           "$BINARY" tests/released/run.txt
+      - name: Check that the Linux program is static
+        if: runner.os == 'Linux'
+        run: file "$BINARY" | grep -E 'static(ally|-pie) linked'
       - name: Pack
         run: |
           name="replay-${GITHUB_REF_NAME#v}-$TARGET"

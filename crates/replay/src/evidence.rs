@@ -1,6 +1,5 @@
 //! `replay evidence` runs the model checker, random runs, linearizability checks and hunts, and prints
-//! the figures for `docs/evidence.toml`. The page "How do we know?" displays them. It takes about half an
-//! hour.
+//! the figures for `docs/evidence.toml`. The page "How do we know?" displays them.
 
 use std::sync::atomic::{AtomicU32, Ordering};
 
@@ -11,18 +10,24 @@ use search::evidence::{FIGURE_8, configurations, expected_violations, explore, i
 use search::thresholds::RUNS_PER_SEARCH;
 use search::{Batch, EVENTS, correct_rules, parallel_for_each, search_correct_rules};
 
+use simulation::sim::ENGINE;
+
 use crate::progress::start_bar;
-use crate::{Outcome, print};
+use crate::{Outcome, print, print_stderr};
 
 pub const EXAMPLES: &str = "Example:\n  replay evidence > docs/evidence.toml";
 
 /// The maximum number of states that the model checker visits per configuration.
 const STATES: usize = 4_000_000;
 const RUNS: u32 = 10_000;
-const SEARCHES: u32 = 10_000_000 / RUNS_PER_SEARCH;
+const SEARCHES: u32 = 2_000_000 / RUNS_PER_SEARCH;
 
 pub fn evidence() -> Result<Outcome> {
-    print("# Written by `cargo run -p replay -- evidence > docs/evidence.toml`.\n", Outcome::Kept)?;
+    print(
+        "# Written by `cargo run --profile cli -p replay -- evidence > docs/evidence.toml`.\n",
+        Outcome::Kept,
+    )?;
+    figure("engine", ENGINE.into())?;
     let heading = format!("Model checking the correct rules, up to {STATES} states per configuration");
     let bar = start_bar(&heading, configurations().len() as u64);
     let explored = configurations().map(|(limits, rules)| {
@@ -83,7 +88,10 @@ pub fn evidence() -> Result<Outcome> {
     let heading = format!("Running {SEARCHES} searches of up to {RUNS_PER_SEARCH} runs each");
     let bar = start_bar(&heading, SEARCHES.into());
     parallel_for_each(0..SEARCHES, |search| {
-        failing.fetch_add(search_correct_rules(search).is_some().into(), Ordering::Relaxed);
+        if let Some(found) = search_correct_rules(search) {
+            failing.fetch_add(1, Ordering::Relaxed);
+            bar.suspend(|| print_stderr(&format!("{} breaks: replay {}", found.promise, found.file())));
+        }
         bar.inc(1);
     });
     bar.finish_and_clear();

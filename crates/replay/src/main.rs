@@ -100,7 +100,7 @@ enum CliCommand {
     /// Decide whether given logs can occur, who can win, and which entries are safe
     #[command(after_help = solve::EXAMPLES)]
     Solve(solve::SolveArgs),
-    /// Run all checks and print the figures for docs/evidence.toml (takes an hour or more)
+    /// Run all checks and print the figures for docs/evidence.toml (takes up to an hour)
     #[command(after_help = evidence::EXAMPLES)]
     Evidence,
 }

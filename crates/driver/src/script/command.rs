@@ -9,8 +9,8 @@ use super::Result;
 use super::lines::Line;
 
 pub fn fields(line: &Line) -> Result<Fields> {
-    if let Some(format_value) = line.subject().next() {
-        return Err(format!("{format_value:?} has no name: write name=value"));
+    if let Some(value) = line.subject().next() {
+        return Err(format!("{value:?} has no name: write name=value"));
     }
     Ok(Fields(
         line.pairs().into_iter().map(|(name, value)| (name.to_string(), parse_value(name, value))).collect(),

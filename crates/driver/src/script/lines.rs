@@ -11,11 +11,11 @@ pub struct Line {
     text: String,
     /// Whether the line is in parentheses, which suppresses its events in the output.
     pub is_silent: bool,
-    /// For a `format_user_code` line, the indented user code that follows it.
+    /// For a `written` line, the indented user code that follows it.
     code_lines: Vec<String>,
 }
 
-/// The indentation of user code below a `format_user_code` line.
+/// The indentation of user code below a `written` line.
 const INDENT: &str = "    ";
 
 /// Splits a script into blocks, each with its source text and its lines. `---` ends a block. The text
@@ -79,7 +79,7 @@ impl Line {
         pairs.map(|(name, value)| (name, value.trim_matches('"'))).collect()
     }
 
-    /// Compiles the user code below a `format_user_code` line.
+    /// Compiles the user code below a `written` line.
     pub fn code(&self) -> Result<Rule, String> {
         let lines = self.code_lines.iter().map(|line| line.strip_prefix(INDENT).unwrap_or(line));
         let text = lines.collect::<Vec<_>>().join("\n");
@@ -96,7 +96,7 @@ impl Line {
     }
 }
 
-/// Formats user code as a `format_user_code` block.
+/// Formats user code as a `written` block.
 pub fn format_user_code(code: &str) -> String {
     let line = |line: &str| if line.is_empty() { "\n".to_string() } else { format!("{INDENT}{line}\n") };
     "written\n".to_string() + &code.lines().map(line).collect::<String>()

@@ -1,5 +1,5 @@
 //! Plays a script and prints it with the resulting events below each block, which is the format of the
-//! golden files. It also handles `replay_under` lines by replaying the script under a wrong rule.
+//! golden files. It also handles `under` lines by replaying the script under a wrong rule.
 
 use model::frame::{self, EventKind};
 use model::promise::PromiseId;

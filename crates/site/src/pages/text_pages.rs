@@ -19,11 +19,11 @@ use crate::routes::PageKind;
 
 /// The checks on the page "How do we know?": the text key of each, and the command that reproduces it.
 const CHECKS: [(&str, &str); 6] = [
-    ("orders", "cargo run -p replay -- evidence"),
-    ("notices", "cargo run -p replay -- evidence"),
+    ("orders", "cargo run --profile cli -p replay -- evidence"),
+    ("notices", "cargo run --profile cli -p replay -- evidence"),
     ("runs", "cargo run -p replay -- hunt --seeds 0..10000"),
-    ("answers", "cargo run -p replay -- evidence"),
-    ("breaker", "cargo run -p replay -- evidence"),
+    ("answers", "cargo run --profile cli -p replay -- evidence"),
+    ("breaker", "cargo run --profile cli -p replay -- evidence"),
     ("same", "cargo xtask test"),
 ];
 
