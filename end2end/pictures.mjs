@@ -76,16 +76,22 @@ async function preview() {
 
 /** A wrong rule, its counterexample beside the correct run, and the timeline of that run. */
 async function rulebook() {
-  const page = await open('en/rulebook/?rule=quorum:one', 1280, 680);
+  // The changed rule is the seventh, so the window must be tall.
+  const page = await open('en/rulebook/?rule=quorum:one', 1280, 800);
   await press(page, 'Break it for me');
   await page.locator('#play-counterexample').waitFor();
   await save(page, 'docs/rulebook.png', WIDTH);
+  await page.setViewportSize({ width: 1280, height: 680 });
   await page.locator('#play-counterexample').click();
   await page.locator('.mine .client.harmed').waitFor({ timeout: 60_000 });
   await page.locator('.playback').getByRole('button', { name: 'Play', exact: true }).waitFor();
   await save(page, 'docs/two-worlds.png', WIDTH);
+  await page.setViewportSize({ width: 1680, height: 680 });
   await press(page, 'Timeline');
   await page.locator('.lanes .violation').waitFor();
+  // The timeline opens at the violation, and the picture must begin before the purchase.
+  await page.waitForTimeout(500);
+  await page.locator('.lanes').evaluate(lanes => lanes.scrollBy(-260, 0));
   await save(page, 'docs/timeline.png', WIDTH);
   await page.close();
 }

@@ -13,6 +13,13 @@ use search::{correct_rules, parallel_for_each};
 use super::hunt::from_env;
 
 #[test]
+fn the_published_figures_are_of_this_engine() {
+    let figures: toml::Table = include_str!("../../docs/evidence.toml").parse().expect("TOML");
+    let engine = figures.get("engine").and_then(toml::Value::as_integer);
+    assert_eq!(engine, Some(simulation::sim::ENGINE.into()), "docs/evidence.md says how to renew the file");
+}
+
+#[test]
 fn the_right_rules_keep_all_promises_in_every_order() {
     let max_states = from_env("EXPLORE_STATES", 20_000) as usize;
     for (limits, rules) in configurations() {
