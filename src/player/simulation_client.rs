@@ -52,7 +52,7 @@ pub enum Advanced {
     },
 }
 
-/// What is wrong with user code that compiles.
+/// The findings about user code that compiles.
 pub struct Findings {
     pub violation: Option<Violation>,
     pub lint: Option<CodeError>,

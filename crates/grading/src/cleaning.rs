@@ -40,7 +40,7 @@ fn function_name_at(line: &str) -> Option<usize> {
     })
 }
 
-/// What precedes every line of a quoted email or a listing.
+/// The prefix of every line of a quoted email or a listing.
 #[derive(Clone, Copy)]
 enum Prefix {
     Quote,

@@ -1,4 +1,4 @@
-//! A sort for a handful of items. The standard sort is compiled anew for every closure, which adds about 2 KB to
+//! A sort for short lists. The standard sort is compiled again for every closure, which adds about 2 KB to
 //! the download each time.
 
 pub trait SortFew<T> {

@@ -1,4 +1,4 @@
-//! What a server does under a wrong rule. `crates/model/src/rules.rs` explains each rule.
+//! The behavior of a server under the wrong rules. `crates/model/src/rules.rs` explains each rule.
 //!
 //! You can skip this module to learn Raft. The other modules call it in one line where a mistake takes effect.
 //! Under the correct rules, a call does nothing, or returns its argument or what its comment says. A mistake
