@@ -16,6 +16,7 @@
 use model::ids::{EntryId, Index, Round, Term};
 use model::time::{Span, Time};
 use raft::shop::{Outcome, Shop};
+use raft::sorted::SortedSet;
 use raft::{AppendAnswer, Body, Config, Entry, Note, Payload, Reply, Snapshot, StepDown, TimerKind, Write};
 
 use crate::single_node_harness::{
@@ -78,7 +79,7 @@ fn a_newer_term_makes_any_server_a_follower() {
 fn a_vote_from_an_earlier_election_does_not_count() {
     let [_, _, mut candidate, _] = in_each_role();
     candidate.receive('B', 1, Body::VoteAnswer { granted: true });
-    assert_eq!((candidate.role(), candidate.node.votes()), ("candidate", [id('A')].into()));
+    assert_eq!((candidate.role(), candidate.node.votes()), ("candidate", SortedSet::from_iter([id('A')])));
 }
 
 /// This is how a leader that was cut off learns that it has been replaced.
@@ -208,7 +209,7 @@ fn a_server_without_a_leader_starts_a_pre_vote_and_then_campaigns() {
         server.receive('C', term, Body::PreVoteAnswer { granted: true, asked, round: ROUND });
         assert_eq!((server.role(), server.term()), ("candidate", term + 1), "was {before}");
         assert_eq!(server.node.voted_for(), Some(id('A')));
-        assert_eq!(server.node.votes(), [id('A')].into());
+        assert_eq!(server.node.votes(), SortedSet::from_iter([id('A')]));
         assert_eq!(server.take_sent(), ['B', 'C'].map(|to| (to, Body::Vote { last: START })));
         assert_eq!(server.take_timers(TimerKind::Election), [(ELECTION, ELECTION.doubled())]);
     }
@@ -225,7 +226,7 @@ fn a_server_that_cannot_win_does_not_campaign() {
             server.receive(from, 0, Body::PreVoteAnswer { granted, asked, round: ROUND });
         }
         assert_eq!((server.role(), server.term()), ("pre-candidate", 0));
-        assert_eq!(server.node.votes(), [id('A'), id('B')].into(), "these would vote for it");
+        assert_eq!(server.node.votes(), SortedSet::from_iter([id('A'), id('B')]), "these would vote for it");
     }
 }
 
@@ -301,7 +302,7 @@ fn a_candidates_own_vote_counts_once_it_is_durable() {
     candidate.slow_disk = true;
     candidate.campaign();
     candidate.receive('B', 1, Body::VoteAnswer { granted: true });
-    assert_eq!((candidate.role(), candidate.node.votes()), ("candidate", [id('B')].into()));
+    assert_eq!((candidate.role(), candidate.node.votes()), ("candidate", SortedSet::from_iter([id('B')])));
     candidate.sync();
     assert_eq!(candidate.role(), "leader");
 }
@@ -316,7 +317,10 @@ fn a_vote_is_not_durable_before_the_writes_that_came_first() {
     candidate.receive('C', 2, Body::VoteAnswer { granted: true });
     for _ in ["the term that B leads", "its entry"] {
         candidate.sync_oldest();
-        assert_eq!((candidate.role(), candidate.node.votes()), ("candidate", [id('C')].into()));
+        assert_eq!(
+            (candidate.role(), candidate.node.votes()),
+            ("candidate", SortedSet::from_iter([id('C')]))
+        );
         let is_vote = |(_, body): &(char, Body)| matches!(body, Body::Vote { .. });
         assert!(!candidate.take_sent().iter().any(is_vote), "it has not asked for votes yet");
     }

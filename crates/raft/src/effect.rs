@@ -128,10 +128,12 @@ impl Outbox {
         self.now
     }
 
+    #[inline]
     pub(super) fn push(&mut self, effect: Effect) {
         self.effects.push(effect);
     }
 
+    #[inline]
     pub(super) fn note(&mut self, note: Note) {
         self.effects.push(Effect::Note(note));
     }

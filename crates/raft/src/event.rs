@@ -1,7 +1,6 @@
 //! Events: the input of a server, such as messages, timers and completed disk writes. The simulation
 //! passes them to `Node::handle` one at a time.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use model::ids::{ClientId, Index, RequestNumber, ServerId, Term, ViewNumber, WriteId};
@@ -12,6 +11,7 @@ use super::message::Message;
 use super::snapshot::Snapshot;
 use super::write_ahead_log::Record;
 use crate::shop::{Account, Trade};
+use crate::sorted::SortedMap;
 
 /// Something that happens to a server. Events are its only input.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -73,7 +73,7 @@ pub struct Recovered {
     /// bad record up to it means that the disk is damaged.
     pub synced: Index,
     /// Only under `log=in-place`: the accounts that were overwritten on disk.
-    pub in_place: BTreeMap<Owner, Account>,
+    pub in_place: SortedMap<Owner, Account>,
 }
 
 /// A server's timers. Setting a timer that is already running restarts it.

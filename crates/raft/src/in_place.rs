@@ -5,7 +5,7 @@
 //! in between, the money is gone, the goods never arrive, and there is no log from which to finish the
 //! purchase.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 
 use model::check::Check;
 use model::ids::{ClientId, RequestNumber, WriteId};
@@ -17,13 +17,14 @@ use super::effect::{Effect, Outbox, Reply, Write};
 use super::idempotent_receiver::Applied;
 use super::note::Note;
 use crate::shop::{Account, Outcome};
+use crate::sorted::SortedMap;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct InPlace {
     /// Purchases on their way to the disk, oldest first. Only the first one is being written.
     purchases: VecDeque<Purchase>,
     /// The accounts on disk, once all writes so far are durable.
-    pub(super) on_disk: BTreeMap<Owner, Account>,
+    pub(super) on_disk: SortedMap<Owner, Account>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -59,7 +60,7 @@ impl Node {
         true
     }
 
-    fn items_on_disk(&self, owner: Owner) -> BTreeMap<Item, i64> {
+    fn items_on_disk(&self, owner: Owner) -> SortedMap<Item, i64> {
         self.in_place.on_disk.get(&owner).map(|account| account.items.clone()).unwrap_or_default()
     }
 

@@ -18,7 +18,6 @@
 //!
 //! Without a lease, the leader confirms each read as usual ([`reads`](super::reads)).
 
-use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 
 use model::clock::ClockRate;
@@ -29,11 +28,12 @@ use model::time::{Span, Time};
 use super::config::Config;
 use super::effect::Outbox;
 use super::{Node, Role};
+use crate::sorted::SortedMap;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Lease {
     /// When each recent round of heartbeats was sent, by the leader's clock.
-    sent: BTreeMap<Round, Time>,
+    sent: SortedMap<Round, Time>,
     /// The leader has sent TimeoutNow. This is tracked under all rules, because they can change in a run.
     is_given_up: bool,
 }

@@ -6,14 +6,13 @@
 //! a majority of the servers that seem to be alive: if the network splits, each side presumes the other
 //! dead, and both decide.
 
-use std::collections::BTreeSet;
-
 use model::ids::ServerId;
 use model::rules::Rules;
 
 use super::decisions::{Committed, IsMajority, ask, without_tracing};
 use super::{Node, Role};
 use crate::decisions::inputs::List;
+use crate::sorted::SortedSet;
 
 /// The number of votes needed among `servers`, of which `living` are responding.
 pub fn votes_needed(servers: u8, living: u8, rules: &Rules) -> u8 {
@@ -53,7 +52,7 @@ impl Node {
     }
 
     /// Whether `count` servers form a quorum. The peers in `answered`, plus this server, count as alive.
-    pub(super) fn are_enough_of(&self, count: u8, answered: &BTreeSet<ServerId>) -> bool {
+    pub(super) fn are_enough_of(&self, count: u8, answered: &SortedSet<ServerId>) -> bool {
         self.are_enough(count, self.count(answered) + 1)
     }
 

@@ -14,8 +14,6 @@
 //! A client that accepts stale values may ask any server. The reply names the last entry that it
 //! reflects.
 
-use std::collections::BTreeMap;
-
 use model::ids::{Ask, ClientId, Round, ServerId, ViewNumber};
 use model::rules::Reads;
 use model::shop::ReadTarget;
@@ -23,6 +21,7 @@ use model::shop::ReadTarget;
 use super::effect::{Effect, Outbox, Reply, View};
 use super::note::Note;
 use super::{Node, Role};
+use crate::sorted::SortedMap;
 
 /// A client's read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -38,7 +37,7 @@ pub struct PendingViews {
     /// Each read waits for a majority to answer this round of heartbeats, or a later one.
     waiting: Vec<(Read, Round)>,
     /// The newest round that each follower has answered.
-    answered: BTreeMap<ServerId, Round>,
+    answered: SortedMap<ServerId, Round>,
 }
 
 impl Node {
@@ -82,7 +81,7 @@ impl Node {
     /// A follower has answered a round of heartbeats.
     pub(super) fn confirm_round(&mut self, from: ServerId, round: Round, out: &mut Outbox) {
         let Role::Leader(leader) = &mut self.role else { return };
-        let newest = leader.views.answered.entry(from).or_default();
+        let newest = leader.views.answered.get_or_default(from);
         *newest = (*newest).max(round);
         self.answer_confirmed_views(out);
     }

@@ -15,6 +15,7 @@ use serde::{Deserialize, Serialize};
 
 use super::decisions::{MayBuy, ask};
 use crate::decisions::inputs::{Customer, Stock};
+use crate::sorted::SortedMap;
 
 /// The money and the items of one owner.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -22,7 +23,7 @@ pub struct Account {
     /// In won.
     pub money: i64,
     /// The quantity of each item. Items that this owner has never had are missing.
-    pub items: BTreeMap<Item, i64>,
+    pub items: SortedMap<Item, i64>,
 }
 
 impl Account {
@@ -32,7 +33,9 @@ impl Account {
 
     /// The quantity of each item, zeros included.
     pub fn counts(&self) -> BTreeMap<Item, i64> {
-        Item::ALL.map(|item| (item, self.count(item))).into()
+        let mut counts = BTreeMap::new();
+        counts.extend(Item::ALL.map(|item| (item, self.count(item))));
+        counts
     }
 }
 
@@ -78,7 +81,7 @@ pub enum Outcome {
 /// All accounts, and the prices.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Shop {
-    accounts: BTreeMap<Owner, Account>,
+    accounts: SortedMap<Owner, Account>,
     prices: Prices,
 }
 
@@ -87,10 +90,10 @@ impl Shop {
     /// item.
     pub fn open(customers: u8, money: u64, stock: u64) -> Shop {
         let (money, stock) = (money as i64, stock as i64);
-        let mut accounts: BTreeMap<Owner, Account> = (1..=customers)
+        let mut accounts: SortedMap<Owner, Account> = (1..=customers)
             .map(|number| (Owner::Customer(number), Account { money, ..Account::default() }))
             .collect();
-        let items = Item::ALL.map(|item| (item, stock)).into();
+        let items = SortedMap::from_iter(Item::ALL.map(|item| (item, stock)));
         accounts.insert(Owner::Shop, Account { money: 0, items });
         Shop { accounts, prices: Prices::default() }
     }
@@ -100,12 +103,12 @@ impl Shop {
     }
 
     /// All accounts, those of the customers first.
-    pub fn accounts(&self) -> &BTreeMap<Owner, Account> {
+    pub fn accounts(&self) -> &SortedMap<Owner, Account> {
         &self.accounts
     }
 
     /// Replaces the given accounts and leaves all others as they are.
-    pub fn overwrite(&mut self, accounts: BTreeMap<Owner, Account>) {
+    pub fn overwrite(&mut self, accounts: SortedMap<Owner, Account>) {
         self.accounts.extend(accounts);
     }
 
@@ -146,10 +149,10 @@ impl Shop {
         let (count, price) = (i64::from(goods.count), self.price(goods));
         let from = self.account(seller);
         from.money += price;
-        *from.items.entry(goods.item).or_default() -= count;
+        *from.items.get_or_default(goods.item) -= count;
         let to = self.account(buyer);
         to.money -= price;
-        *to.items.entry(goods.item).or_default() += count;
+        *to.items.get_or_default(goods.item) += count;
     }
 
     fn price(&self, goods: Goods) -> i64 {
@@ -157,7 +160,7 @@ impl Shop {
     }
 
     fn account(&mut self, owner: Owner) -> &mut Account {
-        self.accounts.entry(owner).or_default()
+        self.accounts.get_or_default(owner)
     }
 }
 

@@ -6,6 +6,7 @@ use model::command::Command;
 use model::ids::ServerId;
 use model::promise::PromiseId;
 use model::rules::Rules;
+use model::sort::SortFew;
 use model::time::{Span, Time};
 use raft::Change;
 use raft::decisions::TimeoutRange;
@@ -90,7 +91,7 @@ pub fn run(seed: u32, events: u64, rules: Rules) -> RunResult {
     while world.step(end).is_some() {}
     world.counters.split_votes = world.elections.split_votes().count() as u64;
     let mut broken: Vec<(PromiseId, Time)> = world.promises.broken().collect();
-    broken.sort_by_key(|(_, at)| *at);
+    broken.sort_few_by_key(|(_, at)| *at);
     RunResult { plan: world.plan, counters: world.counters, broken, stuck, end, hash: world.sim.hash() }
 }
 

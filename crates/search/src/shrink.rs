@@ -11,7 +11,6 @@
 //! also try the smaller runs with other seeds. Under `quorum=one`, that shrinks a run from 39 commands
 //! to 2.
 
-use std::collections::BTreeSet;
 use std::ops::Range;
 
 use model::command::{Command, Timed};
@@ -19,6 +18,7 @@ use model::ids::{ClientId, ServerId};
 use model::promise::PromiseId;
 use model::shop::Item;
 use model::time::{Span, Time};
+use raft::sorted::SortedSet;
 
 use simulation::share::{self, SharedRun};
 use simulation::sim::{ENGINE, Options};
@@ -285,7 +285,7 @@ impl Shrinker {
         let unusual = options.differences(&self.requested.options).into_iter();
         // Do not merge several buyers into one, or turn a buyer's sale into another purchase. If a
         // customer buys several things, it is hard to see which one was lost.
-        let buyers: BTreeSet<ClientId> = commands.iter().filter_map(buyer).collect();
+        let buyers: SortedSet<ClientId> = commands.iter().filter_map(buyer).collect();
         let unusual = unusual.filter(|(name, _)| *name != "customers" || buyers.len() < 2);
         let buys_another =
             |command: &Command| matches!(command, Command::Sell { client, .. } if buyers.contains(client));

@@ -1,12 +1,11 @@
 //! A run that a hunt is generating. It wraps the simulation with the promise checkers and counters, and
 //! records each accepted command in a `Plan` so that the run can be reproduced.
 
-use std::collections::BTreeSet;
-
 use model::command::{Command, Timed};
 use model::ids::ServerId;
 use model::time::{Span, Time};
 use raft::Note;
+use raft::sorted::SortedSet;
 use simulation::election_tracker::ElectionTracker;
 use simulation::promise::Promises;
 use simulation::sim::{Detail, Sim, TraceEvent};
@@ -24,7 +23,7 @@ pub struct World {
     /// The server that most recently voted, wrote or acknowledged something. Faults often target it.
     pub decider: Option<ServerId>,
     /// Servers with a damaged disk. They refuse to start.
-    pub lost_disks: BTreeSet<ServerId>,
+    pub lost_disks: SortedSet<ServerId>,
 }
 
 impl World {
@@ -36,7 +35,7 @@ impl World {
             elections: ElectionTracker::default(),
             plan,
             decider: None,
-            lost_disks: BTreeSet::new(),
+            lost_disks: SortedSet::default(),
         }
     }
 

@@ -1,18 +1,17 @@
 //! Tracks the candidates of each term and whether one of them won. A lesson and the hunt's
 //! counters use this to detect split votes, which no single server can report.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use crate::sim::{Detail, TraceEvent};
 use model::ids::{ServerId, Term};
 use raft::Note;
+use raft::sorted::{SortedMap, SortedSet};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct ElectionTracker(BTreeMap<Term, Election>);
+pub struct ElectionTracker(SortedMap<Term, Election>);
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Election {
-    candidates: BTreeSet<ServerId>,
+    candidates: SortedSet<ServerId>,
     won: bool,
 }
 
@@ -22,9 +21,9 @@ impl ElectionTracker {
             let Detail::Noted { server, note } = detail else { continue };
             match note {
                 Note::Campaigns { term } => {
-                    self.0.entry(*term).or_default().candidates.insert(*server);
+                    self.0.get_or_default(*term).candidates.insert(*server);
                 }
-                Note::Leads { term, .. } => self.0.entry(*term).or_default().won = true,
+                Note::Leads { term, .. } => self.0.get_or_default(*term).won = true,
                 _ => {}
             }
         }
@@ -37,8 +36,8 @@ impl ElectionTracker {
     }
 
     /// The latest term that had candidates, and those candidates.
-    pub fn newest(&self) -> Option<(Term, &BTreeSet<ServerId>)> {
-        self.0.last_key_value().map(|(term, election)| (*term, &election.candidates))
+    pub fn newest(&self) -> Option<(Term, &SortedSet<ServerId>)> {
+        self.0.iter().next_back().map(|(term, election)| (*term, &election.candidates))
     }
 }
 

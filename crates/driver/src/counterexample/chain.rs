@@ -1,8 +1,6 @@
 //! Derives a counterexample's chain from its run: the decision that is to blame, the few steps that lead from there
 //! to the violation, and the outcome. Nothing here knows any particular rule.
 
-use std::collections::BTreeMap;
-
 use model::chain::{Chain, Input, Stop};
 use model::command::{Command, Timed};
 use model::frame::{EventKind, Explanation, Frame, Ground, Line, Step, Stride};
@@ -11,6 +9,7 @@ use model::promise::PromiseKind;
 use model::sort::SortFew;
 use model::time::Time;
 use raft::Note;
+use raft::sorted::SortedMap;
 
 use super::blame::blamed_event;
 use crate::lesson::Setup;
@@ -141,7 +140,7 @@ impl<'a> Fork<'a> {
     /// names the check that the server had skipped.
     fn first_difference(self) -> Fork<'a> {
         let next = |fork: &Fork<'a>| Fork::after(fork.wrong.clone(), fork.correct.clone());
-        let mut skipped = BTreeMap::new();
+        let mut skipped = SortedMap::default();
         for mut fork in std::iter::successors(Some(self.clone()), next).take_while(Fork::has_same_input) {
             for detail in &fork.events[0].details {
                 if let Detail::Noted { server, note: Note::Skips(check) } = detail {

@@ -4,10 +4,10 @@
 
 use model::frame::ChallengeTask;
 use model::ids::{Index, ServerId};
+use raft::sorted::{SortedMap, SortedSet};
 use raft::{Entry, Note};
 use simulation::order_tracker::OrderId;
 use simulation::sim::{Answer, Detail, Sim, TraceEvent};
-use std::collections::{BTreeMap, BTreeSet};
 
 use super::goal::task;
 
@@ -29,16 +29,16 @@ impl Stage {
 
 #[derive(Clone, Default)]
 pub struct CrashChallenge {
-    stages: BTreeMap<OrderId, Stage>,
+    stages: SortedMap<OrderId, Stage>,
     /// The last request that a leader has appended.
     newest: Option<OrderId>,
     /// The leader before the current event. After its crash, the simulation no longer reports it as
     /// leader.
     leader: Option<ServerId>,
     /// The newest request and its stage at each leader crash.
-    crashed_at: BTreeSet<(Stage, OrderId)>,
+    crashed_at: SortedSet<(Stage, OrderId)>,
     /// The log indexes at which each request was applied. There should be only one.
-    applied: BTreeMap<OrderId, BTreeSet<Index>>,
+    applied: SortedMap<OrderId, SortedSet<Index>>,
 }
 
 impl CrashChallenge {
@@ -69,12 +69,14 @@ impl CrashChallenge {
                 } => {
                     self.advance_to(entry, Stage::Committed);
                     if let Some(id) = entry.payload.request() {
-                        self.applied.entry(id).or_default().insert(entry.id.index);
+                        self.applied.get_or_default(id).insert(entry.id.index);
                     }
                 }
                 // A recovering server reapplies all entries after its snapshot, so forget those.
                 Detail::Noted { note: Note::Recovers { snapshot, .. }, .. } if is_alone => {
-                    self.applied.values_mut().for_each(|entries| entries.retain(|index| index <= snapshot));
+                    self.applied
+                        .iter_mut()
+                        .for_each(|(_, entries)| entries.retain(|index| index <= snapshot));
                 }
                 _ => (),
             }
@@ -84,7 +86,7 @@ impl CrashChallenge {
 
     fn advance_to(&mut self, entry: &Entry, stage: Stage) {
         if let Some(id) = entry.payload.request() {
-            let known = self.stages.entry(id).or_insert(stage);
+            let known = self.stages.get_or_insert_with(id, || stage);
             *known = (*known).max(stage);
         }
     }

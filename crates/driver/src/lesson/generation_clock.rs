@@ -11,10 +11,10 @@ use model::rules::{CheckQuorum, Rule, Rules, TermRule};
 use model::shop::Item;
 use model::time::{Span, StoryClock};
 use raft::shop::Outcome;
+use raft::sorted::SortedSet;
 use raft::{Note, TimerKind};
 use simulation::sim::{Answer, Cause, Detail, Options, Sim, TraceEvent};
 use std::cmp::Ordering;
-use std::collections::BTreeSet;
 
 use super::game::{breaks, good_ending};
 use super::goal::task;
@@ -159,7 +159,7 @@ type RequestId = (ClientId, RequestNumber);
 #[derive(Clone, Default)]
 struct TwoLeadersChallenge {
     /// Leaders that accepted a request while another server already led a newer term.
-    outdated: BTreeSet<ServerId>,
+    outdated: SortedSet<ServerId>,
     /// One of the `outdated` leaders has stepped down.
     stepped_down: bool,
     /// The newer leader has answered a request while the older one still led.
@@ -167,7 +167,7 @@ struct TwoLeadersChallenge {
     /// A server has crashed. The task then explains that a crashed server cannot accept an order.
     crashed: bool,
     /// Requests that were answered with "done".
-    answered: BTreeSet<RequestId>,
+    answered: SortedSet<RequestId>,
 }
 
 impl TwoLeadersChallenge {

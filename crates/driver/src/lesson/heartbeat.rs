@@ -10,10 +10,10 @@ use model::lesson::LessonId;
 use model::promise::PromiseId;
 use model::rules::{Rule, Votes};
 use model::time::{Span, Time};
+use raft::sorted::SortedSet;
 use raft::{Note, Role, TimerKind};
 use simulation::election_tracker::ElectionTracker;
 use simulation::sim::{Cause, Detail, Options, Sim, TraceEvent};
-use std::collections::BTreeSet;
 
 use super::game::{breaks, good_ending, random_ending};
 use super::goal::task;
@@ -170,7 +170,7 @@ fn ending(now: &Situation) -> Option<&'static str> {
 struct SplitVoteChallenge {
     elections: ElectionTracker,
     /// Split votes that do not count, because the user changed a timer afterwards.
-    disqualified: BTreeSet<Term>,
+    disqualified: SortedSet<Term>,
     /// The number of candidates in the latest successful election.
     candidates: Option<usize>,
 }

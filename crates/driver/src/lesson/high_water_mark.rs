@@ -12,8 +12,8 @@ use model::shop::Item;
 use model::time::Span;
 use raft::Note;
 use raft::shop::Outcome;
+use raft::sorted::{SortedMap, SortedSet};
 use simulation::sim::{Answer, Detail, Options, Sim, TraceEvent};
-use std::collections::{BTreeMap, BTreeSet};
 
 use super::game::{breaks, good_ending};
 use super::goal::task;
@@ -172,10 +172,10 @@ fn all_know(sim: &Sim, nth: usize) -> bool {
 #[derive(Clone, Default)]
 struct UnannouncedCommitChallenge {
     leader: Option<ServerId>,
-    applied: BTreeMap<(ClientId, RequestNumber), EntryId>,
-    answered: BTreeSet<EntryId>,
+    applied: SortedMap<(ClientId, RequestNumber), EntryId>,
+    answered: SortedSet<EntryId>,
     /// Confirmed entries whose leader crashed before any other server learned of the commit.
-    orphans: BTreeSet<EntryId>,
+    orphans: SortedSet<EntryId>,
     newest: Option<(ClientId, RequestNumber)>,
     /// The task that explains why the last leader crash left no orphan.
     missed: Option<&'static str>,
@@ -194,12 +194,12 @@ impl UnannouncedCommitChallenge {
                     self.applied.extend(entry.payload.request().map(|request| (request, entry.id)));
                 }
                 Detail::Learned { client, number, answer: Answer::Outcome(Outcome::Done), .. } => {
-                    self.answered.extend(self.applied.get(&(*client, *number)));
+                    self.answered.extend(self.applied.get(&(*client, *number)).copied());
                 }
                 Detail::Crashed { server } if self.leader == Some(*server) => {
                     let is_known =
                         |id: &EntryId| sim.nodes().any(|(_, node)| node.commit_index() >= id.index);
-                    self.orphans.extend(self.answered.iter().filter(|id| !is_known(id)));
+                    self.orphans.extend(self.answered.iter().filter(|id| !is_known(id)).copied());
                     let sold = self.newest.and_then(|newest| self.applied.get(&newest));
                     let is_answered = sold.is_some_and(|id| self.answered.contains(id));
                     self.missed = Some(if is_answered { "orphan-late" } else { "orphan-early" });

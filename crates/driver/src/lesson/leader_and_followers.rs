@@ -11,9 +11,9 @@ use model::rules::{Rule, Rules, Writes};
 use model::shop::{Item, Owner};
 use model::time::Span;
 use raft::shop::{Account, Outcome};
+use raft::sorted::{SortedMap, SortedSet};
 use raft::{Note, View};
 use simulation::sim::{Answer, Detail, Options, Sim, TraceEvent};
-use std::collections::{BTreeMap, BTreeSet};
 
 use super::game::{breaks, good_ending};
 use super::goal::task;
@@ -133,11 +133,11 @@ enum Age {
 struct StaleReadChallenge {
     /// The highest index that any server has applied. `accounts` is the state at that index.
     newest: Index,
-    accounts: BTreeMap<Owner, Account>,
+    accounts: SortedMap<Owner, Account>,
     /// The age of each value at the time when a server sent it.
-    shown: BTreeMap<(ClientId, ViewNumber, ServerId, Index), Age>,
+    shown: SortedMap<(ClientId, ViewNumber, ServerId, Index), Age>,
     /// Clients that were shown a stale value, each with the server that showed it.
-    old: BTreeSet<(ClientId, ServerId)>,
+    old: SortedSet<(ClientId, ServerId)>,
 }
 
 impl StaleReadChallenge {
@@ -148,7 +148,7 @@ impl StaleReadChallenge {
             match detail {
                 Detail::Noted { server, note: Note::Shows { client, number, as_of, latest: false, .. } } => {
                     let age = self.age(sim, *server, client.owner(), *as_of);
-                    self.shown.entry((*client, *number, *server, *as_of)).or_insert(age);
+                    self.shown.get_or_insert_with((*client, *number, *server, *as_of), || age);
                 }
                 Detail::Saw { client, number, server, latest: false, view: View { as_of, .. } } => {
                     match self.shown.get(&(*client, *number, *server, *as_of)) {

@@ -11,8 +11,8 @@ use model::rules::{Quorum, Rules};
 use model::shop::Item;
 use model::time::Span;
 use raft::Note;
+use raft::sorted::SortedSet;
 use simulation::sim::{Answer, Detail, Options, Sim, TraceEvent};
-use std::collections::BTreeSet;
 
 use super::game::{breaks, good_ending};
 use super::goal::task;
@@ -172,7 +172,7 @@ fn ending(now: &Situation) -> Option<&'static str> {
 /// The challenge: a client gives up, and its request is applied later.
 #[derive(Clone, Default)]
 struct LateCommitChallenge {
-    given_up: BTreeSet<(ClientId, RequestNumber)>,
+    given_up: SortedSet<(ClientId, RequestNumber)>,
     answered: bool,
 }
 

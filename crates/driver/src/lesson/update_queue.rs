@@ -10,9 +10,9 @@ use model::promise::PromiseId;
 use model::rules::{Queue, Rule, Rules};
 use model::shop::Item;
 use raft::shop::{Outcome, Shop};
+use raft::sorted::SortedSet;
 use raft::{Note, Payload};
 use simulation::sim::{Answer, Detail, Sim, TraceEvent};
-use std::collections::BTreeSet;
 
 use super::busy_shop::{BUYERS, QUEUE_LIMIT, shop_with};
 use super::game::{breaks, good_ending};
@@ -99,9 +99,9 @@ fn ending(now: &Situation) -> Option<&'static str> {
 #[derive(Clone, Default)]
 struct ServeAllChallenge {
     /// Requests that were queued while the queue was within the limit.
-    accepted: BTreeSet<(ClientId, RequestNumber)>,
-    applied: BTreeSet<(ClientId, RequestNumber)>,
-    served: BTreeSet<ClientId>,
+    accepted: SortedSet<(ClientId, RequestNumber)>,
+    applied: SortedSet<(ClientId, RequestNumber)>,
+    served: SortedSet<ClientId>,
     overdrawn: bool,
 }
 

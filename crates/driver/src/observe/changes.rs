@@ -1,10 +1,9 @@
 //! Remembers what the state of a server does not show: what it was like before the current event, and the
 //! entry at which it saved each reply. From that it tells what each event has changed.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use model::frame::{Change, ChangeKind, LOG_COLUMNS, REQUESTS_MAX};
 use model::ids::{ClientId, Index, RequestNumber, SERVERS_MAX, ServerId, Term};
+use raft::sorted::{SortedMap, SortedSet};
 use raft::{Entry, Node, Note};
 
 use super::entries::entry;
@@ -14,7 +13,7 @@ use simulation::sim::{Detail, Sim, TraceEvent};
 #[derive(Clone, Debug, Default)]
 pub struct ChangeTracker {
     servers: [Remembered; SERVERS_MAX as usize],
-    saved_at: BTreeMap<(ServerId, ClientId), BTreeMap<RequestNumber, Index>>,
+    saved_at: SortedMap<(ServerId, ClientId), SortedMap<RequestNumber, Index>>,
 }
 
 /// A server's state after the last event that the tracker has seen.
@@ -24,7 +23,7 @@ pub(super) struct Remembered {
     pub commit_index: Index,
     pub applied: Index,
     /// The voters of a candidate. A leader no longer keeps them.
-    voters: BTreeSet<ServerId>,
+    voters: SortedSet<ServerId>,
     /// The last [`LOG_COLUMNS`] entries of its log.
     tail: Vec<Entry>,
 }
@@ -102,7 +101,7 @@ impl ChangeTracker {
     fn remember_saved_reply(&mut self, server: ServerId, note: &Note) {
         let Note::Applies { entry, outcome: Some(_), duplicate: false } = note else { return };
         let Some((client, number)) = entry.payload.request() else { return };
-        let indexes = self.saved_at.entry((server, client)).or_default();
+        let indexes = self.saved_at.get_or_default((server, client));
         indexes.insert(number, entry.id.index);
         if indexes.len() > REQUESTS_MAX {
             indexes.pop_first();

@@ -366,7 +366,7 @@ fn saved_answers(
         NodeRole::Leader(leader) => Some(leader.remembered()),
         _ => None,
     };
-    let by_leader = by_leader.into_iter().flatten().rev().take(REQUESTS_MAX);
+    let by_leader = by_leader.into_iter().flat_map(|replies| replies.iter()).rev().take(REQUESTS_MAX);
     by_all.chain(by_leader.map(move |((client, number), outcome)| saved(*client, number, outcome)))
 }
 

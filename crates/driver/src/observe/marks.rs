@@ -6,9 +6,9 @@ use model::frame::{MARKS_MAX, Mark, MarkKind};
 use model::ids::ServerId;
 use model::time::Time;
 use raft::Note;
+use raft::sorted::SortedSet;
 use simulation::promise::Promises;
 use simulation::sim::{Answer, Detail, Sim, TraceEvent};
-use std::collections::BTreeSet;
 
 /// The state from which leader and broken-promise marks are derived, by comparing it before and after
 /// each event.
@@ -46,7 +46,7 @@ pub fn marks(event: &TraceEvent, before: &Status, after: &Status) -> Vec<Mark> {
         Detail::Learned { answer, .. } if *answer != Answer::Accepted => Some(MarkKind::Answers),
         _ => None,
     });
-    let kinds: BTreeSet<MarkKind> = of_details.chain(ended).chain(began).chain(breaks).collect();
+    let kinds: SortedSet<MarkKind> = of_details.chain(ended).chain(began).chain(breaks).collect();
     kinds.into_iter().map(|kind| Mark { event_number: event.number, at: event.at, kind }).collect()
 }
 

@@ -4,8 +4,6 @@
 //! commits it, not when some number of servers has it on disk. It reports that nothing was lost only
 //! after checking every acknowledged purchase.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use model::command::Command;
 use model::frame::{
     ClientAccount, DETAILED_CLIENTS_MAX, HeadlineKind, MessageKind, OperationPair, RequestTimeline, Score,
@@ -18,6 +16,7 @@ use model::shop::Item;
 use super::operations::OperationTracker;
 use super::steps::state;
 use raft::shop::{Goods, Outcome, Shop, Trade};
+use raft::sorted::{SortedMap, SortedSet};
 use raft::{Entry, Note, Payload};
 use simulation::order_tracker::{self, Order, OrderId, Orders, Sale};
 use simulation::promise::{has_entry_or_request, has_request, retains_entry};
@@ -29,9 +28,9 @@ pub struct Story {
     orders: Orders,
     operations: OperationTracker,
     /// Each account as displayed to its customer.
-    client_accounts: BTreeMap<ClientId, ClientAccount>,
+    client_accounts: SortedMap<ClientId, ClientAccount>,
     /// The customers who have lost a purchase or paid twice.
-    harmed: BTreeSet<ClientId>,
+    harmed: SortedSet<ClientId>,
     leaders_crashed: u32,
     requests_repeated: u32,
     /// The leader before the current event.
@@ -42,7 +41,7 @@ pub struct Story {
 impl Story {
     /// Each account as displayed to its customer. A customer appears only after the first update from
     /// the shop.
-    pub fn client_accounts(&self) -> &BTreeMap<ClientId, ClientAccount> {
+    pub fn client_accounts(&self) -> &SortedMap<ClientId, ClientAccount> {
         &self.client_accounts
     }
 
@@ -236,7 +235,7 @@ impl Story {
     /// state.
     fn apply_reply_to_account(&mut self, sim: &Sim, client: ClientId, goods: Goods) {
         let displayed =
-            self.client_accounts.entry(client).or_insert_with(|| super::initial_account(sim, client));
+            self.client_accounts.get_or_insert_with(client, || super::initial_account(sim, client));
         displayed.money -= sim.options().prices.of(goods.item) * i64::from(goods.count);
         *displayed.items.entry(goods.item).or_default() += i64::from(goods.count);
     }

@@ -9,9 +9,9 @@ use model::time::Time;
 use model::timeline::{History, LaneStep, Message};
 use raft::Payload;
 use raft::shop::Trade;
+use raft::sorted::{SortedMap, SortedSet};
 use simulation::promise::Promises;
 use simulation::sim::{Cause, Detail, MessageId, Sim, TraceEvent};
-use std::collections::{BTreeMap, BTreeSet};
 
 use super::frame::{role, verdicts};
 
@@ -19,7 +19,7 @@ use super::frame::{role, verdicts};
 pub struct TimelineRecorder {
     history: History,
     /// Maps each message in flight to its index in `history.messages`.
-    in_flight: BTreeMap<MessageId, usize>,
+    in_flight: SortedMap<MessageId, usize>,
 }
 
 impl TimelineRecorder {
@@ -43,7 +43,7 @@ impl TimelineRecorder {
 
     pub fn finish(mut self, sim: &Sim, promises: &Promises) -> History {
         // Update the arrival times, because a message may have been delayed or held since it was sent.
-        for (id, nth) in &self.in_flight {
+        for (id, nth) in self.in_flight.iter() {
             if let Some(flight) = sim.network().flight(*id) {
                 self.history.messages[*nth].ends = flight.due.max(sim.now());
             }
@@ -62,7 +62,7 @@ impl TimelineRecorder {
         };
         let of_details = event.details.iter().filter_map(endpoint_of_detail);
         let endpoints = of_details.chain(endpoint_of_cause(&event.cause));
-        let lanes: BTreeSet<usize> = endpoints.filter_map(|endpoint| self.lane(endpoint)).collect();
+        let lanes: SortedSet<usize> = endpoints.filter_map(|endpoint| self.lane(endpoint)).collect();
         for lane in lanes {
             let mut clock = self.history.steps[self.latest(lane)].vector_clock.clone();
             if let Some(message) = ended.map(|ended| &mut self.history.messages[ended]) {

@@ -2,12 +2,12 @@
 //! implementation would log it. The `recording` crate reads that format and must reach the same verdicts
 //! as the simulation.
 
-use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 use model::frame::MessageKind;
 use model::ids::{Endpoint, Index, ServerId};
 use model::time::Time;
+use raft::sorted::SortedMap;
 use raft::{AppendAnswer, Body, Members, Note, Role};
 
 use simulation::sim::{Cause, Content, Detail, Flight, MessageId, Server, Sim, TraceEvent};
@@ -52,9 +52,9 @@ impl State {
 #[derive(Clone, Debug, Default)]
 pub struct TraceWriter {
     text: String,
-    last_state: BTreeMap<ServerId, State>,
+    last_state: SortedMap<ServerId, State>,
     /// The server-to-server messages in flight, each with its receiver and its JSON form.
-    in_flight: BTreeMap<MessageId, (ServerId, String)>,
+    in_flight: SortedMap<MessageId, (ServerId, String)>,
     last_sent: Option<MessageId>,
 }
 

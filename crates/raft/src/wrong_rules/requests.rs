@@ -1,13 +1,12 @@
 //! Mistakes in handling the requests and reads of clients.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use model::check::Check;
 use model::ids::{Ask, ClientId, RequestNumber, ServerId};
 use model::rules::{Bug, Dedupe, Expiry, Queue, Reads};
 use model::time::Time;
 
 use crate::shop::Outcome;
+use crate::sorted::{SortedMap, SortedSet};
 use crate::{Body, Effect, Leader, Node, Note, Outbox, Payload, Reply, Request, Role};
 
 impl Node {
@@ -55,7 +54,7 @@ impl Node {
     }
 
     /// `dedupe=leader-memory`: the replies to a client that only this leader has saved.
-    pub(crate) fn remembered_replies(&self, client: ClientId) -> Option<BTreeMap<RequestNumber, Outcome>> {
+    pub(crate) fn remembered_replies(&self, client: ClientId) -> Option<SortedMap<RequestNumber, Outcome>> {
         let Role::Leader(leader) = &self.role else { return None };
         let own = leader.remembered.iter().filter(|((whose, _), _)| *whose == client);
         (self.config.rules.dedupe == Dedupe::LeaderMemory)
@@ -79,7 +78,7 @@ impl Node {
     /// [`Bug::SaysDoneOnStepDown`]: a leader that steps down tells all waiting clients that they have succeeded.
     pub(crate) fn say_done_on_step_down(&self, leader: &Leader, out: &mut Outbox) {
         if out.skips(self.has(Bug::SaysDoneOnStepDown), Check::NoEarlyReply) {
-            for (client, number) in &leader.waiting {
+            for (client, number) in leader.waiting.iter() {
                 let (ask, reply) = (Ask::Request(*number), Reply::Outcome(Outcome::Done));
                 out.push(Effect::Reply { client: *client, ask, reply });
             }
@@ -104,7 +103,7 @@ impl Node {
 
     /// Whether a leader may answer a read after `count` servers, including itself, have acknowledged a
     /// round of heartbeats. They should be a majority.
-    pub(crate) fn may_answer_reads(&self, count: u8, living: &BTreeSet<ServerId>) -> bool {
+    pub(crate) fn may_answer_reads(&self, count: u8, living: &SortedSet<ServerId>) -> bool {
         match self.config.rules.bug {
             _ if self.skips_leadership_check() => count > 0,
             Bug::ReadQuorumTooSmall => self.are_enough_of(count + 1, living),

@@ -2,7 +2,7 @@
 //! machine has a `Meter` for its gauges, and one more covers the whole system.
 
 use model::time::{Span, Time};
-use std::collections::BTreeMap;
+use raft::sorted::SortedMap;
 
 /// The window advances in steps of this length.
 const BUCKET: Span = Span::from_ms(200);
@@ -111,22 +111,22 @@ fn bucket_number(now: Time) -> i64 {
 /// are accurate to about 6%.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Histogram {
-    counts: BTreeMap<u8, u32>,
+    counts: SortedMap<u8, u32>,
     count: u64,
     sum_us: u64,
 }
 
 impl Histogram {
     pub fn add(&mut self, span: Span) {
-        *self.counts.entry(bin(span.us())).or_default() += 1;
+        *self.counts.get_or_default(bin(span.us())) += 1;
         self.count += 1;
         self.sum_us += span.us();
     }
 
     /// Adds all times of another histogram.
     pub fn merge(&mut self, other: &Histogram) {
-        for (bin, count) in &other.counts {
-            *self.counts.entry(*bin).or_default() += count;
+        for (bin, count) in other.counts.iter() {
+            *self.counts.get_or_default(*bin) += count;
         }
         self.count += other.count;
         self.sum_us += other.sum_us;
@@ -145,7 +145,7 @@ impl Histogram {
     pub fn percentile(&self, percent: u64) -> Option<Span> {
         let rank = (self.count * percent).div_ceil(100).max(1);
         let mut seen = 0;
-        for (bin, count) in &self.counts {
+        for (bin, count) in self.counts.iter() {
             seen += u64::from(*count);
             if seen >= rank {
                 return Some(Span::from_us(middle(*bin)));

@@ -46,8 +46,8 @@ use model::frame::Point;
 use model::ids::{Ask, ClientId, ServerId, ViewNumber};
 use model::rules::WebState;
 use model::time::{Span, Time};
+use raft::sorted::SortedMap;
 use raft::{Reply, Request as Purchase};
-use std::collections::BTreeMap;
 
 use crate::sim::event_queue::{EventHandle, EventQueue, Scheduled};
 use crate::sim::options::Options;
@@ -122,14 +122,14 @@ pub struct Machines {
     seed: u32,
     began: Time,
     web_state: WebState,
-    machines: BTreeMap<ServerId, Machine>,
+    machines: SortedMap<ServerId, Machine>,
     /// Samples the intervals between the anonymous users' requests.
     rng: Stream,
     next_user_request: Option<EventHandle>,
     /// The web server that got the last request.
     last_web_server: ServerId,
     /// The named customers' unanswered requests.
-    customer_requests: BTreeMap<u32, (ClientId, CustomerRequest)>,
+    customer_requests: SortedMap<u32, (ClientId, CustomerRequest)>,
     last_customer_request: u32,
     meter: Meter,
     totals: Totals,
@@ -144,11 +144,11 @@ impl Machines {
             seed,
             began: now,
             web_state,
-            machines: BTreeMap::new(),
+            machines: SortedMap::default(),
             rng: Stream::of_users(seed),
             next_user_request: None,
             last_web_server: ServerId::web(1),
-            customer_requests: BTreeMap::new(),
+            customer_requests: SortedMap::default(),
             last_customer_request: 0,
             meter: Meter::default(),
             totals: Totals::default(),

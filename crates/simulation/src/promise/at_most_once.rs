@@ -9,15 +9,16 @@ use super::{Broken, Check, ensure};
 use crate::sim::{Detail, Sim};
 use model::ids::{ClientId, Index, RequestNumber, ServerId};
 use raft::shop::Outcome;
+use raft::sorted::SortedMap;
 use raft::{Entry, Note, Payload};
 use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct AtMostOnce {
     /// The entry from which each server applied a request.
-    applied_from: BTreeMap<(ClientId, RequestNumber), BTreeMap<ServerId, Entry>>,
+    applied_from: BTreeMap<(ClientId, RequestNumber), SortedMap<ServerId, Entry>>,
     /// The last index that each server has applied since it started.
-    applied_upto: BTreeMap<ServerId, Index>,
+    applied_upto: SortedMap<ServerId, Index>,
     /// Requests whose payment has reached the accounts on a server's disk. Tracked only without a log
     /// (`log=in-place`).
     paid: BTreeSet<(ServerId, ClientId, RequestNumber)>,
@@ -48,7 +49,7 @@ impl Check for AtMostOnce {
                     (entry.payload, outcome, duplicate)
                 {
                     let by = self.applied_from.entry((client, number)).or_default();
-                    let here = *by.entry(*server).or_insert(*entry);
+                    let here = *by.get_or_insert_with(*server, || *entry);
                     return ensure(here == *entry && (server.is_in_a_cluster() || by.len() == 1));
                 }
             }

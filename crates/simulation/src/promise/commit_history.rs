@@ -10,13 +10,13 @@
 use super::{Broken, ensure};
 use crate::sim::{Detail, Sim};
 use model::ids::{EntryId, Index, ServerId, Term};
+use raft::sorted::SortedMap;
 use raft::{Entry, Note};
-use std::collections::BTreeMap;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CommitHistory {
     /// The first entry committed at each index, and the term in which that happened.
-    committed: BTreeMap<Index, (Entry, Term)>,
+    committed: SortedMap<Index, (Entry, Term)>,
     /// The leader that raised its commit index in this event. The entries that it applies next
     /// are those that it has just committed.
     deciding: Option<ServerId>,
@@ -30,7 +30,7 @@ impl CommitHistory {
             (Note::Recovers { .. }, _) if sim.keeps_only_accounts() => *self = CommitHistory::default(),
             (Note::CommitIndexRises { decided: true, .. }, _) => self.deciding = Some(*server),
             (Note::Applies { entry, .. }, Some(node)) if self.deciding == Some(*server) => {
-                let (first, _) = self.committed.entry(entry.id.index).or_insert((*entry, node.term()));
+                let (first, _) = self.committed.get_or_insert_with(entry.id.index, || (*entry, node.term()));
                 return ensure(first == entry);
             }
             _ => {}

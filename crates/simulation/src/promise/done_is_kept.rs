@@ -19,6 +19,7 @@ use crate::sim::{Answer, Detail, Sim};
 use model::ids::{ClientId, EntryId, Index, RequestNumber, ServerId, Term};
 use model::rules::LogRule;
 use raft::shop::Outcome;
+use raft::sorted::SortedMap;
 use raft::{Node, Note};
 use std::collections::BTreeMap;
 
@@ -26,10 +27,10 @@ use std::collections::BTreeMap;
 pub struct DoneIsKept {
     /// The entry from which each server applied a request, and the server's term at that time. The
     /// entry was committed in that term or earlier.
-    applied: BTreeMap<(ClientId, RequestNumber), BTreeMap<ServerId, (EntryId, Term)>>,
+    applied: BTreeMap<(ClientId, RequestNumber), SortedMap<ServerId, (EntryId, Term)>>,
     /// Entries whose outcome a client has received, each with the term by which it was committed
     /// and its request.
-    acknowledged: BTreeMap<EntryId, (Term, OrderId)>,
+    acknowledged: SortedMap<EntryId, (Term, OrderId)>,
     /// Requests that were answered before any server had applied them, each with the reported outcome
     /// and the term of the server that replied.
     answered_early: BTreeMap<(ClientId, RequestNumber), (Outcome, Term)>,
@@ -38,7 +39,7 @@ pub struct DoneIsKept {
     queued: BTreeMap<(ClientId, RequestNumber, ServerId), Term>,
     /// Without a cluster: the last purchase that each machine has acknowledged from its own ledger.
     /// It must still be there after a restart.
-    in_ledger: BTreeMap<ServerId, Index>,
+    in_ledger: SortedMap<ServerId, Index>,
 }
 
 impl Check for DoneIsKept {
@@ -116,7 +117,7 @@ impl DoneIsKept {
         request: OrderId,
     ) -> Result<(), Broken> {
         // A later leader may have repeated the reply, so keep the earliest term.
-        let (first, _) = self.acknowledged.entry(entry).or_insert((committed_by, request));
+        let (first, _) = self.acknowledged.get_or_insert_with(entry, || (committed_by, request));
         *first = committed_by.min(*first);
         ensure(
             leaders_after(sim, committed_by).all(|leader| has_entry_or_request(sim, leader, entry, request)),

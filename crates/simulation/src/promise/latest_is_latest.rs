@@ -272,7 +272,7 @@ mod tests {
     #[test]
     fn the_stock_is_what_the_log_says() {
         for (swords, verdict) in [(99, Ok(())), (100, Err(Broken))] {
-            let items = [(Item::LegendarySword, swords), (Item::MagicShield, 100)].into();
+            let items = [(Item::LegendarySword, swords), (Item::MagicShield, 100)].into_iter().collect();
             let account = Account { money: 10_000, items };
             let view = View { as_of: Index(2), account, target: ReadTarget::Stock };
             let saw =

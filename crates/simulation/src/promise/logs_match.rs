@@ -8,13 +8,13 @@
 use super::{Broken, Check, ensure};
 use crate::sim::{Detail, Sim};
 use model::ids::{EntryId, Index, ServerId};
+use raft::sorted::SortedMap;
 use raft::{Entry, Note};
-use std::collections::BTreeMap;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LogsMatch {
     /// For each entry ever appended: the entry before it, and its content.
-    appended: BTreeMap<EntryId, (EntryId, Entry)>,
+    appended: SortedMap<EntryId, (EntryId, Entry)>,
 }
 
 impl Check for LogsMatch {
@@ -31,7 +31,7 @@ impl LogsMatch {
         // snapshots.
         let (Some(entry), Some(before)) = (log.get(index), log.id_at(index.before())) else { return Ok(()) };
         let this = (before, *entry);
-        ensure(*self.appended.entry(entry.id).or_insert(this) == this)
+        ensure(*self.appended.get_or_insert_with(entry.id, || this) == this)
     }
 }
 

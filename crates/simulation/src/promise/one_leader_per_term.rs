@@ -5,17 +5,17 @@ use super::{Broken, Check, ensure};
 use crate::sim::{Detail, Sim};
 use model::ids::{ServerId, Term};
 use raft::Note;
-use std::collections::BTreeMap;
+use raft::sorted::SortedMap;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct OneLeaderPerTerm {
-    leaders: BTreeMap<Term, ServerId>,
+    leaders: SortedMap<Term, ServerId>,
 }
 
 impl Check for OneLeaderPerTerm {
     fn see(&mut self, _sim: &Sim, detail: &Detail) -> Result<(), Broken> {
         let Detail::Noted { server, note: Note::Leads { term, .. } } = detail else { return Ok(()) };
-        ensure(self.leaders.entry(*term).or_insert(*server) == server)
+        ensure(self.leaders.get_or_insert_with(*term, || *server) == server)
     }
 }
 

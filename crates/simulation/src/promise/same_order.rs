@@ -7,15 +7,15 @@ use super::{Broken, Check, ensure};
 use crate::sim::{Detail, Sim};
 use model::ids::Index;
 use raft::shop::Outcome;
+use raft::sorted::SortedMap;
 use raft::{Entry, Note};
-use std::collections::BTreeMap;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SameOrder {
     /// For each index: the entry that was applied first, its outcome, and whether it was a duplicate.
-    applied: BTreeMap<Index, (Entry, Option<Outcome>, bool)>,
+    applied: SortedMap<Index, (Entry, Option<Outcome>, bool)>,
     /// A hash of the state in the first snapshot up to each index.
-    states: BTreeMap<Index, u64>,
+    states: SortedMap<Index, u64>,
 }
 
 impl Check for SameOrder {
@@ -28,10 +28,10 @@ impl Check for SameOrder {
             }
             Note::Applies { entry, outcome, duplicate } => {
                 let this = (*entry, *outcome, *duplicate);
-                ensure(*self.applied.entry(entry.id.index).or_insert(this) == this)
+                ensure(*self.applied.get_or_insert_with(entry.id.index, || this) == this)
             }
             Note::TakesSnapshot { upto, state } | Note::InstallsSnapshot { upto, state } => {
-                ensure(self.states.entry(upto.index).or_insert(*state) == state)
+                ensure(self.states.get_or_insert_with(upto.index, || *state) == state)
             }
             _ => Ok(()),
         }

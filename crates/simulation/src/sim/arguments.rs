@@ -1,11 +1,11 @@
 //! The checks of a command that do not depend on the state of the run.
 
-use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 use model::clock::ClockRate;
 use model::command::Command;
 use model::ids::WEB_SERVERS_MAX;
+use raft::sorted::SortedSet;
 
 use super::options::{MS_MAX, Options, PACE_MS_MIN};
 
@@ -45,7 +45,7 @@ pub fn check_arguments(command: &Command) -> Result<(), String> {
             Err("a link connects two different servers".to_string())
         }
         Command::Partition { groups, .. } => {
-            let mut named = BTreeSet::new();
+            let mut named = SortedSet::default();
             let twice = groups.iter().flatten().find(|server| !named.insert(**server));
             twice.map_or(Ok(()), |server| Err(format!("{server} may be in only one group")))
         }

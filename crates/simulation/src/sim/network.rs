@@ -12,7 +12,7 @@ use model::frame::MessageKind;
 use model::ids::{Ask, Endpoint, ViewNumber};
 use model::shop::ReadTarget;
 use model::time::{Span, Time};
-use raft::sorted_map::SortedMap;
+use raft::sorted::SortedMap;
 use raft::{AppendAnswer, Body, Message, Reply, Request};
 
 use super::event_queue::{EventHandle, EventQueue, Scheduled};

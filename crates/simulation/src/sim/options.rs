@@ -1,7 +1,6 @@
 //! Simulation options: cluster size, timing, network behavior and client settings. A table gives each
 //! option a name and a valid range, so that links, scripts and commands can set it by name.
 
-use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 use model::clock::ClockRate;
@@ -12,6 +11,7 @@ use model::shop::Prices;
 use model::time::Span;
 use model::wire::Start;
 use raft::shop::Shop;
+use raft::sorted::SortedSet;
 use raft::{Config, Members};
 
 use super::regions::{self, Regions};
@@ -181,7 +181,7 @@ impl Options {
     pub fn differences(&self, others: &Options) -> Vec<(String, u32)> {
         let changed = TABLE.iter().filter(|row| (row.get)(self) != (row.get)(others));
         let changed = changed.map(|row| (row.name.to_string(), (row.get)(self)));
-        let regions: BTreeSet<Members> = [self, others]
+        let regions: SortedSet<Members> = [self, others]
             .into_iter()
             .flat_map(|options| options.regions.iter())
             .map(|(servers, _)| servers)

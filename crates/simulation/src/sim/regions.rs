@@ -4,16 +4,16 @@
 //! added to each message's normal delay. Messages within a region and messages to or from customers are
 //! not affected. If several regions separate two servers, the largest round-trip time applies.
 
-use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 
 use model::ids::{Endpoint, ServerId};
 use model::time::Span;
 use raft::Members;
+use raft::sorted::SortedMap;
 
 /// The round-trip time of each region.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Regions(BTreeMap<Members, Span>);
+pub struct Regions(SortedMap<Members, Span>);
 
 /// The prefix of region option names.
 const PREFIX: &str = "region-";

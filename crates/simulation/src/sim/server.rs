@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 
 use model::ids::ServerId;
 use model::time::Time;
-use raft::sorted_map::SortedMap;
+use raft::sorted::SortedMap;
 use raft::{Event, Node, TimerKind};
 
 use super::clock::Clock;

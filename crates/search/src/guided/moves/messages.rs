@@ -4,6 +4,7 @@ use crate::plan::DELAY_THRESHOLD;
 use model::command::Command;
 use model::frame::MessageKind;
 use model::ids::{Endpoint, ServerId};
+use model::sort::SortFew;
 use model::time::Span;
 use simulation::sim::{Flight, Sim};
 
@@ -20,7 +21,7 @@ impl Mover<'_> {
         }
         let mut flights: Vec<_> = network.flights().filter(|(_, flight)| flight.loss.is_none()).collect();
         self.rng.shuffle(&mut flights);
-        flights.sort_by_key(|(_, flight)| flight.content.kind() as u8);
+        flights.sort_few_by_key(|(_, flight)| flight.content.kind() as u8);
         flights.dedup_by_key(|(_, flight)| flight.content.kind());
         if flights.iter().any(|(_, flight)| is_rare(flight.content.kind())) {
             flights.retain(|(_, flight)| is_rare(flight.content.kind()));
