@@ -331,6 +331,7 @@ fn a_script_reports_failed_expectations_and_syntax_errors() {
             0,
             "0.009 s crash server=A: That server is already down",
         ),
+        ("world seed=7\nuntil kind=snapshot\n", 0, "No such message was sent within a minute"),
         ("world seed=7\npas ms=9\n", 2, "script.txt: line 2: there is no `pas`, only "),
         ("pass ms=9\n", 2, "a script with `world`"),
     ] {

@@ -1,6 +1,7 @@
 //! Plays a script and prints it with the resulting events below each block, which is the format of the
 //! golden files. It also handles `under` lines by replaying the script under a wrong rule.
 
+use model::command::Refusal;
 use model::frame::{self, EventKind};
 use model::promise::PromiseId;
 use model::rules::Rule;
@@ -54,13 +55,16 @@ fn happened<'a>(
     let new = new.map(|line| format!("{} {}\n", line.at, words.fill(&line.text, &line.args)));
     // A refused command is reported even if its line is in parentheses.
     let refused = refused.map(|refusal| {
-        let invalid = match step {
+        let detail = match step {
             ScriptStep::Act(command) | ScriptStep::PartitionFromOthers(command) => {
                 check_arguments(command).err()
             }
+            ScriptStep::UntilSent(_) | ScriptStep::ActOn(..) if refusal == Refusal::NoSuchMessage => {
+                Some(words.text("refusal.never-sent").to_string())
+            }
             _ => None,
         };
-        let why = invalid.unwrap_or_else(|| words.text(&refusal.key()).to_string());
+        let why = detail.unwrap_or_else(|| words.text(&refusal.key()).to_string());
         format!("{} {line}: {why}\n", player.run.sim.now())
     });
     new.chain(refused).collect()
