@@ -219,7 +219,8 @@ impl EditorState {
         if self.debounce_timer.with_value(Option::is_none) {
             self.history.record(self.body.get_untracked());
         }
-        self.set_body(body);
+        // The field holds only the body, but people paste whole functions.
+        self.set_body(self.task.get_untracked().body_of(&body).unwrap_or(body));
         let editor = *self;
         self.debounce_timer.set_value(set_timeout_with_handle(move || editor.recompile(), DEBOUNCE).ok());
     }

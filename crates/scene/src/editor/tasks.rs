@@ -76,6 +76,14 @@ impl Task {
         [&self.head(), body, "\n}"].concat()
     }
 
+    /// The body, if the text is this task's whole function and nothing else.
+    pub fn body_of(&self, text: &str) -> Option<String> {
+        let [definition] = &find_definitions(text, &SIGNATURES)[..] else { return None };
+        definition.checked_source(text, &SIGNATURES).ok()?;
+        let (decision, body) = bodies(text).pop()?;
+        (decision == self.decision && text[definition.range.clone()].trim() == text.trim()).then_some(body)
+    }
+
     /// The signature line, including the opening brace and the newline.
     pub fn head(&self) -> String {
         [&self.decision.signature().header(), " {\n"].concat()
@@ -257,6 +265,17 @@ mod tests {
         assert_eq!(bodies.len(), TASKS.len());
         for (decision, body) in bodies {
             assert_eq!(body, Task::of(decision).solution());
+        }
+    }
+
+    #[test]
+    fn only_the_whole_function_of_the_task_is_reduced_to_its_body() {
+        let task = Task::of(Decision::IsMajority);
+        let whole = "fn is_majority(k, n) {\n    k > n / 2\n}\n";
+        assert_eq!(task.body_of(whole).as_deref(), Some("count > servers / 2"));
+        assert_eq!(Task::of(Decision::Confirmed).body_of(whole), None);
+        for text in ["count > 1", "fn is_majority(k, n) { k > n", &format!("// Mine.\n{whole}")] {
+            assert_eq!(task.body_of(text), None, "{text}");
         }
     }
 
