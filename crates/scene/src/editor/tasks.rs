@@ -79,9 +79,9 @@ impl Task {
     /// The body, if the text is this task's whole function and nothing else.
     pub fn body_of(&self, text: &str) -> Option<String> {
         let [definition] = &find_definitions(text, &SIGNATURES)[..] else { return None };
-        definition.checked_source(text, &SIGNATURES).ok()?;
+        let around = (text[..definition.range.start].trim(), text[definition.body.end..].trim());
         let (decision, body) = bodies(text).pop()?;
-        (decision == self.decision && text[definition.range.clone()].trim() == text.trim()).then_some(body)
+        (decision == self.decision && around == ("", "}")).then_some(body)
     }
 
     /// The signature line, including the opening brace and the newline.
@@ -274,7 +274,7 @@ mod tests {
         let whole = "fn is_majority(k, n) {\n    k > n / 2\n}\n";
         assert_eq!(task.body_of(whole).as_deref(), Some("count > servers / 2"));
         assert_eq!(Task::of(Decision::Confirmed).body_of(whole), None);
-        for text in ["count > 1", "fn is_majority(k, n) { k > n", &format!("// Mine.\n{whole}")] {
+        for text in ["count > 1", "fn is_majority(k, n) { if k > n { true }", &format!("// Mine.\n{whole}")] {
             assert_eq!(task.body_of(text), None, "{text}");
         }
     }
