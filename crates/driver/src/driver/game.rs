@@ -1,4 +1,4 @@
-//! Runs a lesson's game on top of the driver. It resolves the scripted opening, offers and executes the
+//! Runs a lesson's game on top of the driver. It resolves the prepared opening, offers and executes the
 //! player's moves, and reports which ending was reached.
 
 use crate::lesson::{Game, Lesson, Move, Resolved, Situation, resolve};
@@ -107,7 +107,7 @@ fn game_of(start: &Start) -> Option<&'static Game> {
     Lesson::of(start.lesson?).game_of(start.part)
 }
 
-/// Resolves the game's scripted opening. `None` if the run is not a game or already has commands.
+/// Resolves the game's prepared opening. `None` if the run is not a game or already has commands.
 pub(super) fn opening(start: &Start, run: &Run) -> Option<Resolved> {
     let game = game_of(start).filter(|_| start.commands.is_empty())?;
     Some(resolve(run.sim.clone(), (game.opening)()))

@@ -1,7 +1,7 @@
 //! The lesson definitions. Each lesson is one file with its game, its challenge and its references; its
 //! texts are in `words/`. The driver plays the lessons, and the `site` crate generates their pages.
 //!
-//! No outcome is scripted. A move issues the same commands as a user would, the simulation determines
+//! No outcome is prepared. A move issues the same commands as a user would, the simulation determines
 //! what happens, and the game only recognizes the ending.
 
 mod batching;
