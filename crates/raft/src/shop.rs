@@ -33,6 +33,7 @@ impl Account {
 
     /// The quantity of each item, zeros included.
     pub fn counts(&self) -> BTreeMap<Item, i64> {
+        // Collecting into a `BTreeMap` would add a sort to the download.
         let mut counts = BTreeMap::new();
         counts.extend(Item::ALL.map(|item| (item, self.count(item))));
         counts
