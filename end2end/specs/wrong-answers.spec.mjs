@@ -21,7 +21,7 @@ const SEEN = {
 };
 
 /** The headline about the first code of a task. */
-const words = readFileSync(new URL('../../words/en/write.toml', import.meta.url), 'utf8').split('[write.starter-failure]')[1];
+const words = readFileSync(new URL('../../locales/en/write.toml', import.meta.url), 'utf8').split('[write.starter-failure]')[1];
 const first = name => new RegExp(`^${name} = "(.*)"$`, 'm').exec(words)[1];
 
 for (const part of table.split('[[function]]').slice(1)) {

@@ -25,7 +25,7 @@ impl TextRange {
     }
 }
 
-/// A compile error. Its message is a template in `words/*/written.toml`.
+/// A compile error. Its message is a template in `locales/*/written.toml`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Diagnostic {
     pub range: TextRange,
@@ -100,7 +100,7 @@ impl Diagnostic {
 }
 
 /// The English messages, for terminal output. The page gets its messages from `model::words`.
-const ENGLISH: &str = include_str!("../../../words/en/written.toml");
+const ENGLISH: &str = include_str!("../../../locales/en/written.toml");
 
 fn english(key: &str) -> &'static str {
     let text = |line: &'static str| line.strip_prefix(key)?.strip_prefix(" = \"")?.strip_suffix('"');

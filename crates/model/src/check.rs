@@ -2,7 +2,7 @@
 
 use strum::IntoStaticStr;
 
-/// The variant names are the keys of `explain.skipped` in `words/en/explanations.toml`, which says what each
+/// The variant names are the keys of `explain.skipped` in `locales/en/explanations.toml`, which says what each
 /// one requires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]

@@ -1,4 +1,4 @@
-//! The English texts from `words/en`, compiled into the program so that it works without a checkout.
+//! The English texts from `locales/en`, compiled into the program so that it works without a checkout.
 //! The site generator reads the same files from disk, so that a changed text needs no compilation.
 
 use std::collections::BTreeMap;
@@ -8,7 +8,7 @@ use include_dir::{Dir, include_dir};
 
 use model::words::{CODE, Words};
 
-static ENGLISH: Dir = include_dir!("$CARGO_MANIFEST_DIR/../../words/en");
+static ENGLISH: Dir = include_dir!("$CARGO_MANIFEST_DIR/../../locales/en");
 
 pub fn english() -> Result<Words> {
     let mut texts = BTreeMap::from([(CODE.to_string(), "en".to_string())]);

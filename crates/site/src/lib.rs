@@ -61,7 +61,7 @@ pub fn write_site(folder: &Path, wasm_files: Files, settings: &Settings) -> Resu
     let address = settings.url.as_deref().map(checked_url).transpose()?;
     let mut languages = toml_loader::load(&toml_loader::folder()).map_err(anyhow::Error::msg)?;
     let untranslated = languages.iter().flat_map(|language| {
-        language.untranslated.iter().map(|text| format!("\n  words/{}/{text}", language.lang))
+        language.untranslated.iter().map(|text| format!("\n  locales/{}/{text}", language.lang))
     });
     let untranslated: String = untranslated.collect();
     match untranslated.as_str() {

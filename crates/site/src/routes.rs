@@ -74,7 +74,7 @@ impl PageKind {
         }
     }
 
-    /// The prefix of the page's text keys in `words/`. Except for the home page, it is also the URL path
+    /// The prefix of the page's text keys in `locales/`. Except for the home page, it is also the URL path
     /// segment.
     pub fn name(self) -> &'static str {
         match self {

@@ -54,7 +54,7 @@ impl Site {
     }
 }
 
-/// The languages in `words/`, and the pseudo-language.
+/// The languages in `locales/`, and the pseudo-language.
 fn languages() -> Vec<&'static str> {
     let real = toml_loader::load(&toml_loader::folder()).unwrap().into_iter().map(|language| language.lang);
     real.chain(["pl"]).collect()
@@ -210,7 +210,7 @@ fn old_browsers_get_plain_text_or_light_colours() {
     );
 }
 
-/// `embed.js` runs on other sites and cannot read `words/`, so it has its own list of languages.
+/// `embed.js` runs on other sites and cannot read `locales/`, so it has its own list of languages.
 #[test]
 fn a_page_can_be_embedded_in_every_language() {
     let script = fs::read_to_string(Path::new(ROOT).join("www/embed.js")).unwrap();

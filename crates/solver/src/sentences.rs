@@ -1,4 +1,4 @@
-//! The answers in words. The texts are in `words/en/solver.toml`.
+//! The answers in words. The texts are in `locales/en/solver.toml`.
 
 use std::cmp::Reverse;
 

@@ -156,7 +156,7 @@ impl Words {
 
 /// A handler for [`Words::on_missing`] that makes a test or a build fail.
 pub fn panic_on_missing(key: &str) -> &str {
-    panic!("there is no text for the key `{key}` in words/")
+    panic!("there is no text for the key `{key}` in locales/")
 }
 
 pub fn plain(value: impl ToString) -> Arg {

@@ -1,4 +1,4 @@
-//! Loads the translations from the TOML files in `words/`, for the site generator and other native code.
+//! Loads the translations from the TOML files in `locales/`, for the site generator and other native code.
 //! Texts that are not translated yet fall back to English.
 //!
 //! To add a language, copy the folder of the default language, translate its files, and add its code to
@@ -71,9 +71,9 @@ pub struct Language {
 
 type Texts = BTreeMap<String, String>;
 
-/// The path of the `words/` folder.
+/// The path of the `locales/` folder.
 pub fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../words")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../locales")
 }
 
 /// Reads all languages, the default one first.

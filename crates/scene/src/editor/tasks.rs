@@ -1,6 +1,6 @@
 //! The twelve tasks of the editor ("Write it yourself"), one for each decision function. Each task
 //! starts with plausible but wrong code and offers snippets to fix it. This module also converts between
-//! function bodies and a source file. The tasks' texts are in `words/*/write.toml`.
+//! function bodies and a source file. The tasks' texts are in `locales/*/write.toml`.
 
 use model::decisions::{Decision, SIGNATURES, find_definitions};
 use model::lesson::LessonId;

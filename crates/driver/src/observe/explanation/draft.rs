@@ -14,7 +14,7 @@ use crate::observe::event_list::name;
 /// How many reasons fit on the rule line.
 const GROUNDS_MAX: usize = 2;
 
-/// The keys are those of `words/en/explanations.toml`, without the name of their table.
+/// The keys are those of `locales/en/explanations.toml`, without the name of their table.
 #[derive(Clone, Debug)]
 pub(super) struct Draft {
     decision: &'static str,
