@@ -27,8 +27,9 @@ impl Site {
         let wasm_files =
             ["page", "worker", "reader"].map(|name| [format!("{name}.js"), format!("{name}_bg.wasm")]);
         let wasm_files = wasm_files.into_iter().flatten().map(|name| (name.clone(), name.into())).collect();
-        let settings = site::Settings { url: url.map(str::to_string), pseudo: true, complete: true };
-        site::write_site(&folder, wasm_files, &settings)?;
+        let settings =
+            site_generator::Settings { url: url.map(str::to_string), pseudo: true, complete: true };
+        site_generator::write_site(&folder, wasm_files, &settings)?;
         Ok(Site { folder })
     }
 

@@ -13,7 +13,7 @@ use std::path::Path;
 use std::process::ExitCode;
 
 use anyhow::{Context, Result, ensure};
-use site::{Settings, wasm, write_site};
+use site_generator::{Settings, wasm, write_site};
 
 fn main() -> ExitCode {
     match run() {

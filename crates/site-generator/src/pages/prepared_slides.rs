@@ -1,4 +1,4 @@
-//! Generates the prepared slides of the lecturers' page. Each is a script in `crates/site/slides/`, which the sandbox
+//! Generates the prepared slides of the lecturers' page. Each is a script in `crates/site-generator/slides/`, which the sandbox
 //! shows in the Raft view.
 
 use anyhow::{Context, Result, anyhow, ensure};
