@@ -1,6 +1,6 @@
 //! Tests that the headline reports what happens to a purchase and to the cluster. `sentences.rs` checks its words.
 
-use driver::observe::story::Story;
+use driver::narration::story::Story;
 use model::command::Command;
 use model::frame::{HeadlineKind, Stuck};
 use model::ids::{ClientId, RequestNumber, ServerId};

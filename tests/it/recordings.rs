@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use driver::observe::TraceWriter;
+use driver::narration::TraceWriter;
 use model::command::Command;
 use model::promise::PromiseId::{
     self, CommittedStays, LeaderAppendsOnly, OneLeaderPerTerm, SameOrder, ServersKeepCommitted,

@@ -1,7 +1,7 @@
 //! Drives a [`simulation`] for the page and narrates it. Text is referenced by key and translated elsewhere.
 //!
-//! - [`Driver`]: plays a run, with seeking and undo.
-//! - [`observe`]: converts the simulation state to frames, with the steps, the headline and the latency.
+//! - `playback`: the [`Driver`], which plays a run, with seeking and undo.
+//! - [`narration`]: converts the simulation state to frames, with the steps, the headline and the latency.
 //! - `observed_run`: a simulation together with its checkers and observers.
 //! - [`lesson`]: the lessons and incidents.
 //! - [`script`]: runs as readable scripts. [`limits`] refuses runs that would take too long.
@@ -9,12 +9,12 @@
 //! - [`slide`]: the pictures that a presenter's clicker shows.
 
 pub mod counterexample;
-mod driver;
 pub mod lesson;
 pub mod limits;
-pub mod observe;
+pub mod narration;
 mod observed_run;
+mod playback;
 pub mod script;
 pub mod slide;
 
-pub use driver::Driver;
+pub use playback::Driver;

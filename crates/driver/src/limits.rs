@@ -5,7 +5,7 @@ use model::command::Timed;
 use model::time::{Span, Time};
 
 use crate::lesson::Setup;
-use crate::observe;
+use crate::narration;
 use crate::observed_run::Run;
 use simulation::share::{FILE_DURATION_MAX, FILE_EVENTS_MAX, FILE_LINES_MAX, SharedRun, Unreadable};
 use simulation::sim::{Cause, Sim, TraceEvent};
@@ -35,7 +35,7 @@ pub(crate) fn is_within_limits(mut sim: Sim, mut commands: &[Timed], end: Time) 
     }
     let mut limit = WorkLimit { last_command: (sim.now(), 0), ..WorkLimit::shared_by(1) };
     while let Some(event) = sim.play(&mut commands, end) {
-        limit.see(&event, observe::line(&sim, &event).is_some());
+        limit.see(&event, narration::line(&sim, &event).is_some());
         let next_command = commands.first().map_or(end, |timed| timed.at.min(end));
         if limit.is_exceeded(&sim, next_command, end) {
             return false;

@@ -3,11 +3,11 @@
 //! marks that it produces.
 
 use crate::lesson::{Goal, Lesson, Setup};
-use crate::observe;
-use crate::observe::latency::LatencyTracker;
-use crate::observe::steps::{Report, Steps};
-use crate::observe::story::Story;
-use crate::observe::{ChangeTracker, Focus, Logs, Status, TimelineRecorder, TraceWriter};
+use crate::narration;
+use crate::narration::latency::LatencyTracker;
+use crate::narration::steps::{Report, Steps};
+use crate::narration::story::Story;
+use crate::narration::{ChangeTracker, Focus, Logs, Status, TimelineRecorder, TraceWriter};
 use model::command::Timed;
 use model::frame::{Evaluation, Frame, Line, Mark, Stride};
 use model::time::{Span, Time};
@@ -101,7 +101,7 @@ impl Run {
         self.commands_done = commands.len() - left.len();
         let event = event?;
         if let Some(traced) = traced.into_iter().next_back() {
-            let logs = observe::logs(&self.sim, &event, &traced);
+            let logs = narration::logs(&self.sim, &event, &traced);
             self.last_call = Some((event.clone(), traced, logs));
         }
         Some(self.see(&event))
@@ -109,7 +109,7 @@ impl Run {
 
     fn evaluation(&self) -> Option<Evaluation> {
         let (event, call, logs) = self.last_call.as_ref()?;
-        observe::evaluation(self.sim.rules().written?, event, call, logs.clone())
+        narration::evaluation(self.sim.rules().written?, event, call, logs.clone())
     }
 
     /// The picture of this instant, with the current step of `stride`.
@@ -118,7 +118,7 @@ impl Run {
             headline: self.steps.headline(),
             step: self.steps.step(stride),
             evaluation: self.evaluation(),
-            ..observe::frame(&self.sim, &self.promises, &self.story, &self.changes, focus)
+            ..narration::frame(&self.sim, &self.promises, &self.story, &self.changes, focus)
         }
     }
 
@@ -131,8 +131,8 @@ impl Run {
             goal.observe(&self.sim, event);
         }
         let before = std::mem::replace(&mut self.status, Status::of(&self.sim, &self.promises));
-        let line = observe::line(&self.sim, event);
-        let decided = line.as_ref().and_then(|_| observe::decision(&self.sim, event, &self.changes));
+        let line = narration::line(&self.sim, event);
+        let decided = line.as_ref().and_then(|_| narration::decision(&self.sim, event, &self.changes));
         let changes = self.changes.see(&self.sim, event);
         let report = line.map(|line| Report::new(event, line, decided, changes));
         let line = self.steps.see(&self.sim, event, headline, report);
@@ -142,7 +142,7 @@ impl Run {
         if let Some(recorder) = &mut self.recorder {
             recorder.see(&self.sim, event, line.clone());
         }
-        EventOutput { line, marks: observe::marks(event, &before, &self.status) }
+        EventOutput { line, marks: narration::marks(event, &before, &self.status) }
     }
 
     /// Plays everything strictly before `time`, which must be a whole millisecond. A command can then

@@ -8,7 +8,7 @@ use model::host::presses::Presses;
 use model::time::Time;
 use model::wire::{FromWorker, SlideStep, SlideSteps, Start, ToWorker};
 
-use crate::driver::{Driver, STEP_MAX};
+use crate::playback::{Driver, STEP_MAX};
 use simulation::share::{self, SharedRun};
 use simulation::sim::ENGINE;
 

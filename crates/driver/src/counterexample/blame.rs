@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use raft::decisions::{TracedCall, trace_calls};
 
-use crate::observe::{evaluation, logs};
+use crate::narration::{evaluation, logs};
 use model::decisions::Decision;
 use model::frame::Evaluation;
 use model::promise::PromiseKind;

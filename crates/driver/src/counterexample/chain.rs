@@ -13,7 +13,7 @@ use raft::sorted::SortedMap;
 
 use super::blame::blamed_event;
 use crate::lesson::Setup;
-use crate::observe::{self, ChangeTracker, Decided, Focus};
+use crate::narration::{self, ChangeTracker, Decided, Focus};
 use crate::observed_run::Run;
 use search::Shrunk;
 use simulation::sim::{Cause, Detail, TraceEvent};
@@ -102,7 +102,7 @@ fn unlisted_step(event: &TraceEvent) -> Step {
         key: false,
         stride: Stride::Line,
     };
-    Step { line, explanation: None, changes: Vec::new(), arrival: observe::steps::arrival(event) }
+    Step { line, explanation: None, changes: Vec::new(), arrival: narration::steps::arrival(event) }
 }
 
 /// Both runs, right after one more event of each.
@@ -118,10 +118,10 @@ impl<'a> Fork<'a> {
     fn after(mut wrong: Replay<'a>, mut correct: Replay<'a>) -> Option<Fork<'a>> {
         let ((event, before), (expected, correct_before)) = (wrong.play_one()?, correct.play_one()?);
         let sides = [(&wrong, &event, &before, &expected), (&correct, &expected, &correct_before, &event)];
-        let usual = sides.map(|(side, event, before, _)| observe::decision(&side.run.sim, event, before));
+        let usual = sides.map(|(side, event, before, _)| narration::decision(&side.run.sim, event, before));
         // A decision that both sides make, such as adopting a term, must not hide the one in which they differ.
         let own = sides.map(|(side, event, before, other)| {
-            observe::decision_among(&side.run.sim, event, before, |detail| !other.details.contains(detail))
+            narration::decision_among(&side.run.sim, event, before, |detail| !other.details.contains(detail))
         });
         let skips = |decided: &Decided| decided.explanation().grounds.iter().any(|ground| ground.is_skipped);
         let [decided, correctly] = match (own, usual) {

@@ -2,7 +2,7 @@
 //! Each lesson declares a `Game`, and the driver plays it. An ending is detected from the simulation's
 //! state, regardless of which moves led there.
 
-use crate::observe::story::{Story, newest_shop};
+use crate::narration::story::{Story, newest_shop};
 use model::command::{Command, Timed};
 use model::frame::Hint;
 use model::ids::{ClientId, ServerId};

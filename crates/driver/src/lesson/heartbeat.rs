@@ -2,7 +2,7 @@
 //! or makes several servers campaign at once. That splits the vote or, if servers may vote more than
 //! once, elects two leaders.
 
-use crate::observe::steps::state::is_split;
+use crate::narration::steps::state::is_split;
 use model::command::Command;
 use model::frame::ChallengeTask;
 use model::ids::Term;

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use crate::lesson::Setup;
 use crate::limits::WorkLimit;
-use crate::observe::is_in_scripts;
+use crate::narration::is_in_scripts;
 use crate::observed_run::Run;
 use model::command::{Command, Refusal, Timed};
 use model::frame;

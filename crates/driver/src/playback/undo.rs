@@ -1,7 +1,7 @@
 //! Executes the user's commands and keeps the undo and redo stacks. A new command discards everything
 //! after the current time, so the driver first saves the old version of the run for undo.
 
-use crate::observe;
+use crate::narration;
 use model::command::{Command, Refusal, Timed};
 use model::frame::{Branch, Mark, SliderTrack, Stride};
 use model::shop::Owner;
@@ -45,10 +45,10 @@ impl Driver {
         let replaced = self.undo.last().filter(|version| version.end > version.at).map(|version| Branch {
             from: version.at,
             end: version.end,
-            marks: observe::thinned(&version.marks, version.end),
+            marks: narration::thinned(&version.marks, version.end),
         });
         SliderTrack {
-            run: observe::thinned(&self.marks, self.end),
+            run: narration::thinned(&self.marks, self.end),
             replaced,
             diverges_at: self.diverges_at(),
         }

@@ -5,10 +5,10 @@
 //! restores the nearest earlier checkpoint and simulates forward from there. A command issued in the
 //! past discards the rest of the run, and undo restores it.
 
+mod advance;
 mod game;
 mod latency_causes;
 mod main_button;
-mod playback;
 mod seek;
 mod undo;
 mod user_code;
@@ -16,7 +16,7 @@ mod walkthrough;
 
 use crate::counterexample;
 use crate::lesson::{Lesson, Setup};
-use crate::observe::{Focus, TimelineRecorder, TraceWriter};
+use crate::narration::{Focus, TimelineRecorder, TraceWriter};
 use crate::observed_run::{COMMANDS_MAX, Run};
 use crate::script::{self, Script, Unplayable};
 use crate::slide;

@@ -8,8 +8,8 @@ use model::words::{Arg, Args, plain, word};
 use raft::Members;
 use raft::shop::Outcome;
 
-use crate::observe::entries::shop_answer;
-use crate::observe::event_list::name;
+use crate::narration::entries::shop_answer;
+use crate::narration::event_list::name;
 
 /// How many reasons fit on the rule line.
 const GROUNDS_MAX: usize = 2;
