@@ -16,7 +16,7 @@ use crate::widgets::focus::focus_server;
 use model::frame::Frame;
 use model::host::url_params::SPEEDS;
 use model::time::Time;
-use scene::stage::focus_target;
+use scene::cluster::focus_target;
 
 /// Runs the shortcut, unless the focused element needs the key itself.
 pub fn on_key(store: Store, event: &KeyboardEvent) {

@@ -7,7 +7,7 @@ use crate::store::{Store, UiAction};
 use model::command::Command;
 use model::ids::ServerId;
 use model::words::plain;
-use scene::stage::partition;
+use scene::cluster::partition;
 use scene::text::labels::args;
 
 #[component]

@@ -12,9 +12,9 @@ use crate::widgets::frame_memo;
 use crate::widgets::shapes::StaticPicture;
 use model::frame::Frame;
 use model::words::{Words, plain};
+use scene::cluster::customer::face;
 use scene::sandbox::conditions::{Choice, Conditions, Segment, Word};
 use scene::sandbox::latency::{self, Bar, Latency};
-use scene::stage::customer::face;
 use scene::text::labels::args;
 
 /// Memoizes a localized value derived from the newest frame.

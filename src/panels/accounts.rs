@@ -46,7 +46,7 @@ fn owners(frame: &Frame) -> Vec<String> {
 }
 
 fn rows(frame: &Frame) -> Vec<Row> {
-    let newest = scene::stage::newest(frame);
+    let newest = scene::cluster::newest(frame);
     let account = |server: ServerId, owner: &str| {
         frame.accounts.iter().find(|account| account.server == server && account.owner == owner)
     };
@@ -57,10 +57,10 @@ fn rows(frame: &Frame) -> Vec<Row> {
     };
     let row = |server: ServerId| Row {
         server,
-        down: scene::stage::is_down(frame, server),
+        down: scene::cluster::is_down(frame, server),
         cells: owners(frame).iter().map(|owner| cell(server, owner)).collect(),
     };
-    scene::stage::servers_with_accounts(frame).into_iter().map(row).collect()
+    scene::cluster::servers_with_accounts(frame).into_iter().map(row).collect()
 }
 
 /// Whether `server` has the same money and items for this account, or `None` if it has no such account.

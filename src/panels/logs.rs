@@ -14,9 +14,9 @@ use crate::store::{Store, UiAction};
 use crate::widgets::frame_memo;
 use model::frame::{Entry, Frame, LOG_COLUMNS, Progress, Server};
 use model::ids::ServerId;
+use scene::cluster::{leader, paint};
 use scene::graphics::icons;
 use scene::panels::inspector::InspectTarget;
-use scene::stage::{leader, paint};
 use scene::text::labels;
 
 /// The last index of the longest log.

@@ -12,7 +12,7 @@ use model::frame::Host;
 use model::ids::ServerId;
 use scene::graphics::chart;
 use scene::panels::load_chart;
-use scene::stage::machines;
+use scene::story_view::machines;
 use scene::text::labels::{self, grouped};
 
 /// The text key of the heading, and the cell's text for a machine.

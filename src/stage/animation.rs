@@ -7,9 +7,9 @@ use leptos::svg;
 use crate::store::Store;
 use crate::widgets::shapes::repaint;
 use model::time::Time;
+use scene::cluster::Scene;
+use scene::cluster::motion::{self, Moment, Pose};
 use scene::graphics::shape::Shape;
-use scene::stage::Scene;
-use scene::stage::motion::{self, Moment, Pose};
 
 /// Keeps `layer` in step with the scene and with the player. Returns the moment that is drawn.
 pub fn animate(store: Store, scene: Memo<Option<Scene>>, layer: NodeRef<svg::G>) -> StoredValue<Moment> {

@@ -16,9 +16,9 @@ use model::host::url_params::StageView;
 use model::rules::Rule;
 use model::words::plain;
 use scene::chain::{self, Receipt};
+use scene::cluster::customer::face;
 use scene::rulebook::changed_words;
 use scene::rulebook::note::mistakes;
-use scene::stage::customer::face;
 use scene::text::labels::args;
 
 #[component]

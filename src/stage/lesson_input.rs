@@ -10,9 +10,9 @@ use crate::widgets::frame_memo;
 use crate::widgets::shapes::ShapeGroup;
 use model::frame::Slider;
 use model::words::plain;
+use scene::cluster::layout::Layout;
 use scene::graphics::shape::units;
-use scene::stage::layout::Layout;
-use scene::stage::shopfront::{self, QUEUE_POSITIONS};
+use scene::story_view::shopfront::{self, QUEUE_POSITIONS};
 use scene::text::labels::args;
 
 #[component]

@@ -16,8 +16,8 @@ use crate::widgets::focus::focus;
 use crate::widgets::shapes::StaticPicture;
 use crate::widgets::{Icon, on_press_outside};
 use model::host::url_params::{StageView, Theme};
+use scene::cluster::symbol_key::{self, SAMPLE_SIZE};
 use scene::graphics::shape::Shape;
-use scene::stage::symbol_key::{self, SAMPLE_SIZE};
 
 const KEYS: [&str; 7] = ["play", "step", "undo", "servers", "actions", "speed", "more"];
 

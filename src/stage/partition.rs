@@ -7,9 +7,9 @@ use leptos::web_sys::{Element, MouseEvent, PointerEvent};
 use wasm_bindgen::JsCast;
 
 use crate::store::{Store, UiAction};
+use scene::cluster::layout::Layout;
 use scene::graphics::geometry::Point;
 use scene::panels::server_menu;
-use scene::stage::layout::Layout;
 
 /// A line shorter than this, in picture units, is treated as an accidental drag.
 const MIN_LENGTH: f64 = 40.0;

@@ -19,11 +19,11 @@ use crate::widgets::shapes::ShapeGroup;
 use model::frame::Frame;
 use model::ids::ServerId;
 use model::words::Words;
+use scene::cluster::layout::Layout;
+use scene::cluster::{Scene, customer, motion, paint};
 use scene::graphics::geometry::Point;
 use scene::graphics::shape::{Shape, circle};
 use scene::panels::inspector::InspectTarget;
-use scene::stage::layout::Layout;
-use scene::stage::{Scene, customer, motion, paint};
 use scene::text::labels;
 
 #[component]

@@ -13,10 +13,10 @@ use crate::panels::inspector;
 use crate::store::{Store, UiAction};
 use crate::widgets::focus::focus_stage_if_lost;
 use crate::widgets::on_press_outside;
+use scene::cluster::layout::Layout;
 use scene::graphics::geometry::Point;
 use scene::panels::inspector::{InspectTarget, inspect};
 use scene::panels::server_menu::MenuAction;
-use scene::stage::layout::Layout;
 
 /// How far from a message a tap may land, in pixels. It is generous because fingers are imprecise and
 /// messages move fast.

@@ -14,9 +14,9 @@ use model::command::Command;
 use model::frame::Role;
 use model::ids::ServerId;
 use model::words::Words;
+use scene::cluster::Scene;
+use scene::cluster::focus_target::{self, Target, neighbour};
 use scene::graphics::shape;
-use scene::stage::Scene;
-use scene::stage::focus_target::{self, Target, neighbour};
 
 #[component]
 pub fn Servers(

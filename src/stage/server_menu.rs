@@ -12,9 +12,9 @@ use crate::store::{Store, UiAction};
 use crate::widgets::focus::{focus, focus_server, focus_without_scroll};
 use crate::widgets::on_press_outside;
 use model::ids::{Endpoint, ServerId};
+use scene::cluster::layout::Layout;
 use scene::panels::inspector::InspectTarget;
 use scene::panels::server_menu::{MenuAction, clock_and_stock, direct_requests, items, membership};
-use scene::stage::layout::Layout;
 use scene::text::labels;
 
 #[component]

@@ -7,12 +7,13 @@ use model::frame::{ChangeKind, Frame, Pin};
 use model::host::panels::Panels;
 use model::wire::Start;
 use model::words::Words;
+use scene::cluster::layout::{Form, Layout};
+use scene::cluster::{self, PacketShape, Scene, message, paint};
 use scene::graphics::geometry::{Point, Rect, along};
 use scene::graphics::label::{FONT, text_width};
 use scene::graphics::shape::{Content, Shape};
 use scene::raft_view::{self, Focus, RaftLayout, Viewport};
-use scene::stage::layout::{Form, Layout};
-use scene::stage::{self, PacketShape, Scene, message, paint};
+use scene::story_view;
 use scene::text::explanation::{pins, rule_line};
 use tests::{World, sample_size, words};
 
@@ -140,7 +141,7 @@ fn look(frame: &Frame, screen: Screen, words: &Words) -> (Scene, Vec<Text>) {
         }
         Screen::Story(form, ratio) => {
             let clients: Vec<_> = frame.clients.iter().map(|client| client.id).collect();
-            stage::draw(frame, &Layout::fitting(frame, &clients, form, Some(ratio)))
+            story_view::draw(frame, &Layout::fitting(frame, &clients, form, Some(ratio)))
         }
     };
     let mut texts = Vec::new();
@@ -180,9 +181,9 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
             true => is_on(
                 text,
                 shape,
-                stage::motion::position(
+                cluster::motion::position(
                     shape,
-                    stage::motion::Moment { now: frame.at, reduced_motion: false },
+                    cluster::motion::Moment { now: frame.at, reduced_motion: false },
                 ),
             ),
             false => (0..=30).any(|step| is_on(text, shape, along(&shape.path, f64::from(step) / 30.0))),
@@ -243,12 +244,12 @@ fn false_count(frame: &Frame, texts: &[&Text]) -> Option<String> {
     let said: usize =
         reason.parts.iter().find(|(_, is_value)| *is_value)?.0.split(' ').next()?.parse().ok()?;
     let mut shown =
-        stage::majority::Majority::of_votes(frame).into_iter().find(|it| it.server == explanation.server);
+        cluster::majority::Majority::of_votes(frame).into_iter().find(|it| it.server == explanation.server);
     let server = frame.servers.iter().find(|server| server.id == explanation.server)?;
     if !explanation.grounds[nth].text.contains("votes") {
         let index = pins(frame)
             .find_map(|pin| if let Pin::Entry { index, .. } = pin { Some(index) } else { None })?;
-        shown = stage::majority::Majority::of_copies(frame, server, index);
+        shown = cluster::majority::Majority::of_copies(frame, server, index);
     }
     let shown = shown.filter(|_| {
         server.role == model::frame::Role::Leader || server.role == model::frame::Role::Candidate

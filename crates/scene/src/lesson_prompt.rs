@@ -5,8 +5,9 @@ use model::frame::{ChallengeTask, Frame, GoalDone, MainButton};
 use model::lesson::LessonId;
 use model::words::{Words, plain};
 
-use crate::stage::shopfront::people;
-use crate::stage::{crowd, leader};
+use crate::cluster::leader;
+use crate::story_view::crowd;
+use crate::story_view::shopfront::people;
 use crate::text::labels::{args, grouped};
 
 /// The card's sentence and its explanation. `None` if the ordinary headline should show instead, which
@@ -72,7 +73,7 @@ pub fn solved(goal: GoalDone, words: &Words) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::stage::tests::{frame, words};
+    use crate::cluster::tests::{frame, words};
     use model::frame::{Game, Promise, Verdict};
     use model::promise::PromiseId;
     use model::time::Time;

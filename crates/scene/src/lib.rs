@@ -11,6 +11,7 @@
 //! The crate uses neither the browser nor a clock, and contains no simulation logic.
 
 pub mod chain;
+pub mod cluster;
 pub mod editor;
 pub mod exercise;
 pub mod export;
@@ -21,6 +22,6 @@ pub mod playback;
 pub mod raft_view;
 pub mod rulebook;
 pub mod sandbox;
-pub mod stage;
+pub mod story_view;
 pub mod text;
 pub mod timeline;

@@ -9,10 +9,10 @@ use model::lesson::LessonId;
 use model::time::Time;
 use model::wire::{FromWorker, PrecomputedReplies, Start, ToWorker};
 use model::words::Words;
+use scene::cluster::layout::{Form, Layout};
 use scene::export::svg;
 use scene::rulebook::note::{RuleNote, unnamed_note};
-use scene::stage::draw;
-use scene::stage::layout::{Form, Layout};
+use scene::story_view::draw;
 
 use crate::html::Html;
 use crate::routes::PageKind;

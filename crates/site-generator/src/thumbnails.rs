@@ -12,16 +12,17 @@ use model::lesson::LessonId;
 use model::time::{Span, Time};
 use model::wire::{FromWorker, Start, ToWorker};
 use model::words::Words;
+use scene::cluster::bubble::bubble;
+use scene::cluster::customer::face;
+use scene::cluster::layout::{self, Form, Layout};
+use scene::cluster::paint;
 use scene::export::svg;
 use scene::graphics::geometry::Point;
 use scene::graphics::shape::{Shape, circle, group, path_shape, translate};
 use scene::graphics::tile::Tile;
-use scene::stage::bubble::bubble;
-use scene::stage::customer::face;
-use scene::stage::layout::{self, Form, Layout};
-use scene::stage::logs::servers_with_purchases;
-use scene::stage::machines::{MachineShape, class, machine};
-use scene::stage::{draw, paint};
+use scene::story_view::draw;
+use scene::story_view::logs::servers_with_purchases;
+use scene::story_view::machines::{MachineShape, class, machine};
 
 use crate::html::Html;
 
@@ -287,7 +288,7 @@ fn draw_figure(frame: &Frame, (subject, x, y, scale): &Figure) -> Option<Shape> 
 
 /// Draws the purchases in the leader's log, with a line after the last committed one.
 fn log(frame: &Frame) -> Vec<Shape> {
-    let Some(leader) = scene::stage::leader(frame) else { return Vec::new() };
+    let Some(leader) = scene::cluster::leader(frame) else { return Vec::new() };
     let sold = leader.log.iter().filter(|entry| entry.item.is_some());
     let entry = |(nth, entry): (usize, &Entry)| {
         Tile::of(leader, entry).square(28.0).at(Point::new(32.0 * nth as f64, 0.0))

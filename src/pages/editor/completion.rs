@@ -10,9 +10,9 @@ use crate::share::{public_url_of, share_or_copy};
 use crate::widgets::BigButton;
 use crate::widgets::shapes::ShapeGroup;
 use model::words::plain;
+use scene::cluster::layout::{Form, Layout};
 use scene::editor::share_card;
 use scene::editor::tasks::TASKS;
-use scene::stage::layout::{Form, Layout};
 use scene::text::labels::{args, grouped};
 
 #[component]
@@ -25,7 +25,7 @@ pub fn Completion(editor: EditorState) -> impl IntoView {
         store.frame.with(|frame| {
             let Some(frame) = frame else { return Vec::new() };
             let layout = Layout::new(Form::Lesson, frame.servers.len() as u8, &[]);
-            let servers = scene::stage::draw(frame, &layout).servers;
+            let servers = scene::story_view::draw(frame, &layout).servers;
             store.words.with_value(|words| share_card::card(&code, &revealed, &servers, &card_caption, words))
         })
     });

@@ -6,7 +6,7 @@ use super::game_texts::game_text;
 use crate::store::Store;
 use model::frame::{Frame, Slider};
 use model::words::plain;
-use scene::stage::logs::servers_with_purchases;
+use scene::story_view::logs::servers_with_purchases;
 use scene::text::labels::args;
 
 /// `suggested` is the move that the main button offers, such as `final-4`. The slider starts at its value.

@@ -15,9 +15,9 @@ use model::promise::PromiseId;
 use model::rules::Rule;
 use model::wire::{Counterexample, HuntStatus};
 use model::words::plain;
+use scene::cluster::customer::{Mood, face};
 use scene::rulebook::note::{mistakes, variant_name};
 use scene::rulebook::{RulebookState, SLOTS, named_bugs};
-use scene::stage::customer::{Mood, face};
 use scene::text::commands;
 use scene::text::labels::{args, grouped};
 

@@ -10,9 +10,9 @@ use model::ids::ServerId;
 use model::promise::PromiseId;
 use model::words::{Words, plain};
 
+use crate::cluster::partition;
 use crate::panels::message_card::rpc_name;
 use crate::raft_view::{self, Focus, Viewport};
-use crate::stage::partition;
 use crate::text::explanation::{RuleLine, pins, rule_line};
 use crate::text::headline::{headline, of_line};
 use crate::text::labels::{self, args};

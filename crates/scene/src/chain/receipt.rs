@@ -10,8 +10,8 @@ use model::shop::Item;
 use model::words::{Words, plain, word};
 
 use super::letters;
-use crate::stage::customer::Mood;
-use crate::stage::leader;
+use crate::cluster::customer::Mood;
+use crate::cluster::leader;
 use crate::text::labels::{self, args};
 
 #[derive(Clone, Debug, PartialEq)]

@@ -6,10 +6,10 @@ use model::frame::{Entry, Evaluation};
 use model::ids::{Endpoint, ServerId};
 use model::words::Words;
 
+use crate::cluster::layout::Layout;
 use crate::graphics::geometry::Point;
 use crate::graphics::shape::{Shape, group, rounded_square, text, translate, units};
 use crate::graphics::tile::Tile;
-use crate::stage::layout::Layout;
 
 /// The maximum number of log entries or queued requests that fit in the centre of the ring.
 const MAX_ENTRIES: usize = 7;

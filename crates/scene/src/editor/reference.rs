@@ -69,7 +69,7 @@ pub const SYNTAX: [(&str, &[&str]); 7] = [
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::stage::tests::words;
+    use crate::cluster::tests::words;
     use model::ids::ServerId;
     use model::rules::{Rule, WRITTEN};
     use model::time::Time;

@@ -203,7 +203,7 @@ fn drawn(picture: &Picture, marks: Marks, room: Room, words: &Words) -> Screen {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::stage::tests::words;
+    use crate::cluster::tests::words;
 
     const PHONE: Room = Room::Page { width: 358.0, height: 300.0 };
 

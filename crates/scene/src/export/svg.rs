@@ -6,11 +6,11 @@ use std::fmt::Write;
 use model::escape::Escaped;
 use model::words::Words;
 
+use crate::cluster::Scene;
+use crate::cluster::paint;
 use crate::graphics::geometry::Point;
 use crate::graphics::inline_styles::inline;
 use crate::graphics::shape::{Content, Shape, group, units};
-use crate::stage::Scene;
-use crate::stage::paint;
 
 /// The picture as an inline `<svg>` element. It needs the rules of `stage.css`. All text is
 /// escaped.
@@ -71,9 +71,9 @@ fn write_shape(text: &mut String, shape: &Shape) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::stage::draw;
-    use crate::stage::layout::{Form, Layout};
-    use crate::stage::tests::{self, words};
+    use crate::cluster::layout::{Form, Layout};
+    use crate::cluster::tests::{self, words};
+    use crate::story_view::draw;
 
     #[test]
     fn picture_has_no_missing_translations() {

@@ -166,7 +166,7 @@ pub fn actions(server: &Server) -> Vec<MenuAction> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::stage::tests::frame;
+    use crate::cluster::tests::frame;
     use model::frame::Record;
     use model::time::Span;
 
@@ -200,13 +200,13 @@ mod tests {
         let records = states.into_iter().zip(1..).map(|(state, index)| record(index, state)).collect();
         let frame = with_disk(disk(records));
         let found =
-            disk_view(&frame, frame.servers[0].id, &crate::stage::tests::keys()).expect("it is there");
+            disk_view(&frame, frame.servers[0].id, &crate::cluster::tests::keys()).expect("it is there");
         let state_label: Vec<&str> = found.log.iter().map(|row| row.state_label.as_str()).collect();
         assert_eq!(state_label, ["record.synced", "record.written", "record.torn", "record.damaged"]);
         let unreadable = found.log.iter().map(|row| row.content == "disk.unreadable").collect::<Vec<_>>();
         assert_eq!(unreadable, [false, false, true, true]);
         assert_eq!(
-            disk_view(&frame, frame.servers[1].id, &crate::stage::tests::keys()),
+            disk_view(&frame, frame.servers[1].id, &crate::cluster::tests::keys()),
             None,
             "nobody looks at that one"
         );
@@ -223,7 +223,7 @@ mod tests {
         };
         let frame = with_disk(Disk { accounts: vec![account], ..disk(Vec::new()) });
         let found =
-            disk_view(&frame, frame.servers[0].id, &crate::stage::tests::keys()).expect("it is there");
+            disk_view(&frame, frame.servers[0].id, &crate::cluster::tests::keys()).expect("it is there");
         let states: Vec<RecordState> = found.in_place.iter().map(|row| row.state).collect();
         assert_eq!(states, [RecordState::Synced, RecordState::Written]);
     }
@@ -246,7 +246,7 @@ mod tests {
         let offers = |speed| {
             let mut frame = with_disk(disk(Vec::new()));
             frame.servers[0].disk_speed = speed;
-            let first = disk_view(&frame, frame.servers[0].id, &crate::stage::tests::keys())
+            let first = disk_view(&frame, frame.servers[0].id, &crate::cluster::tests::keys())
                 .expect("it is there")
                 .facts
                 .remove(0);

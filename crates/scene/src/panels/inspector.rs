@@ -10,7 +10,8 @@ use model::time::Time;
 use model::words::{Words, plain, word};
 
 use super::server_menu::{self, MenuAction};
-use crate::stage::{is_cut, is_held, machines, servers_with_accounts};
+use crate::cluster::{is_cut, is_held, servers_with_accounts};
+use crate::story_view::machines;
 use crate::text::labels::{self, args};
 
 /// The selected element.
@@ -336,7 +337,7 @@ fn describe_entry(frame: &Frame, entry: &Entry, words: &Words) -> [String; 2] {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::stage::tests::{cut_between, frame, one_machine, web_servers};
+    use crate::cluster::tests::{cut_between, frame, one_machine, web_servers};
     use model::rules::WebState;
 
     fn id(letter: char) -> ServerId {
@@ -344,7 +345,7 @@ mod tests {
     }
 
     fn words() -> Words {
-        crate::stage::tests::keys()
+        crate::cluster::tests::keys()
     }
 
     #[test]
@@ -385,7 +386,7 @@ mod tests {
     #[test]
     fn link_actions_depend_on_link_state() {
         let mut frame = frame();
-        let words = crate::stage::tests::words("en");
+        let words = crate::cluster::tests::words("en");
         let labels = |frame: &Frame| -> Vec<String> {
             let link = InspectTarget::Link(id('D'), id('A'));
             let found = inspect(frame, link, &words).expect("links are always there");

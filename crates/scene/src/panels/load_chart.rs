@@ -8,7 +8,7 @@ use model::frame::{Load, Point, Service};
 use model::words::{Words, plain};
 
 use crate::graphics::chart::{Axis, Chart, Scale, Series, SeriesStyle};
-use crate::stage::machines::duration;
+use crate::story_view::machines::duration;
 use crate::text::labels::{args, grouped};
 
 /// The queue limits that the user can choose. The last one is never reached, because the machine runs
@@ -176,7 +176,7 @@ mod tests {
 
     #[test]
     fn single_server_plots_latency_and_web_servers_plot_throughput() {
-        let words = crate::stage::tests::keys();
+        let words = crate::cluster::tests::keys();
         let coordinates_of = |load: &Load| {
             let series = chart(load, &words).series.into_iter();
             series
@@ -191,7 +191,7 @@ mod tests {
 
     #[test]
     fn single_server_shows_prediction_in_chart_and_table() {
-        let words = crate::stage::tests::keys();
+        let words = crate::cluster::tests::keys();
         assert!(
             chart(&load(5), &words).series.iter().all(|series| series.style == SeriesStyle::Marks),
             "none"

@@ -72,7 +72,7 @@ fn row(client: ClientId, request: &Request, accepted_at: Time, (from, to): (Time
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::stage::tests;
+    use crate::cluster::tests;
 
     /// A frame with one request for each tuple: the customer, and the times in milliseconds at
     /// which it was accepted, committed and answered early.

@@ -8,9 +8,9 @@ use model::ids::{ClientId, Endpoint, ServerId};
 use model::shop;
 use model::words::{Args, Words, plain};
 
+use crate::cluster::layout::Layout;
+use crate::cluster::{focus_target, is_cut, is_down};
 use crate::graphics::geometry::Point;
-use crate::stage::layout::Layout;
-use crate::stage::{focus_target, is_cut, is_down};
 use crate::text::labels::args;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -220,8 +220,8 @@ fn reconnect(frame: &Frame, id: ServerId) -> Command {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::stage::layout::Form;
-    use crate::stage::tests::{cut_between, frame, web_servers};
+    use crate::cluster::layout::Form;
+    use crate::cluster::tests::{cut_between, frame, web_servers};
 
     fn id(letter: char) -> ServerId {
         letter.to_string().parse().unwrap()

@@ -186,7 +186,7 @@ fn speed_for(frame: &Frame, are_heartbeats: bool) -> Option<f64> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::stage::tests::frame;
+    use crate::cluster::tests::frame;
 
     #[test]
     fn a_chosen_speed_is_obeyed_and_does_not_catch_up_after_gaps() {

@@ -5,14 +5,14 @@ use model::ids::Endpoint;
 
 use super::canvas::Canvas;
 use super::{clients, messages};
+use crate::cluster::motion::{self, Moment};
+use crate::cluster::paint::SERVER_HALF_SIZE;
+use crate::cluster::{PacketShape, message, request_arrows};
 use crate::graphics::arrow::{Arrow, ArrowKind};
 use crate::graphics::geometry::{Point, Rect, along};
 use crate::graphics::label::{Anchor, FONT, LINE, Label, text_width};
 use crate::graphics::shape::{Shape, group, translate, units};
 use crate::panels::message_card::rpc_name;
-use crate::stage::motion::{self, Moment};
-use crate::stage::paint::SERVER_HALF_SIZE;
-use crate::stage::{PacketShape, message, request_arrows};
 
 /// The distances of a name from its arrow on the ring, towards the centre. It takes the first that is free.
 const DISTANCES: [f64; 7] = [16.0, -16.0, 28.0, 40.0, 52.0, 64.0, 76.0];

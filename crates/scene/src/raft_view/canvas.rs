@@ -8,9 +8,9 @@ use model::words::{Words, plain};
 use super::columns::Columns;
 use super::layout::RaftLayout;
 use super::notes::{self, Note};
+use crate::cluster::leader;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::LINE;
-use crate::stage::leader;
 use crate::text::explanation;
 
 /// The state of the page that affects the picture.

@@ -4,10 +4,10 @@ use model::frame::{Answer, Client, EntryKind, HeadlineKind, Request};
 use model::ids::{ClientId, Endpoint};
 
 use super::canvas::Canvas;
+use crate::cluster::customer::{self, Mood};
 use crate::graphics::geometry::Point;
 use crate::graphics::label::{Anchor, LINE, Label};
 use crate::graphics::shape::{Shape, group, translate};
-use crate::stage::customer::{self, Mood};
 
 const FACE_SCALE: f64 = 0.56;
 

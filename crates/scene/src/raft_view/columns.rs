@@ -7,8 +7,8 @@ use std::ops::RangeInclusive;
 use model::frame::{ChangeKind, Entry, Frame, Server};
 
 use super::layout::RaftLayout;
+use crate::cluster::leader;
 use crate::graphics::label::{FONT, text_width};
-use crate::stage::leader;
 
 /// The limits of a column's width, and the space between two tiles.
 const STEPS: (f64, f64) = (34.0, 62.0);

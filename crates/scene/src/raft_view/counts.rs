@@ -4,10 +4,10 @@ use model::frame::{ChangeKind, EntryKind, Pin};
 use model::ids::Endpoint;
 
 use super::canvas::Canvas;
+use crate::cluster::majority::Majority;
 use crate::graphics::geometry::Point;
 use crate::graphics::label::{Anchor, Label};
 use crate::graphics::shape::Shape;
-use crate::stage::majority::Majority;
 use crate::text::explanation::pins;
 
 /// The entry whose copies the leader is counting: the one that it decides on, or else its newest. A no-op would

@@ -6,10 +6,10 @@ use model::ids::{Endpoint, ServerId};
 
 use super::canvas::Canvas;
 use super::{clients, logs};
+use crate::cluster::message::{Look, symbol};
+use crate::cluster::{PacketShape, packet_shape};
 use crate::graphics::geometry::{Point, Route};
 use crate::graphics::shape::{Shape, circle, line, path_shape, term_class};
-use crate::stage::message::{Look, symbol};
-use crate::stage::{PacketShape, packet_shape};
 
 /// With more messages of clients than this in flight, only the oldest are drawn.
 const CLIENT_MESSAGES_MAX: usize = 6;

@@ -21,8 +21,8 @@ mod viewport;
 use model::frame::Frame;
 use model::words::Words;
 
+use crate::cluster::{Scene, floors, links};
 use crate::graphics::shape::group;
-use crate::stage::{Scene, floors, links};
 use canvas::Canvas;
 pub use canvas::Focus;
 pub use layout::RaftLayout;

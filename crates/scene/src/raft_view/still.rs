@@ -5,11 +5,11 @@ use model::host::panels::Panels;
 use model::words::Words;
 
 use super::{Focus, RaftLayout, Viewport, draw};
+use crate::cluster::paint;
 use crate::export::svg;
 use crate::graphics::label::{Anchor, Label, text_width, wrap};
 use crate::graphics::shape::{Shape, group, units};
 use crate::rulebook::note::named_note;
-use crate::stage::paint;
 use crate::text::explanation::{Reason, RuleLine, rule_line};
 use crate::text::headline::headline;
 

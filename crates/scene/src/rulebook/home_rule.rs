@@ -54,7 +54,7 @@ impl WrongChoice {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::stage::tests::words;
+    use crate::cluster::tests::words;
 
     #[test]
     fn choices_cycle_in_order() {

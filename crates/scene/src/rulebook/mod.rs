@@ -560,7 +560,7 @@ pub fn wrong_sentences(wrong: &[Rule], servers: usize, words: &Words) -> String 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::stage::tests;
+    use crate::cluster::tests;
     use model::host::url_params::{Page, PageContext, Settings, read};
     use std::collections::BTreeSet;
 

@@ -83,7 +83,7 @@ fn note(frame: &Frame, words: &Words, warning: impl FnOnce() -> String) -> Optio
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::stage::tests;
+    use crate::cluster::tests;
     use model::rules::Dedupe;
 
     #[test]

@@ -9,8 +9,8 @@ use model::shop::Item;
 use model::time::Span;
 use model::words::{Words, plain};
 
-use crate::stage::layout::remote_region;
-use crate::stage::leader;
+use crate::cluster::layout::remote_region;
+use crate::cluster::leader;
 use crate::text::labels::args;
 
 /// An editable word. The sentence templates contain its name in braces.
@@ -287,8 +287,8 @@ fn set_ping(servers: &[ServerId], ping_ms: u32) -> Command {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::cluster::tests::words;
     use crate::sandbox::latency::tests::{id, sold_by};
-    use crate::stage::tests::words;
 
     fn about(server: ServerId) -> ChosenServers {
         ChosenServers { server: Some(server), region: None }

@@ -6,8 +6,8 @@ use model::frame::{Condition, DiskSpeed, Frame, HeadlineKind, Purchase, Role, Se
 use model::ids::{ClientId, ServerId};
 use model::words::{Args, Words, plain};
 
-use crate::stage::customer::Mood;
-use crate::stage::layout::remote_region;
+use crate::cluster::customer::Mood;
+use crate::cluster::layout::remote_region;
 use crate::text;
 use crate::text::labels::args;
 
@@ -176,7 +176,7 @@ pub fn latency(frame: &Frame, words: &Words) -> Option<Latency> {
 #[cfg(test)]
 pub(crate) mod tests {
     use super::*;
-    use crate::stage::tests::{frame, words};
+    use crate::cluster::tests::{frame, words};
     use model::frame::Region;
     use model::time::{Span, Time};
 

@@ -166,7 +166,7 @@ fn sentence(step: &CommandGroup, words: &Words) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::stage::tests;
+    use crate::cluster::tests;
 
     #[test]
     fn simultaneous_commands_share_a_sentence() {

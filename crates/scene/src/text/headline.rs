@@ -17,7 +17,7 @@ pub fn headline(frame: &Frame, words: &Words) -> Option<[String; 2]> {
     let has_had_leader = frame.servers.iter().any(|server| server.last_index > 0);
     let key = match *kind {
         HeadlineKind::Elected { .. } if !requests.any(|request| request.answer.is_some()) => "first-leader",
-        HeadlineKind::PreVote { .. } if has_had_leader && crate::stage::leader(frame).is_none() => {
+        HeadlineKind::PreVote { .. } if has_had_leader && crate::cluster::leader(frame).is_none() => {
             "leader-gone"
         }
         HeadlineKind::Sold { is_saved: false, .. } => "sold-unsaved",
@@ -97,7 +97,7 @@ pub fn sentences(text: &str) -> Vec<&str> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::stage::tests::{frame, words};
+    use crate::cluster::tests::{frame, words};
     use model::time::Time;
 
     #[test]

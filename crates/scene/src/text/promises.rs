@@ -83,7 +83,7 @@ pub fn visible_promise(broken: PromiseId, clients: &[Client]) -> PromiseId {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::stage::tests;
+    use crate::cluster::tests;
     use model::frame::View;
     use model::ids::ServerId;
     use model::promise::PromiseId::{DoneIsKept, LatestIsLatest, LogsMatch, SameOrder, WaitsLonger};

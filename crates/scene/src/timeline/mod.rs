@@ -13,15 +13,15 @@ use model::words::{Words, plain};
 use std::ops::Range;
 use std::sync::Arc;
 
+use crate::cluster::Gaze;
+use crate::cluster::customer::{Mood, face};
+use crate::cluster::paint::{SERVER_HALF_SIZE, eyes};
 use crate::graphics::geometry::Point;
 use crate::graphics::label::{Label, text_width};
 use crate::graphics::shape::{
     Shape, circle, group, line, path_shape, rounded_square, term_class, text, translate, units,
 };
 use crate::graphics::tile::Tile;
-use crate::stage::Gaze;
-use crate::stage::customer::{Mood, face};
-use crate::stage::paint::{SERVER_HALF_SIZE, eyes};
 use crate::text::labels;
 use crate::text::promises::worst;
 use axis::FOLD;

@@ -11,6 +11,8 @@ use model::ids::ClientId;
 use model::lesson::LessonId;
 use model::wire::{FromWorker, ToWorker};
 use model::words::{Words, plain};
+use scene::cluster::customer::{Mood, face};
+use scene::cluster::layout::Form;
 use scene::export::svg;
 use scene::graphics::geometry::Point;
 use scene::graphics::inline_styles::light;
@@ -18,8 +20,6 @@ use scene::graphics::label::{text_width, wrap};
 use scene::graphics::qr;
 use scene::graphics::shape::{Shape, group, translate};
 use scene::rulebook::note::{named_note, unnamed_note};
-use scene::stage::customer::{Mood, face};
-use scene::stage::layout::Form;
 use scene::text::headline::sentences;
 use scene::text::labels::args;
 

@@ -8,10 +8,10 @@ use driver::counterexample;
 use model::frame::Frame;
 use model::wire::{Counterexample, FromWorker, ToWorker};
 use model::words::Words;
+use scene::cluster::layout::{Form, Layout};
 use scene::export::svg;
 use scene::rulebook::home_rule::{self, WRONG_CHOICES, WrongChoice};
-use scene::stage::draw;
-use scene::stage::layout::{Form, Layout};
+use scene::story_view::draw;
 use scene::text::commands;
 
 use super::noscript_note;

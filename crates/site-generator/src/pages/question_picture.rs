@@ -8,10 +8,11 @@ use model::lesson::LessonId;
 use model::time::{Span, Time};
 use model::wire::{Start, ToWorker};
 use model::words::Words;
+use scene::cluster::layout::{Form, Layout};
+use scene::cluster::{Scene, paint};
 use scene::graphics::shape::{Shape, group};
-use scene::stage::layout::{Form, Layout};
-use scene::stage::logs::servers_with_purchases;
-use scene::stage::{Scene, draw, paint};
+use scene::story_view::draw;
+use scene::story_view::logs::servers_with_purchases;
 
 use crate::stills;
 

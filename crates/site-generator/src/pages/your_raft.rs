@@ -5,7 +5,7 @@ use anyhow::{Result, bail};
 use model::wire::{FromWorker, ToWorker};
 use model::words::Words;
 use recording::Recording;
-use scene::stage::layout::Form;
+use scene::cluster::layout::Form;
 
 use super::noscript_note;
 use crate::html::Html;

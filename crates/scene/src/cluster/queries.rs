@@ -8,7 +8,7 @@ use model::rules::{WebState, Writes};
 
 /// True under the wrong rule `writes=any-server`. Every server then accepts writes, so none is drawn as
 /// the leader.
-pub(super) fn all_accept_writes(frame: &Frame) -> bool {
+pub fn all_accept_writes(frame: &Frame) -> bool {
     frame.rules.writes == Writes::AnyServer
 }
 

@@ -5,7 +5,7 @@ use model::frame::{Answer, Frame, Request, Server};
 use model::lesson::LessonFocus;
 use model::rules::Queue;
 
-use super::message::CROSS;
+use crate::cluster::message::CROSS;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::shape::{Shape, circle, group, path_shape, rectangle, text};
 use crate::graphics::tile::Tile;
@@ -37,7 +37,7 @@ struct Order {
 /// The orders that this server has accepted. `None` unless it is the leader and the lesson shows the queue. A crowd's
 /// orders leave once they are committed. A single customer's stay, to show how each has ended.
 pub fn orders(frame: &Frame, server: &Server) -> Option<Orders> {
-    super::leader(frame)
+    crate::cluster::leader(frame)
         .filter(|leader| leader.id == server.id && frame.focuses_on(LessonFocus::UpdateQueue))?;
     let is_single = frame.clients.len() == 1;
     let order = |request: &Request| {

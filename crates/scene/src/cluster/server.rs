@@ -7,13 +7,13 @@ use model::lesson::LessonFocus;
 use model::rules::TermRule;
 use model::time::Span;
 
-use super::cluster_queries::{all_accept_writes, is_free_play, is_isolated};
 use super::layout::Layout;
+use super::queries::{all_accept_writes, is_free_play, is_isolated};
 use super::speech::{Speech, announces_heartbeat, disputed_balance, message_of};
-use super::uncommitted_requests::{self, Orders};
 use crate::graphics::geometry::Point;
 use crate::graphics::ring::REACH;
 use crate::graphics::tile::Tile;
+use crate::story_view::uncommitted_requests::{self, Orders};
 
 /// A server shows its newest purchases as a pile of at most this many.
 const PILE_MAX: usize = 3;

@@ -95,7 +95,7 @@ fn the_two_directions_never_share_a_line() {
 
 #[test]
 fn five_servers_have_strips_on_every_usual_screen() {
-    let frame = crate::stage::tests::frame();
+    let frame = crate::cluster::tests::frame();
     let screens =
         [(Form::Home, 2.45), (Form::Home, 2.1), (Form::Wide, 2.3), (Form::Narrow, 0.94), (Form::Narrow, 0.7)];
     for (form, ratio) in screens {

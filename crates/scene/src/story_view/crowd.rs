@@ -7,8 +7,8 @@ use model::ids::Endpoint;
 use model::time::{Span, Time};
 use model::words::{Args, Words, plain};
 
-use super::cluster_queries::is_charted;
-use super::layout::Layout;
+use crate::cluster::layout::Layout;
+use crate::cluster::queries::is_charted;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::shape::{Shape, circle, group, line, path_shape, text, translate, units};
 use crate::text::labels::{self, args};
@@ -119,7 +119,7 @@ pub fn text_args(frame: &Frame, words: &Words) -> Args {
     ])
 }
 
-pub(super) fn paint(chart: &CrowdChart, words: &Words) -> Shape {
+pub fn paint(chart: &CrowdChart, words: &Words) -> Shape {
     let Rect { left, top, width, height } = chart.area;
     let key_columns = if width < 3.0 * KEY_WIDTH { 1 } else { 3 };
     let key = Status::ALL.into_iter().enumerate().map(|(nth, status)| {

@@ -4,9 +4,9 @@ use model::frame::{Frame, HeadlineKind, Server};
 use model::ids::{ClientId, ServerId};
 use model::words::Words;
 
-use super::cluster_queries::leader;
-use super::layout::{Layout, STRIP_STEP};
-use super::message::{receipt, request_number};
+use crate::cluster::layout::{Layout, STRIP_STEP};
+use crate::cluster::message::{receipt, request_number};
+use crate::cluster::queries::leader;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::{Anchor, Label};
 use crate::graphics::shape::{Shape, group, rounded_square};
@@ -27,14 +27,14 @@ pub struct Strip {
 
 /// A request that a leader has recently answered from its reply cache.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct CacheHit {
+pub struct CacheHit {
     pub server: ServerId,
     pub client: ClientId,
     pub number: u64,
 }
 
 /// The cache hit that the headline tells of.
-pub(super) fn cache_hit(frame: &Frame) -> Option<CacheHit> {
+pub fn cache_hit(frame: &Frame) -> Option<CacheHit> {
     match frame.headline {
         Some((HeadlineKind::FromCache { server, client, number }, _)) => {
             Some(CacheHit { server, client, number })
@@ -70,7 +70,7 @@ pub(super) fn strips(frame: &Frame, layout: &Layout) -> Vec<Strip> {
 }
 
 /// Draws the strips, and names the parts of the first.
-pub(super) fn paint(strips: &[Strip], words: &Words) -> Vec<Shape> {
+pub fn paint(strips: &[Strip], words: &Words) -> Vec<Shape> {
     let names = strips.iter().take(1).flat_map(|Strip { area, .. }| {
         let (x, y) = (area.left + STRIP_STEP, area.top - 9.0);
         [
@@ -96,8 +96,8 @@ fn paint_one(strip: &Strip) -> Shape {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::stage::layout::Form;
-    use crate::stage::tests::{frame, with_cache_hit};
+    use crate::cluster::layout::Form;
+    use crate::cluster::tests::{frame, with_cache_hit};
 
     fn strips_of(frame: &Frame) -> Vec<Strip> {
         strips(frame, &Layout::of(frame, Form::Home))

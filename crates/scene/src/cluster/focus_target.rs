@@ -5,11 +5,11 @@ use model::frame::Frame;
 use model::ids::ServerId;
 use model::words::Words;
 
-use super::machines::{self, MachineShape};
 use super::paint;
 use super::{Scene, ServerShape};
 use crate::graphics::geometry::Point;
 use crate::graphics::shape::Shape;
+use crate::story_view::machines::{self, MachineShape};
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Target {
@@ -74,8 +74,9 @@ impl Target {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::stage::layout::{Form, Layout};
-    use crate::stage::{draw, tests};
+    use crate::cluster::layout::{Form, Layout};
+    use crate::cluster::tests;
+    use crate::story_view::draw;
 
     #[test]
     fn arrow_navigation_wraps_and_visits_every_target() {

@@ -126,7 +126,7 @@ fn passed(from: Time, to: Time, now: Time) -> f64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::stage::tests::{packet, request_to};
+    use crate::cluster::tests::{packet, request_to};
 
     fn at(ms: i64) -> Moment {
         Moment { now: Time::from_ms(ms), reduced_motion: false }

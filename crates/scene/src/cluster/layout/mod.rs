@@ -16,13 +16,13 @@ use model::frame::{DETAILED_CLIENTS_MAX, Frame, Region};
 use model::ids::{ClientId, Endpoint, ServerId};
 use model::lesson::LessonFocus;
 
-use super::cluster_queries::is_charted;
-use super::cluster_queries::is_free_play;
 use super::coasts;
-use super::single_disk::records;
+use super::queries::is_charted;
+use super::queries::is_free_play;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::FONT;
 use crate::graphics::ring::{REACH, Ring};
+use crate::story_view::single_disk::records;
 use form::customer_rows_height;
 pub use form::{Form, RUN_LABEL_HEIGHT};
 use routes::Detour;

@@ -3,9 +3,9 @@
 use model::frame::{Frame, Role};
 use model::words::{Words, plain};
 
-use super::cluster_queries::all_accept_writes;
-use super::layout::{self, Layout};
-use super::{PacketShape, coasts, partition};
+use crate::cluster::layout::{self, Layout};
+use crate::cluster::queries::all_accept_writes;
+use crate::cluster::{PacketShape, coasts, partition};
 use crate::graphics::geometry::{Point, Rect, along};
 use crate::graphics::label::Label;
 use crate::graphics::shape::{Shape, group, path_shape, rectangle, units};
@@ -30,7 +30,7 @@ pub(super) fn center(frame: &Frame, layout: &Layout, packets: &[PacketShape]) ->
     }
     let size = layout.term_size.filter(|_| !all_accept_writes(frame))?;
     // On a small ring, a customer's message cannot always go round the term.
-    let text = Layout::term_area(layout.middle, size).grown(super::message::RADIUS - 2.0);
+    let text = Layout::term_area(layout.middle, size).grown(crate::cluster::message::RADIUS - 2.0);
     let crosses =
         |it: &PacketShape| (0..=30).any(|step| text.distance(along(&it.path, f64::from(step) / 30.0)) == 0.0);
     if packets.iter().filter(|it| it.packet.term.is_none()).any(crosses) {
@@ -40,7 +40,7 @@ pub(super) fn center(frame: &Frame, layout: &Layout, packets: &[PacketShape]) ->
     Some(Center::Term { at: layout.middle, term: active.map(|server| server.term).max()?, size })
 }
 
-pub(super) fn paint(center: &Center, words: &Words) -> Shape {
+pub fn paint(center: &Center, words: &Words) -> Shape {
     match *center {
         Center::Term { at, term, size } => {
             let text = words.fill("center.term", &args([("term", plain(term))]));

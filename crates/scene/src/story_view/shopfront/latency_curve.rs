@@ -5,10 +5,10 @@ use model::frame::{Load, Point as Measured};
 use model::sort::SortFew;
 use model::words::{Words, plain};
 
+use crate::cluster::layout::Layout;
 use crate::graphics::geometry::Point;
 use crate::graphics::shape::{self, Shape, circle, path_shape, text, units};
-use crate::stage::layout::Layout;
-use crate::stage::machines::duration;
+use crate::story_view::machines::duration;
 use crate::text::labels::{args, grouped};
 
 /// The plot area. It covers 0 to 100,000 users, and response times from 0 to [`MS_MAX`].

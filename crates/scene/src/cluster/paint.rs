@@ -7,14 +7,16 @@ use model::words::Words;
 use super::bubble::{bubble, bubble_half_width, side_bubble};
 use super::message::{CHECK, receipt};
 use super::{
-    Face, Gaze, LinkKind, LinkShape, Scene, ServerShape, Speech, center, clock_badges, crowd, customer,
-    floor, logs, machines, motion, operation_timeline, shopfront, single_disk, strip, uncommitted_requests,
+    Face, Gaze, LinkKind, LinkShape, Scene, ServerShape, Speech, clock_badges, customer, floor, motion,
 };
 use crate::graphics::arrow::Arrow;
 use crate::graphics::geometry::{Point, Route};
 use crate::graphics::label::{FONT, Label};
 use crate::graphics::shape::{
     Shape, circle, group, path, path_shape, rectangle, rounded_square, term_class, text, translate, units,
+};
+use crate::story_view::{
+    center, crowd, logs, machines, operation_timeline, shopfront, single_disk, strip, uncommitted_requests,
 };
 
 /// Half the side length of a server.

@@ -1,11 +1,14 @@
 //! Hand-made frames that the unit tests of this crate share, and tests of `draw` as a whole.
 
 use super::layout::Form;
+use super::layout::Layout;
+use super::message::Look;
 use super::*;
 use crate::graphics::shape::{self, term_colour};
+use crate::story_view::draw;
 use model::frame::{
-    self, Account, Answer, Client, ClientAccount, DiskSpeed, Entry, EntryKind, Host, HostKind, Link, Load,
-    MessageKind, Packet, Promise, Quorum, Request, RequestTimeline, Role, Server, Timer, Verdict, View,
+    self, Account, Answer, Client, ClientAccount, DiskSpeed, Entry, EntryKind, Frame, Host, HostKind, Link,
+    Load, MessageKind, Packet, Promise, Quorum, Request, RequestTimeline, Role, Server, Timer, Verdict, View,
 };
 use model::ids::{ClientId, Endpoint, ServerId};
 use model::promise::PromiseId;

@@ -10,7 +10,7 @@ use model::lesson::{LessonFocus, LessonId};
 use model::sort::SortFew;
 use model::words::{Words, plain};
 
-use super::cluster_queries::{all_accept_writes, leader};
+use super::queries::{all_accept_writes, leader};
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::{Anchor, LINE, Label};
 use crate::graphics::shape::{Shape, circle, group, rectangle, term_class};

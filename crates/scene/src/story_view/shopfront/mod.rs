@@ -6,11 +6,11 @@ use model::frame::{Frame, Load, Point as Measured};
 use model::ids::ClientId;
 use model::words::{Words, plain};
 
-use super::Scene;
-use super::customer::{Mood, face};
-use super::layout::Layout;
-use super::layout::shop::{ShopView, is_closed, is_stable};
 use super::machines::{self, duration};
+use crate::cluster::Scene;
+use crate::cluster::customer::{Mood, face};
+use crate::cluster::layout::Layout;
+use crate::cluster::layout::shop::{ShopView, is_closed, is_stable};
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::shape::{Shape, group, path_shape, translate, units};
 use crate::text::labels::{args, grouped};
@@ -325,9 +325,9 @@ pub fn paint(scene: &Scene, words: &Words) -> Vec<Shape> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::stage::draw;
-    use crate::stage::layout::Form;
-    use crate::stage::tests::{one_machine, web_servers, words};
+    use crate::cluster::layout::Form;
+    use crate::cluster::tests::{one_machine, web_servers, words};
+    use crate::story_view::draw;
     use model::frame::{Game, Service};
     use model::lesson::LessonId;
     use model::time::Time;

@@ -3,12 +3,12 @@
 use model::frame::{Frame, MessageKind};
 use model::ids::Endpoint::{self, Client, Server};
 
-use super::cluster_queries::is_down;
 use super::layout::{Lane, Layout};
-use super::strip::cache_hit;
+use super::queries::is_down;
 use crate::graphics::arrow::{Arrow, ArrowKind};
+use crate::story_view::strip::cache_hit;
 
-pub(super) fn arrows(frame: &Frame, layout: &Layout) -> Vec<Arrow> {
+pub fn arrows(frame: &Frame, layout: &Layout) -> Vec<Arrow> {
     if layout.ring.is_none() || layout.form.is_comparison() || layout.has_crowd() {
         return Vec::new();
     }
@@ -40,8 +40,8 @@ pub fn miss(frame: &Frame) -> Option<(Endpoint, Endpoint)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::stage::layout::Form;
-    use crate::stage::tests::{frame, with_cache_hit};
+    use crate::cluster::layout::Form;
+    use crate::cluster::tests::{frame, with_cache_hit};
     use model::frame::Role;
 
     fn kinds(frame: &Frame) -> Vec<ArrowKind> {

@@ -5,9 +5,9 @@ use model::frame::Frame;
 use model::ids::Endpoint;
 use model::words::Words;
 
-use super::cluster_queries::leader;
 use super::coasts;
 use super::layout::{self, Layout};
+use super::queries::leader;
 use crate::graphics::geometry::Point;
 use crate::graphics::shape::{Shape, circle, term_class, text, units};
 

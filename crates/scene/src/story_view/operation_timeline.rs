@@ -5,7 +5,7 @@ use model::frame::{Operation, OperationPair, OperationResult, OrderVerdict};
 use model::time::Time;
 use model::words::{Words, plain, word};
 
-use super::customer::{Mood, head};
+use crate::cluster::customer::{Mood, head};
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::shape::{Shape, group, line, path_shape, text, translate, units};
 use crate::text::labels::{args, time_short};
@@ -29,7 +29,7 @@ pub struct OperationTimeline {
     pub area: Rect,
 }
 
-pub(super) fn paint(OperationTimeline { pair, area }: &OperationTimeline, words: &Words) -> Shape {
+pub fn paint(OperationTimeline { pair, area }: &OperationTimeline, words: &Words) -> Shape {
     let [first, second] = pair.operations;
     let (begin, end) = (first.begins.min(second.begins), first.ends.max(second.ends));
     let x = |at: Time| {

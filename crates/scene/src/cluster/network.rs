@@ -4,10 +4,10 @@
 use model::frame::{self, Frame, MessageKind};
 use model::ids::{Endpoint, ServerId};
 
-use super::cluster_queries::{is_cut, is_down, is_isolated};
 use super::layout::{Lane, Layout};
 use super::message::{self, Look};
 use super::partition;
+use super::queries::{is_cut, is_down, is_isolated};
 use crate::graphics::geometry::{Point, Route};
 use crate::graphics::shape::Shape;
 

@@ -11,11 +11,11 @@ use super::Scene;
 use super::account_view::{ViewShape, view_shape};
 use super::bubble::{bubble, bubble_half_width};
 use super::layout::{CustomerStyle, Layout, Seat};
-use super::shopfront::Wait;
 use super::speech::{Speech, message_of};
 use crate::graphics::geometry::Point;
 use crate::graphics::items::draw_item;
 use crate::graphics::shape::{Shape, circle, group, path_shape, rounded_square, text, translate, units};
+use crate::story_view::shopfront::Wait;
 use crate::text::labels;
 use crate::text::promises::worst;
 
@@ -349,7 +349,7 @@ fn status_symbol(request: &Request) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::stage::layout::Form;
+    use crate::cluster::layout::Form;
     use model::ids::ServerId;
 
     #[test]

@@ -5,10 +5,10 @@
 use model::frame::{Frame, Host, HostKind};
 use model::words::{Words, plain, word};
 
-use super::layout::Layout;
-use super::layout::MachinePlacement;
-use super::paint::{SERVER_HALF_SIZE, eyes};
-use super::{Gaze, Scene};
+use crate::cluster::layout::Layout;
+use crate::cluster::layout::MachinePlacement;
+use crate::cluster::paint::{SERVER_HALF_SIZE, eyes};
+use crate::cluster::{Gaze, Scene};
 use crate::graphics::geometry::Point;
 use crate::graphics::shape::{Shape, group, rounded_square, text, translate, units};
 use crate::text::labels::{self, args, grouped};

@@ -4,9 +4,9 @@
 use model::frame::{EntryKind, Frame, Server};
 use model::ids::ClientId;
 
-use super::Scene;
-use super::customer::{Mood, head};
-use super::layout::Layout;
+use crate::cluster::Scene;
+use crate::cluster::customer::{Mood, head};
+use crate::cluster::layout::Layout;
 use crate::graphics::geometry::Point;
 use crate::graphics::shape::{Shape, circle, group, path_shape, term_class, text, translate, units};
 use crate::graphics::tile::Tile;

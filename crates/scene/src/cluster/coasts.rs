@@ -17,7 +17,7 @@ pub(super) const POSITIONS: [(f64, f64); 5] =
 const CLEARANCE: f64 = 72.0;
 
 /// The servers on the West Coast. `None` outside the incident, or if a link has changed the cluster's size.
-pub(super) fn west(frame: &Frame) -> Option<&'static [ServerId]> {
+pub fn west(frame: &Frame) -> Option<&'static [ServerId]> {
     let is_incident = frame.game.as_ref()?.lesson == LessonId::GitHub2018;
     (is_incident && frame.servers.len() == POSITIONS.len()).then_some(&WEST)
 }

@@ -5,9 +5,9 @@ use model::frame::Frame;
 use model::words::{Words, plain};
 
 use super::{QUEUE_POSITIONS, ShopView, people, rows};
+use crate::cluster::layout::Layout;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::shape::{Shape, circle, group, path_shape, text, translate, units};
-use crate::stage::layout::Layout;
 use crate::text::labels::args;
 
 /// The area that the queue occupies, in which the user can place a bet.

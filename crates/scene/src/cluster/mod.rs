@@ -1,0 +1,88 @@
+//! The parts of the picture that the Story view and the Raft view share: servers, customers, messages and
+//! their motion. Each view assembles them into a [`Scene`], which `paint.rs` turns into shapes.
+
+mod account_view;
+pub mod bubble;
+mod clock_badges;
+pub(crate) mod coasts;
+pub mod customer;
+mod floor;
+pub mod focus_target;
+pub mod labels;
+pub mod layout;
+pub mod majority;
+pub mod message;
+pub mod motion;
+mod network;
+pub mod paint;
+pub mod partition;
+pub(crate) mod queries;
+pub mod request_arrows;
+mod server;
+mod speech;
+pub mod symbol_key;
+
+use model::frame::Load;
+use model::time::Time;
+
+use crate::graphics::arrow::Arrow;
+use crate::graphics::geometry::Rect;
+use crate::graphics::shape::Shape;
+use crate::story_view::center::Center;
+use crate::story_view::crowd::CrowdChart;
+use crate::story_view::logs::StageLog;
+use crate::story_view::machines::MachineShape;
+use crate::story_view::operation_timeline::OperationTimeline;
+use crate::story_view::shopfront::Shopfront;
+use crate::story_view::single_disk::SingleDisk;
+use crate::story_view::strip::Strip;
+pub use account_view::ViewShape;
+use customer::ClientShape;
+pub use floor::{Floor, floors};
+use majority::Majority;
+pub use network::{LinkKind, LinkShape, PacketShape, links, packet_shape};
+pub use queries::{is_cut, is_down, is_free_play, is_held, leader, newest, servers_with_accounts};
+pub use server::{Face, Gaze, ServerShape, server_shape};
+pub use speech::Speech;
+
+/// The view model of one frame.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Scene {
+    pub at: Time,
+    /// The size of the view box.
+    pub width: f64,
+    pub height: f64,
+    /// One per region. Empty unless the cluster has at least two servers.
+    pub floors: Vec<Floor>,
+    pub center: Option<Center>,
+    /// The votes or copies that are being counted, and their corner.
+    pub majority: Option<(Majority, Rect)>,
+    /// The committed purchases per second of a crowd, and their corner.
+    pub throughput: Option<(u64, Rect)>,
+    /// In alphabetical order.
+    pub servers: Vec<ServerShape>,
+    /// The reply cache and the log beside each server. Empty unless the layout has room for them.
+    pub strips: Vec<Strip>,
+    pub arrows: Vec<Arrow>,
+    /// The machines of lessons 1 and 2, and their load.
+    pub machines: Vec<MachineShape>,
+    pub load: Option<Load>,
+    pub shopfront: Option<Shopfront>,
+    /// The logs beside the servers. Empty unless the layout shows them.
+    pub logs: Vec<StageLog>,
+    /// The disk of a lone server.
+    pub single_disk: Option<SingleDisk>,
+    /// If present, the scene has no servers.
+    pub operations: Option<OperationTimeline>,
+    pub clients: Vec<ClientShape>,
+    pub crowd_chart: Option<CrowdChart>,
+    pub links: Vec<LinkShape>,
+    pub packets: Vec<PacketShape>,
+    /// The names of the messages that the current step explains.
+    pub names: Vec<Shape>,
+    /// Everything else that a view draws beneath the servers.
+    pub overlay: Vec<Shape>,
+}
+
+#[cfg(test)]
+pub(crate) mod tests;
