@@ -3,7 +3,6 @@
 //! Every page is ordinary HTML that is readable without scripts. Pages with a simulation show a still
 //! picture until the app has loaded.
 
-mod html;
 mod pages;
 mod preview;
 mod routes;
@@ -20,6 +19,7 @@ use std::path::Path;
 
 use anyhow::{Context, Result, anyhow, bail};
 use driver::lesson::Lesson;
+use model::escape::Escaped;
 use model::words::toml_loader;
 use pages::Site;
 use pages::class_questions::ClassQuestion;
@@ -204,7 +204,7 @@ fn robots(url: Option<&str>) -> String {
 fn sitemap(address: &str, pages: &[(Route, Page)]) -> String {
     let paths = std::iter::once(String::new()).chain(pages.iter().map(|(address, _)| address.path()));
     let urls: String = paths
-        .map(|path| format!("  <url><loc>{}</loc></url>\n", html::escaped(&format!("{address}/{path}"))))
+        .map(|path| format!("  <url><loc>{}</loc></url>\n", Escaped(&format!("{address}/{path}"))))
         .collect();
     format!(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n\

@@ -1,12 +1,12 @@
 //! Generates the metadata with which other sites show a page: link previews (Open Graph and Twitter
 //! cards), and the oEmbed response that note-taking apps and wikis use to turn a URL into an iframe.
 
+use maud::{Markup, html};
 use model::host::embed_code::{EmbedCode, EmbedTarget, SIZE};
 use model::words::Words;
 use scene::rulebook::home_rule::WrongChoice;
 use serde_json::json;
 
-use super::html::Html;
 use crate::routes::PageKind;
 
 /// The default preview image, copied from `www/` to the root of the site.
@@ -34,29 +34,19 @@ pub struct Preview<'a> {
 
 impl Preview<'_> {
     /// Elements for `<head>`.
-    pub fn head(&self) -> Html {
-        let meta = |property: &str, content: &str| {
-            Html::void("meta", &[("property", property), ("content", content)])
-        };
-        let (width, height) = PICTURE_SIZE;
-        let card = Html::void("meta", &[("name", "twitter:card"), ("content", "summary_large_image")]);
-        let answer = [
-            ("rel", "alternate"),
-            ("type", "application/json+oembed"),
-            ("href", &self.url_of(OEMBED)),
-            ("title", &self.title()),
-        ];
-        Html::concat([
-            meta("og:url", &self.url_of("")),
-            meta("og:type", "website"),
-            meta("og:site_name", self.words.text("site.name")),
-            meta("og:locale", self.words.text("site.locale")),
-            meta("og:image", &self.image_url()),
-            meta("og:image:width", &width.to_string()),
-            meta("og:image:height", &height.to_string()),
-            card,
-            Html::void("link", &answer),
-        ])
+    pub fn head(&self) -> Markup {
+        html! {
+            meta property="og:url" content=(self.url_of(""));
+            meta property="og:type" content="website";
+            meta property="og:site_name" content=(self.words.text("site.name"));
+            meta property="og:locale" content=(self.words.text("site.locale"));
+            meta property="og:image" content=(self.image_url());
+            meta property="og:image:width" content=(PICTURE_SIZE.0);
+            meta property="og:image:height" content=(PICTURE_SIZE.1);
+            meta name="twitter:card" content="summary_large_image";
+            link rel="alternate" type="application/json+oembed" href=(self.url_of(OEMBED))
+                title=(self.title());
+        }
     }
 
     /// The oEmbed response. It contains the same iframe as the page's share dialog.

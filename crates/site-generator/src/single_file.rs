@@ -10,8 +10,8 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use flate2::Compression;
 use flate2::write::GzEncoder;
+use model::escape::Escaped;
 
-use crate::html::escaped;
 use crate::routes::Route;
 use crate::template::{Page, Template};
 
@@ -33,7 +33,7 @@ const LEFT_OUT: [&str; 3] = ["grading.js", "grader.js", "grader_bg.wasm"];
 /// Builds the file. The first of `pages` is the start page, and `site` is the URL at which the site will
 /// be published.
 pub fn file(template: &Template, pages: &[(Route, Page)], site: Option<&str>) -> Result<String> {
-    let site = site.map(|site| format!(" data-site=\"{}\"", escaped(site))).unwrap_or_default();
+    let site = site.map(|site| format!(" data-site=\"{}\"", Escaped(site))).unwrap_or_default();
     let mut html = format!(
         "<!DOCTYPE html>\n<html lang=\"en\" data-root=\"./\" data-build=\"{}\" data-single{site}>\n<head>\n\
          <meta charset=\"utf-8\">\n<meta http-equiv=\"Content-Security-Policy\" content=\"{POLICY}\">\n\
@@ -54,14 +54,14 @@ pub fn file(template: &Template, pages: &[(Route, Page)], site: Option<&str>) ->
     }
     html.push_str("</head>\n<body>\n");
     for (route, page) in pages {
-        let (path, title) = (route.path(), escaped(&page.title));
+        let (path, title) = (route.path(), Escaped(&page.title));
         let _ = write!(html, "<template data-path=\"{path}\" data-title=\"{title}\"");
         for (name, value) in &page.attributes {
             if !["data-root", "data-build"].contains(name) {
-                let _ = write!(html, " {name}=\"{}\"", escaped(value));
+                let _ = write!(html, " {name}=\"{}\"", Escaped(value));
             }
         }
-        let _ = writeln!(html, ">{}</template>", page.body);
+        let _ = writeln!(html, ">{}</template>", page.body.0);
     }
     html.push_str("</body>\n</html>\n");
     Ok(html)

@@ -4,6 +4,7 @@
 
 use anyhow::{Result, anyhow};
 use driver::Driver;
+use maud::{Markup, PreEscaped, html};
 use model::frame::Frame;
 use model::lesson::LessonId;
 use model::time::Time;
@@ -14,14 +15,13 @@ use scene::export::svg;
 use scene::rulebook::note::{RuleNote, unnamed_note};
 use scene::story_view::draw;
 
-use crate::html::Html;
 use crate::routes::PageKind;
 
 /// The seed of the still picture on pages whose live run gets a random seed.
 const SEED: u32 = 1;
 
 /// The still picture of an incident at the given time, under its wrong rule.
-pub fn of_incident(id: LessonId, at: Time, words: &Words) -> Result<Html> {
+pub fn of_incident(id: LessonId, at: Time, words: &Words) -> Result<Markup> {
     let frame = first_frame(Start { lesson: Some(id), seed: LessonId::SEED, at, ..Start::default() })?;
     Ok(picture(&frame, Form::Wide, words))
 }
@@ -53,33 +53,33 @@ pub fn first_responses(kind: PageKind) -> Option<PrecomputedReplies> {
 }
 
 /// The stage with the page's first frame, drawn once for wide windows and once for phones.
-pub fn still(kind: PageKind, words: &Words) -> Result<Html> {
+pub fn still(kind: PageKind, words: &Words) -> Result<Markup> {
     let form = match kind {
         PageKind::Home => Form::Home,
         PageKind::Lesson(_) => Form::Lesson,
         _ => Form::Wide,
     };
     let frame = first_frame(start(kind))?;
-    let container =
-        |class: &str, form| Html::element("div", &[("class", class)], picture(&frame, form, words));
-    let banner = banner(unnamed_note(&frame, words));
-    let content = [banner, container("pictures", form), container("pictures for-phones", Form::Narrow)];
-    let dock = if kind == PageKind::Home { early_buttons(words) } else { Html::default() };
-    Ok(Html::element("div", &[("class", "stage")], Html::concat([Html::concat(content), dock])))
+    Ok(html! {
+        div.stage {
+            (banner(unnamed_note(&frame, words)))
+            div.pictures { (picture(&frame, form, words)) }
+            div.pictures.for-phones { (picture(&frame, Form::Narrow, words)) }
+            @if kind == PageKind::Home { (early_buttons(words)) }
+        }
+    })
 }
 
-/// The home page's buttons until the app has loaded. `start.js` records their presses by ID, and the app repeats
-/// them on its own buttons. The first purchase is still under way, so the last button is disabled.
-fn early_buttons(words: &Words) -> Html {
-    let button = |key: &str, attributes: &[(&str, &str)]| {
-        Html::element("button", &[&[("type", "button")], attributes].concat(), Html::text(words.text(key)))
-    };
-    let buttons = [
-        button("button.crash-leader", &[("id", "button-crash-leader"), ("class", "big live")]),
-        button("button.retry", &[("id", "button-retry"), ("class", "big live")]),
-        button("button.buy-another", &[("class", "big"), ("aria-disabled", "true")]),
-    ];
-    Html::element("div", &[("class", "dock live")], Html::concat(buttons))
+/// The home page's buttons until the app has loaded. `start.js` records their presses by ID, and the app
+/// repeats them on its own buttons. The first purchase is still under way, so the last button is disabled.
+fn early_buttons(words: &Words) -> Markup {
+    html! {
+        div.dock.live {
+            button #button-crash-leader .big.live type="button" { (words.text("button.crash-leader")) }
+            button #button-retry .big.live type="button" { (words.text("button.retry")) }
+            button.big type="button" aria-disabled="true" { (words.text("button.buy-another")) }
+        }
+    }
 }
 
 pub fn first_frame(start: Start) -> Result<Frame> {
@@ -93,13 +93,15 @@ pub fn frame(run: &mut Driver, request: ToWorker) -> Result<Frame> {
     }
 }
 
-pub fn picture(frame: &Frame, form: Form, words: &Words) -> Html {
-    Html::raw(svg::svg(&draw(frame, &Layout::of(frame, form)), words))
+pub fn picture(frame: &Frame, form: Form, words: &Words) -> Markup {
+    PreEscaped(svg::svg(&draw(frame, &Layout::of(frame, form)), words))
 }
 
 /// The static version of the note that the page shows above a run with a wrong rule.
-pub fn banner(note: Option<RuleNote>) -> Html {
-    let note = note
-        .map(|note| Html::element("p", &[("class", note.class()), ("role", "note")], Html::text(&note.text)));
-    note.map(|note| Html::element("div", &[("class", "banners")], note)).unwrap_or_default()
+pub fn banner(note: Option<RuleNote>) -> Markup {
+    html! {
+        @if let Some(note) = note {
+            div.banners { p class=(note.class()) role="note" { (note.text) } }
+        }
+    }
 }

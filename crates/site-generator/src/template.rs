@@ -5,10 +5,11 @@ use std::borrow::Cow;
 use std::hash::Hasher;
 
 use anyhow::{Context, Result, bail};
+use maud::Markup;
+use model::escape::Escaped;
 use siphasher::sip::SipHasher13;
 
 use super::Files;
-use super::html::{Html, escaped};
 
 /// The parts of a page that fill the template.
 pub struct Page {
@@ -18,8 +19,8 @@ pub struct Page {
     pub root: String,
     pub title: String,
     /// The rest of `<head>`.
-    pub head: Html,
-    pub body: Html,
+    pub head: Markup,
+    pub body: Markup,
 }
 
 pub struct Template {
@@ -56,13 +57,13 @@ impl Template {
     }
 
     pub fn fill(&self, page: &Page) -> String {
-        let attribute = |(name, value): &(&str, String)| format!(" {name}=\"{}\"", escaped(value));
+        let attribute = |(name, value): &(&str, String)| format!(" {name}=\"{}\"", Escaped(value));
         let attributes: String = page.attributes.iter().map(attribute).collect();
         self.html
-            .replace("=\"./", &format!("=\"{}", escaped(&page.root)))
+            .replace("=\"./", &format!("=\"{}", Escaped(&page.root)))
             .replacen(HTML, &format!("<html{attributes}>"), 1)
-            .replacen(HEAD, &format!("<title>{}</title>{}", escaped(&page.title), page.head), 1)
-            .replacen(BODY, &page.body.to_string(), 1)
+            .replacen(HEAD, &format!("<title>{}</title>{}", Escaped(&page.title), page.head.0), 1)
+            .replacen(BODY, &page.body.0, 1)
     }
 
     /// The contents of a text file in `app`, such as a script or the style sheet.

@@ -6,6 +6,7 @@ use std::sync::OnceLock;
 
 use anyhow::{Result, anyhow, bail};
 use driver::Driver;
+use maud::{Markup, PreEscaped};
 use model::frame::{Entry, Frame, Role};
 use model::ids::ServerId;
 use model::lesson::LessonId;
@@ -23,8 +24,6 @@ use scene::graphics::tile::Tile;
 use scene::story_view::draw;
 use scene::story_view::logs::servers_with_purchases;
 use scene::story_view::machines::{MachineShape, class, machine};
-
-use crate::html::Html;
 
 const WIDTH: u32 = 210;
 const HEIGHT: u32 = 126;
@@ -164,12 +163,12 @@ fn has_ended(frame: &Frame) -> bool {
 }
 
 /// A lesson's thumbnail as an inline `<svg>` element.
-pub fn picture(lesson: LessonId) -> Result<Html> {
+pub fn picture(lesson: LessonId) -> Result<Markup> {
     let picture = svg::still("cluster still comic")
         .with("viewBox", format!("0 0 {WIDTH} {HEIGHT}"))
         .with("aria-hidden", "true")
         .with_children(shapes(lesson)?);
-    Ok(Html::raw(svg::text(&picture)))
+    Ok(PreEscaped(svg::text(&picture)))
 }
 
 /// Many pages show the thumbnails, and they are the same in every language, so each lesson is played only once.

@@ -4,15 +4,15 @@
 use std::collections::BTreeMap;
 
 use anyhow::Result;
+use maud::{Markup, PreEscaped, html};
 use model::words::CODE;
 use model::words::toml_loader::Language;
 
-use super::html::Html;
 use crate::routes::PageKind;
 
 /// The texts to embed in a page. They are needed either on this page only, or before the file from
 /// `language_file` has loaded.
-pub fn own(language: &Language, kind: PageKind) -> Result<Html> {
+pub fn own(language: &Language, kind: PageKind) -> Result<Markup> {
     let own = match kind {
         PageKind::Editor => "write.",
         PageKind::YourRaft => "recording.",
@@ -24,8 +24,13 @@ pub fn own(language: &Language, kind: PageKind) -> Result<Html> {
     let instead =
         language.words.iter().filter_map(|(key, text)| Some((key.strip_prefix("recording.instead.")?, text)));
     let texts: BTreeMap<&str, &str> = own.chain(instead.filter(|_| kind == PageKind::YourRaft)).collect();
-    let texts = serde_json::to_string(&texts)?;
-    Ok(Html::json_script("words", &texts))
+    json_script("words", &texts)
+}
+
+/// A `<script>` element with texts as JSON. Every `<` is escaped, so that a text cannot close the element.
+pub fn json_script(id: &str, texts: &BTreeMap<&str, &str>) -> Result<Markup> {
+    let json = serde_json::to_string(texts)?.replace('<', "\\u003c");
+    Ok(html! { script type="application/json" id=(id) { (PreEscaped(json)) } })
 }
 
 /// The name and contents of a language's file of common texts. All pages share it, so browsers load it
@@ -39,4 +44,13 @@ pub fn language_file(language: &Language) -> Result<(String, Vec<u8>)> {
 pub fn solver_file(language: &Language) -> Result<(String, Vec<u8>)> {
     let texts = language.words.iter().filter(|(key, _)| *key == CODE || key.starts_with("solver."));
     Ok((format!("solver-{}.json", language.lang), serde_json::to_vec(&texts.collect::<BTreeMap<_, _>>())?))
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_text_cannot_close_its_script_element() {
+        let script = super::json_script("words", &[("key", "</script><img>")].into()).unwrap();
+        assert_eq!(script.0.matches('<').count(), 2, "{}", script.0);
+    }
 }

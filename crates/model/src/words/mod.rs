@@ -29,7 +29,7 @@ pub struct Words {
 }
 
 /// Called with a key that has no text. Returns the text to use instead.
-pub type MissingText = fn(&str) -> &str;
+pub type MissingText = fn(&str) -> &'static str;
 
 /// An argument of a template.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -79,7 +79,7 @@ impl Words {
 
     /// The raw template of a required text. If it is missing, the result is empty, so that users never
     /// see a key. See also [`Words::on_missing`].
-    pub fn text<'a>(&'a self, key: &'a str) -> &'a str {
+    pub fn text(&self, key: &str) -> &str {
         self.get(key).unwrap_or_else(|| self.on_missing.map_or("", |handler| handler(key)))
     }
 
@@ -155,7 +155,7 @@ impl Words {
 }
 
 /// A handler for [`Words::on_missing`] that makes a test or a build fail.
-pub fn panic_on_missing(key: &str) -> &str {
+pub fn panic_on_missing(key: &str) -> &'static str {
     panic!("there is no text for the key `{key}` in locales/")
 }
 

@@ -516,5 +516,5 @@ pub fn words(lang: &str) -> Words {
 
 /// Uses each key as its text, so that a test can see which text was chosen.
 pub fn keys() -> Words {
-    Words::default().on_missing(|key| key)
+    Words::default().on_missing(|key| key.to_string().leak())
 }

@@ -5,6 +5,7 @@
 use anyhow::{Result, anyhow};
 use driver::Driver;
 use driver::lesson::{Lesson, Question};
+use maud::{Markup, PreEscaped, html};
 use model::frame::Frame;
 use model::host::embed_code::EmbedCode;
 use model::ids::ClientId;
@@ -25,7 +26,6 @@ use scene::text::labels::args;
 
 use super::lecturers::program_select;
 use super::question_picture;
-use crate::html::Html;
 use crate::{stills, thumbnails};
 
 /// The questions whose right answer is moved to the top. The lessons list it second or third, and a class
@@ -81,36 +81,36 @@ impl ClassQuestion {
 /// The question section of a page with a simulation. If the page has no question of its own, the section
 /// is left empty for one given in the URL. `site` and `path` form the page's public URL, which is shown
 /// to the class.
-pub fn place(class_question: Option<&ClassQuestion>, words: &Words, site: Option<&str>, path: &str) -> Html {
+pub fn place(
+    class_question: Option<&ClassQuestion>,
+    words: &Words,
+    site: Option<&str>,
+    path: &str,
+) -> Markup {
     let slide = class_question.map(|class_question| Slide { class_question, words });
-    let (question, answers) =
-        slide.map(|slide| (question(&slide.text("aloud")), slide.answers())).unwrap_or_default();
     let cheolsu = svg::still("cluster still")
         .with("viewBox", "-6 -4 104 112")
         .with("aria-hidden", "true")
         .with_children(vec![cheolsu()]);
-    let attempt = [("type", "button"), ("id", "try"), ("class", "big live")];
-    Html::element(
-        "section",
-        &[("id", "question"), ("aria-label", words.text("slide.question"))],
-        Html::concat([
-            Html::element("div", &[("id", "question-note"), ("class", "banners")], Html::default()),
-            Html::element("h2", &[], question),
-            Html::raw(svg::text(&cheolsu)),
-            Html::element("div", &[("id", "premise")], Html::default()),
-            Html::element("ol", &[], answers),
-            Html::element("button", &attempt, Html::text(words.text("slide.try"))),
-            Html::raw(join_link(site, path).as_ref().map(svg::text).unwrap_or_default()),
-        ]),
-    )
+    html! {
+        section #question aria-label=(words.text("slide.question")) {
+            div #question-note .banners {}
+            h2 { @if let Some(slide) = slide { (question(&slide.text("aloud"))) } }
+            (PreEscaped(svg::text(&cheolsu)))
+            div #premise {}
+            ol { @if let Some(slide) = slide { (slide.answers()) } }
+            button id="try" .big.live type="button" { (words.text("slide.try")) }
+            @if let Some(link) = join_link(site, path) { (PreEscaped(svg::text(&link))) }
+        }
+    }
 }
 
 /// Marks up a question with line breaks between sentences, provided that each sentence fits on one line.
-fn question(text: &str) -> Html {
+fn question(text: &str) -> Markup {
     let sentences = sentences(text);
     match sentences.iter().all(|sentence| text_width(sentence, 1.0, true) <= 21.0) {
         true => super::sentence_spans(&sentences),
-        false => Html::text(text),
+        false => html! { (text) },
     }
 }
 
@@ -124,19 +124,19 @@ pub fn question_list(
     words: &Words,
     lang: &str,
     site: Option<&str>,
-) -> Result<Html> {
-    let cards = class_questions.iter().map(|class_questions| {
-        Slide { class_question: class_questions, words }
-            .card(join_link(site, &format!("{lang}/{}/", class_questions.lesson.id)))
-    });
-    let cards = cards.collect::<Result<Vec<Html>>>()?;
+) -> Result<Markup> {
     let parameters = vec![("ask".to_string(), "1".to_string())];
     let code = EmbedCode { parameters, ..EmbedCode::new("PAGE".to_string(), "TITLE".to_string()) };
-    Ok(Html::concat([
-        Html::element("p", &[], Html::text(words.text("lecturers.questions"))),
-        program_select("lecturers.paste-into", &code, words, |_| true),
-        Html::element("ul", &[("class", "shelf")], Html::concat(cards)),
-    ]))
+    Ok(html! {
+        p { (words.text("lecturers.questions")) }
+        (program_select("lecturers.paste-into", &code, words, |_| true))
+        ul.shelf {
+            @for class_question in class_questions {
+                @let path = format!("{lang}/{}/", class_question.lesson.id);
+                (Slide { class_question, words }.card(join_link(site, &path))?)
+            }
+        }
+    })
 }
 
 /// A question in one language.
@@ -149,10 +149,6 @@ struct Slide<'a> {
 impl Slide<'_> {
     fn text(&self, part: &str) -> String {
         self.words.text(&format!("{}.{part}", self.class_question.lesson.id)).to_string()
-    }
-
-    fn html(&self, part: &str) -> Html {
-        Html::text(&self.text(part))
     }
 
     /// The answers in the order in which the class sees them, each with whether it is right.
@@ -170,65 +166,44 @@ impl Slide<'_> {
         self.ordered_answers().map(|(text, _)| text)
     }
 
-    fn answers(&self) -> Html {
-        let answer = |(text, is_right): (String, bool)| {
-            let class: &[(&str, &str)] = if is_right { &[("class", "right")] } else { &[] };
-            Html::element("li", class, Html::text(&text))
-        };
-        Html::concat(self.ordered_answers().map(answer))
+    fn answers(&self) -> Markup {
+        let answers = self.ordered_answers();
+        html! { @for (text, is_right) in answers { li class=[is_right.then_some("right")] { (text) } } }
     }
 
     /// The question's card on the lecturers' page, which prints as a one-page handout.
-    fn card(&self, join_link: Option<Shape>) -> Result<Html> {
-        let id = self.class_question.lesson.id;
-        let text_of = |key: &str| Html::text(self.words.text(&format!("lecturers.{key}")));
+    fn card(&self, join_link: Option<Shape>) -> Result<Markup> {
+        let Slide { class_question: ClassQuestion { lesson, question, premise, last_frame, .. }, words } =
+            *self;
+        let id = lesson.id;
         let is_incident = LessonId::INCIDENTS.contains(&id);
-        let thumbnail = match is_incident {
-            true => super::incidents::picture(id, self.words)?,
-            false => thumbnails::picture(id)?,
-        };
-        let page = format!("../{id}/?ask=1");
-        let title = Html::element("a", &[("href", &page)], self.html("aloud"));
-        let minutes = args([("minutes", plain(self.class_question.question.minutes))]);
-        // Lecturers look for the topic, so it comes first.
-        let topic = self.html(if is_incident { "where" } else { "link" });
-        let mut about = vec![Html::text(&self.words.fill("lecturers.minutes", &minutes))];
-        if !is_incident {
-            let myth = args([("myth", plain(self.text("myth")))]);
-            about.push(Html::element("span", &[], Html::text(&self.words.fill("lecturers.myth", &myth))));
-        }
-        let copy =
-            [("type", "button"), ("class", "copy live"), ("data-copied", self.words.text("share.copied"))];
-        let premise = question_picture::picture(&self.class_question.premise, self.words);
-        let choose = Html::concat([
-            Html::void("input", &[("type", "checkbox"), ("value", id.name())]),
-            text_of("choose"),
-        ]);
-        let answer = Html::concat([
-            stills::banner(named_note(&self.class_question.last_frame, self.words)),
-            stills::picture(&self.class_question.last_frame, Form::Wide, self.words),
-            Html::element("p", &[], self.html("slide.short")),
-        ]);
-        let content = Html::concat([
-            Html::element("p", &[("class", "topic")], topic),
-            Html::element("h2", &[], title),
-            thumbnail,
-            Html::element("ol", &[], self.answers()),
-            Html::element("p", &[("class", "about")], Html::concat(about)),
-            Html::element("label", &[("class", "live")], choose),
-            Html::element("button", &copy, text_of("copy")),
-            Html::element(
-                "div",
-                &[("class", "slide-image"), ("hidden", "")],
-                Html::raw(self.picture(join_link.clone())),
-            ),
-            Html::element("div", &[("class", "premise"), ("hidden", "")], Html::raw(svg::text(&premise))),
-            Html::element("div", &[("class", "answer")], answer),
-            Html::raw(join_link.as_ref().map(svg::text).unwrap_or_default()),
-        ]);
-        let minutes = self.class_question.question.minutes.to_string();
-        let attributes = [("id", id.name()), ("data-minutes", &minutes)];
-        Ok(Html::element("li", &attributes, content))
+        Ok(html! {
+            li id=(id.name()) data-minutes=(question.minutes) {
+                // Lecturers look for the topic, so it comes first.
+                p.topic { (self.text(if is_incident { "where" } else { "link" })) }
+                h2 { a href={ "../" (id) "/?ask=1" } { (self.text("aloud")) } }
+                (if is_incident { super::incidents::picture(id, words)? } else { thumbnails::picture(id)? })
+                ol { (self.answers()) }
+                p.about {
+                    (words.fill("lecturers.minutes", &args([("minutes", plain(question.minutes))])))
+                    @if !is_incident {
+                        span { (words.fill("lecturers.myth", &args([("myth", plain(self.text("myth")))]))) }
+                    }
+                }
+                label.live { input type="checkbox" value=(id.name()); (words.text("lecturers.choose")) }
+                button.copy.live type="button" data-copied=(words.text("share.copied")) {
+                    (words.text("lecturers.copy"))
+                }
+                div.slide-image hidden { (PreEscaped(self.picture(join_link.clone()))) }
+                div.premise hidden { (PreEscaped(svg::text(&question_picture::picture(premise, words)))) }
+                div.answer {
+                    (stills::banner(named_note(last_frame, words)))
+                    (stills::picture(last_frame, Form::Wide, words))
+                    p { (self.text("slide.short")) }
+                }
+                @if let Some(link) = join_link { (PreEscaped(svg::text(&link))) }
+            }
+        })
     }
 
     /// The question as an SVG image. `lecturers.js` adds the page's style sheet when it copies the image.
@@ -340,9 +315,9 @@ mod tests {
         );
         let places = |site: Option<&str>| {
             let path = "en/single-server/";
-            let slide = place(asked.first(), words, site, path).to_string();
+            let slide = place(asked.first(), words, site, path).0;
             let picture = Slide { class_question: &asked[0], words }.picture(join_link(site, path));
-            [slide, picture, question_list(asked, words, "en", site).unwrap().to_string()]
+            [slide, picture, question_list(asked, words, "en", site).unwrap().0]
         };
         let show_url = |site| places(site).map(|place| place.contains(">/en/single-server/<"));
         assert_eq!([None, Some("https://example.org/raft")].map(show_url), [[false; 3], [true; 3]]);
@@ -357,7 +332,7 @@ mod tests {
                 class_question: asked.iter().find(|asked| asked.lesson.id == lesson).unwrap(),
                 words,
             };
-            for text in [slide.picture(None), slide.card(None).unwrap().to_string()] {
+            for text in [slide.picture(None), slide.card(None).unwrap().0] {
                 assert_eq!(text.contains("on purpose"), is_wrong, "{lesson}");
             }
         }

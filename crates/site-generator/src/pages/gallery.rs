@@ -1,10 +1,10 @@
 //! Generates the section of the lecturers' page on embedding: live examples, and the code for each program.
 
+use maud::{Markup, html};
 use model::host::embed_code::{EmbedCode, EmbedTarget, SIZE_BELOW_HEADING as SIZE};
 use model::lesson::LessonId;
 
 use super::text_pages::TextPage;
-use crate::html::Html;
 use crate::routes::{PageKind, Route};
 
 /// The placeholder in examples when the site's URL is unknown.
@@ -22,47 +22,42 @@ const EXAMPLES: [(&str, PageKind, Parameters); 4] = [
 
 impl TextPage<'_> {
     /// Everything is folded, so that no iframe loads before it is wanted.
-    pub(super) fn gallery(&self) -> Html {
-        let examples = EXAMPLES.map(|(name, kind, parameters)| self.example(name, kind, parameters));
-        let places = EmbedTarget::ALL.map(|place| self.place(place));
-        Html::concat([
-            self.p("gallery.goal"),
-            Html::element("div", &[("class", "examples")], Html::concat(examples)),
-            Html::element("h3", &[], self.html("gallery.places")),
-            self.p("gallery.places-how"),
-            Html::element("div", &[("class", "places")], Html::concat(places)),
-        ])
+    pub(super) fn gallery(&self) -> Markup {
+        html! {
+            p { (self.words.text("gallery.goal")) }
+            div.examples {
+                @for (name, kind, parameters) in EXAMPLES { (self.example(name, kind, parameters)) }
+            }
+            h3 { (self.words.text("gallery.places")) }
+            p { (self.words.text("gallery.places-how")) }
+            div.places { @for place in EmbedTarget::ALL { (self.place(place)) } }
+        }
     }
 
-    fn example(&self, name: &str, kind: PageKind, parameters: Parameters) -> Html {
-        let title = self.words.text(&format!("gallery.example.{name}")).to_string();
-        let here = embed_code(self.root, self.route(kind), &title, parameters).url(EmbedTarget::Html);
-        let elsewhere = embed_code(&self.site_root(), self.route(kind), &title, parameters);
-        let (width, height) = (SIZE.0.to_string(), SIZE.1.to_string());
-        let frame = [
-            ("src", here.as_str()),
-            ("title", title.as_str()),
-            ("width", &width),
-            ("height", &height),
-            ("loading", "lazy"),
-            ("allow", "fullscreen; clipboard-write; web-share"),
-        ];
-        let content = [
-            self.p(&format!("gallery.example.{name}-why")),
-            Html::element("iframe", &frame, Html::default()),
-        ];
-        folded(Html::text(&title), Html::concat(content), &elsewhere.snippet(EmbedTarget::Html))
+    fn example(&self, name: &str, kind: PageKind, parameters: Parameters) -> Markup {
+        let title = self.words.text(&format!("gallery.example.{name}"));
+        let code = |root: &str| embed_code(root, self.route(kind), title, parameters);
+        html! {
+            details {
+                summary { (title) }
+                p { (self.words.text(&format!("gallery.example.{name}-why"))) }
+                iframe src=(code(self.root).url(EmbedTarget::Html)) title=(title) width=(SIZE.0)
+                    height=(SIZE.1) loading="lazy" allow="fullscreen; clipboard-write; web-share" {}
+                pre { (code(&self.site_root()).snippet(EmbedTarget::Html)) }
+            }
+        }
     }
 
-    fn place(&self, place: EmbedTarget) -> Html {
+    fn place(&self, place: EmbedTarget) -> Markup {
         let kind = EXAMPLES[0].1;
-        let title = self.words.text(&format!("{}.title", kind.name())).to_string();
-        let code = embed_code(&self.site_root(), self.route(kind), &title, &[]).snippet(place);
-        folded(
-            self.html(&format!("share.place-{}", place.name())),
-            self.p(&format!("share.note-{}", place.name())),
-            &code,
-        )
+        let title = self.words.text(&format!("{}.title", kind.name()));
+        html! {
+            details {
+                summary { (self.words.text(&format!("share.place-{}", place.name()))) }
+                p { (self.words.text(&format!("share.note-{}", place.name()))) }
+                pre { (embed_code(&self.site_root(), self.route(kind), title, &[]).snippet(place)) }
+            }
+        }
     }
 
     fn route(&self, kind: PageKind) -> Route {
@@ -72,11 +67,6 @@ impl TextPage<'_> {
     fn site_root(&self) -> String {
         format!("{}/", self.site.unwrap_or(PLACEHOLDER_URL))
     }
-}
-
-fn folded(title: Html, content: Html, code: &str) -> Html {
-    let parts = [Html::element("summary", &[], title), content, Html::element("pre", &[], Html::text(code))];
-    Html::element("details", &[], Html::concat(parts))
 }
 
 fn embed_code(root: &str, route: Route, title: &str, parameters: Parameters) -> EmbedCode {

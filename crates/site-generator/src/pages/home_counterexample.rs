@@ -5,17 +5,16 @@
 use anyhow::{Context, Result, bail};
 use driver::Driver;
 use driver::counterexample;
+use maud::{Markup, html};
 use model::frame::Frame;
 use model::wire::{Counterexample, FromWorker, ToWorker};
 use model::words::Words;
-use scene::cluster::layout::{Form, Layout};
-use scene::export::svg;
+use scene::cluster::layout::Form;
 use scene::rulebook::home_rule::{self, WRONG_CHOICES, WrongChoice};
-use scene::story_view::draw;
 use scene::text::commands;
 
 use super::noscript_note;
-use crate::html::Html;
+use crate::stills;
 
 /// A wrong choice for the home page's rule, and the counterexample that the hunt finds for it.
 pub struct HomeCounterexample {
@@ -51,36 +50,35 @@ impl HomeCounterexample {
     }
 
     /// The heading and the counterexample's steps, as the app renders them.
-    pub fn heading_and_steps(&self, words: &Words) -> Html {
-        let heading = Html::text(words.text(&format!("{}.friend", self.word.id)));
-        let steps = commands::told(self.counterexample.steps(), words).into_iter();
-        let steps = steps.map(|(_, step)| Html::element("li", &[], Html::text(&step)));
-        let content = [
-            Html::element("h1", &[("id", "heading")], heading),
-            Html::element("ol", &[("class", "commands")], Html::concat(steps)),
-            noscript_note(words),
-        ];
-        Html::element("div", &[("class", "outcome")], Html::concat(content))
+    pub fn heading_and_steps(&self, words: &Words) -> Markup {
+        let steps = commands::told(self.counterexample.steps(), words);
+        html! {
+            div.outcome {
+                h1 #heading { (words.text(&format!("{}.friend", self.word.id))) }
+                ol.commands { @for (_, step) in steps { li { (step) } } }
+                (noscript_note(words))
+            }
+        }
     }
 
     /// Still pictures of both runs at their start, as the app renders them.
-    pub fn still(&self, words: &Words) -> Result<Html> {
+    pub fn still(&self, words: &Words) -> Result<Markup> {
         let [right, wrong] = both_frames(&mut self.open(), ToWorker::State)?;
-        let run_picture = |class: &str, frame: &Frame, name: &str, word: Option<&WrongChoice>| {
-            let name = Html::element("span", &[("class", name)], Html::text(&home_rule::text(word, words)));
-            let picture = svg::svg(&draw(frame, &Layout::of(frame, Form::SideBySide)), words);
-            let content = Html::concat([
-                Html::element("p", &[("class", "world")], name),
-                Html::element("div", &[("class", "picture")], Html::raw(picture)),
-            ]);
-            Html::element("div", &[("class", class)], content)
+        let world = |frame: &Frame, word: Option<&WrongChoice>| {
+            let picture = stills::picture(frame, Form::SideBySide, words);
+            html! {
+                p.world { span.gold.wrong[word.is_some()] { (home_rule::text(word, words)) } }
+                div.picture { (picture) }
+            }
         };
-        let both = [
-            run_picture("right", &right, "gold", None),
-            run_picture("mine", &wrong, "gold wrong", Some(self.word)),
-        ];
-        let both = Html::element("div", &[("class", "pictures two")], Html::concat(both));
-        Ok(Html::element("div", &[("class", "stage")], both))
+        Ok(html! {
+            div.stage {
+                div.pictures.two {
+                    div.right { (world(&right, None)) }
+                    div.mine { (world(&wrong, Some(self.word))) }
+                }
+            }
+        })
     }
 }
 

@@ -3,11 +3,11 @@
 //! reproduces it.
 
 use anyhow::{Context, Result};
+use maud::{Markup, html};
 use model::lesson::LessonId;
 use model::time::Time;
 use model::words::Words;
 
-use crate::html::Html;
 use crate::routes::{BUGS, Bug};
 use crate::stills;
 
@@ -34,69 +34,55 @@ const INCIDENTS: [(LessonId, i64); LessonId::INCIDENTS.len()] = [
 ];
 
 /// The page's content: a card for each incident, and a link for each bug.
-pub fn cards(words: &Words) -> Result<Html> {
-    let cards = INCIDENTS.iter().map(|(id, _)| card(*id, words));
-    let cards = cards.collect::<Result<Vec<Html>>>()?;
-    let symptoms = BUGS.iter().map(|bug| {
-        let name = Html::text(words.text(&format!("{}.link", bug.id)));
-        let link = Html::element("a", &[("href", &format!("../{}/", bug.id))], name);
-        Html::element("li", &[], link)
-    });
-    Ok(Html::concat([
-        Html::element("ul", &[("class", "incidents")], Html::concat(cards)),
-        Html::element("h2", &[("id", "bugs")], Html::text(words.text("happened.bugs"))),
-        Html::element("p", &[], Html::text(words.text("happened.bugs-how"))),
-        Html::element("ul", &[("class", "symptoms")], Html::concat(symptoms)),
-    ]))
+pub fn cards(words: &Words) -> Result<Markup> {
+    Ok(html! {
+        ul.incidents { @for (id, _) in INCIDENTS { (card(id, words)?) } }
+        h2 #bugs { (words.text("happened.bugs")) }
+        p { (words.text("happened.bugs-how")) }
+        ul.symptoms {
+            @for Bug { id, .. } in BUGS.iter() {
+                li { a href={ "../" (id) "/" } { (words.text(&format!("{id}.link"))) } }
+            }
+        }
+    })
 }
 
 /// The still picture of an incident.
-pub fn picture(id: LessonId, words: &Words) -> Result<Html> {
+pub fn picture(id: LessonId, words: &Words) -> Result<Markup> {
     let time = INCIDENTS.iter().find(|(one, _)| *one == id).map(|(_, time)| Time::from_ms(*time));
     stills::of_incident(id, time.with_context(|| format!("{id} has no telling moment"))?, words)
 }
 
-fn card(id: LessonId, words: &Words) -> Result<Html> {
-    let text_of = |part: &str| Html::text(words.text(&format!("{id}.{part}")));
-    let title = Html::element("a", &[("href", &format!("../{id}/"))], text_of("link"));
-    let play = Html::element("b", &[], Html::text(words.text("happened.play")));
-    let content = Html::concat([
-        picture(id, words)?,
-        Html::element("h2", &[], title),
-        Html::element("p", &[], text_of("description")),
-        Html::element("p", &[("class", "where")], Html::concat([text_of("where"), play])),
-    ]);
-    Ok(Html::element("li", &[], content))
+fn card(id: LessonId, words: &Words) -> Result<Markup> {
+    let text = |part: &str| words.text(&format!("{id}.{part}"));
+    Ok(html! {
+        li {
+            (picture(id, words)?)
+            h2 { a href={ "../" (id) "/" } { (text("link")) } }
+            p { (text("description")) }
+            p class="where" { (text("where")) b { (words.text("happened.play")) } }
+        }
+    })
 }
 
-pub fn bug_page(bug: &Bug, words: &Words) -> Html {
-    let part = |name: &str| {
-        let heading = Html::element("h2", &[], Html::text(words.text(&format!("happened.{name}"))));
-        Html::concat([heading, with_code(words.text(&format!("{}.{name}", bug.id)))])
-    };
+pub fn bug_page(bug: &Bug, words: &Words) -> Markup {
+    let text = |part: &str| words.text(&format!("{}.{part}", bug.id));
+    let part = |name| html! { h2 { (words.text(&format!("happened.{name}"))) } (with_code(text(name))) };
     let run = format!("../rulebook/?rule={}&seed={}&find=1&cause=1", bug.rule, bug.seed);
-    let watch =
-        Html::element("a", &[("class", "big"), ("href", &run)], Html::text(words.text("happened.watch")));
-    let location = Html::text(words.text(&format!("{}.where", bug.id)));
-    let others =
-        Html::element("a", &[("href", "../happened/#bugs")], Html::text(words.text("happened.others")));
-    Html::concat([
-        Html::element("p", &[], watch),
-        part("missed"),
-        Html::element("p", &[("class", "where")], location),
-        part("log"),
-        part("fix"),
-        Html::element("p", &[], others),
-    ])
+    html! {
+        p { a.big href=(run) { (words.text("happened.watch")) } }
+        (part("missed"))
+        p class="where" { (text("where")) }
+        (part("log"))
+        (part("fix"))
+        p { a href="../happened/#bugs" { (words.text("happened.others")) } }
+    }
 }
 
 /// A paragraph in which text between backticks becomes `<code>`.
-fn with_code(text: &str) -> Html {
-    let segments = text.split('`').enumerate().map(|(nth, segment)| match nth % 2 {
-        1 => Html::element("code", &[], Html::text(segment)),
-        _ => Html::text(segment),
-    });
-    Html::element("p", &[], Html::concat(segments))
+fn with_code(text: &str) -> Markup {
+    let segments = text.split('`').enumerate();
+    html! { p { @for (nth, text) in segments { @if nth % 2 == 1 { code { (text) } } @else { (text) } } } }
 }
 
 #[cfg(test)]

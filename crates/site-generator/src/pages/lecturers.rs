@@ -3,6 +3,7 @@
 
 use anyhow::Result;
 use driver::lesson::Lesson;
+use maud::{Markup, html};
 use model::host::embed_code::{EmbedCode, EmbedTarget};
 use model::lesson::LessonId;
 use model::wire::VERSION;
@@ -10,8 +11,7 @@ use model::words::{Words, plain};
 use scene::text::labels::args;
 
 use super::text_pages::TextPage;
-use super::{class_questions, prepared_slides};
-use crate::html::Html;
+use super::{class_questions, list_items, prepared_slides};
 
 /// The id of each errand's heading, which is also the last segment of its text keys.
 const ERRANDS: [&str; 4] = ["animation", "questions", "homework", "gallery"];
@@ -38,82 +38,65 @@ const SHORT_LECTURE: [LessonId; 6] = [
 ];
 
 impl TextPage<'_> {
-    pub(super) fn lecturers(&self) -> Result<Html> {
+    pub(super) fn lecturers(&self) -> Result<Markup> {
         let words = self.words;
+        let text = |key: &str| words.text(&format!("lecturers.{key}"));
         let (slides, items) = prepared_slides::slide_list(words)?;
         let questions = class_questions::question_list(self.class_questions, words, self.lang, self.site)?;
-        let choices = [
-            self.errand(
-                "animation",
-                Html::concat([slides, self.own_slides(), self.tips("step-by-step.tip")]),
-            ),
-            self.errand("questions", Html::concat([questions, self.tips("lecturers.embed")])),
-            lecture_bar(&items, words),
-        ];
-        let homework = Html::element(
-            "a",
-            &[("class", "big"), ("href", "../homework/")],
-            self.html("lecturers.open-homework"),
-        );
-        let cite = words.fill("lecturers.cite-text", &args([("version", plain(VERSION))]));
-        let links = [("class", "errands"), ("aria-label", words.text("lecturers.errands"))];
-        Ok(Html::concat([
-            Html::element("nav", &links, Html::concat(ERRANDS.map(|id| self.errand_link(id)))),
-            Html::element("div", &[("class", "lecture-parts")], Html::concat(choices)),
-            self.errand("homework", Html::concat([self.p("lecturers.errand.homework-about"), homework])),
-            self.errand("gallery", self.gallery()),
-            self.h2("lecturers.cite"),
-            Html::element("p", &[], Html::text(&cite)),
-            self.h2("lecturers.privacy"),
-            self.p("lecturers.privacy-text"),
-        ]))
+        Ok(html! {
+            nav.errands aria-label=(text("errands")) {
+                @for id in ERRANDS {
+                    a href={ "#" (id) } {
+                        b { (text(&format!("errand.{id}"))) } " "
+                        span { (text(&format!("errand.{id}-about"))) }
+                    }
+                }
+            }
+            div.lecture-parts {
+                (self.errand("animation", html! {
+                    (slides) (own_slides(words)) (self.tips("step-by-step.tip"))
+                }))
+                (self.errand("questions", html! { (questions) (self.tips("lecturers.embed")) }))
+                (lecture_bar(&items, words))
+            }
+            (self.errand("homework", html! {
+                p { (text("errand.homework-about")) }
+                a.big href="../homework/" { (text("open-homework")) }
+            }))
+            (self.errand("gallery", self.gallery()))
+            h2 { (text("cite")) }
+            p { (words.fill("lecturers.cite-text", &args([("version", plain(VERSION))]))) }
+            h2 { (text("privacy")) }
+            p { (text("privacy-text")) }
+        })
     }
 
-    fn errand_link(&self, id: &str) -> Html {
-        let title = Html::element("b", &[], self.html(&format!("lecturers.errand.{id}")));
-        let about = Html::element("span", &[], self.html(&format!("lecturers.errand.{id}-about")));
-        Html::element("a", &[("href", &format!("#{id}"))], Html::concat([title, Html::text(" "), about]))
+    fn errand(&self, id: &str, content: Markup) -> Markup {
+        let title = self.words.text(&format!("lecturers.errand.{id}"));
+        html! { section.errand aria-labelledby=(id) { h2 id=(id) { (title) } (content) } }
     }
 
-    fn errand(&self, id: &str, content: Html) -> Html {
-        let heading = Html::element("h2", &[("id", id)], self.html(&format!("lecturers.errand.{id}")));
-        Html::element(
-            "section",
-            &[("class", "errand"), ("aria-labelledby", id)],
-            Html::concat([heading, content]),
-        )
+    fn tips(&self, key: &str) -> Markup {
+        let summary = self.words.text("lecturers.slides");
+        html! { details.tips { summary { (summary) } ol { (list_items(self.words, key)) } } }
     }
+}
 
-    fn tips(&self, key: &str) -> Html {
-        let summary = Html::element("summary", &[], self.html("lecturers.slides"));
-        Html::element("details", &[("class", "tips")], Html::concat([summary, self.list(key)]))
-    }
-
-    /// The way to "Make a slide", and a template for the cards of the slides that were made there.
-    fn own_slides(&self) -> Html {
-        let choose = [Html::void("input", &[("type", "checkbox")]), self.html("lecturers.choose")];
-        let card = [
-            Html::element("h2", &[], Html::element("a", &[], Html::default())),
-            Html::element(
-                "p",
-                &[("class", "about"), ("data-says", self.words.text("step-by-step.steps"))],
-                Html::default(),
-            ),
-            Html::element("label", &[], Html::concat(choose)),
-            Html::element(
-                "button",
-                &[("type", "button"), ("class", "remove")],
-                self.html("lecturers.remove"),
-            ),
-        ];
-        let sandbox =
-            Html::element("a", &[("href", "../sandbox/?view=raft")], self.html("lecturers.open-sandbox"));
-        Html::concat([
-            Html::element("h3", &[("id", "own-slides")], self.html("lecturers.own")),
-            Html::element("p", &[], Html::concat([self.html("lecturers.own-how"), Html::text(" "), sandbox])),
-            Html::element("ul", &[("class", "shelf steps own")], Html::default()),
-            Html::element("template", &[("id", "own-slide")], Html::element("li", &[], Html::concat(card))),
-        ])
+/// The way to "Make a slide", and a template for the cards of the slides that were made there.
+fn own_slides(words: &Words) -> Markup {
+    let text = |key: &str| words.text(&format!("lecturers.{key}"));
+    html! {
+        h3 #own-slides { (text("own")) }
+        p { (text("own-how")) " " a href="../sandbox/?view=raft" { (text("open-sandbox")) } }
+        ul.shelf.steps.own {}
+        template #own-slide {
+            li {
+                h2 { a {} }
+                p.about data-says=(words.text("step-by-step.steps")) {}
+                label { input type="checkbox"; (text("choose")) }
+                button.remove type="button" { (text("remove")) }
+            }
+        }
     }
 }
 
@@ -124,20 +107,19 @@ pub fn program_select(
     code: &EmbedCode,
     words: &Words,
     is_offered: fn(EmbedTarget) -> bool,
-) -> Html {
-    let option = |(name, format): (&str, EmbedTarget)| {
-        Html::element(
-            "option",
-            &[("value", format.name()), ("data-code", &code.slide(format))],
-            Html::text(name),
-        )
-    };
-    let options =
-        PRESENTATION_APPS.into_iter().chain([(words.text("lecturers.anything"), EmbedTarget::Address)]);
-    let options = options.filter(|(_, format)| is_offered(*format));
-    let program = [("class", "program gold"), ("aria-label", words.text("lecturers.program"))];
-    let select = Html::element("select", &program, Html::concat(options.map(option)));
-    Html::element("p", &[("class", "code-for live")], Html::concat([Html::text(words.text(label)), select]))
+) -> Markup {
+    let any_other = (words.text("lecturers.anything"), EmbedTarget::Address);
+    let options = PRESENTATION_APPS.into_iter().chain([any_other]).filter(|(_, format)| is_offered(*format));
+    html! {
+        p.code-for.live {
+            (words.text(label))
+            select.program.gold aria-label=(words.text("lecturers.program")) {
+                @for (name, format) in options {
+                    option value=(format.name()) data-code=(code.slide(format)) { (name) }
+                }
+            }
+        }
+    }
 }
 
 /// The names and the total minutes of these lessons' questions.
@@ -150,41 +132,27 @@ fn questions_of(is_wanted: fn(LessonId) -> bool) -> (Vec<&'static str>, u32) {
 
 /// The controls that choose a ready lecture, and that play, save or print the chosen one. `slides` are the `deck` items
 /// of the prepared slides.
-fn lecture_bar(slides: &[String], words: &Words) -> Html {
-    let text_of = |key: &str| Html::text(words.text(&format!("lecturers.{key}")));
-    let preset = |items: String, name: Html| {
-        Html::element("button", &[("type", "button"), ("class", "big"), ("data-lecture", &items)], name)
-    };
-    let of_questions = |(names, minutes): (Vec<&str>, u32)| {
-        preset(
-            names.join(" "),
-            Html::text(&words.fill("lecturers.minutes", &args([("minutes", plain(minutes))]))),
-        )
-    };
-    let counts = [
-        ("data-slides", words.text("step-by-step.chosen")),
-        ("data-questions", words.text("lecturers.chosen")),
-    ];
-    let save = [
-        ("type", "button"),
-        ("id", "save-lecture"),
-        ("class", "big"),
-        ("data-missing", words.text("card.missing")),
-    ];
-    let print = [("type", "button"), ("id", "print-lecture"), ("class", "big")];
-    let answers = Html::void("input", &[("type", "checkbox"), ("id", "with-answers")]);
-    let content = Html::concat([
-        Html::element("h2", &[], text_of("lecture")),
-        preset(slides.join(" "), text_of("all-slides")),
-        of_questions(questions_of(|id| SHORT_LECTURE.contains(&id))),
-        of_questions(questions_of(|_| true)),
-        Html::element("output", &counts, Html::default()),
-        Html::element("a", &[("id", "play-lecture"), ("class", "big")], text_of("play")),
-        Html::element("button", &save, text_of("save")),
-        Html::element("button", &print, text_of("print")),
-        Html::element("label", &[], Html::concat([answers, text_of("answers")])),
-    ]);
-    Html::element("section", &[("class", "lecture live")], content)
+fn lecture_bar(slides: &[String], words: &Words) -> Markup {
+    let text = |key: &str| words.text(&format!("lecturers.{key}"));
+    let presets = [questions_of(|id| SHORT_LECTURE.contains(&id)), questions_of(|_| true)];
+    html! {
+        section.lecture.live {
+            h2 { (text("lecture")) }
+            button.big type="button" data-lecture=(slides.join(" ")) { (text("all-slides")) }
+            @for (names, minutes) in presets {
+                button.big type="button" data-lecture=(names.join(" ")) {
+                    (words.fill("lecturers.minutes", &args([("minutes", plain(minutes))])))
+                }
+            }
+            output data-slides=(words.text("step-by-step.chosen")) data-questions=(text("chosen")) {}
+            a #play-lecture .big { (text("play")) }
+            button #save-lecture .big type="button" data-missing=(words.text("card.missing")) {
+                (text("save"))
+            }
+            button #print-lecture .big type="button" { (text("print")) }
+            label { input #with-answers type="checkbox"; (text("answers")) }
+        }
+    }
 }
 
 #[cfg(test)]

@@ -27,14 +27,13 @@ use anyhow::{Context, Result};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use driver::lesson::Lesson;
+use maud::{Markup, html};
 use model::decisions::Decision;
-use model::lesson::LessonId;
 use model::wire::pack;
 use model::words::Words;
 use scene::rulebook::{CONCEPTS, RulebookState, SENTENCES};
 use scene::text::headline::sentences;
 
-use super::html::Html;
 use super::preview::Preview;
 use super::template::{Page, Template};
 use super::words;
@@ -42,6 +41,7 @@ use crate::routes::{PageKind, Route};
 use crate::stills;
 use class_questions::ClassQuestion;
 use home_counterexample::HomeCounterexample;
+use lesson::LessonArticle;
 use model::words::toml_loader::Language;
 use navigation::Navigation;
 use text_pages::TextPage;
@@ -75,11 +75,11 @@ impl Site<'_> {
         Ok(Page {
             title: language.words.text(&format!("{}.title", route.kind.name())).to_string(),
             attributes: self.html_attributes(route, &root),
-            head: Html::concat([
-                head(&language.words, route.kind),
-                self.absolute_links(route, &route.path()),
-                self.script(route.kind, &root),
-            ]),
+            head: html! {
+                (head(&language.words, route.kind))
+                (self.absolute_links(route, &route.path()))
+                (self.scripts(route.kind, &root))
+            },
             body: self.body(language, route.kind, &root)?,
             root,
         })
@@ -94,14 +94,17 @@ impl Site<'_> {
         let mut attributes = self.html_attributes(here, &root);
         let languages: Vec<&str> = self.languages.iter().map(|language| language.lang).collect();
         attributes.push(("data-choose", languages.join(" ")));
-        let mut body = vec![self.body(first, PageKind::Home, &root)?];
-        for other in others {
-            let attributes = [("lang", other.lang), ("data-title", other.words.text("home.title"))];
-            body.push(Html::element("template", &attributes, self.body(other, PageKind::Home, &root)?));
-        }
-        let head = Html::concat([head(&first.words, PageKind::Home), self.absolute_links(here, "")]);
+        let body = html! {
+            (self.body(first, PageKind::Home, &root)?)
+            @for other in others {
+                template lang=(other.lang) data-title=(other.words.text("home.title")) {
+                    (self.body(other, PageKind::Home, &root)?)
+                }
+            }
+        };
+        let head = html! { (head(&first.words, PageKind::Home)) (self.absolute_links(here, "")) };
         let title = first.words.text("home.title").to_string();
-        Ok(self.template.fill(&Page { attributes, root, title, head, body: Html::concat(body) }))
+        Ok(self.template.fill(&Page { attributes, root, title, head, body }))
     }
 
     /// The 404 page. Web servers serve it at any path depth, so its links start at the root of the host.
@@ -109,22 +112,16 @@ impl Site<'_> {
         let root = self.url.map_or("/".to_string(), |url| format!("{}/", path_of(url)));
         let first = &self.languages[0];
         let title = format!("{} · {}", first.words.text("lost.title"), first.words.text("site.name"));
-        let texts = Html::concat(self.languages.iter().map(|language| not_found_section(language, &root)));
-        self.template.fill(&Page {
-            attributes: vec![("lang", first.lang.to_string())],
-            root,
-            title,
-            head: Html::default(),
-            body: Html::element("main", &[("class", "lost")], texts),
-        })
+        let body = html! {
+            main.lost { @for language in self.languages { (not_found_section(language, &root)) } }
+        };
+        let attributes = vec![("lang", first.lang.to_string())];
+        self.template.fill(&Page { attributes, root, title, head: Markup::default(), body })
     }
 
     /// A page that has become a section of the lecturers' page. `start.js` follows `data-moved`.
     pub fn moved(&self, language: &Language, anchor: &str) -> String {
         let target = format!("../{}#{anchor}", PageKind::Lecturers.path());
-        let name = language.words.text("lecturers.link");
-        let refresh =
-            Html::void("meta", &[("http-equiv", "refresh"), ("content", &format!("0; url={target}"))]);
         self.template.fill(&Page {
             attributes: vec![
                 ("lang", language.lang.to_string()),
@@ -133,12 +130,8 @@ impl Site<'_> {
             ],
             root: "../../".to_string(),
             title: language.words.text("lecturers.title").to_string(),
-            head: Html::element("noscript", &[], refresh),
-            body: Html::element(
-                "main",
-                &[("class", "text")],
-                Html::element("a", &[("href", &target)], Html::text(name)),
-            ),
+            head: html! { noscript { meta http-equiv="refresh" content={ "0; url=" (target) }; } },
+            body: html! { main.text { a href=(target) { (language.words.text("lecturers.link")) } } },
         })
     }
 
@@ -180,30 +173,18 @@ impl Site<'_> {
 
     /// The `<head>` elements that need absolute URLs: canonical and alternate links, and link preview
     /// metadata. Empty if the site's URL is unknown.
-    fn absolute_links(&self, route: Route, path: &str) -> Html {
-        let Some(site) = self.url else { return Html::default() };
-        let kind = route.kind;
-        let preview = self.preview(route, &route.path()).map(|preview| preview.head());
-        let link = |rel: &str, lang: &str, path: &str| {
-            Html::void("link", &[("rel", rel), ("hreflang", lang), ("href", &format!("{site}/{path}"))])
-        };
-        let here = format!("{site}/{path}");
-        let languages = self
-            .languages
-            .iter()
-            .map(|language| link("alternate", language.lang, &Route { lang: language.lang, kind }.path()));
-        let default = if kind == PageKind::Home {
-            String::new()
-        } else {
-            Route { lang: self.languages[0].lang, kind }.path()
-        };
-        Html::concat(
-            [Html::void("link", &[("rel", "canonical"), ("href", &here)])]
-                .into_iter()
-                .chain(languages)
-                .chain([link("alternate", "x-default", &default)])
-                .chain(preview),
-        )
+    fn absolute_links(&self, route: Route, path: &str) -> Markup {
+        let Some(site) = self.url else { return Markup::default() };
+        let path_in = |language: &Language| Route { lang: language.lang, ..route }.path();
+        let default = if route.kind == PageKind::Home { String::new() } else { path_in(&self.languages[0]) };
+        html! {
+            link rel="canonical" href={ (site) "/" (path) };
+            @for language in self.languages {
+                link rel="alternate" hreflang=(language.lang) href={ (site) "/" (path_in(language)) };
+            }
+            link rel="alternate" hreflang="x-default" href={ (site) "/" (default) };
+            @if let Some(preview) = self.preview(route, &route.path()) { (preview.head()) }
+        }
     }
 
     /// The link preview of a page. `None` for pages without a simulation, or if the site's URL is
@@ -214,84 +195,73 @@ impl Site<'_> {
         Some(Preview { words, lang: route.lang, kind: route.kind, site, path })
     }
 
-    fn body(&self, language: &Language, kind: PageKind, root: &str) -> Result<Html> {
+    fn body(&self, language: &Language, kind: PageKind, root: &str) -> Result<Markup> {
         let words = &language.words;
         let navigation = Navigation { language, page: kind, root };
-        if matches!(kind, PageKind::YourRaft | PageKind::Exercises) {
-            return Ok(Html::concat([
-                navigation.header(self.languages),
-                if kind == PageKind::YourRaft { your_raft::main(words)? } else { exercises::main(words) },
-                self.footer(language, root),
-                words::own(language, kind)?,
-            ]));
-        }
-        if !kind.has_simulation() {
-            let text = TextPage {
-                words,
-                lang: language.lang,
-                root,
-                site: self.url,
-                class_questions: self.class_questions,
-            };
-            return Ok(Html::concat([
-                navigation.header(self.languages),
-                text.main(kind)?,
-                self.footer(language, root),
-            ]));
-        }
-        let still = match self.counterexample(kind) {
-            Some(counterexample) => counterexample.still(words)?,
-            None => stills::still(kind, words)?,
+        let class_questions = self.class_questions;
+        let main = match kind {
+            PageKind::YourRaft => your_raft::main(words)?,
+            PageKind::Exercises => exercises::main(words),
+            _ if kind.has_simulation() => self.main_with_stage(&navigation)?,
+            _ => TextPage { words, lang: language.lang, root, site: self.url, class_questions }.main(kind)?,
         };
-        let empty = |id: &str| Html::element("section", &[("id", id)], Html::default());
-        let home = format!("{root}{}/", language.lang);
-        let below = |content: Html| Html::element("section", &[("class", "below")], content);
-        let rest = match kind {
-            PageKind::Home | PageKind::WrongRule(_) => {
-                let path = [("class", "path"), ("id", "patterns")];
-                let path = Html::element("section", &path, lesson_list::path(words, &home)?);
-                vec![path, navigation.columns(), empty("panels")]
+        Ok(html! {
+            (navigation.header(self.languages))
+            (main)
+            (self.footer(language, root))
+            @if kind.has_simulation() || matches!(kind, PageKind::YourRaft | PageKind::Exercises) {
+                (words::own(language, kind)?)
             }
-            PageKind::Lesson(id) => {
-                let text = lesson::LessonArticle { words, lesson: Lesson::of(id), root };
-                let card = if id == LessonId::Boss { progress_card::card(words)? } else { Html::default() };
-                vec![below(text.article(card)?), empty("panels")]
-            }
-            PageKind::Sandbox => vec![empty("panels"), below(part(words, kind, "try"))],
-            PageKind::Editor => vec![questions(words)],
-            _ => vec![empty("panels")],
-        };
-        let heading = match self.counterexample(kind) {
-            Some(counterexample) => counterexample.heading_and_steps(words),
-            None => heading(words, kind),
-        };
-        // The rulebook, the editor and shared counterexamples cannot open with a classroom question.
-        let question = match kind {
-            PageKind::Rulebook | PageKind::WrongRule(_) | PageKind::Editor => Html::default(),
-            _ => {
-                let path = Route { lang: language.lang, kind }.path();
-                class_questions::place(self.asked(kind), words, self.url, &path)
-            }
-        };
-        let is_home = kind.data_page() == Some("home");
-        let first_screen = [
-            text(words, kind, heading),
-            if is_home { navigation.first_lesson() } else { Html::default() },
-            Html::element("section", &[("id", "stage")], still),
-        ];
-        let first_screen = Html::element("div", &[("class", "screen")], Html::concat(first_screen));
-        let main = Html::concat([question, first_screen, Html::concat(rest)]);
-        Ok(Html::concat([
-            navigation.header(self.languages),
-            Html::element("main", &[("class", "play")], main),
-            self.footer(language, root),
-            words::own(language, kind)?,
-        ]))
+        })
     }
 
-    /// The `<script>` element of a page that has its own script. The single-file build inlines these
+    fn main_with_stage(&self, navigation: &Navigation) -> Result<Markup> {
+        let Navigation { language: &Language { ref words, lang, .. }, page: kind, root } = *navigation;
+        let (heading, still) = match self.counterexample(kind) {
+            Some(counterexample) => (counterexample.heading_and_steps(words), counterexample.still(words)?),
+            None => (heading(words, kind), stills::still(kind, words)?),
+        };
+        Ok(html! {
+            main.play {
+                // The rulebook, the editor and shared counterexamples cannot open with a classroom question.
+                @if !matches!(kind, PageKind::Rulebook | PageKind::WrongRule(_) | PageKind::Editor) {
+                    (class_questions::place(self.asked(kind), words, self.url, &Route { lang, kind }.path()))
+                }
+                div.screen {
+                    section #lesson aria-labelledby="heading" {
+                        (heading)
+                        @if kind == PageKind::Rulebook { (rules(words)) }
+                    }
+                    @if kind.data_page() == Some("home") { (navigation.first_lesson()) }
+                    section #stage { (still) }
+                }
+                @match kind {
+                    PageKind::Home | PageKind::WrongRule(_) => {
+                        section #patterns .path { (lesson_list::path(words, &format!("{root}{lang}/"))?) }
+                        (navigation.columns())
+                        section #panels {}
+                    }
+                    PageKind::Lesson(id) => {
+                        section.below { (LessonArticle { words, lesson: Lesson::of(id), root }.article()?) }
+                        section #panels {}
+                    }
+                    PageKind::Sandbox => {
+                        section #panels {}
+                        section.below {
+                            h2 { (words.text("parts.try")) }
+                            ol class="try" { (list_items(words, "sandbox.try")) }
+                        }
+                    }
+                    PageKind::Editor => { (questions(words)) }
+                    _ => { section #panels {} }
+                }
+            }
+        })
+    }
+
+    /// The `<script>` elements of a page that has its own scripts. The single-file build inlines these
     /// scripts in its own head instead.
-    fn script(&self, kind: PageKind, root: &str) -> Html {
+    fn scripts(&self, kind: PageKind, root: &str) -> Markup {
         let names: &[&str] = match kind {
             PageKind::Lecturers => &["lecturers.js"],
             PageKind::Homework => &["lecturers.js", "grading.js"],
@@ -299,161 +269,112 @@ impl Site<'_> {
             PageKind::YourRaft => &["your-raft.js"],
             _ => &[],
         };
-        let urls = names.iter().map(|name| format!("{root}{}/{name}", self.template.folder()));
-        Html::concat(urls.map(|url| Html::element("script", &[("src", &url)], Html::default())))
+        html! { @for name in names { script src={ (root) (self.template.folder()) "/" (name) } {} } }
     }
 
-    fn footer(&self, language: &Language, root: &str) -> Html {
-        let link = |kind: PageKind| {
-            let url = format!("{root}{}", Route { lang: language.lang, kind }.path());
-            let name = Html::text(language.words.text(&format!("{}.link", kind.name())));
-            Html::element("a", &[("href", &url)], name)
-        };
-        let dot = Html::text(" · ");
-        let others = [PageKind::Evidence, PageKind::Glossary, PageKind::Lecturers, PageKind::Homework];
-        let others = others.map(|kind| Html::concat([dot.clone(), link(kind)]));
-        let links = Html::concat([link(PageKind::YourRaft)].into_iter().chain(others));
-        footer(&language.words, &self.template.build, links)
+    fn footer(&self, language: &Language, root: &str) -> Markup {
+        use PageKind::{Evidence, Glossary, Homework, Lecturers, YourRaft};
+        let words = &language.words;
+        html! {
+            footer.site {
+                p {
+                    @for kind in [YourRaft, Evidence, Glossary, Lecturers, Homework] {
+                        @if kind != YourRaft { " · " }
+                        (page_link(language, kind, root))
+                    }
+                }
+                @for key in ["site.private", "site.source", "site.licence"] { p { (words.text(key)) } }
+                p.build { (words.text("site.build")) " " (self.template.build) }
+            }
+        }
     }
 }
 
-fn head(words: &Words, kind: PageKind) -> Html {
-    let title = words.text(&format!("{}.title", kind.name())).to_string();
-    let description = words.text(&format!("{}.description", kind.name())).to_string();
-    Html::concat([
-        Html::void("meta", &[("name", "description"), ("content", &description)]),
-        Html::void("meta", &[("property", "og:title"), ("content", &title)]),
-        Html::void("meta", &[("property", "og:description"), ("content", &description)]),
-    ])
+fn page_link(language: &Language, kind: PageKind, root: &str) -> Markup {
+    let path = Route { lang: language.lang, kind }.path();
+    html! { a href={ (root) (path) } { (language.words.text(&format!("{}.link", kind.name()))) } }
 }
 
-/// The text beside the stage.
-fn text(words: &Words, kind: PageKind, heading: Html) -> Html {
-    let rules = if kind == PageKind::Rulebook { rules(words) } else { Html::default() };
-    let attributes = [("id", "lesson"), ("aria-labelledby", "heading")];
-    Html::element("section", &attributes, Html::concat([heading, rules]))
+fn head(words: &Words, kind: PageKind) -> Markup {
+    let text = |part: &str| words.text(&format!("{}.{part}", kind.name()));
+    html! {
+        meta name="description" content=(text("description"));
+        meta property="og:title" content=(text("title"));
+        meta property="og:description" content=(text("description"));
+    }
 }
 
 /// Wraps each sentence in a `<span>`, so that lines break between short sentences instead of within
 /// them.
-pub fn sentence_spans(sentences: &[&str]) -> Html {
-    let span =
-        |sentence: &&str| Html::concat([Html::element("span", &[], Html::text(sentence)), Html::text(" ")]);
-    Html::concat(sentences.iter().map(span))
+pub fn sentence_spans(sentences: &[&str]) -> Markup {
+    html! { @for sentence in sentences { span { (sentence) } " " } }
 }
 
 /// The page's heading and goal. A lesson shows its title and then its opening prompt as the heading, as
 /// the app does.
-pub fn heading(words: &Words, kind: PageKind) -> Html {
+pub fn heading(words: &Words, kind: PageKind) -> Markup {
     let name = if kind == PageKind::Sandbox { "what-if" } else { kind.name() };
-    let text_of = |part: &str| Html::text(words.text(&format!("{name}.{part}")));
-    if let PageKind::Lesson(id) = kind {
-        let opening = sentence_spans(&sentences(words.text(&format!("{id}.game.opening"))));
-        return Html::concat([
-            Html::element(
-                "p",
-                &[("class", "kicker")],
-                Html::element("a", &[("href", "../#patterns")], text_of("link")),
-            ),
-            Html::element("h1", &[("id", "heading")], opening),
-            noscript_note(words),
-        ]);
-    }
+    let text = |part: &str| words.text(&format!("{name}.{part}"));
     let (heading, goal) = match kind {
         PageKind::Bug(_) => ("link", "description"),
         PageKind::Sandbox => ("normal", "normal-more"),
         _ => ("heading", "goal"),
     };
-    // A phone shows only the first sentence of the home page's subtitle.
-    let goal = match kind {
-        PageKind::Home => sentence_spans(&sentences(words.text("home.goal"))),
-        _ => text_of(goal),
-    };
-    Html::concat([
-        Html::element("h1", &[("id", "heading")], text_of(heading)),
-        Html::element("p", &[("class", "goal")], goal),
-        if kind.has_simulation() { noscript_note(words) } else { Html::default() },
-    ])
+    html! {
+        @if let PageKind::Lesson(_) = kind {
+            p.kicker { a href="../#patterns" { (text("link")) } }
+            h1 #heading { (sentence_spans(&sentences(text("game.opening")))) }
+        } @else {
+            h1 #heading { (text(heading)) }
+            p.goal {
+                // A phone shows only the first sentence of the home page's subtitle.
+                @if kind == PageKind::Home { (sentence_spans(&sentences(text(goal)))) } @else { (text(goal)) }
+            }
+        }
+        @if kind.has_simulation() { (noscript_note(words)) }
+    }
 }
 
 /// The editor's `<noscript>` fallback: a list of the decision functions. Each item has an id, so that
 /// links to a task still have a target.
-fn questions(words: &Words) -> Html {
-    let question = |decision: Decision| {
-        let name = decision.signature().name;
-        let text = format!("{name}: {}", words.text(&format!("write.about.{name}")));
-        Html::element("li", &[("id", name)], Html::text(&text))
-    };
-    Html::element("noscript", &[], Html::element("ol", &[], Html::concat(Decision::ALL.map(question))))
+fn questions(words: &Words) -> Markup {
+    let names = Decision::ALL.map(|decision| decision.signature().name);
+    let about = |name| words.text(&format!("write.about.{name}"));
+    html! { noscript { ol { @for name in names { li id=(name) { (name) ": " (about(name)) } } } } }
 }
 
-pub fn noscript_note(words: &Words) -> Html {
-    let note = Html::element("p", &[("class", "note")], Html::text(words.text("site.noscript")));
-    Html::element("noscript", &[], note)
+pub fn noscript_note(words: &Words) -> Markup {
+    html! { noscript { p.note { (words.text("site.noscript")) } } }
 }
 
-/// A heading and an ordered list of the page's numbered texts under the key `name`.
-fn part(words: &Words, kind: PageKind, name: &str) -> Html {
-    let prefix = format!("{}.{name}.", kind.name());
-    let items = words
-        .iter()
-        .filter(|(key, _)| key.starts_with(&prefix))
-        .map(|(_, text)| Html::element("li", &[], Html::text(text)));
-    let heading = Html::element("h2", &[], Html::text(words.text(&format!("parts.{name}"))));
-    Html::concat([heading, Html::element("ol", &[("class", name)], Html::concat(items))])
+/// The numbered texts under a key, as list items.
+fn list_items(words: &Words, key: &str) -> Markup {
+    let prefix = format!("{key}.");
+    html! { @for (key, text) in words.iter() { @if key.starts_with(&prefix) { li { (text) } } } }
 }
 
 /// The rulebook as plain text, shown until the app replaces it with the editable version.
-fn rules(words: &Words) -> Html {
+fn rules(words: &Words) -> Markup {
     let book = RulebookState::default();
-    let rule = |number: usize| {
-        let names: Vec<String> = CONCEPTS[number - 1].iter().map(|concept| concept.label(words)).collect();
-        let text = format!("{}: {}", names.join(", "), book.sentence_text(number, words));
-        Html::element("li", &[], Html::text(&text))
-    };
-    Html::element("ol", &[], Html::concat((1..SENTENCES).map(rule)))
+    html! {
+        ol {
+            @for number in 1..SENTENCES {
+                @let names: Vec<_> = CONCEPTS[number - 1].iter().map(|it| it.label(words)).collect();
+                li { (names.join(", ")) ": " (book.sentence_text(number, words)) }
+            }
+        }
+    }
 }
 
-fn footer(words: &Words, build: &str, links: Html) -> Html {
-    let line = |key: &str| Html::element("p", &[], Html::text(words.text(key)));
-    let build = Html::element(
-        "p",
-        &[("class", "build")],
-        Html::text(&format!("{} {build}", words.text("site.build"))),
-    );
-    Html::element(
-        "footer",
-        &[("class", "site")],
-        Html::concat([
-            Html::element("p", &[], links),
-            line("site.private"),
-            line("site.source"),
-            line("site.licence"),
-            build,
-        ]),
-    )
-}
-
-fn not_found_section(language: &Language, root: &str) -> Html {
-    let words = &language.words;
-    let link = |url: &str, key: &str| {
-        Html::element("li", &[], Html::element("a", &[("href", url)], Html::text(words.text(key))))
-    };
-    let links = PageKind::all()
-        .filter(|kind| !matches!(kind, PageKind::Bug(_) | PageKind::WrongRule(_)))
-        .map(|kind| {
-            let path = Route { lang: language.lang, kind }.path();
-            link(&format!("{root}{path}"), &format!("{}.link", kind.name()))
-        });
-    Html::element(
-        "section",
-        &[("lang", language.lang)],
-        Html::concat([
-            Html::element("h1", &[], Html::text(words.text("lost.title"))),
-            Html::element("p", &[], Html::text(words.text("lost.text"))),
-            Html::element("ul", &[], Html::concat(links)),
-        ]),
-    )
+fn not_found_section(language: &Language, root: &str) -> Markup {
+    let pages = PageKind::all().filter(|kind| !matches!(kind, PageKind::Bug(_) | PageKind::WrongRule(_)));
+    html! {
+        section lang=(language.lang) {
+            h1 { (language.words.text("lost.title")) }
+            p { (language.words.text("lost.text")) }
+            ul { @for kind in pages { li { (page_link(language, kind, root)) } } }
+        }
+    }
 }
 
 /// The path of a URL such as `https://example.org/playground`, without a trailing slash.
@@ -465,6 +386,7 @@ fn path_of(site: &str) -> &str {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use model::lesson::LessonId;
 
     #[test]
     fn the_contract_names_every_page() {

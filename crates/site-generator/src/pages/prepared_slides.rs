@@ -4,6 +4,7 @@
 use anyhow::{Context, Result, anyhow, ensure};
 use driver::script::Script;
 use driver::slide;
+use maud::{Markup, PreEscaped, html};
 use model::frame::{EventKind, Frame, Stride};
 use model::host::embed_code::{EmbedCode, EmbedTarget};
 use model::host::panels::Panels;
@@ -16,7 +17,6 @@ use scene::raft_view;
 use scene::text::labels::args;
 
 use super::lecturers::program_select;
-use crate::html::Html;
 
 /// The name and the script of each slide, and the kind of step that its card shows, in the order of a lecture.
 const SCRIPTS: [(&str, &str, EventKind); 7] = [
@@ -100,38 +100,34 @@ impl StepSlide {
     }
 
     /// The picture of the first step of this kind, as a link to the slide.
-    fn picture_link(&self, key_step: EventKind, words: &Words) -> Result<Html> {
+    fn picture_link(&self, key_step: EventKind, words: &Words) -> Result<Markup> {
         let is_key_step = |frame: &&Frame| frame.lines.last().is_some_and(|line| line.kind == key_step);
         let frame = self.frames[1..].iter().find(is_key_step);
         let frame = frame.with_context(|| format!("the slide {} has no step `{key_step}`", self.name))?;
-        let link =
-            [("class", "key-step"), ("href", &self.url()), ("tabindex", "-1"), ("aria-hidden", "true")];
-        Ok(Html::element("a", &link, Html::raw(raft_view::still(frame, None, self.panels, words))))
+        let picture = PreEscaped(raft_view::still(frame, None, self.panels, words));
+        Ok(html! { a.key-step href=(self.url()) tabindex="-1" aria-hidden="true" { (picture) } })
     }
 
-    fn card(&self, key_step: EventKind, words: &Words) -> Result<Html> {
-        let text_of = |key: &str| Html::text(words.text(key));
-        let own = |part: &str| text_of(&format!("step-by-step.{}.{part}", self.name));
-        let url = self.url();
-        let count = words.fill("step-by-step.steps", &args([("count", plain(self.presses.count))]));
-        let about =
-            [Html::text(&format!("{count} · ")), own("section"), Html::element("span", &[], own("about"))];
-        let pictures = [("class", "pictures-link live"), ("href", &format!("{url}&pictures=1"))];
-        let choose = Html::void("input", &[("type", "checkbox"), ("value", &self.deck_item())]);
-        let copy = [("type", "button"), ("class", "copy live"), ("data-copied", words.text("share.copied"))];
-        let content = Html::concat([
-            Html::element(
-                "h2",
-                &[],
-                Html::element("a", &[("href", &url)], text_of(&format!("topic.{}.title", self.name))),
-            ),
-            self.picture_link(key_step, words)?,
-            Html::element("p", &[("class", "about")], Html::concat(about)),
-            Html::element("a", &pictures, text_of("step-by-step.pictures")),
-            Html::element("label", &[("class", "live")], Html::concat([choose, text_of("lecturers.choose")])),
-            Html::element("button", &copy, text_of("step-by-step.copy")),
-        ]);
-        Ok(Html::element("li", &[("id", self.name)], content))
+    fn card(&self, key_step: EventKind, words: &Words) -> Result<Markup> {
+        let text = |key: &str| words.text(&format!("step-by-step.{key}"));
+        let name = self.name;
+        Ok(html! {
+            li id=(name) {
+                h2 { a href=(self.url()) { (words.text(&format!("topic.{name}.title"))) } }
+                (self.picture_link(key_step, words)?)
+                p.about {
+                    (words.fill("step-by-step.steps", &args([("count", plain(self.presses.count))])))
+                    " · " (text(&format!("{name}.section")))
+                    span { (text(&format!("{name}.about"))) }
+                }
+                a.pictures-link.live href={ (self.url()) "&pictures=1" } { (text("pictures")) }
+                label.live {
+                    input type="checkbox" value=(self.deck_item());
+                    (words.text("lecturers.choose"))
+                }
+                button.copy.live type="button" data-copied=(words.text("share.copied")) { (text("copy")) }
+            }
+        })
     }
 }
 
@@ -148,19 +144,20 @@ fn template() -> Result<EmbedCode> {
 }
 
 /// A card for each slide. Also returns the slides as items of the parameter `deck`.
-pub fn slide_list(words: &Words) -> Result<(Html, Vec<String>)> {
+pub fn slide_list(words: &Words) -> Result<(Markup, Vec<String>)> {
     let (mut cards, mut items) = (Vec::new(), Vec::new());
     for (name, script, key_step) in SCRIPTS {
         let slide = StepSlide::play(name, script)?;
         cards.push(slide.card(key_step, words)?);
         items.push(slide.deck_item());
     }
-    let list = Html::concat([
-        Html::element("p", &[], Html::text(words.text("step-by-step.goal"))),
+    let code = template()?;
+    let list = html! {
+        p { (words.text("step-by-step.goal")) }
         // Each card has its own link for programs that show only pictures.
-        program_select("step-by-step.code-for", &template()?, words, |target| target != EmbedTarget::Office),
-        Html::element("ul", &[("class", "shelf steps")], Html::concat(cards)),
-    ]);
+        (program_select("step-by-step.code-for", &code, words, |target| target != EmbedTarget::Office))
+        ul.shelf.steps { @for card in cards { (card) } }
+    };
     Ok((list, items))
 }
 

@@ -1,9 +1,8 @@
 //! Generates the glossary's list of the principles that the lessons teach.
 
+use maud::{Markup, html};
 use model::lesson::LessonId;
 use model::words::Words;
-
-use crate::html::Html;
 
 /// Each principle's text key, the lesson whose pattern applies it, and the promise that it keeps.
 const PRINCIPLES: [(&str, LessonId, &str); 8] = [
@@ -17,20 +16,22 @@ const PRINCIPLES: [(&str, LessonId, &str); 8] = [
     ("idempotence", LessonId::IdempotentReceiver, "at-most-once"),
 ];
 
-pub fn section(words: &Words) -> Html {
-    let text = |key: &str| Html::text(words.text(key));
-    let principle = |(key, lesson, promise): (&str, LessonId, &str)| {
-        let url = format!("../{lesson}/");
-        let pattern = Html::element("a", &[("href", &url)], text(&format!("pattern.{lesson}")));
-        let kept = Html::concat([pattern, Html::text(" · "), text(&format!("promise.{promise}"))]);
-        let parts = [
-            Html::element("strong", &[], text(&format!("path.principle.{key}"))),
-            Html::element("span", &[("class", "line")], text(&format!("path.principle.{key}-why"))),
-            Html::element("span", &[("class", "kept")], kept),
-        ];
-        Html::element("li", &[], Html::concat(parts))
-    };
-    let heading = Html::element("h2", &[("id", "principles")], text("path.principles"));
-    let list = Html::element("ul", &[("class", "principles")], Html::concat(PRINCIPLES.map(principle)));
-    Html::element("section", &[("class", "below")], Html::concat([heading, list]))
+pub fn section(words: &Words) -> Markup {
+    html! {
+        section.below {
+            h2 #principles { (words.text("path.principles")) }
+            ul.principles {
+                @for (key, lesson, promise) in PRINCIPLES {
+                    li {
+                        strong { (words.text(&format!("path.principle.{key}"))) }
+                        span.line { (words.text(&format!("path.principle.{key}-why"))) }
+                        span.kept {
+                            a href={ "../" (lesson) "/" } { (words.text(&format!("pattern.{lesson}"))) }
+                            " · " (words.text(&format!("promise.{promise}")))
+                        }
+                    }
+                }
+            }
+        }
+    }
 }

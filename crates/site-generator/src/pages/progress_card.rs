@@ -4,13 +4,13 @@
 
 use anyhow::Result;
 use driver::lesson::Lesson;
+use maud::{Markup, PreEscaped, html};
 use model::lesson::LessonId;
 use model::words::Words;
 use scene::export::svg;
 use scene::graphics::geometry::Point;
 use scene::graphics::shape::{Shape, group, text, translate};
 
-use crate::html::Html;
 use crate::thumbnails;
 
 const COLUMNS: usize = 5;
@@ -18,7 +18,7 @@ const SCALE: f64 = 0.8;
 const WIDTH: f64 = 1000.0;
 const HEIGHT: f64 = 600.0;
 
-pub fn card(words: &Words) -> Result<Html> {
+pub fn card(words: &Words) -> Result<Markup> {
     let pictures = LessonId::ALL.iter().enumerate().map(|(nth, lesson)| {
         let frame = Shape::new("rect").class("frame").with("width", 224).with("height", 136).with("rx", 18);
         let thumbnail = group("comic", thumbnails::shapes(*lesson)?).with("transform", "translate(7 5)");
@@ -39,11 +39,13 @@ pub fn card(words: &Words) -> Result<Html> {
         .with("role", "img")
         .with("aria-labelledby", "finale")
         .with_children(shapes.collect::<Result<Vec<Shape>>>()?);
-    let heading = Html::element("h2", &[("id", "finale")], Html::text(words.text("finale.heading")));
-    let send = [("type", "button"), ("id", "send-card"), ("class", "big live")];
-    let send = Html::element("button", &send, Html::text(words.text("finale.send")));
-    let content = Html::concat([heading, Html::raw(svg::text(&picture)), send]);
-    Ok(Html::element("section", &[("id", "card"), ("class", "path own-card"), ("hidden", "")], content))
+    Ok(html! {
+        section #card .path.own-card hidden {
+            h2 #finale { (words.text("finale.heading")) }
+            (PreEscaped(svg::text(&picture)))
+            button #send-card .big.live type="button" { (words.text("finale.send")) }
+        }
+    })
 }
 
 fn position(nth: usize) -> Point {

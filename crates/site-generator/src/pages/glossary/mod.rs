@@ -4,10 +4,9 @@
 mod moments;
 
 use anyhow::Result;
+use maud::{Markup, html};
 use model::words::Words;
 use scene::text::concepts::Concept;
-
-use crate::html::Html;
 
 /// The text key and the first concept of each topic. A topic ends where the next one begins in [`Concept::ALL`].
 const TOPICS: [(&str, Concept); 8] = [
@@ -21,45 +20,42 @@ const TOPICS: [(&str, Concept); 8] = [
     ("performance", Concept::Latency),
 ];
 
-pub fn entries(words: &Words) -> Result<Html> {
-    let title = |topic: &str| Html::text(words.text(&format!("glossary.topic.{topic}")));
-    let links = TOPICS.map(|(topic, _)| {
-        Html::element("a", &[("href", &format!("../glossary/#topic-{topic}"))], title(topic))
-    });
-    let attributes = [("class", "topics"), ("aria-label", words.text("glossary.topics"))];
-    let mut parts = vec![Html::element("nav", &attributes, Html::concat(links))];
+pub fn entries(words: &Words) -> Result<Markup> {
+    let title = |topic: &str| words.text(&format!("glossary.topic.{topic}"));
     let groups = Concept::ALL.chunk_by(|_, next| TOPICS.iter().all(|(_, first)| first != next));
-    for ((topic, _), concepts) in TOPICS.into_iter().zip(groups) {
-        let entries = concepts.iter().map(|concept| entry(*concept, words)).collect::<Result<Vec<_>>>()?;
-        parts.push(Html::element("h2", &[("id", &format!("topic-{topic}"))], title(topic)));
-        parts.push(Html::element("dl", &[("class", "glossary")], Html::concat(entries)));
-    }
-    Ok(Html::concat(parts))
+    Ok(html! {
+        nav.topics aria-label=(words.text("glossary.topics")) {
+            @for (topic, _) in TOPICS { a href={ "../glossary/#topic-" (topic) } { (title(topic)) } }
+        }
+        @for ((topic, _), concepts) in TOPICS.into_iter().zip(groups) {
+            h2 id={ "topic-" (topic) } { (title(topic)) }
+            dl.glossary { @for concept in concepts { (entry(*concept, words)?) } }
+        }
+    })
 }
 
-fn entry(concept: Concept, words: &Words) -> Result<Html> {
+fn entry(concept: Concept, words: &Words) -> Result<Markup> {
     let moment = moments::link(concept)?;
-    let text = words.text(if moment.is_violation { "glossary.show-violation" } else { "glossary.show" });
-    let link = [("class", "moment"), ("href", &moment.url), ("aria-describedby", concept.id())];
-    let definition = Html::text(words.text(&format!("glossary.definition.{}", concept.id())));
-    let definition = Html::concat([definition, Html::text(" "), Html::element("a", &link, Html::text(text))]);
-    let content = [
-        Html::element("dt", &[("id", concept.id())], label(concept, words)),
-        Html::element("dd", &[], definition),
-    ];
-    Ok(Html::element("div", &[], Html::concat(content)))
+    let show = words.text(if moment.is_violation { "glossary.show-violation" } else { "glossary.show" });
+    Ok(html! {
+        div {
+            dt id=(concept.id()) { (label(concept, words)) }
+            dd {
+                (words.text(&format!("glossary.definition.{}", concept.id()))) " "
+                a.moment href=(moment.url) aria-describedby=(concept.id()) { (show) }
+            }
+        }
+    })
 }
 
 /// The standard name and the linked section, as the app's `ConceptLabel` renders them.
-pub fn label(concept: Concept, words: &Words) -> Html {
-    let link = concept.source(words).map(|source| {
-        Html::concat([
-            Html::text(" "),
-            Html::element("a", &[("href", &source.url)], Html::text(&source.label)),
-        ])
-    });
-    let name = Html::element("b", &[], Html::text(&concept.name(words)));
-    Html::element("span", &[("class", "concept")], Html::concat([name, link.unwrap_or_default()]))
+pub fn label(concept: Concept, words: &Words) -> Markup {
+    html! {
+        span.concept {
+            b { (concept.name(words)) }
+            @if let Some(source) = concept.source(words) { " " a href=(source.url) { (source.label) } }
+        }
+    }
 }
 
 #[cfg(test)]
@@ -77,7 +73,7 @@ mod tests {
             expected.sort_unstable();
             assert_eq!(ids("concept."), expected);
             assert_eq!(ids("glossary.definition."), expected);
-            let page = entries(&language.words).unwrap().to_string();
+            let page = entries(&language.words).unwrap().into_string();
             assert_eq!(page.matches("<dt ").count(), expected.len());
         }
     }
