@@ -14,9 +14,9 @@
 //! * A client's first request appends an extra entry, which opens the session.
 
 use model::ids::{EntryId, Index, Round, Term};
+use model::sorted::SortedSet;
 use model::time::{Span, Time};
 use raft::shop::{Outcome, Shop};
-use raft::sorted::SortedSet;
 use raft::{AppendAnswer, Body, Config, Entry, Note, Payload, Reply, Snapshot, StepDown, TimerKind, Write};
 
 use crate::single_node_harness::{

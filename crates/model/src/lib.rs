@@ -20,6 +20,8 @@ pub mod promise;
 pub mod rules;
 pub mod shop;
 pub mod sort;
+pub mod sorted;
+pub mod stable_hash;
 pub mod text_file;
 pub mod time;
 pub mod timeline;

@@ -5,13 +5,13 @@ use std::sync::Arc;
 
 use model::ids::{ClientId, Index, RequestNumber, ServerId, Term, ViewNumber, WriteId};
 use model::shop::{Owner, ReadTarget};
+use model::sorted::SortedMap;
 
 use super::members::Change;
 use super::message::Message;
 use super::snapshot::Snapshot;
 use super::write_ahead_log::Record;
 use crate::shop::{Account, Trade};
-use crate::sorted::SortedMap;
 
 /// Something that happens to a server. Events are its only input.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -11,13 +11,13 @@ use model::check::Check;
 use model::ids::{ClientId, RequestNumber, WriteId};
 use model::rules::LogRule;
 use model::shop::{Item, Owner};
+use model::sorted::SortedMap;
 
 use super::Node;
 use super::effect::{Effect, Outbox, Reply, Write};
 use super::idempotent_receiver::Applied;
 use super::note::Note;
 use crate::shop::{Account, Outcome};
-use crate::sorted::SortedMap;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct InPlace {

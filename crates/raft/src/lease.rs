@@ -23,12 +23,12 @@ use std::hash::{Hash, Hasher};
 use model::clock::ClockRate;
 use model::ids::{Round, Term};
 use model::rules::Reads;
+use model::sorted::SortedMap;
 use model::time::{Span, Time};
 
 use super::config::Config;
 use super::effect::Outbox;
 use super::{Node, Role};
-use crate::sorted::SortedMap;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Lease {

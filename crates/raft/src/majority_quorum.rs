@@ -8,11 +8,11 @@
 
 use model::ids::ServerId;
 use model::rules::Rules;
+use model::sorted::SortedSet;
 
 use super::decisions::{Committed, IsMajority, ask, without_tracing};
 use super::{Node, Role};
 use crate::decisions::inputs::List;
-use crate::sorted::SortedSet;
 
 /// The number of votes needed among `servers`, of which `living` are responding.
 pub fn votes_needed(servers: u8, living: u8, rules: &Rules) -> u8 {

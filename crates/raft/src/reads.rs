@@ -17,11 +17,11 @@
 use model::ids::{Ask, ClientId, Round, ServerId, ViewNumber};
 use model::rules::Reads;
 use model::shop::ReadTarget;
+use model::sorted::SortedMap;
 
 use super::effect::{Effect, Outbox, Reply, View};
 use super::note::Note;
 use super::{Node, Role};
-use crate::sorted::SortedMap;
 
 /// A client's read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

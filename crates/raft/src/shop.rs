@@ -11,11 +11,11 @@ use std::fmt;
 
 use model::rules::Rules;
 use model::shop::{Item, Owner, Prices};
+use model::sorted::SortedMap;
 use serde::{Deserialize, Serialize};
 
 use super::decisions::{MayBuy, ask};
 use crate::decisions::inputs::{Customer, Stock};
-use crate::sorted::SortedMap;
 
 /// The money and the items of one owner.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

@@ -17,8 +17,8 @@ use model::command::{Command, Timed};
 use model::ids::{ClientId, ServerId};
 use model::promise::PromiseId;
 use model::shop::Item;
+use model::sorted::SortedSet;
 use model::time::{Span, Time};
-use raft::sorted::SortedSet;
 
 use simulation::share::{self, SharedRun};
 use simulation::sim::{ENGINE, Options};

@@ -3,9 +3,9 @@
 
 use model::command::{Command, Timed};
 use model::ids::ServerId;
+use model::sorted::SortedSet;
 use model::time::{Span, Time};
 use raft::Note;
-use raft::sorted::SortedSet;
 use simulation::election_tracker::ElectionTracker;
 use simulation::promise::Promises;
 use simulation::sim::{Detail, Sim, TraceEvent};

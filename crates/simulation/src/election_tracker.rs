@@ -3,8 +3,8 @@
 
 use crate::sim::{Detail, TraceEvent};
 use model::ids::{ServerId, Term};
+use model::sorted::{SortedMap, SortedSet};
 use raft::Note;
-use raft::sorted::{SortedMap, SortedSet};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ElectionTracker(SortedMap<Term, Election>);

@@ -7,9 +7,9 @@ use model::frame::{EventKind, Explanation, Frame, Ground, Line, Step, Stride};
 use model::ids::{Endpoint, ServerId};
 use model::promise::PromiseKind;
 use model::sort::SortFew;
+use model::sorted::SortedMap;
 use model::time::Time;
 use raft::Note;
-use raft::sorted::SortedMap;
 
 use super::blame::blamed_event;
 use crate::lesson::Setup;

@@ -4,7 +4,7 @@
 
 use model::frame::ChallengeTask;
 use model::ids::{Index, ServerId};
-use raft::sorted::{SortedMap, SortedSet};
+use model::sorted::{SortedMap, SortedSet};
 use raft::{Entry, Note};
 use simulation::order_tracker::OrderId;
 use simulation::sim::{Answer, Detail, Sim, TraceEvent};

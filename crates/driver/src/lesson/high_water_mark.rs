@@ -9,10 +9,10 @@ use model::lesson::LessonId;
 use model::promise::PromiseId;
 use model::rules::{CommitIndexRule, Quorum, Rule, Rules};
 use model::shop::Item;
+use model::sorted::{SortedMap, SortedSet};
 use model::time::Span;
 use raft::Note;
 use raft::shop::Outcome;
-use raft::sorted::{SortedMap, SortedSet};
 use simulation::sim::{Answer, Detail, Options, Sim, TraceEvent};
 
 use super::game::{breaks, good_ending};

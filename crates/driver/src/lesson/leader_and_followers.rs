@@ -9,9 +9,9 @@ use model::lesson::LessonId;
 use model::promise::PromiseId;
 use model::rules::{Rule, Rules, Writes};
 use model::shop::{Item, Owner};
+use model::sorted::{SortedMap, SortedSet};
 use model::time::Span;
 use raft::shop::{Account, Outcome};
-use raft::sorted::{SortedMap, SortedSet};
 use raft::{Note, View};
 use simulation::sim::{Answer, Detail, Options, Sim, TraceEvent};
 

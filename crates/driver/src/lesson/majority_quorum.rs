@@ -9,9 +9,9 @@ use model::lesson::LessonId;
 use model::promise::PromiseId;
 use model::rules::{Quorum, Rules};
 use model::shop::Item;
+use model::sorted::SortedSet;
 use model::time::Span;
 use raft::Note;
-use raft::sorted::SortedSet;
 use simulation::sim::{Answer, Detail, Options, Sim, TraceEvent};
 
 use super::game::{breaks, good_ending};

@@ -9,8 +9,8 @@ use model::lesson::LessonId;
 use model::promise::PromiseId;
 use model::rules::{Queue, Rule, Rules};
 use model::shop::Item;
+use model::sorted::SortedSet;
 use raft::shop::{Outcome, Shop};
-use raft::sorted::SortedSet;
 use raft::{Note, Payload};
 use simulation::sim::{Answer, Detail, Sim, TraceEvent};
 

@@ -3,7 +3,7 @@
 
 use model::frame::{Change, ChangeKind, LOG_COLUMNS, REQUESTS_MAX};
 use model::ids::{ClientId, Index, RequestNumber, SERVERS_MAX, ServerId, Term};
-use raft::sorted::{SortedMap, SortedSet};
+use model::sorted::{SortedMap, SortedSet};
 use raft::{Entry, Node, Note};
 
 use super::entries::entry;

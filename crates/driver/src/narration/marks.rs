@@ -4,9 +4,9 @@
 
 use model::frame::{MARKS_MAX, Mark, MarkKind};
 use model::ids::ServerId;
+use model::sorted::SortedSet;
 use model::time::Time;
 use raft::Note;
-use raft::sorted::SortedSet;
 use simulation::promise::Promises;
 use simulation::sim::{Answer, Detail, Sim, TraceEvent};
 

@@ -12,11 +12,11 @@ use model::frame::{
 use model::ids::{ClientId, Endpoint, Index, RequestNumber, ServerId, Term};
 use model::rules::Writes;
 use model::shop::Item;
+use model::sorted::{SortedMap, SortedSet};
 
 use super::operations::OperationTracker;
 use super::steps::state;
 use raft::shop::{Goods, Outcome, Shop, Trade};
-use raft::sorted::{SortedMap, SortedSet};
 use raft::{Entry, Note, Payload};
 use simulation::order_tracker::{self, Order, OrderId, Orders, Sale};
 use simulation::promise::{has_entry_or_request, has_request, retains_entry};

@@ -5,11 +5,11 @@ use model::command::Command;
 use model::frame::{Line, Role};
 use model::ids::{Endpoint, SERVERS_MAX, ServerId};
 use model::shop::Item;
+use model::sorted::{SortedMap, SortedSet};
 use model::time::Time;
 use model::timeline::{History, LaneStep, Message};
 use raft::Payload;
 use raft::shop::Trade;
-use raft::sorted::{SortedMap, SortedSet};
 use simulation::promise::Promises;
 use simulation::sim::{Cause, Detail, MessageId, Sim, TraceEvent};
 

@@ -6,8 +6,8 @@ use std::fmt::Write as _;
 
 use model::frame::MessageKind;
 use model::ids::{Endpoint, Index, ServerId};
+use model::sorted::SortedMap;
 use model::time::Time;
-use raft::sorted::SortedMap;
 use raft::{AppendAnswer, Body, Members, Note, Role};
 
 use simulation::sim::{Cause, Content, Detail, Flight, MessageId, Server, Sim, TraceEvent};

@@ -3,10 +3,10 @@
 use model::check::Check;
 use model::ids::{Ask, ClientId, RequestNumber, ServerId};
 use model::rules::{Bug, Dedupe, Expiry, Queue, Reads};
+use model::sorted::{SortedMap, SortedSet};
 use model::time::Time;
 
 use crate::shop::Outcome;
-use crate::sorted::{SortedMap, SortedSet};
 use crate::{Body, Effect, Leader, Node, Note, Outbox, Payload, Reply, Request, Role};
 
 impl Node {

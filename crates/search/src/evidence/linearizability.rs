@@ -12,11 +12,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use model::ids::{Ask, ClientId};
 use model::rules::Rules;
 use model::shop::ReadTarget;
+use model::stable_hash::stable_hash;
 use model::time::Time;
 
 use crate::Plan;
 use raft::shop::{Account, Outcome, Shop, Trade};
-use raft::stable_hash::stable_hash;
 use simulation::promise::trade_outcome;
 use simulation::sim::{Answer, Detail, TraceEvent};
 

@@ -15,10 +15,10 @@ use std::rc::Rc;
 use model::ids::{Ask, ClientId, RequestNumber, ServerId, WriteId};
 use model::rules::Rules;
 use model::shop::{Item, Owner};
+use model::stable_hash::stable_hash;
 use model::time::{Span, Time};
 
 use raft::shop::{Goods, Shop, Trade};
-use raft::stable_hash::stable_hash;
 use raft::{Change, Config, Effect, Entry, Event, Message, Node, Outbox, Reply, Request, Role, TimerKind};
 use simulation::sim::Disk;
 

@@ -1,8 +1,8 @@
 //! Live metrics over a sliding two-second window: utilization, throughput and response times. Each
 //! machine has a `Meter` for its gauges, and one more covers the whole system.
 
+use model::sorted::SortedMap;
 use model::time::{Span, Time};
-use raft::sorted::SortedMap;
 
 /// The window advances in steps of this length.
 const BUCKET: Span = Span::from_ms(200);

@@ -45,8 +45,8 @@ mod route;
 use model::frame::Point;
 use model::ids::{Ask, ClientId, ServerId, ViewNumber};
 use model::rules::WebState;
+use model::sorted::SortedMap;
 use model::time::{Span, Time};
-use raft::sorted::SortedMap;
 use raft::{Reply, Request as Purchase};
 
 use crate::sim::event_queue::{EventHandle, EventQueue, Scheduled};

@@ -8,8 +8,8 @@
 use super::{Broken, Check, ensure};
 use crate::sim::{Detail, Sim};
 use model::ids::{ClientId, Index, RequestNumber, ServerId};
+use model::sorted::SortedMap;
 use raft::shop::Outcome;
-use raft::sorted::SortedMap;
 use raft::{Entry, Note, Payload};
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -10,7 +10,7 @@
 use super::{Broken, ensure};
 use crate::sim::{Detail, Sim};
 use model::ids::{EntryId, Index, ServerId, Term};
-use raft::sorted::SortedMap;
+use model::sorted::SortedMap;
 use raft::{Entry, Note};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

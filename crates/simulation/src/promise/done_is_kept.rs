@@ -18,8 +18,8 @@ use crate::order_tracker::OrderId;
 use crate::sim::{Answer, Detail, Sim};
 use model::ids::{ClientId, EntryId, Index, RequestNumber, ServerId, Term};
 use model::rules::LogRule;
+use model::sorted::SortedMap;
 use raft::shop::Outcome;
-use raft::sorted::SortedMap;
 use raft::{Node, Note};
 use std::collections::BTreeMap;
 

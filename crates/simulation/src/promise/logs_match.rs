@@ -8,7 +8,7 @@
 use super::{Broken, Check, ensure};
 use crate::sim::{Detail, Sim};
 use model::ids::{EntryId, Index, ServerId};
-use raft::sorted::SortedMap;
+use model::sorted::SortedMap;
 use raft::{Entry, Note};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -4,8 +4,8 @@
 use super::{Broken, Check, ensure};
 use crate::sim::{Detail, Sim};
 use model::ids::{ServerId, Term};
+use model::sorted::SortedMap;
 use raft::Note;
-use raft::sorted::SortedMap;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct OneLeaderPerTerm {

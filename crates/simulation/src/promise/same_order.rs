@@ -6,8 +6,8 @@
 use super::{Broken, Check, ensure};
 use crate::sim::{Detail, Sim};
 use model::ids::Index;
+use model::sorted::SortedMap;
 use raft::shop::Outcome;
-use raft::sorted::SortedMap;
 use raft::{Entry, Note};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

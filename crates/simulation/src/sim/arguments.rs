@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 use model::clock::ClockRate;
 use model::command::Command;
 use model::ids::WEB_SERVERS_MAX;
-use raft::sorted::SortedSet;
+use model::sorted::SortedSet;
 
 use super::options::{MS_MAX, Options, PACE_MS_MIN};
 

@@ -4,8 +4,8 @@
 
 use model::ids::{Ask, ClientId, Endpoint, RequestNumber, ServerId, ViewNumber};
 use model::shop::ReadTarget;
+use model::stable_hash::HashedIfSome;
 use raft::shop::{Outcome, Trade};
-use raft::stable_hash::HashedIfSome;
 use raft::{Reply, Request as RequestMessage, View};
 
 use super::Sim;

@@ -4,8 +4,8 @@
 use model::clock::ClockRate;
 use model::command::Refusal;
 use model::ids::ServerId;
+use model::stable_hash::HashedIfSome;
 use model::time::{Span, Time};
-use raft::stable_hash::HashedIfSome;
 
 use super::Sim;
 use super::event_queue::Scheduled;

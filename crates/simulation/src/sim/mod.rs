@@ -35,9 +35,9 @@ use model::command::Timed;
 use model::frame::DiskSpeed;
 use model::ids::{ClientId, Endpoint, ServerId, WEB_SERVERS_MAX, WriteId};
 use model::rules::{LogRule, Rules};
+use model::stable_hash::stable_hash;
 use model::time::{Span, Time};
 use raft::shop::Shop;
-use raft::stable_hash::stable_hash;
 use raft::{Change, Effect, Event, Node, Outbox, Reply, Role, TimerKind};
 
 use crate::load::Machines;

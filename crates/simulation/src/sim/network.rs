@@ -11,8 +11,8 @@ use std::collections::VecDeque;
 use model::frame::MessageKind;
 use model::ids::{Ask, Endpoint, ViewNumber};
 use model::shop::ReadTarget;
+use model::sorted::SortedMap;
 use model::time::{Span, Time};
-use raft::sorted::SortedMap;
 use raft::{AppendAnswer, Body, Message, Reply, Request};
 
 use super::event_queue::{EventHandle, EventQueue, Scheduled};

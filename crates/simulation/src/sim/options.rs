@@ -8,10 +8,10 @@ use model::command::Refusal;
 use model::ids::ServerId;
 use model::rules::Rules;
 use model::shop::Prices;
+use model::sorted::SortedSet;
 use model::time::Span;
 use model::wire::Start;
 use raft::shop::Shop;
-use raft::sorted::SortedSet;
 use raft::{Config, Members};
 
 use super::regions::{self, Regions};

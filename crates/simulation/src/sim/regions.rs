@@ -7,9 +7,9 @@
 use std::hash::{Hash, Hasher};
 
 use model::ids::{Endpoint, ServerId};
+use model::sorted::SortedMap;
 use model::time::Span;
 use raft::Members;
-use raft::sorted::SortedMap;
 
 /// The round-trip time of each region.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

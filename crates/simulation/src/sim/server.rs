@@ -4,8 +4,8 @@
 use std::collections::VecDeque;
 
 use model::ids::ServerId;
+use model::sorted::SortedMap;
 use model::time::Time;
-use raft::sorted::SortedMap;
 use raft::{Event, Node, TimerKind};
 
 use super::clock::Clock;
