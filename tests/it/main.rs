@@ -1,5 +1,4 @@
-//! The integration tests, built as one binary. Most use the simulation through the driver, as the page
-//! does; those based on `single_node_harness.rs` test a single Raft server in isolation.
+//! The integration tests, built as one binary. Most use the simulation through the driver, as the page does.
 
 mod basic_scenarios;
 mod batching;
@@ -20,14 +19,12 @@ mod home;
 mod host;
 mod hunt;
 mod leases;
-mod log_repair;
 mod machines;
 mod network;
 mod pacing;
 mod partition_recovery;
 mod pictures;
 mod quorums;
-mod raft_paper;
 mod recordings;
 mod released;
 mod sandbox_latency;
@@ -36,8 +33,6 @@ mod scripts;
 mod sentences;
 mod share;
 mod shrink;
-mod single_node_harness;
-mod snapshots;
 mod text_keys;
 mod texts;
 mod time_travel;
@@ -45,6 +40,4 @@ mod timeline;
 mod user_code;
 mod vendor_logs;
 mod vocabulary;
-mod votes;
-mod wrong_rules;
 mod zip_export;

@@ -6,7 +6,7 @@ use std::collections::{BTreeSet, VecDeque};
 use model::ids::ServerId;
 use raft::{AppendAnswer, Body, Config, Message, TimerKind};
 
-use crate::single_node_harness::{Disk, Server, id};
+use crate::harness::{Disk, Server, id};
 
 /// The leader's log in figure 7 of the paper, just before it wins term 8.
 const LEADERS: [u64; 10] = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6];

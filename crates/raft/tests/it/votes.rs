@@ -3,7 +3,7 @@
 use model::ids::{EntryId, Index, ServerId};
 use raft::{Body, Note, TimerKind, VoteRefusal, Write};
 
-use crate::single_node_harness::{Disk, ROUND, Server, entry_id, id, last_of};
+use crate::harness::{Disk, ROUND, Server, entry_id, id, last_of};
 
 /// Sends server A a vote or pre-vote request from candidate B. Returns `Ok` if it is granted, and
 /// otherwise the reason.

@@ -4,8 +4,8 @@ use model::ids::Index;
 use model::rules::{Bug, Rules};
 use raft::{Config, Write};
 
-use crate::raft_paper::{heartbeat, matched, snapshot};
-use crate::single_node_harness::{Disk, Server, append, entry_id};
+use crate::harness::{Disk, Server, append, entry_id};
+use crate::paper::{heartbeat, matched, snapshot};
 
 /// The follower's five entries conflict with the snapshot. Their being durable, already or after an
 /// earlier sync, does not make the snapshot durable.

@@ -19,9 +19,7 @@ use model::time::{Span, Time};
 use raft::shop::{Outcome, Shop};
 use raft::{AppendAnswer, Body, Config, Entry, Note, Payload, Reply, Snapshot, StepDown, TimerKind, Write};
 
-use crate::single_node_harness::{
-    Disk, ELECTION, HEARTBEAT, ROUND, Server, append, entries, entry_id, id, last_of,
-};
+use crate::harness::{Disk, ELECTION, HEARTBEAT, ROUND, Server, append, entries, entry_id, id, last_of};
 
 const START: EntryId = entry_id(0, 0);
 

@@ -7,8 +7,8 @@ use model::shop::Item;
 use raft::shop::{Goods, Outcome, Trade};
 use raft::{Body, Config, Entry, Note, Payload, Reply, TimerKind};
 
-use crate::raft_paper::heartbeat;
-use crate::single_node_harness::{Disk, ROUND, Server, append, entries, entry_id, id};
+use crate::harness::{Disk, ROUND, Server, append, entries, entry_id, id};
+use crate::paper::heartbeat;
 
 fn start_under(rules: Rules, servers: u8) -> Server {
     let config = Config { rules, ..Server::config('A', servers) };
