@@ -56,7 +56,7 @@ pub fn EditableRule(store: Store) -> impl IntoView {
         }
     });
     // The URL may have set wrong rules, in which case the sentence would be false.
-    let is_right = frame_memo(store, |frame| frame.rules.wrong().is_empty());
+    let is_right = frame_memo(store, |frame| frame.rules.non_default().is_empty());
     let is_free_play = move || store.counterexample.with(Option::is_none) && store.lesson.get().is_none();
     let is_shown = Memo::new(move |_| is_free_play() && is_right.get() == Some(true));
     move || is_shown.get().then(|| view! { <Sentence store/> })

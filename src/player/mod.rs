@@ -196,7 +196,7 @@ impl Player {
                 if page_config::capabilities().has_rulebook {
                     store.counterexample.set(None);
                     page_config::show_run(true);
-                    if !done.frame.rules.wrong().is_empty() {
+                    if !done.frame.rules.non_default().is_empty() {
                         player.send(ToWorker::CompareRight, |_| ());
                     }
                 }

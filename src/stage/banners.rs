@@ -44,7 +44,7 @@ fn names_rule(store: Store, frame: &Frame) -> bool {
     let Some(game) = &frame.game else { return true };
     let is_from_address = store.settings.with_value(|settings| !settings.rules.is_empty());
     // A rule that is still wrong after the fix is a different one.
-    let is_fixed = game.switch.is_some_and(|rule| !rule.is_wrong() && frame.rules.has(rule));
+    let is_fixed = game.switch.is_some_and(|rule| !rule.is_non_default() && frame.rules.has(rule));
     let has_ended_on_slide = capabilities().is_embedded && game.ending.is_some();
     store.slide_step.get() != Some(QuestionStep::Question)
         && (is_from_address || is_fixed || has_ended_on_slide)

@@ -114,7 +114,7 @@ fn side_name(store: Store, frame: &Frame, is_wrong: bool) -> (String, String) {
         [.., Rule::Written(_)] => "code",
         _ => "rule",
     };
-    let differing = if mistakes.is_empty() { frame.rules.wrong() } else { mistakes };
+    let differing = if mistakes.is_empty() { frame.rules.non_default() } else { mistakes };
     let changed = changed_words(&differing, frame.servers.len(), &store.words.read_value());
     let names: Vec<&str> = changed.iter().map(|sides| sides[usize::from(is_wrong)].as_str()).collect();
     // A bug has no correct word of its own.

@@ -68,7 +68,7 @@ fn CorrectRun(
 #[component]
 fn SideLabel(store: Store, is_wrong: bool, word_button: WordButtonBuilder) -> impl IntoView {
     let changed = frame_memo(store, move |frame| {
-        let wrong = frame.rules.wrong();
+        let wrong = frame.rules.non_default();
         store.words.with_value(|words| changed_words(&wrong, frame.servers.len(), words))
     });
     let word = move |[right, wrong]: [String; 2]| {

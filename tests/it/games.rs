@@ -205,7 +205,7 @@ fn switch_for_right_rules(lesson: &Lesson) -> Option<bool> {
     let switch = lesson.game.switch?;
     let mut rules = (lesson.game.setup)().rules;
     let is_right =
-        |rules: &Rules| rules.wrong().iter().all(|rule| *rule == Rule::CheckQuorum(CheckQuorum::Off));
+        |rules: &Rules| rules.non_default().iter().all(|rule| *rule == Rule::CheckQuorum(CheckQuorum::Off));
     if is_right(&rules) {
         return Some(false);
     }

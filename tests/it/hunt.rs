@@ -104,7 +104,7 @@ fn no_rule_and_no_combination_of_rules_makes_an_assertion_fail() {
         let rules = each.get(number as usize).copied().unwrap_or_else(|| any_rules(number));
         for seed in 0..seeds {
             let run = std::panic::catch_unwind(|| search::run(seed, 400, rules));
-            assert!(run.is_ok(), "seed {seed} with {:?}", rules.wrong());
+            assert!(run.is_ok(), "seed {seed} with {:?}", rules.non_default());
         }
     });
 }

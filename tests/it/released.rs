@@ -39,7 +39,7 @@ fn released_share_strings_open_with_their_lesson_time_and_rules() {
             Rule::Written(_) => "written".to_string(),
             rule => rule.to_string(),
         };
-        let wrong: Vec<String> = frame.rules.wrong().iter().map(name_of).collect();
+        let wrong: Vec<String> = frame.rules.non_default().iter().map(name_of).collect();
         let requests: usize = frame.clients.iter().map(|client| client.requests.len()).sum();
         let found = [
             or_none(start.lesson.map(|lesson| lesson.to_string()).unwrap_or_default()),
@@ -149,7 +149,7 @@ fn every_parameter_of_a_released_url_takes_effect() {
         }
         let world =
             World::start(Start { rules: settings.rules, options: settings.options, ..Start::default() });
-        let rules: Vec<String> = world.frame().rules.wrong().iter().map(Rule::to_string).collect();
+        let rules: Vec<String> = world.frame().rules.non_default().iter().map(Rule::to_string).collect();
         assert_eq!(rules, given("rule"), "{url}");
     }
 }

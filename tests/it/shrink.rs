@@ -39,7 +39,7 @@ fn the_link_opens_at_the_moment_when_the_promise_breaks() {
         assert!(start.commands.len() <= commands_max, "{wrong}: {:?}", start.commands);
         let at = start.at.ms();
         let frame = World::start(start.clone()).frame();
-        assert_eq!((frame.at.ms(), frame.rules.wrong()), (at, vec![rule(wrong)]));
+        assert_eq!((frame.at.ms(), frame.rules.non_default()), (at, vec![rule(wrong)]));
         assert_eq!(broken_at(&frame, promise), Some(shrunk.at), "{wrong}: {link}");
         let before = World::start(Start { at: Time::from_ms(at - 1), ..start }).frame();
         assert_eq!(broken_at(&before, promise), None, "{wrong}: {link}");

@@ -111,7 +111,7 @@ fn needed_by(game: &Game) -> Vec<String> {
     if game.moves.iter().any(|one| !one.slider_values.is_empty()) {
         names.extend(["slider", "place"].map(str::to_string));
     }
-    names.extend(game.switch.is_some_and(Rule::is_wrong).then(|| "off".to_string()));
+    names.extend(game.switch.is_some_and(Rule::is_non_default).then(|| "off".to_string()));
     let pauses = game.chapters.iter().flat_map(|chapter| chapter.cues).filter(|cue| !cue.is_move);
     names.extend(pauses.map(|cue| format!("move-{}", cue.name)));
     let same_rule = game.chapters.windows(2).filter(|pair| pair[0].is_switched == pair[1].is_switched);

@@ -87,7 +87,7 @@ const HALF: &str = "// Half is enough.\n\nfn is_majority(count, servers) {\n    
 
 #[test]
 fn links_files_and_scripts_contain_the_code_of_a_run() {
-    let start = Start { rules: user_code(HALF).wrong(), ..Start::home(1) };
+    let start = Start { rules: user_code(HALF).non_default(), ..Start::home(1) };
     let mut world = World::start(start.clone());
     assert_ne!(world.hash(), World::start(Start::home(1)).hash(), "the state depends on the code");
     let shared = SharedRun { engine: ENGINE, start };
@@ -188,7 +188,7 @@ fn the_search_finds_bugs_in_user_code() {
 /// Returns the counterexample for this code. It must be found before the page would give up.
 fn found(code: &str) -> Shrunk {
     let mut hunt =
-        counterexample::hunt(&Start { seed: 1, rules: user_code(code).wrong(), ..Start::default() });
+        counterexample::hunt(&Start { seed: 1, rules: user_code(code).non_default(), ..Start::default() });
     loop {
         match hunt.step() {
             Progress::Done(found) => return found,
@@ -225,7 +225,7 @@ fn in_each_task_only_the_right_snippet_passes() {
     parallel_for_each(0..snippets.len() as u32, |nth| {
         let (task, snippet) = snippets[nth as usize];
         let body = task.body_with(snippet);
-        let rules = user_code(&task.function(&body)).wrong();
+        let rules = user_code(&task.function(&body)).non_default();
         let mut hunt = counterexample::hunt(&Start { seed: task.seed, rules, ..Start::default() });
         // The page may stop after this many runs.
         let mut found = None;

@@ -240,7 +240,7 @@ number! {
 }
 number! {
     /// A client numbers the reads of its account separately, from 1.
-    ViewNumber
+    ReadNumber
 }
 number! {
     /// A leader numbers its rounds of heartbeats, and each reply carries the number of its round.
@@ -257,7 +257,7 @@ pub enum Ask {
     /// A purchase or a sale.
     Request(RequestNumber),
     /// A read of the client's account.
-    View(ViewNumber),
+    Read(ReadNumber),
 }
 
 /// Identifies an entry across all logs. Two logs with the same `EntryId` are equal up to that entry

@@ -79,7 +79,7 @@ pub enum Reply {
     /// The shop has accepted or refused the trade. Every retry gets the same answer.
     Outcome(Outcome),
     /// The account that the client asked for.
-    View(View),
+    Read(ReadResult),
     /// The client's session has expired, or the client has given up on this request. No server will
     /// apply it from now on, but one may have done so before.
     Expired,
@@ -93,7 +93,7 @@ pub enum Reply {
 
 /// An account, as one server saw it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct View {
+pub struct ReadResult {
     /// The last entry that this server had applied.
     pub as_of: Index,
     pub account: Account,

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use model::ids::{ClientId, Index, RequestNumber, ServerId, Term, ViewNumber, WriteId};
+use model::ids::{ClientId, Index, ReadNumber, RequestNumber, ServerId, Term, WriteId};
 use model::shop::{Owner, ReadTarget};
 use model::sorted::SortedMap;
 
@@ -25,10 +25,10 @@ pub enum Event {
     /// A client wants to buy or sell something.
     Request { client: ClientId, request: Request },
     /// A client reads its account or the stock.
-    View {
+    Read {
         client: ClientId,
         /// The client numbers its reads. A retry keeps the number.
-        number: ViewNumber,
+        number: ReadNumber,
         /// The client wants the latest value. Otherwise this server answers with whatever it has.
         latest: bool,
         target: ReadTarget,

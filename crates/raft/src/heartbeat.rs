@@ -41,12 +41,12 @@ impl Node {
     pub(super) fn send_heartbeats(&mut self, out: &mut Outbox) {
         let Role::Leader(leader) = &self.role else { return };
         let round = leader.round;
-        let matched: Vec<(ServerId, Index)> = leader.matched().collect();
+        let matched: Vec<(ServerId, Index)> = leader.match_indexes().collect();
         for (peer, index) in matched {
             let matched = self.log.id_at(index).unwrap_or_default();
             self.send(
                 peer,
-                Body::Heartbeat { commit_index: self.advertised_commit_index(), matched, round },
+                Body::Heartbeat { leader_commit: self.advertised_commit_index(), matched, round },
                 None,
                 out,
             );
@@ -59,7 +59,7 @@ impl Node {
     pub(super) fn receive_heartbeat(
         &mut self,
         from: ServerId,
-        commit_index: Index,
+        leader_commit: Index,
         matched: EntryId,
         round: Round,
         out: &mut Outbox,
@@ -69,11 +69,11 @@ impl Node {
         }
         self.follow(from, out);
         if self.log.holds(matched) {
-            self.learn_commit_index(commit_index, matched.index, out);
+            self.learn_commit_index(leader_commit, matched.index, out);
         } else {
             self.report_if_lost(from, matched, out);
         }
-        self.send(from, Body::HeartbeatAnswer { round: Some(round) }, None, out);
+        self.send(from, Body::HeartbeatReply { round: Some(round) }, None, out);
     }
 
     /// Follows the leader that has just sent a message, and restarts the timers that detect its failure.

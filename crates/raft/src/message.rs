@@ -29,7 +29,7 @@ pub enum Body {
     },
     /// Answers [`Body::PreVote`]. Granting it is not binding: the sender may still vote for another
     /// server.
-    PreVoteAnswer {
+    PreVoteReply {
         granted: bool,
         /// The term of the request. The reply counts only while the receiver is still in that
         /// term.
@@ -38,28 +38,28 @@ pub enum Body {
         round: PreVoteRound,
     },
     /// "Vote for me in this term" (Raft paper, section 5.2).
-    Vote {
+    RequestVote {
         /// The last entry of the candidate's log.
         last: EntryId,
     },
-    /// Answers [`Body::Vote`]. A granted vote is sent only after it is durable.
-    VoteAnswer { granted: bool },
+    /// Answers [`Body::RequestVote`]. A granted vote is sent only after it is durable.
+    RequestVoteReply { granted: bool },
     /// "Append these entries to your log" (Raft paper, section 5.3).
-    Append {
+    AppendEntries {
         /// The entry right before `entries`. The follower refuses the append if it lacks this
         /// entry.
         prev: EntryId,
         /// Empty if the leader only wants to know whether the follower has `prev`.
         entries: Vec<Entry>,
         /// The leader's commit index.
-        commit_index: Index,
+        leader_commit: Index,
     },
-    /// Answers [`Body::Append`] and [`Body::Snapshot`].
-    AppendAnswer(AppendAnswer),
+    /// Answers [`Body::AppendEntries`] and [`Body::InstallSnapshot`].
+    AppendEntriesReply(AppendResult),
     /// "I am alive, and I lead." The leader sends this to every follower at regular intervals.
     Heartbeat {
         /// The leader's commit index.
-        commit_index: Index,
+        leader_commit: Index,
         /// The last entry that the leader knows to be in this follower's log. The follower may
         /// apply committed entries up to here.
         matched: EntryId,
@@ -68,18 +68,18 @@ pub enum Body {
         round: Round,
     },
     /// Answers [`Body::Heartbeat`].
-    HeartbeatAnswer {
+    HeartbeatReply {
         /// The round that this answers. `None` if the heartbeat came from an older term,
         /// whose rounds have nothing to do with the current leader's.
         round: Option<Round>,
     },
     /// "Install this snapshot, because you lack entries that I no longer have" (Raft paper, section 7).
     /// The follower answers as if this were an append that ends where the snapshot ends.
-    Snapshot { snapshot: Arc<Snapshot> },
+    InstallSnapshot { snapshot: Arc<Snapshot> },
     /// "Start an election now." The leader sends this to the target of a leadership transfer (Raft
     /// dissertation, section 3.10). It has no answer.
     TimeoutNow,
-    /// A [`Body::Vote`] that was prompted by [`Body::TimeoutNow`]. Servers consider it even while they hear
+    /// A [`Body::RequestVote`] that was prompted by [`Body::TimeoutNow`]. Servers consider it even while they hear
     /// from a leader (Raft dissertation, section 4.2.3).
     TransferVote {
         /// The last entry of the candidate's log.
@@ -89,7 +89,7 @@ pub enum Body {
 
 /// A follower's answer to an append.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum AppendAnswer {
+pub enum AppendResult {
     /// The follower has all entries of this append on disk.
     Matched {
         /// The last entry of this append, or `prev` if it carried none. The follower's log may be

@@ -2,7 +2,7 @@
 //! list, the explanations, the promise checkers and the test scripts read them.
 
 use model::check::Check;
-use model::ids::{ClientId, EntryId, Index, RequestNumber, ServerId, Term, ViewNumber};
+use model::ids::{ClientId, EntryId, Index, ReadNumber, RequestNumber, ServerId, Term};
 use model::shop::ReadTarget;
 use model::time::Span;
 
@@ -236,7 +236,7 @@ pub enum Note {
     /// As leader, it has to confirm that it still leads before it answers a read.
     ConfirmsLead {
         client: ClientId,
-        number: ViewNumber,
+        number: ReadNumber,
     },
     /// As leader, it has enough answers to a round of heartbeats to serve a read.
     ConfirmsRead {
@@ -247,7 +247,7 @@ pub enum Note {
     /// It answers a read.
     Shows {
         client: ClientId,
-        number: ViewNumber,
+        number: ReadNumber,
         /// The last entry that it had applied.
         as_of: Index,
         /// It claims that this is the latest value. Otherwise the value may be old.

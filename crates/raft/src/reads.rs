@@ -14,12 +14,12 @@
 //! A client that accepts stale values may ask any server. The reply names the last entry that it
 //! reflects.
 
-use model::ids::{Ask, ClientId, Round, ServerId, ViewNumber};
+use model::ids::{Ask, ClientId, ReadNumber, Round, ServerId};
 use model::rules::Reads;
 use model::shop::ReadTarget;
 use model::sorted::SortedMap;
 
-use super::effect::{Effect, Outbox, Reply, View};
+use super::effect::{Effect, Outbox, ReadResult, Reply};
 use super::note::Note;
 use super::{Node, Role};
 
@@ -27,13 +27,13 @@ use super::{Node, Role};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Read {
     pub client: ClientId,
-    pub number: ViewNumber,
+    pub number: ReadNumber,
     pub target: ReadTarget,
 }
 
 /// Reads that are waiting for the leader to confirm its leadership.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct PendingViews {
+pub struct PendingReads {
     /// Each read waits for a majority to answer this round of heartbeats, or a later one.
     waiting: Vec<(Read, Round)>,
     /// The newest round that each follower has answered.
@@ -42,13 +42,13 @@ pub struct PendingViews {
 
 impl Node {
     /// Handles a client's read of its account or of the stock.
-    pub(super) fn receive_view(&mut self, read: Read, latest: bool, out: &mut Outbox) {
+    pub(super) fn receive_read(&mut self, read: Read, latest: bool, out: &mut Outbox) {
         if !latest {
             return self.reply_with_account(read, false, out);
         }
         match self.config.rules.reads {
             Reads::AnyServer => self.reply_with_account(read, true, out),
-            _ if !self.is_leader() => self.redirect(read.client, Ask::View(read.number), out),
+            _ if !self.is_leader() => self.redirect(read.client, Ask::Read(read.number), out),
             _ => self.read_latest(read, out),
         }
     }
@@ -64,10 +64,10 @@ impl Node {
             self.begin_round(out);
         }
         if let Role::Leader(leader) = &mut self.role {
-            leader.views.waiting.push((read, leader.round));
+            leader.reads.waiting.push((read, leader.round));
         }
         // A cluster of one server needs no answers.
-        self.answer_confirmed_views(out);
+        self.answer_confirmed_reads(out);
     }
 
     pub(super) fn begin_round(&mut self, out: &mut Outbox) {
@@ -81,9 +81,9 @@ impl Node {
     /// A follower has answered a round of heartbeats.
     pub(super) fn confirm_round(&mut self, from: ServerId, round: Round, out: &mut Outbox) {
         let Role::Leader(leader) = &mut self.role else { return };
-        let newest = leader.views.answered.get_or_default(from);
+        let newest = leader.reads.answered.get_or_default(from);
         *newest = (*newest).max(round);
-        self.answer_confirmed_views(out);
+        self.answer_confirmed_reads(out);
     }
 
     /// How many members have answered this round of heartbeats or a later one, the leader included.
@@ -91,7 +91,7 @@ impl Node {
         let Role::Leader(leader) = &self.role else { return 0 };
         let has_answered =
             |(peer, answered): &(&ServerId, &Round)| **answered >= round && self.members.contains(**peer);
-        leader.views.answered.iter().filter(has_answered).count() as u8 + self.own_vote()
+        leader.reads.answered.iter().filter(has_answered).count() as u8 + self.own_vote()
     }
 
     /// Whether a majority has answered this round of heartbeats.
@@ -101,18 +101,18 @@ impl Node {
     }
 
     /// Answers all reads whose round of heartbeats a majority has answered.
-    pub(super) fn answer_confirmed_views(&mut self, out: &mut Outbox) {
+    pub(super) fn answer_confirmed_reads(&mut self, out: &mut Outbox) {
         let Role::Leader(leader) = &self.role else { return };
-        if leader.views.waiting.is_empty() || !self.has_committed_in_own_term() {
+        if leader.reads.waiting.is_empty() || !self.has_committed_in_own_term() {
             return;
         }
         let ready: Vec<(Read, Round)> =
-            leader.views.waiting.iter().filter(|(_, round)| self.is_confirmed(*round)).copied().collect();
+            leader.reads.waiting.iter().filter(|(_, round)| self.is_confirmed(*round)).copied().collect();
         if let Some((_, round)) = ready.first().filter(|_| !self.skips_leadership_check()) {
             out.note(Note::ConfirmsRead { answers: self.answers_to(*round), servers: self.members.count() });
         }
         if let Role::Leader(leader) = &mut self.role {
-            leader.views.waiting.retain(|view| !ready.contains(view));
+            leader.reads.waiting.retain(|read| !ready.contains(read));
         }
         for (read, _) in ready {
             self.reply_with_account(read, true, out);
@@ -125,9 +125,9 @@ impl Node {
     }
 
     /// Tells the clients that wait for the latest value that this server no longer leads.
-    pub(super) fn redirect_views(views: &PendingViews, leader: Option<ServerId>, out: &mut Outbox) {
-        for (Read { client, number, .. }, _) in &views.waiting {
-            let ask = Ask::View(*number);
+    pub(super) fn redirect_reads(reads: &PendingReads, leader: Option<ServerId>, out: &mut Outbox) {
+        for (Read { client, number, .. }, _) in &reads.waiting {
+            let ask = Ask::Read(*number);
             out.push(Effect::Reply { client: *client, ask, reply: Reply::NotLeader { leader } });
         }
     }
@@ -135,9 +135,9 @@ impl Node {
     fn reply_with_account(&self, read: Read, latest: bool, out: &mut Outbox) {
         let Read { client, number, target } = read;
         let account = self.shop.accounts().get(&target.owner(client.owner())).cloned().unwrap_or_default();
-        let as_of = self.applied;
+        let as_of = self.last_applied;
         out.note(Note::Shows { client, number, as_of, latest, target });
-        let reply = Reply::View(View { as_of, account, target });
-        out.push(Effect::Reply { client, ask: Ask::View(number), reply });
+        let reply = Reply::Read(ReadResult { as_of, account, target });
+        out.push(Effect::Reply { client, ask: Ask::Read(number), reply });
     }
 }

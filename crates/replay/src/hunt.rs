@@ -178,7 +178,7 @@ fn read(arguments: HuntArgs) -> Result<Mode> {
         }
         None if events.is_some() => bail!("--events is only for --seeds"),
         None => {
-            let (seed, rules) = (seed.unwrap_or(1), rules.wrong());
+            let (seed, rules) = (seed.unwrap_or(1), rules.non_default());
             Mode::Search { start: Start { seed, rules, options, ..Start::default() }, runs, no_prepared }
         }
     })

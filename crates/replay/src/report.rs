@@ -161,7 +161,7 @@ fn header(shared: &SharedRun, last: &Frame, words: &Words) -> String {
     let SharedRun { engine, start } = shared;
     let lesson = start.lesson.map_or("sandbox", |lesson| lesson.name());
     let named = Rules { written: None, ..last.rules };
-    let wrong: Vec<String> = named.wrong().iter().map(Rule::to_string).collect();
+    let wrong: Vec<String> = named.non_default().iter().map(Rule::to_string).collect();
     let rules = if wrong.is_empty() { "all right".to_string() } else { wrong.join(" ") };
     let rules =
         rules + &variant_name(&last.rules, words).map(|name| format!(" ({name})")).unwrap_or_default();

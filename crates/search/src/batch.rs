@@ -29,7 +29,7 @@ impl fmt::Display for Batch {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Batch { seeds, events, rules } = self;
         write!(f, "replay hunt --seeds {}..{} --events {events}", seeds.start, seeds.end)?;
-        for rule in rules.wrong() {
+        for rule in rules.non_default() {
             match rule {
                 // Quote the user code for the shell.
                 Rule::Written(_) => write!(f, " --rule 'written={}'", rule.value().replace('\'', r"'\''"))?,

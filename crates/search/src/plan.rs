@@ -55,7 +55,7 @@ impl Plan {
             chapter: 0,
             seed: self.seed,
             servers: (self.options.servers != default.servers).then_some(self.options.servers),
-            rules: self.rules.wrong(),
+            rules: self.rules.non_default(),
             options: options.collect(),
             commands: self.commands.clone(),
             at,
@@ -186,7 +186,7 @@ fn delay(now: &Sim, correct: &Sim) -> Option<Delay> {
         {
             return Some(Delay::Request(now.id));
         }
-        let reads_copy = now.viewing.is_some_and(|viewing| !viewing.latest);
+        let reads_copy = now.reading.is_some_and(|reading| !reading.latest);
         let ((_, seen), (_, newer)) =
             now.last_view.as_ref().zip(correct.last_view.as_ref()).filter(|_| reads_copy)?;
         (seen.as_of < newer.as_of && seen.account.money != newer.account.money)

@@ -158,13 +158,13 @@ fn disagreement(sim: &Sim) -> Option<String> {
     let up: Vec<_> = sim.nodes().filter(|(id, _)| members.contains(*id)).collect();
     let (_, of_leader) = up.iter().find(|(id, _)| *id == leader)?;
     for (id, node) in up.iter().filter(|(id, _)| Some(*id) != slow_disk(sim)) {
-        if node.log().last() != of_leader.log().last() || node.applied() != of_leader.applied() {
+        if node.log().last() != of_leader.log().last() || node.last_applied() != of_leader.last_applied() {
             return Some(format!("{id} and {leader} have different logs"));
         }
         if node.shop() != of_leader.shop() || node.sessions() != of_leader.sessions() {
             return Some(format!("{id} and {leader} have different states"));
         }
     }
-    (of_leader.applied() != of_leader.log().last().index)
+    (of_leader.last_applied() != of_leader.log().last().index)
         .then(|| format!("{leader} has not applied its whole log"))
 }

@@ -49,7 +49,7 @@ fn try_with_user_code(hunt: &Hunt) -> Option<FailingRun> {
 /// Returns the prepared counterexample for a single wrong rule, provided that it still fails with the
 /// requested options.
 fn prepared(rules: &Rules, requested: &RequestedOptions) -> Option<FailingRun> {
-    let [rule] = rules.wrong()[..] else { return None };
+    let [rule] = rules.non_default()[..] else { return None };
     let script = script_for(rule)?;
     let (promise, plan) =
         (script.breaks(rule)?, Plan::of(&script.with_overrides(rules, &requested.chosen).run()));

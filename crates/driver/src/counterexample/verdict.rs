@@ -17,13 +17,13 @@ use super::{Blame, blame, hunt};
 /// The shrunk counterexample to the user code in these rules, or `None` if it passes. These are the
 /// first runs of `replay hunt --code`.
 pub fn verdict(rules: Rules) -> Option<Shrunk> {
-    hunt(&Start { seed: 1, rules: rules.wrong(), ..Start::default() }).finish(VERDICT_RUNS, |_, _| ())
+    hunt(&Start { seed: 1, rules: rules.non_default(), ..Start::default() }).finish(VERDICT_RUNS, |_, _| ())
 }
 
 /// Whether the rules change only the election timeout. No timeout can break a safety promise, and more
 /// runs would only find rarer delays, so a search should stop after [`VERDICT_RUNS`].
 pub fn needs_only_verdict_runs(rules: &Rules) -> bool {
-    let Some(code) = rules.written.filter(|_| rules.wrong().len() == 1) else { return false };
+    let Some(code) = rules.written.filter(|_| rules.non_default().len() == 1) else { return false };
     let defined = Decision::ALL.into_iter().filter(|decision| code.source(*decision as usize).is_some());
     defined.eq([Decision::ElectionTimeout])
 }

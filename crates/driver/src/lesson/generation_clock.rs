@@ -204,7 +204,7 @@ impl TwoLeadersChallenge {
         else {
             return false;
         };
-        let first = nodes[0].applied();
+        let first = nodes[0].last_applied();
         nodes.iter().all(|node| {
             let entries = node.log().entries_from(Index(1)).iter();
             let applied = entries.take_while(|entry| entry.id.index <= first);
@@ -214,7 +214,7 @@ impl TwoLeadersChallenge {
                 applied.contains(&(*client, *number))
                     || node.sessions().saved_reply(*client, *number).is_some()
             };
-            node.applied() == first && self.answered.iter().all(is_there)
+            node.last_applied() == first && self.answered.iter().all(is_there)
         })
     }
 

@@ -4,7 +4,7 @@
 
 use model::command::Command;
 use model::frame::ChallengeTask;
-use model::ids::{ClientId, Endpoint, Index, ServerId, ViewNumber};
+use model::ids::{ClientId, Endpoint, Index, ReadNumber, ServerId};
 use model::lesson::LessonId;
 use model::promise::PromiseId;
 use model::rules::{Rule, Rules, Writes};
@@ -12,7 +12,7 @@ use model::shop::{Item, Owner};
 use model::sorted::{SortedMap, SortedSet};
 use model::time::Span;
 use raft::shop::{Account, Outcome};
-use raft::{Note, View};
+use raft::{Note, ReadResult};
 use simulation::sim::{Answer, Detail, Options, Sim, TraceEvent};
 
 use super::game::{breaks, good_ending};
@@ -135,7 +135,7 @@ struct StaleReadChallenge {
     newest: Index,
     accounts: SortedMap<Owner, Account>,
     /// The age of each value at the time when a server sent it.
-    shown: SortedMap<(ClientId, ViewNumber, ServerId, Index), Age>,
+    shown: SortedMap<(ClientId, ReadNumber, ServerId, Index), Age>,
     /// Clients that were shown a stale value, each with the server that showed it.
     old: SortedSet<(ClientId, ServerId)>,
 }
@@ -150,7 +150,7 @@ impl StaleReadChallenge {
                     let age = self.age(sim, *server, client.owner(), *as_of);
                     self.shown.get_or_insert_with((*client, *number, *server, *as_of), || age);
                 }
-                Detail::Saw { client, number, server, latest: false, view: View { as_of, .. } } => {
+                Detail::Saw { client, number, server, latest: false, view: ReadResult { as_of, .. } } => {
                     match self.shown.get(&(*client, *number, *server, *as_of)) {
                         Some(Age::Stale) => drop(self.old.insert((*client, *server))),
                         Some(Age::Current) => done |= self.old.contains(&(*client, *server)),
@@ -165,8 +165,8 @@ impl StaleReadChallenge {
 
     fn learn_newest(&mut self, sim: &Sim) {
         for (_, node) in sim.nodes() {
-            if node.applied() > self.newest {
-                self.newest = node.applied();
+            if node.last_applied() > self.newest {
+                self.newest = node.last_applied();
                 self.accounts = node.shop().accounts().clone();
             }
         }

@@ -125,7 +125,7 @@ const FRESH: Cue =
 
 /// Due while Yeonghui has waited at A for longer than a confirmed read takes.
 const WAITS: Cue = Cue::resume("wait", |now| {
-    let waiting = now.sim.clients().iter().find_map(|client| client.viewing?.waiting);
+    let waiting = now.sim.clients().iter().find_map(|client| client.reading?.waiting);
     waiting.is_some_and(|waiting| waiting.asked == A) && now.idle_for(600)
 });
 

@@ -30,7 +30,8 @@ pub(super) struct Remembered {
 
 impl Remembered {
     fn update(&mut self, node: &Node) {
-        (self.term, self.commit_index, self.applied) = (node.term(), node.commit_index(), node.applied());
+        (self.term, self.commit_index, self.applied) =
+            (node.term(), node.commit_index(), node.last_applied());
         self.voters = node.votes().into_iter().collect();
         let entries = node.log().entries_from(Index(1));
         self.tail.clear();

@@ -8,7 +8,7 @@ use model::promise::PromiseId;
 use model::shop::Item;
 use raft::shop::{Account as ShopAccount, Outcome, Shop};
 use raft::{
-    Body, Effect, Entry as LogEntry, Event, Message, Node, Outbox, Reply, Role as NodeRole, View as SimView,
+    Body, Effect, Entry as LogEntry, Event, Message, Node, Outbox, ReadResult, Reply, Role as NodeRole,
 };
 use simulation::promise::{Promises, Verdict as PromiseVerdict};
 use simulation::sim::{
@@ -109,7 +109,7 @@ fn running_server(sim: &Sim, id: ServerId, server: &SimServer, node: &Node, colu
         last_term: last.term.0,
         durable_index: node.log().durable().0,
         commit_index: node.commit_index().0,
-        applied: node.applied().0,
+        applied: node.last_applied().0,
         snapshot: node.log().start().index.0,
         queue: queue(node),
         inbox: server.backlog_len() as u32,
@@ -184,7 +184,7 @@ fn progress(node: &Node) -> Vec<Progress> {
     let NodeRole::Leader(leader) = node.role() else { return Vec::new() };
     leader
         .progress()
-        .map(|(server, known)| Progress { server, matched: known.matched.0, next: known.next.0 })
+        .map(|(server, known)| Progress { server, matched: known.match_index.0, next: known.next_index.0 })
         .collect()
 }
 
@@ -205,11 +205,11 @@ fn entries_from(entries: &[LogEntry], first: Option<u64>) -> Vec<Entry> {
 
 fn packet(sim: &Sim, story: &Story, id: MessageId, flight: &Flight) -> Packet {
     let (term, entries) = match &flight.content {
-        Content::Message(Message { term, body: Body::Append { entries, .. } }) => {
+        Content::Message(Message { term, body: Body::AppendEntries { entries, .. } }) => {
             (Some(term.0), entries.len() as u32)
         }
         Content::Message(message) => (Some(message.term.0), 0),
-        Content::Request(_) | Content::View { .. } | Content::Reply { .. } => (None, 0),
+        Content::Request(_) | Content::Read { .. } | Content::Reply { .. } => (None, 0),
     };
     Packet {
         id: id.0,
@@ -248,7 +248,7 @@ fn packet(sim: &Sim, story: &Story, id: MessageId, flight: &Flight) -> Packet {
 fn item(content: &Content) -> Option<Item> {
     match content {
         Content::Request(request) => Some(kind_and_goods(request.trade).1.item),
-        Content::Message(Message { body: Body::Append { entries, .. }, .. }) => {
+        Content::Message(Message { body: Body::AppendEntries { entries, .. }, .. }) => {
             entries.iter().rev().find_map(|entry| self::entry(entry).item)
         }
         _ => None,
@@ -258,7 +258,7 @@ fn item(content: &Content) -> Option<Item> {
 fn reply_answer(reply: &Reply) -> Option<Answer> {
     match reply {
         Reply::Outcome(outcome) => Some(shop_answer(*outcome)),
-        Reply::View(_) => None,
+        Reply::Read(_) => None,
         Reply::Expired => Some(Answer::Expired),
         Reply::Accepted => Some(Answer::Accepted),
         Reply::Busy => Some(Answer::Busy),
@@ -300,14 +300,14 @@ fn client(client: &SimClient, story: &Story, crowded: bool) -> Client {
             .collect(),
         last_view: client.last_view.as_ref().map(|(server, shown)| view(*server, shown)),
         last_stock: client.last_stock.0.as_ref().map(|(server, shown)| view(*server, shown)),
-        last_read: client.viewing.map(|viewing| viewing.target).unwrap_or_default(),
+        last_read: client.reading.map(|reading| reading.target).unwrap_or_default(),
         account: ClientAccount::default(),
         loses_next_answer: client.loses_next_answer,
         retry_refusal: client.requests.is_empty().then_some(Refusal::NothingToRetry),
     }
 }
 
-fn view(server: ServerId, shown: &SimView) -> View {
+fn view(server: ServerId, shown: &ReadResult) -> View {
     let account = &shown.account;
     View { server, as_of: shown.as_of.0, money: account.money, items: account.counts() }
 }

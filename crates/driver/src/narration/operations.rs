@@ -31,12 +31,12 @@ impl OperationTracker {
                 Detail::Asked { client, number, trade: Trade::Buy(_), attempt: 1, .. } => {
                     self.begins.insert((client, Ask::Request(number)), event.at);
                 }
-                Detail::AskedView { client, number, target: ReadTarget::Stock, attempt: 1, .. } => {
-                    self.begins.insert((client, Ask::View(number)), event.at);
+                Detail::AskedRead { client, number, target: ReadTarget::Stock, attempt: 1, .. } => {
+                    self.begins.insert((client, Ask::Read(number)), event.at);
                 }
                 Detail::Noted { note: Note::UsesLease { .. }, .. } => uses_lease = true,
                 Detail::Noted { note: Note::Shows { client, number, .. }, .. } if uses_lease => {
-                    self.leased.insert((client, Ask::View(number)));
+                    self.leased.insert((client, Ask::Read(number)));
                 }
                 Detail::Learned {
                     client,
@@ -46,7 +46,7 @@ impl OperationTracker {
                     ..
                 } => self.complete((client, Ask::Request(number)), server, event.at, OperationResult::Bought),
                 Detail::Saw { client, number, server, ref view, .. } => {
-                    let read = (client, Ask::View(number));
+                    let read = (client, Ask::Read(number));
                     let (swords, is_leased) =
                         (view.account.count(Item::LegendarySword), self.leased.remove(&read));
                     self.complete(read, server, event.at, OperationResult::Stock { swords, is_leased });

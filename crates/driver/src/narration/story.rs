@@ -370,7 +370,7 @@ pub(crate) fn newest_shop(sim: &Sim) -> Option<&Shop> {
         return super::machine_shops(sim).last().map(|(_, shop)| shop);
     };
     let node = sim.node(leader)?;
-    let applied = node.log().id_at(node.applied())?;
+    let applied = node.log().id_at(node.last_applied())?;
     (applied.term == node.term()).then(|| node.shop())
 }
 

@@ -172,9 +172,9 @@ fn endpoint_of_detail(detail: &Detail) -> Option<Endpoint> {
         | Detail::Torn { server, .. } => Some(Endpoint::Server(*server)),
         Detail::Asked { client, .. }
         | Detail::Learned { client, .. }
-        | Detail::AskedView { client, .. }
+        | Detail::AskedRead { client, .. }
         | Detail::Saw { client, .. }
-        | Detail::GaveUpView { client, .. } => Some(Endpoint::Client(*client)),
+        | Detail::GaveUpRead { client, .. } => Some(Endpoint::Client(*client)),
         Detail::Intercepted(_) => None,
     }
 }

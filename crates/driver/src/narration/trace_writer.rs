@@ -8,7 +8,7 @@ use model::frame::MessageKind;
 use model::ids::{Endpoint, Index, ServerId};
 use model::sorted::SortedMap;
 use model::time::Time;
-use raft::{AppendAnswer, Body, Members, Note, Role};
+use raft::{AppendResult, Body, Members, Note, Role};
 
 use simulation::sim::{Cause, Content, Detail, Flight, MessageId, Server, Sim, TraceEvent};
 
@@ -153,10 +153,12 @@ fn first_appended(event: &TraceEvent, id: ServerId) -> Option<Index> {
 fn message(id: MessageId, from: ServerId, to: ServerId, flight: &Flight) -> Option<String> {
     let Content::Message(message) = &flight.content else { return None };
     let (index, entries) = match &message.body {
-        Body::PreVote { last, .. } | Body::Vote { last } | Body::TransferVote { last } => (last.index.0, 0),
-        Body::Append { prev, entries, .. } => (prev.index.0, entries.len() as u64),
-        Body::AppendAnswer(AppendAnswer::Matched { upto }) => (upto.0, 0),
-        Body::Snapshot { snapshot } => (0, snapshot.last.index.0),
+        Body::PreVote { last, .. } | Body::RequestVote { last } | Body::TransferVote { last } => {
+            (last.index.0, 0)
+        }
+        Body::AppendEntries { prev, entries, .. } => (prev.index.0, entries.len() as u64),
+        Body::AppendEntriesReply(AppendResult::Matched { upto }) => (upto.0, 0),
+        Body::InstallSnapshot { snapshot } => (0, snapshot.last.index.0),
         _ => (0, 0),
     };
     let kind = match flight.content.kind() {

@@ -20,7 +20,7 @@ use model::ids::{ClientId, RequestNumber, ServerId};
 use model::promise::PromiseId;
 use model::shop::{Item, Owner};
 use raft::shop::Outcome;
-use raft::{Node, Role, View as Seen};
+use raft::{Node, ReadResult, Role};
 use simulation::promise::{Promises, Verdict};
 use simulation::sim::{Answer, Client, Sim};
 
@@ -227,7 +227,7 @@ fn node_value(node: &Node, key: &str) -> Option<String> {
         "last" => log.last().index.to_string(),
         "durable" => log.durable().to_string(),
         "mark" => node.commit_index().to_string(),
-        "applied" => node.applied().to_string(),
+        "applied" => node.last_applied().to_string(),
         "members" => node.members().iter().map(ServerId::letter).collect(),
         _ => return None,
     })
@@ -262,7 +262,7 @@ fn client_value(sim: &Sim, id: ClientId, key: &str) -> Option<String> {
     let client = sim.clients().iter().find(|client| client.id == id)?;
     match key {
         "saw" => {
-            let shown = |(_, view): &(ServerId, Seen)| format!("{}@{}", view.account.money, view.as_of);
+            let shown = |(_, view): &(ServerId, ReadResult)| format!("{}@{}", view.account.money, view.as_of);
             Some(name_or_none(client.last_view.as_ref().map(shown)))
         }
         "stock" => {

@@ -251,7 +251,7 @@ impl State {
             speed: status.speed,
             hash: status.hash.to_string(),
             rules: frame.rules.in_force().map(|rule| (rule.pattern(), rule.value())).collect(),
-            wrong: frame.rules.wrong().iter().map(Rule::to_string).collect(),
+            wrong: frame.rules.non_default().iter().map(Rule::to_string).collect(),
             servers: frame.servers.iter().map(|server| Server::new(server, words)).collect(),
             hosts: frame.hosts.iter().map(Host::new).collect(),
             messages: frame.packets.iter().map(Message::new).collect(),

@@ -19,11 +19,11 @@ impl Node {
         if !self.has(Bug::AdoptsTermLate) {
             return false;
         }
-        let (Body::Vote { last } | Body::TransferVote { last }) = message.body else { return false };
+        let (Body::RequestVote { last } | Body::TransferVote { last }) = message.body else { return false };
         let newer = message.term > self.term && self.should_adopt(from, &message.body);
         if newer {
             let granted = self.vote_refusal(from, last, self.voted_for).is_none();
-            self.send(from, Body::VoteAnswer { granted }, None, out);
+            self.send(from, Body::RequestVoteReply { granted }, None, out);
             self.adopt_term(message.term, from, out);
             out.note(Note::Skips(Check::AdoptFirst));
         }

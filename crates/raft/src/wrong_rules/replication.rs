@@ -39,7 +39,7 @@ impl Node {
         if out.skips(self.has(Bug::HeartbeatVouchesForLog), Check::OnlyConfirmed)
             && let Some(progress) = self.progress_of(follower)
         {
-            self.follower_matches(follower, progress.next.before(), out);
+            self.follower_matches(follower, progress.next_index.before(), out);
         }
     }
 

@@ -30,7 +30,7 @@ impl Node {
         if let Some(outcome) = self.sessions.saved_reply(client, number) {
             out.push(Effect::Reply { client, ask: Ask::Request(number), reply: Reply::Outcome(outcome) });
         }
-        self.send_to_all(&Body::Append { prev, entries, commit_index: last }, out);
+        self.send_to_all(&Body::AppendEntries { prev, entries, leader_commit: last }, out);
     }
 
     /// The wrong rule `queue=many-writers`: decides the request based on the current accounts, and

@@ -5,13 +5,13 @@
 
 use std::collections::VecDeque;
 
-use model::ids::{ClientId, EntryId, Index, RequestNumber, ServerId, Term, ViewNumber, WriteId};
+use model::ids::{ClientId, EntryId, Index, ReadNumber, RequestNumber, ServerId, Term, WriteId};
 use model::rules::Rules;
 use model::shop::Item;
 use model::time::{Span, Time};
 use raft::shop::{Goods, Shop, Trade};
 use raft::{
-    AppendAnswer, Body, Config, Effect, Entry, Event, Message, Node, Note, Outbox, Payload, PreVoteRound,
+    AppendResult, Body, Config, Effect, Entry, Event, Message, Node, Note, Outbox, Payload, PreVoteRound,
     Record, Recovered, Reply, Request, Role, TimerKind, Write,
 };
 
@@ -162,7 +162,7 @@ impl Server {
         self.fire(TimerKind::Election);
         let term = self.node.term();
         for peer in self.peers() {
-            let body = Body::PreVoteAnswer { granted: true, asked: term, round: ROUND };
+            let body = Body::PreVoteReply { granted: true, asked: term, round: ROUND };
             self.receive_message(peer, Message { term, body });
         }
         // A server without peers has won already.
@@ -173,7 +173,7 @@ impl Server {
     pub fn win_election(&mut self) {
         self.campaign();
         for peer in self.peers() {
-            let message = Message { term: self.node.term(), body: Body::VoteAnswer { granted: true } };
+            let message = Message { term: self.node.term(), body: Body::RequestVoteReply { granted: true } };
             self.receive_message(peer, message);
         }
         assert!(matches!(self.node.role(), Role::Leader(_)), "it leads");
@@ -181,7 +181,7 @@ impl Server {
 
     /// Delivers a follower's acknowledgment of the log up to `upto`.
     pub fn receive_ack(&mut self, from: char, upto: u64) {
-        let body = Body::AppendAnswer(AppendAnswer::Matched { upto: Index(upto) });
+        let body = Body::AppendEntriesReply(AppendResult::Matched { upto: Index(upto) });
         self.receive(from, self.node.term().0, body);
     }
 
@@ -193,10 +193,10 @@ impl Server {
     }
 
     /// Delivers a read request for the latest account value.
-    pub fn receive_view(&mut self) {
-        self.handle(Event::View {
+    pub fn receive_read(&mut self) {
+        self.handle(Event::Read {
             client: CUSTOMER,
-            number: ViewNumber(1),
+            number: ReadNumber(1),
             latest: true,
             target: Default::default(),
         });
@@ -298,5 +298,9 @@ pub fn entries(first: u64, terms: &[u64]) -> Vec<Entry> {
 /// An append of entries with these terms after `prev`, from a leader that has committed up to
 /// `commit_index`.
 pub fn append(prev: EntryId, terms: &[u64], commit_index: u64) -> Body {
-    Body::Append { prev, entries: entries(prev.index.0 + 1, terms), commit_index: Index(commit_index) }
+    Body::AppendEntries {
+        prev,
+        entries: entries(prev.index.0 + 1, terms),
+        leader_commit: Index(commit_index),
+    }
 }

@@ -4,7 +4,7 @@
 use std::collections::{BTreeSet, VecDeque};
 
 use model::ids::ServerId;
-use raft::{AppendAnswer, Body, Config, Message, TimerKind};
+use raft::{AppendResult, Body, Config, Message, TimerKind};
 
 use crate::harness::{Disk, Server, id};
 
@@ -53,7 +53,7 @@ fn exchange_messages(leader: &mut Server, follower: &mut Server) -> usize {
         in_flight.extend(follower.take_messages());
         match in_flight.pop_front() {
             Some((to, message)) if to == a => {
-                let refused = matches!(message.body, Body::AppendAnswer(AppendAnswer::Refused { .. }));
+                let refused = matches!(message.body, Body::AppendEntriesReply(AppendResult::Refused { .. }));
                 refusals += usize::from(refused);
                 leader.receive_message(b, message);
             }

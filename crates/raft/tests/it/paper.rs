@@ -1,45 +1,36 @@
 //! Tests sections 5.1 to 5.4 of the Raft paper, sentence by sentence, on a single server.
 //!
 //! Votes are tested in `votes.rs`, figure 7 in `log_repair.rs`, and the randomness of timeouts in
-//! `crates/simulation/src/sim/rng.rs`. This implementation deliberately differs from the paper:
-//!
-//! * A server first asks whether it would win (pre-vote). It starts a new term only if a majority
-//!   would vote for it.
-//! * A server's own vote and its own copy of an entry count only once they are durable.
-//! * A candidate that a majority has refused stays a candidate until its timeout expires, unless it
-//!   first learns of a leader or a newer term.
-//! * A new leader appends an empty entry, so its first request gets a higher index.
-//! * Heartbeats are a separate message type. They carry no entries, and name the last entry that the
-//!   leader and the receiver are known to share.
-//! * A client's first request appends an extra entry, which opens the session.
+//! `crates/simulation/src/sim/rng.rs`. The top of `crates/raft/src/lib.rs` lists where we
+//! depart from the paper.
 
 use model::ids::{EntryId, Index, Round, Term};
 use model::sorted::SortedSet;
 use model::time::{Span, Time};
 use raft::shop::{Outcome, Shop};
-use raft::{AppendAnswer, Body, Config, Entry, Note, Payload, Reply, Snapshot, StepDown, TimerKind, Write};
+use raft::{AppendResult, Body, Config, Entry, Note, Payload, Reply, Snapshot, StepDown, TimerKind, Write};
 
 use crate::harness::{Disk, ELECTION, HEARTBEAT, ROUND, Server, append, entries, entry_id, id, last_of};
 
 const START: EntryId = entry_id(0, 0);
 
 pub fn heartbeat(commit_index: u64, matched: EntryId) -> Body {
-    Body::Heartbeat { commit_index: Index(commit_index), matched, round: Round(0) }
+    Body::Heartbeat { leader_commit: Index(commit_index), matched, round: Round(0) }
 }
 
 pub fn snapshot(last: EntryId) -> Body {
     let shop = Shop::open(1, 1, 1);
     let snapshot =
         Snapshot { last, stamp: Time::ZERO, shop, sessions: Default::default(), members: Default::default() };
-    Body::Snapshot { snapshot: snapshot.into() }
+    Body::InstallSnapshot { snapshot: snapshot.into() }
 }
 
 fn refused(prev: u64, hint: EntryId) -> Body {
-    Body::AppendAnswer(AppendAnswer::Refused { prev: Index(prev), hint })
+    Body::AppendEntriesReply(AppendResult::Refused { prev: Index(prev), hint })
 }
 
 pub fn matched(upto: u64) -> Body {
-    Body::AppendAnswer(AppendAnswer::Matched { upto: Index(upto) })
+    Body::AppendEntriesReply(AppendResult::Matched { upto: Index(upto) })
 }
 
 /// Server A of three as follower, pre-candidate, candidate and leader. The first two are in
@@ -76,7 +67,7 @@ fn a_newer_term_makes_any_server_a_follower() {
 #[test]
 fn a_vote_from_an_earlier_election_does_not_count() {
     let [_, _, mut candidate, _] = in_each_role();
-    candidate.receive('B', 1, Body::VoteAnswer { granted: true });
+    candidate.receive('B', 1, Body::RequestVoteReply { granted: true });
     assert_eq!((candidate.role(), candidate.node.votes()), ("candidate", SortedSet::from_iter([id('A')])));
 }
 
@@ -86,9 +77,9 @@ fn a_newer_term_in_an_answer_makes_a_leader_step_down() {
     let answers = [
         matched(1),
         refused(1, START),
-        Body::HeartbeatAnswer { round: Some(Round(0)) },
-        Body::VoteAnswer { granted: false },
-        Body::PreVoteAnswer { granted: false, asked: Term(1), round: ROUND },
+        Body::HeartbeatReply { round: Some(Round(0)) },
+        Body::RequestVoteReply { granted: false },
+        Body::PreVoteReply { granted: false, asked: Term(1), round: ROUND },
     ];
     for answer in answers {
         for mut server in in_each_role() {
@@ -100,13 +91,13 @@ fn a_newer_term_in_an_answer_makes_a_leader_step_down() {
 
 #[test]
 fn a_message_from_an_older_term_is_answered_with_the_newer_one() {
-    let out_of_date = Body::AppendAnswer(AppendAnswer::OutOfDate);
+    let out_of_date = Body::AppendEntriesReply(AppendResult::OutOfDate);
     let last = last_of(&[1, 1, 1]);
     for (body, answer) in [
         (append(entry_id(1, 1), &[2, 2], 2), out_of_date.clone()),
         (snapshot(entry_id(2, 4)), out_of_date),
-        (heartbeat(2, entry_id(1, 2)), Body::HeartbeatAnswer { round: None }),
-        (Body::Vote { last }, Body::VoteAnswer { granted: false }),
+        (heartbeat(2, entry_id(1, 2)), Body::HeartbeatReply { round: None }),
+        (Body::RequestVote { last }, Body::RequestVoteReply { granted: false }),
     ] {
         let mut server = Server::start('A', 3, Disk { term: 5, log: &[1, 1], ..Disk::default() });
         let before = server.node.clone();
@@ -121,8 +112,8 @@ fn a_message_from_an_older_term_is_answered_with_the_newer_one() {
 fn an_answer_from_an_older_term_changes_nothing() {
     let mut leader = Server::start('A', 3, Disk { term: 1, ..Disk::default() });
     leader.win_election();
-    let heard = Body::HeartbeatAnswer { round: Some(Round(0)) };
-    for late in [matched(1), refused(0, START), heard, Body::VoteAnswer { granted: true }] {
+    let heard = Body::HeartbeatReply { round: Some(Round(0)) };
+    for late in [matched(1), refused(0, START), heard, Body::RequestVoteReply { granted: true }] {
         let before = leader.node.clone();
         let _ = leader.take_sent();
         leader.receive('B', 1, late);
@@ -141,7 +132,7 @@ fn a_newer_term_is_durable_before_the_server_sends_anything_in_it() {
     assert_eq!(server.take_sent(), []);
     assert!(matches!(server.take_writes()[..], [Write::Vote { term, voted_for: None }] if term.0 == 7));
     server.sync();
-    assert_eq!(server.take_only_message(), ('B', 7, Body::HeartbeatAnswer { round: Some(Round(0)) }));
+    assert_eq!(server.take_only_message(), ('B', 7, Body::HeartbeatReply { round: Some(Round(0)) }));
 }
 
 // Section 5.2: elections.
@@ -164,7 +155,7 @@ fn a_leader_sends_heartbeats_at_once_and_then_regularly() {
     leader.campaign();
     let _ = (leader.take_sent(), leader.take_timers(TimerKind::Heartbeat));
     for from in ['B', 'C'] {
-        leader.receive(from, 1, Body::VoteAnswer { granted: true });
+        leader.receive(from, 1, Body::RequestVoteReply { granted: true });
     }
     let first = leader.take_sent();
     let heartbeats = ['B', 'C', 'D', 'E'].map(|to| (to, heartbeat(0, START)));
@@ -204,11 +195,11 @@ fn a_server_without_a_leader_starts_a_pre_vote_and_then_campaigns() {
         assert_eq!(server.take_timers(TimerKind::Election), [(ELECTION, ELECTION.doubled())]);
 
         let asked = server.node.term();
-        server.receive('C', term, Body::PreVoteAnswer { granted: true, asked, round: ROUND });
+        server.receive('C', term, Body::PreVoteReply { granted: true, asked, round: ROUND });
         assert_eq!((server.role(), server.term()), ("candidate", term + 1), "was {before}");
         assert_eq!(server.node.voted_for(), Some(id('A')));
         assert_eq!(server.node.votes(), SortedSet::from_iter([id('A')]));
-        assert_eq!(server.take_sent(), ['B', 'C'].map(|to| (to, Body::Vote { last: START })));
+        assert_eq!(server.take_sent(), ['B', 'C'].map(|to| (to, Body::RequestVote { last: START })));
         assert_eq!(server.take_timers(TimerKind::Election), [(ELECTION, ELECTION.doubled())]);
     }
 }
@@ -221,7 +212,7 @@ fn a_server_that_cannot_win_does_not_campaign() {
         server.fire(TimerKind::Election);
         let asked = server.node.term();
         for (from, granted) in [('B', true), ('B', true), ('C', false), ('D', false), ('E', false)] {
-            server.receive(from, 0, Body::PreVoteAnswer { granted, asked, round: ROUND });
+            server.receive(from, 0, Body::PreVoteReply { granted, asked, round: ROUND });
         }
         assert_eq!((server.role(), server.term()), ("pre-candidate", 0));
         assert_eq!(server.node.votes(), SortedSet::from_iter([id('A'), id('B')]), "these would vote for it");
@@ -234,7 +225,7 @@ fn an_answer_to_an_earlier_pre_vote_does_not_count() {
     let [_, _, mut server, _] = in_each_role();
     server.fire(TimerKind::Election);
     for (asked, role) in [(1, "pre-candidate"), (2, "candidate")] {
-        server.receive('B', 2, Body::PreVoteAnswer { granted: true, asked: Term(asked), round: ROUND });
+        server.receive('B', 2, Body::PreVoteReply { granted: true, asked: Term(asked), round: ROUND });
         assert_eq!(server.role(), role);
     }
 }
@@ -247,7 +238,7 @@ fn a_leader_that_reaches_no_majority_steps_down() {
         let mut leader = Server::new(5);
         leader.win_election();
         for from in heard.chars() {
-            leader.receive(from, 1, Body::HeartbeatAnswer { round: Some(Round(0)) });
+            leader.receive(from, 1, Body::HeartbeatReply { round: Some(Round(0)) });
         }
         leader.fire(TimerKind::CheckQuorum);
         assert_eq!((leader.role(), leader.term()), (role, 1), "heard {heard:?}");
@@ -288,7 +279,7 @@ fn a_majority_of_votes_wins_the_election() {
         candidate.campaign();
         let answers = no.chars().map(|from| (from, false)).chain(yes.chars().map(|from| (from, true)));
         for (from, granted) in answers {
-            candidate.receive(from, 1, Body::VoteAnswer { granted });
+            candidate.receive(from, 1, Body::RequestVoteReply { granted });
         }
         assert_eq!((candidate.role(), candidate.term()), (role, 1), "{yes:?} of {servers} vote for it");
     }
@@ -299,7 +290,7 @@ fn a_candidates_own_vote_counts_once_it_is_durable() {
     let mut candidate = Server::new(3);
     candidate.slow_disk = true;
     candidate.campaign();
-    candidate.receive('B', 1, Body::VoteAnswer { granted: true });
+    candidate.receive('B', 1, Body::RequestVoteReply { granted: true });
     assert_eq!((candidate.role(), candidate.node.votes()), ("candidate", SortedSet::from_iter([id('B')])));
     candidate.sync();
     assert_eq!(candidate.role(), "leader");
@@ -312,14 +303,14 @@ fn a_vote_is_not_durable_before_the_writes_that_came_first() {
     candidate.slow_disk = true;
     candidate.receive('B', 1, append(START, &[1], 0));
     candidate.campaign();
-    candidate.receive('C', 2, Body::VoteAnswer { granted: true });
+    candidate.receive('C', 2, Body::RequestVoteReply { granted: true });
     for _ in ["the term that B leads", "its entry"] {
         candidate.sync_oldest();
         assert_eq!(
             (candidate.role(), candidate.node.votes()),
             ("candidate", SortedSet::from_iter([id('C')]))
         );
-        let is_vote = |(_, body): &(char, Body)| matches!(body, Body::Vote { .. });
+        let is_vote = |(_, body): &(char, Body)| matches!(body, Body::RequestVote { .. });
         assert!(!candidate.take_sent().iter().any(is_vote), "it has not asked for votes yet");
     }
     candidate.sync_oldest();
@@ -363,7 +354,7 @@ fn a_leader_appends_a_request_and_sends_it_to_all_followers() {
     let new = leader.node.log().entries_from(Index(2)).to_vec();
     assert!(matches!(new[0].payload, Payload::Open { .. }), "first an entry opens the session");
     assert!(matches!(new[1].payload, Payload::Request { .. }));
-    let body = Body::Append { prev: entry_id(1, 1), entries: new.clone(), commit_index: Index(1) };
+    let body = Body::AppendEntries { prev: entry_id(1, 1), entries: new.clone(), leader_commit: Index(1) };
     assert_eq!(leader.take_sent(), ['B', 'C'].map(|to| (to, body.clone())), "to all, at once");
     let [Write::Records { truncate_from: None, records }] = &leader.take_writes()[..] else {
         panic!("one write")
@@ -393,7 +384,7 @@ fn a_committed_entry_is_applied_and_answered_and_followers_learn_of_it() {
     assert_eq!(leader.take_sent(), expected);
     leader.receive_request(2);
     for (_, body) in leader.take_sent() {
-        assert!(matches!(body, Body::Append { commit_index: Index(3), .. }), "{body:?}");
+        assert!(matches!(body, Body::AppendEntries { leader_commit: Index(3), .. }), "{body:?}");
     }
 }
 
@@ -607,7 +598,7 @@ fn a_candidate_sends_the_id_of_its_last_entry() {
         let mut server = Server::start('A', 3, Disk { term: 2, log, ..Disk::default() });
         let last = last_of(log);
         server.campaign();
-        let asked = [Body::PreVote { last, round: ROUND }, Body::Vote { last }];
+        let asked = [Body::PreVote { last, round: ROUND }, Body::RequestVote { last }];
         let expected: Vec<_> =
             asked.iter().flat_map(|body| ['B', 'C'].map(|to| (to, body.clone()))).collect();
         assert_eq!(server.take_sent(), expected);
@@ -674,7 +665,7 @@ fn the_time_in_a_log_never_goes_back() {
     let late = Time::from_ms(5);
     let sent = vec![Entry { stamp: late, ..entries(1, &[1])[0] }];
     let mut server = Server::start('A', 3, Disk { term: 1, ..Disk::default() });
-    server.receive('B', 1, Body::Append { prev: START, entries: sent, commit_index: Index(0) });
+    server.receive('B', 1, Body::AppendEntries { prev: START, entries: sent, leader_commit: Index(0) });
     server.win_election();
     let stamp = server.node.log().get(Index(2)).map(|entry| entry.stamp);
     assert_eq!(stamp, Some(late), "although its own clock says 0");
@@ -688,6 +679,6 @@ fn a_lost_snapshot_is_sent_again() {
     leader.receive_ack('C', 1);
     leader.fire(TimerKind::Resend(id('B')));
     leader.take_sent();
-    leader.receive('B', 1, Body::HeartbeatAnswer { round: Some(Round(0)) });
-    assert!(matches!(&leader.take_sent()[..], [('B', Body::Snapshot { .. })]));
+    leader.receive('B', 1, Body::HeartbeatReply { round: Some(Round(0)) });
+    assert!(matches!(&leader.take_sent()[..], [('B', Body::InstallSnapshot { .. })]));
 }

@@ -57,5 +57,5 @@ fn installing_a_snapshot_never_lowers_the_commit_index() {
     follower.receive('B', 1, heartbeat(4, entry_id(1, 4)));
     follower.receive('B', 1, snapshot(entry_id(1, 2)));
     assert_eq!(follower.node.log().start(), entry_id(1, 2), "the snapshot is installed");
-    assert_eq!((follower.commit_index(), follower.node.applied()), (4, Index(4)));
+    assert_eq!((follower.commit_index(), follower.node.last_applied()), (4, Index(4)));
 }

@@ -15,7 +15,7 @@ fn ask_for_vote(voter: &mut Server, term: u64, question: Body) -> Result<(), Vot
         _ => None,
     });
     let (to, _, answer) = voter.take_only_message();
-    let (Body::VoteAnswer { granted } | Body::PreVoteAnswer { granted, .. }) = answer else {
+    let (Body::RequestVoteReply { granted } | Body::PreVoteReply { granted, .. }) = answer else {
         panic!("expected a vote, not {answer:?}")
     };
     assert_eq!((to, granted), ('B', why.is_none()), "the answer is what the server has decided: {why:?}");
@@ -52,7 +52,7 @@ fn only_a_candidate_with_an_up_to_date_log_gets_a_vote() {
         let theirs = entry_id(term, index);
         let expected =
             if granted { Ok(()) } else { Err(VoteRefusal::LogBehind { mine: last_of(log), theirs }) };
-        for question in [Body::Vote { last: theirs }, Body::PreVote { last: theirs, round: ROUND }] {
+        for question in [Body::RequestVote { last: theirs }, Body::PreVote { last: theirs, round: ROUND }] {
             let mut voter = Server::start('A', 3, Disk { term: 5, log, ..Disk::default() });
             assert_eq!(ask_for_vote(&mut voter, 6, question), expected, "{log:?}, asked with {theirs}");
         }
@@ -112,7 +112,7 @@ fn in_term_5(voted_for: Option<char>, hears_leader: bool) -> Server {
 }
 
 fn heartbeat() -> Body {
-    Body::Heartbeat { commit_index: Index(0), matched: EntryId::default(), round: Default::default() }
+    Body::Heartbeat { leader_commit: Index(0), matched: EntryId::default(), round: Default::default() }
 }
 
 fn voted_for(voter: &Server) -> Option<char> {
@@ -124,7 +124,11 @@ fn a_server_votes_once_in_a_term_and_never_deposes_a_healthy_leader() {
     for Case { voted_for: before, hears_leader, asked, answer, after } in vote_cases() {
         let mut voter = in_term_5(before, hears_leader);
         let what = format!("voted for {before:?}, hears a leader: {hears_leader}, asked for {asked}");
-        assert_eq!(ask_for_vote(&mut voter, asked, Body::Vote { last: last_of(&[1]) }), answer, "{what}");
+        assert_eq!(
+            ask_for_vote(&mut voter, asked, Body::RequestVote { last: last_of(&[1]) }),
+            answer,
+            "{what}"
+        );
         assert_eq!((voter.term(), voted_for(&voter)), after, "{what}");
     }
 }
@@ -133,7 +137,7 @@ fn a_server_votes_once_in_a_term_and_never_deposes_a_healthy_leader() {
 fn a_leader_that_has_fallen_silent_can_be_replaced() {
     let mut voter = in_term_5(Some('C'), true);
     voter.fire(TimerKind::LeaderSilent);
-    assert_eq!(ask_for_vote(&mut voter, 6, Body::Vote { last: last_of(&[1]) }), Ok(()));
+    assert_eq!(ask_for_vote(&mut voter, 6, Body::RequestVote { last: last_of(&[1]) }), Ok(()));
     assert_eq!((voter.term(), voted_for(&voter)), (6, Some('B')));
 }
 
@@ -169,12 +173,12 @@ fn a_vote_is_durable_before_the_candidate_hears_of_it() {
     let mut voter = in_term_5(None, false);
     let _ = (voter.take_sent(), voter.take_writes());
     voter.slow_disk = true;
-    voter.receive('B', 6, Body::Vote { last: last_of(&[1]) });
+    voter.receive('B', 6, Body::RequestVote { last: last_of(&[1]) });
     assert_eq!(voter.take_sent(), [], "no answer yet");
     let written = voter.take_writes().pop().expect("the vote is on its way");
     assert!(matches!(written, Write::Vote { term, voted_for: Some(b) } if term.0 == 6 && b == id('B')));
     voter.sync();
-    assert_eq!(voter.take_only_message(), ('B', 6, Body::VoteAnswer { granted: true }));
+    assert_eq!(voter.take_only_message(), ('B', 6, Body::RequestVoteReply { granted: true }));
 }
 
 /// Otherwise a candidate with a stale log, which can never win, would keep the others from campaigning.
@@ -183,7 +187,7 @@ fn only_a_vote_that_is_granted_restarts_the_election_timer() {
     for (log, timers) in [(&[1][..], 1), (&[], 0)] {
         let mut voter = in_term_5(None, false);
         let _ = voter.take_timers(TimerKind::Election);
-        voter.receive('B', 6, Body::Vote { last: last_of(log) });
+        voter.receive('B', 6, Body::RequestVote { last: last_of(log) });
         assert_eq!(voter.take_timers(TimerKind::Election).len(), timers, "asked with {log:?}");
     }
 }

@@ -23,14 +23,14 @@ fn a_server_that_ignores_terms_adopts_any_term() {
     assert_eq!(follower.term(), 7);
     let mut candidate = start_under(rules, 3);
     candidate.campaign();
-    candidate.receive('B', 1, Body::VoteAnswer { granted: true });
+    candidate.receive('B', 1, Body::RequestVoteReply { granted: true });
     assert_eq!(candidate.role(), "candidate", "but a vote counts only in its own election");
 }
 
 #[test]
 fn a_server_that_joins_elections_late_remembers_its_vote_in_the_current_one() {
     let mut server = start_under(Rules { bug: Bug::AdoptsTermLate, ..Rules::default() }, 3);
-    server.receive('B', 1, Body::Vote { last: entry_id(0, 0) });
+    server.receive('B', 1, Body::RequestVote { last: entry_id(0, 0) });
     assert_eq!(server.node.voted_for(), Some(id('B')));
 }
 
@@ -44,10 +44,10 @@ fn a_leader_that_takes_its_lead_for_granted_still_waits_for_its_first_commit() {
     {
         let mut leader = start_under(rules, 3);
         leader.win_election();
-        leader.receive_view();
+        leader.receive_read();
         assert_eq!(leader.take_replies(), []);
         leader.receive_ack('B', 1);
-        assert!(matches!(leader.take_replies()[..], [Reply::View(_)]), "no follower has confirmed its lead");
+        assert!(matches!(leader.take_replies()[..], [Reply::Read(_)]), "no follower has confirmed its lead");
     }
 }
 
@@ -57,16 +57,16 @@ fn a_majority_of_the_living_wins_elections() {
     let mut server = start_under(Rules { quorum: Quorum::OfTheLiving, ..Rules::default() }, 5);
     server.fire(TimerKind::Election);
     for (term, granted, role) in [(1, false, "pre-candidate"), (1, true, "candidate")] {
-        server.receive('B', term, Body::PreVoteAnswer { granted, asked: Term(term), round: ROUND });
+        server.receive('B', term, Body::PreVoteReply { granted, asked: Term(term), round: ROUND });
         server.fire(TimerKind::Election);
         assert_eq!(server.role(), role);
     }
-    server.receive('B', 2, Body::VoteAnswer { granted: false });
+    server.receive('B', 2, Body::RequestVoteReply { granted: false });
     server.fire(TimerKind::Election);
     assert_eq!(server.role(), "pre-candidate", "one vote of two is no majority");
-    server.receive('B', 2, Body::PreVoteAnswer { granted: true, asked: Term(2), round: ROUND });
+    server.receive('B', 2, Body::PreVoteReply { granted: true, asked: Term(2), round: ROUND });
     server.fire(TimerKind::Election);
-    server.receive('B', 3, Body::VoteAnswer { granted: true });
+    server.receive('B', 3, Body::RequestVoteReply { granted: true });
     server.fire(TimerKind::Election);
     assert_eq!(server.role(), "leader", "two of two, although the cluster has five servers");
 }
@@ -96,7 +96,7 @@ fn a_repeat_has_the_outcome_of_the_first_time_or_always_succeeds() {
         follower.receive(
             'B',
             1,
-            Body::Append { prev: entry_id(0, 0), entries: log.clone(), commit_index: Index(3) },
+            Body::AppendEntries { prev: entry_id(0, 0), entries: log.clone(), leader_commit: Index(3) },
         );
         let outcome = |note| if let Note::Applies { outcome, .. } = note { outcome } else { None };
         let outcomes: Vec<Outcome> = follower.take_notes().into_iter().filter_map(outcome).collect();

@@ -46,7 +46,7 @@ pub enum Change {
 impl Choice {
     /// Whether the choice makes the protocol wrong.
     pub fn is_mistake(self) -> bool {
-        matches!(self.change, Change::Rule(rule) if rule.is_wrong() && !rule.is_variant())
+        matches!(self.change, Change::Rule(rule) if rule.is_non_default() && !rule.is_variant())
     }
 }
 
@@ -255,12 +255,12 @@ impl RulebookState {
         let (servers, options): (Vec<_>, Vec<_>) =
             self.environment.iter().cloned().partition(|(name, _)| name == "servers");
         let servers = servers.first().map(|(_, count)| *count as u8);
-        Start { seed, servers, rules: self.rules.wrong(), options, ..Start::default() }
+        Start { seed, servers, rules: self.rules.non_default(), options, ..Start::default() }
     }
 
     /// All non-default choices as a URL query string.
     pub fn query(&self) -> String {
-        let rules = self.rules.wrong().into_iter().map(|rule| match rule {
+        let rules = self.rules.non_default().into_iter().map(|rule| match rule {
             Rule::Written(_) => {
                 format!("rule={WRITTEN}:{}", utf8_percent_encode(rule.value(), NON_ALPHANUMERIC))
             }
@@ -609,11 +609,11 @@ mod tests {
         let slot = |name: &str| SLOTS.iter().find(|slot| slot.name == name).expect("a place");
         book.choose(slot("reply"), "off");
         book.choose(slot("reply"), "replay-anonymous");
-        assert_eq!(book.rules.wrong(), [Rule::LogRule(LogRule::ReplayAnonymous)]);
+        assert_eq!(book.rules.non_default(), [Rule::LogRule(LogRule::ReplayAnonymous)]);
         assert_eq!(book.chosen(slot("record")).name, "ahead", "other places with this pattern stay right");
         book.choose(slot("reply"), "replicated");
         book.choose(slot("servers"), "4");
-        assert_eq!((book.rules.wrong(), book.servers()), (vec![], 4));
+        assert_eq!((book.rules.non_default(), book.servers()), (vec![], 4));
         book.choose(slot("servers"), "5");
         assert_eq!(book, RulebookState::default());
     }
@@ -662,7 +662,7 @@ mod tests {
         book.choose(copies, "one");
         assert_eq!(current(&book), ["1 of 5", "grants_vote(…)"]);
         book.choose(vote, vote.choices[0].name);
-        assert_eq!(book.rules.wrong(), [Rule::Quorum(Quorum::One)]);
+        assert_eq!(book.rules.non_default(), [Rule::Quorum(Quorum::One)]);
     }
 
     #[test]

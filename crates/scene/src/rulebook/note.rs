@@ -27,13 +27,13 @@ impl RuleNote {
 
 /// The rules in force that are neither a default nor a correct variant.
 pub fn mistakes(rules: &Rules) -> Vec<Rule> {
-    rules.wrong().into_iter().filter(|rule| !rule.is_variant()).collect()
+    rules.non_default().into_iter().filter(|rule| !rule.is_variant()).collect()
 }
 
 /// The name of a correct setting. `None` for the default rules, and if any rule is wrong.
 pub fn variant_name(rules: &Rules, words: &Words) -> Option<String> {
     let key = match (rules.reads, rules.pre_vote, rules.check_quorum) {
-        _ if rules.wrong().is_empty() || !mistakes(rules).is_empty() => return None,
+        _ if rules.non_default().is_empty() || !mistakes(rules).is_empty() => return None,
         (Reads::Lease, PreVote::Off, CheckQuorum::Off) => "variant.leases-paper",
         (Reads::Lease, PreVote::Off, _) => "variant.leases-no-pre-vote",
         (Reads::Lease, _, CheckQuorum::Off) => "variant.leases-no-check-quorum",
@@ -53,7 +53,7 @@ pub fn unnamed_note(frame: &Frame, words: &Words) -> Option<RuleNote> {
 /// The note that states the wrong rules.
 pub fn named_note(frame: &Frame, words: &Words) -> Option<RuleNote> {
     note(frame, words, || {
-        let rules = wrong_sentences(&frame.rules.wrong(), frame.servers.len(), words);
+        let rules = wrong_sentences(&frame.rules.non_default(), frame.servers.len(), words);
         words.fill("alert.wrong", &args([("rules", plain(rules))]))
     })
 }

@@ -68,12 +68,12 @@ fn history(plan: &Plan, end: Time) -> Vec<Operation> {
                         (operation.ends, operation.outcome) = (Some(event.number), Some(*outcome));
                     }
                 }
-                Detail::AskedView { client, number, latest: true, .. } => {
-                    let key = (*client, Ask::View(*number));
+                Detail::AskedRead { client, number, latest: true, .. } => {
+                    let key = (*client, Ask::Read(*number));
                     operations.entry(key).or_insert_with(|| begin(*client, None));
                 }
                 Detail::Saw { client, number, latest: true, view, .. } => {
-                    let operation = operations.get_mut(&(*client, Ask::View(*number))).expect("it was asked");
+                    let operation = operations.get_mut(&(*client, Ask::Read(*number))).expect("it was asked");
                     operation.ends = operation.ends.or(Some(event.number));
                     operation.view.get_or_insert_with(|| (view.target, view.account.clone()));
                 }

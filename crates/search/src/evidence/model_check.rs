@@ -348,7 +348,7 @@ impl Explorer {
         if Item::ALL.iter().any(|item| customer.count(*item) > 1) {
             return Err("one order was applied twice");
         }
-        let own = log.get(..node.commit_index().max(node.applied()).0 as usize);
+        let own = log.get(..node.commit_index().max(node.last_applied()).0 as usize);
         if own.is_none_or(|own| own.iter().zip(known).any(|(own, known)| own != known)) {
             return Err("a committed entry was lost");
         }

@@ -160,7 +160,7 @@ fn replication(sim: &Sim) -> u64 {
         let lag = leader.log().last().index.0.saturating_sub(last_entry(server).index.0);
         let start = server.node.as_ref().map(|node| node.log().start().index);
         let is_snapshot_ahead =
-            [progress.matched, leader.log().start().index].map(|index| start > Some(index));
+            [progress.match_index, leader.log().start().index].map(|index| start > Some(index));
         Some(digest(&(
             lag > 0,
             lag > LONG_LAG,

@@ -13,7 +13,7 @@ use model::rules::Dedupe;
 use model::shop::ReadTarget;
 use model::time::Time;
 use raft::shop::{Outcome, Shop};
-use raft::{Entry, Note, Payload, Reply, Request, View};
+use raft::{Entry, Note, Payload, ReadResult, Reply, Request};
 use std::collections::BTreeMap;
 
 use super::CustomerRequest;
@@ -57,7 +57,7 @@ impl Ledger {
                 let (as_of, target) = (self.applied, ReadTarget::Account);
                 let account = self.shop.accounts().get(&client.owner()).cloned().unwrap_or_default();
                 let note = Note::Shows { client, number, as_of, latest: true, target };
-                (note, Ask::View(number), Reply::View(View { as_of, account, target }))
+                (note, Ask::Read(number), Reply::Read(ReadResult { as_of, account, target }))
             }
         }
     }
@@ -81,7 +81,7 @@ impl Ledger {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use model::ids::ViewNumber;
+    use model::ids::ReadNumber;
     use model::shop::Item;
     use raft::shop::{Goods, Trade};
 
@@ -94,9 +94,9 @@ mod tests {
     }
 
     fn money(ledger: &mut Ledger) -> (Index, i64) {
-        let request = CustomerRequest::View(ViewNumber(1));
+        let request = CustomerRequest::View(ReadNumber(1));
         let (_, _, reply) = ledger.apply(Time::ZERO, CHEOLSU, request);
-        let Reply::View(view) = reply else { panic!("{reply:?} is not a view") };
+        let Reply::Read(view) = reply else { panic!("{reply:?} is not a view") };
         (view.as_of, view.account.money)
     }
 

@@ -43,7 +43,7 @@ mod queue;
 mod route;
 
 use model::frame::Point;
-use model::ids::{Ask, ClientId, ServerId, ViewNumber};
+use model::ids::{Ask, ClientId, ReadNumber, ServerId};
 use model::rules::WebState;
 use model::sorted::SortedMap;
 use model::time::{Span, Time};
@@ -83,7 +83,7 @@ pub enum CustomerRequest {
     /// Buy or sell something.
     Trade(Purchase),
     /// Show the account.
-    View(ViewNumber),
+    View(ReadNumber),
 }
 
 /// A reply to a named customer, for the simulator to send.

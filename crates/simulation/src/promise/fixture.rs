@@ -84,7 +84,7 @@ pub fn execute(sim: &mut Sim, command: Command) {
 }
 
 fn applied(sim: &Sim, server: ServerId) -> Index {
-    sim.server(server).node.as_ref().expect("it is up").applied()
+    sim.server(server).node.as_ref().expect("it is up").last_applied()
 }
 
 /// Runs the simulation until a leader has committed an entry of its own term.

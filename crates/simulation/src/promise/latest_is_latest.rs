@@ -17,7 +17,7 @@ use crate::sim::{Answer, Detail, Sim};
 use model::ids::{Ask, ClientId, Index, RequestNumber};
 use model::shop::Owner;
 use raft::shop::{Account, Outcome, Shop};
-use raft::{Entry, Note, Payload, View};
+use raft::{Entry, Note, Payload, ReadResult};
 use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -53,8 +53,8 @@ impl Check for LatestIsLatest {
             Detail::Asked { client, number, attempt: 1, .. } => {
                 self.floors.insert((*client, Ask::Request(*number)), self.observed.clone());
             }
-            Detail::AskedView { client, number, latest: true, attempt: 1, .. } => {
-                self.floors.insert((*client, Ask::View(*number)), self.observed.clone());
+            Detail::AskedRead { client, number, latest: true, attempt: 1, .. } => {
+                self.floors.insert((*client, Ask::Read(*number)), self.observed.clone());
             }
             Detail::Noted { server, note: Note::Recovers { .. } } if sim.keeps_only_accounts() => {
                 *self = LatestIsLatest::default();
@@ -68,7 +68,7 @@ impl Check for LatestIsLatest {
                 return self.check_outcome(sim, (*client, *number), *outcome);
             }
             Detail::Saw { client, number, latest: true, view, .. } => {
-                return self.check_view(*client, Ask::View(*number), view);
+                return self.check_view(*client, Ask::Read(*number), view);
             }
             _ => {}
         }
@@ -106,7 +106,7 @@ impl LatestIsLatest {
         ensure(self.reflects_floor(client, Ask::Request(number), index.before()) && outcome == reported)
     }
 
-    fn check_view(&mut self, client: ClientId, ask: Ask, view: &View) -> Result<(), Broken> {
+    fn check_view(&mut self, client: ClientId, ask: Ask, view: &ReadResult) -> Result<(), Broken> {
         self.observed.upto = self.observed.upto.max(view.as_of);
         let shown = self.reference.account(view.target.owner(client.owner()), view.as_of);
         let fits = shown.is_none_or(|account| *account == view.account);
@@ -170,11 +170,11 @@ mod tests {
         CHEOLSU, FIRST, YEONGHUI, applies, asked, entry, fixture, learned, noted, request, run_check,
         without_log,
     };
-    use model::ids::{ServerId, ViewNumber};
+    use model::ids::{ReadNumber, ServerId};
     use model::shop::{Item, ReadTarget};
     use raft::shop::{Goods, Trade};
 
-    const VIEW: ViewNumber = ViewNumber(1);
+    const VIEW: ReadNumber = ReadNumber(1);
 
     /// Cheolsu buys a sword at index 2 of the log and learns that it is done.
     fn purchase() -> Vec<Vec<Detail>> {
@@ -195,14 +195,17 @@ mod tests {
 
     fn asks_view(client: ClientId, latest: bool, attempt: u32) -> Detail {
         let target = ReadTarget::Account;
-        Detail::AskedView { client, number: VIEW, server: ServerId::new(0), latest, target, attempt }
+        Detail::AskedRead { client, number: VIEW, server: ServerId::new(0), latest, target, attempt }
     }
 
     fn saw(client: ClientId, latest: bool, as_of: u64, money: i64, swords: i64) -> Detail {
         let items = [(model::shop::Item::LegendarySword, swords)];
         let items = items.into_iter().filter(|(_, count)| *count > 0).collect();
-        let view =
-            View { as_of: Index(as_of), account: Account { money, items }, target: ReadTarget::Account };
+        let view = ReadResult {
+            as_of: Index(as_of),
+            account: Account { money, items },
+            target: ReadTarget::Account,
+        };
         Detail::Saw { client, number: VIEW, server: ServerId::new(0), latest, view }
     }
 
@@ -274,7 +277,7 @@ mod tests {
         for (swords, verdict) in [(99, Ok(())), (100, Err(Broken))] {
             let items = [(Item::LegendarySword, swords), (Item::MagicShield, 100)].into_iter().collect();
             let account = Account { money: 10_000, items };
-            let view = View { as_of: Index(2), account, target: ReadTarget::Stock };
+            let view = ReadResult { as_of: Index(2), account, target: ReadTarget::Stock };
             let saw =
                 Detail::Saw { client: YEONGHUI, number: VIEW, server: ServerId::new(0), latest: true, view };
             assert_eq!(check_after(purchase(), &[asks_view(YEONGHUI, true, 1), saw]), verdict, "{swords}");

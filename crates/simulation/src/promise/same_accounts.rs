@@ -19,7 +19,8 @@ impl Check for SameAccounts {
             return Ok(());
         };
         let Some(node) = sim.node(*server) else { return Ok(()) };
-        let mut equals = sim.nodes().filter(|(id, other)| id != server && other.applied() == node.applied());
+        let mut equals =
+            sim.nodes().filter(|(id, other)| id != server && other.last_applied() == node.last_applied());
         ensure(equals.all(|(_, other)| accounts(other).eq(accounts(node))))
     }
 }

@@ -2,11 +2,11 @@
 //! and follows redirects. On a timeout it retries at the next server with the same request number, and
 //! it gives up after `options.tries` attempts.
 
-use model::ids::{Ask, ClientId, Endpoint, RequestNumber, ServerId, ViewNumber};
+use model::ids::{Ask, ClientId, Endpoint, ReadNumber, RequestNumber, ServerId};
 use model::shop::ReadTarget;
 use model::stable_hash::HashedIfSome;
 use raft::shop::{Outcome, Trade};
-use raft::{Reply, Request as RequestMessage, View};
+use raft::{ReadResult, Reply, Request as RequestMessage};
 
 use super::Sim;
 use super::event_queue::{EventHandle, Scheduled};
@@ -22,11 +22,11 @@ pub struct Client {
     pub requests: Vec<Request>,
     pub next_number: RequestNumber,
     /// The most recent read.
-    pub viewing: Option<Viewing>,
+    pub reading: Option<Reading>,
     /// The account as it was last shown, and the server that showed it.
-    pub last_view: Option<(ServerId, View)>,
+    pub last_view: Option<(ServerId, ReadResult)>,
     /// The stock as it was last shown, and the server that showed it.
-    pub last_stock: HashedIfSome<(ServerId, View)>,
+    pub last_stock: HashedIfSome<(ServerId, ReadResult)>,
     /// Whether the user has asked for the next reply to this client to be dropped.
     pub loses_next_answer: bool,
 }
@@ -48,8 +48,8 @@ pub struct Request {
 
 /// A read of the client's account or of the stock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Viewing {
-    pub number: ViewNumber,
+pub struct Reading {
+    pub number: ReadNumber,
     /// Whether the read must return the latest value. Otherwise the server may answer from its possibly
     /// stale local copy.
     pub latest: bool,
@@ -97,7 +97,7 @@ impl Client {
             presumed_leader: ServerId::new(0),
             requests: Vec::new(),
             next_number: RequestNumber(1),
-            viewing: None,
+            reading: None,
             last_view: None,
             last_stock: HashedIfSome(None),
             loses_next_answer: false,
@@ -124,9 +124,9 @@ impl Client {
     }
 
     /// Starts a new read, replacing the previous one.
-    pub fn new_view(&mut self, latest: bool, target: ReadTarget) -> ViewNumber {
-        let number = self.viewing.map_or(ViewNumber(1), |viewing| viewing.number.next());
-        self.viewing = Some(Viewing { number, latest, target, tries: 0, waiting: None });
+    pub fn new_read(&mut self, latest: bool, target: ReadTarget) -> ReadNumber {
+        let number = self.reading.map_or(ReadNumber(1), |reading| reading.number.next());
+        self.reading = Some(Reading { number, latest, target, tries: 0, waiting: None });
         number
     }
 
@@ -145,9 +145,9 @@ impl Client {
     fn waiting(&mut self, ask: Ask) -> Option<&mut Option<Waiting>> {
         match ask {
             Ask::Request(number) => self.request(number).map(|request| &mut request.waiting),
-            Ask::View(number) => {
-                let newest = self.viewing.as_mut().filter(|viewing| viewing.number == number);
-                newest.map(|viewing| &mut viewing.waiting)
+            Ask::Read(number) => {
+                let newest = self.reading.as_mut().filter(|reading| reading.number == number);
+                newest.map(|reading| &mut reading.waiting)
             }
         }
     }
@@ -159,10 +159,10 @@ impl Client {
                 let trade = self.request(number)?.trade;
                 Some(Content::Request(RequestMessage { number, first_outstanding, trade }))
             }
-            Ask::View(number) => {
-                let Viewing { latest, target, .. } =
-                    self.viewing.filter(|viewing| viewing.number == number)?;
-                Some(Content::View { number, latest, target })
+            Ask::Read(number) => {
+                let Reading { latest, target, .. } =
+                    self.reading.filter(|reading| reading.number == number)?;
+                Some(Content::Read { number, latest, target })
             }
         }
     }
@@ -212,7 +212,7 @@ impl Sim {
     ) {
         let answer = match reply {
             Reply::NotLeader { leader } => return self.follow_redirect(id, server, ask, leader),
-            Reply::View(view) => return self.receive_view(id, server, ask, view, details),
+            Reply::Read(view) => return self.receive_read(id, server, ask, view, details),
             Reply::Outcome(outcome) => Answer::Outcome(outcome),
             Reply::Accepted => return self.accepted(id, ask, server, details),
             Reply::Expired => Answer::Expired,
@@ -259,18 +259,18 @@ impl Sim {
             Some(Some(waiting)) if waiting.asked == from => waiting.asked = leader,
             _ => return,
         }
-        if matches!(content, Content::Request(_)) || matches!(content, Content::View { latest: true, .. }) {
+        if matches!(content, Content::Request(_)) || matches!(content, Content::Read { latest: true, .. }) {
             client.presumed_leader = leader;
         }
         self.send(Endpoint::Client(id), Endpoint::Server(leader), content);
     }
 
-    fn receive_view(
+    fn receive_read(
         &mut self,
         id: ClientId,
         server: ServerId,
         ask: Ask,
-        view: View,
+        view: ReadResult,
         details: &mut Vec<Detail>,
     ) {
         // Ignore a reply to an older read, or a duplicate reply to this one.
@@ -278,13 +278,13 @@ impl Sim {
             return;
         }
         let Some(client) = self.client_mut(id) else { return };
-        let (Ask::View(number), Some(viewing)) = (ask, client.viewing) else { return };
+        let (Ask::Read(number), Some(reading)) = (ask, client.reading) else { return };
         let last = match view.target {
             ReadTarget::Account => &mut client.last_view,
             ReadTarget::Stock => &mut client.last_stock.0,
         };
         *last = Some((server, view.clone()));
-        details.push(Detail::Saw { client: id, number, server, latest: viewing.latest, view });
+        details.push(Detail::Saw { client: id, number, server, latest: reading.latest, view });
     }
 
     fn record_answer(
@@ -317,9 +317,9 @@ impl Sim {
                 let Some(request) = client.request(number) else { return };
                 (request.tries, elsewhere, request.answer)
             }
-            Ask::View(_) => {
-                let Some(viewing) = client.viewing else { return };
-                (viewing.tries, if viewing.latest { elsewhere } else { waiting.asked }, None)
+            Ask::Read(_) => {
+                let Some(reading) = client.reading else { return };
+                (reading.tries, if reading.latest { elsewhere } else { waiting.asked }, None)
             }
         };
         match ask {
@@ -328,8 +328,8 @@ impl Sim {
                 self.record_answer(id, number, Answer::Unknown, None, details)
             }
             Ask::Request(_) => {}
-            Ask::View(number) => {
-                details.extend(client.viewing.map(|Viewing { target, .. }| Detail::GaveUpView {
+            Ask::Read(number) => {
+                details.extend(client.reading.map(|Reading { target, .. }| Detail::GaveUpRead {
                     client: id,
                     number,
                     target,
@@ -355,11 +355,11 @@ impl Client {
                 let (trade, attempt) = (request.trade, if counts { request.tries } else { 0 });
                 Some(Detail::Asked { client, number, trade, server, attempt })
             }
-            Ask::View(number) => {
-                let viewing = self.viewing.as_mut()?;
-                viewing.tries += 1;
-                let Viewing { latest, target, tries: attempt, .. } = *viewing;
-                Some(Detail::AskedView { client, number, server, latest, target, attempt })
+            Ask::Read(number) => {
+                let reading = self.reading.as_mut()?;
+                reading.tries += 1;
+                let Reading { latest, target, tries: attempt, .. } = *reading;
+                Some(Detail::AskedRead { client, number, server, latest, target, attempt })
             }
         }
     }

@@ -225,7 +225,7 @@ impl Sim {
     ) -> Result<(), Refusal> {
         self.check_target(server)?;
         let client = self.client_mut(id).ok_or(Refusal::NoSuchServer)?;
-        let before = client.viewing.map(|viewing| Ask::View(viewing.number));
+        let before = client.reading.map(|reading| Ask::Read(reading.number));
         if let Some(before) = before {
             self.stop_waiting(id, before);
         }
@@ -233,10 +233,10 @@ impl Sim {
         // stale. Web servers have no local copy and always get the latest value from the database.
         let latest = server.is_none() || target == ReadTarget::Stock || self.machines.is_some();
         let client = self.client_mut(id).ok_or(Refusal::NoSuchServer)?;
-        let number = client.new_view(latest, target);
+        let number = client.new_read(latest, target);
         let believed = client.presumed_leader;
         let asked = server.unwrap_or_else(|| self.server_to_ask(believed));
-        self.ask(id, Ask::View(number), asked, true, details);
+        self.ask(id, Ask::Read(number), asked, true, details);
         Ok(())
     }
 

@@ -49,7 +49,7 @@ impl Sim {
     pub(super) fn deliver_to_machine(&mut self, id: ServerId, event: Event, details: &mut Vec<Detail>) {
         let (client, request) = match event {
             Event::Request { client, request } => (client, CustomerRequest::Trade(request)),
-            Event::View { client, number, .. } => (client, CustomerRequest::View(number)),
+            Event::Read { client, number, .. } => (client, CustomerRequest::View(number)),
             _ => unreachable!("only clients send messages to machines"),
         };
         self.with_machines(details, |machines, context| {

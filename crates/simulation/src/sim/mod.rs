@@ -45,7 +45,7 @@ use event_queue::{EventQueue, Scheduled};
 use server::RunningTimer;
 
 pub use arguments::check_arguments;
-pub use client::{Answer, Client, Request, Viewing, Waiting};
+pub use client::{Answer, Client, Reading, Request, Waiting};
 pub use disk::Disk;
 pub use network::{Content, Flight, Link, Loss, MessageId, Network};
 pub use options::{NEEDS_RESET, Options};
@@ -517,8 +517,8 @@ impl Sim {
             (Endpoint::Client(client), Endpoint::Server(to), Content::Request(request)) => {
                 self.deliver_event(to, Event::Request { client, request }, details);
             }
-            (Endpoint::Client(client), Endpoint::Server(to), Content::View { number, latest, target }) => {
-                self.deliver_event(to, Event::View { client, number, latest, target }, details);
+            (Endpoint::Client(client), Endpoint::Server(to), Content::Read { number, latest, target }) => {
+                self.deliver_event(to, Event::Read { client, number, latest, target }, details);
             }
             (Endpoint::Server(server), Endpoint::Client(client), Content::Reply { ask, reply }) => {
                 self.client_receives(client, server, ask, reply, details);

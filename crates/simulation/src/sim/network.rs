@@ -9,11 +9,11 @@
 use std::collections::VecDeque;
 
 use model::frame::MessageKind;
-use model::ids::{Ask, Endpoint, ViewNumber};
+use model::ids::{Ask, Endpoint, ReadNumber};
 use model::shop::ReadTarget;
 use model::sorted::SortedMap;
 use model::time::{Span, Time};
-use raft::{AppendAnswer, Body, Message, Reply, Request};
+use raft::{AppendResult, Body, Message, Reply, Request};
 
 use super::event_queue::{EventHandle, EventQueue, Scheduled};
 use super::options::Options;
@@ -36,8 +36,8 @@ pub enum Content {
     /// From a client to a server: buy or sell something.
     Request(Request),
     /// From a client to a server: read the client's account or the stock.
-    View {
-        number: ViewNumber,
+    Read {
+        number: ReadNumber,
         /// Whether the read must return the latest value. Otherwise the server may answer from its
         /// possibly stale local copy.
         latest: bool,
@@ -56,17 +56,17 @@ impl Content {
         match self {
             Content::Message(message) => match message.body {
                 Body::PreVote { .. } => MessageKind::PreVote,
-                Body::PreVoteAnswer { .. } => MessageKind::PreVoteAnswer,
-                Body::Vote { .. } | Body::TransferVote { .. } => MessageKind::Vote,
+                Body::PreVoteReply { .. } => MessageKind::PreVoteAnswer,
+                Body::RequestVote { .. } | Body::TransferVote { .. } => MessageKind::Vote,
                 Body::TimeoutNow => MessageKind::TimeoutNow,
-                Body::VoteAnswer { .. } => MessageKind::VoteAnswer,
-                Body::Append { .. } => MessageKind::Append,
-                Body::AppendAnswer(_) => MessageKind::AppendAnswer,
+                Body::RequestVoteReply { .. } => MessageKind::VoteAnswer,
+                Body::AppendEntries { .. } => MessageKind::Append,
+                Body::AppendEntriesReply(_) => MessageKind::AppendAnswer,
                 Body::Heartbeat { .. } => MessageKind::Heartbeat,
-                Body::HeartbeatAnswer { .. } => MessageKind::HeartbeatAnswer,
-                Body::Snapshot { .. } => MessageKind::Snapshot,
+                Body::HeartbeatReply { .. } => MessageKind::HeartbeatAnswer,
+                Body::InstallSnapshot { .. } => MessageKind::Snapshot,
             },
-            Content::Request(_) | Content::View { .. } => MessageKind::Request,
+            Content::Request(_) | Content::Read { .. } => MessageKind::Request,
             Content::Reply { reply: Reply::NotLeader { .. }, .. } => MessageKind::Redirect,
             Content::Reply { .. } => MessageKind::Answer,
         }
@@ -76,8 +76,8 @@ impl Content {
     pub fn granted(&self) -> Option<bool> {
         let Content::Message(message) = self else { return None };
         match message.body {
-            Body::PreVoteAnswer { granted, .. } | Body::VoteAnswer { granted } => Some(granted),
-            Body::AppendAnswer(answer) => Some(matches!(answer, AppendAnswer::Matched { .. })),
+            Body::PreVoteReply { granted, .. } | Body::RequestVoteReply { granted } => Some(granted),
+            Body::AppendEntriesReply(answer) => Some(matches!(answer, AppendResult::Matched { .. })),
             _ => None,
         }
     }

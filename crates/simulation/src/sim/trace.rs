@@ -6,11 +6,11 @@
 
 use model::command::Command;
 use model::frame::MessageKind;
-use model::ids::{Ask, ClientId, Endpoint, Index, RequestNumber, ServerId, ViewNumber};
+use model::ids::{Ask, ClientId, Endpoint, Index, ReadNumber, RequestNumber, ServerId};
 use model::shop::ReadTarget;
 use model::time::Time;
 use raft::shop::Trade;
-use raft::{Entry, Note, TimerKind, View};
+use raft::{Entry, Note, ReadResult, TimerKind};
 
 use super::client::Answer;
 use super::network::Loss;
@@ -141,9 +141,9 @@ pub enum Detail {
         from: Option<ServerId>,
     },
     /// A client asked a server to read its account or the stock.
-    AskedView {
+    AskedRead {
         client: ClientId,
-        number: ViewNumber,
+        number: ReadNumber,
         server: ServerId,
         /// Whether the read must return the latest value. Otherwise the server may answer from its
         /// possibly stale local copy.
@@ -155,16 +155,16 @@ pub enum Detail {
     /// A client received the result of a read.
     Saw {
         client: ClientId,
-        number: ViewNumber,
+        number: ReadNumber,
         server: ServerId,
         /// The client had asked for the latest value.
         latest: bool,
-        view: View,
+        view: ReadResult,
     },
     /// A client gave up waiting for the result of a read.
-    GaveUpView {
+    GaveUpRead {
         client: ClientId,
-        number: ViewNumber,
+        number: ReadNumber,
         target: ReadTarget,
     },
 }

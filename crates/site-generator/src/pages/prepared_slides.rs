@@ -191,7 +191,7 @@ mod tests {
             let frames = frames(name);
             assert!(frames.len() <= 30, "{name} has {} pictures", frames.len());
             let last = frames.last().unwrap();
-            assert_eq!(last.rules.wrong(), scene::rulebook::note::PAPER, "{name}");
+            assert_eq!(last.rules.non_default(), scene::rulebook::note::PAPER, "{name}");
             assert!(last.promises.iter().all(|promise| promise.verdict != Verdict::Broken), "{name}");
         }
     }

@@ -216,7 +216,7 @@ fn detail_text(detail: &Detail) -> Option<EventText> {
         Detail::Torn { server, index } => {
             Some(EventText::at(EventKind::Torn, *server).with("entry", plain(index)).key())
         }
-        Detail::AskedView { client, server, target, attempt, .. } => {
+        Detail::AskedRead { client, server, target, attempt, .. } => {
             let text = EventText::new(EventKind::AsksViewAgain)
                 .variant(stock_variant(*target))
                 .with("name", name(*client))
@@ -234,7 +234,7 @@ fn detail_text(detail: &Detail) -> Option<EventText> {
             let text = text.with("name", name(*client)).with("server", machine(*server)).key();
             Some(text.with("entry", plain(view.as_of)).with("money", plain(grouped(view.account.money))))
         }
-        Detail::GaveUpView { client, target, .. } => Some(
+        Detail::GaveUpRead { client, target, .. } => Some(
             EventText::new(EventKind::SeesNothing)
                 .variant(stock_variant(*target))
                 .with("name", name(*client))
@@ -435,7 +435,7 @@ fn torn(details: &[Detail]) -> Option<EventText> {
 
 fn view_text(details: &[Detail]) -> EventText {
     let asked = details.iter().find_map(|detail| match detail {
-        Detail::AskedView { client, server, latest, target, .. } => {
+        Detail::AskedRead { client, server, latest, target, .. } => {
             Some((*client, *server, *latest, *target))
         }
         _ => None,

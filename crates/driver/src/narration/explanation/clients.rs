@@ -23,7 +23,7 @@ impl Context<'_> {
             }
             Note::KnowsRequest { client, number } => {
                 let draft = session("knows-request", client, number);
-                let mut unapplied = self.node.log().entries_from(self.node.applied().next()).iter();
+                let mut unapplied = self.node.log().entries_from(self.node.last_applied().next()).iter();
                 match unapplied.find(|entry| entry.payload.is_request(client, number)) {
                     Some(copy) => draft
                         .with("entry", copy.id.index)

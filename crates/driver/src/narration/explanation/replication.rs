@@ -160,7 +160,7 @@ impl Context<'_> {
         let draft = draft.with("peer", follower);
         match self.node.progress_of(follower) {
             Some(progress) => {
-                draft.with("next", progress.next).because("next-index", [Pin::NextIndex { follower }])
+                draft.with("next", progress.next_index).because("next-index", [Pin::NextIndex { follower }])
             }
             None => draft,
         }

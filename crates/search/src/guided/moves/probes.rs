@@ -115,7 +115,7 @@ impl Mover<'_> {
         let server = self.any_server();
         self.trial.execute(Command::View { client: ClientId::of_customer(1), server: Some(server) });
         let sim = self.sim();
-        let newest = sim.nodes().map(|(_, node)| node.applied()).max();
-        sim.node(server).is_some_and(|node| Some(node.applied()) < newest)
+        let newest = sim.nodes().map(|(_, node)| node.last_applied()).max();
+        sim.node(server).is_some_and(|node| Some(node.last_applied()) < newest)
     }
 }
