@@ -4,7 +4,6 @@
 
 use std::sync::Arc;
 
-use model::check::Check;
 use model::ids::{Ask, ClientId, Index, ServerId, Term, WriteId};
 use model::shop::{Owner, ReadTarget};
 use model::time::{Span, Time};
@@ -136,13 +135,5 @@ impl Outbox {
     #[inline]
     pub(super) fn note(&mut self, note: Note) {
         self.effects.push(Effect::Note(note));
-    }
-
-    /// Notes that a wrong rule skips a check, if it does. Returns `is_skipped`.
-    pub(super) fn skips(&mut self, is_skipped: bool, check: Check) -> bool {
-        if is_skipped {
-            self.note(Note::Skips(check));
-        }
-        is_skipped
     }
 }

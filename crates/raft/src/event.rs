@@ -94,7 +94,7 @@ pub enum TimerKind {
     Resend(ServerId),
     /// Leader: the batch of requests is ready to be appended to the log.
     UpdateQueue,
-    /// Leader: this follower has not answered for the shortest election timeout.
+    /// Only under the wrong rule `quorum=of-the-living`: the leader presumes this follower dead.
     FollowerSilent(ServerId),
     /// Leader: a leadership transfer has taken an election timeout. Abort it.
     Transfer,

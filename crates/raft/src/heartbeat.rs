@@ -10,13 +10,14 @@
 //! follower has lost entries.
 
 use model::ids::{EntryId, Index, Round, ServerId};
+use model::rules::{Bug, CommitIndexRule, TermRule};
 use model::time::Span;
 
 use super::decisions::timer_range;
 use super::effect::{Effect, Outbox};
 use super::event::TimerKind;
 use super::message::Body;
-use super::{Node, Role};
+use super::{Node, Role, wrong_rules};
 
 /// The leader's side.
 impl Node {
@@ -44,13 +45,17 @@ impl Node {
         let matched: Vec<(ServerId, Index)> = leader.match_indexes().collect();
         for (peer, index) in matched {
             let matched = self.log.id_at(index).unwrap_or_default();
-            self.send(
-                peer,
-                Body::Heartbeat { leader_commit: self.advertised_commit_index(), matched, round },
-                None,
-                out,
-            );
+            let leader_commit = self.leader_commit();
+            self.send(peer, Body::Heartbeat { leader_commit, matched, round }, None, out);
         }
+    }
+
+    /// The commit index that this leader tells its followers.
+    pub(super) fn leader_commit(&self) -> Index {
+        if self.has(CommitIndexRule::NeverTold) {
+            return Index(0);
+        }
+        self.commit_index
     }
 }
 
@@ -64,7 +69,9 @@ impl Node {
         round: Round,
         out: &mut Outbox,
     ) {
-        if !self.accepts_leader(from, out) {
+        if (self.has(TermRule::Ignored) || self.has(Bug::CandidateIgnoresLeader))
+            && wrong_rules::ignores_leader(self, from, out)
+        {
             return;
         }
         self.follow(from, out);

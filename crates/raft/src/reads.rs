@@ -15,7 +15,7 @@
 //! reflects.
 
 use model::ids::{Ask, ClientId, ReadNumber, Round, ServerId};
-use model::rules::Reads;
+use model::rules::{Bug, Reads};
 use model::shop::ReadTarget;
 use model::sorted::SortedMap;
 
@@ -46,23 +46,31 @@ impl Node {
         if !latest {
             return self.reply_with_account(read, false, out);
         }
-        match self.config.rules.reads {
-            Reads::AnyServer => self.reply_with_account(read, true, out),
-            _ if !self.is_leader() => self.redirect(read.client, Ask::Read(read.number), out),
-            _ => self.read_latest(read, out),
+        if self.has(Reads::AnyServer) {
+            return self.reply_with_account(read, true, out);
+        }
+        if self.is_leader() {
+            self.read_latest(read, out)
+        } else {
+            self.redirect(read.client, Ask::Read(read.number), out)
         }
     }
 
     /// The leader answers as soon as it is sure that its accounts are the latest.
     fn read_latest(&mut self, read: Read, out: &mut Outbox) {
-        if !self.skips_leadership_check() {
-            if let Some(left) = self.lease_left(out.now()) {
-                out.note(Note::UsesLease { left });
-                return self.reply_with_account(read, true, out);
-            }
-            out.note(Note::ConfirmsLead { client: read.client, number: read.number });
-            self.begin_round(out);
+        if self.has(Reads::Unconfirmed) || self.has(Bug::TrustsLastQuorumCheck) {
+            return self.wait_for_round(read, out);
         }
+        if let Some(left) = self.lease_left(out.now()) {
+            out.note(Note::UsesLease { left });
+            return self.reply_with_account(read, true, out);
+        }
+        out.note(Note::ConfirmsLead { client: read.client, number: read.number });
+        self.begin_round(out);
+        self.wait_for_round(read, out);
+    }
+
+    fn wait_for_round(&mut self, read: Read, out: &mut Outbox) {
         if let Role::Leader(leader) = &mut self.role {
             leader.reads.waiting.push((read, leader.round));
         }
@@ -97,7 +105,14 @@ impl Node {
     /// Whether a majority has answered this round of heartbeats.
     pub(super) fn is_confirmed(&self, round: Round) -> bool {
         let Role::Leader(leader) = &self.role else { return false };
-        self.may_answer_reads(self.answers_to(round), &leader.living)
+        let mut answers = self.answers_to(round);
+        if self.has(Reads::Unconfirmed) || self.has(Bug::TrustsLastQuorumCheck) {
+            return answers > 0;
+        }
+        if self.has(Bug::ReadQuorumTooSmall) {
+            answers += 1;
+        }
+        self.are_enough_of(answers, &leader.living)
     }
 
     /// Answers all reads whose round of heartbeats a majority has answered.
@@ -108,7 +123,9 @@ impl Node {
         }
         let ready: Vec<(Read, Round)> =
             leader.reads.waiting.iter().filter(|(_, round)| self.is_confirmed(*round)).copied().collect();
-        if let Some((_, round)) = ready.first().filter(|_| !self.skips_leadership_check()) {
+        if self.has(Reads::Unconfirmed) || self.has(Bug::TrustsLastQuorumCheck) {
+            // Nothing was confirmed.
+        } else if let Some((_, round)) = ready.first() {
             out.note(Note::ConfirmsRead { answers: self.answers_to(*round), servers: self.members.count() });
         }
         if let Role::Leader(leader) = &mut self.role {

@@ -30,7 +30,7 @@ use super::event::{Request, TimerKind};
 use super::leader::Leader;
 use super::note::Note;
 use super::write_ahead_log::Payload;
-use super::{Node, Role};
+use super::{Node, Role, wrong_rules};
 use crate::decisions::OnRequest;
 use crate::decisions::inputs::QueueLength;
 use crate::shop::Outcome;
@@ -62,8 +62,8 @@ impl UpdateQueue {
 impl Node {
     /// Puts a request into the queue, unless the queue is full.
     pub(super) fn enqueue(&mut self, client: ClientId, request: Request, out: &mut Outbox) {
-        if self.config.rules.queue == Queue::ManyWriters {
-            return self.decide_and_append(client, request, out);
+        if self.has(Queue::ManyWriters) {
+            return wrong_rules::decide_and_append(self, client, request, out);
         }
         let (number, ask) = (request.number, Ask::Request(request.number));
         let Role::Leader(Leader { queue, .. }) = &self.role else { return };
@@ -78,6 +78,7 @@ impl Node {
         queue.waiting.push_back((client, request));
         out.note(Note::Queues { client, number, waiting: queue.len() as u32 });
         if answer == "done" {
+            // Only a wrong rule or user code gives this answer.
             out.push(Effect::Reply { client, ask, reply: Reply::Outcome(Outcome::Done) });
         } else {
             self.accept_request(client, number, out);
@@ -125,21 +126,19 @@ impl Node {
     /// disk, but not for the followers: the next batch can be sent while the last one is still in
     /// flight.
     fn may_continue_after(&self, last: Index) -> bool {
-        match self.config.rules.queue {
-            // Another wrong rule may have removed the entry, in which case it will never be committed.
-            Queue::OneAtATime => last.min(self.log.last().index) <= self.commit_index,
-            _ => self.pending_write(last).is_none(),
+        if self.has(Queue::OneAtATime) {
+            return wrong_rules::is_committed(self, last);
         }
+        self.pending_write(last).is_none()
     }
 
     /// Moves the waiting requests, in order, from the queue to the log.
     fn append_batch(&mut self, out: &mut Outbox) {
-        let most = match self.config.rules.queue {
-            // The log must not grow while the target of a leadership transfer catches up.
-            _ if self.transfer_target().is_some() => 0,
-            Queue::OneAtATime => 1,
-            _ => BATCH_MAX,
-        };
+        // The log must not grow while the target of a leadership transfer catches up.
+        let mut most = if self.transfer_target().is_some() { 0 } else { BATCH_MAX };
+        if self.has(Queue::OneAtATime) {
+            most = most.min(1);
+        }
         let Role::Leader(leader) = &mut self.role else { return };
         let size = leader.queue.len().min(most);
         let batch: Vec<(ClientId, Request)> = leader.queue.waiting.drain(..size).collect();

@@ -8,18 +8,18 @@
 use model::ids::{Ask, ClientId};
 use model::rules::Writes;
 
-use super::Node;
 use super::effect::{Effect, Outbox, Reply};
 use super::event::Request;
 use super::note::Note;
+use super::{Node, wrong_rules};
 
 impl Node {
     /// A client wants to buy or sell something.
     pub(super) fn receive_request(&mut self, client: ClientId, request: Request, out: &mut Outbox) {
         if self.is_leader() {
             self.take_request(client, request, out);
-        } else if self.config.rules.writes == Writes::AnyServer {
-            self.write_without_leading(client, request, out);
+        } else if self.has(Writes::AnyServer) {
+            wrong_rules::write_without_leading(self, client, request, out);
         } else {
             self.redirect(client, Ask::Request(request.number), out);
         }

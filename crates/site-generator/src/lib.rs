@@ -189,7 +189,12 @@ fn checked_url(url: &str) -> Result<&str> {
 /// Copies the source files that lessons link to into the site.
 fn write_sources(folder: &Path) -> Result<()> {
     for path in Lesson::ALL.iter().flat_map(lesson::source_files) {
-        let (package, file) = path.strip_prefix("raft/").map_or(("simulation", path), |file| ("raft", file));
+        let (package, file) = match path.strip_prefix("raft/") {
+            // This file keeps its published URL.
+            Some("in_place.rs") => ("raft", "wrong_rules/in_place.rs"),
+            Some(file) => ("raft", file),
+            None => ("simulation", path),
+        };
         let file = Path::new(ROOT).join("crates").join(package).join("src").join(file);
         write(folder, &lesson::source_path(path), read(&file)?)?;
     }

@@ -1,11 +1,13 @@
 //! The arguments of each decision function as a value, so that one function, [`ask`], can choose who answers.
 
-use model::rules::Rules;
+use model::rules::{
+    Bug, Commit, CommitIndexRule, Dedupe, LogCheck, LogRule, Queue, Quorum, Rules, TermRule, Votes,
+};
 
-use super::call_trace;
 use super::inputs::*;
 use super::user_code::UserDefined;
-use crate::Node;
+use super::*;
+use crate::{Node, wrong_rules};
 
 pub trait Question: UserDefined {
     /// The built-in result under these rules. It differs from the correct one only under a wrong rule.
@@ -30,11 +32,40 @@ impl Node {
 
 pub struct GrantsVote(pub Candidate, pub Voter);
 
+impl Question for GrantsVote {
+    fn answer(&self, rules: &Rules) -> bool {
+        let GrantsVote(candidate, me) = self;
+        if rules.has(Votes::Many) || rules.lacks(LogCheck::TermThenIndex) {
+            return wrong_rules::grants_vote(candidate, me, rules);
+        }
+        grants_vote(candidate, me)
+    }
+}
+
 pub struct OnMessage(pub Message, pub Server);
+
+impl Question for OnMessage {
+    fn answer(&self, rules: &Rules) -> &'static str {
+        let OnMessage(message, me) = self;
+        if rules.has(TermRule::Ignored) && message.is_about_log {
+            return wrong_rules::ignore_term(message, me);
+        }
+        on_message(message, me)
+    }
+}
 
 pub struct ElectionTimeout {
     pub shortest: i64,
     pub random: i64,
+}
+
+impl Question for ElectionTimeout {
+    fn answer(&self, rules: &Rules) -> i64 {
+        if rules.has(Bug::FixedElectionTimeout) {
+            return self.shortest;
+        }
+        election_timeout(self.shortest, self.random)
+    }
 }
 
 pub struct IsMajority {
@@ -44,9 +75,38 @@ pub struct IsMajority {
     pub living: i64,
 }
 
+impl Question for IsMajority {
+    fn answer(&self, rules: &Rules) -> bool {
+        if rules.has(Quorum::OfTheLiving) {
+            return is_majority(self.count, self.living);
+        }
+        is_majority(self.count, self.servers)
+    }
+}
+
 pub struct Fits(pub Entry, pub FollowerLog);
 
+impl Question for Fits {
+    fn answer(&self, rules: &Rules) -> bool {
+        let Fits(previous, me) = self;
+        if rules.has(Bug::RefusesBeforeSnapshot) && me.is_in_snapshot {
+            return false;
+        }
+        fits(previous, me)
+    }
+}
+
 pub struct Confirmed(pub Log);
+
+impl Question for Confirmed {
+    fn answer(&self, rules: &Rules) -> i64 {
+        let Confirmed(log) = self;
+        if rules.has(LogRule::AckBeforeSync) || rules.has(Bug::LeaderCountsUnsynced) && log.is_leaders {
+            return log.last_index;
+        }
+        confirmed(log)
+    }
+}
 
 pub struct Committed {
     pub copies: List,
@@ -54,12 +114,69 @@ pub struct Committed {
     pub living: i64,
 }
 
+impl Question for Committed {
+    fn answer(&self, rules: &Rules) -> i64 {
+        if rules.lacks(Quorum::Majority) || rules.has(Commit::NthAscending) || rules.has(Bug::UnsortedIndexes)
+        {
+            return wrong_rules::committed(&self.copies, self.living, rules);
+        }
+        committed(&self.copies)
+    }
+}
+
 pub struct MayCommit(pub Entry, pub Server);
+
+impl Question for MayCommit {
+    fn answer(&self, rules: &Rules) -> bool {
+        let MayCommit(entry, me) = self;
+        if rules.has(Commit::IndexOnly) {
+            return true;
+        }
+        may_commit(entry, me)
+    }
+}
 
 pub struct FollowerCommit(pub i64, pub Replica);
 
+impl Question for FollowerCommit {
+    fn answer(&self, rules: &Rules) -> i64 {
+        let FollowerCommit(leader_commit, me) = self;
+        if rules.has(CommitIndexRule::Blind) {
+            return me.last_index.min(*leader_commit).max(me.commit_index);
+        }
+        follower_commit(*leader_commit, me).max(me.commit_index)
+    }
+}
+
 pub struct OnRequest(pub QueueLength);
+
+impl Question for OnRequest {
+    fn answer(&self, rules: &Rules) -> &'static str {
+        let OnRequest(queue) = self;
+        if rules.has(Queue::AnswerOnEnqueue) && queue.waiting < queue.limit {
+            return "done";
+        }
+        on_request(queue)
+    }
+}
 
 pub struct AlreadyDone(pub Request, pub Client);
 
+impl Question for AlreadyDone {
+    fn answer(&self, rules: &Rules) -> bool {
+        let AlreadyDone(request, client) = self;
+        if rules.lacks(Dedupe::Replicated) {
+            return wrong_rules::already_done(request, client, rules.dedupe);
+        }
+        already_done(request, client)
+    }
+}
+
 pub struct MayBuy(pub Customer, pub i64, pub Stock);
+
+impl Question for MayBuy {
+    fn answer(&self, _: &Rules) -> bool {
+        let MayBuy(customer, price, shop) = self;
+        may_buy(customer, *price, shop)
+    }
+}

@@ -2,98 +2,74 @@
 
 use model::check::Check;
 use model::ids::{ServerId, Term};
-use model::rules::{Bug, Quorum, TermRule, Writes};
+use model::rules::{Bug, TermRule};
 
+use super::skip;
 use crate::{Body, Message, Node, Note, Outbox, Role};
 
-impl Node {
-    /// [`Bug::AdoptsTermLate`]: the server decides based on its vote in the old term, and
-    /// replies in that term, so the candidate ignores the reply. Returns whether the message was a
-    /// vote request from a newer term.
-    pub(crate) fn answer_before_adopting(
-        &mut self,
-        from: ServerId,
-        message: &Message,
-        out: &mut Outbox,
-    ) -> bool {
-        if !self.has(Bug::AdoptsTermLate) {
-            return false;
-        }
-        let (Body::RequestVote { last } | Body::TransferVote { last }) = message.body else { return false };
-        let newer = message.term > self.term && self.should_adopt(from, &message.body);
-        if newer {
-            let granted = self.vote_refusal(from, last, self.voted_for).is_none();
-            self.send(from, Body::RequestVoteReply { granted }, None, out);
-            self.adopt_term(message.term, from, out);
-            out.note(Note::Skips(Check::AdoptFirst));
-        }
-        newer
+/// Decides a vote by the vote of the old term, and replies in that term, so the candidate ignores the reply.
+/// Returns whether the message was a vote request from a newer term.
+pub fn answer_before_adopting(node: &mut Node, from: ServerId, message: &Message, out: &mut Outbox) -> bool {
+    let (Body::RequestVote { last } | Body::TransferVote { last }) = message.body else { return false };
+    let newer = message.term > node.term && node.should_adopt(from, &message.body);
+    if newer {
+        let granted = node.vote_refusal(from, last, node.voted_for).is_none();
+        node.send(from, Body::RequestVoteReply { granted }, None, out);
+        node.adopt_term(message.term, from, out);
+        skip(Check::AdoptFirst, out);
     }
+    newer
+}
 
-    /// The wrong rule `quorum=of-the-living`: peers that have not replied by now are presumed dead, and
-    /// a majority of the rest is enough. Returns whether this server has such a majority.
-    pub(crate) fn wins_among_the_living(&mut self, out: &mut Outbox) -> bool {
-        match &self.role {
-            _ if self.config.rules.quorum != Quorum::OfTheLiving => false,
-            Role::PreCandidate(candidate)
-                if self.are_enough_of(candidate.willing.len() as u8, &candidate.answered) =>
-            {
-                self.campaign(out);
-                true
-            }
-            Role::Candidate(candidate)
-                if self.are_enough_of(candidate.votes.len() as u8, &candidate.answered) =>
-            {
-                let votes = candidate.votes.len() as u8;
-                self.become_leader(votes, out);
-                true
-            }
-            _ => false,
+/// Presumes the peers dead that have not replied by now, and wins with a majority of the rest. Returns
+/// whether the server has such a majority.
+pub fn win_among_the_living(node: &mut Node, out: &mut Outbox) -> bool {
+    match &node.role {
+        Role::PreCandidate(it) if node.are_enough_of(it.willing.len() as u8, &it.answered) => {
+            node.campaign(out)
         }
-    }
-
-    /// [`Bug::CandidateCampaignsOnce`]: whether this candidate ignores its election timeout.
-    pub(crate) fn gives_up_campaigning(&self) -> bool {
-        matches!(self.role, Role::Candidate(_)) && self.has(Bug::CandidateCampaignsOnce)
-    }
-
-    /// [`Bug::PreVoteRaisesTerm`]: the server joins the term that a pre-candidate only asks about.
-    pub(crate) fn raise_term_for_pre_vote(&mut self, from: ServerId, asked: Term, out: &mut Outbox) {
-        if !self.leader_is_alive() && out.skips(self.has(Bug::PreVoteRaisesTerm), Check::PreVoteKeepsTerm) {
-            self.adopt_term(asked.next(), from, out);
+        Role::Candidate(it) if node.are_enough_of(it.votes.len() as u8, &it.answered) => {
+            node.become_leader(it.votes.len() as u8, out)
         }
+        _ => return false,
     }
+    true
+}
 
-    /// [`Bug::RefusalResetsTimer`]: refusing a vote delays this server's own campaign.
-    pub(crate) fn reset_timer_on_refusal(&self, out: &mut Outbox) {
-        if !self.is_leader() && out.skips(self.has(Bug::RefusalResetsTimer), Check::KeepTimer) {
-            self.restart_election_timer(out);
-        }
-    }
+pub fn count_every_copy_of_vote(node: &mut Node, from: ServerId, out: &mut Outbox) {
+    skip(Check::CountOnce, out);
+    let Role::Candidate(candidate) = &mut node.role else { return };
+    candidate.counted_again += u8::from(!candidate.votes.insert(from));
+    node.lead_if_elected(from, out);
+}
 
-    /// [`Bug::VoteForgottenOnStepDown`]: a server that hears from a leader can vote again in the same term.
-    pub(crate) fn forget_vote(&mut self, leader: Option<ServerId>, out: &mut Outbox) {
-        if leader.is_some() && out.skips(self.has(Bug::VoteForgottenOnStepDown), Check::KeepVote) {
-            self.voted_for = None;
-        }
+/// Joins the term that a pre-candidate only asks about.
+pub fn raise_term_for_pre_vote(node: &mut Node, from: ServerId, asked: Term, out: &mut Outbox) {
+    if !node.leader_is_alive() {
+        skip(Check::PreVoteKeepsTerm, out);
+        node.adopt_term(asked.next(), from, out);
     }
+}
 
-    /// Whether this server follows a leader of its term, as it should. Under `generation=ignored` there may be
-    /// several leaders, and none of them steps down.
-    pub(crate) fn accepts_leader(&mut self, from: ServerId, out: &mut Outbox) -> bool {
-        if self.is_leader() && self.config.rules.term == TermRule::Ignored {
-            out.note(Note::IgnoresRival { from });
-            return false;
-        }
-        let is_candidate = matches!(self.role, Role::Candidate(_));
-        !(is_candidate && self.has(Bug::CandidateIgnoresLeader))
+/// Delays this server's own campaign, although it has refused the vote.
+pub fn reset_timer(node: &Node, out: &mut Outbox) {
+    if !node.is_leader() {
+        skip(Check::KeepTimer, out);
+        node.restart_election_timer(out);
     }
+}
 
-    /// Whether an append counts as contact with the leader, as it should even if it does not match this log. Under
-    /// `writes=any-server` every server sends appends, so the leader must not step down for them.
-    pub(crate) fn append_shows_leader(&self, fits: bool, out: &mut Outbox) -> bool {
-        let from_anybody = self.is_leader() && self.config.rules.writes == Writes::AnyServer;
-        let missed = !fits && out.skips(self.has(Bug::MismatchIsSilence), Check::LeaderContact);
-        !from_anybody && !missed
+/// Lets the server vote again in the same term.
+pub fn forget_vote(node: &mut Node, out: &mut Outbox) {
+    skip(Check::KeepVote, out);
+    node.voted_for = None;
+}
+
+/// Whether the server keeps leading or campaigning, although another one leads.
+pub fn ignores_leader(node: &Node, from: ServerId, out: &mut Outbox) -> bool {
+    if node.has(TermRule::Ignored) && node.is_leader() {
+        out.note(Note::IgnoresRival { from });
+        return true;
     }
+    node.has(Bug::CandidateIgnoresLeader) && matches!(node.role, Role::Candidate(_))
 }

@@ -1,11 +1,38 @@
-//! The behavior of a server under the wrong rules. `crates/model/src/rules.rs` explains each rule.
+//! What a server does under the wrong rules. `crates/model/src/rules.rs` explains each rule.
 //!
-//! You can skip this module to learn Raft. The other modules call it in one line where a mistake takes effect.
-//! Under the correct rules, a call does nothing, or returns its argument or what its comment says. A mistake
-//! that merely omits a step needs no code here: `out.skips(…)` guards that step, and tells the observers.
-//! [`crate::in_place`] is the wrong rule that a lesson shows in full.
+//! You can skip this module to learn Raft: no correct server gets here. The guard at each call names the rule.
 
 mod decisions;
 mod elections;
+pub mod in_place;
 mod replication;
 mod requests;
+
+use model::check::Check;
+use model::ids::Index;
+
+use crate::{Note, Outbox};
+
+pub use decisions::*;
+pub use elections::*;
+pub use replication::*;
+pub use requests::*;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct State {
+    /// Under `log=replay-anonymous`, the last entry that was recovered after a restart.
+    pub anonymous_upto: Index,
+    pub in_place: in_place::InPlace,
+}
+
+impl State {
+    /// Whether an entry is applied as if its client were unknown, so that a retry looks like a new request.
+    pub fn replays_anonymously(&self, index: Index) -> bool {
+        index <= self.anonymous_upto
+    }
+}
+
+/// Tells observers that the server omits a check, so that the Raft view can strike it out.
+pub fn skip(check: Check, out: &mut Outbox) {
+    out.note(Note::Skips(check));
+}

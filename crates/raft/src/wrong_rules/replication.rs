@@ -1,67 +1,98 @@
-//! Mistakes in copying the log and in deciding what is committed.
+//! Mistakes in storing and copying the log, and in deciding what is committed.
+
+use std::sync::Arc;
 
 use model::check::Check;
-use model::ids::{Index, ServerId};
-use model::rules::{Bug, CommitIndexRule, Quorum};
+use model::ids::{Index, ServerId, Term};
+use model::rules::Bug;
 
-use crate::{Effect, Node, Outbox, Role, TimerKind};
+use super::skip;
+use crate::{Change, Effect, Entry, Log, Node, Outbox, Role, Sessions, Snapshot, TimerKind, Write};
 
-impl Node {
-    /// `quorum=of-the-living`: the leader presumes a follower dead when this timer fires.
-    pub(crate) fn restart_silence_timer(&self, follower: ServerId, out: &mut Outbox) {
-        if self.config.rules.quorum == Quorum::OfTheLiving {
-            let span = self.config.election_timeout;
-            out.push(Effect::SetTimer { kind: TimerKind::FollowerSilent(follower), between: (span, span) });
-        }
+/// When this timer fires, the leader presumes the follower dead.
+pub fn restart_silence_timer(node: &Node, follower: ServerId, out: &mut Outbox) {
+    let span = node.config.election_timeout;
+    out.push(Effect::SetTimer { kind: TimerKind::FollowerSilent(follower), between: (span, span) });
+}
+
+/// Stops counting a silent follower, so the entries that wait for it may be committed now.
+pub fn presume_dead(node: &mut Node, follower: ServerId, out: &mut Outbox) {
+    if let Role::Leader(leader) = &mut node.role {
+        leader.living.remove(&follower);
+        node.commit(out);
     }
+}
 
-    /// Under `quorum=of-the-living` a silent follower does not count any more, so the entries that
-    /// wait for it may be committed now.
-    pub(crate) fn follower_is_silent(&mut self, follower: ServerId, out: &mut Outbox) {
-        if let Role::Leader(leader) = &mut self.role {
-            leader.living.remove(&follower);
-            self.commit(out);
-        }
+/// Treats the reply to a heartbeat as a match, although a heartbeat does not check the follower's log.
+pub fn take_heartbeat_for_match(node: &mut Node, follower: ServerId, out: &mut Outbox) {
+    skip(Check::OnlyConfirmed, out);
+    if let Some(progress) = node.progress_of(follower) {
+        node.follower_matches(follower, progress.next_index.before(), out);
     }
+}
 
-    /// The commit index that this leader tells its followers: its own, except under `mark=never-told`.
-    pub(crate) fn advertised_commit_index(&self) -> Index {
-        if self.config.rules.commit_index == CommitIndexRule::NeverTold {
-            Index(0)
-        } else {
-            self.commit_index
-        }
+/// The index that the leader records for a follower that has acknowledged `upto`.
+pub fn match_index(node: &Node, upto: Index, out: &mut Outbox) -> Index {
+    if node.has(Bug::AckCoversEverything) {
+        skip(Check::OnlyConfirmed, out);
+        return node.log.last().index;
     }
+    upto
+}
 
-    /// [`Bug::HeartbeatVouchesForLog`]: a heartbeat does not check the follower's log, but the leader treats
-    /// the reply as a match.
-    pub(crate) fn take_heartbeat_for_match(&mut self, follower: ServerId, out: &mut Outbox) {
-        if out.skips(self.has(Bug::HeartbeatVouchesForLog), Check::OnlyConfirmed)
-            && let Some(progress) = self.progress_of(follower)
-        {
-            self.follower_matches(follower, progress.next_index.before(), out);
-        }
-    }
+/// Removes the entries after `prev`, whether or not they conflict with the new ones.
+pub fn truncate_blindly(node: &mut Node, prev: Index, entries: Vec<Entry>, out: &mut Outbox) {
+    node.append(Some(prev.next()), entries, out);
+}
 
-    /// The index that the leader wrongly records for a follower that has acknowledged `upto`, if any.
-    pub(crate) fn wrong_match_index(&self, upto: Index, out: &mut Outbox) -> Option<Index> {
-        out.skips(self.has(Bug::AckCoversEverything), Check::OnlyConfirmed);
-        match self.config.rules.bug {
-            Bug::ProgressGoesBackwards => Some(upto),
-            Bug::AckCoversEverything => Some(self.log.last().index),
-            _ => None,
-        }
+/// Lets pending writes still cover the indexes of the removed entries.
+pub fn truncate_but_keep_pending_writes(log: &mut Log, first: Index, out: &mut Outbox) {
+    let pending = log.unsynced.clone();
+    log.truncate_from(first);
+    if pending != log.unsynced {
+        skip(Check::ForgetRemoved, out);
+        log.unsynced = pending;
     }
+}
 
-    /// [`Bug::AlwaysTruncates`]: whether the follower removes the entries after `prev` without a conflict.
-    pub(crate) fn truncates_blindly(&self, prev: Index) -> bool {
-        self.has(Bug::AlwaysTruncates) && (self.log.start().index..self.log.last().index).contains(&prev)
-    }
+pub fn apply_uncommitted(node: &mut Node, out: &mut Outbox) {
+    skip(Check::CommitFirst, out);
+    node.raise_commit_index(node.log.last().index, false, out);
+}
 
-    /// `mark=apply-on-append`: the server applies entries before they are committed.
-    pub(crate) fn apply_on_append(&mut self, out: &mut Outbox) {
-        if out.skips(self.config.rules.commit_index == CommitIndexRule::ApplyOnAppend, Check::CommitFirst) {
-            self.raise_commit_index(self.log.last().index, false, out);
-        }
+pub fn commit_without_quorum(node: &mut Node, index: Index, out: &mut Outbox) {
+    if node.is_leader() {
+        node.raise_commit_index(index.min(node.log.last().index), true, out);
+        node.run_worker(out);
     }
+}
+
+/// Starts like a new server, although it may have forgotten votes and entries.
+pub fn adopt_empty_disk(node: &mut Node, out: &mut Outbox) {
+    skip(Check::CheckIdentity, out);
+    let id = node.next_write_id();
+    out.push(Effect::Persist { id, write: Write::Identity(node.config.id) });
+}
+
+/// Gives a joining server its vote before it has the log.
+pub fn admit_at_once(node: &mut Node, newcomer: ServerId, out: &mut Outbox) {
+    skip(Check::CatchUpFirst, out);
+    if node.reason_to_wait().is_none() {
+        node.write_members(Change::Add(newcomer), out);
+    }
+}
+
+pub fn drop_sessions(snapshot: &mut Snapshot, out: &mut Outbox) {
+    skip(Check::SnapshotCache, out);
+    snapshot.sessions = Sessions::default();
+}
+
+pub fn install_old_snapshot(node: &mut Node, snapshot: Arc<Snapshot>, out: &mut Outbox) {
+    skip(Check::NewerSnapshot, out);
+    node.install_snapshot(snapshot, out);
+}
+
+pub fn forget_term(snapshot: &mut Arc<Snapshot>, out: &mut Outbox) {
+    skip(Check::SnapshotTerm, out);
+    Arc::make_mut(snapshot).last.term = Term(0);
 }
