@@ -10,9 +10,14 @@ use model::ids::ServerId;
 use model::rules::Rules;
 use model::sorted::SortedSet;
 
-use super::decisions::{Committed, IsMajority, ask, without_tracing};
+use super::decisions::{Committed, IsMajority, ask, is_majority, without_tracing};
 use super::{Node, Role};
 use crate::decisions::inputs::List;
+
+/// The size of the smallest true majority, whatever rules are in force.
+pub fn majority(servers: u8) -> u8 {
+    fewest(servers, |count| is_majority(count, servers.into()))
+}
 
 /// The number of votes needed among `servers`, of which `living` are responding.
 pub fn votes_needed(servers: u8, living: u8, rules: &Rules) -> u8 {
@@ -41,7 +46,7 @@ impl Node {
     }
 
     /// The number of votes needed to win an election, assuming that all members are alive.
-    pub(super) fn majority(&self) -> u8 {
+    pub(super) fn votes_needed(&self) -> u8 {
         let servers = self.members.count();
         votes_needed(servers, servers, &self.config.rules)
     }

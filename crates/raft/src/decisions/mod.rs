@@ -126,18 +126,10 @@ pub fn may_buy(customer: &Customer, price: i64, shop: &Stock) -> bool {
 mod tests {
     use super::*;
 
-    /// The size of the cluster, its majority, and how many servers may fail. A fourth server does
-    /// not help: four tolerate no more failures than three.
-    const SIZES: [(i64, i64, i64); 9] =
-        [(1, 1, 0), (2, 2, 0), (3, 2, 1), (4, 3, 1), (5, 3, 2), (6, 4, 2), (7, 4, 3), (8, 5, 3), (9, 5, 4)];
-
     #[test]
     fn a_majority_is_more_than_half() {
-        for (servers, needed, may_fail) in SIZES {
-            assert!(is_majority(needed, servers) && !is_majority(needed - 1, servers), "of {servers}");
-            assert_eq!(servers - needed, may_fail, "the others can still decide, of {servers}");
-            assert!(2 * needed > servers, "two majorities of {servers} share a server");
-        }
+        let needed: Vec<u8> = (1..=9).map(crate::majority).collect();
+        assert_eq!(needed, [1, 2, 2, 3, 3, 4, 4, 5, 5]);
     }
 
     /// Compares `committed` with directly counting the servers that have each index, for all clusters of

@@ -216,7 +216,7 @@ impl Sim {
             self.nodes().filter(|(_, node)| (node.term(), node.voted_for()) == (newest, Some(id))).count()
         };
         let mut counts = self.nodes().map(|(id, node)| (id, node, votes(id)));
-        counts.find(|(_, node, votes)| 2 * votes > node.members().count().into())
+        counts.find(|(_, node, votes)| *votes >= raft::majority(node.members().count()).into())
     }
 
     /// Every running server that believes it is the leader. There may be several, each in a

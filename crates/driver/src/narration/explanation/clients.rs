@@ -137,7 +137,7 @@ impl Context<'_> {
             _ => None,
         });
         match confirmation {
-            Some((answers, servers)) if answers > servers / 2 => {
+            Some((answers, servers)) if answers >= raft::majority(servers) => {
                 draft.with("count", answers).with("servers", servers).because("lead-confirmed", [])
             }
             _ => draft.skipping("confirm-lead", []),

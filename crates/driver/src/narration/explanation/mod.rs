@@ -141,7 +141,7 @@ fn entry_pin(server: ServerId, index: Index) -> Option<Pin> {
 
 /// Marks the majority as skipped if `count` of `servers` is less than one.
 fn requiring_majority(draft: Draft, count: u8, servers: u8) -> Draft {
-    let majority = servers / 2 + 1;
+    let majority = raft::majority(servers);
     let draft = draft.with("servers", servers).with("majority", majority);
     if count < majority { draft.skipping("majority", []) } else { draft }
 }

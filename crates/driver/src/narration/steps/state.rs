@@ -83,8 +83,7 @@ fn reaches_majority(sim: &Sim, leader: ServerId, node: &Node) -> bool {
     let is_reached = |member: &ServerId| {
         *member == leader || sim.network().is_open(Endpoint::Server(leader), Endpoint::Server(*member))
     };
-    let reached = node.members().iter().filter(is_reached).count();
-    !sim.server(leader).paused && 2 * reached > usize::from(node.members().count())
+    !sim.server(leader).paused && node.members().is_quorum(node.members().iter().filter(is_reached))
 }
 
 fn election(sim: &Sim) -> Option<HeadlineKind> {

@@ -105,7 +105,7 @@ impl Mover<'_> {
             self.sim().nodes().map(|(id, _)| id).filter(|id| members.contains(*id)).collect();
         self.rng.shuffle(&mut running);
         running.sort_few_by_key(|server| key(*server));
-        let spare = running.into_iter().skip(usize::from(members.count() / 2 + 1));
+        let spare = running.into_iter().skip(usize::from(raft::majority(members.count())));
         self.execute_all(spare.map(|server| Command::Crash { server }));
     }
 
