@@ -210,6 +210,7 @@ fn line(kind: EventKind) -> Line {
         at: Time::from_us(3_000_400),
         kind,
         server: Some(server_a()),
+        client: None,
         text: "host.entry-buy".into(),
         args: [("name", word("name.Cheolsu")), ("count", plain(2)), ("item", word("item.magic-shield"))]
             .map(|(name, arg)| (name.to_string(), arg))

@@ -247,7 +247,41 @@ impl Command {
             | Command::ViewStock { client, .. }
             | Command::Retry { client }
             | Command::RetryAsNew { client } => Some(*client),
-            _ => None,
+            Command::Crash { .. }
+            | Command::Restart { .. }
+            | Command::CrashLeader
+            | Command::PauseServer { .. }
+            | Command::ResumeServer { .. }
+            | Command::TimeOut { .. }
+            | Command::Cut { .. }
+            | Command::Heal { .. }
+            | Command::Hold { .. }
+            | Command::Release { .. }
+            | Command::Partition { .. }
+            | Command::HealAll
+            | Command::Drop { .. }
+            | Command::Duplicate { .. }
+            | Command::Delay { .. }
+            | Command::Tear { .. }
+            | Command::Damage { .. }
+            | Command::Rule(_)
+            | Command::Network { .. }
+            | Command::Pace { .. }
+            | Command::Option { .. }
+            | Command::WebServers { .. }
+            | Command::Users { .. }
+            | Command::Burst { .. }
+            | Command::DeclareFinal { .. }
+            | Command::Bet { .. }
+            | Command::SlowDisk { .. }
+            | Command::SpeedUpDisk { .. }
+            | Command::AddServer
+            | Command::RemoveServer { .. }
+            | Command::ReplaceServer { .. }
+            | Command::TransferLeadership { .. }
+            | Command::ClockRate { .. }
+            | Command::AppendEmpty { .. }
+            | Command::Recap => None,
         }
     }
 }

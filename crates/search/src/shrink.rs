@@ -142,7 +142,41 @@ fn assign_to_first_customer(command: &mut Command) {
         | Command::Retry { client }
         | Command::RetryAsNew { client }
         | Command::LoseAnswer { client } => *client = ClientId::of_customer(1),
-        _ => {}
+        Command::Crash { .. }
+        | Command::Restart { .. }
+        | Command::CrashLeader
+        | Command::PauseServer { .. }
+        | Command::ResumeServer { .. }
+        | Command::TimeOut { .. }
+        | Command::Cut { .. }
+        | Command::Heal { .. }
+        | Command::Hold { .. }
+        | Command::Release { .. }
+        | Command::Partition { .. }
+        | Command::HealAll
+        | Command::Drop { .. }
+        | Command::Duplicate { .. }
+        | Command::Delay { .. }
+        | Command::Tear { .. }
+        | Command::Damage { .. }
+        | Command::Rule(_)
+        | Command::Network { .. }
+        | Command::Pace { .. }
+        | Command::Option { .. }
+        | Command::WebServers { .. }
+        | Command::Users { .. }
+        | Command::Burst { .. }
+        | Command::DeclareFinal { .. }
+        | Command::Bet { .. }
+        | Command::SlowDisk { .. }
+        | Command::SpeedUpDisk { .. }
+        | Command::AddServer
+        | Command::RemoveServer { .. }
+        | Command::ReplaceServer { .. }
+        | Command::TransferLeadership { .. }
+        | Command::ClockRate { .. }
+        | Command::AppendEmpty { .. }
+        | Command::Recap => {}
     }
 }
 
@@ -154,14 +188,48 @@ fn targets_missing_server(servers: u8, command: &Command) -> bool {
 
 /// Whether `later` ends the fault that `fault` began.
 fn ends(fault: &Command, later: &Command) -> bool {
-    match (fault, later) {
-        (Command::Crash { server }, Command::Restart { server: other })
-        | (Command::PauseServer { server }, Command::ResumeServer { server: other }) => server == other,
-        (Command::Hold { from, to }, Command::Release { from: sender, to: receiver }) => {
-            (from, to) == (sender, receiver)
-        }
-        (Command::Partition { .. } | Command::Cut { .. }, Command::HealAll) => true,
-        _ => false,
+    match *fault {
+        Command::Crash { server } => *later == Command::Restart { server },
+        Command::PauseServer { server } => *later == Command::ResumeServer { server },
+        Command::Hold { from, to } => *later == Command::Release { from, to },
+        Command::Partition { .. } | Command::Cut { .. } => *later == Command::HealAll,
+        Command::Restart { .. }
+        | Command::CrashLeader
+        | Command::ResumeServer { .. }
+        | Command::TimeOut { .. }
+        | Command::Heal { .. }
+        | Command::Release { .. }
+        | Command::HealAll
+        | Command::Drop { .. }
+        | Command::Duplicate { .. }
+        | Command::Delay { .. }
+        | Command::LoseAnswer { .. }
+        | Command::Buy { .. }
+        | Command::Sell { .. }
+        | Command::View { .. }
+        | Command::Retry { .. }
+        | Command::RetryAsNew { .. }
+        | Command::Tear { .. }
+        | Command::Damage { .. }
+        | Command::Rule(_)
+        | Command::Network { .. }
+        | Command::Pace { .. }
+        | Command::Option { .. }
+        | Command::WebServers { .. }
+        | Command::Users { .. }
+        | Command::Burst { .. }
+        | Command::DeclareFinal { .. }
+        | Command::Bet { .. }
+        | Command::SlowDisk { .. }
+        | Command::SpeedUpDisk { .. }
+        | Command::AddServer
+        | Command::RemoveServer { .. }
+        | Command::ReplaceServer { .. }
+        | Command::TransferLeadership { .. }
+        | Command::ViewStock { .. }
+        | Command::ClockRate { .. }
+        | Command::AppendEmpty { .. }
+        | Command::Recap => false,
     }
 }
 

@@ -97,6 +97,7 @@ fn unlisted_step(event: &TraceEvent) -> Step {
         at: event.at,
         kind: EventKind::Arrives,
         server: server(event),
+        client: None,
         text: String::new(),
         args: Default::default(),
         key: false,

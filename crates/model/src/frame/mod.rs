@@ -627,6 +627,8 @@ pub struct Line {
     pub kind: EventKind,
     /// The server on which it happened; absent if it does not concern a single server.
     pub server: Option<ServerId>,
+    /// The customer that its text names, if any.
+    pub client: Option<ClientId>,
     /// The key of the text.
     pub text: String,
     /// The arguments of the text.

@@ -110,6 +110,7 @@ impl Change {
             at,
             kind,
             server: id,
+            client: None,
             text,
             args,
             key: self.is_key(),

@@ -6,14 +6,62 @@ use model::ids::{ClientId, ServerId};
 use model::shop::Item;
 use model::time::Time;
 use model::words::{Words, plain, word};
+use strum::IntoStaticStr;
 
 use super::labels::{self, args};
+
+/// The kinds of sentence. Their names are the suffixes of the text keys.
+#[derive(Clone, Copy, PartialEq, Eq, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case", const_into_str)]
+enum Kind {
+    AddServer,
+    Apart,
+    Buy,
+    BuyAt,
+    BuyInTurn,
+    Crash,
+    Cut,
+    Damage,
+    Delay,
+    DiskHangs,
+    Drop,
+    Duplicate,
+    ExactClock,
+    FastClock,
+    Heal,
+    Hold,
+    LateCopy,
+    LoseAnswer,
+    NewDisk,
+    Other,
+    Partition,
+    PartitionInstead,
+    Pause,
+    Reboot,
+    Release,
+    RemoveServer,
+    ReplaceServer,
+    Restart,
+    Resume,
+    Retry,
+    RetryNew,
+    Sell,
+    SlowClock,
+    SlowDisk,
+    SpeedUpDisk,
+    TimeOut,
+    TransferLeadership,
+    View,
+    ViewAt,
+    ViewStock,
+    ViewStockAt,
+    Wipe,
+}
 
 /// The data for one sentence. Related commands with the same time are merged into one step.
 struct CommandGroup {
     at: Time,
-    /// The suffix of the sentence's text key.
-    key: &'static str,
+    kind: Kind,
     client: Option<ClientId>,
     servers: Vec<ServerId>,
     other: Option<ServerId>,
@@ -26,8 +74,8 @@ pub fn told(commands: &[Timed], words: &Words) -> Vec<(Time, String)> {
     let mut steps: Vec<CommandGroup> = Vec::new();
     for timed in commands {
         let mut next = step(timed);
-        if next.key == "partition" && is_partitioned(&steps) {
-            next.key = "partition-instead";
+        if next.kind == Kind::Partition && is_partitioned(&steps) {
+            next.kind = Kind::PartitionInstead;
         }
         let is_merged = steps.last_mut().is_some_and(|last| last.at == next.at && try_merge(last, &next));
         if !is_merged {
@@ -39,8 +87,10 @@ pub fn told(commands: &[Timed], words: &Words) -> Vec<(Time, String)> {
 
 /// True if these steps leave the network partitioned. A further partition then replaces the current one.
 fn is_partitioned(steps: &[CommandGroup]) -> bool {
-    let mut keys = steps.iter().rev().map(|step| step.key);
-    keys.find(|key| key.starts_with("partition") || *key == "heal").is_some_and(|key| key != "heal")
+    let mut kinds = steps.iter().rev().map(|step| step.kind);
+    kinds
+        .find(|kind| matches!(kind, Kind::Partition | Kind::PartitionInstead | Kind::Heal))
+        .is_some_and(|kind| kind != Kind::Heal)
 }
 
 /// Describes the non-default options of a run in a sentence, or returns `None` if there are none. If
@@ -68,18 +118,20 @@ fn list<'a>(options: impl Iterator<Item = &'a (String, u32)>, words: &Words) -> 
 /// Merges `next` into `last` if one sentence can describe both. Returns whether it did.
 fn try_merge(last: &mut CommandGroup, next: &CommandGroup) -> bool {
     let same_servers = last.servers == next.servers;
-    match (last.key, next.key) {
-        ("crash", "restart") if same_servers => last.key = "reboot",
-        ("crash", "wipe") if same_servers => last.key = "new-disk",
-        ("new-disk", "restart") if same_servers => {}
-        ("crash", "crash") | ("restart", "restart") | ("time-out", "time-out") if !same_servers => {
+    match (last.kind, next.kind) {
+        (Kind::Crash, Kind::Restart) if same_servers => last.kind = Kind::Reboot,
+        (Kind::Crash, Kind::Wipe) if same_servers => last.kind = Kind::NewDisk,
+        (Kind::NewDisk, Kind::Restart) if same_servers => {}
+        (Kind::Crash, Kind::Crash) | (Kind::Restart, Kind::Restart) | (Kind::TimeOut, Kind::TimeOut)
+            if !same_servers =>
+        {
             last.servers.extend(&next.servers);
         }
-        ("buy" | "buy-in-turn", "buy") if (last.client, last.item) == (next.client, next.item) => {
-            (last.key, last.count) = ("buy-in-turn", last.count + next.count)
+        (Kind::Buy | Kind::BuyInTurn, Kind::Buy) if (last.client, last.item) == (next.client, next.item) => {
+            (last.kind, last.count) = (Kind::BuyInTurn, last.count + next.count)
         }
-        ("add-server", "add-server") => last.count += 1,
-        ("duplicate", "delay") => last.key = "late-copy",
+        (Kind::AddServer, Kind::AddServer) => last.count += 1,
+        (Kind::Duplicate, Kind::Delay) => last.kind = Kind::LateCopy,
         _ => return false,
     }
     true
@@ -87,53 +139,64 @@ fn try_merge(last: &mut CommandGroup, next: &CommandGroup) -> bool {
 
 fn step(timed: &Timed) -> CommandGroup {
     let one = |server: &ServerId| vec![*server];
-    let (key, client, servers, other) = match &timed.command {
-        Command::Buy { client, server: None, .. } => ("buy", Some(*client), vec![], None),
-        Command::Buy { client, server, .. } => ("buy-at", Some(*client), vec![], *server),
-        Command::Sell { client, .. } => ("sell", Some(*client), vec![], None),
-        Command::View { client, server: None } => ("view", Some(*client), vec![], None),
-        Command::View { client, server } => ("view-at", Some(*client), vec![], *server),
-        Command::ViewStock { client, server: None } => ("view-stock", Some(*client), vec![], None),
-        Command::ViewStock { client, server } => ("view-stock-at", Some(*client), vec![], *server),
-        Command::ClockRate { server, percent: ..100 } => ("slow-clock", None, one(server), None),
-        Command::ClockRate { server, percent: 100 } => ("exact-clock", None, one(server), None),
-        Command::ClockRate { server, .. } => ("fast-clock", None, one(server), None),
-        Command::Retry { client } => ("retry", Some(*client), vec![], None),
-        Command::RetryAsNew { client } => ("retry-new", Some(*client), vec![], None),
-        Command::LoseAnswer { client } => ("lose-answer", Some(*client), vec![], None),
-        Command::Crash { server } | Command::Tear { server, .. } => ("crash", None, one(server), None),
-        Command::Restart { server } => ("restart", None, one(server), None),
-        Command::PauseServer { server } => ("pause", None, one(server), None),
-        Command::ResumeServer { server } => ("resume", None, one(server), None),
-        Command::TimeOut { server } => ("time-out", None, one(server), None),
-        Command::SlowDisk { server, ms: None } => ("disk-hangs", None, one(server), None),
-        Command::SlowDisk { server, .. } => ("slow-disk", None, one(server), None),
-        Command::SpeedUpDisk { server } => ("speed-up-disk", None, one(server), None),
-        Command::AddServer => ("add-server", None, vec![], None),
-        Command::RemoveServer { server } => ("remove-server", None, one(server), None),
-        Command::ReplaceServer { server } => ("replace-server", None, one(server), None),
-        Command::TransferLeadership { server } => ("transfer-leadership", None, one(server), None),
-        Command::Damage { server, index: Some(0) } => ("wipe", None, one(server), None),
-        Command::Damage { server, .. } => ("damage", None, one(server), None),
+    let (kind, client, servers, other) = match &timed.command {
+        Command::Buy { client, server: None, .. } => (Kind::Buy, Some(*client), vec![], None),
+        Command::Buy { client, server, .. } => (Kind::BuyAt, Some(*client), vec![], *server),
+        Command::Sell { client, .. } => (Kind::Sell, Some(*client), vec![], None),
+        Command::View { client, server: None } => (Kind::View, Some(*client), vec![], None),
+        Command::View { client, server } => (Kind::ViewAt, Some(*client), vec![], *server),
+        Command::ViewStock { client, server: None } => (Kind::ViewStock, Some(*client), vec![], None),
+        Command::ViewStock { client, server } => (Kind::ViewStockAt, Some(*client), vec![], *server),
+        Command::ClockRate { server, percent: ..100 } => (Kind::SlowClock, None, one(server), None),
+        Command::ClockRate { server, percent: 100 } => (Kind::ExactClock, None, one(server), None),
+        Command::ClockRate { server, .. } => (Kind::FastClock, None, one(server), None),
+        Command::Retry { client } => (Kind::Retry, Some(*client), vec![], None),
+        Command::RetryAsNew { client } => (Kind::RetryNew, Some(*client), vec![], None),
+        Command::LoseAnswer { client } => (Kind::LoseAnswer, Some(*client), vec![], None),
+        Command::Crash { server } | Command::Tear { server, .. } => (Kind::Crash, None, one(server), None),
+        Command::Restart { server } => (Kind::Restart, None, one(server), None),
+        Command::PauseServer { server } => (Kind::Pause, None, one(server), None),
+        Command::ResumeServer { server } => (Kind::Resume, None, one(server), None),
+        Command::TimeOut { server } => (Kind::TimeOut, None, one(server), None),
+        Command::SlowDisk { server, ms: None } => (Kind::DiskHangs, None, one(server), None),
+        Command::SlowDisk { server, .. } => (Kind::SlowDisk, None, one(server), None),
+        Command::SpeedUpDisk { server } => (Kind::SpeedUpDisk, None, one(server), None),
+        Command::AddServer => (Kind::AddServer, None, vec![], None),
+        Command::RemoveServer { server } => (Kind::RemoveServer, None, one(server), None),
+        Command::ReplaceServer { server } => (Kind::ReplaceServer, None, one(server), None),
+        Command::TransferLeadership { server } => (Kind::TransferLeadership, None, one(server), None),
+        Command::Damage { server, index: Some(0) } => (Kind::Wipe, None, one(server), None),
+        Command::Damage { server, .. } => (Kind::Damage, None, one(server), None),
         Command::Partition { groups, .. } => match groups.iter().min_by_key(|group| group.len()) {
-            Some(few) if groups.len() > 1 => ("partition", None, few.clone(), None),
-            _ => ("heal", None, vec![], None),
+            Some(few) if groups.len() > 1 => (Kind::Partition, None, few.clone(), None),
+            _ => (Kind::Heal, None, vec![], None),
         },
-        Command::Cut { from, to, both: true } => ("apart", None, vec![*from, *to], None),
-        Command::Cut { from, to, .. } => ("cut", None, one(from), Some(*to)),
-        Command::Hold { from, to } => ("hold", None, one(from), Some(*to)),
-        Command::Release { from, to } => ("release", None, one(from), Some(*to)),
-        Command::Heal { .. } | Command::HealAll => ("heal", None, vec![], None),
-        Command::Drop { .. } => ("drop", None, vec![], None),
-        Command::Duplicate { .. } => ("duplicate", None, vec![], None),
-        Command::Delay { .. } => ("delay", None, vec![], None),
-        _ => ("other", None, vec![], None),
+        Command::Cut { from, to, both: true } => (Kind::Apart, None, vec![*from, *to], None),
+        Command::Cut { from, to, .. } => (Kind::Cut, None, one(from), Some(*to)),
+        Command::Hold { from, to } => (Kind::Hold, None, one(from), Some(*to)),
+        Command::Release { from, to } => (Kind::Release, None, one(from), Some(*to)),
+        Command::Heal { .. } | Command::HealAll => (Kind::Heal, None, vec![], None),
+        Command::Drop { .. } => (Kind::Drop, None, vec![], None),
+        Command::Duplicate { .. } => (Kind::Duplicate, None, vec![], None),
+        Command::Delay { .. } => (Kind::Delay, None, vec![], None),
+        Command::CrashLeader
+        | Command::Rule(_)
+        | Command::Network { .. }
+        | Command::Pace { .. }
+        | Command::Option { .. }
+        | Command::WebServers { .. }
+        | Command::Users { .. }
+        | Command::Burst { .. }
+        | Command::DeclareFinal { .. }
+        | Command::Bet { .. }
+        | Command::AppendEmpty { .. }
+        | Command::Recap => (Kind::Other, None, vec![], None),
     };
     let (item, count) = match timed.command {
         Command::Buy { item, count, .. } | Command::Sell { item, count, .. } => (Some(item), count),
         _ => (None, None),
     };
-    CommandGroup { at: timed.at, key, client, servers, other, item, count: count.unwrap_or(1).max(1) }
+    CommandGroup { at: timed.at, kind, client, servers, other, item, count: count.unwrap_or(1).max(1) }
 }
 
 fn sentence(step: &CommandGroup, words: &Words) -> String {
@@ -144,9 +207,10 @@ fn sentence(step: &CommandGroup, words: &Words) -> String {
         }
         _ => names.concat(),
     };
-    let has_many = matches!(step.key, "crash" | "restart" | "time-out" | "partition") && names.len() > 1;
+    let has_many =
+        matches!(step.kind, Kind::Crash | Kind::Restart | Kind::TimeOut | Kind::Partition) && names.len() > 1;
     let many = if has_many || step.count > 1 && step.item.is_none() { "-many" } else { "" };
-    let key = format!("step.{}{many}", step.key);
+    let key = format!("step.{}{many}", step.kind.into_str());
     let mut args = args([("servers", plain(servers)), ("count", plain(step.count))]);
     if let Some(item) = step.item {
         let amount = if step.count > 1 { "several" } else { "one" };

@@ -7,7 +7,7 @@ use model::shop::ReadTarget;
 use model::words::{plain, word};
 use raft::{Change, ChangeRefusal, Note, Payload, StartRefusal, StepDown, VoteRefusal};
 
-use super::{EventText, name};
+use super::EventText;
 use crate::narration::entries::shop_answer;
 
 /// `None` for a note that has no line of its own. The match has no wildcard, so that a new note does not compile
@@ -78,11 +78,11 @@ pub(crate) fn note_text(server: ServerId, note: &Note) -> Option<EventText> {
             let text = at(EventKind::Applies).with("entry", plain(entry.id.index));
             match entry.payload {
                 Payload::Request { client, number, .. } if *duplicate => {
-                    text.variant(".duplicate").with("name", name(client)).with("number", plain(number))
+                    text.variant(".duplicate").about(client).with("number", plain(number))
                 }
                 // Machines have a ledger instead of a log, so there is no entry to name.
                 Payload::Request { client, number, .. } if !server.is_in_a_cluster() => {
-                    text.variant(".machine").with("name", name(client)).with("number", plain(number))
+                    text.variant(".machine").about(client).with("number", plain(number))
                 }
                 _ => text.variant(".first"),
             }
@@ -200,7 +200,7 @@ pub(crate) fn note_text(server: ServerId, note: &Note) -> Option<EventText> {
 }
 
 fn client_text(kind: EventKind, server: ServerId, client: ClientId) -> EventText {
-    EventText::at(kind, server).with("name", name(client)).with("client", plain(client))
+    EventText::at(kind, server).about(client).with("client", plain(client))
 }
 
 fn refusal_text(text: EventText, why: VoteRefusal) -> EventText {

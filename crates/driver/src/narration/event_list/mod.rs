@@ -29,6 +29,7 @@ pub fn line(sim: &Sim, event: &TraceEvent) -> Option<Line> {
         at: event.at,
         kind: text.kind,
         server: text.server,
+        client: text.client,
         text: format!("event.{}{}", text.kind, text.variant),
         args: text.args,
         key: text.key,
@@ -41,6 +42,7 @@ pub(super) struct EventText {
     /// The suffix of the text key, such as `.quorum`. Empty if the kind has only one text.
     variant: &'static str,
     server: Option<ServerId>,
+    client: Option<ClientId>,
     /// Whether this is a key event, at which "next key event" stops.
     key: bool,
     args: Args,
@@ -48,11 +50,15 @@ pub(super) struct EventText {
 
 impl EventText {
     fn new(kind: EventKind) -> EventText {
-        EventText { kind, variant: "", server: None, key: false, args: Args::new() }
+        EventText { kind, variant: "", server: None, client: None, key: false, args: Args::new() }
     }
 
     pub(super) fn at(kind: EventKind, server: ServerId) -> EventText {
         EventText { server: Some(server), ..EventText::new(kind) }.with("server", machine(server))
+    }
+
+    pub(super) fn about(self, client: ClientId) -> EventText {
+        EventText { client: Some(client), ..self }.with("name", name(client))
     }
 
     pub(super) fn variant(self, variant: &'static str) -> EventText {
@@ -106,7 +112,7 @@ pub fn is_in_scripts(event: &TraceEvent) -> bool {
     !is_heartbeat || has_note(&event.details, is_change)
 }
 
-fn has_note(details: &[Detail], is_it: fn(&Note) -> bool) -> bool {
+pub(super) fn has_note(details: &[Detail], is_it: impl Fn(&Note) -> bool) -> bool {
     details.iter().any(|detail| matches!(detail, Detail::Noted { note, .. } if is_it(note)))
 }
 
@@ -219,27 +225,24 @@ fn detail_text(detail: &Detail) -> Option<EventText> {
         Detail::AskedRead { client, server, target, attempt, .. } => {
             let text = EventText::new(EventKind::AsksViewAgain)
                 .variant(stock_variant(*target))
-                .with("name", name(*client))
+                .about(*client)
                 .with("server", machine(*server));
             Some(text.with("attempt", plain(attempt)))
         }
         Detail::Saw { client, server, view, .. } if view.target == ReadTarget::Stock => {
             let [swords, shields] = Item::ALL.map(|item| plain(grouped(view.account.count(item))));
             let text = EventText::new(EventKind::Sees).variant(".stock").key();
-            let text = text.with("name", name(*client)).with("server", machine(*server));
+            let text = text.about(*client).with("server", machine(*server));
             Some(text.with("entry", plain(view.as_of)).with("swords", swords).with("shields", shields))
         }
         Detail::Saw { client, server, latest, view, .. } => {
             let text = EventText::new(EventKind::Sees).variant(if *latest { ".latest" } else { ".old" });
-            let text = text.with("name", name(*client)).with("server", machine(*server)).key();
+            let text = text.about(*client).with("server", machine(*server)).key();
             Some(text.with("entry", plain(view.as_of)).with("money", plain(grouped(view.account.money))))
         }
-        Detail::GaveUpRead { client, target, .. } => Some(
-            EventText::new(EventKind::SeesNothing)
-                .variant(stock_variant(*target))
-                .with("name", name(*client))
-                .key(),
-        ),
+        Detail::GaveUpRead { client, target, .. } => {
+            Some(EventText::new(EventKind::SeesNothing).variant(stock_variant(*target)).about(*client).key())
+        }
         Detail::Asked { client, number, server, attempt, .. } => {
             let text = request_text(EventKind::TriesAgain, *client, *number).with("server", machine(*server));
             Some(text.with("attempt", plain(attempt)))
@@ -262,10 +265,7 @@ fn stock_variant(target: ReadTarget) -> &'static str {
 }
 
 fn request_text(kind: EventKind, client: ClientId, number: RequestNumber) -> EventText {
-    EventText::new(kind)
-        .with("name", name(client))
-        .with("client", plain(client))
-        .with("number", plain(number))
+    EventText::new(kind).about(client).with("client", plain(client)).with("number", plain(number))
 }
 
 fn command_text(sim: &Sim, command: &Command, details: &[Detail]) -> EventText {
@@ -330,7 +330,7 @@ fn command_text(sim: &Sim, command: &Command, details: &[Detail]) -> EventText {
         Command::Drop { .. } => intercepted_text(EventKind::Drop, details),
         Command::Duplicate { .. } => intercepted_text(EventKind::Duplicate, details),
         Command::Delay { .. } => intercepted_text(EventKind::Delay, details),
-        Command::LoseAnswer { client } => EventText::new(EventKind::LoseAnswer).with("name", name(*client)),
+        Command::LoseAnswer { client } => EventText::new(EventKind::LoseAnswer).about(*client),
         Command::Buy { .. } => trade_text(EventKind::Buy, details),
         Command::Sell { .. } => trade_text(EventKind::Sell, details),
         Command::Retry { .. } => trade_text(EventKind::Retry, details),
@@ -447,7 +447,7 @@ fn view_text(details: &[Detail]) -> EventText {
         }
         ReadTarget::Stock => EventText::new(EventKind::ViewStock),
     };
-    text.with("name", name(client)).with("server", machine(server)).key()
+    text.about(client).with("server", machine(server)).key()
 }
 
 fn intercepted_text(kind: EventKind, details: &[Detail]) -> EventText {

@@ -17,7 +17,7 @@ use raft::shop::{Goods, Outcome, Trade};
 use raft::{Note, Payload};
 use simulation::sim::{Cause, Detail, Sim, TraceEvent};
 
-use super::{EventText, name, priority};
+use super::{EventText, priority};
 use crate::narration::entries::shop_answer;
 
 /// The maximum number of records per line. The newest ones are shown.
@@ -133,8 +133,7 @@ fn in_memory(details: &[Detail]) -> Option<EventText> {
             note: Note::Applies { entry, outcome: Some(Outcome::Done), duplicate: false },
         } => {
             let (client, number) = entry.payload.request()?;
-            let text =
-                EventText::at(EventKind::Applies, *server).variant(".memory").with("name", name(client));
+            let text = EventText::at(EventKind::Applies, *server).variant(".memory").about(client);
             Some(text.with("number", plain(number)).key())
         }
         _ => None,

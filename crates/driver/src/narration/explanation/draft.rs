@@ -161,11 +161,6 @@ pub struct Decided {
 }
 
 impl Decided {
-    /// The last segment of the decision's text key.
-    pub fn name(&self) -> &'static str {
-        self.draft.decision
-    }
-
     pub fn explanation(&self) -> Explanation {
         let Decided { server, previous_term, ref draft } = *self;
         let ground = |DraftGround { key, is_skipped, pins }: &DraftGround| Ground {

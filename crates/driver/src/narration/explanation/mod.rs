@@ -26,6 +26,7 @@ use draft::Draft;
 use simulation::sim::{Cause, Detail, Sim, TraceEvent};
 
 pub use draft::Decided;
+pub use replication::withholds_commit;
 
 /// The most telling decision of an event, if it has one. `tracker` must not have seen the event yet.
 pub fn decision(sim: &Sim, event: &TraceEvent, tracker: &ChangeTracker) -> Option<Decided> {

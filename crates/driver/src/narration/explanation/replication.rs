@@ -10,6 +10,12 @@ use super::{Context, Draft, entry_pin, requiring_majority};
 
 const PREV: [&str; 2] = ["prev", "prev-term"];
 
+/// Whether a leader has enough copies of an entry, but does not commit it because it is from an older term.
+pub fn withholds_commit(leader: &Node, index: Index, holders: u8) -> bool {
+    let is_old = leader.log().id_at(index).is_some_and(|id| id.term != leader.term());
+    is_old && index > leader.commit_index() && holders >= leader.copies_needed()
+}
+
 impl Context<'_> {
     pub(super) fn replication(&self, note: &Note) -> Option<Draft> {
         Some(match *note {
@@ -24,9 +30,8 @@ impl Context<'_> {
                 .with("entry", entry.index)
                 .because("had-confirmed", self.own_entry(entry.index)),
             Note::Matched { follower, upto, holders, before, matched } => {
-                let is_old = self.node.log().id_at(upto).is_some_and(|id| id.term != self.node.term());
-                let could_commit = upto > self.node.commit_index() && holders >= self.node.copies_needed();
-                let decision = if is_old && could_commit { "does-not-commit" } else { "matches" };
+                let decision =
+                    if withholds_commit(self.node, upto, holders) { "does-not-commit" } else { "matches" };
                 let draft = Draft::paper(decision, "§5.3, §5.4.2")
                     .with("peer", follower)
                     .with("old-match", before)

@@ -148,7 +148,7 @@ impl Steps {
     ) -> Option<HeadlineKind> {
         let is_command = matches!(event.cause, Cause::Command(_));
         let told = headline.or_else(|| {
-            let is_told = is_command || routine::concerns_story(sim, &report.line);
+            let is_told = is_command || routine::concerns_story(sim, event, &report.line);
             is_told.then(|| HeadlineKind::Event(Box::new(report.line.clone())))
         });
         let is_crowd = sim.clients().len() > DETAILED_CLIENTS_MAX;
@@ -157,7 +157,7 @@ impl Steps {
         if told.as_ref().is_some_and(|told| told.is_violation() || *told == HeadlineKind::SplitVote) {
             report.decided = None;
         }
-        let first = self.broadcasts.first_receiver(sim, &report.line, is_command);
+        let first = self.broadcasts.first_receiver(sim, event, &report.line);
         if told.is_some() || first.is_none() && !routine::is_routine(sim, event, report) {
             report.line.stride = match told {
                 _ if report.line.kind == EventKind::Recap => Stride::Term,

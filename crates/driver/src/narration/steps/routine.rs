@@ -1,29 +1,33 @@
 //! Tells steps from the routine lines of the event list.
 
 use model::frame::{EventKind, HeadlineKind, Line};
-use model::words::word;
-use raft::{Note, Role};
+use raft::{Note, Role, StepDown, VoteRefusal};
 
 use super::Report;
-use simulation::sim::{Detail, Sim, TraceEvent};
+use crate::narration::event_list::has_note;
+use crate::narration::explanation::withholds_commit;
+use simulation::sim::{Answer, Cause, Detail, Sim, TraceEvent};
 
 /// How many broadcasts may overlap.
 const BROADCASTS_MAX: usize = 8;
 
-/// Whether a line without a headline only reports that things take their course.
+/// Whether a line without a headline reports something that is no decision, or a decision without effect.
 pub fn is_routine(sim: &Sim, event: &TraceEvent, report: &Report) -> bool {
-    let decision = report.decided.as_ref().map(|decided| decided.name());
     match report.line.kind {
         EventKind::Synced | EventKind::Waits | EventKind::SendsAgain | EventKind::CountsVote => true,
-        EventKind::Arrives => decision != Some("goes-back"),
-        EventKind::Matched => decision != Some("does-not-commit"),
-        EventKind::Applies => decision.is_none(),
+        EventKind::Arrives => !has_note(&event.details, |note| matches!(note, Note::GoesBack { .. })),
+        EventKind::Matched => !event.details.iter().any(|detail| match *detail {
+            Detail::Noted { server, note: Note::Matched { upto, holders, .. } } => {
+                sim.node(server).is_some_and(|leader| withholds_commit(leader, upto, holders))
+            }
+            _ => false,
+        }),
+        EventKind::Applies => report.decided.is_none(),
         // Those that concern a customer have a headline.
         EventKind::Learns | EventKind::Lost => true,
-        EventKind::Votes | EventKind::WouldVote | EventKind::RefusesVote => event
-            .details
-            .iter()
-            .any(|detail| matches!(detail, Detail::Noted { note, .. } if is_late_vote(sim, note))),
+        EventKind::Votes | EventKind::WouldVote | EventKind::RefusesVote => {
+            has_note(&event.details, |note| is_late_vote(sim, note))
+        }
         _ => false,
     }
 }
@@ -43,7 +47,7 @@ fn is_late_vote(sim: &Sim, note: &Note) -> bool {
 }
 
 /// Whether the Story view tells a line that has no headline of its own.
-pub fn concerns_story(sim: &Sim, line: &Line) -> bool {
+pub fn concerns_story(sim: &Sim, event: &TraceEvent, line: &Line) -> bool {
     use EventKind::{
         AsksViewAgain, Commits, ConfirmsLead, KnowsRequest, Leads, Learns, Lost, MissesEntry, QueueFull,
         RefusesGivenUp, StepsDown,
@@ -53,9 +57,14 @@ pub fn concerns_story(sim: &Sim, line: &Line) -> bool {
         Commits | Leads | MissesEntry => false,
         // A message to a client has no server.
         Lost => line.server.is_none(),
-        Learns => line.args.get("answer") != Some(&word("answer.accepted")),
+        Learns => {
+            !event.details.iter().any(|it| matches!(it, Detail::Learned { answer: Answer::Accepted, .. }))
+        }
         // A candidate that gives up is no news, unlike a leader.
-        StepsDown => sim.leader().is_none() && !line.text.ends_with("newer-generation"),
+        StepsDown => {
+            sim.leader().is_none()
+                && !has_note(&event.details, |note| *note == Note::StepsDown { why: StepDown::NewerTerm })
+        }
         _ => line.key,
     }
 }
@@ -65,7 +74,7 @@ pub fn concerns_one_customer(headline: &HeadlineKind) -> bool {
     use HeadlineKind::{Campaign, Elected, Event, OldLeader, PreVote, SplitVote};
     match headline {
         PreVote { .. } | Campaign { .. } | SplitVote | Elected { .. } | OldLeader { .. } => false,
-        Event(line) => line.args.contains_key("name"),
+        Event(line) => line.client.is_some(),
         other => !other.is_violation(),
     }
 }
@@ -76,19 +85,22 @@ pub struct Broadcasts(Vec<Line>);
 
 impl Broadcasts {
     /// If another server has just done the same as in `line`, the number of that event.
-    pub fn first_receiver(&mut self, sim: &Sim, line: &Line, is_command: bool) -> Option<u64> {
+    pub fn first_receiver(&mut self, sim: &Sim, event: &TraceEvent, line: &Line) -> Option<u64> {
         use EventKind::{
             AdoptsTerm, Appends, Applies, Campaigns, Leads, LearnsCommitIndex, RefusesVote, RejectsOldTerm,
             SessionExpires, StartsPreVote, TakesSnapshot, WouldVote,
         };
-        if is_command || matches!(line.kind, StartsPreVote | Campaigns | Leads) {
+        if matches!(event.cause, Cause::Command(_)) || matches!(line.kind, StartsPreVote | Campaigns | Leads)
+        {
             self.0.clear();
         }
         let may_repeat = match line.kind {
             AdoptsTerm | Applies | LearnsCommitIndex | RejectsOldTerm | SessionExpires | TakesSnapshot
             | WouldVote => true,
             Appends => !sim.leaders().any(|(leader, _)| Some(leader) == line.server),
-            RefusesVote => line.text.ends_with("leader-alive"),
+            RefusesVote => has_note(&event.details, |note| {
+                matches!(note, Note::RefusesVote { why: VoteRefusal::LeaderAlive, .. })
+            }),
             _ => false,
         };
         if !may_repeat {
