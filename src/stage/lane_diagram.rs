@@ -14,6 +14,7 @@ use crate::store::{Store, UiAction};
 use crate::widgets::frame_memo;
 use crate::widgets::shapes::ShapeGroup;
 use model::frame::Line;
+use model::time::Time;
 use model::timeline::History;
 use model::words::{Words, plain};
 use scene::graphics::shape::Shape;
@@ -46,54 +47,27 @@ pub fn Timeline(
         let history = store.history.get()?;
         Some(store.words.with_value(|words| Diagram::new(history, is_upright.get(), selected.get(), words)))
     });
-    let with = move |look: fn(&Diagram) -> f64| {
-        picture.with(|picture| picture.as_ref().map(look).unwrap_or_default())
-    };
-    let (length, breadth) =
-        (Memo::new(move |_| with(|picture| picture.axis.length)), Memo::new(move |_| with(Diagram::breadth)));
-    let frame = NodeRef::<html::Div>::new();
-    // The visible range of the time axis.
-    let visible_range = RwSignal::new(0.0..1_200.0);
-    let look = move || {
-        if let Some(frame) = frame.get_untracked() {
-            let (from, size) = match is_upright.get_untracked() {
-                true => (frame.scroll_top(), frame.client_height()),
-                false => (frame.scroll_left(), frame.client_width()),
-            };
-            visible_range.set(f64::from(from)..f64::from(from + size));
-        }
-    };
-    let scroll_to = move |along: f64| {
-        if let Some(frame) = frame.get_untracked() {
-            let to = along as i32;
-            if is_upright.get_untracked() { frame.set_scroll_top(to) } else { frame.set_scroll_left(to) }
-        }
-        look();
-    };
-    let resized = window_event_listener(leptos::ev::resize, move |_| look());
+    let length = Memo::new(move |_| picture.with(|it| it.as_ref().map_or(0.0, |it| it.axis.length)));
+    let breadth = Memo::new(move |_| picture.with(|it| it.as_ref().map_or(0.0, Diagram::breadth)));
+    let scroller =
+        Scroller { element: NodeRef::new(), visible_range: RwSignal::new(0.0..1_200.0), is_upright };
+    let resized = window_event_listener(leptos::ev::resize, move |_| scroller.measure());
     on_cleanup(move || resized.remove());
     let now = frame_memo(store, |frame| frame.at);
-    // Scrolls a position into view: initially the violation if there is one, and later the current time
-    // or the event selected with the keyboard.
-    let show = move |along: f64| {
-        let Range { start, end } = visible_range.get_untracked();
-        if !(start + HEADER_LENGTH + 20.0..end - 40.0).contains(&along) {
-            scroll_to((along - 0.7 * (end - start)).max(0.0));
-        }
-    };
+    // Show the violation at first, if there is one, and the current time while playing.
     Effect::new(move |before: Option<()>| {
         let now = now.get();
         if before.is_none() || store.playing.get_untracked() {
-            let along = picture.with_untracked(|picture| {
+            let position = picture.with_untracked(|picture| {
                 let picture = picture.as_ref()?;
                 let violation_at = picture.broken_at().filter(|_| before.is_none());
                 Some(picture.axis.at(violation_at.or(now)?))
             });
             request_animation_frame(move || {
                 // The timeline may have been unmounted before this callback runs.
-                if frame.try_get_untracked().flatten().is_some() {
-                    look();
-                    along.into_iter().for_each(show);
+                if scroller.element.try_get_untracked().flatten().is_some() {
+                    scroller.measure();
+                    position.into_iter().for_each(|position| scroller.reveal(position));
                 }
             });
         }
@@ -101,7 +75,7 @@ pub fn Timeline(
     // The chunks to draw, and the range of the time axis that they cover. Scrolling within that range
     // redraws nothing.
     let covered = Memo::new(move |_| {
-        let (length, Range { start, end }) = (length.get(), visible_range.get());
+        let (length, Range { start, end }) = (length.get(), scroller.visible_range.get());
         let last = (end.min(length) / CHUNK_LENGTH) as usize;
         // Include the previous chunk, because its messages can extend into this one.
         let parts = ((start / CHUNK_LENGTH) as usize).saturating_sub(1)..last + 1;
@@ -121,9 +95,9 @@ pub fn Timeline(
     let lanes = drawn(picture, move |picture| store.words.with_value(|words| picture.lanes(words)));
     let heads = drawn(picture, move |picture| store.words.with_value(|words| picture.lane_headers(words)));
     // Lengths along the time axis: heights on a phone, widths elsewhere.
-    let along =
+    let pixels =
         move |is_height: bool, length: f64| (is_upright.get() == is_height).then(|| format!("{length}px"));
-    let size = move |is_height: bool| along(is_height, length.get());
+    let size = move |is_height: bool| pixels(is_height, length.get());
     let heads_box = move || match is_upright.get() {
         true => format!("0 0 {} 52", breadth.get()),
         false => format!("0 0 {} {}", HEADER_LENGTH - 12.0, breadth.get()),
@@ -135,42 +109,7 @@ pub fn Timeline(
         store.dispatch(UiAction::Pause);
         selected.set(step.and_then(|step| step.get_attribute("data-step")?.parse().ok()));
     };
-    let on_key = move |event: KeyboardEvent| {
-        let (along, across) = match event.key().as_str() {
-            "ArrowRight" => (1, 0),
-            "ArrowLeft" => (-1, 0),
-            "ArrowDown" => (0, 1),
-            "ArrowUp" => (0, -1),
-            "Home" | "End" => {
-                event.prevent_default();
-                event.stop_propagation();
-                return scroll_to(if event.key() == "Home" { 0.0 } else { length.get_untracked() });
-            }
-            "Escape" if selected.get_untracked().is_some() => {
-                event.stop_propagation();
-                return selected.set(None);
-            }
-            _ => return,
-        };
-        event.prevent_default();
-        event.stop_propagation();
-        let (along, across) = if is_upright.get_untracked() { (across, along) } else { (along, across) };
-        let next = picture.with_untracked(|picture| {
-            let picture = picture.as_ref()?;
-            let Some(here) = selected.get_untracked() else { return picture.latest(now.get_untracked()?) };
-            if across == 0 {
-                picture.adjacent_in_lane(here, along > 0)
-            } else {
-                picture.nearest_in_adjacent_lane(here, across)
-            }
-        });
-        if let Some(next) = next {
-            selected.set(Some(next));
-            show(picture.with_untracked(|picture| {
-                picture.as_ref().map_or(0.0, |picture| picture.axis_position(next))
-            }));
-        }
-    };
+    let on_key = move |event| on_key(&event, picture, selected, scroller, now.get_untracked());
     view! {
         <div class="picture long" class:downwards=is_upright style=("--breadth", move || format!("{}px", breadth.get()))>
             <div
@@ -179,8 +118,8 @@ pub fn Timeline(
                 role="application"
                 aria-label=store.text("history.name")
                 aria-describedby="told-step"
-                node_ref=frame
-                on:scroll=move |_| look()
+                node_ref=scroller.element
+                on:scroll=move |_| scroller.measure()
                 on:keydown=on_key
             >
                 <div class="run" style:width=move || size(false) style:height=move || size(true)>
@@ -190,10 +129,10 @@ pub fn Timeline(
                     <svg
                         class="cluster"
                         viewBox=view_box
-                        style:left=move || along(false, drawn_from())
-                        style:width=move || along(false, drawn_length())
-                        style:top=move || along(true, drawn_from())
-                        style:height=move || along(true, drawn_length())
+                        style:left=move || pixels(false, drawn_from())
+                        style:width=move || pixels(false, drawn_length())
+                        style:top=move || pixels(true, drawn_from())
+                        style:height=move || pixels(true, drawn_length())
                         on:click=pick
                         aria-hidden="true"
                     >
@@ -208,6 +147,89 @@ pub fn Timeline(
                 <ExportButtons store/>
             </div>
         </div>
+    }
+}
+
+/// The element that scrolls along the time axis.
+#[derive(Clone, Copy)]
+struct Scroller {
+    element: NodeRef<html::Div>,
+    visible_range: RwSignal<Range<f64>>,
+    is_upright: Signal<bool>,
+}
+
+impl Scroller {
+    fn measure(self) {
+        let Some(element) = self.element.get_untracked() else { return };
+        let (from, size) = match self.is_upright.get_untracked() {
+            true => (element.scroll_top(), element.client_height()),
+            false => (element.scroll_left(), element.client_width()),
+        };
+        self.visible_range.set(f64::from(from)..f64::from(from + size));
+    }
+
+    fn scroll_to(self, position: f64) {
+        let Some(element) = self.element.get_untracked() else { return };
+        match self.is_upright.get_untracked() {
+            true => element.set_scroll_top(position as i32),
+            false => element.set_scroll_left(position as i32),
+        }
+        self.measure();
+    }
+
+    /// Scrolls a position into view, unless it is visible.
+    fn reveal(self, position: f64) {
+        let Range { start, end } = self.visible_range.get_untracked();
+        if !(start + HEADER_LENGTH + 20.0..end - 40.0).contains(&position) {
+            self.scroll_to((position - 0.7 * (end - start)).max(0.0));
+        }
+    }
+}
+
+/// Moves the selection with the arrow keys, and scrolls with Home and End.
+fn on_key(
+    event: &KeyboardEvent,
+    picture: Memo<Option<Diagram>>,
+    selected: RwSignal<Option<usize>>,
+    scroller: Scroller,
+    now: Option<Time>,
+) {
+    let (along, across) = match event.key().as_str() {
+        "ArrowRight" => (1, 0),
+        "ArrowLeft" => (-1, 0),
+        "ArrowDown" => (0, 1),
+        "ArrowUp" => (0, -1),
+        "Home" | "End" => {
+            event.prevent_default();
+            event.stop_propagation();
+            let end = picture.with_untracked(|it| it.as_ref().map_or(0.0, |it| it.axis.length));
+            return scroller.scroll_to(if event.key() == "Home" { 0.0 } else { end });
+        }
+        "Escape" if selected.get_untracked().is_some() => {
+            event.stop_propagation();
+            return selected.set(None);
+        }
+        _ => return,
+    };
+    event.prevent_default();
+    event.stop_propagation();
+    let (along, across) = if scroller.is_upright.get_untracked() { (across, along) } else { (along, across) };
+    let next = picture.with_untracked(|picture| {
+        let picture = picture.as_ref()?;
+        let Some(here) = selected.get_untracked() else { return picture.latest(now?) };
+        if across == 0 {
+            picture.adjacent_in_lane(here, along > 0)
+        } else {
+            picture.nearest_in_adjacent_lane(here, across)
+        }
+    });
+    if let Some(next) = next {
+        selected.set(Some(next));
+        scroller.reveal(
+            picture.with_untracked(|picture| {
+                picture.as_ref().map_or(0.0, |picture| picture.axis_position(next))
+            }),
+        );
     }
 }
 

@@ -21,6 +21,14 @@ const CLIENT_WIDTH: f64 = 104.0;
 const SEAT_HEIGHT: f64 = 108.0;
 const FOOTER_HEIGHT: f64 = majority::HEIGHT + 6.0;
 const CARD_WIDTH: f64 = 262.0;
+/// On a phone, the card lies below the picture, and the client below the rows.
+const UPRIGHT_CARD_HEIGHT: f64 = 186.0;
+const UPRIGHT_CLIENT_HEIGHT: f64 = 80.0;
+
+/// From this distance between rows on, a note fits under each of them.
+const PITCH_WITH_NOTES: f64 = 54.0;
+/// Below this height, the servers of the ring are drawn smaller.
+const LOW_RING: f64 = 320.0;
 
 /// The distances between two rows. The largest leaves room for a note under every row.
 const PITCHES: (f64, f64) = (26.0, 64.0);
@@ -52,8 +60,10 @@ pub struct RaftLayout {
 
 impl RaftLayout {
     pub fn new(frame: &Frame, viewport: Viewport) -> RaftLayout {
-        let (is_upright, count) = (viewport.is_upright(), frame.servers.len() as f64);
-        let (mut panels, mut size) = (viewport.panels_for(frame), viewport.size());
+        let is_upright = viewport.is_upright();
+        let count = frame.servers.len() as f64;
+        let mut panels = viewport.panels_for(frame);
+        let mut size = viewport.size();
         let card_width =
             if viewport.has_card && !is_upright && size.x > 3.0 * CARD_WIDTH { CARD_WIDTH } else { 0.0 };
         panels.caches &= card_width == 0.0 || !panels.ring && !panels.logs;
@@ -61,10 +71,11 @@ impl RaftLayout {
             && !viewport.is_slide
             && !is_upright
             && frame.recorded.is_none()
-            && size.y > (130.0 + 32.0 * count).min(380.0);
+            && size.y > height_for_descriptions(count);
         let heading = if describes_entries { 2.0 * LINE + 12.0 } else { LINE + 9.0 };
         let footer = if is_upright && panels.ring { 0.0 } else { FOOTER_HEIGHT };
-        let around_rows = heading + footer + if is_upright && panels.caches { 80.0 } else { 0.0 };
+        let around_rows =
+            heading + footer + if is_upright && panels.caches { UPRIGHT_CLIENT_HEIGHT } else { 0.0 };
         // If even the lowest rows do not fit, the whole picture has to shrink.
         size.y = size.y.max(if panels.has_rows() { around_rows + LINE + PITCHES.0 * count } else { 0.0 });
         let whole = Rect { left: 0.0, top: 0.0, width: size.x - card_width, height: size.y };
@@ -72,38 +83,18 @@ impl RaftLayout {
 
         let room = area.height - around_rows;
         let (pitch, gap, spare) = match room / count {
-            pitch if pitch >= 54.0 => (pitch.min(PITCHES.1), LINE + 3.0, 0.0),
+            pitch if pitch >= PITCH_WITH_NOTES => (pitch.min(PITCHES.1), LINE + 3.0, 0.0),
             _ => ((room - LINE) / count, 5.0, LINE),
         };
         let (tile_height, height) = ((pitch - gap).floor(), pitch * count + spare);
-        // The clients' messages travel beside the reply caches. Without the ring, there is room for their names.
-        let beside = match (panels.caches, is_upright) {
-            (false, _) => 0.0,
-            (true, true) => 46.0,
-            (true, false) => {
-                CLIENT_WIDTH
-                    + if panels.ring && panels.logs {
-                        if viewport.is_slide { 52.0 } else { 76.0 }
-                    } else {
-                        150.0
-                    }
-            }
-        };
+        let beside = width_beside_rows(panels, viewport);
         let top = area.top + heading + if is_upright { 0.0 } else { (room - height) / 2.0 };
         let rows = Rect { left: area.left, top, width: area.width - beside, height };
-        let cache_width = match frame.clients.len() {
-            _ if !panels.caches => 0.0,
-            1 => 108.0,
-            _ => 130.0,
-        };
+        let cache_width = if panels.caches { cache_width(frame.clients.len()) } else { 0.0 };
         let gutter_end = rows.right() - cache_width;
         let gutter = if panels.ring || panels.caches || is_upright { 34.0 } else { 130.0 };
 
-        // A leader does not grow here, so its crown needs less room than the ring leaves for it.
-        let saving = if count <= 5.0 { CROWN_SAVING } else { 0.0 };
-        let ring_area = Rect { top: -saving, height: ring_area.height + saving, ..ring_area };
-        let scales = (SERVER_SCALES[0], SERVER_SCALES[if ring_area.height < 320.0 { 1 } else { 2 }]);
-        let ring = panels.ring.then(|| Ring::fit(frame.servers.len(), ring_area, 0.0, scales, true));
+        let ring = panels.ring.then(|| fit_ring(frame.servers.len(), ring_area));
         let in_row = |nth: usize| {
             Point::new(rows.left + BADGE_WIDTH / 2.0, top + pitch * nth as f64 + 2.0 + tile_height / 2.0)
         };
@@ -118,15 +109,7 @@ impl RaftLayout {
                 servers,
             ),
             panels,
-            card: match is_upright {
-                true => Rect { left: 0.0, top: size.y - 186.0, width: size.x, height: 186.0 },
-                false => Rect {
-                    left: size.x - CARD_WIDTH + 6.0,
-                    top: 0.0,
-                    width: CARD_WIDTH - 6.0,
-                    height: size.y,
-                },
-            },
+            card: card(size, is_upright),
             is_upright,
             rows,
             pitch,
@@ -161,6 +144,46 @@ impl RaftLayout {
     pub(super) fn clients_left(&self) -> f64 {
         self.stage.width - CLIENT_WIDTH
     }
+}
+
+/// The least height at which a second heading leaves enough room for the rows.
+fn height_for_descriptions(servers: f64) -> f64 {
+    (130.0 + 32.0 * servers).min(380.0)
+}
+
+/// The clients' messages travel beside the reply caches. Without the ring, there is room for their names.
+fn width_beside_rows(panels: Panels, viewport: Viewport) -> f64 {
+    match panels {
+        Panels { caches: false, .. } => 0.0,
+        _ if viewport.is_upright() => 46.0,
+        Panels { ring: true, logs: true, .. } => CLIENT_WIDTH + if viewport.is_slide { 52.0 } else { 76.0 },
+        _ => CLIENT_WIDTH + 150.0,
+    }
+}
+
+fn cache_width(clients: usize) -> f64 {
+    if clients == 1 { 108.0 } else { 130.0 }
+}
+
+fn fit_ring(servers: usize, area: Rect) -> Ring {
+    // A leader does not grow here, so its crown needs less room than the ring leaves for it.
+    let saving = if servers <= 5 { CROWN_SAVING } else { 0.0 };
+    let area = Rect { top: -saving, height: area.height + saving, ..area };
+    let [smallest, medium, largest] = SERVER_SCALES;
+    Ring::fit(servers, area, 0.0, (smallest, if area.height < LOW_RING { medium } else { largest }), true)
+}
+
+fn card(size: Point, is_upright: bool) -> Rect {
+    if is_upright {
+        return Rect {
+            left: 0.0,
+            top: size.y - UPRIGHT_CARD_HEIGHT,
+            width: size.x,
+            height: UPRIGHT_CARD_HEIGHT,
+        };
+    }
+    let width = CARD_WIDTH - 6.0;
+    Rect { left: size.x - width, top: 0.0, width, height: size.y }
 }
 
 /// The scale of the small server in front of a row.
