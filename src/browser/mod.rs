@@ -1,4 +1,5 @@
-//! Wrappers for browser APIs: the URL, storage, files and the connection to the worker. They contain no views.
+//! Wrappers for browser APIs: the URL, storage, files and the connection to the worker. They contain no
+//! views.
 
 pub mod files;
 pub mod history;

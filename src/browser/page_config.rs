@@ -35,8 +35,8 @@ pub struct Capabilities {
     pub is_embedded: bool,
     /// The page's main heading shows the live headline.
     pub has_live_heading: bool,
-    /// The page is for a first visit: it has a fixed heading and a rule to change, buys the first sword by itself,
-    /// hides the clock, and crashes a server that is tapped.
+    /// The page is for a first visit: it has a fixed heading and a rule to change, buys the first sword by
+    /// itself, hides the clock, and crashes a server that is tapped.
     pub is_guided: bool,
     /// Servers can be added and removed, and links and clocks can be changed.
     pub has_all_actions: bool,

@@ -1,6 +1,6 @@
 //! Keyboard shortcuts for the stage and its controls. Each stage passes its `keydown` events to
-//! `on_key`, so the shortcuts work while the focus is inside it. `listen_without_focus` adds the case that nothing
-//! has the focus.
+//! `on_key`, so the shortcuts work while the focus is inside it. `listen_without_focus` adds the case that
+//! nothing has the focus.
 
 use leptos::html::Div;
 use leptos::prelude::*;
@@ -37,8 +37,9 @@ pub fn on_key(store: Store, event: &KeyboardEvent) {
     }
 }
 
-/// Makes the shortcuts work before the user has clicked anything, while the middle of the stage is in the window.
-/// An embedded page leaves such keys to its host, and the keys that jump through the page keep doing so.
+/// Makes the shortcuts work before the user has clicked anything, while the middle of the stage is in the
+/// window. An embedded page leaves such keys to its host, and the keys that jump through the page keep doing
+/// so.
 pub fn listen_without_focus(store: Store, stage: NodeRef<Div>) {
     if capabilities().is_embedded || step_slide::presses(store).is_some() {
         return;

@@ -1,6 +1,6 @@
 //! The views of the sandbox page. Three editable "what if" sentences set the conditions, and a chart
-//! shows the latency of the latest purchase and its cause. `scene::sandbox::conditions` and `scene::sandbox::latency` compute
-//! the content.
+//! shows the latency of the latest purchase and its cause. `scene::sandbox::conditions` and
+//! `scene::sandbox::latency` compute the content.
 
 use leptos::prelude::*;
 use leptos::web_sys::{Element, KeyboardEvent};
@@ -192,8 +192,8 @@ fn WordButton(store: Store, word: Word) -> impl IntoView {
     }
 }
 
-/// The other words, in the place of the less important buttons. They stay until the golden word is pressed again, so that one
-/// can try them in turn.
+/// The other words, in the place of the less important buttons. They stay until the golden word is pressed
+/// again, so that one can try them in turn.
 #[component]
 pub fn Choices(store: Store, word: Word) -> impl IntoView {
     let choices =

@@ -1,5 +1,5 @@
-//! Moves between the stops of a counterexample's chain. The run follows, so that the other views, the panels and
-//! "Share" are at the same instant.
+//! Moves between the stops of a counterexample's chain. The run follows, so that the other views, the panels
+//! and "Share" are at the same instant.
 
 use std::rc::Rc;
 use std::sync::Arc;

@@ -144,7 +144,8 @@ impl Player {
         self.open_run(&ToWorker::Open { share }, then, move |then| player.load(then));
     }
 
-    /// Opens the history of the parameter `logs`: at its end, or at its beginning if a clicker steps through it.
+    /// Opens the history of the parameter `logs`: at its end, or at its beginning if a clicker steps through
+    /// it.
     pub fn open_logs(self: &Rc<Self>, logs: &str, then: impl FnOnce(&FrameReply) + 'static) {
         let request = ToWorker::OpenFile { text: format!("logs {}", logs.replace(['\n', '\r'], "/")) };
         let (player, fallback) = (Rc::clone(self), Rc::clone(self));
@@ -423,8 +424,8 @@ impl Player {
         self.playback.start();
     }
 
-    /// Starts playback, unless the lesson's game is waiting for a move or has ended, or a slide is waiting for
-    /// the clicker.
+    /// Starts playback, unless the lesson's game is waiting for a move or has ended, or a slide is waiting
+    /// for the clicker.
     pub fn play_unless_waiting(self: &Rc<Self>) {
         let waits =
             |frame: &Frame| frame.game.as_ref().is_some_and(|game| game.waits || game.ending.is_some());

@@ -1,5 +1,5 @@
-//! Slides that a presenter steps through (`?view=raft&presses=N`). The clicker moves by one step, and turns the
-//! slide at either end.
+//! Slides that a presenter steps through (`?view=raft&presses=N`). The clicker moves by one step, and turns
+//! the slide at either end.
 
 use std::rc::Rc;
 

@@ -1,5 +1,5 @@
-//! The tab "Make a slide" of the share dialog. The lecturer chooses the first and the last step and the panels, and
-//! gets the code of a slide for the clicker. `simulation::slide` lists the steps.
+//! The tab "Make a slide" of the share dialog. The lecturer chooses the first and the last step and the
+//! panels, and gets the code of a slide for the clicker. `simulation::slide` lists the steps.
 
 use std::sync::Arc;
 

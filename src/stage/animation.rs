@@ -1,5 +1,5 @@
-//! Animates the timers and messages of a picture. The player moves them on every animation frame, so they are kept
-//! outside the reactive graph, and only the attributes that have changed are written.
+//! Animates the timers and messages of a picture. The player moves them on every animation frame, so they are
+//! kept outside the reactive graph, and only the attributes that have changed are written.
 
 use leptos::prelude::*;
 use leptos::svg;

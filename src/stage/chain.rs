@@ -1,5 +1,5 @@
-//! A stop of a counterexample's chain: the same instant under the correct rules and under the wrong ones, and the
-//! buttons that lead from the wrong decision to its outcome. It takes the place of the Raft view.
+//! A stop of a counterexample's chain: the same instant under the correct rules and under the wrong ones, and
+//! the buttons that lead from the wrong decision to its outcome. It takes the place of the Raft view.
 
 use std::sync::Arc;
 

@@ -1,6 +1,6 @@
 //! Lets the user partition the network by dragging a line across the picture with a mouse or finger.
-//! This module tracks the drag and draws the line. On release, `scene::panels::server_menu::wall` turns it into a
-//! command.
+//! This module tracks the drag and draws the line. On release, `scene::panels::server_menu::wall` turns it
+//! into a command.
 
 use leptos::prelude::*;
 use leptos::web_sys::{Element, MouseEvent, PointerEvent};

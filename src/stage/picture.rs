@@ -1,5 +1,5 @@
-//! The live picture of a scene, in every view. A press selects a message, a link or a log entry, and a drag draws a
-//! partition.
+//! The live picture of a scene, in every view. A press selects a message, a link or a log entry, and a drag
+//! draws a partition.
 
 use std::str::FromStr;
 
@@ -70,7 +70,8 @@ pub fn Picture(
             scene.with_untracked(|scene| motion::message_near(scene.as_ref()?, at, reach, moment.get_value()))
         };
         let found = layout.with_untracked(|layout| selection::hit_test(store, &event, layout, &message_near));
-        // On the home page a tap crashes a server, so there only the small server in front of a log selects it.
+        // On the home page a tap crashes a server, so there only the small server in front of a log selects
+        // it.
         selected
             .zip(pressed(&event, "data-server"))
             .into_iter()

@@ -1,5 +1,6 @@
-//! The popup menu of a server or machine on the stage. `scene::panels::server_menu` supplies the available commands.
-//! This module positions the menu, handles its keyboard navigation, and dispatches the chosen command.
+//! The popup menu of a server or machine on the stage. `scene::panels::server_menu` supplies the available
+//! commands. This module positions the menu, handles its keyboard navigation, and dispatches the chosen
+//! command.
 
 use leptos::prelude::*;
 use leptos::web_sys::{Element, HtmlElement, KeyboardEvent};
@@ -149,7 +150,8 @@ fn MenuItem(
 /// The smallest distance between a menu and the edge of the window, in pixels.
 const EDGE_MARGIN: f64 = 8.0;
 
-/// A menu may cover the buttons below the picture only if there is less space than this above them, in pixels.
+/// A menu may cover the buttons below the picture only if there is less space than this above them, in
+/// pixels.
 const MIN_HEIGHT: f64 = 200.0;
 
 /// The top edge of the buttons below the picture, if a menu fits above them.

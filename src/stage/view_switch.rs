@@ -7,8 +7,8 @@ use crate::store::{Store, UiAction};
 use crate::widgets::frame_memo;
 use model::host::url_params::StageView;
 
-/// Keeps the attribute `data-raft` of `<html>` up to date. The style sheets lay out the whole page differently for
-/// the Raft view.
+/// Keeps the attribute `data-raft` of `<html>` up to date. The style sheets lay out the whole page
+/// differently for the Raft view.
 pub fn mark_raft_view(store: Store) {
     Effect::new(move |_| set_attribute("data-raft", store.shows_raft().then_some("")));
 }

@@ -72,7 +72,8 @@ fn each_chain_begins_with_a_decision_of_its_rule_and_goes_on_as_the_run_did() {
     });
 }
 
-/// The voter also steps down for the new term, on both sides, and the same rule has let it give a pre-vote before.
+/// The voter also steps down for the new term, on both sides, and the same rule has let it give a pre-vote
+/// before.
 #[test]
 fn a_wrong_vote_leads_to_a_leader_that_overwrites_the_confirmed_purchase() {
     let (chain, words) = (chain_of("log-check:length-only"), words("en"));

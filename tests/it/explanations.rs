@@ -29,7 +29,8 @@ const USER_CODE: [&str; 5] = [
     "fn may_commit(entry, me) { true }",
 ];
 
-/// A third of the runs have the right rules, a few have user code or leases, and the rest have one wrong rule.
+/// A third of the runs have the right rules, a few have user code or leases, and the rest have one wrong
+/// rule.
 fn rules_of(seed: u32) -> Rules {
     let (wrong, nth) = (Rule::all_wrong().collect::<Vec<_>>(), seed as usize);
     match seed % 15 {

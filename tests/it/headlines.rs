@@ -1,4 +1,5 @@
-//! Tests that the headline reports what happens to a purchase and to the cluster. `sentences.rs` checks its words.
+//! Tests that the headline reports what happens to a purchase and to the cluster. `sentences.rs` checks its
+//! words.
 
 use driver::narration::story::Story;
 use model::command::Command;

@@ -98,8 +98,8 @@ impl World {
     }
 }
 
-/// M/M/1: if the mean service time is 1 ms and the utilization is ρ, a request takes 1 / (1 - ρ) ms on average,
-/// waiting included.
+/// M/M/1: if the mean service time is 1 ms and the utilization is ρ, a request takes 1 / (1 - ρ) ms on
+/// average, waiting included.
 #[test]
 fn the_response_time_agrees_with_m_m_1() {
     for (users, seconds) in [(50_000, 100), (80_000, 150), (90_000, 500)] {

@@ -86,7 +86,8 @@ fn turned(Point { x, y }: Point, angle: f64) -> Point {
 /// The origin, scale and angle of a group.
 type Placement = (Point, f64, f64);
 
-/// Collects the texts that carry their size. The style sheet sizes the others, so the browser tests check those.
+/// Collects the texts that carry their size. The style sheet sizes the others, so the browser tests check
+/// those.
 fn collect(
     shape: &Shape,
     (mut origin, mut scale, mut angle): Placement,

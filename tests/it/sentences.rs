@@ -1,5 +1,5 @@
-//! Clicks at random while runs play, and checks each claim of each sentence against the frame that it is shown with.
-//! The checks read the English words and the servers' state, and nothing that chose those words.
+//! Clicks at random while runs play, and checks each claim of each sentence against the frame that it is
+//! shown with. The checks read the English words and the servers' state, and nothing that chose those words.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Mutex;
@@ -146,7 +146,8 @@ fn click(rng: &mut Rng, frame: &Frame) -> Command {
     }
 }
 
-/// Half of the runs have the right rules. The others have one wrong rule, or follow the paper without its extensions.
+/// Half of the runs have the right rules. The others have one wrong rule, or follow the paper without its
+/// extensions.
 fn start(seed: u32, view: View) -> Start {
     let wrong: Vec<Rule> = Rule::all_wrong().collect();
     let rules = match seed / 3 % 4 {

@@ -1,5 +1,5 @@
-//! The commands of this project, run as `cargo xtask <command>`. Cargo, `crates/site-generator` and Playwright
-//! do the work; this program installs what is missing and calls them in the right order.
+//! The commands of this project, run as `cargo xtask <command>`. Cargo, `crates/site-generator` and
+//! Playwright do the work; this program installs what is missing and calls them in the right order.
 
 mod dist;
 mod serve;

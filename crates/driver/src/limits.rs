@@ -1,5 +1,5 @@
-//! The limits on the work that it takes to play a link, a saved run or a script. Reaching one takes many seconds,
-//! so both are extrapolated from the start of the run.
+//! The limits on the work that it takes to play a link, a saved run or a script. Reaching one takes many
+//! seconds, so both are extrapolated from the start of the run.
 
 use model::command::Timed;
 use model::time::{Span, Time};

@@ -1,5 +1,5 @@
-//! Turns a run into a slide: the pictures that a presenter's clicker shows, one for each press. Prepared slides and
-//! those of "Make a slide" both come from here.
+//! Turns a run into a slide: the pictures that a presenter's clicker shows, one for each press. Prepared
+//! slides and those of "Make a slide" both come from here.
 
 use std::collections::VecDeque;
 
@@ -35,8 +35,8 @@ pub fn share(start: Start) -> Option<String> {
     share::encode(&SharedRun { engine: ENGINE, start })
 }
 
-/// The newest steps of a shared run. By default, its slide leads from the first action since `opened_at` to the moment
-/// of sharing, or through all steps if the run has not been played yet.
+/// The newest steps of a shared run. By default, its slide leads from the first action since `opened_at` to
+/// the moment of sharing, or through all steps if the run has not been played yet.
 pub fn steps(start: &Start, opened_at: Time, stride: Stride) -> SlideSteps {
     let acted_at = start.commands.last().map_or(Time::ZERO, |timed| timed.at);
     let (mut frames, mut ahead) = (VecDeque::new(), 0);

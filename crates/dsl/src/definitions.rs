@@ -41,7 +41,8 @@ pub struct CheckedSource {
 }
 
 impl Definition {
-    /// Compiles this function. `text` is the text in which it was found, and diagnostics have their position in it.
+    /// Compiles this function. `text` is the text in which it was found, and diagnostics have their position
+    /// in it.
     ///
     /// # Errors
     /// Returns the first error.
@@ -175,8 +176,8 @@ impl<'a> Finder<'a> {
         })
     }
 
-    /// Whether the parentheses that begin at `open` hold parameters and are followed by a body, in whatever syntax.
-    /// Such a function is a definition even if the parser refuses it, so that its author learns why.
+    /// Whether the parentheses that begin at `open` hold parameters and are followed by a body, in whatever
+    /// syntax. Such a function is a definition even if the parser refuses it, so that its author learns why.
     fn precedes_body(&self, open: usize) -> bool {
         let (list, mut depth) = (&self.tokens[open..self.tokens.len().min(open + PARAMETER_TOKENS_MAX)], 0);
         let Some(close) = list.iter().position(|token| {

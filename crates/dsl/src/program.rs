@@ -57,8 +57,8 @@ impl Program {
         Ok(Program::with_functions(text, signatures, parse(text, signatures)?.functions))
     }
 
-    /// Like [`Program::compile`], but does not keep the program. Returns its first lint instead: a place where
-    /// the code may not do what its author meant.
+    /// Like [`Program::compile`], but does not keep the program. Returns its first lint instead: a place
+    /// where the code may not do what its author meant.
     ///
     /// # Errors
     /// Returns the first error.

@@ -8,8 +8,9 @@ use crate::diagnostic::is_line_break;
 const CONTEXT_MAX: usize = 100;
 
 impl Diagnostic {
-    /// `source` is the text that was compiled, and `file` is its name. `level` is "error" or "hint". The result has several lines and
-    /// no final line break. It contains no other control characters, whatever the source contains.
+    /// `source` is the text that was compiled, and `file` is its name. `level` is "error" or "hint". The
+    /// result has several lines and no final line break. It contains no other control characters, whatever
+    /// the source contains.
     pub fn render(&self, level: &str, file: &str, source: &str) -> String {
         let margin = " ".repeat(self.line.to_string().len());
         let range = self.range.to_range();

@@ -1,5 +1,5 @@
-//! Removes what mail programs, word processors and the prose around the code have done to a submission's text.
-//! Every line stays where it is, so that errors have their position.
+//! Removes what mail programs, word processors and the prose around the code have done to a submission's
+//! text. Every line stays where it is, so that errors have their position.
 
 use dsl::normalize_line_breaks;
 use model::decisions::SIGNATURES;
@@ -29,7 +29,8 @@ pub fn clean(document: &Document) -> String {
     cleaned
 }
 
-/// The offset of the last name of a decision function that a parenthesis follows, in snake case or camel case.
+/// The offset of the last name of a decision function that a parenthesis follows, in snake case or camel
+/// case.
 fn function_name_at(line: &str) -> Option<usize> {
     let letters = |name: &str| name.replace('_', "").to_ascii_lowercase();
     line.rmatch_indices('(').find_map(|(end, _)| {

@@ -64,7 +64,8 @@ impl Submission {
         problems.extend(unreadable);
         let in_files: BTreeSet<_> = versions.iter().map(|version| version.function).collect();
         versions.extend(from_links.into_iter().filter(|version| !in_files.contains(&version.function)));
-        // A signature without a body is only a mention, and one without parameters a test, if the function is defined too.
+        // A signature without a body is only a mention, and one without parameters a test, if the function is
+        // defined too.
         let is_complete = |version: &Version| version.has_body && version.has_parameters;
         let defined: BTreeSet<_> =
             versions.iter().filter(|version| is_complete(version)).map(|version| version.function).collect();

@@ -31,7 +31,8 @@ pub enum Input {
     Other,
 }
 
-/// One instant of two runs. They are the same until the wrong decision, and one follows the correct rules from there.
+/// One instant of two runs. They are the same until the wrong decision, and one follows the correct rules
+/// from there.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Stop {
     pub wrong: Frame,

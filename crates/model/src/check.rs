@@ -2,8 +2,8 @@
 
 use strum::IntoStaticStr;
 
-/// The variant names are the keys of `explain.skipped` in `locales/en/explanations.toml`, which says what each
-/// one requires.
+/// The variant names are the keys of `explain.skipped` in `locales/en/explanations.toml`, which says what
+/// each one requires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Check {

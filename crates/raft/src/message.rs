@@ -79,8 +79,8 @@ pub enum Body {
     /// "Start an election now." The leader sends this to the target of a leadership transfer (Raft
     /// dissertation, section 3.10). It has no answer.
     TimeoutNow,
-    /// A [`Body::RequestVote`] that was prompted by [`Body::TimeoutNow`]. Servers consider it even while they hear
-    /// from a leader (Raft dissertation, section 4.2.3).
+    /// A [`Body::RequestVote`] that was prompted by [`Body::TimeoutNow`]. Servers consider it even while they
+    /// hear from a leader (Raft dissertation, section 4.2.3).
     TransferVote {
         /// The last entry of the candidate's log.
         last: EntryId,

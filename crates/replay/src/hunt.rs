@@ -223,7 +223,8 @@ fn code(file: &str) -> Result<Rule> {
     compile(file, &normalize_line_breaks(&model::text_file::decode(&bytes)))
 }
 
-/// A lint is the likely cause if its function fails, so it is then an error. Otherwise it is printed as a hint.
+/// A lint is the likely cause if its function fails, so it is then an error. Otherwise it is printed as a
+/// hint.
 fn compile(file: &str, text: &str) -> Result<Rule> {
     let text = text.trim_end();
     let error = |diagnostic: Diagnostic| anyhow!(diagnostic.render("error", file, text));

@@ -26,7 +26,8 @@ Exit codes:
 
 #[derive(Args)]
 pub struct SolveArgs {
-    /// The terms of each server's log, separated by `/` or line breaks. `-` alone reads them from standard input
+    /// The terms of each server's log, separated by `/` or line breaks. `-` alone reads them from standard
+    /// input
     #[arg(allow_hyphen_values = true)]
     logs: String,
 

@@ -1,5 +1,5 @@
-//! The search for a counterexample to wrong rules or user code. The page runs it, so it works in small steps and
-//! can be stopped at any time.
+//! The search for a counterexample to wrong rules or user code. The page runs it, so it works in small steps
+//! and can be stopped at any time.
 
 use model::promise::{PromiseId, PromiseKind};
 use model::rules::{Rule, Rules};

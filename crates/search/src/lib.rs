@@ -1,4 +1,5 @@
-//! Randomized searches for runs of a [`simulation`] that break a promise, and a shrinker for the runs they find.
+//! Randomized searches for runs of a [`simulation`] that break a promise, and a shrinker for the runs they
+//! find.
 //!
 //! - [`Hunt`] looks for a counterexample to wrong rules or user code, guided by coverage (`guided/`).
 //!   [`thresholds`] is its schedule.

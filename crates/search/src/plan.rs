@@ -82,8 +82,8 @@ impl Plan {
 }
 
 impl Plan {
-    /// The worst violation of a shared counterexample, whose link opens at `shared_at`. That may be before its first
-    /// command, or at a delay, which leaves no trace in the run.
+    /// The worst violation of a shared counterexample, whose link opens at `shared_at`. That may be before
+    /// its first command, or at a delay, which leaves no trace in the run.
     pub fn worst_violation(&self, shared_at: Time) -> Option<(PromiseId, Time)> {
         let last = self.commands.last().map_or(shared_at, |timed| timed.at.max(shared_at));
         let found = self.find_violation(last + VIOLATION_WAIT).map(|run| (run.promise, run.at));
@@ -113,7 +113,8 @@ impl Plan {
         (0..=CONFIRMING_SEEDS).all(|nth| with_seed(nth).delay(until).is_some())
     }
 
-    /// Looks for a time after the last command at which the plan [delays a customer](Self::delays_a_customer).
+    /// Looks for a time after the last command at which the plan [delays a
+    /// customer](Self::delays_a_customer).
     pub fn find_delay(&self) -> Option<Time> {
         // Under the correct rules, the same command may hit another message.
         let targets_a_message = |timed: &Timed| {
@@ -150,7 +151,8 @@ impl Plan {
         Plan { rules: timeout.map(Rule::written).into_iter().chain(lease).collect(), ..self.clone() }
     }
 
-    /// The plan's rules without their mistakes. Correct variants stay, unless nothing else differs from the default.
+    /// The plan's rules without their mistakes. Correct variants stay, unless nothing else differs from the
+    /// default.
     pub fn corrected_rules(&self) -> Rules {
         let variants: Rules = self.rules.in_force().filter(|rule| rule.is_variant()).collect();
         if variants == self.rules { Rules::default() } else { variants }

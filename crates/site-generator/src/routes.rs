@@ -35,7 +35,8 @@ pub enum PageKind {
     Editor,
 }
 
-/// Released pages that are now sections of the lecturers' page: the path segment of each, and its anchor there.
+/// Released pages that are now sections of the lecturers' page: the path segment of each, and its anchor
+/// there.
 pub const MOVED: [(&str, &str); 2] = [("step-by-step", "animation"), ("gallery", "gallery")];
 
 impl PageKind {

@@ -171,7 +171,8 @@ pub fn picture(lesson: LessonId) -> Result<Markup> {
     Ok(PreEscaped(svg::text(&picture)))
 }
 
-/// Many pages show the thumbnails, and they are the same in every language, so each lesson is played only once.
+/// Many pages show the thumbnails, and they are the same in every language, so each lesson is played only
+/// once.
 pub fn shapes(lesson: LessonId) -> Result<Vec<Shape>> {
     static PLAYED: [OnceLock<Result<Vec<Shape>>>; SCRIPTS.len()] = [const { OnceLock::new() }; SCRIPTS.len()];
     let shapes = PLAYED[usize::from(lesson.number()) - 1].get_or_init(|| play(lesson));

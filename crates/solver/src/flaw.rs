@@ -1,4 +1,5 @@
-//! The short proofs that logs cannot occur, however many terms have passed. Some impossible logs have none of them.
+//! The short proofs that logs cannot occur, however many terms have passed. Some impossible logs have none of
+//! them.
 
 use std::collections::BTreeMap;
 
@@ -17,8 +18,8 @@ pub enum Flaw {
     TwoBeginnings { term: Term, entries: [(usize, usize); 2] },
     /// The named leader has an entry from a later term, or lacks one from its own.
     NotTheLeaders { server: usize, index: usize },
-    /// The leader of `term` was elected with the first `base` entries of `holder`. Each of the `rivals`, given by its last
-    /// entry, was more up to date and on a server of its own, so too few voters remain.
+    /// The leader of `term` was elected with the first `base` entries of `holder`. Each of the `rivals`,
+    /// given by its last entry, was more up to date and on a server of its own, so too few voters remain.
     MissingVotes { term: Term, holder: usize, base: usize, rivals: Vec<(usize, usize)> },
 }
 

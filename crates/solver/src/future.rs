@@ -1,5 +1,6 @@
-//! Who can win the next election, and which entries every later leader will have. Both need all logs, and a picture that
-//! is possible. Current terms and earlier votes do not matter, because a candidate can time out again.
+//! Who can win the next election, and which entries every later leader will have. Both need all logs, and a
+//! picture that is possible. Current terms and earlier votes do not matter, because a candidate can time out
+//! again.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -18,7 +19,8 @@ pub enum Fate {
     Lost,
 }
 
-/// For each server, those that would vote for it now, itself included. A server that is down has none, and gives none.
+/// For each server, those that would vote for it now, itself included. A server that is down has none, and
+/// gives none.
 pub fn voters(picture: &Picture) -> Option<Vec<Vec<usize>>> {
     let ranks: Vec<_> =
         picture.servers.iter().map(|server| server.log.as_deref().map(rank)).collect::<Option<_>>()?;

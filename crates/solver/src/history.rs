@@ -1,5 +1,5 @@
-//! Searches for a history by undoing its rounds, last first. For each server it keeps the set of logs that the server
-//! may have had at that point. A log that the picture does not show is the set of all.
+//! Searches for a history by undoing its rounds, last first. For each server it keeps the set of logs that
+//! the server may have had at that point. A log that the picture does not show is the set of all.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -52,8 +52,8 @@ struct Search<'a> {
 }
 
 impl Search<'_> {
-    /// The rounds up to `term` that leave each server with a log from its set in `after`. At most `silent_max` of their
-    /// leaders leave no entry.
+    /// The rounds up to `term` that leave each server with a log from its set in `after`. At most
+    /// `silent_max` of their leaders leave no entry.
     fn undo(&mut self, term: Term, after: &[Logs], silent_max: Term) -> Option<Vec<Planned>> {
         if term == 0 {
             return Some(Vec::new());
@@ -143,7 +143,8 @@ impl Search<'_> {
         (0..self.picture.servers.len()).filter(|server| !is_behind(*server)).collect()
     }
 
-    /// The leaders to try, without two that are alike. One that still has many entries of its term comes first.
+    /// The leaders to try, without two that are alike. One that still has many entries of its term comes
+    /// first.
     fn candidates(&self, term: Term, after: &[Logs]) -> Vec<usize> {
         let own = |server: usize| {
             self.picture.servers[server].log.iter().flatten().filter(|it| **it == term).count()

@@ -1,8 +1,8 @@
-//! Answers the questions that exams ask about a picture of Raft logs: can they occur, who can win the next election, and
-//! which entries are safe? It depends on neither the simulation nor the page.
+//! Answers the questions that exams ask about a picture of Raft logs: can they occur, who can win the next
+//! election, and which entries are safe? It depends on neither the simulation nor the page.
 //!
-//! The model is Figure 2 of the Raft paper with fixed members. A server's term never falls, and it refuses older
-//! messages, so any run can be sorted by term. It is then a list of [`Round`]s.
+//! The model is Figure 2 of the Raft paper with fixed members. A server's term never falls, and it refuses
+//! older messages, so any run can be sorted by term. It is then a list of [`Round`]s.
 //!
 //! - `input` reads a [`Picture`] as people write it.
 //! - `flaw` has the short proofs that a picture is impossible.
@@ -45,7 +45,8 @@ pub struct Server {
     pub is_down: bool,
 }
 
-/// One term that had a leader. It wins, appends zero or more entries, and gives other servers a prefix of its log.
+/// One term that had a leader. It wins, appends zero or more entries, and gives other servers a prefix of its
+/// log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Round {
     pub term: Term,
@@ -64,7 +65,8 @@ pub enum Verdict {
     /// The history has a leader that left no entry only if none without one exists.
     Possible(Vec<Round>),
     Impossible(Flaw),
-    /// This proves nothing: more terms may help, and the search assumes that no entry is needed which no log shows.
+    /// This proves nothing: more terms may help, and the search assumes that no entry is needed which no log
+    /// shows.
     NotFound {
         up_to: Term,
         /// The search has stopped at its limit, before it had tried everything.

@@ -59,7 +59,8 @@ impl Exercise {
         }
     }
 
-    /// A longest log that loses, an entry on a majority that is not safe, or logs that only a count of votes decides.
+    /// A longest log that loses, an entry on a majority that is not safe, or logs that only a count of votes
+    /// decides.
     pub fn has_trap(&self) -> bool {
         let (picture, logs) = (&self.picture, || self.picture.known_logs().map(|(_, log)| log));
         match self.question {
@@ -78,7 +79,8 @@ impl Exercise {
         }
     }
 
-    /// The right choices: the servers that can win, the last safe index, or 0 for possible and 1 for impossible.
+    /// The right choices: the servers that can win, the last safe index, or 0 for possible and 1 for
+    /// impossible.
     pub fn answer(&self) -> Vec<usize> {
         let picture = &self.picture;
         match self.question {
@@ -100,7 +102,8 @@ impl Exercise {
     }
 }
 
-/// The logs after a few terms. With `cheats`, any server may lead, and a follower may take an entry without those before it.
+/// The logs after a few terms. With `cheats`, any server may lead, and a follower may take an entry without
+/// those before it.
 fn random_logs(rng: &mut Rng, cheats: bool) -> Vec<Log> {
     let mut logs = vec![Log::new(); SERVERS];
     for term in 1..=3 + rng.below(3) as Term {

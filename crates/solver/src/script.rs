@@ -1,5 +1,5 @@
-//! Writes a history as a script (`docs/scripts.md`), which real servers play under the rules of the paper. Nothing is
-//! injected: time-outs choose the leaders, and partitions decide who gets which entries.
+//! Writes a history as a script (`docs/scripts.md`), which real servers play under the rules of the paper.
+//! Nothing is injected: time-outs choose the leaders, and partitions decide who gets which entries.
 
 use model::words::Words;
 

@@ -203,7 +203,8 @@ impl Sentences<'_> {
         Some((question, future::voters(self.picture)?.into_iter().enumerate().map(line).collect()))
     }
 
-    /// The question which entries are safe, and a line for each fate. `None` if a log is unknown or all are empty.
+    /// The question which entries are safe, and a line for each fate. `None` if a log is unknown or all are
+    /// empty.
     pub fn fates(&self) -> Option<(String, Vec<String>)> {
         future::voters(self.picture)?;
         let question = self.say("what-is-safe", &[]);

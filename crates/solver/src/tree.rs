@@ -56,7 +56,8 @@ impl BitOr for Logs {
     }
 }
 
-/// Number 0 is the empty log. The picture must have no [`crate::Flaw`], so that no two logs are equally up to date.
+/// Number 0 is the empty log. The picture must have no [`crate::Flaw`], so that no two logs are equally up to
+/// date.
 pub struct Tree {
     pub logs: Vec<Log>,
     parents: Vec<usize>,

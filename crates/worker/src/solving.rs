@@ -1,5 +1,5 @@
-//! The web worker of the solver. `www/exercises.js` asks it what to show, and the app asks it for the history from which
-//! a script starts. Requests and responses are JSON.
+//! The web worker of the solver. `www/exercises.js` asks it what to show, and the app asks it for the history
+//! from which a script starts. Requests and responses are JSON.
 //!
 //! | request | response |
 //! |---|---|

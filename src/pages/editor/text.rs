@@ -1,5 +1,5 @@
-//! Text helpers for the editor's heading and code panel: bold and code markup in translations, and the question
-//! that a decision function answers.
+//! Text helpers for the editor's heading and code panel: bold and code markup in translations, and the
+//! question that a decision function answers.
 
 use leptos::prelude::*;
 

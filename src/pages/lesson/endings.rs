@@ -1,5 +1,5 @@
-//! The optional hunt for all endings of a game, in the article below the stage: one dot per ending, with a hint
-//! for each that is still missing.
+//! The optional hunt for all endings of a game, in the article below the stage: one dot per ending, with a
+//! hint for each that is still missing.
 
 use leptos::prelude::*;
 

@@ -1,5 +1,5 @@
-//! The interactive parts of a lesson's page: its title, its buttons and the user's progress. The simulation runs
-//! the game and describes it in each frame.
+//! The interactive parts of a lesson's page: its title, its buttons and the user's progress. The simulation
+//! runs the game and describes it in each frame.
 
 mod buttons;
 mod endings;

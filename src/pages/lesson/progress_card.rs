@@ -1,6 +1,6 @@
 //! The progress card shown after the final lesson, which counts the lessons in which the user broke a
-//! promise. `crates/site-generator/src/pages/progress_card.rs` renders it, hidden, into the static page. This module fills it in
-//! from the saved endings, reveals it, and shares it as an image.
+//! promise. `crates/site-generator/src/pages/progress_card.rs` renders it, hidden, into the static page. This
+//! module fills it in from the saved endings, reveals it, and shares it as an image.
 
 use leptos::prelude::*;
 use wasm_bindgen::prelude::*;

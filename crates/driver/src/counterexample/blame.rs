@@ -1,5 +1,5 @@
-//! Finds the decision that is to blame for a broken promise. It replays the failing run with the correct rules
-//! substituted at different points.
+//! Finds the decision that is to blame for a broken promise. It replays the failing run with the correct
+//! rules substituted at different points.
 
 use std::ops::Range;
 
@@ -39,10 +39,10 @@ pub(super) fn blamed_event(run: &Shrunk) -> Option<u64> {
 
 /// The position of the event that caused the violation, among those with a wrong decision.
 ///
-/// Usually this is the last one from which switching to the correct rules still prevents the violation. The same
-/// mistake may appear harmlessly earlier and be repeated later. For liveness promises, that would only find the last
-/// decision before the deadline, so we pick the first one whose correction alone restores service. If no correction
-/// helps, the first event is blamed.
+/// Usually this is the last one from which switching to the correct rules still prevents the violation. The
+/// same mistake may appear harmlessly earlier and be repeated later. For liveness promises, that would only
+/// find the last decision before the deadline, so we pick the first one whose correction alone restores
+/// service. If no correction helps, the first event is blamed.
 fn culprit(run: &Shrunk, events: &[u64]) -> Option<usize> {
     let found = match run.promise.kind() {
         PromiseKind::Safety => events.iter().rposition(|event| holds_if_corrected(run, *event..u64::MAX)),

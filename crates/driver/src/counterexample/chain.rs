@@ -1,5 +1,5 @@
-//! Derives a counterexample's chain from its run: the decision that is to blame, the few steps that lead from there
-//! to the violation, and the outcome. Nothing here knows any particular rule.
+//! Derives a counterexample's chain from its run: the decision that is to blame, the few steps that lead from
+//! there to the violation, and the outcome. Nothing here knows any particular rule.
 
 use model::chain::{Chain, Input, Stop};
 use model::command::{Command, Timed};
@@ -21,8 +21,8 @@ use simulation::sim::{Cause, Detail, TraceEvent};
 /// How many steps stand between the decision and the outcome.
 const STEPS_MAX: usize = 3;
 
-/// The kinds of steps that may become stops, the most telling first: those of any server, those that count only for
-/// the blamed server, and those that show how a cluster is stuck.
+/// The kinds of steps that may become stops, the most telling first: those of any server, those that count
+/// only for the blamed server, and those that show how a cluster is stuck.
 const TELLING: [&[EventKind]; 3] = {
     use EventKind::*;
     [
@@ -120,7 +120,8 @@ impl<'a> Fork<'a> {
         let ((event, before), (expected, correct_before)) = (wrong.play_one()?, correct.play_one()?);
         let sides = [(&wrong, &event, &before, &expected), (&correct, &expected, &correct_before, &event)];
         let usual = sides.map(|(side, event, before, _)| narration::decision(&side.run.sim, event, before));
-        // A decision that both sides make, such as adopting a term, must not hide the one in which they differ.
+        // A decision that both sides make, such as adopting a term, must not hide the one in which they
+        // differ.
         let own = sides.map(|(side, event, before, other)| {
             narration::decision_among(&side.run.sim, event, before, |detail| !other.details.contains(detail))
         });
@@ -137,8 +138,8 @@ impl<'a> Fork<'a> {
         Some(Fork { wrong, correct, stop, events: [event, expected] })
     }
 
-    /// A mistake can stay hidden in a server's state until a later decision depends on it. This is that decision, and it
-    /// names the check that the server had skipped.
+    /// A mistake can stay hidden in a server's state until a later decision depends on it. This is that
+    /// decision, and it names the check that the server had skipped.
     fn first_difference(self) -> Fork<'a> {
         let next = |fork: &Fork<'a>| Fork::after(fork.wrong.clone(), fork.correct.clone());
         let mut skipped = SortedMap::default();
@@ -218,8 +219,9 @@ fn input(event: &TraceEvent) -> Input {
     }
 }
 
-/// The numbers of the events that become stops: the one that breaks the promise, and the latest earlier step of each
-/// telling kind. A truncation may also come later, because it carries out a loss that is already certain.
+/// The numbers of the events that become stops: the one that breaks the promise, and the latest earlier step
+/// of each telling kind. A truncation may also come later, because it carries out a loss that is already
+/// certain.
 fn telling_steps(mut replay: Replay, run: &Shrunk, blamed: ServerId) -> Vec<u64> {
     let (mut steps, mut violation) = (Vec::new(), None);
     while let Some(output) = replay.run.next(replay.commands, replay.end) {

@@ -1,7 +1,8 @@
 //! Finds a counterexample for a user, and explains it.
 //!
-//! [`hunt`] adds the prepared counterexamples to the search. For user code, [`blame()`] identifies the call that
-//! caused the violation, and [`verdict()`] grades the code. [`chain()`] leads from the wrong decision to the loss.
+//! [`hunt`] adds the prepared counterexamples to the search. For user code, [`blame()`] identifies the call
+//! that caused the violation, and [`verdict()`] grades the code. [`chain()`] leads from the wrong decision to
+//! the loss.
 
 mod blame;
 mod chain;

@@ -115,8 +115,8 @@ const fn bet(name: &'static str, steps: fn(&Sim, u32) -> Vec<LessonStep>) -> Mov
     Move { name, is_possible: may_bet, steps, ..Move::BUTTON }
 }
 
-/// Bets open once A is down and the election timers have run long enough to differ visibly. They close when the
-/// first timer runs out.
+/// Bets open once A is down and the election timers have run long enough to differ visibly. They close when
+/// the first timer runs out.
 fn may_bet(now: &Situation) -> bool {
     let all_follow = now.sim.nodes().all(|(_, node)| matches!(node.role(), Role::Follower(_)));
     all_follow && !has_bet(now) && now.idle_for(2_000)

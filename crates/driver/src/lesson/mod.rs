@@ -1,5 +1,6 @@
 //! The lesson definitions. Each lesson is one file with its game, its challenge and its references; its
-//! texts are in `locales/`. The driver plays the lessons, and the `site-generator` crate generates their pages.
+//! texts are in `locales/`. The driver plays the lessons, and the `site-generator` crate generates their
+//! pages.
 //!
 //! No outcome is prepared. A move issues the same commands as a user would, the simulation determines
 //! what happens, and the game only recognizes the ending.

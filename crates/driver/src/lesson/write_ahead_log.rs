@@ -128,8 +128,8 @@ fn has_ordered(now: &Situation) -> bool {
     !now.requests(CHEOLSU).is_empty()
 }
 
-/// Whether the purchase's first write has reached the disk, and the server has not heard of that yet. The write
-/// is the payment or, with a log, the whole entry.
+/// Whether the purchase's first write has reached the disk, and the server has not heard of that yet. The
+/// write is the payment or, with a log, the whole entry.
 fn is_first_write_durable(now: &Situation) -> bool {
     let options = now.sim.options();
     let durable = Time::from_ms(ORDER_MS) + options.latency + options.sync;

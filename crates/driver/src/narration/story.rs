@@ -98,8 +98,8 @@ impl Story {
         self.orders_of(client).any(|order| order.is_acknowledged && order.sale.is_none())
     }
 
-    /// Call this after every event, like [`simulation::promise::Promises::see`]. Returns the event's headline, if it
-    /// has one.
+    /// Call this after every event, like [`simulation::promise::Promises::see`]. Returns the event's
+    /// headline, if it has one.
     pub fn see(&mut self, sim: &Sim, event: &TraceEvent) -> Option<HeadlineKind> {
         order_tracker::record_times(&mut self.orders, event);
         self.operations.see(event);

@@ -35,8 +35,8 @@ impl Driver {
         self.outlook = None;
     }
 
-    /// Answers a request to advance. `play` returns whether a game pauses. The page polls many times a second,
-    /// so no frame is sent if nothing has happened.
+    /// Answers a request to advance. `play` returns whether a game pauses. The page polls many times a
+    /// second, so no frame is sent if nothing has happened.
     pub(super) fn advance(&mut self, play: impl FnOnce(&mut Driver) -> bool) -> FromWorker {
         let before = (self.run.sim.event_count(), self.outlook);
         let pauses = play(self);

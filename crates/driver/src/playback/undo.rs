@@ -125,7 +125,8 @@ impl Driver {
         self.execute_at(run, at, command.clone()).or_else(|_| self.execute_at(other_run, other_at, command))
     }
 
-    /// Whether a step has happened at this instant. Actions in a row share their instant, so theirs do not count.
+    /// Whether a step has happened at this instant. Actions in a row share their instant, so theirs do not
+    /// count.
     fn has_just_stepped(&self) -> bool {
         let at = self.run.sim.now();
         let past = self.lines.partition_point(|line| line.event_number <= self.run.sim.event_count());

@@ -16,8 +16,8 @@ const TIMEOUT: Span = Span::from_ms(60_000);
 const RUN_MAX: Span = Span::from_ms(600_000);
 
 impl Driver {
-    /// Plays a lesson to its ending by following a walkthrough. See [`crate::lesson::Ending::walkthrough`] for
-    /// the format.
+    /// Plays a lesson to its ending by following a walkthrough. See [`crate::lesson::Ending::walkthrough`]
+    /// for the format.
     pub fn play(lesson: LessonId, walkthrough: &str, seed: u32) -> Driver {
         let (part, walkthrough) = match walkthrough.strip_prefix("second") {
             Some(rest) => (Part::SecondGame, rest.trim_start()),
@@ -39,8 +39,8 @@ impl Driver {
         driver
     }
 
-    /// Plays a lesson as a user who presses only the main button, and only while the game waits. Returns each run
-    /// at its end. The last one is complete unless the button has failed to lead on.
+    /// Plays a lesson as a user who presses only the main button, and only while the game waits. Returns each
+    /// run at its end. The last one is complete unless the button has failed to lead on.
     pub fn play_chapters(lesson: LessonId, seed: u32) -> Vec<Driver> {
         let mut runs = Vec::new();
         let mut next = Some(Start { lesson: Some(lesson), seed, ..Start::default() });

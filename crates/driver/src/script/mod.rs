@@ -86,8 +86,8 @@ impl Script {
         Script::read_solving(script, &|_| Err("a script cannot start from logs here".to_string()))
     }
 
-    /// Like [`Script::read`], for a script that may begin with a `logs` line. `solve` returns the script that leads to
-    /// these logs, which then plays in place of that line.
+    /// Like [`Script::read`], for a script that may begin with a `logs` line. `solve` returns the script that
+    /// leads to these logs, which then plays in place of that line.
     ///
     /// # Errors
     ///
@@ -195,7 +195,8 @@ impl Script {
         self.run_of(Player::new(self, &[], true).play())
     }
 
-    /// Like [`Script::run`], for a user's script. Also returns a message for each expectation that does not hold.
+    /// Like [`Script::run`], for a user's script. Also returns a message for each expectation that does not
+    /// hold.
     ///
     /// # Errors
     ///

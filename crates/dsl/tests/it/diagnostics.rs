@@ -126,7 +126,8 @@ const SOURCES: &[(&str, &str, &str)] = &[
     ("// nothing yet", "There is no function here.", NONE),
 ];
 
-/// Each case is a source with a lint, the start of the message, and the result for the arguments 3, 5, 7 and so on.
+/// Each case is a source with a lint, the start of the message, and the result for the arguments 3, 5, 7 and
+/// so on.
 const LINTS: &[(&str, &str, i64)] = &[
     ("fn is_majority(a, b) { a > b // 2\n}", "`//` begins", 0),
     ("fn confirmed(log) { let two = 2; 8 //two + 1 # half\n}", "`//` begins", 8),

@@ -1,4 +1,5 @@
-//! Converts the margin of a paragraph to spaces. The indent button of a text editor sets a margin, and Python needs it.
+//! Converts the margin of a paragraph to spaces. The indent button of a text editor sets a margin, and Python
+//! needs it.
 
 const PIXELS_PER_SPACE: f32 = 10.0;
 

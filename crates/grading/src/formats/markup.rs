@@ -7,7 +7,8 @@ use super::indentation;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Dialect {
-    /// As in a browser: outside `<pre>`, each sequence of whitespace is one space. Pasted code keeps its lines.
+    /// As in a browser: outside `<pre>`, each sequence of whitespace is one space. Pasted code keeps its
+    /// lines.
     Html,
     PreformattedHtml,
     /// Plain text with some HTML, as in Markdown and Blackboard's receipts. Only common tags are tags.

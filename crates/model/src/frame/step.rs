@@ -1,5 +1,5 @@
-//! The steps of a run: the events that a viewer should notice. The words, the highlights and the pace all follow
-//! them.
+//! The steps of a run: the events that a viewer should notice. The words, the highlights and the pace all
+//! follow them.
 
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;

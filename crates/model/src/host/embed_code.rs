@@ -125,8 +125,8 @@ impl EmbedCode {
         with_parameters(&self.page, &parameters.join("&"))
     }
 
-    /// The code to paste into a document. For [`EmbedTarget::Address`] and [`EmbedTarget::Office`] it is just the
-    /// URL.
+    /// The code to paste into a document. For [`EmbedTarget::Address`] and [`EmbedTarget::Office`] it is just
+    /// the URL.
     pub fn snippet(&self, target: EmbedTarget) -> String {
         let (width, height) = self.size;
         let url = self.url(target);

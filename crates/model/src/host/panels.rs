@@ -15,7 +15,8 @@ const NAMES: [&str; 3] = ["ring", "logs", "caches"];
 impl Panels {
     pub const ALL: Panels = Panels { ring: true, logs: true, caches: true };
 
-    /// Reads names joined by hyphens, such as `ring-logs`. Commas work too, except inside the parameter `deck`.
+    /// Reads names joined by hyphens, such as `ring-logs`. Commas work too, except inside the parameter
+    /// `deck`.
     pub fn parse(value: &str) -> Option<Panels> {
         let names = || value.split(['-', ',']);
         let [ring, logs, caches] = NAMES.map(|name| names().any(|given| given == name));

@@ -52,8 +52,8 @@ impl StageView {
 pub enum DeckSlide {
     /// A lesson's question, written as the lesson's name.
     Question(LessonId),
-    /// A run to step through in the Raft view, written as `<presses>.<share string>.<stride>`, which `.<topic>`
-    /// and `.<panels>` may follow, or as `<steps>.<share string>`.
+    /// A run to step through in the Raft view, written as `<presses>.<share string>.<stride>`, which
+    /// `.<topic>` and `.<panels>` may follow, or as `<steps>.<share string>`.
     Run { presses: Presses, panels: Panels, share: String },
 }
 

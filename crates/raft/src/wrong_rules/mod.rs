@@ -1,6 +1,7 @@
 //! What a server does under the wrong rules. `crates/model/src/rules.rs` explains each rule.
 //!
-//! You can skip this module to learn Raft: no correct server gets here. The guard at each call names the rule.
+//! You can skip this module to learn Raft: no correct server gets here. The guard at each call names the
+//! rule.
 
 mod decisions;
 mod elections;

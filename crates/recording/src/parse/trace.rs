@@ -105,8 +105,8 @@ pub fn place_before(events: &mut [Event], at: i64) {
     events.iter_mut().rev().zip(1..).for_each(|(event, ms)| event.at = at - 1_000 * ms);
 }
 
-/// Parses the object that has a key at `key_offset`, and returns its start and end. It searches backwards from
-/// the key, because a killed server may have left a partial line before it.
+/// Parses the object that has a key at `key_offset`, and returns its start and end. It searches backwards
+/// from the key, because a killed server may have left a partial line before it.
 fn object(
     text: &str,
     from: usize,

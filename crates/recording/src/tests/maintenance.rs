@@ -1,5 +1,5 @@
-//! Tests that routine maintenance, and the ways in which logs are collected, lead to no false statement, and that real
-//! violations are still found.
+//! Tests that routine maintenance, and the ways in which logs are collected, lead to no false statement, and
+//! that real violations are still found.
 
 use super::stories::story_of;
 use super::*;

@@ -1,5 +1,5 @@
-//! The words and pictures of a counterexample's stops. They come from the frames of the run, so no rule has texts of
-//! its own.
+//! The words and pictures of a counterexample's stops. They come from the frames of the run, so no rule has
+//! texts of its own.
 
 mod receipt;
 
@@ -112,7 +112,8 @@ pub fn picture(
     raft_view::picture(frame, viewport, Focus { is_explained: true, ..Focus::default() }, words)
 }
 
-/// Both sides show the same panel: the ring if the counterexample is only about elections, and otherwise the logs.
+/// Both sides show the same panel: the ring if the counterexample is only about elections, and otherwise the
+/// logs.
 fn panels(chain: &Chain, nth: usize) -> Panels {
     let Stop { wrong, correct } = &chain.stops[nth];
     let ring = chain.promise == PromiseId::OneLeaderPerTerm

@@ -25,7 +25,8 @@ pub struct Receipt {
     pub stands_alone: bool,
 }
 
-/// One side's receipt for the customer who is worst off under the wrong rules. `None` if nobody has used the shop.
+/// One side's receipt for the customer who is worst off under the wrong rules. `None` if nobody has used the
+/// shop.
 pub fn receipt(chain: &Chain, frame: &Frame, words: &Words) -> Option<Receipt> {
     let Stop { wrong, correct } = chain.stops.last()?;
     let harm = |client: &&Client| {
@@ -90,7 +91,8 @@ fn numbers(requests: &[&Request]) -> String {
     }
 }
 
-/// The customer's account, the confirmed requests that the leader lacks, and the stock if the customer has read it.
+/// The customer's account, the confirmed requests that the leader lacks, and the stock if the customer has
+/// read it.
 fn has(promise: PromiseId, frame: &Frame, client: &Client, words: &Words) -> Vec<String> {
     let mut lines = account(client.account.money, &client.account.items, words);
     let Some(leader) = leader(frame) else { return lines };

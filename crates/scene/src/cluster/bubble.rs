@@ -51,8 +51,8 @@ pub fn bubble(text: &str, tail_offset: f64) -> Vec<Shape> {
     bubble_with(path_shape("bubble", "M-16 14 L-22 30 L2 16 Z").at(Point::new(tail_offset, 0.0)), text)
 }
 
-/// Draws a speech bubble centred on the origin. `side` is 1 if it stands to the right of its speaker, and -1 if
-/// it stands to the left.
+/// Draws a speech bubble centred on the origin. `side` is 1 if it stands to the right of its speaker, and -1
+/// if it stands to the left.
 pub fn side_bubble(text: &str, side: f64) -> Vec<Shape> {
     let transform = format!("scale({side} 1) translate({} 0)", units(-bubble_half_width(text)));
     bubble_with(path_shape("bubble", "M8 -9 L-14 2 L8 9 Z").with("transform", transform), text)

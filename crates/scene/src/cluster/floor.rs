@@ -1,5 +1,5 @@
-//! The floor under the servers, whose colour shows whether they can commit. It is a disc, unless the servers stand
-//! in two regions or in a column.
+//! The floor under the servers, whose colour shows whether they can commit. It is a disc, unless the servers
+//! stand in two regions or in a column.
 
 use model::frame::Frame;
 use model::ids::Endpoint;

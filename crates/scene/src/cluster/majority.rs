@@ -1,5 +1,5 @@
-//! The picture of a majority in every view: one socket for each vote or copy that is needed. The sockets fill with
-//! the servers that the candidate or the leader knows of.
+//! The picture of a majority in every view: one socket for each vote or copy that is needed. The sockets fill
+//! with the servers that the candidate or the leader knows of.
 
 use std::cmp::Reverse;
 use std::fmt::Display;
@@ -39,8 +39,8 @@ pub struct Majority {
     /// Its own vote or copy does not count until it is on disk. Until then it takes a pale socket.
     is_own_pending: bool,
     term: u64,
-    /// False in a lesson, which may be asking how many are needed, and for an entry of an older term, which no number
-    /// of copies commits.
+    /// False in a lesson, which may be asking how many are needed, and for an entry of an older term, which
+    /// no number of copies commits.
     names_need: bool,
 }
 
@@ -58,8 +58,8 @@ impl Majority {
         Some(Majority { server: server.id, subject, members, needed, is_own_pending, term, names_need })
     }
 
-    /// The votes of each candidate, and of a leader in the step in which it wins. The server of the current step
-    /// comes first, and then the strongest.
+    /// The votes of each candidate, and of a leader in the step in which it wins. The server of the current
+    /// step comes first, and then the strongest.
     pub fn of_votes(frame: &Frame) -> Vec<Majority> {
         let count = |server: &Server| {
             let won = frame.changes(server.id).find_map(|change| match change {
@@ -100,8 +100,8 @@ impl Majority {
         Majority::new(frame, leader, Subject::Copies(index), members.collect())
     }
 
-    /// The decision that the Story view counts: an election, or else the newest purchase until the step after its
-    /// commit. The lesson on majorities keeps the count, because its endings are about it.
+    /// The decision that the Story view counts: an election, or else the newest purchase until the step after
+    /// its commit. The lesson on majorities keeps the count, because its endings are about it.
     pub fn of_story(frame: &Frame) -> Option<Majority> {
         let leader = leader(frame);
         let is_current = |votes: &Majority| leader.is_none_or(|leader| leader.term <= votes.term);

@@ -1,5 +1,5 @@
-//! Draws messages in flight: a tile for entries and purchases, a disc for votes and their replies, a receipt for
-//! the reply to a client, and a dot for heartbeats.
+//! Draws messages in flight: a tile for entries and purchases, a disc for votes and their replies, a receipt
+//! for the reply to a client, and a dot for heartbeats.
 
 use model::frame::{Answer, MessageKind, Packet};
 

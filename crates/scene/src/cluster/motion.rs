@@ -1,5 +1,5 @@
-//! Moves messages and election timers between frames, in every view and in still pictures. A message moves at a
-//! constant speed from `sent` to `due`, so the animation shows the actual network delay.
+//! Moves messages and election timers between frames, in every view and in still pictures. A message moves at
+//! a constant speed from `sent` to `due`, so the animation shows the actual network delay.
 
 use model::frame::{Packet, Timer};
 use model::time::Time;
@@ -33,8 +33,8 @@ pub struct Moment {
     pub reduced_motion: bool,
 }
 
-/// The attributes of a shape that change with time. All groups use the same two, so that an element can be reused
-/// for another shape.
+/// The attributes of a shape that change with time. All groups use the same two, so that an element can be
+/// reused for another shape.
 pub type Pose = [(&'static str, String); 2];
 
 /// The timers, the messages and the names of messages, each without its [`Pose`].

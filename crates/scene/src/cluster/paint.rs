@@ -174,8 +174,8 @@ pub fn counts(scene: &Scene, words: &Words) -> Vec<Shape> {
     scene.center.iter().map(|shape| center::paint(shape, words)).chain(majority).chain(throughput).collect()
 }
 
-/// Draws what lies on the floor: the strips and the arrows of requests, or a lesson's wires between machines, its
-/// logs, a lone server's disk, the queue of customers, the chart of a crowd and the timeline of two
+/// Draws what lies on the floor: the strips and the arrows of requests, or a lesson's wires between machines,
+/// its logs, a lone server's disk, the queue of customers, the chart of a crowd and the timeline of two
 /// operations.
 pub fn props(scene: &Scene, words: &Words) -> Vec<Shape> {
     let strips = strip::paint(&scene.strips, words).into_iter().chain(scene.arrows.iter().map(Arrow::shape));

@@ -1,5 +1,5 @@
-//! Detects a network partition and positions a wall between its sides. On the stage, that is easier to read than a
-//! wall on every cut link.
+//! Detects a network partition and positions a wall between its sides. On the stage, that is easier to read
+//! than a wall on every cut link.
 
 use model::frame::Frame;
 use model::ids::{Endpoint, ServerId};
@@ -24,7 +24,8 @@ impl Wall {
     }
 }
 
-/// The groups of servers between which every link is cut in both directions. Without a partition, there is one.
+/// The groups of servers between which every link is cut in both directions. Without a partition, there is
+/// one.
 pub fn groups(frame: &Frame) -> Vec<Vec<ServerId>> {
     let mut groups: Vec<Vec<ServerId>> = Vec::new();
     for id in frame.servers.iter().map(|server| server.id) {
@@ -42,7 +43,8 @@ pub fn wall(frame: &Frame, layout: &Layout) -> Option<Wall> {
     spokes(frame, layout).or_else(|| chord(frame, layout))
 }
 
-/// The walls from the middle of the ring between three or more groups. `None` if a group's servers are not adjacent.
+/// The walls from the middle of the ring between three or more groups. `None` if a group's servers are not
+/// adjacent.
 fn spokes(frame: &Frame, layout: &Layout) -> Option<Wall> {
     let sides = Some(groups(frame)).filter(|all| all.iter().filter(|group| group.len() > 1).count() > 2)?;
     let mut wall = Wall { routes: Vec::new(), sides };

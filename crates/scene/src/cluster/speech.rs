@@ -36,7 +36,8 @@ pub(super) fn message_of(frame: &Frame, speaker: Endpoint, layout: &Layout) -> O
         .map(|packet| Speech::Message(Box::new(packet.clone())))
 }
 
-/// Whether the server has heartbeats in flight in the lesson that introduces them. Elsewhere they have no label.
+/// Whether the server has heartbeats in flight in the lesson that introduces them. Elsewhere they have no
+/// label.
 pub(super) fn announces_heartbeat(frame: &Frame, server: &frame::Server) -> bool {
     let is_own = |packet: &frame::Packet| {
         packet.kind == MessageKind::Heartbeat && packet.from == Endpoint::Server(server.id)

@@ -65,7 +65,8 @@ pub fn annotations(body: &str, head: usize, columns: usize, evaluation: &Evaluat
     annotations
 }
 
-/// True if there is room for a value below this expression: its line does not wrap, and the next one is short.
+/// True if there is room for a value below this expression: its line does not wrap, and the next one is
+/// short.
 fn is_free_below(body: &str, part: &Annotation, columns: usize) -> bool {
     let column = body[..part.begin].chars().rev().take_while(|character| *character != '\n').count();
     let next = body[part.end..].split('\n').nth(1).unwrap_or_default();

@@ -174,7 +174,8 @@ fn marks_of(verdict: &Verdict, round: Option<usize>) -> Marks<'_> {
     }
 }
 
-/// A screen with only the picture. Its scale does not depend on the marks, so that the rows keep their places.
+/// A screen with only the picture. Its scale does not depend on the marks, so that the rows keep their
+/// places.
 fn drawn(picture: &Picture, marks: Marks, room: Room, words: &Words) -> Screen {
     let Room::Page { width, height } = room else {
         let drawing = picture::draw(picture, marks, FILE_WIDTH, words);

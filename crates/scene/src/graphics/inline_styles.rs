@@ -9,9 +9,9 @@ use super::shape::{Content, Shape};
 /// The style sheet that defines the page's colours and other design tokens.
 const TOKENS: &str = include_str!("../../../../www/css/tokens.css");
 
-/// A copy of the relevant rules of `stage.css`, `history.css` and `exercises.css`, as pairs of classes and declarations.
-/// The first class must be on the shape itself, and the others may be on an ancestor. Later rules
-/// override earlier ones.
+/// A copy of the relevant rules of `stage.css`, `history.css` and `exercises.css`, as pairs of classes and
+/// declarations. The first class must be on the shape itself, and the others may be on an ancestor. Later
+/// rules override earlier ones.
 const STYLE_RULES: [(&str, &str); 64] = [
     ("cluster", "fill: var(--ink); font-family: var(--font); text-anchor: middle"),
     ("band", "fill: none; stroke: var(--gen); stroke-width: 6"),

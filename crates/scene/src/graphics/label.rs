@@ -1,5 +1,5 @@
-//! Text with an estimated size. SVG text cannot be measured without a browser, but a picture must know where its
-//! labels end to keep them apart.
+//! Text with an estimated size. SVG text cannot be measured without a browser, but a picture must know where
+//! its labels end to keep them apart.
 
 use super::geometry::{Point, Rect};
 use super::shape::{Shape, units};

@@ -1,5 +1,5 @@
-//! The drawing kit of every view and export: geometry, SVG shapes, text, the ring, log tiles, arrows, icons, charts
-//! and QR codes.
+//! The drawing kit of every view and export: geometry, SVG shapes, text, the ring, log tiles, arrows, icons,
+//! charts and QR codes.
 
 pub mod arrow;
 pub mod chart;

@@ -8,8 +8,9 @@ use super::shape::Shape;
 /// The quiet zone that the standard requires, in modules.
 const MARGIN: i32 = 4;
 
-/// The width of the largest code in modules, without the quiet zone. The style sheets give each module 3 pixels
-/// or 0.4 mm, so a larger code would not fit in the share dialog of a phone or below a printed picture.
+/// The width of the largest code in modules, without the quiet zone. The style sheets give each module 3
+/// pixels or 0.4 mm, so a larger code would not fit in the share dialog of a phone or below a printed
+/// picture.
 const MAX_SIZE: i32 = 81;
 
 /// A QR code. It is always dark on light, even in the dark theme, so that cameras can read it.

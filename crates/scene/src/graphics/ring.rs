@@ -4,7 +4,8 @@ use std::f64::consts::TAU;
 
 use super::geometry::{Point, Rect};
 
-/// The distance from the centre of a server to the edge of its timer, and to the tip of its crown, before scaling.
+/// The distance from the centre of a server to the edge of its timer, and to the tip of its crown, before
+/// scaling.
 pub const REACH: f64 = 46.0;
 const CROWN_REACH: f64 = 70.0;
 
@@ -26,7 +27,8 @@ pub struct Ring {
 }
 
 impl Ring {
-    /// The largest ring that fits into an area, with a `margin` on either side. Its servers shrink within `scales` if they would be too close.
+    /// The largest ring that fits into an area, with a `margin` on either side. Its servers shrink within
+    /// `scales` if they would be too close.
     pub fn fit(count: usize, area: Rect, margin: f64, scales: (f64, f64), has_corners: bool) -> Ring {
         let mut ring = Ring::of_scale(count, area, margin, scales.1, has_corners);
         // Smaller servers allow a larger ring, and that in turn larger servers.

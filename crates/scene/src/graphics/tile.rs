@@ -1,5 +1,5 @@
-//! Draws a log entry. Its colour gives the term. It is pale until it is known to be committed, and dashed while it
-//! is not on disk.
+//! Draws a log entry. Its colour gives the term. It is pale until it is known to be committed, and dashed
+//! while it is not on disk.
 
 use model::frame::{Entry, Server};
 use model::shop::Item;

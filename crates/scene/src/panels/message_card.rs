@@ -1,5 +1,5 @@
-//! The card of a message in flight: its name and fields as in Figure 2 of the Raft paper, and the faults that the
-//! user can inject into it. RPC and field names are English in every language.
+//! The card of a message in flight: its name and fields as in Figure 2 of the Raft paper, and the faults that
+//! the user can inject into it. RPC and field names are English in every language.
 
 use model::command::Command;
 use model::frame::{Entry, EntryId, EntryKind, Frame, MessageKind, Packet, ReadFields};

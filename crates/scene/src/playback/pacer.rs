@@ -1,7 +1,9 @@
-//! Turns screen time into simulated time. The player passes in the browser's time, so this module needs no clock.
+//! Turns screen time into simulated time. The player passes in the browser's time, so this module needs no
+//! clock.
 //!
-//! Each sentence stays long enough to be read, and each message flies long enough to be seen. Once the sentence
-//! has been read, the pacer hurries to the next one. If steps keep coming, it gives up on showing each of them.
+//! Each sentence stays long enough to be read, and each message flies long enough to be seen. Once the
+//! sentence has been read, the pacer hurries to the next one. If steps keep coming, it gives up on showing
+//! each of them.
 
 use model::frame::{Frame, Outlook, Packet, Role, Sequel, Stride};
 use model::ids::Endpoint;
@@ -63,8 +65,9 @@ pub struct Pacer {
 }
 
 impl Pacer {
-    /// The simulated time to show in the animation frame at `now_ms`. `shown` is that of the previous one, and
-    /// `reached` is how far the worker has come. A slow worker slows playback instead of building up a backlog.
+    /// The simulated time to show in the animation frame at `now_ms`. `shown` is that of the previous one,
+    /// and `reached` is how far the worker has come. A slow worker slows playback instead of building up a
+    /// backlog.
     pub fn tick(&mut self, now_ms: f64, frame: &Frame, [shown, reached]: [Time; 2], viewer: Viewer) -> Time {
         let gap_ms = self.last_ms.replace(now_ms).map_or(0.0, |last_ms| now_ms - last_ms);
         let elapsed_ms = if gap_ms > HIDDEN_MS { 0.0 } else { gap_ms.clamp(0.0, FRAME_MS_MAX) };
@@ -167,8 +170,8 @@ pub fn step_duration_ms(frame: &Frame, to: Time) -> f64 {
     speed_for(frame, false).map_or(MESSAGE_MS, |speed| (gap_ms / speed).clamp(HEARTBEAT_MS, 900.0))
 }
 
-/// The speed at which the quickest heartbeat in flight, or the quickest other message, can be seen. Servers keep
-/// sending entries to a peer that they cannot reach, so those get no more time than a heartbeat.
+/// The speed at which the quickest heartbeat in flight, or the quickest other message, can be seen. Servers
+/// keep sending entries to a peer that they cannot reach, so those get no more time than a heartbeat.
 fn speed_for(frame: &Frame, are_heartbeats: bool) -> Option<f64> {
     let is_down = |id| frame.servers.iter().any(|server| server.id == id && server.role == Role::Down);
     let is_routine = |packet: &Packet| match (packet.from, packet.to) {

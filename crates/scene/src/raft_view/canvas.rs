@@ -1,5 +1,5 @@
-//! The facts that the parts of the Raft view share while they draw one frame: the columns, the cited values, and
-//! the positions of the rows.
+//! The facts that the parts of the Raft view share while they draw one frame: the columns, the cited values,
+//! and the positions of the rows.
 
 use model::frame::{ChangeKind, Frame, Pin, Role, Server};
 use model::ids::{ClientId, ServerId};
@@ -103,8 +103,8 @@ impl<'a> Canvas<'a> {
         self.frame.servers.iter().find(|server| server.id == id)
     }
 
-    /// The leader whose knowledge is shown. A deposed leader that decides takes precedence, because the rule line
-    /// refers to its values.
+    /// The leader whose knowledge is shown. A deposed leader that decides takes precedence, because the rule
+    /// line refers to its values.
     pub fn deciding_leader(&self) -> Option<&'a Server> {
         self.acting().filter(|server| server.role == Role::Leader).or_else(|| leader(self.frame))
     }

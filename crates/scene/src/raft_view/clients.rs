@@ -103,7 +103,8 @@ fn is_retry(request: &Request) -> bool {
     request.tries > 1 || request.answer.is_some_and(|answer| answer != Answer::Accepted)
 }
 
-/// The name of a client's request, or of the cached reply to it. `None` unless it is clear which request that is.
+/// The name of a client's request, or of the cached reply to it. `None` unless it is clear which request that
+/// is.
 pub fn message_name(canvas: &Canvas, client: Endpoint, is_reply: bool) -> Option<String> {
     let frame = canvas.frame;
     let client = frame.clients.iter().find(|it| Endpoint::Client(it.id) == client)?;
@@ -131,8 +132,8 @@ pub fn reply_name(answer: Answer, kind: Option<EntryKind>) -> &'static str {
     }
 }
 
-/// The path between a client and a server's reply cache, which is the first thing that a request meets. `None` for
-/// other messages, and if the caches are not shown.
+/// The path between a client and a server's reply cache, which is the first thing that a request meets.
+/// `None` for other messages, and if the caches are not shown.
 pub fn path(canvas: &Canvas, from: Endpoint, to: Endpoint) -> Option<Vec<Point>> {
     let layout = Some(canvas.layout).filter(|layout| layout.panels.caches)?;
     let (client, server, lane) = match (from, to) {

@@ -1,5 +1,6 @@
-//! Chooses which log indexes get a column. The columns follow the newest entry, and older stretches are folded
-//! into one column each. Cited entries, the end of every log and snapshot, and the first conflict in it stay visible.
+//! Chooses which log indexes get a column. The columns follow the newest entry, and older stretches are
+//! folded into one column each. Cited entries, the end of every log and snapshot, and the first conflict in
+//! it stay visible.
 
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;

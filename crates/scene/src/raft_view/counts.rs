@@ -1,4 +1,5 @@
-//! Places the sockets of majorities: votes in the corners of the ring, and copies below the logs, beside the legend.
+//! Places the sockets of majorities: votes in the corners of the ring, and copies below the logs, beside the
+//! legend.
 
 use model::frame::{ChangeKind, EntryKind, Pin};
 use model::ids::Endpoint;
@@ -10,8 +11,8 @@ use crate::graphics::label::{Anchor, Label};
 use crate::graphics::shape::Shape;
 use crate::text::explanation::pins;
 
-/// The entry whose copies the leader is counting: the one that it decides on, or else its newest. A no-op would
-/// distract from the election or the repair that it comes with.
+/// The entry whose copies the leader is counting: the one that it decides on, or else its newest. A no-op
+/// would distract from the election or the repair that it comes with.
 pub fn counted_index(canvas: &Canvas) -> Option<u64> {
     let (frame, leader) = (canvas.frame, canvas.deciding_leader()?);
     let cited = pins(frame).find_map(|pin| match pin {

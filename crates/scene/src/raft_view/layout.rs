@@ -1,5 +1,5 @@
-//! Divides the Raft view into the ring, the logs, the reply caches and the clients. The result depends only on
-//! the space, the panels, and the servers and clients that exist.
+//! Divides the Raft view into the ring, the logs, the reply caches and the clients. The result depends only
+//! on the space, the panels, and the servers and clients that exist.
 
 use model::frame::Frame;
 use model::host::panels::Panels;

@@ -1,5 +1,5 @@
-//! Gives the messages in flight their paths. A message between servers crosses the ring. If it carries entries, or if
-//! there is no ring, a dot travels on an arc beside the logs.
+//! Gives the messages in flight their paths. A message between servers crosses the ring. If it carries
+//! entries, or if there is no ring, a dot travels on an arc beside the logs.
 
 use model::frame::{MessageKind, Packet};
 use model::ids::{Endpoint, ServerId};
@@ -53,7 +53,8 @@ pub fn last_carried(packet: &Packet) -> Option<u64> {
     }
 }
 
-/// The path from one row to another. It begins after the longest log and the last note, so it crosses neither.
+/// The path from one row to another. It begins after the longest log and the last note, so it crosses
+/// neither.
 pub fn arc(canvas: &Canvas, from: ServerId, to: ServerId) -> Option<Vec<Point>> {
     let notes = canvas.notes.iter().flat_map(|(_, notes)| notes).map(|note| note.right());
     let slots = canvas.frame.servers.iter().filter_map(|server| logs::no_new_entry(canvas, server));

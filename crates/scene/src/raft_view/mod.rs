@@ -1,5 +1,6 @@
-//! The Raft view, a second layout of a frame in the terms of the Raft paper. From left to right it shows the ring
-//! of servers, their logs, their reply caches and the clients. Further values appear when a step cites them.
+//! The Raft view, a second layout of a frame in the terms of the Raft paper. From left to right it shows the
+//! ring of servers, their logs, their reply caches and the clients. Further values appear when a step cites
+//! them.
 //!
 //! The view keeps no state, and yields a [`Scene`] as the Story view does.
 

@@ -1,4 +1,5 @@
-//! The line under a row. It is empty unless the step cites one of the server's variables, or has removed entries.
+//! The line under a row. It is empty unless the step cites one of the server's variables, or has removed
+//! entries.
 
 use model::frame::{ChangeKind, Entry, Pin, Server};
 use model::ids::ServerId;

@@ -1,5 +1,5 @@
-//! The servers of the Raft view. On the ring, each shows its term in its body. In front of a row, it shows only its
-//! letter.
+//! The servers of the Raft view. On the ring, each shows its term in its body. In front of a row, it shows
+//! only its letter.
 
 use model::frame::{Pin, Role, Server};
 

@@ -24,8 +24,8 @@ const FOOTER: f64 = 20.0;
 /// The picture begins no higher than this, so that it keeps its place from step to step.
 const PICTURE_TOP: f64 = 152.0;
 
-/// The picture as an inline `<svg>` element. It needs the page's style sheet, so to save it as a file, insert it
-/// into the page and export it with its computed styles. A `caption` takes the place of the rule line.
+/// The picture as an inline `<svg>` element. It needs the page's style sheet, so to save it as a file, insert
+/// it into the page and export it with its computed styles. A `caption` takes the place of the rule line.
 pub fn still(frame: &Frame, caption: Option<RuleLine>, panels: Panels, words: &Words) -> String {
     let focus = Focus { is_explained: caption.is_none(), ..Focus::default() };
     let state = || headline(frame, words).map(|[sentence, detail]| RuleLine::plain(sentence, detail));

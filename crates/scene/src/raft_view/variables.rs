@@ -1,4 +1,5 @@
-//! The card of a selected server: its variables from Figure 2 of the Raft paper, and its newest cached replies.
+//! The card of a selected server: its variables from Figure 2 of the Raft paper, and its newest cached
+//! replies.
 
 use std::cmp::Reverse;
 

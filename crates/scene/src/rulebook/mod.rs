@@ -1,6 +1,6 @@
 //! The model of the rulebook, which states the protocol in sentences with editable words. Each editable
-//! position is a slot, and each choice for a slot selects a rule or a simulation option. `RulebookState` holds
-//! the user's choices and converts them to text, a URL query or the start of a run. This module also
+//! position is a slot, and each choice for a slot selects a rule or a simulation option. `RulebookState`
+//! holds the user's choices and converts them to text, a URL query or the start of a run. This module also
 //! picks the hidden wrong rules for the saboteur game.
 
 pub mod home_rule;

@@ -58,8 +58,8 @@ pub fn named_note(frame: &Frame, words: &Words) -> Option<RuleNote> {
     })
 }
 
-/// Two lessons make the leader wait for all servers only so that the user can commit in its place. The outcome
-/// then depends on the user's choice, so a warning would also mark the correct choice as wrong.
+/// Two lessons make the leader wait for all servers only so that the user can commit in its place. The
+/// outcome then depends on the user's choice, so a warning would also mark the correct choice as wrong.
 fn is_commit_manual(frame: &Frame) -> bool {
     let lesson = frame.game.as_ref().map(|game| game.lesson);
     matches!(lesson, Some(LessonId::MajorityQuorum | LessonId::HighWaterMark))

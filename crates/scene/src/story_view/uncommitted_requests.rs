@@ -1,5 +1,5 @@
-//! Draws the leader's orders for the lesson on the update queue. They wait in one lane, or each has a lane of its
-//! own if the leader processes them concurrently.
+//! Draws the leader's orders for the lesson on the update queue. They wait in one lane, or each has a lane of
+//! its own if the leader processes them concurrently.
 
 use model::frame::{Answer, Frame, Request, Server};
 use model::lesson::LessonFocus;
@@ -34,8 +34,8 @@ struct Order {
     is_refused: bool,
 }
 
-/// The orders that this server has accepted. `None` unless it is the leader and the lesson shows the queue. A crowd's
-/// orders leave once they are committed. A single customer's stay, to show how each has ended.
+/// The orders that this server has accepted. `None` unless it is the leader and the lesson shows the queue. A
+/// crowd's orders leave once they are committed. A single customer's stay, to show how each has ended.
 pub fn orders(frame: &Frame, server: &Server) -> Option<Orders> {
     crate::cluster::leader(frame)
         .filter(|leader| leader.id == server.id && frame.focuses_on(LessonFocus::UpdateQueue))?;

@@ -1,5 +1,5 @@
-//! The standard names of Raft's concepts, and the sections that describe them. The rulebook, the invariants, the
-//! editor's tasks and the glossary all take their names and sections from here.
+//! The standard names of Raft's concepts, and the sections that describe them. The rulebook, the invariants,
+//! the editor's tasks and the glossary all take their names and sections from here.
 
 use model::decisions::Decision;
 use model::frame::{Document, Section};
@@ -164,7 +164,8 @@ impl Concept {
         words.text(&self.key()).to_string()
     }
 
-    /// The link to its section. `None` for general concepts that neither the paper nor the dissertation defines.
+    /// The link to its section. `None` for general concepts that neither the paper nor the dissertation
+    /// defines.
     pub fn source(self, words: &Words) -> Option<Source> {
         self.section().map(|section| source(&section, words))
     }

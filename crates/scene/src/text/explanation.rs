@@ -47,8 +47,8 @@ pub struct Reason {
     pub is_skipped: bool,
 }
 
-/// Explains the current step. One that is no server's decision gets the words of the Story view. `None` between
-/// steps.
+/// Explains the current step. One that is no server's decision gets the words of the Story view. `None`
+/// between steps.
 pub fn rule_line(frame: &Frame, words: &Words) -> Option<RuleLine> {
     let line = &frame.step.as_ref()?.line;
     let Some(Explanation { decision, grounds, args, section, .. }) = frame.explanation() else {

@@ -1,5 +1,5 @@
-//! The text of the headline above the stage: one sentence about the current step or state, and one that explains
-//! it. The simulation picks the headline, and this module picks the wording.
+//! The text of the headline above the stage: one sentence about the current step or state, and one that
+//! explains it. The simulation picks the headline, and this module picks the wording.
 
 use model::frame::{Frame, HeadlineKind, Line, Stuck};
 use model::ids::{ClientId, ServerId};

@@ -1,7 +1,8 @@
 //! Promises: the invariants of the whole system, checked from outside the servers after every event.
 //!
 //! A checker sees each event ([`TraceEvent`]) and the state of the servers. It calls none of their
-//! decisions, because a mistake in a decision would then excuse itself. Once broken, a promise stays broken and keeps the time of its first violation.
+//! decisions, because a mistake in a decision would then excuse itself. Once broken, a promise stays broken
+//! and keeps the time of its first violation.
 //!
 //! Each checker records facts as they happen, such as which server led and which entries were committed.
 //! It never derives them from the logs later, because a wrong log is exactly the kind of bug that it is

@@ -208,8 +208,8 @@ impl Sim {
         self.leaders().map(|(id, node)| (node.term(), id)).max().map(|(_, id)| id)
     }
 
-    /// The running server for which a majority has voted in the newest term, and the number of these votes. It may have
-    /// restarted since.
+    /// The running server for which a majority has voted in the newest term, and the number of these votes.
+    /// It may have restarted since.
     pub fn newest_winner(&self) -> Option<(ServerId, &Node, usize)> {
         let newest = self.nodes().map(|(_, node)| node.term()).max()?;
         let votes = |id| {

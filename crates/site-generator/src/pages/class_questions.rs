@@ -48,8 +48,8 @@ pub struct ClassQuestion {
     premise: Frame,
     /// The last frame of the run.
     last_frame: Frame,
-    /// The same run under the right rule, as a share string. The answer of the boss level needs it: on its own,
-    /// it seems to show that Raft loses an acknowledged write.
+    /// The same run under the right rule, as a share string. The answer of the boss level needs it: on its
+    /// own, it seems to show that Raft loses an acknowledged write.
     pub fix: Option<String>,
 }
 

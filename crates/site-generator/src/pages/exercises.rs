@@ -1,4 +1,5 @@
-//! Generates the frame of the page "Could these logs occur?". `www/exercises.js` fills in the solver's answers.
+//! Generates the frame of the page "Could these logs occur?". `www/exercises.js` fills in the solver's
+//! answers.
 
 use maud::{Markup, html};
 use model::words::Words;

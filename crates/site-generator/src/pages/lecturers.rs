@@ -1,5 +1,5 @@
-//! Generates the lecturers' page: a section for each errand, and the bar that builds a lecture from the chosen slides
-//! and questions. `lecturers.js` makes it work.
+//! Generates the lecturers' page: a section for each errand, and the bar that builds a lecture from the
+//! chosen slides and questions. `lecturers.js` makes it work.
 
 use anyhow::Result;
 use driver::lesson::Lesson;
@@ -100,8 +100,9 @@ fn own_slides(words: &Words) -> Markup {
     }
 }
 
-/// The drop-down list of presentation software, after the text with the key `label`. It carries the embed code for
-/// each format, in which `lecturers.js` replaces placeholders such as `PAGE` with the values of a slide.
+/// The drop-down list of presentation software, after the text with the key `label`. It carries the embed
+/// code for each format, in which `lecturers.js` replaces placeholders such as `PAGE` with the values of a
+/// slide.
 pub fn program_select(
     label: &str,
     code: &EmbedCode,
@@ -130,8 +131,8 @@ fn questions_of(is_wanted: fn(LessonId) -> bool) -> (Vec<&'static str>, u32) {
     (names, minutes.iter().sum())
 }
 
-/// The controls that choose a ready lecture, and that play, save or print the chosen one. `slides` are the `deck` items
-/// of the prepared slides.
+/// The controls that choose a ready lecture, and that play, save or print the chosen one. `slides` are the
+/// `deck` items of the prepared slides.
 fn lecture_bar(slides: &[String], words: &Words) -> Markup {
     let text = |key: &str| words.text(&format!("lecturers.{key}"));
     let presets = [questions_of(|id| SHORT_LECTURE.contains(&id)), questions_of(|_| true)];

@@ -1,5 +1,5 @@
-//! Generates the article below a lesson's stage: the explanation, the link to the next lesson, and the optional
-//! extras. An incident gets a shorter article with facts and sources.
+//! Generates the article below a lesson's stage: the explanation, the link to the next lesson, and the
+//! optional extras. An incident gets a shorter article with facts and sources.
 
 use anyhow::{Result, bail};
 use driver::Driver;

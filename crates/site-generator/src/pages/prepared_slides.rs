@@ -1,5 +1,5 @@
-//! Generates the prepared slides of the lecturers' page. Each is a script in `crates/site-generator/slides/`, which the sandbox
-//! shows in the Raft view.
+//! Generates the prepared slides of the lecturers' page. Each is a script in `crates/site-generator/slides/`,
+//! which the sandbox shows in the Raft view.
 
 use anyhow::{Context, Result, anyhow, ensure};
 use driver::script::Script;
@@ -18,7 +18,8 @@ use scene::text::labels::args;
 
 use super::lecturers::program_select;
 
-/// The name and the script of each slide, and the kind of step that its card shows, in the order of a lecture.
+/// The name and the script of each slide, and the kind of step that its card shows, in the order of a
+/// lecture.
 const SCRIPTS: [(&str, &str, EventKind); 7] = [
     ("election", include_str!("../../slides/election.txt"), EventKind::RefusesVote),
     ("split-vote", include_str!("../../slides/split-vote.txt"), EventKind::RefusesVote),

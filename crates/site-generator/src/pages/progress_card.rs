@@ -1,6 +1,6 @@
 //! Generates the shareable progress card on the boss lesson's page. The card contains every lesson's
-//! thumbnail and is hidden at first. In the browser, `src/pages/lesson/progress_card.rs` reveals the thumbnails of the lessons
-//! in which the user has broken a promise.
+//! thumbnail and is hidden at first. In the browser, `src/pages/lesson/progress_card.rs` reveals the
+//! thumbnails of the lessons in which the user has broken a promise.
 
 use anyhow::Result;
 use driver::lesson::Lesson;

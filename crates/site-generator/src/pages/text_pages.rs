@@ -1,5 +1,5 @@
-//! Generates the main content of the pages without a simulation. The evidence page is here, and the others have modules
-//! of their own.
+//! Generates the main content of the pages without a simulation. The evidence page is here, and the others
+//! have modules of their own.
 
 use std::collections::BTreeMap;
 

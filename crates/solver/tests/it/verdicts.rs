@@ -61,7 +61,8 @@ fn a_longer_log_loses_and_a_server_that_is_down_does_not_vote() {
     assert!(answer.ends_with("Safe: 1 (term 1), 2 (term 2).\nCertainly lost: 2–4 (term 1)."), "{answer}");
 }
 
-/// Only A, B and C can win now, and all have entry 2 of term 1. But A can cut C back and crash, and then D wins.
+/// Only A, B and C can win now, and all have entry 2 of term 1. But A can cut C back and crash, and then D
+/// wins.
 #[test]
 fn an_entry_that_all_of_todays_winners_have_may_still_be_lost() {
     assert!(

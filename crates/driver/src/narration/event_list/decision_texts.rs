@@ -10,8 +10,8 @@ use raft::{Change, ChangeRefusal, Note, Payload, StartRefusal, StepDown, VoteRef
 use super::EventText;
 use crate::narration::entries::shop_answer;
 
-/// `None` for a note that has no line of its own. The match has no wildcard, so that a new note does not compile
-/// until it has a text.
+/// `None` for a note that has no line of its own. The match has no wildcard, so that a new note does not
+/// compile until it has a text.
 pub(crate) fn note_text(server: ServerId, note: &Note) -> Option<EventText> {
     let at = |kind| EventText::at(kind, server);
     Some(match note {

@@ -1,8 +1,8 @@
 //! Follows a run from step to step, and knows at each instant which step is current.
 //!
-//! A step lasts until the next one, or until the servers have gone back to heartbeats. Between steps, and as soon
-//! as a step's headline would be false, the headline describes the state. Nothing here counts time: how long a
-//! sentence is shown is up to the page's pacer.
+//! A step lasts until the next one, or until the servers have gone back to heartbeats. Between steps, and as
+//! soon as a step's headline would be false, the headline describes the state. Nothing here counts time: how
+//! long a sentence is shown is up to the page's pacer.
 
 mod routine;
 pub mod state;
@@ -128,8 +128,8 @@ impl Steps {
         Some(line)
     }
 
-    /// Returns whether the event may be a step. The words follow the click, so an action is the only step of its
-    /// instant, unless its effect is an event of that instant.
+    /// Returns whether the event may be a step. The words follow the click, so an action is the only step of
+    /// its instant, unless its effect is an event of that instant.
     fn note_action(&mut self, event: &TraceEvent) -> bool {
         use Command::{Release, ResumeServer, TimeOut};
         let Cause::Command(command) = &event.cause else { return self.acted_at != Some(event.at) };
@@ -187,8 +187,8 @@ impl Steps {
     }
 }
 
-/// Whether a timer has fired with nothing under way. Servers keep sending to a peer that they cannot reach, so
-/// such messages do not count.
+/// Whether a timer has fired with nothing under way. Servers keep sending to a peer that they cannot reach,
+/// so such messages do not count.
 fn is_quiet(sim: &Sim, event: &TraceEvent) -> bool {
     let matters = |flight: &Flight| {
         let is_futile = match (flight.from, flight.to) {

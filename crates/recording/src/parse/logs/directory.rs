@@ -1,5 +1,5 @@
-//! Says whom a name meant at a given time. Lines refer to other servers by address, ID or node name, and an address can
-//! change or pass to another server.
+//! Says whom a name meant at a given time. Lines refer to other servers by address, ID or node name, and an
+//! address can change or pass to another server.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -97,8 +97,8 @@ impl<'a> Directory<'a> {
         }
     }
 
-    /// An ID or a node name keeps its server when its address changes. With `adds_servers`, that is also applied to
-    /// servers without a file.
+    /// An ID or a node name keeps its server when its address changes. With `adds_servers`, that is also
+    /// applied to servers without a file.
     fn follow_moves(&mut self, adds_servers: bool) {
         for moves in self.addresses.0.values().filter(|moves| moves.len() > 1) {
             let known = moves.iter().find_map(|(at, address)| self.owners.get(address, *at)).cloned();
@@ -113,9 +113,9 @@ impl<'a> Directory<'a> {
         }
     }
 
-    /// Finds out which server a named leader is. In JSON, HashiCorp's library never names the writer, and a MongoDB
-    /// excerpt may not either. A leader that is named right after a win is the winner. So is the last leader of a server
-    /// that campaigns in the very next term.
+    /// Finds out which server a named leader is. In JSON, HashiCorp's library never names the writer, and a
+    /// MongoDB excerpt may not either. A leader that is named right after a win is the winner. So is the last
+    /// leader of a server that campaigns in the very next term.
     fn link_leaders(&mut self, writers: &Writers<'a>, lines: &[&Line<'a>]) {
         let mut win: Option<Win> = None;
         // By writer: the term of its latest campaign, and the leader that it has just lost.
@@ -155,8 +155,8 @@ impl<'a> Directory<'a> {
         }
     }
 
-    /// Consul announces a node name where Raft logs an address. Without the leader's own log, the two belong together if a
-    /// server logs both about the leader that it follows.
+    /// Consul announces a node name where Raft logs an address. Without the leader's own log, the two belong
+    /// together if a server logs both about the leader that it follows.
     fn link_node_names(&mut self, lines: &[&Line<'a>]) {
         // By writer: the leader's address in its latest role, and the node name announced since.
         let (mut followed, mut announced) = (BTreeMap::new(), BTreeMap::new());
@@ -215,7 +215,8 @@ impl<'a> Directory<'a> {
             .or_else(|| (self.unlinked.is_empty() && !self.is_alias(address)).then(|| address.clone()))
     }
 
-    /// Like [`Directory::peer`] for a leader. A server with a file would have logged its win, so this is less strict.
+    /// Like [`Directory::peer`] for a leader. A server with a file would have logged its win, so this is less
+    /// strict.
     pub fn leader(&self, name: &Name<'a>, at: i64) -> Option<Name<'a>> {
         let address = self.address(name, at);
         self.owner(name, at).or_else(|| (!self.doubtful.contains(address)).then(|| address.clone()))

@@ -13,8 +13,8 @@ const TOLERANCE_US: i64 = 1_000_000;
 /// A line is compared with at most this many earlier ones, which keeps the time linear.
 const WINDOW_MAX: usize = 256;
 
-/// Gives one writer to sources that are named after their files, but share a line that no two servers can: a win at the
-/// same moment, or a role in the same microsecond. Returns the labels that are no longer used.
+/// Gives one writer to sources that are named after their files, but share a line that no two servers can: a
+/// win at the same moment, or a role in the same microsecond. Returns the labels that are no longer used.
 pub fn join_copies<'a>(lines: &mut [Line<'a>], is_unnamed: impl Fn(&Name) -> bool) -> Vec<Name<'a>> {
     let is_unique =
         |line: &&Line| line.parsed.role.is_some_and(|role| role == Role::Leader || line.at % 1_000 != 0);

@@ -1,9 +1,9 @@
-//! Splits vendor logs where a cluster was restored or set up again. Its terms then begin anew, so what happens afterwards
-//! cannot contradict what happened before.
+//! Splits vendor logs where a cluster was restored or set up again. Its terms then begin anew, so what
+//! happens afterwards cannot contradict what happened before.
 //!
-//! A server *falls* when it starts in a lower term than it had, or with an empty disk. A new history begins when a
-//! fallen server wins or votes in a term that is already decided, and most servers have fallen too. If only a minority
-//! has, it has forgotten its votes, which is a fault that the checker must see.
+//! A server *falls* when it starts in a lower term than it had, or with an empty disk. A new history begins
+//! when a fallen server wins or votes in a term that is already decided, and most servers have fallen too. If
+//! only a minority has, it has forgotten its votes, which is a fault that the checker must see.
 
 use std::collections::BTreeMap;
 
@@ -128,7 +128,8 @@ fn grants_vote(parsed: &ParsedLine) -> bool {
 
 fn servers<'a>(lines: &[&Line<'a>]) -> BTreeMap<Name<'a>, Server> {
     let mut servers = BTreeMap::new();
-    // By writer: its highest term since its last fall, its latest start since it had that term, and whether it has had a role.
+    // By writer: its highest term since its last fall, its latest start since it had that term, and whether
+    // it has had a role.
     let mut states: BTreeMap<&Name, (u64, Option<i64>, bool)> = BTreeMap::new();
     for (nth, Line { at, writer, parsed, .. }) in lines.iter().copied().enumerate() {
         let Some(writer) = writer else { continue };
@@ -157,7 +158,8 @@ fn servers<'a>(lines: &[&Line<'a>]) -> BTreeMap<Name<'a>, Server> {
         let fall = match *started {
             Some(start) if term < *highest => Some(start),
             _ if parsed.is_empty && *has_run => Some(started.unwrap_or(*at)),
-            // The start is not in the log. A pre-vote is logged with the next term, so one term less proves nothing.
+            // The start is not in the log. A pre-vote is logged with the next term, so one term less proves
+            // nothing.
             None if parsed.role.is_some() && term < highest.saturating_sub(1) => Some(*at),
             _ => None,
         };

@@ -1,7 +1,7 @@
 //! Parsers for vendor logs: the ordinary logs of products that embed Raft. Each vendor has a module that
 //! turns a line into a [`ParsedLine`]. Before anything is analyzed, [`events`] works out who wrote each line
-//! (`writers`), drops `duplicates`, finds out whom each name meant at that time (`directory`), and splits the lines at each
-//! restore (`histories`). This module also holds the shared types and tokenizing helpers.
+//! (`writers`), drops `duplicates`, finds out whom each name meant at that time (`directory`), and splits the
+//! lines at each restore (`histories`). This module also holds the shared types and tokenizing helpers.
 
 mod directory;
 mod duplicates;
@@ -155,8 +155,8 @@ impl LogInfo {
     }
 }
 
-/// Converts vendor logs to the events of each history, and adds remarks on the lines that it leaves out. Returns `None` if no
-/// line says anything about leadership.
+/// Converts vendor logs to the events of each history, and adds remarks on the lines that it leaves out.
+/// Returns `None` if no line says anything about leadership.
 pub fn events(
     names: &mut Names,
     files: &[&str],

@@ -18,7 +18,8 @@ pub fn read(line: &str) -> Option<ParsedLine<'_>> {
     if !COMPONENTS.iter().any(|component| line.contains(component)) {
         return None;
     }
-    // Other messages quote these, and so can a client's query. So only the beginning of the message is matched.
+    // Other messages quote these, and so can a client's query. So only the beginning of the message is
+    // matched.
     let words = words(line);
     let message = match words.iter().position(|word| *word == "msg") {
         Some(key) if let Some(component) = after(&words[..key], &["c"]) => {
@@ -166,8 +167,9 @@ fn members<'a>(words: &[&'a str]) -> ParsedLine<'a> {
     parsed
 }
 
-/// Replaces the position by which a vote names its candidate with the host. Positions shift when a member is removed, so
-/// the configuration is the voter's own at that time, or the newer one that the request names. Without it, the vote is dropped.
+/// Replaces the position by which a vote names its candidate with the host. Positions shift when a member is
+/// removed, so the configuration is the voter's own at that time, or the newer one that the request names.
+/// Without it, the vote is dropped.
 pub fn name_candidates(lines: &mut [Line]) {
     let configuration = |line: &Line<'_>| !line.parsed.hosts.is_empty();
     let mut own: BTreeMap<_, Vec<usize>> = BTreeMap::new();

@@ -1,4 +1,5 @@
-//! Finds the host, pod or container that tools write before each line when they combine the logs of several servers.
+//! Finds the host, pod or container that tools write before each line when they combine the logs of several
+//! servers.
 
 use crate::parse::timestamp;
 

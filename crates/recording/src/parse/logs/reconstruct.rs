@@ -63,8 +63,8 @@ fn mark_own_leadership<'a>(lines: &mut [Line<'a>], directory: &Directory<'a>) {
     }
 }
 
-/// Since version 1.7, HashiCorp's library logs "entering candidate state" with the next term before the pre-vote.
-/// If the pre-vote then fails, the server was only a pre-candidate and stays in its old term.
+/// Since version 1.7, HashiCorp's library logs "entering candidate state" with the next term before the
+/// pre-vote. If the pre-vote then fails, the server was only a pre-candidate and stays in its old term.
 fn correct_lost_pre_votes(lines: &mut [Line]) {
     let mut next_roles = BTreeMap::new();
     for line in lines.iter_mut().rev() {

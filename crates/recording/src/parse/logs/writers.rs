@@ -1,5 +1,5 @@
-//! Determines which server wrote each line of a vendor log. Few lines name their server, so the others belong to
-//! whoever wrote their source at that time.
+//! Determines which server wrote each line of a vendor log. Few lines name their server, so the others belong
+//! to whoever wrote their source at that time.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -25,7 +25,8 @@ pub struct Stretch<'a> {
 /// Each server is identified by its label, which is its first name.
 #[derive(Default)]
 pub struct Writers<'a> {
-    /// By label: the names that the server has called itself. Empty if the label comes from a file or a prefix.
+    /// By label: the names that the server has called itself. Empty if the label comes from a file or a
+    /// prefix.
     pub servers: BTreeMap<Name<'a>, Vec<Stretch<'a>>>,
     pub remarks: Vec<LocalizedText>,
 }
@@ -79,8 +80,9 @@ pub fn assign<'a>(files: &[&str], lines: &mut [Line<'a>], log: Kind) -> Writers<
 }
 
 impl<'a> Writers<'a> {
-    /// Returns the label of the server that has these names. Sources with a common name belong to one server, as rotated
-    /// logs do, unless they have different names at the same time. Then an address has passed to another server.
+    /// Returns the label of the server that has these names. Sources with a common name belong to one server,
+    /// as rotated logs do, unless they have different names at the same time. Then an address has passed to
+    /// another server.
     fn add(&mut self, stretches: Vec<Stretch<'a>>) -> Name<'a> {
         let any = |known: &[Stretch], test: fn(&Stretch, &Stretch) -> bool| {
             known.iter().any(|one| stretches.iter().any(|other| test(one, other)))
@@ -111,8 +113,9 @@ fn own_name<'l, 'a>(line: &'l Line<'a>) -> Option<&'l Name<'a>> {
         .filter(|name| !["0.0.0.0", "[::]", ":"].iter().any(|any| name.starts_with(any)))
 }
 
-/// The names of a source's writer, each with the position of its first line. Returns `None` if the name changes without a
-/// restart, because then several servers write to this source. A new configuration can also rename a MongoDB server.
+/// The names of a source's writer, each with the position of its first line. Returns `None` if the name
+/// changes without a restart, because then several servers write to this source. A new configuration can also
+/// rename a MongoDB server.
 fn stretches<'a>(lines: &[&mut Line<'a>]) -> Option<Vec<(usize, Stretch<'a>)>> {
     let named: Vec<(usize, &Name)> =
         lines.iter().enumerate().filter_map(|(nth, line)| Some((nth, own_name(line)?))).collect();
@@ -153,8 +156,8 @@ fn are_peers(stretches: &[(usize, Stretch)], configurations: &BTreeSet<Vec<Name>
     stretches.len() > 1 && configurations.iter().any(|voters| voters.iter().filter(is_listed).count() > 1)
 }
 
-/// Whether lines without names cannot be those of one server: two start at once, or a leader campaigns although the
-/// source would show its step-down.
+/// Whether lines without names cannot be those of one server: two start at once, or a leader campaigns
+/// although the source would show its step-down.
 fn is_mixed(lines: &[&mut Line]) -> bool {
     let starts: Vec<i64> = lines
         .iter()

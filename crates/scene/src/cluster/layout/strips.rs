@@ -1,5 +1,5 @@
-//! Places a strip outside each server, for its reply cache and its newest purchases. If the strips would overlap
-//! anything, the layout has none.
+//! Places a strip outside each server, for its reply cache and its newest purchases. If the strips would
+//! overlap anything, the layout has none.
 
 use model::ids::ServerId;
 

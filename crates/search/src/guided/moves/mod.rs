@@ -109,8 +109,8 @@ impl Mover<'_> {
         MOVES[self.rng.weighted(&weights)].0
     }
 
-    /// Half of the clusters of odd size keep their members. Those of even size are rarer, and their majorities
-    /// overlap least after a change.
+    /// Half of the clusters of odd size keep their members. Those of even size are rarer, and their
+    /// majorities overlap least after a change.
     fn may_change_members(&self) -> bool {
         let has_even_size = self.sim().options().servers.is_multiple_of(2);
         self.is_elaborate && (has_even_size || self.trial.run.configuration.is_multiple_of(2))

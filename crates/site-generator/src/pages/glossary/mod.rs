@@ -1,5 +1,5 @@
-//! Generates the glossary. Each entry has a definition, its section in the paper, and a link to a moment of a run
-//! that shows it.
+//! Generates the glossary. Each entry has a definition, its section in the paper, and a link to a moment of a
+//! run that shows it.
 
 mod moments;
 
@@ -8,7 +8,8 @@ use maud::{Markup, html};
 use model::words::Words;
 use scene::text::concepts::Concept;
 
-/// The text key and the first concept of each topic. A topic ends where the next one begins in [`Concept::ALL`].
+/// The text key and the first concept of each topic. A topic ends where the next one begins in
+/// [`Concept::ALL`].
 const TOPICS: [(&str, Concept); 8] = [
     ("basics", Concept::Consensus),
     ("elections", Concept::Election),

@@ -1,5 +1,6 @@
-//! Finds the moment that shows each concept of the glossary. A moment is defined by a script and a condition, not
-//! by a time, so the links stay right when the simulation changes. The build fails if a condition never holds.
+//! Finds the moment that shows each concept of the glossary. A moment is defined by a script and a condition,
+//! not by a time, so the links stay right when the simulation changes. The build fails if a condition never
+//! holds.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
