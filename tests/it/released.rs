@@ -8,12 +8,19 @@ use model::frame::Frame;
 use model::frame::Stride;
 use model::host::url_params::{self, Page, PageContext, contains_shared_run};
 use model::rules::Rule;
+use model::stable_hash::stable_hash;
 use model::time::Time;
+use model::timeline::{History, LaneStep};
 use model::wire::{FromWorker, Start, ToWorker};
 use percent_encoding::percent_decode_str;
-use simulation::share;
+use simulation::share::{self, SharedRun};
 use simulation::sim::Options;
+use solver::Picture;
+use solver::practice::{Exercise, Question};
 use tests::World;
+
+/// The digests of older samples were recorded with this engine.
+const FIRST_DIGEST_ENGINE: u32 = 16;
 
 const SHARES: [&str; 4] = [
     include_str!("../released/shares.txt"),
@@ -45,32 +52,56 @@ fn released_share_strings_open_with_their_lesson_time_and_rules() {
             or_none(start.lesson.map(|lesson| lesson.to_string()).unwrap_or_default()),
             frame.at.round_up_to_ms().ms().to_string(),
             or_none(wrong.join(" ")),
-            requests.to_string(),
-            world.hash(),
         ];
-        // Another engine version may play the run differently. Then the requests and the hash may
-        // change, but the lesson, time and rules must not.
-        let fixed = if shared.plays_alike() { 5 } else { 3 };
-        assert_eq!(found[..fixed], expected[..fixed], "{name}");
-        changed.extend((shared.engine >= 15 && found[..] != *expected).then_some(*name));
+        assert_eq!(found[..], expected[..3], "{name}");
+        // Another engine version may play the run differently, but not change its lesson, time and rules.
+        if shared.plays_alike() {
+            assert_eq!([requests.to_string(), world.hash()], expected[3..], "{name}");
+        }
+        if (SharedRun { engine: shared.engine.max(FIRST_DIGEST_ENGINE), ..shared }).plays_alike() {
+            changed.extend(changed_events(text, &mut world));
+        }
     }
-    assert_eq!(changed, [""; 0], "the fixes of engine 16 concern none of these runs");
+    assert!(changed.is_empty(), "not in digests.txt:\n{}", changed.join("\n"));
 }
 
-/// A slide with `steps=N` counts lines of the event list.
+/// A slide with `steps` counts lines of the event list, and one with `presses` counts the steps of its stride.
 #[test]
-fn released_slides_end_in_the_same_state() {
-    for line in include_str!("../released/218b26ef/steps.txt").lines().filter(|line| !line.starts_with('#')) {
-        let [name, steps, first, last, hash, _, url] = line.split(" | ").collect::<Vec<_>>()[..] else {
+fn released_slides_end_at_the_same_moment() {
+    let lists =
+        [include_str!("../released/218b26ef/steps.txt"), include_str!("../released/3cedbc3b/presses.txt")];
+    let mut changed = Vec::new();
+    for line in lists.into_iter().flat_map(str::lines).filter(|line| !line.starts_with('#')) {
+        let [name, count, first, last, hash, .., url] = line.split(" | ").collect::<Vec<_>>()[..] else {
             panic!("{line}")
         };
+        let is_in_url = |stride: &Stride| url.contains(&format!("stride={}", stride.into_str()));
+        let stride = [Stride::Term, Stride::Story, Stride::Raft].into_iter().find(is_in_url);
+        // The last press of a slide with a topic shows its point.
+        let steps = count.parse::<u16>().expect("a number") - u16::from(url.contains("topic="));
         let mut world = World::new(1);
         world.open(url.to_string());
         let ms = |world: &World| world.frame().at.round_up_to_ms().ms().to_string();
         assert_eq!(ms(&world), first, "{name}");
-        (0..steps.parse().expect("a number")).for_each(|_: u16| _ = world.ask(ToWorker::Step(Stride::Line)));
+        (0..steps).for_each(|_| _ = world.ask(ToWorker::Step(stride.unwrap_or(Stride::Line))));
         assert_eq!([ms(&world), world.hash()], [last, hash], "{name}");
+        changed.extend(changed_events(url, &mut world));
     }
+    assert!(changed.is_empty(), "not in digests.txt:\n{}", changed.join("\n"));
+}
+
+/// The line of `digests.txt` for a sample that has been played, unless the file has it. A line is a hash of the
+/// sample and a digest of its events.
+fn changed_events(sample: &str, world: &mut World) -> Option<String> {
+    let History { lanes, steps, .. } = world.history();
+    let kind = |step: &LaneStep| step.line.as_ref().map(|line| line.kind.to_string());
+    let events: Vec<_> =
+        steps.iter().map(|step| (step.at.us(), kind(step), lanes[step.lane].to_string())).collect();
+    // The machines of lessons 1 and 2 have no timeline, so the end of the event list counts too.
+    let listed: Vec<_> = world.lines.iter().map(|line| (line.at.us(), line.kind.to_string())).collect();
+    let digest = stable_hash(&(events, listed, world.frame().event_count));
+    let line = format!("{:016x} {digest:016x}", stable_hash(&sample));
+    (!include_str!("../released/digests.txt").contains(&line)).then_some(line)
 }
 
 /// Opens a file the way the page does.
@@ -151,5 +182,29 @@ fn every_parameter_of_a_released_url_takes_effect() {
             World::start(Start { rules: settings.rules, options: settings.options, ..Start::default() });
         let rules: Vec<String> = world.frame().rules.non_default().iter().map(Rule::to_string).collect();
         assert_eq!(rules, given("rule"), "{url}");
+    }
+}
+
+#[test]
+fn released_practice_seeds_keep_their_exercises() {
+    for line in
+        include_str!("../released/3cedbc3b/practice.txt").lines().filter(|line| !line.starts_with('#'))
+    {
+        let [seed, wanted, asked, logs, answer] = line.split(" | ").collect::<Vec<_>>()[..] else {
+            panic!("{line}")
+        };
+        let wanted = Question::ALL.into_iter().find(|question| question.name() == wanted);
+        let exercise = Exercise::new(seed.parse().expect("a number"), wanted);
+        assert_eq!(
+            (exercise.question.name(), Ok(&exercise.picture)),
+            (asked, Picture::read(logs).as_ref()),
+            "{line}"
+        );
+        let choice = |text: &str| match text {
+            "Yes" => 0,
+            "No" => 1,
+            _ => text.parse().unwrap_or_else(|_| usize::from(text.as_bytes()[0] - b'A')),
+        };
+        assert_eq!(exercise.answer(), answer.split(' ').map(choice).collect::<Vec<_>>(), "{line}");
     }
 }

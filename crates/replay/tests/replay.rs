@@ -24,6 +24,13 @@ fn replay(arguments: &[&str]) -> (Option<i32>, String) {
 
 fn replay_in(folder: &str, arguments: &[&str]) -> (Option<i32>, String) {
     let mut program = process::Command::new(env!("CARGO_BIN_EXE_replay"));
+    let arguments = match arguments {
+        [arguments @ .., "<", file] => {
+            program.stdin(fs::File::open(format!("{folder}/{file}")).expect(file));
+            arguments
+        }
+        _ => arguments,
+    };
     let output = program.args(arguments).current_dir(folder).output();
     let output = output.expect("cargo builds the program for its tests");
     (output.status.code(), String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned())
@@ -186,6 +193,12 @@ fn released_command_lines_for_code_homework_and_logs_work() {
 fn released_command_lines_for_leases_and_other_languages_work() {
     let lines = include_str!("../../../tests/released/218b26ef/replay.txt");
     check_command_lines(&format!("{ROOT}/tests/released/218b26ef"), lines);
+}
+
+#[test]
+fn released_command_lines_for_the_solver_work() {
+    let lines = include_str!("../../../tests/released/3cedbc3b/replay.txt");
+    check_command_lines(&format!("{ROOT}/tests/released/3cedbc3b"), lines);
 }
 
 fn sample(name: &str) -> String {
