@@ -61,7 +61,8 @@ impl Node {
         self.config.rules.reads == Reads::Lease
     }
 
-    /// The time left on this server's lease when its own clock shows `now`. `None` if it holds none.
+    /// The time left on this server's lease when its own clock shows `now`. `None` if it holds none,
+    /// as is always the case without `reads=lease`.
     pub fn lease_left(&self, now: Time) -> Option<Span> {
         let Role::Leader(leader) = &self.role else { return None };
         if leader.lease.is_given_up || !self.has_committed_in_own_term() {

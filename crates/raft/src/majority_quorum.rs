@@ -56,7 +56,8 @@ impl Node {
         self.are_enough(votes, self.members.count())
     }
 
-    /// Whether `count` servers form a quorum. The peers in `answered`, plus this server, count as alive.
+    /// Whether `count` servers are a majority of all members. `answered` matters only under the wrong rule
+    /// `quorum=of-the-living`, which counts only those peers and this server.
     pub(super) fn are_enough_of(&self, count: u8, answered: &SortedSet<ServerId>) -> bool {
         self.are_enough(count, self.count(answered) + 1)
     }
