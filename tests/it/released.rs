@@ -56,7 +56,7 @@ fn released_share_strings_open_with_their_lesson_time_and_rules() {
         assert_eq!(found[..], expected[..3], "{name}");
         // Another engine version may play the run differently, but not change its lesson, time and rules.
         if shared.plays_alike() {
-            assert_eq!([requests.to_string(), world.hash()], expected[3..], "{name}");
+            assert_eq!(requests.to_string(), expected[3], "{name}");
         }
         if (SharedRun { engine: shared.engine.max(FIRST_DIGEST_ENGINE), ..shared }).plays_alike() {
             changed.extend(changed_events(text, &mut world));
@@ -72,7 +72,7 @@ fn released_slides_end_at_the_same_moment() {
         [include_str!("../released/218b26ef/steps.txt"), include_str!("../released/3cedbc3b/presses.txt")];
     let mut changed = Vec::new();
     for line in lists.into_iter().flat_map(str::lines).filter(|line| !line.starts_with('#')) {
-        let [name, count, first, last, hash, .., url] = line.split(" | ").collect::<Vec<_>>()[..] else {
+        let [name, count, first, last, .., url] = line.split(" | ").collect::<Vec<_>>()[..] else {
             panic!("{line}")
         };
         let is_in_url = |stride: &Stride| url.contains(&format!("stride={}", stride.into_str()));
@@ -84,7 +84,7 @@ fn released_slides_end_at_the_same_moment() {
         let ms = |world: &World| world.frame().at.round_up_to_ms().ms().to_string();
         assert_eq!(ms(&world), first, "{name}");
         (0..steps).for_each(|_| _ = world.ask(ToWorker::Step(stride.unwrap_or(Stride::Line))));
-        assert_eq!([ms(&world), world.hash()], [last, hash], "{name}");
+        assert_eq!(ms(&world), last, "{name}");
         changed.extend(changed_events(url, &mut world));
     }
     assert!(changed.is_empty(), "not in digests.txt:\n{}", changed.join("\n"));

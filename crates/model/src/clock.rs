@@ -1,6 +1,5 @@
 //! The rate of a server's clock, and the drift that leader leases tolerate.
 
-use std::hash::{Hash, Hasher};
 use std::ops::RangeInclusive;
 
 use serde::{Deserialize, Serialize};
@@ -11,7 +10,7 @@ use crate::time::Span;
 pub const DRIFT_PERCENT_MAX: u32 = 10;
 
 /// The speed of a clock, in percent of simulated time.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct ClockRate(u32);
 
 impl ClockRate {
@@ -53,14 +52,5 @@ impl ClockRate {
 impl Default for ClockRate {
     fn default() -> ClockRate {
         ClockRate::EXACT
-    }
-}
-
-/// An exact clock adds nothing to the state hash, so that released runs keep their hashes.
-impl Hash for ClockRate {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        if *self != ClockRate::EXACT {
-            self.0.hash(state);
-        }
     }
 }

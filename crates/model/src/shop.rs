@@ -2,7 +2,6 @@
 //! state machine that uses them is in `crates/raft/src/shop.rs`.
 
 use std::fmt;
-use std::hash::{Hash, Hasher};
 use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
@@ -68,7 +67,7 @@ impl Prices {
 }
 
 /// The subject of a customer's read.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum ReadTarget {
     /// The customer's own account.
     #[default]
@@ -83,15 +82,6 @@ impl ReadTarget {
         match self {
             ReadTarget::Account => customer,
             ReadTarget::Stock => Owner::Shop,
-        }
-    }
-}
-
-/// A read of an account adds nothing to the state hash, so that released runs keep their hashes.
-impl Hash for ReadTarget {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        if *self == ReadTarget::Stock {
-            state.write_u8(1);
         }
     }
 }

@@ -1,6 +1,5 @@
 //! A map and a set stored as sorted vectors. They are faster to search and to clone than a `BTreeMap`, which
-//! also adds about 2 KB to the download for each pair of types. Order and hash are the same, so state
-//! hashes do not depend on which is used.
+//! also adds about 2 KB to the download for each pair of types.
 //!
 //! Inserting moves all later entries. So use a `BTreeMap` for what grows with the run, unless new keys come
 //! at the end.

@@ -50,23 +50,6 @@ impl Hasher for Widening {
     }
 }
 
-/// An `Option` that adds nothing to the hash while it is `None`. Released runs that do not use such a
-/// field keep their hashes, which lets the tests prove that they still play the same.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct HashedIfSome<T>(pub Option<T>);
-
-impl<T> Default for HashedIfSome<T> {
-    fn default() -> HashedIfSome<T> {
-        HashedIfSome(None)
-    }
-}
-
-impl<T: Hash> Hash for HashedIfSome<T> {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        self.0.iter().for_each(|value| value.hash(state));
-    }
-}
-
 /// Hashes a value whose type derives `Hash`.
 pub fn stable_hash(value: &impl Hash) -> u64 {
     let mut hasher = Widening { hasher: SipHasher13::new(), buffer: [0; 128], used: 0 };

@@ -18,8 +18,6 @@
 //!
 //! Without a lease, the leader confirms each read as usual ([`reads`](super::reads)).
 
-use std::hash::{Hash, Hasher};
-
 use model::clock::ClockRate;
 use model::ids::{Round, Term};
 use model::rules::Reads;
@@ -30,21 +28,12 @@ use super::config::Config;
 use super::effect::Outbox;
 use super::{Node, Role};
 
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Lease {
     /// When each recent round of heartbeats was sent, by the leader's clock.
     sent: SortedMap<Round, Time>,
     /// The leader has sent TimeoutNow. This is tracked under all rules, because they can change in a run.
     is_given_up: bool,
-}
-
-/// Adds nothing to the state hash without `reads=lease`, so that released runs keep their hashes.
-impl Hash for Lease {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        if !self.sent.is_empty() {
-            (&self.sent, self.is_given_up).hash(state);
-        }
-    }
 }
 
 /// The duration of a lease on the leader's clock. Even on the slowest clock within the drift bound, it

@@ -192,7 +192,7 @@ fn has_just_renewed_lease(now: &Situation) -> bool {
 
 /// The number of swords that Yeonghui was last shown.
 fn stock_shown(now: &Situation) -> Option<i64> {
-    let (_, view) = now.sim.clients().iter().find(|client| client.id == YEONGHUI)?.last_stock.0.as_ref()?;
+    let (_, view) = now.sim.clients().iter().find(|client| client.id == YEONGHUI)?.last_stock.as_ref()?;
     Some(view.account.count(Item::LegendarySword))
 }
 

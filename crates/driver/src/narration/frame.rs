@@ -299,7 +299,7 @@ fn client(client: &SimClient, story: &Story, crowded: bool) -> Client {
             })
             .collect(),
         last_view: client.last_view.as_ref().map(|(server, shown)| view(*server, shown)),
-        last_stock: client.last_stock.0.as_ref().map(|(server, shown)| view(*server, shown)),
+        last_stock: client.last_stock.as_ref().map(|(server, shown)| view(*server, shown)),
         last_read: client.reading.map(|reading| reading.target).unwrap_or_default(),
         account: ClientAccount::default(),
         loses_next_answer: client.loses_next_answer,

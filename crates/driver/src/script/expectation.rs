@@ -266,7 +266,7 @@ fn client_value(sim: &Sim, id: ClientId, key: &str) -> Option<String> {
             Some(name_or_none(client.last_view.as_ref().map(shown)))
         }
         "stock" => {
-            let (_, view) = client.last_stock.0.as_ref()?;
+            let (_, view) = client.last_stock.as_ref()?;
             Some(format!("{}@{}", view.account.count(Item::LegendarySword), view.as_of))
         }
         _ => answer(client, RequestNumber(key.parse().ok()?)),

@@ -4,7 +4,6 @@
 
 use model::ids::{Ask, ClientId, Endpoint, ReadNumber, RequestNumber, ServerId};
 use model::shop::ReadTarget;
-use model::stable_hash::HashedIfSome;
 use raft::shop::{Outcome, Trade};
 use raft::{ReadResult, Reply, Request as RequestMessage};
 
@@ -26,7 +25,7 @@ pub struct Client {
     /// The account as it was last shown, and the server that showed it.
     pub last_view: Option<(ServerId, ReadResult)>,
     /// The stock as it was last shown, and the server that showed it.
-    pub last_stock: HashedIfSome<(ServerId, ReadResult)>,
+    pub last_stock: Option<(ServerId, ReadResult)>,
     /// Whether the user has asked for the next reply to this client to be dropped.
     pub loses_next_answer: bool,
 }
@@ -99,7 +98,7 @@ impl Client {
             next_number: RequestNumber(1),
             reading: None,
             last_view: None,
-            last_stock: HashedIfSome(None),
+            last_stock: None,
             loses_next_answer: false,
         }
     }
@@ -281,7 +280,7 @@ impl Sim {
         let (Ask::Read(number), Some(reading)) = (ask, client.reading) else { return };
         let last = match view.target {
             ReadTarget::Account => &mut client.last_view,
-            ReadTarget::Stock => &mut client.last_stock.0,
+            ReadTarget::Stock => &mut client.last_stock,
         };
         *last = Some((server, view.clone()));
         details.push(Detail::Saw { client: id, number, server, latest: reading.latest, view });

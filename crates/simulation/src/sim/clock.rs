@@ -4,7 +4,6 @@
 use model::clock::ClockRate;
 use model::command::Refusal;
 use model::ids::ServerId;
-use model::stable_hash::HashedIfSome;
 use model::time::{Span, Time};
 
 use super::Sim;
@@ -12,7 +11,7 @@ use super::event_queue::Scheduled;
 
 /// A clock shows the simulated time until its rate is changed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Clock(HashedIfSome<RateChange>);
+pub struct Clock(Option<RateChange>);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct RateChange {
@@ -24,18 +23,18 @@ struct RateChange {
 
 impl Clock {
     pub fn rate(self) -> ClockRate {
-        self.0.0.map_or(ClockRate::EXACT, |change| change.rate)
+        self.0.map_or(ClockRate::EXACT, |change| change.rate)
     }
 
     /// The time that this clock shows at the simulated time `now`.
     pub fn reading(self, now: Time) -> Time {
-        self.0.0.map_or(now, |change| change.reading + change.rate.measure(now.since(change.at)))
+        self.0.map_or(now, |change| change.reading + change.rate.measure(now.since(change.at)))
     }
 
     /// Changes the rate. The reading does not jump.
     pub(super) fn set_rate(&mut self, now: Time, rate: ClockRate) {
         if rate != self.rate() {
-            self.0.0 = Some(RateChange { at: now, reading: self.reading(now), rate });
+            self.0 = Some(RateChange { at: now, reading: self.reading(now), rate });
         }
     }
 }

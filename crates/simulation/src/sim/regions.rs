@@ -4,15 +4,13 @@
 //! added to each message's normal delay. Messages within a region and messages to or from customers are
 //! not affected. If several regions separate two servers, the largest round-trip time applies.
 
-use std::hash::{Hash, Hasher};
-
 use model::ids::{Endpoint, ServerId};
 use model::sorted::SortedMap;
 use model::time::Span;
 use raft::Members;
 
 /// The round-trip time of each region.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Regions(SortedMap<Members, Span>);
 
 /// The prefix of region option names.
@@ -59,14 +57,6 @@ impl Regions {
     /// The largest extra one-way delay between any two servers.
     pub fn max_extra_delay(&self) -> Span {
         self.iter().map(|(_, ping)| ping.halved()).max().unwrap_or_default()
-    }
-}
-
-/// Hashes the entries without a length prefix, so that an empty set of regions does not affect the state
-/// hash and recorded hashes stay valid.
-impl Hash for Regions {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        self.iter().for_each(|region| region.hash(state));
     }
 }
 

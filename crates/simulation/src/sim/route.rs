@@ -1,14 +1,13 @@
 //! The key of a link in the network. Every message looks up its link twice, so the key is compared as a
-//! single number. It has the same order and the same hash as the pair of its endpoints.
+//! single number. It has the same order as the pair of its endpoints.
 
 use std::cmp::Ordering;
-use std::hash::{Hash, Hasher};
 
 use model::ids::Endpoint;
 
 use super::rng::endpoint_number;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Route {
     pub from: Endpoint,
     pub to: Endpoint,
@@ -31,11 +30,5 @@ impl Ord for Route {
 impl PartialOrd for Route {
     fn partial_cmp(&self, other: &Route) -> Option<Ordering> {
         Some(self.cmp(other))
-    }
-}
-
-impl Hash for Route {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        (self.from, self.to).hash(state);
     }
 }
