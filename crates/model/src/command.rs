@@ -238,7 +238,11 @@ commands! {
 
 impl Command {
     /// The client that this command concerns, if any.
-    pub const fn client(&self) -> Option<ClientId> {
+    pub fn client(&self) -> Option<ClientId> {
+        self.clone().client_mut().copied()
+    }
+
+    pub fn client_mut(&mut self) -> Option<&mut ClientId> {
         match self {
             Command::LoseAnswer { client }
             | Command::Buy { client, .. }
@@ -246,42 +250,19 @@ impl Command {
             | Command::View { client, .. }
             | Command::ViewStock { client, .. }
             | Command::Retry { client }
-            | Command::RetryAsNew { client } => Some(*client),
-            Command::Crash { .. }
-            | Command::Restart { .. }
-            | Command::CrashLeader
-            | Command::PauseServer { .. }
-            | Command::ResumeServer { .. }
-            | Command::TimeOut { .. }
-            | Command::Cut { .. }
-            | Command::Heal { .. }
-            | Command::Hold { .. }
-            | Command::Release { .. }
-            | Command::Partition { .. }
-            | Command::HealAll
-            | Command::Drop { .. }
-            | Command::Duplicate { .. }
-            | Command::Delay { .. }
-            | Command::Tear { .. }
-            | Command::Damage { .. }
-            | Command::Rule(_)
-            | Command::Network { .. }
-            | Command::Pace { .. }
-            | Command::Option { .. }
-            | Command::WebServers { .. }
-            | Command::Users { .. }
-            | Command::Burst { .. }
-            | Command::DeclareFinal { .. }
-            | Command::Bet { .. }
-            | Command::SlowDisk { .. }
-            | Command::SpeedUpDisk { .. }
-            | Command::AddServer
-            | Command::RemoveServer { .. }
-            | Command::ReplaceServer { .. }
-            | Command::TransferLeadership { .. }
-            | Command::ClockRate { .. }
-            | Command::AppendEmpty { .. }
-            | Command::Recap => None,
+            | Command::RetryAsNew { client } => Some(client),
+            #[rustfmt::skip]
+            Command::Crash { .. } | Command::Restart { .. } | Command::CrashLeader
+            | Command::PauseServer { .. } | Command::ResumeServer { .. } | Command::TimeOut { .. }
+            | Command::Cut { .. } | Command::Heal { .. } | Command::Hold { .. } | Command::Release { .. }
+            | Command::Partition { .. } | Command::HealAll | Command::Drop { .. } | Command::Duplicate { .. }
+            | Command::Delay { .. } | Command::Tear { .. } | Command::Damage { .. } | Command::Rule(_)
+            | Command::Network { .. } | Command::Pace { .. } | Command::Option { .. }
+            | Command::WebServers { .. } | Command::Users { .. } | Command::Burst { .. }
+            | Command::DeclareFinal { .. } | Command::Bet { .. } | Command::SlowDisk { .. }
+            | Command::SpeedUpDisk { .. } | Command::AddServer | Command::RemoveServer { .. }
+            | Command::ReplaceServer { .. } | Command::TransferLeadership { .. } | Command::ClockRate { .. }
+            | Command::AppendEmpty { .. } | Command::Recap => None,
         }
     }
 }

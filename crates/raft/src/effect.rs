@@ -20,20 +20,12 @@ use crate::shop::{Account, Outcome};
 pub enum Effect {
     /// Write to the disk. [`Event::Durable`](super::Event::Durable) with this id or a later one
     /// follows once the write survives a crash.
-    Persist {
-        id: WriteId,
-        write: Write,
-    },
+    Persist { id: WriteId, write: Write },
     /// Send a message to another server.
-    Send {
-        to: ServerId,
-        message: Message,
-    },
+    Send { to: ServerId, message: Message },
     /// Start or restart a timer. It fires after a random duration within the range `between`.
-    SetTimer {
-        kind: TimerKind,
-        between: (Span, Span),
-    },
+    SetTimer { kind: TimerKind, between: (Span, Span) },
+    /// Cancel a timer, if it is running.
     StopTimer(TimerKind),
     /// Answer a client.
     Reply {

@@ -23,9 +23,7 @@ pub enum Note {
     /// vote for it.
     StartsPreVote,
     /// It starts a new term and asks for votes.
-    Campaigns {
-        term: Term,
-    },
+    Campaigns { term: Term },
     /// It votes for a candidate. The vote is on its way to the disk.
     Votes {
         candidate: ServerId,
@@ -68,9 +66,7 @@ pub enum Note {
         votes: u8,
     },
     /// It was leader or candidate, and becomes a follower.
-    StepsDown {
-        why: StepDown,
-    },
+    StepsDown { why: StepDown },
     /// As leader, it fails the quorum check.
     MissesQuorum {
         /// The members that have answered since the last check, itself included.
@@ -78,21 +74,11 @@ pub enum Note {
         servers: u8,
     },
     /// It has heard of a newer term and joins it.
-    AdoptsTerm {
-        from: ServerId,
-        term: Term,
-    },
+    AdoptsTerm { from: ServerId, term: Term },
     /// It rejects a message from an older term, and answers with its own.
-    RejectsOldTerm {
-        from: ServerId,
-        theirs: Term,
-        mine: Term,
-    },
+    RejectsOldTerm { from: ServerId, theirs: Term, mine: Term },
     /// It acts on a message from another term. Only a wrong rule lets that happen.
-    IgnoresTerm {
-        from: ServerId,
-        theirs: Term,
-    },
+    IgnoresTerm { from: ServerId, theirs: Term },
     /// An append has passed the consistency check, and it acknowledges the log up to `upto`.
     AcceptsAppend {
         leader: ServerId,
@@ -103,14 +89,9 @@ pub enum Note {
         waits: bool,
     },
     /// The leader has an entry of this term where its own log has another one.
-    FindsConflict {
-        term: Term,
-    },
+    FindsConflict { term: Term },
     /// It appends entries to its log. They are on their way to the disk.
-    Appends {
-        first: Index,
-        last: Index,
-    },
+    Appends { first: Index, last: Index },
     /// It removes entries from the end of its log.
     Truncates {
         /// The first removed entry, by index and term: another entry will take its place.
@@ -123,15 +104,9 @@ pub enum Note {
         is_conflict: bool,
     },
     /// It lacks the entry that an append should follow.
-    RefusesAppend {
-        leader: ServerId,
-        prev: EntryId,
-        found: Found,
-    },
+    RefusesAppend { leader: ServerId, prev: EntryId, found: Found },
     /// It lacks an entry that it had acknowledged. Only a wrong rule lets that happen.
-    MissesEntry {
-        entry: EntryId,
-    },
+    MissesEntry { entry: EntryId },
     /// As leader, it learns that a follower has the same log up to an entry.
     Matched {
         follower: ServerId,
@@ -143,22 +118,11 @@ pub enum Note {
         matched: Index,
     },
     /// As leader, it lowers a follower's next index, because the follower lacks the entry at `refused`.
-    GoesBack {
-        follower: ServerId,
-        refused: Index,
-        hint: EntryId,
-        from: Index,
-        to: Index,
-    },
+    GoesBack { follower: ServerId, refused: Index, hint: EntryId, from: Index, to: Index },
     /// As leader, it ignores the refusal of an earlier append.
-    IgnoresRefusal {
-        follower: ServerId,
-        refused: Index,
-    },
+    IgnoresRefusal { follower: ServerId, refused: Index },
     /// As leader, it has waited too long for an acknowledgement and sends the append again.
-    SendsAgain {
-        follower: ServerId,
-    },
+    SendsAgain { follower: ServerId },
     /// As leader, it finds that it may commit an entry.
     CountsCopies {
         entry: EntryId,
@@ -181,9 +145,7 @@ pub enum Note {
         holders: u8,
     },
     /// It treats its own entry as committed without replicating it first (`writes=any-server` only).
-    CommitsAlone {
-        upto: Index,
-    },
+    CommitsAlone { upto: Index },
     /// It applies an entry.
     Applies {
         entry: Entry,
@@ -193,20 +155,11 @@ pub enum Note {
         duplicate: bool,
     },
     /// It answers a repeated request with the saved reply, without appending it again.
-    AnswersFromCache {
-        client: ClientId,
-        number: RequestNumber,
-    },
+    AnswersFromCache { client: ClientId, number: RequestNumber },
     /// It does not append a repeated request, because the first copy is still on its way.
-    KnowsRequest {
-        client: ClientId,
-        number: RequestNumber,
-    },
+    KnowsRequest { client: ClientId, number: RequestNumber },
     /// It rejects a request, because the queue is full.
-    QueueFull {
-        client: ClientId,
-        number: RequestNumber,
-    },
+    QueueFull { client: ClientId, number: RequestNumber },
     /// It puts a request into the update queue.
     Queues {
         client: ClientId,
@@ -215,29 +168,15 @@ pub enum Note {
         waiting: u32,
     },
     /// It decides a request before it appends it (`queue=many-writers` only).
-    DecidesBeforeWriting {
-        client: ClientId,
-        number: RequestNumber,
-        outcome: Outcome,
-    },
+    DecidesBeforeWriting { client: ClientId, number: RequestNumber, outcome: Outcome },
     /// It rejects a request permanently, because the client's session has expired.
-    RefusesExpired {
-        client: ClientId,
-        number: RequestNumber,
-    },
+    RefusesExpired { client: ClientId, number: RequestNumber },
     /// It rejects a request, because the client has already received the reply or given up on it.
-    RefusesGivenUp {
-        client: ClientId,
-        number: RequestNumber,
-    },
-    SessionExpires {
-        client: ClientId,
-    },
+    RefusesGivenUp { client: ClientId, number: RequestNumber },
+    /// It closes the session of a client that has been idle for too long.
+    SessionExpires { client: ClientId },
     /// As leader, it has to confirm that it still leads before it answers a read.
-    ConfirmsLead {
-        client: ClientId,
-        number: ReadNumber,
-    },
+    ConfirmsLead { client: ClientId, number: ReadNumber },
     /// As leader, it has enough answers to a round of heartbeats to serve a read.
     ConfirmsRead {
         /// The members that have answered, itself included.
@@ -262,13 +201,9 @@ pub enum Note {
         last: Index,
     },
     /// It drops a record that was torn by the crash.
-    CutsTornRecord {
-        index: Index,
-    },
+    CutsTornRecord { index: Index },
     /// It must not start with the disk that it found.
-    RefusesToStart {
-        why: StartRefusal,
-    },
+    RefusesToStart { why: StartRefusal },
     /// It replaces a prefix of its log with a snapshot.
     TakesSnapshot {
         /// The last entry that the snapshot covers.
@@ -292,13 +227,9 @@ pub enum Note {
         state: u64,
     },
     /// It ignores a snapshot that is older than its own state.
-    IgnoresSnapshot {
-        upto: EntryId,
-    },
+    IgnoresSnapshot { upto: EntryId },
     /// It stays leader although it has heard from another leader (`generation=ignored` only).
-    IgnoresRival {
-        from: ServerId,
-    },
+    IgnoresRival { from: ServerId },
     /// It has overwritten accounts on disk (`log=in-place` only).
     OverwritesInPlace {
         client: ClientId,
@@ -307,9 +238,7 @@ pub enum Note {
         step: u8,
     },
     /// As leader, it begins to send the log to a server that wants to join.
-    CatchesUp {
-        newcomer: ServerId,
-    },
+    CatchesUp { newcomer: ServerId },
     /// As leader, it appends a membership change.
     ChangesMembers {
         change: Change,
@@ -317,22 +246,13 @@ pub enum Note {
         members: u8,
     },
     /// It refuses a membership change.
-    RefusesChange {
-        why: ChangeRefusal,
-    },
+    RefusesChange { why: ChangeRefusal },
     /// It is not the leader, and redirects the client to the leader if it knows one.
-    Redirects {
-        client: ClientId,
-        leader: Option<ServerId>,
-    },
+    Redirects { client: ClientId, leader: Option<ServerId> },
     /// As leader, it tells the target of a leadership transfer to start an election.
-    SendsTimeoutNow {
-        target: ServerId,
-    },
+    SendsTimeoutNow { target: ServerId },
     /// As leader, it gives up a leadership transfer that has taken an election timeout.
-    AbortsTransfer {
-        target: ServerId,
-    },
+    AbortsTransfer { target: ServerId },
     /// As leader, it may answer a read at once, because it holds a lease.
     UsesLease {
         /// The time left, by its own clock.

@@ -134,49 +134,8 @@ fn buyer(timed: &Timed) -> Option<ClientId> {
 }
 
 fn assign_to_first_customer(command: &mut Command) {
-    match command {
-        Command::Buy { client, .. }
-        | Command::Sell { client, .. }
-        | Command::View { client, .. }
-        | Command::ViewStock { client, .. }
-        | Command::Retry { client }
-        | Command::RetryAsNew { client }
-        | Command::LoseAnswer { client } => *client = ClientId::of_customer(1),
-        Command::Crash { .. }
-        | Command::Restart { .. }
-        | Command::CrashLeader
-        | Command::PauseServer { .. }
-        | Command::ResumeServer { .. }
-        | Command::TimeOut { .. }
-        | Command::Cut { .. }
-        | Command::Heal { .. }
-        | Command::Hold { .. }
-        | Command::Release { .. }
-        | Command::Partition { .. }
-        | Command::HealAll
-        | Command::Drop { .. }
-        | Command::Duplicate { .. }
-        | Command::Delay { .. }
-        | Command::Tear { .. }
-        | Command::Damage { .. }
-        | Command::Rule(_)
-        | Command::Network { .. }
-        | Command::Pace { .. }
-        | Command::Option { .. }
-        | Command::WebServers { .. }
-        | Command::Users { .. }
-        | Command::Burst { .. }
-        | Command::DeclareFinal { .. }
-        | Command::Bet { .. }
-        | Command::SlowDisk { .. }
-        | Command::SpeedUpDisk { .. }
-        | Command::AddServer
-        | Command::RemoveServer { .. }
-        | Command::ReplaceServer { .. }
-        | Command::TransferLeadership { .. }
-        | Command::ClockRate { .. }
-        | Command::AppendEmpty { .. }
-        | Command::Recap => {}
+    if let Some(client) = command.client_mut() {
+        *client = ClientId::of_customer(1);
     }
 }
 
@@ -193,43 +152,18 @@ fn ends(fault: &Command, later: &Command) -> bool {
         Command::PauseServer { server } => *later == Command::ResumeServer { server },
         Command::Hold { from, to } => *later == Command::Release { from, to },
         Command::Partition { .. } | Command::Cut { .. } => *later == Command::HealAll,
-        Command::Restart { .. }
-        | Command::CrashLeader
-        | Command::ResumeServer { .. }
-        | Command::TimeOut { .. }
-        | Command::Heal { .. }
-        | Command::Release { .. }
-        | Command::HealAll
-        | Command::Drop { .. }
-        | Command::Duplicate { .. }
-        | Command::Delay { .. }
-        | Command::LoseAnswer { .. }
-        | Command::Buy { .. }
-        | Command::Sell { .. }
-        | Command::View { .. }
-        | Command::Retry { .. }
-        | Command::RetryAsNew { .. }
-        | Command::Tear { .. }
-        | Command::Damage { .. }
-        | Command::Rule(_)
-        | Command::Network { .. }
-        | Command::Pace { .. }
-        | Command::Option { .. }
-        | Command::WebServers { .. }
-        | Command::Users { .. }
-        | Command::Burst { .. }
-        | Command::DeclareFinal { .. }
-        | Command::Bet { .. }
-        | Command::SlowDisk { .. }
-        | Command::SpeedUpDisk { .. }
-        | Command::AddServer
-        | Command::RemoveServer { .. }
-        | Command::ReplaceServer { .. }
-        | Command::TransferLeadership { .. }
-        | Command::ViewStock { .. }
-        | Command::ClockRate { .. }
-        | Command::AppendEmpty { .. }
-        | Command::Recap => false,
+        #[rustfmt::skip]
+        Command::Restart { .. } | Command::CrashLeader | Command::ResumeServer { .. }
+        | Command::TimeOut { .. } | Command::Heal { .. } | Command::Release { .. } | Command::HealAll
+        | Command::Drop { .. } | Command::Duplicate { .. } | Command::Delay { .. }
+        | Command::LoseAnswer { .. } | Command::Buy { .. } | Command::Sell { .. } | Command::View { .. }
+        | Command::Retry { .. } | Command::RetryAsNew { .. } | Command::Tear { .. } | Command::Damage { .. }
+        | Command::Rule(_) | Command::Network { .. } | Command::Pace { .. } | Command::Option { .. }
+        | Command::WebServers { .. } | Command::Users { .. } | Command::Burst { .. }
+        | Command::DeclareFinal { .. } | Command::Bet { .. } | Command::SlowDisk { .. }
+        | Command::SpeedUpDisk { .. } | Command::AddServer | Command::RemoveServer { .. }
+        | Command::ReplaceServer { .. } | Command::TransferLeadership { .. } | Command::ViewStock { .. }
+        | Command::ClockRate { .. } | Command::AppendEmpty { .. } | Command::Recap => false,
     }
 }
 

@@ -179,17 +179,10 @@ fn step(timed: &Timed) -> CommandGroup {
         Command::Drop { .. } => (Kind::Drop, None, vec![], None),
         Command::Duplicate { .. } => (Kind::Duplicate, None, vec![], None),
         Command::Delay { .. } => (Kind::Delay, None, vec![], None),
-        Command::CrashLeader
-        | Command::Rule(_)
-        | Command::Network { .. }
-        | Command::Pace { .. }
-        | Command::Option { .. }
-        | Command::WebServers { .. }
-        | Command::Users { .. }
-        | Command::Burst { .. }
-        | Command::DeclareFinal { .. }
-        | Command::Bet { .. }
-        | Command::AppendEmpty { .. }
+        #[rustfmt::skip]
+        Command::CrashLeader | Command::Rule(_) | Command::Network { .. } | Command::Pace { .. }
+        | Command::Option { .. } | Command::WebServers { .. } | Command::Users { .. } | Command::Burst { .. }
+        | Command::DeclareFinal { .. } | Command::Bet { .. } | Command::AppendEmpty { .. }
         | Command::Recap => (Kind::Other, None, vec![], None),
     };
     let (item, count) = match timed.command {

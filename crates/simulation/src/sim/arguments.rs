@@ -49,38 +49,16 @@ pub fn check_arguments(command: &Command) -> Result<(), String> {
             let twice = groups.iter().flatten().find(|server| !named.insert(**server));
             twice.map_or(Ok(()), |server| Err(format!("{server} may be in only one group")))
         }
-        Command::Crash { .. }
-        | Command::Restart { .. }
-        | Command::CrashLeader
-        | Command::PauseServer { .. }
-        | Command::ResumeServer { .. }
-        | Command::TimeOut { .. }
-        | Command::Cut { .. }
-        | Command::Heal { .. }
-        | Command::Hold { .. }
-        | Command::Release { .. }
-        | Command::HealAll
-        | Command::Drop { .. }
-        | Command::Duplicate { .. }
-        | Command::Delay { .. }
-        | Command::LoseAnswer { .. }
-        | Command::View { .. }
-        | Command::Retry { .. }
-        | Command::RetryAsNew { .. }
-        | Command::Tear { .. }
-        | Command::Damage { .. }
-        | Command::Rule(_)
-        | Command::Users { .. }
-        | Command::Burst { .. }
-        | Command::DeclareFinal { .. }
-        | Command::Bet { .. }
-        | Command::SpeedUpDisk { .. }
-        | Command::AddServer
-        | Command::RemoveServer { .. }
-        | Command::ReplaceServer { .. }
-        | Command::TransferLeadership { .. }
-        | Command::ViewStock { .. }
-        | Command::AppendEmpty { .. }
+        #[rustfmt::skip]
+        Command::Crash { .. } | Command::Restart { .. } | Command::CrashLeader | Command::PauseServer { .. }
+        | Command::ResumeServer { .. } | Command::TimeOut { .. } | Command::Cut { .. } | Command::Heal { .. }
+        | Command::Hold { .. } | Command::Release { .. } | Command::HealAll | Command::Drop { .. }
+        | Command::Duplicate { .. } | Command::Delay { .. } | Command::LoseAnswer { .. }
+        | Command::View { .. } | Command::Retry { .. } | Command::RetryAsNew { .. } | Command::Tear { .. }
+        | Command::Damage { .. } | Command::Rule(_) | Command::Users { .. } | Command::Burst { .. }
+        | Command::DeclareFinal { .. } | Command::Bet { .. } | Command::SpeedUpDisk { .. }
+        | Command::AddServer | Command::RemoveServer { .. } | Command::ReplaceServer { .. }
+        | Command::TransferLeadership { .. } | Command::ViewStock { .. } | Command::AppendEmpty { .. }
         | Command::Recap => Ok(()),
     }
 }

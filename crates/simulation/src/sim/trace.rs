@@ -29,22 +29,17 @@ pub struct TraceEvent {
 pub enum Cause {
     /// A command from the user, a lesson or a host page.
     Command(Command),
+    /// A message has reached its receiver.
     Arrived(MessageInfo),
-    Lost {
-        message: MessageInfo,
-        why: Loss,
-    },
+    /// A message has failed to reach its receiver.
+    Lost { message: MessageInfo, why: Loss },
     /// A message has reached the end of a link that is held. It waits there until the link is
     /// released.
     Held(MessageInfo),
-    TimerFired {
-        server: ServerId,
-        kind: TimerKind,
-    },
+    /// One of a server's timers has come due.
+    TimerFired { server: ServerId, kind: TimerKind },
     /// A resumed process handled one event of its backlog.
-    CaughtUp {
-        server: ServerId,
-    },
+    CaughtUp { server: ServerId },
     /// A disk has finished a sync.
     Synced {
         server: ServerId,
@@ -52,26 +47,17 @@ pub enum Cause {
         upto: Option<Index>,
     },
     /// A client got no answer in time.
-    ClientTimedOut {
-        client: ClientId,
-        ask: Ask,
-    },
+    ClientTimedOut { client: ClientId, ask: Ask },
     /// The leader opened a session for a client that has not sent a request yet. Lessons do this
     /// before the run begins.
-    SessionOpened {
-        client: ClientId,
-    },
+    SessionOpened { client: ClientId },
     /// A server was notified that a sync has completed. This is a separate event only if the option
     /// `sync-report-ms` delays the notification.
-    SyncReported {
-        server: ServerId,
-    },
+    SyncReported { server: ServerId },
     /// An anonymous user sent a request to the machines.
     UserRequest,
     /// A machine finished processing a request.
-    Served {
-        server: ServerId,
-    },
+    Served { server: ServerId },
 }
 
 /// The summary of a message that the trace keeps.
@@ -88,26 +74,15 @@ pub struct MessageInfo {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Detail {
     /// A server explains a decision.
-    Noted {
-        server: ServerId,
-        note: Note,
-    },
-    Crashed {
-        server: ServerId,
-    },
+    Noted { server: ServerId, note: Note },
+    /// A command has ended the process of a server or a machine.
+    Crashed { server: ServerId },
     /// A server has left the cluster, and its machine is off.
-    SwitchedOff {
-        server: ServerId,
-    },
+    SwitchedOff { server: ServerId },
     /// An entry has become durable on one server. That does not mean that it is committed.
-    Durable {
-        server: ServerId,
-        entry: Entry,
-    },
+    Durable { server: ServerId, entry: Entry },
     /// A machine ran out of memory and crashed.
-    OutOfMemory {
-        server: ServerId,
-    },
+    OutOfMemory { server: ServerId },
     /// The number of pending requests that were moved or lost when a machine crashed.
     Requests {
         server: ServerId,
@@ -116,10 +91,7 @@ pub enum Detail {
         lost: u64,
     },
     /// A crash interrupted a write. The last record on the disk is incomplete.
-    Torn {
-        server: ServerId,
-        index: Index,
-    },
+    Torn { server: ServerId, index: Index },
     /// The user dropped, duplicated or delayed this message.
     Intercepted(MessageInfo),
     /// A client sent a request to a server.
@@ -162,9 +134,5 @@ pub enum Detail {
         view: ReadResult,
     },
     /// A client gave up waiting for the result of a read.
-    GaveUpRead {
-        client: ClientId,
-        number: ReadNumber,
-        target: ReadTarget,
-    },
+    GaveUpRead { client: ClientId, number: ReadNumber, target: ReadTarget },
 }
