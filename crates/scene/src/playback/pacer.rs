@@ -137,7 +137,7 @@ impl Pacer {
             speed_for(frame, true).filter(|_| self.hurry.is_none()).map(|speed| speed / patience),
             (unread_ms > 0.0).then(|| left_ms / unread_ms),
         ];
-        let speed = limits.into_iter().flatten().fold(self.hurry.unwrap_or(usual), f64::min);
+        let speed = limits.into_iter().flatten().fold(self.hurry.unwrap_or(usual / patience), f64::min);
         self.pace = match (messages, self.hurry) {
             (None, Some(_)) => Pace::Fast,
             (None, None) if usual >= 1.0 && outlook.sequel != Sequel::Step => Pace::Normal,
