@@ -11,6 +11,7 @@ use model::time::Time;
 use model::timeline::History;
 use model::wire::{FrameReply, FromWorker, Start, ToWorker};
 use model::words::Words;
+use simulation::share::SharedRun;
 
 pub const CHEOLSU: ClientId = ClientId::of_customer(1);
 
@@ -113,6 +114,10 @@ impl World {
         };
         self.take(done.frame);
         start
+    }
+
+    pub fn plays_alike(&self, shared: &SharedRun) -> bool {
+        self.driver.plays_alike(shared)
     }
 
     pub fn hash(&mut self) -> String {

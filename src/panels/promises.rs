@@ -11,7 +11,7 @@ use model::promise::PromiseId;
 use model::words::plain;
 use scene::text::concepts::Concept;
 use scene::text::labels;
-use scene::text::promises::{group_key, shown};
+use scene::text::promises::{group_key, not_checked_text, shown};
 
 #[component]
 pub fn Promises(store: Store) -> impl IntoView {
@@ -53,13 +53,16 @@ fn PromiseRow(store: Store, name: PromiseId) -> impl IntoView {
     let promise =
         frame_memo(store, move |frame| frame.promises.iter().find(|promise| promise.name == name).cloned());
     let promise = move || promise.get().flatten();
-    let class = move || promise().map_or("", |promise| verdict_name(promise.verdict));
+    // A promise that is not being checked gets no tick.
+    let shown =
+        move || promise().map(|it| if it.not_checked.is_some() { Verdict::NotVisible } else { it.verdict });
+    let class = move || shown().map_or("", verdict_name);
     view! {
         <tr>
             <th scope="row"><ConceptLabel store concept=Concept::of_promise(name)/><p>{text}</p></th>
             <td class=class>
                 <svg class="entry-sign" viewBox="-8 -8 16 16" aria-hidden="true">
-                    <path class="edge" d=move || promise().map(|promise| icon_path(promise.verdict))></path>
+                    <path class="edge" d=move || shown().map(icon_path)></path>
                 </svg>
                 <span prop:textContent=move || promise().map(|promise| verdict(store, &promise))></span>
             </td>
@@ -87,6 +90,9 @@ fn icon_path(verdict: Verdict) -> &'static str {
 }
 
 fn verdict(store: Store, promise: &Promise) -> String {
+    if let Some(why) = promise.not_checked {
+        return store.words.with_value(|words| not_checked_text(why, words));
+    }
     match promise.broken_at.filter(|_| promise.verdict == Verdict::Broken) {
         Some(at) => {
             let time = store.words.with_value(|words| labels::time(at, words));

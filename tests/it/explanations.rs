@@ -41,20 +41,35 @@ fn rules_of(seed: u32) -> Rules {
     }
 }
 
-/// Presses "Step forward" in random runs, and passes the seed and the frames before and after each
-/// press to `check`. Each run is sampled: the presses begin at a random time before its last fault.
+/// Scripts with decisions that random runs hardly ever reach.
+const RARE: [&str; 2] = [
+    include_str!("../scripts/a_hanging_leader_with_one_cut_link_makes_way.txt"),
+    include_str!("../scripts/a_server_on_its_way_out_can_still_lead.txt"),
+];
+
+/// A random run, at a random time before its last fault.
+fn sampled_run(seed: u32) -> Start {
+    let plan = search::run(seed, 600, rules_of(seed)).plan;
+    let last_fault = plan.commands.last().map_or(0, |timed| timed.at.ms() as u64);
+    plan.start(Time::from_ms(Rng::new(seed, 11).below(last_fault + 1) as i64))
+}
+
+/// Presses "Step forward" in random runs and in the [`RARE`] ones, and passes the seed and the frames before and
+/// after each press to `check`.
 pub fn for_each_step(check: impl Fn(u32, &Frame, &Frame) + Sync) {
-    parallel_for_each(0..sample_size(300, 1_000), |seed| {
-        let plan = search::run(seed, 600, rules_of(seed)).plan;
-        let last_fault = plan.commands.last().map_or(0, |timed| timed.at.ms() as u64);
-        let begin = Time::from_ms(Rng::new(seed, 11).below(last_fault + 1) as i64);
+    let random = sample_size(300, 1_000);
+    parallel_for_each(0..random + RARE.len() as u32, |seed| {
+        let (start, presses) = match seed.checked_sub(random) {
+            Some(nth) => (Start { at: Time::ZERO, ..Script::read(RARE[nth as usize]).unwrap().run() }, 150),
+            None => (sampled_run(seed), sample_size(50, 400)),
+        };
         let mut driver = Driver::new();
         let mut ask = |request| match driver.receive(request) {
             FromWorker::Done(done) => done.frame,
             other => panic!("expected a frame, not {other:?}"),
         };
-        let mut before = ask(ToWorker::Load(plan.start(begin)));
-        for _ in 0..sample_size(50, 400) {
+        let mut before = ask(ToWorker::Load(start));
+        for _ in 0..presses {
             let after = ask(ToWorker::Step(Stride::Line));
             check(seed, &before, &after);
             before = after;
@@ -106,7 +121,7 @@ fn every_decision_of_random_runs_is_explained_with_the_servers_values() {
 fn is_decision(kind: EventKind) -> bool {
     use EventKind::*;
     let elections = [StartsPreVote, WouldVote, Campaigns, Votes, RefusesVote, CountsVote, Leads, StepsDown];
-    let terms = [AdoptsTerm, RejectsOldTerm, IgnoresRival, SendsTimeoutNow, AbortsTransfer];
+    let terms = [MakesWay, AdoptsTerm, RejectsOldTerm, IgnoresRival, SendsTimeoutNow, AbortsTransfer];
     let log =
         [Appends, Truncates, RefusesAppend, MissesEntry, Matched, SendsAgain, Commits, LearnsCommitIndex];
     let requests = [Applies, AnswersFromCache, KnowsRequest, Queues, QueueFull, DecidesBeforeWriting];

@@ -9,7 +9,7 @@ use model::frame::{
 };
 use model::host::outgoing::{Error, Event, PageStatus, Ready, State};
 use model::ids::{Endpoint, ServerId};
-use model::promise::PromiseId;
+use model::promise::{NotChecked, PromiseId};
 use model::shop::Item;
 use model::time::Time;
 use model::words::{plain, word};
@@ -162,7 +162,8 @@ fn account() -> Account {
 }
 
 fn promise(name: PromiseId, verdict: Verdict, broken_at: Option<Time>) -> Promise {
-    Promise { name, verdict, broken_at }
+    let not_checked = (verdict == Verdict::Waiting).then_some(NotChecked::NoMajority);
+    Promise { name, verdict, broken_at, not_checked }
 }
 
 const FACTS: PageStatus = PageStatus {

@@ -26,6 +26,7 @@ mod partition_recovery;
 mod pictures;
 mod quorums;
 mod recordings;
+mod recovery;
 mod released;
 mod sandbox_latency;
 mod screen;

@@ -55,10 +55,10 @@ fn released_share_strings_open_with_their_lesson_time_and_rules() {
         ];
         assert_eq!(found[..], expected[..3], "{name}");
         // Another engine version may play the run differently, but not change its lesson, time and rules.
-        if shared.plays_alike() {
+        if world.plays_alike(&shared) {
             assert_eq!(requests.to_string(), expected[3], "{name}");
         }
-        if (SharedRun { engine: shared.engine.max(FIRST_DIGEST_ENGINE), ..shared }).plays_alike() {
+        if world.plays_alike(&SharedRun { engine: shared.engine.max(FIRST_DIGEST_ENGINE), ..shared }) {
             changed.extend(changed_events(text, &mut world));
         }
     }

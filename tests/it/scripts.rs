@@ -42,7 +42,15 @@ fn the_scripts_are_up_to_date() {
     for (name, text) in scripts().into_iter().filter(|(name, _)| name.contains(&only)) {
         let script = Script::read(&text).unwrap_or_else(|why| panic!("{name}: {why}"));
         let played = script.play(&words);
-        failed.extend(played.failures.iter().map(|failure| format!("{name}: {failure}")));
+        // A promise may break if the script expects that.
+        let is_expected = |failure: &&String| {
+            failure
+                .split_once(" breaks at ")
+                .is_some_and(|(promise, _)| text.contains(&format!("expect {promise}=broken")))
+        };
+        failed.extend(
+            played.failures.iter().filter(|it| !is_expected(it)).map(|failure| format!("{name}: {failure}")),
+        );
         failed.extend(difference(&format!("tests/scripts/{name}"), &played.text));
     }
     assert!(failed.is_empty(), "{}\n{IF_ON_PURPOSE}", failed.join("\n"));

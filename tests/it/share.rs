@@ -342,6 +342,12 @@ fn only_runs_of_versions_that_are_known_to_agree_play_alike() {
     let joins = vec![Timed { at: Time::ZERO, command: Command::AddServer }];
     let [from, to] = [0, 1].map(ServerId::new);
     let holds = vec![Timed { at: Time::ZERO, command: Command::Hold { from, to } }];
+    // Cheolsu's request times out after six seconds.
+    let with_crash = |ms| {
+        let mut start = Start { at: Time::from_ms(ms), ..Start::home(1) };
+        start.commands.push(Timed { at: Start::HOME_AT, command: Command::CrashLeader });
+        start
+    };
     for (engine, start, is_alike) in [
         (13, Start::home(1), true),
         (12, Start::home(1), false),
@@ -349,10 +355,17 @@ fn only_runs_of_versions_that_are_known_to_agree_play_alike() {
         (13, Start { lesson: Some(LessonId::SingleServer), ..Start::default() }, false),
         (13, Start { rules: code.clone(), ..Start::default() }, false),
         (14, Start { rules: code, ..Start::default() }, true),
-        (15, Start { commands: joins, ..Start::default() }, false),
+        (16, Start { commands: joins, ..Start::default() }, false),
+        (16, with_crash(5_000), true),
+        (16, with_crash(7_000), false),
         (15, Start { commands: holds.clone(), ..Start::default() }, false),
         (15, Start { commands: holds, rules: vec![Rule::PreVote(PreVote::Off)], ..Start::default() }, true),
     ] {
-        assert_eq!(SharedRun { engine, start: start.clone() }.plays_alike(), is_alike, "{engine}: {start:?}");
+        let world = World::start(start.clone());
+        assert_eq!(
+            world.plays_alike(&SharedRun { engine, start: start.clone() }),
+            is_alike,
+            "{engine}: {start:?}"
+        );
     }
 }

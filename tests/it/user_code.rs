@@ -152,7 +152,7 @@ fn election_timeouts_that_meet_the_requirement_pass() {
 fn a_liveness_verdict_says_what_was_slower_and_why() {
     let timeout = |body| format!("fn election_timeout(shortest, random) {{ {body} }}");
     for (code, expected) in [
-        (timeout("shortest / 6 + random / 10"), &["timeout-short"][..]),
+        (timeout("shortest / 6 + random / 10"), &["waits", "timeout-short"][..]),
         (timeout("shortest + random / 100"), &["timeout-even"]),
         (timeout("100 * shortest + random"), &["timeout-long"]),
         (r#"fn on_request(queue) { "busy" }"#.to_string(), &["waits", "answer"]),

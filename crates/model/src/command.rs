@@ -217,7 +217,7 @@ commands! {
         AddServer "add-server",
         /// The server leaves the cluster. Then its machine is switched off.
         RemoveServer "remove-server" { server: ServerId },
-        /// The server leaves, and a new machine joins.
+        /// The server leaves, and a new machine joins. A running server stays until the new one has joined.
         ReplaceServer "replace-server" { server: ServerId },
         /// The leader hands over to this server, after bringing its log up to date.
         TransferLeadership "transfer-leadership" { server: ServerId },

@@ -50,6 +50,22 @@ pub enum PromiseId {
     WaitsLonger,
 }
 
+/// Why a promise has no verdict at the moment. Its text key has the form `not-checked.too-slow`.
+/// `docs/evidence.md` gives the reason for each.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, Display)]
+#[serde(rename_all = "kebab-case")]
+#[strum(serialize_all = "kebab-case")]
+pub enum NotChecked {
+    NoMajority,
+    MessageLoss,
+    TooSlow,
+    ClockDrift,
+    PartialLinks,
+    OutdatedMembers,
+    NoFailover,
+    NoLog,
+}
+
 /// The three kinds of promises, from the mildest violation to the worst.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum PromiseKind {

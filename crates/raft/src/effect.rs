@@ -71,9 +71,11 @@ pub enum Reply {
     Outcome(Outcome),
     /// The account that the client asked for.
     Read(ReadResult),
-    /// The client's session has expired, or the client has given up on this request. No server will
-    /// apply it from now on, but one may have done so before.
+    /// The client's session had expired. No server has applied the request, and none ever will.
     Expired,
+    /// The reply to this request would have been discarded by now, because the session has expired or the
+    /// client has stopped waiting. No server will apply it from now on, but one may have done so before.
+    Forgotten,
     /// The request waits in the leader's queue. Its outcome follows later.
     Accepted,
     /// The leader's queue is full, and this copy of the request was not accepted.

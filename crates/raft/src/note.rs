@@ -73,6 +73,12 @@ pub enum Note {
         reached: u8,
         servers: u8,
     },
+    /// As leader, it falls silent, because hanging disks keep it from committing.
+    MakesWay {
+        /// The members that it reaches and whose disks work, itself included.
+        working: u8,
+        servers: u8,
+    },
     /// It has heard of a newer term and joins it.
     AdoptsTerm { from: ServerId, term: Term },
     /// It rejects a message from an older term, and answers with its own.

@@ -41,6 +41,11 @@ pub struct PendingReads {
 }
 
 impl Node {
+    /// Whether this leader has reads that it has not answered yet.
+    pub fn has_pending_reads(&self) -> bool {
+        matches!(&self.role, Role::Leader(leader) if !leader.reads.waiting.is_empty())
+    }
+
     /// Handles a client's read of its account or of the stock.
     pub(super) fn receive_read(&mut self, read: Read, latest: bool, out: &mut Outbox) {
         if !latest {

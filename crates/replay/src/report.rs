@@ -51,12 +51,14 @@ fn print_script(script: &Script, file: &str) -> Result<Outcome> {
 
 fn print_run(shared: &SharedRun) -> Result<Outcome> {
     let words = english()?;
-    let (lines, last) = play(shared.start.clone())?;
+    let mut driver = Driver::new();
+    let (lines, last) = play(&mut driver, shared.start.clone())?;
     let broken = last.promises.iter().any(|promise| promise.verdict == Verdict::Broken);
     let text: String = lines.iter().map(|line| line_text(line, &words)).collect();
     let verdicts = verdicts(&last.promises, "promise", &words);
     let worst = worst(&last.promises).map(|promise| verdict_line(promise.name, &words)).unwrap_or_default();
-    let report = format!("{}\n{text}\n{verdicts}{worst}", header(shared, &last, &words));
+    let report =
+        format!("{}\n{text}\n{verdicts}{worst}", header(shared, driver.plays_alike(shared), &last, &words));
     print(&report, if broken { Outcome::Broken } else { Outcome::Kept })
 }
 
@@ -140,8 +142,8 @@ pub fn decode_text(bytes: &[u8]) -> String {
 }
 
 /// Plays a run up to `start.at`. Returns the event list and the last frame.
-fn play(start: Start) -> Result<(Vec<Line>, Frame)> {
-    let (mut driver, at) = (Driver::new(), start.at);
+fn play(driver: &mut Driver, start: Start) -> Result<(Vec<Line>, Frame)> {
+    let at = start.at;
     // Load at time zero and then seek. Loading directly at `at` would return only the latest lines.
     let first = frame_of(driver.receive(ToWorker::Load(Start { at: Time::ZERO, ..start })))?;
     let last = frame_of(driver.receive(ToWorker::Seek { at }))?;
@@ -157,7 +159,7 @@ pub fn frame_of(answer: FromWorker) -> Result<Frame> {
     }
 }
 
-fn header(shared: &SharedRun, last: &Frame, words: &Words) -> String {
+fn header(shared: &SharedRun, plays_alike: bool, last: &Frame, words: &Words) -> String {
     let SharedRun { engine, start } = shared;
     let lesson = start.lesson.map_or("sandbox", |lesson| lesson.name());
     let named = Rules { written: None, ..last.rules };
@@ -169,7 +171,7 @@ fn header(shared: &SharedRun, last: &Frame, words: &Words) -> String {
     let options: String = start.options.iter().map(|(name, value)| format!("{name} {value}\n")).collect();
     format!(
         "engine {engine}{}\nlesson {lesson}\nseed {}\nservers {}\nrules {rules}\n{options}actions {}\n{code}",
-        if shared.plays_alike() {
+        if plays_alike {
             String::new()
         } else {
             format!(" (replayed by engine {ENGINE}, so it may play differently)")

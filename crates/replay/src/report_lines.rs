@@ -4,7 +4,7 @@ use model::frame::{Line, Promise, Verdict};
 use model::promise::PromiseId;
 use model::words::{Words, plain};
 use scene::text::concepts::Concept;
-use scene::text::promises::verdict;
+use scene::text::promises::{not_checked_text, verdict};
 
 pub fn line_text(line: &Line, words: &Words) -> String {
     format!("{} {}\n", line.at, words.fill(&line.text, &line.args))
@@ -23,6 +23,9 @@ pub fn verdicts(promises: &[Promise], texts: &str, words: &Words) -> String {
         let key = format!("{texts}.{}", promise.name);
         let text = format!("{} – {}", words.text(&key), Concept::of_promise(promise.name).label(words));
         match (promise.verdict, promise.broken_at) {
+            _ if let Some(why) = promise.not_checked => {
+                format!("-        {text} ({})\n", not_checked_text(why, words))
+            }
             (Verdict::Kept, _) => format!("kept     {text}\n"),
             (Verdict::Waiting, _) => format!("waiting  {text}\n"),
             (Verdict::NotVisible, _) => String::new(),

@@ -63,7 +63,9 @@ fn a_hunt_prints_a_link_that_shows_the_broken_promise() {
 
 #[test]
 fn a_search_can_be_limited_and_kept_from_prepared_runs() {
-    let search = |flags: &[&str]| replay(&[&["hunt", "--rule", "first-change=at-once"], flags].concat());
+    let search = |flags: &[&str]| {
+        replay(&[&["hunt", "--rule", "first-change=at-once", "--seed", "2"], flags].concat())
+    };
     let (code, output) = search(&["--runs", "500"]);
     assert!(code == Some(1) && output.contains("after 500 runs, by a prepared run"), "{output}");
     let (code, output) = search(&["--runs", "500", "--no-known"]);

@@ -118,7 +118,12 @@ mod tests {
         let sentence_of = |ms: i64| {
             let broken_at = Some(Time::from_ms(ms));
             let game = Game { lesson: LessonId::GitHub2018, commands: 2, ..game(&[], None) };
-            let promises = vec![Promise { name: PromiseId::DoneIsKept, verdict: Verdict::Broken, broken_at }];
+            let promises = vec![Promise {
+                name: PromiseId::DoneIsKept,
+                verdict: Verdict::Broken,
+                broken_at,
+                not_checked: None,
+            }];
             prompt(&Frame { promises, game: Some(game), ..frame() }, &words("en"))
         };
         assert!(sentence_of(0).is_some());

@@ -106,15 +106,25 @@ pub struct Report {
     pub broken: BTreeMap<PromiseId, FailureGroup>,
     /// The runs in which the cluster did not recover.
     pub stuck: Option<FailureGroup>,
+    /// The number of runs at whose end liveness had no verdict.
+    pub unchecked: u32,
 }
 
 impl Report {
     fn new(events: u64) -> Report {
-        Report { runs: 0, events, counters: Counters::default(), broken: BTreeMap::new(), stuck: None }
+        Report {
+            runs: 0,
+            events,
+            counters: Counters::default(),
+            broken: BTreeMap::new(),
+            stuck: None,
+            unchecked: 0,
+        }
     }
 
     fn add(&mut self, run: RunResult) {
         self.runs += 1;
+        self.unchecked += u32::from(run.is_liveness_unchecked);
         self.counters.add(&run.counters);
         if run.stuck.is_some() {
             add_to(&mut self.stuck, &run, run.end);
@@ -150,6 +160,12 @@ impl Report {
         for (promise, case) in &self.broken {
             let shrunk = shrink(&case.earliest, *promise);
             lines.extend(shrunk.iter().flat_map(|shrunk| self.describe_broken(case, shrunk)));
+        }
+        if self.unchecked > 0 {
+            lines.push(format!(
+                "not checked: serves-again, at the end of {} of {} runs",
+                self.unchecked, self.runs
+            ));
         }
         if self.passed() {
             lines.push("all promises were kept, and all clusters recovered".to_string());

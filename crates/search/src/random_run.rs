@@ -28,6 +28,8 @@ pub struct RunResult {
     pub broken: Vec<(PromiseId, Time)>,
     /// Why the cluster did not recover from the faults. `None` if it did.
     pub stuck: Option<String>,
+    /// Whether liveness had no verdict at the end, after the faults had stopped.
+    pub is_liveness_unchecked: bool,
     /// The end time, a whole millisecond. All events due at that time have happened.
     pub end: Time,
     /// The hash of the state at the end.
@@ -92,7 +94,16 @@ pub fn run(seed: u32, events: u64, rules: Rules) -> RunResult {
     world.counters.split_votes = world.elections.split_votes().count() as u64;
     let mut broken: Vec<(PromiseId, Time)> = world.promises.broken().collect();
     broken.sort_few_by_key(|(_, at)| *at);
-    RunResult { plan: world.plan, counters: world.counters, broken, stuck, end, hash: world.sim.hash() }
+    let is_liveness_unchecked = world.promises.not_checked(&world.sim, PromiseId::ServesAgain).is_some();
+    RunResult {
+        plan: world.plan,
+        counters: world.counters,
+        broken,
+        stuck,
+        is_liveness_unchecked,
+        end,
+        hash: world.sim.hash(),
+    }
 }
 
 /// Stops all faults and gives the cluster time to recover. Returns the reason if it does not. Servers
@@ -150,7 +161,9 @@ fn disagreement(sim: &Sim) -> Option<String> {
     let Some(leader) = sim.leader() else { return Some("there is no leader".into()) };
     // A new server that is down or has a slow disk may be unable to catch up.
     let is_excused = |id: ServerId| sim.node(id).is_none() || slow_disk(sim) == Some(id);
-    let can_be_done = |change: &&Change| !matches!(change, Change::Add(id) if is_excused(*id));
+    let can_be_done = |change: &&Change| {
+        !matches!(change, Change::Add(id) if is_excused(*id)) && !sim.waits_for_successor(**change)
+    };
     if let Some(change) = sim.pending_changes().iter().find(can_be_done) {
         return Some(format!("{leader} has not done this: {change:?}"));
     }

@@ -62,7 +62,9 @@ impl ChangeTracker {
             _ => None,
         });
         for (server, note) in notes.clone() {
-            if let Note::CountsVote { from, is_pre_vote: false, .. } = note {
+            if let Note::CountsVote { from, is_pre_vote: false, .. } = note
+                && sim.node(server).is_some_and(|node| node.members().contains(*from))
+            {
                 self.servers[usize::from(server.index())].voters.insert(*from);
             }
             changes.extend(self.change(server, note).map(|kind| Change { server, kind }));

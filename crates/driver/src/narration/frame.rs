@@ -76,7 +76,7 @@ pub fn frame(sim: &Sim, promises: &Promises, story: &Story, tracker: &ChangeTrac
             .flat_map(|(id, node)| saved_answers(id, node, tracker))
             .chain(machines::saved_answers(sim))
             .collect(),
-        promises: verdicts(promises),
+        promises: verdicts(sim, promises),
         rules: *sim.rules(),
         score: story.score(),
         crash_leader_refusal: sim.leader().is_none().then_some(Refusal::NoLeader),
@@ -259,7 +259,7 @@ fn reply_answer(reply: &Reply) -> Option<Answer> {
     match reply {
         Reply::Outcome(outcome) => Some(shop_answer(*outcome)),
         Reply::Read(_) => None,
-        Reply::Expired => Some(Answer::Expired),
+        Reply::Expired | Reply::Forgotten => Some(Answer::Expired),
         Reply::Accepted => Some(Answer::Accepted),
         Reply::Busy => Some(Answer::Busy),
         Reply::NotLeader { .. } => Some(Answer::NotLeader),
@@ -370,14 +370,14 @@ fn saved_answers(
     by_all.chain(by_leader.map(move |((client, number), outcome)| saved(*client, number, outcome)))
 }
 
-pub fn verdicts(promises: &Promises) -> Vec<Promise> {
+pub fn verdicts(sim: &Sim, promises: &Promises) -> Vec<Promise> {
     let promise = |(name, verdict): (PromiseId, PromiseVerdict)| {
         let (verdict, broken_at) = match verdict {
             PromiseVerdict::Kept => (Verdict::Kept, None),
             PromiseVerdict::Waiting => (Verdict::Waiting, None),
             PromiseVerdict::Broken(at) => (Verdict::Broken, Some(at)),
         };
-        Promise { name, verdict, broken_at }
+        Promise { name, verdict, broken_at, not_checked: promises.not_checked(sim, name) }
     };
     promises.verdicts().into_iter().map(promise).collect()
 }

@@ -48,7 +48,7 @@ impl TimelineRecorder {
                 self.history.messages[*nth].ends = flight.due.max(sim.now());
             }
         }
-        History { end: sim.now(), promises: verdicts(promises), ..self.history }
+        History { end: sim.now(), promises: verdicts(sim, promises), ..self.history }
     }
 
     /// Records an event and its line in the event list.

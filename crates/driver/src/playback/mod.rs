@@ -231,16 +231,19 @@ impl Driver {
             Err(Unreadable::Mistake(error)) => return FromWorker::CodeError(code_error(error)),
             Err(reason) => return FromWorker::Unreadable { reason: reason.name().to_string() },
         };
-        let (plays_alike, start) = (shared.plays_alike(), shared.start);
-        *self = Driver::of(&start);
-        self.seek(start.at);
-        let done = self.done(None);
+        *self = Driver::of(&shared.start);
+        self.seek(shared.start.at);
         FromWorker::Opened {
-            start: Start { commands: Vec::new(), at: Time::ZERO, ..start },
-            replays_identically: plays_alike,
+            replays_identically: self.plays_alike(&shared),
+            start: Start { commands: Vec::new(), at: Time::ZERO, ..shared.start },
             failed_expectations: Vec::new(),
-            done,
+            done: self.done(None),
         }
+    }
+
+    /// Whether the engine that saved this run would have played it the same way so far.
+    pub fn plays_alike(&self, shared: &SharedRun) -> bool {
+        shared.plays_alike(&self.run.sim)
     }
 
     fn open_script(

@@ -71,6 +71,7 @@ pub enum EventKind {
     LearnsCommitIndex,
     LoseAnswer,
     Lost,
+    MakesWay,
     Matched,
     MissesEntry,
     Network,

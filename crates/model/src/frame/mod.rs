@@ -27,7 +27,7 @@ use crate::clock::ClockRate;
 use crate::command::Refusal;
 use crate::ids::{ClientId, Endpoint, ServerId};
 use crate::lesson::{LessonFocus, LessonId};
-use crate::promise::PromiseId;
+use crate::promise::{NotChecked, PromiseId};
 use crate::rules::{Rule, Rules};
 use crate::shop::{Item, ReadTarget};
 use crate::time::{Span, StoryClock, Time};
@@ -616,6 +616,8 @@ pub struct Promise {
     pub verdict: Verdict,
     /// When it was broken for the first time.
     pub broken_at: Option<Time>,
+    /// If present, the promise could not break now, so `verdict` says only that it has not broken so far.
+    pub not_checked: Option<NotChecked>,
 }
 
 /// A line of the event list: an event and its most important consequence.

@@ -11,7 +11,7 @@ use crate::frame::{
 };
 use crate::ids::{ClientId, Endpoint, ServerId};
 use crate::lesson::LessonId;
-use crate::promise::PromiseId;
+use crate::promise::{NotChecked, PromiseId};
 use crate::rules::Rule;
 use crate::words::{Arg, Args, Words, plain, word};
 use std::collections::BTreeMap;
@@ -232,6 +232,7 @@ struct Promise {
     name: PromiseId,
     verdict: Verdict,
     broken_at: Option<i64>,
+    not_checked: Option<NotChecked>,
 }
 
 impl State {
@@ -366,6 +367,7 @@ impl Promise {
         Promise {
             name: promise.name,
             verdict: promise.verdict,
+            not_checked: promise.not_checked,
             broken_at: promise.broken_at.map(|at| at.round_up_to_ms().ms()),
         }
     }

@@ -217,9 +217,12 @@ impl Run {
                 name,
                 verdict: Verdict::Broken,
                 broken_at: found.proof.last().map(|nth| self.time(*nth)),
+                not_checked: None,
             },
-            None if self.checked.contains(&name) => Promise { name, verdict: Verdict::Kept, broken_at: None },
-            None => Promise { name, verdict: Verdict::NotVisible, broken_at: None },
+            None if self.checked.contains(&name) => {
+                Promise { name, verdict: Verdict::Kept, broken_at: None, not_checked: None }
+            }
+            None => Promise { name, verdict: Verdict::NotVisible, broken_at: None, not_checked: None },
         };
         CHECKED.into_iter().chain(UNCHECKABLE).map(promise).collect()
     }

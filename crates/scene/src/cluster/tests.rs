@@ -434,7 +434,12 @@ fn servers_that_disagree_on_a_balance_say_so() {
     assert_eq!(balances(&frame)[..3], disputed);
     frame.servers[0].applied = 5;
     assert_eq!(balances(&frame)[..3], [None, None, None], "B and C are merely behind");
-    frame.promises = vec![Promise { name: PromiseId::SameOrder, verdict: Verdict::Broken, broken_at: None }];
+    frame.promises = vec![Promise {
+        name: PromiseId::SameOrder,
+        verdict: Verdict::Broken,
+        broken_at: None,
+        not_checked: None,
+    }];
     assert_eq!(balances(&frame)[..3], disputed, "they went different ways");
 }
 

@@ -227,7 +227,7 @@ pub static TASKS: [Task; 12] = [
     Task {
         decision: Decision::FollowerCommit,
         breaks: PromiseId::SameAccounts,
-        seed: 2,
+        seed: 4,
         lesson: LessonId::HighWaterMark,
         surrounding_code: ["min(leader_commit, ", ")"],
         snippets: &["me.last_index", "leader_commit", "me.same_upto"],

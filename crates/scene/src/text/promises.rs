@@ -2,10 +2,10 @@
 //! that a headline reports. Also classifies a violation as one of safety, liveness or only latency.
 
 use model::frame::{Client, Frame, Promise, Verdict};
-use model::promise::{PromiseId, PromiseKind};
+use model::promise::{NotChecked, PromiseId, PromiseKind};
 use model::rules::Reads;
 use model::wire::Reason;
-use model::words::word;
+use model::words::{Words, word};
 
 use super::concepts::Concept;
 use super::labels::args;
@@ -60,6 +60,11 @@ pub fn shown(frame: &Frame) -> impl Iterator<Item = &Promise> {
     frame.promises.iter().filter(move |promise| applies(promise.name) || promise.verdict == Verdict::Broken)
 }
 
+/// Says that a promise is not being checked, and why.
+pub fn not_checked_text(why: NotChecked, words: &Words) -> String {
+    words.fill("verdict.not-checked", &[("reason".to_string(), word(format!("not-checked.{why}")))].into())
+}
+
 /// The broken promise that customers notice most.
 pub fn worst(promises: &[Promise]) -> Option<&Promise> {
     let broken = promises.iter().filter(|promise| promise.verdict == Verdict::Broken);
@@ -91,6 +96,7 @@ mod tests {
 
     fn names(mut frame: Frame, broken: Option<PromiseId>) -> Vec<PromiseId> {
         let promise = |name| Promise {
+            not_checked: None,
             name,
             verdict: if Some(name) == broken { Verdict::Broken } else { Verdict::Kept },
             broken_at: None,

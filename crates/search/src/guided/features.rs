@@ -166,7 +166,7 @@ fn replication(sim: &Sim) -> u64 {
             lag > LONG_LAG,
             is_snapshot_ahead[0],
             is_snapshot_ahead[1],
-            progress.is_joining,
+            progress.catch_up.is_some(),
         )))
     }))
 }

@@ -45,12 +45,14 @@ impl Check for AtMostOnce {
             Note::Applies { entry, outcome, duplicate } => {
                 let before = self.applied_upto.insert(*server, entry.id.index);
                 ensure(before.is_none_or(|before| before < entry.id.index))?;
-                if let (Payload::Request { client, number, .. }, Some(Outcome::Done), false) =
+                if let (Payload::Request { client, number, .. }, Some(outcome), false) =
                     (entry.payload, outcome, duplicate)
                 {
                     let by = self.applied_from.entry((client, number)).or_default();
                     let here = *by.get_or_insert_with(*server, || *entry);
-                    return ensure(here == *entry && (server.is_in_a_cluster() || by.len() == 1));
+                    let is_first = here == *entry && (server.is_in_a_cluster() || by.len() == 1);
+                    // A second refusal changes nothing. A purchase after a refusal does.
+                    return ensure(is_first || *outcome != Outcome::Done);
                 }
             }
             _ => {}

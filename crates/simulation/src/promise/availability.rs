@@ -7,31 +7,67 @@
 
 use crate::sim::Sim;
 use model::ids::{Endpoint, Index, SERVERS_MAX, ServerId};
+use model::promise::NotChecked;
 use model::rules::{CheckQuorum, PreVote};
 use raft::{Change, Members, Node, Payload, Role};
 
 /// Up to this rate of message loss, most elections succeed even if they need the votes of five servers.
 pub(super) const LOSS_PERCENT_MAX: u8 = 2;
 
+/// An election takes two syncs and two messages each way, so it needs a timeout of at least four rounds.
+const ROUNDS_MIN: u64 = 4;
+
+/// With fewer rounds than this, split votes are frequent. The paper asks for an order of magnitude (section
+/// 5.6).
+const ROUNDS_COMFORTABLE: u64 = 10;
+
 pub fn can_make_progress(sim: &Sim) -> bool {
-    // The machines of lessons 1 and 2 have no failover. They return only when the user restarts them.
-    if sim.machines().is_some() || sim.options().loss_percent > LOSS_PERCENT_MAX {
-        return false;
+    excuse(sim).is_none()
+}
+
+/// Why a correct cluster need not make progress now. `None` if it must.
+pub fn excuse(sim: &Sim) -> Option<NotChecked> {
+    excuse_with(sim, ROUNDS_MIN)
+}
+
+/// Whether every majority that can make progress needs much of the timeout for one election.
+pub(super) fn has_tight_timing(sim: &Sim) -> bool {
+    excuse_with(sim, ROUNDS_COMFORTABLE).is_some()
+}
+
+/// `rounds` is the number of rounds that must fit into the election timeout.
+fn excuse_with(sim: &Sim, rounds: u64) -> Option<NotChecked> {
+    // The machines of lessons 1 and 2 return only when the user restarts them.
+    if sim.machines().is_some() {
+        return Some(NotChecked::NoFailover);
+    }
+    if sim.options().loss_percent > LOSS_PERCENT_MAX {
+        return Some(NotChecked::MessageLoss);
     }
     let links = Links::of(sim);
-    let healthy: Members = links.running.iter().filter(|id| keeps_up(sim, *id)).collect();
     let tolerates_partial_links =
         sim.rules().pre_vote == PreVote::On && sim.rules().check_quorum == CheckQuorum::On;
-    let is_undisturbed = |group: Members| {
+    let obstacle = |group: Members| {
+        let has_winner =
+            |heeds_rivals| nodes(sim, group).any(|(_, node)| could_win(sim, node, group, heeds_rivals));
+        if !has_winner(false) {
+            return Some(NotChecked::NoMajority);
+        }
         let audible = links.audible_in(group);
-        (tolerates_partial_links || links.is_connected(audible))
-            && audible.iter().all(|id| sim.server(id).clock.rate().is_within_bound())
-            && !has_slow_message(sim, group)
-            && !nodes(sim, audible).any(|(id, node)| is_stalled_leader(node, links.neighbors(id), healthy))
+        if !keeps_up(sim, group, rounds) || has_slow_message(sim, group) {
+            Some(NotChecked::TooSlow)
+        } else if !audible.iter().all(|id| sim.server(id).clock.rate().is_within_bound()) {
+            Some(NotChecked::ClockDrift)
+        } else if !tolerates_partial_links && !links.is_connected(audible) {
+            Some(NotChecked::PartialLinks)
+        } else {
+            (sim.rules().pre_vote == PreVote::Off && !has_winner(true)).then_some(NotChecked::OutdatedMembers)
+        }
     };
+    // One group without an obstacle is enough. Otherwise name that of the group that comes closest.
     links
-        .connected_groups(healthy)
-        .any(|group| nodes(sim, group).any(|(_, node)| could_win(sim, node, group)) && is_undisturbed(group))
+        .connected_groups(links.running)
+        .try_fold(NotChecked::NoMajority, |closest, group| Some(closest.max(obstacle(group)?)))
 }
 
 /// Whether a server exchanges messages with a majority of its members.
@@ -42,12 +78,12 @@ pub(super) fn reaches_majority(sim: &Sim, node: &Node) -> bool {
 /// Whether `candidate` could win an election with votes from `group`. It needs a majority of the member
 /// list in its own log, which may be outdated or omit the candidate itself. Each voter's log must be no
 /// newer than its own.
-fn could_win(sim: &Sim, candidate: &Node, group: Members) -> bool {
+fn could_win(sim: &Sim, candidate: &Node, group: Members, heeds_rivals: bool) -> bool {
     let id = candidate.config().id;
     // Without pre-vote, a rival whose member list omits the candidate keeps raising its term and never
     // sends the candidate a vote request. The candidate catches up only by chance, so no time limit applies.
     let outruns = |voter: &Node| {
-        sim.rules().pre_vote == PreVote::Off
+        heeds_rivals
             && voter.config().id != id
             && matches!(voter.role(), Role::Candidate(_))
             && !members_in_log(voter).contains(id)
@@ -55,17 +91,6 @@ fn could_win(sim: &Sim, candidate: &Node, group: Members) -> bool {
     let voters = nodes(sim, group)
         .filter(|(_, voter)| voter.log().last() <= candidate.log().last() && !outruns(voter));
     is_majority(voters.map(|(id, _)| id), members_in_log(candidate))
-}
-
-/// Whether a leader passes its quorum check only thanks to servers whose disks are too slow. Heartbeats
-/// need no disk, so it stays in office, and its followers refuse to vote for anybody else.
-fn is_stalled_leader(node: &Node, neighbors: Members, healthy: Members) -> bool {
-    if !matches!(node.role(), Role::Leader(_)) || neighbors.iter().all(|id| healthy.contains(id)) {
-        return false;
-    }
-    let members = members_in_log(node);
-    is_majority(neighbors.iter(), members)
-        && !is_majority(neighbors.iter().filter(|id| healthy.contains(*id)), members)
 }
 
 fn is_majority(servers: impl Iterator<Item = ServerId>, members: Members) -> bool {
@@ -87,12 +112,15 @@ fn nodes(sim: &Sim, group: Members) -> impl Iterator<Item = (ServerId, &Node)> {
     sim.nodes().filter(move |(id, _)| group.contains(*id))
 }
 
-/// Whether the server can complete an election, two syncs and two messages each way, within the timeout.
-fn keeps_up(sim: &Sim, id: ServerId) -> bool {
+/// Whether this many rounds, each a sync and a message within the group, fit into the election timeout.
+fn keeps_up(sim: &Sim, group: Members, rounds: u64) -> bool {
     let options = sim.options();
-    let sync = sim.server(id).disk.sync_time(options.sync);
-    let round = sync.map(|sync| sync + options.sync_report + options.slowest_message());
-    round.is_some_and(|round| options.election >= round.doubled().doubled())
+    let message = options.latency + options.jitter + options.regions.max_extra_delay(group);
+    group.iter().all(|id| {
+        let round =
+            sim.server(id).disk.sync_time(options.sync).map(|sync| sync + options.sync_report + message);
+        round.is_some_and(|round| options.election.us() >= round.us() * rounds)
+    })
 }
 
 /// A message that was delayed, or sent before the network became faster, holds up later ones on its link.

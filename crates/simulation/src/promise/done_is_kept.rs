@@ -17,6 +17,7 @@ use super::{Broken, Check, ensure, holds};
 use crate::order_tracker::OrderId;
 use crate::sim::{Answer, Detail, Sim};
 use model::ids::{ClientId, EntryId, Index, RequestNumber, ServerId, Term};
+use model::promise::NotChecked;
 use model::rules::LogRule;
 use model::sorted::SortedMap;
 use raft::shop::Outcome;
@@ -79,6 +80,10 @@ impl Check for DoneIsKept {
             _ => {}
         }
         Ok(())
+    }
+
+    fn excuse(&self, sim: &Sim) -> Option<NotChecked> {
+        (sim.rules().log == LogRule::InPlace).then_some(NotChecked::NoLog)
     }
 }
 

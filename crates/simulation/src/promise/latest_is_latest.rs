@@ -4,7 +4,7 @@
 //! The log provides that order, and we check two things. First, if one request was answered before
 //! another was sent, the second reply must reflect the first request. This includes a request that was
 //! answered before any server had applied it. Second, every reply must match the result of applying the
-//! log to the checker's own reference shop.
+//! log to the checker's own reference shop. "Expired" is true only if the request is never applied.
 //!
 //! If the only server has no log (`log=in-place`), only its accounts survive a restart, so the check
 //! restarts from those accounts.
@@ -28,6 +28,8 @@ pub struct LatestIsLatest {
     floors: BTreeMap<(ClientId, Ask), ObservedEffects>,
     /// The index at which each request was first applied, and its true outcome there.
     applied: BTreeMap<(ClientId, RequestNumber), (Index, Outcome)>,
+    /// The requests whose clients were told that they have expired.
+    expired: BTreeSet<(ClientId, RequestNumber)>,
     reference: ReferenceShop,
 }
 
@@ -63,9 +65,16 @@ impl Check for LatestIsLatest {
             Detail::Noted { note: Note::Applies { entry, outcome, duplicate }, .. } => {
                 // A duplicate changes nothing, but the reference shop must not skip an index.
                 self.apply(sim, *entry, outcome.filter(|_| !duplicate));
+                return ensure(
+                    outcome.is_none() || entry.payload.request().is_none_or(|it| !self.expired.contains(&it)),
+                );
             }
             Detail::Learned { client, number, answer: Answer::Outcome(outcome), .. } => {
                 return self.check_outcome(sim, (*client, *number), *outcome);
+            }
+            Detail::Learned { client, number, answer: Answer::Expired, .. } => {
+                self.expired.insert((*client, *number));
+                return ensure(!self.applied.contains_key(&(*client, *number)));
             }
             Detail::Saw { client, number, latest: true, view, .. } => {
                 return self.check_view(*client, Ask::Read(*number), view);
@@ -384,7 +393,7 @@ mod tests {
             (again(Outcome::Done), Ok(())),
             (again(Outcome::NotEnoughMoney), Err(Broken)),
             (learned(CHEOLSU, Answer::Unknown), Ok(())),
-            (learned(CHEOLSU, Answer::Expired), Ok(())),
+            (learned(CHEOLSU, Answer::Expired), Err(Broken)),
         ] {
             assert_eq!(check_after(purchase(), std::slice::from_ref(&reported)), verdict, "{reported:?}");
         }

@@ -10,6 +10,7 @@
 
 mod at_most_once;
 mod availability;
+mod client_progress;
 mod commit_history;
 mod committed_stays;
 mod done_is_kept;
@@ -29,11 +30,11 @@ pub mod trade_outcome;
 
 use crate::sim::{Detail, Sim, TraceEvent};
 use model::ids::{EntryId, ServerId};
-use model::promise::PromiseId;
+use model::promise::{NotChecked, PromiseId};
 use model::time::Time;
 
 use at_most_once::AtMostOnce;
-pub use availability::can_make_progress;
+pub use availability::{can_make_progress, excuse};
 use committed_stays::CommittedStays;
 use done_is_kept::DoneIsKept;
 pub use done_is_kept::{has_entry_or_request, has_request, retains_entry};
@@ -79,6 +80,11 @@ trait Check {
     /// Whether a liveness promise is currently pending, neither fulfilled nor broken.
     fn is_waiting(&self) -> bool {
         false
+    }
+
+    /// Why this check could not notice a violation now, if that is so.
+    fn excuse(&self, _sim: &Sim) -> Option<NotChecked> {
+        None
     }
 }
 
@@ -140,6 +146,14 @@ macro_rules! promises {
 
             pub fn verdicts(&self) -> Vec<(PromiseId, Verdict)> {
                 vec![$((PromiseId::$check, self.$field.verdict()),)*]
+            }
+
+            /// Why a promise has no verdict now. `None` if it is being checked, or is broken.
+            pub fn not_checked(&self, sim: &Sim, promise: PromiseId) -> Option<NotChecked> {
+                match promise {
+                    $(PromiseId::$check if self.$field.broken_at.is_none() => self.$field.check.excuse(sim),)*
+                    _ => None,
+                }
             }
 
             /// When the promise first broke, if it did.

@@ -5,6 +5,8 @@
 //! a committed entry holds all entries before it, and those are committed too. So if any truncated entry
 //! was committed, the first one was. A different entry at the same index may be removed, since it was
 //! never committed.
+//!
+//! A server also deletes an entry if it restarts without one that it had synced and that is still on its disk.
 
 use super::commit_history::CommitHistory;
 use super::{Broken, Check, ensure};
@@ -20,10 +22,20 @@ impl Check for ServersKeepCommitted {
     fn see(&mut self, sim: &Sim, detail: &Detail) -> Result<(), Broken> {
         // `committed-stays` reports a second commit at one index.
         let _ = self.history.see(sim, detail);
-        let Detail::Noted { note: Note::Truncates { from, term, .. }, .. } = detail else {
-            return Ok(());
-        };
-        ensure(!self.history.is_committed(*from, *term))
+        match *detail {
+            Detail::Noted { note: Note::Truncates { from, term, .. }, .. } => {
+                ensure(!self.history.is_committed(from, term))
+            }
+            Detail::Noted { server, note: Note::Recovers { last, .. } }
+                if let Some(node) = sim.node(server) =>
+            {
+                let disk = sim.server(server).disk.stored();
+                let ids = disk.records.iter().map(|record| record.entry.id);
+                let mut dropped = ids.filter(|id| last < id.index && id.index <= disk.synced);
+                ensure(!dropped.any(|id| self.history.is_committed(id, node.term())))
+            }
+            _ => Ok(()),
+        }
     }
 
     fn after(&mut self, _sim: &Sim, _event: &TraceEvent) -> Result<(), Broken> {

@@ -1,9 +1,13 @@
-//! A customer's simulated client. It sends each request to the server that it believes is the leader,
-//! and follows redirects. On a timeout it retries at the next server with the same request number, and
-//! it gives up after `options.tries` attempts.
+//! A customer's simulated client. It sends each request to the server that it believes is the leader, and
+//! follows redirects. On a timeout it retries with the same request number, and it gives up after
+//! `options.tries` attempts. A manual retry gets that many again.
+//!
+//! Attempts rotate through all servers. The rotation ignores redirects, because the servers of a minority may
+//! all name a leader that can commit nothing.
 
 use model::ids::{Ask, ClientId, Endpoint, ReadNumber, RequestNumber, ServerId};
 use model::shop::ReadTarget;
+use model::time::Time;
 use raft::shop::{Outcome, Trade};
 use raft::{ReadResult, Reply, Request as RequestMessage};
 
@@ -17,6 +21,9 @@ pub struct Client {
     pub id: ClientId,
     /// The presumed leader, which receives the next request.
     pub presumed_leader: ServerId,
+    /// Whether an attempt has timed out since the last answer.
+    has_timed_out: bool,
+    pub has_ever_timed_out: bool,
     /// Oldest first.
     pub requests: Vec<Request>,
     pub next_number: RequestNumber,
@@ -37,6 +44,8 @@ pub struct Request {
     pub trade: Trade,
     /// The number of attempts, excluding redirects and manual retries by the user.
     pub tries: u32,
+    /// The client gives up after this many. It is set whenever the user sends the request.
+    tries_max: u32,
     /// The last answer that the client got.
     pub answer: Option<Answer>,
     /// Whether an earlier attempt got no final answer, so that a server may have accepted it.
@@ -60,8 +69,12 @@ pub struct Reading {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Waiting {
-    /// The server that received the last attempt.
+    /// The server that received the last copy.
     pub asked: ServerId,
+    /// The server with which this attempt began, before any redirect.
+    began_with: ServerId,
+    /// When this attempt began. A manual retry at the same server continues the attempt.
+    since: Time,
     pub(super) slot: EventHandle,
 }
 
@@ -72,12 +85,12 @@ pub enum Answer {
     Outcome(Outcome),
     /// The request is in the leader's update queue. The outcome will follow.
     Accepted,
-    /// The session has expired, or the client had given up on the request. It was never accepted
-    /// and never will be.
+    /// The session had expired. The request was never applied, and never will be.
     Expired,
     /// The leader's queue was full, so it did not accept this copy of the request.
     Busy,
-    /// The client gave up waiting. The request may or may not have been applied.
+    /// The client gave up waiting, or the servers no longer have the reply. The request may or may not have
+    /// been applied.
     Unknown,
 }
 
@@ -94,6 +107,8 @@ impl Client {
         Client {
             id,
             presumed_leader: ServerId::new(0),
+            has_timed_out: false,
+            has_ever_timed_out: false,
             requests: Vec::new(),
             next_number: RequestNumber(1),
             reading: None,
@@ -115,6 +130,7 @@ impl Client {
             number,
             trade,
             tries: 0,
+            tries_max: 0,
             answer: None,
             maybe_accepted: false,
             waiting: None,
@@ -184,15 +200,65 @@ impl Sim {
         details: &mut Vec<Detail>,
     ) {
         self.stop_waiting(id, ask);
+        self.continue_attempt(id, ask, (server, None), counts, details);
+    }
+
+    /// Like [`Sim::ask`], for a user who repeats a request or a read without naming a server. `earlier` is
+    /// the attempt that this cuts short. Repeating restarts the timeout, so it must not keep the client at a
+    /// silent server.
+    pub(super) fn ask_again(
+        &mut self,
+        id: ClientId,
+        ask: Ask,
+        earlier: Option<Waiting>,
+        details: &mut Vec<Detail>,
+    ) {
+        let Some(believed) = self.client_mut(id).map(|client| client.presumed_leader) else { return };
+        let server =
+            match earlier.filter(|earlier| self.now.since(earlier.since) > self.options.client_timeout) {
+                Some(earlier) => self.move_on(id, earlier),
+                None => self.server_to_ask(believed),
+            };
+        self.continue_attempt(id, ask, (server, earlier), matches!(ask, Ask::Read(_)), details);
+    }
+
+    fn continue_attempt(
+        &mut self,
+        id: ClientId,
+        ask: Ask,
+        (server, earlier): (ServerId, Option<Waiting>),
+        counts: bool,
+        details: &mut Vec<Detail>,
+    ) {
         let slot =
             self.event_queue.add(self.now + self.options.client_timeout, Scheduled::ClientTimeout(id, ask));
+        let attempt = match earlier {
+            Some(earlier) if earlier.asked == server => Waiting { slot, ..earlier },
+            _ => Waiting { asked: server, began_with: server, since: self.now, slot },
+        };
+        let tries = self.options.tries;
         let Some(client) = self.client_mut(id) else { return };
         if let Some(waiting) = client.waiting(ask) {
-            *waiting = Some(Waiting { asked: server, slot });
+            *waiting = Some(attempt);
         }
         let Some(content) = client.content(ask) else { return };
-        details.extend(client.record_try(ask, server, counts));
+        details.extend(client.record_try(ask, server, counts, tries));
         self.send(Endpoint::Client(id), Endpoint::Server(server), content);
+    }
+
+    /// Makes the next server of the rotation the presumed leader, after an attempt without an answer.
+    fn move_on(&mut self, id: ClientId, attempt: Waiting) -> ServerId {
+        let servers = self.server_ids();
+        let next = match Client::next_server(attempt.began_with, &servers) {
+            _ if self.machines.is_some() => self.server_to_ask(attempt.asked),
+            // A redirect has just led there.
+            next if next == attempt.asked => Client::next_server(next, &servers),
+            next => next,
+        };
+        if let Some(client) = self.client_mut(id) {
+            client.presumed_leader = next;
+        }
+        next
     }
 
     pub(super) fn stop_waiting(&mut self, id: ClientId, ask: Ask) -> Option<Waiting> {
@@ -215,6 +281,7 @@ impl Sim {
             Reply::Outcome(outcome) => Answer::Outcome(outcome),
             Reply::Accepted => return self.accepted(id, ask, server, details),
             Reply::Expired => Answer::Expired,
+            Reply::Forgotten => Answer::Unknown,
             Reply::Busy => Answer::Busy,
         };
         let Ask::Request(number) = ask else { return };
@@ -223,12 +290,6 @@ impl Sim {
         if answer == Answer::Busy && request.maybe_accepted {
             return;
         }
-        // An expired session loses its cached replies. If an earlier copy may have been accepted, there
-        // is no longer any way to find out whether it was applied.
-        let answer = match answer {
-            Answer::Expired if request.maybe_accepted => Answer::Unknown,
-            known => known,
-        };
         // A delayed copy may be refused long after the client has received its reply.
         let is_late = request.waiting.is_none() && matches!(answer, Answer::Expired | Answer::Unknown);
         let has_outcome = matches!(request.answer, Some(Answer::Outcome(_)));
@@ -278,6 +339,7 @@ impl Sim {
         }
         let Some(client) = self.client_mut(id) else { return };
         let (Ask::Read(number), Some(reading)) = (ask, client.reading) else { return };
+        client.has_timed_out = false;
         let last = match view.target {
             ReadTarget::Account => &mut client.last_view,
             ReadTarget::Stock => &mut client.last_stock,
@@ -294,7 +356,9 @@ impl Sim {
         from: Option<ServerId>,
         details: &mut Vec<Detail>,
     ) {
-        if let Some(request) = self.client_mut(id).and_then(|client| client.request(number)) {
+        let Some(client) = self.client_mut(id) else { return };
+        client.has_timed_out &= from.is_none();
+        if let Some(request) = client.request(number) {
             request.answer = Some(answer);
             details.push(Detail::Learned { client: id, number, trade: request.trade, answer, from });
         }
@@ -303,44 +367,43 @@ impl Sim {
     /// Retries at the next server. After the last attempt the answer is "unknown", because the client
     /// cannot tell whether its request was applied.
     pub(super) fn client_timed_out(&mut self, id: ClientId, ask: Ask, details: &mut Vec<Detail>) {
-        let (tries, servers) = (self.options.tries, self.server_ids());
-        let Some(waiting) = self.stop_waiting(id, ask) else { return };
-        let elsewhere = match self.machines.is_some() {
-            true => self.server_to_ask(waiting.asked),
-            false => Client::next_server(waiting.asked, &servers),
-        };
+        let tries = self.options.tries;
+        let Some(attempt) = self.stop_waiting(id, ask) else { return };
         let Some(client) = self.client_mut(id) else { return };
-        // A read of one server's local copy must be retried at that same server.
-        let (tried, next, answer) = match ask {
+        let (has_tries_left, answer, needs_leader) = match ask {
             Ask::Request(number) => {
                 let Some(request) = client.request(number) else { return };
-                (request.tries, elsewhere, request.answer)
+                (request.tries < request.tries_max, request.answer, true)
             }
             Ask::Read(_) => {
                 let Some(reading) = client.reading else { return };
-                (reading.tries, if reading.latest { elsewhere } else { waiting.asked }, None)
+                (reading.tries < tries, None, reading.latest)
             }
         };
+        let reading = client.reading;
+        client.has_ever_timed_out = true;
+        // A client that gives up after a single timeout keeps its server, whose reply may just have been lost.
+        // A read of one server's local copy must be retried at that same server.
+        let moves_on = needs_leader && (std::mem::replace(&mut client.has_timed_out, true) || has_tries_left);
+        let next = if moves_on { self.move_on(id, attempt) } else { attempt.asked };
         match ask {
-            _ if tried < tries => self.ask(id, ask, next, true, details),
+            _ if has_tries_left => self.ask(id, ask, next, true, details),
             Ask::Request(number) if answer.is_none_or(Answer::is_inconclusive) => {
                 self.record_answer(id, number, Answer::Unknown, None, details)
             }
             Ask::Request(_) => {}
-            Ask::Read(number) => {
-                details.extend(client.reading.map(|Reading { target, .. }| Detail::GaveUpRead {
-                    client: id,
-                    number,
-                    target,
-                }))
-            }
+            Ask::Read(number) => details.extend(reading.map(|Reading { target, .. }| Detail::GaveUpRead {
+                client: id,
+                number,
+                target,
+            })),
         }
     }
 }
 
 impl Client {
-    /// Counts an attempt and returns its trace detail.
-    fn record_try(&mut self, ask: Ask, server: ServerId, counts: bool) -> Option<Detail> {
+    /// Counts an attempt and returns its trace detail. If the user has made it, `tries` more are allowed.
+    fn record_try(&mut self, ask: Ask, server: ServerId, counts: bool, tries: u32) -> Option<Detail> {
         let client = self.id;
         match ask {
             Ask::Request(number) => {
@@ -350,6 +413,9 @@ impl Client {
                 request.maybe_accepted |= request.tries > 0 && inconclusive;
                 // Clear a "busy" answer, because the new attempt may be accepted.
                 request.answer = request.answer.filter(|answer| *answer != Answer::Busy);
+                if !counts || request.tries == 0 {
+                    request.tries_max = request.tries + tries;
+                }
                 request.tries += u32::from(counts);
                 let (trade, attempt) = (request.trade, if counts { request.tries } else { 0 });
                 Some(Detail::Asked { client, number, trade, server, attempt })

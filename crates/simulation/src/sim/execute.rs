@@ -225,18 +225,18 @@ impl Sim {
     ) -> Result<(), Refusal> {
         self.check_target(server)?;
         let client = self.client_mut(id).ok_or(Refusal::NoSuchServer)?;
-        let before = client.reading.map(|reading| Ask::Read(reading.number));
-        if let Some(before) = before {
-            self.stop_waiting(id, before);
-        }
+        let before = client.reading;
+        let earlier = before
+            .and_then(|before| self.stop_waiting(id, Ask::Read(before.number)).filter(|_| before.latest));
         // A read of an account that names a cluster server asks for that server's local copy, however
         // stale. Web servers have no local copy and always get the latest value from the database.
         let latest = server.is_none() || target == ReadTarget::Stock || self.machines.is_some();
         let client = self.client_mut(id).ok_or(Refusal::NoSuchServer)?;
         let number = client.new_read(latest, target);
-        let believed = client.presumed_leader;
-        let asked = server.unwrap_or_else(|| self.server_to_ask(believed));
-        self.ask(id, Ask::Read(number), asked, true, details);
+        match server {
+            Some(server) => self.ask(id, Ask::Read(number), server, true, details),
+            None => self.ask_again(id, Ask::Read(number), earlier, details),
+        }
         Ok(())
     }
 
@@ -332,10 +332,9 @@ impl Sim {
 
     fn retry(&mut self, id: ClientId, details: &mut Vec<Detail>) -> Result<(), Refusal> {
         let client = self.client_mut(id).ok_or(Refusal::NoSuchServer)?;
-        let number = client.requests.last().ok_or(Refusal::NothingToRetry)?.number;
-        let believed = client.presumed_leader;
-        let server = self.server_to_ask(believed);
-        self.ask(id, Ask::Request(number), server, false, details);
+        let ask = Ask::Request(client.requests.last().ok_or(Refusal::NothingToRetry)?.number);
+        let earlier = self.stop_waiting(id, ask);
+        self.ask_again(id, ask, earlier, details);
         Ok(())
     }
 

@@ -35,6 +35,7 @@ use model::command::Timed;
 use model::frame::DiskSpeed;
 use model::ids::{ClientId, Endpoint, ServerId, WEB_SERVERS_MAX, WriteId};
 use model::rules::{LogRule, Rules};
+use model::sorted::SortedMap;
 use model::stable_hash::stable_hash;
 use model::time::{Span, Time};
 use raft::shop::Shop;
@@ -55,7 +56,7 @@ pub use trace::{Cause, Detail, MessageInfo, TraceEvent};
 
 /// The version of the simulation. Increment it the first time after a release that a known run changes.
 /// Links include it, so that users can be warned that an older run may play differently.
-pub const ENGINE: u32 = 16;
+pub const ENGINE: u32 = 17;
 
 /// The complete simulation state at one point in time. All of it goes into the state hash.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -72,6 +73,8 @@ pub struct Sim {
     clients: Vec<Client>,
     /// The requested membership changes that are still pending, oldest first.
     pending_changes: Vec<Change>,
+    /// Each server that is being replaced, and its successor.
+    successors: SortedMap<ServerId, ServerId>,
     /// `Some` only if there is no cluster (lessons 1 and 2).
     machines: Option<Machines>,
 }
@@ -99,6 +102,7 @@ impl Sim {
             network: Network::new(seed),
             clients,
             pending_changes: Vec::new(),
+            successors: SortedMap::default(),
             machines,
             options,
             rules,

@@ -45,16 +45,25 @@ impl Sim {
         if self.servers().count() == 1 {
             return Err(Refusal::LastServer);
         }
+        self.successors.remove(&id);
         self.request_change(Change::Remove(id), details);
         Ok(())
     }
 
-    /// Replaces a server with a new one. The old server leaves first, because if it is dead, it cannot
-    /// help to commit the addition of the new one.
     pub(super) fn replace_server(&mut self, id: ServerId, details: &mut Vec<Detail>) -> Result<(), Refusal> {
         self.check_server(id)?;
         self.add_server(details)?;
-        self.remove_server(id, details)
+        self.successors.insert(id, ServerId::new(self.servers.len() as u8 - 1));
+        self.request_change(Change::Remove(id), details);
+        Ok(())
+    }
+
+    /// Whether a change is the removal of a running server whose successor has not joined yet. Until then, the
+    /// cluster may need its vote (Raft dissertation, section 4.4). A server that is down leaves first.
+    pub fn waits_for_successor(&self, change: Change) -> bool {
+        let Change::Remove(old) = change else { return false };
+        let is_joining = |new: &ServerId| self.pending_changes.contains(&Change::Add(*new));
+        self.is_up(old) && self.successors.get(&old).is_some_and(is_joining)
     }
 
     /// Asks the current leader once. Unlike a membership change, a failed transfer is not retried.
@@ -78,7 +87,7 @@ impl Sim {
             .retain(|pending| !matches!(pending, Change::Add(id) | Change::Remove(id) if *id == server));
         self.pending_changes.push(change);
         // Submit the change right away, even though the leader may refuse it at first.
-        if let Some(leader) = self.leader() {
+        if let Some(leader) = self.leader().filter(|_| !self.waits_for_successor(change)) {
             self.deliver_event(leader, Event::Change(change), details);
         }
     }
@@ -107,8 +116,11 @@ impl Sim {
         };
         let is_done = |pending: &&Change| is_committed && is_met(pending) && is_in_reach(pending);
         let done: Vec<Change> = self.pending_changes.iter().filter(is_done).copied().collect();
-        let may_begin =
-            |pending: &Change| !leader.is_under_way(*pending) && leader.change_refusal(*pending).is_none();
+        let may_begin = |pending: &Change| {
+            !leader.is_under_way(*pending)
+                && leader.change_refusal(*pending).is_none()
+                && !self.waits_for_successor(*pending)
+        };
         let next = self.pending_changes.iter().copied().find(may_begin);
         self.pending_changes.retain(|pending| !done.contains(pending));
         for change in done {

@@ -210,7 +210,9 @@ impl Options {
     /// The maximum delay of a message between two servers, not counting time spent behind earlier
     /// messages.
     pub fn slowest_message(&self) -> Span {
-        self.latency + self.jitter + self.regions.max_extra_delay()
+        self.latency
+            + self.jitter
+            + self.regions.max_extra_delay(ServerId::all(model::ids::SERVERS_MAX).collect())
     }
 }
 

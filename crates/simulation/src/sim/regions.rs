@@ -54,9 +54,16 @@ impl Regions {
         between.map(|(_, ping)| ping.halved()).max().unwrap_or_default()
     }
 
-    /// The largest extra one-way delay between any two servers.
-    pub fn max_extra_delay(&self) -> Span {
-        self.iter().map(|(_, ping)| ping.halved()).max().unwrap_or_default()
+    /// The largest extra one-way delay between two of these servers.
+    pub fn max_extra_delay(&self, servers: Members) -> Span {
+        let divides = |region: Members| {
+            servers.iter().any(|id| region.contains(id)) && !servers.iter().all(|id| region.contains(id))
+        };
+        self.iter()
+            .filter(|(region, _)| divides(*region))
+            .map(|(_, ping)| ping.halved())
+            .max()
+            .unwrap_or_default()
     }
 }
 
@@ -77,7 +84,8 @@ mod tests {
         };
         let pairs = [("A", "B"), ("A", "D"), ("C", "E"), ("D", "E"), ("client-123", "E")];
         assert_eq!(pairs.map(|(from, to)| extra_delay(from, to)), [0, 15, 90, 90, 0]);
-        assert_eq!(regions.max_extra_delay().ms(), 90);
+        assert_eq!(regions.max_extra_delay(ServerId::all(5).collect()).ms(), 90);
+        assert_eq!(regions.max_extra_delay(ServerId::all(4).collect()).ms(), 15);
     }
 
     #[test]

@@ -166,6 +166,7 @@ pub(crate) fn note_text(server: ServerId, note: &Note) -> Option<EventText> {
             text.with("waiting", plain(waiting))
         }
         Note::ConfirmsLead { client, .. } => client_text(EventKind::ConfirmsLead, server, *client),
+        Note::MakesWay { .. } => at(EventKind::MakesWay).key(),
         Note::DefersElection => at(EventKind::DefersElection),
         Note::Shows { client, as_of, target: ReadTarget::Stock, .. } => {
             client_text(EventKind::Shows, server, *client).variant(".stock").with("entry", plain(as_of))

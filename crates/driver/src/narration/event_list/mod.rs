@@ -170,7 +170,7 @@ pub(super) fn priority(detail: &Detail) -> u8 {
     match note {
         Note::RefusesToStart { .. } => 0,
         Note::Leads { .. } => 0,
-        Note::StepsDown { .. } => 1,
+        Note::StepsDown { .. } | Note::MakesWay { .. } => 1,
         Note::Campaigns { .. } => 2,
         Note::StartsPreVote | Note::DefersElection | Note::CommitsAlone { .. } => 3,
         Note::CatchesUp { .. } | Note::ChangesMembers { .. } | Note::RefusesChange { .. } => 3,

@@ -40,6 +40,9 @@ impl Context<'_> {
                 let draft = match (is_pre_vote, from == self.server) {
                     (true, _) => Draft::dissertation("counts-pre-vote", "§9.6"),
                     (false, false) => Draft::paper("counts-vote", "§5.2"),
+                    (false, true) if !self.node.members().contains(from) => {
+                        Draft::dissertation("stores-own-vote", "§4.2.2").because("not-a-member", [])
+                    }
                     (false, true) => {
                         Draft::paper("counts-own-vote", "§5.2").because("vote-on-disk", [Pin::VotedFor(from)])
                     }
@@ -48,6 +51,11 @@ impl Context<'_> {
                 draft.with("servers", servers).because("votes-so-far", []).decided_by(Decision::IsMajority)
             }
             Note::Leads { votes, .. } => self.victory(votes)?,
+            Note::MakesWay { working, servers } => Draft::new("makes-way")
+                .with("count", working)
+                .with("servers", servers)
+                .because("few-disks-work", [])
+                .because("others-may-suffice", []),
             _ => return None,
         })
     }

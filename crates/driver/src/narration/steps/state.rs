@@ -19,7 +19,7 @@ pub fn describe(sim: &Sim) -> Option<HeadlineKind> {
     if let Some((server, _)) = sim.leaders().find(|(server, _)| is_old_leader(sim, *server)) {
         return Some(HeadlineKind::OldLeader { server });
     }
-    if !reaches_majority(sim, leader, node) {
+    if node.is_making_way() || !reaches_majority(sim, leader, node) {
         return Some(election(sim).unwrap_or(HeadlineKind::Silence { leader }));
     }
     let waiting = sim.clients().iter().find(|client| client.requests.iter().any(|one| one.waiting.is_some()));
