@@ -31,6 +31,7 @@
   if (query.get('links') === '0') switchLinksOff();
   if (query.get('autosize') === '1') reportHeight();
   markEarlyPresses();
+  parsed.then(playArrival);
   const { fail, failLater, atEnd } = watchForErrors();
   const listen = keepHostMessages();
   window.playground = Object.freeze({ parsed, listen, fail, failLater, atEnd });
@@ -201,6 +202,27 @@
       button.dataset.early = '';
       html.dataset.early = `${html.dataset.early ?? ''} ${button.id}`;
     }, true);
+  }
+
+  /**
+   * Plays the home page's arrival from stills (`crates/site-generator/src/stills.rs`). It stops at a press, and
+   * when the app takes over, which removes `data-still-us` and goes on from that time.
+   */
+  function playArrival() {
+    const stills = [...document.querySelectorAll('template[data-still-us]')];
+    const isPlain = [...query.keys()].every(name => ['lang', 'theme', 'motion'].includes(name));
+    if (!stills.length || !isPlain || location.hash.includes('=') || window.parent !== window) return;
+    const show = ({ content, dataset }) => {
+      for (const shown of document.querySelectorAll('#stage :is(.pictures, .episode)')) shown.replaceWith(content.children[0]);
+      html.dataset.stillUs = dataset.stillUs;
+    };
+    const { motion = matchMedia('(prefers-reduced-motion: reduce)').matches ? 'reduce' : 'full' } = html.dataset;
+    if (motion === 'reduce') return show(stills.at(-1));
+    html.dataset.stillUs = '';
+    const timer = setInterval(() => {
+      if (!stills.length || !('stillUs' in html.dataset) || html.dataset.early) clearInterval(timer);
+      else if (!document.hidden) show(stills.shift());
+    }, 2000);
   }
 
   function reportHeight() {

@@ -12,7 +12,7 @@ function look() {
   scrollTo(0, 0); // Playwright scrolls when it presses a button
   const groups = {
     headline: '#lesson :is(h1, .goal, .small, li, .kicker > *), .headline .outcome h1', rule: '.rule p',
-    subtitle: '.stage > .headline .say', link: '.first-lesson', strip: '.picture:not([hidden]) :is(.strip, .majority, .props > text)',
+    subtitle: '.stage > .headline .say, .episode :is(li, p)', link: '.first-lesson', strip: '.picture:not([hidden]) :is(.strip, .majority, .props > text)',
     person: '.picture:not([hidden]) .client :is(.face, .texts > *, .inventory)', server: '.mine .server .body, .machine .body',
     note: '.banners p', time: '.playback > *', code: '.code-panel', task: '.task-bar > :is(button, p)', piece: '.snippets button', button: '.dock :is(.big, .slide output, a)',
   };

@@ -35,8 +35,9 @@ pub struct Capabilities {
     pub is_embedded: bool,
     /// The page's main heading shows the live headline.
     pub has_live_heading: bool,
-    /// The page is for a first visit: it has a fixed heading and a rule to change, buys the first sword by
-    /// itself, hides the clock, and crashes a server that is tapped.
+    /// The home page, embedded or not. It tells its run in episodes.
+    pub is_home: bool,
+    /// The page is for a first visit: it has a rule to change, and crashes a server that is tapped.
     pub is_guided: bool,
     /// Servers can be added and removed, and links and clocks can be changed.
     pub has_all_actions: bool,
@@ -57,6 +58,7 @@ impl Capabilities {
         Capabilities {
             is_embedded,
             has_live_heading: ["home", "lesson", "sandbox"].contains(&page.as_str()) && !is_embedded,
+            is_home: page == "home",
             is_guided: page == "home" && !is_embedded,
             has_all_actions: page == "sandbox",
             has_what_if: page == "sandbox" && !is_embedded,

@@ -11,7 +11,7 @@ use crate::share::{public_url_of, share_or_copy};
 use crate::store::hunt::HuntState;
 use crate::store::types::ChangedWord;
 use crate::store::{Store, UiAction};
-use crate::widgets::{BigButton, Icon, frame_memo};
+use crate::widgets::{BigButton, Icon};
 use model::wire::HuntStatus;
 use scene::rulebook::home_rule::{self, WRONG_CHOICES, WrongChoice};
 
@@ -38,7 +38,7 @@ fn next_word(word: Option<ChangedWord>) -> Option<&'static WrongChoice> {
     word.map_or(WRONG_CHOICES.first(), |changed| changed.word.next())
 }
 
-/// Shows the rule, "A sale counts once 3 of 5 servers save it."
+/// Shows the rule, "Sales count once 3 of 5 servers save them."
 #[component]
 pub fn EditableRule(store: Store) -> impl IntoView {
     let hunt_state = store.hunt_client.with_value(|client| client.state);
@@ -55,10 +55,18 @@ pub fn EditableRule(store: Store) -> impl IntoView {
             store.dispatch(UiAction::ChangeWord(None));
         }
     });
-    // The URL may have set wrong rules, in which case the sentence would be false.
-    let is_right = frame_memo(store, |frame| frame.rules.non_default().is_empty());
-    let is_free_play = move || store.counterexample.with(Option::is_none) && store.lesson.get().is_none();
-    let is_shown = Memo::new(move |_| is_free_play() && is_right.get() == Some(true));
+    // In the story, the rule follows a crash and a retry, and does not interrupt their episodes. The URL may have
+    // set wrong rules, in which case the sentence would be false.
+    let is_last = store.settings.with_value(|settings| settings.loses_receipt);
+    let is_due = Memo::new(move |was_due: Option<&bool>| {
+        store.frame.read().as_ref().is_some_and(|frame| {
+            let has_tried_both = frame.score.leaders_crashed > 0 && frame.score.requests_repeated > 0;
+            let is_calm =
+                frame.episode.as_ref().is_some_and(|it| it.takeaway.is_some()) || !store.playing.get();
+            frame.rules.are_correct() && (!is_last || was_due == Some(&true) || has_tried_both && is_calm)
+        })
+    });
+    let is_shown = Memo::new(move |_| store.shows_episode() && is_due.get());
     move || is_shown.get().then(|| view! { <Sentence store/> })
 }
 

@@ -56,6 +56,7 @@ impl Player {
             UiAction::Undo => self.pause_and_request(ToWorker::Undo),
             UiAction::Redo => self.pause_and_request(ToWorker::Redo),
             UiAction::GoToEvent(event_number) => self.pause_and_request(ToWorker::SeekLine { event_number }),
+            UiAction::ChooseLine(event_number) => self.choose_line(event_number),
             UiAction::Seek(at) => self.seek_coalesced(at),
             UiAction::ScrollLogs(first) => self.send(ToWorker::Columns { first }, |_| ()),
             UiAction::ShowRecordedRun(run) => self.show_recorded_run(run),
@@ -74,6 +75,7 @@ impl Player {
                 let opening = |found: &Option<Counterexample>| Some(found.as_ref()?.start.at);
                 self.play_from(self.store.counterexample.with_untracked(opening).unwrap_or(Time::ZERO));
             }
+            UiAction::StartOver if self.start() == Start::lost_receipt() => self.open_story(|_| ()),
             UiAction::StartOver => {
                 if capabilities().is_guided
                     && self.store.settings.with_value(|settings| settings.seed.is_none())
@@ -174,7 +176,7 @@ impl Player {
         // The Story view has paused with a frame that lacks the steps which only the Raft view shows.
         let is_paced =
             self.store.frame.with_untracked(|frame| frame.as_ref().is_some_and(|it| it.outlook.is_some()));
-        if is_paced && !self.is_playing() && (before, self.store.stride()) == (Stride::Story, Stride::Raft) {
+        if is_paced && !self.is_playing() && before != Stride::Raft && self.store.stride() == Stride::Raft {
             self.advance(self.playback.newest(), 0.0);
         }
         // A recording shows its timeline below either picture.
@@ -229,10 +231,7 @@ impl Player {
                     self.open_run(&ToWorker::OpenLongFile { text }, move |_| player.play(), |_| ());
                 }
                 // The page was opened from a shared link, so there is no earlier run to restore.
-                None => {
-                    let seed = self.start.borrow().seed;
-                    self.load_from(Start::home(seed), move |_| player.play());
-                }
+                None => self.load_from(Start::lost_receipt(), move |_| player.play()),
             }
         }
     }
@@ -321,11 +320,16 @@ impl Player {
         let is_brought =
             shared_run().is_some() || store.settings.with_value(|settings| settings.logs.is_some());
         let began_paused = capabilities().is_embedded || reduced_motion || is_brought;
-        let waits = is_game || began_paused && self.playback.newest() == self.opened_at.get();
+        let waits = is_game
+            || store.chosen_line.with_untracked(Option::is_some)
+            || began_paused && self.playback.newest() == self.opened_at.get();
+        let skips = self.skips_to_takeaway() && store.stride() == Stride::Episode;
         let player = Rc::clone(self);
         self.send(request, move |done| {
-            if waits && done.refused.is_none() {
-                player.play();
+            match done.refused {
+                None if skips => player.send(ToWorker::FinishEpisode, |_| ()),
+                None if waits => player.play(),
+                _ => (),
             }
             let why = done.refused.map(|refusal| store.text(&refusal.key()));
             store.notice.set(why);

@@ -8,6 +8,7 @@
 mod actions;
 mod chain;
 mod deck;
+mod episode;
 pub mod host;
 mod playback;
 pub mod question_slide;
@@ -27,6 +28,7 @@ use crate::browser::files::TextFile;
 use crate::browser::page_config;
 use crate::browser::session_state::SessionState;
 use crate::browser::worker::WorkerClient;
+use crate::store::types::ChosenLine;
 use crate::store::types::QuestionStep;
 use crate::store::types::SharedRun;
 use crate::store::{Store, UiAction};
@@ -414,7 +416,7 @@ impl Player {
     /// Starts playback, except while a question slide is shown. Time advances only while the page is
     /// visible.
     pub fn play(self: &Rc<Self>) {
-        if self.store.slide_step.get_untracked() == Some(QuestionStep::Question) {
+        if self.store.slide_step.get_untracked() == Some(QuestionStep::Question) || self.leave_chosen_line() {
             return;
         }
         self.finish_step();
@@ -513,6 +515,10 @@ impl Player {
         if frame.game.as_ref().is_some_and(|game| game.pauses) {
             self.cancel_step();
             self.pause();
+        }
+        let has_left = |chosen: &ChosenLine| chosen.event_number != frame.event_count;
+        if self.store.chosen_line.with_untracked(|chosen| chosen.as_ref().is_some_and(has_left)) {
+            self.store.chosen_line.set(None);
         }
         if frame.lines_reset || !frame.lines.is_empty() {
             self.store.lines.update(|lines| append_lines(lines, &frame));

@@ -22,6 +22,7 @@ use model::frame::Frame;
 use model::time::Time;
 use model::wire::ToWorker;
 use model::words::plain;
+use scene::text::heading::is_replay_over;
 use scene::text::labels::args;
 
 /// While the answer plays, it pauses at each decision of the game for this long.
@@ -125,7 +126,8 @@ pub fn install_listeners(store: Store) {
     });
     // The answer run already contains its moves, so resume automatically whenever the game pauses for
     // one.
-    let is_waiting = |frame: &Frame| !is_over(frame) && frame.game.as_ref().is_some_and(|game| game.pauses);
+    let is_waiting =
+        |frame: &Frame| !is_replay_over(frame) && frame.game.as_ref().is_some_and(|game| game.pauses);
     Effect::new(move |_| {
         let waits = store.frame.with(|frame| frame.as_ref().is_some_and(is_waiting));
         if waits && store.slide_step.get_untracked().is_some_and(QuestionStep::is_replay) {
@@ -148,11 +150,6 @@ fn direction(store: Store, event: &KeyboardEvent) -> Option<bool> {
         " " | "Enter" if is_asked && !on_button => Some(true),
         _ => None,
     }
-}
-
-/// Whether the answer run has reached its final ending. Some lessons pass through other endings first.
-pub fn is_over(frame: &Frame) -> bool {
-    frame.at >= frame.end && frame.game.as_ref().is_some_and(|game| game.ending.is_some())
 }
 
 /// The text of the question, which the lecturer may have replaced.
@@ -222,7 +219,7 @@ pub fn AnswerButton(store: Store) -> impl IntoView {
 /// Shows the correct answer once the answer run has ended, and a button for the next question.
 #[component]
 pub fn CorrectAnswer(store: Store) -> impl IntoView {
-    let has_ended = frame_memo(store, is_over);
+    let has_ended = frame_memo(store, is_replay_over);
     let right = document().query_selector("#question .right").ok().flatten().map(|right| {
         let before =
             std::iter::successors(right.previous_element_sibling(), Element::previous_element_sibling);

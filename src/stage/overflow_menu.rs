@@ -96,7 +96,7 @@ pub fn Opened(store: Store) -> impl IntoView {
                     <IconButton store key="button.start-over" icon="start-over" action=|_| UiAction::StartOver/>
                 })}
                 <FullScreen store/>
-                {(capabilities().is_guided && !is_raft).then(|| view! { <Clock store/> })}
+                {(store.shows_episode()).then(|| view! { <Clock store/> })}
             </div>
             // Where the switch beside the picture has no room for it.
             {store.abilities().act.then(|| view! { <ViewSwitch store views=&[StageView::Timeline]/> })}

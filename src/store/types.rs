@@ -1,6 +1,17 @@
 //! Types that the store holds on behalf of views. Defining them here keeps the store from importing views.
 
+use model::time::Time;
 use scene::rulebook::home_rule::WrongChoice;
+use scene::text::episode::EpisodeView;
+
+/// A line of an episode whose moment is shown again.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ChosenLine {
+    pub event_number: u64,
+    /// The episode as it was when the line was chosen, and the time at which "Play" goes on.
+    pub episode: EpisodeView,
+    pub resumes_at: Time,
+}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum QuestionStep {

@@ -8,6 +8,7 @@ mod clients;
 mod colours;
 mod contract;
 mod disks;
+mod episodes;
 mod evidence;
 mod explanations;
 mod frames;

@@ -41,15 +41,15 @@ fn the_story_follows_a_purchase_a_failover_and_a_retry() {
         };
         let buy = Command::Buy { client: CHEOLSU, item: Item::LegendarySword, count: None, server: None };
         assert_told(
-            &after(buy, 9),
+            &after(buy, 13),
             &["sends request 2", "logs the purchase", "3 of 5", "sword", "heartbeats"],
         );
         let election =
             ["has crashed", "who would vote", "starts an election", "is the leader now", "heartbeats"];
-        assert_told(&after(Command::CrashLeader, 14), &election);
+        assert_told(&after(Command::CrashLeader, 16), &election);
         let retry =
             ["retries request 2", "never reaches", "retries", "reply cache", "not charged", "heartbeats"];
-        assert_told(&after(Command::Retry { client: CHEOLSU }, 18), &retry);
+        assert_told(&after(Command::Retry { client: CHEOLSU }, 24), &retry);
     }
 }
 

@@ -15,8 +15,10 @@ use scene::graphics::shape::{Content, Shape};
 use scene::raft_view::{self, Focus, RaftLayout, Viewport};
 use scene::story_view;
 use scene::text::explanation::{pins, rule_line};
+use search::parallel_for_each;
 use tests::{World, sample_size, words};
 
+use crate::episodes::press_at_random;
 use crate::explanations::for_each_step;
 
 static LANGUAGES: LazyLock<[Words; 2]> = LazyLock::new(|| [words("en"), words("ko")]);
@@ -41,7 +43,7 @@ const SCREENS: [Screen; 15] = [
     Screen::Raft(1_216.0, 490.0, "ring-caches", 20.0),
     Screen::Raft(1_216.0, 490.0, "logs", 20.0),
     Screen::Raft(1_216.0, 490.0, "ring", 20.0),
-    Screen::Story(Form::Home, 2.45),
+    Screen::Story(Form::Lesson, 2.45),
     Screen::Story(Form::Wide, 2.2),
     Screen::Story(Form::Narrow, 0.94),
 ];
@@ -190,7 +192,9 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
             false => (0..=30).any(|step| is_on(text, shape, along(&shape.path, f64::from(step) / 30.0))),
         };
         // In the Story view, a message that finds no way round a server passes behind it.
-        let is_in_front = text.is("letter") && matches!(screen, Screen::Story(..));
+        // On a phone, the home page has room for its notes only inside the ring.
+        let is_in_front = text.is("letter") && matches!(screen, Screen::Story(..))
+            || text.is("note-of-episode") && matches!(screen, Screen::Story(Form::HomePhone, _));
         faults.extend(scene.packets.iter().filter(|_| !is_in_front).find(crosses).map(|shape| {
             format!(
                 "a message {} crosses `{content}`",
@@ -272,8 +276,11 @@ struct Findings(Mutex<BTreeMap<String, String>>);
 
 impl Findings {
     fn check(&self, frame: &Frame, turn: usize, origin: &str) {
-        let screen = SCREENS[turn % SCREENS.len()];
-        for fault in faults(frame, screen, &LANGUAGES[turn / SCREENS.len() % 2]) {
+        self.check_on(frame, SCREENS[turn % SCREENS.len()], &LANGUAGES[turn / SCREENS.len() % 2], origin);
+    }
+
+    fn check_on(&self, frame: &Frame, screen: Screen, words: &Words, origin: &str) {
+        for fault in faults(frame, screen, words) {
             let kind =
                 format!("{screen:?}: {}", fault.replace(|it: char| it.is_numeric() || it.is_uppercase(), ""));
             let example = format!("{origin} at {}, {} servers: {fault}", frame.at, frame.servers.len());
@@ -295,6 +302,21 @@ fn random_runs_are_legible_and_true_to_their_indexes() {
         if turn.is_multiple_of(sample_size(5, 1)) {
             findings.check(frame, turn, &format!("seed {seed}"));
         }
+    });
+    findings.assert_none();
+}
+
+#[test]
+fn the_notes_of_episodes_are_legible() {
+    let findings = Findings::default();
+    parallel_for_each(0..sample_size(30, 300), |seed| {
+        let form = [Form::Home, Form::HomePhone][seed as usize % 2];
+        press_at_random(Start::lost_receipt(), seed, |frame| {
+            if frame.event_count.is_multiple_of(3) {
+                let words = &LANGUAGES[seed as usize / 2 % 2];
+                findings.check_on(frame, Screen::Story(form, 1.3), words, &format!("seed {seed}"));
+            }
+        });
     });
     findings.assert_none();
 }

@@ -26,8 +26,8 @@ fn press_the_buttons(start: Start) {
     let seed = start.seed;
     let mut rng = Rng::new(seed, 0);
     let mut world = World::start(start);
-    world.until_answered(1);
-    let paid = world.frame().clients[0].account.money;
+    pass(&mut world, 3_000);
+    let paid = cheolsu(&world.frame())[0].money;
     for round in 0..10 {
         let mut pause = |world: &mut World| pass(world, rng.pick(&[0, 1]) * rng.below(10_001));
         world.until_led();
@@ -59,6 +59,7 @@ fn press_the_buttons(start: Start) {
 fn on_home_and_in_the_sandbox_every_retry_ends_at_the_reply_cache() {
     parallel_for_each(0..sample_size(3, 200), |seed| {
         press_the_buttons(Start::home(seed));
+        press_the_buttons(Start { seed, ..Start::lost_receipt() });
         press_the_buttons(Start::what_if(seed));
     });
 }

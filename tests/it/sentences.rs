@@ -16,7 +16,7 @@ use tests::{CHEOLSU, sample_size, words};
 use crate::screen::{Screen, View};
 
 /// Checks a sentence against a frame. It gets the words that stand for the `_` in the pattern.
-type Claim = fn(&Frame, &[&str]) -> bool;
+pub type Claim = fn(&Frame, &[&str]) -> bool;
 
 const CLAIMS: &[(&str, Claim)] = &[
     ("_ knows that _ of _ saved it. It is committed.", |frame, is| {
@@ -85,33 +85,33 @@ const CLAIMS: &[(&str, Claim)] = &[
     ("The network is partitioned: _", |_, is| is[0].chars().filter(char::is_ascii_uppercase).count() == 5),
 ];
 
-fn number(word: &str) -> usize {
+pub fn number(word: &str) -> usize {
     word.parse().expect("a number")
 }
 
-fn server<'a>(frame: &'a Frame, letter: &str) -> &'a Server {
+pub fn server<'a>(frame: &'a Frame, letter: &str) -> &'a Server {
     frame.servers.iter().find(|server| server.id.to_string() == letter).expect("a server")
 }
 
-fn running(frame: &Frame) -> impl Iterator<Item = &Server> {
+pub fn running(frame: &Frame) -> impl Iterator<Item = &Server> {
     frame.servers.iter().filter(|server| server.role != Role::Down && !server.paused)
 }
 
-fn leaders(frame: &Frame) -> impl Iterator<Item = &Server> {
+pub fn leaders(frame: &Frame) -> impl Iterator<Item = &Server> {
     frame.servers.iter().filter(|server| server.role == Role::Leader)
 }
 
-fn is_newest_leader(frame: &Frame, letter: &str) -> bool {
+pub fn is_newest_leader(frame: &Frame, letter: &str) -> bool {
     let named = server(frame, letter);
     named.role == Role::Leader && leaders(frame).all(|leader| leader.term <= named.term)
 }
 
-fn purchases(server: &Server) -> impl Iterator<Item = u64> {
+pub fn purchases(server: &Server) -> impl Iterator<Item = u64> {
     server.log.iter().filter(|entry| entry.kind == EntryKind::Buy).map(|entry| entry.index)
 }
 
 /// The words in the places of `_`, if the sentence begins with the pattern. A final `_` takes the rest.
-fn matches<'a>(pattern: &str, sentence: &'a str) -> Option<Vec<&'a str>> {
+pub fn matches<'a>(pattern: &str, sentence: &'a str) -> Option<Vec<&'a str>> {
     let mut parts = pattern.split('_');
     let (mut rest, mut found) = (sentence.strip_prefix(parts.next()?)?, Vec::new());
     for part in parts {
@@ -123,7 +123,7 @@ fn matches<'a>(pattern: &str, sentence: &'a str) -> Option<Vec<&'a str>> {
     Some(found)
 }
 
-fn click(rng: &mut Rng, frame: &Frame) -> Command {
+pub fn click(rng: &mut Rng, frame: &Frame) -> Command {
     let mut any = || ServerId::new(rng.below(5) as u8);
     let (server, other) = (any(), any());
     let down = frame.servers.iter().find(|one| one.role == Role::Down).map_or(server, |one| one.id);

@@ -4,6 +4,7 @@
 
 use crate::lesson::{Goal, Lesson, Setup};
 use crate::narration;
+use crate::narration::episode::Episodes;
 use crate::narration::latency::LatencyTracker;
 use crate::narration::steps::{Report, Steps};
 use crate::narration::story::Story;
@@ -28,6 +29,8 @@ pub(crate) struct Run {
     pub(crate) latency: LatencyTracker,
     pub(crate) changes: ChangeTracker,
     pub(crate) steps: Steps,
+    /// Absent in lessons.
+    pub(crate) episodes: Option<Episodes>,
     /// How many of the run's commands have been executed.
     pub(crate) commands_done: usize,
     /// Compared before and after each event to derive the slider marks.
@@ -77,6 +80,7 @@ impl Run {
         let goal = challenge.and_then(|lesson| Some((lesson.challenge.as_ref()?.goal)()));
         Run {
             steps: Steps::new(&sim),
+            episodes: start.lesson.is_none().then(Episodes::default),
             sim,
             promises,
             story,
@@ -112,10 +116,27 @@ impl Run {
         narration::evaluation(self.sim.rules().written?, event, call, logs.clone())
     }
 
+    /// The number of the event that brought the newest sentence of this stride.
+    pub(crate) fn sentence(&self, stride: Stride) -> u64 {
+        match &self.episodes {
+            Some(episodes) if stride == Stride::Episode => episodes.since(),
+            _ => self.steps.since(stride),
+        }
+    }
+
+    /// Whether this stride stops at the latest event, which has this line.
+    pub(crate) fn stops(&self, stride: Stride, line: Option<&Line>) -> bool {
+        match stride {
+            Stride::Episode => self.sentence(stride) == self.sim.event_count(),
+            _ => line.is_some_and(|line| line.stride <= stride),
+        }
+    }
+
     /// The picture of this instant, with the current step of `stride`.
     pub(crate) fn frame(&self, stride: Stride, focus: Focus) -> Frame {
         Frame {
             headline: self.steps.headline(),
+            episode: self.episodes.as_ref().map(|episodes| episodes.episode(&self.sim, &self.story)),
             step: self.steps.step(stride),
             evaluation: self.evaluation(),
             ..narration::frame(&self.sim, &self.promises, &self.story, &self.changes, focus)
@@ -136,6 +157,9 @@ impl Run {
         let changes = self.changes.see(&self.sim, event);
         let report = line.map(|line| Report::new(event, line, decided, changes));
         let line = self.steps.see(&self.sim, event, headline, report);
+        if let Some(episodes) = &mut self.episodes {
+            episodes.see(&self.sim, &self.story, event, self.steps.told(event.number).zip(line.as_ref()));
+        }
         if let Some(writer) = &mut self.writer {
             writer.see(&self.sim, event);
         }

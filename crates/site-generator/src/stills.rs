@@ -14,6 +14,7 @@ use scene::cluster::layout::{Form, Layout};
 use scene::export::svg;
 use scene::rulebook::note::{RuleNote, unnamed_note};
 use scene::story_view::draw;
+use scene::text::episode::EpisodeView;
 
 use crate::routes::PageKind;
 
@@ -31,17 +32,18 @@ fn start(kind: PageKind) -> Start {
     let lesson = kind.lesson();
     match (lesson, kind) {
         (Some(_), _) => Start { lesson, seed: LessonId::SEED, ..Start::default() },
-        (None, PageKind::Home | PageKind::Editor) => Start::home(Start::HOME_SEED),
+        (None, PageKind::Home) => Start::lost_receipt(),
+        (None, PageKind::Editor) => Start::home(Start::HOME_SEED),
         (None, PageKind::Sandbox) => Start::what_if(SEED),
         (None, _) => Start { seed: SEED, ..Start::default() },
     }
 }
 
 /// The simulation's first responses, precomputed so that the app can draw before the worker has loaded.
-/// The home page and the lessons start the same way on every visit. The sandbox picks a new seed, but its
+/// The lessons start the same way on every visit. The sandbox picks a new seed, but its
 /// opening differs only in the election timers.
 pub fn first_responses(kind: PageKind) -> Option<PrecomputedReplies> {
-    if kind.lesson().is_none() && ![PageKind::Home, PageKind::Sandbox].contains(&kind) {
+    if kind.lesson().is_none() && kind != PageKind::Sandbox {
         return None;
     }
     let (mut run, start) = (Driver::new(), start(kind));
@@ -55,19 +57,54 @@ pub fn first_responses(kind: PageKind) -> Option<PrecomputedReplies> {
 /// The stage with the page's first frame, drawn once for wide windows and once for phones.
 pub fn still(kind: PageKind, words: &Words) -> Result<Markup> {
     let form = match kind {
-        PageKind::Home => Form::Home,
+        PageKind::Home => return arrival(words),
         PageKind::Lesson(_) => Form::Lesson,
         _ => Form::Wide,
     };
     let frame = first_frame(start(kind))?;
+    Ok(
+        html! { div.stage { (banner(unnamed_note(&frame, words))) (pictures(&frame, [form, Form::Narrow], words)) } },
+    )
+}
+
+fn pictures(frame: &Frame, [wide, narrow]: [Form; 2], words: &Words) -> Markup {
+    html! {
+        div.pictures { (picture(frame, wide, words)) }
+        div.pictures.for-phones { (picture(frame, narrow, words)) }
+    }
+}
+
+/// The home page's stage, and a template for each later line of the arrival and for its end. `start.js` shows
+/// them in turn until the app has loaded.
+fn arrival(words: &Words) -> Result<Markup> {
+    let mut run = Driver::new();
+    let first = frame(&mut run, ToWorker::Load(start(PageKind::Home)))?;
+    let end = frame(&mut run, ToWorker::FinishEpisode)?;
+    let lines = end.episode.iter().flat_map(|episode| &episode.lines).map(|line| line.at);
+    let later = lines.filter(|at| *at > first.at).chain([end.at]);
+    let later: Vec<Frame> = later.map(|at| frame(&mut run, ToWorker::Seek { at })).collect::<Result<_>>()?;
+    let moment =
+        |frame| html! { (pictures(frame, [Form::Home, Form::HomePhone], words)) (episode(frame, words)) };
     Ok(html! {
-        div.stage {
-            (banner(unnamed_note(&frame, words)))
-            div.pictures { (picture(&frame, form, words)) }
-            div.pictures.for-phones { (picture(&frame, Form::Narrow, words)) }
-            @if kind == PageKind::Home { (early_buttons(words)) }
-        }
+        div.stage { (early_buttons(words)) (moment(&first)) }
+        @for frame in &later { template data-still-us=(frame.at.us()) { (moment(frame)) } }
     })
+}
+
+/// The same elements as in `src/stage/episode.rs`, but the lines cannot be chosen yet.
+fn episode(frame: &Frame, words: &Words) -> Markup {
+    let view = EpisodeView::of(frame, words).unwrap_or_default();
+    html! {
+        div.episode data-suggests=(view.suggests) {
+            ol {
+                @for line in &view.lines {
+                    li { div { @for (text, class) in &line.parts { span class=[class] { (text) } } } }
+                }
+            }
+            p.takeaway { (view.takeaway) }
+            p.hint { (view.hint) }
+        }
+    }
 }
 
 /// The home page's buttons until the app has loaded. `start.js` records their presses by ID, and the app
@@ -77,7 +114,7 @@ fn early_buttons(words: &Words) -> Markup {
         div.dock.live {
             button #button-crash-leader .big.live type="button" { (words.text("button.crash-leader")) }
             button #button-retry .big.live type="button" { (words.text("button.retry")) }
-            button.big type="button" aria-disabled="true" { (words.text("button.buy-another")) }
+            button #button-buy .big type="button" aria-disabled="true" { (words.text("button.buy-another")) }
         }
     }
 }

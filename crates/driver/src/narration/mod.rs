@@ -5,6 +5,7 @@
 mod changes;
 mod disk;
 mod entries;
+pub mod episode;
 pub mod evaluation;
 mod event_list;
 mod explanation;

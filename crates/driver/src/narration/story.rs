@@ -76,6 +76,10 @@ impl Story {
         self.newest_sale(client)?.sale.as_ref().map(|sale| sale.confirmed)
     }
 
+    pub fn order(&self, id: OrderId) -> Option<&Order> {
+        self.orders.get(&id)
+    }
+
     fn sale(&self, order: OrderId) -> Option<&Sale> {
         self.orders.get(&order)?.sale.as_ref()
     }
@@ -129,8 +133,8 @@ impl Story {
     }
 
     /// Refreshes the displayed accounts after a reply, an applied entry or a lost purchase. A client
-    /// that is waiting for a reply keeps its previous display, unless it has lost a purchase or paid
-    /// twice.
+    /// that is waiting for a reply, or has never got the last one, keeps its previous display, unless it has
+    /// lost a purchase or paid twice.
     fn refresh_accounts(&mut self, sim: &Sim, event: &TraceEvent, has_violation: bool) {
         let may_change = |detail: &Detail| {
             matches!(detail, Detail::Learned { .. } | Detail::Noted { note: Note::Applies { .. }, .. })
@@ -143,7 +147,8 @@ impl Story {
         let of_leader = || sim.leader().filter(|_| has_violation).and_then(|leader| sim.node(leader));
         let Some(shop) = newest_shop(sim).or_else(|| Some(of_leader()?.shop())) else { return };
         for client in sim.clients().iter().take(DETAILED_CLIENTS_MAX) {
-            let waits = client.requests.iter().any(|request| request.waiting.is_some());
+            let waits = client.requests.iter().any(|request| request.waiting.is_some())
+                || client.requests.last().is_some_and(|request| request.answer == Some(Answer::Unknown));
             let is_harmed = self.harmed.contains(&client.id);
             let account = shop.accounts().get(&client.id.owner()).filter(|_| !waits || is_harmed);
             if let Some(account) = account {

@@ -1,11 +1,12 @@
 //! Plays the run forward for the page. It stops where a game needs the user, and tells the page's pacer how
 //! long the sentence on the screen will last.
 
-use model::frame::{Outlook, Sequel, Stride};
+use model::frame::{Outlook, Stride};
 use model::time::{Span, Time};
 use model::wire::{FromWorker, ToWorker};
 
-use super::{Driver, STEP_MAX};
+use super::{Driver, KEY_MAX, STEP_MAX};
+use crate::narration::episode::Episodes;
 
 /// How far the driver looks for the end of a sentence: this many heartbeat intervals, and this many events.
 const HEARTBEATS_AHEAD: u64 = 40;
@@ -75,7 +76,7 @@ impl Driver {
             self.outlook = Some(self.look_ahead());
             return false;
         };
-        let is_over = |driver: &Driver| driver.run.steps.since(driver.stride) != outlook.sentence;
+        let is_over = |driver: &Driver| driver.run.sentence(driver.stride) != outlook.sentence;
         let newest = self.run.sim.network().flights().next_back().map(|(id, _)| id);
         let has_sent = |driver: &Driver| {
             let mut new = driver.run.sim.network().flights().rev().take_while(|(id, _)| Some(*id) > newest);
@@ -97,28 +98,44 @@ impl Driver {
         let is_step = |driver: &Driver| {
             let found =
                 driver.lines.binary_search_by_key(&driver.run.sim.event_count(), |line| line.event_number);
-            found.is_ok_and(|nth| driver.lines[nth].stride <= stride)
+            driver.run.stops(stride, found.ok().map(|nth| &driver.lines[nth]))
         };
         let next_action = self.commands.get(self.run.commands_done).map_or(Time::ZERO, |timed| timed.at);
         self.play_to(next_action.max(self.run.sim.now() + STEP_MAX), is_step);
     }
 
+    /// Goes to the previous step. Within an episode, that is its previous line.
+    pub(super) fn previous_step(&mut self, stride: Stride) {
+        let now = self.run.sim.event_count();
+        let mut earlier =
+            self.lines.iter().rev().map(|line| line.event_number).filter(|number| *number < now);
+        let episodes = self.run.episodes.as_ref().filter(|_| stride == Stride::Episode);
+        match episodes.and_then(|episodes| earlier.find(|number| episodes.tells(*number))) {
+            Some(number) => self.seek_line(number),
+            None => self.previous_line(|line| line.stride <= stride),
+        }
+    }
+
+    pub(super) fn finish_episode(&mut self) {
+        let is_over = |driver: &Driver| driver.run.episodes.as_ref().is_none_or(Episodes::is_settled);
+        if !is_over(self) {
+            self.play_to(self.run.sim.now() + KEY_MAX, is_over);
+        }
+    }
+
     /// Plays a copy of the run until its sentence ends.
     fn look_ahead(&mut self) -> Outlook {
         let (now, before) = (self.run.clone(), self.pause_state());
-        let (sentence, heartbeat) = (now.steps.since(self.stride), now.sim.options().heartbeat);
+        let (sentence, heartbeat) = (now.sentence(self.stride), now.sim.options().heartbeat);
         let limit = now.sim.now() + Span::from_us(HEARTBEATS_AHEAD * heartbeat.us());
-        let mut sequel = Sequel::Nothing;
+        let mut has_end = false;
         for _ in 0..EVENTS_AHEAD {
-            let Some(output) = self.run.next(&self.commands, limit) else {
+            if self.run.next(&self.commands, limit).is_none() {
                 self.run.sim.advance_to(limit);
                 break;
-            };
-            if self.run.steps.since(self.stride) != sentence || self.has_paused_since(before) {
-                let follows = output.line.is_some()
-                    && !self.has_paused_since(before)
-                    && self.run.commands_done == now.commands_done;
-                sequel = if follows { Sequel::Step } else { Sequel::NewTopic };
+            }
+            has_end = self.run.sentence(self.stride) != sentence || self.has_paused_since(before);
+            if has_end {
                 break;
             }
         }
@@ -130,7 +147,7 @@ impl Driver {
             sentence,
             actions: self.run.commands_done,
             until,
-            sequel,
+            has_end,
             is_prepared,
             heartbeat_us: heartbeat.us(),
         }

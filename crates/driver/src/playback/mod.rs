@@ -44,7 +44,7 @@ const LINES_AFTER_JUMP: usize = 80;
 /// How much simulated time a single step searches for the next event list line.
 pub(crate) const STEP_MAX: Span = Span::from_ms(10_000);
 
-/// How much simulated time a jump searches for the next key event.
+/// How much simulated time a jump searches for the next key event, or for the end of an episode.
 const KEY_MAX: Span = Span::from_ms(60_000);
 
 pub struct Driver {
@@ -193,7 +193,8 @@ impl Driver {
             ToWorker::Choose { name } => refused = self.make_move(&name).err(),
             ToWorker::Step(Stride::Line) => self.next_line(STEP_MAX, |_| true),
             ToWorker::Step(stride) => self.next_step(stride),
-            ToWorker::Back(stride) => self.previous_line(|line| line.stride <= stride),
+            ToWorker::Back(stride) => self.previous_step(stride),
+            ToWorker::FinishEpisode => self.finish_episode(),
             ToWorker::Seek { at } => self.seek(at),
             ToWorker::SeekLine { event_number: happened } => self.seek_line(happened),
             ToWorker::NextKey => self.next_line(KEY_MAX, |line| line.key),

@@ -123,8 +123,12 @@ impl Driver {
     pub(super) fn next_step_time(&self, stride: Stride, max_span: Span) -> Option<Time> {
         let mut run = self.run.clone();
         let limit = run.sim.now() + max_span;
-        let mut outputs = std::iter::from_fn(|| run.next(&self.commands, limit));
-        outputs.find_map(|output| output.line.filter(|line| line.stride <= stride)).map(|line| line.at)
+        loop {
+            let output = run.next(&self.commands, limit)?;
+            if run.stops(stride, output.line.as_ref()) {
+                return Some(run.sim.now());
+            }
+        }
     }
 
     /// Rewinds to the previous line that satisfies `predicate`, or to the start of the run.

@@ -5,6 +5,7 @@
 //! [`PACKETS_MAX`] messages in flight, and the new lines of the event list.
 
 mod disk;
+mod episode;
 mod evaluation;
 mod event_kind;
 mod explanation;
@@ -38,6 +39,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 pub use disk::{Disk, DiskSpeed, InPlace, Record, RecordState};
+pub use episode::{Chip, EPISODE_LINES_MAX, Episode, EpisodeLine, Fact, Question, Suggestion, Takeaway};
 pub use evaluation::{Evaluation, ExprValue};
 pub use event_kind::EventKind;
 pub use explanation::{Document, Explanation, Ground, Pin, Section};
@@ -50,7 +52,7 @@ pub use operations::{Operation, OperationPair, OperationResult, OrderVerdict};
 pub use quorum::{CommitQuorum, Quorum, Stuck};
 pub use rpc::{EntryId, RPC_ENTRIES_MAX, ReadFields, RpcFields, TradeFields};
 pub use sandbox::{Condition, Purchase, Region, WhatIf};
-pub use step::{Arrival, Change, ChangeKind, Outlook, Sequel, Step, Stride};
+pub use step::{Arrival, Change, ChangeKind, Outlook, Step, Stride};
 
 /// How many entries of each log a frame holds, counted from the end.
 pub const LOG_COLUMNS: usize = 24;
@@ -106,6 +108,8 @@ pub struct Frame {
     pub story_clock: Option<StoryClock>,
     /// The Story view's current step, or between steps the state, with the time of its latest step.
     pub headline: Option<(HeadlineKind, Time)>,
+    /// Absent in lessons and recordings.
+    pub episode: Option<Episode>,
     pub score: Score,
     /// The new lines of the event list, oldest first.
     pub lines: Vec<Line>,

@@ -16,6 +16,8 @@ pub enum Stride {
     Term,
     /// The steps that the Story view tells.
     Story,
+    /// The lines and the takeaway of an episode. Its lines are among the steps of the Story view.
+    Episode,
     /// Every step: each action, each fault and each decision of a server.
     Raft,
     /// Also disk syncs, deliveries and routine replies.
@@ -53,22 +55,12 @@ pub struct Outlook {
     pub actions: usize,
     /// The sentence lasts at least until this time.
     pub until: Time,
-    pub sequel: Sequel,
+    /// False if no other sentence follows, as far as the driver has looked.
+    pub has_end: bool,
     /// The run leads somewhere without the user: it has further commands, or is a game that offers no move.
     pub is_prepared: bool,
     /// The time between two heartbeats, in microseconds.
     pub heartbeat_us: u64,
-}
-
-/// The kind of event that ends a sentence.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Sequel {
-    /// A consequence, such as the reply to a request.
-    Step,
-    /// Something else: a description of the state, a new action, or a game's next question.
-    NewTopic,
-    /// Nothing, as far as the driver has looked.
-    Nothing,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

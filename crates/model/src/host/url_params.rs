@@ -127,6 +127,8 @@ pub struct Settings {
     pub options: Vec<(String, u32)>,
     /// The sandbox opens with [`Start::what_if`] instead of the default options.
     pub running_shop: bool,
+    /// The home page opens with [`Start::lost_receipt`] instead of [`Start::home`].
+    pub loses_receipt: bool,
     /// The sandbox opens with a leader and one purchase, instead of an empty cluster.
     pub has_purchase: bool,
     /// The slides of a lecture.
@@ -228,6 +230,9 @@ impl Reader<'_> {
             || servers.is_some()
             || !rules.is_empty()
             || !options.is_empty();
+        let has_own_run = ["seed", "option", "rule", "servers", "at", "view", "steps", "presses"]
+            .iter()
+            .any(|name| self.values(name).next().is_some());
         Settings {
             lang: context.lang.clone(),
             lesson: match context.page {
@@ -258,6 +263,7 @@ impl Reader<'_> {
             rules,
             options,
             running_shop: context.page == Page::Sandbox && !relies_on_defaults,
+            loses_receipt: context.page == Page::Home && !has_own_run && !asks && !context.shared,
             has_purchase,
             deck: self.list("deck", DeckSlide::parse),
             tasks: self.list("task", Decision::named),

@@ -9,7 +9,7 @@ use model::words::Words;
 
 use super::Scene;
 use super::account_view::{ViewShape, view_shape};
-use super::bubble::{bubble, bubble_half_width};
+use super::bubble::{bubble, bubble_half_width, side_bubble};
 use super::layout::{CustomerStyle, Layout, Seat};
 use super::speech::{Speech, message_of};
 use crate::graphics::geometry::Point;
@@ -34,6 +34,8 @@ pub struct ClientShape {
     pub speech: Option<Speech>,
     /// Set in the lessons with load, where it is shown in place of the balance.
     pub wait: Option<Wait>,
+    /// True if the current line of an episode is not about the customer.
+    pub is_dimmed: bool,
 }
 
 /// Customers look impatient when the median response time exceeds this many microseconds.
@@ -84,6 +86,7 @@ pub fn shape(frame: &Frame, client: &Client, layout: &Layout) -> Option<ClientSh
         mood: Mood::of(frame, client),
         account: if frame.load.is_some() { newest_order(client) } else { client.account.clone() },
         wait: Wait::of(frame),
+        is_dimmed: false,
         requests: client.requests.clone(),
         loses_next_answer: client.loses_next_answer,
         view: view_shape(frame, client),
@@ -105,6 +108,8 @@ pub fn customers(scene: &Scene, words: &Words) -> Vec<Shape> {
 fn customer(client: &ClientShape, words: &Words) -> Shape {
     let (size, mut shapes) = match client.seat.style {
         CustomerStyle::Large | CustomerStyle::Tall => ("large", large(client, words)),
+        CustomerStyle::Corner => ("corner", in_a_corner(client, 0.8, words)),
+        CustomerStyle::SmallCorner => ("corner small", in_a_corner(client, 0.52, words)),
         CustomerStyle::Row => ("large row", in_a_row(client, words)),
         CustomerStyle::Small => ("small", small(client, words)),
         CustomerStyle::Crowd => ("one-of-many", one_of_many(client, words)),
@@ -116,7 +121,9 @@ fn customer(client: &ClientShape, words: &Words) -> Shape {
     // victim.
     let victim_class =
         if client.mood == Mood::Shocked && !client.requests.is_empty() { " harmed" } else { "" };
-    group(&format!("client {size} {}{victim_class}", client.mood.name()), shapes).with("transform", transform)
+    let dimmed = if client.is_dimmed { " dimmed" } else { "" };
+    group(&format!("client {size} {}{victim_class}{dimmed}", client.mood.name()), shapes)
+        .with("transform", transform)
 }
 
 fn large(client: &ClientShape, words: &Words) -> Vec<Shape> {
@@ -130,6 +137,29 @@ fn large(client: &ClientShape, words: &Words) -> Vec<Shape> {
         note(client, 122.0, words),
     ];
     vec![face(client.id, client.mood, 1.0), group("texts", texts).with("transform", transform)]
+}
+
+/// The face has this scale, and the texts keep their size. A balance that may be outdated gets a question mark.
+fn in_a_corner(client: &ClientShape, scale: f64, words: &Words) -> Vec<Shape> {
+    let has_name = client.seat.style == CustomerStyle::Corner;
+    let (below, size) = (112.0 * scale + 19.0, 42.0 * scale);
+    let item = Point::new(104.0 * scale + 0.55 * size, 112.0 * scale - size / 2.0);
+    let is_unsure = client.requests.first().is_some_and(|request| request.answer == Some(Answer::Unknown));
+    let balance = labels::money(client.account.money, words) + if is_unsure { "?" } else { "" };
+    let mut shapes = vec![face(client.id, client.mood, scale)];
+    shapes.extend(has_name.then(|| line("name", 6.0, below, name(client, words))));
+    shapes.push(line("money", 6.0 * scale, if has_name { below + 23.0 } else { below }, balance));
+    let owned = client.account.items.iter().find(|(_, count)| **count > 0);
+    let mut inventory = vec![match owned {
+        Some((owned, _)) => draw_item(*owned, item, size),
+        None => rounded_square("empty", item, 0.42 * size, 0.25 * size),
+    }];
+    let total: i64 = client.account.items.values().sum();
+    inventory.extend(
+        (total > 1).then(|| line("count", item.x + 0.3 * size, item.y + size / 2.0, format!("×{total}"))),
+    );
+    shapes.push(group("inventory", inventory));
+    shapes
 }
 
 /// The right edge of the `CustomerStyle::Row` layout, relative to the customer's corner.
@@ -171,7 +201,8 @@ fn speech_bubble(speech: &Speech, seat: &Seat, words: &Words) -> Shape {
     let text = speech.text(words);
     let (half, at) = (bubble_half_width(&text), beside_face(seat.style));
     let transform = translate(Point::new(at.x + half / seat.scale, at.y));
-    group("saying", bubble(&text, 24.0 - half))
+    let is_beside = matches!(seat.style, CustomerStyle::Corner | CustomerStyle::SmallCorner);
+    group("saying", if is_beside { side_bubble(&text, 1.0) } else { bubble(&text, 24.0 - half) })
         .with("transform", format!("{transform} scale({:.2})", 1.0 / seat.scale))
 }
 
@@ -179,6 +210,8 @@ fn speech_bubble(speech: &Speech, seat: &Seat, words: &Words) -> Shape {
 const fn beside_face(style: CustomerStyle) -> Point {
     match style {
         CustomerStyle::Large => Point::new(118.0, -16.0),
+        CustomerStyle::Corner => Point::new(90.0, 20.0),
+        CustomerStyle::SmallCorner => Point::new(60.0, 15.0),
         CustomerStyle::Row => Point::new(168.0, -2.0),
         CustomerStyle::Tall => Point::new(112.0, 10.0),
         CustomerStyle::Small | CustomerStyle::Crowd | CustomerStyle::Head => Point::new(58.0, -14.0),
@@ -355,7 +388,7 @@ mod tests {
     #[test]
     fn customer_speech_bubble_covers_no_server() {
         for (form, customers) in
-            [Form::Home, Form::Lesson, Form::Wide, Form::Narrow].map(|form| [(form, 1), (form, 2)]).concat()
+            [Form::Lesson, Form::Wide, Form::Narrow].map(|form| [(form, 1), (form, 2)]).concat()
         {
             let clients: Vec<ClientId> = (1..=customers).map(ClientId::of_customer).collect();
             let layout = Layout::new(form, 5, &clients);

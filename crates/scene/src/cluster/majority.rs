@@ -28,6 +28,17 @@ pub enum Subject {
     Copies(u64),
 }
 
+impl Subject {
+    /// Its part of a text key.
+    const fn name(self) -> &'static str {
+        match self {
+            Subject::PreVotes => "pre-votes",
+            Subject::Votes => "votes",
+            Subject::Copies(_) => "copies",
+        }
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Majority {
     /// The server that counts.
@@ -36,9 +47,12 @@ pub struct Majority {
     /// The counting server comes first, if it is among them.
     pub members: Vec<ServerId>,
     pub needed: usize,
+    /// The number of voters.
+    of: u8,
+    is_committed: bool,
     /// Its own vote or copy does not count until it is on disk. Until then it takes a pale socket.
     is_own_pending: bool,
-    term: u64,
+    pub term: u64,
     /// False in a lesson, which may be asking how many are needed, and for an entry of an older term, which
     /// no number of copies commits.
     names_need: bool,
@@ -55,7 +69,19 @@ impl Majority {
             matches!(subject, Subject::Copies(index) if server.entry(index).is_none_or(|it| it.term < term));
         let names_need = frame.game.is_none() && !is_old;
         let is_own_pending = server.has_vote && !members.contains(&server.id) && members.len() < needed;
-        Some(Majority { server: server.id, subject, members, needed, is_own_pending, term, names_need })
+        let (of, is_committed) =
+            (frame.voters(), matches!(subject, Subject::Copies(index) if index <= server.commit_index));
+        Some(Majority {
+            server: server.id,
+            subject,
+            members,
+            needed,
+            of,
+            is_committed,
+            is_own_pending,
+            term,
+            names_need,
+        })
     }
 
     /// The votes of each candidate, and of a leader in the step in which it wins. The server of the current
@@ -120,11 +146,7 @@ impl Majority {
 
     /// The caption, and a shorter one for a narrow place.
     pub fn captions(&self, words: &Words) -> [String; 2] {
-        let subject = match self.subject {
-            Subject::PreVotes => "pre-votes",
-            Subject::Votes => "votes",
-            Subject::Copies(_) => "copies",
-        };
+        let subject = self.subject.name();
         let (verb, count) = match self.members.len() {
             have if have < self.needed && self.names_need => ("needs", self.needed),
             have => ("has", have),
@@ -132,6 +154,18 @@ impl Majority {
         let values = args([("server", plain(self.server)), ("count", plain(count))]);
         [format!("majority.{verb}-{subject}"), format!("majority.{subject}")]
             .map(|key| words.fill(&key, &values))
+    }
+
+    /// The caption of a count that stands beside its server, and so need not name it.
+    pub fn caption_beside(&self, words: &Words) -> String {
+        let subject = self.subject.name();
+        let key = match self.members.len() < self.needed && self.names_need {
+            _ if self.is_committed => "count.committed".to_string(),
+            true => format!("count.needs-{subject}"),
+            false => format!("count.{subject}"),
+        };
+        let (count, needed) = (plain(self.members.len()), plain(self.needed));
+        words.fill(&key, &args([("count", count), ("needed", needed), ("of", plain(self.of))]))
     }
 
     /// The sockets around the origin, and their width. They overlap if they would be wider than `room`.

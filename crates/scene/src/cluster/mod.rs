@@ -30,6 +30,7 @@ use crate::graphics::geometry::Rect;
 use crate::graphics::shape::Shape;
 use crate::story_view::center::Center;
 use crate::story_view::crowd::CrowdChart;
+use crate::story_view::episode_notes::Note;
 use crate::story_view::logs::StageLog;
 use crate::story_view::machines::MachineShape;
 use crate::story_view::operation_timeline::OperationTimeline;
@@ -64,6 +65,8 @@ pub struct Scene {
     /// The reply cache and the log beside each server. Empty unless the layout has room for them.
     pub strips: Vec<Strip>,
     pub arrows: Vec<Arrow>,
+    /// The names and counts that go with the current line of an episode.
+    pub notes: Vec<Note>,
     /// The machines of lessons 1 and 2, and their load.
     pub machines: Vec<MachineShape>,
     pub load: Option<Load>,

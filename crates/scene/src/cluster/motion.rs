@@ -54,9 +54,14 @@ pub fn shapes(scene: &Scene, words: &Words) -> Vec<Shape> {
 
 /// The pose of each of the [`shapes`].
 pub fn poses(scene: &Scene, moment: Moment) -> impl Iterator<Item = Pose> {
-    let timers = scene.servers.iter().filter_map(|server| server.timer.as_ref()).map(move |timer| {
+    let timers = scene.servers.iter().filter_map(|server| Some((server.timer.as_ref()?, server.is_dimmed)));
+    let timers = timers.map(move |(timer, is_dimmed)| {
         let left = time_left(timer, moment);
-        let class = if left < 0.25 { "timer soon" } else { "timer" };
+        let class = match left < 0.25 {
+            _ if is_dimmed => "timer dimmed",
+            true => "timer soon",
+            false => "timer",
+        };
         [("class", class.to_string()), ("stroke-dashoffset", units((100.0 * (1.0 - left)).round()))]
     });
     let packets = scene.packets.iter().map(move |shape| {

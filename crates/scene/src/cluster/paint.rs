@@ -33,7 +33,8 @@ pub fn server_class(server: &ServerShape) -> String {
     let newcomer = if server.has_vote { "" } else { " newcomer" };
     let colour = if server.is_lone { "gen-1 lone".to_string() } else { term_class(server.term) };
     let selected = if server.is_selected { " selected" } else { "" };
-    format!("server {} {colour}{paused}{newcomer}{selected}", server.role.name())
+    let dimmed = if server.is_dimmed { " dimmed" } else { "" };
+    format!("server {} {colour}{paused}{newcomer}{selected}{dimmed}", server.role.name())
 }
 
 /// The contents of a server's group, with its centre at the origin.
@@ -163,7 +164,7 @@ pub fn floors(scene: &Scene, words: &Words) -> Vec<Shape> {
     scene.floors.iter().flat_map(|shape| floor::paint(shape, words)).collect()
 }
 
-/// The term in the centre of the ring, and the count in its corner.
+/// The term in the centre of the ring, the counts, and the names of parts.
 pub fn counts(scene: &Scene, words: &Words) -> Vec<Shape> {
     let majority = scene.majority.iter().map(|(majority, corner)| majority.in_corner(*corner, words));
     let throughput = scene.throughput.iter().flat_map(|(per_second, corner)| {
@@ -171,7 +172,15 @@ pub fn counts(scene: &Scene, words: &Words) -> Vec<Shape> {
         let unit = Label::new(words.text("update-queue.game.chart-per-second"), x, y + 20.0);
         [Label::new(per_second, x, y - 10.0).size(40.0).bold().shape(), unit.shape()]
     });
-    scene.center.iter().map(|shape| center::paint(shape, words)).chain(majority).chain(throughput).collect()
+    let notes = scene.notes.iter().map(|note| note.paint(words));
+    scene
+        .center
+        .iter()
+        .map(|shape| center::paint(shape, words))
+        .chain(majority)
+        .chain(throughput)
+        .chain(notes)
+        .collect()
 }
 
 /// Draws what lies on the floor: the strips and the arrows of requests, or a lesson's wires between machines,

@@ -45,7 +45,7 @@ mod tests {
     use model::frame::Role;
 
     fn kinds(frame: &Frame) -> Vec<ArrowKind> {
-        arrows(frame, &Layout::of(frame, Form::Home)).iter().map(|arrow| arrow.kind).collect()
+        arrows(frame, &Layout::of(frame, Form::Wide)).iter().map(|arrow| arrow.kind).collect()
     }
 
     #[test]

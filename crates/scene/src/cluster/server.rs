@@ -34,6 +34,8 @@ pub struct ServerShape {
     /// The colour of a lone server in a lesson does not follow its term, which the lesson has not introduced.
     pub is_lone: bool,
     pub is_selected: bool,
+    /// True if the current line of an episode is not about this server.
+    pub is_dimmed: bool,
     /// The free width outside the ring beside the server. It is negative if that is to the left.
     pub room_beside: f64,
     pub speech: Option<Speech>,
@@ -122,6 +124,7 @@ pub fn server_shape(frame: &Frame, server: &frame::Server, layout: &Layout) -> O
         face: Face::Eyes(gaze(server, layout)),
         is_lone,
         is_selected: false,
+        is_dimmed: false,
         room_beside: match at.x < layout.middle.x - 1.0 {
             _ if layout.ring.is_none() || !layout.strips.is_empty() => 0.0,
             true => (layout.area.left + reach - at.x).min(0.0),

@@ -156,6 +156,7 @@ pub(crate) fn frame() -> Frame {
         rules: Default::default(),
         story_clock: None,
         headline: None,
+        episode: None,
         score: Default::default(),
         lines: Vec::new(),
         lines_reset: true,

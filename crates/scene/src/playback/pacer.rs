@@ -5,16 +5,18 @@
 //! sentence has been read, the pacer hurries to the next one. If steps keep coming, it gives up on showing
 //! each of them.
 
-use model::frame::{Frame, Outlook, Packet, Role, Sequel, Stride};
+use model::frame::{Frame, Outlook, Packet, Role, Stride};
 use model::ids::Endpoint;
 use model::time::{Span, Time};
 use model::wire::ToWorker;
 
 // All durations in this module are screen time, in milliseconds.
 
-/// How long a sentence stays if a consequence follows, and if it is the last on its topic.
-const STEP_MS: f64 = 1_000.0;
-const LAST_STEP_MS: f64 = 2_200.0;
+/// The time from one line of a story to the next, and that from one detail to the next.
+const LINE_MS: f64 = 2_000.0;
+const DETAIL_MS: f64 = 1_000.0;
+/// After a line of an episode, the run takes this long to pick up speed, so that its moment can be seen.
+const MOMENT_MS: f64 = 700.0;
 const MESSAGE_MS: f64 = 600.0;
 const HEARTBEAT_MS: f64 = 400.0;
 /// How long a wait takes after its sentence has been read.
@@ -118,18 +120,18 @@ impl Pacer {
         self.count_time(outlook, is_rest, elapsed_ms);
 
         let patience = ((PATIENCE_MS - self.busy_ms) / 1_000.0).clamp(-8.0, 0.0).exp2();
-        let reading_ms = match (viewer.compares, frame.game.is_some(), self.is_action) {
-            (true, _, true) => STEP_MS,
-            (true, _, false) => 0.0,
-            // A game tells each action in words of its own, which stay while its consequences play.
-            (false, true, true) => LAST_STEP_MS,
-            (false, false, _) if outlook.sequel != Sequel::Step => LAST_STEP_MS,
-            (false, ..) => STEP_MS,
+        // A game tells each action in words of its own, which stay while its consequences play.
+        let is_detail = viewer.stride == Stride::Raft || frame.game.is_some();
+        let reading_ms = match (viewer.compares, self.is_action) {
+            (true, true) => DETAIL_MS,
+            (true, false) => 0.0,
+            (false, false) if is_detail => DETAIL_MS,
+            (false, _) => LINE_MS,
         };
         let unread_ms = reading_ms * patience - self.shown_ms;
         // Heartbeats come once a second, however often real servers send them.
         let usual = (outlook.heartbeat_us as f64 / 1e6).min(1.0);
-        if unread_ms <= 0.0 && messages.is_none() && (is_prepared || outlook.sequel != Sequel::Nothing) {
+        if unread_ms <= 0.0 && messages.is_none() && (is_prepared || outlook.has_end) {
             self.hurry = self.hurry.or(Some(left_ms / (WAIT_MS * patience)).filter(|hurry| *hurry > usual));
         }
         let limits = [
@@ -140,9 +142,11 @@ impl Pacer {
         let speed = limits.into_iter().flatten().fold(self.hurry.unwrap_or(usual / patience), f64::min);
         self.pace = match (messages, self.hurry) {
             (None, Some(_)) => Pace::Fast,
-            (None, None) if usual >= 1.0 && outlook.sequel != Sequel::Step => Pace::Normal,
+            (None, None) if usual >= 1.0 && !outlook.has_end => Pace::Normal,
             _ => Pace::Slow,
         };
+        let lingers = viewer.stride == Stride::Episode && !self.is_action && outlook.has_end;
+        let speed = if lingers { speed * (self.shown_ms / MOMENT_MS).min(1.0).powi(2) } else { speed };
         (speed, (unread_ms > 0.0).then(|| outlook.until - Span::from_us(1)))
     }
 

@@ -3,6 +3,8 @@
 
 pub mod center;
 pub mod crowd;
+mod emphasis;
+pub mod episode_notes;
 pub mod logs;
 pub mod machines;
 pub mod operation_timeline;
@@ -45,8 +47,7 @@ pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
         frame.servers.iter().filter_map(|server| server_shape(frame, server, layout)).collect();
     // Conflicting balances take the place of the counts, because they matter more.
     let is_disputed = servers.iter().any(|server| matches!(server.speech, Some(Speech::Balance(_))));
-    let corner =
-        layout.ring.filter(|_| !is_disputed && !layout.form.is_comparison()).map(|ring| ring.corners());
+    let corner = layout.corners().filter(|_| !is_disputed && !layout.form.is_comparison());
     // On a wide screen, the switch between the views stands in the right corner.
     let below_switch = |corner: Rect| {
         if layout.is_narrow() {
@@ -58,7 +59,7 @@ pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
     let look = if layout.crowd_chart.is_some() { Look::Batches } else { Look::Items };
     let packets: Vec<PacketShape> =
         frame.packets.iter().filter_map(|packet| packet_shape(packet, layout, look)).collect();
-    Scene {
+    let mut scene = Scene {
         at: frame.at,
         width: layout.width,
         height: layout.height,
@@ -85,5 +86,10 @@ pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
         packets,
         names: Vec::new(),
         overlay: Vec::new(),
+        notes: Vec::new(),
+    };
+    if let Some(episode) = frame.episode.as_ref().filter(|_| layout.form.is_home()) {
+        emphasis::follow(&mut scene, episode, frame, layout);
     }
+    scene
 }

@@ -2,7 +2,9 @@
 
 pub mod commands;
 pub mod concepts;
+pub mod episode;
 pub mod explanation;
+pub mod heading;
 pub mod headline;
 pub mod labels;
 pub mod promises;

@@ -206,6 +206,7 @@ impl Site<'_> {
             _ => TextPage { words, lang: language.lang, root, site: self.url, class_questions }.main(kind)?,
         };
         Ok(html! {
+            @if kind == PageKind::Home { a.skip href="#button-crash-leader" { (words.text("home.skip")) } }
             (navigation.header(self.languages))
             (main)
             (self.footer(language, root))
@@ -232,8 +233,8 @@ impl Site<'_> {
                         (heading)
                         @if kind == PageKind::Rulebook { (rules(words)) }
                     }
-                    @if kind.data_page() == Some("home") { (navigation.first_lesson()) }
                     section #stage { (still) }
+                    @if kind.data_page() == Some("home") { (navigation.first_lesson()) }
                 }
                 @match kind {
                     PageKind::Home | PageKind::WrongRule(_) => {
@@ -326,10 +327,7 @@ pub fn heading(words: &Words, kind: PageKind) -> Markup {
             h1 #heading { (sentence_spans(&sentences(text("game.opening")))) }
         } @else {
             h1 #heading { (text(heading)) }
-            p.goal {
-                // A phone shows only the first sentence of the home page's subtitle.
-                @if kind == PageKind::Home { (sentence_spans(&sentences(text(goal)))) } @else { (text(goal)) }
-            }
+            @if kind != PageKind::Home { p.goal { (text(goal)) } }
         }
         @if kind.has_simulation() { (noscript_note(words)) }
     }

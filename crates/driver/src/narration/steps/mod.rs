@@ -93,6 +93,11 @@ impl Steps {
         Some((self.headline.clone()?, self.told_at.unwrap_or(Time::from_us(-1))))
     }
 
+    /// The headline of this event, if it is the latest one and a step of the Story view.
+    pub fn told(&self, event_number: u64) -> Option<&HeadlineKind> {
+        self.headline.as_ref().filter(|_| self.is_told && self.headline_since == event_number)
+    }
+
     /// The number of the event that brought the sentence of this stride.
     pub fn since(&self, stride: Stride) -> u64 {
         if stride == Stride::Story { self.headline_since } else { self.step_since }

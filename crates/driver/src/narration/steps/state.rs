@@ -92,7 +92,7 @@ fn election(sim: &Sim) -> Option<HeadlineKind> {
 }
 
 /// The candidates of the newest term.
-fn candidates(sim: &Sim) -> impl Iterator<Item = (ServerId, &Node)> {
+pub fn candidates(sim: &Sim) -> impl Iterator<Item = (ServerId, &Node)> {
     let newest = sim.nodes().map(|(_, node)| node.term()).max();
     sim.nodes().filter(move |(id, node)| {
         matches!(node.role(), Role::Candidate(_)) && Some(node.term()) == newest && !sim.server(*id).paused

@@ -17,7 +17,7 @@ impl Layout {
     /// Replaces the customers' seats with one column each, and reserves the space above for the chart.
     pub(super) fn with_crowd_chart(mut self, space: &Space) -> Layout {
         let area = match self.form {
-            Form::Home | Form::Lesson => {
+            Form::Home | Form::HomePhone | Form::Lesson => {
                 Rect { left: 0.0, top: space.height - 196.0, width: 440.0, height: 186.0 }
             }
             Form::Narrow | Form::Stacked => {

@@ -5,8 +5,10 @@ use model::frame::DETAILED_CLIENTS_MAX;
 /// The arrangement of the picture, which depends on the page and the shape of the window.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Form {
-    /// Leaves room above the customers for the heading, and below them for the headline and the rule.
+    /// Five servers beside an episode, with Cheolsu in the upper left corner.
     Home,
+    /// The same on a phone.
+    HomePhone,
     /// Leaves the corner above the customers free for the headline.
     Lesson,
     /// Customers on the left.
@@ -22,6 +24,10 @@ pub enum Form {
 }
 
 impl Form {
+    pub fn is_home(self) -> bool {
+        matches!(self, Form::Home | Form::HomePhone)
+    }
+
     /// True for a comparison of two runs. It omits most text and numbers, which would distract from the
     /// difference.
     pub fn is_comparison(self) -> bool {

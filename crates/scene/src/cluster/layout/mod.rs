@@ -10,6 +10,7 @@ mod routes;
 mod seats;
 pub mod shop;
 mod space;
+mod spots;
 mod strips;
 
 use model::frame::{DETAILED_CLIENTS_MAX, Frame, Region};
@@ -245,6 +246,12 @@ impl Layout {
         let far = far_servers(frame);
         let machines: Vec<ServerId> = frame.hosts.iter().map(|host| host.id).collect();
         let servers: Vec<ServerId> = frame.servers.iter().map(|server| server.id).collect();
+        let is_usual = servers.len() == 5 && far.is_empty() && clients.len() == 1 && is_free_play(frame);
+        let form = match form {
+            Form::Home if !is_usual => Form::Wide,
+            Form::HomePhone if !is_usual => Form::Narrow,
+            form => form,
+        };
         let space = Space::new(form, clients.len(), ratio);
         let cluster = |margin| Layout::of_cluster(&space, &servers, far, clients, margin);
         match ShopView::of(frame) {
@@ -260,7 +267,11 @@ impl Layout {
             }
             None if is_free_play(frame) && !form.is_comparison() => {
                 // A phone has room for strips only beside the lower servers, and puts the others below.
-                let margin = if form == Form::Narrow { 54.0 } else { strips::strip_width(form) };
+                let margin = match form {
+                    Form::Narrow | Form::HomePhone => 54.0,
+                    Form::Home => strips::strip_width(form) + 4.0,
+                    _ => strips::strip_width(form),
+                };
                 let with_strips =
                     Some(cluster(margin)).filter(|it| it.ring.is_some()).and_then(Layout::with_strips);
                 with_strips.unwrap_or_else(|| cluster(0.0)).with_term().with_routes()
@@ -275,7 +286,7 @@ impl Layout {
 
     /// True if the ring is too small to hold sentences.
     pub fn is_narrow(&self) -> bool {
-        self.form == Form::Narrow || self.form.is_comparison()
+        matches!(self.form, Form::Narrow | Form::HomePhone) || self.form.is_comparison()
     }
 
     /// True if there are so many customers that they are drawn small.

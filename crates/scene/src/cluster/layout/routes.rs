@@ -3,9 +3,9 @@
 
 use model::ids::Endpoint;
 
-use super::Layout;
+use super::{Form, Layout};
 use crate::graphics::geometry::{Point, Rect, Route};
-use crate::graphics::ring::{REACH, Ring};
+use crate::graphics::ring::REACH;
 
 /// The smallest distance that a route should keep from other servers and from texts, in addition to its lane.
 const CLEARANCE: f64 = 14.0;
@@ -104,7 +104,8 @@ impl Layout {
             (1..24).map(|step| beside(route.at(f64::from(step) / 24.0))).fold(f64::INFINITY, f64::min)
         };
         let client = [from, to].into_iter().find(|end| is_client(*end)).and_then(|client| self.at(client));
-        let approach = self.ring.zip(client).and_then(|(ring, start)| {
+        // On the home page, Cheolsu already stands at such a gap.
+        let approach = self.ring.filter(|_| !self.form.is_home()).zip(client).and_then(|(ring, start)| {
             let gaps = (0..self.servers.len()).map(|nth| ring.seat(nth).middle(ring.seat(nth + 1)));
             let routes = gaps.flat_map(|end| {
                 [Point::new(end.x, start.y), Point::new(start.x, end.y), start.middle(end)]
@@ -142,14 +143,11 @@ impl Layout {
         let others = self.places().filter(|endpoint| *endpoint != from && *endpoint != to);
         let face =
             |endpoint| Some(Rect::around(self.at(endpoint)?, 0.0, 0.0).grown(0.65 * self.radius(endpoint)));
-        let term = self.term_size.map(|size| Layout::term_area(self.middle, size));
+        // On the home page of a phone, the term makes way for Cheolsu's messages.
+        let avoids_term = self.form != Form::HomePhone || !is_client(from) && !is_client(to);
+        let term = self.term_size.filter(|_| avoids_term).map(|size| Layout::term_area(self.middle, size));
         let strips = self.strips.iter().map(|(_, strip)| *strip);
-        others
-            .filter_map(face)
-            .chain(term)
-            .chain(strips)
-            .chain(self.ring.iter().flat_map(Ring::corners))
-            .collect()
+        others.filter_map(face).chain(term).chain(strips).chain(self.count_places()).collect()
     }
 }
 

@@ -3,7 +3,7 @@
 use model::frame::DETAILED_CLIENTS_MAX;
 
 use super::form::{CROWD_COLUMN, CROWD_ROW, Form, RUN_LABEL_HEIGHT};
-use super::space::{HOME_HEIGHT, Space};
+use super::space::Space;
 use crate::graphics::geometry::Point;
 
 /// The size and arrangement of a customer.
@@ -14,6 +14,10 @@ pub enum CustomerStyle {
     /// Text beside the face, in a low row as wide as a phone, with the customer's items at the right
     /// end.
     Row,
+    /// The balance below the face, and the newest item beside it.
+    Corner,
+    /// The same for a phone, without the name.
+    SmallCorner,
     /// Text below the face.
     Tall,
     Small,
@@ -47,23 +51,8 @@ pub(super) fn seat(space: &Space, nth: usize, of: usize) -> Seat {
     let (row, column) = (nth as f64, |columns: usize| ((nth % columns) as f64, (nth / columns) as f64));
     let (form, bottom) = (space.form, space.height);
     match form {
-        Form::Home => {
-            // In a low window the texts above and below shrink, and the customers with them.
-            let scale = f64::min(1.0, bottom / HOME_HEIGHT);
-            let (style, size, (x, y), anchor) = match of {
-                1 => (CustomerStyle::Large, 1.0, (0.0, 0.0), (310.0, 60.0)),
-                2..=DETAILED_CLIENTS_MAX => {
-                    let (column, row) = column(3);
-                    (CustomerStyle::Small, 0.88, (160.0 * column, 68.0 * row - 14.0), (150.0, 20.0))
-                }
-                _ => {
-                    let (column, row) = column(CROWD_ROW);
-                    (CustomerStyle::Crowd, 1.0, (20.0 + 44.0 * column, 12.0 + 60.0 * row), (0.0, 0.0))
-                }
-            };
-            let anchor = (scale * anchor.0, scale * anchor.1);
-            Seat { scale: scale * size, ..seat(style, scale * x, bottom + scale * (y - 246.0), anchor) }
-        }
+        Form::Home => seat(CustomerStyle::Corner, 10.0, 6.0, (180.0, 70.0)),
+        Form::HomePhone => seat(CustomerStyle::SmallCorner, 4.0, 2.0, (126.0, 52.0)),
         Form::Lesson if of == 1 => seat(CustomerStyle::Large, 0.0, bottom - 170.0, (290.0, 30.0)),
         // Two customers are drawn larger, but must stay below the longest headline.
         Form::Lesson if of == 2 => {

@@ -10,9 +10,6 @@ use crate::graphics::ring::Ring;
 const MIN_HEIGHT_FACTOR: f64 = 0.55;
 const MAX_HEIGHT_FACTOR: f64 = 1.5;
 
-/// The default height of [`Form::Home`]. `home.css` scales the texts beside the picture by the same number.
-pub(super) const HOME_HEIGHT: f64 = 490.0;
-
 /// Below this scale, a server has no room for its letter.
 const SERVER_SCALE_MIN: f64 = 0.45;
 
@@ -32,14 +29,16 @@ impl Space {
     /// fill that space.
     pub(super) fn new(form: Form, clients: usize, ratio: Option<f64>) -> Space {
         let (width, usual, left, scale) = match form {
-            Form::Home => (1200.0, HOME_HEIGHT, 490.0, 1.0),
+            Form::Home => (640.0, 490.0, 0.0, 1.0),
+            Form::HomePhone => (400.0, 312.0, 0.0, 0.76),
             Form::Lesson => (1200.0, 470.0, 490.0, 1.0),
             Form::Wide if clients == 0 => (690.0, 400.0, 8.0, 1.0),
             Form::Wide => (960.0, 400.0, 262.0, 1.0),
             Form::Narrow | Form::Stacked => (400.0, 320.0, 6.0, 0.78),
             Form::SideBySide => (592.0, 376.0, 236.0, 0.86),
         };
-        let height = ratio.map_or(usual, |ratio| {
+        // The labels of the home page have fixed places, so its picture is only scaled.
+        let height = ratio.filter(|_| !form.is_home()).map_or(usual, |ratio| {
             (width / ratio - customer_rows_height(form, clients))
                 .clamp(MIN_HEIGHT_FACTOR * usual, MAX_HEIGHT_FACTOR * usual)
         });
@@ -49,7 +48,8 @@ impl Space {
     /// The area not taken by the customers and the headline.
     pub(super) fn area(&self) -> Rect {
         let (top, right) = match self.form {
-            Form::Home | Form::Lesson => (16.0, 10.0),
+            Form::Home | Form::HomePhone => (0.0, 0.0),
+            Form::Lesson => (16.0, 10.0),
             Form::Wide => (10.0, 8.0),
             Form::Narrow | Form::Stacked => (8.0, 6.0),
             Form::SideBySide => (12.0, 12.0),
@@ -62,7 +62,7 @@ impl Space {
         let (area, is_framed) = (self.area(), self.form.is_comparison());
         // The piles of the lowest servers and the customers' speech bubbles need the bottom.
         let room = if is_framed { area } else { Rect { top: 0.0, height: self.height - 12.0, ..area } };
-        Ring::fit(servers, room, margin, (SERVER_SCALE_MIN, self.scale), !is_framed)
+        Ring::fit(servers, room, margin, (SERVER_SCALE_MIN, self.scale), !is_framed && !self.form.is_home())
     }
 }
 

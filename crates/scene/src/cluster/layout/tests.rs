@@ -4,8 +4,7 @@ use std::sync::LazyLock;
 
 use super::*;
 
-const FORMS: [Form; 6] =
-    [Form::Home, Form::Lesson, Form::Wide, Form::Narrow, Form::SideBySide, Form::Stacked];
+const FORMS: [Form; 5] = [Form::Lesson, Form::Wide, Form::Narrow, Form::SideBySide, Form::Stacked];
 
 fn clients(number: u8) -> Vec<ClientId> {
     (1..=number).map(ClientId::of_customer).collect()
@@ -64,6 +63,7 @@ fn customers_stand_inside_the_picture_and_apart() {
         let size = |seat: &Seat| match seat.style {
             CustomerStyle::Large => (300.0, 112.0),
             CustomerStyle::Row => (380.0, 84.0),
+            CustomerStyle::Corner | CustomerStyle::SmallCorner => (120.0, 140.0),
             CustomerStyle::Tall => (180.0, 240.0),
             CustomerStyle::Small => (180.0, 72.0),
             CustomerStyle::Crowd | CustomerStyle::Head => (20.0, 44.0),
@@ -96,8 +96,13 @@ fn the_two_directions_never_share_a_line() {
 #[test]
 fn five_servers_have_strips_on_every_usual_screen() {
     let frame = crate::cluster::tests::frame();
-    let screens =
-        [(Form::Home, 2.45), (Form::Home, 2.1), (Form::Wide, 2.3), (Form::Narrow, 0.94), (Form::Narrow, 0.7)];
+    let screens = [
+        (Form::Home, 1.2),
+        (Form::HomePhone, 1.3),
+        (Form::Wide, 2.3),
+        (Form::Narrow, 0.94),
+        (Form::Narrow, 0.7),
+    ];
     for (form, ratio) in screens {
         assert_eq!(
             Layout::fitting(&frame, &clients(1), form, Some(ratio)).strips.len(),

@@ -1,0 +1,137 @@
+//! Chooses the steps that get a line in an episode, and which line gives way when there are too many.
+
+use model::command::Command;
+use model::frame::{EventKind, Fact, HeadlineKind, Line, MessageKind, Question, Takeaway};
+use model::ids::{Endpoint, ServerId};
+use raft::Note;
+use simulation::sim::{Cause, Detail, Sim, TraceEvent};
+
+use super::{CHEOLSU, Episodes};
+use crate::narration::steps::state::candidates;
+
+impl Episodes {
+    pub(super) fn fact(
+        &mut self,
+        sim: &Sim,
+        event: &TraceEvent,
+        told: &HeadlineKind,
+        line: &Line,
+    ) -> Option<Fact> {
+        let as_event = || Fact::Event(Box::new(line.clone()));
+        match *told {
+            HeadlineKind::PaidTwice { .. } => self.harm = Some(Takeaway::PaidTwice),
+            HeadlineKind::SaleLost { .. } => self.harm = Some(Takeaway::SaleLost),
+            _ => (),
+        }
+        match &event.cause {
+            Cause::Command(command) => return Some(self.press(command, told, line).unwrap_or_else(as_event)),
+            Cause::Lost { message, .. } if message.kind == MessageKind::Answer => {
+                return (message.to == Endpoint::Client(CHEOLSU)).then_some(Fact::LosesReply);
+            }
+            _ => (),
+        }
+        match *told {
+            _ if let Some(win) = win(sim, event) => Some(win),
+            HeadlineKind::RequestLost { client: CHEOLSU, server } if !sim.is_up(server) => {
+                self.missed.get_or_insert(server);
+                None
+            }
+            HeadlineKind::Redirected { client: CHEOLSU, leader, .. }
+            | HeadlineKind::Retries { client: CHEOLSU, server: leader, .. }
+                if sim.leader() == Some(leader) && !self.has(|fact| matches!(fact, Fact::Detour { .. })) =>
+            {
+                Some(Fact::Detour { down: self.missed.take()?, leader })
+            }
+            HeadlineKind::Copying { leader } => {
+                let reaches = |id: ServerId| {
+                    sim.is_up(id) && sim.network().is_open(Endpoint::Server(leader), Endpoint::Server(id))
+                };
+                let reaches_all = sim.servers().all(|(id, _)| id == leader || reaches(id));
+                Some(Fact::Copies { leader, reaches_all })
+            }
+            HeadlineKind::Sold { have, of, is_saved, .. } => {
+                Some(Fact::Commits { have, of, is_safe: is_saved && sim.rules().are_correct() })
+            }
+            HeadlineKind::FromCache { client: CHEOLSU, server, number } => {
+                Some(Fact::FindsInCache { server, number })
+            }
+            // The headline comes again when the reply arrives.
+            HeadlineKind::PaidTwice { client: CHEOLSU } if line.kind != EventKind::Learns => {
+                Some(Fact::ChargesAgain)
+            }
+            HeadlineKind::PreVote { server } if !self.has(is_election) => Some(Fact::PreVote { server }),
+            HeadlineKind::Campaign { server } => self.campaign(sim, event, server),
+            HeadlineKind::Event(_) if matches!(line.kind, EventKind::StepsDown | EventKind::MakesWay) => {
+                Some(as_event())
+            }
+            _ => None,
+        }
+    }
+
+    /// The first line of an episode, unless the event list has the best words for it.
+    fn press(&self, command: &Command, told: &HeadlineKind, line: &Line) -> Option<Fact> {
+        match (command, told) {
+            _ if self.episode.question == Question::Other => None,
+            (_, &HeadlineKind::Sends { number, .. }) => Some(Fact::Orders { number }),
+            (_, &HeadlineKind::Retries { number, .. }) => Some(Fact::Resends { number }),
+            (Command::Crash { .. } | Command::CrashLeader, _) => {
+                let has_led =
+                    *command == Command::CrashLeader || matches!(told, HeadlineKind::LeaderCrashed { .. });
+                Some(Fact::Crashes { server: line.server?, has_led })
+            }
+            (&Command::Restart { server }, _) if line.kind != EventKind::RefusesToStart => {
+                Some(Fact::Restarts { server })
+            }
+            _ => None,
+        }
+    }
+
+    fn campaign(&self, sim: &Sim, event: &TraceEvent, server: ServerId) -> Option<Fact> {
+        let candidates: Vec<ServerId> = candidates(sim).map(|(id, _)| id).collect();
+        let term = sim.node(server).filter(|_| candidates.contains(&server))?.term().0;
+        let previous = self.episode.lines.iter().map(|line| &line.fact).rfind(|fact| is_election(fact));
+        let is_again = sim.leader().is_none()
+            && matches!(previous, Some(&Fact::Campaigns { term: before, is_again, .. }) if before < term || is_again);
+        let by_timer = matches!(event.cause, Cause::TimerFired { .. });
+        Some(Fact::Campaigns { candidates, term, by_timer, is_again })
+    }
+
+    pub(super) fn has(&self, is_match: impl Fn(&Fact) -> bool) -> bool {
+        self.episode.lines.iter().any(|line| is_match(&line.fact))
+    }
+}
+
+fn win(sim: &Sim, event: &TraceEvent) -> Option<Fact> {
+    event.details.iter().find_map(|detail| match *detail {
+        Detail::Noted { server, note: Note::Leads { term, votes } } if sim.leader() == Some(server) => {
+            Some(Fact::Wins { leader: server, votes, of: sim.node(server)?.members().count(), term: term.0 })
+        }
+        _ => None,
+    })
+}
+
+fn is_election(fact: &Fact) -> bool {
+    matches!(fact, Fact::PreVote { .. } | Fact::Campaigns { .. } | Fact::Wins { .. })
+}
+
+/// The rivals of one term share a line, and so do all further rounds of an election.
+pub(super) fn replaces(new: &Fact, old: &Fact) -> bool {
+    match (new, old) {
+        (
+            Fact::Campaigns { term, is_again, .. },
+            Fact::Campaigns { term: before, is_again: was_again, .. },
+        ) => term == before || *is_again && *was_again,
+        _ => false,
+    }
+}
+
+/// Of the lines with the lowest importance, the oldest goes first.
+pub(super) fn importance(fact: &Fact) -> u8 {
+    match fact {
+        Fact::PreVote { .. } | Fact::Detour { .. } | Fact::Event(_) => 0,
+        Fact::Campaigns { .. } | Fact::Copies { .. } => 1,
+        Fact::Wins { .. } | Fact::LosesReply => 2,
+        Fact::Commits { .. } | Fact::FindsInCache { .. } | Fact::ChargesAgain => 3,
+        Fact::Orders { .. } | Fact::Resends { .. } | Fact::Crashes { .. } | Fact::Restarts { .. } => 4,
+    }
+}

@@ -1,0 +1,146 @@
+//! Tells what has followed the last press as an [`Episode`]. The press chooses the question, `facts` turns
+//! steps into lines, and `takeaway` decides whether the question is settled.
+//!
+//! An episode depends only on the events so far, so seeking, undo and a shared link show the same one as
+//! playing did.
+
+mod facts;
+mod takeaway;
+
+use model::command::Command;
+use model::frame::{
+    Chip, EPISODE_LINES_MAX, Episode, EpisodeLine, Fact, HeadlineKind, Line, Question, Role, Takeaway,
+};
+use model::ids::{ClientId, ServerId};
+use model::shop::Item;
+use model::time::Time;
+use raft::shop::Trade;
+use simulation::sim::{Cause, Detail, Sim, TraceEvent};
+
+use super::story::Story;
+
+const CHEOLSU: ClientId = ClientId::of_customer(1);
+
+#[derive(Clone, Debug, Default)]
+pub struct Episodes {
+    episode: Episode,
+    pressed_at: Time,
+    /// The number of the event that brought the newest line or takeaway.
+    since: u64,
+    /// A server that was down when Cheolsu's request came.
+    missed: Option<ServerId>,
+    /// Whether Cheolsu has got a reply since the press.
+    has_reply: bool,
+    /// The worst that has happened to a customer since the press.
+    harm: Option<Takeaway>,
+    /// Whether something has happened that the takeaway does not reflect yet.
+    is_stale: bool,
+}
+
+impl Episodes {
+    pub fn episode(&self, sim: &Sim, story: &Story) -> Episode {
+        let suggestion =
+            self.episode.takeaway.and_then(|takeaway| takeaway::suggestion(sim, story, takeaway));
+        Episode { suggestion, ..self.episode.clone() }
+    }
+
+    pub fn since(&self) -> u64 {
+        self.since
+    }
+
+    pub fn is_settled(&self) -> bool {
+        self.episode.takeaway.is_some()
+    }
+
+    /// Whether the current episode has a line for this event.
+    pub fn tells(&self, event_number: u64) -> bool {
+        self.episode.lines.iter().any(|line| line.event_number == event_number)
+    }
+
+    /// Call this after every event, with its headline and its line if it is a step of the Story view.
+    pub fn see(
+        &mut self,
+        sim: &Sim,
+        story: &Story,
+        event: &TraceEvent,
+        step: Option<(&HeadlineKind, &Line)>,
+    ) {
+        if let Cause::Command(command) = &event.cause {
+            let question = self.question(sim, command, step.map(|(told, _)| told));
+            // A press may come with a setting, and a run with the commands that start it.
+            let is_setup = matches!(command, Command::Option { .. }) || event.at == Time::ZERO;
+            if question == Question::Other && is_setup && event.at == self.pressed_at {
+                self.is_stale = true;
+                return self.update_takeaway(sim, story, event);
+            }
+            let Episode { has_named_cache, .. } = self.episode;
+            let episode = Episode { question, has_named_cache, ..Episode::default() };
+            *self = Episodes { episode, pressed_at: event.at, since: event.number, ..Episodes::default() };
+        }
+        self.has_reply |= event
+            .details
+            .iter()
+            .any(|detail| matches!(detail, Detail::Learned { client: CHEOLSU, from: Some(_), .. }));
+        if let Some(fact) = step.and_then(|(told, line)| self.fact(sim, event, told, line)) {
+            self.add(sim, event, fact);
+        }
+        self.is_stale |= self.since == event.number || !event.details.is_empty();
+        self.update_takeaway(sim, story, event);
+    }
+
+    fn question(&self, sim: &Sim, command: &Command, told: Option<&HeadlineKind>) -> Question {
+        let newest = sim.clients().first().and_then(|cheolsu| cheolsu.requests.last());
+        let is_purchase = newest.is_some_and(|request| matches!(request.trade, Trade::Buy(_)));
+        let is_first = newest.is_some_and(|request| request.number.0 == 1);
+        match *command {
+            Command::Buy { client: CHEOLSU, item: Item::LegendarySword, count: None | Some(1), .. } => {
+                if is_first {
+                    Question::Arrival
+                } else {
+                    Question::Order
+                }
+            }
+            Command::Retry { client: CHEOLSU } if is_purchase => Question::Retry,
+            Command::CrashLeader => Question::Takeover,
+            Command::Crash { .. } | Command::Restart { .. }
+                if sim.leader().is_none() || matches!(told, Some(HeadlineKind::LeaderCrashed { .. })) =>
+            {
+                Question::Takeover
+            }
+            Command::Crash { .. } => Question::FollowerCrash,
+            Command::Restart { server } if sim.node(server).is_some() => Question::Return(server),
+            _ => Question::Other,
+        }
+    }
+
+    fn add(&mut self, sim: &Sim, event: &TraceEvent, fact: Fact) {
+        let chip = |(server, _)| match sim.node(server) {
+            Some(node) => Chip { server, role: super::frame::role(node.role()), term: node.term().0 },
+            None => Chip { server, role: Role::Down, term: 0 },
+        };
+        let Episode { lines, has_named_cache, .. } = &mut self.episode;
+        *has_named_cache |= matches!(fact, Fact::FindsInCache { .. });
+        lines.retain(|line| !facts::replaces(&fact, &line.fact));
+        if lines.len() == EPISODE_LINES_MAX {
+            // The first line is the press, which stays.
+            let least = (1..lines.len()).min_by_key(|nth| facts::importance(&lines[*nth].fact));
+            lines.remove(least.expect("an episode has several lines"));
+        }
+        let chips = sim.servers().map(chip).collect();
+        lines.push(EpisodeLine { event_number: event.number, at: event.at, fact, chips });
+        self.since = event.number;
+    }
+
+    /// A new takeaway waits for an instant after the newest line, so that the two are not read at once.
+    fn update_takeaway(&mut self, sim: &Sim, story: &Story, event: &TraceEvent) {
+        let is_early = !self.is_settled() && self.episode.lines.last().is_none_or(|line| line.at == event.at);
+        if !self.is_stale || is_early {
+            return;
+        }
+        let takeaway = self.takeaway(sim, story);
+        if std::mem::replace(&mut self.episode.takeaway, takeaway) != takeaway {
+            self.since = event.number;
+        }
+        self.is_stale = false;
+    }
+}

@@ -1,0 +1,158 @@
+//! The names and counts in the home page's picture. Each part is named once, at the part itself, and a count
+//! stands beside the server that counts. All have fixed places.
+
+use model::frame::{Episode, Fact, Frame, Question, Role, Takeaway};
+use model::ids::{ClientId, Endpoint, ServerId};
+use model::words::Words;
+
+use super::Strip;
+use crate::cluster::layout::{Lane, Layout};
+use crate::cluster::leader;
+use crate::cluster::majority::{self, Majority, Subject};
+use crate::cluster::message::{receipt, request_number};
+use crate::graphics::geometry::{Point, Rect, along};
+use crate::graphics::label::{LINE, Label};
+use crate::graphics::ring::REACH;
+use crate::graphics::shape::{Shape, group, line, path_shape, translate};
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum Note {
+    /// `pointer` leads to its server.
+    Count {
+        majority: Majority,
+        spot: Rect,
+        pointer: Vec<Point>,
+    },
+    /// "log", above this point.
+    Log(Point),
+    /// The way of one follower's heartbeats, and the place of their name.
+    Heartbeats {
+        path: Vec<Point>,
+        at: Point,
+    },
+    Timer {
+        spot: Rect,
+        pointer: Vec<Point>,
+    },
+    LostReceipt {
+        at: Point,
+        is_small: bool,
+    },
+    /// The receipt from a reply cache, in Cheolsu's hands.
+    SavedReceipt {
+        at: Point,
+        number: u64,
+    },
+}
+
+pub(super) fn notes(episode: &Episode, frame: &Frame, layout: &Layout, strips: &[Strip]) -> Vec<Note> {
+    let mut counts = Majority::of_votes(frame);
+    counts.retain(|votes| frame.servers.iter().all(|it| it.role == Role::Down || it.term <= votes.term));
+    // A phone has one place for a count.
+    if layout.is_narrow() || counts.is_empty() {
+        counts = Vec::from_iter(Majority::of_story(frame));
+    }
+    let count = |majority: Majority| {
+        let (spot, pointer) = spot(layout, majority.server)?;
+        Some(Note::Count { pointer: if layout.is_narrow() { pointer } else { Vec::new() }, majority, spot })
+    };
+    let mut notes: Vec<Note> = counts.into_iter().filter_map(count).collect();
+    if episode.question == Question::Arrival {
+        notes.extend(strips.first().and_then(Strip::first_tile).map(Note::Log));
+        if episode.takeaway.is_some() && notes.iter().all(|note| !note.has_spot()) {
+            notes.extend(heartbeats_and_timer(frame, layout).into_iter().flatten());
+        }
+    }
+    let hand = layout.at(Endpoint::Client(ClientId::of_customer(1)));
+    notes.extend(hand.and_then(|at| match *episode.newest_fact()? {
+        Fact::LosesReply if frame.packets.iter().all(|packet| packet.term.is_some()) => {
+            Some(Note::LostReceipt { at, is_small: layout.is_narrow() })
+        }
+        Fact::FindsInCache { number, .. } if episode.takeaway == Some(Takeaway::SavedReceipt) => {
+            Some(Note::SavedReceipt { at: Point::new(at.x - 18.0, at.y), number })
+        }
+        _ => None,
+    }));
+    notes
+}
+
+/// Their places suit a cluster that the first server leads, as at the arrival.
+fn heartbeats_and_timer(frame: &Frame, layout: &Layout) -> Option<[Note; 2]> {
+    let [first, second, third, ..] = frame.servers.as_slice() else { return None };
+    leader(frame).filter(|leader| leader.id == first.id && third.timer.is_some())?;
+    let path = layout.path(Endpoint::Server(first.id), Endpoint::Server(second.id), Lane::Inner)?;
+    let middle = along(&path, 0.5);
+    let at = Point::new(middle.x + 92.0, middle.y - 50.0);
+    let (spot, pointer) = spot(layout, third.id)?;
+    Some([Note::Heartbeats { path, at }, Note::Timer { spot, pointer }])
+}
+
+/// The place beside a server, and a short line that points from there to the server.
+fn spot(layout: &Layout, server: ServerId) -> Option<(Rect, Vec<Point>)> {
+    let at = layout.at(Endpoint::Server(server))?;
+    let spot = layout.spot(at);
+    let away = at.direction_to(spot.center());
+    let edge = at.plus(away, 1.2 * REACH * layout.scale);
+    Some((spot, vec![edge.plus(away, 16.0), edge]))
+}
+
+impl Note {
+    /// Whether it takes the place beside a server.
+    pub(super) fn has_spot(&self) -> bool {
+        matches!(self, Note::Count { .. } | Note::Timer { .. })
+    }
+
+    /// The servers whose copies this note counts.
+    pub(super) fn counted(&self) -> Option<Vec<ServerId>> {
+        match self {
+            Note::Count { majority, .. } if matches!(majority.subject, Subject::Copies(_)) => {
+                Some(majority.members.clone())
+            }
+            _ => None,
+        }
+    }
+
+    pub fn paint(&self, words: &Words) -> Shape {
+        let name = |key, x, y| Label::new(words.text(key), x, y).bold().shape();
+        let remark = |key, x, y| Label::new(words.text(key), x, y + LINE).stress(false).shape();
+        let pointer = |points: &[Point]| path_shape("pointer", &line(points));
+        let shapes = match *self {
+            Note::Count { ref majority, spot, pointer: ref points } => {
+                let x = spot.center().x;
+                let caption = Label::new(majority.caption_beside(words), x, spot.top + LINE / 2.0);
+                let sockets = majority.sockets(spot.width).0;
+                let sockets = sockets.at(Point::new(x, spot.bottom() - majority::HEIGHT / 2.0));
+                vec![pointer(points), caption.bold().shape(), sockets]
+            }
+            Note::Log(at) => vec![name("strip.log", at.x, at.y - 26.0)],
+            Note::Heartbeats { ref path, at } => {
+                let middle = along(path, 0.5);
+                vec![
+                    path_shape("trail", &line(path)),
+                    pointer(&[
+                        Point::new(at.x - 50.0, at.y + LINE / 2.0),
+                        Point::new(middle.x + 8.0, middle.y - 6.0),
+                    ]),
+                    name("part.heartbeat", at.x, at.y),
+                    remark("part.heartbeat-more", at.x, at.y),
+                ]
+            }
+            Note::Timer { spot, pointer: ref points } => {
+                let Point { x, y } = spot.at(0.5, 0.4);
+                vec![pointer(points), name("part.timer", x, y), remark("part.timer-more", x, y)]
+            }
+            Note::LostReceipt { at, is_small } => {
+                let (key, scale) = if is_small { ("part.lost", 0.9) } else { ("part.receipt-lost", 1.3) };
+                let writing = path_shape("mark", "M-7 -6 H7 M-7 0 H2");
+                let shapes =
+                    vec![receipt(Some(writing), false), path_shape("struck", "M4 2 L18 16 M18 2 L4 16")];
+                let transform = format!("{} scale({scale}) rotate(-12)", translate(at));
+                let label =
+                    Label::new(words.text(key), at.x, at.y + 18.0 * scale + 11.0).bold().class("alarm");
+                vec![group("", shapes).with("transform", transform), label.shape()]
+            }
+            Note::SavedReceipt { at, number } => vec![receipt(request_number(number), true).at(at)],
+        };
+        group("note-of-episode", shapes)
+    }
+}

@@ -1,0 +1,90 @@
+//! Chooses the one sentence that stands above or below the picture wherever no episode is told: in lessons, in
+//! the Raft view and in frames.
+
+use model::frame::Frame;
+use model::lesson::LessonId;
+use model::time::Time;
+use model::words::Words;
+
+use super::explanation::rule_line;
+use super::headline::headline;
+use crate::lesson_prompt;
+use crate::story_view::shopfront::bet_headline;
+
+/// What the page knows beyond the frame.
+#[derive(Clone, Debug, Default)]
+pub struct Context {
+    pub lesson: Option<LessonId>,
+    /// Present while a question slide plays a prepared run.
+    pub replay: Option<Replay>,
+    /// The lecturer asks the lesson's question aloud.
+    pub hides_question: bool,
+    /// The queue length that the user has bet on in lesson 1.
+    pub bet: Option<u32>,
+    pub shows_raft: bool,
+    /// The page keeps its opening text until the first step from this time on.
+    pub opened_at: Option<Time>,
+    /// The opening text outside lessons.
+    pub title: String,
+}
+
+#[derive(Clone, Debug)]
+pub enum Replay {
+    /// The answer to this question.
+    Answer(String),
+    Fix,
+}
+
+/// The sentence and its explanation.
+pub fn heading(frame: &Frame, context: &Context, words: &Words) -> [String; 2] {
+    let [sentence, explained] = of_game(frame, context, words)
+        .or_else(|| frame.goal.map(|goal| alone(lesson_prompt::solved(goal, words))))
+        .or_else(|| of_step(frame, context, words))
+        .unwrap_or_else(|| opening(frame, context, words));
+    let [of_bet, below] = context.bet.map(|bet| bet_headline(bet, frame, words)).unwrap_or_default();
+    [of_bet.unwrap_or(sentence), below.unwrap_or(explained)]
+}
+
+fn alone(sentence: impl Into<String>) -> [String; 2] {
+    [sentence.into(), String::new()]
+}
+
+/// Whether a question slide has played its prepared run to the end.
+pub fn is_replay_over(frame: &Frame) -> bool {
+    frame.at >= frame.end && frame.game.as_ref().is_some_and(|game| game.ending.is_some())
+}
+
+fn of_game(frame: &Frame, context: &Context, words: &Words) -> Option<[String; 2]> {
+    let game = frame.game.as_ref()?;
+    let prompt = || lesson_prompt::prompt(frame, words);
+    match &context.replay {
+        // While the answer plays, the user has no moves to make, so keep showing the question.
+        Some(Replay::Answer(question)) if !is_replay_over(frame) => Some(alone(question)),
+        Some(Replay::Fix) if !is_replay_over(frame) => Some(alone(words.text("slide.fix-plays"))),
+        // An ending with moves left suggests what to try next. Omit that suggestion in the answer.
+        Some(Replay::Answer(_)) if !game.moves.is_empty() => prompt().map(|[text, _]| alone(text)),
+        _ if context.hides_question && game.ending.is_none() => {
+            Some(alone(words.text(&format!("{}.link", game.lesson))))
+        }
+        _ => prompt(),
+    }
+}
+
+fn of_step(frame: &Frame, context: &Context, words: &Words) -> Option<[String; 2]> {
+    let has_begun = frame.headline.as_ref().is_some_and(|(_, at)| Some(*at) >= context.opened_at);
+    let decision = context.shows_raft.then(|| rule_line(frame, words)).flatten();
+    decision.map(|line| alone(line.decision)).or_else(|| headline(frame, words).filter(|_| has_begun))
+}
+
+fn opening(frame: &Frame, context: &Context, words: &Words) -> [String; 2] {
+    match context.lesson {
+        Some(lesson) if frame.game.is_some() => alone(words.text(&format!("{lesson}.game.opening"))),
+        // The final lesson and the incidents have no challenge, but old links can open them in free play.
+        Some(lesson) => {
+            let task = words.get(&format!("{lesson}.game.task"));
+            [task.unwrap_or_else(|| words.text(&format!("{lesson}.link"))), words.text("game.press-server")]
+                .map(str::to_string)
+        }
+        None => alone(&context.title),
+    }
+}

@@ -1,0 +1,62 @@
+//! Draws the episode of the home page: its question as the page's heading, and below it the lines, the takeaway
+//! and the hint. `stills.rs` in the site generator writes the same elements.
+
+use leptos::prelude::*;
+
+use crate::store::{Store, UiAction};
+use crate::widgets::frame_memo;
+use scene::text::episode::{EpisodeView, LineView};
+
+/// While a line is chosen, the run is back at its moment, but the whole episode stays.
+fn shown(store: Store) -> Memo<EpisodeView> {
+    let current = frame_memo(store, move |frame| EpisodeView::of(frame, &store.words.read_value()));
+    Memo::new(move |_| {
+        let held = store.chosen_line.get().map(|chosen| chosen.episode);
+        held.or_else(|| current.get().flatten()).unwrap_or_default()
+    })
+}
+
+/// The page's own heading makes room for a question.
+#[component]
+pub fn Question(store: Store) -> impl IntoView {
+    let episode = shown(store);
+    let question =
+        Memo::new(move |_| episode.with(|it| it.question.clone()).filter(|_| store.shows_episode()));
+    view! {
+        <p class="slogan" prop:textContent=move || question.get().map(|_| store.text("home.heading")).unwrap_or_default()></p>
+        <h1 id="heading" prop:textContent=move || question.get().unwrap_or_else(|| store.text("home.heading"))></h1>
+    }
+}
+
+#[component]
+pub fn Episode(store: Store) -> impl IntoView {
+    let episode = shown(store);
+    let chosen = Memo::new(move |_| store.chosen_line.with(|it| it.as_ref().map(|it| it.event_number)));
+    let line = move |LineView { event_number, parts }| {
+        let part = |(text, class): (String, Option<String>)| view! { <span class=class>{text}</span> };
+        view! {
+            <li>
+                <button
+                    type="button"
+                    aria-current=move || (chosen.get() == Some(event_number)).then_some("step")
+                    on:click=move |_| store.dispatch(UiAction::ChooseLine(event_number))
+                >
+                    {parts.into_iter().map(part).collect_view()}
+                </button>
+            </li>
+        }
+    };
+    let takeaway = Memo::new(move |_| episode.with(|it| it.takeaway.clone()));
+    let hint = Memo::new(move |_| match store.changed_word.with(Option::is_some) {
+        true => store.text("home.searching"),
+        false => episode.with(|it| it.hint.clone()),
+    });
+    // Screen readers announce only what is added.
+    view! {
+        <div class="episode" role="status" aria-atomic="false" data-suggests=move || episode.with(|it| it.suggests)>
+            <ol><For each=move || episode.with(|it| it.lines.clone()) key=Clone::clone children=line/></ol>
+            <p class="takeaway" prop:textContent=move || takeaway.get()></p>
+            <p class="hint" prop:textContent=move || hint.get()></p>
+        </div>
+    }
+}
