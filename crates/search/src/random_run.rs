@@ -158,7 +158,9 @@ fn settle(world: &mut World, election: u64) -> Option<String> {
 /// have the leader's log and state, except one with a slow disk, and no membership change may be
 /// pending.
 fn disagreement(sim: &Sim) -> Option<String> {
-    let Some(leader) = sim.leader() else { return Some("there is no leader".into()) };
+    let Some(leader) = sim.leader() else {
+        return (!has_lost_majority(sim)).then(|| "there is no leader".into());
+    };
     // A new server that is down or has a slow disk may be unable to catch up.
     let is_excused = |id: ServerId| sim.node(id).is_none() || slow_disk(sim) == Some(id);
     let can_be_done = |change: &&Change| {
@@ -180,4 +182,24 @@ fn disagreement(sim: &Sim) -> Option<String> {
     }
     (of_leader.last_applied() != of_leader.log().last().index)
         .then(|| format!("{leader} has not applied its whole log"))
+}
+
+/// Whether too many disks are lost for the members that the newest log names. Faults spare a majority of
+/// the members known at the time, but a server that was down then can hold an uncommitted removal.
+fn has_lost_majority(sim: &Sim) -> bool {
+    let newest = sim.nodes().map(|(_, node)| node).max_by_key(|node| node.log().last());
+    newest.is_some_and(|node| !node.members().is_quorum(sim.nodes().map(|(id, _)| id)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use model::rules::PreVote;
+
+    /// The disks of B and E are lost, and H's log names the members B, C, E and H.
+    #[test]
+    fn a_cluster_that_has_lost_its_majority_for_good_is_not_blamed() {
+        let result = run(281_516, crate::EVENTS, Rules { pre_vote: PreVote::Off, ..Rules::default() });
+        assert_eq!((result.stuck, result.is_liveness_unchecked), (None, true));
+    }
 }
