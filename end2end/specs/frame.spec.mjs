@@ -128,11 +128,11 @@ test('with ctl=1 it loads no program before a click', async ({ page }) => {
   await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
 });
 
-test('with ctl=1 the picture fills its frame', async ({ page }) => {
+test('with ctl=1 the picture fills its frame beside the words', async ({ page }) => {
   await page.setViewportSize({ width: 960, height: 540 });
   await page.goto('en/?embed=1&ctl=1');
   const picture = page.locator('#stage').getByRole('img').filter({ visible: true });
-  await expect.poll(async () => (await picture.boundingBox()).width, { timeout: 5_000 }).toBeGreaterThan(700);
+  await expect.poll(async () => (await picture.boundingBox()).height, { timeout: 5_000 }).toBeGreaterThan(0.75 * 540);
 });
 
 test('a frame with an id comes back to where it was', async ({ page }) => {

@@ -69,19 +69,19 @@ test('a friend plays the same ten rounds', async ({ page }) => {
   expect(await suspects()).toBe(first);
 });
 
-test('a counterexample opens at its cause, and the arrow keys lead to the loss', async ({ page }) => {
+test('a counterexample opens at its cause, and the arrow keys lead to the harm', async ({ page }) => {
   await page.goto('en/rulebook/?rule=log-check:length-only');
   await page.getByRole('button', { name: 'Break it for me' }).click();
   await page.getByRole('button', { name: 'Show the cause' }).click();
   const [correct, wrong] = [page.locator('.side:not(.wrong)'), page.locator('.side.wrong')];
-  await expect(correct).toContainText('C refuses to vote for B.');
-  await expect(wrong).toContainText('C grants its vote to B.');
+  await expect(correct).toContainText('C refuses to vote for A.');
+  await expect(wrong).toContainText('C grants its vote to A.');
   const current = page.locator('.stops [aria-current]');
-  for (const stop of [/^B leads/, /^C replaces/, /purchase is lost/]) {
+  for (const stop of [/^A leads/, /^E replaces/, /different accounts/]) {
     await page.keyboard.press('ArrowRight');
     await expect(current).toHaveText(stop);
   }
-  await expect(wrong).toContainText('Leader B’s log lacks #3.');
+  await expect(wrong).toContainText('B, D: no item');
   await page.getByRole('button', { name: 'Play from the start' }).click();
   await expect(page.getByRole('heading', { name: 'Only the rules differ.' })).toBeVisible();
   await page.getByRole('button', { name: 'Why?' }).click();
