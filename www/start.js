@@ -210,7 +210,7 @@
    */
   function playArrival() {
     const stills = [...document.querySelectorAll('template[data-still-us]')];
-    const isPlain = [...query.keys()].every(name => ['lang', 'theme', 'motion'].includes(name));
+    const isPlain = [...query.keys()].every(name => /^(lang|theme|motion|utm_\w+|\w+clid)$/.test(name));
     if (!stills.length || !isPlain || location.hash.includes('=') || window.parent !== window) return;
     const show = ({ content, dataset }) => {
       for (const shown of document.querySelectorAll('#stage :is(.pictures, .episode)')) shown.replaceWith(content.children[0]);

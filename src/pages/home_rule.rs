@@ -48,9 +48,10 @@ pub fn EditableRule(store: Store) -> impl IntoView {
         }
     });
     window_event_listener_untyped("popstate", move |_| {
-        // Following a link to an anchor also fires `popstate`, but must not leave the counterexample.
+        // Following a link to an anchor also fires `popstate`, but must not leave the counterexample. The
+        // skip link's anchor belongs to the user's own run.
         if store.counterexample.with_untracked(Option::is_some)
-            && window().location().hash().unwrap_or_default().is_empty()
+            && matches!(window().location().hash().unwrap_or_default().as_str(), "" | "#button-crash-leader")
         {
             store.dispatch(UiAction::ChangeWord(None));
         }

@@ -75,7 +75,10 @@ impl Player {
                 let opening = |found: &Option<Counterexample>| Some(found.as_ref()?.start.at);
                 self.play_from(self.store.counterexample.with_untracked(opening).unwrap_or(Time::ZERO));
             }
-            UiAction::StartOver if self.start() == Start::lost_receipt() => self.open_story(|_| ()),
+            UiAction::StartOver if self.is_story() => {
+                self.adopt(Start::lost_receipt());
+                self.open_story(|_| ());
+            }
             UiAction::StartOver => {
                 if capabilities().is_guided
                     && self.store.settings.with_value(|settings| settings.seed.is_none())

@@ -5,10 +5,10 @@ use std::rc::Rc;
 use leptos::prelude::*;
 
 use super::Player;
-use crate::browser::page_config::{attribute, set_attribute};
+use crate::browser::page_config::{attribute, capabilities, set_attribute};
 use crate::store::types::ChosenLine;
 use model::time::Time;
-use model::wire::{FrameReply, ToWorker};
+use model::wire::{FrameReply, Start, ToWorker};
 use scene::text::episode::EpisodeView;
 
 impl Player {
@@ -18,16 +18,19 @@ impl Player {
         let still = attribute("data-still-us").and_then(|us| us.parse().ok());
         set_attribute("data-still-us", None);
         let request = match still {
-            _ if self.skips_to_takeaway() => ToWorker::FinishEpisode,
+            // A frame opens at its first picture, as the contract says.
+            _ if self.skips_to_takeaway() && !capabilities().is_embedded => ToWorker::FinishEpisode,
             Some(us) => ToWorker::Seek { at: Time::from_us(us) },
             None => return self.load(then),
         };
-        let player = Rc::clone(self);
         self.load(|_| ());
-        self.send(request, move |done| {
-            player.opened_at.set(done.frame.at);
-            then(done);
-        });
+        self.send(request, then);
+    }
+
+    /// Whether the run began as the home page's story. A reopened run's start lacks the commands and the time.
+    pub(super) fn is_story(&self) -> bool {
+        let story = Start::lost_receipt();
+        Start { commands: story.commands.clone(), at: story.at, ..self.start() } == story
     }
 
     /// With reduced motion, an episode is not played.

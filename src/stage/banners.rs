@@ -16,8 +16,10 @@ use scene::text::promises::kind;
 
 #[component]
 pub fn Banners(store: Store) -> impl IntoView {
+    // The home page's story runs without pre-vote, which is no news to a newcomer.
+    let is_chosen = store.settings.with_value(|settings| !settings.loses_receipt);
     view! {
-        <div class="banners">
+        <div class="banners" class:chosen=is_chosen>
             <WrongRules store/>
             <BrokenPromise store/>
         </div>

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Mutex;
 
-use model::command::Command;
+use model::command::{Command, Timed};
 use model::frame::{
     Answer, DiskSpeed, EPISODE_LINES_MAX, EventKind, Frame, Question, Request, Role, Server, Stride,
 };
@@ -315,6 +315,14 @@ fn every_line_is_true_of_its_moment_and_every_takeaway_of_the_present() {
             2 | 3 => Some(wrong[seed as usize % wrong.len()]),
             _ => None,
         });
+        // A sale is lost only if it was made in a minority, which random presses seldom arrange.
+        if seed % 36 == 0 {
+            let groups = vec![vec![ServerId::new(0)], ServerId::all(5).skip(1).collect()];
+            let buy = start.commands.last().expect("the first purchase").command.clone();
+            let commands = [Command::Partition { groups, customers: None }, buy];
+            start.commands.extend(commands.map(|command| Timed { at: Start::PURCHASED_AT, command }));
+            start.at = Time::from_ms(5_000);
+        }
         press_at_random(start, seed, |frame| {
             let [episode, korean] = languages.each_ref().map(|words| EpisodeView::of(frame, words).unwrap());
             assert!((1..=EPISODE_LINES_MAX).contains(&episode.lines.len()), "seed {seed}: {episode:?}");
@@ -343,4 +351,15 @@ fn every_line_is_true_of_its_moment_and_every_takeaway_of_the_present() {
     assert!(false_ones.is_empty(), "{false_ones:#?}");
     let patterns = LINES.iter().chain(TAKEAWAYS).map(|(pattern, _)| *pattern);
     assert_eq!(patterns.filter(|it| !seen.contains(it)).collect::<Vec<_>>(), [""; 0], "these never occurred");
+}
+
+#[test]
+fn cheolsu_keeps_trying_after_a_press_at_the_first_line() {
+    let mut world = World::start(Start::lost_receipt());
+    let first = world.frame().episode.expect("the run is no lesson").lines[0].event_number;
+    world.ask(ToWorker::SeekLine { event_number: first });
+    world.act(Command::CrashLeader);
+    world.act(RETRY);
+    let frame = world.ask(ToWorker::FinishEpisode).frame;
+    assert_eq!(request(&frame).answer.map(|answer| answer.name()), Some("done"));
 }

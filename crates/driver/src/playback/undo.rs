@@ -167,7 +167,7 @@ impl Driver {
     /// the current run.
     fn execute_at(&mut self, mut run: Run, at: Time, command: Command) -> Result<(), Refusal> {
         let base = run.sim.event_count();
-        let done_before = &self.commands[..self.run.commands_done];
+        let done_before = &self.commands[..self.commands_kept()];
         let mut outputs = run.advance_before(done_before, at);
         while let Some(timed) = done_before.get(run.commands_done).filter(|timed| timed.at <= at) {
             run.commands_done += 1;
@@ -184,6 +184,15 @@ impl Driver {
         self.fork(run, base, outputs);
         self.run_to(at);
         Ok(())
+    }
+
+    /// How many commands a new one leaves in place: those done, and the settings that came with the last.
+    fn commands_kept(&self) -> usize {
+        let (done, later) = self.commands.split_at(self.run.commands_done);
+        let came_with_last = |timed: &&Timed| {
+            matches!(timed.command, Command::Option { .. }) && done.last().is_some_and(|it| it.at == timed.at)
+        };
+        done.len() + later.iter().take_while(came_with_last).count()
     }
 
     pub(super) fn push_undo(&mut self) {

@@ -230,9 +230,11 @@ impl Reader<'_> {
             || servers.is_some()
             || !rules.is_empty()
             || !options.is_empty();
-        let has_own_run = ["seed", "option", "rule", "servers", "at", "view", "steps", "presses"]
-            .iter()
-            .any(|name| self.values(name).next().is_some());
+        let (view, presses) = (self.one("view", StageView::of), self.presses());
+        let has_own_run = [at.is_some(), seed.is_some(), view.is_some(), presses.is_some()].contains(&true)
+            || !rules.is_empty()
+            || self.values("servers").any(|value| self::servers(value).is_some())
+            || self.values("option").any(|value| option(value).is_some());
         Settings {
             lang: context.lang.clone(),
             lesson: match context.page {
@@ -248,9 +250,9 @@ impl Reader<'_> {
             opens_at_cause: self.switch("cause", false),
             logs,
             makes_slide: self.switch("make-slide", false),
-            view: self.one("view", StageView::of).unwrap_or_default(),
+            view: view.unwrap_or_default(),
             panels: self.one("panels", Panels::parse).unwrap_or(Panels::ALL),
-            presses: self.presses(),
+            presses,
             opens_at_last_step: opens_at_last_step.unwrap_or(false),
             saves_pictures: self.switch("pictures", false),
             at: at.unwrap_or(match context.page {

@@ -2,10 +2,11 @@
 
 use model::command::Command;
 use model::frame::{EventKind, Fact, HeadlineKind, Line, MessageKind, Question, Takeaway};
-use model::ids::{Endpoint, ServerId};
+use model::ids::{Endpoint, Index, ServerId};
 use raft::Note;
 use simulation::sim::{Cause, Detail, Sim, TraceEvent};
 
+use super::takeaway::newest_request;
 use super::{CHEOLSU, Episodes};
 use crate::narration::steps::state::candidates;
 
@@ -49,8 +50,15 @@ impl Episodes {
                 let reaches_all = sim.servers().all(|(id, _)| id == leader || reaches(id));
                 Some(Fact::Copies { leader, reaches_all })
             }
-            HeadlineKind::Sold { have, of, is_saved, .. } => {
-                Some(Fact::Commits { have, of, is_safe: is_saved && sim.rules().are_correct() })
+            // The line says "it", which is Cheolsu's newest order.
+            HeadlineKind::Sold { leader, index, have, of, is_saved } => {
+                let sold = sim.node(leader)?.log().get(Index(index))?.payload.request()?;
+                let is_safe = is_saved && sim.rules().are_correct();
+                (sold == (CHEOLSU, newest_request(sim)?.number)).then_some(Fact::Commits {
+                    have,
+                    of,
+                    is_safe,
+                })
             }
             HeadlineKind::FromCache { client: CHEOLSU, server, number } => {
                 Some(Fact::FindsInCache { server, number })

@@ -80,7 +80,7 @@ fn of_new_leader(sim: &Sim, story: &Story, leader: &Node) -> Takeaway {
     }
 }
 
-fn newest_request(sim: &Sim) -> Option<&Request> {
+pub(super) fn newest_request(sim: &Sim) -> Option<&Request> {
     sim.clients().first()?.requests.last()
 }
 
