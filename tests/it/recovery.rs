@@ -3,7 +3,7 @@
 use std::sync::Mutex;
 
 use model::command::Command;
-use model::frame::{DiskSpeed, EventKind, Line, Role};
+use model::frame::{DiskSpeed, EventKind, Role};
 use model::ids::ServerId;
 use model::promise::PromiseId;
 use model::rules::{CheckQuorum, PreVote, Rules};
@@ -42,12 +42,14 @@ fn press_the_buttons(start: Start) {
             world.act(Command::Restart { server: server.id });
         }
         world.until_answered(1);
-        // A new leader that has not applied the first copy yet logs the retry, and consults its cache then.
-        let from_cache = |line: &Line| {
-            matches!(line.kind, EventKind::AnswersFromCache | EventKind::KnowsRequest)
-                || line.text == "event.applies.duplicate"
-        };
-        assert!(world.lines[before..].iter().any(from_cache), "seed {seed}:\n{}", world.event_list());
+        // A press at the reply's own instant would go ahead of it, and that reply would end the next round.
+        pass(&mut world, 1);
+        let from_cache = |kind| matches!(kind, EventKind::AnswersFromCache | EventKind::KnowsRequest);
+        assert!(
+            world.lines[before..].iter().any(|line| from_cache(line.kind)),
+            "seed {seed}:\n{}",
+            world.event_list()
+        );
         assert!(world.lines[before..].iter().all(|line| line.kind != EventKind::GivesUp), "seed {seed}");
         pause(&mut world);
     }
