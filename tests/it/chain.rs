@@ -85,10 +85,9 @@ fn a_wrong_vote_leads_to_a_leader_that_overwrites_the_confirmed_purchase() {
     let kinds: Vec<_> =
         chain.stops[1..].iter().filter_map(|stop| Some(stop.wrong.step.as_ref()?.line.kind)).collect();
     assert_eq!(kinds, [EventKind::Leads, EventKind::Truncates]);
-    // Two unconfirmed purchases went through, so the number of swords alone would look like a double charge.
     let receipt = receipt(&chain, &chain.stops.last().unwrap().wrong, &words).unwrap();
-    assert_eq!(receipt.told, ["2 × Legendary Sword (#1, #2): no reply", "1 × Legendary Sword (#3): bought"]);
-    assert_eq!(receipt.has, ["2 × Legendary Sword", "balance ₩80,000", "Leader C’s log lacks #3."]);
+    assert_eq!(receipt.told, ["1 × Legendary Sword (#1): bought"]);
+    assert_eq!(receipt.has, ["no item", "balance ₩100,000", "Leader A’s log lacks #1."]);
 }
 
 #[test]

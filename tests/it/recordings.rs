@@ -109,5 +109,5 @@ fn trace_findings_agree_with_the_simulation() {
             named.extend(found.intersection(&broken).copied());
         }
     }
-    assert_eq!(named, [OneLeaderPerTerm, CommittedStays, SameOrder].into());
+    assert_eq!(named, [OneLeaderPerTerm, CommittedStays, SameOrder, ServersKeepCommitted].into());
 }

@@ -3,7 +3,7 @@
 use std::sync::Mutex;
 
 use model::command::Command;
-use model::frame::{DiskSpeed, EventKind, Role};
+use model::frame::{EventKind, Role};
 use model::ids::ServerId;
 use model::promise::PromiseId;
 use model::rules::{CheckQuorum, PreVote, Rules};
@@ -113,17 +113,16 @@ fn recovers(seed: u32, servers: u8, rules: Rules) -> (bool, Sim) {
 fn the_default_rules_recover_whenever_those_of_the_paper_do() {
     let paper = Rules { pre_vote: PreVote::Off, check_quorum: CheckQuorum::Off, ..Rules::default() };
     let only_paper = Mutex::new(Vec::new());
-    parallel_for_each(0..from_env("FAULT_SETS", sample_size(60, 3_000)), |seed| {
+    let compare = |seed: u32| {
         let servers = [3, 5][seed as usize % 2];
         let (by_default, sim) = recovers(seed, servers, Rules::default());
         if !by_default && recovers(seed, servers, paper).0 {
-            let slow = sim.servers().any(|(_, it)| matches!(it.disk.speed, DiskSpeed::Slow(_)));
             let why = simulation::promise::excuse(&sim);
-            only_paper
-                .lock()
-                .unwrap()
-                .push(format!("{seed} {servers} {slow} {why:?}: {:?}", faults(seed, servers)));
+            only_paper.lock().unwrap().push(format!("{seed} {why:?}: {:?}", faults(seed, servers)));
         }
-    });
+    };
+    parallel_for_each(0..from_env("FAULT_SETS", sample_size(60, 3_000)), compare);
+    // Rare sets: the old leader's vote is needed (297, 1949), or an election outlasts its timeout (460, 1074).
+    [297, 1949, 460, 1074].into_iter().for_each(compare);
     assert_eq!(only_paper.into_inner().unwrap().join("\n"), "");
 }

@@ -6,10 +6,10 @@
 //! * Heartbeats need no disk, so they go on while a disk hangs. If the leader's own disk hangs and the working
 //!   followers are a majority, it steps down too. It could let them persist the entries (section 10.2.1), but
 //!   unwritten entries would pile up in memory, and one more failure might stop the cluster.
-//! * If it reaches a majority only by counting hanging disks, it *makes way*: it sends nothing for long enough
-//!   that its followers time out. They may form a majority with servers that the leader cannot reach. It does
-//!   not step down, because those servers may as well be down, and the disks merely slow. Then no election
-//!   could succeed, while this leader can still commit.
+//! * If it reaches a majority only by counting hanging disks, it *makes way*: it falls silent for long
+//!   enough that its followers time out, and is willing to vote for them. They may form a majority with servers
+//!   that the leader cannot reach. It does not step down, because those servers may as well be down, and the
+//!   disks merely slow. Then this leader can still commit.
 
 use model::ids::{ServerId, WriteId};
 use model::rules::{Bug, CheckQuorum, PreVote};
@@ -108,7 +108,7 @@ impl Node {
         }
     }
 
-    /// Whether this leader sends nothing, so that another server can take over.
+    /// Whether this leader only answers pre-votes, so that another server can take over.
     pub fn is_making_way(&self) -> bool {
         matches!(&self.role, Role::Leader(leader) if leader.check.silent_checks > 0)
     }

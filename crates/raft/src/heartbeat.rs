@@ -105,8 +105,8 @@ impl Node {
         out.push(Effect::SetTimer { kind: TimerKind::Election, between: (least, most) });
     }
 
-    /// Whether this server leads, or has heard from a leader within the shortest election timeout.
+    /// Whether this server leads without making way, or has heard from a leader within the shortest election timeout.
     pub fn leader_is_alive(&self) -> bool {
-        self.is_leader() || !self.leader_silent
+        if self.is_leader() { !self.is_making_way() } else { !self.leader_silent }
     }
 }

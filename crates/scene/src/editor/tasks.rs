@@ -214,7 +214,7 @@ pub static TASKS: [Task; 12] = [
     Task {
         decision: Decision::Fits,
         breaks: PromiseId::SameAccounts,
-        seed: 6,
+        seed: 4,
         lesson: LessonId::LeaderAndFollowers,
         surrounding_code: ["", ""],
         snippets: &[
