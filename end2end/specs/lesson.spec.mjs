@@ -153,3 +153,10 @@ test('a lesson leads to its challenge', async ({ page }) => {
   await playground.button('crashLeader').click();
   await expect(page.locator('#lesson')).toContainText('Solved in 2 moves');
 });
+
+test('after a move, the lines pile up and the focus goes to the next main button', async ({ page }) => {
+  await Playground.open(page, 'en/leader-and-followers/');
+  await page.locator('#move-at-once').press('Enter');
+  await expect(page.locator('#switch.main')).toBeFocused();
+  await expect(page.locator('.episode li')).toHaveCount(4);
+});

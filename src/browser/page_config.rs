@@ -41,7 +41,7 @@ pub struct Capabilities {
     pub is_guided: bool,
     /// Servers can be added and removed, and links and clocks can be changed.
     pub has_all_actions: bool,
-    /// The "what if" sentences and the customer's card stand beside the picture.
+    /// The sandbox's own page, with an episode in every view and the "Set-up" panel.
     pub has_what_if: bool,
     /// The rules take the place of the stage until a run is shown.
     pub has_rulebook: bool,

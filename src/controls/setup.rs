@@ -1,10 +1,10 @@
-//! The sandbox's controls for a situation of one's own: the number of servers, the rules of the Raft paper, a
-//! partition, and "Make a slide". They stand in the header, or in the "More" menu if it has no room.
+//! The sandbox's controls for a situation of one's own: the number of servers, the rules of the Raft paper, and
+//! the buttons "Set-up" and "Make a slide".
 
 use leptos::prelude::*;
 
+use super::AddServer;
 use super::dropdowns::Choice;
-use super::split::SplitNetwork;
 use crate::store::types::ShareTab;
 use crate::store::{Store, UiAction};
 use crate::widgets::frame_memo;
@@ -29,6 +29,7 @@ pub fn Setup(store: Store) -> impl IntoView {
     view! {
         <div class="setup">
             <Choice store key="setup.cluster-size" options value=Signal::derive(move || servers().to_string()) choose/>
+            <AddServer store/>
             <label class="switch">
                 <input
                     type="checkbox"
@@ -37,10 +38,25 @@ pub fn Setup(store: Store) -> impl IntoView {
                 />
                 <span>{store.text("variant.paper")}</span>
             </label>
-            <SplitNetwork store/>
-            <button type="button" class="make-slide" aria-haspopup="dialog" on:click=move |_| store.dispatch(UiAction::Share(ShareTab::Slide))>
-                {store.text("make-slide.name")}
-            </button>
         </div>
+    }
+}
+
+#[component]
+pub fn MakeSlide(store: Store) -> impl IntoView {
+    view! {
+        <button type="button" class="big make-slide" aria-haspopup="dialog" on:click=move |_| store.dispatch(UiAction::Share(ShareTab::Slide))>
+            {store.text("make-slide.name")}
+        </button>
+    }
+}
+
+#[component]
+pub fn SetupButton(store: Store) -> impl IntoView {
+    let open = store.setup_open;
+    view! {
+        <button type="button" id="button-setup" class="big" aria-expanded=move || open.get().to_string() on:click=move |_| open.update(|open| *open = !*open)>
+            {store.text("setup.name")}
+        </button>
     }
 }

@@ -1,9 +1,10 @@
-//! The control that splits the network into any groups.
+//! The controls that split the network into any groups, and heal it.
 
 use leptos::html::Dialog;
 use leptos::prelude::*;
 
 use crate::store::{Store, UiAction};
+use crate::widgets::{BigButton, frame_memo};
 use model::command::Command;
 use model::ids::ServerId;
 use model::words::plain;
@@ -16,7 +17,7 @@ pub fn SplitNetwork(store: Store) -> impl IntoView {
     // Each server with the number of its group.
     let members = RwSignal::new(Vec::<(ServerId, usize)>::new());
     let open = move |_| {
-        let groups = store.frame.with_untracked(|frame| frame.as_ref().map(partition::groups));
+        let groups = store.frame.with_untracked(|frame| frame.as_ref().map(partition::suggested_groups));
         let groups = groups.into_iter().flatten().enumerate();
         let mut now: Vec<_> =
             groups.flat_map(|(nth, group)| group.into_iter().map(move |id| (id, nth))).collect();
@@ -38,9 +39,14 @@ pub fn SplitNetwork(store: Store) -> impl IntoView {
         let groups = (0..rows()).map(group).filter(|group: &Vec<ServerId>| !group.is_empty()).collect();
         apply(Command::Partition { groups, customers: None });
     };
+    let is_split = frame_memo(store, |frame| partition::groups(frame).len() > 1);
+    let heal = move |()| store.dispatch(UiAction::Command(Command::HealAll));
     let row = move |group: usize| view! { <Group store members group/> };
     view! {
-        <button type="button" aria-haspopup="dialog" on:click=open>{store.text("setup.split")}</button>
+        <button type="button" class="big" aria-haspopup="dialog" on:click=open>{store.text("setup.split")}</button>
+        <Show when=move || is_split.get() == Some(true)>
+            <BigButton id="button-heal".to_string() icon="" name=store.text("setup.heal-network") press=Callback::new(heal)/>
+        </Show>
         <dialog class="split" node_ref=dialog aria-label=store.text("setup.split")>
             <p>{store.text("setup.split-how")}</p>
             <For each=move || 0..rows() key=|group| *group children=row/>

@@ -1,18 +1,17 @@
-//! The views of the sandbox page. Three editable "what if" sentences set the conditions, and a chart
-//! shows the latency of the latest purchase and its cause. `scene::sandbox::conditions` and
-//! `scene::sandbox::latency` compute the content.
+//! The sandbox's "Set-up" panel. Three editable sentences set the conditions. Above them stands the size of the
+//! cluster or, once a condition has changed, the latency of the latest purchase and its cause.
+//! `scene::sandbox::conditions` and `scene::sandbox::latency` compute the content.
 
 use leptos::prelude::*;
 use leptos::web_sys::{Element, KeyboardEvent};
 use wasm_bindgen::JsCast;
 
+use crate::controls::Setup;
 use crate::store::{Store, UiAction};
 use crate::widgets::focus::focus;
-use crate::widgets::frame_memo;
-use crate::widgets::shapes::StaticPicture;
+use crate::widgets::{Icon, frame_memo};
 use model::frame::Frame;
 use model::words::{Words, plain};
-use scene::cluster::customer::face;
 use scene::sandbox::conditions::{Choice, Conditions, Segment, Word};
 use scene::sandbox::latency::{self, Bar, Latency};
 use scene::text::labels::args;
@@ -27,44 +26,44 @@ fn localized_memo<T: Clone + PartialEq + Send + Sync + 'static>(
     Memo::new(move |_| localized_memo.get().flatten())
 }
 
-/// The result of the latest purchase and its explanation. On a phone, it also lists what has happened
-/// since.
 #[component]
-pub fn Heading(store: Store) -> impl IntoView {
-    let headline = localized_memo(store, latency::headline);
-    let shown = Memo::new(move |before: Option<&[String; 2]>| {
-        headline.get().or_else(|| before.cloned()).unwrap_or_default()
-    });
-    let part = move |nth: usize| move || shown.with(|shown| shown[nth].clone());
-    let since = localized_memo(store, latency::since);
+pub fn Panel(store: Store) -> impl IntoView {
+    let close = move || {
+        focus_on("#button-setup");
+        store.setup_open.set(false);
+    };
+    let close_on_escape = move |event: KeyboardEvent| {
+        if event.key() == "Escape" && !event.default_prevented() {
+            close();
+        }
+    };
     view! {
-        <div class="news" role="status">
-            <h1 id="heading" prop:textContent=part(0)></h1>
-            <p class="goal" prop:textContent=part(1)></p>
-        </div>
-        <p class="since" prop:textContent=move || since.get().map(|since| since.join(" · "))></p>
+        <section class="side" aria-label=store.text("setup.name") on:keydown=close_on_escape>
+            <label class="switch">
+                <input type="checkbox" prop:checked=store.shows_latency on:change:target=move |event| store.shows_latency.set(event.target().checked())/>
+                <span>{store.text("setup.latency")}</span>
+            </label>
+            <button type="button" class="press" aria-label=store.text("setup.close") on:click=move |_| close()><Icon name="close"/></button>
+            <Show when=move || store.shows_latency.get() fallback=move || view! { <Setup store/> }><LatencyChart store/></Show>
+            <Sentences store/>
+            <div class="choices">{move || store.open_condition.get().map(|word| view! { <Choices store word/> })}</div>
+        </section>
     }
 }
 
 /// The latency of the latest purchase, with a breakdown by server.
 #[component]
-pub fn LatencyChart(store: Store) -> impl IntoView {
+fn LatencyChart(store: Store) -> impl IntoView {
     let latency = localized_memo(store, latency::latency);
     let of =
         move |select: fn(&Latency) -> String| move || latency.with(|latency| latency.as_ref().map(select));
-    let buyer = Memo::new(move |_| {
-        latency.with(|latency| latency.as_ref().map(|latency| (latency.client, latency.mood)))
-    });
-    let portrait = move || {
-        buyer.get().map(
-            |(client, mood)| view! { <StaticPicture size=(104, 114) shapes=vec![face(client, mood, 1.0)]/> },
-        )
-    };
     let name = move || {
-        let (client, _) = buyer.get()?;
+        let client = latency.with(|latency| Some(latency.as_ref()?.client))?;
         let name = store.words.with_value(|words| words.name(&client.owner().name()));
         Some(store.fill("what-if.wait-time", &args([("name", plain(name))])))
     };
+    let verdict = localized_memo(store, latency::verdict);
+    let verdict = move |nth: usize| move || verdict.get().map(|it| it[nth].clone()).unwrap_or_default();
     let since = localized_memo(store, latency::since);
     let since = move || {
         since.get().into_iter().flatten().map(|fact| view! { <li prop:textContent=fact></li> }).collect_view()
@@ -72,7 +71,6 @@ pub fn LatencyChart(store: Store) -> impl IntoView {
     view! {
         <section class="cost" class:costly=move || latency.with(|latency| latency.as_ref().is_some_and(|latency| latency.is_delayed))>
             <div class="buyer">
-                {portrait}
                 <p>
                     <b prop:textContent=name></b>
                     <span class="latency">
@@ -83,6 +81,7 @@ pub fn LatencyChart(store: Store) -> impl IntoView {
                 </p>
             </div>
             <ReplicaBars store latency/>
+            <p class="verdict" aria-live="polite"><b prop:textContent=verdict(0)></b>" "<span prop:textContent=verdict(1)></span></p>
             <ul class="since">{since}</ul>
         </section>
     }
@@ -133,7 +132,7 @@ fn conditions<T>(store: Store, select: impl Fn(Conditions) -> T) -> Option<T> {
 
 /// The sentences that describe the conditions. Pressing a highlighted word shows its alternatives.
 #[component]
-pub fn Sentences(store: Store) -> impl IntoView {
+fn Sentences(store: Store) -> impl IntoView {
     let sentences = Memo::new(move |_| conditions(store, |conditions| conditions.sentences()));
     let piece = move |piece: Segment| match piece {
         Segment::Text(text) => view! { <span prop:textContent=text></span> }.into_any(),
@@ -192,10 +191,10 @@ fn WordButton(store: Store, word: Word) -> impl IntoView {
     }
 }
 
-/// The other words, in the place of the less important buttons. They stay until the golden word is pressed
+/// The other words. They stay until the golden word is pressed
 /// again, so that one can try them in turn.
 #[component]
-pub fn Choices(store: Store, word: Word) -> impl IntoView {
+fn Choices(store: Store, word: Word) -> impl IntoView {
     let choices =
         Memo::new(move |_| conditions(store, |conditions| conditions.choices(word)).unwrap_or_default());
     let count = Memo::new(move |_| choices.with(Vec::len));
@@ -206,6 +205,7 @@ pub fn Choices(store: Store, word: Word) -> impl IntoView {
             return;
         };
         store.condition_targets.update(|before| *before = chosen_servers.or(std::mem::take(before)));
+        store.shows_latency.update(|shows| *shows |= !commands.is_empty());
         store.dispatch(UiAction::Commands(commands));
         store.dispatch(UiAction::Play);
     };

@@ -135,7 +135,12 @@ impl Playback {
         let goal = self.store.counterexample.with_untracked(|shown| shown.as_ref().map(|shown| shown.at));
         let compares =
             self.store.comparison.with_untracked(Option::is_some) && self.store.stride() == Stride::Story;
-        Viewer { stride: self.store.stride(), speed: self.store.speed.get_untracked(), goal, compares }
+        Viewer {
+            stride: self.store.playing_stride(),
+            speed: self.store.speed.get_untracked(),
+            goal,
+            compares,
+        }
     }
 
     fn show_pace(&self, pace: Pace) {

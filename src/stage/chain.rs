@@ -129,13 +129,13 @@ fn receipt_view(
     Receipt { client, name, mood, told, has, stands_alone }: Receipt,
 ) -> impl IntoView {
     let name = args([("name", plain(name))]);
-    let part = |key, lines: Vec<String>| {
-        view! { <div><dt>{store.fill(key, &name)}</dt>{lines.into_iter().map(|line| view! { <dd>{line}</dd> }).collect_view()}</div> }
+    let part = |key, lines: Vec<(String, bool)>| {
+        view! { <div><dt>{store.fill(key, &name)}</dt>{lines.into_iter().map(|(line, is_lost)| view! { <dd class:lost=is_lost>{line}</dd> }).collect_view()}</div> }
     };
     view! {
         <div class="outcome-for" class:alone=stands_alone>
             {stands_alone.then(|| view! { <StaticPicture size=(100, 116) shapes=vec![face(client, mood, 1.0)]/> })}
-            <dl>{part("chain.told", told)}{part("chain.has", has)}</dl>
+            <dl>{part("chain.told", told)}{part("chain.has", has.into_iter().map(|line| (line, false)).collect())}</dl>
         </div>
     }
 }

@@ -1,15 +1,28 @@
-//! Draws the episode of the home page: its question as the page's heading, and below it the lines, the takeaway
-//! and the hint. `stills.rs` in the site generator writes the same elements.
+//! Draws an episode: its question as the page's heading, and below it the lines, the takeaway and the hint. A
+//! lesson has its own heading. `stills.rs` in the site generator writes the same elements.
 
 use leptos::prelude::*;
 
+use super::raft_view::rule_line::reason;
+use crate::browser::page_config::capabilities;
 use crate::store::{Store, UiAction};
+use crate::widgets::concept::source_link;
 use crate::widgets::frame_memo;
+use model::frame::Stride;
 use scene::text::episode::{EpisodeView, LineView};
 
 /// While a line is chosen, the run is back at its moment, but the whole episode stays.
 fn shown(store: Store) -> Memo<EpisodeView> {
-    let current = frame_memo(store, move |frame| EpisodeView::of(frame, &store.words.read_value()));
+    let current = frame_memo(store, move |frame| {
+        let words = store.words.read_value();
+        let episode = EpisodeView::of(frame, &words)?;
+        let is_prompted = frame.game.as_ref().is_some_and(|game| game.waits || game.ending.is_some());
+        Some(match store.shows_raft() {
+            true => episode.with_step(frame, Stride::Raft, &words),
+            false if store.playing.get() || is_prompted || capabilities().is_home => episode,
+            false => episode.with_step(frame, Stride::Story, &words),
+        })
+    });
     Memo::new(move |_| {
         let held = store.chosen_line.get().map(|chosen| chosen.episode);
         held.or_else(|| current.get().flatten()).unwrap_or_default()
@@ -22,9 +35,10 @@ pub fn Question(store: Store) -> impl IntoView {
     let episode = shown(store);
     let question =
         Memo::new(move |_| episode.with(|it| it.question.clone()).filter(|_| store.shows_episode()));
+    let own = move || store.text(if capabilities().has_what_if { "what-if.heading" } else { "home.heading" });
     view! {
-        <p class="slogan" prop:textContent=move || question.get().map(|_| store.text("home.heading")).unwrap_or_default()></p>
-        <h1 id="heading" prop:textContent=move || question.get().unwrap_or_else(|| store.text("home.heading"))></h1>
+        <p class="slogan" prop:textContent=move || question.get().map(|_| own()).unwrap_or_default()></p>
+        <h1 id="heading" prop:textContent=move || question.get().unwrap_or_else(own)></h1>
     }
 }
 
@@ -32,7 +46,11 @@ pub fn Question(store: Store) -> impl IntoView {
 pub fn Episode(store: Store) -> impl IntoView {
     let episode = shown(store);
     let chosen = Memo::new(move |_| store.chosen_line.with(|it| it.as_ref().map(|it| it.event_number)));
-    let line = move |LineView { event_number, parts }| {
+    let line = move |LineView { event_number, parts, reasons, source }| {
+        let reasons = (!reasons.is_empty() || source.is_some()).then(|| {
+            let reasons = reasons.into_iter().map(|it| reason(store, it)).collect_view();
+            view! { <div class="reasons">{reasons}{source.map(source_link)}</div> }
+        });
         let part = |(text, class): (String, Option<String>)| view! { <span class=class>{text}</span> };
         view! {
             <li>
@@ -43,17 +61,20 @@ pub fn Episode(store: Store) -> impl IntoView {
                 >
                     {parts.into_iter().map(part).collect_view()}
                 </button>
+                {reasons}
             </li>
         }
     };
     let takeaway = Memo::new(move |_| episode.with(|it| it.takeaway.clone()));
     let hint = Memo::new(move |_| match store.changed_word.with(Option::is_some) {
         true => store.text("home.searching"),
+        false if capabilities().has_what_if => store.text("what-if.press"),
         false => episode.with(|it| it.hint.clone()),
     });
-    // Screen readers announce only what is added.
+    // Screen readers announce only what is added. In a lesson, the heading is the status.
+    let role = move || store.lesson.get().is_none().then_some("status");
     view! {
-        <div class="episode" role="status" aria-atomic="false" data-suggests=move || episode.with(|it| it.suggests)>
+        <div class="episode" role=role aria-atomic="false" data-suggests=move || episode.with(|it| it.suggests)>
             <ol><For each=move || episode.with(|it| it.lines.clone()) key=Clone::clone children=line/></ol>
             <p class="takeaway" prop:textContent=move || takeaway.get()></p>
             <p class="hint" prop:textContent=move || hint.get()></p>

@@ -8,8 +8,8 @@ use super::bar_items::{Clock, IconButton};
 use super::view_switch::ViewSwitch;
 use crate::browser::page_config::{attribute, capabilities, set_attribute};
 use crate::browser::toggle_full_screen;
-use crate::controls::AddServer;
 use crate::controls::dropdowns::{Customer, ItemChoice, Speed};
+use crate::controls::{AddServer, MakeSlide};
 use crate::later::{Part, later};
 use crate::store::{Store, UiAction};
 use crate::widgets::focus::focus;
@@ -58,8 +58,9 @@ pub fn OverflowMenu(store: Store) -> impl IntoView {
 #[component]
 pub fn Opened(store: Store) -> impl IntoView {
     on_press_outside(move |_| store.overflow_open.set(false));
-    // The Raft view has its step buttons in the playback bar, and fewer buttons in the row of actions.
+    // The Raft view and the sandbox have their step buttons in the playback bar.
     let is_raft = attribute("data-raft").is_some();
+    let is_sandbox = capabilities().has_what_if;
     let theme = attribute("data-theme").unwrap_or_else(|| "auto".to_string());
     let options = Theme::ALL.map(Theme::name).map(|name| {
         let chosen = name == theme;
@@ -86,7 +87,7 @@ pub fn Opened(store: Store) -> impl IntoView {
     view! {
         <div class="popup">
             <div class="steps">
-                {(!is_raft).then(|| view! {
+                {(!is_raft && !is_sandbox).then(|| view! {
                     <IconButton store key="button.back" icon="back" action=|_| UiAction::Back/>
                     <IconButton store key="button.step" icon="step" action=|_| UiAction::Step/>
                 })}
@@ -96,16 +97,16 @@ pub fn Opened(store: Store) -> impl IntoView {
                     <IconButton store key="button.start-over" icon="start-over" action=|_| UiAction::StartOver/>
                 })}
                 <FullScreen store/>
-                {(store.shows_episode()).then(|| view! { <Clock store/> })}
+                {(store.shows_episode() && capabilities().is_home).then(|| view! { <Clock store/> })}
             </div>
             // Where the switch beside the picture has no room for it.
             {store.abilities().act.then(|| view! { <ViewSwitch store views=&[StageView::Timeline]/> })}
-            {(capabilities().is_embedded || is_raft).then(|| view! { <AddServer store/> })}
-            {capabilities().has_what_if.then(|| view! { <crate::controls::Setup store/> })}
+            {(!is_sandbox).then(|| view! { <AddServer store/> })}
+            // Where the row of actions has no room for it.
+            {is_sandbox.then(|| view! { <MakeSlide store/> })}
             <SymbolKey store/>
             <Speed store/>
-            // The choices for a word of the sandbox take its place below the picture.
-            <Show when=move || is_raft && store.abilities().customers || store.open_condition.with(Option::is_some)><Customer store/></Show>
+            {(is_raft && store.abilities().customers).then(|| view! { <Customer store/> })}
             {store.abilities().customers.then(|| view! { <ItemChoice store/> })}
             <label>
                 <span>{store.text("view.theme")}</span>

@@ -86,7 +86,7 @@ fn a_wrong_vote_leads_to_a_leader_that_overwrites_the_confirmed_purchase() {
         chain.stops[1..].iter().filter_map(|stop| Some(stop.wrong.step.as_ref()?.line.kind)).collect();
     assert_eq!(kinds, [EventKind::Leads, EventKind::Truncates]);
     let receipt = receipt(&chain, &chain.stops.last().unwrap().wrong, &words).unwrap();
-    assert_eq!(receipt.told, ["1 × Legendary Sword (#1): bought"]);
+    assert_eq!(receipt.told, [("1 × Legendary Sword (#1): bought".to_string(), true)]);
     assert_eq!(receipt.has, ["no item", "balance ₩100,000", "Leader A’s log lacks #1."]);
 }
 

@@ -63,7 +63,7 @@ const TAKEOVER: [&str; 5] = [
 
 #[test]
 fn the_arrival_leads_to_a_crash_a_retry_and_the_rule() {
-    let mut screen = Screen::open(Start::lost_receipt(), View::Home);
+    let mut screen = Screen::open(Start::lost_receipt(), View::Episode);
     assert_eq!(
         watch(&mut screen),
         [
@@ -94,7 +94,7 @@ fn the_arrival_leads_to_a_crash_a_retry_and_the_rule() {
 
 #[test]
 fn a_retry_can_come_first() {
-    let mut screen = Screen::open(Start { at: Time::from_ms(6_000), ..Start::lost_receipt() }, View::Home);
+    let mut screen = Screen::open(Start { at: Time::from_ms(6_000), ..Start::lost_receipt() }, View::Episode);
     let cached = ["A finds #1 in its reply cache.", "No. He gets the saved receipt.", "crash"];
     assert_eq!(after(&mut screen, RETRY)[2..], cached);
     assert_eq!(after(&mut screen, Command::CrashLeader)[4..], [TAKEOVER[4], "rule"]);
@@ -102,7 +102,7 @@ fn a_retry_can_come_first() {
 
 #[test]
 fn a_crash_before_the_copies_are_sent_loses_the_order() {
-    let mut screen = Screen::open(Start::lost_receipt(), View::Home);
+    let mut screen = Screen::open(Start::lost_receipt(), View::Episode);
     assert_eq!(
         after(&mut screen, Command::CrashLeader)[4..],
         ["New leader. It never got the order.", "retry"]

@@ -10,6 +10,7 @@ use model::lesson::LessonId;
 use model::shop::Item;
 use model::time::Time;
 use model::wire::{FromWorker, HuntStatus, Start, ToWorker};
+use scene::text::episode::{EpisodeView, LineView};
 use search::parallel_for_each;
 use tests::{CHEOLSU, rule, words};
 
@@ -97,45 +98,90 @@ fn a_long_burst_of_events_ends_slow_motion() {
     assert!(screen.frame.at > Time::from_ms(10_000), "{}", screen.frame.at);
 }
 
-/// Presses only the main button, and measures the time from each press to the next pause.
-#[test]
-fn no_lesson_or_incident_keeps_the_user_waiting() {
-    let (words, lessons) = (words("en"), [LessonId::ALL, LessonId::INCIDENTS].concat());
-    parallel_for_each(0..lessons.len() as u32, |nth| {
-        let start = Start { lesson: Some(lessons[nth as usize]), seed: LessonId::SEED, ..Start::default() };
-        let (mut screen, mut seconds) = (Screen::open(start, View::Story), Vec::new());
-        if !screen.frame.has_cluster() {
-            return;
-        }
-        screen.frame_ms = 1_000.0 / 30.0;
-        for _ in 0..60 {
-            let game = screen.frame.game.clone().expect("a game");
-            let is_resumed = matches!(game.main_button, Some(MainButton::Resume(_)))
-                || game.main_button == Some(MainButton::Move("go".into()));
-            screen.press(match game.main_button {
-                Some(MainButton::Move(name)) => ToWorker::Choose { name },
-                Some(MainButton::Resume(_)) | None => ToWorker::State,
-                Some(ref button) if let Some(start) = button.start() => ToWorker::Load(start.clone()),
-                Some(_) => break,
-            });
-            let (began, game) = (screen.now_ms, screen.frame.game.as_ref().expect("a game"));
-            if is_resumed || !game.waits && game.ending.is_none() {
-                let pauses = |screen: &Screen| screen.frame.game.as_ref().is_some_and(|game| game.pauses);
-                screen.watch(&words, |screen| pauses(screen) || screen.now_ms > began + 90_000.0);
-                seconds.push(((screen.now_ms - began) / 1_000.0).round() as u32);
+/// The longest that the screen may go without a new line or a button, and the longest waits between two presses.
+const SILENCE_MS_MAX: f64 = 5_000.0;
+const LESSON_WAIT_MS_MAX: f64 = 12_000.0;
+const INCIDENT_WAIT_MS_MAX: f64 = 20_000.0;
+
+/// Presses only the main button. Returns the lines that stand at each ending.
+fn play_by_main_button(lesson: LessonId) -> Vec<String> {
+    let start = Start { lesson: Some(lesson), seed: LessonId::SEED, ..Start::default() };
+    let (words, mut screen, mut endings) = (words("en"), Screen::open(start, View::Episode), Vec::new());
+    screen.frame_ms = 1_000.0 / 30.0;
+    let lines = |screen: &Screen| {
+        let episode = EpisodeView::of(&screen.frame, &words).unwrap_or_default();
+        episode.lines.iter().map(LineView::text).collect::<Vec<_>>().join(" ")
+    };
+    let limit = if LessonId::INCIDENTS.contains(&lesson) { INCIDENT_WAIT_MS_MAX } else { LESSON_WAIT_MS_MAX };
+    for _ in 0..60 {
+        let game = screen.frame.game.clone().expect("a game");
+        endings.extend(game.ending.as_ref().map(|ending| format!("{ending}: {}", lines(&screen))));
+        let is_resumed = matches!(game.main_button, Some(MainButton::Resume(_)))
+            || game.main_button == Some(MainButton::Move("go".into()));
+        screen.press(match game.main_button {
+            Some(MainButton::Move(name)) => ToWorker::Choose { name },
+            Some(MainButton::Resume(_)) | None => ToWorker::State,
+            Some(ref button) if let Some(start) = button.start() => ToWorker::Load(start.clone()),
+            Some(_) => break,
+        });
+        let game = screen.frame.game.as_ref().expect("a game");
+        let mut plays = is_resumed || !game.waits && game.ending.is_none();
+        let (began, mut newest) = (screen.now_ms, (lines(&screen), screen.now_ms));
+        while plays {
+            if screen.tick() && lines(&screen) != newest.0 {
+                newest = (lines(&screen), screen.now_ms);
             }
+            assert!(screen.now_ms - newest.1 <= SILENCE_MS_MAX, "{lesson} falls silent after: {}", newest.0);
+            assert!(screen.now_ms - began <= limit, "{lesson} keeps the user waiting: {}", newest.0);
+            plays = screen.frame.game.as_ref().is_some_and(|game| !game.pauses);
         }
-        assert!(screen.frame.game.as_ref().is_some_and(|game| game.is_complete()), "{}", game_name(&screen));
-        println!("{}: {seconds:?}", game_name(&screen));
-        // An incident tells a whole story without a pause.
-        let limit = if LessonId::INCIDENTS.contains(&game_name(&screen)) { 70 } else { 35 };
-        assert!(seconds.iter().all(|seconds| *seconds <= limit), "{}: {seconds:?}", game_name(&screen));
+        println!("{lesson}: {:.1} s, {}", (screen.now_ms - began) / 1_000.0, newest.0);
+    }
+    assert!(screen.frame.game.as_ref().is_some_and(|game| game.is_complete()), "{lesson}");
+    endings
+}
+
+#[test]
+fn every_lesson_and_incident_tells_its_subject_without_keeping_the_user_waiting() {
+    let lessons = [LessonId::ALL, LessonId::INCIDENTS].concat();
+    parallel_for_each(0..lessons.len() as u32, |nth| {
+        let lesson = lessons[nth as usize];
+        let endings = play_by_main_button(lesson);
+        for (_, ending, line) in SUBJECTS.iter().filter(|(of, ..)| *of == lesson) {
+            assert!(
+                endings.iter().any(|it| it.starts_with(ending) && it.contains(line)),
+                "{lesson}: {endings:#?}"
+            );
+        }
     });
 }
 
-fn game_name(screen: &Screen) -> LessonId {
-    screen.frame.game.as_ref().expect("a game").lesson
-}
+/// An ending, and a line that must still stand when it is reached.
+const SUBJECTS: &[(LessonId, &str, &str)] = &[
+    (LessonId::WriteAheadLog, "all-or-nothing", "A applies the purchase from its log."),
+    (LessonId::LeaderAndFollowers, "ask-a", "on to leader A."),
+    (LessonId::Heartbeat, "two-winners", "votes a second time"),
+    (LessonId::Heartbeat, "split", "it has already voted."),
+    (LessonId::GenerationClock, "stepped-down", "A hears of term 2 and steps down."),
+    (LessonId::MajorityQuorum, "too-early", "lacks the confirmed sale."),
+    (LessonId::MajorityQuorum, "safe", "whose log is behind."),
+    (LessonId::HighWaterMark, "too-far", "A commits with 2 of 5 copies."),
+    (LessonId::UpdateQueue, "one-line", "in its queue."),
+    (LessonId::IdempotentReceiver, "twice", "The shop charges him again."),
+    (LessonId::IdempotentReceiver, "receipt", "in its reply cache"),
+    (LessonId::Boss, "overwritten", "votes for E, whose log is newer."),
+    (LessonId::NewMachines, "closed", "A, B and C crash."),
+    (LessonId::StaleReads, "confirmed", "A first asks whether it still leads."),
+    (LessonId::Cloudflare2020, "happened", "A hears of term 2 and steps down."),
+    (LessonId::GitHub2018, "cured", "A hears no majority"),
+    (LessonId::Zeebe5356, "happened", "votes a second time"),
+    (LessonId::KafkaKip101, "happened", "B deletes entries without a conflict."),
+    (LessonId::Etcd35, "happened", "A saves the payment, but not the sword."),
+    (LessonId::MongoDbW1, "happened", "A commits with 1 of 5 copies."),
+    (LessonId::RobustIrc2022, "cured", "A steps down"),
+    (LessonId::NuRaft185, "cured", "B finds the damage"),
+    (LessonId::Raft2015, "cured", "B must first commit an entry of its own."),
+];
 
 #[test]
 fn a_counterexample_reaches_its_violation_soon() {

@@ -43,7 +43,7 @@ const SCREENS: [Screen; 15] = [
     Screen::Raft(1_216.0, 490.0, "ring-caches", 20.0),
     Screen::Raft(1_216.0, 490.0, "logs", 20.0),
     Screen::Raft(1_216.0, 490.0, "ring", 20.0),
-    Screen::Story(Form::Lesson, 2.45),
+    Screen::Story(Form::Wide, 1.55),
     Screen::Story(Form::Wide, 2.2),
     Screen::Story(Form::Narrow, 0.94),
 ];

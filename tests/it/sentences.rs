@@ -155,7 +155,7 @@ fn start(seed: u32, view: View) -> Start {
         1 => scene::rulebook::note::PAPER.to_vec(),
         _ => Vec::new(),
     };
-    let has_real_timing = view == View::Sandbox || view == View::Raft && seed.is_multiple_of(2);
+    let has_real_timing = seed % 3 == 1 || view == View::Raft && seed.is_multiple_of(2);
     Start { rules, ..if has_real_timing { Start::what_if(seed) } else { Start::home(seed) } }
 }
 
@@ -165,7 +165,7 @@ fn no_sentence_is_false_after_random_clicks() {
     // For each pattern, how often it was checked and the first frame that contradicts it.
     let checked = Mutex::new(BTreeMap::<&str, (u32, Option<String>)>::new());
     parallel_for_each(0..sample_size(1_000, 5_000), |seed| {
-        let view = [View::Story, View::Sandbox, View::Raft][seed as usize % 3];
+        let view = [View::Story, View::Story, View::Raft][seed as usize % 3];
         let (mut screen, mut rng) = (Screen::open(start(seed, view), view), Rng::new(seed, 77));
         screen.frame_ms = 100.0;
         let check = |screen: &Screen| {

@@ -151,11 +151,12 @@ fn lesson_texts_are_complete_and_short() {
         for (table, game) in games() {
             needed.extend(needed_by(game).into_iter().map(|name| format!("{table}.{name}")));
         }
+        needed.extend(games().map(|(table, _)| format!("{table}.question")));
         needed.extend(lesson.second_game.as_ref().map(|_| "game.to-second".to_string()));
         let optional = |part: &str| {
             let in_game =
                 part.strip_prefix("game.second.").or(part.strip_prefix("game.")).unwrap_or_default();
-            let starts = ["ask-", "switch", "rule", "meanwhile", "opening-more", "step-", "chart-"];
+            let starts = ["ask-", "switch", "rule", "opening-more", "chart-"];
             starts.iter().any(|start| in_game.starts_with(start))
                 || part.starts_with("term-") && part != "term-1"
                 // Allow the variants of a task that explain a failed attempt.

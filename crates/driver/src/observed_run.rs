@@ -29,7 +29,7 @@ pub(crate) struct Run {
     pub(crate) latency: LatencyTracker,
     pub(crate) changes: ChangeTracker,
     pub(crate) steps: Steps,
-    /// Absent in lessons.
+    /// Absent in a lesson's free play, and where there is no cluster.
     pub(crate) episodes: Option<Episodes>,
     /// How many of the run's commands have been executed.
     pub(crate) commands_done: usize,
@@ -80,7 +80,7 @@ impl Run {
         let goal = challenge.and_then(|lesson| Some((lesson.challenge.as_ref()?.goal)()));
         Run {
             steps: Steps::new(&sim),
-            episodes: start.lesson.is_none().then(Episodes::default),
+            episodes: Episodes::of(start, &sim),
             sim,
             promises,
             story,
@@ -158,7 +158,7 @@ impl Run {
         let report = line.map(|line| Report::new(event, line, decided, changes));
         let line = self.steps.see(&self.sim, event, headline, report);
         if let Some(episodes) = &mut self.episodes {
-            episodes.see(&self.sim, &self.story, event, self.steps.told(event.number).zip(line.as_ref()));
+            episodes.see(&self.sim, &self.story, event, self.steps.told(event.number), line.as_ref());
         }
         if let Some(writer) = &mut self.writer {
             writer.see(&self.sim, event);

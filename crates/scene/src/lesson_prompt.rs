@@ -3,26 +3,16 @@
 
 use model::frame::{ChallengeTask, Frame, GoalDone, MainButton};
 use model::lesson::LessonId;
-use model::words::{Words, plain};
+use model::words::{Args, Words, plain};
 
 use crate::cluster::leader;
 use crate::story_view::crowd;
 use crate::story_view::shopfront::people;
 use crate::text::labels::{args, grouped};
 
-/// The card's sentence and its explanation. `None` if the ordinary headline should show instead, which
-/// in most lessons is the case after the user has made a decision.
+/// The card's sentence and its explanation. `None` while the game plays without offering a move.
 pub fn prompt(frame: &Frame, words: &Words) -> Option<[String; 2]> {
-    let game = frame.game.as_ref()?;
-    let leader = leader(frame).map(|leader| leader.id.to_string()).unwrap_or_default();
-    let buyers = frame.load.as_ref().map_or(0, |load| load.users);
-    let queue_length = frame.load.as_ref().map_or(0, people);
-    let mut args = args([
-        ("server", plain(leader)),
-        ("buyers", plain(grouped(buyers.into()))),
-        ("line", plain(queue_length)),
-    ]);
-    args.extend(crowd::text_args(frame, words));
+    let (game, args) = (frame.game.as_ref()?, values(frame, words));
     let text = |part: String| words.fill(&game.text_key(&part), &args);
     if let Some(ending) = &game.ending {
         return Some([text(format!("ending-{ending}")), text(format!("ending-{ending}-more"))]);
@@ -32,19 +22,7 @@ pub fn prompt(frame: &Frame, words: &Words) -> Option<[String; 2]> {
         words.get(&key).map(|_| words.fill(&key, &args))
     };
     let main = game.main_button.as_ref().and_then(MainButton::name);
-    let Some(first) = main.or(game.moves.first().map(String::as_str)) else {
-        let step_text = if game.commands == 0 {
-            optional_text("opening")
-        } else {
-            optional_text(&format!("step-{}", game.commands))
-        };
-        // From a violation on, the ordinary headline tells what has happened.
-        let is_superseded = frame.promises.iter().any(|promise| promise.broken_at > Some(game.last_command));
-        return step_text
-            .filter(|_| !is_superseded)
-            .or_else(|| optional_text("meanwhile"))
-            .map(|text| [text, String::new()]);
-    };
+    let first = main.or(game.moves.first().map(String::as_str))?;
     // A decision may have its own prompt, for the main button in this chapter or for the move in general.
     let of_chapter =
         game.chapter.iter().filter(|_| main.is_some()).map(|chapter| format!("ask-{first}-{chapter}"));
@@ -54,6 +32,27 @@ pub fn prompt(frame: &Frame, words: &Words) -> Option<[String; 2]> {
         }
     }
     Some([text("opening".to_string()), optional_text("opening-more").unwrap_or_default()])
+}
+
+/// The question that stands above a lesson's lines while it plays. An incident begins with its opening.
+pub fn question(frame: &Frame, words: &Words) -> Option<String> {
+    let game = frame.game.as_ref()?;
+    let has_begun = frame.episode.as_ref().is_none_or(|episode| !episode.lines.is_empty());
+    let is_opening = !has_begun && LessonId::INCIDENTS.contains(&game.lesson);
+    Some(words.fill(&game.text_key(if is_opening { "opening" } else { "question" }), &values(frame, words)))
+}
+
+fn values(frame: &Frame, words: &Words) -> Args {
+    let leader = leader(frame).map(|leader| leader.id.to_string()).unwrap_or_default();
+    let buyers = frame.load.as_ref().map_or(0, |load| load.users);
+    let queue_length = frame.load.as_ref().map_or(0, people);
+    let mut args = args([
+        ("server", plain(leader)),
+        ("buyers", plain(grouped(buyers.into()))),
+        ("line", plain(queue_length)),
+    ]);
+    args.extend(crowd::text_args(frame, words));
+    args
 }
 
 /// The text of each task in the challenge, and whether the task is done.
@@ -74,8 +73,7 @@ pub fn solved(goal: GoalDone, words: &Words) -> String {
 mod tests {
     use super::*;
     use crate::cluster::tests::{frame, words};
-    use model::frame::{Game, Promise, Verdict};
-    use model::promise::PromiseId;
+    use model::frame::Game;
     use model::time::Time;
 
     fn game(moves: &[&str], ending: Option<&str>) -> Game {
@@ -111,22 +109,5 @@ mod tests {
         assert_eq!(sentence_of(in_chapter), text("ask-crash-fix"));
         assert_eq!(sentence_of(game(&[], None)), None);
         assert_eq!(sentence_of(game(&[], Some("split"))), text("ending-split"));
-    }
-
-    #[test]
-    fn a_later_violation_replaces_an_incidents_prompt() {
-        let sentence_of = |ms: i64| {
-            let broken_at = Some(Time::from_ms(ms));
-            let game = Game { lesson: LessonId::GitHub2018, commands: 2, ..game(&[], None) };
-            let promises = vec![Promise {
-                name: PromiseId::DoneIsKept,
-                verdict: Verdict::Broken,
-                broken_at,
-                not_checked: None,
-            }];
-            prompt(&Frame { promises, game: Some(game), ..frame() }, &words("en"))
-        };
-        assert!(sentence_of(0).is_some());
-        assert_eq!(sentence_of(3_000), None);
     }
 }

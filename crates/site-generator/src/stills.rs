@@ -56,15 +56,13 @@ pub fn first_responses(kind: PageKind) -> Option<PrecomputedReplies> {
 
 /// The stage with the page's first frame, drawn once for wide windows and once for phones.
 pub fn still(kind: PageKind, words: &Words) -> Result<Markup> {
-    let form = match kind {
+    let forms = match kind {
         PageKind::Home => return arrival(words),
-        PageKind::Lesson(_) => Form::Lesson,
-        _ => Form::Wide,
+        PageKind::Sandbox => [Form::Home, Form::HomePhone],
+        _ => [Form::Wide, Form::Narrow],
     };
     let frame = first_frame(start(kind))?;
-    Ok(
-        html! { div.stage { (banner(unnamed_note(&frame, words))) (pictures(&frame, [form, Form::Narrow], words)) } },
-    )
+    Ok(html! { div.stage { (banner(unnamed_note(&frame, words))) (pictures(&frame, forms, words)) } })
 }
 
 fn pictures(frame: &Frame, [wide, narrow]: [Form; 2], words: &Words) -> Markup {
@@ -95,7 +93,7 @@ fn arrival(words: &Words) -> Result<Markup> {
 fn episode(frame: &Frame, words: &Words) -> Markup {
     let view = EpisodeView::of(frame, words).unwrap_or_default();
     html! {
-        div.episode data-suggests=(view.suggests) {
+        div.episode role="status" aria-atomic="false" data-suggests=(view.suggests) {
             ol {
                 @for line in &view.lines {
                     li { div { @for (text, class) in &line.parts { span class=[class] { (text) } } } }

@@ -36,7 +36,7 @@ pub fn LessonTitle(store: Store) -> impl IntoView {
         None => view! { <BackToGame store/> }.into_any(),
         Some(lesson) => {
             let (list, name) = match LessonId::INCIDENTS.contains(&lesson) {
-                true => ("../happened/", store.text("happened.link")),
+                true => ("../happened/", store.text(&format!("{lesson}.where"))),
                 false => ("../#patterns", store.text(&format!("{lesson}.link"))),
             };
             view! { <p class="kicker"><a href=list prop:textContent=name></a></p> }.into_any()

@@ -103,7 +103,13 @@ fn unlisted_step(event: &TraceEvent) -> Step {
         key: false,
         stride: Stride::Line,
     };
-    Step { line, explanation: None, changes: Vec::new(), arrival: narration::steps::arrival(event) }
+    Step {
+        past_grounds: Vec::new(),
+        line,
+        explanation: None,
+        changes: Vec::new(),
+        arrival: narration::steps::arrival(event),
+    }
 }
 
 /// Both runs, right after one more event of each.

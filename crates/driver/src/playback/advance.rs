@@ -143,12 +143,14 @@ impl Driver {
         let plays_alone =
             self.game().is_some() && self.ending().is_none() && self.offered_moves().next().is_none();
         let is_prepared = plays_alone || self.run.commands_done < self.commands.len();
+        let told = self.run.episodes.as_ref().zip(self.episodes_before.as_ref());
         Outlook {
             sentence,
             actions: self.run.commands_done,
             until,
             has_end,
             is_prepared,
+            is_repeat: told.is_some_and(|(now, before)| now.repeats(before)),
             heartbeat_us: heartbeat.us(),
         }
     }

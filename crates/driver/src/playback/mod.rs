@@ -34,6 +34,7 @@ use search::{Hunt, Plan, Shrunk};
 use simulation::share::{self, SharedRun, Unreadable};
 use simulation::sim::ENGINE;
 
+use crate::narration::episode::Episodes;
 use latency_causes::LatencyCauses;
 use undo::Version;
 use user_code::code_error;
@@ -75,6 +76,8 @@ pub struct Driver {
     stride: Stride,
     /// Known only while the run plays on undisturbed.
     outlook: Option<Outlook>,
+    /// Those of the same lesson's previous run.
+    episodes_before: Option<Episodes>,
     latency_causes: Option<LatencyCauses>,
     /// The number of the last event sent to the page.
     last_sent_event: u64,
@@ -120,6 +123,7 @@ impl Driver {
             focus: Focus::default(),
             stride: Stride::Raft,
             outlook: None,
+            episodes_before: None,
             latency_causes: None,
             last_sent_event: 0,
             lines_reset: true,
@@ -179,7 +183,8 @@ impl Driver {
             }
             ToWorker::ContinueHunt => return self.continue_hunt(),
             ToWorker::Load(start) => {
-                *self = Driver::of(&start);
+                let before = self.run.episodes.take().filter(|_| start.lesson == self.start.lesson);
+                *self = Driver { episodes_before: before, ..Driver::of(&start) };
                 self.seek(start.at.max(self.opens_at));
             }
             ToWorker::LoadWithinLimits(start) => {

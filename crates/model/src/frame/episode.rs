@@ -4,8 +4,8 @@
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
-use super::{Line, Role, Stuck};
-use crate::ids::ServerId;
+use super::{Answer, Line, Role, Stuck};
+use crate::ids::{ClientId, ServerId};
 use crate::time::Time;
 
 pub const EPISODE_LINES_MAX: usize = 4;
@@ -15,7 +15,7 @@ pub struct Episode {
     pub question: Question,
     /// Oldest first.
     pub lines: Vec<EpisodeLine>,
-    /// Absent until the question is settled.
+    /// Absent until the question is settled. A lesson has its ending instead.
     pub takeaway: Option<Takeaway>,
     /// Present only with a takeaway.
     pub suggestion: Option<Suggestion>,
@@ -41,6 +41,8 @@ pub enum Question {
     Takeover,
     FollowerCrash,
     Return(ServerId),
+    Split,
+    Heal,
     Other,
 }
 
@@ -62,7 +64,7 @@ pub struct Chip {
     pub term: u64,
 }
 
-/// The customer of a fact is Cheolsu. The actions of others are told as [`Fact::Event`].
+/// The customer of a fact is Cheolsu, unless it names one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub enum Fact {
@@ -81,6 +83,26 @@ pub enum Fact {
         leader: ServerId,
         reaches_all: bool,
     },
+    /// The leader has appended an order, and reaches no majority.
+    CannotCopy {
+        leader: ServerId,
+    },
+    /// Like [`Fact::Commits`], for lessons, in which the order may be anybody's and several servers may lead.
+    CommitsWith {
+        leader: ServerId,
+        have: u8,
+        of: u8,
+    },
+    Tells {
+        server: ServerId,
+        client: ClientId,
+        answer: Answer,
+    },
+    /// This many customers of a crowd have their reply.
+    Served {
+        count: u32,
+        of: u32,
+    },
     /// Under a wrong rule, a committed order is not safe.
     Commits {
         have: u8,
@@ -97,8 +119,29 @@ pub enum Fact {
         server: ServerId,
         has_led: bool,
     },
+    CrashTogether {
+        servers: Vec<ServerId>,
+    },
     Restarts {
         server: ServerId,
+    },
+    /// The smaller of two groups.
+    CutOff {
+        servers: Vec<ServerId>,
+    },
+    /// A leader has heard of this newer term.
+    Deposed {
+        server: ServerId,
+        term: u64,
+    },
+    VotesTwice {
+        server: ServerId,
+        candidate: ServerId,
+    },
+    /// The candidate's last entry has a later term than the voter's.
+    VotesForNewer {
+        server: ServerId,
+        candidate: ServerId,
     },
     PreVote {
         server: ServerId,
@@ -116,7 +159,15 @@ pub enum Fact {
         of: u8,
         term: u64,
     },
-    /// Any other step, in the words of the event list.
+    /// It has not committed an entry of its own term, so it may not change the members yet.
+    PostponesChange {
+        leader: ServerId,
+    },
+    /// The new leader lacks a purchase that was confirmed.
+    WinsWithoutSale {
+        leader: ServerId,
+    },
+    /// Any other step, as its line of the event list.
     Event(Box<Line>),
 }
 
@@ -141,6 +192,12 @@ pub enum Takeaway {
         of: u8,
     },
     CaughtUp,
+    /// The leader's side of a partition has this many members.
+    SideCarriesOn {
+        side: u8,
+        of: u8,
+    },
+    Agree,
     Open,
     Stuck(Stuck),
     PaidTwice,

@@ -4,7 +4,7 @@
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
-use super::{Entry, Explanation, Line, MessageKind};
+use super::{Entry, Explanation, Ground, Line, MessageKind};
 use crate::ids::{ClientId, Endpoint, ServerId};
 use crate::time::Time;
 
@@ -16,7 +16,7 @@ pub enum Stride {
     Term,
     /// The steps that the Story view tells.
     Story,
-    /// The lines and the takeaway of an episode. Its lines are among the steps of the Story view.
+    /// The lines and the takeaway of an episode.
     Episode,
     /// Every step: each action, each fault and each decision of a server.
     Raft,
@@ -29,6 +29,8 @@ pub struct Step {
     pub line: Line,
     /// Present if the step is a server's decision.
     pub explanation: Option<Explanation>,
+    /// The explanation's grounds move here once a later event may have changed the values that they cite.
+    pub past_grounds: Vec<Ground>,
     /// The changes that the picture highlights.
     pub changes: Vec<Change>,
     /// Present if the step is the arrival or the loss of a message.
@@ -59,6 +61,8 @@ pub struct Outlook {
     pub has_end: bool,
     /// The run leads somewhere without the user: it has further commands, or is a game that offers no move.
     pub is_prepared: bool,
+    /// A lesson's run has so far had the same lines as the run before it.
+    pub is_repeat: bool,
     /// The time between two heartbeats, in microseconds.
     pub heartbeat_us: u64,
 }

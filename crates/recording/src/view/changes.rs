@@ -11,7 +11,7 @@ use crate::event::Kind;
 pub fn step(run: &Run, upto: usize) -> Option<Step> {
     let line = run.lines(0..upto, 1).pop()?;
     let changes = changes(run, line.event_number as usize - 1).unwrap_or_default();
-    Some(Step { line, explanation: None, changes, arrival: None })
+    Some(Step { past_grounds: Vec::new(), line, explanation: None, changes, arrival: None })
 }
 
 fn changes(run: &Run, nth: usize) -> Option<Vec<Change>> {

@@ -19,7 +19,8 @@ pub struct Receipt {
     pub client: ClientId,
     pub name: String,
     pub mood: Mood,
-    pub told: Vec<String>,
+    /// The flag marks a confirmed purchase that is lost. It is drawn struck out.
+    pub told: Vec<(String, bool)>,
     pub has: Vec<String>,
     /// The customer notices the violation, so the logs need not be shown.
     pub stands_alone: bool,
@@ -31,31 +32,47 @@ pub fn receipt(chain: &Chain, frame: &Frame, words: &Words) -> Option<Receipt> {
     let Stop { wrong, correct } = chain.stops.last()?;
     let harm = |client: &&Client| {
         let same = correct.clients.iter().find(|other| other.id == client.id);
-        (client.account.has_violation, same.is_none_or(|same| told(same, words) != told(client, words)))
+        (
+            client.account.has_violation,
+            same.is_none_or(|same| told(same, &[], words) != told(client, &[], words)),
+        )
     };
-    let id = wrong.clients.iter().rev().filter(|client| !told(client, words).is_empty()).max_by_key(harm)?.id;
+    let id =
+        wrong.clients.iter().rev().filter(|client| !told(client, &[], words).is_empty()).max_by_key(harm)?.id;
     let client = frame.clients.iter().find(|client| client.id == id)?;
-    let mut told = told(client, words);
-    if told.is_empty() {
-        told.push(words.text("chain.no-reply").to_string());
-    }
     let promise = chain.promise;
+    let lost = lost(frame, client).filter(|_| promise == PromiseId::DoneIsKept).unwrap_or_default();
+    let mut told = told(client, &lost, words);
+    if told.is_empty() {
+        told.push((words.text("chain.no-reply").to_string(), false));
+    }
     Some(Receipt {
         client: id,
         name: words.name(&client.name),
         mood: Mood::of(frame, client),
         told,
-        has: versions(promise, frame, client, words).unwrap_or_else(|| has(promise, frame, client, words)),
+        has: versions(promise, frame, client, words).unwrap_or_else(|| has(frame, client, &lost, words)),
         stands_alone: PromiseId::COSTLY.contains(&promise)
             || matches!(promise, PromiseId::LatestIsLatest | PromiseId::SameAccounts),
     })
 }
 
-/// What was requested, and the text key of the answer.
-type Reply = (EntryKind, Item, String);
+/// The confirmed requests that the leader's log lacks. `None` if the frame does not tell.
+fn lost<'a>(frame: &Frame, client: &'a Client) -> Option<Vec<&'a Request>> {
+    let leader = leader(frame).filter(|leader| leader.log.len() as u64 == leader.last_index)?;
+    let is_missing = |request: &&Request| {
+        let id = (Some(client.id), Some(request.number));
+        request.answer == Some(Answer::Done)
+            && leader.log.iter().all(|entry| (entry.client, entry.number) != id)
+    };
+    Some(client.requests.iter().rev().filter(is_missing).collect())
+}
+
+/// What was requested, the text key of the answer, and whether it is lost.
+type Reply = (EntryKind, Item, String, bool);
 
 /// The replies to a customer's requests, with equal ones on one line, and the results of their reads.
-fn told(client: &Client, words: &Words) -> Vec<String> {
+fn told(client: &Client, lost: &[&Request], words: &Words) -> Vec<(String, bool)> {
     let status = |request: &Request| match request.answer {
         None | Some(Answer::Unknown) => "chain.no-reply".to_string(),
         Some(Answer::Done) if request.kind == EntryKind::Sell => "answer.sold".to_string(),
@@ -63,23 +80,31 @@ fn told(client: &Client, words: &Words) -> Vec<String> {
     };
     let mut replies: Vec<(Reply, Vec<&Request>)> = Vec::new();
     for request in client.requests.iter().rev() {
-        let reply = (request.kind, request.item, status(request));
+        let reply = (request.kind, request.item, status(request), lost.contains(&request));
         match replies.iter_mut().find(|(known, _)| *known == reply) {
             Some((_, requests)) => requests.push(request),
             None => replies.push((reply, vec![request])),
         }
     }
-    let line = |((kind, item, status), requests): (Reply, Vec<&Request>)| {
+    let line = |((kind, item, status, is_lost), requests): (Reply, Vec<&Request>)| {
         let goods = goods(item, requests.iter().map(|request| i64::from(request.count)).sum(), words);
         let values =
             [("goods", plain(goods)), ("numbers", plain(numbers(&requests))), ("reply", word(status))];
-        words.fill(if kind == EntryKind::Sell { "chain.sale-reply" } else { "chain.reply" }, &args(values))
+        (
+            words.fill(
+                if kind == EntryKind::Sell { "chain.sale-reply" } else { "chain.reply" },
+                &args(values),
+            ),
+            is_lost,
+        )
     };
     // A frame has only the newest requests.
     let earlier = client.requests.last().filter(|oldest| oldest.number > 1).map(|_| "…".to_string());
     let balance = client.last_view.as_ref().map(|view| balance(view.money, words));
     let stock = client.last_stock.as_ref().map(|view| stock(&view.items, words));
-    earlier.into_iter().chain(replies.into_iter().map(line)).chain(balance).chain(stock).collect()
+    let kept = |text: Option<String>| text.map(|text| (text, false));
+    let replies = replies.into_iter().map(line);
+    kept(earlier).into_iter().chain(replies).chain(kept(balance)).chain(kept(stock)).collect()
 }
 
 fn numbers(requests: &[&Request]) -> String {
@@ -93,21 +118,18 @@ fn numbers(requests: &[&Request]) -> String {
 
 /// The customer's account, the confirmed requests that the leader lacks, and the stock if the customer has
 /// read it.
-fn has(promise: PromiseId, frame: &Frame, client: &Client, words: &Words) -> Vec<String> {
+fn has(frame: &Frame, client: &Client, lost: &[&Request], words: &Words) -> Vec<String> {
     let mut lines = account(client.account.money, &client.account.items, words);
     let Some(leader) = leader(frame) else { return lines };
-    let is_missing = |request: &&Request| {
-        let id = (Some(client.id), Some(request.number));
-        request.answer == Some(Answer::Done)
-            && leader.log.iter().all(|entry| (entry.client, entry.number) != id)
-    };
-    let missing: Vec<&Request> = client.requests.iter().rev().filter(is_missing).collect();
-    let shows_whole_log = leader.log.len() as u64 == leader.last_index;
-    if promise == PromiseId::DoneIsKept && shows_whole_log && !missing.is_empty() {
-        lines.push(words.fill(
-            "chain.missing",
-            &args([("numbers", plain(numbers(&missing))), ("server", plain(leader.id))]),
-        ));
+    if !lost.is_empty() {
+        // With other purchases in it, the account may hold more than on the correct side, and hide the loss.
+        lines.retain(|_| client.requests.len() == lost.len());
+        lines.push(
+            words.fill(
+                "chain.missing",
+                &args([("numbers", plain(numbers(lost))), ("server", plain(leader.id))]),
+            ),
+        );
     }
     let shop = frame.accounts.iter().find(|copy| copy.server == leader.id && copy.owner == "shop");
     lines.extend(shop.filter(|_| client.last_stock.is_some()).map(|shop| stock(&shop.items, words)));

@@ -58,6 +58,11 @@ pub fn side_bubble(text: &str, side: f64) -> Vec<Shape> {
     bubble_with(path_shape("bubble", "M8 -9 L-14 2 L8 9 Z").with("transform", transform), text)
 }
 
+/// Draws a speech bubble centred on the origin, below its speaker.
+pub fn bubble_below(text: &str) -> Vec<Shape> {
+    bubble_with(path_shape("bubble", "M-16 -14 L-12 -28 L2 -16 Z"), text)
+}
+
 fn bubble_with(point: Shape, text: &str) -> Vec<Shape> {
     let body = Rect::around(Point::default(), 2.0 * bubble_half_width(text), 36.0);
     vec![

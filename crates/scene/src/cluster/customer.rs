@@ -107,7 +107,7 @@ pub fn customers(scene: &Scene, words: &Words) -> Vec<Shape> {
 
 fn customer(client: &ClientShape, words: &Words) -> Shape {
     let (size, mut shapes) = match client.seat.style {
-        CustomerStyle::Large | CustomerStyle::Tall => ("large", large(client, words)),
+        CustomerStyle::Tall => ("large", large(client, words)),
         CustomerStyle::Corner => ("corner", in_a_corner(client, 0.8, words)),
         CustomerStyle::SmallCorner => ("corner small", in_a_corner(client, 0.52, words)),
         CustomerStyle::Row => ("large row", in_a_row(client, words)),
@@ -128,7 +128,7 @@ fn customer(client: &ClientShape, words: &Words) -> Shape {
 
 fn large(client: &ClientShape, words: &Words) -> Vec<Shape> {
     // The texts go beside the face or below it.
-    let (x, y) = if client.seat.style == CustomerStyle::Large { (122.0, 4.0) } else { (0.0, 120.0) };
+    let (x, y) = (0.0, 120.0);
     let transform = translate(Point::new(x, y));
     let texts = vec![
         line("name", 0.0, 18.0, name(client, words)),
@@ -209,7 +209,6 @@ fn speech_bubble(speech: &Speech, seat: &Seat, words: &Words) -> Shape {
 /// The midpoint of the speech bubble's left edge, relative to the customer's corner.
 const fn beside_face(style: CustomerStyle) -> Point {
     match style {
-        CustomerStyle::Large => Point::new(118.0, -16.0),
         CustomerStyle::Corner => Point::new(90.0, 20.0),
         CustomerStyle::SmallCorner => Point::new(60.0, 15.0),
         CustomerStyle::Row => Point::new(168.0, -2.0),
@@ -387,9 +386,7 @@ mod tests {
 
     #[test]
     fn customer_speech_bubble_covers_no_server() {
-        for (form, customers) in
-            [Form::Lesson, Form::Wide, Form::Narrow].map(|form| [(form, 1), (form, 2)]).concat()
-        {
+        for (form, customers) in [Form::Wide, Form::Narrow].map(|form| [(form, 1), (form, 2)]).concat() {
             let clients: Vec<ClientId> = (1..=customers).map(ClientId::of_customer).collect();
             let layout = Layout::new(form, 5, &clients);
             for Seat { style, scale, corner, .. } in clients.iter().filter_map(|id| layout.seat(*id)) {

@@ -4,7 +4,7 @@
 use model::frame::{Entry, Role, Server};
 use model::words::Words;
 
-use super::bubble::{bubble, bubble_half_width, side_bubble};
+use super::bubble::{bubble, bubble_below, bubble_half_width, side_bubble};
 use super::message::{CHECK, receipt};
 use super::{
     Face, Gaze, LinkKind, LinkShape, Scene, ServerShape, Speech, clock_badges, customer, floor, motion,
@@ -84,6 +84,10 @@ pub fn server(server: &ServerShape, words: &Words) -> Vec<Shape> {
             || server.at.y < 100.0 * server.scale;
         let (position, bubble) = match is_beside {
             true => (Point::new(side * (62.0 + half), -2.0), side_bubble(&text, side)),
+            // Above, it would cover the balance of the server at the top.
+            false if matches!(speech, Speech::Balance(_)) => {
+                (Point::new(0.0, 50.0 + 22.0 * larger), bubble_below(&text))
+            }
             false => (Point::new(0.0, -34.0 - 36.0 * larger), bubble(&text, 0.0)),
         };
         shapes.push(group(class, bubble).with("transform", at_corner(position)));

@@ -39,6 +39,17 @@ pub fn groups(frame: &Frame) -> Vec<Vec<ServerId>> {
     groups
 }
 
+/// The groups that "Split network" begins with: the present ones, or else the largest minority around the leader.
+pub fn suggested_groups(frame: &Frame) -> Vec<Vec<ServerId>> {
+    let groups = groups(frame);
+    let [all] = groups.as_slice() else { return groups };
+    let first = all.iter().position(|id| super::leader(frame).is_some_and(|leader| leader.id == *id));
+    let mut minority = all.clone();
+    minority.rotate_left(first.unwrap_or(0));
+    let majority = minority.split_off(((all.len() - 1) / 2).max(1));
+    vec![majority, minority]
+}
+
 pub fn wall(frame: &Frame, layout: &Layout) -> Option<Wall> {
     spokes(frame, layout).or_else(|| chord(frame, layout))
 }

@@ -3,7 +3,7 @@
 //!
 //! Each sentence stays long enough to be read, and each message flies long enough to be seen. Once the
 //! sentence has been read, the pacer hurries to the next one. If steps keep coming, it gives up on showing
-//! each of them.
+//! each of them. A lesson's lines keep a fixed rhythm, whatever happens between them.
 
 use model::frame::{Frame, Outlook, Packet, Role, Stride};
 use model::ids::Endpoint;
@@ -17,6 +17,9 @@ const LINE_MS: f64 = 2_000.0;
 const DETAIL_MS: f64 = 1_000.0;
 /// After a line of an episode, the run takes this long to pick up speed, so that its moment can be seen.
 const MOMENT_MS: f64 = 700.0;
+/// The time from one line of a lesson to the next, and the same while the run repeats the previous one.
+const LESSON_LINE_MS: f64 = 1_800.0;
+const REPEAT_MS: f64 = 900.0;
 const MESSAGE_MS: f64 = 600.0;
 const HEARTBEAT_MS: f64 = 400.0;
 /// How long a wait takes after its sentence has been read.
@@ -120,12 +123,14 @@ impl Pacer {
         self.count_time(outlook, is_rest, elapsed_ms);
 
         let patience = ((PATIENCE_MS - self.busy_ms) / 1_000.0).clamp(-8.0, 0.0).exp2();
-        // A game tells each action in words of its own, which stay while its consequences play.
-        let is_detail = viewer.stride == Stride::Raft || frame.game.is_some();
+        let is_lesson =
+            viewer.stride == Stride::Episode && frame.game.as_ref().is_some_and(|game| game.ending.is_none());
+        let line_ms = if outlook.is_repeat { REPEAT_MS } else { LESSON_LINE_MS };
         let reading_ms = match (viewer.compares, self.is_action) {
             (true, true) => DETAIL_MS,
             (true, false) => 0.0,
-            (false, false) if is_detail => DETAIL_MS,
+            _ if is_lesson => 0.8 * line_ms,
+            (false, false) if viewer.stride == Stride::Raft => DETAIL_MS,
             (false, _) => LINE_MS,
         };
         let unread_ms = reading_ms * patience - self.shown_ms;
@@ -146,7 +151,12 @@ impl Pacer {
             _ => Pace::Slow,
         };
         let lingers = viewer.stride == Stride::Episode && !self.is_action && outlook.has_end;
-        let speed = if lingers { speed * (self.shown_ms / MOMENT_MS).min(1.0).powi(2) } else { speed };
+        let moment = if lingers { (self.shown_ms / MOMENT_MS).min(1.0).powi(2) } else { 1.0 };
+        let speed = speed * moment;
+        let needed = needed_speed(left_ms, line_ms - self.shown_ms, outlook);
+        let speed =
+            if is_lesson && (is_prepared || outlook.has_end) { speed.max(needed * moment) } else { speed };
+        self.pace = if is_lesson && speed > 1.0 { Pace::Fast } else { self.pace };
         (speed, (unread_ms > 0.0).then(|| outlook.until - Span::from_us(1)))
     }
 
@@ -159,6 +169,13 @@ impl Pacer {
         self.busy_ms = if has_acted || is_rest { 0.0 } else { self.busy_ms + elapsed_ms };
         self.hurry.take_if(|_| before != Some(outlook));
     }
+}
+
+/// The speed that covers `left_ms` of the run in `time_ms`. It is highest at first, so that the messages which
+/// lead to the next line can be seen.
+fn needed_speed(left_ms: f64, time_ms: f64, outlook: Outlook) -> f64 {
+    let haste = (4_000.0 * left_ms / outlook.heartbeat_us as f64).clamp(1.0, 4.0);
+    haste * left_ms / time_ms.max(FRAME_MS_MAX)
 }
 
 /// The user's speed, or that of a run that has no steps to follow.

@@ -1,31 +1,19 @@
 //! The results shown in the sandbox: the latency of the newest purchase, the time that each replica
-//! took, and a headline that names the cause of any delay. The user sets the conditions through the
+//! took, and a sentence that names the cause of any delay. The user sets the conditions through the
 //! sentences in `conditions.rs`.
 
-use model::frame::{Condition, DiskSpeed, Frame, HeadlineKind, Purchase, Role, Server, WhatIf};
+use model::frame::{Condition, DiskSpeed, Frame, Purchase, Role, Server, WhatIf};
 use model::ids::{ClientId, ServerId};
 use model::words::{Args, Words, plain};
 
-use crate::cluster::customer::Mood;
 use crate::cluster::layout::remote_region;
-use crate::text;
 use crate::text::labels::args;
 
-/// The sandbox's headline and its explanation. Once a purchase is over, it says what has delayed it.
-pub fn headline(frame: &Frame, words: &Words) -> Option<[String; 2]> {
+/// What has delayed the newest purchase, and an explanation. `None` until it is over, or if no condition applies.
+pub fn verdict(frame: &Frame, words: &Words) -> Option<[String; 2]> {
     let sandbox = frame.what_if.as_ref()?;
-    let [sentence, detail] = text::headline::headline(frame, words)?;
-    let own = |key: &str| words.text(&format!("what-if.{key}")).to_string();
-    let purchase = sandbox.purchase.as_ref().filter(|purchase| purchase.replied_at.is_some());
-    let latency = purchase.and_then(|purchase| explain_latency(frame, sandbox, purchase, words));
-    Some(match (&frame.headline.as_ref()?.0, latency) {
-        (HeadlineKind::Stuck(_), _) => [own("closed"), sentence],
-        (HeadlineKind::Served { .. } | HeadlineKind::Heartbeats { .. }, Some(latency)) => latency,
-        (HeadlineKind::Heartbeats { .. }, None) if frame.servers.iter().all(is_healthy) => {
-            [own("normal"), own("normal-more")]
-        }
-        _ => [sentence, detail],
-    })
+    let purchase = sandbox.purchase.as_ref().filter(|purchase| purchase.replied_at.is_some())?;
+    explain_latency(frame, sandbox, purchase, words)
 }
 
 /// Explains how distance, packet loss or a slow disk affected the purchase. `None` if none of them
@@ -96,7 +84,6 @@ pub fn since(frame: &Frame, words: &Words) -> Option<[String; 3]> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Latency {
     pub client: ClientId,
-    pub mood: Mood,
     pub number: String,
     pub unit: String,
     pub is_delayed: bool,
@@ -154,11 +141,6 @@ pub fn latency(frame: &Frame, words: &Words) -> Option<Latency> {
     let is_delayed = !sandbox.delay_causes.is_empty() && purchase.replied_at.is_some();
     Some(Latency {
         client: purchase.client,
-        mood: match purchase.replied_at {
-            _ if sandbox.is_unavailable => Mood::Shocked,
-            Some(_) if !is_delayed => Mood::Happy,
-            _ => Mood::Waiting,
-        },
         number,
         unit: words.text(&format!("what-if.{unit}")).to_string(),
         is_delayed,
@@ -201,27 +183,23 @@ pub(crate) mod tests {
             delay_causes: costly.to_vec(),
             ..WhatIf::default()
         };
-        let headline = Some((HeadlineKind::Heartbeats { leader: id("A") }, Time::ZERO));
-        let mut frame = Frame { what_if: Some(what_if), headline, ..frame() };
+        let mut frame = Frame { what_if: Some(what_if), ..frame() };
         frame.servers[4].role = Role::Follower;
         frame
     }
 
     #[test]
-    fn the_headline_says_where_the_last_needed_copy_was() {
+    fn the_verdict_says_where_the_last_needed_copy_was() {
         let words = words("en");
-        let sentence_of = |frame: &Frame| headline(frame, &words).expect("it is over")[0].clone();
-        assert_eq!(sentence_of(&sold_by(["A", "B", "C"], &[], &[])), "The shop is running normally.");
+        let sentence_of = |frame: &Frame| verdict(frame, &words).expect("it is over")[0].clone();
+        assert_eq!(verdict(&sold_by(["A", "B", "C"], &[], &[]), &words), None);
         assert_eq!(
             sentence_of(&sold_by(["A", "B", "C"], &["D", "E"], &[])),
             "2 distant servers add no latency."
         );
-        let mut frame = sold_by(["A", "B", "C"], &[], &[]);
-        frame.servers[3].role = Role::Down;
-        assert_eq!(sentence_of(&frame), "A sends heartbeats to show that it is alive.", "a server is down");
         let mut frame = sold_by(["B", "C", "D"], &["D", "E"], &[Condition::Disk, Condition::Distance]);
         frame.servers[0].disk_speed = DiskSpeed::Hangs;
-        let [sentence, why] = headline(&frame, &words).expect("it is over");
+        let [sentence, why] = verdict(&frame, &words).expect("it is over");
         assert_eq!(sentence, "Every purchase now waits for a distant server.");
         assert_eq!(why, "A commit needs 3 copies, but each region has only 2 working disks.");
         frame.what_if.as_mut().expect("the sandbox").regions.clear();

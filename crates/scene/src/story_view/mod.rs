@@ -43,8 +43,10 @@ pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
             ..Scene::default()
         };
     }
-    let servers: Vec<ServerShape> =
+    let mut servers: Vec<ServerShape> =
         frame.servers.iter().filter_map(|server| server_shape(frame, server, layout)).collect();
+    // In a column of servers, a bubble would cover the neighbour.
+    servers.iter_mut().filter(|_| layout.log_area.is_some()).for_each(|server| server.speech = None);
     // Conflicting balances take the place of the counts, because they matter more.
     let is_disputed = servers.iter().any(|server| matches!(server.speech, Some(Speech::Balance(_))));
     let corner = layout.corners().filter(|_| !is_disputed && !layout.form.is_comparison());

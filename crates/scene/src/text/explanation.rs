@@ -9,7 +9,7 @@ use super::headline::{headline, of_line};
 /// Encloses the bold values in the text of a reason.
 const BOLD: char = '*';
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct RuleLine {
     pub decision: String,
     pub source: Option<Source>,
@@ -33,13 +33,13 @@ impl RuleLine {
     }
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Source {
     pub label: String,
     pub url: String,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Reason {
     /// The pieces of the sentence. The flag marks a value, which is set in bold.
     pub parts: Vec<(String, bool)>,
@@ -84,7 +84,7 @@ pub fn pins(frame: &Frame) -> impl Iterator<Item = Pin> {
         .flat_map(|ground| ground.pins.iter().copied())
 }
 
-fn reason(ground: &Ground, args: &Args, words: &Words) -> Reason {
+pub(super) fn reason(ground: &Ground, args: &Args, words: &Words) -> Reason {
     let text = words.fill(&ground.text, args);
     let parts = text.split(BOLD).enumerate().filter(|(_, part)| !part.is_empty());
     Reason {

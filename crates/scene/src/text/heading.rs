@@ -1,11 +1,12 @@
-//! Chooses the one sentence that stands above or below the picture wherever no episode is told: in lessons, in
+//! Chooses the one sentence that stands above or below the picture in lessons, in
 //! the Raft view and in frames.
 
-use model::frame::Frame;
+use model::frame::{Frame, Stride};
 use model::lesson::LessonId;
 use model::time::Time;
 use model::words::Words;
 
+use super::episode::{EpisodeView, LineView};
 use super::explanation::rule_line;
 use super::headline::headline;
 use crate::lesson_prompt;
@@ -22,6 +23,8 @@ pub struct Context {
     /// The queue length that the user has bet on in lesson 1.
     pub bet: Option<u32>,
     pub shows_raft: bool,
+    /// The user steps by hand, or has paused.
+    pub is_paused: bool,
     /// The page keeps its opening text until the first step from this time on.
     pub opened_at: Option<Time>,
     /// The opening text outside lessons.
@@ -56,11 +59,26 @@ pub fn is_replay_over(frame: &Frame) -> bool {
 
 fn of_game(frame: &Frame, context: &Context, words: &Words) -> Option<[String; 2]> {
     let game = frame.game.as_ref()?;
-    let prompt = || lesson_prompt::prompt(frame, words);
+    let newest_line = || {
+        let episode = EpisodeView::of(frame, words)?;
+        let episode =
+            if context.is_paused { episode.with_step(frame, Stride::Story, words) } else { episode };
+        episode.lines.last().map(LineView::text)
+    };
+    // While a lesson plays, the newest line explains its question. The Raft view tells each step instead.
+    let question = || {
+        let question = lesson_prompt::question(frame, words).filter(|_| !context.shows_raft)?;
+        Some([question, newest_line().unwrap_or_default()])
+    };
+    let prompt = || lesson_prompt::prompt(frame, words).or_else(question);
     match &context.replay {
         // While the answer plays, the user has no moves to make, so keep showing the question.
-        Some(Replay::Answer(question)) if !is_replay_over(frame) => Some(alone(question)),
-        Some(Replay::Fix) if !is_replay_over(frame) => Some(alone(words.text("slide.fix-plays"))),
+        Some(Replay::Answer(question)) if !is_replay_over(frame) => {
+            Some([question.clone(), newest_line().unwrap_or_default()])
+        }
+        Some(Replay::Fix) if !is_replay_over(frame) => {
+            Some([words.text("slide.fix-plays").to_string(), newest_line().unwrap_or_default()])
+        }
         // An ending with moves left suggests what to try next. Omit that suggestion in the answer.
         Some(Replay::Answer(_)) if !game.moves.is_empty() => prompt().map(|[text, _]| alone(text)),
         _ if context.hides_question && game.ending.is_none() => {

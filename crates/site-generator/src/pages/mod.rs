@@ -29,6 +29,7 @@ use base64::engine::general_purpose::STANDARD;
 use driver::lesson::Lesson;
 use maud::{Markup, html};
 use model::decisions::Decision;
+use model::lesson::LessonId;
 use model::wire::pack;
 use model::words::Words;
 use scene::rulebook::{CONCEPTS, RulebookState, SENTENCES};
@@ -318,16 +319,16 @@ pub fn heading(words: &Words, kind: PageKind) -> Markup {
     let text = |part: &str| words.text(&format!("{name}.{part}"));
     let (heading, goal) = match kind {
         PageKind::Bug(_) => ("link", "description"),
-        PageKind::Sandbox => ("normal", "normal-more"),
         _ => ("heading", "goal"),
     };
     html! {
-        @if let PageKind::Lesson(_) = kind {
-            p.kicker { a href="../#patterns" { (text("link")) } }
+        @if let PageKind::Lesson(id) = kind {
+            @let (list, name) = if LessonId::INCIDENTS.contains(&id) { ("../happened/", "where") } else { ("../#patterns", "link") };
+            p.kicker { a href=(list) { (text(name)) } }
             h1 #heading { (sentence_spans(&sentences(text("game.opening")))) }
         } @else {
             h1 #heading { (text(heading)) }
-            @if kind != PageKind::Home { p.goal { (text(goal)) } }
+            @if !matches!(kind, PageKind::Home | PageKind::Sandbox) { p.goal { (text(goal)) } }
         }
         @if kind.has_simulation() { (noscript_note(words)) }
     }

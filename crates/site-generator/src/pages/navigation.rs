@@ -1,5 +1,5 @@
-//! The site's navigation, grouped by audience. The same links form the menus in the header of every page
-//! and the three columns on the home page. The menus are popovers, so they need no script.
+//! The site's navigation, grouped by task. The same links form the menus in the header of every page
+//! and the columns on the home page. The menus are popovers, so they need no script.
 
 use maud::{Markup, html};
 use model::lesson::LessonId;
@@ -7,14 +7,31 @@ use model::words::toml_loader::Language;
 
 use crate::routes::{PageKind, Route};
 
-/// Each audience's text key and pages. The home page stands for its list of lessons.
-const AUDIENCES: [(&str, &[PageKind]); 3] = [
+/// A page, and the ID of the part that the link leads to.
+type Link = (PageKind, Option<&'static str>);
+
+/// Each task's text key and links. In the header, a task with one link has no menu.
+const TASKS: [(&str, &[Link]); 5] = [
     (
-        "students",
-        &[PageKind::Home, PageKind::Rulebook, PageKind::Editor, PageKind::Exercises, PageKind::Glossary],
+        "learn",
+        &[
+            (PageKind::Home, Some("patterns")),
+            (PageKind::Lecturers, Some("animation")),
+            (PageKind::Glossary, None),
+        ],
     ),
-    ("lecturers", &[PageKind::Lecturers, PageKind::Homework]),
-    ("engineers", &[PageKind::Sandbox, PageKind::Incidents, PageKind::YourRaft, PageKind::Evidence]),
+    (
+        "experiment",
+        &[
+            (PageKind::Sandbox, None),
+            (PageKind::Rulebook, None),
+            (PageKind::Editor, None),
+            (PageKind::Incidents, None),
+        ],
+    ),
+    ("practice", &[(PageKind::Exercises, None)]),
+    ("teach", &[(PageKind::Lecturers, None), (PageKind::Homework, None)]),
+    ("your-raft", &[(PageKind::YourRaft, None)]),
 ];
 
 pub struct Navigation<'a> {
@@ -35,8 +52,7 @@ impl Navigation<'_> {
                     (icon("M4 7h16M4 12h16M4 17h16"))
                 }
                 nav #pages popover aria-label=(label) {
-                    a.lessons href=(self.target(PageKind::Home)) { (self.text("site.lessons")) }
-                    @for (audience, pages) in AUDIENCES { (self.menu(audience, pages)) }
+                    @for (task, links) in TASKS { (self.menu(task, links)) }
                     @for other in languages {
                         @if other.lang != self.language.lang { (self.language_link(other)) }
                     }
@@ -45,12 +61,12 @@ impl Navigation<'_> {
         }
     }
 
-    /// The three columns on the home page.
+    /// The columns on the home page.
     pub fn columns(&self) -> Markup {
         html! {
-            section.below.audiences {
-                @for (audience, pages) in AUDIENCES {
-                    div { h2 { (self.text(&format!("navigation.{audience}"))) } (self.links(pages)) }
+            section.below.by-task {
+                @for (task, links) in TASKS {
+                    div { h2 { (self.text(&format!("navigation.{task}"))) } (self.links(links)) }
                 }
             }
         }
@@ -66,34 +82,42 @@ impl Navigation<'_> {
     }
 
     /// A button and the list that it opens. The phone's menu shows the list's heading instead of the button.
-    fn menu(&self, audience: &str, pages: &[PageKind]) -> Markup {
-        let name = self.text(&format!("navigation.{audience}"));
+    fn menu(&self, task: &str, links: &[Link]) -> Markup {
+        let name = self.text(&format!("navigation.{task}"));
         html! {
-            div.audience {
-                button type="button" popovertarget={ "for-" (audience) } { (name) (icon("M5 9L12 16L19 9")) }
-                div id={ "for-" (audience) } popover { strong { (name) } (self.links(pages)) }
+            @if let [only] = links {
+                a href=(self.target(*only)) aria-current=[self.current(*only)] { (name) }
+            } @else {
+                div.menu-of-task {
+                    button type="button" popovertarget={ "to-" (task) } { (name) (icon("M5 9L12 16L19 9")) }
+                    div id={ "to-" (task) } popover { strong { (name) } (self.links(links)) }
+                }
             }
         }
     }
 
-    fn links(&self, pages: &[PageKind]) -> Markup {
-        html! { @for page in pages { (self.link(*page)) } }
+    fn links(&self, links: &[Link]) -> Markup {
+        html! { @for link in links { (self.link(*link)) } }
     }
 
     /// A page's name and a few words about it.
-    fn link(&self, to: PageKind) -> Markup {
-        let name = match to {
-            PageKind::Home => "site.lessons".to_string(),
-            PageKind::Lecturers => "navigation.questions".to_string(),
-            _ => format!("{}.link", to.name()),
+    fn link(&self, link: Link) -> Markup {
+        let name = match link {
+            (PageKind::Home, _) => "site.lessons".to_string(),
+            (_, Some(part)) => format!("navigation.{part}"),
+            (PageKind::Lecturers, None) => "navigation.questions".to_string(),
+            (page, None) => format!("{}.link", page.name()),
         };
-        let about = self.text(&format!("navigation.about.{}", to.name()));
-        let is_current = to == self.page && to != PageKind::Home;
+        let about = self.text(&format!("navigation.about.{}", link.1.unwrap_or(link.0.name())));
         html! {
-            a href=(self.target(to)) aria-current=[is_current.then_some("page")] {
+            a href=(self.target(link)) aria-current=[self.current(link)] {
                 b { (self.text(&name)) } " " span { (about) }
             }
         }
+    }
+
+    fn current(&self, link: Link) -> Option<&'static str> {
+        (link == (self.page, None)).then_some("page")
     }
 
     /// The name of a language is written in that language.
@@ -103,14 +127,12 @@ impl Navigation<'_> {
         html! { a.language href=(url) hreflang=(other.lang) lang=(other.lang) { (name) } }
     }
 
-    /// The URL that the navigation opens for a page.
-    fn target(&self, kind: PageKind) -> String {
-        let suffix = match kind {
-            PageKind::Home => "#patterns",
-            PageKind::Sandbox => "?view=raft",
-            _ => "",
-        };
-        self.url(kind) + suffix
+    fn target(&self, (page, part): Link) -> String {
+        match part {
+            Some(part) => format!("{}#{part}", self.url(page)),
+            None if page == PageKind::Sandbox => self.url(page) + "?view=raft",
+            None => self.url(page),
+        }
     }
 
     fn url(&self, kind: PageKind) -> String {

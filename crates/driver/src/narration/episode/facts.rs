@@ -8,7 +8,7 @@ use simulation::sim::{Cause, Detail, Sim, TraceEvent};
 
 use super::takeaway::newest_request;
 use super::{CHEOLSU, Episodes};
-use crate::narration::steps::state::candidates;
+use crate::narration::steps::state::{candidates, reaches_majority};
 
 impl Episodes {
     pub(super) fn fact(
@@ -32,7 +32,11 @@ impl Episodes {
             _ => (),
         }
         match *told {
-            _ if let Some(win) = win(sim, event) => Some(win),
+            _ if line.server == sim.leader()
+                && let Some(win) = win(sim, event) =>
+            {
+                Some(win)
+            }
             HeadlineKind::RequestLost { client: CHEOLSU, server } if !sim.is_up(server) => {
                 self.missed.get_or_insert(server);
                 None
@@ -43,13 +47,7 @@ impl Episodes {
             {
                 Some(Fact::Detour { down: self.missed.take()?, leader })
             }
-            HeadlineKind::Copying { leader } => {
-                let reaches = |id: ServerId| {
-                    sim.is_up(id) && sim.network().is_open(Endpoint::Server(leader), Endpoint::Server(id))
-                };
-                let reaches_all = sim.servers().all(|(id, _)| id == leader || reaches(id));
-                Some(Fact::Copies { leader, reaches_all })
-            }
+            HeadlineKind::Copying { leader } => copies(sim, leader),
             // The line says "it", which is Cheolsu's newest order.
             HeadlineKind::Sold { leader, index, have, of, is_saved } => {
                 let sold = sim.node(leader)?.log().get(Index(index))?.payload.request()?;
@@ -69,9 +67,7 @@ impl Episodes {
             }
             HeadlineKind::PreVote { server } if !self.has(is_election) => Some(Fact::PreVote { server }),
             HeadlineKind::Campaign { server } => self.campaign(sim, event, server),
-            HeadlineKind::Event(_) if matches!(line.kind, EventKind::StepsDown | EventKind::MakesWay) => {
-                Some(as_event())
-            }
+            HeadlineKind::Event(_) if line.kind == EventKind::MakesWay => Some(as_event()),
             _ => None,
         }
     }
@@ -90,11 +86,22 @@ impl Episodes {
             (&Command::Restart { server }, _) if line.kind != EventKind::RefusesToStart => {
                 Some(Fact::Restarts { server })
             }
+            (Command::Partition { groups, .. }, _) => cut_off(groups),
             _ => None,
         }
     }
 
-    fn campaign(&self, sim: &Sim, event: &TraceEvent, server: ServerId) -> Option<Fact> {
+    /// A candidate that gives up is no news, unlike a leader.
+    pub(super) fn stepping_down(&self, sim: &Sim, line: &Line) -> Option<Fact> {
+        let server =
+            line.server.filter(|it| line.kind == EventKind::StepsDown && self.leaders.contains(it))?;
+        Some(match line.text.ends_with("newer-generation") {
+            true => Fact::Deposed { server, term: sim.node(server)?.term().0 },
+            false => Fact::Event(Box::new(line.clone())),
+        })
+    }
+
+    pub(super) fn campaign(&self, sim: &Sim, event: &TraceEvent, server: ServerId) -> Option<Fact> {
         let candidates: Vec<ServerId> = candidates(sim).map(|(id, _)| id).collect();
         let term = sim.node(server).filter(|_| candidates.contains(&server))?.term().0;
         let previous = self.episode.lines.iter().map(|line| &line.fact).rfind(|fact| is_election(fact));
@@ -109,9 +116,26 @@ impl Episodes {
     }
 }
 
-fn win(sim: &Sim, event: &TraceEvent) -> Option<Fact> {
+pub(super) fn copies(sim: &Sim, leader: ServerId) -> Option<Fact> {
+    let reaches =
+        |id: ServerId| sim.is_up(id) && sim.network().is_open(Endpoint::Server(leader), Endpoint::Server(id));
+    Some(match reaches_majority(sim, leader, sim.node(leader)?) {
+        true => {
+            Fact::Copies { leader, reaches_all: sim.servers().all(|(id, _)| id == leader || reaches(id)) }
+        }
+        false => Fact::CannotCopy { leader },
+    })
+}
+
+pub(super) fn cut_off(groups: &[Vec<ServerId>]) -> Option<Fact> {
+    let [one, other] = groups else { return None };
+    let smaller = if other.len() < one.len() { other } else { one };
+    (!smaller.is_empty()).then(|| Fact::CutOff { servers: smaller.clone() })
+}
+
+pub(super) fn win(sim: &Sim, event: &TraceEvent) -> Option<Fact> {
     event.details.iter().find_map(|detail| match *detail {
-        Detail::Noted { server, note: Note::Leads { term, votes } } if sim.leader() == Some(server) => {
+        Detail::Noted { server, note: Note::Leads { term, votes } } => {
             Some(Fact::Wins { leader: server, votes, of: sim.node(server)?.members().count(), term: term.0 })
         }
         _ => None,
@@ -129,6 +153,7 @@ pub(super) fn replaces(new: &Fact, old: &Fact) -> bool {
             Fact::Campaigns { term, is_again, .. },
             Fact::Campaigns { term: before, is_again: was_again, .. },
         ) => term == before || *is_again && *was_again,
+        (Fact::Served { .. }, Fact::Served { .. }) => true,
         _ => false,
     }
 }
@@ -136,10 +161,10 @@ pub(super) fn replaces(new: &Fact, old: &Fact) -> bool {
 /// Of the lines with the lowest importance, the oldest goes first.
 pub(super) fn importance(fact: &Fact) -> u8 {
     match fact {
-        Fact::PreVote { .. } | Fact::Detour { .. } | Fact::Event(_) => 0,
-        Fact::Campaigns { .. } | Fact::Copies { .. } => 1,
-        Fact::Wins { .. } | Fact::LosesReply => 2,
+        Fact::Campaigns { .. } | Fact::Copies { .. } | Fact::CannotCopy { .. } => 1,
+        Fact::Wins { .. } | Fact::LosesReply | Fact::Deposed { .. } => 2,
+        Fact::Event(line) if line.kind == EventKind::StepsDown => 2,
         Fact::Commits { .. } | Fact::FindsInCache { .. } | Fact::ChargesAgain => 3,
-        Fact::Orders { .. } | Fact::Resends { .. } | Fact::Crashes { .. } | Fact::Restarts { .. } => 4,
+        _ => 0,
     }
 }

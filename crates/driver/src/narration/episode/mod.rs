@@ -1,10 +1,12 @@
 //! Tells what has followed the last press as an [`Episode`]. The press chooses the question, `facts` turns
-//! steps into lines, and `takeaway` decides whether the question is settled.
+//! steps into lines, and `takeaway` decides whether the question is settled. A lesson's run is one episode,
+//! whose lines `lesson` chooses.
 //!
 //! An episode depends only on the events so far, so seeking, undo and a shared link show the same one as
 //! playing did.
 
 mod facts;
+mod lesson;
 mod takeaway;
 
 use model::command::Command;
@@ -14,10 +16,12 @@ use model::frame::{
 use model::ids::{ClientId, ServerId};
 use model::shop::Item;
 use model::time::Time;
+use model::wire::Start;
 use raft::shop::Trade;
 use simulation::sim::{Cause, Detail, Sim, TraceEvent};
 
 use super::story::Story;
+use lesson::Subject;
 
 const CHEOLSU: ClientId = ClientId::of_customer(1);
 
@@ -35,9 +39,22 @@ pub struct Episodes {
     harm: Option<Takeaway>,
     /// Whether something has happened that the takeaway does not reflect yet.
     is_stale: bool,
+    /// The servers that led before the current event.
+    leaders: Vec<ServerId>,
+    subject: Option<Subject>,
 }
 
 impl Episodes {
+    /// `sim` is the simulation at time zero.
+    pub fn of(start: &Start, sim: &Sim) -> Option<Episodes> {
+        let subject = match start.lesson {
+            Some(lesson) => Some(Subject::of(lesson, start.part, sim)?),
+            None => None,
+        };
+        let leaders = sim.leaders().map(|(id, _)| id).collect();
+        Some(Episodes { subject, leaders, ..Episodes::default() })
+    }
+
     pub fn episode(&self, sim: &Sim, story: &Story) -> Episode {
         let suggestion =
             self.episode.takeaway.and_then(|takeaway| takeaway::suggestion(sim, story, takeaway));
@@ -57,31 +74,54 @@ impl Episodes {
         self.episode.lines.iter().any(|line| line.event_number == event_number)
     }
 
-    /// Call this after every event, with its headline and its line if it is a step of the Story view.
+    /// Call this after every event, with its line, and with its headline if it is a step of the Story view.
     pub fn see(
         &mut self,
         sim: &Sim,
         story: &Story,
         event: &TraceEvent,
-        step: Option<(&HeadlineKind, &Line)>,
+        told: Option<&HeadlineKind>,
+        line: Option<&Line>,
+    ) {
+        match (&self.subject, line) {
+            (None, _) => self.see_in_free_play(sim, story, event, told, line),
+            (Some(_), Some(line)) => self.see_in_lesson(sim, event, told, line),
+            (Some(_), None) => (),
+        }
+        self.leaders.clear();
+        self.leaders.extend(sim.leaders().map(|(id, _)| id));
+    }
+
+    fn see_in_free_play(
+        &mut self,
+        sim: &Sim,
+        story: &Story,
+        event: &TraceEvent,
+        told: Option<&HeadlineKind>,
+        line: Option<&Line>,
     ) {
         if let Cause::Command(command) = &event.cause {
-            let question = self.question(sim, command, step.map(|(told, _)| told));
+            let question = self.question(sim, command, told);
             // A press may come with a setting, and a run with the commands that start it.
             let is_setup = matches!(command, Command::Option { .. }) || event.at == Time::ZERO;
             if question == Question::Other && is_setup && event.at == self.pressed_at {
                 self.is_stale = true;
                 return self.update_takeaway(sim, story, event);
             }
-            let Episode { has_named_cache, .. } = self.episode;
-            let episode = Episode { question, has_named_cache, ..Episode::default() };
+            // A new condition of the sandbox comes with a purchase that shows its effect.
+            let is_one_press = self.episode.question == Question::Other && event.at == self.pressed_at;
+            let Episode { has_named_cache, mut lines, .. } = std::mem::take(&mut self.episode);
+            lines.retain(|_| is_one_press && question == Question::Order);
+            let episode = Episode { question, lines, has_named_cache, ..Episode::default() };
             *self = Episodes { episode, pressed_at: event.at, since: event.number, ..Episodes::default() };
         }
         self.has_reply |= event
             .details
             .iter()
             .any(|detail| matches!(detail, Detail::Learned { client: CHEOLSU, from: Some(_), .. }));
-        if let Some(fact) = step.and_then(|(told, line)| self.fact(sim, event, told, line)) {
+        let fact = line
+            .and_then(|line| self.stepping_down(sim, line).or_else(|| self.fact(sim, event, told?, line)));
+        if let Some(fact) = fact {
             self.add(sim, event, fact);
         }
         self.is_stale |= self.since == event.number || !event.details.is_empty();
@@ -109,15 +149,13 @@ impl Episodes {
             }
             Command::Crash { .. } => Question::FollowerCrash,
             Command::Restart { server } if sim.node(server).is_some() => Question::Return(server),
+            Command::Partition { ref groups, .. } if groups.len() > 1 => Question::Split,
+            Command::HealAll => Question::Heal,
             _ => Question::Other,
         }
     }
 
     fn add(&mut self, sim: &Sim, event: &TraceEvent, fact: Fact) {
-        let chip = |(server, _)| match sim.node(server) {
-            Some(node) => Chip { server, role: super::frame::role(node.role()), term: node.term().0 },
-            None => Chip { server, role: Role::Down, term: 0 },
-        };
         let Episode { lines, has_named_cache, .. } = &mut self.episode;
         *has_named_cache |= matches!(fact, Fact::FindsInCache { .. });
         lines.retain(|line| !facts::replaces(&fact, &line.fact));
@@ -126,8 +164,7 @@ impl Episodes {
             let least = (1..lines.len()).min_by_key(|nth| facts::importance(&lines[*nth].fact));
             lines.remove(least.expect("an episode has several lines"));
         }
-        let chips = sim.servers().map(chip).collect();
-        lines.push(EpisodeLine { event_number: event.number, at: event.at, fact, chips });
+        lines.push(line_of(sim, event, fact));
         self.since = event.number;
     }
 
@@ -143,4 +180,12 @@ impl Episodes {
         }
         self.is_stale = false;
     }
+}
+
+fn line_of(sim: &Sim, event: &TraceEvent, fact: Fact) -> EpisodeLine {
+    let chip = |(server, _)| match sim.node(server) {
+        Some(node) => Chip { server, role: super::frame::role(node.role()), term: node.term().0 },
+        None => Chip { server, role: Role::Down, term: 0 },
+    };
+    EpisodeLine { event_number: event.number, at: event.at, fact, chips: sim.servers().map(chip).collect() }
 }

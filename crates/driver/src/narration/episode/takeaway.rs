@@ -1,6 +1,7 @@
 //! Answers an episode's question from the present state, and suggests the next press.
 
 use model::frame::{Fact, HeadlineKind, Question, Stuck, Suggestion, Takeaway};
+use model::ids::{Endpoint, ServerId};
 use raft::shop::Outcome;
 use raft::{Node, Payload};
 use simulation::promise::has_request;
@@ -25,6 +26,7 @@ impl Episodes {
             }
             _ => None,
         };
+        let progress = |node: &Node| (node.log().last(), node.commit_index());
         match self.episode.question {
             Question::Arrival | Question::Order | Question::Retry => self.of_order(sim, story),
             Question::Takeover => Some(of_new_leader(sim, story, leader?)),
@@ -34,8 +36,23 @@ impl Episodes {
                 Some(Takeaway::StaysOpen { running, of: members.count() })
             }
             Question::Return(server) => {
-                let progress = |node: &Node| (node.log().last(), node.commit_index());
                 (progress(sim.node(server)?) == progress(leader?)).then_some(Takeaway::CaughtUp)
+            }
+            Question::Split => {
+                // Under the paper's rules, the old leader never steps down.
+                let has_rival = matches!(state, HeadlineKind::OldLeader { .. });
+                let leader = leader.or_else(|| sim.node(sim.leader().filter(|_| has_rival)?))?;
+                let (own, members) = (Endpoint::Server(leader.config().id), leader.members());
+                let is_near =
+                    |id: &ServerId| sim.is_up(*id) && sim.network().is_open(own, Endpoint::Server(*id));
+                Some(Takeaway::SideCarriesOn {
+                    side: members.iter().filter(is_near).count() as u8,
+                    of: members.count(),
+                })
+            }
+            Question::Heal => {
+                let (leader, mut nodes) = (leader?, sim.nodes());
+                nodes.all(|(_, node)| progress(node) == progress(leader)).then_some(Takeaway::Agree)
             }
             Question::Other => leader.map(|_| Takeaway::Open),
         }

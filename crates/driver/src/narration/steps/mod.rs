@@ -33,7 +33,8 @@ impl Report {
 
     fn step(&self) -> Step {
         let explanation = self.decided.as_ref().map(Decided::explanation);
-        Step { line: self.line.clone(), explanation, changes: self.changes.clone(), arrival: self.arrival }
+        let (line, changes) = (self.line.clone(), self.changes.clone());
+        Step { line, explanation, past_grounds: Vec::new(), changes, arrival: self.arrival }
     }
 }
 
@@ -79,11 +80,10 @@ impl Steps {
             return self.line.as_ref().map(Report::step);
         }
         let mut step = self.step.as_ref().filter(|step| step.line.stride <= stride)?.step();
-        // The reasons cite values, which later events may have changed.
         if self.line.as_ref().is_some_and(|latest| latest.line.event_number > step.line.event_number)
             && let Some(explanation) = &mut step.explanation
         {
-            explanation.grounds.clear();
+            step.past_grounds = std::mem::take(&mut explanation.grounds);
         }
         Some(step)
     }

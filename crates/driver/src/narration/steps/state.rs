@@ -79,7 +79,7 @@ fn is_copying(leader: &Node) -> bool {
     leader.members().count() > 1 && uncommitted.iter().any(is_own_purchase)
 }
 
-fn reaches_majority(sim: &Sim, leader: ServerId, node: &Node) -> bool {
+pub fn reaches_majority(sim: &Sim, leader: ServerId, node: &Node) -> bool {
     let is_reached = |member: &ServerId| {
         *member == leader || sim.network().is_open(Endpoint::Server(leader), Endpoint::Server(*member))
     };

@@ -17,13 +17,10 @@ impl Layout {
     /// Replaces the customers' seats with one column each, and reserves the space above for the chart.
     pub(super) fn with_crowd_chart(mut self, space: &Space) -> Layout {
         let area = match self.form {
-            Form::Home | Form::HomePhone | Form::Lesson => {
-                Rect { left: 0.0, top: space.height - 196.0, width: 440.0, height: 186.0 }
-            }
             Form::Narrow | Form::Stacked => {
                 Rect { left: 6.0, top: space.height, width: 388.0, height: self.height - space.height }
             }
-            Form::Wide | Form::SideBySide => {
+            Form::Wide | Form::SideBySide | Form::Home | Form::HomePhone => {
                 Rect { left: 4.0, top: 12.0, width: self.area.left - 20.0, height: space.height - 24.0 }
             }
         };

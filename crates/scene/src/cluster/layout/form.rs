@@ -9,8 +9,6 @@ pub enum Form {
     Home,
     /// The same on a phone.
     HomePhone,
-    /// Leaves the corner above the customers free for the headline.
-    Lesson,
     /// Customers on the left.
     #[default]
     Wide,

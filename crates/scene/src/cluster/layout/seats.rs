@@ -9,8 +9,6 @@ use crate::graphics::geometry::Point;
 /// The size and arrangement of a customer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CustomerStyle {
-    /// Text beside the face.
-    Large,
     /// Text beside the face, in a low row as wide as a phone, with the customer's items at the right
     /// end.
     Row,
@@ -53,19 +51,6 @@ pub(super) fn seat(space: &Space, nth: usize, of: usize) -> Seat {
     match form {
         Form::Home => seat(CustomerStyle::Corner, 10.0, 6.0, (180.0, 70.0)),
         Form::HomePhone => seat(CustomerStyle::SmallCorner, 4.0, 2.0, (126.0, 52.0)),
-        Form::Lesson if of == 1 => seat(CustomerStyle::Large, 0.0, bottom - 170.0, (290.0, 30.0)),
-        // Two customers are drawn larger, but must stay below the longest headline.
-        Form::Lesson if of == 2 => {
-            Seat { scale: 1.1, ..seat(CustomerStyle::Small, 0.0, bottom - 196.0 + 98.0 * row, (220.0, 26.0)) }
-        }
-        Form::Lesson if of <= DETAILED_CLIENTS_MAX => {
-            let (column, row) = column(2);
-            seat(CustomerStyle::Small, 196.0 * column, bottom - 200.0 + 76.0 * row, (190.0, 20.0))
-        }
-        Form::Lesson => {
-            let (column, row) = column(CROWD_ROW);
-            seat(CustomerStyle::Crowd, 20.0 + 44.0 * column, bottom - 140.0 + 60.0 * row, (0.0, 0.0))
-        }
         Form::Wide if of == 1 => seat(CustomerStyle::Tall, 20.0, 66.0, (190.0, 40.0)),
         Form::Wide if of == 2 => Seat {
             scale: 1.3,

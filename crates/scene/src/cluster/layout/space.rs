@@ -18,7 +18,7 @@ pub(super) struct Space {
     pub width: f64,
     /// Excludes any rows of customers below the servers.
     pub height: f64,
-    /// The left edge of the part that is not taken by the customers and the headline.
+    /// The left edge of the part that is not taken by the customers.
     left: f64,
     /// The scale factor of the servers, unless there are too many.
     scale: f64,
@@ -31,7 +31,6 @@ impl Space {
         let (width, usual, left, scale) = match form {
             Form::Home => (640.0, 490.0, 0.0, 1.0),
             Form::HomePhone => (400.0, 312.0, 0.0, 0.76),
-            Form::Lesson => (1200.0, 470.0, 490.0, 1.0),
             Form::Wide if clients == 0 => (690.0, 400.0, 8.0, 1.0),
             Form::Wide => (960.0, 400.0, 262.0, 1.0),
             Form::Narrow | Form::Stacked => (400.0, 320.0, 6.0, 0.78),
@@ -45,11 +44,10 @@ impl Space {
         Space { form, width, height, left, scale: scale * (height / usual).clamp(0.75, 1.1) }
     }
 
-    /// The area not taken by the customers and the headline.
+    /// The area not taken by the customers.
     pub(super) fn area(&self) -> Rect {
         let (top, right) = match self.form {
             Form::Home | Form::HomePhone => (0.0, 0.0),
-            Form::Lesson => (16.0, 10.0),
             Form::Wide => (10.0, 8.0),
             Form::Narrow | Form::Stacked => (8.0, 6.0),
             Form::SideBySide => (12.0, 12.0),

@@ -4,7 +4,7 @@ use std::sync::LazyLock;
 
 use super::*;
 
-const FORMS: [Form; 5] = [Form::Lesson, Form::Wide, Form::Narrow, Form::SideBySide, Form::Stacked];
+const FORMS: [Form; 4] = [Form::Wide, Form::Narrow, Form::SideBySide, Form::Stacked];
 
 fn clients(number: u8) -> Vec<ClientId> {
     (1..=number).map(ClientId::of_customer).collect()
@@ -61,7 +61,6 @@ fn servers_stand_inside_the_picture_and_apart() {
 fn customers_stand_inside_the_picture_and_apart() {
     for layout in LAYOUTS.iter() {
         let size = |seat: &Seat| match seat.style {
-            CustomerStyle::Large => (300.0, 112.0),
             CustomerStyle::Row => (380.0, 84.0),
             CustomerStyle::Corner | CustomerStyle::SmallCorner => (120.0, 140.0),
             CustomerStyle::Tall => (180.0, 240.0),

@@ -398,7 +398,7 @@ mod tests {
         let (mut queue, mut many) = (web_servers(), nearly_full());
         queue.load.as_mut().expect("a load").waiting = 24_000;
         many.load.as_mut().expect("a load").waiting = 90_000;
-        for form in [Form::Lesson, Form::Wide, Form::Narrow] {
+        for form in [Form::Wide, Form::Narrow] {
             for frame in [&nearly_full(), &queue, &many] {
                 let layout = Layout::of(frame, form);
                 let shop = draw(frame, &layout).shopfront.expect("a shop");
