@@ -46,7 +46,7 @@ test('the history plays a term per step, goes on in the sandbox, and becomes a s
 
   await open('Continue from here');
   await expect(page.locator('.log .tile')).toHaveCount(6);
-  await expect(page.getByRole('checkbox', { name: 'Raft as in the paper' })).toBeChecked();
+  await expect(page.getByRole('note')).toHaveText('Raft as in the paper');
 
   await open('Make a slide');
   await expect(page.locator('.slide-steps .chosen')).toHaveText([/^A won term 1/, /^B won term 2/]);

@@ -13,7 +13,8 @@ for (const [lang, begin, lost, kept] of sampleFirst([
     await page.goto(`${await link.evaluate(({ href }) => href)}?speed=4`);
     await page.getByRole('button', { name: begin }).click();
     const heading = page.getByRole('heading', { level: 1 });
-    await expect(heading, 'what is done is told').toHaveText(/is cut off|서버와 끊깁니다/);
+    await expect(page.locator('.kicker')).toContainText('MongoDB');
+    await expect(page.locator('.episode'), 'what is done is told').toHaveText(/is cut off|연결이 끊깁니다/);
     await expect(heading).toHaveText(lost);
     await page.locator('#switch').click();
     await expect(heading).toHaveText(kept);

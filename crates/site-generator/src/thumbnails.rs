@@ -118,13 +118,13 @@ const SCRIPTS: [&[Shot]; LessonId::ALL.len()] = [
     &[Shot {
         moves: &[],
         until: |frame| servers_with_purchases(frame, 1) > 2,
-        figures: &[(Server(0), 105.0, 50.0, 0.8), (Copies, 105.0, 104.0, 1.0)],
+        figures: &[(Server(0), 105.0, 52.0, 0.68), (Copies, 105.0, 104.0, 1.0)],
     }],
     &[Shot { moves: &[], until: |_| true, figures: &[(Log, 25.0, 62.0, 1.25)] }],
     &[Shot {
         moves: &["twice"],
         until: |frame| frame.clients[0].requests.len() == 2,
-        figures: &[(Cheolsu, 6.0, 18.0, 0.8), (Orders, 108.0, 60.0, 1.1), (Server(0), 182.0, 64.0, 0.6)],
+        figures: &[(Cheolsu, 6.0, 18.0, 0.8), (Orders, 106.0, 60.0, 1.1), (Server(0), 172.0, 64.0, 0.6)],
     }],
     &[Shot {
         moves: &["catch"],
@@ -146,15 +146,15 @@ const SCRIPTS: [&[Shot]; LessonId::ALL.len()] = [
         until: has_ended,
         figures: &[
             (Server(3), 22.0, 62.0, 0.54),
-            (Server(4), 64.0, 62.0, 0.54),
-            (Server(5), 106.0, 62.0, 0.54),
-            (Cheolsu, 134.0, 26.0, 0.8),
+            (Server(4), 61.0, 62.0, 0.54),
+            (Server(5), 100.0, 62.0, 0.54),
+            (Cheolsu, 126.0, 26.0, 0.78),
         ],
     }],
     &[Shot {
         moves: &["cut", "buy", "read"],
         until: |frame| frame.clients[1].last_stock.is_some(),
-        figures: &[(Server(0), 38.0, 72.0, 0.7), (Yeonghui, 70.0, 32.0, 0.68), (Server(1), 172.0, 72.0, 0.7)],
+        figures: &[(Server(0), 32.0, 72.0, 0.7), (Yeonghui, 62.0, 32.0, 0.68), (Server(1), 163.0, 72.0, 0.7)],
     }],
 ];
 
@@ -240,6 +240,7 @@ fn draw_figure(frame: &Frame, (subject, x, y, scale): &Figure) -> Option<Shape> 
         Server(nth) => {
             let mut server = scene.servers.get(usize::from(*nth))?.clone();
             (server.scale, server.speech, server.is_isolated, server.shown_term) = (1.0, None, false, None);
+            server.orders = None;
             (paint::server_class(&server), paint::server(&server, &words))
         }
         Machine(id) => {

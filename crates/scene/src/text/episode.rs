@@ -8,6 +8,7 @@ use model::ids::ServerId;
 use model::words::{Arg, Args, Words, plain, word};
 
 use super::explanation::{Reason, Source, reason, source};
+use super::headline::headline;
 use super::labels::args;
 use crate::graphics::shape::term_class;
 
@@ -63,17 +64,22 @@ impl EpisodeView {
         let Some(step) = frame.step.as_ref().filter(|step| step.line.stride <= stride) else { return self };
         let (event_number, explanation) =
             (step.line.event_number, step.explanation.as_ref().filter(|_| stride == Stride::Raft));
+        // A decision has its own words, which go with its reasons.
+        self.lines.pop_if(|last| last.event_number == event_number && explanation.is_some());
         if self.lines.last().is_none_or(|last| last.event_number < event_number) {
             let chips: Vec<Chip> =
                 frame.servers.iter().map(|it| Chip { server: it.id, role: it.role, term: it.term }).collect();
             let template = explanation
                 .map_or_else(|| of_event(&step.line, words), |it| (it.decision.clone(), it.args.clone()));
+            let told =
+                headline(frame, words).filter(|_| explanation.is_none() && step.line.stride <= Stride::Story);
             if self.lines.len() == EPISODE_LINES_MAX {
                 self.lines.remove(1);
             }
             self.lines.push(LineView {
                 event_number,
-                parts: parts(template, &chips, words),
+                parts: told
+                    .map_or_else(|| parts(template, &chips, words), |[sentence, _]| vec![(sentence, None)]),
                 ..LineView::default()
             });
         }
