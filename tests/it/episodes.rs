@@ -84,7 +84,7 @@ fn the_arrival_leads_to_a_crash_a_retry_and_the_rule() {
             "Will Cheolsu pay twice?",
             "Cheolsu sends order #1 again.",
             "A is down, so he ends up at C.",
-            "C finds #1 in its reply cache.",
+            "C finds #1 in its reply cache: no charge.",
             "No. He gets the saved receipt.",
             "rule",
         ]
@@ -95,7 +95,7 @@ fn the_arrival_leads_to_a_crash_a_retry_and_the_rule() {
 #[test]
 fn a_retry_can_come_first() {
     let mut screen = Screen::open(Start { at: Time::from_ms(6_000), ..Start::lost_receipt() }, View::Episode);
-    let cached = ["A finds #1 in its reply cache.", "No. He gets the saved receipt.", "crash"];
+    let cached = ["A finds #1 in its reply cache: no charge.", "No. He gets the saved receipt.", "crash"];
     assert_eq!(after(&mut screen, RETRY)[2..], cached);
     assert_eq!(after(&mut screen, Command::CrashLeader)[4..], [TAKEOVER[4], "rule"]);
 }
@@ -223,7 +223,7 @@ const LINES: &[(&str, Claim)] = &[
         let arrival = frame.step.as_ref().and_then(|step| step.arrival);
         arrival.is_some_and(|it| it.is_lost && it.to == Endpoint::Client(CHEOLSU))
     }),
-    ("_ finds #_ in its reply cache.", |frame, is| {
+    ("_ finds #_ in its reply cache: no charge.", |frame, is| {
         let id = server(frame, is[0]).id;
         frame.answers.iter().any(|saved| saved.server == id && saved.number as usize == number(is[1]))
     }),

@@ -70,18 +70,6 @@ const CLAIMS: &[(&str, Claim)] = &[
     ("_ has crashed.", |frame, is| server(frame, is[0]).role == Role::Down),
     ("_ has restarted.", |frame, is| server(frame, is[0]).role != Role::Down),
     ("Only _ of _ servers", |frame, is| running(frame).count() == number(is[0])),
-    ("The shop is closed", |frame, _| {
-        let works = |one: &&Server| one.disk_speed != DiskSpeed::Hangs;
-        let needed = frame.quorum.as_ref().map_or(0, |quorum| usize::from(quorum.copies));
-        let reaches = |leader: &Server| {
-            running(frame)
-                .filter(works)
-                .filter(|one| one.id == leader.id || leader.sends_to.contains(&one.id))
-                .count()
-        };
-        leaders(frame).all(|leader| leader.paused || reaches(leader) < needed)
-    }),
-    ("The shop is running normally.", |frame, _| leaders(frame).count() > 0 && running(frame).count() >= 3),
     ("The network is partitioned: _", |_, is| is[0].chars().filter(char::is_ascii_uppercase).count() == 5),
 ];
 

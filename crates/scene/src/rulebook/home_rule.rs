@@ -1,4 +1,4 @@
-//! The editable rule on the home page: "Sales count once 3 of 5 servers save them." The user can replace
+//! The editable rule on the home page: "Sales count when 3 of 5 servers save them." The user can replace
 //! the quorum with a wrong one, and the page then plays a counterexample. The site generator also writes
 //! a shareable page for each wrong choice.
 
