@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Mutex;
 
 use model::command::Command;
-use model::frame::{Answer, DiskSpeed, EntryKind, Frame, Role, Server};
+use model::frame::{Answer, EntryKind, Frame, Role, Server};
 use model::ids::ServerId;
 use model::rules::Rule;
 use model::shop::Item;

@@ -171,7 +171,7 @@ pub const BUGS: &[Bug] = &[
     bug(
         "committed-entries-disappear-after-a-restart",
         Rule::LogRule(LogRule::AckBeforeSync),
-        7,
+        2,
         PromiseId::DoneIsKept,
     ),
     bug(
