@@ -68,7 +68,7 @@ fn lost<'a>(frame: &Frame, client: &'a Client) -> Option<Vec<&'a Request>> {
     Some(client.requests.iter().rev().filter(is_missing).collect())
 }
 
-/// What was requested, the text key of the answer, and whether it is lost.
+/// The kind of request, its item, the text key of its answer, and whether the purchase is lost.
 type Reply = (EntryKind, Item, String, bool);
 
 /// The replies to a customer's requests, with equal ones on one line, and the results of their reads.

@@ -9,7 +9,8 @@ use model::words::{Args, Words, plain};
 use crate::cluster::layout::remote_region;
 use crate::text::labels::args;
 
-/// What has delayed the newest purchase, and an explanation. `None` until it is over, or if no condition applies.
+/// The cause of the newest purchase's latency, and an explanation. `None` until the reply has arrived, or if no
+/// condition applies.
 pub fn verdict(frame: &Frame, words: &Words) -> Option<[String; 2]> {
     let sandbox = frame.what_if.as_ref()?;
     let purchase = sandbox.purchase.as_ref().filter(|purchase| purchase.replied_at.is_some())?;

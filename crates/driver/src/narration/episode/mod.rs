@@ -1,6 +1,6 @@
 //! Tells what has followed the last press as an [`Episode`]. The press chooses the question, `facts` turns
 //! steps into lines, and `takeaway` decides whether the question is settled. A lesson's run is one episode,
-//! whose lines `lesson` chooses.
+//! and the module `lesson` chooses its lines.
 //!
 //! An episode depends only on the events so far, so seeking, undo and a shared link show the same one as
 //! playing did.
