@@ -20,7 +20,7 @@ use model::words::{Words, plain};
 use scene::graphics::shape::Shape;
 use scene::text::labels::{self, args};
 use scene::timeline::text_formats;
-use scene::timeline::{Diagram, HEADER_LENGTH};
+use scene::timeline::{Diagram, HEADER_LENGTH, HEADER_WIDTH};
 
 /// The timeline is rendered in chunks of this length, and only the chunks near the viewport are drawn.
 const CHUNK_LENGTH: f64 = 600.0;
@@ -93,6 +93,8 @@ pub fn Timeline(
         view! { <ShapeGroup class="part" shapes=drawn(picture, move |picture| picture.draw_range(&span))/> }
     };
     let lanes = drawn(picture, move |picture| store.words.with_value(|words| picture.lanes(words)));
+    let labels =
+        drawn(picture, move |it| it.draw_labels(&covered.get().1, scroller.visible_range.get().start));
     let heads = drawn(picture, move |picture| store.words.with_value(|words| picture.lane_headers(words)));
     // Lengths along the time axis: heights on a phone, widths elsewhere.
     let pixels =
@@ -100,7 +102,7 @@ pub fn Timeline(
     let size = move |is_height: bool| pixels(is_height, length.get());
     let heads_box = move || match is_upright.get() {
         true => format!("0 0 {} 52", breadth.get()),
-        false => format!("0 0 {} {}", HEADER_LENGTH - 12.0, breadth.get()),
+        false => format!("0 0 {} {}", HEADER_WIDTH, breadth.get()),
     };
     let line_of_now = move || picture.with(|picture| Some(picture.as_ref()?.now(now.get()?)));
     let pick = move |event: MouseEvent| {
@@ -138,6 +140,7 @@ pub fn Timeline(
                     >
                         <ShapeGroup class="all" shapes=lanes/>
                         <For each=move || covered.get().0 key=|nth| *nth children=part/>
+                        <ShapeGroup class="part" shapes=labels/>
                         <path class="now" d=line_of_now></path>
                     </svg>
                 </div>

@@ -7,6 +7,12 @@ use scene::timeline::Diagram;
 /// Renders the whole timeline in the page's light theme.
 pub fn svg(picture: &Diagram, words: &Words) -> String {
     let whole = 0.0..picture.axis.length;
-    let shapes = [picture.lanes(words), picture.draw_range(&whole), picture.lane_headers(words)].concat();
+    let shapes = [
+        picture.lanes(words),
+        picture.draw_range(&whole),
+        picture.draw_labels(&whole, 0.0),
+        picture.lane_headers(words),
+    ]
+    .concat();
     file(shapes, picture.axis.length, picture.breadth(), 0.0)
 }

@@ -30,9 +30,16 @@ pub use axis::{HEADER_LENGTH, TimeAxis, is_drawn};
 /// The type size of a label, as in `history.css`.
 const LABEL_SIZE: f64 = 16.0;
 
+/// The part of the time axis that the lane headers cover.
+pub const HEADER_WIDTH: f64 = HEADER_LENGTH - 12.0;
+
 /// The distance between two lanes.
 const LANE: f64 = 42.0;
 const NARROW_LANE: f64 = 46.0;
+
+/// Lanes move closer, but no closer than this, to fit into the room that a laptop or a phone has for them.
+const LANE_MIN: f64 = 30.0;
+const LANES_ROOM: f64 = 340.0;
 
 /// The laid-out timeline. Construction scans the whole run once, so that drawing a part of it is cheap.
 #[derive(Clone, Debug, PartialEq)]
@@ -85,8 +92,12 @@ impl Diagram {
     /// The width of all lanes together.
     pub fn breadth(&self) -> f64 {
         // The horizontal layout needs room below the lanes for the violation's label.
-        let (lane, rest) = if self.is_vertical { (NARROW_LANE, 12.0) } else { (LANE, 34.0) };
-        lane * self.timeline.lanes.len() as f64 + rest
+        self.lane_width() * self.timeline.lanes.len() as f64 + if self.is_vertical { 12.0 } else { 34.0 }
+    }
+
+    fn lane_width(&self) -> f64 {
+        let widest = if self.is_vertical { NARROW_LANE } else { LANE };
+        (LANES_ROOM / self.timeline.lanes.len() as f64).floor().clamp(LANE_MIN, widest)
     }
 
     /// Splits a lane into bands. A band is related to the selected step if it is in that step's causal
@@ -175,7 +186,7 @@ impl Diagram {
         Some(group("violation", vec![path_shape("way", &self.now(at)), halo, content]))
     }
 
-    /// Draws the messages, steps and labels that start within this range of the time axis.
+    /// Draws the messages and steps that start within this range of the time axis.
     pub fn draw_range(&self, span: &Range<f64>) -> Vec<Shape> {
         let begins_here = |step: usize| span.contains(&self.axis.at(self.timeline.steps[step].at));
         let messages = self.timeline.messages.iter().filter(|message| is_drawn(&self.timeline, message));
@@ -183,11 +194,21 @@ impl Diagram {
         let messages = messages.filter(|message| !self.shows_only_proof() || self.is_proof(message));
         let steps = self.listed_steps().filter(|(index, _)| begins_here(*index));
         let steps = steps.filter(|(index, _)| !self.shows_only_proof() || self.is_related[*index]);
-        let labels = self.labels.iter().filter(|(step, _)| begins_here(*step));
         let mut shapes: Vec<Shape> = messages.map(|message| self.message(message)).collect();
         shapes.extend(steps.map(|(index, step)| self.step(index, step)));
-        shapes.extend(labels.flat_map(|(step, content)| self.label(*step, content)));
         shapes
+    }
+
+    /// Draws the labels within this range, except one that the lane headers would cut when the diagram is
+    /// scrolled by this much.
+    pub fn draw_labels(&self, span: &Range<f64>, scrolled: f64) -> Vec<Shape> {
+        let is_whole = |(step, content): &&(usize, String)| {
+            let at = self.timeline.steps[*step].at;
+            let from_edge = self.label_center(at, content) - scrolled - HEADER_WIDTH;
+            span.contains(&self.axis.at(at))
+                && (self.is_vertical || from_edge.abs() >= text_width(content, LABEL_SIZE, true) / 2.0)
+        };
+        self.labels.iter().filter(is_whole).flat_map(|(step, content)| self.label(*step, content)).collect()
     }
 
     /// True if the message leads from a step of the violation's proof to the lane of a later step of
@@ -373,7 +394,10 @@ impl Diagram {
                 (Point::new(at.x - 12.0, at.y + 4.0), "label beside before")
             }
             true => (Point::new(at.x + 12.0, at.y + 4.0), "label beside"),
-            false => (Point::new(self.label_center(step.at, content), at.y - 18.0), "label"),
+            false => (
+                Point::new(self.label_center(step.at, content), at.y + 3.0 - self.lane_width() / 2.0),
+                "label",
+            ),
         };
         let dim = if self.is_related[index] { "" } else { " dim" };
         text_with_halo(&format!("{class}{dim}"), 0.0, content, &translate(at))
@@ -395,7 +419,10 @@ impl Diagram {
                     let mut shapes = vec![rounded_square("body", Point::default(), SERVER_HALF_SIZE, 22.0)];
                     shapes.extend(eyes(Gaze::Towards(Point::new(1.0, 0.0))));
                     shapes.push(Label::new(id, 0.0, 16.5).size(24.0).bold().shape());
-                    vec![group("sized", shapes).with("transform", "scale(0.6)")]
+                    vec![
+                        group("sized", shapes)
+                            .with("transform", format!("scale({:.2})", self.lane_width().min(LANE) / 70.0)),
+                    ]
                 }
             };
             let name = Shape::new("title").with_text(labels::place(*endpoint, words));
@@ -413,8 +440,7 @@ impl Diagram {
 
     /// The position of a lane, perpendicular to the time axis.
     fn across(&self, lane: usize) -> f64 {
-        let (lane_width, margin) = if self.is_vertical { (NARROW_LANE, 6.0) } else { (LANE, 14.0) };
-        lane_width * (lane as f64 + 0.5) + margin
+        self.lane_width() * (lane as f64 + 0.5) + if self.is_vertical { 6.0 } else { 14.0 }
     }
 
     fn oriented_point(&self, along: f64, across: f64) -> Point {
