@@ -1,6 +1,7 @@
 //! The search for a counterexample to wrong rules or user code. The page runs it, so it works in small steps
 //! and can be stopped at any time.
 
+use model::command::Command;
 use model::promise::{PromiseId, PromiseKind};
 use model::rules::{Rule, Rules};
 use model::time::Time;
@@ -183,9 +184,13 @@ impl Hunt {
             self.best.take().into_iter().chain(violation.map(|broken| (broken, false))).chain(prepared);
         self.best = candidates.min_by_key(|(FailingRun { plan, promise, at }, _)| {
             // A run that a customer notices is worth a few more commands.
-            let penalty = if is_unnoticed(*promise) { 3 } else { 0 };
+            // So is one with a single purchase, whose loss is plain to see.
+            let done = &plan.commands[..plan.commands_up_to(*at)];
+            let purchases = done.iter().filter(|timed| matches!(timed.command, Command::Buy { .. })).count();
+            let is_muddled = *promise == PromiseId::DoneIsKept && purchases > 1;
+            let penalty = if is_unnoticed(*promise) || is_muddled { 3 } else { 0 };
             let changed_options = plan.options.differences(&self.requested.options).len();
-            (runs_before_reporting(*promise), plan.commands_up_to(*at) + changed_options + penalty)
+            (runs_before_reporting(*promise), done.len() + changed_options + penalty)
         });
         let first_violation = self.first_violation(PromiseKind::Latency);
         let is_due = |(broken, is_prepared): &mut (FailingRun, bool)| {
