@@ -9,11 +9,13 @@ use model::frame::{
     Answer, DiskSpeed, EPISODE_LINES_MAX, EventKind, Frame, Question, Request, Role, Server, Stride,
 };
 use model::ids::{Endpoint, ServerId};
+use model::lesson::LessonId;
 use model::promise::PromiseId;
 use model::rules::Rule;
 use model::shop::Item;
 use model::time::Time;
-use model::wire::{Start, ToWorker};
+use model::wire::{FromWorker, Start, ToWorker};
+use scene::cluster::partition::suggested_groups;
 use scene::text::episode::{EpisodeView, LineView};
 use search::{Rng, parallel_for_each};
 use tests::{CHEOLSU, World, rule, sample_size, words};
@@ -229,6 +231,15 @@ const LINES: &[(&str, Claim)] = &[
     }),
     ("The shop charges him again.", |frame, _| is_broken(frame, PromiseId::AtMostOnce)),
     ("_ crashes.", |frame, is| server(frame, is[0]).role == Role::Down),
+    ("_ and _ are cut off.", |frame, is| {
+        let side: Vec<ServerId> = is.iter().map(|letter| server(frame, letter).id).collect();
+        running(frame).all(|one| one.sends_to.iter().all(|to| side.contains(to) == side.contains(&one.id)))
+    }),
+    ("The network is repaired.", |frame, _| frame.links.is_empty()),
+    ("_ hears of term _ and steps down.", |frame, is| {
+        server(frame, is[0]).role != Role::Leader && server(frame, is[0]).term as usize == number(is[1])
+    }),
+    ("_ hears no majority and steps down.", |frame, is| server(frame, is[0]).role == Role::Follower),
     ("_ restarts", |frame, is| server(frame, is[0]).role != Role::Down),
     ("_’s timer runs out. Could", |frame, is| server(frame, is[0]).role == Role::PreCandidate),
     ("_’s timer runs out. It asks", |frame, is| is_candidate(frame, is[0])),
@@ -271,6 +282,18 @@ const TAKEAWAYS: &[(&str, Claim)] = &[
         };
         newest_leader(frame).is_some_and(|leader| has_log(leader) > 1 || is_alone(leader))
     }),
+    ("The side with _ of _ servers.", |frame, is| {
+        let is_near =
+            |leader: &Server, one: &Server| one.id == leader.id || leader.sends_to.contains(&one.id);
+        let side = |leader| {
+            frame.servers.iter().filter(|one| one.role != Role::Down && is_near(leader, one)).count()
+        };
+        newest_leader(frame).map(side) == Some(number(is[0]))
+            && (2 * number(is[0]) > number(is[1]) || !frame.rules.are_correct())
+    }),
+    ("Yes. The running servers agree.", |frame, _| {
+        newest_leader(frame).is_some_and(|leader| running(frame).all(|one| one.log == leader.log))
+    }),
     ("The shop is open.", |frame, _| reach(frame) >= needed(frame) || !frame.rules.are_correct()),
     ("Too few servers are up", |frame, _| running(frame).count() < needed(frame)),
     ("Too few servers are connected.", |frame, _| !frame.links.is_empty() && reach(frame) < needed(frame)),
@@ -278,8 +301,8 @@ const TAKEAWAYS: &[(&str, Claim)] = &[
     ("A confirmed sale is lost.", |frame, _| is_broken(frame, PromiseId::DoneIsKept)),
 ];
 
-/// Presses eight times, often in mid-episode, and passes each frame after an event to `look`. Half of the presses
-/// are the home page's own buttons.
+/// Presses eight times, often in mid-episode, and passes each frame after an event to `look`. Most presses are
+/// buttons of the home page or the sandbox.
 pub fn press_at_random(start: Start, seed: u32, mut look: impl FnMut(&Frame)) {
     let (mut world, mut rng) = (World::start(start), Rng::new(seed, 89));
     look(&world.frame());
@@ -290,7 +313,11 @@ pub fn press_at_random(start: Start, seed: u32, mut look: impl FnMut(&Frame)) {
         }
         let frame = world.frame();
         let first_up = running(&frame).next().map_or(ServerId::new(0), |server| server.id);
-        let command = match rng.below(4) {
+        let command = match rng.below(5) {
+            2 if !frame.links.is_empty() => Command::HealAll,
+            2 if seed.is_multiple_of(2) => {
+                Command::Partition { groups: suggested_groups(&frame), customers: None }
+            }
             0 if frame.crash_leader_refusal.is_some() => Command::Crash { server: first_up },
             0 => Command::CrashLeader,
             1 => RETRY,
@@ -362,4 +389,12 @@ fn cheolsu_keeps_trying_after_a_press_at_the_first_line() {
     world.act(RETRY);
     let frame = world.ask(ToWorker::FinishEpisode).frame;
     assert_eq!(request(&frame).answer.map(|answer| answer.name()), Some("done"));
+}
+
+#[test]
+fn lesson_3_shows_the_payment_that_cheolsu_was_never_told_of() {
+    let mut run = driver::Driver::play(LessonId::WriteAheadLog, "1600 pull", LessonId::SEED);
+    let FromWorker::Done(done) = run.receive(ToWorker::State) else { panic!("no frame") };
+    assert_eq!(done.frame.clients[0].account.money, 90_000);
+    assert_eq!(texts(EpisodeView::of(&done.frame, &words("en")).unwrap())[1], "A saves the payment first.");
 }

@@ -69,7 +69,8 @@ impl Run {
         options.servers = servers.unwrap_or(options.servers);
         let mut rules = setup.rules;
         rules.extend(start.rules.iter().copied());
-        let (mut promises, mut story, mut changes) = <(Promises, Story, ChangeTracker)>::default();
+        let (mut promises, mut changes) = <(Promises, ChangeTracker)>::default();
+        let mut story = Story::new(start.lesson.is_some());
         let sim = setup.world(options, rules, start.seed, |sim, event| {
             promises.see(sim, event);
             story.see(sim, event);

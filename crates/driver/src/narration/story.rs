@@ -36,9 +36,14 @@ pub struct Story {
     /// The leader before the current event.
     leader: Option<ServerId>,
     is_split: bool,
+    is_lesson: bool,
 }
 
 impl Story {
+    pub fn new(is_lesson: bool) -> Story {
+        Story { is_lesson, ..Story::default() }
+    }
+
     /// Each account as displayed to its customer. A customer appears only after the first update from
     /// the shop.
     pub fn client_accounts(&self) -> &SortedMap<ClientId, ClientAccount> {
@@ -147,8 +152,9 @@ impl Story {
         let of_leader = || sim.leader().filter(|_| has_violation).and_then(|leader| sim.node(leader));
         let Some(shop) = newest_shop(sim).or_else(|| Some(of_leader()?.shop())) else { return };
         for client in sim.clients().iter().take(DETAILED_CLIENTS_MAX) {
-            let waits = client.requests.iter().any(|request| request.waiting.is_some())
-                || client.requests.last().is_some_and(|request| request.answer == Some(Answer::Unknown));
+            // A lesson's ending is about what has happened to the account, whether or not its owner knows.
+            let is_unsure = client.requests.last().is_some_and(|it| it.answer == Some(Answer::Unknown));
+            let waits = client.requests.iter().any(|it| it.waiting.is_some()) || is_unsure && !self.is_lesson;
             let is_harmed = self.harmed.contains(&client.id);
             let account = shop.accounts().get(&client.id.owner()).filter(|_| !waits || is_harmed);
             if let Some(account) = account {

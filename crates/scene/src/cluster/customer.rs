@@ -90,7 +90,8 @@ pub fn shape(frame: &Frame, client: &Client, layout: &Layout) -> Option<ClientSh
         requests: client.requests.clone(),
         loses_next_answer: client.loses_next_answer,
         view: view_shape(frame, client),
-        speech: message_of(frame, Endpoint::Client(client.id), layout),
+        // The bubble of one of several customers would cover a name.
+        speech: message_of(frame, Endpoint::Client(client.id), layout).filter(|_| frame.clients.len() == 1),
     })
 }
 

@@ -149,6 +149,7 @@ impl Majority {
         let subject = self.subject.name();
         let (verb, count) = match self.members.len() {
             have if have < self.needed && self.names_need => ("needs", self.needed),
+            0 if matches!(self.subject, Subject::Copies(_)) => ("awaits", 0),
             have => ("has", have),
         };
         let values = args([("server", plain(self.server)), ("count", plain(count))]);

@@ -153,6 +153,7 @@ pub(super) fn replaces(new: &Fact, old: &Fact) -> bool {
             Fact::Campaigns { term, is_again, .. },
             Fact::Campaigns { term: before, is_again: was_again, .. },
         ) => term == before || *is_again && *was_again,
+        (Fact::Event(new), Fact::Event(old)) => new.kind == EventKind::Cut && old.kind == EventKind::Heal,
         (Fact::Served { .. }, Fact::Served { .. }) => true,
         _ => false,
     }

@@ -50,8 +50,11 @@ impl Subject {
             RefusesVote | Truncates => {
                 same.any(|(_, it)| matches!(it, Fact::Event(it) if it.text == line.text))
             }
-            Cut | KnowsRequest | LearnsCommitIndex | OverwritesInPlace | Redirects | StartsPreVote
-            | TriesAgain | Votes => same.next().is_some(),
+            Cut => {
+                self.told.iter().rfind(|(kind, _)| matches!(kind, Cut | Heal)).is_some_and(|it| it.0 == Cut)
+            }
+            KnowsRequest | LearnsCommitIndex | OverwritesInPlace | Redirects | StartsPreVote | TriesAgain
+            | Votes => same.next().is_some(),
             _ => false,
         }
     }
@@ -62,7 +65,7 @@ fn kinds(lesson: LessonId, part: Part) -> &'static [EventKind] {
     use EventKind::*;
     match lesson {
         LessonId::SingleServer | LessonId::StatelessWebServers => &[],
-        LessonId::WriteAheadLog => &[Complete, Recovers, Crash, Start, OverwritesInPlace, Learns, Buy],
+        LessonId::WriteAheadLog => &[Complete, Recovers, Crash, Start, Applies, OverwritesInPlace, Learns, Buy],
         LessonId::LeaderAndFollowers => &[Learns, Redirects, Buy],
         LessonId::Heartbeat => &[Leads, Votes, RefusesVote, Campaigns, Crash],
         LessonId::GenerationClock => &[StepsDown, Learns, HealAll, Appends, Truncates],
@@ -161,7 +164,8 @@ impl Episodes {
                 Some(Fact::FindsInCache { server, number })
             }
             (EventKind::Commits, Some(HeadlineKind::PaidTwice { .. })) => Some(Fact::ChargesAgain),
-            (EventKind::Appends | EventKind::Commits, _) => None,
+            (EventKind::Applies, _) if line.text.ends_with("memory") => as_event(),
+            (EventKind::Appends | EventKind::Commits | EventKind::Applies, _) => None,
             (EventKind::Learns, _) => reply(sim, event),
             (EventKind::Crash, _) => Some(self.crash(event.at, line.server?)),
             (EventKind::Restart, _) => Some(Fact::Restarts { server: line.server? }),
