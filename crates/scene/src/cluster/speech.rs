@@ -21,8 +21,9 @@ pub enum Speech {
 /// The speech bubble for the last client request or reply that `speaker` has in flight, if the layout
 /// has room for it.
 pub(super) fn message_of(frame: &Frame, speaker: Endpoint, layout: &Layout) -> Option<Speech> {
-    // A layout with strips shows these messages as arrows instead.
+    // A layout with strips shows these messages as arrows instead. In a narrow one, they would cover a neighbour.
     let has_room = !layout.has_crowd()
+        && !layout.is_narrow()
         && !layout.form.is_comparison()
         && layout.log_area.is_none()
         && layout.strips.is_empty();

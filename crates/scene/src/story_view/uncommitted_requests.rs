@@ -80,7 +80,11 @@ pub fn paint(Orders { orders, is_concurrent }: &Orders) -> Vec<Shape> {
     let order = |(nth, order): (usize, &Order)| {
         let number = order.number.map(|number| {
             let badge = vec![circle("badge", 10.0), text("number", 5.5, number.to_string())];
-            group("of", badge).at(Point::new(-15.0, -13.0))
+            group("of", badge).at(if *is_concurrent {
+                Point::new(-28.0, 0.0)
+            } else {
+                Point::new(-15.0, -13.0)
+            })
         });
         let cross = order.is_refused.then(|| path_shape("refused", CROSS).with("transform", "scale(2.4)"));
         let shapes = std::iter::once(order.tile.square(32.0)).chain(cross).chain(number);
