@@ -3,7 +3,7 @@
 /** What a frame says: `docs/contract.md`. */
 export interface PlaygroundMessage {
   playground: 1;
-  ev: 'ready' | 'event' | 'goal' | 'size' | 'error' | 'state';
+  ev: 'ready' | 'event' | 'goal' | 'size' | 'error' | 'state' | 'pictures';
   [field: string]: unknown;
 }
 
@@ -11,8 +11,9 @@ export interface PlaygroundMessage {
 export interface ConsensusPlaygroundElement extends HTMLElement {
   readonly frame: HTMLIFrameElement;
   readonly src: string;
-  send(cmd: 'play' | 'pause' | 'step' | 'back' | 'reset' | 'state', fields?: { ref?: string }): void;
+  send(cmd: 'play' | 'pause' | 'step' | 'back' | 'reset' | 'state' | 'pictures', fields?: { ref?: string }): void;
   send(cmd: 'seek', fields: { at: number; ref?: string }): void;
+  send(cmd: 'press', fields: { press: number; ref?: string }): void;
   send(cmd: 'speed', fields: { value: number; ref?: string }): void;
   send(cmd: 'theme', fields: { value: string; ref?: string }): void;
   send(cmd: 'load', fields: { lesson?: string; share?: string; ref?: string }): void;

@@ -17,12 +17,12 @@
   /** Attributes that are parameters of the frame's address under the same name. */
   const PARAMETERS = ['theme', 'autoplay', 'speed', 'controls', 'present', 'host', 'links', 'ctl',
     'motion', 'predict', 'at', 'servers', 'seed', 'faces', 'view', 'find', 'cause', 'saboteur',
-    'ask', 'answers', 'right', 'step', 'steps', 'presses', 'stride', 'topic', 'panels', 'pictures', 'deck', 'task',
+    'ask', 'answers', 'right', 'step', 'steps', 'presses', 'stride', 'topic', 'stops', 'point', 'panels', 'pictures', 'deck', 'task',
     'embed', 'autosize', 'purchase', 'logs', 'question', 'make-slide'];
 
   class Playground extends HTMLElement {
     static observedAttributes =
-      ['site', 'lesson', 'lang', 'frame-id', 'rule', 'option', 'share', 'width', 'height', ...PARAMETERS];
+      ['site', 'lesson', 'lang', 'frame-id', 'slide-title', 'rule', 'option', 'share', 'width', 'height', ...PARAMETERS];
 
     /** The address of the frame. */
     get src() {
@@ -37,6 +37,7 @@
       for (const name of PARAMETERS) {
         if (get(name) !== null) url.searchParams.set(name, get(name) || '1');
       }
+      if (get('slide-title')) url.searchParams.set('title', get('slide-title'));
       if (get('frame-id')) url.searchParams.set('id', get('frame-id'));
       for (const name of ['rule', 'option']) {
         // Code contains spaces, so a `written` rule extends to the end of the attribute.

@@ -137,7 +137,8 @@
       html.lang = page.lang;
       Object.assign(html.dataset, page.dataset);
       followLinks(page.dataset.path, find);
-      // On paper, a lecture is a handout with a page for each of its questions.
+      // A saved lecture brings its pages for paper. Any other prints a handout for each of its questions.
+      page.content.append(...document.querySelectorAll('.handouts'));
       const lecture = (query.get('deck') ?? '').split(',');
       const shelf = find(`${page.lang}/lecturers/`)?.content;
       const handouts = lecture.map(name => shelf?.getElementById(name)).filter(Boolean);

@@ -68,7 +68,7 @@ pub fn export_svg(svg: &Element) -> Option<(String, (f64, f64))> {
 }
 
 /// Exports the markup of an `<svg>` element that is not on screen, on the page's background colour.
-pub fn export_markup(markup: &str) -> Option<(String, (f64, f64))> {
+pub fn export_markup(markup: &str) -> Option<String> {
     let (body, holder) = (document().body()?, document().create_element("div").ok()?);
     holder.set_inner_html(markup);
     body.append_child(&holder).ok()?;
@@ -77,10 +77,8 @@ pub fn export_markup(markup: &str) -> Option<(String, (f64, f64))> {
     let (picture, (width, height)) = exported?;
     let ground = window().get_computed_style(&body).ok()??.get_property_value("background-color").ok()?;
     let size = format!(r#"width="{width}" height="{height}""#);
-    let svg = format!(
-        r#"<svg xmlns="http://www.w3.org/2000/svg" {size}><rect {size} fill="{ground}"/>{picture}</svg>"#
-    );
-    Some((svg, (width, height)))
+    let root = format!(r#"xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {width} {height}" {size}"#);
+    Some(format!(r#"<svg {root}><rect {size} fill="{ground}"/>{picture}</svg>"#))
 }
 
 fn view_box(svg: &Element) -> Option<(f64, f64)> {
@@ -191,5 +189,8 @@ pub async fn png(svg: &str, (width, height): (f64, f64)) -> Result<Blob, JsValue
         });
         canvas.to_blob(done.unchecked_ref()).expect("the callback is a function");
     });
-    JsFuture::from(made).await?.dyn_into()
+    let png = JsFuture::from(made).await;
+    // Free the pixels now. A lecture would otherwise hold many canvases until the next garbage collection.
+    canvas.set_width(0);
+    png?.dyn_into()
 }

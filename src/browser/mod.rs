@@ -21,9 +21,10 @@ pub fn shared_run() -> Option<String> {
     // Links from the first releases have the run in the fragment.
     let mut parts = [location.hash(), location.search()].into_iter().flatten();
     let part = parts.find(|part| contains_shared_run(part))?;
-    // The worker opens the first run that it finds, and `deck` can list the runs of other slides.
-    let parameters =
-        part.split('&').filter(|parameter| !parameter.trim_start_matches('?').starts_with("deck="));
+    // The worker opens the first run that it finds. `deck` can list other runs, and a text can look like one.
+    let is_other =
+        |parameter: &str| ["deck=", "title=", "point="].iter().any(|name| parameter.starts_with(name));
+    let parameters = part.split('&').filter(|parameter| !is_other(parameter.trim_start_matches('?')));
     Some(parameters.collect::<Vec<_>>().join("&"))
 }
 

@@ -63,7 +63,7 @@ impl Player {
             UiAction::ShowDisk(of) => self.send(ToWorker::Disk { of }, |_| ()),
             UiAction::SetUp { servers, is_paper } => self.set_up(servers, is_paper),
             UiAction::SetSpeed(speed) => self.set_speed(speed),
-            UiAction::StartOver if step_slide::presses(self.store).is_some() => self.rewind_to_opening(),
+            UiAction::StartOver if step_slide::presses(self.store).is_some() => self.reopen_slide(),
             // A comparison, or a run in the editor, must keep its commands, so rewind it instead of
             // reloading it.
             UiAction::StartOver
@@ -324,6 +324,7 @@ impl Player {
             shared_run().is_some() || store.settings.with_value(|settings| settings.logs.is_some());
         let began_paused = capabilities().is_embedded || reduced_motion || is_brought;
         let waits = is_game
+            || self.is_at_press()
             || store.chosen_line.with_untracked(Option::is_some)
             || began_paused && self.playback.newest() == self.opened_at.get();
         let skips = self.skips_to_takeaway() && store.stride() == Stride::Episode;

@@ -7,18 +7,18 @@ use super::step_slide;
 use crate::browser::page_config::attribute;
 use crate::store::Store;
 use model::host::presses::Presses;
-use model::host::url_params::{DeckSlide, StageView};
+use model::host::slide::{DeckSlide, Slide};
 
 /// The next or the previous slide.
 pub fn adjacent_slide(store: Store, is_forward: bool) -> Option<DeckSlide> {
     let here = match step_slide::presses(store)
         .and(store.settings.with_value(|settings| settings.presses.clone()))
     {
-        Some(presses) => DeckSlide::Run {
+        Some(presses) => DeckSlide::Run(Slide {
             presses,
             panels: store.settings.with_value(|settings| settings.panels),
             share: current_url()?.search_params().get("s")?,
-        },
+        }),
         None => DeckSlide::Question(store.settings.with_value(|settings| settings.lesson)?),
     };
     store.settings.with_value(|settings| adjacent(&settings.deck, &here, is_forward))
@@ -41,7 +41,7 @@ pub fn turn(store: Store, is_forward: bool) -> bool {
 fn url_of(store: Store, slide: &DeckSlide, is_forward: bool) -> Option<Url> {
     let url = url_of_page(match slide {
         DeckSlide::Question(lesson) => lesson.name(),
-        DeckSlide::Run { .. } => "sandbox",
+        DeckSlide::Run(_) => "sandbox",
     })?;
     let parameters = url.search_params();
     if step_slide::presses(store).is_some() {
@@ -54,11 +54,10 @@ fn url_of(store: Store, slide: &DeckSlide, is_forward: bool) -> Option<Url> {
     match slide {
         // A page without a fix opens at its answer instead.
         DeckSlide::Question(_) => parameters.set("step", if is_forward { "question" } else { "fix" }),
-        DeckSlide::Run { presses, panels, share } => {
+        DeckSlide::Run(slide) => {
             ["ask", "step"].into_iter().for_each(|name| parameters.delete(name));
-            presses.parameters().iter().for_each(|(name, value)| parameters.set(name, value));
-            let (view, panels) = (StageView::Raft.name(), panels.to_string());
-            let own = [("embed", "1"), ("present", "1"), ("view", view), ("panels", &panels), ("s", share)];
+            slide.parameters().iter().for_each(|(name, value)| parameters.set(name, value));
+            let own = [("embed", "1"), ("s", &slide.share)];
             let end = (!is_forward).then_some(("step", "last"));
             own.into_iter().chain(end).for_each(|(name, value)| parameters.set(name, value));
         }

@@ -12,10 +12,13 @@ use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;
 use web_sys::{HtmlElement, KeyboardEvent, PointerEvent, Window};
 
-use super::question_slide::{is_silent_deck, must_keep_focus, take_clicker};
-use super::{Player, step_slide};
+use super::clicker::{self, FocusHint, is_silent_deck, must_keep_focus, take_clicker};
+use super::slide_export::Task;
+use super::{Player, question_slide, step_slide};
 use crate::browser::page_config::set_attribute;
 use crate::browser::start_script;
+use crate::controls::shortcuts::is_needed_by_target;
+use crate::later;
 use crate::store::Store;
 use model::command::Refusal;
 use model::fields::Fields;
@@ -29,6 +32,14 @@ use model::wire::{FrameReply, ToWorker, VERSION};
 
 /// How long to wait for a slide deck to report the current slide before assuming that it never will.
 const DECK_SIGNAL_TIMEOUT: Duration = Duration::from_secs(1);
+
+#[derive(Serialize)]
+struct Pictures {
+    playground: u8,
+    ev: &'static str,
+    #[serde(with = "serde_wasm_bindgen::preserve")]
+    pictures: JsValue,
+}
 
 struct Host {
     parent: Window,
@@ -46,6 +57,7 @@ pub fn connect(store: Store, player: Rc<Player>, parent: Window) {
     host.report_events();
     host.report_goal();
     host.return_focus_after_input();
+    leptos::mount::mount_to_body(move || view! { <FocusHint store/> });
     host.post(&Ready::new(VERSION));
     let listening = Rc::clone(&host);
     let on_message = Closure::new(move |message| listening.on_message(&message));
@@ -134,6 +146,8 @@ impl Host {
             Request::Back => self.pause_before(ToWorker::Back(Stride::Line)),
             Request::Seek { at } => ToWorker::SeekWithinLimits { at },
             Request::Act(command) => ToWorker::Do(command),
+            Request::Press(press) => return self.show_press(reference, press),
+            Request::Pictures => return self.post_pictures(reference),
             Request::Reset => return self.start_over(reference),
             Request::Load { lesson, share } => return self.load(reference, lesson, share),
         };
@@ -152,6 +166,37 @@ impl Host {
         self.is_silent.set(false);
         self.player.pause();
         request
+    }
+
+    /// A press beyond the last shows the last, because Slidev counts on when it leaves a slide.
+    fn show_press(self: &Rc<Self>, reference: Option<String>, press: u32) {
+        let host = Rc::clone(self);
+        if let Some(presses) = step_slide::presses(self.store) {
+            let press = press.min(presses.count.into()) as u16;
+            self.player.show_press(press, move |done| host.answer(reference, done));
+        } else if self.store.slide_step.with_untracked(Option::is_some) {
+            let steps = question_slide::steps();
+            let step = steps[(press as usize).min(steps.len() - 1)];
+            question_slide::show(&self.player, step, move || host.execute(reference, Request::State));
+        } else {
+            self.refuse(
+                reference,
+                incoming::bad("the frame's URL needs `view=raft&presses=…` or `ask`".into()),
+            );
+        }
+    }
+
+    fn post_pictures(self: &Rc<Self>, reference: Option<String>) {
+        let host = Rc::clone(self);
+        leptos::task::spawn_local(async move {
+            match later::export(Task::DrawShown(Rc::clone(&host.player))).await {
+                Ok(pictures) => {
+                    host.post(&Pictures { playground: 1, ev: "pictures", pictures });
+                    host.execute(reference, Request::State);
+                }
+                Err(why) => host.refuse(reference, incoming::bad(why.as_string().unwrap_or_default())),
+            }
+        });
     }
 
     fn start_over(self: &Rc<Self>, reference: Option<String>) {
@@ -284,12 +329,30 @@ impl Host {
     }
 
     fn on_key(&self, event: &KeyboardEvent) {
-        match step_slide::direction(self.store, event) {
+        match clicker::direction(self.store, event) {
             Some(is_forward) if self.store.is_in_deck.get_value() => {
                 self.forward_clicker_key(if is_forward { "next" } else { "prev" })
             }
             None if event.key() == "Escape" && !event.default_prevented() => self.release_focus(),
+            None if self.store.is_in_deck.get_value() && must_keep_focus(self.store) => {
+                self.forward_other_key(event)
+            }
             _ => {}
+        }
+    }
+
+    /// Passes on a key that the page has no use for, such as the one that blanks the screen. Only reveal.js takes
+    /// it as a message. Any other deck gets the focus, so that the next press reaches it.
+    fn forward_other_key(&self, event: &KeyboardEvent) {
+        let is_used =
+            event.default_prevented() || is_needed_by_target(event) || event.ctrl_key() || event.meta_key();
+        if is_used || ["Tab", "Shift", "Alt", "Enter"].contains(&event.key().as_str()) {
+            return;
+        }
+        let message = format!(r#"{{"method":"triggerKey","args":[{}]}}"#, event.key_code());
+        let _ = self.parent.post_message(&message.into(), "*");
+        if is_silent_deck(self.store) {
+            self.release_focus();
         }
     }
 

@@ -7,13 +7,14 @@
 
 mod actions;
 mod chain;
+pub mod clicker;
 mod deck;
 mod episode;
 pub mod host;
 mod playback;
 pub mod question_slide;
 mod simulation_client;
-pub mod step_pictures;
+pub mod slide_export;
 pub mod step_slide;
 mod stepping;
 pub mod visibility;
@@ -58,6 +59,8 @@ pub struct Player {
     playback: Playback,
     stepping: Stepping,
     start: RefCell<Start>,
+    /// The newest run from a link or a file, with its commands.
+    opened: RefCell<Option<Start>>,
     /// The user's own run in saved-file format, kept while the home page shows a counterexample.
     own_run: RefCell<Option<String>>,
     /// The simulated time at which the run was opened.
@@ -84,6 +87,7 @@ impl Player {
             playback: Playback::new(store),
             stepping: Stepping::default(),
             start: RefCell::new(start),
+            opened: RefCell::default(),
             own_run: RefCell::default(),
             opened_at: Cell::default(),
             event_count: Cell::default(),
@@ -156,6 +160,7 @@ impl Player {
                 return then(done);
             }
             player.opened_at.set(Time::ZERO);
+            player.opened.borrow_mut().iter_mut().for_each(|run| run.at = Time::ZERO);
             player.send(ToWorker::Seek { at: Time::ZERO }, then);
         };
         self.open_run(&request, opened, move |opened| fallback.load(opened));
@@ -226,8 +231,7 @@ impl Player {
         let player = Rc::clone(self);
         self.simulation.open(&ToWorker::Open { share }, move |result| match result {
             Ok(opened) => {
-                player.store.slide_caption.set(None);
-                player.adopt(opened.start);
+                player.adopt_opened(opened.start);
                 player.apply_response(&opened.done, true);
                 player.refresh_marks();
                 then(Ok(&opened.done));
@@ -254,6 +258,11 @@ impl Player {
         page_config::set_page_kind(start.lesson);
         self.store.lesson.set(start.lesson);
         self.start.replace(start);
+    }
+
+    fn adopt_opened(&self, run: Start) {
+        self.adopt(Start { commands: Vec::new(), at: Time::ZERO, ..run.clone() });
+        self.opened.replace(Some(run));
     }
 
     /// Replaces the run with another lesson, or with the sandbox.
@@ -301,7 +310,7 @@ impl Player {
     }
 
     fn show_opened(self: &Rc<Self>, opened: OpenedRun) -> FrameReply {
-        self.adopt(opened.start);
+        self.adopt_opened(opened.start);
         self.apply_response(&opened.done, true);
         self.refresh_marks();
         if !opened.replays_identically {
@@ -348,13 +357,14 @@ impl Player {
         let player = Rc::clone(self);
         let is_new_run =
             matches!(request, ToWorker::Load(_) | ToWorker::LoadWithinLimits(_) | ToWorker::Recorded { .. });
-        if !is_new_run
-            && !matches!(request, ToWorker::State | ToWorker::Columns { .. } | ToWorker::Disk { .. })
-        {
-            self.store.slide_caption.set(None);
+        let moves = !matches!(request, ToWorker::State | ToWorker::Columns { .. } | ToWorker::Disk { .. });
+        if moves {
             self.leave_stop();
         }
         self.simulation.send(&request, move |done| {
+            if moves && done.refused.is_none() {
+                player.store.slide_caption.set(None);
+            }
             player.apply_response(&done, is_new_run);
             player.refresh_marks();
             then(&done);
@@ -492,6 +502,7 @@ impl Player {
         // different run.
         self.marks_event_count.set(u64::MAX);
         if is_new_run {
+            self.store.slide_caption.set(None);
             self.leave_stop();
             // Do not report the events that a new run starts with to the host.
             self.event_count.set(done.frame.event_count);

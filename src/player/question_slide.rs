@@ -6,11 +6,11 @@ use std::rc::Rc;
 use std::time::Duration;
 
 use leptos::prelude::*;
-use leptos::web_sys::{Element, KeyboardEvent};
+use leptos::web_sys::Element;
 use wasm_bindgen::JsCast;
 
-use super::{Player, deck, step_slide};
-use crate::browser::page_config::{attribute, is_framed, set_attribute};
+use super::{Player, deck};
+use crate::browser::page_config::{attribute, set_attribute};
 use crate::browser::{mount, shared_run};
 use crate::initial_start;
 use crate::later;
@@ -68,6 +68,7 @@ fn fix() -> Option<String> {
 
 /// Goes to a step. `then` is called with its first frame.
 pub fn show(player: &Rc<Player>, step: QuestionStep, then: impl FnOnce() + 'static) {
+    let before = player.store().slide_step.get_untracked();
     player.pause();
     set_attribute("data-step", Some(step.name()));
     player.store().slide_step.set(Some(step));
@@ -79,9 +80,15 @@ pub fn show(player: &Rc<Player>, step: QuestionStep, then: impl FnOnce() + 'stat
         (Some(run), _) if step == QuestionStep::Question => player.open(run, move |_| then()),
         (Some(run), _) if step.is_replay() => player.open(run, move |_| {
             then();
+            // `embed.js` prints a deck with reduced motion, to get the end of the answer.
+            if handle.store().settings.with_value(|it| it.deck_counts && it.reduced_motion) {
+                return;
+            }
             let playing = Rc::clone(&handle);
             handle.send(ToWorker::Seek { at: Time::ZERO }, move |_| playing.play());
         }),
+        // A lecturer's own answer appears below the run as the class has left it.
+        (None, _) if before == Some(QuestionStep::Game) && step == QuestionStep::Answer => then(),
         (_, Some(run)) => player.open(run, move |_| {
             then();
             if step != QuestionStep::Question {
@@ -100,7 +107,7 @@ pub fn show(player: &Rc<Player>, step: QuestionStep, then: impl FnOnce() + 'stat
     }
 }
 
-/// On a question slide, installs the listeners for the clicker and the buttons.
+/// On a question slide, installs the listeners for the buttons.
 pub fn install_listeners(store: Store) {
     if store.slide_step.with_untracked(Option::is_none) {
         return;
@@ -111,13 +118,6 @@ pub fn install_listeners(store: Store) {
         store.shows_raft() && answer_run().is_none() && store.slide_step.get() == Some(QuestionStep::Question)
     });
     mount("premise", move || move || shows_run.get().then(|| later::raft_view(store, later::Raft::Question)));
-    window_event_listener(leptos::ev::keydown, move |event| {
-        if let Some(is_forward) = direction(store, &event)
-            && navigate(store, is_forward)
-        {
-            event.prevent_default();
-        }
-    });
     window_event_listener(leptos::ev::click, move |event| {
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         if target.is_some_and(|target| matches!(target.closest("#try"), Ok(Some(_)))) {
@@ -136,22 +136,6 @@ pub fn install_listeners(store: Store) {
     });
 }
 
-/// Maps a key to forward (`true`) or back (`false`). Clickers send PageUp and PageDown. During the
-/// question, the arrows, Space and Enter also navigate, since they have no other use yet.
-fn direction(store: Store, event: &KeyboardEvent) -> Option<bool> {
-    let is_asked = store.slide_step.get_untracked() == Some(QuestionStep::Question);
-    let on_button =
-        event.target().is_some_and(|target| target.has_type::<leptos::web_sys::HtmlButtonElement>());
-    match event.key().as_str() {
-        "PageDown" => Some(true),
-        "PageUp" => Some(false),
-        "ArrowRight" if is_asked => Some(true),
-        "ArrowLeft" if is_asked => Some(false),
-        " " | "Enter" if is_asked && !on_button => Some(true),
-        _ => None,
-    }
-}
-
 /// The text of the question, which the lecturer may have replaced.
 pub fn question() -> String {
     let heading = document().query_selector("#question h2").ok().flatten();
@@ -160,52 +144,32 @@ pub fn question() -> String {
 
 fn next_step_callback(store: Store) -> Callback<()> {
     Callback::new(move |()| {
-        navigate(store, true);
+        if !navigate(store, true) {
+            deck::turn(store, true);
+        }
     })
 }
 
-fn steps() -> Vec<QuestionStep> {
+fn right_answer() -> Option<Element> {
+    document().query_selector("#question .right").ok().flatten()
+}
+
+pub fn steps() -> Vec<QuestionStep> {
     let steps = [
         Some(QuestionStep::Question),
         Some(QuestionStep::Game),
-        answer_run().map(|_| QuestionStep::Answer),
+        (answer_run().is_some() || right_answer().is_some()).then_some(QuestionStep::Answer),
         fix().map(|_| QuestionStep::Fix),
     ];
     steps.into_iter().flatten().collect()
 }
 
-/// Goes to the next or previous step, continuing into the adjacent question. Returns false at either end
-/// of the lecture.
-fn navigate(store: Store, is_forward: bool) -> bool {
-    let here = store.slide_step.get_untracked().filter(|step| steps().contains(step));
-    match deck::adjacent(&steps(), &here.unwrap_or(QuestionStep::Question), is_forward) {
-        Some(step) => store.dispatch(UiAction::GoToSlideStep(step)),
-        None => return deck::turn(store, is_forward),
-    }
-    true
-}
-
-/// Whether the host is a deck that never reports the current slide, such as Slidev or Marp. Our snippets
-/// for those decks include `autoplay`, unlike the one for reveal.js.
-pub fn is_silent_deck(store: Store) -> bool {
-    store.settings.with_value(|settings| settings.slides == Some(true) && settings.autoplay)
-}
-
-/// Whether this iframe must keep the focus to receive the clicker's keys. A deck that reports its slides
-/// also accepts forwarded keys, so the iframe can keep the focus throughout. Other decks must get it
-/// back at the last step of a question.
-pub fn must_keep_focus(store: Store) -> bool {
-    let is_last = |step| steps().last() == Some(&step);
-    step_slide::presses(store).is_some()
-        || store.slide_step.get_untracked().is_some_and(|step| !is_silent_deck(store) || !is_last(step))
-}
-
-/// Takes the focus if the clicker is needed here. Does nothing in a speaker view, where the deck is
-/// itself in an iframe.
-pub fn take_clicker(store: Store) {
-    if is_framed() && window().parent() == window().top() && must_keep_focus(store) {
-        let _ = window().focus();
-    }
+/// Goes to the next or the previous step. Returns false if there is none.
+pub fn navigate(store: Store, is_forward: bool) -> bool {
+    let Some(here) = store.slide_step.get_untracked() else { return false };
+    let here = if steps().contains(&here) { here } else { QuestionStep::Question };
+    let there = deck::adjacent(&steps(), &here, is_forward);
+    there.inspect(|step| store.dispatch(UiAction::GoToSlideStep(*step))).is_some()
 }
 
 /// The button below the game that goes to the answer.
@@ -216,11 +180,12 @@ pub fn AnswerButton(store: Store) -> impl IntoView {
         .map(|_| view! { <BigButton id="answer".to_string() icon="" name=store.text("slide.answer") press/> })
 }
 
-/// Shows the correct answer once the answer run has ended, and a button for the next question.
+/// Shows the correct answer, unless a prepared run is still leading to it, and a button for the next question.
 #[component]
 pub fn CorrectAnswer(store: Store) -> impl IntoView {
-    let has_ended = frame_memo(store, is_replay_over);
-    let right = document().query_selector("#question .right").ok().flatten().map(|right| {
+    let has_ended =
+        frame_memo(store, |frame| frame.game.is_none() || answer_run().is_none() || is_replay_over(frame));
+    let right = right_answer().map(|right| {
         let before =
             std::iter::successors(right.previous_element_sibling(), Element::previous_element_sibling);
         (before.count() + 1, right.text_content().unwrap_or_default())

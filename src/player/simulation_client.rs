@@ -100,9 +100,9 @@ impl SimulationClient {
         });
     }
 
-    /// Requests the time of the next step.
-    pub fn step_time(&self, stride: Stride, then: impl FnOnce(Option<Time>) + 'static) {
-        self.worker.send(&ToWorker::StepTime(stride), move |answer| {
+    /// Requests the time after this many steps.
+    pub fn step_time(&self, stride: Stride, count: u16, then: impl FnOnce(Option<Time>) + 'static) {
+        self.worker.send(&ToWorker::StepTime(stride, count), move |answer| {
             let FromWorker::StepTime(at) = answer else { panic!("StepTime is answered by StepTime") };
             then(at);
         });

@@ -1,58 +1,172 @@
-//! Saves a picture of each step of a slide (`?pictures=1`), for presentation software that cannot show web
-//! pages.
+//! Draws a picture of each press of a slide, and saves such pictures for PowerPoint or as a zip file.
 
 use std::rc::Rc;
 
-use js_sys::{Array, Promise, Uint8Array};
+use futures_channel::oneshot;
+use js_sys::{Array, Function, Uint8Array};
 use leptos::prelude::*;
-use wasm_bindgen::JsValue;
+use serde::{Deserialize, Serialize};
+use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
-use web_sys::Blob;
+use web_sys::{Blob, MessagePort};
 
-use super::Player;
+use super::simulation_client::SimulationClient;
+use super::{Player, step_slide};
+use crate::browser::page_config::{attribute, set_attribute};
+use crate::browser::worker::WorkerClient;
 use crate::browser::{files, image_export};
-use scene::export::zip;
+use crate::later;
+use model::frame::Frame;
+use model::host::panels::Panels;
+use model::host::presses::Presses;
+use model::host::slide::Slide;
+use model::wire::{Start, ToWorker};
+use model::words::Words;
+use scene::export::{pptx, zip};
 use scene::raft_view;
+use scene::text::slide::Caption;
 
-/// Steps through the slide, downloads its pictures as one zip file, and returns to the first picture.
-pub async fn save(player: Rc<Player>, steps: u16) {
-    let store = player.store();
-    let saved = pictures(&player, steps).await.and_then(|pictures| {
-        let archive = Uint8Array::from(&zip::pack(&pictures)[..]);
-        files::download("raft-steps.zip", &Blob::new_with_u8_array_sequence(&Array::of1(&archive))?)
-    });
-    player.rewind_to_opening();
-    store.notice.set(Some(store.text(if saved.is_ok() {
-        "slide.pictures-saved"
-    } else {
-        "share.not-saved"
-    })));
+/// An SVG document of 16:9, and the words in it.
+#[derive(Serialize, Deserialize)]
+pub struct Picture {
+    pub svg: String,
+    pub text: String,
 }
 
-/// The name and PNG data of each picture. The run is drawn first, so that keys pressed during the slow
-/// conversion to PNG cannot change it.
-async fn pictures(player: &Rc<Player>, steps: u16) -> Result<Vec<(String, Vec<u8>)>, JsValue> {
-    let store = player.store();
-    store.notice.set(Some(store.text("slide.pictures-drawing")));
-    let panels = store.settings.with_value(|settings| settings.panels);
-    let draw = || {
-        let caption = store.slide_caption.get_untracked();
-        let still = store.words.with_value(|words| {
-            Some(raft_view::still(&store.frame.get_untracked()?, caption, panels, words))
-        });
-        still.and_then(|still| image_export::export_markup(&still)).ok_or("the picture cannot be drawn")
+/// The entry point for `lecture-export.js`, whose page has no stage. `slide` is an item of the parameter `deck`.
+#[wasm_bindgen(js_name = drawSlide)]
+pub async fn draw_slide(
+    port: MessagePort,
+    words: JsValue,
+    slide: String,
+    theme: String,
+) -> Result<JsValue, JsValue> {
+    later::export(Task::Draw { port, words, slide, theme }).await
+}
+
+/// The other entry point for `lecture-export.js`. It calls `on_progress` after each picture.
+#[wasm_bindgen(js_name = savePowerPoint)]
+pub async fn save_lecture(
+    pictures: JsValue,
+    name: String,
+    on_progress: Function,
+) -> Result<JsValue, JsValue> {
+    later::export(Task::PowerPoint { pictures, name, on_progress }).await
+}
+
+/// Work for which this module is loaded.
+pub enum Task {
+    Draw {
+        port: MessagePort,
+        words: JsValue,
+        slide: String,
+        theme: String,
+    },
+    PowerPoint {
+        pictures: JsValue,
+        name: String,
+        on_progress: Function,
+    },
+    /// These two take the slide that the page shows.
+    DrawShown(Rc<Player>),
+    Zip(Rc<Player>),
+}
+
+pub async fn run(task: Task) -> Result<JsValue, JsValue> {
+    let pictures = match task {
+        Task::Draw { port, words, slide, theme } => {
+            let simulation = SimulationClient::new(WorkerClient::open(port));
+            let Slide { share, presses, panels } = Slide::parse(&slide).ok_or("the slide cannot be read")?;
+            let (sender, opened) = oneshot::channel();
+            simulation.open(&ToWorker::Open { share }, |result| drop(sender.send(result.ok())));
+            let opened = opened.await.ok().flatten().ok_or("the slide's run cannot be opened")?;
+            let frames = frames(&simulation, &opened.start, &presses).await;
+            draw(
+                &frames,
+                &presses,
+                panels,
+                Some(&theme),
+                &Words::new(serde_wasm_bindgen::from_value(words)?),
+            )?
+        }
+        Task::DrawShown(player) => draw_shown(&player).await?,
+        Task::PowerPoint { pictures, name, on_progress } => {
+            let advance = || drop(on_progress.call0(&JsValue::NULL));
+            save_powerpoint(serde_wasm_bindgen::from_value(pictures)?, &name, advance).await?;
+            Vec::new()
+        }
+        Task::Zip(player) => {
+            let mut files = Vec::new();
+            for (press, picture) in draw_shown(&player).await?.iter().enumerate() {
+                files.push((format!("step-{press:03}.png"), png(picture).await?));
+            }
+            download("raft-steps.zip", &zip::pack(&files))?;
+            Vec::new()
+        }
     };
-    let mut drawings = vec![draw()?];
-    for _ in 0..steps {
-        let stepped =
-            Promise::new(&mut |resolve, _| player.step_at_once(move || drop(resolve.call0(&JsValue::NULL))));
-        JsFuture::from(stepped).await?;
-        drawings.push(draw()?);
+    Ok(serde_wasm_bindgen::to_value(&pictures)?)
+}
+
+async fn draw_shown(player: &Rc<Player>) -> Result<Vec<Picture>, JsValue> {
+    let store = player.store();
+    let presses = step_slide::presses(store).ok_or("the page is no slide with presses")?;
+    player.pause();
+    let frames = frames(&player.simulation, &player.slide_run(), &presses).await;
+    player.jump_to_press(store.press.get_untracked(), |_| ());
+    let panels = store.settings.with_value(|settings| settings.panels);
+    draw(&frames, &presses, panels, attribute("data-theme").as_deref(), &store.words.read_value())
+}
+
+async fn frames(simulation: &SimulationClient, run: &Start, presses: &Presses) -> Vec<Frame> {
+    let mut frames = Vec::new();
+    for press in 0..=presses.count {
+        let (sender, frame) = oneshot::channel();
+        simulation
+            .send(&step_slide::request(run.clone(), presses, press), |done| drop(sender.send(done.frame)));
+        frames.extend(frame.await);
     }
-    let mut pictures = Vec::new();
-    for (number, (drawing, size)) in drawings.iter().enumerate() {
-        let png = JsFuture::from(image_export::png(drawing, *size).await?.array_buffer()).await?;
-        pictures.push((format!("step-{number:03}.png"), Uint8Array::new(&png).to_vec()));
+    frames
+}
+
+/// `frames` has the first picture, and then one for each press.
+pub fn draw(
+    frames: &[Frame],
+    presses: &Presses,
+    panels: Panels,
+    theme: Option<&str>,
+    words: &Words,
+) -> Result<Vec<Picture>, JsValue> {
+    let picture = |(press, frame)| {
+        let caption = Caption::of_press(presses, press, frame, words);
+        let svg = image_export::export_markup(&raft_view::still(frame, &caption, panels, words))?;
+        Some(Picture { svg, text: caption.line.plain_lines().join("\n") })
+    };
+    // The colours come from the page's styles. Its own theme is back before the browser paints.
+    let own_theme = attribute("data-theme");
+    set_attribute("data-theme", theme);
+    let pictures: Option<_> = (0..).zip(frames).map(picture).collect();
+    set_attribute("data-theme", own_theme.as_deref());
+    Ok(pictures.ok_or("the picture cannot be drawn")?)
+}
+
+pub async fn save_powerpoint(
+    pictures: Vec<Picture>,
+    name: &str,
+    on_progress: impl Fn(),
+) -> Result<(), JsValue> {
+    let mut slides = Vec::new();
+    for picture in pictures {
+        slides.push((png(&picture).await?, picture.text));
+        on_progress();
     }
-    Ok(pictures)
+    download(&format!("{}.pptx", name.trim_end_matches('.')), &pptx::presentation(slides))
+}
+
+async fn png(picture: &Picture) -> Result<Vec<u8>, JsValue> {
+    let png = image_export::png(&picture.svg, (1_280.0, 720.0)).await?;
+    Ok(Uint8Array::new(&JsFuture::from(png.array_buffer()).await?).to_vec())
+}
+
+fn download(name: &str, content: &[u8]) -> Result<(), JsValue> {
+    files::download(name, &Blob::new_with_u8_array_sequence(&Array::of1(&Uint8Array::from(content)))?)
 }

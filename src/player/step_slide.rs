@@ -1,18 +1,20 @@
-//! Slides that a presenter steps through (`?view=raft&presses=N`). The clicker moves by one step, and turns
-//! the slide at either end.
+//! Slides that a presenter steps through (`?view=raft&presses=N`). Showing a press loads the slide's run
+//! again, so an action of the presenter never gets the slide's words.
 
 use std::rc::Rc;
 
 use leptos::prelude::*;
-use leptos::web_sys::KeyboardEvent;
 
-use super::{Player, deck};
-use crate::controls::shortcuts::is_needed_by_target;
+use super::Player;
+use super::slide_export::Task;
+use crate::browser::shared_run;
 use crate::later;
 use crate::store::Store;
 use model::frame::Stride;
 use model::host::presses::Presses;
 use model::host::url_params::{Settings, StageView};
+use model::wire::{FrameReply, Start, ToWorker};
+use scene::text::slide::Caption;
 
 /// `None` if the page is no such slide. A topic that this release does not know is left out.
 pub fn presses(store: Store) -> Option<Presses> {
@@ -36,48 +38,83 @@ pub fn stride_of_new_slide(store: Store) -> Stride {
     if stride(store) == Stride::Term { Stride::Term } else { Stride::Raft }
 }
 
-/// On such a slide, goes to the first picture and listens to the clicker.
-pub fn install(player: &Rc<Player>) {
-    let store = player.store();
-    let Some(Presses { count: steps, .. }) = presses(store) else { return };
-    player.set_step_position(0);
-    let settings = store.settings.get_value();
-    if settings.saves_pictures {
-        let player = Rc::clone(player);
-        leptos::task::spawn_local(async move {
-            if later::step_pictures(player, steps).await.is_err() {
-                store.notice.set(Some(store.text("card.missing")));
-            }
-        });
-    } else if settings.opens_at_last_step {
-        (0..steps).for_each(|_| player.step_at_once(|| ()));
-    } else if settings.autoplay && settings.logs.is_some() {
-        player.step_forward();
-    }
-    let player = Rc::clone(player);
-    window_event_listener(leptos::ev::keydown, move |event| {
-        let Some(is_forward) = direction(store, &event) else { return };
-        match is_forward {
-            true if player.step_position() < steps => player.step_forward(),
-            false if player.step_position() > 0 => player.step_back(),
-            _ if deck::turn(store, is_forward) => (),
-            // `host` forwards the key to the surrounding deck.
-            _ => return,
-        }
-        event.prevent_default();
-    });
+pub fn request(start: Start, presses: &Presses, press: u16) -> ToWorker {
+    ToWorker::LoadStep { start, stride: presses.stride, steps: presses.step(press) }
 }
 
-/// Maps a clicker's key to forward (`true`) or back (`false`). Some clickers send the arrow keys.
-pub fn direction(store: Store, event: &KeyboardEvent) -> Option<bool> {
-    let has_modifier = event.shift_key() || event.alt_key() || event.ctrl_key() || event.meta_key();
-    let takes_arrows = presses(store).is_some() && !has_modifier && !is_needed_by_target(event);
-    match event.key().as_str() {
-        _ if event.default_prevented() => None,
-        "PageDown" => Some(true),
-        "PageUp" => Some(false),
-        "ArrowRight" if takes_arrows => Some(true),
-        "ArrowLeft" if takes_arrows => Some(false),
-        _ => None,
+/// On such a slide, shows the press that the URL asks for.
+pub fn install(player: &Rc<Player>) {
+    let store = player.store();
+    let Some(presses) = presses(store) else { return };
+    player.show_caption(&presses, 0);
+    let settings = store.settings.get_value();
+    if settings.saves_pictures {
+        store.notice.set(Some(store.text("slide.pictures-drawing")));
+        let task = Task::Zip(Rc::clone(player));
+        leptos::task::spawn_local(async move {
+            let key =
+                if later::export(task).await.is_ok() { "slide.pictures-saved" } else { "share.not-saved" };
+            store.notice.set(Some(store.text(key)));
+        });
+    } else if settings.opens_at_last_step {
+        player.jump_to_press(presses.count, |_| ());
+    } else if settings.autoplay && settings.logs.is_some() {
+        player.press(true);
+    }
+}
+
+impl Player {
+    /// The slide's run, at its first picture.
+    pub(super) fn slide_run(&self) -> Start {
+        self.opened.borrow().clone().unwrap_or_else(|| Start { at: self.opened_at.get(), ..self.start() })
+    }
+
+    /// False after an action, and after any move that was no press.
+    pub(super) fn is_at_press(&self) -> bool {
+        self.store.slide_caption.with_untracked(Option::is_some)
+    }
+
+    /// Shows the next or the previous press. Returns false if there is none.
+    pub(super) fn press(self: &Rc<Self>, is_forward: bool) -> bool {
+        let press = self.store.press.get_untracked().checked_add_signed(if is_forward { 1 } else { -1 });
+        let press = press.filter(|press| presses(self.store).is_some_and(|it| *press <= it.count));
+        press.inspect(|press| self.show_press(*press, |_| ())).is_some()
+    }
+
+    /// Plays up to the next press, and jumps to any other.
+    pub(super) fn show_press(self: &Rc<Self>, press: u16, then: impl FnOnce(&FrameReply) + 'static) {
+        self.pause();
+        let before = self.store.press.get_untracked();
+        self.store.press.set(press);
+        match presses(self.store).filter(|_| self.is_at_press() && press == before + 1) {
+            Some(it) => self.play_steps(it.step(press) - it.step(before), move |player| {
+                player.jump_to_press(press, then)
+            }),
+            None => self.jump_to_press(press, then),
+        }
+    }
+
+    pub(super) fn jump_to_press(self: &Rc<Self>, press: u16, then: impl FnOnce(&FrameReply) + 'static) {
+        let (Some(presses), player) = (presses(self.store), Rc::clone(self)) else { return };
+        self.send(request(self.slide_run(), &presses, press), move |done| {
+            player.show_caption(&presses, press);
+            then(done);
+        });
+        self.store.press.set(press);
+    }
+
+    fn show_caption(&self, presses: &Presses, press: u16) {
+        let (frame, words) = (self.store.frame.read_untracked(), self.store.words.read_value());
+        let frame = frame.as_ref().filter(|_| !self.is_playing());
+        self.store.slide_caption.set(frame.map(|frame| Caption::of_press(presses, press, frame, &words)));
+    }
+
+    /// Goes to the first picture of the run in the URL, even if another run has been opened since.
+    pub(super) fn reopen_slide(self: &Rc<Self>) {
+        let player = Rc::clone(self);
+        match shared_run() {
+            Some(share) => self.open(share, move |_| player.show_press(0, |_| ())),
+            None => self.show_press(0, |_| ()),
+        }
     }
 }

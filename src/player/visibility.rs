@@ -10,7 +10,7 @@ use wasm_bindgen::prelude::*;
 use web_sys::{IntersectionObserver, IntersectionObserverEntry, IntersectionObserverInit};
 
 use super::Player;
-use super::question_slide::{is_silent_deck, take_clicker};
+use super::clicker::{is_silent_deck, take_clicker};
 
 /// The page counts as visible if this fraction of its width and height is on screen. If the page is
 /// taller than the window, the window's height is used instead.

@@ -241,7 +241,7 @@ fn playing_up_to_the_next_step_ends_where_a_step_does() {
             driver
         });
         for _ in 0..8 {
-            let FromWorker::StepTime(Some(at)) = played.receive(ToWorker::StepTime(stride)) else {
+            let FromWorker::StepTime(Some(at)) = played.receive(ToWorker::StepTime(stride, 1)) else {
                 panic!("a step follows")
             };
             let glide = ToWorker::AdvanceToStep {

@@ -15,3 +15,16 @@ fn another_program_can_unpack_the_pictures() {
         assert_eq!(unpacked, content, "{name}");
     }
 }
+
+#[test]
+fn markup_stays_text_in_the_notes_and_the_alternative_text_of_a_presentation() {
+    let file = scene::export::pptx::presentation(vec![
+        (vec![1], "First".into()),
+        (vec![2], "<b>\"A\"\u{7}&".into()),
+    ]);
+    let mut archive = zip::ZipArchive::new(Cursor::new(file)).unwrap();
+    for name in ["ppt/slides/slide2.xml", "ppt/notesSlides/notesSlide2.xml"] {
+        let xml = std::io::read_to_string(archive.by_name(name).unwrap()).unwrap();
+        assert!(xml.contains("&lt;b&gt;&quot;A&quot; &amp;"), "{xml}");
+    }
+}

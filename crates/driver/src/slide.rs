@@ -3,9 +3,10 @@
 
 use std::collections::VecDeque;
 
+use model::chain::Stop;
 use model::frame::{Frame, Stride};
 use model::host::presses::Presses;
-use model::time::Time;
+use model::time::{Span, Time};
 use model::wire::{FromWorker, SlideStep, SlideSteps, Start, ToWorker};
 
 use crate::playback::{Driver, STEP_MAX};
@@ -15,13 +16,13 @@ use simulation::sim::ENGINE;
 /// How many steps are offered after the moment at which the run was shared.
 const STEPS_AHEAD: usize = 30;
 
+/// How long after its last action a run that has not been played is searched for a violation.
+const VIOLATION_AHEAD: Span = Span::from_ms(30_000);
+
 /// The picture at `start.at`, and then the one after each press, until a press would find no step.
 pub fn pictures(start: &Start, stride: Stride) -> impl Iterator<Item = Frame> + use<> {
     let mut driver = Driver::new();
-    let mut show = move |request| match driver.receive(request) {
-        FromWorker::Done(done) => Some(done.frame),
-        _ => None,
-    };
+    let mut show = move |request| frame_after(&mut driver, request);
     std::iter::successors(show(ToWorker::Load(start.clone())), move |before: &Frame| {
         let frame = show(ToWorker::Step(stride))?;
         let is_step = frame.step.as_ref().is_some_and(|step| step.line.event_number > before.event_count);
@@ -30,18 +31,34 @@ pub fn pictures(start: &Start, stride: Stride) -> impl Iterator<Item = Frame> + 
     })
 }
 
+fn frame_after(driver: &mut Driver, request: ToWorker) -> Option<Frame> {
+    let FromWorker::Done(done) = driver.receive(request) else { return None };
+    Some(done.frame)
+}
+
 /// The share string of a slide that opens at `start.at`. `None` if the run is too long for a link.
 pub fn share(start: Start) -> Option<String> {
     share::encode(&SharedRun { engine: ENGINE, start })
 }
 
-/// The newest steps of a shared run. By default, its slide leads from the first action since `opened_at` to
-/// the moment of sharing, or through all steps if the run has not been played yet.
+/// The newest steps of a shared run. A counterexample has the steps of its chain ticked. Any other run has those
+/// from the first action since `opened_at` to the moment of sharing, or all if it has not been played yet.
 pub fn steps(start: &Start, opened_at: Time, stride: Stride) -> SlideSteps {
     let acted_at = start.commands.last().map_or(Time::ZERO, |timed| timed.at);
+    let is_played = start.at >= acted_at;
+    let mut driver = Driver::new();
+    driver.receive(ToWorker::Load(Start {
+        at: if is_played { start.at } else { acted_at + VIOLATION_AHEAD },
+        ..start.clone()
+    }));
+    let stops = match driver.receive(ToWorker::Chain { violation: None }) {
+        FromWorker::Chain(Some(chain)) => chain.stops,
+        _ => Vec::new(),
+    };
+    let end = stops.last().map_or(start.at, |stop| stop.wrong.at).max(start.at).max(acted_at);
     let (mut frames, mut ahead) = (VecDeque::new(), 0);
     for frame in pictures(&Start { at: Time::ZERO, ..start.clone() }, stride) {
-        ahead += usize::from(frame.at > start.at.max(acted_at));
+        ahead += usize::from(frame.at > end);
         if ahead > STEPS_AHEAD {
             break;
         }
@@ -53,19 +70,27 @@ pub fn steps(start: &Start, opened_at: Time, stride: Stride) -> SlideSteps {
     }
     let mut before = frames.pop_front().map_or(Time::ZERO, |frame| frame.at);
     let step = |frame: Frame| {
-        // A link opens after all events of an instant, so a slide cannot begin between two of them.
+        // A link opens after all events of an instant, so a slide cannot open between two of them.
         let previous = std::mem::replace(&mut before, frame.at);
         // A whole term plays during its press.
         let at = if stride == Stride::Term { previous } else { Time::from_us(frame.at.us() - 1) };
         let at = Some(at).filter(|_| frame.at > previous);
-        SlideStep { share: at.and_then(|at| share(Start { at, ..start.clone() })), frame }
+        let open =
+            |at| share(Start { at, ..start.clone() }).zip(frame_after(&mut driver, ToWorker::Seek { at }));
+        SlideStep { opening: at.and_then(open), frame }
     };
-    let steps: Vec<SlideStep> = frames.into_iter().map(step).collect();
+    let steps: Vec<SlideStep> =
+        frames.into_iter().map(step).skip_while(|step| step.opening.is_none()).collect();
     let until = |at: Time| steps.partition_point(|step| step.frame.at <= at);
     let action = start.commands.iter().find(|timed| timed.at >= opened_at && timed.at > Time::ZERO);
-    let last = if start.at < acted_at { steps.len() } else { until(start.at) }.saturating_sub(1);
+    let last = if is_played { until(start.at) } else { steps.len() }.saturating_sub(1);
     let first = action.map_or(0, |timed| until(Time::from_us(timed.at.us() - 1))).min(last);
-    SlideSteps { steps, first, last }
+    // The last stop is the outcome, which is no step.
+    let of_stop =
+        |stop: &Stop| steps.iter().rposition(|step| step.frame.event_count <= stop.wrong.event_count);
+    let mut chosen: Vec<usize> = stops.iter().rev().skip(1).rev().filter_map(of_stop).collect();
+    chosen.dedup();
+    SlideSteps { chosen: if chosen.is_empty() { (first..=last).collect() } else { chosen }, steps }
 }
 
 #[cfg(test)]
@@ -83,7 +108,8 @@ mod tests {
 
     #[test]
     fn the_default_slide_leads_from_the_first_action_to_now() {
-        let SlideSteps { steps, first, last } = steps(&run(CRASH), Time::ZERO, Stride::Raft);
+        let SlideSteps { steps, chosen } = steps(&run(CRASH), Time::ZERO, Stride::Raft);
+        let (first, last) = (chosen[0], chosen[chosen.len() - 1]);
         let kind = |nth: usize| steps[nth].frame.step.as_ref().unwrap().line.kind;
         assert_eq!((kind(first), kind(last)), (EventKind::Crash, EventKind::Leads));
         assert!(first > 0 && last + 1 < steps.len(), "earlier and later steps are offered too");
@@ -92,7 +118,8 @@ mod tests {
     #[test]
     fn a_slide_from_any_step_plays_exactly_the_listed_steps() {
         let listed = steps(&run(CRASH), Time::ZERO, Stride::Raft).steps;
-        let openings = listed.iter().enumerate().filter_map(|(nth, step)| Some((nth, step.share.as_ref()?)));
+        let openings =
+            listed.iter().enumerate().filter_map(|(nth, step)| Some((nth, &step.opening.as_ref()?.0)));
         assert!(openings.clone().count() > 5);
         for (nth, share) in openings {
             let played =
@@ -105,8 +132,21 @@ mod tests {
     fn a_long_run_offers_its_newest_steps() {
         let elections = "time-out server=B\npass ms=3000\ntime-out server=A\npass ms=3000\n".repeat(20);
         let start = run(&format!("world seed=4 pre-vote=off check-quorum=off\n{elections}"));
-        let SlideSteps { steps, first, last } = steps(&start, Time::ZERO, Stride::Raft);
-        assert_eq!((steps.len(), first, last), (200, 0, 199));
-        assert!(steps[last].frame.at > start.commands.last().unwrap().at);
+        let SlideSteps { steps, chosen } = steps(&start, Time::ZERO, Stride::Raft);
+        assert!((195..=200).contains(&steps.len()) && chosen.len() == steps.len());
+        assert!(steps.last().unwrap().frame.at > start.commands.last().unwrap().at);
+    }
+
+    #[test]
+    fn a_counterexample_starts_with_the_steps_of_its_chain() {
+        let faults = "partition groups=A/BC\nbuy client=Cheolsu item=magic-shield\npass ms=9000";
+        let start =
+            run(&format!("world seed=7 servers=3 quorum=one\ntime-out server=A\npass ms=2000\n{faults}"));
+        let SlideSteps { steps, chosen } =
+            steps(&Start { at: Time::ZERO, ..start }, Time::ZERO, Stride::Raft);
+        let kinds: Vec<_> =
+            chosen.iter().map(|nth| steps[*nth].frame.step.as_ref().unwrap().line.kind).collect();
+        assert!(kinds.len() <= 4, "{kinds:?}");
+        assert_eq!((kinds[0], kinds.last()), (EventKind::Commits, Some(&EventKind::Leads)));
     }
 }

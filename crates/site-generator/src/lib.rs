@@ -24,7 +24,7 @@ use model::words::toml_loader;
 use pages::Site;
 use pages::class_questions::ClassQuestion;
 use pages::home_counterexample::HomeCounterexample;
-use pages::lesson;
+use pages::{lesson, prepared_slides};
 use routes::Route;
 use template::{Page, Template};
 
@@ -35,15 +35,24 @@ pub type Files = BTreeMap<String, Vec<u8>>;
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
 
 /// Files of `www/` that other sites, browsers, hosts and cached pages look for in the root of the site.
-const IN_ROOT: [&str; 5] = ["favicon.svg", "preview.png", "embed.js", "embed.d.ts", "recover.js"];
+const IN_ROOT: [&str; 4] = ["favicon.svg", "preview.png", "embed.d.ts", "recover.js"];
 
 /// The `@supports` condition around all styles. Older browsers get no styles, because partial styling
 /// would be worse than plain text. `launch.js` shows their users a notice.
 const REQUIRED_CSS_FEATURES: &str = "selector(&) and selector(:has(a)) and (grid-template-rows: subgrid)";
 
 /// Scripts of `www/` that only our own pages load.
-const SCRIPTS: [&str; 7] =
-    ["start.js", "launch.js", "boot.js", "exercises.js", "grading.js", "lecturers.js", "your-raft.js"];
+const SCRIPTS: [&str; 9] = [
+    "start.js",
+    "launch.js",
+    "boot.js",
+    "exercises.js",
+    "grading.js",
+    "lecture.js",
+    "lecture-export.js",
+    "lecturers.js",
+    "your-raft.js",
+];
 
 #[derive(Default)]
 pub struct Settings {
@@ -81,6 +90,7 @@ pub fn write_site(folder: &Path, wasm_files: Files, settings: &Settings) -> Resu
     for name in IN_ROOT {
         write(folder, name, read(&www.join(name))?)?;
     }
+    write(folder, "embed.js", [read(&www.join("embed.js"))?, read(&www.join("slide-element.js"))?].concat())?;
     write(folder, "_headers", with_origin(&read_text(&www.join("_headers"))?, address))?;
     let mut app = wasm_files;
     for name in SCRIPTS {
@@ -88,6 +98,7 @@ pub fn write_site(folder: &Path, wasm_files: Files, settings: &Settings) -> Resu
     }
     app.extend(languages.iter().map(words::language_file).collect::<Result<Files>>()?);
     app.extend(languages.iter().map(words::solver_file).collect::<Result<Files>>()?);
+    app.extend(languages.iter().map(prepared_slides::first_pictures).collect::<Result<Files>>()?);
     app.insert("style.css".to_string(), styles(&www.join("css"))?.into_bytes());
     let html = [folder, Path::new(ROOT)].iter().find_map(|folder| read_text(&folder.join("index.html")).ok());
     let html = html.context("there is no index.html")?;

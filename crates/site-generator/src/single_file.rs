@@ -24,8 +24,16 @@ const POLICY: &str = "default-src 'none'; script-src 'unsafe-inline' 'wasm-unsaf
     base-uri 'none'; form-action 'none'";
 
 /// The files that are inlined uncompressed, because the browser needs them at startup.
-const INLINED: [&str; 6] =
-    ["style.css", "start.js", "launch.js", "exercises.js", "lecturers.js", "your-raft.js"];
+const INLINED: [&str; 8] = [
+    "style.css",
+    "start.js",
+    "launch.js",
+    "exercises.js",
+    "lecture.js",
+    "lecture-export.js",
+    "lecturers.js",
+    "your-raft.js",
+];
 
 /// The homework grader, which is large and is not needed in a lecture.
 const LEFT_OUT: [&str; 3] = ["grading.js", "grader.js", "grader_bg.wasm"];

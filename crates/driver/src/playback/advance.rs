@@ -26,7 +26,7 @@ impl Driver {
             | Marks
             | Share
             | State
-            | StepTime(_)
+            | StepTime(..)
             | ToWorker::SlideSteps { .. } => return,
             AdvanceToStep { stride, .. } if stride == self.stride => return,
             AdvanceToStep { stride, .. } | Step(stride) | Back(stride) => stride,
@@ -95,6 +95,9 @@ impl Driver {
 
     /// Goes to the next step, or to where a game pauses if that comes first.
     pub(super) fn next_step(&mut self, stride: Stride) {
+        if stride == Stride::Line {
+            return self.next_line(STEP_MAX, |_| true);
+        }
         let is_step = |driver: &Driver| {
             let found =
                 driver.lines.binary_search_by_key(&driver.run.sim.event_count(), |line| line.event_number);

@@ -172,7 +172,7 @@ impl Driver {
             }
             ToWorker::Chain { violation } => return FromWorker::Chain(self.chain(violation)),
             ToWorker::History => return FromWorker::History(self.history(TIMELINE_EVENTS_MAX)),
-            ToWorker::StepTime(stride) => return FromWorker::StepTime(self.next_step_time(stride, STEP_MAX)),
+            ToWorker::StepTime(stride, count) => return FromWorker::StepTime(self.step_time(stride, count)),
             ToWorker::Marks => return FromWorker::Marks(self.track()),
             ToWorker::RunUserCode { code, counterexample: before } => {
                 return self.apply_user_code(&code, before);
@@ -196,7 +196,11 @@ impl Driver {
             ToWorker::Do(command) => refused = self.execute(command, false).err(),
             ToWorker::Press(commands) => refused = self.press(commands).err(),
             ToWorker::Choose { name } => refused = self.make_move(&name).err(),
-            ToWorker::Step(Stride::Line) => self.next_line(STEP_MAX, |_| true),
+            ToWorker::LoadStep { start, stride, steps } => {
+                *self = Driver { stride, ..Driver::of(&start) };
+                self.seek(start.at);
+                (0..steps).for_each(|_| self.next_step(stride));
+            }
             ToWorker::Step(stride) => self.next_step(stride),
             ToWorker::Back(stride) => self.previous_step(stride),
             ToWorker::FinishEpisode => self.finish_episode(),
@@ -241,7 +245,7 @@ impl Driver {
         self.seek(shared.start.at);
         FromWorker::Opened {
             replays_identically: self.plays_alike(&shared),
-            start: Start { commands: Vec::new(), at: Time::ZERO, ..shared.start },
+            start: shared.start,
             failed_expectations: Vec::new(),
             done: self.done(None),
         }

@@ -119,16 +119,14 @@ impl Driver {
         self.run_to(limit);
     }
 
-    /// The time of the next line at which `stride` stops, if it comes within `max_span`.
-    pub(super) fn next_step_time(&self, stride: Stride, max_span: Span) -> Option<Time> {
+    /// The time after this many further steps, if each follows soon.
+    pub(super) fn step_time(&self, stride: Stride, count: u16) -> Option<Time> {
         let mut run = self.run.clone();
-        let limit = run.sim.now() + max_span;
-        loop {
-            let output = run.next(&self.commands, limit)?;
-            if run.stops(stride, output.line.as_ref()) {
-                return Some(run.sim.now());
-            }
+        for _ in 0..count {
+            let limit = run.sim.now() + super::STEP_MAX;
+            while !run.next(&self.commands, limit).map(|output| run.stops(stride, output.line.as_ref()))? {}
         }
+        Some(run.sim.now())
     }
 
     /// Rewinds to the previous line that satisfies `predicate`, or to the start of the run.

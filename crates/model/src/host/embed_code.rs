@@ -1,11 +1,12 @@
 //! Generates the code that embeds the playground in a web page, a slide deck or a notebook. Each tool
 //! needs slightly different markup and URL parameters.
 
+use std::fmt::Display;
+
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use strum::IntoStaticStr;
 
-use super::panels::Panels;
-use super::presses::Presses;
-use super::url_params::StageView;
+use super::slide::Slide;
 use crate::escape::Escaped;
 
 /// The kinds of document that can embed the playground.
@@ -49,7 +50,7 @@ impl EmbedTarget {
     }
 
     /// Whether this is a slide deck, which needs keyboard focus returned after each click in the iframe.
-    const fn is_deck(self) -> bool {
+    pub const fn is_deck(self) -> bool {
         matches!(self, EmbedTarget::Reveal | EmbedTarget::Quarto | EmbedTarget::Slidev | EmbedTarget::Marp)
     }
 
@@ -94,20 +95,13 @@ impl EmbedCode {
     }
 
     /// A slide in the Raft view that a clicker steps through. `page` is the sandbox.
-    pub fn of_slide(
-        page: String,
-        title: String,
-        presses: &Presses,
-        panels: Panels,
-        share: String,
-    ) -> EmbedCode {
-        let view = [("present", "1"), ("view", StageView::Raft.name()), ("panels", &panels.to_string())];
-        let view = view.map(|(name, value)| (name.to_string(), value.to_string()));
-        EmbedCode {
-            parameters: [view.into(), presses.parameters()].concat(),
-            share: Some(share),
-            ..EmbedCode::new(page, title)
-        }
+    pub fn of_slide(page: String, title: String, slide: &Slide) -> EmbedCode {
+        const RESERVED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-');
+        let encoded = |(name, value): (&str, String)| {
+            (name.to_string(), utf8_percent_encode(&value, RESERVED).to_string())
+        };
+        let parameters = slide.parameters().into_iter().map(encoded).collect();
+        EmbedCode { parameters, share: Some(slide.share.clone()), ..EmbedCode::new(page, title) }
     }
 
     /// The iframe's URL.
@@ -171,9 +165,28 @@ impl EmbedCode {
             ),
             // Render only on the slide itself, so that copies in the presenter view and the overview do
             // not capture the clicker.
-            EmbedTarget::Slidev => format!("<RenderWhen context=\"slide\">\n{frame}\n</RenderWhen>"),
-            // Without this option, Marp displays the HTML as text.
-            EmbedTarget::Marp => format!("<!-- marp --html -->\n{frame}"),
+            EmbedTarget::Slidev => format!("---\n\n<RenderWhen context=\"slide\">\n{frame}\n</RenderWhen>\n"),
+            EmbedTarget::Marp => format!("---\n\n{frame}\n"),
+            _ => self.snippet(target),
+        }
+    }
+
+    /// The code for a slide whose presses the deck counts. `script` is the URL of `embed.js`.
+    pub fn counted_slide(&self, target: EmbedTarget, script: &str, presses: impl Display) -> String {
+        let url = self.url(EmbedTarget::Address);
+        let [script, url, title] = [script, &url, &self.title].map(Escaped);
+        let attributes = format!(r#"href="{url}" presses="{presses}" label="{title}""#);
+        let html =
+            format!(r#"<script src="{script}"></script><consensus-slide {attributes}></consensus-slide>"#);
+        match target {
+            EmbedTarget::Reveal => format!("<section>{html}</section>"),
+            EmbedTarget::Quarto => format!("##\n\n```{{=html}}\n{html}\n```\n"),
+            EmbedTarget::Marp => format!("---\n\n{html}\n"),
+            // Vue refuses a plain `<script>` in a template.
+            EmbedTarget::Slidev => format!(
+                "---\nclicks: {presses}\n---\n\n<component is=\"script\" src=\"{script}\" />\n\
+                 <consensus-slide {attributes} :press=\"$clicks\" />\n"
+            ),
             _ => self.snippet(target),
         }
     }

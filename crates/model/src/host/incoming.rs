@@ -63,6 +63,10 @@ pub enum Request {
         share: Option<String>,
     },
     Act(Command),
+    /// Shows this press of a slide or a question, counted from 0.
+    Press(u32),
+    /// Asks for a picture of each press.
+    Pictures,
 }
 
 /// Why a message was refused, for the `error` message that answers it.
@@ -123,6 +127,8 @@ fn request(message: &Fields) -> Result<Request, String> {
             (None, None) => return Err("load what? a lesson or a share".to_string()),
             (lesson, share) => Request::Load { lesson: lesson.map(|name| name.parse()).transpose()?, share },
         },
+        "press" => Request::Press(message.get("press")?),
+        "pictures" => Request::Pictures,
         "act" => Request::Act(Command::read(&text("action")?, message)?),
         other => return Err(format!("there is no command {other:?}")),
     })
@@ -135,7 +141,7 @@ fn rejection(error: String) -> Rejection {
     Rejection { code, text: error.chars().take(200).collect() }
 }
 
-fn bad(text: String) -> Rejection {
+pub fn bad(text: String) -> Rejection {
     Rejection { code: Refusal::BadMessage, text }
 }
 
@@ -184,6 +190,7 @@ mod tests {
             (r#""state""#, Request::State),
             (r#""seek","at":1500"#, Request::Seek { at: Time::from_ms(1500) }),
             (r#""speed","value":0.25"#, Request::Speed { value: 0.25 }),
+            (r#""press","press":3"#, Request::Press(3)),
             (r#""speed","value":4"#, Request::Speed { value: 4.0 }),
             (r#""theme","value":"projector""#, Request::Theme { value: Theme::Projector }),
             (

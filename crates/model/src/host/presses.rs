@@ -7,8 +7,13 @@ pub struct Presses {
     /// The press after these turns the slide.
     pub count: u16,
     pub stride: Stride,
-    /// The name of a prepared slide. It opens with its title, and its last press shows its point.
+    /// The step that each press shows, counted from 1. Any further press shows the next step.
+    pub stops: Vec<u16>,
+    /// The name of a prepared slide, which has its title and its point in the translations.
     pub topic: Option<String>,
+    /// A lecturer's own words for the first picture and for the last press. Either may be empty.
+    pub title: String,
+    pub point: String,
 }
 
 impl Presses {
@@ -16,21 +21,63 @@ impl Presses {
     pub const COUNT_MAX: u16 = 200;
 
     /// The names of all URL parameters that describe presses.
-    pub const PARAMETERS: [&str; 4] = ["steps", "presses", "stride", "topic"];
+    pub const PARAMETERS: [&str; 7] = ["steps", "presses", "stride", "topic", "stops", "title", "point"];
 
-    /// Reads the parameter `steps`, which counts lines of the event list.
-    pub fn of_lines(count: &str) -> Option<Presses> {
-        let count = count.parse().ok().filter(|count| (1..=Presses::COUNT_MAX).contains(count))?;
-        Some(Presses { count, stride: Stride::Line, topic: None })
+    pub fn new(count: u16, stride: Stride) -> Presses {
+        Presses { count, stride, stops: Vec::new(), topic: None, title: String::new(), point: String::new() }
     }
 
-    pub fn parameters(&self) -> Vec<(String, String)> {
-        let count = self.count.to_string();
-        let pairs = match self.stride {
-            Stride::Line => vec![("steps", count)],
-            stride => vec![("presses", count), ("stride", stride.into_str().to_string())],
-        };
-        let pairs = pairs.into_iter().chain(self.topic.clone().map(|topic| ("topic", topic)));
-        pairs.map(|(name, value)| (name.to_string(), value)).collect()
+    pub fn parse_count(value: &str) -> Option<u16> {
+        value.parse().ok().filter(|count| (1..=Presses::COUNT_MAX).contains(count))
+    }
+
+    /// Reads rising numbers that are joined by hyphens.
+    pub fn parse_stops(value: &str) -> Option<Vec<u16>> {
+        let stops: Vec<u16> = value.split_terminator('-').map(Presses::parse_count).collect::<Option<_>>()?;
+        stops.is_sorted_by(|one, next| one < next).then_some(stops)
+    }
+
+    pub fn stops_text(&self) -> String {
+        self.stops.iter().map(u16::to_string).collect::<Vec<_>>().join("-")
+    }
+
+    pub fn shows_point(&self, press: u16) -> bool {
+        press == self.count && (self.topic.is_some() || !self.point.is_empty())
+    }
+
+    /// The number of steps from the first picture to this press. The point stays at the last step.
+    pub fn step(&self, press: u16) -> u16 {
+        let moves = press - u16::from(self.shows_point(press));
+        let listed = &self.stops[..self.stops.len().min(moves.into())];
+        listed.last().unwrap_or(&0) + moves - listed.len() as u16
+    }
+
+    /// The values are not yet encoded for a URL.
+    pub fn parameters(&self) -> Vec<(&'static str, String)> {
+        if self.stride == Stride::Line {
+            return vec![("steps", self.count.to_string())];
+        }
+        let all = [
+            ("presses", self.count.to_string()),
+            ("stride", self.stride.into_str().to_string()),
+            ("topic", self.topic.clone().unwrap_or_default()),
+            ("stops", self.stops_text()),
+            ("title", self.title.clone()),
+            ("point", self.point.clone()),
+        ];
+        all.into_iter().filter(|(_, value)| !value.is_empty()).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn presses_follow_the_stops_and_rest_at_the_point() {
+        let steps = |presses: &Presses| (0..=4).map(|press| presses.step(press)).collect::<Vec<_>>();
+        let plain = Presses::new(4, Stride::Raft);
+        assert_eq!(steps(&plain), [0, 1, 2, 3, 4]);
+        assert_eq!(steps(&Presses { stops: vec![2, 7], point: "So.".into(), ..plain }), [0, 2, 7, 8, 8]);
     }
 }

@@ -4,6 +4,7 @@
 
 use super::panels::Panels;
 use super::presses::Presses;
+use super::slide::DeckSlide;
 use crate::decisions::Decision;
 use crate::frame::Stride;
 use crate::ids::SERVERS_MAX;
@@ -47,41 +48,6 @@ impl StageView {
     }
 }
 
-/// One slide of a lecture, as listed in the `deck` parameter.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum DeckSlide {
-    /// A lesson's question, written as the lesson's name.
-    Question(LessonId),
-    /// A run to step through in the Raft view, written as `<presses>.<share string>.<stride>`, which
-    /// `.<topic>` and `.<panels>` may follow, or as `<steps>.<share string>`.
-    Run { presses: Presses, panels: Panels, share: String },
-}
-
-impl DeckSlide {
-    fn parse(value: &str) -> Option<DeckSlide> {
-        let mut parts = value.split('.');
-        let (Some(count), Some(share)) = (parts.next(), parts.next()) else {
-            return value.parse().ok().map(DeckSlide::Question);
-        };
-        let stride = parts.next().map_or(Some(Stride::Line), stride)?;
-        let presses = Presses { stride, topic: parts.next().and_then(id), ..Presses::of_lines(count)? };
-        let panels = parts.next().map_or(Some(Panels::ALL), Panels::parse)?;
-        Some(DeckSlide::Run { presses, panels, share: share.to_string() })
-    }
-}
-
-impl std::fmt::Display for DeckSlide {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        match self {
-            DeckSlide::Question(lesson) => write!(f, "{lesson}"),
-            DeckSlide::Run { presses: Presses { count, stride, topic }, panels, share } => {
-                let topic = topic.as_deref().unwrap_or_default();
-                write!(f, "{count}.{share}.{}.{topic}.{panels}", stride.into_str())
-            }
-        }
-    }
-}
-
 /// The validated URL parameters, with defaults for those that are absent.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Settings {
@@ -96,6 +62,8 @@ pub struct Settings {
     /// Whether the host page is a slide deck. `None` detects this from the slide signals that decks
     /// send.
     pub slides: Option<bool>,
+    /// The deck keeps the keyboard, and sends the command `press`.
+    pub deck_counts: bool,
     pub reduced_motion: bool,
     /// Show the lesson's prediction question on screen. Otherwise the lecturer asks it aloud.
     pub predict: bool,
@@ -186,8 +154,18 @@ impl Reader<'_> {
     fn presses(&mut self) -> Option<Presses> {
         let stride = self.one("stride", stride).unwrap_or(Stride::Raft);
         let topic = self.one("topic", id);
-        let presses = self.one("presses", Presses::of_lines).map(|lines| Presses { stride, topic, ..lines });
-        presses.or(self.one("steps", Presses::of_lines))
+        let stops = self.one("stops", Presses::parse_stops).unwrap_or_default();
+        let [title, point] =
+            ["title", "point"].map(|name| self.values(name).next().unwrap_or_default().to_string());
+        let presses = self.one("presses", Presses::parse_count).map(|count| Presses {
+            count,
+            stride,
+            stops,
+            topic,
+            title,
+            point,
+        });
+        presses.or(self.one("steps", Presses::parse_count).map(|count| Presses::new(count, Stride::Line)))
     }
 
     fn settings(&mut self, context: &PageContext) -> Settings {
@@ -244,6 +222,7 @@ impl Reader<'_> {
             autoplay: self.switch("autoplay", plays_at_once),
             speed: self.one("speed", speed),
             slides: self.one("host", slides).flatten(),
+            deck_counts: context.framed && self.values("host").next() == Some("deck"),
             reduced_motion,
             predict: self.switch("predict", true),
             find: self.switch("find", false),
@@ -338,7 +317,7 @@ pub fn speed(value: &str) -> Option<f64> {
 fn slides(value: &str) -> Option<Option<bool>> {
     match value {
         "auto" => Some(None),
-        "slides" => Some(Some(true)),
+        "slides" | "deck" => Some(Some(true)),
         "page" => Some(Some(false)),
         _ => None,
     }
@@ -349,12 +328,12 @@ fn at(value: &str) -> Option<Time> {
     (ms <= AT_MS_MAX).then(|| Time::from_ms(i64::from(ms)))
 }
 
-fn id(value: &str) -> Option<String> {
+pub(super) fn id(value: &str) -> Option<String> {
     let good = |byte: u8| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-');
     ((1..=32).contains(&value.len()) && value.bytes().all(good)).then(|| value.to_string())
 }
 
-fn stride(value: &str) -> Option<Stride> {
+pub(super) fn stride(value: &str) -> Option<Stride> {
     [Stride::Term, Stride::Story, Stride::Raft].into_iter().find(|stride| stride.into_str() == value)
 }
 
@@ -396,6 +375,7 @@ impl Theme {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::host::slide::Slide;
     use crate::rules::{CommitIndexRule, Dedupe};
 
     fn context(page: Page, framed: bool) -> PageContext {
@@ -477,9 +457,9 @@ mod tests {
         assert_eq!(home("id=slide-3").0.id, None, "only embedded pages remember their state");
         let (slide, _) = home("view=raft&steps=12&step=last");
         assert_eq!((slide.view, slide.opens_at_last_step), (StageView::Raft, true));
-        assert_eq!(slide.presses, Some(Presses { count: 12, stride: Stride::Line, topic: None }));
+        assert_eq!(slide.presses, Some(Presses::new(12, Stride::Line)));
         let presses = home("view=raft&presses=7&topic=retry").0.presses;
-        assert_eq!(presses, Some(Presses { count: 7, stride: Stride::Raft, topic: Some("retry".into()) }));
+        assert_eq!(presses, Some(Presses { topic: Some("retry".into()), ..Presses::new(7, Stride::Raft) }));
         assert_eq!(home("panels=logs-ring").0.panels, Panels { ring: true, logs: true, caches: false });
         assert!(home("answers=A|B&right=2").1.is_empty());
     }
@@ -490,7 +470,7 @@ mod tests {
             home("deck=heartbeat,of-a-later-release,12.v4AB,7.v4AB.story.retry.logs-caches");
         let run = |query| {
             let Settings { presses, panels, .. } = home(query).0;
-            DeckSlide::Run { presses: presses.unwrap(), panels, share: "v4AB".to_string() }
+            DeckSlide::Run(Slide { presses: presses.unwrap(), panels, share: "v4AB".to_string() })
         };
         let runs = ["steps=12", "presses=7&stride=story&topic=retry&panels=caches,logs"].map(run);
         assert_eq!(settings.deck, [&[DeckSlide::Question(LessonId::Heartbeat)], &runs[..]].concat());
@@ -499,9 +479,9 @@ mod tests {
 
     #[test]
     fn a_bad_value_gives_the_default_and_one_warning() {
-        let bad = "speed=3 speed=NaN at=-1 at=3600001 seed=-1 seed=x host=deck embed=yes autoplay=2 motion=slow theme=pink \
+        let bad = "speed=3 speed=NaN at=-1 at=3600001 seed=-1 seed=x host=wall embed=yes autoplay=2 motion=slow theme=pink \
                    controls=all rule=dedupe rule=Dedupe:off rule=dedupe:of servers=0 servers=10 id=A id=a_b \
-                   view=logs panels= panels=ring-log steps=0 steps=201 presses=0 stride=line topic=A deck=0.v4AB deck=1.v4AB.far \
+                   view=logs panels= panels=ring-log steps=0 steps=201 presses=0 stride=line stops=2-2 topic=A deck=0.v4AB deck=1.v4AB.far \
                    step=four deck=nonsense right=0 right=1&answers=| right=3&answers=A|B right=6&answers=A|B|C|D|E|F";
         for query in bad.split(' ') {
             let (settings, warnings) = home(query);

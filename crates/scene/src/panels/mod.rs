@@ -7,3 +7,4 @@ pub mod load_chart;
 pub mod message_card;
 pub mod request_timeline;
 pub mod server_menu;
+pub mod slide_draft;

@@ -1,6 +1,6 @@
-//! The arrow and the name of the message that the current step explains.
+//! The arrow and the name of the message that the current step tells of.
 
-use model::frame::{Arrival, ChangeKind, MessageKind};
+use model::frame::{Arrival, ChangeKind, MessageKind, Step};
 use model::ids::Endpoint;
 
 use super::canvas::Canvas;
@@ -41,7 +41,7 @@ pub fn draw(canvas: &Canvas, packets: &[PacketShape]) -> (Vec<Shape>, Vec<Shape>
         arrows.push(Arrow { kind, path }.shape());
         Some(())
     };
-    let arrival = frame.step.as_ref().and_then(|step| step.arrival);
+    let arrival = frame.step.as_ref().and_then(named_message);
     // Without its name, the arrow of a request could be taken for the reply that the headline tells of.
     let is_clear = |it: &Arrival| {
         canvas.focus.is_explained
@@ -63,6 +63,29 @@ pub fn draw(canvas: &Canvas, packets: &[PacketShape]) -> (Vec<Shape>, Vec<Shape>
         add(ArrowKind::Missed, from, to, None);
     }
     (arrows, names)
+}
+
+/// The message that a step's sentence names. If the server answers, that is the answer and not its cause.
+fn named_message(step: &Step) -> Option<Arrival> {
+    let arrival = step.arrival?;
+    let decision = step.explanation.as_ref().and_then(|it| it.decision.strip_prefix("explain.decision."));
+    let (kind, is_refusal) = match decision.unwrap_or_default() {
+        "grants-vote" => (MessageKind::VoteAnswer, false),
+        "refuses-vote" => (MessageKind::VoteAnswer, true),
+        "would-vote" => (MessageKind::PreVoteAnswer, false),
+        "refuses-pre-vote" => (MessageKind::PreVoteAnswer, true),
+        "refuses-entries" => (MessageKind::AppendAnswer, true),
+        "goes-back" => (MessageKind::Append, false),
+        "sends-snapshot" => (MessageKind::Snapshot, false),
+        "hands-over" => (MessageKind::TimeoutNow, false),
+        "redirects" | "turns-away" => (MessageKind::Redirect, false),
+        "refuses-request" if arrival.kind == MessageKind::Request => (MessageKind::Answer, false),
+        "campaigns" | "leads" | "commits-entry" | "commits-entries" | "adds-member" | "answers-read" => {
+            return None;
+        }
+        _ => return Some(arrival),
+    };
+    Some(Arrival { kind, is_refusal, from: arrival.to, to: arrival.from, ..arrival })
 }
 
 fn name(canvas: &Canvas, Arrival { kind, from, to, is_refusal, .. }: Arrival) -> Option<String> {

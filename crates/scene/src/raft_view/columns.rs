@@ -13,6 +13,7 @@ use crate::graphics::label::{FONT, text_width};
 
 /// The limits of a column's width, and the space between two tiles.
 const STEPS: (f64, f64) = (34.0, 62.0);
+const LABELLED_STEP: f64 = 98.0;
 const GAP: f64 = 6.0;
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -49,7 +50,8 @@ impl Columns {
         let least = STEPS.0.max(text_width(&widest.to_string(), FONT, true) + 2.0 * GAP);
         let indexes = fold(newest, &important, ((width / least) as usize).max(2));
         // Short logs leave room to grow, so that their tiles keep their size.
-        let step = (width / indexes.len().max(4) as f64).clamp(least, STEPS.1.max(least));
+        let most = if layout.labels_tiles { LABELLED_STEP } else { STEPS.1 };
+        let step = (width / indexes.len().max(4) as f64).clamp(least, most.max(least));
         Columns { left, step, indexes }
     }
 

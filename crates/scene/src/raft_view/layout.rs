@@ -50,6 +50,8 @@ pub struct RaftLayout {
     pub(super) gutter_end: f64,
     /// Whether a second heading says what each entry holds.
     pub(super) describes_entries: bool,
+    /// Whether each tile says that itself, as on a slide, which has room only for wider tiles.
+    pub(super) labels_tiles: bool,
     /// The width of the reply caches, at the right end of the rows.
     pub(super) cache_width: f64,
     /// The centres of the faces of the clients that fit.
@@ -117,6 +119,7 @@ impl RaftLayout {
             columns: (rows.left + BADGE_WIDTH, gutter_end - gutter - rows.left - BADGE_WIDTH),
             gutter_end,
             describes_entries,
+            labels_tiles: viewport.is_slide && frame.recorded.is_none(),
             cache_width,
             seats: if panels.caches {
                 seats(area, rows, is_upright, frame.clients.len())

@@ -22,23 +22,24 @@ pub fn draw(canvas: &Canvas) -> Vec<Shape> {
     std::iter::once(group("headings", headings(canvas))).chain(rows).collect()
 }
 
-/// The band behind the row of the server that decides, or else of the selected one.
-pub fn highlight(canvas: &Canvas) -> Option<Shape> {
+/// The band behind the row of the server that decides, or else of the selected one. Any other row with a note
+/// gets an outline, which keeps the note apart from the next row.
+pub fn highlights(canvas: &Canvas) -> Vec<Shape> {
     let layout = canvas.layout;
     let acting = canvas
         .acting()
         .map(|server| server.id)
         .filter(|id| canvas.focus.is_explained || canvas.cache_hit(*id).is_some());
-    let id = acting.or(canvas.focus.selected).filter(|_| layout.panels.has_rows())?;
-    let margin = if layout.is_tight() { 2.5 } else { 6.0 };
-    let note = if canvas.notes.iter().any(|(row, _)| *row == id) { LINE + 2.5 - margin } else { 0.0 };
-    let top = canvas.row_y(id) - layout.tile_height / 2.0 - margin;
-    let width = layout.rows.width + if layout.panels.caches { margin } else { 0.0 };
-    Some(rectangle(
-        "acting",
-        Rect { top, width, height: layout.tile_height + 2.0 * margin + note, ..layout.rows },
-        10.0,
-    ))
+    let band = |server: &Server| {
+        let is_acting = acting.or(canvas.focus.selected) == Some(server.id);
+        let has_note = canvas.notes.iter().any(|(row, _)| *row == server.id);
+        let top = canvas.row_y(server.id) - layout.tile_height / 2.0 - 3.0;
+        let height = layout.tile_height + 3.0 + if has_note { LINE } else { 3.0 };
+        let width = layout.rows.width + if layout.panels.caches { 3.0 } else { 0.0 };
+        let class = if is_acting { "acting" } else { "annotated" };
+        (is_acting || has_note).then(|| rectangle(class, Rect { top, width, height, ..layout.rows }, 10.0))
+    };
+    canvas.frame.servers.iter().filter(|_| layout.panels.has_rows()).filter_map(band).collect()
 }
 
 fn headings(canvas: &Canvas) -> Vec<Shape> {
@@ -58,12 +59,6 @@ fn headings(canvas: &Canvas) -> Vec<Shape> {
             Label::fitting([text, "…".to_string()], Point::new(columns.x(first), y), columns.step - 2.0);
         let entry =
             reference_entry(canvas.frame, first).filter(|_| first == last && layout.describes_entries);
-        // Only the first of a term's empty entries is its no-op.
-        let is_filler = |entry: &&Entry| {
-            let before = reference_entry(canvas.frame, first - 1);
-            entry.kind == EntryKind::Empty && before.is_some_and(|before| before.term == entry.term)
-        };
-        let entry = entry.filter(|entry| !is_filler(entry));
         let label = label.map(|label| label.stress(is_important && first == last).shape());
         label.into_iter().chain(entry.into_iter().flat_map(|entry| describe(canvas, entry, low)))
     };
@@ -87,11 +82,19 @@ fn describe(canvas: &Canvas, entry: &Entry, y: f64) -> Vec<Shape> {
             };
             return std::iter::once(icon).chain(text.map(Label::shape)).collect();
         }
-        _ if entry.kind == EntryKind::Open => "open",
-        _ if entry.kind == EntryKind::Members => "config",
-        _ => "no-op",
+        _ => content_name(canvas, entry, reference_entry(canvas.frame, entry.index - 1)),
     };
-    Vec::from_iter(label(canvas.text(name), x, room + 4.0).map(Label::shape))
+    Vec::from_iter(name.and_then(|name| label(name, x, room + 4.0)).map(Label::shape))
+}
+
+/// The word for an entry that holds no trade. Only the first of a term's empty entries is its no-op.
+fn content_name(canvas: &Canvas, entry: &Entry, before: Option<&Entry>) -> Option<String> {
+    match entry.kind {
+        EntryKind::Open => Some(canvas.text("open")),
+        EntryKind::Members => Some(canvas.text("config")),
+        EntryKind::Empty if before.is_none_or(|it| it.term != entry.term) => Some(canvas.text("no-op")),
+        _ => None,
+    }
 }
 
 fn row(canvas: &Canvas, server: &Server) -> Shape {
@@ -152,15 +155,19 @@ fn entry(canvas: &Canvas, server: &Server, column: &RangeInclusive<u64>) -> Shap
     let differs = |entry: &&Entry| {
         reference_entry(canvas.frame, first).is_some_and(|other| other.term == entry.term && other != *entry)
     };
-    let item = server
-        .entry(first)
-        .filter(|_| first == *column.end() && text.len() == 1)
-        .filter(differs)
-        .and_then(|entry| entry.item);
-    let x = if item.is_some() { width / 4.0 } else { 0.0 };
-    let label = Label::new(text, -x, 0.0).size(size).bold().shape();
-    let content = std::iter::once(label)
-        .chain(item.map(|item| draw_item(item, Point::new(x - 1.0, 0.0), 0.45 * width)));
+    let single = server.entry(first).filter(|_| first == *column.end() && text.len() == 1);
+    let labelled = single.filter(|_| canvas.layout.labels_tiles);
+    let item = labelled.or(single.filter(differs)).and_then(|entry| entry.item);
+    let word = labelled.and_then(|entry| content_name(canvas, entry, server.entry(first - 1)));
+    let word =
+        Label::fitting(word, Point::new(8.0, 0.0), width - 22.0).map(|label| label.class("content").shape());
+    let inset = (width / 4.0).min(13.0);
+    let icon = item.map(|item| {
+        draw_item(item, Point::new((width / 4.0 - 1.0).min(10.0), 0.0), (0.45 * width).min(0.8 * height))
+    });
+    let held = icon.or(word);
+    let label = Label::new(text, if held.is_some() { inset - width / 2.0 } else { 0.0 }, 0.0);
+    let content = std::iter::once(label.size(size).bold().shape()).chain(held);
     Tile { term, item, is_committed, is_unsynced }
         .with_content(width, height, content.collect())
         .with("data-index", last)

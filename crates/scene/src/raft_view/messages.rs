@@ -17,7 +17,7 @@ const CLIENT_MESSAGES_MAX: usize = 6;
 /// More dotted paths than this would form a web.
 const TRAILS_MAX: usize = 10;
 
-const DOT_RADIUS: f64 = 6.0;
+const DOT_RADIUS: f64 = 7.5;
 
 pub fn packets(canvas: &Canvas) -> Vec<PacketShape> {
     let (layout, packets) = (canvas.layout, canvas.frame.packets.iter());

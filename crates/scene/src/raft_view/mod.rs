@@ -36,7 +36,7 @@ pub fn draw(frame: &Frame, layout: &RaftLayout, focus: Focus, words: &Words) -> 
     let (arrows, names) = arrival::draw(canvas, &packets);
     let servers = servers::shapes(canvas);
     let overlay = vec![
-        group("", Vec::from_iter(logs::highlight(canvas))),
+        group("", logs::highlights(canvas)),
         group("paths", [messages::trails(&packets), arrows].concat()),
         group("logs", logs::draw(canvas)),
         group("notes", notes::draw(canvas)),

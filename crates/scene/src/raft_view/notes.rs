@@ -153,7 +153,7 @@ pub fn draw(canvas: &Canvas) -> Vec<Shape> {
     }
     let mut shapes = Vec::new();
     for (id, notes) in &canvas.notes {
-        let y = canvas.row_y(*id) + (canvas.layout.tile_height + LINE) / 2.0 + 2.5;
+        let y = canvas.row_y(*id) + (canvas.layout.tile_height + LINE) / 2.0;
         shapes.extend(notes.iter().map(|note| match note.kind {
             Kind::Variable => Label::new(&note.text, note.x, y).bold().shape(),
             Kind::Struck => struck(&note.text, Point::new(note.x, y)),

@@ -10,8 +10,8 @@ use crate::export::svg;
 use crate::graphics::label::{Anchor, Label, text_width, wrap};
 use crate::graphics::shape::{Shape, group, units};
 use crate::rulebook::note::named_note;
-use crate::text::explanation::{Reason, RuleLine, rule_line};
-use crate::text::headline::headline;
+use crate::text::explanation::{Reason, RuleLine};
+use crate::text::slide::Caption;
 
 const MARGIN: f64 = 32.0;
 const WIDTH: f64 = 1_280.0 - 2.0 * MARGIN;
@@ -21,17 +21,18 @@ const DECISION: f64 = 38.0;
 const REASON: f64 = 25.0;
 const FOOTER: f64 = 20.0;
 
+/// The room for the source, in the footer of every step.
+const SOURCE_WIDTH: f64 = 280.0;
+
 /// The picture begins no higher than this, so that it keeps its place from step to step.
 const PICTURE_TOP: f64 = 152.0;
 
 /// The picture as an inline `<svg>` element. It needs the page's style sheet, so to save it as a file, insert
-/// it into the page and export it with its computed styles. A `caption` takes the place of the rule line.
-pub fn still(frame: &Frame, caption: Option<RuleLine>, panels: Panels, words: &Words) -> String {
-    let focus = Focus { is_explained: caption.is_none(), ..Focus::default() };
-    let state = || headline(frame, words).map(|[sentence, detail]| RuleLine::plain(sentence, detail));
-    let line = caption.or_else(|| rule_line(frame, words)).or_else(state);
-    let (mut shapes, top) = line.as_ref().map(heading).unwrap_or_default();
-    let (footer, bottom) = footer(frame, line.as_ref(), words);
+/// it into the page and export it with its computed styles.
+pub fn still(frame: &Frame, caption: &Caption, panels: Panels, words: &Words) -> String {
+    let (line, focus) = (&caption.line, Focus { is_explained: caption.is_step, ..Focus::default() });
+    let (mut shapes, top) = heading(line);
+    let (footer, bottom) = footer(frame, line, words);
     let top = top.max(PICTURE_TOP);
     let viewport = Viewport { width: WIDTH, height: bottom - top, is_slide: true, panels, has_card: false };
     let scene = draw(frame, &RaftLayout::new(frame, viewport), focus, words);
@@ -42,7 +43,7 @@ pub fn still(frame: &Frame, caption: Option<RuleLine>, panels: Panels, words: &W
         .with("xmlns", "http://www.w3.org/2000/svg")
         .with("viewBox", "0 0 1280 720")
         .with("role", "img")
-        .with("aria-label", line.map_or_else(|| words.text("stage.still").to_string(), |line| line.decision));
+        .with("aria-label", &line.decision);
     svg::text(&picture.with_children([shapes, footer].concat()))
 }
 
@@ -59,18 +60,20 @@ pub fn picture(frame: &Frame, viewport: Viewport, focus: Focus, words: &Words) -
 /// The decision and its reasons, and where they end.
 fn heading(line: &RuleLine) -> (Vec<Shape>, f64) {
     let (mut shapes, mut y) = (Vec::new(), 22.0);
-    for text in wrap(&line.decision, WIDTH / DECISION) {
+    let [large, small] = line.widths().map(|width| (WIDTH / width - 0.1).floor());
+    let (large, small) = (large.clamp(REASON, DECISION), small.clamp(FOOTER, REASON));
+    for text in wrap(&line.decision, WIDTH / large) {
         shapes.push(
-            Label::new(text, MARGIN, y + 0.65 * DECISION).size(DECISION).anchor(Anchor::Start).bold().shape(),
+            Label::new(text, MARGIN, y + 0.65 * DECISION).size(large).anchor(Anchor::Start).bold().shape(),
         );
         y += 1.3 * DECISION;
     }
     for reason in &line.reasons {
-        for parts in wrapped(reason) {
+        for parts in wrapped(reason, small) {
             y += 1.36 * REASON;
             let text =
                 Shape::new("text").class(if reason.is_skipped { "starts alarm" } else { "starts faint" });
-            let text = text.with("x", MARGIN).with("y", units(y - 0.32 * REASON)).with("font-size", REASON);
+            let text = text.with("x", MARGIN).with("y", units(y - 0.32 * REASON)).with("font-size", small);
             let text = if reason.is_skipped { text.with("text-decoration", "line-through") } else { text };
             shapes.push(text.with_children(parts));
         }
@@ -79,11 +82,11 @@ fn heading(line: &RuleLine) -> (Vec<Shape>, f64) {
 }
 
 /// The lines of a reason, with its values in bold.
-fn wrapped(reason: &Reason) -> Vec<Vec<Shape>> {
+fn wrapped(reason: &Reason, size: f64) -> Vec<Vec<Shape>> {
     let (mut lines, mut x) = (Vec::new(), WIDTH);
     for (text, is_bold) in &reason.parts {
         for word in text.split_inclusive(' ') {
-            let width = text_width(word, REASON, *is_bold);
+            let width = text_width(word, size, *is_bold);
             if x + width > WIDTH {
                 lines.push(Vec::new());
                 x = 0.0;
@@ -97,16 +100,17 @@ fn wrapped(reason: &Reason) -> Vec<Vec<Shape>> {
 }
 
 /// The note about changed rules and the source, and where they begin.
-fn footer(frame: &Frame, line: Option<&RuleLine>, words: &Words) -> (Vec<Shape>, f64) {
+fn footer(frame: &Frame, line: &RuleLine, words: &Words) -> (Vec<Shape>, f64) {
     let label = |text: &str, x: f64, above: usize| {
         Label::new(text, x, 694.0 - 1.3 * FOOTER * above as f64).size(FOOTER)
     };
-    let source = line.and_then(|line| line.source.as_ref());
-    let source =
-        source.map(|source| label(&source.label, MARGIN + WIDTH, 0).anchor(Anchor::End).stress(false));
-    let room = WIDTH - source.as_ref().map_or(0.0, |source| source.width() + MARGIN);
+    let source = line
+        .source
+        .as_ref()
+        .map(|source| label(&source.label, MARGIN + WIDTH, 0).anchor(Anchor::End).stress(false));
     let note = named_note(frame, words);
-    let lines = note.as_ref().map(|note| wrap(&note.text, room / FOOTER)).unwrap_or_default();
+    let lines =
+        note.as_ref().map(|note| wrap(&note.text, (WIDTH - SOURCE_WIDTH) / FOOTER)).unwrap_or_default();
     let is_warning = note.is_some_and(|note| note.is_warning);
     let notes = lines.iter().rev().enumerate().map(|(above, text)| {
         let label = label(text, MARGIN, above).anchor(Anchor::Start);

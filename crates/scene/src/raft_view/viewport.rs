@@ -69,7 +69,10 @@ impl Viewport {
             _ if !wanted.ring || !wanted.has_rows() || fits_all => wanted,
             _ if caches && shows_client(frame) => Panels { ring: false, ..wanted },
             _ if fits_two => Panels { caches: false, ..wanted },
-            _ if shows_election(frame) => Panels { ring: true, logs: false, caches: false },
+            // A slide that was made for the logs keeps them.
+            _ if shows_election(frame) && self.panels.caches => {
+                Panels { ring: true, logs: false, caches: false }
+            }
             _ => Panels { ring: false, ..wanted },
         }
     }

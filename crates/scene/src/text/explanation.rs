@@ -1,10 +1,10 @@
 //! The rule line of the Raft view: the current step, its reasons and where the rule is described.
 
 use model::frame::{Document, Explanation, Frame, Ground, Pin, Section, Stride};
-use model::host::presses::Presses;
 use model::words::{Args, Words, plain};
 
 use super::headline::{headline, of_line};
+use crate::graphics::label::text_width;
 
 /// Encloses the bold values in the text of a reason.
 const BOLD: char = '*';
@@ -23,6 +23,15 @@ impl RuleLine {
         let detail = Some(detail).filter(|detail| !detail.is_empty());
         let reason = detail.map(|text| Reason { parts: vec![(text, false)], is_skipped: false });
         RuleLine { decision: sentence, source: None, reasons: Vec::from_iter(reason) }
+    }
+
+    /// The widths of the decision and of the longest reason, in multiples of their type size. A slide sets a long
+    /// line in smaller type, so that the picture below it stays in place.
+    pub fn widths(&self) -> [f64; 2] {
+        let width = |reason: &Reason| {
+            reason.parts.iter().map(|(text, is_bold)| text_width(text, 1.0, *is_bold)).sum()
+        };
+        [text_width(&self.decision, 1.0, true), self.reasons.iter().map(width).fold(1.0, f64::max)]
     }
 
     /// The decision and each reason that the server checked, as plain text.
@@ -61,18 +70,6 @@ pub fn rule_line(frame: &Frame, words: &Words) -> Option<RuleLine> {
         source: section.as_ref().map(|section| source(section, words)),
         reasons: grounds.iter().map(|ground| reason(ground, args, words)).collect(),
     })
-}
-
-/// A prepared slide's title before its first press, and its point after the last.
-pub fn slide_caption(presses: &Presses, position: u16, words: &Words) -> Option<RuleLine> {
-    let topic = presses.topic.as_ref()?;
-    let parts = match position {
-        0 => ["title", "opening"],
-        _ if position == presses.count => ["point", "point-more"],
-        _ => return None,
-    };
-    let [sentence, detail] = parts.map(|part| words.text(&format!("topic.{topic}.{part}")).to_string());
-    Some(RuleLine::plain(sentence, detail))
 }
 
 /// The values that the reasons of the current step cite.

@@ -8,3 +8,4 @@ pub mod heading;
 pub mod headline;
 pub mod labels;
 pub mod promises;
+pub mod slide;

@@ -7,7 +7,6 @@ use driver::Driver;
 use driver::lesson::{Lesson, Question};
 use maud::{Markup, PreEscaped, html};
 use model::frame::Frame;
-use model::host::embed_code::EmbedCode;
 use model::ids::ClientId;
 use model::lesson::LessonId;
 use model::wire::{FromWorker, ToWorker};
@@ -24,7 +23,7 @@ use scene::rulebook::note::{named_note, unnamed_note};
 use scene::text::headline::sentences;
 use scene::text::labels::args;
 
-use super::lecturers::program_select;
+use super::lecturers::card_controls;
 use super::question_picture;
 use crate::{stills, thumbnails};
 
@@ -125,11 +124,8 @@ pub fn question_list(
     lang: &str,
     site: Option<&str>,
 ) -> Result<Markup> {
-    let parameters = vec![("ask".to_string(), "1".to_string())];
-    let code = EmbedCode { parameters, ..EmbedCode::new("PAGE".to_string(), "TITLE".to_string()) };
     Ok(html! {
         p { (words.text("lecturers.questions")) }
-        (program_select("lecturers.paste-into", &code, words, |_| true))
         ul.shelf {
             @for class_question in class_questions {
                 @let path = format!("{lang}/{}/", class_question.lesson.id);
@@ -173,12 +169,12 @@ impl Slide<'_> {
 
     /// The question's card on the lecturers' page, which prints as a one-page handout.
     fn card(&self, join_link: Option<Shape>) -> Result<Markup> {
-        let Slide { class_question: ClassQuestion { lesson, question, premise, last_frame, .. }, words } =
+        let Slide { class_question: ClassQuestion { lesson, question, premise, last_frame, fix, .. }, words } =
             *self;
         let id = lesson.id;
         let is_incident = LessonId::INCIDENTS.contains(&id);
         Ok(html! {
-            li id=(id.name()) data-minutes=(question.minutes) {
+            li id=(id.name()) data-minutes=(question.minutes) data-presses=(2 + u8::from(fix.is_some())) {
                 // Lecturers look for the topic, so it comes first.
                 p.topic { (self.text(if is_incident { "where" } else { "link" })) }
                 h2 { a href={ "../" (id) "/?ask=1" } { (self.text("aloud")) } }
@@ -190,11 +186,10 @@ impl Slide<'_> {
                         span { (words.fill("lecturers.myth", &args([("myth", plain(self.text("myth")))]))) }
                     }
                 }
-                label.live { input type="checkbox" value=(id.name()); (words.text("lecturers.choose")) }
-                button.copy.live type="button" data-copied=(words.text("share.copied")) {
-                    (words.text("lecturers.copy"))
+                (card_controls(id.name(), words))
+                div.slide-image hidden {
+                    @for is_answer in [false, true] { (PreEscaped(self.picture(is_answer, join_link.clone()))) }
                 }
-                div.slide-image hidden { (PreEscaped(self.picture(join_link.clone()))) }
                 div.premise hidden { (PreEscaped(svg::text(&question_picture::picture(premise, words)))) }
                 div.answer {
                     (stills::banner(named_note(last_frame, words)))
@@ -206,8 +201,8 @@ impl Slide<'_> {
         })
     }
 
-    /// The question as an SVG image. `lecturers.js` adds the page's style sheet when it copies the image.
-    fn picture(&self, join_link: Option<Shape>) -> String {
+    /// The question or its answer as an SVG image, to which `lecture-export.js` adds the page's style sheet.
+    fn picture(&self, is_answer: bool, join_link: Option<Shape>) -> String {
         let mut shapes =
             vec![Shape::new("rect").with("width", WIDTH).with("height", HEIGHT).with("fill", "#ffffff")];
         let note = unnamed_note(&self.class_question.last_frame, self.words);
@@ -220,7 +215,8 @@ impl Slide<'_> {
             shapes.push(text_shape(line, Point::new(90.0, 145.0 + 88.0 * nth as f64), QUESTION_SIZE));
         }
         let top = 100.0 + 88.0 * question.len() as f64;
-        let premise = question_picture::picture(&self.class_question.premise, self.words);
+        let ClassQuestion { premise, last_frame, .. } = self.class_question;
+        let premise = question_picture::picture(if is_answer { last_frame } else { premise }, self.words);
         shapes.push(premise.with("x", 40).with("y", top).with("width", 760).with("height", 1060.0 - top));
         let answers = self.answer_texts();
         let widest = answers.iter().map(|answer| text_width(answer, 1.0, true)).fold(0.0, f64::max);
@@ -234,7 +230,10 @@ impl Slide<'_> {
                     .with("width", 1020)
                     .with("height", 114)
                     .with("rx", 30)
-                    .with("fill", light("--soft")),
+                    .with(
+                        "fill",
+                        light(if is_answer && self.ordered_answers()[nth].1 { "--gold" } else { "--soft" }),
+                    ),
             );
             shapes.push(text_shape(&(nth + 1).to_string(), Point::new(865.0, y + 84.0), 76.0));
             let lines = lines(answer, ANSWER_WIDTH / SMALLEST_ANSWER);
@@ -247,7 +246,9 @@ impl Slide<'_> {
             join_link
                 .map(|shape| shape.with("x", 1110).with("y", 822).with("width", 750).with("height", 250)),
         );
+        let more = if is_answer { self.text("slide.short") } else { answers.join("\n") };
         let picture = Shape::new("svg")
+            .with("aria-label", format!("{}\n{more}", self.text("aloud")))
             .with("data-theme", "light")
             .with("data-motion", "reduce")
             .with("viewBox", format!("0 0 {WIDTH} {HEIGHT}"))
@@ -316,7 +317,7 @@ mod tests {
         let places = |site: Option<&str>| {
             let path = "en/single-server/";
             let slide = place(asked.first(), words, site, path).0;
-            let picture = Slide { class_question: &asked[0], words }.picture(join_link(site, path));
+            let picture = Slide { class_question: &asked[0], words }.picture(false, join_link(site, path));
             [slide, picture, question_list(asked, words, "en", site).unwrap().0]
         };
         let show_url = |site| places(site).map(|place| place.contains(">/en/single-server/<"));
@@ -332,7 +333,7 @@ mod tests {
                 class_question: asked.iter().find(|asked| asked.lesson.id == lesson).unwrap(),
                 words,
             };
-            for text in [slide.picture(None), slide.card(None).unwrap().0] {
+            for text in [slide.picture(false, None), slide.card(None).unwrap().0] {
                 assert_eq!(text.contains("on purpose"), is_wrong, "{lesson}");
             }
         }

@@ -1,11 +1,10 @@
 //! Generates the lecturers' page: a section for each errand, and the bar that builds a lecture from the
-//! chosen slides and questions. `lecturers.js` makes it work.
+//! chosen slides and questions. `lecturers.js`, `lecture.js` and `lecture-export.js` make it work.
 
 use anyhow::Result;
 use driver::lesson::Lesson;
 use maud::{Markup, html};
 use model::host::embed_code::{EmbedCode, EmbedTarget};
-use model::lesson::LessonId;
 use model::wire::VERSION;
 use model::words::{Words, plain};
 use scene::text::labels::args;
@@ -16,32 +15,22 @@ use super::{class_questions, list_items, prepared_slides};
 /// The id of each errand's heading, which is also the last segment of its text keys.
 const ERRANDS: [&str; 4] = ["animation", "questions", "homework", "gallery"];
 
-/// The presentation software on offer, each with its embedding format.
-const PRESENTATION_APPS: [(&str, EmbedTarget); 7] = [
-    ("PowerPoint", EmbedTarget::Office),
-    ("Google Slides", EmbedTarget::Office),
-    ("Keynote", EmbedTarget::Office),
-    ("reveal.js", EmbedTarget::Reveal),
-    ("Quarto", EmbedTarget::Quarto),
-    ("Slidev", EmbedTarget::Slidev),
-    ("Marp", EmbedTarget::Marp),
+/// The ready lectures, as the ids of their cards. A question comes before the slides that explain its answer.
+const LECTURES: [&str; 2] = [
+    "heartbeat election heartbeats majority-quorum replication leader-completeness idempotent-receiver retry",
+    "write-ahead-log leader-and-followers heartbeat election generation-clock heartbeats majority-quorum \
+     replication log-repair leader-completeness boss figure-8 figure-8-e new-machines add-server \
+     idempotent-receiver retry linearizable-read github-2018",
 ];
 
-/// The lessons of a 45-minute lecture. All questions together take 90 minutes.
-const SHORT_LECTURE: [LessonId; 6] = [
-    LessonId::WriteAheadLog,
-    LessonId::LeaderAndFollowers,
-    LessonId::Heartbeat,
-    LessonId::MajorityQuorum,
-    LessonId::IdempotentReceiver,
-    LessonId::GitHub2018,
-];
+/// The time that a lecture plans for one slide.
+pub const SLIDE_MINUTES: u8 = 3;
 
 impl TextPage<'_> {
     pub(super) fn lecturers(&self) -> Result<Markup> {
         let words = self.words;
         let text = |key: &str| words.text(&format!("lecturers.{key}"));
-        let (slides, items) = prepared_slides::slide_list(words)?;
+        let slides = prepared_slides::slide_list(words)?;
         let questions = class_questions::question_list(self.class_questions, words, self.lang, self.site)?;
         Ok(html! {
             nav.errands aria-label=(text("errands")) {
@@ -53,11 +42,12 @@ impl TextPage<'_> {
                 }
             }
             div.lecture-parts {
+                (code_settings(words))
                 (self.errand("animation", html! {
                     (slides) (own_slides(words)) (self.tips("step-by-step.tip"))
                 }))
                 (self.errand("questions", html! { (questions) (self.tips("lecturers.embed")) }))
-                (lecture_bar(&items, words))
+                (lecture_bar(words))
             }
             (self.errand("homework", html! {
                 p { (text("errand.homework-about")) }
@@ -90,78 +80,107 @@ fn own_slides(words: &Words) -> Markup {
         p { (text("own-how")) " " a href="../sandbox/?view=raft" { (text("open-sandbox")) } }
         ul.shelf.steps.own {}
         template #own-slide {
-            li {
+            li data-minutes=(SLIDE_MINUTES) {
                 h2 { a {} }
                 p.about data-says=(words.text("step-by-step.steps")) {}
-                label { input type="checkbox"; (text("choose")) }
+                (card_controls("", words))
                 button.remove type="button" { (text("remove")) }
             }
         }
     }
 }
 
-/// The drop-down list of presentation software, after the text with the key `label`. It carries the embed
-/// code for each format, in which `lecturers.js` replaces placeholders such as `PAGE` with the values of a
-/// slide.
-pub fn program_select(
-    label: &str,
-    code: &EmbedCode,
-    words: &Words,
-    is_offered: fn(EmbedTarget) -> bool,
-) -> Markup {
-    let any_other = (words.text("lecturers.anything"), EmbedTarget::Address);
-    let options = PRESENTATION_APPS.into_iter().chain([any_other]).filter(|(_, format)| is_offered(*format));
+/// `item` is the card's slide or question, as in the parameter `deck`.
+pub fn card_controls(item: &str, words: &Words) -> Markup {
+    html! {
+        label.live { input type="checkbox" value=(item); (words.text("make-slide.add")) }
+        button.copy.live type="button" data-copied=(words.text("share.copied")) { (words.text("make-slide.copy")) }
+        button.live type="button" data-export="powerpoint" { (words.text("make-slide.powerpoint")) }
+    }
+}
+
+/// The choices for all copied code. Each program carries its code, in which `lecturers.js` replaces the words in
+/// capitals with the values of a card.
+fn code_settings(words: &Words) -> Markup {
+    let code = EmbedCode::new("PAGE".to_string(), "TITLE".to_string());
+    let targets = EmbedTarget::ALL
+        .into_iter()
+        .filter(|it| it.is_deck())
+        .chain([EmbedTarget::Html, EmbedTarget::Address]);
     html! {
         p.code-for.live {
-            (words.text(label))
+            (words.text("lecturers.code-for"))
             select.program.gold aria-label=(words.text("lecturers.program")) {
-                @for (name, format) in options {
-                    option value=(format.name()) data-code=(code.slide(format)) { (name) }
+                @for target in targets {
+                    @let counted = code.counted_slide(target, "SCRIPT", "PRESSES");
+                    option value=(target.name()) data-code=(counted) data-plain=(code.slide(target)) {
+                        (words.text(&format!("share.place-{}", target.name())))
+                    }
                 }
             }
+            label { input #plain-code type="checkbox"; (words.text("make-slide.plain")) }
+            label {
+                (words.text("view.theme"))
+                select #slide-theme {
+                    @for theme in ["light", "dark"] { option value=(theme) { (words.text(&format!("view.{theme}"))) } }
+                }
+            }
+            small.for-marp { (words.text("make-slide.marp")) }
         }
     }
 }
 
-/// The names and the total minutes of these lessons' questions.
-fn questions_of(is_wanted: fn(LessonId) -> bool) -> (Vec<&'static str>, u32) {
-    let wanted = Lesson::with_questions().filter(|(lesson, _)| is_wanted(lesson.id));
-    let (names, minutes): (_, Vec<u32>) =
-        wanted.map(|(lesson, question)| (lesson.id.name(), u32::from(question.minutes))).unzip();
-    (names, minutes.iter().sum())
+fn minutes(lecture: &str) -> u8 {
+    let of_question =
+        |id| Some(Lesson::with_questions().find(|(lesson, _)| lesson.id.name() == id)?.1.minutes);
+    let of_slide = |id| prepared_slides::ids().contains(&id).then_some(SLIDE_MINUTES);
+    lecture.split(' ').filter_map(|id| of_question(id).or(of_slide(id))).sum()
 }
 
-/// The controls that choose a ready lecture, and that play, save or print the chosen one. `slides` are the
-/// `deck` items of the prepared slides.
-fn lecture_bar(slides: &[String], words: &Words) -> Markup {
+/// The controls that choose a ready lecture, and that order, play and export the chosen one.
+fn lecture_bar(words: &Words) -> Markup {
     let text = |key: &str| words.text(&format!("lecturers.{key}"));
-    let presets = [questions_of(|id| SHORT_LECTURE.contains(&id)), questions_of(|_| true)];
     html! {
         section.lecture.live {
             h2 { (text("lecture")) }
-            button.big type="button" data-lecture=(slides.join(" ")) { (text("all-slides")) }
-            @for (names, minutes) in presets {
-                button.big type="button" data-lecture=(names.join(" ")) {
-                    (words.fill("lecturers.minutes", &args([("minutes", plain(minutes))])))
+            button.big type="button" data-lecture=(prepared_slides::ids().join(" ")) { (text("all-slides")) }
+            @for lecture in LECTURES {
+                button.big type="button" data-lecture=(lecture) {
+                    (words.fill("lecturers.minutes", &args([("minutes", plain(minutes(lecture)))])))
                 }
             }
-            output data-slides=(words.text("step-by-step.chosen")) data-questions=(text("chosen")) {}
-            a #play-lecture .big { (text("play")) }
-            button #save-lecture .big type="button" data-missing=(words.text("card.missing")) {
-                (text("save"))
+            progress hidden aria-label=(text("exporting")) {}
+            p role="alert" data-says=(text("not-exported")) {}
+            div.chosen {
+                details {
+                    summary {
+                        output data-slides=(words.text("step-by-step.chosen")) data-questions=(text("chosen"))
+                            data-minutes=(text("minutes")) {}
+                    }
+                    ol {}
+                }
+                a #play-lecture .big { (text("play")) }
+                button.big type="button" data-export="powerpoint" { (words.text("make-slide.powerpoint")) }
+                button.big type="button" data-export="file" { (text("save")) }
+                button.big type="button" data-export="print" { (text("print")) }
+                label { input #with-answers type="checkbox"; (text("answers")) }
             }
-            button #print-lecture .big type="button" { (text("print")) }
-            label { input #with-answers type="checkbox"; (text("answers")) }
+            template #lecture-row {
+                li {
+                    span {}
+                    @for (direction, sign) in [("up", "↑"), ("down", "↓"), ("out", "✕")] {
+                        button type="button" data-move=(direction) aria-label=(text(&format!("move-{direction}"))) { (sign) }
+                    }
+                }
+            }
         }
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::*;
-
     #[test]
     fn a_lecture_takes_45_minutes_or_90() {
-        assert_eq!([questions_of(|id| SHORT_LECTURE.contains(&id)).1, questions_of(|_| true).1], [45, 90]);
+        assert_eq!(super::LECTURES.map(super::minutes), [45, 90]);
     }
 }

@@ -14,7 +14,7 @@ mod lecturers;
 pub mod lesson;
 pub mod lesson_list;
 mod navigation;
-mod prepared_slides;
+pub mod prepared_slides;
 #[cfg(feature = "previews")]
 mod preview_image;
 mod principles;
@@ -211,7 +211,7 @@ impl Site<'_> {
             (navigation.header(self.languages))
             (main)
             (self.footer(language, root))
-            @if kind.has_simulation() || matches!(kind, PageKind::YourRaft | PageKind::Exercises) {
+            @if kind.has_simulation() || matches!(kind, PageKind::YourRaft | PageKind::Exercises | PageKind::Lecturers) {
                 (words::own(language, kind)?)
             }
         })
@@ -265,7 +265,7 @@ impl Site<'_> {
     /// scripts in its own head instead.
     fn scripts(&self, kind: PageKind, root: &str) -> Markup {
         let names: &[&str] = match kind {
-            PageKind::Lecturers => &["lecturers.js"],
+            PageKind::Lecturers => &["lecturers.js", "lecture.js", "lecture-export.js"],
             PageKind::Homework => &["lecturers.js", "grading.js"],
             PageKind::Exercises => &["exercises.js"],
             PageKind::YourRaft => &["your-raft.js"],

@@ -1,7 +1,9 @@
 //! Generates the prepared slides of the lecturers' page. Each is a script in `crates/site-generator/slides/`,
 //! which the sandbox shows in the Raft view.
 
-use anyhow::{Context, Result, anyhow, ensure};
+use std::collections::BTreeMap;
+
+use anyhow::{Context, Result, anyhow};
 use driver::script::Script;
 use driver::slide;
 use maud::{Markup, PreEscaped, html};
@@ -9,32 +11,42 @@ use model::frame::{EventKind, Frame, Stride};
 use model::host::embed_code::{EmbedCode, EmbedTarget};
 use model::host::panels::Panels;
 use model::host::presses::Presses;
-use model::host::url_params::DeckSlide;
+use model::host::slide::Slide;
 use model::time::Time;
 use model::wire::Start;
+use model::words::toml_loader::Language;
 use model::words::{Words, plain};
 use scene::raft_view;
 use scene::text::labels::args;
+use scene::text::slide::Caption;
 
-use super::lecturers::program_select;
+use super::lecturers::{SLIDE_MINUTES, card_controls};
 
 /// The name and the script of each slide, and the kind of step that its card shows, in the order of a
 /// lecture.
-const SCRIPTS: [(&str, &str, EventKind); 7] = [
+const SCRIPTS: [(&str, &str, EventKind); 14] = [
     ("election", include_str!("../../slides/election.txt"), EventKind::RefusesVote),
     ("split-vote", include_str!("../../slides/split-vote.txt"), EventKind::RefusesVote),
+    ("heartbeats", include_str!("../../slides/heartbeats.txt"), EventKind::Leads),
     ("replication", include_str!("../../slides/replication.txt"), EventKind::Commits),
     ("log-repair", include_str!("../../slides/log-repair.txt"), EventKind::Truncates),
-    ("figure-8", include_str!("../../slides/figure-8.txt"), EventKind::Truncates),
-    ("retry", include_str!("../../slides/retry.txt"), EventKind::AnswersFromCache),
+    ("leader-completeness", include_str!("../../slides/leader-completeness.txt"), EventKind::RefusesVote),
+    ("figure-8-d", include_str!("../../slides/figure-8-d.txt"), EventKind::Truncates),
+    ("figure-8-e", include_str!("../../slides/figure-8-e.txt"), EventKind::Commits),
+    ("add-server", include_str!("../../slides/add-server.txt"), EventKind::Commits),
+    ("two-at-once", include_str!("../../slides/two-at-once.txt"), EventKind::Leads),
     ("snapshot", include_str!("../../slides/snapshot.txt"), EventKind::SendsSnapshot),
+    ("reply-cache", include_str!("../../slides/reply-cache.txt"), EventKind::AnswersFromCache),
+    ("expired-session", include_str!("../../slides/expired-session.txt"), EventKind::RefusesExpired),
+    ("linearizable-read", include_str!("../../slides/linearizable-read.txt"), EventKind::ConfirmsLead),
 ];
 
 /// The comment in a script at which the slide opens. The slide ends where the script ends.
 const BEGINNING: &str = "# The slide begins here.";
 
-/// The comment in a script whose slide shows only the steps of the Story view.
-const SKIPS_DETAILS: &str = "# The slide skips the details.";
+/// The comments in a script that list the steps which get a press, such as `votes C, leads`. Each is the next
+/// step with this kind of event and, if one is given, this server.
+const PRESSES: &str = "# Presses: ";
 
 /// The comment in a script that names the panels of its slide.
 const PANELS: &str = "# Panels: ";
@@ -53,113 +65,104 @@ pub(super) fn slide_run(script: &str) -> Result<(Start, Time)> {
     Ok((Start { at: run(prelude)?.at, ..whole }, end))
 }
 
-struct StepSlide {
-    name: &'static str,
-    share: String,
-    presses: Presses,
-    panels: Panels,
-    /// The first picture, and the one after each step.
+struct Prepared {
+    slide: Slide,
+    /// The first picture, and the one after each press before the point.
     frames: Vec<Frame>,
 }
 
-impl StepSlide {
-    fn play(name: &'static str, script: &str) -> Result<StepSlide> {
+impl Prepared {
+    fn play(name: &str, script: &str) -> Result<Prepared> {
         let (start, end) = slide_run(script).with_context(|| format!("the slide {name}"))?;
-        let stride = if script.contains(SKIPS_DETAILS) { Stride::Story } else { Stride::Raft };
-        let panels = script.lines().find_map(|line| Panels::parse(line.strip_prefix(PANELS)?));
-        let frames: Vec<Frame> =
-            slide::pictures(&start, stride).take_while(|frame| frame.at <= end).collect();
-        ensure!(frames.len() > 1, "nothing happens on the slide {name}");
-        let share = slide::share(start);
-        Ok(StepSlide {
-            name,
-            share: share.with_context(|| format!("{name} is too long for a link"))?,
+        let comments = |prefix| script.lines().filter_map(move |line| line.strip_prefix(prefix));
+        let mut pictures =
+            (0..).zip(slide::pictures(&start, Stride::Raft).take_while(|frame| frame.at <= end));
+        let (mut frames, mut stops) = (Vec::from_iter(pictures.next().map(|(_, first)| first)), Vec::new());
+        for wanted in comments(PRESSES).flat_map(|list| list.split(", ")) {
+            let found = pictures.find(|(_, frame)| is_step(frame, wanted));
+            let (stop, frame) =
+                found.with_context(|| format!("the slide {name} has no further step `{wanted}`"))?;
+            stops.push(stop);
+            frames.push(frame);
+        }
+        let slide = Slide {
+            share: slide::share(start).with_context(|| format!("{name} is too long for a link"))?,
             // One press for each step, and one for the point.
-            presses: Presses { count: frames.len() as u16, stride, topic: Some(name.to_string()) },
-            panels: panels.with_context(|| format!("{name} lacks `{PANELS}`"))?,
-            frames,
-        })
+            presses: Presses {
+                stops,
+                topic: Some(name.to_string()),
+                ..Presses::new(frames.len() as u16, Stride::Raft)
+            },
+            panels: comments(PANELS)
+                .find_map(Panels::parse)
+                .with_context(|| format!("{name} lacks `{PANELS}`"))?,
+        };
+        Ok(Prepared { slide, frames })
     }
 
-    fn embed_code(&self, page: &str) -> EmbedCode {
-        EmbedCode::of_slide(
-            page.to_string(),
-            "TITLE".to_string(),
-            &self.presses,
-            self.panels,
-            self.share.clone(),
-        )
+    fn picture(&self, press: usize, words: &Words) -> String {
+        let caption = Caption::of_press(&self.slide.presses, press as u16, &self.frames[press], words);
+        raft_view::still(&self.frames[press], &caption, self.slide.panels, words)
     }
 
-    fn deck_item(&self) -> String {
-        DeckSlide::Run { presses: self.presses.clone(), panels: self.panels, share: self.share.clone() }
-            .to_string()
-    }
-
-    fn url(&self) -> String {
-        self.embed_code("../sandbox/").url(EmbedTarget::Address)
-    }
-
-    /// The picture of the first step of this kind, as a link to the slide.
-    fn picture_link(&self, key_step: EventKind, words: &Words) -> Result<Markup> {
-        let is_key_step = |frame: &&Frame| frame.lines.last().is_some_and(|line| line.kind == key_step);
-        let frame = self.frames[1..].iter().find(is_key_step);
-        let frame = frame.with_context(|| format!("the slide {} has no step `{key_step}`", self.name))?;
-        let picture = PreEscaped(raft_view::still(frame, None, self.panels, words));
-        Ok(html! { a.key-step href=(self.url()) tabindex="-1" aria-hidden="true" { (picture) } })
-    }
-
-    fn card(&self, key_step: EventKind, words: &Words) -> Result<Markup> {
-        let text = |key: &str| words.text(&format!("step-by-step.{key}"));
-        let name = self.name;
+    fn card(&self, name: &str, key_step: EventKind, words: &Words) -> Result<Markup> {
+        let text = |key: &str| words.text(&format!("step-by-step.{name}.{key}"));
+        let url = EmbedCode::of_slide("../sandbox/".to_string(), String::new(), &self.slide)
+            .url(EmbedTarget::Address);
+        let shown = self.frames.iter().rposition(|frame| is_step(frame, &key_step.to_string()));
+        let shown = shown.with_context(|| format!("the slide {name} has no step `{key_step}`"))?;
+        let count = self.slide.presses.count;
         Ok(html! {
-            li id=(name) {
-                h2 { a href=(self.url()) { (words.text(&format!("topic.{name}.title"))) } }
-                (self.picture_link(key_step, words)?)
+            li id=(card_id(name)) data-minutes=(SLIDE_MINUTES) data-presses=(count) {
+                h2 { a href=(url) { (words.text(&format!("topic.{name}.title"))) } }
+                a.key-step href=(url) tabindex="-1" aria-hidden="true" { (PreEscaped(self.picture(shown, words))) }
                 p.about {
-                    (words.fill("step-by-step.steps", &args([("count", plain(self.presses.count))])))
-                    " · " (text(&format!("{name}.section")))
-                    span { (text(&format!("{name}.about"))) }
+                    (words.fill("step-by-step.steps", &args([("count", plain(count))]))) " · " (text("section"))
+                    span { (text("about")) }
                 }
-                a.pictures-link.live href={ (self.url()) "&pictures=1" } { (text("pictures")) }
-                label.live {
-                    input type="checkbox" value=(self.deck_item());
-                    (words.text("lecturers.choose"))
-                }
-                button.copy.live type="button" data-copied=(words.text("share.copied")) { (text("copy")) }
+                (card_controls(&self.slide.to_string(), words))
             }
         })
     }
 }
 
-/// The code of any prepared slide, with placeholders that `lecturers.js` fills in.
-fn template() -> Result<EmbedCode> {
-    let (name, script, _) = SCRIPTS[0];
-    let mut code = StepSlide::play(name, script)?.embed_code("PAGE");
-    let own = code
-        .parameters
-        .iter_mut()
-        .filter(|(name, _)| name == "panels" || Presses::PARAMETERS.contains(&name.as_str()));
-    own.for_each(|(_, value)| *value = "VALUE".to_string());
-    Ok(EmbedCode { share: Some("VALUE".to_string()), ..code })
+fn is_step(frame: &Frame, wanted: &str) -> bool {
+    let Some(line) = frame.step.as_ref().map(|step| &step.line) else { return false };
+    wanted == line.kind.to_string()
+        || line.server.is_some_and(|server| wanted == format!("{} {server}", line.kind))
 }
 
-/// A card for each slide. Also returns the slides as items of the parameter `deck`.
-pub fn slide_list(words: &Words) -> Result<(Markup, Vec<String>)> {
-    let (mut cards, mut items) = (Vec::new(), Vec::new());
-    for (name, script, key_step) in SCRIPTS {
-        let slide = StepSlide::play(name, script)?;
-        cards.push(slide.card(key_step, words)?);
-        items.push(slide.deck_item());
+/// Two cards keep the anchors of released topics, whose words belong to other runs.
+fn card_id(name: &str) -> &str {
+    match name {
+        "figure-8-d" => "figure-8",
+        "reply-cache" => "retry",
+        name => name,
     }
-    let code = template()?;
-    let list = html! {
+}
+
+pub fn ids() -> Vec<&'static str> {
+    SCRIPTS.map(|(name, ..)| card_id(name)).into()
+}
+
+/// A card for each slide.
+pub fn slide_list(words: &Words) -> Result<Markup> {
+    Ok(html! {
         p { (words.text("step-by-step.goal")) }
-        // Each card has its own link for programs that show only pictures.
-        (program_select("step-by-step.code-for", &code, words, |target| target != EmbedTarget::Office))
-        ul.shelf.steps { @for card in cards { (card) } }
-    };
-    Ok((list, items))
+        ul.shelf.steps {
+            @for (name, script, key_step) in SCRIPTS { (Prepared::play(name, script)?.card(name, key_step, words)?) }
+        }
+    })
+}
+
+/// The name and contents of the file from which `launch.js` takes a slide's first picture, by its share string.
+pub fn first_pictures(language: &Language) -> Result<(String, Vec<u8>)> {
+    let mut pictures = BTreeMap::new();
+    for (name, script, _) in SCRIPTS {
+        let prepared = Prepared::play(name, script)?;
+        pictures.insert(prepared.slide.share.clone(), prepared.picture(0, &language.words));
+    }
+    Ok((format!("slides-{}.json", language.lang), serde_json::to_vec(&pictures)?))
 }
 
 #[cfg(test)]
@@ -168,18 +171,13 @@ mod tests {
     use model::frame::{Role, Server, Verdict};
     use model::words::toml_loader;
 
-    fn frames(name: &str) -> Vec<Frame> {
+    fn prepared(name: &str) -> Prepared {
         let (name, script, _) = SCRIPTS.into_iter().find(|(known, ..)| *known == name).unwrap();
-        StepSlide::play(name, script).unwrap().frames
+        Prepared::play(name, script).unwrap()
     }
 
-    /// Asserts that the steps contain these kinds of lines in this order, and end with the last of them.
-    fn assert_steps(frames: &[Frame], expected: &[EventKind]) {
-        let kinds: Vec<EventKind> =
-            frames[1..].iter().map(|frame| frame.lines.last().unwrap().kind).collect();
-        let mut rest = kinds.iter();
-        assert!(expected.iter().all(|kind| rest.any(|found| found == kind)), "{kinds:?}");
-        assert_eq!(kinds.last(), expected.last());
+    fn frames(name: &str) -> Vec<Frame> {
+        prepared(name).frames
     }
 
     fn terms(server: &Server) -> Vec<u64> {
@@ -187,54 +185,54 @@ mod tests {
     }
 
     #[test]
-    fn every_slide_is_short_and_keeps_every_promise() {
+    fn every_slide_is_short_and_only_a_wrong_rule_breaks_a_promise() {
         for (name, ..) in SCRIPTS {
             let frames = frames(name);
-            assert!(frames.len() <= 30, "{name} has {} pictures", frames.len());
+            assert!(frames.len() <= 20, "{name} has {} pictures", frames.len());
             let last = frames.last().unwrap();
-            assert_eq!(last.rules.non_default(), scene::rulebook::note::PAPER, "{name}");
-            assert!(last.promises.iter().all(|promise| promise.verdict != Verdict::Broken), "{name}");
+            let is_broken = last.promises.iter().any(|promise| promise.verdict == Verdict::Broken);
+            let is_paper = last.rules.non_default() == scene::rulebook::note::PAPER;
+            assert_eq!([is_broken, !is_paper], [name == "two-at-once"; 2], "{name}");
         }
     }
 
     fn sentences(name: &str) -> Vec<String> {
         let words = toml_loader::load(&toml_loader::folder()).unwrap().remove(0).words;
-        let line = |frame| scene::text::explanation::rule_line(frame, &words).unwrap();
-        frames(name)[1..].iter().map(|frame| line(frame).plain_lines().join(" | ")).collect()
+        let Prepared { slide, frames } = prepared(name);
+        let line = |(press, frame)| Caption::of_press(&slide.presses, press, frame, &words).line;
+        (0..).zip(&frames).map(|it| line(it).plain_lines().join(" | ")).collect()
     }
 
     #[test]
     fn every_press_has_a_reason_and_each_slide_says_its_key_sentence() {
         for (name, ..) in SCRIPTS {
             let sentences = sentences(name);
-            println!("{name}: {sentences:#?}");
+            assert!(sentences.windows(2).all(|pair| pair[0] != pair[1]), "{name}: {sentences:#?}");
             assert!(sentences.iter().all(|sentence| sentence.contains('|')), "{name}: {sentences:#?}");
         }
-        for (name, key) in [("split-vote", "The vote is split"), ("figure-8", "A does not commit entry 4")] {
+        for (name, key) in [("split-vote", "The vote is split"), ("figure-8-e", "A does not commit entry 2")]
+        {
             assert!(sentences(name).iter().any(|sentence| sentence.starts_with(key)), "{name}");
         }
-        assert_eq!(sentences("retry").len(), 6);
     }
 
     #[test]
-    fn the_picture_of_the_election_has_at_most_45_texts() {
+    fn the_picture_of_the_election_has_at_most_45_texts_besides_the_contents_of_entries() {
         let words = toml_loader::load(&toml_loader::folder()).unwrap().remove(0).words;
-        let StepSlide { frames, panels, .. } = StepSlide::play("election", SCRIPTS[0].1).unwrap();
+        let Prepared { frames, slide: Slide { panels, .. } } =
+            Prepared::play("election", SCRIPTS[0].1).unwrap();
         let viewport =
             raft_view::Viewport { width: 1_216.0, height: 490.0, is_slide: true, panels, has_card: false };
         let focus = raft_view::Focus { is_explained: true, ..Default::default() };
         let count = |frame: &Frame| {
             let scene = raft_view::draw(frame, &raft_view::RaftLayout::new(frame, viewport), focus, &words);
-            scene::export::svg::svg(&scene, &words).matches("<text").count()
+            scene::export::svg::svg(&scene, &words)
+                .replace("<text class=\"content", "")
+                .matches("<text")
+                .count()
         };
         let counts: Vec<usize> = frames.iter().map(count).collect();
         assert!(counts.iter().all(|count| *count <= 45), "{counts:?}");
-    }
-
-    #[test]
-    fn the_election_has_a_refusal_and_a_winner() {
-        use EventKind::{Campaigns, Leads, RefusesVote, Votes};
-        assert_steps(&frames("election"), &[Campaigns, RefusesVote, Votes, Votes, Leads]);
     }
 
     #[test]
@@ -249,12 +247,6 @@ mod tests {
     }
 
     #[test]
-    fn replication_goes_from_the_request_to_the_reply() {
-        use EventKind::{Appends, Buy, Commits, Learns, LearnsCommitIndex};
-        assert_steps(&frames("replication"), &[Buy, Appends, Appends, Commits, LearnsCommitIndex, Learns]);
-    }
-
-    #[test]
     fn log_repair_opens_with_figure_7_and_makes_its_logs_equal() {
         let frames = frames("log-repair");
         let logs = |frame: &Frame| frame.servers.iter().map(terms).collect::<std::collections::BTreeSet<_>>();
@@ -266,24 +258,28 @@ mod tests {
     }
 
     #[test]
-    fn figure_8_replaces_an_entry_that_a_majority_had() {
-        let frames = frames("figure-8");
-        let has_it = |server: &&Server| server.durable_index >= 4 && terms(server)[3] == 1;
-        let copies: Vec<usize> =
-            frames.iter().map(|frame| frame.servers.iter().filter(has_it).count()).collect();
-        assert_eq!((copies[0], copies.iter().max(), copies.last()), (2, Some(&3), Some(&1)));
-        assert!(frames.iter().flat_map(|frame| &frame.servers).all(|server| server.commit_index < 4));
+    fn figure_8_has_the_papers_logs_at_the_presses_that_name_them() {
+        let named = |name| {
+            let digits = |server: &Server| terms(server).iter().map(u64::to_string).collect::<String>();
+            let frames = frames(name);
+            let logs =
+                frames.iter().map(|frame| frame.servers.iter().map(digits).collect::<Vec<_>>().join(" "));
+            let named = logs.zip(sentences(name)).filter(|(_, sentence)| sentence.contains("| ("));
+            named.map(|(logs, _)| logs).collect::<Vec<_>>()
+        };
+        let [a, b, c] = ["12 12 1 1 1", "12 12 1 1 13", "124 12 12 1 13"];
+        // The paper leaves out the no-op of E's last term.
+        assert_eq!(named("figure-8-d"), [a, b, c, "13 13 13 13 135"]);
+        assert_eq!(named("figure-8-e"), [a, b, c, "124 124 124 1 13"]);
+        assert!(frames("figure-8-d").iter().flat_map(|frame| &frame.servers).all(|it| it.commit_index < 2));
     }
 
     #[test]
-    fn the_next_leader_answers_the_retry_from_its_cache() {
-        use EventKind::{AnswersFromCache, Crash, Leads, Lost, TriesAgain};
-        assert_steps(&frames("retry"), &[Lost, Crash, Leads, TriesAgain, AnswersFromCache]);
-    }
-
-    #[test]
-    fn a_follower_gets_a_snapshot_and_then_entries() {
-        use EventKind::{Appends, InstallsSnapshot, RefusesAppend, SendsSnapshot};
-        assert_steps(&frames("snapshot"), &[RefusesAppend, SendsSnapshot, InstallsSnapshot, Appends]);
+    fn the_caches_fill_and_empty_at_the_presses_that_say_so() {
+        let of_cheolsu =
+            |frame: &Frame| frame.answers.iter().filter(|it| it.client == frame.clients[0].id).count();
+        let saved = |name| frames(name).iter().map(of_cheolsu).collect::<Vec<_>>();
+        assert_eq!(saved("reply-cache")[..5], [0, 0, 1, 1, 2]);
+        assert_eq!(saved("expired-session")[4..], [3, 2, 1, 0, 0]);
     }
 }

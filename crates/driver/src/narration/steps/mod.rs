@@ -15,7 +15,7 @@ use raft::TimerKind;
 
 use super::Decided;
 use routine::Broadcasts;
-use simulation::sim::{Cause, Flight, Sim, TraceEvent};
+use simulation::sim::{Cause, Detail, Flight, Sim, TraceEvent};
 
 /// An event's line, with the decision behind it and the changes that it made.
 #[derive(Clone, Debug)]
@@ -40,8 +40,12 @@ impl Report {
 
 /// The message that was delivered or lost in an event.
 pub fn arrival(event: &TraceEvent) -> Option<Arrival> {
-    let (Cause::Arrived(message) | Cause::Lost { message, .. }) = event.cause else { return None };
-    let is_lost = matches!(event.cause, Cause::Lost { .. });
+    let (message, is_lost) = match (&event.cause, event.details.first()) {
+        (Cause::Arrived(message), _) => (message, false),
+        (Cause::Lost { message, .. }, _)
+        | (Cause::Command(Command::Drop { .. }), Some(Detail::Intercepted(message))) => (message, true),
+        _ => return None,
+    };
     Some(Arrival {
         kind: message.kind,
         from: message.from,

@@ -1,0 +1,87 @@
+//! A slide as one value, and its form in the parameter `deck`. `www/lecture.js` reads that form too.
+
+use std::fmt;
+
+use super::panels::Panels;
+use super::presses::Presses;
+use super::url_params::{StageView, id, stride};
+use crate::frame::Stride;
+use crate::lesson::LessonId;
+
+/// A run to step through in the Raft view.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Slide {
+    /// The run, at the first picture.
+    pub share: String,
+    pub presses: Presses,
+    pub panels: Panels,
+}
+
+impl Slide {
+    /// Reads `<presses>.<share string>.<stride>.<topic>.<panels>.<stops>.<title>.<point>`, which may end after any
+    /// part from the second on.
+    pub fn parse(value: &str) -> Option<Slide> {
+        let mut parts = value.split('.');
+        let (count, share) = (Presses::parse_count(parts.next()?)?, parts.next()?.to_string());
+        let stride = parts.next().map_or(Some(Stride::Line), stride)?;
+        let topic = parts.next().and_then(id);
+        let panels = parts.next().map_or(Some(Panels::ALL), Panels::parse)?;
+        let stops = Presses::parse_stops(parts.next().unwrap_or_default())?;
+        let mut text =
+            || parts.next().unwrap_or_default().replace("~1", ".").replace("~2", ",").replace("~0", "~");
+        Some(Slide {
+            share,
+            panels,
+            presses: Presses { count, stride, stops, topic, title: text(), point: text() },
+        })
+    }
+
+    /// The parameters of an embedded sandbox that shows the slide, apart from the run.
+    pub fn parameters(&self) -> Vec<(&'static str, String)> {
+        let view = [("present", "1"), ("view", StageView::Raft.name()), ("panels", &self.panels.to_string())];
+        [view.map(|(name, value)| (name, value.to_string())).into(), self.presses.parameters()].concat()
+    }
+}
+
+impl fmt::Display for Slide {
+    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
+        let Slide { share, presses: presses @ Presses { count, stride, topic, title, point, .. }, panels } =
+            self;
+        let [title, point] =
+            [title, point].map(|text| text.replace('~', "~0").replace('.', "~1").replace(',', "~2"));
+        let (stride, topic, stops) =
+            (stride.into_str(), topic.as_deref().unwrap_or_default(), presses.stops_text());
+        f.write_str(
+            format!("{count}.{share}.{stride}.{topic}.{panels}.{stops}.{title}.{point}")
+                .trim_end_matches('.'),
+        )
+    }
+}
+
+/// One item of the parameter `deck`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum DeckSlide {
+    /// A lesson's question, written as the lesson's name.
+    Question(LessonId),
+    Run(Slide),
+}
+
+impl DeckSlide {
+    pub fn parse(value: &str) -> Option<DeckSlide> {
+        value.parse().ok().map(DeckSlide::Question).or_else(|| Slide::parse(value).map(DeckSlide::Run))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_lecturers_words_may_contain_the_separators() {
+        let (title, point) = ("§5.4, ~1 <b>".to_string(), "끝.".to_string());
+        let presses = Presses { stops: vec![2, 5], title, point, ..Presses::new(3, Stride::Raft) };
+        let slide = Slide { share: "v4AB".into(), presses, panels: Panels::ALL };
+        assert!(!slide.to_string().contains(','));
+        assert_eq!(Slide::parse(&slide.to_string()), Some(slide));
+    }
+}

@@ -1,0 +1,172 @@
+//! Writes a PowerPoint file (ISO 29500) in which each slide is one picture. The crates for this format all need
+//! the `zip` crate, which [`super::zip`] avoids.
+
+use model::escape::Escaped;
+
+use super::zip;
+
+const SCHEMAS: &str = "http://schemas.openxmlformats.org";
+
+/// A slide of 16:9, in English Metric Units.
+const SIZE: &str = r#"cx="12192000" cy="6858000""#;
+
+const ACCENTS: [&str; 8] =
+    ["accent1", "accent2", "accent3", "accent4", "accent5", "accent6", "hlink", "folHlink"];
+
+/// Each slide is a PNG and its words, which become the speaker's notes and the alternative text.
+pub fn presentation(slides: Vec<(Vec<u8>, String)>) -> Vec<u8> {
+    let mut package = Package::default();
+    package.add_outline(slides.len());
+    package.add_masters();
+    for (number, (png, text)) in (1..).zip(slides) {
+        // XML cannot hold most control characters, even as references.
+        let text = Escaped(&text.replace(|it: char| it.is_control() && it != '\n', " ")).to_string();
+        let image = format!("ppt/media/image{number}.png");
+        let links = [part("slideLayout", 1), ("image", image.clone()), part("notesSlide", number)];
+        package.add(part("slide", number), "p:sld", &shapes(&picture(&text)), &links);
+        let links = [part("notesMaster", 1), part("slide", number)];
+        package.add(part("notesSlide", number), "p:notes", &shapes(&notes(&text)), &links);
+        package.files.push((image, png));
+    }
+    package.finish()
+}
+
+/// The kind of a file in the package, and its path.
+type Part = (&'static str, String);
+
+fn part(kind: &'static str, number: usize) -> Part {
+    (kind, format!("ppt/{kind}s/{kind}{number}.xml"))
+}
+
+#[derive(Default)]
+struct Package {
+    files: Vec<(String, Vec<u8>)>,
+    content_types: String,
+}
+
+impl Package {
+    fn add_outline(&mut self, slides: usize) {
+        let path = "ppt/presentation.xml".to_string();
+        let ids: String = (0..slides)
+            .map(|nth| format!(r#"<p:sldId id="{}" r:id="rId{}"/>"#, nth + 256, nth + 3))
+            .collect();
+        let content = format!(
+            r#"<p:sldMasterIdLst><p:sldMasterId id="2147483648" r:id="rId1"/></p:sldMasterIdLst>
+            <p:notesMasterIdLst><p:notesMasterId r:id="rId2"/></p:notesMasterIdLst>
+            <p:sldIdLst>{ids}</p:sldIdLst><p:sldSz {SIZE}/><p:notesSz cx="6858000" cy="9144000"/>"#
+        );
+        let mut links = vec![part("slideMaster", 1), part("notesMaster", 1)];
+        links.extend((1..=slides).map(|number| part("slide", number)));
+        self.add_links("_rels/.rels".to_string(), "", &[("officeDocument", path.clone())]);
+        self.add(("presentation.main", path), "p:presentation", &content, &links);
+    }
+
+    /// The format requires these parts, although no slide shows anything of them.
+    fn add_masters(&mut self) {
+        let accents = ACCENTS.map(|name| format!(r#"{name}="{name}""#)).join(" ");
+        let colours = format!(r#"<p:clrMap bg1="lt1" tx1="dk1" bg2="lt2" tx2="dk2" {accents}/>"#);
+        let layouts = r#"<p:sldLayoutIdLst><p:sldLayoutId id="2147483649" r:id="rId1"/></p:sldLayoutIdLst>"#;
+        let master = shapes("") + &colours + layouts;
+        self.add(part("slideMaster", 1), "p:sldMaster", &master, &[part("slideLayout", 1), part("theme", 1)]);
+        self.add(part("slideLayout", 1), "p:sldLayout", &shapes(""), &[part("slideMaster", 1)]);
+        self.add(
+            part("notesMaster", 1),
+            "p:notesMaster",
+            &(shapes(&notes("")) + &colours),
+            &[part("theme", 2)],
+        );
+        (1..=2).for_each(|number| self.add(part("theme", number), "a:theme", &theme(), &[]));
+    }
+
+    /// `content` refers to the `links` as `rId1`, `rId2` and so on.
+    fn add(&mut self, (kind, path): Part, root: &str, content: &str, links: &[Part]) {
+        let family = if kind == "theme" { "officedocument" } else { "officedocument.presentationml" };
+        self.content_types += &format!(
+            r#"<Override PartName="/{path}" ContentType="application/vnd.openxmlformats-{family}.{kind}+xml"/>"#
+        );
+        if let Some((folder, name)) = path.rsplit_once('/').filter(|_| !links.is_empty()) {
+            self.add_links(format!("{folder}/_rels/{name}.rels"), folder, links);
+        }
+        let xml = format!(
+            r#"<{root} xmlns:a="{SCHEMAS}/drawingml/2006/main" xmlns:p="{SCHEMAS}/presentationml/2006/main"
+            xmlns:r="{SCHEMAS}/officeDocument/2006/relationships">{content}</{root}>"#
+        );
+        self.add_xml(path, &xml);
+    }
+
+    /// The targets are relative to the folder of the part that links to them.
+    fn add_links(&mut self, path: String, folder: &str, links: &[Part]) {
+        let link = |(number, (kind, target)): (u32, &Part)| {
+            let target = match folder {
+                "" => target.clone(),
+                "ppt" => target.replacen("ppt/", "", 1),
+                _ => target.replacen("ppt", "..", 1),
+            };
+            let kind = format!("{SCHEMAS}/officeDocument/2006/relationships/{kind}");
+            format!(r#"<Relationship Id="rId{number}" Type="{kind}" Target="{target}"/>"#)
+        };
+        let links: String = (1..).zip(links).map(link).collect();
+        self.add_xml(
+            path,
+            &format!(
+                r#"<Relationships xmlns="{SCHEMAS}/package/2006/relationships">{links}</Relationships>"#
+            ),
+        );
+    }
+
+    fn add_xml(&mut self, path: String, xml: &str) {
+        self.files.push((path, format!(r#"<?xml version="1.0" encoding="UTF-8"?>{xml}"#).into_bytes()));
+    }
+
+    fn finish(mut self) -> Vec<u8> {
+        let types = format!(
+            r#"<Types xmlns="{SCHEMAS}/package/2006/content-types"><Default Extension="png" ContentType="image/png"/>
+            <Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/>
+            {}</Types>"#,
+            self.content_types
+        );
+        self.add_xml("[Content_Types].xml".to_string(), &types);
+        // Some programs recognize the format by its first file.
+        self.files.rotate_right(1);
+        zip::pack(&self.files)
+    }
+}
+
+fn shapes(shapes: &str) -> String {
+    let group = r#"<p:nvGrpSpPr><p:cNvPr id="1" name=""/><p:cNvGrpSpPr/><p:nvPr/></p:nvGrpSpPr><p:grpSpPr/>"#;
+    format!("<p:cSld><p:spTree>{group}{shapes}</p:spTree></p:cSld>")
+}
+
+fn picture(escaped: &str) -> String {
+    format!(
+        r#"<p:pic><p:nvPicPr><p:cNvPr id="2" name="Picture" descr="{escaped}"/><p:cNvPicPr/><p:nvPr/></p:nvPicPr>
+        <p:blipFill><a:blip r:embed="rId2"/><a:stretch><a:fillRect/></a:stretch></p:blipFill>
+        <p:spPr><a:xfrm><a:off x="0" y="0"/><a:ext {SIZE}/></a:xfrm><a:prstGeom prst="rect"/></p:spPr></p:pic>"#
+    )
+}
+
+fn notes(escaped: &str) -> String {
+    let lines: String =
+        escaped.split('\n').map(|line| format!("<a:p><a:r><a:t>{line}</a:t></a:r></a:p>")).collect();
+    format!(
+        r#"<p:sp><p:nvSpPr><p:cNvPr id="2" name="Notes"/><p:cNvSpPr/><p:nvPr><p:ph type="body" idx="1"/></p:nvPr></p:nvSpPr>
+        <p:spPr><a:xfrm><a:off x="685800" y="685800"/><a:ext cx="5486400" cy="7772400"/></a:xfrm></p:spPr>
+        <p:txBody><a:bodyPr/>{lines}</p:txBody></p:sp>"#
+    )
+}
+
+fn theme() -> String {
+    let base = [("dk1", "000000"), ("lt1", "FFFFFF"), ("dk2", "000000"), ("lt2", "FFFFFF")];
+    let colour = |(name, rgb)| format!(r#"<a:{name}><a:srgbClr val="{rgb}"/></a:{name}>"#);
+    let colours: String = base.into_iter().chain(ACCENTS.map(|name| (name, "0072B2"))).map(colour).collect();
+    let font = r#"<a:latin typeface="Arial"/><a:ea typeface=""/><a:cs typeface=""/>"#;
+    let fills = r#"<a:solidFill><a:schemeClr val="phClr"/></a:solidFill>"#.repeat(3);
+    let (lines, effects) = ("<a:ln/>".repeat(3), "<a:effectStyle><a:effectLst/></a:effectStyle>".repeat(3));
+    format!(
+        r#"<a:themeElements><a:clrScheme name="Plain">{colours}</a:clrScheme>
+        <a:fontScheme name="Plain"><a:majorFont>{font}</a:majorFont><a:minorFont>{font}</a:minorFont></a:fontScheme>
+        <a:fmtScheme name="Plain"><a:fillStyleLst>{fills}</a:fillStyleLst><a:lnStyleLst>{lines}</a:lnStyleLst>
+        <a:effectStyleLst>{effects}</a:effectStyleLst><a:bgFillStyleLst>{fills}</a:bgFillStyleLst></a:fmtScheme>
+        </a:themeElements>"#
+    )
+}

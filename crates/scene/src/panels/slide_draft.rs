@@ -1,0 +1,122 @@
+//! The choices in "Make a slide", and the slide that they make.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use model::frame::{Frame, Stride};
+use model::host::panels::Panels;
+use model::host::presses::Presses;
+use model::host::slide::Slide;
+use model::wire::SlideSteps;
+use model::words::Words;
+
+use crate::raft_view;
+use crate::text::slide::Caption;
+
+/// The picture in the preview.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Shown {
+    Title,
+    Step(usize),
+    Point,
+}
+
+#[derive(Clone, Debug)]
+pub struct Draft {
+    listed: Arc<SlideSteps>,
+    stride: Stride,
+    /// The positions of the ticked steps. Never empty.
+    ticks: BTreeSet<usize>,
+    pub shown: Shown,
+    pub panels: Panels,
+    pub title: String,
+    pub point: String,
+}
+
+impl Draft {
+    /// `None` if there are no steps.
+    pub fn new(listed: Arc<SlideSteps>, stride: Stride, panels: Panels) -> Option<Draft> {
+        let shown = Shown::Step(listed.steps.first().and(listed.chosen.first().copied())?);
+        let ticks = listed.chosen.iter().copied().collect();
+        Some(Draft { listed, stride, ticks, shown, panels, title: String::new(), point: String::new() })
+    }
+
+    pub fn sentences(&self, words: &Words) -> Vec<String> {
+        self.listed.steps.iter().map(|step| Caption::of_frame(&step.frame, words).line.decision).collect()
+    }
+
+    pub fn is_ticked(&self, nth: usize) -> bool {
+        self.ticks.contains(&nth)
+    }
+
+    pub fn toggle(&mut self, nth: usize) {
+        if !self.ticks.insert(nth) && self.ticks.len() > 1 {
+            self.ticks.remove(&nth);
+        }
+    }
+
+    pub fn start_at(&mut self, nth: usize) {
+        self.ticks.extend((nth..self.ends().0).chain([nth]));
+        self.ticks.retain(|tick| *tick >= nth);
+    }
+
+    pub fn end_at(&mut self, nth: usize) {
+        self.ticks.extend((self.ends().1..nth).chain([nth]));
+        self.ticks.retain(|tick| *tick <= nth);
+    }
+
+    pub fn ends(&self) -> (usize, usize) {
+        self.ticks.first().copied().zip(self.ticks.last().copied()).expect("a step is ticked")
+    }
+
+    /// The step before which the slide opens, with the share string and the picture of that moment.
+    fn opening(&self) -> (usize, &(String, Frame)) {
+        let mut before = self.listed.steps[..=self.ends().0].iter().enumerate().rev();
+        before
+            .find_map(|(nth, step)| Some((nth, step.opening.as_ref()?)))
+            .expect("the first step has an opening")
+    }
+
+    pub fn slide(&self) -> Slide {
+        let (first, (share, _)) = self.opening();
+        let [title, point] = [&self.title, &self.point].map(|text| text.trim().to_string());
+        let mut stops: Vec<u16> = self.ticks.iter().map(|nth| (nth + 1 - first) as u16).collect();
+        let count = Presses::COUNT_MAX.min(stops.len() as u16 + u16::from(!point.is_empty()));
+        // A slide that skips nothing gets a shorter link.
+        if stops.last() == Some(&(stops.len() as u16)) {
+            stops.clear();
+        }
+        let presses = Presses { stops, title, point, ..Presses::new(count, self.stride) };
+        Slide { share: share.clone(), presses, panels: self.panels }
+    }
+
+    /// The first picture, and the one after each press.
+    pub fn frames(&self) -> Vec<Frame> {
+        let ((first, (_, opening)), presses) = (self.opening(), self.slide().presses);
+        let after = |press| &self.listed.steps[first + usize::from(presses.step(press)) - 1].frame;
+        std::iter::once(opening).chain((1..=presses.count).map(after)).cloned().collect()
+    }
+
+    /// The title, or else the words of the last press.
+    pub fn name(&self, words: &Words) -> String {
+        self.picture(if self.title.trim().is_empty() { Shown::Point } else { Shown::Title }, words)
+            .1
+            .line
+            .decision
+    }
+
+    pub fn preview(&self, words: &Words) -> String {
+        let (frame, caption) = self.picture(self.shown, words);
+        raft_view::still(frame, &caption, self.panels, words)
+    }
+
+    fn picture(&self, shown: Shown, words: &Words) -> (&Frame, Caption) {
+        let (presses, steps) = (self.slide().presses, &self.listed.steps);
+        let (frame, press) = match shown {
+            Shown::Title => (&self.opening().1.1, 0),
+            Shown::Step(nth) => return (&steps[nth].frame, Caption::of_frame(&steps[nth].frame, words)),
+            Shown::Point => (&steps[self.ends().1].frame, presses.count),
+        };
+        (frame, Caption::of_press(&presses, press, frame, words))
+    }
+}

@@ -1,0 +1,59 @@
+//! The words of a slide at each press.
+
+use model::frame::{Frame, HeadlineKind};
+use model::host::presses::Presses;
+use model::words::Words;
+
+use super::explanation::{Reason, RuleLine, rule_line};
+use super::headline::{headline, of_line};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Caption {
+    pub line: RuleLine,
+    /// Whether the words tell the frame's step, which the picture then marks.
+    pub is_step: bool,
+}
+
+impl Caption {
+    pub fn plain(sentence: String, detail: String) -> Caption {
+        Caption { line: RuleLine::plain(sentence, detail), is_step: false }
+    }
+
+    /// The frame's step, or else its state.
+    pub fn of_frame(frame: &Frame, words: &Words) -> Caption {
+        let mut line = rule_line(frame, words).unwrap_or_else(|| {
+            let [sentence, detail] = headline(frame, words).unwrap_or_default();
+            RuleLine::plain(sentence, detail)
+        });
+        // The event list's words are notes, and an episode has whole sentences for the usual ones.
+        if let (Some((HeadlineKind::Event(event), _)), None) = (&frame.headline, frame.explanation())
+            && line.decision == of_line(event, words)[0]
+            && words.get(&format!("episode.{}", event.text)).is_some()
+        {
+            line.decision = words.fill(&format!("episode.{}", event.text), &event.args);
+        }
+        Caption { line, is_step: true }
+    }
+
+    /// The title before the first press, the point at the last, and the steps between them.
+    pub fn of_press(presses: &Presses, press: u16, frame: &Frame, words: &Words) -> Caption {
+        let prepared =
+            |part: &str| Some(words.get(&format!("topic.{}.{part}", presses.topic.as_ref()?))?.to_string());
+        let told = |own: &str, sentence, detail| match own {
+            "" => Some(Caption::plain(prepared(sentence)?, prepared(detail)?)),
+            own => Some(Caption::plain(own.to_string(), String::new())),
+        };
+        let ends = match press {
+            0 => told(&presses.title, "title", "opening"),
+            _ if presses.shows_point(press) => told(&presses.point, "point", "point-more"),
+            _ => None,
+        };
+        let mut caption = ends.unwrap_or_else(|| Caption::of_frame(frame, words));
+        // A remark says why a step matters to the topic. Links without stops have other presses.
+        if let Some(remark) = prepared(&format!("press-{press}")).filter(|_| !presses.stops.is_empty()) {
+            caption.line.reasons.truncate(1);
+            caption.line.reasons.push(Reason { parts: vec![(remark, true)], is_skipped: false });
+        }
+        caption
+    }
+}

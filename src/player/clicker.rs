@@ -1,0 +1,89 @@
+//! A presenter's clicker on a slide that has the keyboard itself: a page of a saved lecture, or a plain iframe.
+//! With `host=deck`, the deck has the keyboard, and none of this applies.
+
+use std::rc::Rc;
+
+use leptos::prelude::*;
+use leptos::web_sys::KeyboardEvent;
+
+use super::{Player, deck, question_slide, step_slide};
+use crate::browser::page_config::is_framed;
+use crate::controls::shortcuts::is_needed_by_target;
+use crate::store::Store;
+use crate::store::types::QuestionStep;
+
+fn is_needed(store: Store) -> bool {
+    let is_slide = step_slide::presses(store).is_some() || store.slide_step.with_untracked(Option::is_some);
+    is_slide && !store.settings.with_value(|settings| settings.deck_counts)
+}
+
+pub fn listen(player: &Rc<Player>) {
+    let (store, player) = (player.store(), Rc::clone(player));
+    window_event_listener(leptos::ev::keydown, move |event| {
+        let Some(is_forward) = direction(store, &event).filter(|_| is_needed(store)) else { return };
+        // At the end of a slide in a frame, `host` forwards the key to the deck.
+        if player.press(is_forward)
+            || question_slide::navigate(store, is_forward)
+            || deck::turn(store, is_forward)
+        {
+            event.prevent_default();
+        }
+    });
+}
+
+/// Whether Left and Right belong to the clicker. Outside a deck, a question's game steps with them.
+pub fn takes_arrows(store: Store) -> bool {
+    let is_asking = |step| step == QuestionStep::Question || store.is_in_deck.get_value();
+    step_slide::presses(store).is_some() || store.slide_step.get_untracked().is_some_and(is_asking)
+}
+
+/// Maps a key to forward (`true`) or back (`false`).
+pub fn direction(store: Store, event: &KeyboardEvent) -> Option<bool> {
+    let has_modifier = event.shift_key() || event.alt_key() || event.ctrl_key() || event.meta_key();
+    match event.key().as_str() {
+        _ if event.default_prevented() => None,
+        "PageDown" => Some(true),
+        "PageUp" => Some(false),
+        _ if !takes_arrows(store) || has_modifier || is_needed_by_target(event) => None,
+        "ArrowRight" | " " => Some(true),
+        "ArrowLeft" => Some(false),
+        "Enter" if store.slide_step.get_untracked() == Some(QuestionStep::Question) => Some(true),
+        _ => None,
+    }
+}
+
+/// Whether the host is a deck that never reports the current slide, such as Slidev or Marp. Our snippets
+/// for those decks include `autoplay`, unlike the one for reveal.js.
+pub fn is_silent_deck(store: Store) -> bool {
+    store.settings.with_value(|settings| settings.slides == Some(true) && settings.autoplay)
+}
+
+/// Whether this iframe must keep the focus to receive the clicker's keys. A deck that reports its slides
+/// also accepts forwarded keys, so the iframe can keep the focus throughout. Other decks must get it
+/// back at the last step of a question.
+pub fn must_keep_focus(store: Store) -> bool {
+    let is_last = |step| question_slide::steps().last() == Some(&step);
+    is_needed(store)
+        && store.slide_step.get_untracked().is_none_or(|step| !is_silent_deck(store) || !is_last(step))
+}
+
+/// Takes the focus if the clicker is needed here. Does nothing in a speaker view, where the deck is
+/// itself in an iframe.
+pub fn take_clicker(store: Store) {
+    if is_framed() && window().parent() == window().top() && must_keep_focus(store) {
+        let _ = window().focus();
+    }
+}
+
+/// Not every browser lets a frame take the focus, and then the clicker would skip the slide.
+#[component]
+pub fn FocusHint(store: Store) -> impl IntoView {
+    let has_focus = RwSignal::new(document().has_focus().unwrap_or_default());
+    window_event_listener(leptos::ev::focus, move |_| has_focus.set(true));
+    window_event_listener(leptos::ev::blur, move |_| has_focus.set(false));
+    let is_shown = move || {
+        store.slide_step.track();
+        !has_focus.get() && store.is_in_deck.get_value() && must_keep_focus(store)
+    };
+    view! { <Show when=is_shown><p class="focus-hint">{store.text("slide.click")}</p></Show> }
+}

@@ -1,0 +1,106 @@
+//! The ways out of "Make a slide": code for a deck, a PowerPoint file, and the lecturers' page.
+
+use leptos::html;
+use leptos::prelude::*;
+
+use super::Draft;
+use crate::browser::page_config::attribute;
+use crate::player::slide_export;
+use crate::share::embed::Choice;
+use crate::share::public_url_of;
+use crate::share::status::{Status, StatusMessage, copy_text, set_status};
+use crate::store::Store;
+use model::host::embed_code::{EmbedCode, EmbedTarget};
+use model::host::url_params::Theme;
+
+const THEMES: [Theme; 2] = [Theme::Light, Theme::Dark];
+
+#[component]
+pub fn Export(store: Store, draft: RwSignal<Draft>) -> impl IntoView {
+    let [root, lang] = ["data-root", "lang"].map(|name| attribute(name).unwrap_or_default());
+    let (public, script) = (public_url_of("sandbox/"), StoredValue::new(public_url_of("../embed.js")));
+    let is_offered = |it: &EmbedTarget| *it != EmbedTarget::Office && (public.is_some() || it.is_document());
+    let (decks, others): (Vec<_>, _) =
+        EmbedTarget::ALL.into_iter().filter(is_offered).partition(|it| it.is_deck());
+    let targets = [decks, others].concat();
+    // Without a public address, a document can still load the single file from its own folder.
+    let page = StoredValue::new(public.unwrap_or(format!("playground.html?page={lang}/sandbox/")));
+    let (target, theme) = (RwSignal::new(targets[0]), RwSignal::new(THEMES[0]));
+    let (is_plain, status) = (RwSignal::new(false), RwSignal::new(None));
+    let name = move || draft.read().name(&store.words.read_value());
+    let embed = move || EmbedCode {
+        theme: Some(theme.get().name()),
+        ..EmbedCode::of_slide(page.get_value(), name(), &draft.read().slide())
+    };
+    let code = move || match script.get_value().filter(|_| !is_plain.get()) {
+        Some(script) => embed().counted_slide(target.get(), &script, draft.read().slide().presses.count),
+        None => embed().slide(target.get()),
+    };
+    let lecture = move || {
+        let [slide, title] =
+            [draft.read().slide().to_string(), name()].map(|it| js_sys::encode_uri_component(&it));
+        format!("{root}{lang}/lecturers/?slide={slide}&title={title}#own-slides")
+    };
+    let places =
+        targets.iter().map(|it| (it.name(), store.text(&format!("share.place-{}", it.name())))).collect();
+    let themes = THEMES.map(|it| (it.name(), store.text(&format!("view.{}", it.name())))).to_vec();
+    let text = NodeRef::<html::Textarea>::new();
+    let copy = move |_| {
+        text.get().inspect(|text| text.select());
+        copy_text(store, status, code());
+    };
+    view! {
+        <div class="row">
+            <Choice name=store.text("share.place") options=places choose=move |nth| target.set(targets[nth])/>
+            <Choice name=store.text("view.theme") options=themes choose=move |nth| theme.set(THEMES[nth])/>
+            <label class="switch">
+                <input type="checkbox" on:change:target=move |event| is_plain.set(event.target().checked())/>
+                <span>{store.text("make-slide.plain")}</span>
+            </label>
+        </div>
+        <div class="row">
+            <button type="button" class="main" on:click=copy>{store.text("make-slide.copy")}</button>
+            <PowerPoint store draft theme status/>
+            <a href=move || embed().url(EmbedTarget::Address) target="_blank">{store.text("make-slide.try")}</a>
+            <a href=lecture target="_blank">{store.text("make-slide.add")}</a>
+        </div>
+        <label class="copied">
+            <span class="unseen">{store.text("share.snippet")}</span>
+            <textarea readonly rows="1" spellcheck="false" node_ref=text prop:value=code></textarea>
+        </label>
+        <Show when=move || target.get() == EmbedTarget::Marp><p class="quiet">{store.text("make-slide.marp")}</p></Show>
+        <StatusMessage status/>
+    }
+}
+
+#[component]
+fn PowerPoint(store: Store, draft: RwSignal<Draft>, theme: RwSignal<Theme>, status: Status) -> impl IntoView {
+    // The finished share of the export that is under way.
+    let progress = RwSignal::new(None::<f64>);
+    let save = move |_| {
+        let (draft, words) = (draft.read(), store.words.read_value());
+        let (frames, name) = (draft.frames(), draft.name(&words));
+        let pictures = slide_export::draw(
+            &frames,
+            &draft.slide().presses,
+            draft.panels,
+            Some(theme.get().name()),
+            &words,
+        );
+        let advance =
+            move || _ = progress.try_update(|done| *done = done.map(|done| done + 1.0 / frames.len() as f64));
+        progress.set(Some(0.0));
+        leptos::task::spawn_local(async move {
+            let saved = async { slide_export::save_powerpoint(pictures?, &name, advance).await };
+            if saved.await.is_err() {
+                set_status(store, status, "share.not-saved");
+            }
+            progress.try_set(None);
+        });
+    };
+    let name = move || store.text("make-slide.powerpoint");
+    view! {
+        <button type="button" disabled=move || progress.get().is_some() on:click=save>{name()}</button>
+        {move || progress.get().map(|done| view! { <progress value=done aria-label=name()></progress> })}
+    }
+}

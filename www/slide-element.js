@@ -1,0 +1,171 @@
+// <consensus-slide href="…" presses="6">: a slide whose presses the deck counts. The deck keeps the keyboard, and
+// this element tells its frame which press to show. The build appends this file to `embed.js`.
+(() => {
+  'use strict';
+  // Every pasted slide brings its own <script>, and server-side rendering imports the file too.
+  if (typeof document === 'undefined' || customElements.get('consensus-slide')) return;
+
+  const SLIDES = '.reveal .slides section:not(.stack), .bespoke-marp-slide, .slidev-page';
+  const SHOWN_FRAGMENTS = '.visible, [data-bespoke-marp-fragment=active]';
+
+  /** The decks share no event for a new slide, and a speaker view gets none when a frame takes the focus. */
+  const POLL_MS = 200;
+
+  /** How long a printout waits for the pictures of one slide. */
+  const PATIENCE_MS = 60_000;
+
+  // reveal.js scales a box that is smaller than the window, and the slide should fill the window.
+  const STYLE = `
+    consensus-slide { display: block; aspect-ratio: 16 / 9 }
+    :is(.reveal, [data-marpit-svg], .slidev-page) consensus-slide { position: absolute; inset: 0; aspect-ratio: auto }
+    .reveal :not(.pdf-page) > section:has(> consensus-slide) { top: 0 !important; height: 100% }
+    .reveal consensus-slide { inset: 50% auto auto 50%; translate: -50% -50%;
+      width: calc(100vw / var(--slide-scale, 1)); height: calc(100vh / var(--slide-scale, 1)) }
+    :is(.print-pdf .reveal, .reveal.overview) consensus-slide {
+      position: static; translate: none; width: 100%; height: auto; aspect-ratio: 16 / 9 }`;
+  const style = Object.assign(document.createElement('style'), { textContent: STYLE });
+  const FILLS = 'display: block; width: 100%; height: 100%; border: 0; object-fit: contain';
+
+  /** @typedef {{ svg: string, text: string }} Picture */
+
+  /** @type {Map<string, Promise<Picture[]>>} */
+  const pictures = new Map();
+
+  /**
+   * A printed deck has a copy of a slide for each press. One frame draws them all, one slide after the other.
+   * @param {string} src
+   */
+  function picturesOf(src) {
+    const drawn = pictures.get(src) ?? Promise.all(pictures.values()).then(() => draw(src));
+    pictures.set(src, drawn);
+    return drawn;
+  }
+
+  /**
+   * @param {string} src
+   * @returns {Promise<Picture[]>}
+   */
+  function draw(src) {
+    const frame = Object.assign(document.createElement('iframe'), { src });
+    frame.style.cssText = 'position: fixed; inset: 0; opacity: 0';
+    document.body.append(frame);
+    const drawn = new Promise(resolve => {
+      setTimeout(resolve, PATIENCE_MS, []);
+      addEventListener('message', ({ source, data }) => {
+        if (!source || source !== frame.contentWindow) return;
+        if (data?.ev === 'ready') frame.contentWindow?.postMessage({ playground: 1, cmd: 'pictures' }, '*');
+        if (['pictures', 'error'].includes(data?.ev)) resolve(data.pictures ?? []);
+      });
+    });
+    return drawn.finally(() => frame.remove());
+  }
+
+  /** @param {Element} slide */
+  function isCurrent(slide) {
+    if (slide.matches('.slidev-page')) return slide.getClientRects().length > 0;
+    return slide.matches(':not(.past, .future) > .present, .bespoke-marp-active');
+  }
+
+  customElements.define('consensus-slide', class extends HTMLElement {
+    // In a shadow root, reveal.js neither copies the frame nor tells it to play.
+    #root = this.attachShadow({ mode: 'open' });
+    #frame = document.createElement('iframe');
+    #observer = new MutationObserver(() => this.#update());
+    #timer = 0;
+    /** @type {number | undefined} */
+    #shown;
+
+    connectedCallback() {
+      if (!style.isConnected) document.head.append(style);
+      // One empty fragment for each press. Slidev sets `press` instead, and a copy for a PDF has them already.
+      while (!this.hasAttribute('press') && this.children.length < this.#last) {
+        const fragment = Object.assign(document.createElement('i'), { className: 'fragment' });
+        this.appendChild(fragment).dataset.marpitFragment = '';
+      }
+      // `slidev export` waits for this selector.
+      this.dataset.waitfor = '[data-shown]';
+      this.#observer.observe(this, { subtree: true, attributeFilter: ['class', 'data-bespoke-marp-fragment', 'press'] });
+      this.#timer = window.setInterval(() => this.#update(), POLL_MS);
+      addEventListener('message', this);
+    }
+
+    disconnectedCallback() {
+      this.#observer.disconnect();
+      clearInterval(this.#timer);
+      removeEventListener('message', this);
+    }
+
+    /** @param {MessageEvent} message */
+    handleEvent({ source, data }) {
+      if (!source || source !== this.#frame.contentWindow) return;
+      if (data?.ev === 'state') this.#frame.dataset.shown = data.ref;
+      if (data?.ev !== 'ready') return;
+      this.#shown = undefined;
+      this.#update();
+    }
+
+    get #last() {
+      return Math.min(Number(this.getAttribute('presses')), 200);
+    }
+
+    /** `marp --pdf` runs no deck, and prints as soon as the network is idle. */
+    get #isMarpExport() {
+      return document.readyState !== 'loading' && this.matches('[data-marpit-svg]:not(.bespoke-marp-slide) *');
+    }
+
+    get #press() {
+      const counted = this.getAttribute('press') ?? this.querySelectorAll(SHOWN_FRAGMENTS).length;
+      return this.#isMarpExport ? this.#last : Math.min(Number(counted), this.#last);
+    }
+
+    get #isNear() {
+      const [slides, own] = [[...document.querySelectorAll(SLIDES)], this.closest(SLIDES)];
+      if (!own) return document.readyState !== 'loading';
+      const nth = slides.indexOf(own);
+      return slides.slice(Math.max(nth - 1, 0), nth + 2).some(isCurrent);
+    }
+
+    #update() {
+      const url = new URL(this.getAttribute('href') ?? '', document.baseURI);
+      const isPrinted = this.#isMarpExport || this.matches(':is(.print-pdf, .print-slide-container, html.print) *');
+      url.searchParams.set('host', 'deck');
+      if (isPrinted) url.searchParams.set('motion', 'reduce');
+      if (isPrinted && !url.searchParams.has('ask')) this.#showPicture(url.href);
+      else if (isPrinted || this.#isNear) this.#showFrame(url.href);
+      else this.#frame.remove();
+      if (this.#isMarpExport && !this.#root.querySelector('[data-shown]') && performance.now() < PATIENCE_MS) {
+        fetch(url, { method: 'HEAD', mode: 'no-cors', cache: 'no-store' }).catch(() => {});
+      }
+    }
+
+    /** @param {string} src */
+    #showFrame(src) {
+      const [frame, press] = [this.#frame, this.#press];
+      if (!frame.isConnected || frame.src !== src) {
+        const title = this.getAttribute('label') ?? 'Consensus Playground';
+        Object.assign(frame, { src, title, tabIndex: -1, allow: 'clipboard-write' }).style.cssText = FILLS;
+        delete frame.dataset.shown;
+        this.#root.replaceChildren(frame);
+      }
+      // The position is absolute, so a lost or late message does no harm.
+      if (press !== this.#shown) frame.contentWindow?.postMessage({ playground: 1, cmd: 'press', press, ref: String(press) }, '*');
+      this.#shown = press;
+      if (this.#root.activeElement !== frame) return;
+      frame.blur();
+      window.focus();
+    }
+
+    /** @param {string} src */
+    async #showPicture(src) {
+      const press = this.#press;
+      if (press === this.#shown && !this.#frame.isConnected) return;
+      this.#shown = press;
+      this.#root.replaceChildren();
+      const { svg, text } = (await picturesOf(src))[press] ?? { svg: '', text: this.getAttribute('label') };
+      const image = Object.assign(new Image(), { src: `data:image/svg+xml,${encodeURIComponent(svg)}`, alt: text });
+      image.style.cssText = FILLS;
+      image.dataset.shown = String(press);
+      this.#root.replaceChildren(image);
+    }
+  });
+})();
