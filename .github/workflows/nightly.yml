@@ -47,9 +47,9 @@ jobs:
       - name: Build
         run: cargo build --locked --package replay
       - name: Hunt
-        # Seeds have 32 bits, which is enough for 500 nights.
+        # Seeds have 32 bits, which is enough for 450 nights of nine parts.
         run: |
-          first=$(( (GITHUB_RUN_NUMBER % 500 * 8 + PART) * 1000000 ))
+          first=$(( (GITHUB_RUN_NUMBER % 450 * 9 + PART) * 1000000 ))
           target/debug/replay hunt --seeds "$first..$((first + 1000000))" $OPTIONS 2>&1 | tee "part-$PART.txt"
         shell: bash
         env:
