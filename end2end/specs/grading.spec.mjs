@@ -17,8 +17,10 @@ test('a folder of homework becomes a table and a CSV, and a failure opens its ru
   await expect(page.getByRole('progressbar')).toBeVisible();
   await expect(page.getByText('Graded 9 submissions.')).toBeVisible({ timeout: 240_000 });
   const row = name => page.getByRole('row', { name });
-  await expect(row('김철수_8').getByRole('cell')).toHaveText(['2 of 5', '✓', '✓', '–', '–', '–', '']);
-  for (const name of ['already_done', 'on_message', 'grants_vote']) await page.getByRole('checkbox', { name }).uncheck();
+  await expect(row('김철수_8').getByRole('cell')).toHaveText(['2 of 2', '✓', '✓', '']);
+  await page.getByRole('checkbox', { name: 'already_done' }).uncheck();
+  await expect(row('김철수_8').getByRole('cell')).toHaveText(['2 of 4', '✓', '✓', '–', '–', '']);
+  for (const name of ['on_message', 'grants_vote']) await page.getByRole('checkbox', { name }).uncheck();
   await expect(row('9-nothing').getByRole('cell')).toHaveText(['0 of 2', '–', '–', /There is no function/]);
   expect(requests.filter(request => !request.startsWith('GET ')), 'uploads').toEqual([]);
 

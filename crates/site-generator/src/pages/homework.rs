@@ -27,7 +27,9 @@ pub fn section(words: &Words) -> Result<Markup> {
                     @for decision in Decision::ALL {
                         @let name = decision.signature().name;
                         label title=(words.text(&format!("write.about.{name}"))) {
-                            input type="checkbox" value=(name) checked[DEFAULT_FUNCTIONS.contains(&decision)];
+                            // Ticks that the browser restores would look like a choice, but send no event.
+                            input type="checkbox" autocomplete="off" value=(name)
+                                checked[DEFAULT_FUNCTIONS.contains(&decision)];
                             b { (Concept::of_decision(decision).name(words)) } " "
                             code translate="no" { (name) }
                         }
