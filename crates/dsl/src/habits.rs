@@ -4,7 +4,7 @@
 use crate::cursor::Cursor;
 use crate::diagnostic::{Diagnostic, TextRange};
 use crate::lexer::{Kind, Token};
-use crate::signature::Signature;
+use crate::signature::{Signature, Type};
 use crate::suggest::position;
 
 /// The diagnostic for the next token, if it begins a known construct.
@@ -82,7 +82,7 @@ pub(crate) fn foreign_name(name: Token) -> Option<Box<Diagnostic>> {
 
 /// The diagnostic for a statement that defines several names, such as `let (a, b) = …` or `a, b := …`,
 /// or that changes a field, such as `me.voted_for = candidate.id`.
-pub(crate) fn assignment(cursor: &Cursor) -> Option<Box<Diagnostic>> {
+pub(crate) fn assignment(cursor: &Cursor, signature: &Signature) -> Option<Box<Diagnostic>> {
     let rest = &cursor.tokens[cursor.next..];
     let is_name = |token: &Token| token.kind == Kind::Name;
     match rest {
@@ -95,15 +95,30 @@ pub(crate) fn assignment(cursor: &Cursor) -> Option<Box<Diagnostic>> {
             Some(Diagnostic::new("written.pattern", first.range.to(second.range)))
         }
         [record, dot, field, sign, value @ ..] if dot.is(".") && sign.is_any(&["=", "+=", "-="]) => {
-            // As the last value of a block, this is a comparison with a missing `=`.
-            let end = value.iter().position(|token| token.begins_line || token.is_any(&[";", "}"]))?;
-            let next = value[end..].iter().find(|token| !token.is(";"))?;
+            // As the result of a function that returns a flag, this is a comparison with a missing `=`.
+            let end = value.iter().position(|token| token.begins_line || token.is_any(&[";", "}"]));
+            let is_result = end.is_none_or(|end| ends_function(&value[end..]));
             let range = record.range.to(field.range);
-            (!next.is("}") && next.kind != Kind::End)
+            (!is_result || !sign.is("=") || signature.answer != Type::Flag)
                 .then(|| Diagnostic::new("written.read-only", range).with("name", cursor.text(range)))
         }
         _ => None,
     }
+}
+
+/// Whether only closing braces and `else` branches remain of a function.
+fn ends_function(rest: &[Token]) -> bool {
+    // The number of open braces, while inside an `else` branch.
+    let mut branch = None;
+    for token in rest {
+        branch = match (branch, token.text) {
+            (None, "}" | ";") | (Some(1), "}") => None,
+            (None, "else") => Some(0),
+            (None, _) => return token.kind == Kind::End || token.is("fn"),
+            (Some(depth), _) => Some(depth + i32::from(token.is("{")) - i32::from(token.is("}"))),
+        };
+    }
+    true
 }
 
 /// The number of tokens in `(a, b) => a - b`.

@@ -57,8 +57,8 @@ impl<'a> Parser<'a, '_> {
     /// Parses a statement, and returns whether it always returns a value.
     fn statement(&mut self, context: Context) -> ParseResult<bool> {
         self.nest()?;
-        if let Some(diagnostic) =
-            habits::sort_in_place(self.cursor).or_else(|| habits::assignment(self.cursor))
+        if let Some(diagnostic) = habits::sort_in_place(self.cursor)
+            .or_else(|| habits::assignment(self.cursor, self.checker.signature))
         {
             return Err(diagnostic);
         }

@@ -1,9 +1,10 @@
 //! Collects the functions that one student or team submitted. They come from the submission's files and,
 //! for functions that no file defines, from share links.
 
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
-use dsl::{CheckedSource, Definition, Diagnostic, bare_code, find_definitions};
+use dsl::{CheckedSource, Definition, Diagnostic, OuterNames, bare_code, find_definitions};
 use model::decisions::SIGNATURES;
 
 use crate::cleaning::clean;
@@ -174,6 +175,7 @@ impl Collector {
 
 fn compile_all(path: &str, text: &str, definitions: &[Definition]) -> Vec<Version> {
     let (mut line, mut column, mut counted) = (1, 1, 0);
+    let outer_names = LazyCell::new(|| OuterNames::find(text, definitions));
     let version = |definition: &Definition| {
         for character in text[counted..definition.range.start].chars() {
             (line, column) = if character == '\n' { (line + 1, 1) } else { (line, column + 1) };
@@ -186,7 +188,8 @@ fn compile_all(path: &str, text: &str, definitions: &[Definition]) -> Vec<Versio
             diagnostic.line += line - 1;
             diagnostic
         };
-        let compiled = alone.checked_source(&text[counted..], &SIGNATURES).map_err(in_text);
+        let compiled = alone.checked_source(&text[counted..], &SIGNATURES);
+        let compiled = compiled.map_err(|error| in_text(outer_names.explain(error, &text[counted..])));
         let body = bare_code(&text[definition.body.clone()]);
         Version {
             file: path.to_string(),

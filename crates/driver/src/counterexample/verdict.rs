@@ -73,6 +73,7 @@ fn timeout_flaw(run: &Shrunk) -> Option<Reason> {
     let TimeoutRange { shortest, least, most, .. } = range;
     Some(match range.flaw()? {
         TimeoutFlaw::TooShort => {
+            let least = range.least_returned(&run.plan.rules);
             reason("timeout-short", [("least", plain(least)), ("shortest", plain(shortest))])
         }
         TimeoutFlaw::TooEven { needed } => {

@@ -70,3 +70,17 @@ fn names_stay_text_in_the_csv() {
         ["name,hold,is_majority,may_commit,harm,run", r#""'=1+1",1,1,,"","#, r#""a,""b""�c",1,,1,"","#];
     assert_eq!(table.csv(), rows.join("\r\n") + "\r\n");
 }
+
+#[test]
+fn a_constant_outside_the_function_is_not_called_unknown() {
+    let reason = |outside: &str| {
+        let code = format!("{outside}\nfn is_majority(count, servers) {{ count > servers / TWO }}");
+        unjudged(&folder(&[("a.txt", code)]), &LANGUAGES[0]).rows.remove(0).reason
+    };
+    for outside in ["TWO = 2", "const TWO: i64 = 2;", "static final int TWO = 2;", "const (\n\tTWO = 2\n)"] {
+        assert!(reason(outside).contains("`TWO` is outside any function."), "{}", reason(outside));
+    }
+    for outside in ["// TWO = 2", "I divide by TWO.", "def other():\n    TWO = 2"] {
+        assert!(reason(outside).contains("Unknown name `TWO`."), "{}", reason(outside));
+    }
+}

@@ -2,6 +2,8 @@
 //! `election_timeout` states for it. Any range that meets the requirement is correct, although a longer
 //! or narrower one makes failover slower. The liveness checks allow for that.
 
+use dsl::Argument;
+use model::decisions::Decision;
 use model::rules::Rules;
 use model::time::Span;
 
@@ -10,6 +12,9 @@ use super::{ElectionTimeout, ask, without_tracing};
 
 /// The timeout must vary by at least `shortest` divided by this number.
 const SPREAD_DIVISOR: i64 = 10;
+
+/// The number of steps in which `random` is varied to judge a timeout.
+const FINE_STEPS: i64 = 7 * 37;
 
 /// All times are in milliseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -50,8 +55,17 @@ impl TimeoutRange {
     /// because those reach only half of `random % 400`. The calls to user code are not traced.
     pub fn of(rules: &Rules, shortest: Span) -> TimeoutRange {
         let ((least, most), timer) =
-            without_tracing(|| (sample(rules, shortest, 7 * 37), timer_range(rules, shortest)));
+            without_tracing(|| (sample(rules, shortest, FINE_STEPS), timer_range(rules, shortest)));
         TimeoutRange { shortest: shortest.ms() as i64, least, most, timer_spread: timer.1 - timer.0 }
+    }
+
+    /// The least value that user code returns. It is below `least` if servers clamp it.
+    pub fn least_returned(self, rules: &Rules) -> i64 {
+        let with = |step| {
+            let arguments = [self.shortest, self.shortest * step / FINE_STEPS].map(Argument::Number);
+            rules.written?.call(Decision::ElectionTimeout as usize, &arguments)
+        };
+        (0..=FINE_STEPS).filter_map(with).min().unwrap_or(self.least)
     }
 
     /// The requirement that this range misses, if any.
@@ -81,6 +95,13 @@ impl TimeoutRange {
 mod tests {
     use super::*;
     use model::rules::Rule;
+
+    #[test]
+    fn the_least_returned_value_is_not_clamped() {
+        let rules = Rule::written("fn election_timeout(shortest, random) { 150 + random % 150 }").into();
+        let range = TimeoutRange::of(&rules, Span::from_ms(3_000));
+        assert_eq!((range.least, range.least_returned(&rules)), (300, 150));
+    }
 
     #[test]
     fn a_remainder_counts_with_its_whole_range() {
