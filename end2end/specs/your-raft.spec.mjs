@@ -42,3 +42,15 @@ test('a file of several tests opens with the broken one, and shows any other', a
   await runs.selectOption('Run 3: No violation was found.');
   await expect(page.getByRole('heading', { name: 'No violation was found.' })).toBeVisible();
 });
+
+test('lines of a product that contradict each other are cited in their own files', async ({ page }) => {
+  await page.goto('en/your-raft/');
+  const log = (id, start) => ({
+    name: `${id}.log`,
+    mimeType: '',
+    buffer: Buffer.from(`${start}10:00:00 ${id} sent MsgVote request to c3 at term 2\n10:00:01 ${id} became leader at term 2\n`),
+  });
+  await page.locator('#files').setInputFiles([log('a1', ''), log('b2', '\n')]);
+  await expect(page.getByRole('heading', { name: 'These lines contradict each other.' })).toBeVisible();
+  await expect(page.getByText('Line 2 of a1.log · Line 3 of b2.log')).toBeVisible();
+});

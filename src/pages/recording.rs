@@ -33,7 +33,10 @@ pub fn RecordingStage(store: Store) -> impl IntoView {
                 false => view! { <Ring store/> }.into_any(),
             }}
             <ViewSwitch store views=&[StageView::Ring, StageView::Raft]/>
-            <Verdicts store/>
+            <div class="verdicts">
+                <Verdicts store/>
+                <Remarks store/>
+            </div>
             // Mount the timeline only once the history has arrived, because it picks its scroll position
             // on mount.
             <div class="history">
@@ -79,10 +82,28 @@ fn MainFinding(store: Store) -> impl IntoView {
     let why = move || facts.with(|facts| Some(localize(store, headline_detail(facts.as_ref()?)?)));
     let cite_lines =
         move || finding.with(|finding| finding.as_ref().map(|finding| cite_lines(store, finding)));
+    let is_violation =
+        move || finding.with(|finding| finding.as_ref().is_some_and(|it| !it.is_contradiction));
     let page = move || {
         let page = finding.with(|finding| finding.as_ref()?.page.clone())?;
         Some(view! { <a href=format!("../{page}/")>{store.text("recording.cause")}</a> })
     };
+    view! {
+        <div class="found" class:violation=is_violation>
+            <RunPicker store/>
+            <h1 id="heading" prop:textContent=heading></h1>
+            <p class="why" prop:textContent=why></p>
+            <p class="quiet" prop:textContent=cite_lines></p>
+            <p>{page}</p>
+            <LeaderChanges store/>
+        </div>
+    }
+}
+
+/// The servers' names, and what the parser skipped or assumed.
+#[component]
+fn Remarks(store: Store) -> impl IntoView {
+    let facts = facts(store);
     let remarks = move || {
         facts.with(|facts| {
             let remarks = facts.as_ref()?.remarks.iter().map(|text| localize(store, text));
@@ -90,17 +111,9 @@ fn MainFinding(store: Store) -> impl IntoView {
         })
     };
     view! {
-        <div class="found">
-            <RunPicker store/>
-            <h1 id="heading" prop:textContent=heading></h1>
-            <p class="why" prop:textContent=why></p>
-            <p class="quiet" prop:textContent=cite_lines></p>
-            <p>{page}</p>
-            <LeaderChanges store/>
-            <ul class="quiet">{remarks}</ul>
-            // Reloading the page discards the files and everything derived from them.
-            <p><a href="">{store.text("recording.another")}</a></p>
-        </div>
+        <ul class="remarks">{remarks}</ul>
+        // Reloading the page discards the files and everything derived from them.
+        <p><a href="">{store.text("recording.another")}</a></p>
     }
 }
 
@@ -134,14 +147,14 @@ fn LeaderChanges(store: Store) -> impl IntoView {
 }
 
 /// A dropdown for files that contain several runs, as test output often does. Each option shows that
-/// run's verdict.
+/// run's summary.
 #[component]
 fn RunPicker(store: Store) -> impl IntoView {
     let facts = facts(store);
     let runs = Memo::new(move |_| facts.with(|facts| facts.as_ref().map(|facts| facts.runs.clone())));
     let shown = Memo::new(move |_| facts.with(|facts| facts.as_ref().map_or(0, |facts| facts.run)));
-    let option = move |(nth, verdict): (u32, LocalizedText)| {
-        let what = plain(localize(store, &verdict));
+    let option = move |(nth, summary): (u32, LocalizedText)| {
+        let what = plain(localize(store, &summary));
         let text = store.fill("recording.run", &args([("number", plain(nth + 1)), ("what", what)]));
         view! { <option value=nth.to_string() prop:selected=move || shown.get() == nth>{text}</option> }
     };
@@ -161,16 +174,27 @@ fn RunPicker(store: Store) -> impl IntoView {
     }
 }
 
-/// Cites the evidence for a finding, such as "Lines 21, 29 and 34 of raft.ndjson".
+/// Cites the evidence for a finding, such as "Line 7 of a.log · Lines 21, 29 of b.log".
 fn cite_lines(store: Store, finding: &Finding) -> String {
-    let lines = finding.proof.iter().map(|proof| proof.number.to_string()).collect::<Vec<_>>().join(", ");
-    let file = finding.proof.last().map(|proof| proof.file.clone()).unwrap_or_default();
-    store.fill("recording.where", &args([("lines", plain(lines)), ("file", plain(file))]))
+    let mut lines: Vec<(&str, u32)> =
+        finding.proof.iter().map(|proof| (&*proof.file, proof.number)).collect();
+    lines.sort_unstable();
+    lines.dedup();
+    let cite = |lines: &[(&str, u32)]| {
+        let numbers = lines.iter().map(|(_, number)| number.to_string()).collect::<Vec<_>>().join(", ");
+        let key = if lines.len() == 1 { "recording.where-one" } else { "recording.where" };
+        store.fill(key, &args([("lines", plain(numbers)), ("file", plain(lines[0].0))]))
+    };
+    lines.chunk_by(|one, next| one.0 == next.0).map(cite).collect::<Vec<_>>().join(" · ")
 }
 
 /// Lists the verdict on each promise. Pressing a broken one seeks to the violation.
 #[component]
 fn Verdicts(store: Store) -> impl IntoView {
+    let facts = facts(store);
+    let is_contradiction = move || {
+        facts.with(|facts| facts.iter().flat_map(|facts| &facts.finding).any(|it| it.is_contradiction))
+    };
     let promises = frame_memo(store, |frame| frame.promises.clone());
     let promises = move |is_visible: bool| {
         let all = promises.get().unwrap_or_default().into_iter();
@@ -180,7 +204,7 @@ fn Verdicts(store: Store) -> impl IntoView {
     let verdict_item = move |promise: Promise| {
         match promise.broken_at {
         Some(at) => view! {
-            <li class="broken">
+            <li class=move || if is_contradiction() { "unclear" } else { "broken" }>
                 <button type="button" on:click=move |_| store.dispatch(UiAction::Seek(at))>{name(&promise)}</button>
             </li>
         }
@@ -200,7 +224,7 @@ fn Verdicts(store: Store) -> impl IntoView {
         })
         };
     view! {
-        <section class="verdicts" aria-label=store.text("recording.verdicts")>
+        <section aria-label=store.text("recording.verdicts")>
             <ul>{move || promises(true).into_iter().map(verdict_item).collect_view()}</ul>
             {hidden}
         </section>

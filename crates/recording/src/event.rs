@@ -70,7 +70,7 @@ pub struct Event {
     pub message: Option<Message>,
     pub symptom: Option<Symptom>,
     pub hint: Option<Hint>,
-    /// The event was inferred from another server's file.
+    /// The event was inferred, usually from another server's file.
     pub is_inferred: bool,
 }
 
@@ -84,6 +84,15 @@ impl Event {
             ends.chain(others.into_iter().flatten()).chain([self.server]).collect();
         mentioned_servers.join(self.voters);
         mentioned_servers
+    }
+
+    /// The other server that this line shows to be the leader.
+    pub fn named_leader(&self) -> Option<Member> {
+        match self.hint? {
+            Hint::Leader(leader) => Some(leader),
+            Hint::StepsDown => self.leader.filter(|leader| *leader != self.server),
+            _ => None,
+        }
     }
 
     /// Returns the candidate that this server voted for. An outgoing vote takes precedence over the
@@ -172,6 +181,8 @@ pub enum SymptomKind {
     AskedToLead,
     /// The server campaigns because it has a higher configured priority.
     PriorityTakeover,
+    /// The server campaigns because its log is ahead of the new leader's.
+    CatchupTakeover,
     /// The server is being shut down.
     Stops,
     /// Vault was sealed, which stops its Raft while the process runs on.
@@ -193,6 +204,7 @@ impl SymptomKind {
             SymptomKind::TransfersLeadership => "hands-over",
             SymptomKind::AskedToLead => "is-asked",
             SymptomKind::PriorityTakeover => "is-preferred",
+            SymptomKind::CatchupTakeover => "is-ahead",
             SymptomKind::Stops => "stops",
             SymptomKind::Sealed => "sealed",
         }

@@ -42,8 +42,11 @@ pub fn print_recording(recording: &Recording) -> Result<Outcome> {
         }
     }
     let promises = recording.promises();
-    report += &format!("\n{}", verdicts(&promises, "recording.promise", &words));
     let is_broken = promises.iter().any(|promise| promise.verdict == Verdict::Broken);
+    // Lines that contradict each other support no verdict.
+    if !findings.iter().flatten().any(|finding| finding.is_contradiction) {
+        report += &format!("\n{}", verdicts(&promises, "recording.promise", &words));
+    }
     print(&report, if is_broken { Outcome::Broken } else { Outcome::Kept })
 }
 

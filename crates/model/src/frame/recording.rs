@@ -23,7 +23,7 @@ pub struct Recorded {
     /// The factor by which time is stretched, because real messages are too fast to see.
     pub slowdown: u32,
     /// A summary of each run in the files: which promise broke, that none did, or that there is too
-    /// little information.
+    /// little information. For ordinary server logs, it names the servers.
     pub runs: Vec<LocalizedText>,
     /// The run being shown, as an index into `runs`.
     pub run: u32,
@@ -53,6 +53,8 @@ pub struct LeaderChange {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Finding {
     pub promise: PromiseId,
+    /// The lines come from a product's ordinary logs, so they prove no bug.
+    pub is_contradiction: bool,
     pub message: LocalizedText,
     /// The cause, if the files show it.
     pub cause: Option<LocalizedText>,

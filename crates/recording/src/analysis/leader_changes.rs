@@ -5,6 +5,7 @@
 use std::ops::Range;
 
 use model::frame::recording::LocalizedText;
+use model::words::{plain, word};
 
 use crate::event::{Event, Kind, Member, Symptom, SymptomKind};
 use crate::text::format_seconds;
@@ -16,6 +17,9 @@ const SYMPTOM_WINDOW_US: i64 = 30_000_000;
 /// The old leader may report a handover this long after it.
 const REPORT_US: i64 = 1_000_000;
 
+/// A candidate wins within this time after it gets a vote.
+const VOTE_US: i64 = 2_000_000;
+
 /// An election win, with its likely reason.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LeaderChange {
@@ -24,6 +28,8 @@ pub struct LeaderChange {
     pub leader: Member,
     before: Option<Member>,
     reason: Reason,
+    /// The log shows only when another server learned of the win, which can be much later.
+    is_learned: bool,
     /// The index of the event that shows the reason, if there is one.
     pub shown_by: Option<usize>,
 }
@@ -84,7 +90,20 @@ impl<'a> Reasons<'a> {
                 reason(self, since..nth, lost_at, leader, before, loss)
             }
         };
-        LeaderChange { nth, leader, before: before.map(|(before, _)| before), reason, shown_by }
+        let is_learned = self.events[nth].server != leader && !self.has_just_voted(nth, leader);
+        LeaderChange { nth, leader, before: before.map(|(before, _)| before), reason, is_learned, shown_by }
+    }
+
+    /// Whether the server of the event `nth` has just cast its vote for this leader.
+    fn has_just_voted(&self, nth: usize, leader: Member) -> bool {
+        let event = &self.events[nth];
+        let own = &self.own_events[usize::from(event.server)];
+        let earlier = own[..own.partition_point(|own| *own < nth)].iter().rev().map(|own| &self.events[*own]);
+        let with_vote = earlier.take_while(|it| it.term == event.term && it.vote == Some(leader));
+        // Stop at the first event that is too old, which keeps the time linear.
+        let mut are_recent =
+            with_vote.map(|it| event.at - it.at <= VOTE_US && it.kind != Kind::Starts).peekable();
+        are_recent.peek().is_some() && are_recent.all(|is_recent| is_recent)
     }
 }
 
@@ -134,7 +153,8 @@ fn reason(
         .or_else(|| find(before, SymptomKind::Sealed))
         .or(reported)
         .or(asked)
-        .or_else(|| find(leader, SymptomKind::PriorityTakeover));
+        .or_else(|| find(leader, SymptomKind::PriorityTakeover))
+        .or_else(|| find(leader, SymptomKind::CatchupTakeover));
     if let Some(found) = planned.filter(|_| leader != before) {
         return to_reason(found);
     }
@@ -197,6 +217,9 @@ impl LeaderChange {
             .chain(before)
             .chain(other)
             .chain(duration_us);
-        localized(&format!("leader-change.{key}{for_how_long}"), &args.collect::<Vec<_>>())
+        let mut text = localized(&format!("leader-change.{key}{for_how_long}"), &args.collect::<Vec<_>>());
+        let by = if self.is_learned { word("recording.leader-change.by") } else { plain("") };
+        text.args.insert("by".to_string(), by);
+        text
     }
 }

@@ -143,7 +143,9 @@ impl Run {
         );
         let wrote = spans(&events, servers);
         let story = files.info.as_ref().map_or_else(Vec::new, |info| {
-            story(&events, servers, info.end_after(events[events.len() - 1].at))
+            let last = events.iter().rfind(|event| !event.is_inferred).unwrap_or(&events[0]);
+            let ends_at = info.end_after(&files.names[usize::from(last.server)], last.at);
+            story(&events, servers, ends_at, &info.file_ends)
         });
         // A single server's vendor log may not mention its peers, so they can be missing without
         // appearing in `silent`.
@@ -239,18 +241,32 @@ impl Run {
     }
 
     /// Describes the worst violation or, if there is none, whether anything could be checked.
-    pub fn verdict(&self) -> LocalizedText {
+    pub fn verdict(&self, log: &Log) -> LocalizedText {
         match self.violations.first() {
-            Some(found) => found.kind.describe(|member| self.shown_servers.name(member)),
+            Some(found) => self.finding(found, log).message,
             None if self.checked.is_empty() => localized("unjudged", &[]),
             None => localized("fine", &[]),
         }
     }
 
+    /// Tells this run from the others: a test by its verdict, and a cluster by its servers and its start.
+    pub fn summary(&self, log: &Log) -> LocalizedText {
+        if log.info.is_none() {
+            return self.verdict(log);
+        }
+        let names = self.shown_servers.members().map(|(_, member)| log.names[usize::from(member)].as_str());
+        let args = [("names", names.collect::<Vec<_>>().join(", ")), ("clock", self.clock(0, log))];
+        localized(if self.violations.is_empty() { "cluster" } else { "contradiction.cluster" }, &args)
+    }
+
+    fn clock(&self, nth: usize, log: &Log) -> String {
+        let clock = log.info.as_ref().and_then(|info| info.format_time(self.events[nth].at));
+        clock.unwrap_or_else(|| self.time(nth).to_string())
+    }
+
     pub fn describe(&self, turn: &Turn, log: &Log) -> LeaderChange {
         let (name, nth) = (|member| self.shown_servers.name(member), turn.nth());
-        let clock = log.info.as_ref().and_then(|info| info.format_time(self.events[nth].at));
-        let clock = clock.unwrap_or_else(|| self.time(nth).to_string());
+        let clock = self.clock(nth, log);
         let (message, outage, shown_by) = match turn {
             Turn::Leader(change) => (change.describe(clock, name), None, change.shown_by),
             Turn::Outage(outage) => (outage.describe_cause(clock, name), outage.describe_length(name), None),
@@ -259,21 +275,31 @@ impl Run {
         LeaderChange { at: self.time(nth), message, outage, proof: proof.collect() }
     }
 
+    /// In the log of a mature product, a violation is far more likely to come from the choice of files than
+    /// from a bug. So it is reported as a contradiction between lines.
     fn finding(&self, found: &Violation, log: &Log) -> Finding {
         let name = |member| self.shown_servers.name(member);
-        let why = match found.kind {
-            ViolationKind::TwoLeaders { witness: Some(witness), .. } => {
-                Some(localized("broken.witness", &[("server", name(witness))]))
+        let (violation, is_contradiction) = (found.kind.describe(name), log.info.is_some());
+        let (message, cause) = match found.kind {
+            // Vendor logs show only leaders and votes.
+            kind if is_contradiction => {
+                let about = if kind.promise() == PromiseId::OneLeaderPerTerm { "leaders" } else { "votes" };
+                let detail = LocalizedText { text: format!("recording.contradiction.{about}"), ..violation };
+                (localized("contradiction.headline", &[]), Some(detail))
             }
-            _ => None,
+            ViolationKind::TwoLeaders { witness: Some(witness), .. } => {
+                (violation, Some(localized("broken.witness", &[("server", name(witness))])))
+            }
+            _ => (violation, None),
         };
         let proof = found.proof.iter().map(|nth| self.proof(*nth, Some(found.kind), log));
         Finding {
             promise: found.kind.promise(),
-            message: found.kind.describe(name),
-            cause: why,
+            is_contradiction,
+            message,
+            cause,
             proof: proof.collect(),
-            page: found.kind.page().map(str::to_string),
+            page: found.kind.page().filter(|_| !is_contradiction).map(str::to_string),
         }
     }
 

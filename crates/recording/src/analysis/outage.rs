@@ -83,7 +83,7 @@ pub struct OpenOutage {
     /// The term of the leader before, or 0 if that is unknown.
     term: u64,
     /// The time of the latest line that shows the lack of a leader.
-    latest: i64,
+    pub latest: i64,
     /// Whether that line says so explicitly.
     is_explicit: bool,
     /// The servers that have no leader.
@@ -217,8 +217,8 @@ impl OpenOutage {
     }
 
     /// Ends the outage. Returns `None` for an ordinary election, which is not worth a sentence.
-    /// `majority` is the number of servers that form one.
-    pub fn close(self, end: End, majority: u32) -> Option<Outage> {
+    /// `majority` is the number of servers that form one. `is_led` says that the leader stayed in office.
+    pub fn close(self, end: End, majority: u32, is_led: bool) -> Option<Outage> {
         let mut failed_elections = self.failed_elections(end);
         let is_lasting = self.latest - self.since >= 1_000_000;
         let length = match end {
@@ -247,7 +247,7 @@ impl OpenOutage {
                 End::LogEnds => length == Length::UntilLogEnds,
                 End::SameLeader { .. } | End::Silence => false,
             };
-        let is_cluster_wide = follows_step_down || self.first_affected.count() >= majority;
+        let is_cluster_wide = follows_step_down || self.first_affected.count() >= majority && !is_led;
         let OpenOutage { nth, server, cause, .. } = self;
         let outage = Outage { nth, server, cause, length, failed_elections, is_cluster_wide };
         (!is_ordinary || failed_elections > 0).then_some(outage)
@@ -263,6 +263,20 @@ impl Outage {
     /// Whether the outage is reported as "nobody leads" although no later leader confirms that.
     pub fn is_unconfirmed(&self) -> bool {
         self.is_cluster_wide && self.length == Length::UntilLogEnds
+    }
+
+    pub fn follows_shutdown(&self) -> bool {
+        self.cause == Cause::StepsDown(Some(SymptomKind::Stops))
+    }
+
+    /// How long the whole cluster had no leader, if that is longer than an ordinary election.
+    pub fn downtime_us(&self) -> Option<i64> {
+        let us = match self.length {
+            Length::Exactly(us) | Length::AtLeast(us) => us,
+            Length::UntilLogEnds if !self.follows_shutdown() => i64::MAX,
+            _ => 0,
+        };
+        (self.is_cluster_wide && us >= ORDINARY_WAIT_US).then_some(us)
     }
 
     /// Says how the outage began. `name` returns a server's display name.

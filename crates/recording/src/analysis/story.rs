@@ -30,6 +30,14 @@ impl Turn {
     }
 }
 
+/// The turn to show first: the cluster's longest outage, or else the last turn that is not a shutdown.
+pub fn highlight(story: &[Turn]) -> Option<&Turn> {
+    story.iter().max_by_key(|turn| match turn {
+        Turn::Leader(_) => (None, true),
+        Turn::Outage(outage) => (outage.downtime_us(), !outage.follows_shutdown()),
+    })
+}
+
 /// The latest known leader.
 #[derive(Clone, Copy)]
 struct Tenure {
@@ -67,6 +75,8 @@ struct Story<'a> {
     /// The events that a server wrote as leader.
     led: Vec<&'a Event>,
     writers: Vec<Writer>,
+    /// The time of each file's last line, unless several servers write to it.
+    own_file_ends: Vec<Option<i64>>,
     tenure: Option<Tenure>,
     outage: Option<OpenOutage>,
     /// When the current leader was last reported missing, which is where its successor's reason lies.
@@ -76,8 +86,15 @@ struct Story<'a> {
     turns: Vec<Turn>,
 }
 
-/// `ends_at` is the time of the files' last line, which need not be an event.
-pub fn story(events: &[Event], servers: usize, ends_at: i64) -> Vec<Turn> {
+/// `ends_at` is the time of the files' last line, which need not be an event. `file_ends` has that time for
+/// each file.
+pub fn story(events: &[Event], servers: usize, ends_at: i64, file_ends: &[Option<i64>]) -> Vec<Turn> {
+    let mut of_files = vec![Members::default(); file_ends.len()];
+    for event in events.iter().filter(|event| !event.is_inferred) {
+        of_files[usize::from(event.position.0)].add(event.server);
+    }
+    let own_file_ends =
+        file_ends.iter().zip(of_files).map(|(end, writers)| end.filter(|_| writers.count() == 1));
     let mut known = Members::default();
     events.iter().for_each(|event| known.join(event.mentioned_servers()));
     let mut story = Story {
@@ -87,6 +104,7 @@ pub fn story(events: &[Event], servers: usize, ends_at: i64) -> Vec<Turn> {
         majority: known.count().max(3) / 2 + 1,
         led: events.iter().filter(|event| event.role == Role::Leader && !event.is_inferred).collect(),
         writers: vec![Writer::default(); servers],
+        own_file_ends: own_file_ends.collect(),
         tenure: None,
         outage: None,
         lost_at: None,
@@ -109,7 +127,8 @@ impl Story<'_> {
 
     fn see(&mut self, nth: usize, event: &Event) {
         use SymptomKind::{
-            AskedToLead, NoMajority, PriorityTakeover, Resigns, Sealed, Stops, TransfersLeadership,
+            AskedToLead, CatchupTakeover, NoMajority, PriorityTakeover, Resigns, Sealed, Stops,
+            TransfersLeadership,
         };
         self.expire_outage(event.at);
         // In an excerpt, a handover may be the only sign of the old leader.
@@ -132,7 +151,7 @@ impl Story<'_> {
             {
                 writer.trouble = Some((event.at, Sealed))
             }
-            Some(AskedToLead | PriorityTakeover) => writer.takes_over = Some(event.at),
+            Some(AskedToLead | PriorityTakeover | CatchupTakeover) => writer.takes_over = Some(event.at),
             _ => {}
         }
         writer.follows = match event.hint {
@@ -160,8 +179,8 @@ impl Story<'_> {
             self.close_outage(End::Silence);
             self.lost_at = None;
         }
-        match event.hint {
-            Some(Hint::Leader(leader)) => self.see_named_leader(nth, event, leader),
+        match event.named_leader() {
+            Some(leader) => self.see_named_leader(nth, event, leader),
             _ if leads => {}
             _ => self.see_missing_leader(nth, event, before),
         }
@@ -287,7 +306,7 @@ impl Story<'_> {
         let lost = loss.and_then(|loss| loss.other).filter(|lost| *lost != server);
         // The other servers learn of a new leader a moment after its win.
         let is_late = current.is_some() && self.tenure_age(at) < 1_000_000;
-        if !is_sign || is_late || lost.is_some_and(|lost| !self.see_lost_leader(nth, event, lost)) {
+        if !is_sign || is_late || lost.is_some_and(|lost| !self.see_lost_leader(nth, event, before, lost)) {
             return;
         }
         let tenure = self.tenure.map(|tenure| tenure.nth);
@@ -314,7 +333,7 @@ impl Story<'_> {
 
     /// Handles a line that names the leader that its server has lost, which may be the only mention of
     /// that leader. Returns false if the line is outdated, because that leader has just been replaced.
-    fn see_lost_leader(&mut self, nth: usize, event: &Event, lost: Member) -> bool {
+    fn see_lost_leader(&mut self, nth: usize, event: &Event, before: Option<&Event>, lost: Member) -> bool {
         let is_known = self.tenure.is_some_and(|tenure| tenure.leader == lost);
         let is_outdated = !is_known && self.tenure_age(event.at) <= SILENCE_US;
         let outage = self.outage.as_mut().filter(|outage| outage.affected.has(event.server));
@@ -330,7 +349,11 @@ impl Story<'_> {
             _ if is_outdated => return false,
             _ => {}
         }
-        if !is_known && !self.own_log_covers(lost, nth) {
+        let is_replaced =
+            before.is_some_and(|before| before.leader == Some(lost) && self.is_stale(before.term));
+        // The lost leader's own log may begin with its step-down.
+        let is_first = self.tenure.is_none() && self.writer(lost).latest.is_none();
+        if is_first || !is_known && !is_replaced && !self.own_log_covers(lost, nth) {
             self.tenure = Some(Tenure { leader: lost, term: 0, nth, has_ended: false });
         }
         true
@@ -353,8 +376,26 @@ impl Story<'_> {
         }
     }
 
+    /// Whether the leader's own log goes on until this time, without a step-down or a restart.
+    fn is_in_office(&self, until: i64) -> bool {
+        let Some(Tenure { leader, has_ended: false, .. }) = self.tenure else { return false };
+        let Some(latest) = self.writers[usize::from(leader)].latest else { return false };
+        let Event { at, role, position: (file, _), .. } = self.events[latest];
+        let goes_on = match self.reasons.next_own_event(leader, latest + 1) {
+            Some(next) => self.events[next].kind != Kind::Starts,
+            None => self.own_file_ends[usize::from(file)] >= Some(until),
+        };
+        role == Role::Leader && (at >= until || goes_on)
+    }
+
     fn close_outage(&mut self, end: End) {
-        let outage = self.outage.take().and_then(|outage| outage.close(end, self.majority));
-        self.turns.extend(outage.map(Turn::Outage));
+        let Some(outage) = self.outage.take() else { return };
+        let is_led = match end {
+            // A leader that is frozen or cut off learns only later that it was replaced.
+            End::NewLeader { .. } => false,
+            End::SameLeader { .. } => true,
+            End::Silence | End::LogEnds => self.is_in_office(outage.latest),
+        };
+        self.turns.extend(outage.close(end, self.majority, is_led).map(Turn::Outage));
     }
 }

@@ -6,17 +6,21 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use model::frame::{MessageKind, Role};
 
-use crate::event::{Event, Hint, Kind, Member, Members, Message};
+use crate::event::{Event, Hint, Kind, Member, Members, Message, SymptomKind};
+
+/// A server that is told to shut down writes its last line within this time.
+const SHUTDOWN_US: i64 = 30_000_000;
 
 /// Adds inferred events for servers without a file. For vendor logs, it also adds votes that a server
-/// with a file did not log. Both the input and the output are sorted by time.
+/// with a file did not log, and the end of each shutdown. The input and the output are sorted by time.
 pub fn add_inferred_events(events: Vec<Event>, is_vendor_log: bool) -> Vec<Event> {
     let writers: Members = events.iter().map(|event| event.server).collect();
     let sent = events.iter().filter(|event| event.kind == Kind::Sends).filter_map(|event| event.message);
     let sent: BTreeSet<Message> = sent.map(Message::pairing_key).collect();
     let mut inferred =
         InferredState { writers, latest: BTreeMap::new(), requests: BTreeMap::new(), events: Vec::new() };
-    for event in events {
+    let shutdowns = shutdowns(&events);
+    for (nth, event) in events.into_iter().enumerate() {
         if let Some(message) = event.message {
             let lacks_file = !writers.has(message.from);
             let is_unlogged = event.kind == Kind::Receives && !sent.contains(&message.pairing_key());
@@ -31,11 +35,31 @@ pub fn add_inferred_events(events: Vec<Event>, is_vendor_log: bool) -> Vec<Event
             inferred.depose_inferred_leaders(&event, event.server, event.term);
         }
         inferred.infer_leader(&event);
+        let down =
+            shutdowns.contains(&nth).then(|| inferred.state(event.server, &event, Role::Down, event.term));
         inferred.add(event);
+        inferred.events.extend(down.map(|down| Event { role: Role::Down, ..down }));
     }
     // Inferred replies may be backdated, so sort again.
     inferred.events.sort_by_key(|event| event.at);
     inferred.events
+}
+
+/// The index of the last event of each process that was told to shut down.
+fn shutdowns(events: &[Event]) -> BTreeSet<usize> {
+    // By server: the last event before its next start. `None` if it campaigns first, and so is running.
+    let (mut last_events, mut shutdowns) = (BTreeMap::new(), BTreeSet::new());
+    for (nth, event) in events.iter().enumerate().rev() {
+        let last = last_events.entry(event.server).or_insert(Some(nth));
+        if event.kind == Kind::Starts {
+            last_events.remove(&event.server);
+        } else if event.hint == Some(Hint::Campaigns) {
+            *last = None;
+        } else if event.symptom.is_some_and(|symptom| symptom.kind == SymptomKind::Stops) {
+            shutdowns.extend(last.filter(|last| events[*last].at - event.at <= SHUTDOWN_US));
+        }
+    }
+    shutdowns
 }
 
 struct InferredState {
@@ -102,7 +126,7 @@ impl InferredState {
     /// Infers that a server without a file leads when another server names it as the leader. Term 0
     /// means that the line does not give the leader's term.
     fn infer_leader(&mut self, evidence: &Event) {
-        let Some(Hint::Leader(leader)) = evidence.hint else { return };
+        let Some(leader) = evidence.named_leader() else { return };
         let term = if evidence.leader == Some(leader) { evidence.term } else { 0 };
         let is_known = |latest: &Event| latest.role == Role::Leader && latest.term >= term;
         if self.writers.has(leader) || self.latest.get(&leader).is_some_and(is_known) {

@@ -14,14 +14,17 @@ impl Log {
     pub fn runs(&mut self) -> Vec<Vec<Event>> {
         let histories = std::mem::take(&mut self.histories).into_iter();
         // In a trace, servers need not mention each other.
-        if self.info.is_none() {
+        let Some(info) = &self.info else {
             return histories.flat_map(|events| split_at_restarts(events, self.names.len())).collect();
-        }
+        };
+        // Servers that mention no other can be told apart only within a history, by the terms that they led.
         let runs: Vec<Vec<Vec<Event>>> = histories.map(split_into_clusters).collect();
-        if let Some(count) = runs.iter().map(Vec::len).max().filter(|count| *count > 1) {
-            self.remarks.push(localized("remark.clusters", &[("count", count.to_string())]));
-        }
-        runs.into_iter().flatten().collect()
+        let count = info.clusters + runs.iter().map(|runs| runs.len() - 1).max().unwrap_or(0);
+        self.remarks
+            .extend((count > 1).then(|| localized("remark.clusters", &[("count", count.to_string())])));
+        let mut runs: Vec<Vec<Event>> = runs.into_iter().flatten().collect();
+        runs.sort_by_key(|events| events[0].at);
+        runs
     }
 }
 
@@ -33,7 +36,6 @@ fn split_into_clusters(events: Vec<Event>) -> Vec<Vec<Event>> {
         of_clusters[index.expect("every server has a cluster")].push(event);
     }
     of_clusters.retain(|events| !events.is_empty());
-    of_clusters.sort_by_key(|events| events[0].at);
     of_clusters
 }
 

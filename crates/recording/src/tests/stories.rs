@@ -49,7 +49,7 @@ const MONGODB_SECONDARY: &str = "
 ";
 
 const KAFKA_PRE_VOTES: &str = "
-[2026-03-01 10:00:00,000] INFO [RaftManager id=1] Completed transition to FollowerState(epoch=5, leader=2, voters=[1, 2, 3]) from null
+[2026-03-01 10:00:00,000] INFO [RaftManager id=1] Completed transition to FollowerState(epoch=5, leader=2, voters=[1, 2, 3]) from Unattached(epoch=5)
 [2026-03-01 10:05:00,000] INFO [RaftManager id=1] Completed transition to ProspectiveState(epoch=5, leaderId=OptionalInt[2]) from FollowerState(epoch=5)
 [2026-03-01 10:05:02,000] INFO [RaftManager id=1] Completed transition to FollowerState(epoch=5, leader=2, voters=[1, 2, 3]) from ProspectiveState(epoch=5)
 [2026-03-01 10:05:04,000] INFO [RaftManager id=1] Completed transition to ProspectiveState(epoch=5, leaderId=OptionalInt[2]) from FollowerState(epoch=5)
@@ -111,7 +111,7 @@ pub const SAMPLES: [&str; 9] = [
     ETCD_SPLIT_VOTE,
 ];
 
-fn english(text: &LocalizedText) -> String {
+pub fn english(text: &LocalizedText) -> String {
     static WORDS: LazyLock<Words> =
         LazyLock::new(|| toml_loader::load(&toml_loader::folder()).unwrap().remove(0).words);
     WORDS.fill(&text.text, &text.args)
@@ -283,7 +283,7 @@ fn leaders_that_a_file_only_mentions_are_told() {
             "A = db-1:27017, B = db-2:27017",
             "10:00:10: A is the leader.",
             "10:05:00: A steps down. A’s log shows no leader for 2 s.",
-            "10:05:02: B takes over from A. The log doesn’t say why.",
+            "By 10:05:02: B takes over from A. The log doesn’t say why.",
             "10:09:00: A takes over from B. The log doesn’t say why.",
         ]
     );
@@ -293,7 +293,7 @@ fn leaders_that_a_file_only_mentions_are_told() {
             "A = db-2:27017, B = db-3:27017, C = log0",
             "10:00:00: A is the leader.",
             "10:05:00: C loses its leader, A. C’s log shows no leader for 20 s.",
-            "10:05:20: B takes over after C lost its leader, A.",
+            "By 10:05:20: B takes over after C lost its leader, A.",
         ]
     );
     assert_eq!(
@@ -302,7 +302,7 @@ fn leaders_that_a_file_only_mentions_are_told() {
             "A = 10.0.0.1:8300, B = 10.0.0.2:8300, C = 10.0.0.3:8300",
             "10:00:02: B is the leader.",
             "10:20:00: A loses its leader, B. A’s log shows no leader for 12 s; 1 election fails.",
-            "10:20:12: C takes over after A lost its leader, B.",
+            "By 10:20:12: C takes over after A lost its leader, B.",
         ]
     );
     let servers = frame(&mut open(CONSUL_FOLLOWER), ToWorker::State).servers;
@@ -423,6 +423,7 @@ fn lines_and_files_that_are_left_out_are_reported() {
 fn an_excerpt_without_a_change_of_role_tells_the_outage() {
     for message in [
         "[WARN] raft: Election timeout reached, restarting election",
+        "[WARN] raft: heartbeat timeout reached, not part of a stable configuration or a non-voter",
         "[WARN] raft: no known peers, aborting election",
         "[RaftManager id=4] Election timed out before receiving sufficient vote responses",
         r#""msg":"failed to get read index","error":"etcdserver: no leader""#,
@@ -442,4 +443,94 @@ fn an_excerpt_without_a_change_of_role_tells_the_outage() {
 fn zeros_from_a_power_failure_do_not_hide_the_story() {
     let damaged = CONSUL_LOSES_MAJORITY.replace("payload=one\n", "payload=one\n\0\0\0\n");
     assert_eq!(story_of(&[&damaged]), story_of(&[CONSUL_LOSES_MAJORITY]));
+}
+
+/// A transition of a Kafka controller, at a minute and second.
+pub fn kafka(time: &str, id: u32, to: &str, from: &str) -> String {
+    format!("[2026-03-01 10:{time},000] [RaftManager id={id}] Completed transition to {to} from {from}\n")
+}
+
+const FOLLOWS_1: &str = "FollowerState(epoch=5, leader=1, voters=[1, 2, 3])";
+
+#[test]
+fn failed_pre_votes_are_no_outage_while_the_leader_is_in_office() {
+    let story = |leader: &str, result: &str| {
+        let [second, third] = [2, 3].map(|id| {
+            kafka("05:00", id, "ProspectiveState(epoch=5)", FOLLOWS_1)
+                + &format!("[2026-03-01 10:05:01,000] [RaftManager id={id}] {result}\n")
+                + &kafka("05:01", id, FOLLOWS_1, "ProspectiveState(epoch=5)")
+        });
+        story_of(&[leader, &second, &third])[2..].join(" ")
+    };
+    let wins = kafka("00:00", 1, "Leader(epoch=5)", "CandidateState(epoch=5)");
+    assert_eq!(
+        story(&wins, "Insufficient remaining votes to become candidate"),
+        "10:05:00: B loses its leader, A. B’s log shows no leader for 1 s; 1 election fails."
+    );
+    assert!(story(&wins, "Election timed out").contains("There is still no leader"));
+    let goes_on = wins + "[2026-03-01 10:06:00,000] Creating a snapshot\n";
+    assert!(story(&goes_on, "Election timed out").contains("B’s log shows no leader"));
+}
+
+#[test]
+fn a_leader_that_is_remembered_from_disk_may_be_gone() {
+    assert_eq!(story_of(&[&kafka("00:00", 2, FOLLOWS_1, "null")]), ["A = 1, B = 2, C = 3"]);
+}
+
+#[test]
+fn a_deposed_kafka_leader_has_led_even_if_its_win_is_in_an_older_file() {
+    let directly = kafka("00:00", 2, FOLLOWS_1, "Leader(epoch=4)");
+    let unattached = kafka("00:00", 2, "Unattached(epoch=5)", "Leader(epoch=4)")
+        + &kafka("00:00", 2, FOLLOWS_1, "Unattached(epoch=5)");
+    for log in [directly, unattached] {
+        assert_eq!(story_of(&[&log])[1..], ["By 10:00:00: A takes over from B. The log doesn’t say why."]);
+    }
+}
+
+#[test]
+fn a_follower_knows_the_time_of_a_takeover_only_if_it_has_just_voted() {
+    for (voted, expected) in [("10:05:00", "By 12:00:00: B takes"), ("12:00:00", "12:00:00: B takes")] {
+        let story = story_of(&[&format!(
+            "10:00:00 c3 elected leader a1 at term 4\n{voted} c3 cast MsgVote for b2 at term 5\n\
+             12:00:00 c3 elected leader b2 at term 5"
+        )]);
+        assert!(story[2].starts_with(expected), "{story:?}");
+    }
+}
+
+#[test]
+fn a_catchup_takeover_loses_no_leader() {
+    let lines = [
+        "Starting an election for a catchup takeover",
+        "conducting a dry run election, current term: 1",
+        "election succeeded, assuming primary role in term 2",
+    ];
+    let lines = lines.map(|line| format!("2019-03-01T10:00:30.000+0000 I REPL [replexec-1] {line}\n"));
+    assert_eq!(
+        story_of(&[&(take(MONGODB_SECONDARY, 1) + &lines.concat())])[2..],
+        ["10:00:30: B takes over from A, because its log is newer."]
+    );
+}
+
+#[test]
+fn a_date_in_a_banner_is_not_its_time() {
+    let log = |detail: &str| {
+        let process = format!("==> Starting Consul agent...\n{detail}{}", take(CONSUL_LOSES_MAJORITY, 4));
+        (process.clone() + &process.replace("T10", "T11").replace("term=2", "term=3")).replace("Z ", "+0530 ")
+    };
+    assert_eq!(story_of(&[&log("Build Date: '2024-03-26 21:59:08 +0000 UTC'")]), story_of(&[&log("")]));
+}
+
+#[test]
+fn a_log_opens_at_its_longest_outage_and_ends_with_the_server_shut_down() {
+    let mut recording = open(
+        "10:00:00 a1 became leader at term 5
+         10:00:50 a1 stepped down to follower since quorum is not active
+         10:01:00 a1 became leader at term 6
+         10:09:00 received signal; shutting down",
+    );
+    let headline = frame(&mut recording, ToWorker::State).recorded.unwrap().headline;
+    assert_eq!(english(&headline), "10:00:50: A cannot reach a majority and steps down.");
+    let at = recording.run().end();
+    assert_eq!(frame(&mut recording, ToWorker::Seek { at }).servers[0].role, Role::Down);
 }

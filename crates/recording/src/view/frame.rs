@@ -50,7 +50,7 @@ pub fn frame(recording: &Recording, lines: Vec<Line>, lines_reset: bool) -> Fram
         step: step(run, *upto),
         recorded: Some(Recorded {
             slowdown: slowdown(run),
-            runs: recording.runs.iter().map(Run::verdict).collect(),
+            runs: recording.runs.iter().map(|run| run.summary(&recording.log)).collect(),
             run: recording.shown as u32,
             headline: headline(recording, &leader_changes),
             finding: recording.findings[recording.shown].first().cloned(),
@@ -74,7 +74,7 @@ fn headline(recording: &Recording, leader_changes: &[LeaderChange]) -> Localized
     let run = recording.run();
     let latest = leader_changes.iter().rfind(|change| change.at <= recording.at).or(leader_changes.first());
     let change = latest.filter(|_| run.found().is_empty());
-    change.map_or_else(|| run.verdict(), |change| change.message.clone())
+    change.map_or_else(|| run.verdict(&recording.log), |change| change.message.clone())
 }
 
 /// Returns the factor by which playback is slowed down so that messages are visible.

@@ -8,7 +8,7 @@ use model::frame::Role;
 use super::selection::Line;
 use super::writers::Writers;
 use super::{Kind, Name, is_address};
-use crate::event::{Hint, SymptomKind};
+use crate::event::{Hint, Symptom, SymptomKind};
 
 /// A leader is announced within this time after its election.
 const ANNOUNCEMENT_US: i64 = 15_000_000;
@@ -213,6 +213,14 @@ impl<'a> Directory<'a> {
         let address = self.address(name, at);
         self.owner(name, at)
             .or_else(|| (self.unlinked.is_empty() && !self.is_alias(address)).then(|| address.clone()))
+    }
+
+    /// The label of the other server that a symptom concerns.
+    pub fn concerned(&self, symptom: &Symptom<Name<'a>>, at: i64) -> Option<Name<'a>> {
+        match symptom.kind {
+            SymptomKind::ElectionTimeout => self.leader(symptom.other.as_ref()?, at),
+            _ => self.peer(symptom.other.as_ref()?, at),
+        }
     }
 
     /// Like [`Directory::peer`] for a leader. A server with a file would have logged its win, so this is less

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, VecDeque};
 use model::frame::Role;
 
 use super::Name;
-use super::selection::{Line, Source};
+use super::selection::{Line, Source, by_writer, remove_marked};
 
 /// Two copies of a line differ by less than this, because a journal adds its own time.
 const TOLERANCE_US: i64 = 1_000_000;
@@ -40,34 +40,32 @@ pub fn join_copies<'a>(lines: &mut [Line<'a>], is_unnamed: impl Fn(&Name) -> boo
 
 /// Removes each line that repeats one of the same writer from another source. Returns their number.
 pub fn remove(lines: &mut Vec<Line>) -> usize {
-    let mut order: Vec<usize> = (0..lines.len()).filter(|nth| lines[*nth].time.is_some()).collect();
-    order.sort_by_key(|nth| (&lines[*nth].writer, lines[*nth].at));
-    let mut is_copy = vec![false; lines.len()];
-    for own in order.chunk_by(|one, next| lines[*one].writer == lines[*next].writer) {
+    let (mut is_copy, mut originals) = (vec![false; lines.len()], Vec::new());
+    for mut own in by_writer(lines) {
+        own.retain(|nth| lines[*nth].time.is_some());
         if own.iter().all(|nth| lines[*nth].source == lines[own[0]].source) {
             continue;
         }
         // The recent lines, each with the sources that have it.
-        let mut recent: VecDeque<(&Line, Vec<Source>)> = VecDeque::new();
+        let mut recent: VecDeque<(usize, Vec<Source>)> = VecDeque::new();
         for (nth, line) in own.iter().map(|nth| (*nth, &lines[*nth])) {
             while recent.len() > WINDOW_MAX
-                || recent.front().is_some_and(|(first, _)| line.at - first.at >= TOLERANCE_US)
+                || recent.front().is_some_and(|(first, _)| line.at - lines[*first].at >= TOLERANCE_US)
             {
                 recent.pop_front();
             }
-            match recent
-                .iter_mut()
-                .find(|(other, sources)| !sources.contains(&line.source) && other.parsed == line.parsed)
-            {
-                Some((_, sources)) => {
+            match recent.iter_mut().find(|(other, sources)| {
+                !sources.contains(&line.source) && lines[*other].parsed == line.parsed
+            }) {
+                Some((original, sources)) => {
+                    originals.push(*original);
                     sources.push(line.source);
                     is_copy[nth] = true;
                 }
-                None => recent.push_back((line, vec![line.source])),
+                None => recent.push_back((nth, vec![line.source])),
             }
         }
     }
-    let (before, mut is_copy) = (lines.len(), is_copy.into_iter());
-    lines.retain(|_| is_copy.next() == Some(false));
-    before - lines.len()
+    originals.into_iter().for_each(|nth| lines[nth].has_copy = true);
+    remove_marked(lines, is_copy)
 }

@@ -10,7 +10,8 @@ use crate::event::{Hint, Symptom, SymptomKind};
 /// Parses lines such as `8e9e05c52164 became leader at term 2`, and tells the products apart.
 pub fn read(line: &str) -> Option<(Kind, ParsedLine<'_>)> {
     // Most lines are irrelevant, so reject them cheaply before splitting into words.
-    const KEYWORDS: [&str; 11] = [
+    const KEYWORDS: [&str; 12] = [
+        "forcing restart",
         "term",
         "new election",
         "no leader",
@@ -40,6 +41,11 @@ pub fn read(line: &str) -> Option<(Kind, ParsedLine<'_>)> {
     }
     if line.contains("trace[") || line.contains("request stats") {
         return None;
+    }
+    if line.contains("forcing restart member") || line.contains("forcing restart of member") {
+        let server =
+            after(&words, &["local-member-id", "member"]).and_then(|id| subject(&[id])).map(Name::from);
+        return Some((Kind::Etcd, ParsedLine { server, is_forced: true, ..ParsedLine::default() }));
     }
     let Some(parsed) = (0..words.len()).find_map(|nth| parse_election(line, &words, nth)) else {
         return Some((Kind::Etcd, symptom(line, &words)?));

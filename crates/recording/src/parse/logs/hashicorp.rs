@@ -4,8 +4,15 @@
 
 use model::frame::{MessageKind, Role};
 
-use super::{Name, ParsedLine, VoteMessage, after, begins_statement, is_address, number, words};
+use super::{Name, ParsedLine, VoteMessage, after, begins_statement, is_address, number, prefix, words};
 use crate::event::{Hint, Symptom, SymptomKind};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Program {
+    Consul,
+    Nomad,
+    Vault,
+}
 
 /// Parses lines such as `raft: entering candidate state: node="Node at 10.0.0.1:8300 [Candidate]"
 /// term=12`.
@@ -32,7 +39,22 @@ pub fn read(line: &str) -> Option<ParsedLine<'_>> {
     let server = line.split_once("Node at ").and_then(|(_, rest)| Some(rest.split_once(" [")?.0.into()));
     let mut statements = (0..words.len()).filter(|nth| begins_statement(line, words[*nth]));
     let parsed = statements.find_map(|nth| parse_message(line, &words[nth..]))?;
-    Some(ParsedLine { server: server.or(parsed.server.clone()), ..parsed })
+    Some(ParsedLine { server: server.or(parsed.server.clone()), program: program(line, &words), ..parsed })
+}
+
+/// Recognizes the program by its logger or its banner, or else by the name that the journal gives it. The
+/// logger comes first, because Nomad and Vault also log the errors of the Consul that they use.
+fn program(line: &str, words: &[&str]) -> Option<Program> {
+    let named = |name: &str| match name.to_ascii_lowercase().split('.').collect::<Vec<_>>()[..] {
+        ["consul", ..] | [_, "consul", ..] | ["agent", _, ..] => Some(Program::Consul),
+        ["nomad" | "worker" | "client", ..] => Some(Program::Nomad),
+        ["vault" | "core", ..] | ["storage" | "ha", "raft", ..] => Some(Program::Vault),
+        _ => None,
+    };
+    let keys = ["@module", "DEBUG", "INFO", "WARN", "ERROR", "ERR", "Starting", ">", "SYSLOG_IDENTIFIER"];
+    (keys.iter().find_map(|key| named(after(words, &[key])?)))
+        .or_else(|| line.contains("oordinate update error").then_some(Program::Consul))
+        .or_else(|| named(prefix::program(line, prefix::of(line))))
 }
 
 fn parse_message<'a>(line: &str, words: &[&'a str]) -> Option<ParsedLine<'a>> {
@@ -116,6 +138,7 @@ fn parse_message<'a>(line: &str, words: &[&'a str]) -> Option<ParsedLine<'a>> {
             SymptomKind::ElectionTimeout,
             address_after(&["last-leader-addr", "last-leader", "from"]),
         ),
+        ["heartbeat", "timeout", "reached", "not", "part", ..] => Some(ParsedLine::with_hint(Hint::NoLeader)),
         ["failed" | "Failed", "to", "contact", "quorum", ..] => with_symptom(SymptomKind::NoMajority, None),
         ["failed" | "Failed", "to", "contact", "server-id", peer, ..] => {
             with_symptom(SymptomKind::LosesPeer, Some(peer))
@@ -135,9 +158,11 @@ fn parse_message<'a>(line: &str, words: &[&'a str]) -> Option<ParsedLine<'a>> {
         ["stepping", "down", "from", "active", "operation", ..] => {
             with_symptom(SymptomKind::TransfersLeadership, None)
         }
-        ["shutting" | "Shutting", "down", "server", ..] | ["Vault", "shutdown", "triggered", ..] => {
-            with_symptom(SymptomKind::Stops, None)
+        // Unrelated programs in the same journal say this too.
+        ["shutting" | "Shutting", "down", "server", ..] => {
+            of_any_agent(with_symptom(SymptomKind::Stops, None)?)
         }
+        ["Vault", "shutdown", "triggered", ..] => with_symptom(SymptomKind::Stops, None),
         _ => None,
     }
 }
@@ -192,7 +217,7 @@ mod tests {
                 role(Role::Follower, None),
             ),
         ] {
-            assert_eq!(read(line), Some(expected), "{line}");
+            assert_eq!(ParsedLine { program: None, ..read(line).expect(line) }, expected, "{line}");
         }
         for line in [
             "[DEBUG] raft: Vote granted from n2 in term 3. Tally: 2",

@@ -4,6 +4,7 @@
 //! A server *falls* when it starts in a lower term than it had, or with an empty disk. A new history begins
 //! when a fallen server wins or votes in a term that is already decided, and most servers have fallen too. If
 //! only a minority has, it has forgotten its votes, which is a fault that the checker must see.
+//! A server that is forced to form a new cluster always begins a history.
 
 use std::collections::BTreeMap;
 
@@ -55,6 +56,13 @@ impl<'a> Histories<'a> {
         for reading in readings {
             let (Line { writer, parsed, .. }, term) = (lines[reading.nth], reading.term);
             let writer = writer.as_deref().expect("a line with a reading has a writer");
+            if parsed.is_forced {
+                (current, decided) = (current + 1, 0);
+                let members =
+                    servers.iter_mut().filter(|(name, it)| *name == writer || it.span.0 > reading.at);
+                members.for_each(|(_, server)| server.histories.push((reading.at, current)));
+                continue;
+            }
             let server = servers.get_mut(writer).expect("every writer is a server");
             match (reading.fall, server.history() < current) {
                 // This server was restored after the others.
@@ -101,6 +109,10 @@ impl<'a> Histories<'a> {
         Histories(servers)
     }
 
+    pub fn servers(&self) -> impl Iterator<Item = &Name<'a>> {
+        self.0.keys()
+    }
+
     pub fn of(&self, line: &Line) -> usize {
         let own = line
             .writer
@@ -137,8 +149,14 @@ fn servers<'a>(lines: &[&Line<'a>]) -> BTreeMap<Name<'a>, Server> {
             servers.entry(writer.clone()).or_insert_with(|| Server { span: (*at, *at), ..Server::default() });
         let (highest, started, has_run) = states.entry(writer).or_default();
         server.span.1 = *at;
-        *started = if parsed.starts || parsed.precedes_start { Some(*at) } else { *started };
+        *started = if parsed.begins_process() { Some(*at) } else { *started };
         server.starts.extend(parsed.starts.then_some(*at));
+        server.readings.extend(parsed.is_forced.then_some(Reading {
+            nth,
+            at: *at,
+            term: *highest,
+            fall: None,
+        }));
         *has_run |= parsed.role.is_some();
         let is_own = parsed.role.is_some()
             || parsed.starts

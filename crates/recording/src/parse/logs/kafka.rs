@@ -1,8 +1,11 @@
 //! Parses the logs of Kafka controllers and brokers, which use Raft (KRaft) since version 2.8. Each
 //! transition line contains the server's full election state.
 
+use std::collections::BTreeSet;
+
 use model::frame::Role;
 
+use super::selection::Line;
 use super::{Name, ParsedLine, after, duration_after, number, words};
 use crate::event::{Hint, Symptom, SymptomKind};
 
@@ -26,7 +29,7 @@ pub fn read(line: &str) -> Option<ParsedLine<'_>> {
             let previous = before.get(1).map(|state| state.trim_end_matches("State"));
             let is_same_epoch = after(before, &["epoch"]).and_then(number) == parsed.term;
             let hint = match previous {
-                Some("Leader") if state.starts_with("Resigned") => Some(Hint::StepsDown),
+                Some("Leader") => Some(Hint::StepsDown),
                 // After a failed pre-vote, a server tries its previous leader again, even a dead one.
                 Some("Prospective") if is_same_epoch && parsed.leader.is_some() => None,
                 _ => parsed.hint.clone(),
@@ -38,11 +41,15 @@ pub fn read(line: &str) -> Option<ParsedLine<'_>> {
                 duration_us: None,
                 other: Some(lost),
             });
-            ParsedLine { starts: previous == Some("null"), hint, symptom, ..parsed }
+            let may_be_observer = parsed.may_be_observer && previous != Some("Leader");
+            ParsedLine { starts: previous == Some("null"), hint, symptom, may_be_observer, ..parsed }
         }
-        ["Election", "timed", "out", ..]
-        | ["Election", "has", "timed", ..]
-        | ["Insufficient", "remaining", ..] => ParsedLine::with_hint(Hint::NoLeader),
+        ["Election", "timed", "out", ..] | ["Election", "has", "timed", ..] => {
+            ParsedLine::with_hint(Hint::NoLeader)
+        }
+        ["Insufficient", "remaining", ..] => {
+            ParsedLine { is_refused: true, ..ParsedLine::with_hint(Hint::NoLeader) }
+        }
         _ => {
             let kind = match () {
                 () if line.contains("due to fetch timeout") => SymptomKind::ElectionTimeout,
@@ -60,6 +67,22 @@ pub fn read(line: &str) -> Option<ParsedLine<'_>> {
         }
     };
     Some(ParsedLine { server: Some((*server).into()), ..parsed })
+}
+
+/// Decides from the line before whether a follower's leader is really in office. A starting server only
+/// remembers it from its disk. A server whose pre-vote was refused has heard from a majority that still
+/// follows it.
+pub fn confirm_leaders(lines: &mut [Line]) {
+    let mut refused = BTreeSet::new();
+    for Line { writer, parsed, .. } in lines {
+        let was_refused = parsed.role.is_some() && refused.remove(writer);
+        refused.extend(parsed.is_refused.then(|| writer.clone()));
+        match parsed.leader.as_ref().filter(|_| parsed.role == Some(Role::Follower)) {
+            Some(_) if parsed.starts => parsed.hint = None,
+            Some(leader) if was_refused => parsed.hint = Some(Hint::Leader(leader.clone())),
+            _ => {}
+        }
+    }
 }
 
 /// The server ID that `pattern` finds first in a state's fields.

@@ -1,8 +1,10 @@
 //! Parsers for vendor logs: the ordinary logs of products that embed Raft. Each vendor has a module that
 //! turns a line into a [`ParsedLine`]. Before anything is analyzed, [`events`] works out who wrote each line
 //! (`writers`), drops `duplicates`, finds out whom each name meant at that time (`directory`), and splits the
-//! lines at each restore (`histories`). This module also holds the shared types and tokenizing helpers.
+//! lines into `clusters`, and those at each restore (`histories`). This module also holds the shared types
+//! and tokenizing helpers.
 
+mod clusters;
 mod directory;
 mod duplicates;
 mod etcd;
@@ -14,9 +16,11 @@ mod order;
 mod prefix;
 mod reconstruct;
 pub mod selection;
+mod temporary;
 mod writers;
 
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 
 use model::frame::recording::LocalizedText;
 use model::frame::{MessageKind, Role};
@@ -31,7 +35,7 @@ use histories::Histories;
 use order::Clock;
 use selection::Line;
 
-/// The events between two restores.
+/// One cluster's events between two restores.
 type History = Vec<Event>;
 
 /// A server's name as it appears in a line.
@@ -80,6 +84,12 @@ pub struct ParsedLine<'a> {
     pub precedes_start: bool,
     /// The server has no data, so it begins again at term 0.
     pub is_empty: bool,
+    /// etcd is about to start with `force-new-cluster`, as the only member of a new cluster.
+    pub is_forced: bool,
+    /// A majority has refused the server's pre-vote.
+    pub is_refused: bool,
+    /// Which of HashiCorp's programs the line is about, if it shows that.
+    pub program: Option<hashicorp::Program>,
     pub role: Option<Role>,
     pub term: Option<u64>,
     /// The candidate that the server voted for in this term.
@@ -111,6 +121,10 @@ impl<'a> ParsedLine<'a> {
         ParsedLine { hint: Some(hint), ..ParsedLine::default() }
     }
 
+    fn begins_process(&self) -> bool {
+        self.starts || self.precedes_start
+    }
+
     /// Whether the line says who leads, or that a leader is missing.
     fn concerns_leadership(&self) -> bool {
         use crate::event::SymptomKind::{ElectionTimeout, LosesLeader, NoMajority};
@@ -135,18 +149,21 @@ pub struct VoteMessage<'a> {
 /// Properties of a vendor log as a whole.
 pub struct LogInfo {
     pub log: Kind,
-    /// The time of the files' last line.
-    ends_at: i64,
-    /// When each history but the first begins.
-    restores: Vec<i64>,
+    /// The number of clusters, apart from servers that mention no other.
+    pub clusters: usize,
+    /// The time of each file's last line.
+    pub file_ends: Vec<Option<i64>>,
+    /// By server: when its cluster was last restored.
+    restores: BTreeMap<String, i64>,
     /// How to print times, or `None` if the files have none.
     clock: Option<Clock>,
 }
 
 impl LogInfo {
-    /// Up to when the files show the run whose last event is at this time.
-    pub fn end_after(&self, last: i64) -> i64 {
-        if self.restores.iter().any(|at| *at > last) { last } else { self.ends_at }
+    /// Up to when the files show a server's run, whose last event is at the time `last`.
+    pub fn end_after(&self, server: &str, last: i64) -> i64 {
+        let is_restored = self.restores.get(server).is_some_and(|at| *at > last);
+        if is_restored { last } else { self.file_ends.iter().flatten().copied().fold(last, i64::max) }
     }
 
     /// Formats a time in the files' zone, with the date if the events span several days.
@@ -179,19 +196,25 @@ pub fn events(
     let copies = duplicates::join_copies(&mut lines, |label| writers.servers[label].is_empty());
     writers.servers.retain(|label, _| !copies.contains(label));
     remarks.extend(count_remark("duplicates", duplicates::remove(&mut lines)));
-    mongodb::name_candidates(&mut lines);
-    let mut by_time: Vec<&Line> = lines.iter().collect();
-    by_time.sort_by_key(|line| line.at);
-    let (directory, histories) = (Directory::new(&writers, &by_time, log), Histories::new(&by_time));
-    let mut of_histories: Vec<Vec<Line>> = Vec::new();
-    for line in lines {
-        let nth = histories.of(&line);
-        of_histories.resize_with(of_histories.len().max(nth + 1), Vec::new);
-        of_histories[nth].push(line);
+    if log == Kind::Etcd {
+        remarks.extend(count_remark("temporary", temporary::remove(&mut lines)));
     }
-    let events = of_histories.into_iter().map(|lines| reconstruct::events(names, &directory, lines, log));
-    let mut events = events.collect::<Result<Vec<_>, _>>()?;
-    events.retain(|events| !events.is_empty());
+    clusters::check_ids(files, texts, &lines)?;
+    mongodb::name_candidates(&mut lines);
+    let directory = Directory::new(&writers, &by_time(&lines), log);
+    let (mut events, mut restores, mut starts) = (Vec::new(), BTreeMap::new(), Vec::new());
+    for lines in clusters::split(lines, &directory) {
+        let (histories, mut own_starts) = (Histories::new(&by_time(&lines)), Vec::new());
+        for lines in clusters::group(lines, |line| histories.of(line)) {
+            let history = reconstruct::events(names, &directory, lines, log)?;
+            own_starts.extend(history.iter().map(|event| event.at).min());
+            events.extend((!history.is_empty()).then_some(history));
+        }
+        if let [_, .., last] = own_starts[..] {
+            restores.extend(histories.servers().map(|server| (server.to_string(), last)));
+        }
+        starts.push(own_starts);
+    }
     let times = || events.iter().flatten().map(|event| event.at);
     let (Some(first), Some(last)) = (times().min(), times().max()) else { return Ok(None) };
     let utc_offset = clock.map_or(0, |clock| clock.utc_offset);
@@ -199,20 +222,29 @@ pub fn events(
     if let Some(clock) = clock.as_mut().filter(|_| day(first) == day(last)) {
         clock.calendar = Calendar::TimeOnly;
     }
-    let ends = texts.iter().flat_map(|text| selection::outer_times(text)).filter(|_| clock.is_some());
-    let ends_at = ends.map(|time| time.resolve(Some(last), utc_offset)).fold(last, i64::max);
-    let restores =
-        events[1..].iter().filter_map(|events| events.iter().map(|event| event.at).min()).collect();
-    let info = LogInfo { log, ends_at, restores, clock };
-    if let Some(first) = info.restores.first() {
-        let args =
-            [("count", events.len().to_string()), ("clock", info.format_time(*first).unwrap_or_default())];
-        remarks.push(localized(
-            if clock.is_some() { "remark.restored" } else { "remark.restored-untimed" },
-            &args,
-        ));
-    }
+    let end = |text: &&str| {
+        let times = selection::outer_times(text).filter(|_| clock.is_some());
+        times.map(|time| time.resolve(Some(last), utc_offset)).max()
+    };
+    let file_ends = texts.iter().map(end).collect();
+    let info = LogInfo { log, clusters: starts.len(), file_ends, restores, clock };
+    remarks.extend(starts.iter().filter_map(|starts| restore_remark(starts, &info)));
     Ok(Some((events, info)))
+}
+
+fn by_time<'l, 'a>(lines: &'l [Line<'a>]) -> Vec<&'l Line<'a>> {
+    let mut sorted: Vec<&Line> = lines.iter().collect();
+    sorted.sort_by_key(|line| line.at);
+    sorted
+}
+
+/// `starts` has the first time of each of a cluster's histories.
+fn restore_remark(starts: &[i64], info: &LogInfo) -> Option<LocalizedText> {
+    let count = ("count", starts.len().to_string());
+    Some(match info.format_time(*starts.get(1)?) {
+        Some(clock) => localized("remark.restored", &[count, ("clock", clock)]),
+        None => localized("remark.restored-untimed", &[count]),
+    })
 }
 
 fn read(line: &str) -> Option<(Kind, ParsedLine<'_>)> {

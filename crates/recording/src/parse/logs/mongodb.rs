@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use model::frame::{MessageKind, Role};
 
 use super::selection::Line;
-use super::{Kind, Name, ParsedLine, VoteMessage, after, duration_after, number, words};
+use super::{Kind, Name, ParsedLine, VoteMessage, after, duration_after, is_address, number, words};
 use crate::event::{Hint, Symptom, SymptomKind};
 
 const COMPONENTS: [&str; 4] = ["ELECTION", "REPL", "REPL_HB", "CONTROL"];
@@ -104,6 +104,9 @@ fn parse_message<'a>(words: &[&'a str]) -> Option<ParsedLine<'a>> {
         ["Starting", "an", "election", "for", "a", "priority", ..] => {
             with_symptom(SymptomKind::PriorityTakeover, None, None)
         }
+        ["Starting", "an", "election", "for", "a", "catchup", ..] => {
+            with_symptom(SymptomKind::CatchupTakeover, None, None)
+        }
         ["Starting", "an", "election", "due", "to", "step", "up", ..] => {
             with_symptom(SymptomKind::AskedToLead, None, None)
         }
@@ -118,7 +121,8 @@ fn parse_message<'a>(words: &[&'a str]) -> Option<ParsedLine<'a>> {
             if !words.contains(&"User")
                 && !words.windows(2).any(|words| matches!(words, ["signal", "10" | "12"])) =>
         {
-            with_symptom(SymptomKind::Stops, None, None)
+            // The router `mongos` writes this line too.
+            Some(ParsedLine { may_be_observer: true, ..with_symptom(SymptomKind::Stops, None, None)? })
         }
         _ => None,
     }
@@ -173,12 +177,19 @@ fn members<'a>(words: &[&'a str]) -> ParsedLine<'a> {
 pub fn name_candidates(lines: &mut [Line]) {
     let configuration = |line: &Line<'_>| !line.parsed.hosts.is_empty();
     let mut own: BTreeMap<_, Vec<usize>> = BTreeMap::new();
-    let mut of_version: BTreeMap<Option<u64>, Vec<usize>> = BTreeMap::new();
+    // Every replica set counts its own versions, so they are listed by host. `None` stands for
+    // a writer without a name.
+    let mut of_version: BTreeMap<(Option<u64>, Option<Name>), Vec<usize>> = BTreeMap::new();
     let mut configurations: Vec<usize> = (0..lines.len()).filter(|nth| configuration(&lines[*nth])).collect();
     configurations.sort_by_key(|nth| lines[*nth].at);
+    let is_one_set = configurations.windows(2).all(|pair| {
+        lines[pair[0]].parsed.hosts.iter().any(|host| lines[pair[1]].parsed.hosts.contains(host))
+    });
     for nth in configurations {
         own.entry(lines[nth].writer.clone()).or_default().push(nth);
-        of_version.entry(lines[nth].parsed.version).or_default().push(nth);
+        for host in lines[nth].parsed.hosts.iter().cloned().map(Some).chain(is_one_set.then_some(None)) {
+            of_version.entry((lines[nth].parsed.version, host)).or_default().push(nth);
+        }
     }
     for nth in 0..lines.len() {
         let Line { log, at, writer, parsed, .. } = &lines[nth];
@@ -190,7 +201,8 @@ pub fn name_candidates(lines: &mut [Line]) {
         let in_force = own.get(writer).and_then(|all| all[..count(all)].last());
         let in_force =
             in_force.filter(|own| lines[**own].parsed.version.is_none_or(|own| Some(own) >= parsed.version));
-        let named = || of_version.get(&parsed.version).map(|all| &all[count(all).saturating_sub(1)]);
+        let host = writer.clone().filter(|writer| is_address(writer));
+        let named = || of_version.get(&(parsed.version, host)).map(|all| &all[count(all).saturating_sub(1)]);
         let position = vote.other.parse::<usize>().ok();
         match in_force.or_else(named).and_then(|found| lines[*found].parsed.hosts.get(position?)).cloned() {
             Some(host) => lines[nth].parsed.messages[0].other = host,

@@ -43,6 +43,12 @@ pub fn of(line: &str) -> &str {
     }
 }
 
+/// The program that syslog names after the host, as in `node-1 etcd[812]:`, or else an empty string.
+pub fn program<'a>(line: &'a str, host: &str) -> &'a str {
+    let tag = line.split_whitespace().take(8).skip(1).skip_while(|word| *word != host).nth(1);
+    tag.and_then(|tag| tag.strip_suffix(':')?.split('[').next()).unwrap_or_default()
+}
+
 fn is_name(word: &str) -> bool {
     let is_allowed = |character: char| character.is_alphanumeric() || "-_./".contains(character);
     let is_address = word.parse::<std::net::Ipv4Addr>().is_ok();

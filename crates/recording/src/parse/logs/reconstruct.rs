@@ -8,7 +8,7 @@ use model::frame::{MessageKind, Role};
 
 use super::directory::Directory;
 use super::selection::Line;
-use super::{Kind as LogKind, Name, ParsedLine, VoteMessage};
+use super::{Kind as LogKind, Name, ParsedLine, VoteMessage, kafka};
 use crate::event::{Event, Hint, Kind, Member, Members, Message, Symptom, SymptomKind};
 use crate::parse::server_names::Names;
 
@@ -23,6 +23,9 @@ pub fn events<'a>(
     log: LogKind,
 ) -> Result<Vec<Event>, LocalizedText> {
     mark_starts(&mut lines);
+    if log == LogKind::Kafka {
+        kafka::confirm_leaders(&mut lines);
+    }
     if log == LogKind::Hashicorp {
         mark_own_leadership(&mut lines, directory);
         correct_lost_pre_votes(&mut lines);
@@ -46,7 +49,7 @@ fn mark_starts(lines: &mut Vec<Line>) {
         } else if (parsed.starts || parsed.role.is_some()) && starting.remove(source) {
             parsed.starts |= parsed.role != Some(Role::Leader);
         }
-        !parsed.precedes_start
+        !parsed.precedes_start && !parsed.is_forced
     });
 }
 
@@ -288,13 +291,10 @@ impl<'a> Reconstructor<'a, '_> {
         current: &ElectionState,
         parsed: &ParsedLine<'a>,
     ) -> Result<Option<Symptom>, LocalizedText> {
-        let Some(Symptom { kind, duration_us, other }) = &parsed.symptom else { return Ok(None) };
+        let Some(symptom @ Symptom { kind, duration_us, .. }) = &parsed.symptom else { return Ok(None) };
         let duration_us =
             duration_us.or(current.election_timeout.filter(|_| *kind == SymptomKind::ElectionTimeout));
-        let other = other.as_ref().and_then(|other| match kind {
-            SymptomKind::ElectionTimeout => self.directory.leader(other, at),
-            _ => self.directory.peer(other, at),
-        });
+        let other = self.directory.concerned(symptom, at);
         let other = other.map(|other| self.names.member(&other)).transpose()?;
         let latest = self.symptoms.get(&(server, *kind, other));
         if latest.is_some_and(|(before, previous_us)| {

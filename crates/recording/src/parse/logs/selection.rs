@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use model::frame::recording::LocalizedText;
 use model::words::word;
 
+use super::hashicorp::Program;
 use super::reconstruct::REPEAT_SUPPRESSION_US;
 use super::{Kind, Name, ParsedLine, prefix};
 use crate::event::SymptomKind;
@@ -16,7 +17,7 @@ use crate::text::localized;
 /// Only the start of a longer line is parsed. The rest is a payload, such as a request.
 const LINE_BYTES_MAX: usize = 16_384;
 
-/// How many of the following lines may give the time of a line that has none, such as a banner.
+/// How many of the following lines may give the time of a line that has none.
 const TIME_LOOKAHEAD: usize = 3;
 
 /// Where a line comes from. Usually one server writes each source.
@@ -25,6 +26,8 @@ pub struct Source<'a> {
     pub file: u16,
     /// The host or container, if the line has such a prefix.
     pub prefix: &'a str,
+    /// The program, if syslog names it.
+    pub program: &'a str,
     /// Counts from 1 if the file consists of several servers' logs, and is otherwise 0.
     pub part: u32,
 }
@@ -42,6 +45,8 @@ pub struct Line<'a> {
     pub parsed: ParsedLine<'a>,
     /// The label of the server that wrote it, set by [`super::writers`]. `None` if that is unknown.
     pub writer: Option<Name<'a>>,
+    /// Another source had this line too. Set by [`super::duplicates`].
+    pub has_copy: bool,
 }
 
 /// Parses the files and returns the lines that concern elections, with the number of other lines.
@@ -67,9 +72,11 @@ pub fn election_lines<'a>(
             };
             let prefix =
                 Some(prefix::of(line)).filter(|prefix| !prefix.is_empty()).or_else(|| known().copied());
-            let source = Source { file, prefix: prefix.unwrap_or_default(), part: 0 };
-            let time = timestamp::find(line).or_else(following);
-            let line = Line { source, number, time, at: 0, stretch_start: 0, log, parsed, writer: None };
+            let prefix = prefix.unwrap_or_default();
+            let source = Source { file, prefix, program: prefix::program(line, prefix), part: 0 };
+            let time = timestamp::find(line).or_else(|| following().filter(|_| !parsed.precedes_start));
+            let (writer, has_copy) = (None, false);
+            let line = Line { source, number, time, at: 0, stretch_start: 0, log, parsed, writer, has_copy };
             let slow_request = sources.entry(source.prefix).or_default();
             if slow_duration(&line).is_some() {
                 if slow_request.is_some_and(|before| adds_nothing(&line, &lines[before])) {
@@ -83,7 +90,21 @@ pub fn election_lines<'a>(
             lines.push(line);
         }
     }
+    date_banners(&mut lines);
     Ok((lines, other_lines))
+}
+
+/// Gives the banner of a starting process the time of its next election line. The lines in between are no
+/// help, because they contain other dates, such as that of the build.
+fn date_banners(lines: &mut [Line]) {
+    let mut next_times = BTreeMap::new();
+    for line in lines.iter_mut().rev() {
+        match line.time {
+            Some(time) => _ = next_times.insert(line.source, time),
+            None if line.parsed.precedes_start => line.time = next_times.get(&line.source).copied(),
+            None => {}
+        }
+    }
 }
 
 fn slow_duration(line: &Line) -> Option<i64> {
@@ -104,6 +125,17 @@ pub fn outer_times(text: &str) -> impl Iterator<Item = Timestamp> {
     first.into_iter().chain(text.trim_end().lines().rev().take(TIME_LOOKAHEAD).find_map(time))
 }
 
+/// The time of the last line with each prefix, whatever that line says.
+pub fn last_times(text: &str) -> BTreeMap<&str, Timestamp> {
+    let mut times = BTreeMap::new();
+    for (prefix, line) in text.lines().rev().map(truncate).map(|line| (prefix::of(line), line)) {
+        if !times.contains_key(prefix) {
+            times.extend(timestamp::find(line).map(|time| (prefix, time)));
+        }
+    }
+    times
+}
+
 fn truncate(line: &str) -> &str {
     &line[..line.floor_char_boundary(LINE_BYTES_MAX)]
 }
@@ -117,7 +149,9 @@ pub fn select(lines: &mut Vec<Line>, remarks: &mut Vec<LocalizedText>) -> Option
     remarks.push(LocalizedText { text: "recording.remark.elections".to_string(), args: product.into() });
     let count = |count: usize| ("count", count.to_string());
 
-    let dropped = drop_lines(lines, |line| line.log != log);
+    let program = main_program(lines);
+    let is_other = |line: &Line| line.parsed.program.zip(program).is_some_and(|(own, main)| own != main);
+    let dropped = drop_lines(lines, |line| line.log != log || is_other(line));
     remarks.extend(dropped.map(|dropped| localized("remark.other-product", &[count(dropped)])));
 
     let about_leadership = lines.iter().filter(|line| line.parsed.concerns_leadership());
@@ -127,7 +161,7 @@ pub fn select(lines: &mut Vec<Line>, remarks: &mut Vec<LocalizedText>) -> Option
         remarks.extend(dropped.map(remark));
     }
 
-    // Brokers and client agents outnumber the servers, and matter only if no server's log is there.
+    // Brokers, routers and client agents matter only if no server's log is there.
     let voters: BTreeSet<Name> = lines.iter().flat_map(|line| line.parsed.voters.iter().cloned()).collect();
     let is_of_server = |line: &&Line| {
         !line.parsed.may_be_observer
@@ -142,8 +176,38 @@ pub fn select(lines: &mut Vec<Line>, remarks: &mut Vec<LocalizedText>) -> Option
     Some(log)
 }
 
+/// The program to keep, if Consul, Nomad or Vault share a host's log. They use the same node names.
+fn main_program(lines: &[Line]) -> Option<Program> {
+    let mut of_hosts = BTreeMap::new();
+    let is_shared = lines.iter().any(|Line { source, parsed, .. }| {
+        let host = (source.prefix, source.prefix.is_empty().then_some(source.file));
+        parsed.program.is_some_and(|program| *of_hosts.entry(host).or_insert(program) != program)
+    });
+    let all =
+        lines.iter().map(|line| &line.parsed).filter(|parsed| is_shared && parsed.concerns_leadership());
+    let of_servers = all.clone().filter(|parsed| !parsed.may_be_observer);
+    most_frequent(of_servers.filter_map(|parsed| parsed.program))
+        .or_else(|| most_frequent(all.filter_map(|parsed| parsed.program)))
+}
+
+/// The positions of each known writer's lines, in the order of their times.
+pub fn by_writer(lines: &[Line]) -> Vec<Vec<usize>> {
+    let mut positions: BTreeMap<&Name, Vec<usize>> = BTreeMap::new();
+    for (nth, line) in lines.iter().enumerate() {
+        line.writer.iter().for_each(|writer| positions.entry(writer).or_default().push(nth));
+    }
+    positions.values_mut().for_each(|own| own.sort_by_key(|nth| lines[*nth].at));
+    positions.into_values().collect()
+}
+
+/// Removes the lines at the marked positions, and returns their number.
+pub fn remove_marked(lines: &mut Vec<Line>, marks: Vec<bool>) -> usize {
+    let mut marks = marks.into_iter();
+    drop_lines(lines, |_| marks.next() == Some(true)).unwrap_or(0)
+}
+
 /// Removes the matching lines. Returns their number, or `None` if there are none.
-fn drop_lines(lines: &mut Vec<Line>, is_dropped: impl Fn(&Line) -> bool) -> Option<usize> {
+fn drop_lines(lines: &mut Vec<Line>, mut is_dropped: impl FnMut(&Line) -> bool) -> Option<usize> {
     let before = lines.len();
     lines.retain(|line| !is_dropped(line));
     Some(before - lines.len()).filter(|dropped| *dropped > 0)

@@ -119,7 +119,7 @@ fn own_name<'l, 'a>(line: &'l Line<'a>) -> Option<&'l Name<'a>> {
 fn stretches<'a>(lines: &[&mut Line<'a>]) -> Option<Vec<(usize, Stretch<'a>)>> {
     let named: Vec<(usize, &Name)> =
         lines.iter().enumerate().filter_map(|(nth, line)| Some((nth, own_name(line)?))).collect();
-    let starts = |nth: &usize| lines[*nth].parsed.starts || lines[*nth].parsed.precedes_start;
+    let starts = |nth: &usize| lines[*nth].parsed.begins_process();
     let stops =
         |nth: &usize| lines[*nth].parsed.symptom.as_ref().is_some_and(|it| it.kind == SymptomKind::Stops);
     let renames = |hosts: &[Name], old: usize, new: &Name| {
@@ -165,7 +165,7 @@ fn is_mixed(lines: &[&mut Line]) -> bool {
         .filter_map(|line| line.time.map(|_| line.at))
         .collect();
     let role = |line: &&mut Line| {
-        if line.parsed.starts || line.parsed.precedes_start { Some(Role::Unknown) } else { line.parsed.role }
+        if line.parsed.begins_process() { Some(Role::Unknown) } else { line.parsed.role }
     };
     let roles: Vec<Role> = lines.iter().filter_map(role).collect();
     starts.windows(2).any(|pair| (pair[1] - pair[0]).abs() < RESTART_US)
