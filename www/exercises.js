@@ -10,6 +10,7 @@
    * @property {string} heading The question of an exercise.
    * @property {string} task How to answer it.
    * @property {string} question Its name in the URL.
+   * @property {string} logs Its logs, as one would type them.
    * @property {Choice[]} choices
    * @property {string} picture An SVG element.
    * @property {number} zoom Its pixels per unit.
@@ -18,7 +19,8 @@
    * @property {boolean} is_bad
    * @property {string} detail
    * @property {[term: string, text: string, colour: string][]} rounds The history.
-   * @property {string[]} notes
+   * @property {string[]} warnings Assumptions that can reverse an answer.
+   * @property {string[]} notes The reasons for the answers.
    * @property {string[]} run_notes Where the run differs from the picture.
    * @property {string | null} run The logs for the sandbox, if they are possible.
    */
@@ -52,18 +54,23 @@
   function start() {
     ownHeading = byId('heading').textContent ?? '';
     if (!/^\d{1,9}$/.test(query.get('seed') ?? '')) query.delete('seed');
+    if (!['winners', 'safe', 'occur'].includes(query.get('question') ?? '')) query.delete('question');
     setLogs(query.get('logs') ?? field().value);
-    field().addEventListener('input', () => change({ logs: oneLine(field().value, '/') }));
+    field().addEventListener('input', () => change({ logs: oneLine(field().value, '/'), question: null }));
     // Replacing the text would move the caret, so only a phone does that.
     for (const name of ['focus', 'blur']) field().addEventListener(name, () => phone.matches && setLogs(field().value));
     phone.addEventListener('change', () => setLogs(field().value));
     onChoice('examples', logs => {
       setLogs(logs);
-      change({ logs: oneLine(logs, '/') });
+      change({ logs: oneLine(logs, '/'), question: null });
     });
-    onChoice('questions', question => change({ seed: freshSeed(), question }));
-    onClick('check-logs', () => change({ seed: null, question: null }));
-    onClick('practice', () => query.has('seed') || change({ seed: freshSeed() }));
+    onChoice('pose', question => {
+      change({ logs: oneLine(field().value, '/'), question });
+      byId('questions').focus({ preventScroll: true });
+    });
+    onChoice('questions', question => change({ seed: query.has('seed') ? freshSeed() : null, question }));
+    onClick('check-logs', checkLogs);
+    onClick('practice', () => isAsking() || change({ seed: freshSeed() }));
     onClick('new-logs', () => change({ seed: freshSeed() }));
     onClick('check-answer', checkAnswer);
     onClick('copy-link', () => copy(url({}).href));
@@ -104,16 +111,30 @@
     select.addEventListener('change', () => action(select.value));
   }
 
+  /** Whether the page asks a question, about generated logs or about those in the URL. */
+  function isAsking() {
+    return query.has('seed') || (query.has('logs') && query.has('question'));
+  }
+
+  /** Shows all answers for the logs on the screen. */
+  function checkLogs() {
+    if (query.has('seed') && shown?.logs) setLogs(shown.logs);
+    Reflect.set(byId('examples'), 'value', '');
+    change({ seed: null, question: null, logs: oneLine(field().value, '/') });
+  }
+
   function freshSeed() {
     return String(Math.floor(Math.random() * 100_000));
   }
 
   /**
+   * Changes the separator between the logs. A text whose slashes may mean something else stays as it is.
    * @param {string} text
    * @param {string} separator
    */
   function oneLine(text, separator) {
-    return text.replace(/ *[\n/] */g, separator);
+    if ((text.includes('/') && text.includes('\n')) || /\/ +\//.test(text)) return text;
+    return text.split(/ *[\n/] */).filter(line => line.trim()).join(separator);
   }
 
   /**
@@ -141,7 +162,8 @@
       else query.set(name, value);
     }
     round = given = undefined;
-    if ('seed' in parameters) byId('choices').replaceChildren();
+    byId('choices').replaceChildren();
+    Reflect.set(byId('pose'), 'value', '');
     if (!query.has('question')) Reflect.set(byId('questions'), 'value', '');
     if (field() === document.activeElement) Reflect.set(byId('examples'), 'value', '');
     clearTimeout(urlTimer);
@@ -163,7 +185,8 @@
     isStale = isSolving;
     if (isSolving) return;
     isSolving = true;
-    const isPractice = query.has('seed');
+    const isPractice = isAsking();
+    byId('exercises').toggleAttribute('data-own', !query.has('seed'));
     byId('exercises').dataset.mode = isPractice ? 'practice' : 'check';
     byId('check-logs').ariaPressed = String(!isPractice);
     byId('practice').ariaPressed = String(isPractice);
@@ -181,8 +204,8 @@
    * @returns {Promise<Screen>}
    */
   function solve(size) {
-    const input = query.has('seed') ? { seed: Number(query.get('seed')), question: query.get('question'), given } : { logs: field().value };
-    return Reflect.get(window, 'solve')({ ...input, round, ...size });
+    const input = query.has('seed') ? { seed: Number(query.get('seed')) } : { logs: field().value };
+    return Reflect.get(window, 'solve')({ ...input, question: isAsking() ? query.get('question') : null, given, round, ...size });
   }
 
   async function savePicture() {
@@ -195,7 +218,9 @@
   function room(isPractice) {
     const work = /** @type {HTMLElement} */ (byId('figure').parentElement);
     const beside = isPractice ? CHOICES_PX : phone.matches ? 0 : (field().parentElement?.offsetWidth ?? 0) + 32;
-    return { width: work.clientWidth - beside, height: innerHeight * (document.documentElement.matches('.embed') ? 0.54 : 0.5) };
+    // On a phone, `work` may have no box of its own.
+    const width = (work.clientWidth || byId('figure').clientWidth) - beside;
+    return { width, height: innerHeight * (document.documentElement.matches('.embed') ? 0.54 : 0.5) };
   }
 
   /** @param {Screen} screen */
@@ -220,8 +245,9 @@
     }
     if (String(screen.rounds) !== String(shown?.rounds)) byId('rounds').replaceChildren(...screen.rounds.map(historyLine));
     byId('rounds').querySelectorAll('button').forEach((button, nth) => { button.ariaPressed = String(nth === round); });
-    const runNotes = screen.run_notes.map(text => element('p', 'of-run', text));
-    byId('notes').replaceChildren(...screen.notes.map(text => element('p', '', text)), ...runNotes);
+    setParagraphs('warnings', screen.warnings);
+    setParagraphs('notes', screen.notes);
+    setParagraphs('run-notes', screen.run_notes);
     showChoices(screen);
     shown = screen;
     document.documentElement.dataset.ready = '';
@@ -301,6 +327,14 @@
    */
   function setText(id, text) {
     if (byId(id).textContent !== text) byId(id).textContent = text;
+  }
+
+  /**
+   * @param {string} id
+   * @param {string[]} texts
+   */
+  function setParagraphs(id, texts) {
+    if (byId(id).textContent !== texts.join('')) byId(id).replaceChildren(...texts.map(text => element('p', '', text)));
   }
 
   /**

@@ -22,7 +22,7 @@ Exit codes:
   0  The logs are possible
   1  The logs are impossible
   2  The input is invalid
-  3  No history was found, which proves nothing";
+  3  No history was found, but more terms might allow one";
 
 #[derive(Args)]
 pub struct SolveArgs {
@@ -55,7 +55,7 @@ pub fn solve(SolveArgs { logs, rest, form }: SolveArgs) -> Result<Outcome> {
     let outcome = match verdict {
         Verdict::Possible(_) => Outcome::Kept,
         Verdict::Impossible(_) => Outcome::Broken,
-        Verdict::NotFound { .. } => Outcome::Undecided,
+        Verdict::NotElected(_) | Verdict::NotFound { .. } => Outcome::Undecided,
     };
     match (form, &verdict) {
         (None, _) => print(&sentences.answers(&verdict), outcome),

@@ -28,6 +28,17 @@ pub fn find(picture: &Picture) -> Option<Flaw> {
     tests.into_iter().find_map(|test| test(picture))
 }
 
+/// If no term has followed the named leader's, the logs that it has not reached are as at its election.
+pub fn refused_leader(picture: &Picture) -> Option<Flaw> {
+    let (holder, term) = picture.leader?;
+    let base = before(picture.servers[holder].log.as_ref()?, term);
+    let rivals = picture.known_logs().filter(|(_, log)| rank(log) > rank(base) && rank(log).0 < term);
+    let rivals: Vec<(usize, usize)> = rivals.map(|(server, log)| (server, log.len())).collect();
+    let is_newest = picture.known_logs().all(|(_, log)| rank(log).0 <= term);
+    let is_short = picture.servers.len() - rivals.len() < picture.majority();
+    (is_newest && is_short).then_some(Flaw::MissingVotes { term, holder, base: base.len(), rivals })
+}
+
 fn malformed_log(picture: &Picture) -> Option<Flaw> {
     picture.known_logs().find_map(|(server, log)| {
         let gap = log.iter().position(|term| *term == 0).map(|at| Flaw::Gap { server, index: at + 1 });

@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use crate::tree::{Logs, Tree};
-use crate::{Picture, Round, Term, Verdict, common, rank};
+use crate::{Picture, Round, Term, Verdict, common, flaw, rank};
 
 /// How many terms after the newest entry are searched.
 const LATER_TERMS: Term = 3;
@@ -19,12 +19,8 @@ pub fn search(picture: &Picture) -> Verdict {
     let leaders_term = picture.leader.map_or(0, |(_, term)| term);
     // Nobody has replaced a named leader, unless the logs show that.
     let top = |later: Term| if leaders_term >= newest.max(1) { leaders_term } else { newest + later };
-    let possible = |server: &crate::Server| match &server.log {
-        Some(log) => Logs::only(tree.number(log)),
-        None => tree.older_than(Term::MAX),
-    };
-    let goal: Vec<Logs> = picture.servers.iter().map(possible).collect();
-    let mut search = Search { picture, tree: &tree, failed: BTreeMap::new(), work: 0 };
+    let (goal, sitting) = (goal(picture, &tree), Vec::from_iter(picture.leader));
+    let mut search = Search { picture, tree: &tree, sitting, failed: BTreeMap::new(), work: 0 };
     // The plainest history comes first.
     for later in 0..=LATER_TERMS {
         let silent_max = if later == LATER_TERMS { Term::MAX } else { later };
@@ -33,6 +29,30 @@ pub fn search(picture: &Picture) -> Verdict {
         }
     }
     Verdict::NotFound { up_to: top(LATER_TERMS), gave_up: search.work > WORK_MAX }
+}
+
+/// Whether a history up to the term `newest` leaves a further leader in office. All calls for a picture share
+/// `work`. Once that is used up, only a proof rules a leader out.
+pub fn may_be_in_office(picture: &Picture, leader: (usize, Term), newest: Term, work: &mut u32) -> bool {
+    let is_taken = picture.leader.is_some_and(|named| named.0 == leader.0 || named.1 == leader.1);
+    let has_flaw = || flaw::find(&Picture { leader: Some(leader), ..picture.clone() }).is_some();
+    if is_taken || picture.servers[leader.0].is_down || has_flaw() {
+        return false;
+    }
+    let (tree, sitting) = (&Tree::of(picture), picture.leader.into_iter().chain([leader]).collect());
+    let mut search = Search { picture, tree, sitting, failed: BTreeMap::new(), work: *work };
+    let is_found = search.undo(newest, &goal(picture, tree), Term::MAX).is_some();
+    *work = search.work;
+    is_found || *work > WORK_MAX
+}
+
+/// The logs that each server may have in the end.
+fn goal(picture: &Picture, tree: &Tree) -> Vec<Logs> {
+    let possible = |server: &crate::Server| match &server.log {
+        Some(log) => Logs::only(tree.number(log)),
+        None => tree.older_than(Term::MAX),
+    };
+    picture.servers.iter().map(possible).collect()
 }
 
 /// A round, and the logs that each server may have after it.
@@ -46,8 +66,10 @@ struct Planned {
 struct Search<'a> {
     picture: &'a Picture,
     tree: &'a Tree,
+    /// The leaders that stay in office, and their terms.
+    sitting: Vec<(usize, Term)>,
     /// The states without a history, each with the number of silent leaders that it was allowed.
-    failed: BTreeMap<(Term, Vec<(Logs, bool)>), Term>,
+    failed: BTreeMap<(Term, Vec<(Logs, Term)>), Term>,
     work: u32,
 }
 
@@ -59,9 +81,9 @@ impl Search<'_> {
             return Some(Vec::new());
         }
         // The order of the servers does not matter, except for a named leader.
-        let named = self.picture.leader.filter(|(_, its_term)| *its_term <= term).map(|(server, _)| server);
+        let office = |server| self.term_led_by(server).filter(|led| *led <= term).unwrap_or(0);
         let mut state: Vec<_> =
-            after.iter().enumerate().map(|(server, logs)| (*logs, Some(server) == named)).collect();
+            after.iter().enumerate().map(|(server, logs)| (*logs, office(server))).collect();
         state.sort_unstable();
         let key = (term, state);
         if self.work > WORK_MAX || self.failed.get(&key).is_some_and(|allowed| *allowed >= silent_max) {
@@ -76,7 +98,7 @@ impl Search<'_> {
 
     fn undo_anew(&mut self, term: Term, after: &[Logs], silent_max: Term) -> Option<Vec<Planned>> {
         let (tree, older) = (self.tree, self.tree.older_than(term));
-        let named = self.picture.leader.filter(|(_, its_term)| *its_term == term).map(|(server, _)| server);
+        let named = self.sitting.iter().find(|(_, led)| *led == term).map(|(server, _)| *server);
         let untouched: Vec<Logs> = after.iter().map(|logs| *logs & older).collect();
         if named.is_none()
             && untouched.iter().all(|logs| !logs.is_empty())
@@ -126,7 +148,8 @@ impl Search<'_> {
         let (sure, unsure): (Vec<usize>, Vec<usize>) =
             able.partition(|server| earlier[*server].is_within(voting));
         let missing = self.picture.majority().saturating_sub(sure.len()) as u32;
-        (0..1_u32 << unsure.len()).filter(|chosen| chosen.count_ones() == missing).find_map(|chosen| {
+        // The last servers vote first, so that the first ones get entries early, as in the paper's figures.
+        (0..1_u32 << unsure.len()).rev().filter(|chosen| chosen.count_ones() == missing).find_map(|chosen| {
             self.work += 1;
             let mut earlier = earlier.to_vec();
             for (_, server) in unsure.iter().enumerate().filter(|(nth, _)| chosen >> nth & 1 == 1) {
@@ -136,10 +159,13 @@ impl Search<'_> {
         })
     }
 
+    fn term_led_by(&self, server: usize) -> Option<Term> {
+        self.sitting.iter().find(|(leader, _)| *leader == server).map(|(_, term)| *term)
+    }
+
     /// The servers that can take part in a term. A named leader has seen none after its own.
     fn present(&self, term: Term) -> Vec<usize> {
-        let is_behind =
-            |server| self.picture.leader.is_some_and(|(named, its_term)| named == server && its_term < term);
+        let is_behind = |server| self.term_led_by(server).is_some_and(|led| led < term);
         (0..self.picture.servers.len()).filter(|server| !is_behind(*server)).collect()
     }
 
@@ -151,7 +177,7 @@ impl Search<'_> {
         };
         let mut servers = self.present(term);
         servers.sort_by_key(|server| (after[*server].count() > 1, Reverse(own(*server)), after[*server]));
-        servers.dedup_by_key(|server| after[*server]);
+        servers.dedup_by_key(|server| (after[*server], self.term_led_by(*server)));
         servers
     }
 

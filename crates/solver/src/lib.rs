@@ -8,7 +8,7 @@
 //! - `flaw` has the short proofs that a picture is impossible.
 //! - `history` searches for rounds that lead to it, over the `tree` of its entries.
 //! - [`future`] considers the elections that may follow.
-//! - [`sentences`] puts the answers into words, and [`script`] turns a history into a run.
+//! - [`sentences`] and `reasons` put the answers into words, and [`script`] turns a history into a run.
 //! - [`practice`] generates exercises.
 
 mod flaw;
@@ -16,6 +16,7 @@ pub mod future;
 mod history;
 mod input;
 pub mod practice;
+mod reasons;
 pub mod script;
 pub mod sentences;
 mod tree;
@@ -65,6 +66,8 @@ pub enum Verdict {
     /// The history has a leader that left no entry only if none without one exists.
     Possible(Vec<Round>),
     Impossible(Flaw),
+    /// The named leader lacks the votes, as long as its term is the newest. Holds a [`Flaw::MissingVotes`].
+    NotElected(Flaw),
     /// This proves nothing: more terms may help, and the search assumes that no entry is needed which no log
     /// shows.
     NotFound {
@@ -83,7 +86,10 @@ impl Picture {
     }
 
     pub fn verdict(&self) -> Verdict {
-        flaw::find(self).map_or_else(|| history::search(self), Verdict::Impossible)
+        let refuted = flaw::find(self).map(Verdict::Impossible);
+        refuted
+            .or_else(|| flaw::refused_leader(self).map(Verdict::NotElected))
+            .unwrap_or_else(|| history::search(self))
     }
 
     pub fn majority(&self) -> usize {

@@ -1,7 +1,7 @@
 //! Generates exercises. A seed appears in links, so it must give the same exercise in every release.
 
-use crate::future::{self, Fate};
-use crate::{Flaw, Log, Picture, Term, Verdict, rank};
+use crate::future::{self, Fate, Future};
+use crate::{Flaw, Log, Mistake, Picture, Term, Verdict, rank};
 
 const SERVERS: usize = 5;
 const LENGTH_MAX: usize = 6;
@@ -59,6 +59,21 @@ impl Exercise {
         }
     }
 
+    /// A question about a lecturer's own logs.
+    ///
+    /// # Errors
+    /// If the solver has no answer to it.
+    pub fn about(picture: Picture, question: Question) -> Result<Exercise, Mistake> {
+        let name = match (question, picture.verdict()) {
+            (_, Verdict::NotFound { .. }) => "ask-undecided",
+            (Question::Occur, _) => return Ok(Exercise { question, picture }),
+            (_, Verdict::Impossible(_) | Verdict::NotElected(_)) => "ask-impossible",
+            _ if picture.servers.iter().any(|server| server.log.is_none()) => "ask-unknown",
+            _ => return Ok(Exercise { question, picture }),
+        };
+        Err(Mistake { line: None, name, value: String::new() })
+    }
+
     /// A longest log that loses, an entry on a majority that is not safe, or logs that only a count of votes
     /// decides.
     pub fn has_trap(&self) -> bool {
@@ -71,10 +86,13 @@ impl Exercise {
                     .known_logs()
                     .any(|(server, log)| Some(log.len()) == longest && !winners.contains(&server))
             }
-            Question::Safe => future::fates(picture).into_iter().flatten().any(|((index, term), fate)| {
-                fate != Fate::Safe
-                    && logs().filter(|log| log.get(index - 1) == Some(&term)).count() >= picture.majority()
-            }),
+            Question::Safe => Future::of(picture, &[]).into_iter().flat_map(|future| future.fates).any(
+                |((index, term), fate)| {
+                    fate != Fate::Safe
+                        && logs().filter(|log| log.get(index - 1) == Some(&term)).count()
+                            >= picture.majority()
+                },
+            ),
             Question::Occur => matches!(crate::flaw::find(picture), None | Some(Flaw::MissingVotes { .. })),
         }
     }
@@ -88,15 +106,7 @@ impl Exercise {
                 let voters = future::voters(picture).unwrap_or_default();
                 (0..voters.len()).filter(|server| voters[*server].len() >= picture.majority()).collect()
             }
-            Question::Safe => {
-                vec![
-                    future::fates(picture)
-                        .into_iter()
-                        .flatten()
-                        .filter(|(_, fate)| *fate == Fate::Safe)
-                        .count(),
-                ]
-            }
+            Question::Safe => Vec::from_iter(Future::of(picture, &[]).map(|future| future.safe_index())),
             Question::Occur => vec![usize::from(!matches!(picture.verdict(), Verdict::Possible(_)))],
         }
     }

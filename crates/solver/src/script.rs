@@ -18,7 +18,7 @@ const ENTRIES_PER_APPEND: usize = 16;
 /// # Errors
 /// The mistake in the text, or why the logs have no history.
 pub fn of_text(text: &str, words: &Words) -> Result<String, String> {
-    let picture = &Picture::read(text).map_err(|mistake| mistake.text(words))?;
+    let picture = &Picture::read(text).map_err(|mistake| mistake.text_with("solver.row", words))?;
     match picture.verdict() {
         Verdict::Possible(rounds) => Ok(write(picture, &rounds, words)),
         verdict => Err(Sentences { picture, words }.verdict(&verdict).lines().join(" ")),
@@ -44,13 +44,18 @@ pub fn write(picture: &Picture, rounds: &[Round], words: &Words) -> String {
         writer.replicate(round);
         if stays {
             writer.present.retain(|server| *server != round.leader);
-            writer.logs[round.leader].extend((round.appended == 0).then_some(round.term));
         }
         writer.end_term(round, stays, nth + 1 == rounds.len());
         term = round.term;
     }
     if rounds.is_empty() {
         writer.hand_over();
+    }
+    // A leader that stays in office has appended its no-op.
+    if let Some((leader, term)) = picture.sitting_leader()
+        && !writer.logs[leader].contains(&term)
+    {
+        writer.logs[leader].push(term);
     }
     for (server, log) in writer.logs.clone().iter().enumerate() {
         writer.text += &format!("expect {}\n", has_log(server, log));

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use model::words::{Words, plain};
 
-use crate::future::{self, Fate};
+use crate::future::{self, Fate, Future};
 use crate::{Flaw, Picture, Round, Term, Verdict, joined, letter};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -14,7 +14,8 @@ pub struct VerdictText {
     pub detail: String,
     /// Each term of the history, and what happened in it.
     pub rounds: Vec<[String; 2]>,
-    pub note: Option<String>,
+    /// An assumption on which the verdict depends.
+    pub warning: Option<String>,
 }
 
 impl VerdictText {
@@ -22,8 +23,8 @@ impl VerdictText {
         let rounds = self.rounds.iter().map(|round| round.join(": "));
         [format!("{} {}", self.word, self.detail)]
             .into_iter()
+            .chain(self.warning.clone())
             .chain(rounds)
-            .chain(self.note.clone())
             .collect()
     }
 }
@@ -40,15 +41,15 @@ impl Sentences<'_> {
         self.words.fill(key, &values)
     }
 
-    fn say(&self, name: &str, values: &[(&str, &dyn ToString)]) -> String {
+    pub(crate) fn say(&self, name: &str, values: &[(&str, &dyn ToString)]) -> String {
         self.fill(&format!("solver.{name}"), values)
     }
 
-    fn name(&self, server: usize) -> &String {
+    pub(crate) fn name(&self, server: usize) -> &String {
         &self.picture.servers[server].name
     }
 
-    fn names(&self, servers: &[usize]) -> String {
+    pub fn names(&self, servers: &[usize]) -> String {
         servers.iter().map(|server| self.name(*server).as_str()).collect::<Vec<_>>().join(", ")
     }
 
@@ -58,17 +59,18 @@ impl Sentences<'_> {
 
     pub fn verdict(&self, verdict: &Verdict) -> VerdictText {
         let text =
-            |key, detail| VerdictText { word: self.say(key, &[]), detail, rounds: Vec::new(), note: None };
+            |key, detail| VerdictText { word: self.say(key, &[]), detail, rounds: Vec::new(), warning: None };
         match verdict {
             Verdict::Possible(rounds) if rounds.is_empty() => {
                 text("possible", self.say("nothing-happened", &[]))
             }
             Verdict::Possible(rounds) => VerdictText {
                 rounds: rounds.iter().map(|round| self.round(round)).collect(),
-                note: self.silent_leaders(rounds),
+                warning: self.silent_leaders(rounds),
                 ..text("possible", self.say("one-way", &[]))
             },
             Verdict::Impossible(flaw) => text("impossible", self.flaw(flaw)),
+            Verdict::NotElected(flaw) => self.not_elected(flaw),
             Verdict::NotFound { up_to, gave_up } => VerdictText {
                 word: self.say("not-found", &[("term", up_to)]),
                 detail: self.say(if *gave_up { "gave-up" } else { "no-proof" }, &[]),
@@ -83,11 +85,14 @@ impl Sentences<'_> {
             lines.iter().fold(format!("{heading}\n"), |text, line| format!("{text}  {line}\n"))
         };
         let lines = self.verdict(verdict).lines();
-        let future = [self.winners(), self.fates()]
-            .into_iter()
-            .flatten()
-            .filter(|_| matches!(verdict, Verdict::Possible(_)));
-        future.fold(section(&lines[0], &lines[1..]), |text, (heading, lines)| {
+        let future =
+            if let Verdict::Possible(history) = verdict { Future::of(self.picture, history) } else { None };
+        let answers = future.iter().flat_map(|future| {
+            let reasons = self.proviso(future).into_iter().chain(self.reasons(future)).collect();
+            let fates = self.fates(future).map(|(question, lines)| (question, [lines, reasons].concat()));
+            self.winners().into_iter().chain(fates)
+        });
+        answers.fold(section(&lines[0], &lines[1..]), |text, (heading, lines)| {
             text + "\n" + &section(&heading, &lines)
         })
     }
@@ -121,6 +126,20 @@ impl Sentences<'_> {
         let is_silent =
             |round: &&Round| round.appended == 0 && self.picture.leader != Some((round.leader, round.term));
         rounds.iter().find(is_silent).map(|round| self.say("silent-leader", &[("term", &round.term)]))
+    }
+
+    fn not_elected(&self, flaw: &Flaw) -> VerdictText {
+        let Flaw::MissingVotes { term, holder, base, rivals } = flaw else {
+            unreachable!("only votes can be missing")
+        };
+        let servers = self.names(&Vec::from_iter(rivals.iter().map(|(server, _)| *server)));
+        let log = bracketed(&self.log(*holder)[..*base]);
+        VerdictText {
+            word: self.say("not-elected", &[("term", term)]),
+            detail: self
+                .say("would-refuse", &[("servers", &servers), ("leader", self.name(*holder)), ("log", &log)]),
+            ..VerdictText::default()
+        }
     }
 
     fn flaw(&self, flaw: &Flaw) -> String {
@@ -195,6 +214,9 @@ impl Sentences<'_> {
             let key = match voters.len() {
                 0 => "is-down",
                 votes if votes < needed => "cannot-win",
+                _ if future::wins_by_appending(self.picture).is_some_and(|(leader, _)| leader == server) => {
+                    "can-win-by-appending"
+                }
                 _ => "can-win",
             };
             self.say(key, &[("server", self.name(server)), ("voters", &self.names(&voters))])
@@ -203,18 +225,12 @@ impl Sentences<'_> {
         Some((question, future::voters(self.picture)?.into_iter().enumerate().map(line).collect()))
     }
 
-    /// The question which entries are safe, and a line for each fate. `None` if a log is unknown or all are
-    /// empty.
-    pub fn fates(&self) -> Option<(String, Vec<String>)> {
-        future::voters(self.picture)?;
-        let question = self.say("what-is-safe", &[]);
-        let Some(fates) = future::fates(self.picture) else {
-            return Some((question, vec![self.say("too-many-futures", &[])]));
-        };
-        let line = |(fate, key): (Fate, &str)| {
+    /// The question which entries are safe, and a line for each fate. `None` if all logs are empty.
+    pub fn fates(&self, Future { fates, provisional, .. }: &Future) -> Option<(String, Vec<String>)> {
+        let line = |(fate, is_provisional, key): (Fate, bool, &str)| {
             let mut entries: Vec<(Term, usize)> = fates
                 .iter()
-                .filter(|(_, its)| **its == fate)
+                .filter(|(entry, its)| **its == fate && provisional.contains(entry) == is_provisional)
                 .map(|((index, term), _)| (*term, *index))
                 .collect();
             entries.sort_unstable();
@@ -226,26 +242,15 @@ impl Sentences<'_> {
             let spans: Vec<String> = entries.chunk_by(|one, next| one.0 == next.0).map(span).collect();
             (!spans.is_empty()).then(|| self.say(key, &[("entries", &spans.join(", "))]))
         };
-        let all = [(Fate::Safe, "safe"), (Fate::MayBeLost, "may-be-lost"), (Fate::Lost, "lost")];
+        let all = [
+            (Fate::Safe, false, "safe"),
+            (Fate::Safe, true, "safe-provided"),
+            (Fate::MayBeLost, false, "may-be-lost"),
+            (Fate::Lost, true, "lost-provided"),
+            (Fate::Lost, false, "lost"),
+        ];
         (!fates.is_empty())
-            .then(|| (question, all.into_iter().filter_map(line).chain(self.threat()).collect()))
-    }
-
-    /// Why the entry with the most copies among those that may be lost is not safe.
-    pub fn threat(&self) -> Option<String> {
-        let has = |log: &[Term], (index, term): (usize, Term)| log.get(index - 1) == Some(&term);
-        let copies = |entry| self.picture.known_logs().filter(|(_, log)| has(log, entry)).count();
-        let open = future::fates(self.picture)?.into_iter().filter(|(_, fate)| *fate == Fate::MayBeLost);
-        let (index, term) = open.map(|(entry, _)| entry).min_by_key(|entry| Reverse(copies(*entry)))?;
-        let rivals = future::leaders(self.picture)?.into_iter().filter(|log| !has(log, (index, term)));
-        // A log that the picture shows is easier to follow.
-        let log =
-            bracketed(&rivals.max_by_key(|rival| self.picture.known_logs().any(|(_, log)| log == rival))?);
-        let (count, servers) = (copies((index, term)), self.picture.servers.len());
-        Some(self.say(
-            if count < self.picture.majority() { "threat" } else { "threat-to-majority" },
-            &[("index", &index), ("term", &term), ("count", &count), ("servers", &servers), ("log", &log)],
-        ))
+            .then(|| (self.say("what-is-safe", &[]), all.into_iter().filter_map(line).collect()))
     }
 
     /// A row of the picture, for those who cannot see it.

@@ -3,7 +3,7 @@
 //!
 //! | request | response |
 //! |---|---|
-//! | `{logs, round?, width, height}` | a `Screen`, or `{mistake}` |
+//! | `{logs, question?, given?, round?, width, height}` | a `Screen`, or `{mistake}` |
 //! | `{seed, question?, given?, round?, width, height}` | a `Screen` |
 //! | `{history}`, with logs | `{script}`, or `{mistake}` |
 //!
@@ -38,23 +38,21 @@ fn respond(request: &Value, words: &Words) -> Value {
     let size = request["width"].as_f64().zip(request["height"].as_f64());
     let room = size.map_or(Room::File, |(width, height)| Room::Page { width, height });
     let round = position(&request["round"]);
+    let question = Question::ALL.into_iter().find(|question| request["question"] == question.name());
+    let given: Option<Vec<usize>> =
+        request["given"].as_array().map(|given| given.iter().filter_map(position).collect());
+    let ask = |exercise| json!(exercise::practice(&exercise, given.as_deref(), round, room, words));
     let response = if let Some(logs) = request["history"].as_str() {
         solver::script::of_text(logs, words).map(|script| json!({ "script": script }))
     } else if let Some(seed) = request["seed"].as_u64() {
-        let question = Question::ALL.into_iter().find(|question| request["question"] == question.name());
-        let given: Option<Vec<usize>> =
-            request["given"].as_array().map(|given| given.iter().filter_map(position).collect());
-        Ok(json!(exercise::practice(
-            &Exercise::new(seed as u32, question),
-            given.as_deref(),
-            round,
-            room,
-            words
-        )))
+        Ok(ask(Exercise::new(seed as u32, question)))
     } else {
-        let picture = Picture::read(request["logs"].as_str().unwrap_or_default())
-            .map_err(|mistake| mistake.text(words));
-        picture.map(|picture| json!(exercise::check(&picture, round, room, words)))
+        let screen =
+            Picture::read(request["logs"].as_str().unwrap_or_default()).and_then(|picture| match question {
+                Some(question) => Exercise::about(picture, question).map(ask),
+                None => Ok(json!(exercise::check(&picture, round, room, words))),
+            });
+        screen.map_err(|mistake| mistake.text(words))
     };
     response.unwrap_or_else(|mistake| json!({ "mistake": mistake }))
 }

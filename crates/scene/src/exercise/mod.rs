@@ -4,9 +4,10 @@ mod picture;
 
 use model::words::Words;
 use serde::Serialize;
+use solver::future::Future;
 use solver::practice::{Exercise, Question};
 use solver::sentences::{Sentences, VerdictText};
-use solver::{Picture, Verdict, letter};
+use solver::{Picture, Verdict};
 
 use crate::export::svg;
 use crate::graphics::shape::{term_class, units};
@@ -38,10 +39,12 @@ pub struct Screen {
     pub is_bad: bool,
     pub detail: String,
     pub rounds: Vec<[String; 3]>,
+    pub warnings: Vec<String>,
     pub notes: Vec<String>,
     pub run_notes: Vec<String>,
     pub spoken: Vec<String>,
     pub run: Option<String>,
+    pub logs: String,
     pub question: &'static str,
     pub choices: Vec<Choice>,
 }
@@ -56,28 +59,50 @@ pub struct Choice {
 
 /// The answers for typed logs. With `round`, the picture shows the logs after that line of the history.
 pub fn check(picture: &Picture, round: Option<usize>, room: Room, words: &Words) -> Screen {
-    let verdict = picture.verdict();
-    answered(picture, &verdict, marks_of(&verdict, round), room, words)
+    answered(picture, None, round, room, words)
 }
 
-fn answered(picture: &Picture, verdict: &Verdict, marks: Marks, room: Room, words: &Words) -> Screen {
-    let text = Sentences { picture, words };
-    let VerdictText { word, detail, rounds, note } = text.verdict(verdict);
-    let history = if let Verdict::Possible(history) = verdict { &history[..] } else { &[] };
+/// The answer to one question, or to all three.
+fn answered(
+    picture: &Picture,
+    question: Option<Question>,
+    round: Option<usize>,
+    room: Room,
+    words: &Words,
+) -> Screen {
+    let (text, verdict) = (Sentences { picture, words }, &picture.verdict());
+    let asks = |wanted| question.is_none_or(|question| question == wanted);
+    let VerdictText { word, detail, rounds, warning } =
+        if asks(Question::Occur) { text.verdict(verdict) } else { VerdictText::default() };
+    let (history, future) = match verdict {
+        Verdict::Possible(history) => (&history[..], Future::of(picture, history)),
+        _ => (&[][..], None),
+    };
+    let fates = future.as_ref().filter(|_| asks(Question::Safe));
+    let marks = match verdict {
+        _ if let Some(round) = round.and_then(|nth| history.get(nth)) => Marks::Round(round),
+        Verdict::Possible(_) => Marks::Future { fates, has_votes: asks(Question::Winners) },
+        Verdict::Impossible(flaw) | Verdict::NotElected(flaw) => Marks::Flaw(flaw),
+        Verdict::NotFound { .. } => Marks::None,
+    };
     let line =
         |([term, what], round): ([String; 2], &solver::Round)| [term, what, term_class(round.term.into())];
     let mut screen = Screen {
         word,
-        is_bad: matches!(verdict, Verdict::Impossible(_)),
+        is_bad: matches!(marks, Marks::Flaw(_)),
         detail,
         rounds: rounds.into_iter().zip(history).map(line).collect(),
-        notes: Vec::from_iter(note),
+        warnings: warning.into_iter().chain(fates.and_then(|future| text.proviso(future))).collect(),
+        notes: fates.map(|future| text.reasons(future)).unwrap_or_default(),
         ..drawn(picture, marks, room, words)
     };
     if matches!(verdict, Verdict::Possible(_)) {
-        let answers = [text.winners(), text.fates()].into_iter().flatten();
+        let answers = [text.winners(), fates.and_then(|future| text.fates(future))].into_iter().flatten();
         screen.spoken.extend(answers.flat_map(|(question, lines)| [vec![question], lines].concat()));
-        screen.notes.extend(text.winners().is_none().then(|| text.fill("solver.unknown-logs", &[])));
+        if question != Some(Question::Occur) {
+            let unknown = || Some(text.fill("solver.unknown-logs", &[]));
+            screen.notes.extend(if future.is_some() { text.appending_leader() } else { unknown() });
+        }
         screen.run_notes = text.remarks(history);
         screen.run = Some(picture.to_string());
     }
@@ -97,7 +122,7 @@ pub fn practice(
     let say = |key: &str| text.fill(&format!("solver.practice.{key}"), &[]);
     let longest = (0..picture.servers.len()).map(|server| text.log(server).len()).max().unwrap_or(0);
     let labels: Vec<String> = match question {
-        Question::Winners => (0..picture.servers.len()).map(letter).collect(),
+        Question::Winners => picture.servers.iter().map(|server| server.name.clone()).collect(),
         Question::Safe => {
             [say("none")].into_iter().chain((1..=longest).map(|index| index.to_string())).collect()
         }
@@ -116,18 +141,9 @@ pub fn practice(
             is_mistake: matches!(mark, Some("wrong" | "missed")),
         }
     };
-    let verdict = picture.verdict();
-    let marks = match (question, marks_of(&verdict, round)) {
-        (Question::Occur, Marks::Future { .. }) => Marks::None,
-        (Question::Occur, marks) => marks,
-        _ => Marks::Future {
-            has_fates: *question == Question::Safe,
-            has_votes: *question == Question::Winners,
-        },
-    };
     let mut screen = match given {
         None => drawn(picture, Marks::None, room, words),
-        Some(_) => answered(picture, &verdict, marks, room, words),
+        Some(_) => answered(picture, Some(*question), round, room, words),
     };
     if let Some(given) = given {
         screen.is_bad = given != answer;
@@ -136,9 +152,9 @@ pub fn practice(
         match question {
             Question::Occur => screen.detail = format!("{verdict} {}", screen.detail),
             Question::Winners => {
-                let servers = answer.iter().copied().map(letter).collect::<Vec<_>>().join(", ");
-                screen.detail = text.fill("solver.practice.winners-are", &[("servers", &servers)]);
-                screen.notes = vec![say("voting-rule")];
+                let winners = text.fill("solver.practice.winners-are", &[("servers", &text.names(&answer))]);
+                screen.detail = if answer.is_empty() { say("nobody-wins") } else { winners };
+                screen.notes.push(say("voting-rule"));
             }
             Question::Safe => {
                 let key = if answer == [0] {
@@ -147,14 +163,13 @@ pub fn practice(
                     "solver.practice.safe-up-to"
                 };
                 screen.detail = text.fill(key, &[("index", &answer[0])]);
-                screen.notes = Vec::from_iter(text.threat());
             }
         }
-        screen.rounds.retain(|_| *question == Question::Occur);
     }
     Screen {
         heading: say(&format!("{}-heading", question.name())),
-        task: say(&format!("{}-task", question.name())),
+        task: task(&text, *question),
+        logs: picture.to_string(),
         question: question.name(),
         choices: labels.into_iter().enumerate().map(choice).collect(),
         run: None,
@@ -163,15 +178,21 @@ pub fn practice(
     }
 }
 
-fn marks_of(verdict: &Verdict, round: Option<usize>) -> Marks<'_> {
-    match verdict {
-        Verdict::Possible(history) if let Some(round) = round.and_then(|nth| history.get(nth)) => {
-            Marks::Round(round)
-        }
-        Verdict::Possible(_) => Marks::Future { has_fates: true, has_votes: true },
-        Verdict::Impossible(flaw) => Marks::Flaw(flaw),
-        Verdict::NotFound { .. } => Marks::None,
+/// How to answer, and the premises that the drawing does not spell out.
+fn task(text: &Sentences, question: Question) -> String {
+    let Picture { servers, leader } = text.picture;
+    let mut parts = vec![text.fill(&format!("solver.practice.{}-task", question.name()), &[])];
+    parts.extend(leader.map(|(server, term)| {
+        text.fill("solver.practice.leader", &[("server", &servers[server].name), ("term", &term)])
+    }));
+    let down: Vec<usize> = (0..servers.len()).filter(|server| servers[*server].is_down).collect();
+    if !down.is_empty() {
+        parts.push(text.fill("solver.practice.down", &[("servers", &text.names(&down))]));
+    } else if question == Question::Winners {
+        parts.push(text.fill("solver.practice.all-up", &[]));
     }
+    parts.extend((question == Question::Safe).then(|| text.fill("solver.practice.no-unseen-leader", &[])));
+    parts.join(" ")
 }
 
 /// A screen with only the picture. Its scale does not depend on the marks, so that the rows keep their
@@ -249,10 +270,18 @@ mod tests {
     }
 
     #[test]
+    fn an_entry_that_an_unseen_leader_endangers_has_a_star_and_a_warning() {
+        let screen =
+            check(&Picture::read("1 2 4 leader 4 / 1 2 / 1 2 / 1 / 1").unwrap(), None, PHONE, &words("en"));
+        assert_eq!(screen.picture.matches("proviso").count(), 4, "three copies and the legend");
+        assert!(screen.warnings[0].starts_with("D may be an unseen leader: if it won term 3"));
+    }
+
+    #[test]
     fn a_name_stays_text() {
         for room in [PHONE, Room::File] {
-            let screen = check(&Picture::read("a&b\": 1 / 1 / 1").unwrap(), None, room, &words("en"));
-            assert!(screen.picture.contains("a&amp;b&quot;"));
+            let screen = check(&Picture::read("a&b\u{ffff}: 1 1 / 1 / 1").unwrap(), None, room, &words("en"));
+            assert!(screen.picture.contains("a&amp;b\u{fffd}"));
         }
     }
 }

@@ -1,9 +1,7 @@
 //! Draws a picture of logs, with the solver's answers beside it.
 
-use std::collections::BTreeMap;
-
 use model::words::Words;
-use solver::future::{self, Fate};
+use solver::future::{self, Fate, Future};
 use solver::sentences::Sentences;
 use solver::{Flaw, Log, Picture, Round, Server, Term};
 
@@ -31,7 +29,7 @@ pub enum Marks<'a> {
     None,
     /// The fate of each entry, the votes of each server, or both.
     Future {
-        has_fates: bool,
+        fates: Option<&'a Future>,
         has_votes: bool,
     },
     Flaw(&'a Flaw),
@@ -89,20 +87,19 @@ pub fn draw(picture: &Picture, marks: Marks, room: f64, words: &Words) -> Drawin
     let beside = notes.as_ref().filter(|notes| fits(notes)).map(|notes| notes.width() + GAP);
     let grid = Grid { text, badge, left, step: step_beside(beside.unwrap_or(0.0)).max(STEPS.0) };
     let (width, height) = (left + columns as f64 * grid.step, row_y(picture.servers.len()) - PITCH / 2.0);
-    let fates = matches!(marks, Marks::Future { has_fates: true, .. })
-        .then(|| future::fates(picture))
-        .flatten()
-        .unwrap_or_default();
-    let mut drawing = Drawing { shapes: grid.logs(columns, &fates), width, height };
+    let future = if let Marks::Future { fates, .. } = marks { fates } else { None };
+    let mut drawing = Drawing { shapes: grid.logs(columns, future), width, height };
     if let Marks::Flaw(flaw) = marks {
         drawing.shapes.extend(grid.outlines(flaw));
     }
-    if !fates.is_empty() {
-        drawing.add_legend(&grid.text, room);
+    if let Some(future) = future.filter(|future| !future.fates.is_empty()) {
+        drawing.add_legend(&grid.text, future, room);
     }
     match notes {
-        Some(notes) if beside.is_some() => {
+        Some(mut notes) if beside.is_some() => {
             let left = drawing.width.min(room - notes.width() - GAP).max(width) + GAP;
+            // The footer shares its line with the legend.
+            notes.footer.take_if(|_| left < drawing.width);
             drawing.add_beside(notes, left, picture.servers.len());
         }
         Some(notes) => drawing.add_below(notes, &grid),
@@ -144,7 +141,7 @@ impl Drawing {
         self.height - height / 2.0
     }
 
-    fn add_legend(&mut self, text: &Sentences, room: f64) {
+    fn add_legend(&mut self, text: &Sentences, future: &Future, room: f64) {
         let (mut x, mut y) = (2.0, self.new_line(36.0));
         for (fate, key) in [(Fate::Safe, "safe"), (Fate::MayBeLost, "may-be-lost"), (Fate::Lost, "lost")] {
             let label = from_left(text.fill(&format!("solver.picture.{key}"), &[]), 29.0).stress(false);
@@ -156,6 +153,11 @@ impl Drawing {
             let end = x + item.1;
             self.add(item, x, y);
             x = end + 12.0;
+        }
+        if !future.provisional.is_empty() {
+            let label = from_left(text.fill("solver.picture.provided", &[]), 29.0).stress(false);
+            let y = self.new_line(24.0) - 4.0;
+            self.add(piece(vec![label], vec![star(Point::new(12.0, 0.0))], 0.0), 2.0, y);
         }
     }
 
@@ -214,7 +216,7 @@ impl Grid<'_> {
         group("", shapes).at(Point::new((self.left - 6.0) / 2.0, y))
     }
 
-    fn logs(&self, columns: usize, fates: &BTreeMap<(usize, Term), Fate>) -> Vec<Shape> {
+    fn logs(&self, columns: usize, future: Option<&Future>) -> Vec<Shape> {
         let picture = self.text.picture;
         let heading = |text: String, x| Label::new(text, x, HEAD / 2.0).stress(false).shape();
         let mut shapes = vec![heading(self.text.fill("solver.picture.index", &[]), (self.left - 6.0) / 2.0)];
@@ -230,10 +232,11 @@ impl Grid<'_> {
             }
             for (index, term) in (1..).zip(self.text.log(server)).filter(|(_, term)| **term > 0) {
                 let cell = self.cells(server, index, index);
-                shapes.push(
-                    tile(Some(*term), fates.get(&(index, *term)).copied(), cell.width, cell.height)
-                        .at(cell.center()),
-                );
+                let fate = future.map(|future| future.fates[&(index, *term)]);
+                shapes.push(tile(Some(*term), fate, cell.width, cell.height).at(cell.center()));
+                if future.is_some_and(|future| future.provisional.contains(&(index, *term))) {
+                    shapes.push(star(Point::new(cell.left + 7.0, cell.top + 2.0)));
+                }
             }
         }
         shapes
@@ -245,6 +248,15 @@ impl Grid<'_> {
             rectangle(class, self.cells(server, first, last).grown(2.5), 10.0)
         })
     }
+}
+
+/// Marks a fate that an unseen leader could change.
+fn star(center: Point) -> Shape {
+    path_shape(
+        "proviso",
+        "M0 -8 L2.4 -3.2 7.6 -2.5 3.8 1.2 4.7 6.5 0 4 -4.7 6.5 -3.8 1.2 -7.6 -2.5 -2.4 -3.2 Z",
+    )
+    .at(center)
 }
 
 /// A tile without a term belongs to the legend.

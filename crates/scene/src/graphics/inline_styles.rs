@@ -12,7 +12,7 @@ const TOKENS: &str = include_str!("../../../../www/css/tokens.css");
 /// A copy of the relevant rules of `stage.css`, `history.css` and `exercises.css`, as pairs of classes and
 /// declarations. The first class must be on the shape itself, and the others may be on an ancestor. Later
 /// rules override earlier ones.
-const STYLE_RULES: [(&str, &str); 64] = [
+const STYLE_RULES: [(&str, &str); 65] = [
     ("cluster", "fill: var(--ink); font-family: var(--font); text-anchor: middle"),
     ("band", "fill: none; stroke: var(--gen); stroke-width: 6"),
     ("band customer", "stroke: var(--ink); stroke-width: 4"),
@@ -71,6 +71,7 @@ const STYLE_RULES: [(&str, &str); 64] = [
     ("socket full", "fill: var(--gen); stroke: var(--page); stroke-dasharray: none"),
     ("owner", "fill: var(--page); stroke: var(--ink); stroke-width: 1.8"),
     ("owner down", "fill: var(--soft); stroke: var(--edge); stroke-dasharray: 5 3"),
+    ("proviso", "fill: var(--harm); stroke: var(--page); stroke-width: 1"),
     ("padlock", "fill: var(--ink)"),
     ("doomed", "fill: none; stroke: var(--harm); stroke-width: 1.8; stroke-linecap: round"),
     ("white", "fill: var(--white); stroke: var(--hair); stroke-width: 2"),

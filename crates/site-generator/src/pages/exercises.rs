@@ -48,14 +48,19 @@ pub fn main(words: &Words) -> Markup {
                     }
                     div #choices role="group" aria-labelledby="task" {}
                 }
-                div.answer { p #verdict role="status" {} ol #rounds {} div #notes {} }
+                div.answer.summary role="status" { p #verdict {} div #warnings {} }
+                div.answer { div #notes {} ol #rounds {} div #run-notes {} }
                 (actions(words))
             }
             div.help {
                 h2 { (text("notation")) }
                 ul #notation { @for key in ["help.logs", "help.names", "help.leader"] { li { (text(key)) } } }
                 h2 { (text("meaning")) }
-                ul { @for key in ["help.model", "help.safe", "help.not-found"] { li { (text(key)) } } }
+                ul {
+                    @for key in ["help.model", "help.safe", "help.unseen", "help.not-found"] {
+                        li { (text(key)) }
+                    }
+                }
             }
         }
     }
@@ -75,10 +80,12 @@ fn actions(words: &Words) -> Markup {
                 option value="" hidden { (text("examples")) }
                 @for (key, logs) in EXAMPLES { option value=(logs) { (text(&format!("example.{key}"))) } }
             }
-            select #questions .practising aria-label=(text("questions")) {
-                option value="" hidden { (text("questions")) }
-                @for name in Question::ALL.map(Question::name) {
-                    option value=(name) { (text(&format!("question.{name}"))) }
+            @for (id, mode) in [("pose", "checking"), ("questions", "practising")] {
+                select id=(id) class=(mode) aria-label=(text(id)) {
+                    option value="" hidden { (text(id)) }
+                    @for name in Question::ALL.map(Question::name) {
+                        option value=(name) { (text(&format!("question.{name}"))) }
+                    }
                 }
             }
             button.share type="button" popovertarget="sharing" { (text("share")) }

@@ -2,36 +2,48 @@
 
 use std::collections::BTreeSet;
 
-use solver::future::{Fate, fates};
 use solver::{Log, Picture, Round, Term, Verdict};
 use tests::sample_size;
 
-/// Sorted, because the servers are alike.
-type State = Vec<Log>;
+/// Each server's log, and the term that it still leads. Sorted, because the servers are alike.
+pub type State = Vec<(Log, Option<Term>)>;
 
-fn would_vote(voter: &Log, candidate: &Log) -> bool {
+pub fn would_vote(voter: &[Term], candidate: &[Term]) -> bool {
     (voter.last(), voter.len()) <= (candidate.last(), candidate.len())
 }
 
-fn can_win(state: &[Log], candidate: &Log) -> bool {
-    2 * state.iter().filter(|voter| would_vote(voter, candidate)).count() > state.len()
+fn without_leaders(logs: &[Log]) -> State {
+    logs.iter().map(|log| (log.clone(), None)).collect()
 }
 
-/// Adds the states that one more term can lead to.
-fn after_term(states: &BTreeSet<State>, term: Term, entries_max: usize) -> BTreeSet<State> {
+/// A leader that stays in office takes no part in later terms.
+pub fn can_win(state: &State, candidate: &Log) -> bool {
+    2 * state.iter().filter(|(log, led)| led.is_none() && would_vote(log, candidate)).count() > state.len()
+}
+
+/// Adds the states that one more term can lead to. With `may_stay`, its leader may stay in office.
+pub fn after_term(
+    states: &BTreeSet<State>,
+    term: Term,
+    entries_max: usize,
+    may_stay: bool,
+) -> BTreeSet<State> {
     let mut all = states.clone();
     for state in states {
-        for (leader, base) in state.iter().enumerate().filter(|(_, log)| can_win(state, log)) {
+        let winners = state.iter().enumerate().filter(|(_, (log, led))| led.is_none() && can_win(state, log));
+        for (leader, (base, _)) in winners {
             for length in base.len()..=entries_max.max(base.len()) {
                 let mut log = base.clone();
                 log.resize(length, term);
-                let mut partial = BTreeSet::from([vec![log.clone()]]);
-                for (_, had) in state.iter().enumerate().filter(|(server, _)| *server != leader) {
+                let mut partial =
+                    BTreeSet::from([None, may_stay.then_some(term)].map(|led| vec![(log.clone(), led)]));
+                for (_, (had, led)) in state.iter().enumerate().filter(|(server, _)| *server != leader) {
                     let sent = (0..=length).map(|count| &log[..count]);
-                    let results: BTreeSet<&[Term]> =
-                        sent.map(|sent| if had.starts_with(sent) { had } else { sent }).collect();
+                    let results: BTreeSet<&[Term]> = sent
+                        .map(|sent| if led.is_some() || had.starts_with(sent) { had } else { sent })
+                        .collect();
                     let with = |logs: &State, result: &[Term]| {
-                        let mut logs = [&logs[..], &[result.to_vec()]].concat();
+                        let mut logs = [&logs[..], &[(result.to_vec(), *led)]].concat();
                         logs.sort();
                         logs
                     };
@@ -47,9 +59,9 @@ fn after_term(states: &BTreeSet<State>, term: Term, entries_max: usize) -> BTree
     all
 }
 
-fn reachable(servers: usize, terms: Term, entries_max: usize) -> BTreeSet<State> {
-    (1..=terms).fold(BTreeSet::from([vec![Log::new(); servers]]), |states, term| {
-        after_term(&states, term, entries_max)
+pub fn reachable(servers: usize, terms: Term, entries_max: usize) -> BTreeSet<State> {
+    (1..=terms).fold(BTreeSet::from([vec![(Log::new(), None); servers]]), |states, term| {
+        after_term(&states, term, entries_max, false)
     })
 }
 
@@ -112,7 +124,7 @@ fn the_verdicts_agree_on_every_small_picture() {
                 }
                 other => {
                     assert!(
-                        !possible.contains(&state),
+                        !possible.contains(&without_leaders(&state)),
                         "{state:?} is possible, but the verdict is {other:?}"
                     );
                     counts[if matches!(other, Verdict::Impossible(_)) { 1 } else { 2 }] += 1;
@@ -121,27 +133,5 @@ fn the_verdicts_agree_on_every_small_picture() {
         }
         println!("{servers} servers: {counts:?} possible, impossible and not found");
         assert!(counts[0] > 0 && counts[1] > 0);
-    }
-}
-
-#[test]
-fn the_fates_agree_with_the_leaders_of_three_more_terms() {
-    for (servers, terms, entries_max, every) in
-        sample_size([(3, 3, 3, 5), (5, 3, 2, 11)], [(3, 4, 3, 1), (5, 4, 3, 97)])
-    {
-        for state in reachable(servers, terms, entries_max).into_iter().step_by(every) {
-            let later = (terms + 1..=terms + 2)
-                .fold(BTreeSet::from([state.clone()]), |states, term| after_term(&states, term, entries_max));
-            let leaders: BTreeSet<&Log> =
-                later.iter().flat_map(|state| state.iter().filter(|log| can_win(state, log))).collect();
-            for ((index, term), fate) in fates(&Picture::of(&state)).unwrap() {
-                let expected = match leaders.iter().filter(|log| log.get(index - 1) == Some(&term)).count() {
-                    0 => Fate::Lost,
-                    count if count == leaders.len() => Fate::Safe,
-                    _ => Fate::MayBeLost,
-                };
-                assert_eq!(fate, expected, "entry {index} of term {term} in {state:?}");
-            }
-        }
     }
 }

@@ -40,14 +40,18 @@ fn a_mistake_names_its_line_and_the_remedy() {
     for (text, expected) in [
         (
             "1 1\n\n1 x\n1",
-            "Line 3: “x” is not a term. Write numbers, “-” for an empty log or “?” for an unknown one.",
+            "Line 3: “x” is not a term. Write one number per entry, as in “S1: 1 1 2”, \
+             “-” for an empty log or “?” for an unknown one.",
         ),
         ("1 / 1122 / 1", "Line 2: A term can be at most 99. Separate the entries with spaces or commas."),
         (
             "1 / 1",
             "Give at least 3 logs, one per line or separated by “/”. Write “?” for a log that is not shown.",
         ),
-        ("0 1 / 0 1 / 0", "Terms begin at 1. Leave out the placeholder at the beginning of each log."),
+        (
+            "0 1 / 0 1 / 0",
+            "Every log begins with a dash or 0, which means a missing entry. Leave it out, as in “S1: 1 1 2”.",
+        ),
         (
             "1 / 1 / 1 / down D",
             "Line 4: No server is called “D”. Servers without a name are A, B, C and so on.",
@@ -57,5 +61,84 @@ fn a_mistake_names_its_line_and_the_remedy() {
         (&many, "Line 10: There can be at most 9 logs."),
     ] {
         assert_eq!(Picture::read(text).unwrap_err().text(&words("en")), expected);
+    }
+}
+
+const NAMED: &str = "S1: 1 1 2\nS2: 1 1\nS3: 1";
+
+fn read(text: &str) -> Result<String, (Option<usize>, &'static str)> {
+    Picture::read(text).map(|picture| picture.to_string()).map_err(|mistake| (mistake.line, mistake.name))
+}
+
+#[test]
+fn titles_indexes_and_borders_are_no_servers() {
+    let above = [
+        "Question 3",
+        "Logs:",
+        "문제 3",
+        "Spring 2024/25, week two",
+        "  1 2 3",
+        "로그 인덱스: 1 2 3",
+        "# 1 2 3",
+    ];
+    let tables = [
+        "| Server | 1 | 2 | 3 |\n|:--|---|---|---|\n| **S1** | 1 | 1 | 2 |\n| S2 | 1 | 1 | |\n| S3 | 1 | | |",
+        "| Server | Log |\n|-|-|\n| Node 1 | 1 1 2 |\n| Node 2 | 1, 1 |\n| Node 3 | 1 |",
+        "+--+-+\n|a|1|1|2|\n+--+-+\n│b│1│1│\n├─┼─┤\n│c│1│",
+        "sep=;\r\n;1;2;3\r\n\"S1\";\"1\";\"1\";\"2\"\r\nS2;1;1;\r\nS3;1;;\r\n;;;",
+        "Ｓ１：１，１，２\rＳ２：１\u{3000}１\u{2028}Ｓ３：１\u{200b}",
+        "1) 1 1 2\n2) 1 1\n3) 1",
+        "(1) 1 1 2\n(2) 1 1\n(3) 1\nFigure 3",
+        "(1)(1)(2) / (1, 1) / (1)",
+        "```\n- S1 = [1][1][2]\n- S2 = [1][1]\n- S3 = [1]\n```",
+        "Seoul 1 1 2 / Busan 1 1 / Jeju 1",
+        "Old: 1 1 2 / 1 1 / 1",
+    ];
+    for text in above.map(|line| format!("{line}\n{NAMED}")).into_iter().chain(tables.map(String::from)) {
+        assert_eq!(read(&text).as_deref(), Ok("1 1 2/1 1/1"), "{text}");
+    }
+    let figure_7 = "1 2 3 log index\nleader for term 8 1 1 4\n(a) 1 1\n(b) 1";
+    assert_eq!(read(figure_7).as_deref(), Ok("1 1 4 leader 8/1 1/1"));
+}
+
+#[test]
+fn a_log_that_counts_up_is_no_index_row() {
+    for text in ["1 2 3 / 1 / 1", "S1: 1 2 3 / S2: 1 / S3: 1", "L: 1 2 3 / F1: 1 / F2: 1"] {
+        assert_eq!(read(text).as_deref(), Ok("1 2 3/1/1"), "{text}");
+    }
+    assert_eq!(read("Server 1: 2 3 / Server 2: 2 / Server 3: 2").as_deref(), Ok("2 3/2/2"));
+}
+
+#[test]
+fn a_line_that_could_mean_something_else_is_refused() {
+    for (line, expected) in [
+        ("10 11 12", "first-index"),
+        ("index: 0 1 2", "first-index"),
+        ("(a)", "no-log"),
+        ("Week 3", "no-log"),
+        ("commitIndex = 2", "no-log"),
+        ("leader 2", "no-log"),
+        ("1 1", "unnamed"),
+        ("Server,term,1,2", "state"),
+        ("S0: 1 1 2, term=3", "state"),
+        ("S0 1 (term: 3)", "state"),
+        ("S0: one two", "no-term"),
+        ("S0: 1/1 2/1", "no-term"),
+        ("S0: (1,1) (2,2)", "groups"),
+        ("S0: 1:1 2:1", "groups"),
+        ("S0: 1 1 (3)", "groups"),
+        ("S0: 1\t\t2", "empty-cell"),
+        ("S0,,1", "empty-cell"),
+    ] {
+        assert_eq!(read(&format!("{line}\n{NAMED}")), Err((Some(1), expected)), "{line}");
+    }
+    for (text, line, expected) in [
+        ("1 / 1 / / 1", 3, "empty-row"),
+        ("1,1,1\n2,1,1\n3,1", 1, "row-numbers"),
+        ("|1|2|\n|---|---|\n|1|1|\n|1|1|\n|1|", 1, "indexes-or-log"),
+        ("City,1,2\nSeoul,1,1\nBusan,1\nJeju,1", 1, "no-log"),
+        ("S1:\n1\nS2:\n1", 2, "unnamed"),
+    ] {
+        assert_eq!(read(text), Err((Some(line), expected)), "{text}");
     }
 }

@@ -65,6 +65,7 @@ fn a_history_plays_a_term_per_step() {
 
 #[test]
 fn a_sitting_leader_shows_its_no_op() {
+    run("logs 1 leader 3 / 1 2 4 / 1 2\nexpect A role=leader log=1.3");
     run("logs 1 1 leader 4 / 1 / -\nexpect A role=leader log=1.1.4\nexpect C generation=4 last=0");
 }
 

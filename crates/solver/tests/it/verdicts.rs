@@ -58,21 +58,37 @@ fn a_longer_log_loses_and_a_server_that_is_down_does_not_vote() {
         ),
         "{answer}"
     );
-    assert!(answer.ends_with("Safe: 1 (term 1), 2 (term 2).\nCertainly lost: 2–4 (term 1)."), "{answer}");
+    assert!(answer.contains("Safe: 1 (term 1), 2 (term 2).\nCertainly lost: 2–4 (term 1)."), "{answer}");
 }
 
 /// Only A, B and C can win now, and all have entry 2 of term 1. But A can cut C back and crash, and then D
 /// wins.
 #[test]
 fn an_entry_that_all_of_todays_winners_have_may_still_be_lost() {
-    assert!(
-        answer("1 1 2 5 / 1 1 4 / 1 1 4 / 1 3 / 1")
-            .contains("is on 3 of 5 servers, but a server with the log [1 3] lacks it")
-    );
+    assert!(answer("1 1 2 5 / 1 1 4 / 1 1 4 / 1 3 / 1").contains(
+        "is on 3 of 5 servers, but D lacks it and could still become leader. D gets the votes once"
+    ));
     assert!(
         answer("1 1 2 5 / 1 1 4 / 1 1 4 / 1 3 / 1")
             .contains("Safe: 1 (term 1).\nMay still be lost: 2 (term 1)")
     );
+}
+
+#[test]
+fn each_answer_comes_with_its_reason_and_its_assumption() {
+    for (text, expected) in [
+        ("1 2 4 leader 4 / 1 2 / 1 2 / 1 / 1", "Safe unless an unseen leader is in office: 2 (term 2)."),
+        ("1 leader 3 / 1 2 4 / 1 2", "A: yes, with the votes of A, C, once it has appended"),
+        ("1 leader 3 / 1 2 4 / 1 2", "Entry 2 of term 2 is on 2 of 3 servers, but A lacks it"),
+        ("1 leader 3 down / 1 2 4 / 1 2", "Safe: 1 (term 1), 2 (term 2)."),
+        ("1 1 3 / 1 1 3 / 1 1 3 / 1 4 / 2", "Entry 1 of term 1 is on 4 of 5 servers, but E lacks it"),
+        ("1 2 4 leader 4 / 1 2 4 / 1 2 4 / 1 / 1 3", "no majority is possible without one of A, B, C"),
+        ("1 2 4 leader 4 / 1 2 / 1 2 / 1 / 1 3", "Term 3: E wins with the votes of C, D, E"),
+        ("1 1 / 1 1 / 1", "Term 1 is assumed to be the newest"),
+        ("1 leader 2 / 1 1 / 1 1", "Not while term 2 is the newest. B, C would refuse to vote for A"),
+    ] {
+        assert!(answer(text).contains(expected), "{text}: {}", answer(text));
+    }
 }
 
 /// The logs after random rounds.
@@ -101,7 +117,7 @@ fn a_history_is_found_for_random_pictures_up_to_the_limits() {
             panic!("seed {seed}: {:?}", picture.verdict())
         };
         check_history(&picture, &rounds);
-        assert!(solver::future::fates(&picture).is_some(), "seed {seed}");
+        assert!(solver::future::Future::of(&picture, &rounds).is_some(), "seed {seed}");
     }
 }
 

@@ -1,10 +1,19 @@
-//! Reads logs as people write them. `docs/exercises.md` describes the notation.
+//! Reads logs as people write them, and refuses what could mean something else. `docs/exercises.md` describes
+//! the notation.
+
+mod lines;
+mod row;
+mod table;
+mod vocabulary;
 
 use std::fmt;
 
 use model::words::{Args, Words, plain};
 
-use crate::{Log, Picture, Server, Term, joined, letter};
+use crate::{Picture, Server, Term, joined, letter};
+use lines::{Line, is_remark, remark_words};
+use row::{Row, term};
+use vocabulary::{LEADER, is_keyword, is_one_of};
 
 pub const SERVERS_MAX: usize = 9;
 pub const ENTRIES_MAX: usize = 32;
@@ -15,11 +24,6 @@ const NAME_MAX: usize = 12;
 
 /// Far more than the largest picture needs.
 pub const BYTES_MAX: usize = 10_000;
-
-const LEADER: [&str; 2] = ["leader", "리더"];
-const DOWN: [&str; 3] = ["down", "crashed", "다운"];
-const FILLERS: [&str; 7] = ["term", "of", "in", "for", "is", "and", "텀"];
-const EMPTY_SLOTS: [&str; 6] = ["-", "–", "—", "_", "∅", "empty"];
 
 /// A mistake in the input.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,39 +38,31 @@ pub struct Mistake {
 
 impl Mistake {
     pub fn text(&self, words: &Words) -> String {
+        self.text_with("solver.line", words)
+    }
+
+    /// `position` is the key of the text that names the line.
+    pub(crate) fn text_with(&self, position: &str, words: &Words) -> String {
         let value = Args::from([("value".to_string(), plain(&self.value))]);
         let text = words.fill(&format!("solver.mistake.{}", self.name), &value);
         let Some(line) = self.line else { return text };
         let values = [("line".to_string(), plain(line)), ("text".to_string(), plain(text))];
-        words.fill("solver.line", &values.into())
+        words.fill(position, &values.into())
     }
 }
 
 type Result<T> = std::result::Result<T, Mistake>;
 
 fn mistake<T>(name: &'static str, value: impl ToString) -> Result<T> {
-    Err(Mistake { line: None, name, value: value.to_string().chars().take(2 * NAME_MAX).collect() })
-}
-
-fn is_one_of(word: &str, list: &[&str]) -> bool {
-    list.iter().any(|known| known.eq_ignore_ascii_case(word))
-}
-
-fn is_keyword(word: &str) -> bool {
-    is_one_of(word, &LEADER) || is_one_of(word, &DOWN)
-}
-
-fn split(text: &str) -> Vec<&str> {
-    let is_separator = |c: char| c.is_whitespace() || ",;:=|[](){}<>\u{feff}".contains(c);
-    text.split(is_separator).filter(|word| !word.is_empty() && !is_one_of(word, &FILLERS)).collect()
-}
-
-fn term(word: &str) -> Result<Term> {
-    match word.parse() {
-        Ok(term) if term <= TERM_MAX => Ok(term),
-        _ if word.bytes().all(|byte| byte.is_ascii_digit()) => mistake("term-too-high", TERM_MAX),
-        _ => mistake("no-term", word),
+    let mut value = value.to_string().replace(char::is_control, " ");
+    if let Some((end, _)) = value.char_indices().nth(2 * NAME_MAX) {
+        value.replace_range(end.., "…");
     }
+    Err(Mistake { line: None, name, value })
+}
+
+fn at(line: &Line) -> impl Fn(Mistake) -> Mistake {
+    |mistake| Mistake { line: Some(line.number), ..mistake }
 }
 
 impl Picture {
@@ -77,12 +73,14 @@ impl Picture {
             return mistake("too-long", BYTES_MAX);
         }
         let mut picture = Picture { servers: Vec::new(), leader: None };
-        let lines = (1..).zip(text.split(['\n', '/']));
-        let at = |line| move |mistake| Mistake { line: Some(line), ..mistake };
         // A remark may name a server whose log comes later.
-        let (remarks, logs): (Vec<_>, Vec<_>) = lines.partition(|(_, line)| is_remark(line));
-        logs.into_iter().try_for_each(|(nth, line)| picture.read_log(line).map_err(at(nth)))?;
-        remarks.into_iter().try_for_each(|(nth, line)| picture.read_remark(&split(line)).map_err(at(nth)))?;
+        let (remarks, lines): (Vec<_>, Vec<_>) =
+            lines::read(text).into_iter().partition(|line| is_remark(&line.text));
+        let rows = table::rows(&lines)?;
+        rows.iter().try_for_each(|row| picture.add(row, &rows).map_err(at(row.line)))?;
+        remarks
+            .iter()
+            .try_for_each(|line| picture.read_remark(&remark_words(&line.text)).map_err(at(line)))?;
         if picture.servers.len() < SERVERS_MIN {
             return mistake("too-few-servers", SERVERS_MIN);
         }
@@ -94,40 +92,35 @@ impl Picture {
         Ok(picture)
     }
 
-    fn read_log(&mut self, line: &str) -> Result<()> {
-        let (label, rest) = line.split_once(':').unwrap_or(("", line));
-        let (mut label, mut words) = (split(label), split(rest));
-        let is_name = |word: &&str| word.starts_with(char::is_alphabetic) && !is_one_of(word, &EMPTY_SLOTS);
-        if label.is_empty() && words.first().is_some_and(is_name) {
-            label.push(words.remove(0));
-        }
-        let is_heading = label.first().is_some_and(|name| is_one_of(name, &["index", "인덱스"]));
-        if is_heading || label.is_empty() && words.is_empty() && !line.contains('[') {
-            return Ok(());
-        }
-        if self.servers.len() == SERVERS_MAX {
-            return mistake("too-many-servers", SERVERS_MAX);
-        }
-        let mut remarks = split_off_remarks(&mut label);
-        remarks.extend(split_off_remarks(&mut words));
-        let name = if label.is_empty() { letter(self.servers.len()) } else { label.join(" ") };
+    fn add(&mut self, row: &Row, all: &[Row]) -> Result<()> {
+        let letter = letter(self.servers.len());
+        let name = match row.name.as_str() {
+            // Figure 7 of the paper has an unnamed leader above (a).
+            "" if row.is_leader() && all.iter().any(|other| other.name.eq_ignore_ascii_case(&letter)) => {
+                "L".to_string()
+            }
+            "" => letter,
+            name => name.to_string(),
+        };
         if name.chars().count() > NAME_MAX || name.contains(char::is_control) {
             return mistake("name-too-long", NAME_MAX);
         }
         if self.named(&name).is_some() {
             return mistake("same-name", name);
         }
-        let log = if words == ["?"] { None } else { Some(log(&words)?) };
-        self.servers.push(Server { name, log, is_down: false });
-        let mut parts = remarks.chunk_by(|_, next| !is_keyword(next));
+        self.servers.push(Server { name, log: row.log.clone(), is_down: false });
+        let mut parts = row.remarks.chunk_by(|_, next| !is_keyword(next));
         parts.try_for_each(|part| self.mark(self.servers.len() - 1, part[0], &part[1..]))
     }
 
     /// Reads `leader A, term 4` or `down B C`.
     fn read_remark(&mut self, words: &[&str]) -> Result<()> {
         let (keyword, rest) = (words[0], &words[1..]);
+        if let Some(server) = rest.get(..2).and_then(|name| self.named(&name.join(" "))) {
+            return self.mark(server, keyword, &rest[2..]);
+        }
         let (names, values) =
-            rest.split_at(if is_one_of(keyword, &LEADER) { rest.len().min(1) } else { rest.len() });
+            rest.split_at(if is_one_of(keyword, LEADER) { rest.len().min(1) } else { rest.len() });
         if names.is_empty() {
             return mistake("no-name", keyword);
         }
@@ -138,7 +131,7 @@ impl Picture {
     }
 
     fn mark(&mut self, server: usize, keyword: &str, values: &[&str]) -> Result<()> {
-        match (is_one_of(keyword, &LEADER), values) {
+        match (is_one_of(keyword, LEADER), values) {
             (false, []) => self.servers[server].is_down = true,
             (false, [word, ..]) => return mistake("after-down", word),
             (true, _) if self.leader.is_some() => return mistake("two-leaders", ""),
@@ -166,23 +159,4 @@ impl fmt::Display for Picture {
         };
         f.write_str(&self.servers.iter().enumerate().map(line).collect::<Vec<_>>().join("/"))
     }
-}
-
-/// Whether a line is about servers of other lines. `Leader 4: 1 1 4` is a log.
-fn is_remark(line: &str) -> bool {
-    let words = split(line);
-    let begins_with_name = words.get(1).is_none_or(|word| word.starts_with(char::is_alphabetic));
-    words.first().is_some_and(|word| is_keyword(word)) && begins_with_name
-}
-
-/// Removes the words from the first `leader` or `down` on, and returns them.
-fn split_off_remarks<'a>(words: &mut Vec<&'a str>) -> Vec<&'a str> {
-    words.split_off(words.iter().position(|word| is_keyword(word)).unwrap_or(words.len()))
-}
-
-fn log(words: &[&str]) -> Result<Log> {
-    let entry = |word: &&str| if is_one_of(word, &EMPTY_SLOTS) { Ok(0) } else { term(word) };
-    let mut log = words.iter().map(entry).collect::<Result<Log>>()?;
-    log.truncate(log.iter().rposition(|term| *term > 0).map_or(0, |last| last + 1));
-    if log.len() > ENTRIES_MAX { mistake("too-many-entries", ENTRIES_MAX) } else { Ok(log) }
 }
