@@ -2,6 +2,7 @@
 //! worker; the rest change playback or page state.
 
 use std::rc::Rc;
+use std::time::Duration;
 
 use leptos::prelude::*;
 
@@ -23,6 +24,9 @@ use model::time::Time;
 use model::wire::{Counterexample, Part, Start, ToWorker};
 use scene::rulebook::home_rule::WrongChoice;
 use scene::rulebook::note::PAPER;
+
+/// How long a replaced run can be brought back. The offer covers other buttons meanwhile.
+const UNDO_OFFER: Duration = Duration::from_secs(10);
 
 impl Player {
     pub(super) fn register_action_handler(self: &Rc<Self>) {
@@ -164,6 +168,14 @@ impl Player {
             let file = TextFile { name: store.text("button.undo"), text: Some(before.file) };
             player.load_from(start, move |_| {
                 store.offer(store.text("setup.restarted"), "setup.undo", UiAction::OpenLongFile(file));
+                let offer = store.offer.get_untracked();
+                let withdraw = move || {
+                    let is_shown = store.notice.get_untracked() == Some(store.text("setup.restarted"));
+                    if is_shown && store.offer.get_untracked() == offer {
+                        store.notice.set(None);
+                    }
+                };
+                set_timeout(withdraw, UNDO_OFFER);
             });
         });
     }
