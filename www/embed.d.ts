@@ -12,7 +12,7 @@ export interface ConsensusPlaygroundElement extends HTMLElement {
   readonly frame: HTMLIFrameElement;
   readonly src: string;
   send(cmd: 'play' | 'pause' | 'step' | 'back' | 'reset' | 'state' | 'pictures', fields?: { ref?: string }): void;
-  send(cmd: 'seek', fields: { at: number; ref?: string }): void;
+  send(cmd: 'seek', fields: { at: number; force?: boolean; ref?: string }): void;
   send(cmd: 'press', fields: { press: number; ref?: string }): void;
   send(cmd: 'speed', fields: { value: number; ref?: string }): void;
   send(cmd: 'theme', fields: { value: string; ref?: string }): void;

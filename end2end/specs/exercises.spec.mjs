@@ -81,6 +81,28 @@ test('a seed gives an exercise, and checking it marks the mistakes', async ({ pa
   await expect(page).toHaveURL(/\?seed=\d+&question=safe$/);
 });
 
+test('own logs become a question, and an exercise opens with all answers', async ({ page }) => {
+  await page.goto('en/exercises/?logs=S1:+1+1/S2:+1+2/S3:+1+2');
+  await page.getByLabel('Ask as a question').selectOption('Who could win?');
+  await expect(page).toHaveURL(/&question=winners$/);
+  await page.reload();
+  for (const name of ['S2', 'S3']) await page.getByRole('checkbox', { name }).check();
+  await expect(verdict(page)).toBeEmpty();
+  await page.getByRole('button', { name: 'Check my answer' }).click();
+  await expect(verdict(page)).toHaveText('Right. S2, S3 could win.');
+
+  await page.goto('en/exercises/?seed=3');
+  const firstLog = await page.locator('#spoken li').first().textContent();
+  await page.getByRole('button', { name: 'Check logs' }).click();
+  await expect(verdict(page)).toContainText('Possible.');
+  await expect(page.locator('#spoken li').first()).toHaveText(firstLog);
+});
+
+test('a question slide shows the run of its logs', async ({ page }) => {
+  await page.goto(`en/sandbox/?${new URLSearchParams({ view: 'raft', logs: '#1: 1 1/#2: 1 2/#3: 1 2', ask: 'Who can win?' })}`);
+  await expect(page.locator('#premise .log .tile')).toHaveCount(6);
+});
+
 for (const path of ['en/exercises/?theme=light', 'ko/exercises/?theme=dark&seed=3']) {
   test(`${path} fits a phone, and axe finds nothing`, async ({ page }) => {
     await page.setViewportSize({ width: 320, height: 664 });

@@ -26,9 +26,9 @@ use std::sync::Arc;
 use leptos::prelude::*;
 
 use crate::browser::files::TextFile;
-use crate::browser::page_config;
 use crate::browser::session_state::SessionState;
 use crate::browser::worker::WorkerClient;
+use crate::browser::{page_config, solver};
 use crate::store::types::ChosenLine;
 use crate::store::types::QuestionStep;
 use crate::store::types::SharedRun;
@@ -113,13 +113,9 @@ impl Player {
         self.start.borrow().clone()
     }
 
-    /// Starts a new run from the same start. `then` is called with its first frame.
+    /// Starts a new run from the same start. `then` is called with its first frame. If its time is beyond
+    /// the limits, the run opens at its beginning.
     pub fn load(self: &Rc<Self>, then: impl FnOnce(&FrameReply) + 'static) {
-        self.send(ToWorker::Load(self.start()), then);
-    }
-
-    /// Like `load`, for a time from the URL. If it is too far away, the run opens at its beginning.
-    pub fn load_within_limits(self: &Rc<Self>, then: impl FnOnce(&FrameReply) + 'static) {
         let (player, store) = (Rc::clone(self), self.store);
         self.send(ToWorker::LoadWithinLimits(self.start()), move |done| {
             if done.refused.is_some() {
@@ -153,8 +149,7 @@ impl Player {
     /// Opens the history of the parameter `logs`: at its end, or at its beginning if a clicker steps through
     /// it.
     pub fn open_logs(self: &Rc<Self>, logs: &str, then: impl FnOnce(&FrameReply) + 'static) {
-        let request = ToWorker::OpenFile { text: format!("logs {}", logs.replace(['\n', '\r'], "/")) };
-        let (player, fallback) = (Rc::clone(self), Rc::clone(self));
+        let (player, opener, logs) = (Rc::clone(self), Rc::clone(self), logs.to_string());
         let opened = move |done: &FrameReply| {
             if step_slide::presses(player.store).is_none() {
                 return then(done);
@@ -163,7 +158,19 @@ impl Player {
             player.opened.borrow_mut().iter_mut().for_each(|run| run.at = Time::ZERO);
             player.send(ToWorker::Seek { at: Time::ZERO }, then);
         };
-        self.open_run(&request, opened, move |opened| fallback.load(opened));
+        wasm_bindgen_futures::spawn_local(async move {
+            match solver::history(logs).await {
+                Ok(text) => {
+                    let fallback = Rc::clone(&opener);
+                    opener
+                        .open_run(&ToWorker::OpenFile { text }, opened, move |opened| fallback.load(opened));
+                }
+                Err(why) => {
+                    opener.store.notice.set(Some(format!("{why} {}", opener.store.text("share.fresh-run"))));
+                    opener.load(opened);
+                }
+            }
+        });
     }
 
     /// Loads a counterexample and shows it beside the same run under the correct rules.

@@ -95,6 +95,16 @@ pub fn show(player: &Rc<Player>, step: QuestionStep, then: impl FnOnce() + 'stat
                 handle.play();
             }
         }),
+        (_, None)
+            if let Some(logs) = player.store().settings.with_value(|settings| settings.logs.clone()) =>
+        {
+            player.open_logs(&logs, move |_| {
+                then();
+                if step != QuestionStep::Question {
+                    handle.play();
+                }
+            });
+        }
         (_, None) => {
             let start = handle.store().settings.with_value(initial_start);
             player.load_from(start, move |_| {

@@ -117,6 +117,15 @@ fn a_script_stops_at_the_line_that_exceeds_a_limit() {
 }
 
 #[test]
+fn the_entries_that_restarts_read_count_against_the_limit() {
+    let round = "(buy client=Cheolsu item=magic-shield)\n(pass ms=100)\n".repeat(100);
+    let restarts = "(crash server=C)\n(restart server=C)\n".repeat(600);
+    let text =
+        format!("world servers=3\n(pass ms=5000)\n{round}{restarts}{}", "under quorum=one\n".repeat(100));
+    assert!(Script::read(&text).expect("a script").checked_run().is_err());
+}
+
+#[test]
 fn until_stops_waiting_at_a_limit() {
     let text =
         format!("world servers=9 election-ms=10\nuntil A role=down\n{}", "under quorum=one\n".repeat(100));

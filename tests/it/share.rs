@@ -154,6 +154,18 @@ fn a_file_beyond_twelve_hours_opens_only_on_request() {
 }
 
 #[test]
+fn presses_that_find_no_step_stay_within_the_limits() {
+    for commands in [vec![], vec![Timed { at: TIME_MAX, command: Command::CrashLeader }]] {
+        let options = vec![("election-ms".to_string(), 10)];
+        let mut world = World::start(Start { options, commands, ..Start::default() });
+        for _ in 0..3 {
+            world.ask(ToWorker::Step(model::frame::Stride::Term));
+        }
+        assert_eq!(world.frame().at, Time::from_ms(10_000));
+    }
+}
+
+#[test]
 fn a_time_beyond_the_limits_is_refused_before_it_is_simulated() {
     let start = Start { options: vec![("election-ms".to_string(), 10)], at: TIME_MAX, ..Start::default() };
     let mut driver = Driver::new();

@@ -2,13 +2,15 @@
 //! seconds, so both are extrapolated from the start of the run.
 
 use model::command::Timed;
+use model::host::presses::Presses;
 use model::time::{Span, Time};
 
 use crate::lesson::Setup;
 use crate::narration;
 use crate::observed_run::Run;
+use raft::Note;
 use simulation::share::{FILE_DURATION_MAX, FILE_EVENTS_MAX, FILE_LINES_MAX, SharedRun, Unreadable};
-use simulation::sim::{Cause, Sim, TraceEvent};
+use simulation::sim::{Cause, Detail, Sim, TraceEvent};
 
 /// Lines are extrapolated only after this many since the last command, so that the burst after a command is
 /// not taken for a steady rate.
@@ -19,6 +21,9 @@ const SETTLING: Span = Span::from_ms(10_000);
 
 /// A steady rate is extrapolated after this many events. So small a sample must promise twice the limit.
 const STEADY_SAMPLE: u64 = 25_000;
+
+/// A restart reads the whole log and applies it again. Each entry takes as long as this many events.
+const EVENTS_PER_RECOVERED_ENTRY: u64 = 4;
 
 /// Refuses a run that would take long to open. Commands after the opening time do not count, because
 /// they are simulated only when the user plays on.
@@ -44,6 +49,12 @@ pub(crate) fn is_within_limits(mut sim: Sim, mut commands: &[Timed], end: Time) 
     true
 }
 
+/// Whether a slide would exceed the limits if each of its presses took this much work.
+pub(crate) fn is_costly_press(events: u64, lines: usize) -> bool {
+    let presses = u64::from(Presses::COUNT_MAX);
+    events > FILE_EVENTS_MAX / presses || lines as u64 > FILE_LINES_MAX / presses
+}
+
 pub(crate) struct WorkLimit {
     events_max: u64,
     lines_max: u64,
@@ -52,6 +63,8 @@ pub(crate) struct WorkLimit {
     last_command: (Time, u64),
     /// The number of events since the last command has settled.
     steady_events: u64,
+    /// The entries that restarts have read from the disks.
+    recovered: u64,
 }
 
 impl WorkLimit {
@@ -63,6 +76,7 @@ impl WorkLimit {
             lines: 0,
             last_command: (Time::ZERO, 0),
             steady_events: 0,
+            recovered: 0,
         }
     }
 
@@ -73,6 +87,11 @@ impl WorkLimit {
         }
         self.steady_events += u64::from(event.at > self.last_command.0 + SETTLING);
         self.lines += u64::from(has_line);
+        for detail in &event.details {
+            if let Detail::Noted { note: Note::Recovers { snapshot, last }, .. } = detail {
+                self.recovered += last.0 - snapshot.0;
+            }
+        }
     }
 
     /// Whether the run will have too many lines or events by `next_command`, or too many events by `end`.
@@ -84,6 +103,7 @@ impl WorkLimit {
         let (events, (since, earlier)) = (sim.event_count(), self.last_command);
         let recent = self.lines - earlier;
         self.lines > self.lines_max
+            || events + EVENTS_PER_RECOVERED_ENTRY * self.recovered > self.events_max
             || (recent > LINES_SAMPLE && will_exceed(recent, self.lines_max - earlier, since, next_command))
             || (self.steady_events > STEADY_SAMPLE
                 && will_exceed(self.steady_events, 2 * self.events_max, since + SETTLING, next_command))

@@ -41,13 +41,17 @@ pub enum ExportFormat {
 
 pub fn print_as(form: ExportFormat, sources: &[String], has_limits: bool) -> Result<Outcome> {
     let words = english()?;
-    let timeline = |history: History, words: &Words| {
-        let marks = Diagram::mark_count(&history);
+    let check_size = |marks: usize| {
         if has_limits && form == ExportFormat::Svg && marks > PICTURE_MARKS_MAX {
-            let why =
-                format!("a picture holds {PICTURE_MARKS_MAX} events and messages, and this one has {marks}");
+            let why = format!(
+                "a picture holds {PICTURE_MARKS_MAX} events and messages, and this one has {marks} or more"
+            );
             return Err(past_limits(&sources[0], why));
         }
+        Ok(())
+    };
+    let timeline = |history: History, words: &Words| {
+        check_size(Diagram::mark_count(&history))?;
         picture_as(form, history, words).context("a recording can be printed as svg, mermaid or shiviz")
     };
     let shared = match read(sources, has_limits)? {
@@ -61,6 +65,7 @@ pub fn print_as(form: ExportFormat, sources: &[String], has_limits: bool) -> Res
             SharedRun { engine: ENGINE, start }
         }
         Source::Recording(mut recording) => {
+            check_size(recording.marks_min())?;
             let FromWorker::History(history) = recording.receive(ToWorker::History) else {
                 bail!("the recording has no history");
             };

@@ -95,6 +95,14 @@ pub fn read(sources: &[String], has_limits: bool) -> Result<Source> {
     let bytes = &files[0].bytes;
     let text = decode_text(&bytes[..bytes.len().min(share::FILE_BYTES_MAX)]);
     let is_script = script::is_script(&text);
+    // A title such as "logs from /var/log" begins like a script.
+    if is_script
+        && script::logs(&text).is_some()
+        && Script::read_solving(&text, &|_| Ok("world".to_string())).is_err()
+        && let Ok(recording) = open_recording(sources, &files)
+    {
+        return Ok(recording);
+    }
     if bytes.len() > share::FILE_BYTES_MAX {
         if !is_script && !text.starts_with("v4") {
             return open_recording(sources, &files);

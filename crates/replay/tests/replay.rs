@@ -382,3 +382,20 @@ fn a_picture_shows_unknown_roles_and_has_a_limit() {
     let (code, output) = draw(200_001);
     assert!(code == Some(2) && output.contains("a picture holds 200000"), "{output:.300}");
 }
+
+#[test]
+fn a_file_that_begins_with_the_word_logs_need_not_be_a_script() {
+    let share = share::save(&SharedRun { engine: ENGINE, start: Start::default() });
+    let link = format!("https://example.org/en/sandbox/?s={share}");
+    let etcd = r#"{"ts":"2026-03-01T10:00:01Z","msg":"8e9e05c52164694d became leader at term 2"}"#;
+    let file = format!("{}/begins-with-logs.txt", env!("CARGO_TARGET_TMPDIR"));
+    for (text, code, expected) in [
+        (format!("logs 1/3/26\n{etcd}"), 0, "8e9e05c5"),
+        (format!("logs of A/B diverge:\n{link}"), 0, "lesson sandbox"),
+        (format!("# {link}\nlogs 1 / 1 x / 1"), 2, "line 2: Row 2 of the logs: “x”"),
+    ] {
+        fs::write(&file, text).unwrap();
+        let (found, output) = replay(&[&file]);
+        assert!(found == Some(code) && output.contains(expected), "{output}");
+    }
+}

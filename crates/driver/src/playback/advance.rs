@@ -6,6 +6,7 @@ use model::time::{Span, Time};
 use model::wire::{FromWorker, ToWorker};
 
 use super::{Driver, KEY_MAX, STEP_MAX};
+use crate::limits;
 use crate::narration::episode::Episodes;
 
 /// How far the driver looks for the end of a sentence: this many heartbeat intervals, and this many events.
@@ -93,10 +94,15 @@ impl Driver {
         pauses
     }
 
-    /// Goes to the next step, or to where a game pauses if that comes first.
+    /// Goes to the next step, or to where a game pauses if that comes first. A costly search that has found
+    /// nothing is not continued, and a distant action is reached only within the limits of a run.
     pub(super) fn next_step(&mut self, stride: Stride) {
         if stride == Stride::Line {
             return self.next_line(STEP_MAX, |_| true);
+        }
+        let (events, lines) = (self.run.sim.event_count(), self.lines.len());
+        if self.dead_end == Some((events, stride)) {
+            return;
         }
         let is_step = |driver: &Driver| {
             let found =
@@ -104,7 +110,21 @@ impl Driver {
             driver.run.stops(stride, found.ok().map(|nth| &driver.lines[nth]))
         };
         let next_action = self.commands.get(self.run.commands_done).map_or(Time::ZERO, |timed| timed.at);
-        self.play_to(next_action.max(self.run.sim.now() + STEP_MAX), is_step);
+        let nearby = self.run.sim.now() + STEP_MAX;
+        let finds = |driver: &mut Driver, to| {
+            driver.play_to(to, is_step) || driver.run.sim.event_count() > events && is_step(driver)
+        };
+        if finds(self, nearby) {
+            return;
+        }
+        let is_too_far = next_action > nearby && !self.can_reach(next_action);
+        if next_action > nearby && !is_too_far && finds(self, next_action) {
+            return;
+        }
+        let now = self.run.sim.event_count();
+        if is_too_far || limits::is_costly_press(now - events, self.lines.len() - lines) {
+            self.dead_end = Some((now, stride));
+        }
     }
 
     /// Goes to the previous step. Within an episode, that is its previous line.

@@ -74,6 +74,8 @@ pub struct Driver {
     focus: Focus,
     /// The stride of the latest request that has moved the run.
     stride: Stride,
+    /// The event count at which the search for a step of this stride was given up.
+    dead_end: Option<(u64, Stride)>,
     /// Known only while the run plays on undisturbed.
     outlook: Option<Outlook>,
     /// Those of the same lesson's previous run.
@@ -122,6 +124,7 @@ impl Driver {
             hunt: None,
             focus: Focus::default(),
             stride: Stride::Raft,
+            dead_end: None,
             outlook: None,
             episodes_before: None,
             latency_causes: None,
@@ -183,12 +186,11 @@ impl Driver {
             }
             ToWorker::ContinueHunt => return self.continue_hunt(),
             ToWorker::Load(start) => {
-                let before = self.run.episodes.take().filter(|_| start.lesson == self.start.lesson);
-                *self = Driver { episodes_before: before, ..Driver::of(&start) };
+                self.restart(&start);
                 self.seek(start.at.max(self.opens_at));
             }
             ToWorker::LoadWithinLimits(start) => {
-                *self = Driver::of(&start);
+                self.restart(&start);
                 refused = self.seek_within_limits(start.at).err();
                 self.run_to(self.opens_at);
             }
@@ -219,6 +221,11 @@ impl Driver {
             ToWorker::State | ToWorker::Recorded { .. } => (),
         }
         FromWorker::Done(self.done(refused))
+    }
+
+    fn restart(&mut self, start: &Start) {
+        let before = self.run.episodes.take().filter(|_| start.lesson == self.start.lesson);
+        *self = Driver { episodes_before: before, ..Driver::of(start) };
     }
 
     /// Exports the run up to the playback position as a link, a file and a script.

@@ -77,10 +77,14 @@ impl Driver {
         self.run_to(at);
     }
 
-    /// Seeks, unless `at` is not simulated yet and getting there would exceed the limits of a run.
-    pub(super) fn seek_within_limits(&mut self, at: Time) -> Result<(), Refusal> {
+    /// Whether `at` is already simulated, or getting there stays within the limits of a run.
+    pub(super) fn can_reach(&self, at: Time) -> bool {
         let pending = &self.commands[self.run.commands_done..];
-        if at > self.end && !limits::is_within_limits(self.run.sim.clone(), pending, at) {
+        at <= self.end || limits::is_within_limits(self.run.sim.clone(), pending, at)
+    }
+
+    pub(super) fn seek_within_limits(&mut self, at: Time) -> Result<(), Refusal> {
+        if !self.can_reach(at) {
             return Err(Refusal::TooLong);
         }
         self.seek(at);

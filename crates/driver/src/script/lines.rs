@@ -59,9 +59,9 @@ impl Line {
         self.text.split_whitespace().next().unwrap_or_default()
     }
 
-    /// The rest of a `logs` line. A note that begins with this word and holds a link is no such line.
+    /// The rest of a `logs` line.
     pub fn logs(&self) -> Option<&str> {
-        self.text.strip_prefix("logs ").filter(|logs| !logs.contains("s=") && !logs.contains("s%3D"))
+        self.text.strip_prefix("logs ")
     }
 
     fn arguments(&self) -> impl Iterator<Item = &str> {

@@ -25,7 +25,7 @@ use crate::limits::WorkLimit;
 use crate::observed_run::COMMANDS_MAX;
 use lines::Line;
 use player::Player;
-use simulation::share::{FILE_DURATION_MAX, Unreadable};
+use simulation::share::{self, FILE_DURATION_MAX, Unreadable};
 use step::ScriptStep;
 
 pub use write::write;
@@ -230,10 +230,19 @@ impl Script {
 }
 
 /// Whether a text is a script, meaning that its first non-comment line is `world` followed only by
-/// `name=value` pairs, or a `logs` line.
+/// `name=value` pairs, or a `logs` line. A note about a link may also begin with "logs", but a script has links
+/// only in its comments.
 pub fn is_script(text: &str) -> bool {
+    let has_link = || {
+        let lines = text
+            .trim_start_matches('\u{feff}')
+            .split(['\n', '\r'])
+            .filter(|line| !line.trim_start().starts_with('#'));
+        let lines: Vec<&str> = lines.filter_map(|line| line.split(" # ").next()).collect();
+        lines.iter().any(|line| line.contains("s=v")) || share::open(&lines.join("\n")).is_ok()
+    };
     first_line(text).is_some_and(|line| {
-        line.name() == "world" && line.subject().next().is_none() || line.logs().is_some()
+        line.name() == "world" && line.subject().next().is_none() || line.logs().is_some() && !has_link()
     })
 }
 

@@ -49,6 +49,8 @@ pub enum Request {
     /// Goes to the state after everything due at `at`.
     Seek {
         at: Time,
+        /// Lifts the limits on events and lines.
+        force: bool,
     },
     /// Sets the simulated seconds per second, one of [`SPEEDS`].
     Speed {
@@ -112,7 +114,10 @@ fn request(message: &Fields) -> Result<Request, String> {
         "reset" => Request::Reset,
         "state" => Request::State,
         "seek" => match message.get::<u32>("at")? {
-            ms if ms <= AT_MS_MAX => Request::Seek { at: Time::from_ms(ms.into()) },
+            ms if ms <= AT_MS_MAX => Request::Seek {
+                at: Time::from_ms(ms.into()),
+                force: message.get::<Option<bool>>("force")?.unwrap_or(false),
+            },
             _ => return Err(format!("a run has at most {AT_MS_MAX} ms")),
         },
         "speed" => match message.get::<f64>("value")? {
@@ -188,7 +193,8 @@ mod tests {
             (r#""back""#, Request::Back),
             (r#""reset""#, Request::Reset),
             (r#""state""#, Request::State),
-            (r#""seek","at":1500"#, Request::Seek { at: Time::from_ms(1500) }),
+            (r#""seek","at":1500"#, Request::Seek { at: Time::from_ms(1500), force: false }),
+            (r#""seek","at":0,"force":true"#, Request::Seek { at: Time::ZERO, force: true }),
             (r#""speed","value":0.25"#, Request::Speed { value: 0.25 }),
             (r#""press","press":3"#, Request::Press(3)),
             (r#""speed","value":4"#, Request::Speed { value: 4.0 }),

@@ -26,6 +26,18 @@ pub fn history(run: &Run) -> History {
     recorder.finish()
 }
 
+/// Counts the lines, and the messages that are no heartbeats, without building the history.
+pub fn marks_min(run: &Run) -> usize {
+    let is_shown = |member| run.shown_servers.id(member).is_some();
+    let marks = |(nth, event): (usize, &Event)| {
+        let sent = event.message.filter(|_| matches!(event.kind, Kind::Sends));
+        let is_drawn = sent
+            .is_some_and(|sent| sent.to != event.server && is_shown(sent.to) && !sent.kind.is_heartbeat());
+        usize::from(run.changes[nth].is_some()) + usize::from(is_drawn)
+    };
+    run.events.iter().enumerate().filter(|(_, event)| is_shown(event.server)).map(marks).sum()
+}
+
 struct Recorder<'a> {
     run: &'a Run,
     history: History,
