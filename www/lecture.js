@@ -63,7 +63,7 @@
 
   /** @param {unknown} item */
   function isOwnSlide(item) {
-    return typeof item === 'string' && /^\d+\.[\w-]+\.\w+\.\.[\w-]+(\.[^.,]*){0,3}$/.test(item);
+    return typeof item === 'string' && /^\d+\.[\w-]+(\.[^,]*)?$/.test(item);
   }
 
   /** @returns {{ item: string, title: string }[]} */
@@ -81,12 +81,12 @@
     const item = query.get('slide');
     if (!isOwnSlide(item) || ownSlides().some(slide => slide.item === item)) return;
     write(LECTURE, [...storedLecture(), item]);
-    write(OWN_SLIDES, [...ownSlides(), { item, title: query.get('title') ?? '' }]);
+    write(OWN_SLIDES, [...read(OWN_SLIDES) ?? [], { item, title: query.get('title') ?? '' }]);
   }
 
   /** @param {string} id */
   function removeOwnSlide(id) {
-    write(OWN_SLIDES, ownSlides().filter(({ item }) => item !== id));
+    write(OWN_SLIDES, (read(OWN_SLIDES) ?? []).filter(slide => slide?.item !== id));
     write(LECTURE, without(id));
     // A reload must not add it again.
     const url = new URL(location.href);
@@ -106,9 +106,10 @@
    * @param {{ item: string, title: string }} slide
    */
   function ownCard({ item, title: name }) {
-    const [presses, s, stride, , panels, stops, title, point] =
+    const [presses, s, stride, topic, panels, stops, title, point] =
       item.split('.').map(part => part.replace(/~([012])/g, (_, nth) => '~.,'[nth]));
-    const values = Object.entries({ panels, presses, stride, stops, title, point, s }).filter(([, value]) => value);
+    const values = Object.entries({ panels, [stride ? 'presses' : 'steps']: presses, stride, topic, stops, title, point, s })
+      .filter(([, value]) => value);
     const card = Object.assign(copyOf('#own-slide'), { id: item });
     card.dataset.presses = presses;
     find('.about', card).textContent = find('.about', card).dataset.says?.replace('{count}', presses) ?? '';

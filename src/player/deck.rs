@@ -9,8 +9,8 @@ use crate::store::Store;
 use model::host::presses::Presses;
 use model::host::slide::{DeckSlide, Slide};
 
-/// The next or the previous slide.
-pub fn adjacent_slide(store: Store, is_forward: bool) -> Option<DeckSlide> {
+/// The next or the previous slide, with its position in the deck.
+pub fn adjacent_slide(store: Store, is_forward: bool) -> Option<(usize, DeckSlide)> {
     let here = match step_slide::presses(store)
         .and(store.settings.with_value(|settings| settings.presses.clone()))
     {
@@ -21,19 +21,26 @@ pub fn adjacent_slide(store: Store, is_forward: bool) -> Option<DeckSlide> {
         }),
         None => DeckSlide::Question(store.settings.with_value(|settings| settings.lesson)?),
     };
-    store.settings.with_value(|settings| adjacent(&settings.deck, &here, is_forward))
+    let deck = &store.settings.read_value().deck;
+    // A slide can occur twice, so each turn leaves the position in the URL.
+    let given = current_url()?.search_params().get("position").and_then(|nth| nth.parse::<usize>().ok());
+    let position =
+        given.filter(|nth| deck.get(*nth) == Some(&here)).or(deck.iter().position(|it| *it == here))?;
+    adjacent(deck, position, is_forward)
 }
 
-/// The item after or before `here`.
-pub fn adjacent<T: Clone + PartialEq>(all: &[T], here: &T, is_forward: bool) -> Option<T> {
-    let here = all.iter().position(|item| item == here)?;
-    let there = if is_forward { here.checked_add(1) } else { here.checked_sub(1) };
-    all.get(there?).cloned()
+/// The item after or before a position, with its own position.
+pub fn adjacent<T: Clone>(all: &[T], position: usize, is_forward: bool) -> Option<(usize, T)> {
+    let there = position.checked_add_signed(if is_forward { 1 } else { -1 })?;
+    Some((there, all.get(there)?.clone()))
 }
 
 /// Opens the next slide at its beginning, or the previous one at its end. Returns false if there is none.
 pub fn turn(store: Store, is_forward: bool) -> bool {
-    let url = adjacent_slide(store, is_forward).and_then(|slide| url_of(store, &slide, is_forward));
+    let url = adjacent_slide(store, is_forward).and_then(|(position, slide)| {
+        url_of(store, &slide, is_forward)
+            .inspect(|url| url.search_params().set("position", &position.to_string()))
+    });
     url.is_some_and(|url| window().location().assign(&url.href()).is_ok())
 }
 

@@ -177,9 +177,8 @@ pub fn steps() -> Vec<QuestionStep> {
 /// Goes to the next or the previous step. Returns false if there is none.
 pub fn navigate(store: Store, is_forward: bool) -> bool {
     let Some(here) = store.slide_step.get_untracked() else { return false };
-    let here = if steps().contains(&here) { here } else { QuestionStep::Question };
-    let there = deck::adjacent(&steps(), &here, is_forward);
-    there.inspect(|step| store.dispatch(UiAction::GoToSlideStep(*step))).is_some()
+    let there = deck::adjacent(&steps(), steps().iter().position(|it| *it == here).unwrap_or(0), is_forward);
+    there.inspect(|(_, step)| store.dispatch(UiAction::GoToSlideStep(*step))).is_some()
 }
 
 /// The button below the game that goes to the answer.

@@ -1,11 +1,12 @@
 //! The words of a slide at each press.
 
-use model::frame::{Frame, HeadlineKind};
+use model::frame::{Frame, HeadlineKind, Stride};
 use model::host::presses::Presses;
-use model::words::Words;
+use model::words::{Words, plain};
 
 use super::explanation::{Reason, RuleLine, rule_line};
 use super::headline::{headline, of_line};
+use super::labels::args;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Caption {
@@ -54,6 +55,24 @@ impl Caption {
             caption.line.reasons.truncate(1);
             caption.line.reasons.push(Reason { parts: vec![(remark, true)], is_skipped: false });
         }
+        if presses.stride == Stride::Term && caption.is_step && press > 0 {
+            let position = args([("nth", plain(press)), ("count", plain(presses.count))]);
+            let details = copies(frame, words).into_iter().chain([words.fill("raft.position", &position)]);
+            caption.line.reasons =
+                details.map(|text| Reason { parts: vec![(text, false)], is_skipped: false }).collect();
+        }
         caption
     }
+}
+
+/// At the end of a term, names the servers that have the most of its winner's log.
+fn copies(frame: &Frame, words: &Words) -> Option<String> {
+    let id = frame.step.as_ref()?.line.server?;
+    let winner = frame.servers.iter().find(|server| server.id == id)?;
+    winner.log.iter().rev().find_map(|entry| {
+        let holders = frame.servers.iter().filter(|it| it.id != id && it.entry(entry.index) == Some(entry));
+        let holders = holders.map(|it| it.id.to_string()).collect::<Vec<_>>().join(", ");
+        let values = args([("entry", plain(entry.index)), ("holders", plain(&holders))]);
+        (!holders.is_empty()).then(|| words.fill("raft.copied", &values))
+    })
 }
