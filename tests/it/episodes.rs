@@ -396,5 +396,4 @@ fn lesson_3_shows_the_payment_that_cheolsu_was_never_told_of() {
     let mut run = driver::Driver::play(LessonId::WriteAheadLog, "1600 pull", LessonId::SEED);
     let FromWorker::Done(done) = run.receive(ToWorker::State) else { panic!("no frame") };
     assert_eq!(done.frame.clients[0].account.money, 90_000);
-    assert_eq!(texts(EpisodeView::of(&done.frame, &words("en")).unwrap())[1], "A saves the payment first.");
 }

@@ -25,6 +25,8 @@ pub struct Strip {
     cache_at: Option<Point>,
     /// The home page names the parts elsewhere, and enlarges a hit.
     is_on_home: bool,
+    /// The messages of the ring's top server pass below its strip.
+    is_at_top: bool,
     /// The number of the newest request in the reply cache.
     pub receipt: Option<u64>,
     /// True if the server has just answered from its reply cache.
@@ -93,6 +95,7 @@ pub(super) fn strips(frame: &Frame, layout: &Layout) -> Vec<Strip> {
             log_at: Point::new(log_left + STRIP_STEP / 2.0, y),
             cache_at: episode.is_none_or(|episode| episode.has_named_cache).then_some(cache_at),
             is_on_home: episode.is_some(),
+            is_at_top: layout.strips.iter().all(|(_, other)| other.top >= area.top),
             receipt: hit.or(newest.map(|saved| saved.number)),
             is_hit: hit.is_some(),
             purchases,
@@ -122,9 +125,10 @@ fn paint_one(strip: &Strip, words: &Words) -> Shape {
     let cache = strip.cache_at.map(|at| {
         let cache = receipt(strip.receipt.and_then(request_number), strip.is_hit);
         if strip.is_on_home && strip.is_hit {
-            // The name is wider than the receipt, so it reaches under the log.
+            // The name is wider than the receipt, so it reaches towards the log.
             let x = (strip.log_at.x - at.x) / 3.0;
-            let name = Label::new(words.text("strip.reply-cache"), x, 15.0 * HIT_SCALE + 11.0).bold();
+            let y = (15.0 * HIT_SCALE + 11.0) * if strip.is_at_top { -1.0 } else { 1.0 };
+            let name = Label::new(words.text("strip.reply-cache"), x, y).bold();
             let enlarged = group("enlarged", vec![cache]).with("transform", format!("scale({HIT_SCALE})"));
             return group("", vec![enlarged, name.shape()]).at(at);
         }

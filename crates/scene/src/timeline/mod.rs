@@ -37,9 +37,10 @@ pub const HEADER_WIDTH: f64 = HEADER_LENGTH - 12.0;
 const LANE: f64 = 42.0;
 const NARROW_LANE: f64 = 46.0;
 
-/// Lanes move closer, but no closer than this, to fit into the room that a laptop or a phone has for them.
-const LANE_MIN: f64 = 30.0;
-const LANES_ROOM: f64 = 340.0;
+/// Lanes move closer to fit into the room that a laptop or a phone has for them, but no closer than `LANE_MIN`.
+const ROOM: f64 = 410.0;
+const NARROW_ROOM: f64 = 360.0;
+const LANE_MIN: f64 = 32.0;
 
 /// The laid-out timeline. Construction scans the whole run once, so that drawing a part of it is cheap.
 #[derive(Clone, Debug, PartialEq)]
@@ -96,8 +97,8 @@ impl Diagram {
     }
 
     fn lane_width(&self) -> f64 {
-        let widest = if self.is_vertical { NARROW_LANE } else { LANE };
-        (LANES_ROOM / self.timeline.lanes.len() as f64).floor().clamp(LANE_MIN, widest)
+        let (widest, room) = if self.is_vertical { (NARROW_LANE, NARROW_ROOM) } else { (LANE, ROOM) };
+        (room / self.timeline.lanes.len() as f64).floor().clamp(LANE_MIN, widest)
     }
 
     /// Splits a lane into bands. A band is related to the selected step if it is in that step's causal
