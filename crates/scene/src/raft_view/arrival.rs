@@ -1,6 +1,6 @@
 //! The arrow and the name of the message that the current step tells of.
 
-use model::frame::{Arrival, ChangeKind, MessageKind, Step};
+use model::frame::{Arrival, ChangeKind, EventKind, MessageKind, Step};
 use model::ids::Endpoint;
 
 use super::canvas::Canvas;
@@ -83,6 +83,8 @@ fn named_message(step: &Step) -> Option<Arrival> {
         "campaigns" | "leads" | "commits-entry" | "commits-entries" | "adds-member" | "answers-read" => {
             return None;
         }
+        // A split vote, or a violation.
+        "" if step.line.kind == EventKind::CountsVote || step.line.kind == EventKind::Leads => return None,
         _ => return Some(arrival),
     };
     Some(Arrival { kind, is_refusal, from: arrival.to, to: arrival.from, ..arrival })
@@ -111,6 +113,7 @@ fn name(canvas: &Canvas, Arrival { kind, from, to, is_refusal, .. }: Arrival) ->
         {
             entries
         }
+        (MessageKind::Snapshot, _) if !canvas.layout.panels.ring => canvas.text("snapshot"),
         _ => rpc_name(kind, true, canvas.words),
     })
 }

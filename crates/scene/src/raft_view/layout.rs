@@ -85,7 +85,7 @@ impl RaftLayout {
 
         let room = area.height - around_rows;
         let (pitch, gap, spare) = match room / count {
-            pitch if pitch >= PITCH_WITH_NOTES => (pitch.min(PITCHES.1), LINE + 3.0, 0.0),
+            pitch if pitch >= PITCH_WITH_NOTES => (pitch.min(PITCHES.1), LINE + 7.0, 0.0),
             _ => ((room - LINE) / count, 5.0, LINE),
         };
         let (tile_height, height) = ((pitch - gap).floor(), pitch * count + spare);

@@ -34,7 +34,7 @@ pub fn highlights(canvas: &Canvas) -> Vec<Shape> {
         let is_acting = acting.or(canvas.focus.selected) == Some(server.id);
         let has_note = canvas.notes.iter().any(|(row, _)| *row == server.id);
         let top = canvas.row_y(server.id) - layout.tile_height / 2.0 - 3.0;
-        let height = layout.tile_height + 3.0 + if has_note { LINE } else { 3.0 };
+        let height = layout.tile_height + 3.0 + if has_note { LINE + 2.5 } else { 3.0 };
         let width = layout.rows.width + if layout.panels.caches { 3.0 } else { 0.0 };
         let class = if is_acting { "acting" } else { "annotated" };
         (is_acting || has_note).then(|| rectangle(class, Rect { top, width, height, ..layout.rows }, 10.0))

@@ -94,7 +94,11 @@ fn variables(canvas: &Canvas, server: &Server) -> Vec<(String, f64)> {
 }
 
 fn voted_for(canvas: &Canvas, server: &Server) -> String {
-    format!("votedFor {}", server.voted_for.map_or_else(|| canvas.text("none"), |id| id.to_string()))
+    format!(
+        "{}: votedFor {}",
+        server.id,
+        server.voted_for.map_or_else(|| canvas.text("none"), |id| id.to_string())
+    )
 }
 
 /// Centres each text on its position, as far as the ends of the line and the text before it allow.
@@ -128,7 +132,7 @@ fn replaced_entries(canvas: &Canvas, server: &Server) -> Vec<Note> {
         removed(canvas, server).filter(|entry| entry.index <= server.last_index).map(note).collect();
     let Some(first) = notes.first() else { return notes };
     let mut word = Note { text: canvas.text("removed"), x: 0.0, kind: Kind::Removal };
-    word.x = first.x - canvas.columns.step / 2.0 - word.half_width();
+    word.x = first.x - GAP - word.half_width();
     notes.extend((word.x - word.half_width() >= canvas.layout.rows.left).then_some(word));
     notes
 }
@@ -143,7 +147,7 @@ pub fn draw(canvas: &Canvas) -> Vec<Shape> {
     if !canvas.layout.panels.has_rows() {
         // The ring alone has no rows, so a cited vote stands in its lower corner.
         let voter = canvas.acting().filter(|server| canvas.is_cited(Pin::VotedFor(server.id)));
-        let text = voter.map(|server| format!("{}: {}", server.id, voted_for(canvas, server)));
+        let text = voter.map(|server| voted_for(canvas, server));
         let x = (stage.middle.x + 320.0).min(stage.width - 2.0);
         return Vec::from_iter(
             text.map(|text| {
@@ -153,7 +157,7 @@ pub fn draw(canvas: &Canvas) -> Vec<Shape> {
     }
     let mut shapes = Vec::new();
     for (id, notes) in &canvas.notes {
-        let y = canvas.row_y(*id) + (canvas.layout.tile_height + LINE) / 2.0;
+        let y = canvas.row_y(*id) + (canvas.layout.tile_height + LINE) / 2.0 + 2.5;
         shapes.extend(notes.iter().map(|note| match note.kind {
             Kind::Variable => Label::new(&note.text, note.x, y).bold().shape(),
             Kind::Struck => struck(&note.text, Point::new(note.x, y)),
