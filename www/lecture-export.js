@@ -35,6 +35,14 @@
     bar().hidden = true;
   });
 
+  // The browser's own command would print before the slides are drawn.
+  addEventListener('keydown', event => {
+    const button = document.querySelector('.lecture.ready [data-export=print]');
+    if (event.code !== 'KeyP' || !(event.ctrlKey || event.metaKey) || event.shiftKey || !(button instanceof HTMLElement)) return;
+    event.preventDefault();
+    button.click();
+  });
+
   /** @param {HTMLElement} card */
   const itemOf = card => card.querySelector('input')?.value ?? '';
 

@@ -79,19 +79,17 @@
   function addSlideFromUrl() {
     const query = new URLSearchParams(location.search);
     const item = query.get('slide');
-    if (!isOwnSlide(item) || ownSlides().some(slide => slide.item === item)) return;
-    write(LECTURE, [...storedLecture(), item]);
-    write(OWN_SLIDES, [...read(OWN_SLIDES) ?? [], { item, title: query.get('title') ?? '' }]);
+    if (!isOwnSlide(item)) return;
+    write(LECTURE, [...new Set([...storedLecture(), item])]);
+    if (ownSlides().every(slide => slide.item !== item)) {
+      write(OWN_SLIDES, [...read(OWN_SLIDES) ?? [], { item, title: query.get('title') ?? '' }]);
+    }
   }
 
   /** @param {string} id */
   function removeOwnSlide(id) {
     write(OWN_SLIDES, (read(OWN_SLIDES) ?? []).filter(slide => slide?.item !== id));
-    write(LECTURE, without(id));
-    // A reload must not add it again.
-    const url = new URL(location.href);
-    ['slide', 'title'].forEach(name => url.searchParams.delete(name));
-    history.replaceState(null, '', url);
+    change(without(id));
     restore();
   }
 
@@ -138,6 +136,10 @@
   function change(ids) {
     lecture = ids;
     write(LECTURE, ids);
+    // A reload must not add the slide in the URL again.
+    const url = new URL(location.href);
+    if (!ids.includes(url.searchParams.get('slide') ?? '')) ['slide', 'title'].forEach(name => url.searchParams.delete(name));
+    history.replaceState(null, '', url);
     show();
   }
 
@@ -154,7 +156,7 @@
     }));
     const slides = cards.filter(card => card.closest('.steps')).length;
     const minutes = cards.reduce((sum, card) => sum + Number(card.dataset.minutes), 0);
-    const says = find('.lecture output');
+    const says = find('.lecture summary b');
     says.textContent = Object.entries({ slides, questions: cards.length - slides, minutes })
       .filter(([, count]) => count).map(([name, count]) => says.dataset[name]?.replace(/\{\w+}/, String(count))).join(' · ');
     find('.lecture').classList.toggle('ready', cards.length > 0);

@@ -10,7 +10,7 @@ use wasm_bindgen::JsCast;
 use super::buttons;
 use crate::browser::page_config::capabilities;
 use crate::browser::toggle_full_screen;
-use crate::player::{clicker, step_slide};
+use crate::player::step_slide;
 use crate::store::{Store, UiAction};
 use crate::widgets::focus::focus_server;
 use model::frame::Frame;
@@ -108,7 +108,7 @@ fn plain_shortcut(store: Store, key: &str) -> Shortcut {
     let action = move |action: UiAction| dispatching(store, action);
     match key {
         " " => action(play_pause_action(store)),
-        "ArrowRight" | "ArrowLeft" if clicker::takes_arrows(store) => None,
+        "ArrowRight" | "ArrowLeft" if step_slide::presses(store).is_some() => None,
         "ArrowRight" => action(UiAction::Step),
         "ArrowLeft" => action(UiAction::Back),
         "PageDown" if takes_page_keys(store) => action(UiAction::Step),

@@ -2,6 +2,7 @@
 //! worker; the rest change playback or page state.
 
 use std::rc::Rc;
+use std::sync::Arc;
 use std::time::Duration;
 
 use leptos::prelude::*;
@@ -10,7 +11,7 @@ use super::Player;
 use super::{question_slide, step_slide};
 use crate::browser::files::TextFile;
 use crate::browser::history::push_run_entry;
-use crate::browser::page_config::{capabilities, set_attribute, show_run};
+use crate::browser::page_config::{attribute, capabilities, set_attribute, show_run};
 use crate::browser::session_state::{self, SessionState};
 use crate::browser::{fresh_seed, shared_run};
 use crate::store::UiAction;
@@ -123,13 +124,7 @@ impl Player {
             UiAction::ShowView(view) => self.show_view(view),
             UiAction::GoToSlideStep(step) => question_slide::show(self, step, || ()),
             UiAction::Share(tab) => self.open_share_dialog(tab),
-            UiAction::ListSlideSteps(file) => {
-                let steps = self.store.slide_steps;
-                let stride = super::step_slide::stride_of_new_slide(self.store);
-                self.simulation.slide_steps(file, self.opened_at.get(), stride, move |listed| {
-                    steps.set(Some(listed.into()))
-                });
-            }
+            UiAction::ListSlideSteps(file) => self.list_slide_steps(file),
             UiAction::ShareCounterexample(counterexample) => {
                 let store = self.store;
                 store.plays_after_share.set(false);
@@ -142,6 +137,26 @@ impl Player {
             UiAction::OpenLongFile(file) => self.open_file(file, false),
             UiAction::Command(command) => self.send_command(ToWorker::Press(vec![command])),
             UiAction::Commands(commands) => self.send_command(ToWorker::Press(commands)),
+        }
+    }
+
+    /// A counterexample is listed whole, however far it has played.
+    fn list_slide_steps(self: &Rc<Self>, file: String) {
+        let (player, store) = (Rc::clone(self), self.store);
+        let list = move |file| {
+            let show = move |listed| store.slide_steps.set(Some(Arc::new(listed)));
+            player.simulation.slide_steps(
+                file,
+                player.opened_at.get(),
+                step_slide::stride_of_new_slide(store),
+                show,
+            );
+        };
+        match store.counterexample.get_untracked().filter(|_| attribute("data-view").is_some()) {
+            Some(found) => {
+                self.simulation.share(&ToWorker::ShareCounterexample(found), move |it| list(it.file))
+            }
+            None => list(file),
         }
     }
 

@@ -31,8 +31,8 @@ pub fn listen(player: &Rc<Player>) {
     });
 }
 
-/// Whether Left and Right belong to the clicker. Outside a deck, a question's game steps with them.
-pub fn takes_arrows(store: Store) -> bool {
+/// Whether Left and Right belong to the clicker, where no shortcut has taken them.
+fn takes_arrows(store: Store) -> bool {
     let is_asking = |step| step == QuestionStep::Question || store.is_in_deck.get_value();
     step_slide::presses(store).is_some() || store.slide_step.get_untracked().is_some_and(is_asking)
 }

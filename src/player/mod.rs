@@ -61,6 +61,8 @@ pub struct Player {
     start: RefCell<Start>,
     /// The newest run from a link or a file, with its commands.
     opened: RefCell<Option<Start>>,
+    /// Another run has replaced the one in the URL, so a slide's own words no longer apply.
+    is_replaced: Cell<bool>,
     /// The user's own run in saved-file format, kept while the home page shows a counterexample.
     own_run: RefCell<Option<String>>,
     /// The simulated time at which the run was opened.
@@ -88,6 +90,7 @@ impl Player {
             stepping: Stepping::default(),
             start: RefCell::new(start),
             opened: RefCell::default(),
+            is_replaced: Cell::default(),
             own_run: RefCell::default(),
             opened_at: Cell::default(),
             event_count: Cell::default(),
@@ -265,6 +268,8 @@ impl Player {
         page_config::set_page_kind(start.lesson);
         self.store.lesson.set(start.lesson);
         self.start.replace(start);
+        self.opened.take();
+        self.is_replaced.set(true);
     }
 
     fn adopt_opened(&self, run: Start) {

@@ -46,6 +46,7 @@ pub fn request(start: Start, presses: &Presses, press: u16) -> ToWorker {
 pub fn install(player: &Rc<Player>) {
     let store = player.store();
     let Some(presses) = presses(store) else { return };
+    player.is_replaced.set(false);
     player.show_caption(&presses, 0);
     let settings = store.settings.get_value();
     if settings.saves_pictures {
@@ -106,14 +107,20 @@ impl Player {
     fn show_caption(&self, presses: &Presses, press: u16) {
         let (frame, words) = (self.store.frame.read_untracked(), self.store.words.read_value());
         let frame = frame.as_ref().filter(|_| !self.is_playing());
-        self.store.slide_caption.set(frame.map(|frame| Caption::of_press(presses, press, frame, &words)));
+        self.store.slide_caption.set(frame.map(|frame| match self.is_replaced.get() {
+            true => Caption::of_frame(frame, &words),
+            false => Caption::of_press(presses, press, frame, &words),
+        }));
     }
 
     /// Goes to the first picture of the run in the URL, even if another run has been opened since.
     pub(super) fn reopen_slide(self: &Rc<Self>) {
         let player = Rc::clone(self);
         match shared_run() {
-            Some(share) => self.open(share, move |_| player.show_press(0, |_| ())),
+            Some(share) => self.open(share, move |_| {
+                player.is_replaced.set(false);
+                player.show_press(0, |_| ());
+            }),
             None => self.show_press(0, |_| ()),
         }
     }

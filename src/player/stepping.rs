@@ -67,7 +67,7 @@ impl Player {
         // A slide keeps its words, because those of the steps that it skips would pass too quickly to be read.
         let mut caption = self.store.slide_caption.get_untracked().map(|it| Caption { is_step: false, ..it });
         if step_slide::stride(self.store) == Stride::Term {
-            caption = Some(Caption::plain(self.store.text("raft.next-term"), String::new()));
+            caption = caption.map(|_| Caption::plain(self.store.text("raft.next-term"), String::new()));
             duration_ms = Some(TERM_MS);
         }
         self.store.slide_caption.set(caption);

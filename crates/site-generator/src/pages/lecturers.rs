@@ -154,7 +154,7 @@ fn lecture_bar(words: &Words) -> Markup {
             div.chosen {
                 details {
                     summary {
-                        output data-slides=(words.text("step-by-step.chosen")) data-questions=(text("chosen"))
+                        b aria-live="polite" data-slides=(words.text("step-by-step.chosen")) data-questions=(text("chosen"))
                             data-minutes=(text("minutes")) {}
                     }
                     ol {}
