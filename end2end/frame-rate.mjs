@@ -1,7 +1,7 @@
 // Compares the frame rates of the Story view and the Raft view on a slow phone, whose processor is slowed four times.
 // Each visit shows the home page's first purchase, a crash of the leader and the election.
 //
-//   cargo xtask dist && node end2end/frame-rate.mjs
+//   cargo xtask dist && node end2end/frame-rate.mjs [URL of another release's site …]
 import { chromium } from '@playwright/test';
 import { SITE } from './support/addresses.mjs';
 import { serve } from './support/serve.mjs';
@@ -13,22 +13,22 @@ const stop = await serve();
 const browser = await chromium.launch({ executablePath: process.env.CHROME });
 try {
   /** @type {Record<string, number[]>} */
-  const rates = { ring: [], raft: [] };
-  // Alternate, so that a busy minute affects both views.
+  const rates = Object.fromEntries(['', '?view=raft'].flatMap(view => [SITE, ...process.argv.slice(2)].map(site => [`${site}en/${view}`, []])));
+  // Alternate, so that a busy minute affects all of them.
   for (let nth = 0; nth < VISITS; nth++) {
-    for (const [view, ofView] of Object.entries(rates)) ofView.push(await visit(view));
+    for (const [url, ofUrl] of Object.entries(rates)) ofUrl.push(await visit(url));
   }
-  for (const [view, ofView] of Object.entries(rates)) console.log(`view=${view}: ${ofView.join(', ')} frames per second`);
+  for (const [url, ofUrl] of Object.entries(rates)) console.log(`${url}: ${ofUrl.join(', ')} frames per second`);
 } finally {
   await browser.close();
   stop();
 }
 
-/** @param {string} view */
-async function visit(view) {
+/** @param {string} url */
+async function visit(url) {
   const page = await browser.newPage({ viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true });
-  await page.goto(`${SITE}en/?view=${view}`);
-  await page.locator('.packet:visible').first().waitFor();
+  await page.goto(url);
+  await page.locator('html[data-ready]').waitFor();
   await page.waitForLoadState('networkidle');
   const devtools = await page.context().newCDPSession(page);
   await devtools.send('Emulation.setCPUThrottlingRate', { rate: 4 });

@@ -14,6 +14,7 @@ import { Builder, Key } from 'selenium-webdriver';
 import { HOSTS, PORT, SITE } from './support/addresses.mjs';
 import { ANSWERS } from './support/answers.mjs';
 import { serve } from './support/serve.mjs';
+import { copyCode, deckWith, shownInDeck } from './support/slides.mjs';
 
 const DRIVER = PORT + 1;
 const DIST = fileURLToPath(new URL('../dist/', import.meta.url));
@@ -58,7 +59,26 @@ const CHECKS = {
     await press('Retry request');
     await until('a cache hit', () => document.querySelector('.cache.hit'));
     await press('Pause');
-    await until('the rule line', () => document.querySelector('.rule-line'));
+    await until('the rule line', () => document.querySelector('.reasons'));
+  },
+  'slides: a deck on another origin counts the presses, also after a click': async () => {
+    await browser.get(`${SITE}en/lecturers/`);
+    await browser.get(deckWith(await browser.executeScript(copyCode, ['election'])));
+    await until('the deck', () => document.querySelector('.reveal.ready'));
+    for (const [key, positions] of [[Key.PAGE_DOWN, '0 1 2 3 4 5 6 After'], [Key.ARROW_LEFT, '6 5 4 3 2 1 0 Before']]) {
+      for (const position of positions.split(' ')) {
+        await browser.actions().sendKeys(key).perform();
+        await browser.wait(async () => await browser.executeScript(shownInDeck) === position, PATIENCE_MS, position);
+        await browser.actions().move({ x: 640, y: 20 }).click().pause(500).perform();
+      }
+    }
+  },
+  'slides: the range of an own slide, and its PowerPoint file': async () => {
+    await open('en/sandbox/?seed=7&at=6000&autoplay=0');
+    for (const name of ['Crash leader', 'Make a slide', '.slide-steps li:has(:checked) + li button', 'End here']) await press(name);
+    await until('two steps', () => document.querySelectorAll('.slide-steps :checked').length === 2);
+    await press('Download for PowerPoint');
+    await browser.wait(() => readdirSync(home).some(file => file.endsWith('.pptx')), PATIENCE_MS, 'the file');
   },
   'share: files arrive': async () => {
     await open('en/sandbox/?seed=7&at=6000&autoplay=0');

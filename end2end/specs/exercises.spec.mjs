@@ -49,7 +49,7 @@ test('the history plays a term per step, goes on in the sandbox, and becomes a s
   await expect(page.getByRole('note')).toHaveText('Raft as in the paper');
 
   await open('Make a slide');
-  await expect(page.locator('.slide-steps .chosen')).toHaveText([/^A won term 1/, /^B won term 2/]);
+  await expect(page.locator('.slide-steps li:has(:checked) [aria-pressed]')).toHaveText([/^A won term 1/, /^B won term 2/]);
   await page.goto(await page.getByRole('link', { name: 'Try it' }).getAttribute('href'));
   await expect(page.locator('html[data-ready]')).toHaveCount(1);
   await expect(page.locator('.log .tile')).toHaveCount(0);

@@ -2,6 +2,7 @@
 import { pathToFileURL } from 'node:url';
 import { HOSTS, SITE } from '../support/addresses.mjs';
 import { sample } from '../support/sample.mjs';
+import { copyCode } from '../support/slides.mjs';
 import { test, expect } from '../support/test.mjs';
 
 /** The lesson and the step that a page shows. */
@@ -9,15 +10,12 @@ const shown = page => page.locator('html').evaluate(({ dataset }) => `${dataset.
 
 const STEPS = ['question', 'game', 'answer'];
 
-/** Copies a question from the lecturers' page, and returns the code for a program. */
+/** The code of a question as a plain iframe for a program. */
 async function copied(page, lesson, program) {
-  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto('en/lecturers/');
-  await page.getByRole('region', { name: 'Ask a question' }).getByLabel('Program').selectOption({ label: program });
-  const card = page.locator(`#${lesson}`);
-  await card.getByRole('button', { name: 'Copy' }).click();
-  await expect(card.getByRole('button', { name: 'Copied' })).toBeVisible();
-  return page.evaluate(() => navigator.clipboard.readText());
+  await page.getByLabel('Program', { exact: true }).selectOption({ label: program });
+  await page.getByLabel('Without a script').check();
+  return page.evaluate(copyCode, [lesson]);
 }
 
 /** The frame that asks, once it has the clicker. */
@@ -26,16 +24,17 @@ async function asking(page) {
   return page.frames().find(frame => frame.url().includes('ask=1'));
 }
 
-test('a ready lecture is one file, and the clicker leads through it and back', async ({ page, allowed, browserName }) => {
+test('a lecture of questions is one file, and the clicker leads through it and back', async ({ page, allowed, browserName }) => {
   test.skip(browserName === 'firefox', 'Playwright does not see downloads in Firefox');
   test.slow();
   allowed.push(/^request: file:/);
   await page.goto('en/lecturers/');
-  for (const [count, minutes] of [[6, 45], [15, 90]]) {
-    await page.getByRole('button', { name: `${minutes} minutes` }).click();
-    await expect(page.getByText(`Questions: ${count} · ${minutes} minutes`)).toBeVisible();
-  }
-  const questions = await page.locator('.shelf > li[data-minutes]').evaluateAll(cards =>
+  await page.getByRole('button', { name: '45 minutes' }).click();
+  await expect(page.getByText('Slides: 5 · Questions: 3 · 45 minutes')).toBeVisible();
+  const toggle = boxes => page.locator(boxes).evaluateAll(all => all.forEach(box => box.click()));
+  await toggle('.shelf :checked');
+  await toggle('.shelf:not(.steps) input');
+  const questions = await page.locator('.shelf:not(.steps) > li').evaluateAll(cards =>
     cards.map(card => ({ lesson: card.id, asks: card.querySelector('h2').textContent })));
   const saving = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save as one file' }).click();
@@ -104,7 +103,7 @@ test('in a reveal.js deck, a question has the clicker from its first step to its
   await preloaded().locator('html[data-ready]').waitFor({ state: 'attached' });
   expect(await page.evaluate(() => document.activeElement.tagName), 'a hidden frame waits').toBe('BODY');
   await page.evaluate(slide => Reveal.slide(slide), last - 1);
-  for (const [key, steps, beside] of [['PageDown', STEPS, last], ['PageUp', STEPS.toReversed(), last - 2]]) {
+  for (const [key, steps, beside] of [['PageDown', STEPS, last], ['ArrowLeft', STEPS.toReversed(), last - 2]]) {
     const frame = await asking(page);
     for (const step of steps) {
       await expect.poll(() => shown(frame)).toBe(`heartbeat ${step}`);
@@ -133,13 +132,15 @@ test('a question in an article leaves the keyboard to its reader', async ({ page
   expect(await page.evaluate(() => document.activeElement.tagName)).toBe('BODY');
 });
 
-test('a question of one\'s own is only text', async ({ page }) => {
+test('a question of one\'s own is only text, and ends with its answer', async ({ page }) => {
   const ask = { ask: 'Is <b>this</b> bold?', answers: 'Yes|<i>No</i>', right: 2 };
   await page.goto(`ko/sandbox/?${new URLSearchParams(ask)}`);
   await expect(page.getByRole('heading', { name: ask.ask })).toBeVisible();
   await expect(page.locator('#question li')).toHaveText(['Yes', '<i>No</i>']);
   await page.getByRole('button', { name: '해 보기' }).click();
   await expect(page.getByRole('group', { name: '클러스터' })).toBeVisible();
+  await page.keyboard.press('PageDown');
+  await expect(page.locator('.dock .right')).toContainText('<i>No</i>');
 });
 
 for (const [path, early, then] of [
@@ -159,14 +160,3 @@ for (const [path, early, then] of [
     await expect(page.getByRole('button', { name: then })).toBeVisible();
   });
 }
-
-test('for programs that show no pages, a question is copied as a picture', async ({ page, context, browserName }) => {
-  test.skip(browserName === 'firefox', 'Without a window, the clipboard of Firefox holds no pictures');
-  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  await page.goto('ko/lecturers/');
-  const card = page.locator('#update-queue');
-  await card.getByRole('button', { name: '복사' }).click();
-  await expect(card.getByRole('button', { name: '복사했습니다' })).toBeVisible();
-  const types = await page.evaluate(async () => (await navigator.clipboard.read()).flatMap(({ types }) => types));
-  expect(types).toEqual(['image/png']);
-});

@@ -1,0 +1,58 @@
+// Slides whose presses the deck counts, with the code exactly as it is copied.
+import { copyCode, deckWith, shownInDeck } from '../support/slides.mjs';
+import { test, expect } from '../support/test.mjs';
+
+async function openDeck(page, ids, parameters = '') {
+  await page.goto('en/lecturers/');
+  await page.goto(deckWith(await page.evaluate(copyCode, ids)) + parameters);
+  await page.waitForFunction(() => window.Reveal?.isReady());
+}
+
+/** Presses a key once for each position that the deck should then show. */
+async function follow(page, key, positions, keyboard = page.keyboard) {
+  for (const position of positions) {
+    await keyboard.press(key);
+    await expect.poll(() => page.evaluate(shownInDeck)).toBe(String(position));
+  }
+}
+
+test('the clicker leads through a slide and a question, past both ends and after a click', async ({ page }) => {
+  await openDeck(page, ['election', 'heartbeat']);
+  await follow(page, 'PageDown', [0, 1, 2]);
+  await page.mouse.click(640, 20);
+  await expect.poll(() => page.evaluate(() => document.activeElement.tagName)).toBe('BODY');
+  await follow(page, 'ArrowRight', [3, 4, 5, 6, 0, 1, 2, 'After']);
+  await expect(page.locator('consensus-slide iframe'), 'only the frame nearby is loaded').toHaveCount(1);
+  await follow(page, 'PageUp', [2, 1, 0, 6, 5, 4, 3, 2, 1, 0, 'Before']);
+});
+
+test('after a "what if", the next press returns to the prepared run', async ({ page, browserName }) => {
+  test.skip(browserName === 'firefox', 'Playwright does not find a frame in a shadow root there');
+  await openDeck(page, ['election']);
+  await follow(page, 'PageDown', [0, 1, 2, 3, 4, 5]);
+  const slide = page.frameLocator('consensus-slide iframe');
+  await slide.locator('#button-crash-leader').dispatchEvent('click');
+  await expect(slide.locator('.server.down')).toHaveCount(2);
+  await follow(page, 'PageDown', [6]);
+  await expect(slide.getByRole('status')).toContainText('A majority elects the leader');
+  await expect(slide.locator('#server-B.leader')).toHaveCount(1);
+});
+
+test('the audience follows the speaker view', async ({ page, context }) => {
+  await openDeck(page, ['election']);
+  const [speaker] = await Promise.all([context.waitForEvent('page'), page.keyboard.press('s')]);
+  await speaker.waitForFunction(() => document.querySelector('#current-slide iframe')?.contentWindow.Reveal?.isReady());
+  // The speaker view ignores keys until it has connected to the deck.
+  await page.keyboard.press('PageDown');
+  await speaker.waitForFunction(() => document.querySelector('#current-slide iframe').contentWindow.Reveal.getIndices().h === 1);
+  await expect.poll(() => page.evaluate(shownInDeck)).toBe('0');
+  await follow(page, 'PageDown', [1, 2], speaker.keyboard);
+});
+
+test('a printed deck has a picture of every press', async ({ page }) => {
+  await openDeck(page, ['election'], '&print-pdf');
+  const pictures = page.locator('.pdf-page img');
+  await expect(pictures).toHaveCount(7);
+  const texts = await pictures.evaluateAll(all => all.map(({ alt }) => alt.split('\n')[0]));
+  expect([texts[0], ...texts.slice(5)]).toEqual(['An election', 'B leads term 2.', 'A majority elects the leader.']);
+});
