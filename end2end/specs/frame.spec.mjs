@@ -182,7 +182,7 @@ test('embed.js makes the same frame as one by hand, and passes messages', async 
 });
 
 test('the element passes on every parameter of the contract', async ({ page }) => {
-  const contract = readFileSync(new URL('../../docs/contract.md', import.meta.url), 'utf8');
+  const contract = readFileSync(new URL('../../docs/contract/urls.md', import.meta.url), 'utf8');
   const table = contract.split('| parameter |')[1].split('\n\n')[0];
   const names = [...table.matchAll(/^\| `([\w-]+)` \|/gm)].map(([, name]) => name);
   expect(names).toContain('task');

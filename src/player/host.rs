@@ -1,6 +1,6 @@
 //! The connection to a host page that embeds the playground in an iframe. It executes the host's
 //! commands through the player, reports events and state with `postMessage`, and returns the keyboard
-//! focus to slide decks. `docs/contract.md` specifies the messages.
+//! focus to slide decks. `docs/contract/host-api.md` specifies the messages.
 
 use std::cell::Cell;
 use std::rc::Rc;

@@ -1,4 +1,4 @@
-//! Keeps `docs/contract.md` in sync with the code. Its tables of rules, promises and options are
+//! Keeps `docs/contract/` in sync with the code. Its tables of rules, promises and options are
 //! generated here, and its table of events is checked for completeness.
 
 use model::frame::EventKind;
@@ -11,7 +11,8 @@ use tests::words;
 
 use crate::golden::{IF_ON_PURPOSE, difference};
 
-const CONTRACT: &str = include_str!("../../docs/contract.md");
+const RULES: &str = include_str!("../../docs/contract/rules.md");
+const HOST_API: &str = include_str!("../../docs/contract/host-api.md");
 
 /// Replaces the rows of the Markdown table with this header.
 fn with_rows(text: &str, head: &str, rows: impl IntoIterator<Item = String>) -> String {
@@ -40,15 +41,15 @@ fn the_contract_is_up_to_date() {
         let usual = if range.contains(&usual) { number(usual) } else { "none".to_string() };
         format!("| `{name}` | {} to {} | {usual} |", number(*range.start()), number(*range.end()))
     });
-    let text = with_rows(CONTRACT, "| rule | meaning |", rules);
+    let text = with_rows(RULES, "| rule | meaning |", rules);
     let text = with_rows(&text, "| name | promise |", promises);
     let text = with_rows(&text, "| option | values | default |", options);
-    assert_eq!(difference("docs/contract.md", &text), None, "{IF_ON_PURPOSE}");
+    assert_eq!(difference("docs/contract/rules.md", &text), None, "{IF_ON_PURPOSE}");
 }
 
 #[test]
 fn the_contract_has_every_kind_of_event() {
-    let (_, events) = CONTRACT.split_once("| kind of event |").expect("a table");
+    let (_, events) = HOST_API.split_once("| kind of event |").expect("a table");
     let missing = EventKind::VARIANTS.iter().filter(|name| !events.contains(&format!("`{name}`")));
     assert_eq!(missing.collect::<Vec<_>>(), Vec::<&&str>::new());
 }

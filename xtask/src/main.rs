@@ -29,7 +29,7 @@ cargo xtask <command>
                         which must be installed (or named in FIREFOX).
   test --quick          Run only the format check, the lints and the native tests. Needs no Node.js.
   update                Renew what tests can write themselves: the event lists in tests/scripts/, the
-                        state hashes, and tables of docs/contract.md.
+                        state hashes, and tables of docs/contract/rules.md.
   dist [--site URL]     Write the site into dist/ and print its sizes. URL is the address at which it
                         will be published. Search engines, previews of links, and strict frames in
                         Safari need it.

@@ -61,7 +61,7 @@ impl Table {
         self.rows.iter().all(|row| row.passed == self.functions.len() && row.reason.is_empty())
     }
 
-    /// The columns are described in `docs/contract.md`.
+    /// The columns are described in `docs/contract/command-line.md`.
     pub fn csv(&self) -> String {
         let functions: String = self.functions.iter().map(|name| format!("{name},")).collect();
         format!("{CSV_START}{functions}harm,run\r\n{}", self.rows.iter().map(Row::csv).collect::<String>())

@@ -63,7 +63,7 @@ Exit codes:
     version,
     after_help = AFTER_HELP,
     max_term_width = 100,
-    // The command line is frozen (`docs/contract.md`): the last of a repeated option counts, only the
+    // The command line is frozen (`docs/contract/command-line.md`): the last of a repeated option counts, only the
     // first argument can be a command, and `help` is an ordinary file name.
     args_override_self = true,
     args_conflicts_with_subcommands = true,

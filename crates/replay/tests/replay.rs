@@ -262,8 +262,7 @@ fn a_released_submission_of_the_editor_passes() {
 
 #[test]
 fn the_contract_lists_every_command_and_flag() {
-    let (_, contract) =
-        include_str!("../../../docs/contract.md").split_once("\n## `replay`").expect("a section");
+    let contract = include_str!("../../../docs/contract/command-line.md");
     let (_, help) = replay(&["--help"]);
     let (_, commands) = help.split_once("Commands:\n").expect("a list of commands");
     // Wrapped descriptions are indented further than the names.

@@ -389,7 +389,7 @@ mod tests {
 
     #[test]
     fn the_contract_names_every_page() {
-        let contract = include_str!("../../../../docs/contract.md");
+        let contract = include_str!("../../../../docs/contract/urls.md");
         // The contract gives only examples of incident and bug pages.
         let is_named = |kind: &PageKind| match kind {
             PageKind::Bug(_) => false,
@@ -399,7 +399,7 @@ mod tests {
         for kind in PageKind::all().filter(is_named) {
             let url = format!("`/<lang>/{}`", kind.path());
             let of_home = kind == PageKind::Home && contract.contains("`/ko/`, `/en/`");
-            assert!(of_home || contract.contains(&url), "docs/contract.md lacks {url}");
+            assert!(of_home || contract.contains(&url), "docs/contract/urls.md lacks {url}");
         }
     }
 }
