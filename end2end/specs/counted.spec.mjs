@@ -56,3 +56,10 @@ test('a printed deck has a picture of every press', async ({ page }) => {
   const texts = await pictures.evaluateAll(all => all.map(({ alt }) => alt.split('\n')[0]));
   expect([texts[0], ...texts.slice(5)]).toEqual(['An election', 'B leads term 2.', 'A majority elects the leader.']);
 });
+
+test('a printed partition has its wall', async ({ page }) => {
+  await openDeck(page, ['heartbeats'], '&print-pdf');
+  const hasWall = press => page.locator('.pdf-page img').nth(press)
+    .evaluate(async ({ src }) => (await (await fetch(src)).text()).includes('stroke-dasharray="12px, 5px"'));
+  expect([await hasWall(0), await hasWall(1)]).toEqual([false, true]);
+});

@@ -31,7 +31,7 @@ const INHERITED: [&str; 13] = [
 const NOT_INHERITED: [(&str, &str); 3] = [("opacity", "1"), ("transform", "none"), ("display", "inline")];
 
 /// Elements that exist only for pointer interaction, and are omitted from exports.
-const OMITTED: &str = ".reach, .target, .canvas, .drawn-wall";
+const OMITTED: &str = ".reach, .target, .canvas";
 
 /// Pixels of the PNG per unit of the picture.
 const PNG_SCALE: f64 = 2.0;
