@@ -39,11 +39,15 @@ fn the_contract_is_up_to_date() {
     let options = Options::table().map(|(name, range)| {
         let usual = usual.get(name).expect("an option of the table");
         let usual = if range.contains(&usual) { number(usual) } else { "none".to_string() };
-        format!("| `{name}` | {} to {} | {usual} |", number(*range.start()), number(*range.end()))
+        // The meaning is written in the manual itself.
+        let row = RULES.lines().find(|line| line.starts_with(&format!("| `{name}` |")));
+        let meaning = row.and_then(|row| row.split('|').nth(4)).filter(|cell| !cell.trim().is_empty());
+        let meaning = meaning.unwrap_or_else(|| panic!("add a row with the meaning of `{name}`"));
+        format!("| `{name}` | {} to {} | {usual} |{meaning}|", number(*range.start()), number(*range.end()))
     });
     let text = with_rows(RULES, "| rule | meaning |", rules);
     let text = with_rows(&text, "| name | promise |", promises);
-    let text = with_rows(&text, "| option | values | default |", options);
+    let text = with_rows(&text, "| option | values | default | meaning |", options);
     assert_eq!(difference("docs/contract/rules.md", &text), None, "{IF_ON_PURPOSE}");
 }
 
