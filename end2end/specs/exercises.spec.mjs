@@ -108,7 +108,7 @@ for (const path of ['en/exercises/?theme=light', 'ko/exercises/?theme=dark&seed=
     await page.setViewportSize({ width: 320, height: 664 });
     await page.goto(path);
     await expect(page.locator('html[data-ready]')).toHaveCount(1);
-    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth)).toBe(0);
     const { violations } = await new AxeBuilder({ page }).analyze();
     expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map(node => node.target).join()}`)).toEqual([]);
   });

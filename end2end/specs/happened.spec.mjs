@@ -11,10 +11,15 @@ for (const [lang, begin, lost, kept] of sampleFirst([
     await page.goto(`${lang}/happened/`);
     const link = page.getByRole('link', { name: /Confirmed by one server|혼자 응답하고/ });
     await page.goto(`${await link.evaluate(({ href }) => href)}?speed=4`);
+    // Later lines replace this one, so the page watches for it from the start.
+    const isTold = page.locator('body').evaluate(body => new Promise(resolve => {
+      new MutationObserver(() => /is cut off|연결이 끊깁니다/.test(body.querySelector('.episode')?.textContent) && resolve())
+        .observe(body, { childList: true, characterData: true, subtree: true });
+    }));
     await page.getByRole('button', { name: begin }).click();
     const heading = page.getByRole('heading', { level: 1 });
     await expect(page.locator('.kicker')).toContainText('MongoDB');
-    await expect(page.locator('.episode'), 'what is done is told').toHaveText(/is cut off|연결이 끊깁니다/);
+    await isTold;
     await expect(heading).toHaveText(lost);
     await page.locator('#switch').click();
     await expect(heading).toHaveText(kept);
