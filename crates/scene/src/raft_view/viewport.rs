@@ -35,7 +35,9 @@ pub struct Viewport {
 
 impl Viewport {
     pub(super) fn is_upright(&self) -> bool {
-        self.width < 1.35 * self.height || self.width <= PHONE_PX.0 && self.height >= PHONE_PX.1
+        let fits_all = !self.is_slide && self.width >= WIDTH_FOR_ALL * FONT_PX_MIN / FONT;
+        let ratio = if fits_all { 1.0 } else { 1.35 };
+        self.width < ratio * self.height || self.width <= PHONE_PX.0 && self.height >= PHONE_PX.1
     }
 
     /// The size of the space in the units of the picture.
@@ -94,4 +96,17 @@ fn shows_client(frame: &Frame) -> bool {
         || matches!(frame.headline, Some((Served { .. } | ChargedOnce { .. }, _)));
     is_served && frame.links.is_empty() && !shows_election(frame)
         || pins(frame).any(|pin| matches!(pin, Pin::CacheRow { .. }))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_tall_laptop_screen_keeps_the_panels_side_by_side() {
+        let is_upright = |(width, height)| {
+            Viewport { width, height, is_slide: false, panels: Panels::ALL, has_card: false }.is_upright()
+        };
+        assert_eq!([(825.0, 620.0), (825.0, 900.0), (600.0, 500.0)].map(is_upright), [false, true, true]);
+    }
 }
