@@ -84,7 +84,7 @@ fn arrival(words: &Words) -> Result<Markup> {
     let moment =
         |frame| html! { (pictures(frame, [Form::Home, Form::HomePhone], words)) (episode(frame, words)) };
     Ok(html! {
-        div.stage { (early_buttons(words)) (moment(&first)) }
+        div.stage.streamed { (early_buttons(words)) (moment(&first)) }
         @for frame in &later { template data-still-us=(frame.at.us()) { (moment(frame)) } }
     })
 }
