@@ -1,4 +1,4 @@
-// Takes the README's film and pictures, and the default link preview, from the built site in Chromium.
+// Takes the README's film and picture, and the default link preview, from the built site in Chromium.
 //
 //   cargo xtask dist && node end2end/pictures.mjs
 import { fileURLToPath } from 'node:url';
@@ -17,15 +17,15 @@ const browser = await chromium.launch({ executablePath: process.env.CHROME });
 try {
   await film();
   await preview();
-  await rulebook();
+  await twoWorlds();
 } finally {
   await browser.close();
   stop();
 }
 
-/** "Crash leader" and "Retry request" in the Raft view. */
+/** The home page's first minute: the arrival, "Crash leader" and "Retry request". */
 async function film() {
-  const page = await open('en/?view=raft', 1280, 680);
+  const page = await open('en/', 1280, 680);
   /** @type {Buffer[]} */
   const frames = [];
   /**
@@ -44,12 +44,11 @@ async function film() {
     }
     if (end === limit) throw new Error(`the page never showed ${selector}`);
   };
-  await page.locator('#button-buy:not([aria-disabled])').waitFor();
-  await filmUntil('.screen .server.leader', 1_000);
+  await filmUntil('.takeaway:has-text("cannot tell")', 2_500);
   await press(page, 'Crash leader');
-  await filmUntil('.screen .server.leader.gen-2', 3_500);
+  await filmUntil('.takeaway:has-text("New leader")', 2_500);
   await press(page, 'Retry request');
-  await filmUntil('.cache.hit', 2_500);
+  await filmUntil('.takeaway:has-text("receipt")', 3_500);
   const small = await Promise.all(frames.map(frame => sharp(frame).resize({ width: WIDTH }).png().toBuffer()));
   await sharp(small, { join: { animated: true } })
     .webp({ delay: frames.map(() => FRAME_MS), loop: 0, quality: 70, effort: 4 })
@@ -74,25 +73,14 @@ async function preview() {
   await page.close();
 }
 
-/** A wrong rule, its counterexample beside the correct run, and the timeline of that run. */
-async function rulebook() {
-  // The changed rule is the seventh, so the window must be tall.
-  const page = await open('en/rulebook/?rule=quorum:one', 1280, 800);
+/** The counterexample of a wrong rule beside the correct run. */
+async function twoWorlds() {
+  const page = await open('en/rulebook/?rule=quorum:one', 1280, 680);
   await press(page, 'Break it for me');
-  await page.locator('#play-counterexample').waitFor();
-  await save(page, 'docs/rulebook.png', WIDTH);
-  await page.setViewportSize({ width: 1280, height: 680 });
   await page.locator('#play-counterexample').click();
   await page.locator('.mine .client.harmed').waitFor({ timeout: 60_000 });
   await page.locator('.playback').getByRole('button', { name: 'Play', exact: true }).waitFor();
-  await save(page, 'docs/two-worlds.png', WIDTH);
-  await page.setViewportSize({ width: 1680, height: 680 });
-  await press(page, 'Timeline');
-  await page.locator('.lanes .violation').waitFor();
-  // The timeline opens at the violation, and the picture must begin before the purchase.
-  await page.waitForTimeout(500);
-  await page.locator('.lanes').evaluate(lanes => lanes.scrollBy(-260, 0));
-  await save(page, 'docs/timeline.png', WIDTH);
+  await save(page, 'docs/two-worlds.png', 1280);
   await page.close();
 }
 
