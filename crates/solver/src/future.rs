@@ -17,7 +17,7 @@ pub enum Fate {
     Lost,
 }
 
-/// What later elections can bring. Servers that are down may come back, and a named leader may append.
+/// The possible outcomes of later elections. Crashed servers may restart, and a named leader may append.
 #[derive(Clone, Debug)]
 pub struct Future {
     pub fates: BTreeMap<Entry, Fate>,

@@ -104,7 +104,7 @@ fn is_serial(name: &str) -> bool {
     !name.is_empty() && (first.chars().count() == 1 || stem(first) != first || is_one_of(first, SERVER))
 }
 
-/// What the names of one picture have in common.
+/// The style of a row's name. All rows of a picture use the same style.
 #[derive(PartialEq, Eq)]
 enum Naming {
     None,

@@ -88,7 +88,7 @@ pub struct ParsedLine<'a> {
     pub is_forced: bool,
     /// A majority has refused the server's pre-vote.
     pub is_refused: bool,
-    /// Which of HashiCorp's programs the line is about, if it shows that.
+    /// The HashiCorp program that wrote the line, if the line identifies it.
     pub program: Option<hashicorp::Program>,
     pub role: Option<Role>,
     pub term: Option<u64>,
