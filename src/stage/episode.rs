@@ -74,14 +74,15 @@ pub fn Episode(store: Store) -> impl IntoView {
     });
     // Screen readers announce only what is added. In a lesson, the heading is the status.
     let role = move || store.lesson.get().is_none().then_some("status");
-    // The contract promises the current step or state in the status. It changes too often to be announced.
+    // The contract promises the current step or state in the status. Home announces only its lines.
     let now = frame_memo(store, move |frame| role().and_then(|_| headline(frame, &store.words.read_value())));
+    let now = move || now.get().flatten().map(|sentences| sentences.join(" "));
     view! {
         <div class="episode" role=role aria-atomic="false" data-suggests=move || episode.with(|it| it.suggests)>
             <ol><For each=move || episode.with(|it| it.lines.clone()) key=Clone::clone children=line/></ol>
             <p class="takeaway" prop:textContent=move || takeaway.get()></p>
             <p class="hint" prop:textContent=move || hint.get()></p>
-            <div class="unseen" aria-live="off" prop:textContent=move || now.get().flatten().map(|[sentence, _]| sentence)></div>
+            <div class="now" aria-live=capabilities().is_home.then_some("off") prop:textContent=now></div>
         </div>
     }
 }
