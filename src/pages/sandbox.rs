@@ -38,7 +38,7 @@ pub fn Panel(store: Store) -> impl IntoView {
         }
     };
     view! {
-        <section class="side" aria-label=store.text("setup.name") on:keydown=close_on_escape>
+        <section class="setup-panel" aria-label=store.text("setup.name") on:keydown=close_on_escape>
             <label class="switch">
                 <input type="checkbox" prop:checked=store.shows_latency on:change:target=move |event| store.shows_latency.set(event.target().checked())/>
                 <span>{store.text("setup.latency")}</span>
