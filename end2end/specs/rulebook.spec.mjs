@@ -82,6 +82,7 @@ test('a counterexample opens at its cause, and the arrow keys lead to the harm',
     await expect(current).toHaveText(stop);
   }
   await expect(wrong).toContainText('B, D: no item');
+  await expect(correct.getByText('balance'), 'followers that lag are no second version').toHaveCount(1);
   await page.getByRole('button', { name: 'Play from the start' }).click();
   await expect(page.getByRole('heading', { name: 'Only the rules differ.' })).toBeVisible();
   await page.getByRole('button', { name: 'Why?' }).click();

@@ -144,7 +144,9 @@ fn versions(promise: PromiseId, frame: &Frame, client: &Client, words: &Words) -
     }
     let line = |(text, servers): (String, Vec<ServerId>)| format!("{}: {text}", letters(&servers, ", "));
     let matters = matches!(promise, PromiseId::SameAccounts | PromiseId::MoneyAndGoods);
-    (matters && versions.len() > 1).then(|| versions.into_iter().map(line).collect())
+    // Under the correct rules, copies differ only until the followers catch up.
+    let is_broken = frame.promises.iter().any(|it| it.name == promise && it.broken_at.is_some());
+    (matters && is_broken && versions.len() > 1).then(|| versions.into_iter().map(line).collect())
 }
 
 fn account(money: i64, items: &BTreeMap<Item, i64>, words: &Words) -> Vec<String> {
