@@ -149,8 +149,11 @@ test('a lesson leads to its challenge', async ({ page }) => {
   const playground = await Playground.open(page, 'en/high-water-mark/', { speed: 0.25 });
   await page.getByRole('button', { name: 'Take the challenge' }).click();
   await playground.button('buy').click();
-  await expect(page.locator('.client.happy')).toBeVisible();
-  await playground.button('crashLeader').click();
+  // The crash must come before the next heartbeat. On a busy machine, only a press from within the page is that quick.
+  await playground.button('crashLeader').evaluate(async button => {
+    while (!document.querySelector('.client.happy')) await new Promise(requestAnimationFrame);
+    button.dispatchEvent(new PointerEvent('click', { bubbles: true }));
+  });
   await expect(page.locator('#lesson')).toContainText('Solved in 2 moves');
 });
 
