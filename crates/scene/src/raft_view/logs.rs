@@ -97,6 +97,16 @@ fn content_name(canvas: &Canvas, entry: &Entry, before: Option<&Entry>) -> Optio
     }
 }
 
+/// Takes the place of that word in a narrow tile. An entry that opens a session shows its client.
+fn content_icon(entry: &Entry, at: Point, size: f64) -> Option<Shape> {
+    let sign = match entry.kind {
+        EntryKind::Open => return Some(clients::head(entry.client?, at, size)),
+        EntryKind::Members => "±",
+        _ => "–",
+    };
+    Some(Label::new(sign.to_string(), at.x, at.y).class("content").shape())
+}
+
 fn row(canvas: &Canvas, server: &Server) -> Shape {
     let (mut entries, mut marks) = (Vec::new(), Vec::new());
     let arriving = canvas
@@ -158,14 +168,14 @@ fn entry(canvas: &Canvas, server: &Server, column: &RangeInclusive<u64>) -> Shap
     let single = server.entry(first).filter(|_| first == *column.end() && text.len() == 1);
     let labelled = single.filter(|_| canvas.layout.labels_tiles);
     let item = labelled.or(single.filter(differs)).and_then(|entry| entry.item);
-    let word = labelled.and_then(|entry| content_name(canvas, entry, server.entry(first - 1)));
-    let word =
-        Label::fitting(word, Point::new(8.0, 0.0), width - 22.0).map(|label| label.class("content").shape());
+    let name = labelled.and_then(|entry| content_name(canvas, entry, server.entry(first - 1)));
+    let word = Label::fitting(name.clone(), Point::new(8.0, 0.0), width - 22.0)
+        .map(|label| label.class("content").shape());
     let inset = (width / 4.0).min(13.0);
-    let icon = item.map(|item| {
-        draw_item(item, Point::new((width / 4.0 - 1.0).min(10.0), 0.0), (0.45 * width).min(0.8 * height))
-    });
-    let held = icon.or(word);
+    let (icon_at, icon_size) =
+        (Point::new((width / 4.0 - 1.0).min(10.0), 0.0), (0.45 * width).min(0.8 * height));
+    let held = item.map(|item| draw_item(item, icon_at, icon_size)).or(word);
+    let held = held.or_else(|| name.and(content_icon(labelled?, icon_at, icon_size)));
     let label = Label::new(text, if held.is_some() { inset - width / 2.0 } else { 0.0 }, 0.0);
     let content = std::iter::once(label.size(size).bold().shape()).chain(held);
     Tile { term, item, is_committed, is_unsynced }
