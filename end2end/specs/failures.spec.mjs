@@ -99,6 +99,16 @@ test('a simulation whose download fails once still starts', async ({ page, allow
   await Playground.open(page, 'en/sandbox/');
 });
 
+for (const [damaged, pattern] of [['plain modules', /_bg\.wasm$/], ['compressed copies', /_bg\.wasm\./]]) {
+  test(`a release starts although its ${damaged} are damaged`, async ({ page }) => {
+    test.skip(!process.env.RELEASE, 'a development build has no compressed copies');
+    await page.route(pattern, route => route.fulfill({ contentType: 'text/html', body: '<h1>Our university</h1>' }));
+    const playground = await Playground.open(page, 'en/sandbox/');
+    await playground.button('crashLeader').click();
+    await expect(playground.servers('down')).toHaveCount(1);
+  });
+}
+
 test('a missing program gives a card with the error', async ({ page, allowed }) => {
   allowed.push(/^console: Failed to load resource/);
   const failed = page.locator('html[data-failed]');

@@ -52,7 +52,8 @@ pub fn file(template: &Template, pages: &[(Route, Page)], site: Option<&str>) ->
         template.text("style.css")
     );
     // Embed the other files as compressed data, which `launch.js` unpacks.
-    let is_embedded = |name: &str| !INLINED.contains(&name) && !LEFT_OUT.contains(&name);
+    let is_copy = |name: &str| name.contains(".wasm.");
+    let is_embedded = |name: &str| !INLINED.contains(&name) && !LEFT_OUT.contains(&name) && !is_copy(name);
     for (name, content) in template.app.iter().filter(|(name, _)| is_embedded(name)) {
         let encoded = gzip_base64(content)?;
         let _ = writeln!(html, "<script type=\"text/plain\" data-file=\"{name}\">{encoded}</script>");

@@ -58,7 +58,8 @@ impl Template {
 
     pub fn fill(&self, page: &Page) -> String {
         let attribute = |(name, value): &(&str, String)| format!(" {name}=\"{}\"", Escaped(value));
-        let attributes: String = page.attributes.iter().map(attribute).collect();
+        let mut attributes: String = page.attributes.iter().map(attribute).collect();
+        attributes.extend(self.app.contains_key("page_bg.wasm.brotli").then_some(" data-packed"));
         self.html
             .replace("=\"./", &format!("=\"{}", Escaped(&page.root)))
             .replacen(HTML, &format!("<html{attributes}>"), 1)

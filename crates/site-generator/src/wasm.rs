@@ -7,9 +7,9 @@ use std::collections::BTreeMap;
 use std::env;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
-use std::thread;
 
-use anyhow::{Context, Result, anyhow, bail};
+use anyhow::{Context, Result, anyhow, bail, ensure};
+use rayon::prelude::*;
 use serde_json::Value;
 use wasm_bindgen_cli_support::Bindgen;
 use wasm_split_cli_support::SplitWasm;
@@ -35,12 +35,8 @@ const MODULES: [WasmModule; 5] = [
 
 pub fn build(is_release: bool) -> Result<Files> {
     let compiled = compile(is_release)?;
-    thread::scope(|scope| {
-        let compiled = &compiled;
-        let threads = MODULES.map(|module| scope.spawn(move || module.post_process(compiled, is_release)));
-        let files = threads.map(|thread| thread.join().expect("a program is finished or an error"));
-        Ok(files.into_iter().collect::<Result<Vec<_>>>()?.into_iter().flatten().collect())
-    })
+    let files = MODULES.par_iter().map(|module| module.post_process(&compiled, is_release));
+    Ok(files.collect::<Result<Vec<_>>>()?.into_iter().flatten().collect())
 }
 
 /// Runs Cargo, and returns the folder that contains the compiled wasm modules.
@@ -104,12 +100,15 @@ impl WasmModule {
                     .into_bytes(),
             );
         }
-        let parts = parts.iter().flat_map(|parts| &parts.split_modules);
-        for wasm in parts.chain([&out.join(format!("{name}_bg.wasm"))]) {
-            if is_release {
-                optimize(wasm, self.opt_level)?;
-            }
-            all.insert(file_name(wasm), read(wasm)?);
+        let main = out.join(format!("{name}_bg.wasm"));
+        let mut files = vec![main.clone()];
+        files.extend(parts.into_iter().flat_map(|parts| parts.split_modules));
+        if is_release {
+            files.par_iter().try_for_each(|wasm| optimize(wasm, self.opt_level))?;
+            files.extend(compress(&main)?);
+        }
+        for file in &files {
+            all.insert(file_name(file), read(file)?);
         }
         Ok(all)
     }
@@ -162,10 +161,19 @@ fn file_name(path: &Path) -> String {
     path.file_name().unwrap_or_default().to_string_lossy().into_owned()
 }
 
+/// Writes the compressed copies of a module, which `launch.js` prefers, and returns their paths.
+fn compress(wasm: &Path) -> Result<[PathBuf; 2]> {
+    let status = Command::new("node").arg(Path::new(ROOT).join("end2end/compress.mjs")).arg(wasm).status()?;
+    ensure!(status.success(), "compress.mjs failed; `cargo xtask setup` installs its packages");
+    Ok(["wasm.brotli", "wasm.gzip"].map(|extension| wasm.with_extension(extension)))
+}
+
 /// Runs `wasm-opt`, which is installed with the npm packages of the browser tests.
 fn optimize(wasm: &Path, opt_level: &str) -> Result<()> {
     let wasm_opt = Path::new(ROOT).join("end2end/node_modules/binaryen/bin/wasm-opt");
     let mut node = Command::new("node");
+    // `wasm-opt` is itself a wasm module. For a small file, optimizing that module takes longer than running it.
+    node.args((wasm.metadata()?.len() < 50_000).then_some("--liftoff-only"));
     node.arg(wasm_opt).arg(wasm).arg(opt_level);
     // Puts the copies of each generic function side by side, where gzip sees how alike they are.
     node.arg("--reorder-functions-by-name").arg("--output").arg(wasm);
