@@ -3,9 +3,11 @@
 (() => {
   'use strict';
 
-  /** Keys in `localStorage`: a JSON list of `{ item, title }`, and one of the ids of the lecture's cards. */
+  /** Keys in `localStorage`: a JSON list of `{ item, title, poster }`, and one of the ids of the lecture's cards. */
   const OWN_SLIDES = 'playground.own-slides';
   const LECTURE = 'playground.lecture';
+
+  /** @typedef {{ item: string, title: string, poster?: string }} OwnSlide */
 
   /** @type {string[]} */
   let lecture = [];
@@ -66,7 +68,7 @@
     return typeof item === 'string' && /^\d+\.[\w-]+(\.[^,]*)?$/.test(item);
   }
 
-  /** @returns {{ item: string, title: string }[]} */
+  /** @returns {OwnSlide[]} */
   function ownSlides() {
     return (read(OWN_SLIDES) ?? []).filter(slide => isOwnSlide(slide?.item));
   }
@@ -81,8 +83,10 @@
     const item = query.get('slide');
     if (!isOwnSlide(item)) return;
     write(LECTURE, [...new Set([...storedLecture(), item])]);
+    const poster = /^#poster=([\w-]+)$/.exec(location.hash)?.[1];
+    if (poster) location.replace('#own-slides');
     if (ownSlides().every(slide => slide.item !== item)) {
-      write(OWN_SLIDES, [...read(OWN_SLIDES) ?? [], { item, title: query.get('title') ?? '' }]);
+      write(OWN_SLIDES, [...read(OWN_SLIDES) ?? [], { item, title: query.get('title') ?? '', poster }]);
     }
   }
 
@@ -101,15 +105,15 @@
 
   /**
    * `item` has the form that `crates/model/src/host/slide.rs` describes.
-   * @param {{ item: string, title: string }} slide
+   * @param {OwnSlide} slide
    */
-  function ownCard({ item, title: name }) {
+  function ownCard({ item, title: name, poster }) {
     const [presses, s, stride, topic, panels, stops, title, point] =
       item.split('.').map(part => part.replace(/~([012])/g, (_, nth) => '~.,'[nth]));
     const values = Object.entries({ panels, [stride ? 'presses' : 'steps']: presses, stride, topic, stops, title, point, s })
       .filter(([, value]) => value);
     const card = Object.assign(copyOf('#own-slide'), { id: item });
-    card.dataset.presses = presses;
+    Object.assign(card.dataset, { presses, poster: poster ? `#poster=${poster}` : '' });
     find('.about', card).textContent = find('.about', card).dataset.says?.replace('{count}', presses) ?? '';
     Object.assign(find('a', card), { textContent: name, href: `../sandbox/?embed=1&present=1&view=raft&${new URLSearchParams(values)}` });
     Object.assign(find('input', card), { value: item });
@@ -164,7 +168,8 @@
     if (!cards.length) return;
     const deck = cards.map(card => encodeURIComponent(find('input', card).getAttribute('value') ?? '')).join(',');
     const theme = find('#slide-theme :checked').getAttribute('value');
-    find('#play-lecture').setAttribute('href', `${find('h2 a', cards[0]).getAttribute('href')}&theme=${theme}&deck=${deck}`);
+    const first = find('h2 a', cards[0]).getAttribute('href');
+    find('#play-lecture').setAttribute('href', `${first}&theme=${theme}&deck=${deck}${cards[0].dataset.poster ?? ''}`);
   }
 
   /**

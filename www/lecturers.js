@@ -37,13 +37,14 @@
     /** @type {Record<string, string>} */
     const values = {
       'PAGE?embed=1': `${page}${isFile ? '&' : '?'}embed=1&theme=${theme}&${query}`,
+      '#poster=POSTER': card.dataset.poster ?? '',
       SCRIPT: isFile ? '' : new URL('../../embed.js', page).href,
       PRESSES: card.dataset.presses ?? '',
       TITLE: link.textContent ?? '',
     };
     const code = program.dataset[isFile || document.querySelector('#plain-code:checked') ? 'plain' : 'code'] ?? '';
     const write = program.value === 'address' ? String : escaped;
-    await copyText(code.replace(/PAGE\?embed=1|SCRIPT|PRESSES|TITLE/g, name => write(values[name])));
+    await copyText(code.replace(/PAGE\?embed=1|#poster=POSTER|SCRIPT|PRESSES|TITLE/g, name => write(values[name])));
     sayCopied(button);
   }
 

@@ -1,5 +1,10 @@
 //! The ways out of "Make a slide": code for a deck, a PowerPoint file, and the lecturers' page.
 
+use std::io::Write;
+
+use base64::prelude::*;
+use flate2::Compression;
+use flate2::write::ZlibEncoder;
 use leptos::html;
 use leptos::prelude::*;
 
@@ -12,6 +17,7 @@ use crate::share::status::{Status, StatusMessage, copy_text, set_status};
 use crate::store::Store;
 use model::host::embed_code::{EmbedCode, EmbedTarget};
 use model::host::url_params::Theme;
+use model::words::Words;
 
 const THEMES: [Theme; 2] = [Theme::Light, Theme::Dark];
 
@@ -28,18 +34,24 @@ pub fn Export(store: Store, draft: RwSignal<Draft>) -> impl IntoView {
     let (target, theme) = (RwSignal::new(targets[0]), RwSignal::new(THEMES[0]));
     let (is_plain, status) = (RwSignal::new(false), RwSignal::new(None));
     let name = move || draft.read().name(&store.words.read_value());
+    let slide = Memo::new(move |_| draft.read().slide());
+    let poster = Memo::new(move |_| {
+        slide.track();
+        encode_poster(&draft.read_untracked(), theme.get(), &store.words.read_value())
+    });
     let embed = move || EmbedCode {
+        poster: poster.get(),
         theme: Some(theme.get().name()),
-        ..EmbedCode::of_slide(page.get_value(), name(), &draft.read().slide())
+        ..EmbedCode::of_slide(page.get_value(), name(), &slide.read())
     };
     let code = move || match script.get_value().filter(|_| !is_plain.get()) {
-        Some(script) => embed().counted_slide(target.get(), &script, draft.read().slide().presses.count),
+        Some(script) => embed().counted_slide(target.get(), &script, slide.read().presses.count),
         None => embed().slide(target.get()),
     };
     let lecture = move || {
-        let [slide, title] =
-            [draft.read().slide().to_string(), name()].map(|it| js_sys::encode_uri_component(&it));
-        format!("{root}{lang}/lecturers/?slide={slide}&title={title}#own-slides")
+        let [slide, title] = [slide.read().to_string(), name()].map(|it| js_sys::encode_uri_component(&it));
+        let poster = poster.get().unwrap_or_default();
+        format!("{root}{lang}/lecturers/?slide={slide}&title={title}#poster={poster}")
     };
     let places =
         targets.iter().map(|it| (it.name(), store.text(&format!("share.place-{}", it.name())))).collect();
@@ -71,6 +83,16 @@ pub fn Export(store: Store, draft: RwSignal<Draft>) -> impl IntoView {
         <Show when=move || target.get() == EmbedTarget::Marp><p class="quiet">{store.text("make-slide.marp")}</p></Show>
         <StatusMessage status/>
     }
+}
+
+/// The slide's first picture, in the form that `launch.js` reads from a URL before the simulation has loaded.
+fn encode_poster(draft: &Draft, theme: Theme, words: &Words) -> Option<String> {
+    let (frames, presses) = (draft.frames(), draft.slide().presses);
+    let first =
+        slide_export::draw(&frames[..1], &presses, draft.panels, Some(theme.name()), words).ok()?.pop()?;
+    let mut encoder = ZlibEncoder::new(Vec::new(), Compression::best());
+    encoder.write_all(first.svg.as_bytes()).ok()?;
+    Some(BASE64_URL_SAFE_NO_PAD.encode(encoder.finish().ok()?))
 }
 
 #[component]

@@ -80,6 +80,8 @@ pub struct EmbedCode {
     pub parameters: Vec<(String, String)>,
     /// Width and height in pixels.
     pub size: (u32, u32),
+    /// The encoded picture that a slide shows while it loads.
+    pub poster: Option<String>,
 }
 
 /// The default width and height of the iframe, in pixels.
@@ -91,7 +93,7 @@ pub const SIZE_BELOW_HEADING: (u32, u32) = (720, 405);
 impl EmbedCode {
     /// An iframe that opens the page at the beginning, with default settings.
     pub fn new(page: String, title: String) -> EmbedCode {
-        EmbedCode { page, title, share: None, theme: None, parameters: Vec::new(), size: SIZE }
+        EmbedCode { page, title, share: None, theme: None, parameters: Vec::new(), size: SIZE, poster: None }
     }
 
     /// A slide in the Raft view that a clicker steps through. `page` is the sandbox.
@@ -116,7 +118,10 @@ impl EmbedCode {
             parameters.push("autoplay=1".to_string());
         }
         parameters.extend(self.share.as_ref().map(|share| format!("s={share}")));
-        with_parameters(&self.page, &parameters.join("&"))
+        // Tools that take a plain URL may refuse a long one.
+        let poster = self.poster.as_ref().filter(|_| target.is_document());
+        let fragment = poster.map(|poster| format!("#poster={poster}")).unwrap_or_default();
+        with_parameters(&self.page, &parameters.join("&")) + &fragment
     }
 
     /// The code to paste into a document. For [`EmbedTarget::Address`] and [`EmbedTarget::Office`] it is just
@@ -173,7 +178,7 @@ impl EmbedCode {
 
     /// The code for a slide whose presses the deck counts. `script` is the URL of `embed.js`.
     pub fn counted_slide(&self, target: EmbedTarget, script: &str, presses: impl Display) -> String {
-        let url = self.url(EmbedTarget::Address);
+        let url = self.url(EmbedTarget::Html);
         let [script, url, title] = [script, &url, &self.title].map(Escaped);
         let attributes = format!(r#"href="{url}" presses="{presses}" label="{title}""#);
         let html =
@@ -213,6 +218,7 @@ mod tests {
             theme: Some("projector"),
             parameters: vec![("servers".to_string(), "3".to_string())],
             size: SIZE,
+            poster: None,
         }
     }
 
@@ -222,6 +228,13 @@ mod tests {
         assert_eq!(embed(None).url(EmbedTarget::Html), page);
         assert_eq!(embed(Some("v2AB")).url(EmbedTarget::Reveal), format!("{page}&host=slides&s=v2AB"));
         assert_eq!(embed(None).url(EmbedTarget::Marp), format!("{page}&host=slides&autoplay=1"));
+    }
+
+    #[test]
+    fn only_documents_carry_the_poster() {
+        let embed = EmbedCode { poster: Some("eJw".to_string()), ..embed(Some("v2AB")) };
+        assert!(embed.url(EmbedTarget::Marp).ends_with("&s=v2AB#poster=eJw"));
+        assert!(embed.url(EmbedTarget::Address).ends_with("&s=v2AB"));
     }
 
     #[test]

@@ -102,7 +102,8 @@ pub fn card_controls(item: &str, words: &Words) -> Markup {
 /// The choices for all copied code. Each program carries its code, in which `lecturers.js` replaces the words in
 /// capitals with the values of a card.
 fn code_settings(words: &Words) -> Markup {
-    let code = EmbedCode::new("PAGE".to_string(), "TITLE".to_string());
+    let poster = Some("POSTER".to_string());
+    let code = EmbedCode { poster, ..EmbedCode::new("PAGE".to_string(), "TITLE".to_string()) };
     let targets = EmbedTarget::ALL
         .into_iter()
         .filter(|it| it.is_deck())
