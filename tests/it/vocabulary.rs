@@ -10,7 +10,7 @@ const AVOIDED: &[(&str, &str, &str, &[&str])] = &[
         "en",
         "generation",
         "term",
-        &["generation-clock", "definition.generation", "server.name", "leads-alone"],
+        &["generation-clock", "definition.generation", "server.name", "leads-alone-in-script"],
     ),
     ("en", "high-water mark", "commit index", &["high-water-mark", "kafka"]),
     ("en", "final", "committed", &[]),
