@@ -149,6 +149,14 @@ fn an_invalid_argument_is_answered_with_the_valid_ones() {
 }
 
 #[test]
+fn a_world_takes_a_rule_as_a_url_writes_it() {
+    let run = |text: &str| Script::read(text).expect("a script").run();
+    assert!(script::is_script("world seed=7 quorum:one"));
+    assert_eq!(run("world seed=7 quorum:one"), run("world seed=7 quorum=one"));
+    assert!(!script::is_script("world level:info"));
+}
+
+#[test]
 fn colors_and_other_line_ends_do_not_change_a_script() {
     let text = "# A comment.\nworld seed=7\npass ms=9\ncrash server=A\n";
     let run = |text: &str| script::is_script(text).then(|| Script::read(text).expect("a script").run());

@@ -229,9 +229,8 @@ impl Script {
     }
 }
 
-/// Whether a text is a script, meaning that its first non-comment line is `world` followed only by
-/// `name=value` pairs, or a `logs` line. A note about a link may also begin with "logs", but a script has links
-/// only in its comments.
+/// Whether a text is a script, meaning that its first non-comment line is a `world` or a `logs` line. A note
+/// about a link may also begin with "logs", but a script has links only in its comments.
 pub fn is_script(text: &str) -> bool {
     let has_link = || {
         let lines = text
@@ -241,9 +240,7 @@ pub fn is_script(text: &str) -> bool {
         let lines: Vec<&str> = lines.filter_map(|line| line.split(" # ").next()).collect();
         lines.iter().any(|line| line.contains("s=v")) || share::open(&lines.join("\n")).is_ok()
     };
-    first_line(text).is_some_and(|line| {
-        line.name() == "world" && line.subject().next().is_none() || line.logs().is_some() && !has_link()
-    })
+    first_line(text).is_some_and(|line| step::is_world(&line) || line.logs().is_some() && !has_link())
 }
 
 /// The logs from which a script starts.

@@ -129,12 +129,22 @@ fn act(line: &Line) -> Result<ScriptStep> {
     Ok(ScriptStep::ActOn(pattern, command::command(line.name(), &fields)?))
 }
 
+/// Besides `name=value` pairs, a `world` line may have rules as URLs write them, such as `quorum:one`.
+pub fn is_world(line: &Line) -> bool {
+    line.name() == "world" && line.subject().all(|word| url_rule(word).is_some())
+}
+
+fn url_rule(word: &str) -> Option<Rule> {
+    word.split_once(':').and_then(|(pattern, value)| Rule::named(pattern, value).ok())
+}
+
 /// Parses the `world` line. Without a lesson, jitter defaults to zero.
 pub fn world(line: &Line) -> Result<Start> {
-    if line.name() != "world" || line.subject().next().is_some() {
+    if !is_world(line) {
         return Err("a script begins with its world, such as: world seed=7 servers=3".to_string());
     }
-    let mut start = Start { seed: 1, ..Start::default() };
+    let mut start =
+        Start { seed: 1, rules: line.subject().filter_map(url_rule).collect(), ..Start::default() };
     for (name, value) in line.pairs() {
         match (name, value.parse::<u32>()) {
             ("seed", Ok(seed)) => start.seed = seed,
