@@ -21,7 +21,9 @@ impl Point {
     }
 
     pub fn distance(self, other: Point) -> f64 {
-        (self.x - other.x).hypot(self.y - other.y)
+        // `hypot` is much slower, because it guards against an overflow that pixels cannot cause.
+        let (x, y) = (self.x - other.x, self.y - other.y);
+        (x * x + y * y).sqrt()
     }
 
     /// The unit vector towards another point. It points to the right if the two points are equal.
