@@ -2,8 +2,8 @@
 //
 //   cargo xtask dist && node end2end/first-seconds.mjs [dist of another release …]
 //
-// Prints the medians of five visits: first paint, ready to use, what was loaded by then and in all, and how far the
-// page has moved by itself.
+// Prints the medians of five visits: the first paint, the simulation's first answer, the bytes loaded until then, and the
+// layout shift. With PLAIN=1, the server compresses nothing.
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { fileURLToPath } from 'node:url';
@@ -11,37 +11,48 @@ import { gzipSync } from 'node:zlib';
 import { chromium } from '@playwright/test';
 
 const VISITS = 5;
-/** The page loads the rest only after it is ready. */
-const REST_MS = 8_000;
-const PAGES = { home: 'en/', lesson: 'en/heartbeat/', frame: 'en/heartbeat/?embed=1', sandbox: 'en/sandbox/', raft: 'en/sandbox/?view=raft' };
-const TYPES = { html: 'text/html', js: 'text/javascript', css: 'text/css', wasm: 'application/wasm', svg: 'image/svg+xml' };
+/** How long to watch for layout shifts after the first answer. */
+const SETTLE_MS = 1_000;
+const TYPES = {
+  html: 'text/html', js: 'text/javascript', json: 'application/json', css: 'text/css', wasm: 'application/wasm', svg: 'image/svg+xml',
+};
 
-/** @typedef {{ paint: number, ready: number, kbReady: number, kbAll: number, moved: number }} Visit */
+/** @typedef {{ paint: number, answer: number, kb: number, shift: number }} Visit */
 
 const folders = [fileURLToPath(new URL('../dist/', import.meta.url)), ...process.argv.slice(2)];
 const sites = await Promise.all(folders.map(serve));
 const browser = await chromium.launch({ executablePath: process.env.CHROME });
-console.log('| site | page | paint, s | ready, s | KB until ready | KB in all | moved |\n|---|---|---|---|---|---|---|');
-for (const [name, path] of Object.entries(PAGES)) {
+console.log('| site | page | first paint, s | first answer, s | KB until then | layout shift |\n|---|---|---|---|---|---|');
+for (const name of /** @type {const} */ (['home', 'lesson', 'slide'])) {
   /** @type {Visit[][]} */
   const visits = sites.map(() => []);
   // In turns, so that a busy minute hits all of them.
   for (let nth = 0; nth < VISITS; nth++) {
-    for (const [site, { port }] of sites.entries()) visits[site].push(await visit(`http://127.0.0.1:${port}/${path}`));
+    for (const [site, { port }] of sites.entries()) {
+      visits[site].push(await visit(`http://127.0.0.1:${port}/en/${paths(folders[site])[name]}`));
+    }
   }
   for (const [site, all] of visits.entries()) {
     /** @param {keyof Visit} key */
     const median = key => all.map(one => one[key]).sort((one, other) => one - other)[VISITS >> 1];
-    const seconds = [median('paint'), median('ready')].map(ms => (ms / 1_000).toFixed(1));
-    const kb = [median('kbReady'), median('kbAll')].map(Math.round);
-    console.log(`| ${[folders[site], name, ...seconds, ...kb, median('moved').toFixed(3)].join(' | ')} |`);
+    const seconds = [median('paint'), median('answer')].map(ms => (ms / 1_000).toFixed(1));
+    console.log(`| ${[folders[site], name, ...seconds, Math.round(median('kb')), median('shift').toFixed(3)].join(' | ')} |`);
   }
 }
 await browser.close();
 for (const { server } of sites) server.close();
 
 /**
- * Serves a built site with gzip.
+ * The measured pages. The slide is the site's first prepared one.
+ * @param {string} folder
+ */
+function paths(folder) {
+  const lecturers = readFileSync(`${folder}/en/lecturers/index.html`, 'utf8').replaceAll('&amp;', '&');
+  return { home: '', lesson: 'heartbeat/', slide: /sandbox\/\?[^"]*presses=[^"]*/.exec(lecturers)?.[0] };
+}
+
+/**
+ * Serves a built site. Like most hosts, it compresses only the types that it knows.
  * @param {string} folder
  * @returns {Promise<{ server: import('node:http').Server, port: number }>}
  */
@@ -51,9 +62,11 @@ async function serve(folder) {
   const server = createServer((request, response) => {
     const path = new URL(request.url ?? '', 'http://site').pathname.replace(/\/$/, '/index.html');
     try {
-      if (!packed.has(path)) packed.set(path, gzipSync(readFileSync(`${folder}/${path}`)));
-      const type = Object.entries(TYPES).find(([end]) => path.endsWith(`.${end}`))?.[1] ?? 'application/octet-stream';
-      response.writeHead(200, { 'content-type': type, 'content-encoding': 'gzip' }).end(packed.get(path));
+      const type = Object.entries(TYPES).find(([end]) => path.endsWith(`.${end}`))?.[1];
+      const encoding = type && !process.env.PLAIN ? 'gzip' : 'identity';
+      const content = readFileSync(`${folder}/${path}`);
+      if (!packed.has(path)) packed.set(path, encoding === 'gzip' ? gzipSync(content) : content);
+      response.writeHead(200, { 'content-type': type ?? 'application/octet-stream', 'content-encoding': encoding }).end(packed.get(path));
     } catch {
       response.writeHead(404).end();
     }
@@ -71,26 +84,42 @@ async function visit(address) {
   const page = await context.newPage();
   const devtools = await context.newCDPSession(page);
   await devtools.send('Network.enable');
-  let bytes = 0;
-  devtools.on('Network.loadingFinished', ({ encodedDataLength }) => { bytes += encodedDataLength; });
   const slow = { offline: false, latency: 150, downloadThroughput: 1.6e6 / 8, uploadThroughput: 750e3 / 8 };
   await devtools.send('Network.emulateNetworkConditions', slow);
   await devtools.send('Emulation.setCPUThrottlingRate', { rate: 4 });
-  await page.addInitScript(() => {
-    Object.assign(window, { moved: 0 });
-    new PerformanceObserver(list => {
-      for (const entry of /** @type {any[]} */ (list.getEntries())) Object.assign(window, { moved: Reflect.get(window, 'moved') + entry.value });
-    }).observe({ type: 'layout-shift', buffered: true });
-  });
+  await page.addInitScript(markAnswerAndShifts);
   await page.goto(address, { waitUntil: 'commit' });
-  await page.locator('html[data-ready]').waitFor();
-  const kbReady = bytes / 1024;
-  await page.waitForTimeout(REST_MS);
-  const [paint, ready, moved] = await page.evaluate(() => [
-    performance.getEntriesByName('first-contentful-paint')[0].startTime,
-    performance.getEntriesByName('playground-ready')[0].startTime,
-    /** @type {number} */ (Reflect.get(window, 'moved')),
-  ]);
+  const hasAnswered = () => ['playground-ready', 'answer'].every(name => performance.getEntriesByName(name).length);
+  await page.waitForFunction(hasAnswered, null, { polling: 500 });
+  await page.waitForTimeout(SETTLE_MS);
+  const result = await page.evaluate(readMarks);
   await context.close();
-  return { paint, ready, kbReady, kbAll: bytes / 1024, moved };
+  return result;
+}
+
+/** Runs in the page. The worker's first message is its greeting, and the second is its first answer. */
+function markAnswerAndShifts() {
+  window.MessageChannel = class extends MessageChannel {
+    constructor() {
+      super();
+      let count = 0;
+      this.port2.addEventListener('message', () => ++count === 2 && performance.mark('answer'));
+    }
+  };
+  new PerformanceObserver(list => {
+    for (const entry of list.getEntries()) performance.mark('shift', { detail: entry.toJSON().value });
+  }).observe({ type: 'layout-shift', buffered: true });
+}
+
+/**
+ * Runs in the page. An answer counts only once the app can draw it.
+ * @returns {Visit}
+ */
+function readMarks() {
+  const time = (/** @type {string} */ name) => performance.getEntriesByName(name)[0].startTime;
+  const answer = Math.max(time('playground-ready'), time('answer'));
+  const files = performance.getEntries().filter(entry => entry instanceof PerformanceResourceTiming);
+  const bytes = files.filter(file => file.responseEnd < answer).reduce((sum, file) => sum + file.encodedBodySize, 0);
+  const shifts = /** @type {PerformanceMark[]} */ (performance.getEntriesByName('shift'));
+  return { paint: time('first-contentful-paint'), answer, kb: bytes / 1024, shift: shifts.reduce((sum, mark) => sum + mark.detail, 0) };
 }
