@@ -101,7 +101,7 @@ pub fn Opened(store: Store) -> impl IntoView {
             </div>
             // Where the switch beside the picture has no room for it.
             {store.abilities().act.then(|| view! { <ViewSwitch store views=&[StageView::Timeline]/> })}
-            {(!is_sandbox).then(|| view! { <AddServer store/> })}
+            {(!is_sandbox || !store.shows_episode()).then(|| view! { <AddServer store/> })}
             // Where the row of actions has no room for it.
             {is_sandbox.then(|| view! { <MakeSlide store/> })}
             <SymbolKey store/>
