@@ -77,6 +77,8 @@ fn url_of_page(name: &str) -> Option<Url> {
     let here = current_url()?;
     if here.search_params().has("page") {
         here.search_params().set("page", &format!("{}/{name}/", attribute("lang")?));
+        // The fragment may hold the first picture of the current slide.
+        here.set_hash("");
         return Some(here);
     }
     let there = Url::new_with_base(&format!("../{name}/"), &here.href()).ok()?;
