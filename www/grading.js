@@ -137,12 +137,13 @@
 
   /** Downloads the wasm module and the script of a worker. */
   async function load() {
-    const [wasm, ...scripts] = await Promise.all(['grader_bg.wasm', 'grader.js', 'boot.js'].map(async name => {
+    const downloads = ['grader.js', 'boot.js'].map(async name => {
       const response = await fetch(new URL(name, folder));
       if (!response.ok) throw new Error(`${name}: ${response.status}`);
       return response.arrayBuffer();
-    }));
-    return { module: await WebAssembly.compile(wasm), script: new Blob(scripts, { type: 'text/javascript' }) };
+    });
+    const [module, ...scripts] = await Promise.all([Reflect.get(window, 'compilePart')('grader_bg'), ...downloads]);
+    return { module, script: new Blob(scripts, { type: 'text/javascript' }) };
   }
 
   /**

@@ -1,7 +1,7 @@
 //! Builds the wasm modules and their JavaScript glue: the app (`page`), the simulation (`worker`), the
-//! recording reader (`reader`) and the homework grader (`grader`). It runs Cargo, splits the app into lazily
-//! loaded parts, and then runs `wasm-bindgen` and, for a release, `wasm-opt`. The resulting files go to
-//! `write_site`.
+//! recording reader (`reader`), the homework grader (`grader`) and the solver (`solving`). It runs Cargo, splits
+//! the app into lazily loaded parts, and then runs `wasm-bindgen`. A release also gets `wasm-opt` and compressed
+//! copies. The resulting files go to `write_site`.
 
 use std::collections::BTreeMap;
 use std::env;
@@ -172,7 +172,7 @@ fn compress(wasm: &Path) -> Result<[PathBuf; 2]> {
 fn optimize(wasm: &Path, opt_level: &str) -> Result<()> {
     let wasm_opt = Path::new(ROOT).join("end2end/node_modules/binaryen/bin/wasm-opt");
     let mut node = Command::new("node");
-    // `wasm-opt` is itself a wasm module. For a small file, optimizing that module takes longer than running it.
+    // `wasm-opt` is itself a wasm module. For a small input, V8's optimizing compiler costs more than it saves.
     node.args((wasm.metadata()?.len() < 50_000).then_some("--liftoff-only"));
     node.arg(wasm_opt).arg(wasm).arg(opt_level);
     // Puts the copies of each generic function side by side, where gzip sees how alike they are.
