@@ -54,7 +54,10 @@ const CHECKS = {
   },
   'the Raft view: a step is explained, a message opens, a retry hits the cache': async () => {
     await open('en/sandbox/?view=raft&seed=7&at=6000&autoplay=0');
-    for (const name of ['Buy', 'Step forward', 'Step forward', '.packet.append .paper', 'Duplicate', 'Play']) await press(name);
+    for (const name of ['Buy', 'Step forward', 'Step forward']) await press(name);
+    // Until then the messages move, and a click would miss.
+    await until('the second step', () => document.querySelector('.episode')?.textContent?.includes('accepts entries'));
+    for (const name of ['.packet.append .paper', 'Duplicate', 'Play']) await press(name);
     await until('a saved reply', () => document.querySelectorAll('.cache .frame').length === 5);
     await press('Retry request');
     await until('a cache hit', () => document.querySelector('.cache.hit'));
