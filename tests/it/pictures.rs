@@ -203,6 +203,7 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
         }));
     }
     if matches!(screen, Screen::Raft(..)) {
+        faults.extend(too_wide_heading(&standing));
         faults.extend(false_tiles(frame, &standing));
         faults.extend(false_count(frame, &standing));
     }
@@ -213,6 +214,15 @@ fn is_on(text: &Text, shape: &PacketShape, at: Point) -> bool {
     let is_dot =
         shape.packet.kind.is_heartbeat() || matches!(&shape.symbol[..], [only] if only.tag == "circle");
     text.distance(at) < if is_dot { 5.0 } else { message::RADIUS - 2.0 }
+}
+
+/// A word below an index needs a margin, because the next column may begin with an icon.
+fn too_wide_heading(texts: &[&Text]) -> Option<String> {
+    let mut headings = texts.iter().filter(|text| text.is("headings"));
+    let mut indexes = headings.clone().filter(|text| text.content.parse::<u64>().is_ok());
+    let (last, before) = (indexes.next_back()?, indexes.next_back()?);
+    let word = headings.find(|text| text.at.y > last.at.y && text.width + 3.0 > last.at.x - before.at.x)?;
+    Some(format!("`{}` fills its column", word.content))
 }
 
 /// Reads each term in a row together with the heading above it, and looks that entry up in the server's log.
