@@ -22,7 +22,7 @@ use model::words::Words;
 const THEMES: [Theme; 2] = [Theme::Light, Theme::Dark];
 
 #[component]
-pub fn Export(store: Store, draft: RwSignal<Draft>) -> impl IntoView {
+pub fn Export(store: Store, draft: RwSignal<Draft>, is_typing: RwSignal<bool>) -> impl IntoView {
     let [root, lang] = ["data-root", "lang"].map(|name| attribute(name).unwrap_or_default());
     let (public, script) = (public_url_of("sandbox/"), StoredValue::new(public_url_of("../embed.js")));
     let is_offered = |it: &EmbedTarget| *it != EmbedTarget::Office && (public.is_some() || it.is_document());
@@ -36,6 +36,10 @@ pub fn Export(store: Store, draft: RwSignal<Draft>) -> impl IntoView {
     let name = move || draft.read().name(&store.words.read_value());
     let slide = Memo::new(move |_| draft.read().slide());
     let poster = Memo::new(move |_| {
+        // A poster takes too long to draw for every key, and the code works without one.
+        if is_typing.get() {
+            return None;
+        }
         slide.track();
         encode_poster(&draft.read_untracked(), theme.get(), &store.words.read_value())
     });
@@ -58,6 +62,8 @@ pub fn Export(store: Store, draft: RwSignal<Draft>) -> impl IntoView {
     let themes = THEMES.map(|it| (it.name(), store.text(&format!("view.{}", it.name())))).to_vec();
     let text = NodeRef::<html::Textarea>::new();
     let copy = move |_| {
+        // A tap on a button may leave the focus in the field.
+        is_typing.set(false);
         text.get().inspect(|text| text.select());
         copy_text(store, status, code());
     };

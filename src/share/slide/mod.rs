@@ -30,6 +30,7 @@ pub fn SlideTab(store: Store, shared: SharedRun) -> impl IntoView {
 
 #[component]
 fn Editor(store: Store, draft: RwSignal<Draft>) -> impl IntoView {
+    let is_typing = RwSignal::new(false);
     let field = move |key: &str, shown: Shown, of: fn(&mut Draft) -> &mut String| {
         view! {
             <label class="own-words">
@@ -37,7 +38,11 @@ fn Editor(store: Store, draft: RwSignal<Draft>) -> impl IntoView {
                 <input
                     maxlength="90"
                     on:focus=move |_| draft.write().shown = shown
-                    on:input:target=move |event| draft.update(|draft| *of(draft) = event.target().value())
+                    on:input:target=move |event| {
+                        is_typing.set(true);
+                        draft.update(|draft| *of(draft) = event.target().value());
+                    }
+                    on:blur=move |_| is_typing.set(false)
                 />
             </label>
         }
@@ -51,7 +56,7 @@ fn Editor(store: Store, draft: RwSignal<Draft>) -> impl IntoView {
         <div>
             <div class="slide-preview" inner_html=move || draft.read().preview(&store.words.read_value())></div>
             <PanelChoice store draft/>
-            <Export store draft/>
+            <Export store draft is_typing/>
         </div>
     }
 }
