@@ -17,6 +17,7 @@ use model::frame::Frame;
 use model::host::url_params::SPEEDS;
 use model::time::Time;
 use scene::cluster::focus_target;
+use scene::playback::keys::normalize_key;
 
 /// Runs the shortcut, unless the focused element needs the key itself.
 pub fn on_key(store: Store, event: &KeyboardEvent) {
@@ -56,15 +57,6 @@ pub fn listen_without_focus(store: Store, stage: NodeRef<Div>) {
         }
     });
     on_cleanup(move || listener.remove());
-}
-
-/// Normalizes a key name. With a Korean input method active, the C key may report "ㅊ", "Process" or
-/// "Unidentified", so fall back to the physical key code.
-fn normalize_key(key: String, code: &str) -> String {
-    match code.strip_prefix("Key") {
-        Some(letter) if key.len() != 1 => letter.to_lowercase(),
-        _ => key,
-    }
 }
 
 /// Whether the focused element needs this key. Form fields and dialogs need every key; sliders and
@@ -182,18 +174,4 @@ fn next_speed(speed: Option<f64>, faster: bool) -> f64 {
 fn focus_nth(store: Store, index: usize) {
     let ids = store.frame.with_untracked(|frame| frame.as_ref().map(focus_target::ids).unwrap_or_default());
     ids.get(index).copied().into_iter().for_each(focus_server);
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn letters_work_while_an_input_method_is_on() {
-        for key in ["c", "ㅊ", "Process", "Unidentified"] {
-            assert_eq!(normalize_key(key.to_string(), "KeyC"), "c");
-        }
-        assert_eq!(normalize_key("z".to_string(), "KeyW"), "z", "a French keyboard has its Z there");
-        assert_eq!(normalize_key("ArrowLeft".to_string(), "ArrowLeft"), "ArrowLeft");
-    }
 }

@@ -1,5 +1,6 @@
-//! Playback logic without a browser: the pacer, the time slider and counterexamples.
+//! Playback logic without a browser: the pacer, the time slider, keys and counterexamples.
 
 pub mod counterexample;
+pub mod keys;
 pub mod pacer;
 pub mod slider;
