@@ -74,7 +74,7 @@ pub fn steps(start: &Start, opened_at: Time, stride: Stride) -> SlideSteps {
         let previous = std::mem::replace(&mut before, frame.at);
         // A whole term plays during its press.
         let at = if stride == Stride::Term { previous } else { Time::from_us(frame.at.us() - 1) };
-        let at = Some(at).filter(|_| frame.at > previous);
+        let at = (frame.at > previous).then_some(at);
         let open =
             |at| share(Start { at, ..start.clone() }).zip(frame_after(&mut driver, ToWorker::Seek { at }));
         SlideStep { opening: at.and_then(open), frame }

@@ -44,7 +44,7 @@ pub fn orders(frame: &Frame, server: &Server) -> Option<Orders> {
         let is_refused =
             !matches!(request.answer, None | Some(Answer::Accepted | Answer::Done | Answer::Unknown));
         let is_committed = request.timeline.committed_at.is_some();
-        let term = Some(server.term).filter(|_| !is_refused);
+        let term = (!is_refused).then_some(server.term);
         let tile = Tile {
             term,
             item: Some(request.item),

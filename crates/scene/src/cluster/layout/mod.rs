@@ -107,7 +107,7 @@ impl Layout {
             ids.iter().enumerate().map(|(nth, id)| (*id, ring.seat(nth))).collect();
         let gap = separate_regions(space, &ring, &mut servers, far);
         let Ring { middle, scale, .. } = ring;
-        let ring = Some(ring).filter(|_| gap.is_none() && ids.len() > 1);
+        let ring = (gap.is_none() && ids.len() > 1).then_some(ring);
         Layout { middle, ring, scale, gap, servers, ..Layout::without_servers(space, clients) }
     }
 
