@@ -16,6 +16,7 @@ mod words;
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
+use std::sync::LazyLock;
 
 use anyhow::{Context, Result, anyhow, bail};
 use driver::lesson::Lesson;
@@ -65,7 +66,7 @@ pub struct Settings {
 }
 
 /// Writes the site into `folder`. If the folder already has an `index.html`, that is the page template
-/// instead of the repository's, because `trunk serve` adds its reload script there.
+/// instead of the repository's, because `cargo xtask serve` and `trunk serve` add their reload scripts there.
 pub fn write_site(folder: &Path, wasm_files: Files, settings: &Settings) -> Result<()> {
     let address = settings.url.as_deref().map(checked_url).transpose()?;
     let mut languages = toml_loader::load(&toml_loader::folder()).map_err(anyhow::Error::msg)?;
@@ -111,15 +112,12 @@ pub fn write_site(folder: &Path, wasm_files: Files, settings: &Settings) -> Resu
     }
     // The next deployment downloads these files and keeps serving them (`.github/workflows/pages.yml`).
     write(folder, "build-files.txt", app_files)?;
-    let counterexamples = HomeCounterexample::find_all()?;
-    let questions = ClassQuestion::all()?;
-    let site = Site {
-        template: &template,
-        languages: &languages,
-        url: address,
-        counterexamples: &counterexamples,
-        class_questions: &questions,
-    };
+    // Runs do not depend on texts or styles, so a resident generator plays them only once.
+    static PLAYED: LazyLock<Result<(Vec<HomeCounterexample>, Vec<ClassQuestion>)>> =
+        LazyLock::new(|| Ok((HomeCounterexample::find_all()?, ClassQuestion::all()?)));
+    let (counterexamples, class_questions) = PLAYED.as_ref().map_err(|why| anyhow!("{why:#}"))?;
+    let site =
+        Site { template: &template, languages: &languages, url: address, counterexamples, class_questions };
     let pages = site.pages()?;
     write(folder, "index.html", site.root()?)?;
     for (address, page) in &pages {

@@ -7,13 +7,16 @@
 //!   It needs the feature `previews`
 //! - `COMPLETE`: if set, a missing text or translation is an error
 //! - `PSEUDO`: if set, adds a pseudo-language, which reveals what a new translation would break
+//!
+//! With `--resident`, it stays in memory with the runs that it has played, and works for `cargo xtask serve`.
 
 use std::env;
+use std::io;
 use std::path::Path;
 use std::process::ExitCode;
 
-use anyhow::{Context, Result, ensure};
-use site_generator::{Settings, wasm, write_site};
+use anyhow::{Context, Result, anyhow, ensure};
+use site_generator::{Files, Settings, wasm, write_site};
 
 fn main() -> ExitCode {
     match run() {
@@ -37,5 +40,29 @@ fn run() -> Result<()> {
         settings.url.is_none() || cfg!(feature = "previews"),
         "with SITE_URL, the site needs preview images; build it with `cargo xtask dist --site URL`"
     );
+    if env::args().any(|argument| argument == "--resident") {
+        return answer_requests(Path::new(&folder), is_release, &settings);
+    }
     write_site(Path::new(&folder), wasm::build(is_release)?, &settings)
+}
+
+/// Answers each line of standard input with one line. `xtask/src/serve/generator.rs` is the other end.
+fn answer_requests(folder: &Path, is_release: bool, settings: &Settings) -> Result<()> {
+    let mut modules = Files::new();
+    for request in io::stdin().lines() {
+        let is_changed = match request?.as_str() {
+            "modules" => wasm::build(is_release).map(|new| std::mem::replace(&mut modules, new) != modules),
+            "pages" => write_site(folder, modules.clone(), settings).map(|()| true),
+            other => Err(anyhow!("unknown request {other:?}")),
+        };
+        match is_changed {
+            Ok(true) => println!("changed"),
+            Ok(false) => println!("unchanged"),
+            Err(error) => {
+                eprintln!("site: {error:#}");
+                println!("failed");
+            }
+        }
+    }
+    Ok(())
 }

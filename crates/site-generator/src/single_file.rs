@@ -2,8 +2,10 @@
 //! from disk cannot fetch other files, so this one embeds the compressed wasm modules, and every page as
 //! a `<template>`. `start.js` shows the one that `?page=` names.
 
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::io::Write as _;
+use std::sync::Mutex;
 
 use anyhow::Result;
 use base64::Engine as _;
@@ -55,7 +57,7 @@ pub fn file(template: &Template, pages: &[(Route, Page)], site: Option<&str>) ->
     let is_copy = |name: &str| name.contains(".wasm.");
     let is_embedded = |name: &str| !INLINED.contains(&name) && !LEFT_OUT.contains(&name) && !is_copy(name);
     for (name, content) in template.app.iter().filter(|(name, _)| is_embedded(name)) {
-        let encoded = gzip_base64(content)?;
+        let encoded = gzip_base64(name, content)?;
         let _ = writeln!(html, "<script type=\"text/plain\" data-file=\"{name}\">{encoded}</script>");
     }
     for name in INLINED.iter().filter(|name| name.ends_with(".js")) {
@@ -76,9 +78,15 @@ pub fn file(template: &Template, pages: &[(Route, Page)], site: Option<&str>) ->
     Ok(html)
 }
 
-/// Compresses a file with gzip and encodes it as Base64.
-fn gzip_base64(content: &[u8]) -> Result<String> {
-    let mut packer = GzEncoder::new(Vec::new(), Compression::default());
-    let packed = packer.write_all(content).and_then(|()| packer.finish());
-    Ok(STANDARD.encode(packed?))
+/// Compresses a file with gzip and encodes it as Base64. That takes seconds for the wasm modules, so a resident
+/// generator keeps the last result for each name.
+fn gzip_base64(name: &str, content: &[u8]) -> Result<String> {
+    static ENCODED: Mutex<BTreeMap<String, (Vec<u8>, String)>> = Mutex::new(BTreeMap::new());
+    let mut encoded = ENCODED.lock().expect("compressing does not panic");
+    if encoded.get(name).is_none_or(|(old, _)| old != content) {
+        let mut packer = GzEncoder::new(Vec::new(), Compression::default());
+        packer.write_all(content)?;
+        encoded.insert(name.to_string(), (content.to_vec(), STANDARD.encode(packer.finish()?)));
+    }
+    Ok(encoded[name].1.clone())
 }

@@ -73,7 +73,7 @@ impl Template {
     }
 }
 
-/// Removes the line that only Trunk needs. Also moves the live reload script that `trunk serve` adds
+/// Removes the line that only Trunk needs. Also moves the live reload script that a development server adds
 /// into a file, because the content security policy forbids inline scripts.
 fn without_trunk(html: &str, app: &mut Files) -> Result<String> {
     let lines = html.split_inclusive('\n').filter(|line| !line.contains("data-trunk"));

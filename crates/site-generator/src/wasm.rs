@@ -5,6 +5,7 @@
 
 use std::collections::BTreeMap;
 use std::env;
+use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
@@ -14,7 +15,7 @@ use serde_json::Value;
 use wasm_bindgen_cli_support::Bindgen;
 use wasm_split_cli_support::SplitWasm;
 
-use crate::{Files, ROOT, read, read_text};
+use crate::{Files, ROOT, read, read_text, write};
 
 struct WasmModule {
     name: &'static str,
@@ -33,9 +34,20 @@ const MODULES: [WasmModule; 5] = [
     WasmModule { name: "solving", is_es_module: false, opt_level: "-Oz" },
 ];
 
+/// The files that determine how a module is post-processed.
+const TOOLS: [&str; 4] = [
+    include_str!("wasm.rs"),
+    include_str!("../../../Cargo.lock"),
+    include_str!("../../../end2end/compress.mjs"),
+    include_str!("../../../end2end/package.json"),
+];
+
 pub fn build(is_release: bool) -> Result<Files> {
     let compiled = compile(is_release)?;
-    let files = MODULES.par_iter().map(|module| module.post_process(&compiled, is_release));
+    // `serve` and `test` may run at the same time.
+    let lock = File::create(compiled.join("processed.lock"))?;
+    lock.lock()?;
+    let files = MODULES.par_iter().map(|module| module.processed(&compiled, is_release));
     Ok(files.collect::<Result<Vec<_>>>()?.into_iter().flatten().collect())
 }
 
@@ -57,7 +69,7 @@ fn compile(is_release: bool) -> Result<PathBuf> {
     cargo.args(["--message-format", "json-render-diagnostics"]).stderr(Stdio::inherit());
     let output = cargo.current_dir(ROOT).output().context("cannot run cargo")?;
     if !output.status.success() {
-        bail!("the programs do not compile");
+        bail!("the wasm modules do not compile");
     }
     let mut messages = output.stdout.split(|byte| *byte == b'\n');
     let folder = messages.find_map(|message| {
@@ -68,6 +80,24 @@ fn compile(is_release: bool) -> Result<PathBuf> {
 }
 
 impl WasmModule {
+    /// The result of `post_process`, which is kept on disk until the module or one of the tools changes.
+    fn processed(&self, folder: &Path, is_release: bool) -> Result<Files> {
+        let cache = folder.join("processed").join(self.name);
+        let mut key = format!("{:?}", folder.join(format!("{}.wasm", self.name)).metadata()?.modified()?);
+        key.extend(TOOLS);
+        let key_file = cache.with_extension("key");
+        if read_text(&key_file).is_ok_and(|old| old == key) {
+            let paths = fs::read_dir(&cache)?.map(|entry| Ok(entry?.path())).collect::<Result<Vec<_>>>()?;
+            return paths.iter().map(|path| Ok((file_name(path), read(path)?))).collect();
+        }
+        let files = self.post_process(folder, is_release)?;
+        // Neither exists the first time. An interrupted build must leave no key.
+        let _ = (fs::remove_file(&key_file), fs::remove_dir_all(&cache));
+        files.iter().try_for_each(|(name, content)| write(&cache, name, content))?;
+        fs::write(key_file, key)?;
+        Ok(files)
+    }
+
     /// Post-processes a compiled module, and returns its JavaScript glue and wasm files. The app has
     /// additional wasm files for the lazy parts declared in `src/later.rs`.
     fn post_process(&self, folder: &Path, is_release: bool) -> Result<Files> {

@@ -2,6 +2,7 @@
 //! which the sandbox shows in the Raft view.
 
 use std::collections::BTreeMap;
+use std::sync::LazyLock;
 
 use anyhow::{Context, Result, anyhow};
 use driver::script::Script;
@@ -72,6 +73,13 @@ struct Prepared {
 }
 
 impl Prepared {
+    /// The runs are the same in every language, so each script is played only once.
+    fn all() -> Result<&'static [Prepared]> {
+        static ALL: LazyLock<Result<Vec<Prepared>>> =
+            LazyLock::new(|| SCRIPTS.iter().map(|(name, script, _)| Prepared::play(name, script)).collect());
+        ALL.as_deref().map_err(|why| anyhow!("{why:#}"))
+    }
+
     fn play(name: &str, script: &str) -> Result<Prepared> {
         let (start, end) = slide_run(script).with_context(|| format!("the slide {name}"))?;
         let comments = |prefix| script.lines().filter_map(move |line| line.strip_prefix(prefix));
@@ -150,7 +158,7 @@ pub fn slide_list(words: &Words) -> Result<Markup> {
     Ok(html! {
         p { (words.text("step-by-step.goal")) }
         ul.shelf.steps {
-            @for (name, script, key_step) in SCRIPTS { (Prepared::play(name, script)?.card(name, key_step, words)?) }
+            @for (prepared, (name, _, key_step)) in Prepared::all()?.iter().zip(SCRIPTS) { (prepared.card(name, key_step, words)?) }
         }
     })
 }
@@ -158,8 +166,7 @@ pub fn slide_list(words: &Words) -> Result<Markup> {
 /// The name and contents of the file from which `launch.js` takes a slide's first picture, by its share string.
 pub fn first_pictures(language: &Language) -> Result<(String, Vec<u8>)> {
     let mut pictures = BTreeMap::new();
-    for (name, script, _) in SCRIPTS {
-        let prepared = Prepared::play(name, script)?;
+    for prepared in Prepared::all()? {
         pictures.insert(prepared.slide.share.clone(), prepared.picture(0, &language.words));
     }
     Ok((format!("slides-{}.json", language.lang), serde_json::to_vec(&pictures)?))
