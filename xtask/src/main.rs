@@ -2,6 +2,7 @@
 //! Playwright do the work; this program installs what is missing and calls them in the right order.
 
 mod dist;
+mod files;
 mod serve;
 mod test;
 mod tools;
@@ -19,15 +20,19 @@ use test::Scope;
 const HELP: &str = "\
 cargo xtask <command>
 
-  serve                 Build the site and open it in a browser. Takes --port 9000, --release and
-                        --no-open. With Trunk, build it again after each change.
-  test                  Run every kind of check. The browser tests use a development build, which
-                        replaces dist/.
-  test --release        The same with the release build, as before the site is published.
+  serve                 Build the site, open it in a browser, and reload it after each change. Takes
+                        --port 9000, --release and --no-open. With any other option, it runs
+                        `trunk serve`.
+  test                  Run the main checks: the format, the lints of the libraries, the native tests
+                        except the slowest, and the main browser tests. These use a development build,
+                        which replaces dist/.
+  test --full           Run every lint and every test, as CI does.
+  test --release        The same as --full with the release build, as before the site is published.
   test --all            The same as --release, with half an hour of random runs, every lesson with
                         every input device and language, Safari's engine on Debian, and Firefox,
                         which must be installed (or named in FIREFOX).
-  test --quick          Run only the format check, the lints and the native tests. Needs no Node.js.
+  test --quick          Run only the format check, the Rust lints and the native tests. Needs no
+                        Node.js.
   update                Renew what tests can write themselves: the event lists in tests/scripts/, the
                         state hashes, and tables of docs/contract/rules.md.
   dist [--site URL]     Write the site into dist/ and print its sizes. URL is the address at which it
@@ -57,6 +62,7 @@ fn run() -> Result<()> {
         ["serve", ref options @ ..] => serve::run(options),
         ["test", "--quick"] => test::run(Scope::Quick),
         ["test"] => test::run(Scope::Default),
+        ["test", "--full"] => test::run(Scope::Full),
         ["test", "--release"] => test::run(Scope::Release),
         ["test", "--all"] => test::run(Scope::All),
         ["update"] => test::update(),

@@ -1,4 +1,4 @@
-//! `cargo xtask test` runs every check, from formatting to browser tests, and prints the result and
+//! `cargo xtask test` runs the checks, from formatting to browser tests, and prints the result and
 //! duration of each. `cargo xtask update` regenerates the golden files.
 
 use std::process::Command;
@@ -35,62 +35,95 @@ impl Checks {
 /// How much `cargo xtask test` checks.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Scope {
-    /// Format, lints and native tests.
-    Quick,
-    /// Also the tests in Chromium, on a development build.
+    /// The format, the lints of the libraries, the native tests without `#[ignore]`, and the browser tests with
+    /// the tag `@core`, on a development build.
     Default,
-    /// The same on the release build, with the tests that depend on its size and the link previews.
+    /// Every lint and test.
+    Full,
+    /// `Full` without the checks that need Node.js.
+    Quick,
+    /// `Full` on the release build, with the tests that depend on its size and the link previews.
     Release,
     /// Also many more random runs, and the other browsers.
     All,
 }
 
+impl Scope {
+    fn is_release(self) -> bool {
+        matches!(self, Scope::Release | Scope::All)
+    }
+}
+
+const FULL_HINT: &str = "`cargo xtask test --full` adds the lints of the page and the tests, the slowest native \
+    tests, and the other browser tests.";
+
+/// The environment variables with which `--all` makes the native tests longer.
+const LONG_RUNS: [(&str, &str); 7] = [
+    // Tests that run a sample by default, see `sample_size` in tests/lib.rs.
+    ("ALL", "1"),
+    // The number of random runs, see tests/it/hunt.rs.
+    ("HUNT_SEEDS", "10000"),
+    ("HUNT_COMBINATIONS", "2000"),
+    ("HUNT_RUNS", "1000000"),
+    // See crates/recording/src/tests/fuzz.rs and tests/it/scripts.rs.
+    ("FUZZ_FACTOR", "20"),
+    // See tests/it/recordings.rs.
+    ("RECORDED_RUNS", "1000"),
+    // The limit on states for each model-checked configuration, see tests/it/evidence.rs.
+    ("EXPLORE_STATES", "4000000"),
+];
+
 pub fn run(scope: Scope) -> Result<()> {
-    let all = scope == Scope::All;
-    let is_release = all || scope == Scope::Release;
-    let features = is_release.then_some("--all-features");
     let mut checks = Checks::default();
-    checks.run("format", || tools::run(Command::new("cargo").args(["fmt", "--all", "--check"])));
-    checks.run("lints", || {
-        let mut clippy = Command::new("cargo");
-        clippy.args(["clippy", "--locked", "--workspace", "--all-targets"]).args(features);
-        tools::run(clippy.args(["--", "-D", "warnings"]))
+    checks.run("format", || {
+        tools::install_component("fmt", "rustfmt")?;
+        tools::run(Command::new("cargo").args(["fmt", "--all", "--check"]))
     });
-    checks.run("native tests", || {
-        let mut tests = Command::new("cargo");
-        tests.args(["test", "--locked", "--workspace"]).args(features);
-        if all {
-            let more = [
-                // Tests that run a sample by default, see `sample_size` in tests/lib.rs.
-                ("ALL", "1"),
-                // The number of random runs, see tests/it/hunt.rs.
-                ("HUNT_SEEDS", "10000"),
-                ("HUNT_COMBINATIONS", "2000"),
-                ("HUNT_RUNS", "1000000"),
-                // See crates/recording/src/tests/fuzz.rs and tests/it/scripts.rs.
-                ("FUZZ_FACTOR", "20"),
-                // See tests/it/recordings.rs.
-                ("RECORDED_RUNS", "1000"),
-                // The limit on states for each model-checked configuration, see tests/it/evidence.rs.
-                ("EXPLORE_STATES", "4000000"),
-            ];
-            tests.envs(more);
-        }
-        tools::run(&mut tests)
-    });
-    let build = || if is_release { dist::build(None) } else { dist::write_site_after_tests() };
-    if scope != Scope::Quick && checks.run("site", build) {
+    checks.run("lints", || lints(scope));
+    checks.run("native tests", || native_tests(scope));
+    if scope != Scope::Quick && checks.run("site", || dist::write_site(scope.is_release(), [])) {
         checks.run("scripts", scripts);
-        checks.run("browser tests", || browser_tests(is_release, all));
-        if all {
+        checks.run("browser tests", || browser_tests(scope));
+        if scope == Scope::All {
             checks.run("Safari's engine", webkit);
         }
     }
     println!("\n{}", checks.summary);
+    if scope == Scope::Default {
+        println!("{FULL_HINT}");
+    }
     if checks.failed {
         bail!("some checks failed");
     }
     Ok(())
+}
+
+fn lints(scope: Scope) -> Result<()> {
+    tools::install_component("clippy", "clippy")?;
+    let mut clippy = Command::new("cargo");
+    clippy.args(["clippy", "--locked", "--workspace"]).args(scope.is_release().then_some("--all-features"));
+    // `replay` uses every library that must be deterministic, but neither Leptos nor `wasm-bindgen`.
+    clippy.arg(if scope == Scope::Default { "--bin=replay" } else { "--all-targets" });
+    tools::run(clippy.args(["--", lint_level(&tools::output(Command::new("rustc").arg("--version"))?)]))
+}
+
+/// Warnings are errors only with the Rust version that CI pins. Later versions add lints, some of them as errors.
+fn lint_level(rustc_version: &str) -> &'static str {
+    let is_pinned = rustc_version.starts_with(concat!("rustc ", env!("CARGO_PKG_RUST_VERSION"), "."));
+    if is_pinned { "--deny=warnings" } else { "--cap-lints=warn" }
+}
+
+fn native_tests(scope: Scope) -> Result<()> {
+    let mut tests = Command::new("cargo");
+    tests.args(["test", "--locked", "--workspace", "--no-fail-fast"]);
+    tests.args(scope.is_release().then_some("--all-features"));
+    if scope != Scope::Default {
+        tests.args(["--", "--include-ignored"]);
+    }
+    if scope == Scope::All {
+        tests.envs(LONG_RUNS);
+    }
+    tools::run(&mut tests)
 }
 
 /// Runs the golden-file tests in a mode that rewrites the files instead of comparing them.
@@ -117,16 +150,38 @@ fn webkit() -> Result<()> {
     }
 }
 
-fn browser_tests(is_release: bool, all: bool) -> Result<()> {
+fn browser_tests(scope: Scope) -> Result<()> {
     let mut tests = tools::playwright(&["test"]);
-    if let Some(chrome) = tools::install_chromium()? {
-        tests.env("CHROME", chrome);
+    tests.args((scope == Scope::Default).then_some("--grep=@core"));
+    tests.envs(tools::install_chromium()?.map(|chrome| ("CHROME", chrome)));
+    tests.envs(scope.is_release().then_some(("RELEASE", "1")));
+    tools::run(tests.envs((scope == Scope::All).then_some(("ALL", "1"))))
+}
+
+#[cfg(test)]
+mod tests {
+    use std::path::Path;
+
+    use super::*;
+    use crate::files;
+
+    #[test]
+    fn warnings_fail_with_the_rust_of_each_workflow_but_not_with_a_later_one() {
+        for workflow in files::below(Path::new("../.github/workflows")).unwrap() {
+            let text = files::read_text(&workflow).unwrap();
+            let version = text.lines().find_map(|line| line.strip_prefix("  RUST: ")).unwrap();
+            let level = lint_level(&format!("rustc {}", version.trim_matches('"')));
+            assert_eq!(level, "--deny=warnings", "{workflow:?} must pin the `rust-version` of Cargo.toml");
+        }
+        assert_eq!(lint_level("rustc 1.950.0"), "--cap-lints=warn");
     }
-    if is_release {
-        tests.env("RELEASE", "1");
+
+    #[test]
+    fn the_wasm_modules_have_no_unit_tests() {
+        for file in ["../src", "../crates/worker"].iter().flat_map(|it| files::below(Path::new(it)).unwrap())
+        {
+            let has_test = files::read_text(&file).is_ok_and(|text| text.contains("#[test]"));
+            assert!(!has_test, "tests in {file:?} never run; move the function and its test into a library");
+        }
     }
-    if all {
-        tests.env("ALL", "1");
-    }
-    tools::run(&mut tests)
 }

@@ -1,0 +1,79 @@
+//! The site generator as a child process that stays in memory, so that a changed text does not make it play all
+//! its runs again. `crates/site-generator/src/main.rs` is the other end.
+
+use std::io::{BufRead, BufReader, Write};
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command, Stdio};
+use std::time::SystemTime;
+use std::{env, fs};
+
+use anyhow::{Context, Result, ensure};
+
+use crate::dist;
+
+pub struct Generator {
+    process: Child,
+    compiled_at: SystemTime,
+    has_modules: bool,
+}
+
+impl Generator {
+    /// Returns the path of the program.
+    pub fn compile() -> Result<PathBuf> {
+        let status = Command::new("cargo").args(["build", "--locked", "--bin", "site-generator"]).status()?;
+        ensure!(status.success(), "the site generator does not compile");
+        Ok(env::current_exe()?.with_file_name(format!("site-generator{}", env::consts::EXE_SUFFIX)))
+    }
+
+    pub fn start(program: &Path, staging: &Path, is_release: bool) -> Result<Generator> {
+        // On Windows, Cargo cannot replace a program while it runs.
+        let copy = staging.with_file_name(program.file_name().unwrap_or_default());
+        fs::copy(program, &copy)?;
+        let mut command = Command::new(copy);
+        command.arg("--resident").envs(dist::generator_variables(staging, is_release));
+        let process = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn()?;
+        Ok(Generator { process, compiled_at: program.metadata()?.modified()?, has_modules: false })
+    }
+
+    /// Whether the process is alive, and was started from the current version of the program.
+    pub fn runs(&mut self, program: &Path) -> bool {
+        let compiled_at = program.metadata().and_then(|metadata| metadata.modified());
+        matches!(self.process.try_wait(), Ok(None)) && compiled_at.is_ok_and(|at| at == self.compiled_at)
+    }
+
+    pub fn has_modules(&self) -> bool {
+        self.has_modules
+    }
+
+    /// Returns whether the modules have changed.
+    pub fn build_modules(&mut self) -> Result<bool> {
+        let is_changed = self.request("modules").context("the wasm modules cannot be built")?;
+        self.has_modules = true;
+        Ok(is_changed)
+    }
+
+    pub fn write_pages(&mut self) -> Result<()> {
+        self.request("pages").map(drop).context("the pages cannot be written")
+    }
+
+    /// Returns whether anything has changed, or `None` after an error, which the generator has printed.
+    fn request(&mut self, request: &str) -> Option<bool> {
+        writeln!(self.process.stdin.as_mut()?, "{request}").ok()?;
+        for line in BufReader::new(self.process.stdout.as_mut()?).lines() {
+            match line.ok()?.as_str() {
+                "changed" => return Some(true),
+                "unchanged" => return Some(false),
+                "failed" => break,
+                other => println!("{other}"),
+            }
+        }
+        None
+    }
+}
+
+impl Drop for Generator {
+    fn drop(&mut self) {
+        // This closes its input, which ends it.
+        let _ = self.process.wait();
+    }
+}
