@@ -1,6 +1,8 @@
 //! Helpers for the integration tests. `World` runs the simulation through the driver, as the page does,
 //! and collects its frames and event list.
 
+use std::sync::LazyLock;
+
 use driver::Driver;
 use model::command::{Command, Refusal, Timed};
 use model::frame::{Account, Frame, Line, Mark, MessageKind, SliderTrack};
@@ -11,6 +13,7 @@ use model::time::Time;
 use model::timeline::History;
 use model::wire::{FrameReply, FromWorker, Start, ToWorker};
 use model::words::Words;
+use model::words::toml_loader::{self, Language};
 use simulation::share::SharedRun;
 
 pub const CHEOLSU: ClientId = ClientId::of_customer(1);
@@ -204,10 +207,10 @@ pub fn rule(text: &str) -> Rule {
 }
 
 pub fn words(lang: &str) -> Words {
-    let languages = model::words::toml_loader::load(&model::words::toml_loader::folder())
-        .expect("the folder of the words");
-    let language = languages.into_iter().find(|language| language.lang == lang);
-    language.expect("a folder for each language").words.on_missing(model::words::panic_on_missing)
+    static LANGUAGES: LazyLock<Vec<Language>> =
+        LazyLock::new(|| toml_loader::load(&toml_loader::folder()).expect("the folder of the words"));
+    let language = LANGUAGES.iter().find(|language| language.lang == lang);
+    language.expect("a folder for each language").words.clone().on_missing(model::words::panic_on_missing)
 }
 
 /// Builds timed commands from times in milliseconds.

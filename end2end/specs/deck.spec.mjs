@@ -13,7 +13,7 @@ test.beforeEach(async ({ page }) => {
   await page.waitForFunction(() => window.Reveal?.isReady());
 });
 
-test('it plays while its slide is shown', async ({ page }) => {
+test('it plays while its slide is shown', { tag: '@core' }, async ({ page }) => {
   await goTo(page, 3);
   await isReady(page, 'kept');
   expect(await state(page, 'kept'), 'loaded before its slide').toMatchObject({ at: OPENING, playing: false });

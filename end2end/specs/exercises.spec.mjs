@@ -6,7 +6,7 @@ import { test, expect } from '../support/test.mjs';
 const verdict = page => page.locator('#verdict');
 const headline = page => page.locator('.raft-heading').getByRole('status');
 
-test('the answer follows the input, which stays in the URL', async ({ page, browserName }) => {
+test('the answer follows the input, which stays in the URL', { tag: '@core' }, async ({ page, browserName }) => {
   test.skip(browserName === 'firefox', 'Playwright does not see downloads in Firefox');
   await page.goto('en/exercises/');
   const field = page.getByLabel('One line of terms per server');
@@ -58,7 +58,7 @@ test('the history plays a term per step, goes on in the sandbox, and becomes a s
   await expect(page.locator('.log .tile')).toHaveCount(6);
 });
 
-test('the sandbox loads the solver only for logs, also where there can be no workers', async ({ page }) => {
+test('the sandbox loads the solver only for logs, also where there can be no workers', { tag: '@core' }, async ({ page }) => {
   const requested = [];
   page.on('request', request => requested.push(request.url()));
   await page.addInitScript(() => { delete window.Worker; });
@@ -69,7 +69,7 @@ test('the sandbox loads the solver only for logs, also where there can be no wor
   await expect(page.getByText(/Impossible\. In A’s log, the term falls/)).toBeVisible();
 });
 
-test('a seed gives an exercise, and checking it marks the mistakes', async ({ page }) => {
+test('a seed gives an exercise, and checking it marks the mistakes', { tag: '@core' }, async ({ page }) => {
   await page.goto('en/exercises/?seed=3');
   for (const name of ['A', 'B']) await page.getByRole('checkbox', { name }).check();
   await page.getByRole('button', { name: 'Check my answer' }).click();
@@ -104,7 +104,7 @@ test('a question slide shows the run of its logs', async ({ page }) => {
 });
 
 for (const path of ['en/exercises/?theme=light', 'ko/exercises/?theme=dark&seed=3']) {
-  test(`${path} fits a phone, and axe finds nothing`, async ({ page }) => {
+  test(`${path} fits a phone, and axe finds nothing`, { tag: '@core' }, async ({ page }) => {
     await page.setViewportSize({ width: 320, height: 664 });
     await page.goto(path);
     await expect(page.locator('html[data-ready]')).toHaveCount(1);

@@ -9,7 +9,7 @@ async function expectReadable(page) {
   expect((await main.innerText()).length).toBeGreaterThan(150);
 }
 
-test('without scripts the text and a picture are there', async ({ browser, browserName }) => {
+test('without scripts the text and a picture are there', { tag: '@core' }, async ({ browser, browserName }) => {
   test.skip(browserName === 'firefox', 'Playwright cannot turn scripts off in Firefox');
   const context = await browser.newContext({ javaScriptEnabled: false });
   const page = await context.newPage();
@@ -21,7 +21,7 @@ test('without scripts the text and a picture are there', async ({ browser, brows
   await context.close();
 });
 
-test('an old browser gets a sentence and plain text, without black shapes', async ({ page }) => {
+test('an old browser gets a sentence and plain text, without black shapes', { tag: '@core' }, async ({ page }) => {
   await page.addInitScript(() => { CSS.supports = () => false; });
   await page.route(/style\.css/, route => route.fulfill({ contentType: 'text/css', body: '' }));
   await page.goto('en/heartbeat/');
@@ -30,7 +30,7 @@ test('an old browser gets a sentence and plain text, without black shapes', asyn
   await expect(page.getByRole('main').locator('svg, .live').filter({ visible: true })).toHaveCount(0);
 });
 
-test('without workers the simulation runs on the page', async ({ page }) => {
+test('without workers the simulation runs on the page', { tag: '@core' }, async ({ page }) => {
   await page.addInitScript(() => { delete window.Worker; });
   const playground = await Playground.open(page, 'en/');
   await expect(playground.servers('leader')).toHaveCount(1);
@@ -51,7 +51,7 @@ test.describe('on a phone', () => {
   });
 });
 
-test('a part that fails to load is retried, and if it is gone, the page offers to reload', async ({ page, allowed }) => {
+test('a part that fails to load is retried, and if it is gone, the page offers to reload', { tag: '@core' }, async ({ page, allowed }) => {
   allowed.push(/^console: Failed to load resource/);
   let answer = route => route.abort();
   await page.route(/split_inside\.wasm/, route => answer(route));
@@ -111,7 +111,7 @@ for (const [damaged, pattern] of [['plain modules', /_bg\.wasm$/], ['compressed 
   });
 }
 
-test('a missing program gives a card with the error', async ({ page, allowed }) => {
+test('a missing program gives a card with the error', { tag: '@core' }, async ({ page, allowed }) => {
   allowed.push(/^console: Failed to load resource/);
   const failed = page.locator('html[data-failed]');
   await page.route(/worker_bg\.wasm/, route => route.fulfill({ status: 404 }));
@@ -130,7 +130,7 @@ test('a missing program gives a card with the error', async ({ page, allowed }) 
 });
 
 for (const side of ['page', 'simulation']) {
-  test(`a panic of the ${side} gives a card with the error`, async ({ page, allowed }) => {
+  test(`a panic of the ${side} gives a card with the error`, { tag: '@core' }, async ({ page, allowed }) => {
     allowed.push(/^console: panicked at/, /^uncaught: RuntimeError: unreachable/);
     await page.addInitScript(() => {
       const { postMessage } = MessagePort.prototype;

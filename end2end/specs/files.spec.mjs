@@ -3,7 +3,7 @@ import { dropFile } from '../support/drop.mjs';
 import { Playground } from '../support/page.mjs';
 import { test, expect } from '../support/test.mjs';
 
-test('a refusal names the file, and a long run opens on request', async ({ page }) => {
+test('a refusal names the file, and a long run opens on request', { tag: '@core' }, async ({ page }) => {
   await page.goto('en/sandbox/?seed=7');
   await new Playground(page).ready();
   const notice = page.locator('.notice');

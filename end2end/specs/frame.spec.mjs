@@ -7,7 +7,7 @@ import { KNOWN_RUNS } from '../support/known.mjs';
 import { OPENING, Playground, overflow } from '../support/page.mjs';
 import { test, expect } from '../support/test.mjs';
 
-test('it waits at its first picture, and answers every command', async ({ page }) => {
+test('it waits at its first picture, and answers every command', { tag: '@core' }, async ({ page }) => {
   const host = await Host.ready(page);
   expect(await host.ask('state')).toMatchObject({ lang: 'en', at: OPENING, playing: false });
   expect(await host.ask('seek', { at: 5000 })).toMatchObject({ ev: 'state', at: 5000 });
@@ -23,7 +23,7 @@ test('it waits at its first picture, and answers every command', async ({ page }
   expect(await host.at(), 'simulated time stands still').toBe(at);
 });
 
-test('known runs end in the same states as natively', async ({ page }) => {
+test('known runs end in the same states as natively', { tag: '@core' }, async ({ page }) => {
   const host = await Host.ready(page, 'en/sandbox/');
   for (const { name, share, hash } of KNOWN_RUNS) {
     expect(await host.ask('load', { share }), name).toMatchObject({ hash });
@@ -47,8 +47,11 @@ test('a deck that speaks decides when a frame begins, whatever its address says'
   expect(await hidden.at()).toBe(OPENING);
   const silent = await Host.ready(page, path);
   await expect.poll(() => silent.at(), 'as in Slidev and Marp').toBeGreaterThan(OPENING + 1_000);
-  await page.evaluate(() => tell('slide:start'));
-  expect(await silent.at(), 'a late signal finds the first picture').toBeLessThan(OPENING + 500);
+  const restarted = await page.evaluate(() => {
+    tell('slide:start');
+    return ask({ cmd: 'state' });
+  });
+  expect(restarted.at, 'a late signal finds the first picture').toBeLessThan(OPENING + 500);
   await expect.poll(() => silent.at()).toBeGreaterThan(OPENING);
 });
 
@@ -78,7 +81,7 @@ for (const [how, style] of [['not displayed', 'display: none'], ['out of sight',
   });
 }
 
-test('in the strictest sandbox it works, and is a polite guest', async ({ page }) => {
+test('in the strictest sandbox it works, and is a polite guest', { tag: '@core' }, async ({ page }) => {
   const host = await Host.ready(page, 'en/?seed=7&host=slides', { sandbox: 'allow-scripts' });
   const focused = () => page.evaluate(() => document.activeElement.tagName);
   const history = await page.evaluate(() => window.history.length);
@@ -99,7 +102,7 @@ test('a message without a JSON form gets an error', async ({ page }) => {
   expect(await host.heard('error')).toMatchObject({ code: 'bad-message' });
 });
 
-test('hostile messages do no harm', async ({ page }) => {
+test('hostile messages do no harm', { tag: '@core' }, async ({ page }) => {
   const host = await Host.ready(page);
   const before = await host.ask('seek', { at: 6000 });
   await page.evaluate(() => {
@@ -132,7 +135,7 @@ test('with ctl=1 the picture fills its frame beside the words', async ({ page })
   await page.setViewportSize({ width: 960, height: 540 });
   await page.goto('en/?embed=1&ctl=1');
   const picture = page.locator('#stage').getByRole('img').filter({ visible: true });
-  await expect.poll(async () => (await picture.boundingBox()).height, { timeout: 5_000 }).toBeGreaterThan(0.75 * 540);
+  await expect.poll(async () => (await picture.boundingBox()).height).toBeGreaterThan(0.75 * 540);
 });
 
 test('a frame with an id comes back to where it was', async ({ page }) => {
@@ -169,7 +172,7 @@ for (const [width, height] of [[320, 240], [960, 540]]) {
   });
 }
 
-test('embed.js makes the same frame as one by hand, and passes messages', async ({ page }) => {
+test('embed.js makes the same frame as one by hand, and passes messages', { tag: '@core' }, async ({ page }) => {
   await page.goto(`${HOSTS}element.html?site=${SITE}`);
   const element = page.locator('consensus-playground');
   const src = new URL(await element.locator('iframe').getAttribute('src'));
@@ -181,7 +184,7 @@ test('embed.js makes the same frame as one by hand, and passes messages', async 
   await page.waitForFunction(() => heard.some(({ ev, at }) => ev === 'state' && at === 1500));
 });
 
-test('the element passes on every parameter of the contract', async ({ page }) => {
+test('the element passes on every parameter of the contract', { tag: '@core' }, async ({ page }) => {
   const contract = readFileSync(new URL('../../docs/contract/urls.md', import.meta.url), 'utf8');
   const table = contract.split('| parameter |')[1].split('\n\n')[0];
   const names = [...table.matchAll(/^\| `([\w-]+)` \|/gm)].map(([, name]) => name);
@@ -199,7 +202,7 @@ test('the element passes on every parameter of the contract', async ({ page }) =
   expect(passed).toEqual(expected);
 });
 
-test('embed.js can be imported, and told where the site is', async ({ page }) => {
+test('embed.js can be imported, and told where the site is', { tag: '@core' }, async ({ page }) => {
   await page.goto(`${HOSTS}frame.html?src=about:blank`);
   const addresses = await page.evaluate(async script => {
     await import(script);

@@ -132,7 +132,7 @@ test('a question in an article leaves the keyboard to its reader', async ({ page
   expect(await page.evaluate(() => document.activeElement.tagName)).toBe('BODY');
 });
 
-test('a question of one\'s own is only text, and ends with its answer', async ({ page }) => {
+test('a question of one\'s own is only text, and ends with its answer', { tag: '@core' }, async ({ page }) => {
   const ask = { ask: 'Is <b>this</b> bold?', answers: 'Yes|<i>No</i>', right: 2 };
   await page.goto(`ko/sandbox/?${new URLSearchParams(ask)}`);
   await expect(page.getByRole('heading', { name: ask.ask })).toBeVisible();

@@ -7,7 +7,7 @@ import { test, expect } from '../support/test.mjs';
 // Together these use every kind of control: buttons, servers and the slider. Outside this sample, sight.spec.mjs
 // plays every lesson to its first ending, and tests/it/games.rs to all of them.
 const SAMPLE = {
-  mouse: ['write-ahead-log', 'majority-quorum'],
+  mouse: ['write-ahead-log'],
   touch: ['generation-clock'],
   keyboard: ['generation-clock', 'high-water-mark'],
 };
@@ -52,8 +52,8 @@ const MAIN_PATHS = {
   'new-machines': ['closed', 'moved'],
 };
 
-for (const [lesson, expected] of sample(Object.entries(MAIN_PATHS), (_, index) => index < 3)) {
-  test(`${lesson}: the main button leads through failure, fix, name and explanation`, async ({ page }) => {
+for (const [lesson, expected] of sampleFirst(Object.entries(MAIN_PATHS))) {
+  test(`${lesson}: the main button leads through failure, fix, name and explanation`, { tag: '@core' }, async ({ page }) => {
     await Playground.open(page, `en/${lesson}/`, { speed: 10 });
     const [main, name] = [page.locator('.moves .main:not([aria-disabled])'), page.locator('.named')];
     const endings = new Set();
@@ -95,7 +95,7 @@ test('a missing ending gives a hint, and a challenge leads back to its lesson', 
   await expect(hints).toHaveCount(4);
 });
 
-test('a server opens its menu, unless the lesson is asking for a server', async ({ page }) => {
+test('a server opens its menu, unless the lesson is asking for a server', { tag: '@core' }, async ({ page }) => {
   const playground = await Playground.open(page, 'en/heartbeat/', { motion: 'reduce', speed: 10 });
   await playground.servers().first().click();
   await expect(page.getByRole('menuitem', { name: 'Crash', exact: true })).toBeFocused();
@@ -134,14 +134,19 @@ for (const [width, height] of sampleFirst([[390, 664], [1280, 680]])) {
     await page.setViewportSize({ width, height });
     await Playground.open(page, 'en/stateless-web-servers/', {});
     const { x, y } = await page.locator('#move-start').boundingBox();
-    const result = page.getByRole('heading', { name: 'Four web servers, and still a queue.' });
-    const tap = async () => {
-      await page.mouse.click(x + 80, y + 20);
-      await page.waitForTimeout(400);
-    };
-    for (let taps = 0; taps < 60 && !await result.isVisible(); taps++) await tap();
-    for (let taps = 0; taps < 5; taps++) await tap();
-    await expect(result).toBeVisible();
+    const name = 'Four web servers, and still a queue.';
+    // Timers fire in order, so on any machine a tap from inside the page comes before the page accepts taps again.
+    await page.evaluate(async ({ x, y, name }) => {
+      const tap = () => {
+        const target = document.elementFromPoint(x + 80, y + 20);
+        const next = new Promise(resolve => setTimeout(resolve, 400));
+        for (const type of ['pointerdown', 'click']) target.dispatchEvent(new PointerEvent(type, { bubbles: true, detail: 1 }));
+        return next;
+      };
+      while (!document.querySelector('#lesson').textContent.includes(name)) await tap();
+      for (let taps = 0; taps < 5; taps++) await tap();
+    }, { x, y, name });
+    await expect(page.getByRole('heading', { name })).toBeVisible();
   });
 }
 

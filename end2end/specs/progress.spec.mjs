@@ -22,7 +22,7 @@ test('a question that nobody has played counts for nothing', async ({ page }) =>
   }
 });
 
-test('home counts only endings that the lesson has', async ({ page }) => {
+test('home counts only endings that the lesson has', { tag: '@core' }, async ({ page }) => {
   await page.addInitScript(() => localStorage.setItem('playground.heartbeat', 'missed of-another-release'));
   await Playground.open(page, 'en/');
   await expect(page.locator('[data-found="heartbeat"]')).toHaveText(/^1 \//);

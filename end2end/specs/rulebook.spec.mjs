@@ -9,7 +9,7 @@ async function open(page, address = 'en/rulebook/') {
   await page.locator('html[data-ready]').waitFor();
 }
 
-test('a changed word costs Cheolsu a second sword, and the right word does not', async ({ page }) => {
+test('a changed word costs Cheolsu a second sword, and the right word does not', { tag: '@core' }, async ({ page }) => {
   await open(page);
   await word(page, 'replicated').selectOption('another sword');
   await expect(page).toHaveURL(/rule=dedupe:off/);

@@ -5,7 +5,7 @@ import { test, expect } from '../support/test.mjs';
 
 const EXAMPLE = readFileSync(new URL('../../crates/recording/src/two-leaders.ndjson', import.meta.url));
 
-test('a file that cannot be played says why, and the next one opens at the broken moment', async ({ page }) => {
+test('a file that cannot be played says why, and the next one opens at the broken moment', { tag: '@core' }, async ({ page }) => {
   await page.goto('en/your-raft/');
   const files = page.locator('#files');
   await files.setInputFiles({ name: 'notes.txt', mimeType: 'text/plain', buffer: Buffer.from('hello\n') });
@@ -23,7 +23,7 @@ test('a file that cannot be played says why, and the next one opens at the broke
   await expect(page.getByRole('button', { name: /Crash|Buy|Retry/ })).toHaveCount(0);
 });
 
-test('the example needs no file', async ({ page }) => {
+test('the example needs no file', { tag: '@core' }, async ({ page }) => {
   await page.goto('ko/your-raft/');
   await page.getByRole('button', { name: '예시 보기' }).click();
   await expect(page.getByRole('heading', { name: '텀 1에 리더가 2대입니다.' })).toBeVisible();

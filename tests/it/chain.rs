@@ -12,7 +12,7 @@ use model::wire::{FromWorker, Start, ToWorker};
 use scene::chain::{caption, heading, label, receipt};
 use search::{Shrunk, parallel_for_each};
 
-use tests::{World, rule, words};
+use tests::{World, rule, sample_size, words};
 
 /// The search with this seed finds the runs that the tests below describe.
 const SEED: u32 = 6;
@@ -26,8 +26,9 @@ fn chain_of(name: &str) -> Chain {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn each_chain_begins_with_a_decision_of_its_rule_and_goes_on_as_the_run_did() {
-    let rules: Vec<Rule> = Rule::all_wrong().collect();
+    let rules: Vec<Rule> = Rule::all_wrong().step_by(sample_size(3, 1)).collect();
     let languages = ["en", "ko"].map(words);
     parallel_for_each(0..rules.len() as u32, |nth| {
         let rule = rules[nth as usize];

@@ -305,6 +305,7 @@ impl Findings {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn random_runs_are_legible_and_true_to_their_indexes() {
     let findings = Findings::default();
     for_each_step(|seed, _, frame| {

@@ -219,6 +219,7 @@ fn blame_falls_on_the_call_that_makes_the_violation_inevitable() {
 
 /// Otherwise a task would be impossible to fail or to solve.
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn in_each_task_only_the_right_snippet_passes() {
     let snippets: Vec<(&Task, &str)> =
         TASKS.iter().flat_map(|task| task.snippets.iter().map(move |snippet| (task, *snippet))).collect();

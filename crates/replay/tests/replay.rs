@@ -187,17 +187,20 @@ fn released_command_lines_work() {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn released_command_lines_for_code_homework_and_logs_work() {
     check_command_lines(SAMPLES, &sample("replay.txt"));
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn released_command_lines_for_leases_and_other_languages_work() {
     let lines = include_str!("../../../tests/released/218b26ef/replay.txt");
     check_command_lines(&format!("{ROOT}/tests/released/218b26ef"), lines);
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn released_command_lines_for_the_solver_work() {
     let lines = include_str!("../../../tests/released/3cedbc3b/replay.txt");
     check_command_lines(&format!("{ROOT}/tests/released/3cedbc3b"), lines);
@@ -209,7 +212,11 @@ fn sample(name: &str) -> String {
 
 /// Each line has the form `exit code | arguments | texts that the output contains`.
 fn check_command_lines(folder: &str, lines: &str) {
-    for line in lines.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
+    let lines = lines.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
+    // Grading plays thousands of runs for each function, so the sample has one class of each release.
+    let (gradings, others): (Vec<_>, Vec<_>) = lines
+        .partition(|line| line.contains("| judge ") && !line.starts_with('2') && !line.contains("--help"));
+    for line in others.iter().chain(gradings.iter().rev().take(tests::sample_size(1, usize::MAX))) {
         let columns: Vec<&str> = line.split('|').map(str::trim).collect();
         let [code, arguments, parts] = columns[..] else { panic!("{line}") };
         let (found, output) = replay_in(folder, &arguments.split_whitespace().collect::<Vec<_>>());
@@ -221,6 +228,7 @@ fn check_command_lines(folder: &str, lines: &str) {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn released_homework_gets_the_same_marks() {
     let csv = format!("{}/released.csv", env!("CARGO_TARGET_TMPDIR"));
     let (code, table) = replay_in(SAMPLES, &["judge", "homework", "--csv", &csv]);
@@ -252,6 +260,7 @@ fn released_homework_gets_the_same_marks() {
 }
 
 #[test]
+#[ignore = "slow; `cargo xtask test --full` runs it"]
 fn a_released_submission_of_the_editor_passes() {
     let class = format!("{}/released-class", env!("CARGO_TARGET_TMPDIR"));
     fs::create_dir_all(&class).expect("a folder");
