@@ -39,9 +39,7 @@ jobs:
             target
           key: ${{ runner.os }}-${{ env.RUST }}-test-${{ hashFiles('Cargo.lock') }}
       - name: Install Rust
-        run: |
-          rustup toolchain install "$RUST" --profile minimal --component rustfmt --component clippy
-          rustup default "$RUST"
+        run: rustup toolchain install "$RUST" --profile minimal --component rustfmt --component clippy && rustup default "$RUST"
       - name: Install a Korean font for the browser tests
         run: sudo apt-get update && sudo apt-get install --yes fonts-noto-cjk
       - name: Test
@@ -71,26 +69,17 @@ jobs:
             target
           key: ${{ runner.os }}-${{ env.RUST }}-test-${{ hashFiles('Cargo.lock') }}
       - name: Install Rust
-        run: |
-          rustup toolchain install "$RUST" --profile minimal
-          rustup default "$RUST"
-      - id: pages
+        run: rustup toolchain install "$RUST" --profile minimal && rustup default "$RUST"
+      - name: Read the address (needs Settings → Pages → Source → GitHub Actions)
+        id: pages
         uses: actions/configure-pages@45bfe0192ca1faeb007ade9deae92b16b8254a0d # v6.0.0
       - name: Build
         run: cargo xtask dist --site "$SITE"
         env:
           SITE: ${{ steps.pages.outputs.base_url }}
-      # Open tabs and cached pages still load files of the build that is being replaced.
       - name: Keep the files of the previous build
-        # The first deployment has none.
         continue-on-error: true
-        run: |
-          curl --fail --silent --show-error --location "$SITE/build-files.txt" |
-            grep -E '^app-[0-9a-f]+/[A-Za-z0-9_][A-Za-z0-9_.-]*$' |
-            while read -r file; do
-              [ -e "dist/$file" ] || curl --fail --silent --show-error --location --retry 3 \
-                --remove-on-error --create-dirs --output "dist/$file" "$SITE/$file"
-            done
+        run: cargo xtask ci keep-previous-build "$SITE"
         env:
           SITE: ${{ steps.pages.outputs.base_url }}
       - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0

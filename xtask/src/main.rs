@@ -1,8 +1,10 @@
 //! The commands of this project, run as `cargo xtask <command>`. Cargo, `crates/site-generator` and
 //! Playwright do the work; this program installs what is missing and calls them in the right order.
 
+mod ci;
 mod dist;
 mod files;
+mod release;
 mod serve;
 mod test;
 mod tools;
@@ -41,6 +43,7 @@ cargo xtask <command>
   release [--site URL]  The same, and write the files of a release into dist-release/. Every text must
                         be translated.
   setup                 Install what the other commands need.
+  ci <step>             Run a step of the workflows in .github/workflows/.
 ";
 
 fn main() -> ExitCode {
@@ -67,7 +70,8 @@ fn run() -> Result<()> {
         ["test", "--all"] => test::run(Scope::All),
         ["update"] => test::update(),
         ["dist", ref options @ ..] => dist::build(site(options)?.as_deref()),
-        ["release", ref options @ ..] => dist::release(site(options)?.as_deref()),
+        ["release", ref options @ ..] => release::site(site(options)?.as_deref()),
+        ["ci", ref step @ ..] => ci::run(step),
         ["setup"] => setup(),
         [] | ["help" | "--help" | "-h"] => {
             print!("{HELP}");
