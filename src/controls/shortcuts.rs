@@ -125,10 +125,7 @@ fn plain_shortcut(store: Store, key: &str) -> Shortcut {
 
 /// Whether PageDown and PageUp are shortcuts for stepping. On a slide they belong to the presenter's clicker.
 fn takes_page_keys(store: Store) -> bool {
-    let is_slide = store.is_in_deck.get_value()
-        || store.slide_step.with_untracked(Option::is_some)
-        || step_slide::presses(store).is_some();
-    !is_slide && untrack(|| store.shows_raft())
+    !step_slide::is_any_slide(store) && untrack(|| store.shows_raft())
 }
 
 /// Seeks to the furthest time that has been simulated.

@@ -125,3 +125,10 @@ impl Player {
         }
     }
 }
+
+/// Whether the page has presses, asks a question, or is part of a deck.
+pub fn is_any_slide(store: Store) -> bool {
+    store.is_in_deck.get_value()
+        || store.slide_step.with_untracked(Option::is_some)
+        || presses(store).is_some()
+}

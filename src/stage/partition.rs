@@ -6,6 +6,8 @@ use leptos::prelude::*;
 use leptos::web_sys::{Element, MouseEvent, PointerEvent};
 use wasm_bindgen::JsCast;
 
+use crate::browser::page_config::attribute;
+use crate::player::step_slide;
 use crate::store::{Store, UiAction};
 use scene::cluster::layout::Layout;
 use scene::graphics::geometry::Point;
@@ -34,12 +36,15 @@ pub fn is_pressed(event: &PointerEvent) -> bool {
 }
 
 /// Starts a line, unless the drag begins on a server, customer, message or lesson input.
-pub fn begin_drag(drawn: RwSignal<DragLine>, event: &PointerEvent) {
+pub fn begin_drag(store: Store, drawn: RwSignal<DragLine>, event: &PointerEvent) {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let on_something = target.is_some_and(|element| {
         element.closest(".server, .client, .packet, .hand").is_ok_and(|found| found.is_some())
     });
-    if event.button() == 0 && !on_something {
+    // On a slide, a finger or a pen means to turn the page.
+    let is_slide = step_slide::is_any_slide(store) || attribute("data-present").is_some();
+    let is_swipe = is_slide && event.pointer_type() != "mouse";
+    if event.button() == 0 && !on_something && !is_swipe {
         drawn.set(pointer_position(event).map(|at| (at, at)));
     }
 }

@@ -93,7 +93,7 @@ pub fn Picture(
         <svg
             class=if is_raft { "cluster raft" } else { "cluster" }
             on:click=press
-            on:pointerdown=move |event| if menu.is_some() { partition::begin_drag(drawn_wall, &event) }
+            on:pointerdown=move |event| if menu.is_some() { partition::begin_drag(store, drawn_wall, &event) }
             on:pointermove=move |event| partition::continue_drag(drawn_wall, &event)
             on:pointerup=move |event| has_drawn.set_value(partition::end_drag(store, layout, drawn_wall, &event))
             on:pointercancel=move |_| drawn_wall.set(None)
