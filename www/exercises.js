@@ -1,5 +1,6 @@
 // The page "Could these logs occur?". It keeps the input in the URL, sends it to the solver's worker
 // (`crates/worker/src/solving.rs`), and shows the response.
+/* global site */
 (() => {
   'use strict';
 
@@ -73,8 +74,10 @@
     onClick('practice', () => isAsking() || change({ seed: freshSeed() }));
     onClick('new-logs', () => change({ seed: freshSeed() }));
     onClick('check-answer', checkAnswer);
-    onClick('copy-link', () => copy(url({}).href));
-    onClick('copy-code', () => copy(embedCode()));
+    onClick('copy-link', () => copy(withQuery(site.link(), {}), site.hasPublicAddress() ? '' : byId('copied').dataset.local));
+    onClick('copy-code', copyCode);
+    onClick('deck-files', async () => (await Reflect.get(window, 'slideTools')()).saveDeckFiles(embedding().files));
+    if (!('popover' in document.body)) addEventListener('click', togglePanel);
     onClick('save-picture', savePicture);
     let width = innerWidth;
     addEventListener('resize', () => {
@@ -302,22 +305,47 @@
     byId('check-answer').ariaDisabled = String(Boolean(given));
   }
 
-  function embedCode() {
+  /**
+   * Opens and closes the Share panel in browsers without popovers.
+   * @param {Event} event
+   */
+  function togglePanel({ target }) {
+    byId('sharing').classList.toggle('open', target instanceof Element && target.closest('#sharing, [popovertarget=sharing]') !== null);
+  }
+
+  function embedding() {
+    return site.embedding(undefined, false, false, '');
+  }
+
+  /**
+   * Gives another URL of this page the parameters of this screen.
+   * @param {string} page
+   * @param {Record<string, string>} added
+   */
+  function withQuery(page, added) {
+    const parameters = url(added).search.slice(1).split('&').filter(pair => pair && !pair.startsWith('page='));
+    return [page, parameters.join('&')].filter(String).join(page.includes('?') ? '&' : '?');
+  }
+
+  function copyCode() {
+    const { page, files } = embedding();
     const frame = Object.assign(document.createElement('iframe'), { width: '1280', height: '720', title: byId('heading').textContent });
-    frame.setAttribute('src', url({ embed: '1' }).href);
-    return frame.outerHTML;
+    frame.setAttribute('src', withQuery(page, { embed: '1' }));
+    byId('deck-files').hidden = !files.length;
+    copy(frame.outerHTML, files.length ? byId('copied').dataset.beside?.replace('{files}', () => files.join(', ')) : '');
   }
 
   /**
    * The text also stays selected in a field, in case the browser refuses to copy.
    * @param {string} text
+   * @param {string} [note] What the text needs in order to work.
    */
-  async function copy(text) {
+  async function copy(text, note = '') {
     const copied = Object.assign(/** @type {HTMLInputElement} */ (byId('copied-text')), { value: text });
     copied.style.display = 'block';
     copied.select();
     const isCopied = await navigator.clipboard?.writeText(text).then(() => true, () => false);
-    setText('copied', isCopied ? byId('copied').dataset.done ?? '' : '');
+    setText('copied', `${isCopied ? byId('copied').dataset.done : ''} ${note}`.trim());
   }
 
   /**

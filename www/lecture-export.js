@@ -1,22 +1,29 @@
 // Saves the lecture, or one card of it, for PowerPoint, on paper or as one file. The app draws the pictures of a
 // slide (`src/player/slide_export.rs`), and a question's card has its own.
+/* global site */
 (() => {
   'use strict';
   const html = document.documentElement;
 
   /**
-   * @typedef {{ svg: string, text: string }} Picture
+   * @typedef {{ svg: string, text: string, heading: object }} Picture
    * @typedef {object} Tools
    * @property {(slide: string, theme: string) => Promise<Picture[]>} drawSlide
    * @property {(pictures: Picture[], name: string, onProgress: () => void) => Promise<void>} savePowerPoint
+   * @property {(names: string[]) => Promise<void>} saveDeckFiles
    */
 
   /** @returns {Promise<Tools>} */
   const tools = () => Reflect.get(window, 'slideTools')();
   const bar = () => /** @type {HTMLProgressElement} */ (document.querySelector('.lecture progress'));
 
-  /** @type {Record<string, (cards: HTMLElement[]) => Promise<void>>} */
-  const EXPORTS = { powerpoint: savePowerPoint, print: printPages, file: saveFile };
+  /** @type {Record<string, (cards: HTMLElement[], button: HTMLElement) => Promise<void>>} */
+  const EXPORTS = {
+    powerpoint: savePowerPoint,
+    print: printPages,
+    file: saveFile,
+    'deck-files': async (_, { dataset }) => (await tools()).saveDeckFiles(dataset.files?.split('/') ?? []),
+  };
 
   addEventListener('click', async ({ target }) => {
     const button = target instanceof Element ? target.closest('button[data-export]') : null;
@@ -28,7 +35,7 @@
     failure.textContent = '';
     Object.assign(bar(), { hidden: false, max: cards.length, value: 0 });
     try {
-      await EXPORTS[button.dataset.export ?? ''](cards);
+      await EXPORTS[button.dataset.export ?? ''](cards, button);
     } catch (error) {
       failure.textContent = `${failure.dataset.says} (${error instanceof Error ? error.message : error})`;
     }
@@ -65,7 +72,8 @@
     return [...card.querySelectorAll('.slide-image > svg')].map(image => {
       const copy = image.cloneNode(true);
       copy.appendChild(document.createElementNS(image.namespaceURI, 'style')).textContent = rules.join('\n');
-      return { svg: new XMLSerializer().serializeToString(copy), text: image.getAttribute('aria-label') ?? '' };
+      const heading = JSON.parse(image.getAttribute('data-heading') ?? '');
+      return { svg: new XMLSerializer().serializeToString(copy), text: image.getAttribute('aria-label') ?? '', heading };
     });
   }
 
@@ -111,13 +119,11 @@
    * @param {HTMLElement[]} cards
    */
   async function saveFile(cards) {
-    const answer = await fetch(`${html.dataset.root}playground.html`);
-    if (!answer.ok) throw new Error(`playground.html: ${answer.status}`);
     const wanted = cards.map(card => `${html.lang}/${isSlide(card) ? 'sandbox' : card.id}/`);
     const { search } = /** @type {HTMLAnchorElement} */ (document.getElementById('play-lecture'));
     const start = `?page=${wanted[0]}&${search.slice(1)}`.replaceAll('&', '&amp;');
     const pages = (await handouts(cards)).outerHTML;
-    const file = (await answer.text())
+    const file = (await site.readFile())
       .replace(/<template data-path="([\w/-]+)"[^]*?<\/template>\n/g, (page, path) => wanted.includes(path) ? page : '')
       .replace('<html ', () => `<html data-start="${start}" `)
       .replace(/<\/body>\s*<\/html>\s*$/, end => pages + end);

@@ -1,7 +1,7 @@
 // The pages for lecturers: copies the code of a slide or a question, or the link to homework.
+/* global site */
 (() => {
   'use strict';
-  const html = document.documentElement;
 
   // In the site as one file these pages may come later, so nothing is looked up before it is needed.
   addEventListener('click', event => {
@@ -10,15 +10,39 @@
     if (button.matches('.copy')) copy(button);
     if (button.id === 'copy-homework') copyHomework(button);
   });
+  for (const event of ['DOMContentLoaded', 'pageshow', 'change']) addEventListener(event, showNeeds);
 
   /**
-   * The page of a lesson, without parameters.
-   * @param {string} lesson
+   * The chosen program's code with its placeholders, and the URLs of a page for it.
+   * @param {string} [page]
    */
-  function pageOf(lesson) {
-    const path = `${html.lang}/${lesson}/`;
-    if (!('single' in html.dataset)) return new URL(`../${lesson}/`, location.href).href;
-    return html.dataset.site ? `${html.dataset.site}/${path}` : `playground.html?page=${path}`;
+  function chosenCode(page) {
+    const program = /** @type {HTMLOptionElement | null} */ (document.querySelector('.program :checked'));
+    const code = program?.dataset[document.querySelector('#plain-code:checked') ? 'plain' : 'code'] ?? '';
+    const isLink = !program || program.value === 'address';
+    const folder = program?.dataset.folder ?? '';
+    const urls = site.embedding(page, code.includes('SCRIPT'), document.querySelector('#offline-code:checked') !== null, folder);
+    return { code, isLink, folder, ...urls, ...isLink && { page: site.link(page), files: [] } };
+  }
+
+  /** Says which files the code needs, or that a link works only on this computer. */
+  function showNeeds() {
+    const { isLink, files, folder } = chosenCode();
+    document.querySelector('main.text .local-link')?.toggleAttribute('hidden', !isLink || site.hasPublicAddress());
+    document.querySelector('label:has(#offline-code)')?.toggleAttribute('hidden', isLink || !site.isLocalCopy());
+    const [text, button] = document.querySelector('.code-for .deck-files')?.children ?? [];
+    if (!(text instanceof HTMLElement)) return;
+    text.parentElement?.toggleAttribute('hidden', !files.length);
+    text.textContent = fill(text.dataset[folder ? 'inPublic' : 'beside'], files.join(', '));
+    button.setAttribute('data-files', files.join('/'));
+  }
+
+  /**
+   * @param {string | undefined} text with one placeholder
+   * @param {string} value
+   */
+  function fill(text, value) {
+    return text?.replace(/\{\w+}/, () => value) ?? '';
   }
 
   /**
@@ -27,24 +51,23 @@
    */
   async function copy(button) {
     const card = button.closest('li');
-    const [link, program] = [card?.querySelector('h2 a'), document.querySelector('.program :checked')];
-    if (!card || !link || !(program instanceof HTMLOptionElement)) return;
-    const [, name, query] = /^\.\.\/(.+?)\/\?(?:embed=1&)?(.*)/.exec(link.getAttribute('href') ?? '') ?? [];
-    const page = pageOf(name);
+    const [link, settings] = [card?.querySelector('h2 a'), document.querySelector('.code-for')];
+    if (!card || !link || !(settings instanceof HTMLElement)) return;
+    const [, name, query] = /^\.\.\/(.+?\/)\?(?:embed=1&)?(.*)/.exec(link.getAttribute('href') ?? '') ?? [];
+    const { code, isLink, page, script, files } = chosenCode(name);
     const theme = document.querySelector('#slide-theme :checked')?.getAttribute('value');
-    // A single file without a public address has no script to load.
-    const isFile = page.includes('?');
+    const { needsFiles, needsSite } = settings.dataset;
     /** @type {Record<string, string>} */
     const values = {
-      'PAGE?embed=1': `${page}${isFile ? '&' : '?'}embed=1&theme=${theme}&${query}`,
+      'PAGE?embed=1': `${page}${page.includes('?') ? '&' : '?'}embed=1&theme=${theme}&${query}`,
       '#poster=POSTER': card.dataset.poster ?? '',
-      SCRIPT: isFile ? '' : new URL('../../embed.js', page).href,
+      SCRIPT: script,
       PRESSES: card.dataset.presses ?? '',
       TITLE: link.textContent ?? '',
+      NEEDS: files.length ? fill(needsFiles, files.join(', ')) : fill(needsSite, page.split('/')[2]),
     };
-    const code = program.dataset[isFile || document.querySelector('#plain-code:checked') ? 'plain' : 'code'] ?? '';
-    const write = program.value === 'address' ? String : escaped;
-    await copyText(code.replace(/PAGE\?embed=1|#poster=POSTER|SCRIPT|PRESSES|TITLE/g, name => write(values[name])));
+    const write = isLink ? String : escaped;
+    await copyText(code.replace(/PAGE\?embed=1|#poster=POSTER|SCRIPT|PRESSES|TITLE|NEEDS/g, name => write(values[name])));
     sayCopied(button);
   }
 
@@ -56,7 +79,7 @@
     const boxes = [...document.querySelectorAll('.functions input')];
     const names = boxes.map(box => box instanceof HTMLInputElement && box.checked ? box.value : '');
     if (!names.some(String)) return; // the page would show all tasks, with their answers
-    const page = pageOf('write');
+    const page = site.link('write/');
     const tasks = `task=${names.filter(String).join(',')}`;
     await copyText(page + (page.includes('?') ? '&' : '?') + tasks);
     sayCopied(button);
@@ -67,7 +90,7 @@
    * @param {HTMLButtonElement} button
    */
   function sayCopied(button) {
-    const name = button.textContent;
+    const name = button.dataset.name ??= button.textContent;
     button.textContent = button.dataset.copied ?? name;
     setTimeout(() => { button.textContent = name; }, 2_000);
   }

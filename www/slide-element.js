@@ -1,5 +1,7 @@
 // <consensus-slide href="…" presses="6">: a slide whose presses the deck counts. The deck keeps the keyboard, and
 // this element tells its frame which press to show. The build appends this file to `embed.js`.
+//
+// The element's text is what the audience sees if this script or the frame's page is missing.
 (() => {
   'use strict';
   // Every pasted slide brings its own <script>, and server-side rendering imports the file too.
@@ -14,9 +16,15 @@
   /** How long a printout waits for the pictures of one slide. */
   const PATIENCE_MS = 60_000;
 
+  /** How long a frame may give no sign of life before the element shows its text. */
+  const SILENCE_MS = 3_000;
+
+  /** In a frame with this name, `start.js` sends a message at once. Browsers tell nobody that a frame's file is missing. */
+  const FRAME_NAME = 'consensus-slide';
+
   // reveal.js scales a box that is smaller than the window, and the slide should fill the window.
   const STYLE = `
-    consensus-slide { display: block; aspect-ratio: 16 / 9 }
+    consensus-slide { display: block; aspect-ratio: 16 / 9; overflow: hidden }
     :is(.reveal, [data-marpit-svg], .slidev-page) consensus-slide { position: absolute; inset: 0; aspect-ratio: auto }
     .reveal :not(.pdf-page) > section:has(> consensus-slide) { top: 0 !important; height: 100% }
     .reveal consensus-slide { inset: 50% auto auto 50%; translate: -50% -50%;
@@ -30,6 +38,10 @@
 
   /** @type {Map<string, Promise<Picture[]>>} */
   const pictures = new Map();
+
+  /** @type {Set<string>} The pages, without their queries, that have answered from a frame. */
+  const foundPages = new Set();
+  const pageOf = (/** @type {string} */ src) => src.split('?')[0];
 
   /**
    * A printed deck has a copy of a slide for each press. One frame draws them all, one slide after the other.
@@ -46,13 +58,14 @@
    * @returns {Promise<Picture[]>}
    */
   function draw(src) {
-    const frame = Object.assign(document.createElement('iframe'), { src });
+    const frame = Object.assign(document.createElement('iframe'), { src, name: FRAME_NAME });
     frame.style.cssText = 'position: fixed; inset: 0; opacity: 0';
     document.body.append(frame);
     const drawn = new Promise(resolve => {
       setTimeout(resolve, PATIENCE_MS, []);
       addEventListener('message', ({ source, data }) => {
         if (!source || source !== frame.contentWindow) return;
+        foundPages.add(pageOf(src));
         if (data?.ev === 'ready') frame.contentWindow?.postMessage({ playground: 1, cmd: 'pictures' }, '*');
         if (['pictures', 'error'].includes(data?.ev)) resolve(data.pictures ?? []);
       });
@@ -69,7 +82,9 @@
   customElements.define('consensus-slide', class extends HTMLElement {
     // In a shadow root, reveal.js neither copies the frame nor tells it to play.
     #root = this.attachShadow({ mode: 'open' });
-    #frame = document.createElement('iframe');
+    #frame = Object.assign(document.createElement('iframe'), { name: FRAME_NAME });
+    #fallback = document.createElement('slot');
+    #loadingSince = Infinity;
     #observer = new MutationObserver(() => this.#update());
     #timer = 0;
     /** @type {number | undefined} */
@@ -78,7 +93,7 @@
     connectedCallback() {
       if (!style.isConnected) document.head.append(style);
       // One empty fragment for each press. Slidev sets `press` instead, and a copy for a PDF has them already.
-      while (!this.hasAttribute('press') && this.children.length < this.#last) {
+      while (!this.hasAttribute('press') && this.querySelectorAll('.fragment').length < this.#last) {
         const fragment = Object.assign(document.createElement('i'), { className: 'fragment' });
         this.appendChild(fragment).dataset.marpitFragment = '';
       }
@@ -98,6 +113,7 @@
     /** @param {MessageEvent} message */
     handleEvent({ source, data }) {
       if (!source || source !== this.#frame.contentWindow) return;
+      foundPages.add(pageOf(this.#frame.src));
       if (data?.ev === 'state') this.#frame.dataset.shown = data.ref;
       if (data?.ev !== 'ready') return;
       this.#shown = undefined;
@@ -133,9 +149,21 @@
       if (isPrinted && !url.searchParams.has('ask')) this.#showPicture(url.href);
       else if (isPrinted || this.#isNear) this.#showFrame(url.href);
       else this.#frame.remove();
+      this.#showFallback(!foundPages.has(pageOf(url.href)) && performance.now() > this.#loadingSince + SILENCE_MS);
       if (this.#isMarpExport && !this.#root.querySelector('[data-shown]') && performance.now() < PATIENCE_MS) {
         fetch(url, { method: 'HEAD', mode: 'no-cors', cache: 'no-store' }).catch(() => {});
       }
+    }
+
+    /** @param {boolean} isMissing */
+    #showFallback(isMissing) {
+      if (!isMissing) return this.#fallback.remove();
+      if (this.#fallback.isConnected) return;
+      // Code that an earlier release copied has no text.
+      if (!this.textContent.trim()) this.prepend(this.getAttribute('label') ?? '');
+      // It pushes the frame out of sight, where the frame goes on loading.
+      this.#fallback.style.cssText = 'display: grid; place-content: center; height: 100%; padding: 0 8%; text-align: center';
+      this.#root.prepend(this.#fallback);
     }
 
     /** @param {string} src */
@@ -145,6 +173,7 @@
         const title = this.getAttribute('label') ?? 'Consensus Playground';
         Object.assign(frame, { src, title, tabIndex: -1, allow: 'clipboard-write' }).style.cssText = FILLS;
         delete frame.dataset.shown;
+        this.#loadingSince = performance.now();
         this.#root.replaceChildren(frame);
       }
       // The position is absolute, so a lost or late message does no harm.
@@ -160,6 +189,7 @@
       const press = this.#press;
       if (press === this.#shown && !this.#frame.isConnected) return;
       this.#shown = press;
+      this.#loadingSince = performance.now();
       this.#root.replaceChildren();
       const { svg, text } = (await picturesOf(src))[press] ?? { svg: '', text: this.getAttribute('label') };
       const image = Object.assign(new Image(), { src: `data:image/svg+xml,${encodeURIComponent(svg)}`, alt: text });

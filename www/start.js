@@ -17,8 +17,9 @@
     const [page, anchor] = html.dataset.moved.split('#');
     return location.replace(`${page}${location.search}${location.hash || `#${anchor}`}`);
   }
-  // A lecture that was saved as one file begins with its first question.
-  if (html.dataset.start && !location.search) return location.replace(html.dataset.start);
+  if (html.dataset.start && !/^[\w-]+\/([\w-]+\/)?$/.test(query.get('page'))) return startLecture();
+  // `slide-element.js` says what is missing unless its frame gives a sign of life.
+  if (window.name === 'consensus-slide') window.parent.postMessage('consensus-slide:found', '*');
 
   const parsed = new Promise(resolve => {
     if (document.readyState !== 'loading') resolve();
@@ -44,6 +45,12 @@
   function addressOfLostRun() {
     const lost = /^([^#]*?)(?:%(?:25)*(?:23|3f|26)|%20-%20)s(?:=|%(?:25)*3d)(v\d.*)$/i.exec(location.href);
     return lost ? `${lost[1].split(/%(?:25)*3f/i)[0]}#s=${lost[2]}` : undefined;
+  }
+
+  /** Opens the first slide of a saved lecture. A learning platform may need its own parameters to serve the file. */
+  function startLecture() {
+    for (const [name, value] of new URLSearchParams(html.dataset.start)) query.set(name, value);
+    location.replace(`?${query}`);
   }
 
   function openSingleFile() {
@@ -133,7 +140,7 @@
       const languages = wantedLanguages(pages.map(({ lang }) => lang));
       const wanted = [query.get('page')?.replace(/(step-by-step|gallery)\/$/, 'lecturers/'), ...languages.map(lang => `${lang}/`)];
       const find = path => pages.find(({ dataset }) => dataset.path === path);
-      const page = wanted.map(find).find(Boolean) ?? pages[0];
+      const page = (wanted.map(find).find(Boolean) ?? pages[0]).cloneNode(true);
       html.lang = page.lang;
       Object.assign(html.dataset, page.dataset);
       followLinks(page.dataset.path, find);
@@ -151,7 +158,8 @@
       page.content.querySelectorAll('iframe').forEach(frame => frame.remove());
       for (const link of page.content.querySelectorAll('a[href]:not([href^="http"], [href^="#"])')) {
         const target = new URL(link.getAttribute('href'), `https://site/${page.dataset.path}`);
-        if (!find(target.pathname.slice(1))) link.removeAttribute('href');
+        if (link.rel === 'license') Object.assign(link, { href: window.site.embeddedUrl('licenses.txt'), target: '_blank' });
+        else if (!find(target.pathname.slice(1))) link.removeAttribute('href');
       }
       return page;
     });
@@ -269,7 +277,7 @@
     parsed.then(() => { still = [...document.querySelectorAll('#stage > *')]; });
 
     /**
-     * Ends the programs and shows the card. `kind` is `missing`, `gone`, `unsupported` or `broken`.
+     * Ends the programs and shows the card. `kind` is `missing`, `gone`, `policy`, `unsupported` or `broken`.
      * A file is gone when this page came from a cache and the site has been published again since.
      * Then a fresh page helps, unless this one is fresh already. If the visitor has already done something,
      * `mayReload` is false, and the card lets them decide.
@@ -287,11 +295,15 @@
     /** For errors that may only be the echo of a panic, whose own words are on their way. */
     const failLater = text => setTimeout(() => fail('broken', text), 100);
 
-    addEventListener('securitypolicyviolation', ({ violatedDirective, blockedURI }) => {
+    addEventListener('securitypolicyviolation', ({ violatedDirective, blockedURI, disposition }) => {
+      // The page's own policy allows these sources, and the page can do without workers, images and styles.
+      const isNeeded = /^(wasm-eval|blob)/.test(blockedURI) || blockedURI.includes(`/app-${html.dataset.build}/`);
       violations.push(`${violatedDirective}: ${blockedURI}`);
+      if (disposition === 'enforce' && isNeeded && /^(script|connect)-src/.test(violatedDirective)) fail('policy', blockedURI);
     });
     addEventListener('error', ({ target }) => {
-      if (target instanceof HTMLScriptElement) fail('missing', target.src);
+      if (!(target instanceof HTMLScriptElement)) return;
+      fetch(target.src).then(({ status }) => status === 404, () => false).then(isGone => fail(isGone ? 'gone' : 'missing', target.src));
     }, true);
     const isTrap = error =>
       typeof WebAssembly === 'object' && error instanceof WebAssembly.RuntimeError;

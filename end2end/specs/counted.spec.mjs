@@ -1,19 +1,11 @@
-// Slides whose presses the deck counts, with the code exactly as it is copied.
-import { copyCode, deckWith, shownInDeck } from '../support/slides.mjs';
+// Slides whose presses the deck counts, from a site on another origin.
+import { copyCode, deckWith, follow, shownInDeck } from '../support/slides.mjs';
 import { test, expect } from '../support/test.mjs';
 
 async function openDeck(page, ids, parameters = '') {
   await page.goto('en/lecturers/');
   await page.goto(deckWith(await page.evaluate(copyCode, ids)) + parameters);
   await page.waitForFunction(() => window.Reveal?.isReady());
-}
-
-/** Presses a key once for each position that the deck should then show. */
-async function follow(page, key, positions, keyboard = page.keyboard) {
-  for (const position of positions) {
-    await keyboard.press(key);
-    await expect.poll(() => page.evaluate(shownInDeck)).toBe(String(position));
-  }
 }
 
 test('the clicker leads through a slide and a question, past both ends and after a click', async ({ page }) => {

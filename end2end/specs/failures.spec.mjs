@@ -149,3 +149,19 @@ for (const side of ['page', 'simulation']) {
     await expectReadable(page);
   });
 }
+
+for (const [path, policy] of [
+  ['en/heartbeat/', "script-src 'self'"],
+  ['en/heartbeat/', "connect-src 'none'"],
+  ['playground.html', "script-src 'self'"],
+]) {
+  test(`${path} names the server's policy "${policy}" as the cause`, async ({ page, allowed, browserName }) => {
+    test.skip(browserName === 'firefox', 'Playwright cannot add this header in Firefox');
+    allowed.push(/^console: /);
+    await page.route(`**/${path}`, async route => route.fulfill({
+      response: await route.fetch(), headers: { 'content-type': 'text/html', 'content-security-policy': policy },
+    }));
+    await page.goto(path);
+    await expect(page.getByText('web server’s content security policy blocks')).toBeVisible();
+  });
+}

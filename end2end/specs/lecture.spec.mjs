@@ -2,7 +2,7 @@
 import { pathToFileURL } from 'node:url';
 import { HOSTS, SITE } from '../support/addresses.mjs';
 import { sample } from '../support/sample.mjs';
-import { copyCode } from '../support/slides.mjs';
+import { copyCode, hosted } from '../support/slides.mjs';
 import { test, expect } from '../support/test.mjs';
 
 /** The lesson and the step that a page shows. */
@@ -15,7 +15,7 @@ async function copied(page, lesson, program) {
   await page.goto('en/lecturers/');
   await page.getByLabel('Program', { exact: true }).selectOption({ label: program });
   await page.getByLabel('Without a script').check();
-  return page.evaluate(copyCode, [lesson]);
+  return hosted(await page.evaluate(copyCode, [lesson]));
 }
 
 /** The frame that asks, once it has the clicker. */

@@ -1,5 +1,6 @@
 // Copies slides from the lecturers' page, and pastes them into a reveal.js deck on another origin.
-import { HOSTS } from './addresses.mjs';
+import { expect, test } from '@playwright/test';
+import { HOSTS, SITE } from './addresses.mjs';
 
 /**
  * Runs in the lecturers' page, and returns what "Copy code" copies on these cards. Only Chromium lets a test read
@@ -13,13 +14,49 @@ export function copyCode(ids) {
   return code;
 }
 
+/**
+ * The test server is on loopback, so copied code names files beside the deck. This points it at the server, as code
+ * from a published site would. offline.spec.mjs uses the code unchanged.
+ * @param {string} code
+ */
+export function hosted(code) {
+  return code.replace(/"\/?embed\.js"/g, `"${SITE}embed.js"`).replace(/"\/?playground\.html\?page=(.+?)&amp;/g, `"${SITE}$1?`);
+}
+
 /** @param {string} code */
 export function deckWith(code) {
-  return `${HOSTS}pasted.html?${new URLSearchParams({ code })}`;
+  return `${HOSTS}pasted.html?${new URLSearchParams({ code: hosted(code) })}`;
 }
 
 /** Runs in the deck. Returns the heading of the current slide, or the press that its frame has confirmed. */
 export function shownInDeck() {
   const slide = document.querySelector('section.present');
   return slide?.querySelector('h2')?.textContent ?? slide?.querySelector('consensus-slide')?.shadowRoot?.querySelector('iframe')?.dataset.shown;
+}
+
+/**
+ * Presses a key once for each position that the deck should then show.
+ * @param {import('@playwright/test').Page} page
+ * @param {string} key
+ * @param {(string | number)[]} positions
+ */
+export async function follow(page, key, positions, keyboard = page.keyboard) {
+  for (const position of positions) {
+    await keyboard.press(key);
+    await expect.poll(() => page.evaluate(shownInDeck)).toBe(String(position));
+  }
+}
+
+/**
+ * Clicks a control, and returns the path of the file that it downloads.
+ * @param {import('@playwright/test').Page} page
+ * @param {import('@playwright/test').Locator} control
+ * @param {string} name
+ */
+export async function download(page, control, name) {
+  const saving = page.waitForEvent('download');
+  await control.click();
+  const file = test.info().outputPath(name);
+  await (await saving).saveAs(file);
+  return file;
 }

@@ -6,6 +6,7 @@ pub mod history;
 pub mod image_export;
 pub mod page_config;
 pub mod session_state;
+pub mod site;
 pub mod solver;
 pub mod start_script;
 pub mod worker;

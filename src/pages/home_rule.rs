@@ -7,7 +7,8 @@ use wasm_bindgen_futures::spawn_local;
 use crate::browser::fresh_saboteur_seed;
 use crate::browser::history::go_back;
 use crate::browser::page_config::{attribute, language_root};
-use crate::share::{public_url_of, share_or_copy};
+use crate::browser::site;
+use crate::share::share_or_copy;
 use crate::store::hunt::HuntState;
 use crate::store::types::ChangedWord;
 use crate::store::{Store, UiAction};
@@ -129,7 +130,7 @@ pub fn ShareButtons(store: Store) -> impl IntoView {
     let press = Callback::new(move |()| {
         if let Some(ChangedWord { word, .. }) = store.changed_word.get_untracked() {
             let text = store.text(&format!("{}.title", word.id));
-            let link = public_url_of(&format!("{}/", word.id));
+            let link = site::link(Some(&format!("{}/", word.id)));
             spawn_local(share_or_copy(store, text, link, None));
         }
     });

@@ -14,7 +14,7 @@ use super::simulation_client::SimulationClient;
 use super::{Player, step_slide};
 use crate::browser::page_config::{attribute, set_attribute};
 use crate::browser::worker::WorkerClient;
-use crate::browser::{files, image_export};
+use crate::browser::{files, image_export, site};
 use crate::later;
 use model::frame::Frame;
 use model::host::panels::Panels;
@@ -31,6 +31,8 @@ use scene::text::slide::Caption;
 pub struct Picture {
     pub svg: String,
     pub text: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    heading: Option<pptx::Heading>,
 }
 
 /// The entry point for `lecture-export.js`, whose page has no stage. `slide` is an item of the parameter `deck`.
@@ -44,7 +46,7 @@ pub async fn draw_slide(
     later::export(Task::Draw { port, words, slide, theme }).await
 }
 
-/// The other entry point for `lecture-export.js`. It calls `on_progress` after each picture.
+/// Another entry point for `lecture-export.js`. It calls `on_progress` after each picture.
 #[wasm_bindgen(js_name = savePowerPoint)]
 pub async fn save_lecture(
     pictures: JsValue,
@@ -52,6 +54,13 @@ pub async fn save_lecture(
     on_progress: Function,
 ) -> Result<JsValue, JsValue> {
     later::export(Task::PowerPoint { pictures, name, on_progress }).await
+}
+
+/// Saves the files that belong beside a deck. In a zip file they keep their names, even if the folder for downloads
+/// has them already.
+#[wasm_bindgen(js_name = saveDeckFiles)]
+pub async fn save_deck_files(names: Vec<String>) -> Result<JsValue, JsValue> {
+    later::export(Task::DeckFiles(names)).await
 }
 
 /// Work for which this module is loaded.
@@ -67,6 +76,7 @@ pub enum Task {
         name: String,
         on_progress: Function,
     },
+    DeckFiles(Vec<String>),
     /// These two take the slide that the page shows.
     DrawShown(Rc<Player>),
     Zip(Rc<Player>),
@@ -89,10 +99,27 @@ pub async fn run(task: Task) -> Result<JsValue, JsValue> {
                 &Words::new(serde_wasm_bindgen::from_value(words)?),
             )?
         }
-        Task::DrawShown(player) => draw_shown(&player).await?,
+        Task::DrawShown(player) => {
+            // A host gets only the keys of the contract.
+            draw_shown(&player)
+                .await?
+                .into_iter()
+                .map(|picture| Picture { heading: None, ..picture })
+                .collect()
+        }
         Task::PowerPoint { pictures, name, on_progress } => {
             let advance = || drop(on_progress.call0(&JsValue::NULL));
             save_powerpoint(serde_wasm_bindgen::from_value(pictures)?, &name, advance).await?;
+            Vec::new()
+        }
+        Task::DeckFiles(names) => {
+            let mut files = Vec::new();
+            for name in names {
+                let text =
+                    JsFuture::from(site::read_file(&name)).await?.as_string().ok_or("it is no text")?;
+                files.push((name, text.into_bytes()));
+            }
+            download("deck-files.zip", &zip::pack(&files))?;
             Vec::new()
         }
         Task::Zip(player) => {
@@ -139,7 +166,14 @@ pub fn draw(
     let picture = |(press, frame)| {
         let caption = Caption::of_press(presses, press, frame, words);
         let svg = image_export::export_markup(&raft_view::still(frame, &caption, panels, words))?;
-        Some(Picture { svg, text: caption.line.plain_lines().join("\n") })
+        let (text, height) =
+            (caption.line.plain_lines().join("\n"), raft_view::heading_height(&caption.line));
+        let (title, caption) = (caption.line.decision, caption.line.reasons);
+        Some(Picture {
+            svg,
+            text,
+            heading: Some(pptx::Heading { title, caption, height, is_dark: theme == Some("dark") }),
+        })
     };
     // The colours come from the page's styles. Its own theme is back before the browser paints.
     let own_theme = attribute("data-theme");
@@ -156,7 +190,11 @@ pub async fn save_powerpoint(
 ) -> Result<(), JsValue> {
     let mut slides = Vec::new();
     for picture in pictures {
-        slides.push((png(&picture).await?, picture.text));
+        slides.push(pptx::Slide {
+            png: png(&picture).await?,
+            text: picture.text,
+            heading: picture.heading.unwrap_or_default(),
+        });
         on_progress();
     }
     download(&format!("{}.pptx", name.trim_end_matches('.')), &pptx::presentation(slides))

@@ -5,9 +5,10 @@
 use leptos::html;
 use leptos::prelude::*;
 
+use super::needs::{Needs, OfflineSwitch};
 use super::status::{StatusMessage, copy_text};
-use super::{is_on_disk, local_page_url, public_page_url};
 use crate::browser::page_config::{attribute, is_framed};
+use crate::browser::site::{self, Embedding};
 use crate::store::Store;
 use crate::store::types::SharedRun;
 use model::host::embed_code::{EmbedCode, EmbedTarget, SIZE, SIZE_BELOW_HEADING};
@@ -28,17 +29,17 @@ pub fn Embed(store: Store, shared: SharedRun) -> impl IntoView {
     let view = Some(store.view.get_untracked()).filter(|view| *view != StageView::default());
     let view =
         StoredValue::new(Vec::from_iter(view.map(|view| ("view".to_string(), view.name().to_string()))));
+    let is_offline = RwSignal::new(false);
+    let embedding = Memo::new(move |_| Embedding::new(None, place.get(), false, is_offline.get()));
     let embed_code = move || {
         let share = share.get_value().filter(|_| at_moment.get());
-        // A document can load a local file from its own folder. Other targets need a public URL.
-        let beside = if place.get().is_document() { Some(local_page_url()) } else { public_page_url() };
         EmbedCode {
             parameters: [if share.is_some() { Vec::new() } else { kept_parameters() }, view.get_value()]
                 .concat(),
             share,
             theme: Some(theme.get()).filter(|theme| *theme != Theme::Auto).map(Theme::name),
             size: size.get(),
-            ..EmbedCode::new(beside.unwrap_or_default(), document().title())
+            ..EmbedCode::new(embedding.get().page, document().title())
         }
     };
     // reveal.js scales a slide's content to 960 by 700, so only a background iframe fills a wide screen.
@@ -67,10 +68,11 @@ pub fn Embed(store: Store, shared: SharedRun) -> impl IntoView {
             };
             // Always preview the plain HTML variant. The slide deck variants might autoplay and take the
             // keyboard focus.
-            view! { <For each=move || [embed_code().url(EmbedTarget::Html)] key=Clone::clone children=frame/> }
+            let url = move || EmbedCode { page: site::own_url(None), ..embed_code() }.url(EmbedTarget::Html);
+            view! { <For each=move || [url()] key=Clone::clone children=frame/> }
         })
     };
-    let possible = |place: &EmbedTarget| place.is_document() || public_page_url().is_some();
+    let possible = |place: &EmbedTarget| place.is_document() || site::link(None).is_some();
     let offered: Vec<EmbedTarget> = EmbedTarget::ALL.into_iter().filter(possible).collect();
     let named = |place: &EmbedTarget| (place.name(), store.text(&format!("share.place-{}", place.name())));
     let places: Vec<_> = offered.iter().map(named).collect();
@@ -78,7 +80,6 @@ pub fn Embed(store: Store, shared: SharedRun) -> impl IntoView {
         size.set(SIZES[nth]);
         fills_slide.set(false);
     };
-    let beside = is_on_disk().then(|| view! { <p>{store.text("share.beside")}</p> });
     let sizes = SIZES.map(|(width, height)| (format!("{width}×{height}"), format!("{width} × {height}")));
     let themes = Theme::ALL.map(Theme::name).map(|name| (name, store.text(&format!("view.{name}"))));
     view! {
@@ -102,6 +103,7 @@ pub fn Embed(store: Store, shared: SharedRun) -> impl IntoView {
                         <span>{store.text("share.fill-slide")}</span>
                     </label>
                 </Show>
+                <OfflineSwitch store is_offline/>
             </div>
             <label class="copied">
                 <span>{store.text("share.snippet")}</span>
@@ -109,7 +111,7 @@ pub fn Embed(store: Store, shared: SharedRun) -> impl IntoView {
             </label>
             <p class="row"><button type="button" class="main" on:click=copy>{store.text("share.copy")}</button></p>
             <p class="quiet" prop:textContent=move || store.text(&format!("share.note-{}", place.get().name()))></p>
-            {beside}
+            <Needs store target=place embedding status/>
             <StatusMessage status/>
             {preview}
         </div>

@@ -4,7 +4,8 @@
 
 use leptos::prelude::*;
 
-use super::public_page_url;
+use super::local_link_note;
+use crate::browser::site;
 use crate::later::{Part, later};
 use crate::store::types::SharedRun;
 use crate::store::{Store, UiAction};
@@ -41,12 +42,13 @@ pub fn PrintFooter(store: Store) -> impl IntoView {
 
 pub fn footer_content(store: Store, shared: Option<SharedRun>) -> impl IntoView {
     // While the run plays there is no prepared link, so link to the page instead.
-    let link = shared.and_then(|shared| shared.link()).or_else(public_page_url);
+    let link = shared.and_then(|shared| shared.link()).or_else(|| site::link(None));
+    let note = local_link_note(store).filter(|_| link.is_some());
     let at = store.frame.with_untracked(|frame| frame.as_ref().map(|frame| frame.at).unwrap_or_default());
     let moment = store.words.with_value(|words| labels::time_short(at, words));
     let code = link.as_deref().and_then(qr::code);
     view! {
-        <p>{format!("{} · {moment}", document().title())} <br/> <a tabindex="-1" href=link.clone()>{link.clone()}</a></p>
+        <p>{format!("{} · {moment}", document().title())} <br/> <a tabindex="-1" href=link.clone()>{link.clone()}</a> <br/> {note}</p>
         {code.map(|code| view! {
             <div style=("--modules", code.size.to_string())><StaticPicture size=(code.size, code.size) shapes=code.shapes()/></div>
         })}

@@ -2,10 +2,16 @@
 
 use std::io::{Cursor, Read};
 
+use scene::export::pptx::{Heading, Slide, presentation};
+use scene::text::explanation::Reason;
+
 #[test]
 fn another_program_can_unpack_the_pictures() {
-    let files =
-        [("step-000.png", vec![7; 70_000]), ("empty.png", Vec::new()), ("b.png", b"PK\x05\x06".to_vec())];
+    let files = [
+        ("step-000.png", vec![7; 70_000]),
+        ("empty.png", Vec::new()),
+        ("놀이터.html", b"PK\x05\x06".to_vec()),
+    ];
     let files = files.map(|(name, content)| (name.to_string(), content));
     let mut archive = zip::ZipArchive::new(Cursor::new(scene::export::zip::pack(&files))).unwrap();
     assert_eq!(archive.len(), files.len());
@@ -16,15 +22,34 @@ fn another_program_can_unpack_the_pictures() {
     }
 }
 
-#[test]
-fn markup_stays_text_in_the_notes_and_the_alternative_text_of_a_presentation() {
-    let file = scene::export::pptx::presentation(vec![
-        (vec![1], "First".into()),
-        (vec![2], "<b>\"A\"\u{7}&".into()),
-    ]);
+/// A part of a presentation whose only slide has markup in all its texts.
+fn part(name: &str) -> String {
+    let text = "<b>\"A\"\u{7}&".to_string();
+    let caption = vec![Reason { parts: vec![(text.clone(), false)], is_skipped: true }];
+    let heading = Heading { title: text.clone(), caption, ..Heading::default() };
+    let file = presentation(vec![Slide { png: vec![1], text, heading }]);
     let mut archive = zip::ZipArchive::new(Cursor::new(file)).unwrap();
-    for name in ["ppt/slides/slide2.xml", "ppt/notesSlides/notesSlide2.xml"] {
-        let xml = std::io::read_to_string(archive.by_name(name).unwrap()).unwrap();
-        assert!(xml.contains("&lt;b&gt;&quot;A&quot; &amp;"), "{xml}");
+    std::io::read_to_string(archive.by_name(name).expect(name)).unwrap()
+}
+
+#[test]
+fn markup_stays_text_in_the_title_the_caption_the_alternative_text_and_the_notes() {
+    let escaped = "&lt;b&gt;&quot;A&quot; &amp;";
+    let slide = part("ppt/slides/slide1.xml");
+    for mark in [r#"<p:ph type="title""#, r#"<p:ph type="body""#, "sngStrike", "descr="] {
+        assert!(
+            slide.split("</p:sp>").any(|shape| shape.contains(mark) && shape.contains(escaped)),
+            "{mark}"
+        );
+    }
+    assert!(part("ppt/notesSlides/notesSlide1.xml").contains(escaped));
+}
+
+#[test]
+fn a_presentation_has_the_parts_that_powerpoint_expects() {
+    for name in ["presProps.xml", "viewProps.xml", "tableStyles.xml", "themes/theme1.xml"] {
+        assert!(part(&format!("ppt/{name}")).starts_with("<?xml"));
+        assert!(part("ppt/_rels/presentation.xml.rels").contains(name), "{name}");
+        assert!(part("[Content_Types].xml").contains(name), "{name}");
     }
 }

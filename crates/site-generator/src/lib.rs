@@ -36,15 +36,14 @@ pub type Files = BTreeMap<String, Vec<u8>>;
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
 
 /// Files of `www/` that other sites, browsers, hosts and cached pages look for in the root of the site.
-const IN_ROOT: [&str; 4] = ["favicon.svg", "preview.png", "embed.d.ts", "recover.js"];
+const IN_ROOT: [&str; 5] = ["_headers", "favicon.svg", "preview.png", "embed.d.ts", "recover.js"];
 
 /// The `@supports` condition around all styles. Older browsers get no styles, because partial styling
 /// would be worse than plain text. `launch.js` shows their users a notice.
 const REQUIRED_CSS_FEATURES: &str = "selector(&) and selector(:has(a)) and (grid-template-rows: subgrid)";
 
 /// Scripts of `www/` that only our own pages load.
-const SCRIPTS: [&str; 9] = [
-    "start.js",
+const SCRIPTS: [&str; 8] = [
     "launch.js",
     "boot.js",
     "exercises.js",
@@ -54,6 +53,9 @@ const SCRIPTS: [&str; 9] = [
     "lecturers.js",
     "your-raft.js",
 ];
+
+static NOTICES: LazyLock<Result<String>> =
+    LazyLock::new(|| notices::generate(&["page", "worker"], "wasm32-unknown-unknown"));
 
 #[derive(Default)]
 pub struct Settings {
@@ -91,9 +93,13 @@ pub fn write_site(folder: &Path, wasm_files: Files, settings: &Settings) -> Resu
     for name in IN_ROOT {
         write(folder, name, read(&www.join(name))?)?;
     }
-    write(folder, "embed.js", [read(&www.join("embed.js"))?, read(&www.join("slide-element.js"))?].concat())?;
-    write(folder, "_headers", with_origin(&read_text(&www.join("_headers"))?, address))?;
+    let joined =
+        |names: [&str; 2]| names.iter().map(|name| read_text(&www.join(name))).collect::<Result<String>>();
+    let notices = NOTICES.as_ref().map_err(|why| anyhow!("{why:#}"))?;
+    let texts = [("embed.js", joined(["embed.js", "slide-element.js"])?), (notices::FILE, notices.clone())];
+    texts.iter().try_for_each(|(name, text)| write(folder, name, text))?;
     let mut app = wasm_files;
+    app.insert("start.js".to_string(), joined(["site.js", "start.js"])?.into_bytes());
     for name in SCRIPTS {
         app.insert(name.to_string(), read(&www.join(name))?);
     }
@@ -110,7 +116,7 @@ pub fn write_site(folder: &Path, wasm_files: Files, settings: &Settings) -> Resu
         write(folder, &path, content)?;
         app_files += &format!("{path}\n");
     }
-    // The next deployment downloads these files and keeps serving them (`.github/workflows/pages.yml`).
+    // The next deployment downloads these files and keeps serving them (`xtask/src/ci/pages.rs`).
     write(folder, "build-files.txt", app_files)?;
     // Runs do not depend on texts or styles, so a resident generator plays them only once.
     static PLAYED: LazyLock<Result<(Vec<HomeCounterexample>, Vec<ClassQuestion>)>> =
@@ -137,7 +143,7 @@ pub fn write_site(folder: &Path, wasm_files: Files, settings: &Settings) -> Resu
         write(folder, &preview::image_name(example.word), example.picture()?)?;
     }
     write_sources(folder)?;
-    write(folder, single_file::NAME, single_file::file(&template, &pages, address)?)?;
+    write(folder, single_file::NAME, single_file::file(&site, &pages, &texts)?)?;
     write(folder, "404.html", site.not_found())?;
     write(folder, "robots.txt", robots(address))?;
     match address {

@@ -14,8 +14,9 @@ use flate2::Compression;
 use flate2::write::GzEncoder;
 use model::escape::Escaped;
 
+use crate::pages::Site;
 use crate::routes::Route;
-use crate::template::{Page, Template};
+use crate::template::Page;
 
 /// The file's name in the root of the site.
 pub const NAME: &str = "playground.html";
@@ -40,12 +41,12 @@ const INLINED: [&str; 8] = [
 /// The homework grader, which is large and is not needed in a lecture.
 const LEFT_OUT: [&str; 3] = ["grading.js", "grader.js", "grader_bg.wasm"];
 
-/// Builds the file. The first of `pages` is the start page, and `site` is the URL at which the site will
-/// be published.
-pub fn file(template: &Template, pages: &[(Route, Page)], site: Option<&str>) -> Result<String> {
-    let site = site.map(|site| format!(" data-site=\"{}\"", Escaped(site))).unwrap_or_default();
+/// Builds the file. The first of `pages` is the start page. `texts` are the names and contents of other files in the
+/// site's root, which `site.js` hands out.
+pub fn file(site: &Site, pages: &[(Route, Page)], texts: &[(&str, String)]) -> Result<String> {
+    let template = site.template;
     let mut html = format!(
-        "<!DOCTYPE html>\n<html lang=\"en\" data-root=\"./\" data-build=\"{}\" data-single{site}>\n<head>\n\
+        "<!DOCTYPE html>\n<html lang=\"en\" data-root=\"./\" data-build=\"{}\" data-single>\n<head>\n\
          <meta charset=\"utf-8\">\n<meta http-equiv=\"Content-Security-Policy\" content=\"{POLICY}\">\n\
          <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
          <link rel=\"icon\" href=\"data:,\">\n\
@@ -63,7 +64,15 @@ pub fn file(template: &Template, pages: &[(Route, Page)], site: Option<&str>) ->
     for name in INLINED.iter().filter(|name| name.ends_with(".js")) {
         let _ = writeln!(html, "<script>{}</script>", template.text(name));
     }
+    for (name, text) in texts {
+        let _ = writeln!(html, "<template id=\"{name}\">{}</template>", Escaped(text));
+    }
     html.push_str("</head>\n<body>\n");
+    // `start.js` replaces these. A `<noscript>` would stay hidden where a server's policy blocks scripts.
+    for language in site.languages {
+        let text = Escaped(language.words.text("site.needs-scripts"));
+        let _ = writeln!(html, "<p lang=\"{}\">{text}</p>", language.lang);
+    }
     for (route, page) in pages {
         let (path, title) = (route.path(), Escaped(&page.title));
         let _ = write!(html, "<template data-path=\"{path}\" data-title=\"{title}\"");

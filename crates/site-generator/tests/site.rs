@@ -159,12 +159,7 @@ fn a_site_with_a_url_can_be_found_and_embedded() {
         site.pages().iter().filter(|name| !site.has_moved(name)).count()
     );
     assert!(site.page("404.html").contains("href=\"/some/path/en/\""));
-    for file in [page, site.page("_headers")] {
-        assert!(
-            file.contains("style-src 'self' https://example.org;"),
-            "for Safari, the policy names the site"
-        );
-    }
+    assert!(page.contains("style-src 'self' https://example.org;"), "for Safari, the policy names the site");
 }
 
 /// Chrome 117 and Safari 16.5 ignore a nested rule that begins with an element name. Write `& p` instead
@@ -230,9 +225,15 @@ fn the_site_url_needs_a_scheme() {
 }
 
 #[test]
-fn the_policy_in_headers_is_that_of_the_pages() {
-    let headers = fs::read_to_string(Path::new(ROOT).join("www/_headers")).unwrap();
-    let page = fs::read_to_string(Path::new(ROOT).join("index.html")).unwrap();
-    let policy = values(&page, "content").into_iter().find(|value| value.starts_with("default-src")).unwrap();
-    assert!(headers.contains(&format!("Content-Security-Policy: {policy}\n")));
+fn no_header_overrules_the_policy_of_the_single_file() {
+    assert!(!WITHOUT_URL.page("_headers").contains("Content-Security-Policy"));
+}
+
+#[test]
+fn the_site_and_the_single_file_have_the_notices_of_the_page_and_the_workers() {
+    for text in ["licenses.txt", "playground.html"].map(|name| WITHOUT_URL.page(name)) {
+        for part in ["\nleptos ", "Project Nayuki", "\nzip ", "WHATWG", "Permission is hereby granted"] {
+            assert!(text.contains(part), "{part}");
+        }
+    }
 }

@@ -5,8 +5,9 @@ use leptos::prelude::*;
 use wasm_bindgen_futures::spawn_local;
 
 use super::EditorState;
+use crate::browser::site;
 use crate::browser::{files, image_export};
-use crate::share::{public_url_of, share_or_copy};
+use crate::share::{copy_with_notice, share_or_copy};
 use crate::widgets::BigButton;
 use crate::widgets::shapes::ShapeGroup;
 use model::words::plain;
@@ -76,19 +77,18 @@ pub fn ShareAndSubmitButtons(editor: EditorState) -> impl IntoView {
                 None => None,
             };
             // The link does not contain the code, which would give the answers away.
-            share_or_copy(store, text, public_url_of("write/"), picture).await;
+            share_or_copy(store, text, site::link(Some("write/")), picture).await;
         });
     });
     let copy = move |_| {
         editor.share(move |shared| {
             let Some(link) = shared.link() else {
                 save(editor);
-                return store.notice.set(Some(store.text("write.too-long-for-link")));
+                let why =
+                    if shared.share.is_some() { "write.no-link-on-disk" } else { "write.too-long-for-link" };
+                return store.notice.set(Some(store.text(why)));
             };
-            spawn_local(async move {
-                let is_copied = files::copy_text(link.clone()).await.is_ok();
-                store.notice.set(Some(if is_copied { store.text("share.copied") } else { link }));
-            });
+            spawn_local(copy_with_notice(store, link));
         })
     };
     let copy = view! { <button type="button" class="link" id="copy-code" on:click=copy>{store.text("write.copy-code")}</button> };

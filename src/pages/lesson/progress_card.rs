@@ -9,7 +9,8 @@ use web_sys::Element;
 
 use super::progress::stored_endings;
 use crate::browser::image_export;
-use crate::share::{public_url_of, share_or_copy};
+use crate::browser::site;
+use crate::share::share_or_copy;
 use crate::store::Store;
 use model::words::plain;
 use scene::text::labels::args;
@@ -55,7 +56,7 @@ pub fn share_on_click(store: Store) {
                 Some((svg, size)) => image_export::png(&svg, size).await.ok(),
                 None => None,
             };
-            share_or_copy(store, text.unwrap_or_default(), public_url_of(""), picture).await;
+            share_or_copy(store, text.unwrap_or_default(), site::link(Some("")), picture).await;
         });
     });
     let added = button.add_event_listener_with_callback("click", clicked.as_ref().unchecked_ref());

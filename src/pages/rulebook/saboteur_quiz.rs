@@ -6,7 +6,8 @@ use wasm_bindgen_futures::spawn_local;
 
 use super::hunt_panel::CounterexampleSteps;
 use crate::browser::fresh_saboteur_seed;
-use crate::share::{public_page_url, share_or_copy};
+use crate::browser::site;
+use crate::share::share_or_copy;
 use crate::store::hunt::{HuntBudget, HuntState};
 use crate::store::{Store, UiAction};
 use crate::widgets::BigButton;
@@ -147,7 +148,7 @@ fn Ended(store: Store, game: RwSignal<Option<Game>>, seed: u32, caught: usize) -
     let score = args([("score", plain(caught)), ("rounds", plain(ROUNDS))]);
     let message = store.fill("saboteur.dare", &score);
     let send = Callback::new(move |()| {
-        let link = public_page_url().map(|page| with_parameters(&page, &format!("saboteur={seed}")));
+        let link = site::link(None).map(|page| with_parameters(&page, &format!("saboteur={seed}")));
         spawn_local(share_or_copy(store, message.clone(), link, None));
     });
     let again = move |()| game.set(Some(Game::new()));

@@ -10,29 +10,33 @@ use leptos::prelude::*;
 
 use super::Draft;
 use crate::browser::page_config::attribute;
+use crate::browser::site::{self, Embedding};
 use crate::player::slide_export;
 use crate::share::embed::Choice;
-use crate::share::public_url_of;
+use crate::share::needs::{Needs, OfflineSwitch, fallback_text};
 use crate::share::status::{Status, StatusMessage, copy_text, set_status};
 use crate::store::Store;
-use model::host::embed_code::{EmbedCode, EmbedTarget};
+use model::host::embed_code::{EmbedCode, EmbedTarget, with_parameters};
 use model::host::url_params::Theme;
 use model::words::Words;
+
+const SANDBOX: Option<&str> = Some("sandbox/");
 
 const THEMES: [Theme; 2] = [Theme::Light, Theme::Dark];
 
 #[component]
 pub fn Export(store: Store, draft: RwSignal<Draft>, is_typing: RwSignal<bool>) -> impl IntoView {
-    let [root, lang] = ["data-root", "lang"].map(|name| attribute(name).unwrap_or_default());
-    let (public, script) = (public_url_of("sandbox/"), StoredValue::new(public_url_of("../embed.js")));
-    let is_offered = |it: &EmbedTarget| *it != EmbedTarget::Office && (public.is_some() || it.is_document());
+    let has_link = site::link(None).is_some();
+    let is_offered = |it: &EmbedTarget| *it != EmbedTarget::Office && (has_link || it.is_document());
     let (decks, others): (Vec<_>, _) =
         EmbedTarget::ALL.into_iter().filter(is_offered).partition(|it| it.is_deck());
     let targets = [decks, others].concat();
-    // Without a public address, a document can still load the single file from its own folder.
-    let page = StoredValue::new(public.unwrap_or(format!("playground.html?page={lang}/sandbox/")));
     let (target, theme) = (RwSignal::new(targets[0]), RwSignal::new(THEMES[0]));
     let (is_plain, status) = (RwSignal::new(false), RwSignal::new(None));
+    let is_offline = RwSignal::new(false);
+    let embedding = Memo::new(move |_| {
+        Embedding::new(SANDBOX, target.get(), target.get().is_deck() && !is_plain.get(), is_offline.get())
+    });
     let name = move || draft.read().name(&store.words.read_value());
     let slide = Memo::new(move |_| draft.read().slide());
     let poster = Memo::new(move |_| {
@@ -43,20 +47,29 @@ pub fn Export(store: Store, draft: RwSignal<Draft>, is_typing: RwSignal<bool>) -
         slide.track();
         encode_poster(&draft.read_untracked(), theme.get(), &store.words.read_value())
     });
-    let embed = move || EmbedCode {
+    let embed = move |page| EmbedCode {
         poster: poster.get(),
         theme: Some(theme.get().name()),
-        ..EmbedCode::of_slide(page.get_value(), name(), &slide.read())
+        ..EmbedCode::of_slide(page, name(), &slide.read())
     };
-    let code = move || match script.get_value().filter(|_| !is_plain.get()) {
-        Some(script) => embed().counted_slide(target.get(), &script, slide.read().presses.count),
-        None => embed().slide(target.get()),
+    let code = move || {
+        let embedding = embedding.get();
+        let (needs, embed) = (fallback_text(store, &embedding), embed(embedding.page));
+        match is_plain.get() {
+            true => embed.slide(target.get()),
+            false => embed.counted_slide(target.get(), &embedding.script, slide.read().presses.count, &needs),
+        }
     };
     let lecture = move || {
         let [slide, title] = [slide.read().to_string(), name()].map(|it| js_sys::encode_uri_component(&it));
         let poster = poster.get().unwrap_or_default();
-        format!("{root}{lang}/lecturers/?slide={slide}&title={title}#poster={poster}")
+        with_parameters(
+            &site::own_url(Some("lecturers/")),
+            &format!("slide={slide}&title={title}#poster={poster}"),
+        )
     };
+    // A saved lecture does not contain the lecturers' page.
+    let is_saved_lecture = attribute("data-start").is_some();
     let places =
         targets.iter().map(|it| (it.name(), store.text(&format!("share.place-{}", it.name())))).collect();
     let themes = THEMES.map(|it| (it.name(), store.text(&format!("view.{}", it.name())))).to_vec();
@@ -75,13 +88,15 @@ pub fn Export(store: Store, draft: RwSignal<Draft>, is_typing: RwSignal<bool>) -
                 <input type="checkbox" on:change:target=move |event| is_plain.set(event.target().checked())/>
                 <span>{store.text("make-slide.plain")}</span>
             </label>
+            <OfflineSwitch store is_offline/>
         </div>
         <div class="row">
             <button type="button" class="main" on:click=copy>{store.text("make-slide.copy")}</button>
             <PowerPoint store draft theme status/>
-            <a href=move || embed().url(EmbedTarget::Address) target="_blank">{store.text("make-slide.try")}</a>
-            <a href=lecture target="_blank">{store.text("make-slide.add")}</a>
+            <a href=move || embed(site::own_url(SANDBOX)).url(EmbedTarget::Address) target="_blank">{store.text("make-slide.try")}</a>
+            <a href=lecture target="_blank" hidden=is_saved_lecture>{store.text("make-slide.add")}</a>
         </div>
+        <Needs store target embedding status/>
         <label class="copied">
             <span class="unseen">{store.text("share.snippet")}</span>
             <textarea readonly rows="1" spellcheck="false" node_ref=text prop:value=code></textarea>

@@ -14,14 +14,25 @@ use model::host::panels::Panels;
 use scene::panels::slide_draft::{Draft, Shown};
 
 #[component]
-pub fn SlideTab(store: Store, shared: SharedRun) -> impl IntoView {
-    store.slide_steps.set(None);
-    store.dispatch(UiAction::ListSlideSteps(shared.file));
+pub fn SlideTab(
+    store: Store,
+    shared: SharedRun,
+    /// The dialog owns the draft, which therefore outlasts a visit to another tab.
+    draft: StoredValue<Option<ArcRwSignal<Draft>>>,
+) -> impl IntoView {
+    if draft.read_value().is_none() {
+        store.slide_steps.set(None);
+        store.dispatch(UiAction::ListSlideSteps(shared.file));
+    }
     let refusal = if shared.share.is_some() { "make-slide.no-steps" } else { "share.too-much" };
     let panels = store.settings.with_value(|settings| settings.panels);
     let content = move || {
-        store.slide_steps.get().map(|listed| match Draft::new(listed, stride_of_new_slide(store), panels) {
-            Some(draft) => view! { <Editor store draft=RwSignal::new(draft)/> }.into_any(),
+        let listed = store.slide_steps.get()?;
+        if draft.read_value().is_none() {
+            draft.set_value(Draft::new(listed, stride_of_new_slide(store), panels).map(ArcRwSignal::new));
+        }
+        Some(match draft.get_value() {
+            Some(draft) => view! { <Editor store draft=RwSignal::from(draft)/> }.into_any(),
             None => view! { <p>{store.text(refusal)}</p> }.into_any(),
         })
     };
@@ -32,11 +43,13 @@ pub fn SlideTab(store: Store, shared: SharedRun) -> impl IntoView {
 fn Editor(store: Store, draft: RwSignal<Draft>) -> impl IntoView {
     let is_typing = RwSignal::new(false);
     let field = move |key: &str, shown: Shown, of: fn(&mut Draft) -> &mut String| {
+        let typed = of(&mut draft.write_untracked()).clone();
         view! {
             <label class="own-words">
                 <span>{store.text(key)}</span>
                 <input
                     maxlength="90"
+                    value=typed
                     on:focus=move |_| draft.write().shown = shown
                     on:input:target=move |event| {
                         is_typing.set(true);

@@ -49,6 +49,12 @@ impl EmbedTarget {
         !matches!(self, EmbedTarget::Address | EmbedTarget::Office)
     }
 
+    /// The URL under which the document finds its own files. Slidev serves its folder `public` at the root, and has
+    /// its presenter view in a subfolder.
+    pub const fn folder(self) -> &'static str {
+        if matches!(self, EmbedTarget::Slidev) { "/" } else { "" }
+    }
+
     /// Whether this is a slide deck, which needs keyboard focus returned after each click in the iframe.
     pub const fn is_deck(self) -> bool {
         matches!(self, EmbedTarget::Reveal | EmbedTarget::Quarto | EmbedTarget::Slidev | EmbedTarget::Marp)
@@ -176,21 +182,31 @@ impl EmbedCode {
         }
     }
 
-    /// The code for a slide whose presses the deck counts. `script` is the URL of `embed.js`.
-    pub fn counted_slide(&self, target: EmbedTarget, script: &str, presses: impl Display) -> String {
+    /// The code for a slide whose presses the deck counts. `script` is the URL of `embed.js`. If that or the page
+    /// is missing, the slide shows its title and the sentence `needs`.
+    pub fn counted_slide(
+        &self,
+        target: EmbedTarget,
+        script: &str,
+        presses: impl Display,
+        needs: &str,
+    ) -> String {
         let url = self.url(EmbedTarget::Html);
-        let [script, url, title] = [script, &url, &self.title].map(Escaped);
+        let [script, url, title, needs] = [script, &url, &self.title, needs].map(Escaped);
         let attributes = format!(r#"href="{url}" presses="{presses}" label="{title}""#);
-        let html =
-            format!(r#"<script src="{script}"></script><consensus-slide {attributes}></consensus-slide>"#);
+        // Plain text, because the `embed.js` of 1.2.0 counts each child element as a press.
+        let fallback = format!("{title} — {needs}");
+        let html = format!(
+            r#"<script src="{script}"></script><consensus-slide {attributes}>{fallback}</consensus-slide>"#
+        );
         match target {
             EmbedTarget::Reveal => format!("<section>{html}</section>"),
             EmbedTarget::Quarto => format!("##\n\n```{{=html}}\n{html}\n```\n"),
             EmbedTarget::Marp => format!("---\n\n{html}\n"),
-            // Vue refuses a plain `<script>` in a template.
+            // Vue refuses a plain `<script>` in a template, and would evaluate `{{ … }}` in a title.
             EmbedTarget::Slidev => format!(
                 "---\nclicks: {presses}\n---\n\n<component is=\"script\" src=\"{script}\" />\n\
-                 <consensus-slide {attributes} :press=\"$clicks\" />\n"
+                 <consensus-slide {attributes} :press=\"$clicks\"><span v-pre>{fallback}</span></consensus-slide>\n"
             ),
             _ => self.snippet(target),
         }

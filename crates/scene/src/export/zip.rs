@@ -1,4 +1,4 @@
-//! Packs pictures into a zip file without compression. The `zip` crate would add a dozen dependencies to the
+//! Packs files into a zip file without compression. The `zip` crate would add a dozen dependencies to the
 //! page, for files that are compressed already.
 
 use crc::{CRC_32_ISO_HDLC, Crc, NoTable};
@@ -8,10 +8,13 @@ const CHECKSUM: Crc<u32, NoTable> = Crc::<u32, NoTable>::new(&CRC_32_ISO_HDLC);
 /// The version of the format that a reader needs: 1.0.
 const VERSION: u16 = 10;
 
+/// The flag for a name in UTF-8.
+const UTF8_NAME: u16 = 1 << 11;
+
 /// 1 January 1980, the earliest date that the format can express.
 const DATE: u16 = 0x21;
 
-/// A zip file with these names and contents. The names must be ASCII, and the total size below 4 GB.
+/// A zip file with these names and contents. The total size must be below 4 GB.
 pub fn pack(files: &[(String, Vec<u8>)]) -> Vec<u8> {
     let (mut archive, mut directory) = (Vec::new(), Vec::new());
     for (name, content) in files {
@@ -19,7 +22,7 @@ pub fn pack(files: &[(String, Vec<u8>)]) -> Vec<u8> {
         // The version, flags, method, time and date; the checksum and both sizes; the lengths of the name
         // and of the extra field.
         let header = [
-            [VERSION, 0, 0, 0, DATE].map(u16::to_le_bytes).as_flattened(),
+            [VERSION, UTF8_NAME, 0, 0, DATE].map(u16::to_le_bytes).as_flattened(),
             [CHECKSUM.checksum(content), size, size].map(u32::to_le_bytes).as_flattened(),
             [name.len() as u16, 0].map(u16::to_le_bytes).as_flattened(),
         ]

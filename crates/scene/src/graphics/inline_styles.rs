@@ -143,10 +143,14 @@ fn resolve_variable(value: &str, classes: &str) -> String {
 
 /// The light theme's value of a token such as `--ink`.
 pub fn light(token: &str) -> String {
+    light_and_dark(token)[0].to_string()
+}
+
+pub fn light_and_dark(token: &str) -> [&'static str; 2] {
     let (_, rest) = TOKENS.split_once(&format!(" {token}: ")).expect("tokens.css has every token");
     let value = rest.split(';').next().unwrap_or_default();
     let pair = value.strip_prefix("light-dark(").and_then(|pair| pair.split_once(','));
-    pair.map_or(value, |(light_value, _)| light_value).to_string()
+    pair.map_or([value; 2], |(light, dark)| [light, dark.trim_matches([' ', ')'])])
 }
 
 #[cfg(test)]

@@ -57,6 +57,11 @@ pub fn picture(frame: &Frame, viewport: Viewport, focus: Focus, words: &Words) -
     svg::text(&picture.with_children(paint::picture(&scene, words)))
 }
 
+/// The height of the words above the picture in a [`still`].
+pub fn heading_height(line: &RuleLine) -> f64 {
+    heading(line).1.max(PICTURE_TOP)
+}
+
 /// The decision and its reasons, and where they end.
 fn heading(line: &RuleLine) -> (Vec<Shape>, f64) {
     let (mut shapes, mut y) = (Vec::new(), 22.0);

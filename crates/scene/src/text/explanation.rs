@@ -2,6 +2,7 @@
 
 use model::frame::{Document, Explanation, Frame, Ground, Pin, Section, Stride};
 use model::words::{Args, Words, plain};
+use serde::{Deserialize, Serialize};
 
 use super::headline::{headline, of_line};
 use crate::graphics::label::text_width;
@@ -48,7 +49,7 @@ pub struct Source {
     pub url: String,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Reason {
     /// The pieces of the sentence. The flag marks a value, which is set in bold.
     pub parts: Vec<(String, bool)>,

@@ -13,6 +13,7 @@ use model::wire::{FromWorker, ToWorker};
 use model::words::{Words, plain};
 use scene::cluster::customer::{Mood, face};
 use scene::cluster::layout::Form;
+use scene::export::pptx::Heading;
 use scene::export::svg;
 use scene::graphics::geometry::Point;
 use scene::graphics::inline_styles::light;
@@ -20,6 +21,7 @@ use scene::graphics::label::{text_width, wrap};
 use scene::graphics::qr;
 use scene::graphics::shape::{Shape, group, translate};
 use scene::rulebook::note::{named_note, unnamed_note};
+use scene::text::explanation::Reason;
 use scene::text::headline::sentences;
 use scene::text::labels::args;
 
@@ -147,6 +149,10 @@ impl Slide<'_> {
         self.words.text(&format!("{}.{part}", self.class_question.lesson.id)).to_string()
     }
 
+    fn topic(&self) -> String {
+        self.text(if LessonId::INCIDENTS.contains(&self.class_question.lesson.id) { "where" } else { "link" })
+    }
+
     /// The answers in the order in which the class sees them, each with whether it is right.
     fn ordered_answers(&self) -> [(String, bool); 3] {
         let ClassQuestion { lesson, question, .. } = self.class_question;
@@ -176,7 +182,7 @@ impl Slide<'_> {
         Ok(html! {
             li id=(id.name()) data-minutes=(question.minutes) data-presses=(2 + u8::from(fix.is_some())) {
                 // Lecturers look for the topic, so it comes first.
-                p.topic { (self.text(if is_incident { "where" } else { "link" })) }
+                p.topic { (self.topic()) }
                 h2 { a href={ "../" (id) "/?ask=1" } { (self.text("aloud")) } }
                 (if is_incident { super::incidents::picture(id, words)? } else { thumbnails::picture(id)? })
                 ol { (self.answers()) }
@@ -206,7 +212,7 @@ impl Slide<'_> {
         let mut shapes =
             vec![Shape::new("rect").with("width", WIDTH).with("height", HEIGHT).with("fill", "#ffffff")];
         let note = unnamed_note(&self.class_question.last_frame, self.words);
-        shapes.extend(note.map(|note| {
+        shapes.extend(note.as_ref().map(|note| {
             text_shape(&note.text, Point::new(90.0, 58.0), 36.0)
                 .with("fill", light(if note.is_warning { "--harm" } else { "--quiet" }))
         }));
@@ -247,7 +253,16 @@ impl Slide<'_> {
                 .map(|shape| shape.with("x", 1110).with("y", 822).with("width", 750).with("height", 250)),
         );
         let more = if is_answer { self.text("slide.short") } else { answers.join("\n") };
+        let about = if is_answer { more.clone() } else { self.topic() };
+        let caption = [(about, false)].into_iter().chain(note.map(|note| (note.text, note.is_warning)));
+        let heading = Heading {
+            title: self.text("aloud"),
+            caption: caption.map(|part| Reason { parts: vec![part], is_skipped: false }).collect(),
+            height: top * 720.0 / f64::from(HEIGHT),
+            is_dark: false,
+        };
         let picture = Shape::new("svg")
+            .with("data-heading", serde_json::json!(heading))
             .with("aria-label", format!("{}\n{more}", self.text("aloud")))
             .with("data-theme", "light")
             .with("data-motion", "reduce")

@@ -94,7 +94,9 @@ fn actions(words: &Words) -> Markup {
                     button id=(id) type="button" { (text(id)) }
                 }
                 input #copied-text readonly aria-label=(text("copied-text"));
-                p #copied role="status" data-done=(words.text("share.copied")) {}
+                p #copied role="status" data-done=(words.text("share.copied"))
+                    data-local=(words.text("share.local-link")) data-beside=(words.text("share.beside")) {}
+                button #deck-files type="button" hidden { (words.text("share.deck-files")) }
             }
         }
     }

@@ -38,6 +38,7 @@ pub fn section(words: &Words) -> Result<Markup> {
                 button #copy-homework .big.live type="button" data-copied=(words.text("share.copied")) {
                     (words.text("homework.copy"))
                 }
+                p.local-link hidden { (words.text("share.local-link")) " " (words.text("share.local-homework")) }
             }
             (grading::drop_zone(words)?)
             (grading::results(words))

@@ -109,17 +109,18 @@ fn code_settings(words: &Words) -> Markup {
         .filter(|it| it.is_deck())
         .chain([EmbedTarget::Html, EmbedTarget::Address]);
     html! {
-        p.code-for.live {
+        p.code-for.live data-needs-files=(words.text("share.needs-files")) data-needs-site=(words.text("share.needs-site")) {
             (words.text("lecturers.code-for"))
             select.program.gold aria-label=(words.text("lecturers.program")) {
                 @for target in targets {
-                    @let counted = code.counted_slide(target, "SCRIPT", "PRESSES");
-                    option value=(target.name()) data-code=(counted) data-plain=(code.slide(target)) {
+                    @let counted = code.counted_slide(target, "SCRIPT", "PRESSES", "NEEDS");
+                    option value=(target.name()) data-code=(counted) data-plain=(code.slide(target)) data-folder=(target.folder()) {
                         (words.text(&format!("share.place-{}", target.name())))
                     }
                 }
             }
             label { input #plain-code type="checkbox"; (words.text("make-slide.plain")) }
+            label hidden { input #offline-code type="checkbox"; (words.text("share.offline")) }
             label {
                 (words.text("view.theme"))
                 select #slide-theme {
@@ -127,6 +128,11 @@ fn code_settings(words: &Words) -> Markup {
                 }
             }
             small.for-marp { (words.text("make-slide.marp")) }
+            small.local-link hidden { (words.text("share.local-link")) }
+            small.deck-files hidden {
+                span data-beside=(words.text("share.beside")) data-in-public=(words.text("share.in-public")) {}
+                button type="button" data-export="deck-files" { (words.text("share.deck-files")) }
+            }
         }
     }
 }

@@ -149,6 +149,7 @@ impl Site<'_> {
             ("data-root", root.to_string()),
             ("data-build", self.template.build.clone()),
         ];
+        attributes.extend(self.url.map(|url| ("data-site", url.to_string())));
         attributes.extend(route.kind.data_page().map(|page| ("data-page", page.to_string())));
         attributes.extend(route.kind.lesson().map(|lesson| ("data-lesson", lesson.name().to_string())));
         let first = stills::first_responses(route.kind);
@@ -285,7 +286,11 @@ impl Site<'_> {
                         (page_link(language, kind, root))
                     }
                 }
-                @for key in ["site.private", "site.source", "site.licence"] { p { (words.text(key)) } }
+                @for key in ["site.private", "site.source"] { p { (words.text(key)) } }
+                p {
+                    (words.text("site.licence")) " "
+                    a rel="license" href={ (root) (notices::FILE) } { (words.text("site.notices")) }
+                }
                 p.build { (words.text("site.build")) " " (self.template.build) }
             }
         }

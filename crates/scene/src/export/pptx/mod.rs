@@ -1,31 +1,53 @@
-//! Writes a PowerPoint file (ISO 29500) in which each slide is one picture. The crates for this format all need
-//! the `zip` crate, which [`super::zip`] avoids.
+//! Writes a PowerPoint file (ISO 29500) in which each slide has a title, a caption and a picture. The crates for this
+//! format all need the `zip` crate, which [`super::zip`] avoids.
 
-use model::escape::Escaped;
+mod shapes;
+
+use serde::{Deserialize, Serialize};
 
 use super::zip;
+use crate::graphics::inline_styles::light_and_dark;
+use crate::text::explanation::Reason;
 
 const SCHEMAS: &str = "http://schemas.openxmlformats.org";
 
 /// A slide of 16:9, in English Metric Units.
 const SIZE: &str = r#"cx="12192000" cy="6858000""#;
 
+/// The root of an empty list of table styles, with the id of the usual default.
+const TABLE_STYLES: &str = r#"a:tblStyleLst def="{5C22544A-7EE6-4342-B048-85BDC9FD1C3A}""#;
+
 const ACCENTS: [&str; 8] =
     ["accent1", "accent2", "accent3", "accent4", "accent5", "accent6", "hlink", "folHlink"];
 
-/// Each slide is a PNG and its words, which become the speaker's notes and the alternative text.
-pub fn presentation(slides: Vec<(Vec<u8>, String)>) -> Vec<u8> {
+pub struct Slide {
+    /// A picture of 16:9.
+    pub png: Vec<u8>,
+    /// The speaker's notes, and the picture's alternative text.
+    pub text: String,
+    pub heading: Heading,
+}
+
+/// The words at the top of a picture. The slide crops them, and has them as text that can be edited.
+#[derive(Default, Serialize, Deserialize)]
+pub struct Heading {
+    pub title: String,
+    pub caption: Vec<Reason>,
+    /// Their height in a picture of 1280 by 720.
+    pub height: f64,
+    pub is_dark: bool,
+}
+
+pub fn presentation(slides: Vec<Slide>) -> Vec<u8> {
     let mut package = Package::default();
     package.add_outline(slides.len());
     package.add_masters();
-    for (number, (png, text)) in (1..).zip(slides) {
-        // XML cannot hold most control characters, even as references.
-        let text = Escaped(&text.replace(|it: char| it.is_control() && it != '\n', " ")).to_string();
+    for (number, Slide { png, text, heading }) in (1..).zip(slides) {
         let image = format!("ppt/media/image{number}.png");
         let links = [part("slideLayout", 1), ("image", image.clone()), part("notesSlide", number)];
-        package.add(part("slide", number), "p:sld", &shapes(&picture(&text)), &links);
+        package.add(part("slide", number), "p:sld", &shapes::slide(&heading, &text), &links);
         let links = [part("notesMaster", 1), part("slide", number)];
-        package.add(part("notesSlide", number), "p:notes", &shapes(&notes(&text)), &links);
+        package.add(part("notesSlide", number), "p:notes", &shapes::notes(&text), &links);
         package.files.push((image, png));
     }
     package.finish()
@@ -57,28 +79,35 @@ impl Package {
         );
         let mut links = vec![part("slideMaster", 1), part("notesMaster", 1)];
         links.extend((1..=slides).map(|number| part("slide", number)));
+        links.push(part("theme", 1));
+        for (kind, root) in
+            [("presProps", "p:presentationPr"), ("viewProps", "p:viewPr"), ("tableStyles", TABLE_STYLES)]
+        {
+            let properties = (kind, format!("ppt/{kind}.xml"));
+            self.add(properties.clone(), root, "", &[]);
+            links.push(properties);
+        }
         self.add_links("_rels/.rels".to_string(), "", &[("officeDocument", path.clone())]);
         self.add(("presentation.main", path), "p:presentation", &content, &links);
     }
 
-    /// The format requires these parts, although no slide shows anything of them.
     fn add_masters(&mut self) {
         let accents = ACCENTS.map(|name| format!(r#"{name}="{name}""#)).join(" ");
         let colours = format!(r#"<p:clrMap bg1="lt1" tx1="dk1" bg2="lt2" tx2="dk2" {accents}/>"#);
         let layouts = r#"<p:sldLayoutIdLst><p:sldLayoutId id="2147483649" r:id="rId1"/></p:sldLayoutIdLst>"#;
-        let master = shapes("") + &colours + layouts;
+        let master = shapes::layout() + &colours + layouts + shapes::TEXT_STYLES;
         self.add(part("slideMaster", 1), "p:sldMaster", &master, &[part("slideLayout", 1), part("theme", 1)]);
-        self.add(part("slideLayout", 1), "p:sldLayout", &shapes(""), &[part("slideMaster", 1)]);
+        self.add(part("slideLayout", 1), "p:sldLayout", &shapes::layout(), &[part("slideMaster", 1)]);
         self.add(
             part("notesMaster", 1),
             "p:notesMaster",
-            &(shapes(&notes("")) + &colours),
+            &(shapes::notes("") + &colours),
             &[part("theme", 2)],
         );
-        (1..=2).for_each(|number| self.add(part("theme", number), "a:theme", &theme(), &[]));
+        (1..=2).for_each(|number| self.add(part("theme", number), r#"a:theme name="Plain""#, &theme(), &[]));
     }
 
-    /// `content` refers to the `links` as `rId1`, `rId2` and so on.
+    /// `root` is a tag with its attributes. `content` refers to the `links` as `rId1`, `rId2` and so on.
     fn add(&mut self, (kind, path): Part, root: &str, content: &str, links: &[Part]) {
         let family = if kind == "theme" { "officedocument" } else { "officedocument.presentationml" };
         self.content_types += &format!(
@@ -87,9 +116,10 @@ impl Package {
         if let Some((folder, name)) = path.rsplit_once('/').filter(|_| !links.is_empty()) {
             self.add_links(format!("{folder}/_rels/{name}.rels"), folder, links);
         }
+        let tag = root.split(' ').next().unwrap_or_default();
         let xml = format!(
             r#"<{root} xmlns:a="{SCHEMAS}/drawingml/2006/main" xmlns:p="{SCHEMAS}/presentationml/2006/main"
-            xmlns:r="{SCHEMAS}/officeDocument/2006/relationships">{content}</{root}>"#
+            xmlns:r="{SCHEMAS}/officeDocument/2006/relationships">{content}</{tag}>"#
         );
         self.add_xml(path, &xml);
     }
@@ -132,31 +162,10 @@ impl Package {
     }
 }
 
-fn shapes(shapes: &str) -> String {
-    let group = r#"<p:nvGrpSpPr><p:cNvPr id="1" name=""/><p:cNvGrpSpPr/><p:nvPr/></p:nvGrpSpPr><p:grpSpPr/>"#;
-    format!("<p:cSld><p:spTree>{group}{shapes}</p:spTree></p:cSld>")
-}
-
-fn picture(escaped: &str) -> String {
-    format!(
-        r#"<p:pic><p:nvPicPr><p:cNvPr id="2" name="Picture" descr="{escaped}"/><p:cNvPicPr/><p:nvPr/></p:nvPicPr>
-        <p:blipFill><a:blip r:embed="rId2"/><a:stretch><a:fillRect/></a:stretch></p:blipFill>
-        <p:spPr><a:xfrm><a:off x="0" y="0"/><a:ext {SIZE}/></a:xfrm><a:prstGeom prst="rect"/></p:spPr></p:pic>"#
-    )
-}
-
-fn notes(escaped: &str) -> String {
-    let lines: String =
-        escaped.split('\n').map(|line| format!("<a:p><a:r><a:t>{line}</a:t></a:r></a:p>")).collect();
-    format!(
-        r#"<p:sp><p:nvSpPr><p:cNvPr id="2" name="Notes"/><p:cNvSpPr/><p:nvPr><p:ph type="body" idx="1"/></p:nvPr></p:nvSpPr>
-        <p:spPr><a:xfrm><a:off x="685800" y="685800"/><a:ext cx="5486400" cy="7772400"/></a:xfrm></p:spPr>
-        <p:txBody><a:bodyPr/>{lines}</p:txBody></p:sp>"#
-    )
-}
-
 fn theme() -> String {
-    let base = [("dk1", "000000"), ("lt1", "FFFFFF"), ("dk2", "000000"), ("lt2", "FFFFFF")];
+    let [[page, dark_page], [ink, dark_ink]] =
+        ["--page", "--ink"].map(|token| light_and_dark(token).map(|colour| colour.trim_start_matches('#')));
+    let base = [("dk1", ink), ("lt1", page), ("dk2", dark_page), ("lt2", dark_ink)];
     let colour = |(name, rgb)| format!(r#"<a:{name}><a:srgbClr val="{rgb}"/></a:{name}>"#);
     let colours: String = base.into_iter().chain(ACCENTS.map(|name| (name, "0072B2"))).map(colour).collect();
     let font = r#"<a:latin typeface="Arial"/><a:ea typeface=""/><a:cs typeface=""/>"#;

@@ -1,0 +1,130 @@
+//! The shapes on the slides, the notes pages and their masters. Lengths are pixels of a slide of 1280 by 720.
+
+use model::escape::Escaped;
+
+use super::Heading;
+use crate::graphics::label::{text_width, wrap};
+use crate::text::explanation::Reason;
+
+const WIDTH: f64 = 1_280.0;
+const HEIGHT: f64 = 720.0;
+const MARGIN: f64 = 32.0;
+const TEXT_WIDTH: f64 = WIDTH - 2.0 * MARGIN;
+const TITLE_TOP: f64 = 20.0;
+const LEADING: f64 = 1.3;
+
+/// The smallest and the largest type size.
+const TITLE_SIZES: (f64, f64) = (28.0, 38.0);
+const CAPTION_SIZES: (f64, f64) = (20.0, 24.0);
+
+const TITLE: &str = r#"type="title""#;
+const BODY: &str = r#"type="body" idx="1""#;
+
+pub const TEXT_STYLES: &str = r#"<p:txStyles>
+    <p:titleStyle><a:lvl1pPr algn="l"><a:defRPr sz="2800" b="1"/></a:lvl1pPr></p:titleStyle>
+    <p:bodyStyle><a:lvl1pPr marL="0" indent="0"><a:buNone/><a:defRPr sz="1800"/></a:lvl1pPr></p:bodyStyle>
+    <p:otherStyle/></p:txStyles>"#;
+
+/// Left, top, width and height.
+type Area = [f64; 4];
+
+pub fn slide(heading: &Heading, description: &str) -> String {
+    // `theme` has the colours of the dark theme as its second pair.
+    let (background, ink) = if heading.is_dark { ("tx2", "bg2") } else { ("bg1", "tx1") };
+    let title = [Reason { parts: vec![(heading.title.clone(), true)], is_skipped: false }];
+    let (title, title_height) = paragraphs(&title, TITLE_SIZES, ink);
+    let (caption, caption_height) = paragraphs(&heading.caption, CAPTION_SIZES, ink);
+    let caption_top = TITLE_TOP + title_height;
+    let picture_top = heading.height.max(caption_top + caption_height);
+    let shapes = words(&title, caption_top, &caption, picture_top)
+        + &picture(heading.height, picture_top, description);
+    page(background, &shapes)
+}
+
+pub fn layout() -> String {
+    page("bg1", &words("", 70.0, "", 152.0))
+}
+
+pub fn notes(text: &str) -> String {
+    let lines: String =
+        text.lines().map(|line| format!("<a:p><a:r><a:t>{}</a:t></a:r></a:p>", escaped(line))).collect();
+    let slide = placeholder((2, "Slide"), r#"type="sldImg" idx="2""#, [72.0, 72.0, 576.0, 324.0], "");
+    page("bg1", &(slide + &placeholder((3, "Notes"), BODY, [72.0, 430.0, 576.0, 458.0], &text_body(&lines))))
+}
+
+fn page(background: &str, shapes: &str) -> String {
+    format!(
+        r#"<p:cSld><p:bg><p:bgPr>{}<a:effectLst/></p:bgPr></p:bg><p:spTree>
+        <p:nvGrpSpPr><p:cNvPr id="1" name=""/><p:cNvGrpSpPr/><p:nvPr/></p:nvGrpSpPr><p:grpSpPr/>{shapes}</p:spTree></p:cSld>"#,
+        fill(background)
+    )
+}
+
+fn words(title: &str, caption_top: f64, caption: &str, bottom: f64) -> String {
+    let between = |top: f64, bottom: f64| [MARGIN, top, TEXT_WIDTH, bottom - top];
+    placeholder((2, "Title"), TITLE, between(TITLE_TOP, caption_top), &text_body(title))
+        + &placeholder((3, "Caption"), BODY, between(caption_top, bottom), &text_body(caption))
+}
+
+/// Sets long lines in smaller type before it wraps them. Also returns their height.
+fn paragraphs(lines: &[Reason], (smallest, largest): (f64, f64), colour: &str) -> (String, f64) {
+    let texts: Vec<String> =
+        lines.iter().map(|line| line.parts.iter().map(|(text, _)| text.as_str()).collect()).collect();
+    let widest = texts.iter().map(|text| text_width(text, 1.0, true)).fold(1.0, f64::max);
+    let size = (TEXT_WIDTH / widest).floor().clamp(smallest, largest);
+    let rows: usize = texts.iter().map(|text| wrap(text, TEXT_WIDTH / size).len()).sum();
+    let mut xml = String::new();
+    for line in lines {
+        let strike = if line.is_skipped { "sngStrike" } else { "noStrike" };
+        let run = |(text, is_bold): &(String, bool)| {
+            // The size is in hundredths of a point.
+            let style = format!(r#"sz="{}" b="{}" strike="{strike}""#, size * 75.0, u8::from(*is_bold));
+            format!("<a:r><a:rPr {style}>{}</a:rPr><a:t>{}</a:t></a:r>", fill(colour), escaped(text))
+        };
+        xml += &format!("<a:p>{}</a:p>", line.parts.iter().map(run).collect::<String>());
+    }
+    (xml, LEADING * largest * rows as f64)
+}
+
+fn text_body(paragraphs: &str) -> String {
+    let paragraphs = if paragraphs.is_empty() { "<a:p/>" } else { paragraphs };
+    format!(
+        r#"<p:txBody><a:bodyPr lIns="0" tIns="0" rIns="0" bIns="0" anchor="t"><a:normAutofit/></a:bodyPr>{paragraphs}</p:txBody>"#
+    )
+}
+
+fn placeholder((id, name): (u8, &str), kind: &str, area: Area, content: &str) -> String {
+    format!(
+        r#"<p:sp><p:nvSpPr><p:cNvPr id="{id}" name="{name}"/><p:cNvSpPr/><p:nvPr><p:ph {kind}/></p:nvPr></p:nvSpPr>{}{content}</p:sp>"#,
+        rectangle(area)
+    )
+}
+
+/// The picture without its first `cropped` rows, as large as it fits below `top`.
+fn picture(cropped: f64, top: f64, description: &str) -> String {
+    let width = WIDTH * (HEIGHT - top) / (HEIGHT - cropped);
+    format!(
+        r#"<p:pic><p:nvPicPr><p:cNvPr id="4" name="Picture" descr="{}"/><p:cNvPicPr/><p:nvPr/></p:nvPicPr>
+        <p:blipFill><a:blip r:embed="rId2"/><a:srcRect t="{}"/><a:stretch><a:fillRect/></a:stretch></p:blipFill>{}</p:pic>"#,
+        escaped(description),
+        (100_000.0 * cropped / HEIGHT).round(),
+        rectangle([(WIDTH - width) / 2.0, top, width, HEIGHT - top])
+    )
+}
+
+fn rectangle(area: Area) -> String {
+    // A pixel has 9,525 English Metric Units.
+    let [x, y, width, height] = area.map(|pixels| (pixels * 9_525.0) as i64);
+    format!(
+        r#"<p:spPr><a:xfrm><a:off x="{x}" y="{y}"/><a:ext cx="{width}" cy="{height}"/></a:xfrm><a:prstGeom prst="rect"/></p:spPr>"#
+    )
+}
+
+fn fill(colour: &str) -> String {
+    format!(r#"<a:solidFill><a:schemeClr val="{colour}"/></a:solidFill>"#)
+}
+
+/// XML cannot hold most control characters, even as references.
+fn escaped(text: &str) -> String {
+    Escaped(&text.replace(|it: char| it.is_control() && it != '\n', " ")).to_string()
+}

@@ -1,0 +1,110 @@
+// A lecturer without a web server, as in "Without a web server" in docs/embedding.md.
+import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { unzipSync } from 'fflate';
+import { SITE } from '../support/addresses.mjs';
+import { Playground } from '../support/page.mjs';
+import { sampleFirst } from '../support/sample.mjs';
+import { copyCode, download, follow, shownInDeck } from '../support/slides.mjs';
+import { test, expect } from '../support/test.mjs';
+
+const NAME = '놀이터 #1 (50% & more).html';
+const TITLE = '<b>Mine</b> & $& TITLE';
+
+const ours = path => new URL(path, import.meta.url);
+
+test.skip(({ browserName }) => browserName === 'firefox', 'Playwright does not see downloads in Firefox');
+test.beforeEach(({ allowed }) => { allowed.push(/^request: file:/); });
+
+/** Writes a reveal.js deck into a new folder, and returns that. */
+function writeDeck(code, files) {
+  const folder = test.info().outputPath('deck');
+  cpSync(ours('../node_modules/reveal.js/dist'), join(folder, 'dist'), { recursive: true });
+  const template = readFileSync(ours('../hosts/pasted.html'), 'utf8').replaceAll('../node_modules/reveal.js/', '');
+  writeFileSync(join(folder, 'index.html'), template.replace(/<script>document.write.*/, () => code));
+  for (const [name, content] of Object.entries(files)) writeFileSync(join(folder, name), content);
+  return folder;
+}
+
+function downloadedSandbox() {
+  const file = test.info().outputPath(NAME);
+  cpSync(ours('../../dist/playground.html'), file);
+  return `${pathToFileURL(file)}?page=en/sandbox/&`;
+}
+
+for (const [source, sandbox] of sampleFirst([['the downloaded file', downloadedSandbox], ['localhost', () => 'en/sandbox/?']])) {
+  test(`a deck and a lecture that were made from ${source} work in the hall`, async ({ page, context, browser }) => {
+    test.slow();
+    await page.goto(`${sandbox()}view=raft&purchase=1&seed=7&autoplay=0`);
+    await new Playground(page).ready();
+    await new Playground(page).button('crashLeader').click();
+    await page.getByRole('button', { name: 'Make a slide' }).click();
+    await page.getByLabel('Title').fill(TITLE);
+    const own = await page.getByRole('dialog').locator('textarea').inputValue();
+    const [shelf] = await Promise.all([context.waitForEvent('page'), page.getByRole('link', { name: 'Add to my lecture' }).click()]);
+    const lecture = await download(shelf, shelf.getByRole('button', { name: 'Save as one file' }), 'lecture.html');
+    const zip = await download(shelf, shelf.getByRole('button', { name: 'Download the files' }), 'files.zip');
+    const code = own + await shelf.evaluate(copyCode, ['election', 'heartbeat']);
+    const stick = test.info().outputPath('USB stick');
+    renameSync(writeDeck(code, unzipSync(readFileSync(zip))), stick);
+    rmSync(test.info().outputPath(NAME), { force: true });
+    await Promise.all([page.close(), shelf.close()]);
+
+    const hall = await browser.newContext({ offline: true });
+    const [deck, url] = [await hall.newPage(), pathToFileURL(join(stick, 'index.html'))];
+    await deck.goto(url.href);
+    await deck.waitForFunction(() => window.Reveal?.isReady());
+    await follow(deck, 'PageDown', [0, 1, 0, 1, 2, 3, 4, 5, 6, 0, 1, 2, 'After']);
+
+    const [speaker] = await Promise.all([hall.waitForEvent('page'), deck.keyboard.press('s')]);
+    const current = speaker.frameLocator('#current-slide iframe');
+    // reveal.js loses a press that comes while its speaker view is starting.
+    await expect(current.locator('.reveal.ready iframe[data-shown]')).toHaveCount(1);
+    await follow(deck, 'PageUp', [2]);
+    await expect.poll(() => current.locator('html').evaluate(shownInDeck)).toBe('2');
+    await follow(deck, 'PageUp', [1, 0], speaker.keyboard);
+    await speaker.close();
+
+    await deck.goto(`${url}?print-pdf`);
+    await expect(deck.locator('.pdf-page [data-shown]')).toHaveCount(2 + 7 + 3);
+    for (const name of [TITLE, 'B leads term 2.']) await expect(deck.getByAltText(name)).toBeVisible();
+
+    await deck.goto(`${pathToFileURL(lecture)}?embed=1&page=2&token=abc`);
+    await expect(deck.getByRole('status'), 'with the query of a learning platform').toContainText(TITLE);
+    await expect(deck).toHaveURL(/token=abc/);
+    await hall.close();
+  });
+}
+
+test('a slide whose files are missing shows its title and names them', { tag: '@core' }, async ({ page, allowed }) => {
+  allowed.push(/^console: .*ERR_FILE_NOT_FOUND/);
+  await page.goto('en/lecturers/');
+  const code = await page.evaluate(copyCode, ['election']);
+  for (const files of [{}, { 'embed.js': readFileSync(ours('../../dist/embed.js')) }]) {
+    await page.goto(pathToFileURL(join(writeDeck(code, files), 'index.html')).href);
+    await page.waitForFunction(() => window.Reveal?.isReady());
+    await page.keyboard.press('PageDown');
+    await expect.poll(() => page.locator('section.present').innerText()).toMatch(/^An election.*playground\.html, embed\.js/);
+  }
+});
+
+test('on localhost, a link says that it works only here', async ({ page }) => {
+  await page.goto('en/homework/');
+  await expect(page.getByText('works only on this computer')).toBeVisible();
+  await (await Playground.open(page, 'en/sandbox/')).button('share').click();
+  await expect(page.getByRole('dialog')).toContainText('This link and its QR code work only on this computer.');
+});
+
+test('a local copy of a published site makes code for that site, or for use offline', async ({ page }) => {
+  await page.route(`${SITE}en/lecturers/`, async route => {
+    const body = (await (await route.fetch()).text()).replace('<html ', '<html data-site="https://example.org/raft" ');
+    await route.fulfill({ body, contentType: 'text/html' });
+  });
+  await page.goto('en/lecturers/');
+  expect(await page.evaluate(copyCode, ['election'])).toContain('href="https://example.org/raft/en/sandbox/?embed=1&');
+  await expect(page.getByRole('button', { name: 'Download the files' })).toBeHidden();
+  await page.getByLabel('For use offline').check();
+  expect(await page.evaluate(copyCode, ['election'])).toContain('href="playground.html?page=en/sandbox/&amp;embed=1&');
+  await expect(page.locator('#election .copy'), 'after two quick presses').toHaveText('Copy code');
+});

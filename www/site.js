@@ -1,0 +1,126 @@
+// Decides where the site is, for every link and all code that a visitor copies. The build puts this file before
+// `start.js`, and `src/browser/site.rs` has its bindings.
+//
+// The site's public address is the one at which it is open, or else the one that it was built for. A file and a
+// loopback address are not public. Without a public address, links work only on this computer, and code names files
+// beside the deck.
+/* exported site */
+var site = (() => {
+  'use strict';
+  const html = document.documentElement;
+  const isSingleFile = 'single' in html.dataset;
+  const SINGLE_FILE = 'playground.html';
+  const SCRIPT = 'embed.js';
+
+  // A page on the disk cannot fetch itself, so the single file remembers its parts before `start.js` changes them.
+  const originalRoot = html.cloneNode();
+  /** @type {Node[][]} */
+  let originalParts = [];
+  addEventListener('DOMContentLoaded', () => {
+    if (isSingleFile) originalParts = [document.head, document.body].map(part => [part.cloneNode(), ...part.childNodes]);
+  });
+
+  /** @param {string} url */
+  function isPublic(url) {
+    const { protocol, hostname } = new URL(url);
+    const loopback = /^((.+\.)?localhost(\.localdomain)?\.?|127(\.\d+){3}|0\.0\.0\.0|\[::(1|ffff:7f\w\w:\w+)?\])$/;
+    return protocol.startsWith('http') && !loopback.test(hostname);
+  }
+
+  const ownRoot = () => new URL(html.dataset.root ?? '', location.href).href;
+
+  /** The public address of the folder version, if there is one. */
+  function publicRoot() {
+    return [isSingleFile ? '' : ownRoot(), html.dataset.site?.concat('/')].find(root => root && isPublic(root));
+  }
+
+  /**
+   * The path from the site's root, such as `en/sandbox/`.
+   * @param {string} [page] A page in the current language, such as `sandbox/`. The default is the current page.
+   */
+  function pathOf(page) {
+    const opened = location.pathname.slice(new URL(ownRoot()).pathname.length).replace(/\/?(index\.html)?$/, '/');
+    const current = html.dataset.path ?? html.dataset.choose?.concat('/') ?? opened;
+    return page === undefined ? current : `${current.split('/')[0]}/${page}`;
+  }
+
+  /**
+   * The URL of a page in the copy of the site that is open.
+   * @param {string} [page]
+   */
+  function ownUrl(page) {
+    return (isSingleFile ? `${location.href.split(/[?#]/)[0]}?page=` : ownRoot()) + pathOf(page);
+  }
+
+  /**
+   * The URL of a page for other people. Without a public address, it works only on this computer.
+   * @param {string} [page]
+   */
+  function link(page) {
+    const root = publicRoot();
+    return root && !isPublic(location.href) ? root + pathOf(page) : ownUrl(page);
+  }
+
+  const hasPublicAddress = () => isPublic(link());
+
+  /** A local copy of a published site can make code for either of the two. */
+  const isLocalCopy = () => hasPublicAddress() && !isPublic(location.href);
+
+  function singleFileName() {
+    const name = isSingleFile && /[^/]+\.html?$/i.exec(location.pathname)?.[0];
+    // Browsers leave a `%` as it is if it begins no escape.
+    return name ? decodeURIComponent(name.replace(/%(?![\da-f]{2})/gi, '%25')) : SINGLE_FILE;
+  }
+
+  /**
+   * The URLs for code that embeds a page, and the files that must then be beside the deck.
+   * @param {string | undefined} page
+   * @param {boolean} hasScript Whether the code loads `embed.js`.
+   * @param {boolean} isOffline Whether to ignore the public address.
+   * @param {string} folder The URL under which the deck finds its files.
+   */
+  function embedding(page, hasScript, isOffline, folder) {
+    const [root, scripts] = [publicRoot(), hasScript ? [SCRIPT] : []];
+    if (isOffline || !hasPublicAddress()) {
+      const name = singleFileName();
+      return { page: `${folder}${encodeURIComponent(name)}?page=${pathOf(page)}`, script: folder + SCRIPT, files: [name, ...scripts] };
+    }
+    if (root) return { page: root + pathOf(page), script: root + SCRIPT, files: [] };
+    // A single file on a web server may have no script beside it.
+    return { page: link(page), script: folder + SCRIPT, files: scripts };
+  }
+
+  /**
+   * The text of a file in the site's root. The default is the single file.
+   * @param {string} [name]
+   */
+  async function readFile(name = singleFileName()) {
+    if (isSingleFile) return name === singleFileName() ? ownSource() : embeddedText(name);
+    const response = await fetch(ownRoot() + name);
+    if (!response.ok) throw new Error(`${name}: ${response.status}`);
+    return response.text();
+  }
+
+  /** @param {string} name */
+  function embeddedText(name) {
+    return /** @type {HTMLTemplateElement} */ (document.getElementById(name)).content.textContent;
+  }
+
+  function ownSource() {
+    const root = /** @type {Element} */ (originalRoot.cloneNode());
+    for (const [part, ...children] of originalParts) {
+      /** @type {Element} */ (root.appendChild(part.cloneNode())).append(...children.map(child => child.cloneNode(true)));
+    }
+    return `<!DOCTYPE html>\n${root.outerHTML}\n`;
+  }
+
+  /**
+   * A URL for a text file that the single file contains.
+   * @param {string} name
+   */
+  function embeddedUrl(name) {
+    return URL.createObjectURL(new Blob([embeddedText(name)], { type: 'text/plain; charset=utf-8' }));
+  }
+
+  return Object.freeze({ ownUrl, link, hasPublicAddress, isLocalCopy, embedding, readFile, embeddedUrl });
+})();
