@@ -4,23 +4,21 @@
 use std::fs;
 
 use driver::Driver;
-use model::frame::Frame;
-use model::frame::Stride;
-use model::host::url_params::{self, Page, PageContext, contains_shared_run};
+use model::frame::{EventKind, Frame, Line};
+use model::host::presses::Presses;
+use model::host::url_params::{self, Page, PageContext, Settings, contains_shared_run};
 use model::rules::Rule;
 use model::stable_hash::stable_hash;
 use model::time::Time;
 use model::timeline::{History, LaneStep};
 use model::wire::{FromWorker, Start, ToWorker};
+use model::words::Arg;
 use percent_encoding::percent_decode_str;
-use simulation::share::{self, SharedRun};
+use scene::text::slide::Caption;
 use simulation::sim::Options;
 use solver::Picture;
 use solver::practice::{Exercise, Question};
-use tests::World;
-
-/// The digests of older samples were recorded with this engine.
-const FIRST_DIGEST_ENGINE: u32 = 16;
+use tests::{World, words};
 
 const SHARES: [&str; 4] = [
     include_str!("../released/shares.txt"),
@@ -37,7 +35,6 @@ fn released_share_strings_open_with_their_lesson_time_and_rules() {
         let [name, expected @ .., text] = &line.split(" | ").collect::<Vec<_>>()[..] else {
             panic!("{line}")
         };
-        let shared = share::open(text).unwrap_or_else(|reason| panic!("{name}: {reason}"));
         let mut world = World::new(1);
         let start = world.open(text.to_string());
         let frame = world.frame();
@@ -47,47 +44,115 @@ fn released_share_strings_open_with_their_lesson_time_and_rules() {
             rule => rule.to_string(),
         };
         let wrong: Vec<String> = frame.rules.non_default().iter().map(name_of).collect();
-        let requests: usize = frame.clients.iter().map(|client| client.requests.len()).sum();
         let found = [
             or_none(start.lesson.map(|lesson| lesson.to_string()).unwrap_or_default()),
             frame.at.round_up_to_ms().ms().to_string(),
             or_none(wrong.join(" ")),
         ];
         assert_eq!(found[..], expected[..3], "{name}");
-        // Another engine version may play the run differently, but not change its lesson, time and rules.
-        if world.plays_alike(&shared) {
-            assert_eq!(requests.to_string(), expected[3], "{name}");
-        }
-        if world.plays_alike(&SharedRun { engine: shared.engine.max(FIRST_DIGEST_ENGINE), ..shared }) {
-            changed.extend(changed_events(text, &mut world));
-        }
+        changed.extend(changed_events(text, &mut world));
     }
-    assert!(changed.is_empty(), "not in digests.txt:\n{}", changed.join("\n"));
+    assert_unchanged(&changed);
 }
 
-/// A slide with `steps` counts lines of the event list, and one with `presses` counts the steps of its stride.
+fn assert_unchanged(changed: &[String]) {
+    assert!(
+        changed.is_empty(),
+        "A released run must not change. Not in digests.txt:\n{}\n",
+        changed.join("\n")
+    );
+}
+
+/// The columns of each line of a sample file.
+fn rows(file: &str) -> impl Iterator<Item = Vec<&str>> {
+    file.lines().filter(|line| !line.starts_with('#')).map(|line| line.split(" | ").collect())
+}
+
+fn ms(at: Time) -> String {
+    at.round_up_to_ms().ms().to_string()
+}
+
+/// Plays a slide, and returns its first picture and the one after each press.
+fn play_slide(world: &mut World, url: &str) -> (Presses, Vec<Frame>) {
+    let presses = settings(url).presses.expect("a slide");
+    world.open(url.to_string());
+    let mut frames = vec![world.frame()];
+    for press in 1..=presses.count {
+        for _ in presses.step(press - 1)..presses.step(press) {
+            world.ask(ToWorker::Step(presses.stride));
+        }
+        frames.push(world.frame());
+    }
+    (presses, frames)
+}
+
 #[test]
-fn released_slides_end_at_the_same_moment() {
-    let lists =
-        [include_str!("../released/218b26ef/steps.txt"), include_str!("../released/3cedbc3b/presses.txt")];
-    let mut changed = Vec::new();
-    for line in lists.into_iter().flat_map(str::lines).filter(|line| !line.starts_with('#')) {
-        let [name, count, first, last, .., url] = line.split(" | ").collect::<Vec<_>>()[..] else {
-            panic!("{line}")
-        };
-        let is_in_url = |stride: &Stride| url.contains(&format!("stride={}", stride.into_str()));
-        let stride = [Stride::Term, Stride::Story, Stride::Raft].into_iter().find(is_in_url);
-        // The last press of a slide with a topic shows its point.
-        let steps = count.parse::<u16>().expect("a number") - u16::from(url.contains("topic="));
+fn released_slides_keep_every_press() {
+    let lists = [
+        include_str!("../released/218b26ef/steps.txt"),
+        include_str!("../released/3cedbc3b/presses.txt"),
+        include_str!("../released/a276a4f0/presses.txt"),
+    ];
+    let (mut changed, words) = (Vec::new(), words("en"));
+    for row in lists.into_iter().flat_map(rows) {
+        let [name, _, first, last, .., url] = row[..] else { panic!("{row:?}") };
         let mut world = World::new(1);
-        world.open(url.to_string());
-        let ms = |world: &World| world.frame().at.round_up_to_ms().ms().to_string();
-        assert_eq!(ms(&world), first, "{name}");
-        (0..steps).for_each(|_| _ = world.ask(ToWorker::Step(stride.unwrap_or(Stride::Line))));
-        assert_eq!(ms(&world), last, "{name}");
+        let (presses, frames) = play_slide(&mut world, url);
+        let times: Vec<String> = frames.iter().map(|frame| ms(frame.at)).collect();
+        assert_eq!([&times[0], &times[times.len() - 1]], [first, last], "{name}");
+        // Only the samples with stops list the time of each press.
+        if !presses.stops.is_empty() {
+            assert_eq!(times[1..].join(" "), row[4], "{name}");
+        }
+        // A topic's remarks are looked up by the number of the press.
+        let without_topic = Presses { topic: None, ..presses.clone() };
+        let shown = (0..).zip(&frames).map(|(press, frame)| {
+            let [own, plain] =
+                [&presses, &without_topic].map(|it| Caption::of_press(it, press, frame, &words));
+            (frame.at.us(), frame.event_count, own != plain)
+        });
+        changed.extend(missing_digest(&format!("presses {url}"), stable_hash(&shown.collect::<Vec<_>>())));
         changed.extend(changed_events(url, &mut world));
     }
-    assert!(changed.is_empty(), "not in digests.txt:\n{}", changed.join("\n"));
+    assert_unchanged(&changed);
+}
+
+#[test]
+fn released_retries_ask_the_same_servers() {
+    let server = |line: &Line| match &line.args["server"] {
+        Arg::Plain(name) | Arg::Word(name) => name.clone(),
+    };
+    let mut changed = Vec::new();
+    for row in rows(include_str!("../released/a276a4f0/retries.txt")) {
+        let [name, expected, share] = row[..] else { panic!("{row:?}") };
+        let mut world = World::new(1);
+        world.open(share.to_string());
+        let lines = world.history().steps.into_iter().filter_map(|step| step.line);
+        let asked = lines
+            .filter(|line| matches!(line.kind, EventKind::Buy | EventKind::Retry | EventKind::TriesAgain));
+        let asked: Vec<_> = asked.map(|line| format!("{}:{}", ms(line.at), server(&line))).collect();
+        assert_eq!(asked.join(" "), expected, "{name}");
+        changed.extend(changed_events(share, &mut world));
+    }
+    assert_unchanged(&changed);
+}
+
+#[test]
+fn released_runs_and_scripts_keep_their_events() {
+    let mut changed = Vec::new();
+    for folder in ["", "e08a8f5/", "218b26ef/", "3cedbc3b/", "a276a4f0/"] {
+        let files = fs::read_dir(format!("{}/released/{folder}", env!("CARGO_MANIFEST_DIR"))).unwrap();
+        let names = files.map(|file| format!("{folder}{}", file.unwrap().file_name().display()));
+        // One script only shows the limit of twelve hours. For `logs`, the contract lets the solver find another history.
+        let has_fixed_run =
+            |name: &str| !["218b26ef/long.script.txt", "3cedbc3b/from-logs.script.txt"].contains(&name);
+        for name in names
+            .filter(|name| (name.ends_with("run.txt") || name.ends_with("script.txt")) && has_fixed_run(name))
+        {
+            changed.extend(changed_events(&name, &mut open_file(&name)));
+        }
+    }
+    assert_unchanged(&changed);
 }
 
 /// The line of `digests.txt` for a sample that has been played, unless the file has it. A line is a hash of the
@@ -99,16 +164,20 @@ fn changed_events(sample: &str, world: &mut World) -> Option<String> {
         steps.iter().map(|step| (step.at.us(), kind(step), lanes[step.lane].to_string())).collect();
     // The machines of lessons 1 and 2 have no timeline, so the end of the event list counts too.
     let listed: Vec<_> = world.lines.iter().map(|line| (line.at.us(), line.kind.to_string())).collect();
-    let digest = stable_hash(&(events, listed, world.frame().event_count));
+    missing_digest(sample, stable_hash(&(events, listed, world.frame().event_count)))
+}
+
+fn missing_digest(sample: &str, digest: u64) -> Option<String> {
     let line = format!("{:016x} {digest:016x}", stable_hash(&sample));
     (!include_str!("../released/digests.txt").contains(&line)).then_some(line)
 }
 
 /// Opens a file the way the page does.
-fn open_file(name: &str) -> Frame {
+fn open_file(name: &str) -> World {
     let path = format!("{}/released/{name}", env!("CARGO_MANIFEST_DIR"));
-    match Driver::new().receive(ToWorker::OpenFile { text: fs::read_to_string(path).expect(name) }) {
-        FromWorker::Opened { done, .. } => done.frame,
+    let mut driver = Driver::new();
+    match driver.receive(ToWorker::OpenFile { text: fs::read_to_string(path).expect(name) }) {
+        FromWorker::Opened { .. } => World::of(driver),
         other => panic!("{name}: {other:?}"),
     }
 }
@@ -124,7 +193,7 @@ fn released_files_open_with_their_servers_and_code() {
         ("218b26ef/clock.run.txt", 2_321),
         ("218b26ef/clock.saved-script.txt", 2_322),
     ] {
-        assert_eq!(open_file(name).at.round_up_to_ms(), Time::from_ms(ms), "{name}");
+        assert_eq!(open_file(name).frame().at.round_up_to_ms(), Time::from_ms(ms), "{name}");
     }
     for (name, servers, has_code) in [
         ("written.run.txt", 3, true),
@@ -133,9 +202,37 @@ fn released_files_open_with_their_servers_and_code() {
         ("region.script.txt", 5, false),
         ("until-sent.script.txt", 5, false),
     ] {
-        let frame = open_file(&format!("e08a8f5/{name}"));
+        let frame = open_file(&format!("e08a8f5/{name}")).frame();
         assert_eq!((frame.servers.len(), frame.rules.written.is_some()), (servers, has_code), "{name}");
     }
+}
+
+fn parameters(url: &str) -> Vec<(String, String)> {
+    let query = url.split(['?', '#']).nth(1).expect("a query");
+    let pairs = query.split('&').map(|pair| pair.split_once('=').expect("a name and a value"));
+    pairs
+        .map(|(name, value)| (name.to_string(), percent_decode_str(value).decode_utf8_lossy().into_owned()))
+        .collect()
+}
+
+/// Reads a URL as the page does, and checks that it has no complaint.
+fn settings(url: &str) -> Settings {
+    let page = match url.split('/').nth(2) {
+        Some("sandbox") => Page::Sandbox,
+        Some("rulebook") => Page::Rulebook,
+        Some("write") => Page::Write,
+        _ => Page::Home,
+    };
+    let context = PageContext {
+        lang: "en".to_string(),
+        page,
+        framed: false,
+        shared: false,
+        prefers_reduced_motion: false,
+    };
+    let (settings, warnings) = url_params::read(&parameters(url), &context);
+    assert_eq!(warnings, Vec::<String>::new(), "{url}");
+    settings
 }
 
 #[test]
@@ -143,34 +240,18 @@ fn every_parameter_of_a_released_url_takes_effect() {
     let lists = [
         include_str!("../released/e08a8f5/addresses.txt"),
         include_str!("../released/218b26ef/addresses.txt"),
+        include_str!("../released/a276a4f0/addresses.txt"),
     ];
     for url in lists.into_iter().flat_map(str::lines).filter(|line| line.contains('?')) {
-        let (path, query) = url.split_once('?').expect("a query");
         if contains_shared_run(url) {
             World::new(1).open(url.to_string());
             continue;
         }
-        let pairs = query.split('&').map(|pair| pair.split_once('=').expect("a name and a value"));
-        let decoded = |text| percent_decode_str(text).decode_utf8_lossy().into_owned();
-        let pairs: Vec<_> = pairs.map(|(name, value)| (name.to_string(), decoded(value))).collect();
+        let pairs = parameters(url);
         let given = |name: &str| {
             pairs.iter().filter(|pair| pair.0 == name).map(|pair| pair.1.clone()).collect::<Vec<_>>()
         };
-        let page = match path.split('/').nth(2) {
-            Some("sandbox") => Page::Sandbox,
-            Some("rulebook") => Page::Rulebook,
-            Some("write") => Page::Write,
-            _ => Page::Home,
-        };
-        let context = PageContext {
-            lang: "en".to_string(),
-            page,
-            framed: false,
-            shared: false,
-            prefers_reduced_motion: false,
-        };
-        let (settings, warnings) = url_params::read(&pairs, &context);
-        assert_eq!(warnings, Vec::<String>::new(), "{url}");
+        let settings = settings(url);
 
         let tasks: Vec<&str> = settings.tasks.iter().map(|task| task.signature().name).collect();
         assert_eq!(tasks.join(","), given("task").concat(), "{url}");

@@ -206,6 +206,12 @@ fn released_command_lines_for_the_solver_work() {
     check_command_lines(&format!("{ROOT}/tests/released/3cedbc3b"), lines);
 }
 
+#[test]
+fn released_command_lines_for_pasted_tables_work() {
+    let lines = include_str!("../../../tests/released/a276a4f0/replay.txt");
+    check_command_lines(&format!("{ROOT}/tests/released/a276a4f0"), lines);
+}
+
 fn sample(name: &str) -> String {
     fs::read_to_string(format!("{SAMPLES}/{name}")).expect(name)
 }

@@ -54,8 +54,7 @@ pub use quorum::{quorum, stuck};
 pub use server::Server;
 pub use trace::{Cause, Detail, MessageInfo, TraceEvent};
 
-/// The version of the simulation. Increment it the first time after a release that a known run changes.
-/// Links include it, so that users can be warned that an older run may play differently.
+/// The version of the simulation, which every saved run names. It is final for 1.x (`docs/contract.md`).
 pub const ENGINE: u32 = 17;
 
 /// The complete simulation state at one point in time. All of it goes into the state hash.

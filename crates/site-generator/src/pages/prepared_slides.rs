@@ -203,6 +203,21 @@ mod tests {
         }
     }
 
+    /// Pasted decks have their own run and stops, but take their remarks from the site.
+    #[test]
+    fn a_released_topic_keeps_its_run_and_its_stops() {
+        let released = include_str!("../../../../tests/released/a276a4f0/presses.txt");
+        let mut compared = 0;
+        for (name, ..) in SCRIPTS {
+            let Some((_, rest)) = released.split_once(&format!("&topic={name}&")) else { continue };
+            let Slide { share, presses, .. } = prepared(name).slide;
+            let today = format!("stops={}&s={share}", presses.stops_text());
+            assert_eq!(rest.lines().next(), Some(today.as_str()), "a changed {name} needs a new topic name");
+            compared += 1;
+        }
+        assert!(compared > 0);
+    }
+
     fn sentences(name: &str) -> Vec<String> {
         let words = toml_loader::load(&toml_loader::folder()).unwrap().remove(0).words;
         let Prepared { slide, frames } = prepared(name);
