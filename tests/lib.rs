@@ -14,7 +14,6 @@ use model::timeline::History;
 use model::wire::{FrameReply, FromWorker, Start, ToWorker};
 use model::words::Words;
 use model::words::toml_loader::{self, Language};
-use simulation::share::SharedRun;
 
 pub const CHEOLSU: ClientId = ClientId::of_customer(1);
 
@@ -117,10 +116,6 @@ impl World {
         };
         self.take(done.frame);
         start
-    }
-
-    pub fn plays_alike(&self, shared: &SharedRun) -> bool {
-        self.driver.plays_alike(shared)
     }
 
     pub fn hash(&mut self) -> String {

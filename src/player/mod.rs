@@ -325,9 +325,6 @@ impl Player {
         self.adopt_opened(opened.start);
         self.apply_response(&opened.done, true);
         self.refresh_marks();
-        if !opened.replays_identically {
-            self.show_notice("share.other-engine");
-        }
         if let Some(first) = opened.failed_expectations.first() {
             let count = [("count".to_string(), model::words::plain(opened.failed_expectations.len()))];
             self.store.notice.set(Some(format!(

@@ -19,8 +19,6 @@ use model::wire::{
 /// A run that was read from a link or a file.
 pub struct OpenedRun {
     pub start: Start,
-    /// False if this version of the simulation may replay the run differently.
-    pub replays_identically: bool,
     pub failed_expectations: Vec<String>,
     pub done: FrameReply,
 }
@@ -130,8 +128,8 @@ impl SimulationClient {
                         client.open(&ToWorker::OpenWithHistory { text, has_limits, history }, then);
                     });
                 }
-                FromWorker::Opened { start, replays_identically, failed_expectations, done } => {
-                    Ok(OpenedRun { start, replays_identically, failed_expectations, done })
+                FromWorker::Opened { start, failed_expectations, done } => {
+                    Ok(OpenedRun { start, failed_expectations, done })
                 }
                 FromWorker::Unreadable { reason } => Err(OpenError::Unreadable { reason }),
                 FromWorker::FileError(why) => Err(OpenError::File(why)),
@@ -145,10 +143,10 @@ impl SimulationClient {
     /// Sends a `Share` or `ShareCounterexample` request.
     pub fn share(&self, request: &ToWorker, then: impl FnOnce(SharedRun) + 'static) {
         self.worker.send(request, move |answer| {
-            let FromWorker::Shared { share, file, script } = answer else {
+            let FromWorker::Shared { share, file, script, has_other_engine } = answer else {
                 panic!("Share is answered by Shared")
             };
-            then(SharedRun { share, file, script });
+            then(SharedRun { share, file, script, has_other_engine });
         });
     }
 

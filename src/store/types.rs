@@ -37,6 +37,8 @@ pub struct SharedRun {
     pub file: String,
     /// The run as a human-readable, editable script.
     pub script: String,
+    /// Whether another engine saved the run that was opened.
+    pub has_other_engine: bool,
 }
 
 /// The tabs of the share dialog.

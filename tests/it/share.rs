@@ -349,35 +349,15 @@ fn an_unreadable_link_leaves_the_current_run_alone() {
 }
 
 #[test]
-fn only_runs_of_versions_that_are_known_to_agree_play_alike() {
-    let code = vec![Rule::written("fn fits(previous, me) { true }")];
-    let joins = vec![Timed { at: Time::ZERO, command: Command::AddServer }];
-    let [from, to] = [0, 1].map(ServerId::new);
-    let holds = vec![Timed { at: Time::ZERO, command: Command::Hold { from, to } }];
-    // Cheolsu's request times out after six seconds.
-    let with_crash = |ms| {
-        let mut start = Start { at: Time::from_ms(ms), ..Start::home(1) };
-        start.commands.push(Timed { at: Start::HOME_AT, command: Command::CrashLeader });
-        start
+fn share_reports_another_engine_until_the_next_run() {
+    let mut driver = Driver::new();
+    let mut is_reported_after = |request| {
+        driver.receive(request);
+        matches!(driver.receive(ToWorker::Share), FromWorker::Shared { has_other_engine: true, .. })
     };
-    for (engine, start, is_alike) in [
-        (13, Start::home(1), true),
-        (12, Start::home(1), false),
-        (ENGINE + 1, Start::home(1), false),
-        (13, Start { lesson: Some(LessonId::SingleServer), ..Start::default() }, false),
-        (13, Start { rules: code.clone(), ..Start::default() }, false),
-        (14, Start { rules: code, ..Start::default() }, true),
-        (16, Start { commands: joins, ..Start::default() }, false),
-        (16, with_crash(5_000), true),
-        (16, with_crash(7_000), false),
-        (15, Start { commands: holds.clone(), ..Start::default() }, false),
-        (15, Start { commands: holds, rules: vec![Rule::PreVote(PreVote::Off)], ..Start::default() }, true),
-    ] {
-        let world = World::start(start.clone());
-        assert_eq!(
-            world.plays_alike(&SharedRun { engine, start: start.clone() }),
-            is_alike,
-            "{engine}: {start:?}"
-        );
+    for engine in [ENGINE - 1, ENGINE, ENGINE + 1] {
+        let share = share::save(&SharedRun { engine, start: Start::home(1) });
+        assert_eq!(is_reported_after(ToWorker::Open { share }), engine != ENGINE);
     }
+    assert!(!is_reported_after(ToWorker::Load(Start::default())));
 }

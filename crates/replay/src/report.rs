@@ -57,8 +57,7 @@ fn print_run(shared: &SharedRun) -> Result<Outcome> {
     let text: String = lines.iter().map(|line| line_text(line, &words)).collect();
     let verdicts = verdicts(&last.promises, "promise", &words);
     let worst = worst(&last.promises).map(|promise| verdict_line(promise.name, &words)).unwrap_or_default();
-    let report =
-        format!("{}\n{text}\n{verdicts}{worst}", header(shared, driver.plays_alike(shared), &last, &words));
+    let report = format!("{}\n{text}\n{verdicts}{worst}", header(shared, &last, &words));
     print(&report, if broken { Outcome::Broken } else { Outcome::Kept })
 }
 
@@ -167,7 +166,7 @@ pub fn frame_of(answer: FromWorker) -> Result<Frame> {
     }
 }
 
-fn header(shared: &SharedRun, plays_alike: bool, last: &Frame, words: &Words) -> String {
+fn header(shared: &SharedRun, last: &Frame, words: &Words) -> String {
     let SharedRun { engine, start } = shared;
     let lesson = start.lesson.map_or("sandbox", |lesson| lesson.name());
     let named = Rules { written: None, ..last.rules };
@@ -179,7 +178,7 @@ fn header(shared: &SharedRun, plays_alike: bool, last: &Frame, words: &Words) ->
     let options: String = start.options.iter().map(|(name, value)| format!("{name} {value}\n")).collect();
     format!(
         "engine {engine}{}\nlesson {lesson}\nseed {}\nservers {}\nrules {rules}\n{options}actions {}\n{code}",
-        if plays_alike {
+        if *engine == ENGINE {
             String::new()
         } else {
             format!(" (replayed by engine {ENGINE}, so it may play differently)")

@@ -52,6 +52,8 @@ pub struct Driver {
     /// The run's initial configuration. Its commands and time are cleared, because `commands` and `run`
     /// hold them.
     start: Start,
+    /// Whether another engine saved this run.
+    has_other_engine: bool,
     story_clock: Option<StoryClock>,
     commands: Vec<Timed>,
     /// The state of the run at the playback position.
@@ -109,6 +111,7 @@ impl Driver {
             None => (start.commands.iter().take(COMMANDS_MAX).cloned().collect(), Time::ZERO),
         };
         Driver {
+            has_other_engine: false,
             start: Start { commands: Vec::new(), at: Time::ZERO, ..start.clone() },
             story_clock: setup.story_clock,
             commands,
@@ -168,7 +171,9 @@ impl Driver {
             }
             ToWorker::OpenLongFile { text } => return self.open(share::open(&text)),
             ToWorker::Share => return self.share(),
-            ToWorker::ShareCounterexample(Counterexample { start, at, .. }) => return shared(start, at),
+            ToWorker::ShareCounterexample(Counterexample { start, at, .. }) => {
+                return shared(start, at, false);
+            }
             ToWorker::SlideSteps { file, opened_at, stride } => {
                 let steps = share::open(&file).map(|shared| slide::steps(&shared.start, opened_at, stride));
                 return FromWorker::SlideSteps(steps.unwrap_or_default());
@@ -199,7 +204,7 @@ impl Driver {
             ToWorker::Press(commands) => refused = self.press(commands).err(),
             ToWorker::Choose { name } => refused = self.make_move(&name).err(),
             ToWorker::LoadStep { start, stride, steps } => {
-                *self = Driver { stride, ..Driver::of(&start) };
+                *self = Driver { stride, has_other_engine: self.has_other_engine, ..Driver::of(&start) };
                 self.seek(start.at);
                 (0..steps).for_each(|_| self.next_step(stride));
             }
@@ -237,7 +242,7 @@ impl Driver {
         let count = if include_pending { self.commands.len() } else { self.run.commands_done };
         let start =
             Start { commands: self.commands[..count].to_vec(), at: self.run.sim.now(), ..self.start.clone() };
-        shared(start, self.run.sim.now())
+        shared(start, self.run.sim.now(), self.has_other_engine)
     }
 
     /// Opens a shared run at its saved time. If it could not be decoded, the current run is left
@@ -248,19 +253,9 @@ impl Driver {
             Err(Unreadable::Mistake(error)) => return FromWorker::CodeError(code_error(error)),
             Err(reason) => return FromWorker::Unreadable { reason: reason.name().to_string() },
         };
-        *self = Driver::of(&shared.start);
+        *self = Driver { has_other_engine: shared.engine != ENGINE, ..Driver::of(&shared.start) };
         self.seek(shared.start.at);
-        FromWorker::Opened {
-            replays_identically: self.plays_alike(&shared),
-            start: shared.start,
-            failed_expectations: Vec::new(),
-            done: self.done(None),
-        }
-    }
-
-    /// Whether the engine that saved this run would have played it the same way so far.
-    pub fn plays_alike(&self, shared: &SharedRun) -> bool {
-        shared.plays_alike(&self.run.sim)
+        FromWorker::Opened { start: shared.start, failed_expectations: Vec::new(), done: self.done(None) }
     }
 
     fn open_script(
@@ -418,9 +413,14 @@ impl Driver {
 }
 
 /// Encodes a run as a link, a file and a script. The script plays up to `end`.
-fn shared(start: Start, end: Time) -> FromWorker {
+fn shared(start: Start, end: Time, has_other_engine: bool) -> FromWorker {
     let shared = SharedRun { engine: ENGINE, start };
     let (share, file) = (share::encode(&shared), share::save(&shared));
     let start = Start { at: end, ..shared.start };
-    FromWorker::Shared { share, file, script: script::write(&SharedRun { start, ..shared }) }
+    FromWorker::Shared {
+        share,
+        file,
+        has_other_engine,
+        script: script::write(&SharedRun { start, ..shared }),
+    }
 }

@@ -23,7 +23,8 @@ pub struct Client {
     pub presumed_leader: ServerId,
     /// Whether an attempt has timed out since the last answer.
     has_timed_out: bool,
-    pub has_ever_timed_out: bool,
+    /// Only the state hash reads this. Hosts may have stored hashes of engine 17.
+    has_ever_timed_out: bool,
     /// Oldest first.
     pub requests: Vec<Request>,
     pub next_number: RequestNumber,
