@@ -59,13 +59,13 @@ impl Node {
         if writing.is_some() && writing == was_writing {
             hanging.insert(self.config.id);
         }
-        if self.has(Bug::LeadsWithoutDisk) {
+        if self.has_wrong_rule(Bug::LeadsWithoutDisk) {
             hanging = SortedSet::default();
         }
         let reached = heard.len() as u8 + self.own_vote();
         let mut misses_quorum =
             self.config.rules.check_quorum == CheckQuorum::On && !self.are_enough_of(reached, &heard);
-        if self.has(Bug::DeafLeaderStays) {
+        if self.has_wrong_rule(Bug::DeafLeaderStays) {
             misses_quorum = false;
         }
         if misses_quorum {

@@ -52,7 +52,7 @@ impl Node {
 
     /// The commit index that this leader tells its followers.
     pub(super) fn leader_commit(&self) -> Index {
-        if self.has(CommitIndexRule::NeverTold) {
+        if self.has_wrong_rule(CommitIndexRule::NeverTold) {
             return Index(0);
         }
         self.commit_index
@@ -69,7 +69,7 @@ impl Node {
         round: Round,
         out: &mut Outbox,
     ) {
-        if (self.has(TermRule::Ignored) || self.has(Bug::CandidateIgnoresLeader))
+        if (self.has_wrong_rule(TermRule::Ignored) || self.has_wrong_rule(Bug::CandidateIgnoresLeader))
             && wrong_rules::ignores_leader(self, from, out)
         {
             return;

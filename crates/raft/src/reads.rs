@@ -51,7 +51,7 @@ impl Node {
         if !latest {
             return self.reply_with_account(read, false, out);
         }
-        if self.has(Reads::AnyServer) {
+        if self.has_wrong_rule(Reads::AnyServer) {
             return self.reply_with_account(read, true, out);
         }
         if self.is_leader() {
@@ -63,7 +63,7 @@ impl Node {
 
     /// The leader answers as soon as it is sure that its accounts are the latest.
     fn read_latest(&mut self, read: Read, out: &mut Outbox) {
-        if self.has(Reads::Unconfirmed) || self.has(Bug::TrustsLastQuorumCheck) {
+        if self.has_wrong_rule(Reads::Unconfirmed) || self.has_wrong_rule(Bug::TrustsLastQuorumCheck) {
             return self.wait_for_round(read, out);
         }
         if let Some(left) = self.lease_left(out.now()) {
@@ -111,10 +111,10 @@ impl Node {
     pub(super) fn is_confirmed(&self, round: Round) -> bool {
         let Role::Leader(leader) = &self.role else { return false };
         let mut answers = self.answers_to(round);
-        if self.has(Reads::Unconfirmed) || self.has(Bug::TrustsLastQuorumCheck) {
+        if self.has_wrong_rule(Reads::Unconfirmed) || self.has_wrong_rule(Bug::TrustsLastQuorumCheck) {
             return answers > 0;
         }
-        if self.has(Bug::ReadQuorumTooSmall) {
+        if self.has_wrong_rule(Bug::ReadQuorumTooSmall) {
             answers += 1;
         }
         self.are_enough_of(answers, &leader.living)
@@ -128,7 +128,7 @@ impl Node {
         }
         let ready: Vec<(Read, Round)> =
             leader.reads.waiting.iter().filter(|(_, round)| self.is_confirmed(*round)).copied().collect();
-        if self.has(Reads::Unconfirmed) || self.has(Bug::TrustsLastQuorumCheck) {
+        if self.has_wrong_rule(Reads::Unconfirmed) || self.has_wrong_rule(Bug::TrustsLastQuorumCheck) {
             // Nothing was confirmed.
         } else if let Some((_, round)) = ready.first() {
             out.note(Note::ConfirmsRead { answers: self.answers_to(*round), servers: self.members.count() });

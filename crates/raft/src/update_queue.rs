@@ -62,7 +62,7 @@ impl UpdateQueue {
 impl Node {
     /// Puts a request into the queue, unless the queue is full.
     pub(super) fn enqueue(&mut self, client: ClientId, request: Request, out: &mut Outbox) {
-        if self.has(Queue::ManyWriters) {
+        if self.has_wrong_rule(Queue::ManyWriters) {
             return wrong_rules::decide_and_append(self, client, request, out);
         }
         let (number, ask) = (request.number, Ask::Request(request.number));
@@ -126,7 +126,7 @@ impl Node {
     /// disk, but not for the followers: the next batch can be sent while the last one is still in
     /// flight.
     fn may_continue_after(&self, last: Index) -> bool {
-        if self.has(Queue::OneAtATime) {
+        if self.has_wrong_rule(Queue::OneAtATime) {
             return wrong_rules::is_committed(self, last);
         }
         self.pending_write(last).is_none()
@@ -136,7 +136,7 @@ impl Node {
     fn append_batch(&mut self, out: &mut Outbox) {
         // The log must not grow while the target of a leadership transfer catches up.
         let mut most = if self.transfer_target().is_some() { 0 } else { BATCH_MAX };
-        if self.has(Queue::OneAtATime) {
+        if self.has_wrong_rule(Queue::OneAtATime) {
             most = most.min(1);
         }
         let Role::Leader(leader) = &mut self.role else { return };

@@ -18,7 +18,7 @@ impl Node {
     pub(super) fn receive_request(&mut self, client: ClientId, request: Request, out: &mut Outbox) {
         if self.is_leader() {
             self.take_request(client, request, out);
-        } else if self.has(Writes::AnyServer) {
+        } else if self.has_wrong_rule(Writes::AnyServer) {
             wrong_rules::write_without_leading(self, client, request, out);
         } else {
             self.redirect(client, Ask::Request(request.number), out);

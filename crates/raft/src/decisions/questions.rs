@@ -35,7 +35,7 @@ pub struct GrantsVote(pub Candidate, pub Voter);
 impl Question for GrantsVote {
     fn answer(&self, rules: &Rules) -> bool {
         let GrantsVote(candidate, me) = self;
-        if rules.has(Votes::Many) || rules.lacks(LogCheck::TermThenIndex) {
+        if rules.has_wrong_rule(Votes::Many) || rules.lacks_correct_rule(LogCheck::TermThenIndex) {
             return wrong_rules::grants_vote(candidate, me, rules);
         }
         grants_vote(candidate, me)
@@ -47,7 +47,7 @@ pub struct OnMessage(pub Message, pub Server);
 impl Question for OnMessage {
     fn answer(&self, rules: &Rules) -> &'static str {
         let OnMessage(message, me) = self;
-        if rules.has(TermRule::Ignored) && message.is_about_log {
+        if rules.has_wrong_rule(TermRule::Ignored) && message.is_about_log {
             return wrong_rules::ignore_term(message, me);
         }
         on_message(message, me)
@@ -61,7 +61,7 @@ pub struct ElectionTimeout {
 
 impl Question for ElectionTimeout {
     fn answer(&self, rules: &Rules) -> i64 {
-        if rules.has(Bug::FixedElectionTimeout) {
+        if rules.has_wrong_rule(Bug::FixedElectionTimeout) {
             return self.shortest;
         }
         election_timeout(self.shortest, self.random)
@@ -77,7 +77,7 @@ pub struct IsMajority {
 
 impl Question for IsMajority {
     fn answer(&self, rules: &Rules) -> bool {
-        if rules.has(Quorum::OfTheLiving) {
+        if rules.has_wrong_rule(Quorum::OfTheLiving) {
             return is_majority(self.count, self.living);
         }
         is_majority(self.count, self.servers)
@@ -89,7 +89,7 @@ pub struct Fits(pub Entry, pub FollowerLog);
 impl Question for Fits {
     fn answer(&self, rules: &Rules) -> bool {
         let Fits(previous, me) = self;
-        if rules.has(Bug::RefusesBeforeSnapshot) && me.is_in_snapshot {
+        if rules.has_wrong_rule(Bug::RefusesBeforeSnapshot) && me.is_in_snapshot {
             return false;
         }
         fits(previous, me)
@@ -101,7 +101,9 @@ pub struct Confirmed(pub Log);
 impl Question for Confirmed {
     fn answer(&self, rules: &Rules) -> i64 {
         let Confirmed(log) = self;
-        if rules.has(LogRule::AckBeforeSync) || rules.has(Bug::LeaderCountsUnsynced) && log.is_leaders {
+        if rules.has_wrong_rule(LogRule::AckBeforeSync)
+            || rules.has_wrong_rule(Bug::LeaderCountsUnsynced) && log.is_leaders
+        {
             return log.last_index;
         }
         confirmed(log)
@@ -116,7 +118,9 @@ pub struct Committed {
 
 impl Question for Committed {
     fn answer(&self, rules: &Rules) -> i64 {
-        if rules.lacks(Quorum::Majority) || rules.has(Commit::NthAscending) || rules.has(Bug::UnsortedIndexes)
+        if rules.lacks_correct_rule(Quorum::Majority)
+            || rules.has_wrong_rule(Commit::NthAscending)
+            || rules.has_wrong_rule(Bug::UnsortedIndexes)
         {
             return wrong_rules::committed(&self.copies, self.living, rules);
         }
@@ -129,7 +133,7 @@ pub struct MayCommit(pub Entry, pub Server);
 impl Question for MayCommit {
     fn answer(&self, rules: &Rules) -> bool {
         let MayCommit(entry, me) = self;
-        if rules.has(Commit::IndexOnly) {
+        if rules.has_wrong_rule(Commit::IndexOnly) {
             return true;
         }
         may_commit(entry, me)
@@ -141,7 +145,7 @@ pub struct FollowerCommit(pub i64, pub Replica);
 impl Question for FollowerCommit {
     fn answer(&self, rules: &Rules) -> i64 {
         let FollowerCommit(leader_commit, me) = self;
-        if rules.has(CommitIndexRule::Blind) {
+        if rules.has_wrong_rule(CommitIndexRule::Blind) {
             return me.last_index.min(*leader_commit).max(me.commit_index);
         }
         follower_commit(*leader_commit, me).max(me.commit_index)
@@ -153,7 +157,7 @@ pub struct OnRequest(pub QueueLength);
 impl Question for OnRequest {
     fn answer(&self, rules: &Rules) -> &'static str {
         let OnRequest(queue) = self;
-        if rules.has(Queue::AnswerOnEnqueue) && queue.waiting < queue.limit {
+        if rules.has_wrong_rule(Queue::AnswerOnEnqueue) && queue.waiting < queue.limit {
             return "done";
         }
         on_request(queue)
@@ -165,7 +169,7 @@ pub struct AlreadyDone(pub Request, pub Client);
 impl Question for AlreadyDone {
     fn answer(&self, rules: &Rules) -> bool {
         let AlreadyDone(request, client) = self;
-        if rules.lacks(Dedupe::Replicated) {
+        if rules.lacks_correct_rule(Dedupe::Replicated) {
             return wrong_rules::already_done(request, client, rules.dedupe);
         }
         already_done(request, client)

@@ -67,9 +67,9 @@ pub fn forget_vote(node: &mut Node, out: &mut Outbox) {
 
 /// Whether the server keeps leading or campaigning, although another one leads.
 pub fn ignores_leader(node: &Node, from: ServerId, out: &mut Outbox) -> bool {
-    if node.has(TermRule::Ignored) && node.is_leader() {
+    if node.has_wrong_rule(TermRule::Ignored) && node.is_leader() {
         out.note(Note::IgnoresRival { from });
         return true;
     }
-    node.has(Bug::CandidateIgnoresLeader) && matches!(node.role, Role::Candidate(_))
+    node.has_wrong_rule(Bug::CandidateIgnoresLeader) && matches!(node.role, Role::Candidate(_))
 }

@@ -33,7 +33,7 @@ pub fn take_heartbeat_for_match(node: &mut Node, follower: ServerId, out: &mut O
 
 /// The index that the leader records for a follower that has acknowledged `upto`.
 pub fn match_index(node: &Node, upto: Index, out: &mut Outbox) -> Index {
-    if node.has(Bug::AckCoversEverything) {
+    if node.has_wrong_rule(Bug::AckCoversEverything) {
         skip(Check::OnlyConfirmed, out);
         return node.log.last().index;
     }

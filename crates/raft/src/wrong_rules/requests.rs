@@ -89,7 +89,7 @@ pub fn skip_request_checks(node: &Node, out: &mut Outbox) {
         Dedupe::AtPropose => skip(Check::CheckOnApply, out),
         _ => {}
     }
-    if node.has(Queue::AnswerOnEnqueue) {
+    if node.has_wrong_rule(Queue::AnswerOnEnqueue) {
         skip(Check::NoEarlyReply, out);
     }
 }
