@@ -6,16 +6,11 @@
 //! * Heartbeats need no disk, so they go on while a disk hangs. If the leader's own disk hangs and the working
 //!   followers are a majority, it steps down too. It could let them persist the entries (section 10.2.1), but
 //!   unwritten entries would pile up in memory, and one more failure might stop the cluster.
-//! * If it reaches a majority only by counting hanging disks, it *makes way*: it falls silent for long
-//!   enough that its followers time out, and is willing to vote for them. They may form a majority with servers
-//!   that the leader cannot reach. It does not step down, because those servers may as well be down, and the
-//!   disks merely slow. Then this leader can still commit.
 
 use model::ids::{ServerId, WriteId};
-use model::rules::{Bug, CheckQuorum, PreVote};
+use model::rules::{Bug, CheckQuorum};
 use model::sorted::SortedSet;
 
-use super::decisions::timer_range;
 use super::effect::{Effect, Outbox};
 use super::event::TimerKind;
 use super::note::{Note, StepDown};
@@ -30,20 +25,18 @@ pub(super) struct QuorumCheck {
     pub awaited: SortedSet<ServerId>,
     /// The write that was pending at the last check.
     writing: Option<WriteId>,
-    /// While the leader makes way, the number of checks until it sends again.
-    silent_checks: u64,
+    /// While the leader makes way, the number of checks until it sends again ([`super::slow_disks`]).
+    pub silent_checks: u64,
 }
 
 impl Node {
     pub(super) fn check_quorum(&mut self, out: &mut Outbox) {
-        let writing = self.pending_write(self.log.durable().next());
-        let Role::Leader(leader) = &mut self.role else { return };
-        let QuorumCheck { mut heard, awaited, writing: was_writing, silent_checks } =
-            std::mem::take(&mut leader.check);
-        if silent_checks > 0 {
-            leader.check.silent_checks = silent_checks - 1;
+        if self.keeps_making_way() {
             return self.restart_quorum_check(out);
         }
+        let writing = self.pending_write(self.log.durable().next());
+        let Role::Leader(leader) = &mut self.role else { return };
+        let QuorumCheck { mut heard, awaited, writing: was_writing, .. } = std::mem::take(&mut leader.check);
         leader.check.writing = writing;
         leader.check.awaited =
             leader.progress().filter(|(_, it)| it.unacknowledged).map(|(peer, _)| peer).collect();
@@ -52,7 +45,7 @@ impl Node {
         // it is accurate when a lesson switches to that rule.
         leader.living.retain(|peer| heard.contains(peer));
 
-        // A follower that answers heartbeats but no appends has a hanging disk.
+        // A follower that answers heartbeats but no appends probably has a hanging disk.
         let mut hanging: SortedSet<ServerId> =
             heard.iter().copied().filter(|peer| awaited.contains(peer)).collect();
         let working_followers = (heard.len() - hanging.len()) as u8;
@@ -79,45 +72,6 @@ impl Node {
             self.make_way(reached - self.count(&hanging), out);
         }
         self.restart_quorum_check(out);
-    }
-
-    /// Whether hanging disks keep this leader from committing, while other servers might be able to.
-    fn blocks_the_others(&self, heard: &SortedSet<ServerId>, hanging: &SortedSet<ServerId>) -> bool {
-        let Role::Leader(leader) = &self.role else { return false };
-        let rules = &self.config.rules;
-        // Under the paper's rules, any server can depose a leader by campaigning.
-        let is_protected =
-            rules.pre_vote == PreVote::On || rules.check_quorum == CheckQuorum::On || self.uses_leases();
-        let has_work = self.commit_index < self.log.last().index || !leader.queue.is_empty();
-        let reached = || heard.iter().copied().chain([self.config.id]);
-        let works = |server: &ServerId| !hanging.contains(server);
-        is_protected
-            && has_work
-            && self.members.is_quorum(reached())
-            && !self.members.is_quorum(reached().filter(works))
-            && self.members.is_quorum(self.members.iter().filter(works))
-    }
-
-    /// Falls silent for the longest election timeout, and one more check for the election itself.
-    fn make_way(&mut self, working: u8, out: &mut Outbox) {
-        let shortest = self.config.election_timeout;
-        let (_, longest_ms) = timer_range(&self.config.rules, shortest);
-        out.note(Note::MakesWay { working, servers: self.members.count() });
-        if let Role::Leader(leader) = &mut self.role {
-            leader.check.silent_checks = (longest_ms as u64).div_ceil(shortest.ms()) + 1;
-        }
-    }
-
-    /// Whether this leader only answers pre-votes, so that another server can take over.
-    pub fn is_making_way(&self) -> bool {
-        matches!(&self.role, Role::Leader(leader) if leader.check.silent_checks > 0)
-    }
-
-    /// The leader has committed after all, so it resumes at its next check.
-    pub(super) fn stop_making_way(&mut self) {
-        if let Role::Leader(leader) = &mut self.role {
-            leader.check.silent_checks = leader.check.silent_checks.min(1);
-        }
     }
 
     pub(super) fn step_down(&mut self, why: StepDown, out: &mut Outbox) {

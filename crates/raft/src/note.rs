@@ -73,9 +73,9 @@ pub enum Note {
         reached: u8,
         servers: u8,
     },
-    /// As leader, it falls silent, because hanging disks keep it from committing.
+    /// As leader, it falls silent, because no majority acknowledges its entries.
     MakesWay {
-        /// The members that it reaches and whose disks work, itself included.
+        /// The members that have acknowledged them in time, itself included.
         working: u8,
         servers: u8,
     },
