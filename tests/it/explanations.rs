@@ -42,7 +42,8 @@ fn rules_of(seed: u32) -> Rules {
 }
 
 /// Scripts with decisions that random runs hardly ever reach.
-const RARE: [&str; 2] = [
+const RARE: [&str; 3] = [
+    include_str!("../scripts/a_leader_that_makes_way_sends_no_timeout_now.txt"),
     include_str!("../scripts/a_hanging_leader_with_one_cut_link_makes_way.txt"),
     include_str!("../scripts/a_server_on_its_way_out_can_still_lead.txt"),
 ];

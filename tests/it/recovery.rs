@@ -1,7 +1,5 @@
 //! Tests that customers get through whenever the cluster can serve them.
 
-use std::sync::Mutex;
-
 use model::command::Command;
 use model::frame::{EventKind, Role};
 use model::ids::ServerId;
@@ -82,8 +80,9 @@ fn faults(seed: u32, servers: u8) -> Vec<Command> {
 }
 
 /// Whether Cheolsu, who keeps trying, gets two swords one after the other within ten minutes of these faults.
-fn recovers(seed: u32, servers: u8, rules: Rules) -> (bool, Sim) {
-    let mut sim = Sim::new(Options { servers, tries: 100, ..Options::default() }, rules, seed, Time::ZERO);
+fn recovers(seed: u32, servers: u8) -> (bool, Sim) {
+    let mut sim =
+        Sim::new(Options { servers, tries: 100, ..Options::default() }, Rules::default(), seed, Time::ZERO);
     let mut promises = Promises::default();
     let mut play = |sim: &mut Sim, commands: &[Command], ms| {
         for command in commands {
@@ -108,21 +107,25 @@ fn recovers(seed: u32, servers: u8, rules: Rules) -> (bool, Sim) {
     (is_served, sim)
 }
 
-/// Our two extensions must never cost availability.
+/// Raft promises this only within the timing of section 5.6, and with a connected majority.
 #[test]
-fn the_default_rules_recover_whenever_those_of_the_paper_do() {
-    let paper = Rules { pre_vote: PreVote::Off, check_quorum: CheckQuorum::Off, ..Rules::default() };
-    let only_paper = Mutex::new(Vec::new());
-    let compare = |seed: u32| {
+fn the_customer_is_served_despite_lasting_faults_if_progress_is_possible() {
+    parallel_for_each(0..from_env("FAULT_SETS", sample_size(60, 3_000)), |seed| {
         let servers = [3, 5][seed as usize % 2];
-        let (by_default, sim) = recovers(seed, servers, Rules::default());
-        if !by_default && recovers(seed, servers, paper).0 {
-            let why = simulation::promise::excuse(&sim);
-            only_paper.lock().unwrap().push(format!("{seed} {why:?}: {:?}", faults(seed, servers)));
-        }
-    };
-    parallel_for_each(0..from_env("FAULT_SETS", sample_size(60, 3_000)), compare);
-    // Rare sets: the old leader's vote is needed (297, 1949), or an election outlasts its timeout (460, 1074).
-    [297, 1949, 460, 1074].into_iter().for_each(compare);
-    assert_eq!(only_paper.into_inner().unwrap().join("\n"), "");
+        let (is_served, sim) = recovers(seed, servers);
+        assert!(
+            is_served || !simulation::promise::can_make_progress(&sim),
+            "seed {seed}: {:?}",
+            faults(seed, servers)
+        );
+    });
+}
+
+/// Saved runs depend on `crates/raft/src/slow_disks.rs`: here the old leader's vote is needed (297, 1949), or an
+/// election outlasts its timeout (460, 1074).
+#[test]
+fn our_own_mechanisms_still_recover_from_slow_disks() {
+    for seed in [297, 1949, 460, 1074] {
+        assert!(recovers(seed, [3, 5][seed as usize % 2]).0, "seed {seed}");
+    }
 }

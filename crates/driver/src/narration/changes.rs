@@ -22,6 +22,7 @@ pub(super) struct Remembered {
     pub term: Term,
     pub commit_index: Index,
     pub applied: Index,
+    pub is_pre_candidate: bool,
     /// The voters of a candidate. A leader no longer keeps them.
     voters: SortedSet<ServerId>,
     /// The last [`LOG_COLUMNS`] entries of its log.
@@ -30,6 +31,7 @@ pub(super) struct Remembered {
 
 impl Remembered {
     fn update(&mut self, node: &Node) {
+        self.is_pre_candidate = matches!(node.role(), raft::Role::PreCandidate(_));
         (self.term, self.commit_index, self.applied) =
             (node.term(), node.commit_index(), node.last_applied());
         self.voters = node.votes().into_iter().collect();

@@ -15,7 +15,7 @@ use raft::{
     Record, Recovered, Reply, Request, Role, TimerKind, Write,
 };
 
-/// The clock of a test server stands still, so all its pre-votes belong to this round.
+/// The round of all pre-votes, unless the test sets `now`.
 pub const ROUND: PreVoteRound = PreVoteRound(Time::ZERO);
 
 /// The shortest election timeout.
@@ -43,6 +43,7 @@ pub struct Disk<'a> {
 /// them.
 pub struct Server {
     pub node: Node,
+    pub now: Time,
     /// Nothing becomes durable before the test calls [`Server::sync`].
     pub slow_disk: bool,
     /// Pending writes, oldest first.
@@ -83,6 +84,7 @@ impl Server {
     pub fn start_with(config: Config, disk: Disk) -> Server {
         let mut server = Server {
             node: Node::new(config, Shop::open(1, 100_000, 10)),
+            now: Time::ZERO,
             slow_disk: disk.slow,
             unsynced: VecDeque::new(),
             sent: Vec::new(),
@@ -111,7 +113,7 @@ impl Server {
 
     fn handle_without_sync(&mut self, event: Event) {
         let mut out = Outbox::new();
-        self.node.handle(Time::ZERO, event, &mut out);
+        self.node.handle(self.now, event, &mut out);
         for effect in out.drain() {
             self.perform(effect);
         }

@@ -4,6 +4,7 @@ mod harness;
 mod log_repair;
 mod paper;
 mod requests;
+mod slow_disks;
 mod snapshots;
 mod votes;
 mod wrong_rules;

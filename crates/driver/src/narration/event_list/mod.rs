@@ -23,7 +23,17 @@ use model::frame::{EventKind, Line, Stride};
 pub fn line(sim: &Sim, event: &TraceEvent) -> Option<Line> {
     let is_alone = sim.options().servers == 1;
     let journal = is_alone.then(|| single_server::text(sim, event)).flatten();
-    let text = journal.or_else(|| event_text(sim, event))?;
+    let mut text = journal.or_else(|| event_text(sim, event))?;
+    let announces_message = matches!(
+        text.kind,
+        EventKind::SendsTimeoutNow
+            | EventKind::SendsSnapshot
+            | EventKind::CatchesUp
+            | EventKind::ConfirmsLead
+    );
+    if announces_message && text.server.and_then(|id| sim.node(id)).is_some_and(raft::Node::is_making_way) {
+        text = text.variant("-silent");
+    }
     Some(Line {
         event_number: event.number,
         at: event.at,

@@ -48,13 +48,24 @@ impl Context<'_> {
                     }
                 };
                 let draft = draft.with("peer", from).with("votes", votes).with("needed", needed);
-                draft.with("servers", servers).because("votes-so-far", []).decided_by(Decision::IsMajority)
+                let draft = draft.with("servers", servers).because("votes-so-far", []);
+                if is_pre_vote { draft } else { self.noting_late_vote(draft) }
+                    .decided_by(Decision::IsMajority)
+            }
+            Note::SendsTimeoutNow { .. }
+            | Note::SendsSnapshot { .. }
+            | Note::CatchesUp { .. }
+            | Note::ConfirmsLead { .. }
+            | Note::GoesBack { .. }
+                if self.node.is_making_way() =>
+            {
+                Draft::new("stays-silent").because("is-making-way", [])
             }
             Note::Leads { votes, .. } => self.victory(votes)?,
             Note::MakesWay { working, servers } => Draft::new("makes-way")
                 .with("count", working)
                 .with("servers", servers)
-                .because("few-disks-work", [])
+                .because("few-acknowledge", [])
                 .because("others-may-suffice", []),
             _ => return None,
         })
@@ -104,13 +115,19 @@ impl Context<'_> {
 
     fn victory(&self, votes: u8) -> Option<Draft> {
         let draft = Draft::paper("leads", "§5.2, §8").with("votes", votes);
-        let draft = requiring_majority(draft.because("votes", []), votes, self.voters()?);
+        let draft =
+            requiring_majority(self.noting_late_vote(draft.because("votes", [])), votes, self.voters()?);
         let no_op = self.find(|note| match *note {
             Note::Appends { first, .. } => self.own_entry(first),
             _ => None,
         });
         let has_no_op = !self.skips(Check::NoOp);
         Some(if has_no_op { draft.because("no-op", no_op) } else { draft }.decided_by(Decision::IsMajority))
+    }
+
+    fn noting_late_vote(&self, draft: Draft) -> Draft {
+        let is_late = self.before.is_pre_candidate && self.before.term == self.node.term();
+        if is_late { draft.because("late-vote", []) } else { draft }
     }
 
     fn using_vote(&self, draft: Draft, candidate: ServerId, earlier: Option<ServerId>) -> Draft {
