@@ -93,12 +93,12 @@ fn could_win(sim: &Sim, candidate: &Node, group: Members, heeds_rivals: bool) ->
     is_majority(voters.map(|(id, _)| id), members_in_log(candidate))
 }
 
-fn is_majority(servers: impl Iterator<Item = ServerId>, members: Members) -> bool {
+pub fn is_majority(servers: impl Iterator<Item = ServerId>, members: Members) -> bool {
     2 * servers.filter(|id| members.contains(*id)).count() > members.count().into()
 }
 
 /// The newest member list in a server's log. Under a wrong rule, the server may be using another one.
-fn members_in_log(node: &Node) -> Members {
+pub fn members_in_log(node: &Node) -> Members {
     let newest = node.log().entries_from(Index(0)).iter().rev().find_map(|entry| match entry.payload {
         Payload::Members(members) => Some(members),
         _ => None,

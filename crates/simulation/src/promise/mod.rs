@@ -10,7 +10,6 @@
 
 mod at_most_once;
 mod availability;
-mod client_progress;
 mod commit_history;
 mod committed_stays;
 mod done_is_kept;
@@ -34,7 +33,7 @@ use model::promise::{NotChecked, PromiseId};
 use model::time::Time;
 
 use at_most_once::AtMostOnce;
-pub use availability::{can_make_progress, excuse};
+pub use availability::{can_make_progress, excuse, is_majority, members_in_log};
 use committed_stays::CommittedStays;
 use done_is_kept::DoneIsKept;
 pub use done_is_kept::{has_entry_or_request, has_request, retains_entry};
