@@ -18,3 +18,17 @@ pub fn difference(path: &str, now: &str) -> Option<String> {
     let differing = before.lines().zip(now.lines()).find(|(old, new)| old != new);
     (before != now).then(|| format!("{path} is out of date: {differing:?}"))
 }
+
+/// The name and text of every script.
+pub fn scripts() -> Vec<(String, String)> {
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/scripts");
+    let files = fs::read_dir(folder).expect("the folder of the scripts");
+    let mut files: Vec<(String, String)> = files
+        .map(|file| file.expect("a readable folder"))
+        .filter(|file| file.path().extension().is_some_and(|extension| extension == "txt"))
+        .map(|file| (file.file_name(), fs::read_to_string(file.path()).expect("a script is text")))
+        .map(|(name, text)| (name.to_string_lossy().into_owned(), text))
+        .collect();
+    files.sort();
+    files
+}

@@ -1,6 +1,8 @@
 //! Helpers for the integration tests. `World` runs the simulation through the driver, as the page does,
 //! and collects its frames and event list.
 
+pub mod golden;
+
 use std::sync::LazyLock;
 
 use driver::Driver;

@@ -9,7 +9,7 @@ use simulation::sim::Options;
 use strum::VariantNames;
 use tests::words;
 
-use crate::golden::{IF_ON_PURPOSE, difference};
+use tests::golden::{IF_ON_PURPOSE, difference};
 
 const RULES: &str = include_str!("../../docs/contract/rules.md");
 const HOST_API: &str = include_str!("../../docs/contract/host-api.md");

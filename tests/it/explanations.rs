@@ -51,7 +51,11 @@ const RARE: [&str; 3] = [
 /// A random run, at a random time before its last fault.
 fn sampled_run(seed: u32) -> Start {
     let plan = search::run(seed, 600, rules_of(seed)).plan;
-    let last_fault = plan.commands.last().map_or(0, |timed| timed.at.ms() as u64);
+    let last_fault = plan
+        .commands
+        .iter()
+        .rfind(|timed| timed.command == Command::HealAll)
+        .map_or(0, |timed| timed.at.ms() as u64);
     plan.start(Time::from_ms(Rng::new(seed, 11).below(last_fault + 1) as i64))
 }
 

@@ -11,7 +11,7 @@ use simulation::sim::ENGINE;
 
 use tests::{World, rule};
 
-use crate::golden::{IF_ON_PURPOSE, difference};
+use tests::golden::{IF_ON_PURPOSE, difference};
 
 /// One run of `tests/hashes.json`.
 #[derive(Serialize, Deserialize)]

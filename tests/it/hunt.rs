@@ -9,9 +9,8 @@ use model::command::{Command, Timed};
 use model::promise::{PromiseId, PromiseKind};
 use model::rules::{Rule, Rules};
 use model::wire::{Start, ToWorker};
-use raft::Note;
 use search::{Batch, Hunt, Progress, Rng, parallel_for_each};
-use simulation::sim::{Detail, Options};
+use simulation::sim::Options;
 use std::num::NonZeroUsize;
 use std::sync::atomic::{AtomicU32, Ordering};
 
@@ -43,21 +42,6 @@ fn check_random_runs(rules: Rules) {
     println!("{batch}\n{:.0} events per second\n{summary}", report.counters.events as f64 / seconds);
     assert!(report.passed(), "{batch}\n{summary}");
     assert_eq!(report.runs, batch.seeds.end);
-}
-
-/// A leader trusts a follower's report of a lost entry, however late the report arrives. Under the right
-/// rules, no follower may therefore make one.
-#[test]
-fn no_follower_loses_what_it_has_acknowledged() {
-    parallel_for_each(0..200, |seed| {
-        let run = search::run(seed, 1_000, Rules::default());
-        let is_loss =
-            |detail: &Detail| matches!(detail, Detail::Noted { note: Note::MissesEntry { .. }, .. });
-        let loss = search::play(&mut run.plan.sim(), &run.plan.commands, run.end, |_, event| {
-            event.details.iter().any(is_loss).then_some(event.at)
-        });
-        assert_eq!(loss, None, "seed {seed}");
-    });
 }
 
 #[test]

@@ -14,7 +14,11 @@ fn within_the_drift_bound_leases_keep_every_promise() {
     for others in [&[][..], &["pre-vote:off", "check-quorum:off"]] {
         let rules: Rules = ["reads:lease"].iter().chain(others).map(|name| rule(name)).collect();
         let report = Batch { seeds: 0..sample_size(150, 5_000), events: EVENTS, rules }.run();
-        assert!(report.broken.is_empty() && report.stuck.is_none(), "{others:?}\n{}", report.summary());
+        assert!(
+            report.broken.is_empty() && report.stuck.is_none() && report.mistaken.is_none(),
+            "{others:?}\n{}",
+            report.summary()
+        );
         assert!(report.counters.lease_reads > u64::from(report.runs), "{}", report.summary());
     }
 }

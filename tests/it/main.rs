@@ -13,7 +13,6 @@ mod evidence;
 mod explanations;
 mod frames;
 mod games;
-mod golden;
 mod hashes;
 mod headlines;
 mod home;

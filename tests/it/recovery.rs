@@ -4,7 +4,7 @@ use model::command::Command;
 use model::frame::{EventKind, Role};
 use model::ids::ServerId;
 use model::promise::PromiseId;
-use model::rules::{CheckQuorum, PreVote, Rules};
+use model::rules::Rules;
 use model::shop::Item;
 use model::time::{Span, Time};
 use model::wire::Start;

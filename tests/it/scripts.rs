@@ -1,13 +1,6 @@
-//! Golden scripts: each file in `tests/scripts` plays one scenario. Each block of commands is followed
-//! by its event list, as the page shows it. `docs/scripts.md` explains the language.
-//!
-//! `cargo xtask update` regenerates the event lists, but the `expect` lines must still hold.
-//!
-//! An `under` line replays the script with one wrong rule and shows what goes wrong. Together, the
-//! scripts must cover every wrong rule.
+//! Tests the format of scripts. `tests/servers.rs` plays the golden ones.
 
 use std::collections::BTreeSet;
-use std::fs;
 
 use driver::Driver;
 use driver::script::{self, Script};
@@ -18,43 +11,8 @@ use simulation::share::SharedRun;
 use simulation::sim::ENGINE;
 use tests::{sample_size, words};
 
-use crate::golden::{IF_ON_PURPOSE, difference};
 use crate::hunt::from_env;
-
-/// The name and text of every script.
-fn scripts() -> Vec<(String, String)> {
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/scripts");
-    let files = fs::read_dir(folder).expect("the folder of the scripts");
-    let mut files: Vec<(String, String)> = files
-        .map(|file| file.expect("a readable folder"))
-        .filter(|file| file.path().extension().is_some_and(|extension| extension == "txt"))
-        .map(|file| (file.file_name(), fs::read_to_string(file.path()).expect("a script is text")))
-        .map(|(name, text)| (name.to_string_lossy().into_owned(), text))
-        .collect();
-    files.sort();
-    files
-}
-
-#[test]
-fn the_scripts_are_up_to_date() {
-    let only = std::env::var("SCRIPT").unwrap_or_default();
-    let (words, mut failed) = (words("en"), Vec::new());
-    for (name, text) in scripts().into_iter().filter(|(name, _)| name.contains(&only)) {
-        let script = Script::read(&text).unwrap_or_else(|why| panic!("{name}: {why}"));
-        let played = script.play(&words);
-        // A promise may break if the script expects that.
-        let is_expected = |failure: &&String| {
-            failure
-                .split_once(" breaks at ")
-                .is_some_and(|(promise, _)| text.contains(&format!("expect {promise}=broken")))
-        };
-        failed.extend(
-            played.failures.iter().filter(|it| !is_expected(it)).map(|failure| format!("{name}: {failure}")),
-        );
-        failed.extend(difference(&format!("tests/scripts/{name}"), &played.text));
-    }
-    assert!(failed.is_empty(), "{}\n{IF_ON_PURPOSE}", failed.join("\n"));
-}
+use tests::golden::scripts;
 
 #[test]
 fn the_examples_in_the_docs_play_as_written() {

@@ -9,7 +9,7 @@ use model::command::{Command, Timed};
 use model::frame::Stride;
 use model::ids::{ClientId, ServerId};
 use model::lesson::LessonId;
-use model::rules::{PreVote, Rule, Rules};
+use model::rules::{Rule, Rules};
 use model::shop::Item;
 use model::time::Time;
 use model::wire::{FromWorker, Part, Start, ToWorker};

@@ -11,9 +11,10 @@ use model::rules::{Rule, Rules};
 use model::time::Time;
 use simulation::sim::ENGINE;
 
+use super::correct_rules::are_correct;
 use super::counters::{Counters, Row};
 use super::shrink::{Shrunk, shrink};
-use super::{RunResult, run};
+use super::{RunResult, focused_runs, run};
 
 /// One random run for each seed in a range.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -51,9 +52,11 @@ impl Batch {
         parallel_for_each(self.seeds.clone(), |seed| {
             let panic_guard = PrintSeedOnPanic { batch: self, seed };
             let run = run(seed, self.events, self.rules);
+            let focused = are_correct(&self.rules).then(|| focused_runs::run(seed, self.rules));
             drop(panic_guard);
             let mut report = report.lock().expect("no thread panics while it adds a run");
             report.add(run);
+            focused.iter().for_each(|run| report.add_failures(run));
             on_progress(&report);
         });
         report.into_inner().expect("all threads have ended")
@@ -106,6 +109,8 @@ pub struct Report {
     pub broken: BTreeMap<PromiseId, FailureGroup>,
     /// The runs in which the cluster did not recover.
     pub stuck: Option<FailureGroup>,
+    /// The runs in which a server made a mistake, with or without harm.
+    pub mistaken: Option<FailureGroup>,
     /// The number of runs at whose end liveness had no verdict.
     pub unchecked: u32,
 }
@@ -118,6 +123,7 @@ impl Report {
             counters: Counters::default(),
             broken: BTreeMap::new(),
             stuck: None,
+            mistaken: None,
             unchecked: 0,
         }
     }
@@ -126,12 +132,19 @@ impl Report {
         self.runs += 1;
         self.unchecked += u32::from(run.is_liveness_unchecked);
         self.counters.add(&run.counters);
+        self.add_failures(&run);
+    }
+
+    fn add_failures(&mut self, run: &RunResult) {
+        if run.mistake.is_some() {
+            add_to(&mut self.mistaken, run, run.end);
+        }
         if run.stuck.is_some() {
-            add_to(&mut self.stuck, &run, run.end);
+            add_to(&mut self.stuck, run, run.end);
         }
         for (promise, at) in &run.broken {
             let mut case = self.broken.remove(promise);
-            add_to(&mut case, &run, *at);
+            add_to(&mut case, run, *at);
             self.broken.extend(case.map(|case| (*promise, case)));
         }
     }
@@ -146,9 +159,12 @@ impl Report {
         self.table().into_iter().filter(|row| row.seen < row.minimum).collect()
     }
 
-    /// Whether all promises were kept, all clusters recovered, and every counter reached its minimum.
+    /// Whether all promises were kept without a mistake, all clusters recovered, and every counter reached its minimum.
     pub fn passed(&self) -> bool {
-        self.broken.is_empty() && self.stuck.is_none() && self.too_rare().is_empty()
+        self.broken.is_empty()
+            && self.stuck.is_none()
+            && self.mistaken.is_none()
+            && self.too_rare().is_empty()
     }
 
     /// Formats the counters and failures. This shrinks one run for each broken promise, which may take
@@ -156,7 +172,10 @@ impl Report {
     pub fn summary(&self) -> String {
         let mut lines: Vec<String> = self.table().iter().map(Row::to_string).collect();
         lines.extend(self.too_rare().iter().map(|row| format!("too rare: {}", row.name)));
-        lines.extend(self.stuck.as_ref().map(|case| self.describe_stuck(case)));
+        lines.extend(self.stuck.as_ref().map(|case| self.describe("stuck", case, &case.earliest.stuck)));
+        lines.extend(
+            self.mistaken.as_ref().map(|case| self.describe("mistake", case, &case.earliest.mistake)),
+        );
         for (promise, case) in &self.broken {
             let shrunk = shrink(&case.earliest, *promise);
             lines.extend(shrunk.iter().flat_map(|shrunk| self.describe_broken(case, shrunk)));
@@ -173,10 +192,9 @@ impl Report {
         lines.iter().map(|line| format!("{line}\n")).collect()
     }
 
-    fn describe_stuck(&self, case: &FailureGroup) -> String {
-        let FailureGroup { runs, earliest: RunResult { plan, stuck, .. }, .. } = case;
-        let why = stuck.as_deref().unwrap_or_default();
-        format!("stuck: {runs} of {} runs, such as seed {}: {why}", self.runs, plan.seed)
+    fn describe(&self, kind: &str, case: &FailureGroup, why: &Option<String>) -> String {
+        let (seed, why) = (case.earliest.plan.seed, why.as_deref().unwrap_or_default());
+        format!("{kind}: {} of {} runs, such as seed {seed}: {why}", case.runs, self.runs)
     }
 
     fn describe_broken(&self, case: &FailureGroup, shrunk: &Shrunk) -> [String; 3] {

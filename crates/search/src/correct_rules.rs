@@ -19,6 +19,11 @@ pub fn correct_rules(number: u32) -> Rules {
     }
 }
 
+/// Whether these are our own decisions, in one of the [`correct_rules`].
+pub fn are_correct(rules: &Rules) -> bool {
+    (0..8).any(|number| correct_rules(number) == *rules)
+}
+
 /// Plays one search of [`RUNS_PER_SEARCH`] runs under [`correct_rules`], and returns its first violation.
 pub fn search_correct_rules(seed: u32) -> Option<Shrunk> {
     let rules = correct_rules(seed);

@@ -5,18 +5,22 @@
 //!   [`thresholds`] is its schedule.
 //! - [`Batch`] plays long random runs (`random_run.rs`) on all cores, mostly under the correct rules, to
 //!   show that they keep every promise. A seed determines the cluster, the network and the clients
-//!   ([`options`]). At the end of each [`run`] the faults stop and the cluster must recover.
+//!   ([`options`]). At the end of each [`run`] the faults stop and the cluster must recover. `audit/` also
+//!   checks each server's local rules, and `focused_runs.rs` adds situations that these runs rarely reach.
 //! - [`evidence`] has a model checker and a linearizability checker, independent of the promise checkers.
 //!
 //! The first two check all promises after every event. [`shrink()`] then removes commands for as long as the
 //! run still breaks the promise. Often only two or three remain, which fit in a share link.
 
+mod audit;
 #[cfg(not(target_arch = "wasm32"))]
 mod batch;
 mod correct_rules;
 mod counters;
 pub mod evidence;
 mod faults;
+#[cfg(not(target_arch = "wasm32"))]
+mod focused_runs;
 mod guided;
 mod hunt;
 mod lease_faults;

@@ -1,17 +1,20 @@
 //! Generates one long random run from a seed, as used by batches and the linearizability checker. The
 //! seed determines the options and the faults. Near the end all faults stop, and the cluster must
-//! recover and converge.
+//! recover, converge and serve a customer.
 
 use model::command::Command;
-use model::ids::ServerId;
+use model::ids::{ClientId, ServerId};
 use model::promise::PromiseId;
 use model::rules::Rules;
+use model::shop::Item;
 use model::sort::SortFew;
 use model::time::{Span, Time};
 use raft::Change;
 use raft::decisions::TimeoutRange;
-use simulation::sim::{Options, Sim};
+use simulation::promise::can_make_progress;
+use simulation::sim::{Answer, Options, Sim};
 
+use super::correct_rules::are_correct;
 use super::counters::Counters;
 use super::faults::{FaultGenerator, slow_disk, spare_disks};
 use super::plan::Plan;
@@ -28,6 +31,8 @@ pub struct RunResult {
     pub broken: Vec<(PromiseId, Time)>,
     /// Why the cluster did not recover from the faults. `None` if it did.
     pub stuck: Option<String>,
+    /// A mistake of a server that need not have broken a promise.
+    pub mistake: Option<String>,
     /// Whether liveness had no verdict at the end, after the faults had stopped.
     pub is_liveness_unchecked: bool,
     /// The end time, a whole millisecond. All events due at that time have happened.
@@ -67,7 +72,7 @@ pub fn options(seed: u32) -> Options {
 
 /// Plays the random run for a seed, for about `events` trace events. The last quarter has no faults.
 pub fn run(seed: u32, events: u64, rules: Rules) -> RunResult {
-    let mut world = World::new(Plan { seed, options: options(seed), rules, commands: Vec::new() });
+    let mut world = begin(seed, options(seed), rules);
     // Some runs are busier than others.
     let mut rng = Rng::new(seed, 3);
     let pause_ms_max = rng.pick(&[50, 300, 1_500]);
@@ -87,7 +92,16 @@ pub fn run(seed: u32, events: u64, rules: Rules) -> RunResult {
             world.execute(command);
         }
     }
-    let stuck = recover(&mut world, events);
+    let stuck = recover(&mut world, events).or_else(|| serve_customer(&mut world));
+    result(world, stuck)
+}
+
+pub fn begin(seed: u32, options: Options, rules: Rules) -> World {
+    let world = World::new(Plan { seed, options, rules, commands: Vec::new() });
+    World { audit: are_correct(&rules).then(Box::default), ..world }
+}
+
+pub fn result(mut world: World, stuck: Option<String>) -> RunResult {
     // The run ends on a whole millisecond. Play the events due at exactly that time too.
     let end = world.sim.now();
     while world.step(end).is_some() {}
@@ -100,6 +114,7 @@ pub fn run(seed: u32, events: u64, rules: Rules) -> RunResult {
         counters: world.counters,
         broken,
         stuck,
+        mistake: world.audit.and_then(|audit| audit.finding),
         is_liveness_unchecked,
         end,
         hash: world.sim.hash(),
@@ -137,6 +152,30 @@ fn recover(world: &mut World, events: u64) -> Option<String> {
         world.advance_before(next);
     }
     settle(world, election)
+}
+
+/// A customer who keeps trying buys and reads. Returns the complaint if either gets no answer.
+fn serve_customer(world: &mut World) -> Option<String> {
+    if !can_make_progress(&world.sim) {
+        return None;
+    }
+    let client = ClientId::of_customer(1);
+    // Enough to ask each server three times.
+    world.execute(Command::Option { name: "tries".into(), value: 30 });
+    world.execute(Command::Buy { client, item: Item::LegendarySword, count: None, server: None });
+    world.execute(Command::View { client, server: None });
+    loop {
+        world.advance_before(world.sim.now() + world.sim.options().heartbeat);
+        let customer = &world.sim.clients()[0];
+        let (purchase, read) = (customer.requests.last()?, customer.reading?);
+        if read.tries == world.sim.options().tries {
+            return Some("the last read gets no answer".into());
+        }
+        if purchase.waiting.is_none() && read.waiting.is_none() {
+            let is_served = matches!(purchase.answer, Some(Answer::Outcome(_)));
+            return (!is_served).then(|| format!("the last purchase ends as {:?}", purchase.answer));
+        }
+    }
 }
 
 /// Checks repeatedly whether the servers have converged, until every client must have given up. A single

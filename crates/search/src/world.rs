@@ -10,6 +10,7 @@ use simulation::election_tracker::ElectionTracker;
 use simulation::promise::Promises;
 use simulation::sim::{Detail, Sim, TraceEvent};
 
+use super::audit::Audit;
 use super::counters::Counters;
 use super::plan::{FailingRun, Plan};
 
@@ -24,6 +25,8 @@ pub struct World {
     pub decider: Option<ServerId>,
     /// Servers with a damaged disk. They refuse to start.
     pub lost_disks: SortedSet<ServerId>,
+    /// Only random runs have one, and the page plays none, so its download omits the checks.
+    pub audit: Option<Box<Audit>>,
 }
 
 impl World {
@@ -36,6 +39,7 @@ impl World {
             plan,
             decider: None,
             lost_disks: SortedSet::default(),
+            audit: None,
         }
     }
 
@@ -45,6 +49,11 @@ impl World {
         self.counters.count(&event);
         self.elections.see(&event);
         self.promises.see(&self.sim, &event);
+        if cfg!(not(target_arch = "wasm32"))
+            && let Some(audit) = &mut self.audit
+        {
+            audit.see(&self.sim, &event, &self.lost_disks);
+        }
         self.decider = decider(&event).or(self.decider);
         for detail in &event.details {
             if let Detail::SwitchedOff { server } = detail {

@@ -87,7 +87,7 @@ fn totals(outputs: &[String]) -> String {
 /// Each part's output from its first failure on.
 fn findings(outputs: &[String]) -> String {
     let is_failure = |line: &str| {
-        ["broken:", "stuck:", "too rare:", "this run was:"].iter().any(|it| line.starts_with(it))
+        ["broken:", "stuck:", "mistake:", "too rare:", "this run was:"].iter().any(|it| line.starts_with(it))
     };
     let mut text = String::new();
     for (part, output) in outputs.iter().enumerate() {
