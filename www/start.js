@@ -297,7 +297,8 @@
 
     addEventListener('securitypolicyviolation', ({ violatedDirective, blockedURI, disposition }) => {
       // The page's own policy allows these sources, and the page can do without workers, images and styles.
-      const isNeeded = /^(wasm-eval|blob)/.test(blockedURI) || blockedURI.includes(`/app-${html.dataset.build}/`);
+      const isNeeded = blockedURI === 'wasm-eval' || isSingleFile && blockedURI.startsWith('blob')
+        || blockedURI.includes(`/app-${html.dataset.build}/`);
       violations.push(`${violatedDirective}: ${blockedURI}`);
       if (disposition === 'enforce' && isNeeded && /^(script|connect)-src/.test(violatedDirective)) fail('policy', blockedURI);
     });

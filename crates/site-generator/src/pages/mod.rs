@@ -212,7 +212,7 @@ impl Site<'_> {
             (navigation.header(self.languages))
             (main)
             (self.footer(language, root))
-            @if kind.has_simulation() || matches!(kind, PageKind::YourRaft | PageKind::Exercises | PageKind::Lecturers) {
+            @if kind.has_simulation() || matches!(kind, PageKind::YourRaft | PageKind::Exercises | PageKind::Lecturers | PageKind::Homework) {
                 (words::own(language, kind)?)
             }
         })
