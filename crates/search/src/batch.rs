@@ -109,7 +109,7 @@ pub struct Report {
     pub broken: BTreeMap<PromiseId, FailureGroup>,
     /// The runs in which the cluster did not recover.
     pub stuck: Option<FailureGroup>,
-    /// The runs in which a server made a mistake, with or without harm.
+    /// The runs in which a server made a mistake, whether or not it broke a promise.
     pub mistaken: Option<FailureGroup>,
     /// The number of runs at whose end liveness had no verdict.
     pub unchecked: u32,

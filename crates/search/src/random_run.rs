@@ -4,14 +4,14 @@
 
 use model::command::Command;
 use model::ids::{ClientId, ServerId};
-use model::promise::PromiseId;
+use model::promise::{NotChecked, PromiseId};
 use model::rules::Rules;
 use model::shop::Item;
 use model::sort::SortFew;
 use model::time::{Span, Time};
 use raft::Change;
 use raft::decisions::TimeoutRange;
-use simulation::promise::can_make_progress;
+use simulation::promise::{can_make_progress, excuse};
 use simulation::sim::{Answer, Options, Sim};
 
 use super::correct_rules::are_correct;
@@ -198,7 +198,9 @@ fn settle(world: &mut World, election: u64) -> Option<String> {
 /// pending.
 fn disagreement(sim: &Sim) -> Option<String> {
     let Some(leader) = sim.leader() else {
-        return (!has_lost_majority(sim)).then(|| "there is no leader".into());
+        // No time limit applies to a candidate that can overtake its rival's term only by chance.
+        let is_excused = has_lost_majority(sim) || excuse(sim) == Some(NotChecked::OutdatedMembers);
+        return (!is_excused).then(|| "there is no leader".into());
     };
     // A new server that is down or has a slow disk may be unable to catch up.
     let is_excused = |id: ServerId| sim.node(id).is_none() || slow_disk(sim) == Some(id);
@@ -239,6 +241,12 @@ mod tests {
     #[test]
     fn a_cluster_that_has_lost_its_majority_for_good_is_not_blamed() {
         let result = run(281_516, crate::EVENTS, Rules { pre_vote: PreVote::Off, ..Rules::default() });
+        assert_eq!((result.stuck, result.is_liveness_unchecked), (None, true));
+    }
+
+    #[test]
+    fn a_candidate_that_its_voter_does_not_know_is_not_blamed_without_pre_vote() {
+        let result = run(187_854, crate::EVENTS, crate::correct_rules(7));
         assert_eq!((result.stuck, result.is_liveness_unchecked), (None, true));
     }
 }

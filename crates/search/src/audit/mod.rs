@@ -1,6 +1,6 @@
 //! Checks each server against Raft's local rules, after every event of a random run.
 //!
-//! A promise breaks only when a mistake has done harm, which often takes a second, rare fault. The audit notices the
+//! A mistake often breaks a promise only after a second, rare fault. The audit notices the
 //! mistake itself: a vote that is sent before it is on disk, whether or not a crash follows. It records what was sent
 //! ([`messages`]), and requires each server's [`decisions`] and [`state`] to rest on that.
 //!
