@@ -104,7 +104,7 @@
   }
 
   /**
-   * `item` has the form that `crates/model/src/host/slide.rs` describes.
+   * `item` has the form that `crates/scene/src/slide/mod.rs` describes.
    * @param {OwnSlide} slide
    */
   function ownCard({ item, title: name, poster }) {

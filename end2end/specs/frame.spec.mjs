@@ -1,5 +1,5 @@
 // The playground in a frame of another site, as docs/contract.md promises it. Which messages and
-// parameters there are is tested natively (crates/model/src/host); here they travel.
+// parameters there are is tested natively (crates/player/src/host); here they travel.
 import { readFileSync } from 'node:fs';
 import { HOSTS, SITE } from '../support/addresses.mjs';
 import { Host } from '../support/host.mjs';

@@ -9,10 +9,11 @@ pub mod session_state;
 pub mod site;
 pub mod solver;
 pub mod start_script;
+pub mod visibility;
 pub mod worker;
 
 use leptos::prelude::*;
-use model::host::url_params::contains_shared_run;
+use player::host::url_params::contains_shared_run;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 

@@ -1,5 +1,5 @@
 //! Tells the rest of the app which page it is on and how it is configured. Settings come from the URL
-//! and are parsed by [`model::host::url_params`]. The page type and display state are attributes of
+//! and are parsed by [`player::host::url_params`]. The page type and display state are attributes of
 //! `<html>`, shared with the start script and the style sheets.
 
 use std::cell::Cell;
@@ -7,10 +7,10 @@ use std::cell::Cell;
 use leptos::prelude::{document, window};
 use web_sys::UrlSearchParams;
 
-use model::host::url_params::{Page, PageContext, read};
 use model::lesson::LessonId;
+use player::host::url_params::{Page, PageContext, read};
 
-pub use model::host::url_params::Settings;
+pub use player::host::url_params::Settings;
 
 /// Parses the settings in the page's URL, and reports invalid values in the console.
 pub fn from_browser() -> Settings {

@@ -1,7 +1,7 @@
 //! Bindings to `www/site.js`, which decides where the site is. A `page` is a path in the current language's folder,
 //! such as `sandbox/`, and `None` is the current page.
 
-use model::host::embed_code::EmbedTarget;
+use player::host::embed_code::EmbedTarget;
 use serde::Deserialize;
 use wasm_bindgen::prelude::*;
 

@@ -5,9 +5,9 @@ use leptos::prelude::*;
 
 use crate::store::Store;
 use crate::widgets::frame_memo;
-use model::host::url_params::{SPEEDS, speed};
 use model::ids::ClientId;
 use model::shop::Item;
+use player::host::url_params::{SPEEDS, speed};
 use scene::text::labels;
 
 #[component]

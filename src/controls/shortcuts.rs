@@ -10,12 +10,12 @@ use wasm_bindgen::JsCast;
 use super::buttons;
 use crate::browser::page_config::capabilities;
 use crate::browser::toggle_full_screen;
-use crate::player::step_slide;
+use crate::playback::step_slide;
 use crate::store::{Store, UiAction};
 use crate::widgets::focus::focus_server;
 use model::frame::Frame;
-use model::host::url_params::SPEEDS;
 use model::time::Time;
+use player::host::url_params::SPEEDS;
 use scene::cluster::focus_target;
 use scene::playback::keys::normalize_key;
 

@@ -16,8 +16,8 @@ use crate::widgets::aspect_ratio;
 use crate::widgets::frame_memo;
 use model::frame::recording::{Finding, LeaderChange, LocalizedText, Recorded as Facts};
 use model::frame::{Promise, Verdict};
-use model::host::url_params::StageView;
 use model::words::plain;
+use player::host::url_params::StageView;
 use scene::text::labels::args;
 
 #[component]

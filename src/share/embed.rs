@@ -1,5 +1,5 @@
 //! The embed tab of the share dialog. The user picks a target (a web page or a kind of slide deck), a
-//! size and a theme, and gets a snippet to copy and a live preview. `model::host::embed_code` generates the
+//! size and a theme, and gets a snippet to copy and a live preview. `player::host::embed_code` generates the
 //! snippet.
 
 use leptos::html;
@@ -11,8 +11,8 @@ use crate::browser::page_config::{attribute, is_framed};
 use crate::browser::site::{self, Embedding};
 use crate::store::Store;
 use crate::store::types::SharedRun;
-use model::host::embed_code::{EmbedCode, EmbedTarget, SIZE, SIZE_BELOW_HEADING};
-use model::host::url_params::{StageView, Theme};
+use player::host::embed_code::{EmbedCode, EmbedTarget, SIZE, SIZE_BELOW_HEADING};
+use player::host::url_params::{StageView, Theme};
 
 const SIZES: [(u32, u32); 4] = [SIZE, SIZE_BELOW_HEADING, (480, 270), (1280, 720)];
 

@@ -5,10 +5,10 @@ use leptos::prelude::*;
 use super::local_link_note;
 use super::status::{Status, set_status};
 use crate::browser::site::{self, Embedding};
-use crate::player::slide_export;
+use crate::slides::export;
 use crate::store::Store;
-use model::host::embed_code::EmbedTarget;
 use model::words::plain;
+use player::host::embed_code::EmbedTarget;
 use scene::text::labels::args;
 
 #[component]
@@ -21,7 +21,7 @@ pub fn Needs(
     let save = move |_| {
         let names = embedding.get().files;
         leptos::task::spawn_local(async move {
-            let saved = slide_export::save_deck_files(names).await;
+            let saved = export::save_deck_files(names).await;
             set_status(store, status, if saved.is_ok() { "share.saved" } else { "share.not-saved" });
         });
     };

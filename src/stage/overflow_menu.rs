@@ -15,7 +15,7 @@ use crate::store::{Store, UiAction};
 use crate::widgets::focus::focus;
 use crate::widgets::shapes::StaticPicture;
 use crate::widgets::{Icon, on_press_outside};
-use model::host::url_params::{StageView, Theme};
+use player::host::url_params::{StageView, Theme};
 use scene::cluster::symbol_key::{self, SAMPLE_SIZE};
 use scene::graphics::shape::Shape;
 

@@ -7,7 +7,7 @@ use leptos::web_sys::{Element, MouseEvent, PointerEvent};
 use wasm_bindgen::JsCast;
 
 use crate::browser::page_config::attribute;
-use crate::player::step_slide;
+use crate::playback::step_slide;
 use crate::store::{Store, UiAction};
 use scene::cluster::layout::Layout;
 use scene::graphics::geometry::Point;

@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use crate::browser::page_config::set_attribute;
 use crate::store::{Store, UiAction};
 use crate::widgets::frame_memo;
-use model::host::url_params::StageView;
+use player::host::url_params::StageView;
 
 /// Keeps the attribute `data-raft` of `<html>` up to date. The style sheets lay out the whole page
 /// differently for the Raft view.

@@ -7,12 +7,12 @@ use model::frame::{
     Account, Answer, Client, ClientAccount, DiskSpeed, Entry, EntryKind, EventKind, Frame, Host, HostKind,
     Line, MessageKind, Packet, Promise, Request, RequestTimeline, Role, SavedAnswer, Server, Verdict, View,
 };
-use model::host::outgoing::{Error, Event, PageStatus, Ready, State};
 use model::ids::{Endpoint, ServerId};
 use model::promise::{NotChecked, PromiseId};
 use model::shop::Item;
 use model::time::Time;
 use model::words::{plain, word};
+use player::host::outgoing::{Error, Event, PageStatus, Ready, State};
 
 use tests::{CHEOLSU, rule, words};
 

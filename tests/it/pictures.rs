@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 use std::sync::{LazyLock, Mutex};
 
 use model::frame::{ChangeKind, Frame, Pin};
-use model::host::panels::Panels;
 use model::wire::Start;
 use model::words::Words;
 use scene::cluster::layout::{Form, Layout};
@@ -13,6 +12,7 @@ use scene::graphics::geometry::{Point, Rect, along};
 use scene::graphics::label::{FONT, text_width};
 use scene::graphics::shape::{Content, Shape};
 use scene::raft_view::{self, Focus, RaftLayout, Viewport};
+use scene::slide::panels::Panels;
 use scene::story_view;
 use scene::text::explanation::{pins, rule_line};
 use search::parallel_for_each;

@@ -5,8 +5,6 @@ use std::fs;
 
 use driver::Driver;
 use model::frame::{EventKind, Frame, Line};
-use model::host::presses::Presses;
-use model::host::url_params::{self, Page, PageContext, Settings, contains_shared_run};
 use model::rules::Rule;
 use model::stable_hash::stable_hash;
 use model::time::Time;
@@ -14,6 +12,8 @@ use model::timeline::{History, LaneStep};
 use model::wire::{FromWorker, Start, ToWorker};
 use model::words::Arg;
 use percent_encoding::percent_decode_str;
+use player::host::url_params::{self, Page, PageContext, Settings, contains_shared_run};
+use scene::slide::presses::Presses;
 use scene::text::slide::Caption;
 use simulation::sim::Options;
 use solver::Picture;

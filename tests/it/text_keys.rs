@@ -7,10 +7,10 @@ use std::path::{Path, PathBuf};
 
 use model::command::Refusal;
 use model::frame::{Answer, EntryKind, EventKind, MessageKind, RecordState, Role};
-use model::host::embed_code::EmbedTarget;
-use model::host::url_params::{StageView, Theme};
 use model::shop::Item;
 use model::words::toml_loader;
+use player::host::embed_code::EmbedTarget;
+use player::host::url_params::{StageView, Theme};
 use serde::de::DeserializeOwned;
 use strum::VariantNames;
 use tests::words;
@@ -18,8 +18,14 @@ use tests::words;
 const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/..");
 
 /// The folders of the code that runs in the browser and chooses texts.
-const BROWSER_CODE: [&str; 5] =
-    ["src", "crates/scene/src", "crates/simulation/src", "crates/driver/src", "crates/recording/src"];
+const BROWSER_CODE: [&str; 6] = [
+    "src",
+    "crates/player/src",
+    "crates/scene/src",
+    "crates/simulation/src",
+    "crates/driver/src",
+    "crates/recording/src",
+];
 
 /// Three pages receive further texts: a part of the paths of their code, and the prefix of those keys.
 const PAGE_TEXTS: [(&str, &str); 3] =

@@ -2,8 +2,8 @@
 //! seconds, so both are extrapolated from the start of the run.
 
 use model::command::Timed;
-use model::host::presses::Presses;
 use model::time::{Span, Time};
+use model::wire::PRESSES_MAX;
 
 use crate::lesson::Setup;
 use crate::narration;
@@ -51,7 +51,7 @@ pub(crate) fn is_within_limits(mut sim: Sim, mut commands: &[Timed], end: Time) 
 
 /// Whether a slide would exceed the limits if each of its presses took this much work.
 pub(crate) fn is_costly_press(events: u64, lines: usize) -> bool {
-    let presses = u64::from(Presses::COUNT_MAX);
+    let presses = u64::from(PRESSES_MAX);
     events > FILE_EVENTS_MAX / presses || lines as u64 > FILE_LINES_MAX / presses
 }
 

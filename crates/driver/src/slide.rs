@@ -5,9 +5,8 @@ use std::collections::VecDeque;
 
 use model::chain::Stop;
 use model::frame::{Frame, Stride};
-use model::host::presses::Presses;
 use model::time::{Span, Time};
-use model::wire::{FromWorker, SlideStep, SlideSteps, Start, ToWorker};
+use model::wire::{FromWorker, PRESSES_MAX, SlideStep, SlideSteps, Start, ToWorker};
 
 use crate::playback::{Driver, STEP_MAX};
 use simulation::share::{self, SharedRun};
@@ -64,7 +63,7 @@ pub fn steps(start: &Start, opened_at: Time, stride: Stride) -> SlideSteps {
         }
         frames.push_back(frame);
         // The oldest frame only tells when the step before the first one was.
-        if frames.len() > usize::from(Presses::COUNT_MAX) + 1 {
+        if frames.len() > usize::from(PRESSES_MAX) + 1 {
             frames.pop_front();
         }
     }

@@ -6,6 +6,9 @@ use std::ops::{Add, AddAssign, Sub};
 
 use serde::{Deserialize, Serialize};
 
+/// The latest time that a URL or a host page may request: one simulated hour.
+pub const AT_MS_MAX: u32 = 3_600_000;
+
 /// An instant of simulated time, in microseconds. The page shows a run from zero on; a lesson's prelude
 /// runs at negative times.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]

@@ -22,6 +22,7 @@ pub mod playback;
 pub mod raft_view;
 pub mod rulebook;
 pub mod sandbox;
+pub mod slide;
 pub mod story_view;
 pub mod text;
 pub mod timeline;

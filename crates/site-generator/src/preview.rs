@@ -2,8 +2,8 @@
 //! cards), and the oEmbed response that note-taking apps and wikis use to turn a URL into an iframe.
 
 use maud::{Markup, html};
-use model::host::embed_code::{EmbedCode, EmbedTarget, SIZE};
 use model::words::Words;
+use player::host::embed_code::{EmbedCode, EmbedTarget, SIZE};
 use scene::rulebook::home_rule::WrongChoice;
 use serde_json::json;
 

@@ -16,8 +16,8 @@ use crate::stage::{Picture, layout, ratio, scene_of};
 use crate::widgets::aspect_ratio;
 use crate::widgets::frame_memo;
 use crate::widgets::notice::Notice;
-use model::host::url_params::StageView;
 use model::words::plain;
+use player::host::url_params::StageView;
 use scene::editor::evaluation_overlay::evaluation_shapes;
 use scene::text::labels::args;
 

@@ -26,9 +26,9 @@ use leptos::prelude::*;
 
 use crate::browser::files::on_file_drop;
 use crate::browser::page_config::capabilities;
+use crate::browser::visibility;
 use crate::browser::{mount, reload_on_run_fragment};
-use crate::player::Player;
-use crate::player::visibility;
+use crate::playback::Player;
 use crate::store::Store;
 use crate::{announce_ready, keep_run_on_language_switch};
 use layout::EditorLayout;

@@ -21,7 +21,7 @@ use super::undo::UndoHistory;
 use crate::browser::files::TextFile;
 use crate::browser::page_config::{Settings, capabilities};
 use crate::browser::shared_run;
-use crate::player::{Findings, Player};
+use crate::playback::{Findings, Player};
 use crate::store::Store;
 use crate::store::hunt::HuntState;
 use crate::store::types::SharedRun;

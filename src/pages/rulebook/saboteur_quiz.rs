@@ -11,10 +11,11 @@ use crate::share::share_or_copy;
 use crate::store::hunt::{HuntBudget, HuntState};
 use crate::store::{Store, UiAction};
 use crate::widgets::BigButton;
-use model::host::embed_code::with_parameters;
 use model::wire::{Counterexample, HuntStatus, Start};
 use model::words::plain;
-use scene::rulebook::{Change, ROUNDS, Suspect, quiz_answer, suspects, wrong_sentences};
+use player::host::embed_code::with_parameters;
+use scene::rulebook::saboteur::{ROUNDS, Suspect, quiz_answer, suspects};
+use scene::rulebook::{Change, wrong_sentences};
 use scene::text::labels::args;
 
 #[derive(Clone, Copy, Debug, PartialEq)]

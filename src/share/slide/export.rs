@@ -11,14 +11,14 @@ use leptos::prelude::*;
 use super::Draft;
 use crate::browser::page_config::attribute;
 use crate::browser::site::{self, Embedding};
-use crate::player::slide_export;
 use crate::share::embed::Choice;
 use crate::share::needs::{Needs, OfflineSwitch, fallback_text};
 use crate::share::status::{Status, StatusMessage, copy_text, set_status};
+use crate::slides::export;
 use crate::store::Store;
-use model::host::embed_code::{EmbedCode, EmbedTarget, with_parameters};
-use model::host::url_params::Theme;
 use model::words::Words;
+use player::host::embed_code::{EmbedCode, EmbedTarget, with_parameters};
+use player::host::url_params::Theme;
 
 const SANDBOX: Option<&str> = Some("sandbox/");
 
@@ -109,8 +109,7 @@ pub fn Export(store: Store, draft: RwSignal<Draft>, is_typing: RwSignal<bool>) -
 /// The slide's first picture, in the form that `launch.js` reads from a URL before the simulation has loaded.
 fn encode_poster(draft: &Draft, theme: Theme, words: &Words) -> Option<String> {
     let (frames, presses) = (draft.frames(), draft.slide().presses);
-    let first =
-        slide_export::draw(&frames[..1], &presses, draft.panels, Some(theme.name()), words).ok()?.pop()?;
+    let first = export::draw(&frames[..1], &presses, draft.panels, Some(theme.name()), words).ok()?.pop()?;
     let mut encoder = ZlibEncoder::new(Vec::new(), Compression::best());
     encoder.write_all(first.svg.as_bytes()).ok()?;
     Some(BASE64_URL_SAFE_NO_PAD.encode(encoder.finish().ok()?))
@@ -123,18 +122,13 @@ fn PowerPoint(store: Store, draft: RwSignal<Draft>, theme: RwSignal<Theme>, stat
     let save = move |_| {
         let (draft, words) = (draft.read(), store.words.read_value());
         let (frames, name) = (draft.frames(), draft.name(&words));
-        let pictures = slide_export::draw(
-            &frames,
-            &draft.slide().presses,
-            draft.panels,
-            Some(theme.get().name()),
-            &words,
-        );
+        let pictures =
+            export::draw(&frames, &draft.slide().presses, draft.panels, Some(theme.get().name()), &words);
         let advance =
             move || _ = progress.try_update(|done| *done = done.map(|done| done + 1.0 / frames.len() as f64));
         progress.set(Some(0.0));
         leptos::task::spawn_local(async move {
-            let saved = async { slide_export::save_powerpoint(pictures?, &name, advance).await };
+            let saved = async { export::save_powerpoint(pictures?, &name, advance).await };
             if saved.await.is_err() {
                 set_status(store, status, "share.not-saved");
             }

@@ -6,12 +6,12 @@ mod export;
 use leptos::html;
 use leptos::prelude::*;
 
-use crate::player::step_slide::stride_of_new_slide;
+use crate::playback::step_slide::stride_of_new_slide;
 use crate::store::types::SharedRun;
 use crate::store::{Store, UiAction};
 use export::Export;
-use model::host::panels::Panels;
 use scene::panels::slide_draft::{Draft, Shown};
+use scene::slide::panels::Panels;
 
 #[component]
 pub fn SlideTab(

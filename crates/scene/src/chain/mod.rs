@@ -3,9 +3,9 @@
 
 mod receipt;
 
+use crate::slide::panels::Panels;
 use model::chain::{Chain, Input, Stop};
 use model::frame::{EventKind, Frame, Pin, Role};
-use model::host::panels::Panels;
 use model::ids::ServerId;
 use model::promise::PromiseId;
 use model::words::{Words, plain};

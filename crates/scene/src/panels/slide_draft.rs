@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use crate::slide::Slide;
+use crate::slide::panels::Panels;
+use crate::slide::presses::Presses;
 use model::frame::{Frame, Stride};
-use model::host::panels::Panels;
-use model::host::presses::Presses;
-use model::host::slide::Slide;
-use model::wire::SlideSteps;
+use model::wire::{PRESSES_MAX, SlideSteps};
 use model::words::Words;
 
 use crate::raft_view;
@@ -81,7 +81,7 @@ impl Draft {
         let (first, (share, _)) = self.opening();
         let [title, point] = [&self.title, &self.point].map(|text| text.trim().to_string());
         let mut stops: Vec<u16> = self.ticks.iter().map(|nth| (nth + 1 - first) as u16).collect();
-        let count = Presses::COUNT_MAX.min(stops.len() as u16 + u16::from(!point.is_empty()));
+        let count = PRESSES_MAX.min(stops.len() as u16 + u16::from(!point.is_empty()));
         // A slide that skips nothing gets a shorter link.
         if stops.last() == Some(&(stops.len() as u16)) {
             stops.clear();

@@ -1,8 +1,8 @@
 //! Divides the Raft view into the ring, the logs, the reply caches and the clients. The result depends only
 //! on the space, the panels, and the servers and clients that exist.
 
+use crate::slide::panels::Panels;
 use model::frame::Frame;
-use model::host::panels::Panels;
 
 use super::viewport::Viewport;
 use crate::cluster::layout::Layout;

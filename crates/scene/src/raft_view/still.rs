@@ -1,7 +1,7 @@
 //! The Raft view as a picture that does not move: alone, or with its rule line as a 1280 by 720 slide.
 
+use crate::slide::panels::Panels;
 use model::frame::Frame;
-use model::host::panels::Panels;
 use model::words::Words;
 
 use super::{Focus, RaftLayout, Viewport, draw};

@@ -1,7 +1,7 @@
 //! Chooses the size of the type and the panels that fit into the space on the screen.
 
+use crate::slide::panels::Panels;
 use model::frame::{ChangeKind, Frame, HeadlineKind, Pin, Role};
-use model::host::panels::Panels;
 
 use crate::graphics::geometry::Point;
 use crate::graphics::label::FONT;

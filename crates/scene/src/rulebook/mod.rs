@@ -1,17 +1,14 @@
 //! The model of the rulebook, which states the protocol in sentences with editable words. Each editable
 //! position is a slot, and each choice for a slot selects a rule or a simulation option. `RulebookState`
-//! holds the user's choices and converts them to text, a URL query or the start of a run. This module also
-//! picks the hidden wrong rules for the saboteur game.
+//! holds the user's choices and converts them to text, a URL query or the start of a run.
 
 pub mod home_rule;
 pub mod note;
+pub mod saboteur;
+mod slots;
 
-use model::clock::ClockRate;
 use model::decisions::{self, Decision};
-use model::rules::{
-    Bug, CheckQuorum, Commit, CommitIndexRule, Dedupe, DiskRule, Expiry, FirstChange, LogCheck, LogRule,
-    MemberRule, PreVote, Queue, Quorum, Reads, Rule, Rules, TermRule, Votes, WRITTEN, Writes,
-};
+use model::rules::{Rule, Rules, WRITTEN};
 use model::sort::SortFew;
 use model::wire::Start;
 use model::words::{Args, Words, particle_after, plain};
@@ -20,181 +17,7 @@ use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use crate::editor::tasks::{Task, bodies, source_file};
 use crate::text::concepts::Concept;
 use crate::text::labels::args;
-
-/// An editable position in a sentence, and its choices. The first choice is the correct rule or the
-/// default option.
-pub struct Slot {
-    pub name: &'static str,
-    pub choices: &'static [Choice],
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Choice {
-    /// The suffix of the choice's text key.
-    pub name: &'static str,
-    pub change: Change,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Change {
-    Rule(Rule),
-    /// A simulation option and its value. It changes the environment, and does not make the protocol
-    /// wrong.
-    Environment(&'static str, u32),
-}
-
-impl Choice {
-    /// Whether the choice makes the protocol wrong.
-    pub fn is_mistake(self) -> bool {
-        matches!(self.change, Change::Rule(rule) if rule.is_non_default() && !rule.is_variant())
-    }
-}
-
-const fn rule(rule: Rule) -> Choice {
-    Choice { name: rule.value(), change: Change::Rule(rule) }
-}
-
-const fn world(name: &'static str, option: &'static str, value: u32) -> Choice {
-    Choice { name, change: Change::Environment(option, value) }
-}
-
-const fn slot(name: &'static str, choices: &'static [Choice]) -> Slot {
-    Slot { name, choices }
-}
-
-/// All slots, in the order of the sentences. Several slots may set the same kind of rule.
-pub const SLOTS: [Slot; 24] = [
-    slot(
-        "servers",
-        &[
-            world("5", "servers", 5),
-            world("3", "servers", 3),
-            world("4", "servers", 4),
-            world("7", "servers", 7),
-        ],
-    ),
-    slot("wiped", &[rule(Rule::DiskRule(DiskRule::Identity)), rule(Rule::DiskRule(DiskRule::Amnesia))]),
-    slot("record", &[rule(Rule::LogRule(LogRule::Ahead)), rule(Rule::LogRule(LogRule::InPlace))]),
-    slot("writers", &[rule(Rule::Writes(Writes::LeaderOnly)), rule(Rule::Writes(Writes::AnyServer))]),
-    slot("asks", &[rule(Rule::PreVote(PreVote::On)), rule(Rule::PreVote(PreVote::Off))]),
-    slot(
-        "votes",
-        &[
-            rule(Rule::Quorum(Quorum::Majority)),
-            rule(Rule::Quorum(Quorum::OfTheLiving)),
-            rule(Rule::Bug(Bug::DuplicateVotesCount)),
-        ],
-    ),
-    slot(
-        "vote",
-        &[
-            rule(Rule::Votes(Votes::OneDurable)),
-            rule(Rule::Votes(Votes::Many)),
-            rule(Rule::Votes(Votes::ForgottenByCrash)),
-        ],
-    ),
-    slot(
-        "log",
-        &[
-            rule(Rule::LogCheck(LogCheck::TermThenIndex)),
-            rule(Rule::LogCheck(LogCheck::LengthOnly)),
-            rule(Rule::LogCheck(LogCheck::Off)),
-        ],
-    ),
-    slot("old", &[rule(Rule::TermRule(TermRule::Checked)), rule(Rule::TermRule(TermRule::Ignored))]),
-    slot("cut-off", &[rule(Rule::CheckQuorum(CheckQuorum::On)), rule(Rule::CheckQuorum(CheckQuorum::Off))]),
-    slot("since", &[rule(Rule::Commit(Commit::OwnTerm)), rule(Rule::Commit(Commit::IndexOnly))]),
-    slot(
-        "copies",
-        &[
-            rule(Rule::Quorum(Quorum::Majority)),
-            rule(Rule::Quorum(Quorum::One)),
-            rule(Rule::Quorum(Quorum::All)),
-            rule(Rule::Quorum(Quorum::OfTheLiving)),
-        ],
-    ),
-    slot("disk", &[rule(Rule::LogRule(LogRule::Ahead)), rule(Rule::LogRule(LogRule::AckBeforeSync))]),
-    slot(
-        "applies",
-        &[
-            rule(Rule::CommitIndexRule(CommitIndexRule::Matched)),
-            rule(Rule::CommitIndexRule(CommitIndexRule::Blind)),
-            rule(Rule::CommitIndexRule(CommitIndexRule::ApplyOnAppend)),
-            rule(Rule::CommitIndexRule(CommitIndexRule::NeverTold)),
-        ],
-    ),
-    slot(
-        "served",
-        &[
-            rule(Rule::Queue(Queue::Batched)),
-            rule(Rule::Queue(Queue::OneAtATime)),
-            rule(Rule::Queue(Queue::ManyWriters)),
-        ],
-    ),
-    slot("told", &[rule(Rule::Queue(Queue::Batched)), rule(Rule::Queue(Queue::AnswerOnEnqueue))]),
-    slot(
-        "reads",
-        &[
-            rule(Rule::Reads(Reads::Confirmed)),
-            rule(Rule::Reads(Reads::Lease)),
-            rule(Rule::Reads(Reads::Unconfirmed)),
-            rule(Rule::Reads(Reads::AnyServer)),
-        ],
-    ),
-    slot(
-        "reply",
-        &[
-            rule(Rule::Dedupe(Dedupe::Replicated)),
-            rule(Rule::Dedupe(Dedupe::Off)),
-            rule(Rule::Dedupe(Dedupe::LeaderMemory)),
-            rule(Rule::Dedupe(Dedupe::AtPropose)),
-            rule(Rule::Dedupe(Dedupe::LastFive)),
-            rule(Rule::LogRule(LogRule::ReplayAnonymous)),
-        ],
-    ),
-    slot("expiry", &[rule(Rule::Expiry(Expiry::LoggedTime)), rule(Rule::Expiry(Expiry::LocalClock))]),
-    slot(
-        "joins",
-        &[rule(Rule::MemberRule(MemberRule::OneByOne)), rule(Rule::MemberRule(MemberRule::Several))],
-    ),
-    slot(
-        "first-change",
-        &[rule(Rule::FirstChange(FirstChange::AfterOwnEntry)), rule(Rule::FirstChange(FirstChange::AtOnce))],
-    ),
-    slot(
-        "network",
-        &[
-            world("good", "loss-percent", 0),
-            world("loses", "loss-percent", 10),
-            world("repeats", "duplicate-percent", 30),
-            world("reorders", "reorder", 1),
-        ],
-    ),
-    slot("disks", &[world("quick", "sync-ms", 20), world("slow", "sync-ms", 500)]),
-    slot(
-        "clocks",
-        &[
-            world("exact", "clock-percent", ClockRate::EXACT.percent()),
-            world("slow", "clock-percent", ClockRate::SLOW.percent()),
-        ],
-    ),
-];
-
-/// The decision function that the user can write instead of picking a choice for this slot.
-pub fn decision(slot: &Slot) -> Option<Decision> {
-    Some(match slot.name {
-        "votes" => Decision::IsMajority,
-        "vote" | "log" => Decision::GrantsVote,
-        "old" => Decision::OnMessage,
-        "since" => Decision::MayCommit,
-        "copies" => Decision::Committed,
-        "disk" => Decision::Confirmed,
-        "applies" => Decision::FollowerCommit,
-        "told" => Decision::OnRequest,
-        "reply" => Decision::AlreadyDone,
-        _ => return None,
-    })
-}
+pub use slots::{Change, Choice, SLOTS, Slot, decision, named_bugs};
 
 /// User code as it appears within a sentence: the body if it is a single line, otherwise the function's
 /// name.
@@ -432,84 +255,6 @@ pub enum Segment {
     },
 }
 
-/// The wrong rules that no slot offers. The rulebook lists them by name instead.
-pub fn named_bugs() -> Vec<Rule> {
-    let bugs = Rule::all_wrong().filter(|rule| matches!(rule, Rule::Bug(_)));
-    let choices = || SLOTS.iter().flat_map(|slot| slot.choices);
-    let is_word = |rule: &Rule| choices().any(|choice| choice.change == Change::Rule(*rule));
-    bugs.filter(|rule| !is_word(rule)).chain([Rule::Commit(Commit::NthAscending)]).collect()
-}
-
-/// The choices that the saboteur can make, as slot name, choice name and number of steps. Each soon
-/// causes a violation that a customer notices. The number is the usual length of its
-/// counterexample.
-const SABOTAGE: [(&str, &str, u32); 12] = [
-    ("reply", "off", 2),
-    ("copies", "one", 2),
-    ("copies", "all", 1),
-    ("record", "in-place", 2),
-    ("served", "many-writers", 1),
-    ("reads", "any-server", 4),
-    ("log", "off", 4),
-    ("told", "answer-on-enqueue", 2),
-    ("applies", "apply-on-append", 2),
-    ("reply", "at-propose", 1),
-    ("reply", "leader-memory", 2),
-    ("writers", "any-server", 2),
-];
-
-/// The number of rounds in a saboteur game.
-pub const ROUNDS: usize = 10;
-
-/// A wrong choice that the saboteur may have made, with its slot.
-pub type Suspect = (&'static Slot, Choice);
-
-/// The saboteur's choice in a round. The seed determines the whole game, and rounds with shorter
-/// counterexamples come first.
-pub fn quiz_answer(seed: u32, round: usize) -> Suspect {
-    let mut culprits = shuffled(all_suspects(), seed);
-    culprits.truncate(ROUNDS);
-    let steps = |(slot, choice): &Suspect| {
-        SABOTAGE
-            .iter()
-            .find(|(slot_name, name, _)| (*slot_name, *name) == (slot.name, choice.name))
-            .map(|(.., steps)| *steps)
-    };
-    culprits.sort_few_by_key(steps);
-    culprits[round % ROUNDS]
-}
-
-/// The culprit and three decoys, shuffled. Rules in `also_blamed` would explain the failure too, so they
-/// are never decoys.
-pub fn suspects(seed: u32, round: usize, also_blamed: &[Rule]) -> Vec<Suspect> {
-    let culprit = quiz_answer(seed, round);
-    let is_innocent = |(_, choice): &Suspect| match choice.change {
-        Change::Rule(rule) => *choice != culprit.1 && !also_blamed.contains(&rule),
-        Change::Environment(..) => false,
-    };
-    let seed = seed.wrapping_mul(31).wrapping_add(round as u32);
-    let innocent = shuffled(all_suspects(), seed).into_iter().filter(is_innocent).take(3);
-    shuffled(innocent.chain([culprit]).collect(), seed.wrapping_add(7))
-}
-
-fn all_suspects() -> Vec<Suspect> {
-    let find = |(slot_name, name, _): (&str, &str, u32)| {
-        let slot = SLOTS.iter().find(|slot| slot.name == slot_name)?;
-        Some((slot, *slot.choices.iter().find(|choice| choice.name == name)?))
-    };
-    SABOTAGE.into_iter().filter_map(find).collect()
-}
-
-/// A Fisher-Yates shuffle, driven by a linear congruential generator.
-fn shuffled(mut items: Vec<Suspect>, seed: u32) -> Vec<Suspect> {
-    let mut rng = u64::from(seed).wrapping_mul(0x9e37_79b9_7f4a_7c15) | 1;
-    for last in (1..items.len()).rev() {
-        rng = rng.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-        items.swap(last, (rng >> 33) as usize % (last + 1));
-    }
-    items
-}
-
 /// The correct and the current wording for each wrong rule. Rules without a slot, and user code, are
 /// given by name.
 pub fn changed_words(wrong: &[Rule], servers: usize, words: &Words) -> Vec<[String; 2]> {
@@ -561,8 +306,7 @@ pub fn wrong_sentences(wrong: &[Rule], servers: usize, words: &Words) -> String 
 mod tests {
     use super::*;
     use crate::cluster::tests;
-    use model::host::url_params::{Page, PageContext, Settings, read};
-    use std::collections::BTreeSet;
+    use model::rules::{CheckQuorum, Dedupe, LogRule, Quorum, TermRule};
 
     /// All wrong rules except the one for web servers, which does not apply to a cluster.
     fn wrong_rules() -> impl Iterator<Item = Rule> {
@@ -619,31 +363,6 @@ mod tests {
     }
 
     #[test]
-    fn every_choice_round_trips_through_the_url() {
-        let page = PageContext {
-            lang: "en".to_string(),
-            page: Page::Rulebook,
-            framed: false,
-            shared: false,
-            prefers_reduced_motion: false,
-        };
-        for slot in &SLOTS {
-            for choice in slot.choices {
-                let mut book = RulebookState::default();
-                book.choose(slot, choice.name);
-                let query = book.query();
-                let pairs = query.split('&').filter_map(|pair| pair.split_once('='));
-                let pairs: Vec<_> =
-                    pairs.map(|(name, value)| (name.to_string(), value.to_string())).collect();
-                let (Settings { servers, rules, options, .. }, warnings) = read(&pairs, &page);
-                let start = Start { servers, rules, options, ..Start::default() };
-                assert_eq!((RulebookState::of(&start), warnings), (book.clone(), vec![]), "{query}");
-                assert_eq!(RulebookState::of(&book.start(1)), book);
-            }
-        }
-    }
-
-    #[test]
     fn user_code_fills_a_slot_until_a_choice_replaces_it() {
         let words = tests::words("en");
         let [copies, vote] =
@@ -663,26 +382,6 @@ mod tests {
         assert_eq!(current(&book), ["1 of 5", "grants_vote(…)"]);
         book.choose(vote, vote.choices[0].name);
         assert_eq!(book.rules.non_default(), [Rule::Quorum(Quorum::One)]);
-    }
-
-    #[test]
-    fn a_game_has_ten_culprits_and_each_hides_among_innocent_words() {
-        for seed in 0..50 {
-            let culprits: BTreeSet<(&str, &str)> = (0..ROUNDS)
-                .map(|round| {
-                    let culprit = quiz_answer(seed, round);
-                    let blamed = [Rule::Dedupe(Dedupe::Off)];
-                    let suspects = suspects(seed, round, &blamed);
-                    assert_eq!(suspects.len(), 4);
-                    assert_eq!(suspects.iter().filter(|(_, choice)| *choice == culprit.1).count(), 1);
-                    let off =
-                        suspects.iter().any(|(slot, choice)| (slot.name, choice.name) == ("reply", "off"));
-                    assert_eq!(off, (culprit.0.name, culprit.1.name) == ("reply", "off"));
-                    (culprit.0.name, culprit.1.name)
-                })
-                .collect();
-            assert_eq!(culprits.len(), ROUNDS);
-        }
     }
 
     #[test]

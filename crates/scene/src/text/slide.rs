@@ -1,7 +1,7 @@
 //! The words of a slide at each press.
 
+use crate::slide::presses::Presses;
 use model::frame::{Frame, HeadlineKind, Stride};
-use model::host::presses::Presses;
 use model::words::{Words, plain};
 
 use super::explanation::{Reason, RuleLine, rule_line};

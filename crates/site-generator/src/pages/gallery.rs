@@ -1,8 +1,8 @@
 //! Generates the section of the lecturers' page on embedding: live examples, and the code for each program.
 
 use maud::{Markup, html};
-use model::host::embed_code::{EmbedCode, EmbedTarget, SIZE_BELOW_HEADING as SIZE};
 use model::lesson::LessonId;
+use player::host::embed_code::{EmbedCode, EmbedTarget, SIZE_BELOW_HEADING as SIZE};
 
 use super::text_pages::TextPage;
 use crate::routes::{PageKind, Route};

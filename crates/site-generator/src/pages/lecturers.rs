@@ -4,9 +4,9 @@
 use anyhow::Result;
 use driver::lesson::Lesson;
 use maud::{Markup, html};
-use model::host::embed_code::{EmbedCode, EmbedTarget};
 use model::wire::VERSION;
 use model::words::{Words, plain};
+use player::host::embed_code::{EmbedCode, EmbedTarget};
 use scene::text::labels::args;
 
 use super::text_pages::TextPage;

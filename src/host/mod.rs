@@ -12,23 +12,24 @@ use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;
 use web_sys::{HtmlElement, KeyboardEvent, PointerEvent, Window};
 
-use super::clicker::{self, FocusHint, is_silent_deck, must_keep_focus, take_clicker};
-use super::slide_export::Task;
-use super::{Player, question_slide, step_slide};
 use crate::browser::page_config::set_attribute;
 use crate::browser::start_script;
 use crate::controls::shortcuts::is_needed_by_target;
 use crate::later;
+use crate::playback::{Player, step_slide};
+use crate::slides::clicker::{self, FocusHint, is_silent_deck, must_keep_focus, take_clicker};
+use crate::slides::export::Task;
+use crate::slides::question;
 use crate::store::Store;
 use model::command::Refusal;
 use model::fields::Fields;
 use model::frame::GoalDone;
 use model::frame::Stride;
-use model::host::incoming::{self, Rejection, Request, SlideSignal};
-use model::host::outgoing::{Error, Event, Goal, PageStatus, Ready, State};
-use model::host::url_params::Theme;
 use model::lesson::LessonId;
 use model::wire::{FrameReply, ToWorker, VERSION};
+use player::host::incoming::{self, Rejection, Request, SlideSignal};
+use player::host::outgoing::{Error, Event, Goal, PageStatus, Ready, State};
+use player::host::url_params::Theme;
 
 /// How long to wait for a slide deck to report the current slide before assuming that it never will.
 const DECK_SIGNAL_TIMEOUT: Duration = Duration::from_secs(1);
@@ -176,9 +177,9 @@ impl Host {
             let press = press.min(presses.count.into()) as u16;
             self.player.show_press(press, move |done| host.answer(reference, done));
         } else if self.store.slide_step.with_untracked(Option::is_some) {
-            let steps = question_slide::steps();
+            let steps = question::steps();
             let step = steps[(press as usize).min(steps.len() - 1)];
-            question_slide::show(&self.player, step, move || host.execute(reference, Request::State));
+            question::show(&self.player, step, move || host.execute(reference, Request::State));
         } else {
             self.refuse(
                 reference,

@@ -8,21 +8,22 @@ use std::time::Duration;
 use leptos::prelude::*;
 
 use super::Player;
-use super::{question_slide, step_slide};
+use super::step_slide;
 use crate::browser::files::TextFile;
 use crate::browser::history::push_run_entry;
 use crate::browser::page_config::{attribute, capabilities, set_attribute, show_run};
 use crate::browser::session_state::{self, SessionState};
 use crate::browser::{fresh_seed, shared_run};
+use crate::slides::question;
 use crate::store::UiAction;
 use crate::store::hunt::HuntBudget;
 use crate::store::types::ChangedWord;
 use crate::store::types::ShareTab;
 use crate::store::types::SharedRun;
 use model::frame::{Frame, Stride};
-use model::host::url_params::StageView;
 use model::time::Time;
 use model::wire::{Counterexample, Part, Start, ToWorker};
+use player::host::url_params::StageView;
 use scene::rulebook::home_rule::WrongChoice;
 use scene::rulebook::note::PAPER;
 
@@ -30,7 +31,7 @@ use scene::rulebook::note::PAPER;
 const UNDO_OFFER: Duration = Duration::from_secs(10);
 
 impl Player {
-    pub(super) fn register_action_handler(self: &Rc<Self>) {
+    pub fn register_action_handler(self: &Rc<Self>) {
         let player = StoredValue::new_local(Rc::clone(self));
         self.store
             .action_handler
@@ -122,7 +123,7 @@ impl Player {
                 start.rules.clear();
             }),
             UiAction::ShowView(view) => self.show_view(view),
-            UiAction::GoToSlideStep(step) => question_slide::show(self, step, || ()),
+            UiAction::GoToSlideStep(step) => question::show(self, step, || ()),
             UiAction::Share(tab) => self.open_share_dialog(tab),
             UiAction::ListSlideSteps(file) => self.list_slide_steps(file),
             UiAction::ShareCounterexample(counterexample) => {
@@ -200,7 +201,7 @@ impl Player {
         self.send(ToWorker::Seek { at }, move |_| player.play());
     }
 
-    pub(super) fn show_view(self: &Rc<Self>, view: StageView) {
+    pub fn show_view(self: &Rc<Self>, view: StageView) {
         let before = self.store.stride();
         self.store.view.set(view);
         // The Story view has paused with a frame that lacks the steps which only the Raft view shows.
@@ -286,7 +287,7 @@ impl Player {
 
     /// Saves the session state during playback, because a slide deck may unload the iframe without
     /// notice.
-    pub(super) fn autosave_session(self: &Rc<Self>) {
+    pub fn autosave_session(self: &Rc<Self>) {
         if self.store.settings.with_value(|settings| settings.id.is_some()) {
             let player = Rc::clone(self);
             self.share(move |shared| player.save_session(&shared));

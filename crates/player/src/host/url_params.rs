@@ -2,23 +2,20 @@
 //! with. Unknown parameters are ignored. An invalid value falls back to the default and produces a
 //! warning for the console.
 
-use super::panels::Panels;
-use super::presses::Presses;
-use super::slide::DeckSlide;
-use crate::decisions::Decision;
-use crate::frame::Stride;
-use crate::ids::SERVERS_MAX;
-use crate::lesson::LessonId;
-use crate::rules::Rule;
-use crate::time::Time;
-use crate::wire::Start;
+use model::decisions::Decision;
+use model::frame::Stride;
+use model::ids::SERVERS_MAX;
+use model::lesson::LessonId;
+use model::rules::Rule;
+use model::time::{AT_MS_MAX, Time};
+use model::wire::Start;
+use scene::slide::panels::Panels;
+use scene::slide::presses::Presses;
+use scene::slide::{DeckSlide, parse_name, parse_stride};
 use strum::IntoStaticStr;
 
 /// The available playback speeds, in simulated seconds per second.
 pub const SPEEDS: [f64; 7] = [0.1, 0.25, 0.5, 1.0, 2.0, 4.0, 10.0];
-
-/// The latest time that a URL or a host page may request: one simulated hour.
-pub const AT_MS_MAX: u32 = 3_600_000;
 
 /// The maximum number of answers to a lecturer's custom question.
 const ANSWERS_MAX: usize = 5;
@@ -152,8 +149,8 @@ struct Reader<'a> {
 
 impl Reader<'_> {
     fn presses(&mut self) -> Option<Presses> {
-        let stride = self.one("stride", stride).unwrap_or(Stride::Raft);
-        let topic = self.one("topic", id);
+        let stride = self.one("stride", parse_stride).unwrap_or(Stride::Raft);
+        let topic = self.one("topic", parse_name);
         let stops = self.one("stops", Presses::parse_stops).unwrap_or_default();
         let [title, point] =
             ["title", "point"].map(|name| self.values(name).next().unwrap_or_default().to_string());
@@ -248,7 +245,7 @@ impl Reader<'_> {
             has_purchase,
             deck: self.list("deck", DeckSlide::parse),
             tasks: self.list("task", Decision::named),
-            id: self.one("id", id).filter(|_| embed),
+            id: self.one("id", parse_name).filter(|_| embed),
         }
     }
 
@@ -328,15 +325,6 @@ fn at(value: &str) -> Option<Time> {
     (ms <= AT_MS_MAX).then(|| Time::from_ms(i64::from(ms)))
 }
 
-pub(super) fn id(value: &str) -> Option<String> {
-    let good = |byte: u8| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-');
-    ((1..=32).contains(&value.len()) && value.bytes().all(good)).then(|| value.to_string())
-}
-
-pub(super) fn stride(value: &str) -> Option<Stride> {
-    [Stride::Term, Stride::Story, Stride::Raft].into_iter().find(|stride| stride.into_str() == value)
-}
-
 fn servers(value: &str) -> Option<u8> {
     value.parse().ok().filter(|count| (1..=SERVERS_MAX).contains(count))
 }
@@ -375,8 +363,9 @@ impl Theme {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::host::slide::Slide;
-    use crate::rules::{CommitIndexRule, Dedupe};
+    use model::rules::{CommitIndexRule, Dedupe};
+    use scene::rulebook::{RulebookState, SLOTS};
+    use scene::slide::Slide;
 
     fn context(page: Page, framed: bool) -> PageContext {
         PageContext { lang: "en".to_string(), page, framed, shared: false, prefers_reduced_motion: false }
@@ -497,6 +486,22 @@ mod tests {
         }
         for part in ["", "#stage", "?servers=3", "?utms=1", "https://s=1.example.org/en/"] {
             assert!(!contains_shared_run(part), "{part}");
+        }
+    }
+
+    #[test]
+    fn every_choice_of_the_rulebook_round_trips_through_the_url() {
+        let page = context(Page::Rulebook, false);
+        for slot in &SLOTS {
+            for choice in slot.choices {
+                let mut book = RulebookState::default();
+                book.choose(slot, choice.name);
+                let query = book.query();
+                let (Settings { servers, rules, options, .. }, warnings) = read_at(&page, &query);
+                let start = Start { servers, rules, options, ..Start::default() };
+                assert_eq!((RulebookState::of(&start), warnings), (book.clone(), vec![]), "{query}");
+                assert_eq!(RulebookState::of(&book.start(1)), book);
+            }
         }
     }
 

@@ -7,17 +7,11 @@
 
 mod actions;
 mod chain;
-pub mod clicker;
-mod deck;
+mod clock;
 mod episode;
-pub mod host;
-mod playback;
-pub mod question_slide;
-mod simulation_client;
-pub mod slide_export;
+pub mod simulation_client;
 pub mod step_slide;
 mod stepping;
-pub mod visibility;
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -33,12 +27,12 @@ use crate::store::types::ChosenLine;
 use crate::store::types::QuestionStep;
 use crate::store::types::SharedRun;
 use crate::store::{Store, UiAction};
+use clock::Playback;
 use model::frame::{Frame, Line};
 use model::ids::ClientId;
 use model::lesson::LessonId;
 use model::time::Time;
 use model::wire::{Abilities, CodeError, Counterexample, FrameReply, PrecomputedReplies, Start, ToWorker};
-use playback::Playback;
 use scene::editor::annotations::error_message;
 pub use simulation_client::Findings;
 use simulation_client::{Advanced, OpenError, OpenedRun, SimulationClient};
@@ -55,7 +49,7 @@ type OnLines = Box<dyn Fn(&[Line])>;
 
 pub struct Player {
     store: Store,
-    simulation: SimulationClient,
+    pub simulation: SimulationClient,
     playback: Playback,
     stepping: Stepping,
     start: RefCell<Start>,

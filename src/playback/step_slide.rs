@@ -6,14 +6,14 @@ use std::rc::Rc;
 use leptos::prelude::*;
 
 use super::Player;
-use super::slide_export::Task;
 use crate::browser::shared_run;
 use crate::later;
+use crate::slides::export::Task;
 use crate::store::Store;
 use model::frame::Stride;
-use model::host::presses::Presses;
-use model::host::url_params::{Settings, StageView};
 use model::wire::{FrameReply, Start, ToWorker};
+use player::host::url_params::{Settings, StageView};
+use scene::slide::presses::Presses;
 use scene::text::slide::Caption;
 
 /// `None` if the page is no such slide. A topic that this release does not know is left out.
@@ -66,24 +66,24 @@ pub fn install(player: &Rc<Player>) {
 
 impl Player {
     /// The slide's run, at its first picture.
-    pub(super) fn slide_run(&self) -> Start {
+    pub fn slide_run(&self) -> Start {
         self.opened.borrow().clone().unwrap_or_else(|| Start { at: self.opened_at.get(), ..self.start() })
     }
 
     /// False after an action, and after any move that was no press.
-    pub(super) fn is_at_press(&self) -> bool {
+    pub fn is_at_press(&self) -> bool {
         self.store.slide_caption.with_untracked(Option::is_some)
     }
 
     /// Shows the next or the previous press. Returns false if there is none.
-    pub(super) fn press(self: &Rc<Self>, is_forward: bool) -> bool {
+    pub fn press(self: &Rc<Self>, is_forward: bool) -> bool {
         let press = self.store.press.get_untracked().checked_add_signed(if is_forward { 1 } else { -1 });
         let press = press.filter(|press| presses(self.store).is_some_and(|it| *press <= it.count));
         press.inspect(|press| self.show_press(*press, |_| ())).is_some()
     }
 
     /// Plays up to the next press, and jumps to any other.
-    pub(super) fn show_press(self: &Rc<Self>, press: u16, then: impl FnOnce(&FrameReply) + 'static) {
+    pub fn show_press(self: &Rc<Self>, press: u16, then: impl FnOnce(&FrameReply) + 'static) {
         self.pause();
         let before = self.store.press.get_untracked();
         self.store.press.set(press);
@@ -95,7 +95,7 @@ impl Player {
         }
     }
 
-    pub(super) fn jump_to_press(self: &Rc<Self>, press: u16, then: impl FnOnce(&FrameReply) + 'static) {
+    pub fn jump_to_press(self: &Rc<Self>, press: u16, then: impl FnOnce(&FrameReply) + 'static) {
         let (Some(presses), player) = (presses(self.store), Rc::clone(self)) else { return };
         self.send(request(self.slide_run(), &presses, press), move |done| {
             player.show_caption(&presses, press);
@@ -114,7 +114,7 @@ impl Player {
     }
 
     /// Goes to the first picture of the run in the URL, even if another run has been opened since.
-    pub(super) fn reopen_slide(self: &Rc<Self>) {
+    pub fn reopen_slide(self: &Rc<Self>) {
         let player = Rc::clone(self);
         match shared_run() {
             Some(share) => self.open(share, move |_| {

@@ -1,12 +1,14 @@
 //! A slide as one value, and its form in the parameter `deck`. `www/lecture.js` reads that form too.
 
+pub mod panels;
+pub mod presses;
+
 use std::fmt;
 
-use super::panels::Panels;
-use super::presses::Presses;
-use super::url_params::{StageView, id, stride};
-use crate::frame::Stride;
-use crate::lesson::LessonId;
+use model::frame::Stride;
+use model::lesson::LessonId;
+use panels::Panels;
+use presses::Presses;
 
 /// A run to step through in the Raft view.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -23,8 +25,8 @@ impl Slide {
     pub fn parse(value: &str) -> Option<Slide> {
         let mut parts = value.split('.');
         let (count, share) = (Presses::parse_count(parts.next()?)?, parts.next()?.to_string());
-        let stride = parts.next().map_or(Some(Stride::Line), stride)?;
-        let topic = parts.next().and_then(id);
+        let stride = parts.next().map_or(Some(Stride::Line), parse_stride)?;
+        let topic = parts.next().and_then(parse_name);
         let panels = parts.next().map_or(Some(Panels::ALL), Panels::parse)?;
         let stops = Presses::parse_stops(parts.next().unwrap_or_default())?;
         let mut text =
@@ -38,7 +40,7 @@ impl Slide {
 
     /// The parameters of an embedded sandbox that shows the slide, apart from the run.
     pub fn parameters(&self) -> Vec<(&'static str, String)> {
-        let view = [("present", "1"), ("view", StageView::Raft.name()), ("panels", &self.panels.to_string())];
+        let view = [("present", "1"), ("view", "raft"), ("panels", &self.panels.to_string())];
         [view.map(|(name, value)| (name, value.to_string())).into(), self.presses.parameters()].concat()
     }
 }
@@ -70,6 +72,16 @@ impl DeckSlide {
     pub fn parse(value: &str) -> Option<DeckSlide> {
         value.parse().ok().map(DeckSlide::Question).or_else(|| Slide::parse(value).map(DeckSlide::Run))
     }
+}
+
+/// Reads the name of a topic or a frame.
+pub fn parse_name(value: &str) -> Option<String> {
+    let good = |byte: u8| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-');
+    ((1..=32).contains(&value.len()) && value.bytes().all(good)).then(|| value.to_string())
+}
+
+pub fn parse_stride(value: &str) -> Option<Stride> {
+    [Stride::Term, Stride::Story, Stride::Raft].into_iter().find(|stride| stride.into_str() == value)
 }
 
 #[cfg(test)]

@@ -3,11 +3,11 @@
 use leptos::prelude::*;
 use leptos::web_sys::Url;
 
-use super::step_slide;
 use crate::browser::page_config::attribute;
+use crate::playback::step_slide;
 use crate::store::Store;
-use model::host::presses::Presses;
-use model::host::slide::{DeckSlide, Slide};
+use scene::slide::presses::Presses;
+use scene::slide::{DeckSlide, Slide};
 
 /// The next or the previous slide, with its position in the deck.
 pub fn adjacent_slide(store: Store, is_forward: bool) -> Option<(usize, DeckSlide)> {

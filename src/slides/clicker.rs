@@ -6,9 +6,10 @@ use std::rc::Rc;
 use leptos::prelude::*;
 use leptos::web_sys::KeyboardEvent;
 
-use super::{Player, deck, question_slide, step_slide};
+use super::{deck, question};
 use crate::browser::page_config::is_framed;
 use crate::controls::shortcuts::is_needed_by_target;
+use crate::playback::{Player, step_slide};
 use crate::store::Store;
 use crate::store::types::QuestionStep;
 
@@ -22,9 +23,7 @@ pub fn listen(player: &Rc<Player>) {
     window_event_listener(leptos::ev::keydown, move |event| {
         let Some(is_forward) = direction(store, &event).filter(|_| is_needed(store)) else { return };
         // At the end of a slide in a frame, `host` forwards the key to the deck.
-        if player.press(is_forward)
-            || question_slide::navigate(store, is_forward)
-            || deck::turn(store, is_forward)
+        if player.press(is_forward) || question::navigate(store, is_forward) || deck::turn(store, is_forward)
         {
             event.prevent_default();
         }
@@ -62,7 +61,7 @@ pub fn is_silent_deck(store: Store) -> bool {
 /// also accepts forwarded keys, so the iframe can keep the focus throughout. Other decks must get it
 /// back at the last step of a question.
 pub fn must_keep_focus(store: Store) -> bool {
-    let is_last = |step| question_slide::steps().last() == Some(&step);
+    let is_last = |step| question::steps().last() == Some(&step);
     is_needed(store)
         && store.slide_step.get_untracked().is_none_or(|step| !is_silent_deck(store) || !is_last(step))
 }

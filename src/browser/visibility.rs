@@ -9,8 +9,8 @@ use leptos::prelude::*;
 use wasm_bindgen::prelude::*;
 use web_sys::{IntersectionObserver, IntersectionObserverEntry, IntersectionObserverInit};
 
-use super::Player;
-use super::clicker::{is_silent_deck, take_clicker};
+use crate::playback::Player;
+use crate::slides::clicker::{is_silent_deck, take_clicker};
 
 /// The page counts as visible if this fraction of its width and height is on screen. If the page is
 /// taller than the window, the window's height is used instead.

@@ -4,16 +4,16 @@
 
 use serde::Serialize;
 
-use crate::command::Refusal;
-use crate::frame::{
+use model::command::Refusal;
+use model::frame::{
     self, Account, Answer, EntryKind, EventKind, Frame, GoalDone, HostKind, Line, MessageKind, Role, Verdict,
     View,
 };
-use crate::ids::{ClientId, Endpoint, ServerId};
-use crate::lesson::LessonId;
-use crate::promise::{NotChecked, PromiseId};
-use crate::rules::Rule;
-use crate::words::{Arg, Args, Words, plain, word};
+use model::ids::{ClientId, Endpoint, ServerId};
+use model::lesson::LessonId;
+use model::promise::{NotChecked, PromiseId};
+use model::rules::Rule;
+use model::words::{Arg, Args, Words, plain, word};
 use std::collections::BTreeMap;
 
 /// The protocol version, included in every message.

@@ -10,20 +10,20 @@ use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, MessagePort};
 
-use super::simulation_client::SimulationClient;
-use super::{Player, step_slide};
 use crate::browser::page_config::{attribute, set_attribute};
 use crate::browser::worker::WorkerClient;
 use crate::browser::{files, image_export, site};
 use crate::later;
+use crate::playback::simulation_client::SimulationClient;
+use crate::playback::{Player, step_slide};
 use model::frame::Frame;
-use model::host::panels::Panels;
-use model::host::presses::Presses;
-use model::host::slide::Slide;
 use model::wire::{Start, ToWorker};
 use model::words::Words;
 use scene::export::{pptx, zip};
 use scene::raft_view;
+use scene::slide::Slide;
+use scene::slide::panels::Panels;
+use scene::slide::presses::Presses;
 use scene::text::slide::Caption;
 
 /// An SVG document of 16:9, and the words in it.

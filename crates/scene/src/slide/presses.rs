@@ -1,6 +1,7 @@
 //! How a presenter's clicker moves through a run.
 
-use crate::frame::Stride;
+use model::frame::Stride;
+use model::wire::PRESSES_MAX;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Presses {
@@ -17,9 +18,6 @@ pub struct Presses {
 }
 
 impl Presses {
-    /// The maximum of the parameters `steps` and `presses`.
-    pub const COUNT_MAX: u16 = 200;
-
     /// The names of all URL parameters that describe presses.
     pub const PARAMETERS: [&str; 7] = ["steps", "presses", "stride", "topic", "stops", "title", "point"];
 
@@ -28,7 +26,7 @@ impl Presses {
     }
 
     pub fn parse_count(value: &str) -> Option<u16> {
-        value.parse().ok().filter(|count| (1..=Presses::COUNT_MAX).contains(count))
+        value.parse().ok().filter(|count| (1..=PRESSES_MAX).contains(count))
     }
 
     /// Reads rising numbers that are joined by hyphens.

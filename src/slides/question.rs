@@ -9,11 +9,12 @@ use leptos::prelude::*;
 use leptos::web_sys::Element;
 use wasm_bindgen::JsCast;
 
-use super::{Player, deck};
+use super::deck;
 use crate::browser::page_config::{attribute, set_attribute};
 use crate::browser::{mount, shared_run};
 use crate::initial_start;
 use crate::later;
+use crate::playback::Player;
 use crate::stage::WrongRules;
 use crate::store::types::QuestionStep;
 use crate::store::{Store, UiAction};

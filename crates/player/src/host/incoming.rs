@@ -1,12 +1,11 @@
 //! Parses the messages that a host page posts to the embedded playground. Any page may send them, so
 //! they are untrusted: an invalid message gets an error reply and changes nothing.
 
-use super::url_params::Theme;
-use super::url_params::{AT_MS_MAX, SPEEDS};
-use crate::command::{Command, Refusal};
-use crate::fields::{FieldValue, Fields};
-use crate::lesson::LessonId;
-use crate::time::Time;
+use super::url_params::{SPEEDS, Theme};
+use model::command::{Command, Refusal};
+use model::fields::{FieldValue, Fields};
+use model::lesson::LessonId;
+use model::time::{AT_MS_MAX, Time};
 
 /// The maximum size of a message, as JSON.
 pub const BYTES_MAX: usize = 8 * 1024;

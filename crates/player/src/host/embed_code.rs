@@ -6,8 +6,8 @@ use std::fmt::Display;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use strum::IntoStaticStr;
 
-use super::slide::Slide;
-use crate::escape::Escaped;
+use model::escape::Escaped;
+use scene::slide::Slide;
 
 /// The kinds of document that can embed the playground.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]

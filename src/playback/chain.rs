@@ -8,8 +8,8 @@ use leptos::prelude::*;
 
 use super::Player;
 use model::chain::Chain;
-use model::host::url_params::StageView;
 use model::wire::ToWorker;
+use player::host::url_params::StageView;
 
 impl Player {
     /// Opens the chain of the current run at its wrong decision.

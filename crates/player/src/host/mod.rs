@@ -6,7 +6,4 @@
 pub mod embed_code;
 pub mod incoming;
 pub mod outgoing;
-pub mod panels;
-pub mod presses;
-pub mod slide;
 pub mod url_params;

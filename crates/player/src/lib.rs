@@ -1,0 +1,3 @@
+//! The interface to host pages.
+
+pub mod host;

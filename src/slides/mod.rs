@@ -1,0 +1,6 @@
+//! What a slide needs besides the stage: the clicker, the way to the next slide, a question, and pictures to export.
+
+pub mod clicker;
+pub mod deck;
+pub mod export;
+pub mod question;
