@@ -5,9 +5,11 @@
 //! `expect` lines must still hold.
 
 use driver::script::Script;
-use search::{Batch, EVENTS, correct_rules};
+use model::rules::{Rule, Rules};
+use search::{Batch, EVENTS, RunResult, correct_rules};
+use simulation::sim::TraceEvent;
 use tests::golden::{IF_ON_PURPOSE, difference, scripts};
-use tests::words;
+use tests::{sample_size, words};
 
 #[test]
 fn the_scripts_are_up_to_date() {
@@ -37,5 +39,26 @@ fn random_runs_find_nothing_in_any_correct_setting() {
         let batch = Batch { seeds: first..first + 50, events: EVENTS, rules: correct_rules(setting) };
         let report = batch.run();
         assert!(report.passed(), "{batch}\n{}", report.summary());
+    }
+}
+
+/// Returns all events of a run's plan, played under these rules.
+fn events(run: &RunResult, rules: Rules) -> Vec<TraceEvent> {
+    let (plan, mut events) = (search::Plan { rules, ..run.plan.clone() }, Vec::new());
+    search::play(&mut plan.sim(), &plan.commands, run.end, |_, event| {
+        events.push(event.clone());
+        None::<()>
+    });
+    events
+}
+
+#[test]
+fn correct_user_code_decides_like_the_servers() {
+    let rules = Rule::written(include_str!("../crates/dsl/tests/right.txt")).into();
+    for seed in 0..sample_size(15, 40) {
+        let run = search::run(seed, 2_000, Rules::default());
+        let (built_in, user_code) = (events(&run, Rules::default()), events(&run, rules));
+        let same = built_in.iter().zip(&user_code).take_while(|(one, other)| one == other).count();
+        assert_eq!(built_in.get(same), user_code.get(same), "seed {seed}, event {same}");
     }
 }

@@ -15,6 +15,8 @@ impl Audit {
         ensure(node.commit_index() <= self.committed, "only a leader decides what is committed")?;
         ensure(node.last_applied() == node.commit_index(), "committed entries are applied")?;
         ensure(log.last().term <= node.term(), "no entry is newer than the term")?;
+        let stamps = log.entries_from(Index(0)).last_chunk().map(|[before, last]| [before.stamp, last.stamp]);
+        ensure(stamps.is_none_or(|stamps| stamps.is_sorted()), "the timestamps of entries never decrease")?;
         if let Some(snapshot) = log.snapshot() {
             let newest = self.member_lists.range(..=snapshot.last.index).next_back().map(|(_, list)| *list);
             let members = newest.unwrap_or_else(|| ServerId::all(node.config().servers).collect());
