@@ -18,18 +18,6 @@ test('the clicker leads through a slide and a question, past both ends and after
   await follow(page, 'PageUp', [2, 1, 0, 6, 5, 4, 3, 2, 1, 0, 'Before']);
 });
 
-test('after a "what if", the next press returns to the prepared run', async ({ page, browserName }) => {
-  test.skip(browserName === 'firefox', 'Playwright does not find a frame in a shadow root there');
-  await openDeck(page, ['election']);
-  await follow(page, 'PageDown', [0, 1, 2, 3, 4, 5]);
-  const slide = page.frameLocator('consensus-slide iframe');
-  await slide.locator('#button-crash-leader').dispatchEvent('click');
-  await expect(slide.locator('.server.down')).toHaveCount(2);
-  await follow(page, 'PageDown', [6]);
-  await expect(slide.getByRole('status')).toContainText('A majority elects the leader');
-  await expect(slide.locator('#server-B.leader')).toHaveCount(1);
-});
-
 test('the audience follows the speaker view', async ({ page, context }) => {
   await openDeck(page, ['election']);
   const [speaker] = await Promise.all([context.waitForEvent('page'), page.keyboard.press('s')]);

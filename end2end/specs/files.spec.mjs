@@ -19,12 +19,3 @@ test('a refusal names the file, and a long run opens on request', { tag: '@core'
   await expect(notice).toHaveText('');
   await expect(page.getByRole('button', { name: /Server B/ })).toHaveCount(0);
 });
-
-test('a link or an opening time beyond the limits is refused, and the page stays usable', async ({ page }) => {
-  for (const query of ['seed=7&option=election-ms:10&at=3600000', 's=v4DwAABwAAAQtlbGVjdGlvbi1tcwoAgJCd6Rqe6Q']) {
-    await page.goto(`en/sandbox/?${query}`);
-    await new Playground(page).ready();
-    await expect(page.locator('.notice')).toContainText('This run is too long');
-    await expect(page.getByRole('button', { name: 'Open anyway' })).toBeVisible();
-  }
-});

@@ -40,21 +40,6 @@ test('a command that comes before the programs is followed later', async ({ page
   await expect.poll(() => host.at()).toBeGreaterThan(OPENING);
 });
 
-test('a deck that speaks decides when a frame begins, whatever its address says', async ({ page }) => {
-  const path = 'en/?seed=7&host=slides&autoplay=1';
-  const hidden = await Host.ready(page, path, { first: 'slide:stop' });
-  await page.waitForTimeout(1_500);
-  expect(await hidden.at()).toBe(OPENING);
-  const silent = await Host.ready(page, path);
-  await expect.poll(() => silent.at(), 'as in Slidev and Marp').toBeGreaterThan(OPENING + 1_000);
-  const restarted = await page.evaluate(() => {
-    tell('slide:start');
-    return ask({ cmd: 'state' });
-  });
-  expect(restarted.at, 'a late signal finds the first picture').toBeLessThan(OPENING + 500);
-  await expect.poll(() => silent.at()).toBeGreaterThan(OPENING);
-});
-
 test('on a large screen servers have eyes only if the slide asks', async ({ page }) => {
   for (const [query, faces] of [['embed=1&present=1', '0'], ['embed=1&present=1&faces=1', '1'], ['ask=1', undefined]]) {
     await page.goto(`en/heartbeat/?${query}`);

@@ -6,6 +6,7 @@ use std::time::Duration;
 use js_sys::{Array, Object, Promise, Reflect, Uint8Array};
 use leptos::prelude::*;
 use model::text_file;
+use player::TextFile;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, future_to_promise, spawn_local};
 use web_sys::{
@@ -61,14 +62,6 @@ pub fn copy_picture(png: impl Future<Output = Result<Blob, JsValue>> + 'static) 
 fn clipboard() -> Result<Clipboard, JsValue> {
     let clipboard = window().navigator().clipboard();
     if clipboard.is_undefined() { Err("there is no clipboard".into()) } else { Ok(clipboard) }
-}
-
-/// A file that the user has selected or dropped.
-#[derive(Clone, Debug, PartialEq)]
-pub struct TextFile {
-    pub name: String,
-    /// `None` if the file cannot be read or is too large for a saved run.
-    pub text: Option<String>,
 }
 
 /// Reads the first file.

@@ -17,19 +17,6 @@ use player::host::url_params::contains_shared_run;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
-/// The query or fragment of the URL, if it contains a shared run. The worker extracts the run from it.
-pub fn shared_run() -> Option<String> {
-    let location = window().location();
-    // Links from the first releases have the run in the fragment.
-    let mut parts = [location.hash(), location.search()].into_iter().flatten();
-    let part = parts.find(|part| contains_shared_run(part))?;
-    // The worker opens the first run that it finds. `deck` can list other runs, and a text can look like one.
-    let is_other =
-        |parameter: &str| ["deck=", "title=", "point="].iter().any(|name| parameter.starts_with(name));
-    let parameters = part.split('&').filter(|parameter| !is_other(parameter.trim_start_matches('?')));
-    Some(parameters.collect::<Vec<_>>().join("&"))
-}
-
 pub fn fresh_seed() -> u32 {
     getrandom::u32().unwrap_or(1)
 }

@@ -1,101 +1,54 @@
-//! Tells the rest of the app which page it is on and how it is configured. Settings come from the URL
-//! and are parsed by [`player::host::url_params`]. The page type and display state are attributes of
-//! `<html>`, shared with the start script and the style sheets.
-
-use std::cell::Cell;
+//! Reads the page's data and its URL at startup, and gives access to the attributes of `<html>`. These hold the look
+//! and the display state, for the start script and the style sheets.
 
 use leptos::prelude::{document, window};
 use web_sys::UrlSearchParams;
 
-use model::lesson::LessonId;
-use player::host::url_params::{Page, PageContext, read};
+use super::{fresh_seed, session_state};
+use model::time::Time;
+use model::wire::unpack;
+use player::host::url_params::{PageContext, read, shared_run};
+use player::{PageData, Visit};
 
-pub use player::host::url_params::Settings;
-
-/// Parses the settings in the page's URL, and reports invalid values in the console.
-pub fn from_browser() -> Settings {
-    let search = window().location().search().unwrap_or_default();
-    let (mut settings, warnings) = read(&pairs(&search), &page_context());
+/// Invalid values in the URL are reported in the console.
+pub fn read_visit() -> Visit {
+    let (data, location) = (page_data().expect("the page comes from the same build"), window().location());
+    let search = location.search().unwrap_or_default();
+    // Links from the first releases have the run in the fragment.
+    let link = shared_run(&location.hash().unwrap_or_default()).or_else(|| shared_run(&search));
+    let context = PageContext {
+        lang: attribute("lang").unwrap_or_else(|| "en".to_string()),
+        page: data.page,
+        framed: is_framed(),
+        shared: link.is_some(),
+        prefers_reduced_motion: matches_media("(prefers-reduced-motion: reduce)"),
+    };
+    let (mut settings, warnings) = read(&pairs(&search), &context);
     warnings.iter().for_each(|warning| web_sys::console::info_1(&warning.into()));
     // Include the URL in the session key, so that editing the URL opens the new run rather than the
     // saved one.
-    let address = window().location().href().unwrap_or_default();
-    settings.id = settings.id.map(|id| format!("{id} {address}"));
-    settings
+    settings.id = settings.id.map(|id| format!("{id} {}", location.href().unwrap_or_default()));
+    // Without this attribute, `start.js` stops showing stills.
+    let still = attribute("data-still-us").and_then(|us| us.parse().ok()).map(Time::from_us);
+    set_attribute("data-still-us", None);
+    Visit {
+        session: session_state::read(&settings),
+        data,
+        settings,
+        link,
+        random_seed: fresh_seed(),
+        still,
+        code: None,
+    }
+}
+
+fn page_data() -> Option<PageData> {
+    let text = window().atob(&attribute(PageData::ATTRIBUTE)?).ok()?;
+    unpack(&text.chars().map(|character| character as u8).collect::<Vec<u8>>()).ok()
 }
 
 pub fn is_framed() -> bool {
     matches!(window().parent(), Ok(Some(parent)) if parent != window())
-}
-
-/// The features that differ from page to page.
-#[derive(Clone, Copy)]
-pub struct Capabilities {
-    /// Only the stage is shown, for example in a slide.
-    pub is_embedded: bool,
-    /// The page's main heading shows the live headline.
-    pub has_live_heading: bool,
-    /// The home page, embedded or not. It tells its run in episodes.
-    pub is_home: bool,
-    /// The page is for a first visit: it has a rule to change, and crashes a server that is tapped.
-    pub is_guided: bool,
-    /// Servers can be added and removed, and links and clocks can be changed.
-    pub has_all_actions: bool,
-    /// The sandbox's own page, with an episode in every view and the "Set-up" panel.
-    pub has_what_if: bool,
-    /// The rules take the place of the stage until a run is shown.
-    pub has_rulebook: bool,
-    pub has_editor: bool,
-}
-
-thread_local!(static CAPABILITIES: Cell<Capabilities> = Cell::new(Capabilities::read()));
-
-impl Capabilities {
-    fn read() -> Capabilities {
-        let is_embedded =
-            document().document_element().is_some_and(|html| html.class_list().contains("embed"));
-        let page = attribute("data-page").unwrap_or_default();
-        Capabilities {
-            is_embedded,
-            has_live_heading: ["home", "lesson", "sandbox"].contains(&page.as_str()) && !is_embedded,
-            is_home: page == "home",
-            is_guided: page == "home" && !is_embedded,
-            has_all_actions: page == "sandbox",
-            has_what_if: page == "sandbox" && !is_embedded,
-            has_rulebook: page == "rulebook",
-            has_editor: page == "write",
-        }
-    }
-}
-
-pub fn capabilities() -> Capabilities {
-    CAPABILITIES.get()
-}
-
-/// The relative path to the current language's folder, from the home page or from one of its wrong-word
-/// variants.
-pub fn language_root() -> String {
-    let folder = attribute("data-choose").map(|lang| format!("{lang}/"));
-    folder.unwrap_or_else(|| if attribute("data-word").is_some() { "../" } else { "" }.to_string())
-}
-
-/// Updates `data-page` when a run of another kind is loaded, because the style sheets lay out lessons
-/// differently.
-pub fn set_page_kind(lesson: Option<LessonId>) {
-    let page = match (attribute("data-page").as_deref(), lesson) {
-        (Some("home"), Some(_)) => "lesson",
-        (Some("sandbox"), Some(_)) => "lesson",
-        (Some("lesson"), None) => "home",
-        _ => return,
-    };
-    set_attribute("data-page", Some(page));
-    CAPABILITIES.set(Capabilities::read());
-}
-
-/// On the rulebook page, switches between the stage and the rules.
-pub fn show_run(shown: bool) {
-    set_attribute("data-view", shown.then_some("run"));
-    window().scroll_to_with_x_and_y(0.0, 0.0);
 }
 
 /// Evaluates a media query.
@@ -116,27 +69,6 @@ pub fn set_attribute(name: &str, value: Option<&str>) {
 /// An attribute of `<html>`, set by the static page or the start script.
 pub fn attribute(name: &str) -> Option<String> {
     document().document_element()?.get_attribute(name)
-}
-
-fn page_context() -> PageContext {
-    PageContext {
-        lang: attribute("lang").unwrap_or_else(|| "en".to_string()),
-        page: page(),
-        framed: is_framed(),
-        shared: super::shared_run().is_some(),
-        prefers_reduced_motion: matches_media("(prefers-reduced-motion: reduce)"),
-    }
-}
-
-fn page() -> Page {
-    let lesson = attribute("data-lesson").and_then(|name| name.parse().ok());
-    match (lesson, attribute("data-page").as_deref()) {
-        (Some(lesson), _) => Page::Lesson(lesson),
-        (None, Some("sandbox")) => Page::Sandbox,
-        (None, Some("rulebook")) => Page::Rulebook,
-        (None, Some("write")) => Page::Write,
-        (None, _) => Page::Home,
-    }
 }
 
 fn pairs(search: &str) -> Vec<(String, String)> {

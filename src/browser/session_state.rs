@@ -3,17 +3,10 @@
 //! the tab. It is restored at startup.
 
 use leptos::prelude::*;
-use serde::{Deserialize, Serialize};
 use web_sys::Storage;
 
-use super::page_config::Settings;
-
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct SessionState {
-    /// The run and its current time, in saved-file format.
-    pub run: String,
-    pub speed: Option<f64>,
-}
+use player::Session;
+use player::host::url_params::Settings;
 
 /// The storage key of this iframe, or `None` if it has no `id`.
 fn storage_key(settings: &Settings) -> Option<String> {
@@ -25,13 +18,13 @@ fn storage() -> Option<Storage> {
     window().session_storage().ok().flatten()
 }
 
-pub fn read(settings: &Settings) -> Option<SessionState> {
+pub fn read(settings: &Settings) -> Option<Session> {
     let text = storage()?.get_item(&storage_key(settings)?).ok()??;
     let value = js_sys::JSON::parse(&text).ok()?;
     serde_wasm_bindgen::from_value(value).ok()
 }
 
-pub fn write(settings: &Settings, state: &SessionState) {
+pub fn write(settings: &Settings, state: &Session) {
     let (Some(storage_key), Some(storage)) = (storage_key(settings), storage()) else { return };
     let value = serde_wasm_bindgen::to_value(state).ok();
     let text = value.and_then(|value| js_sys::JSON::stringify(&value).ok());

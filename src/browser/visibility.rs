@@ -9,8 +9,9 @@ use leptos::prelude::*;
 use wasm_bindgen::prelude::*;
 use web_sys::{IntersectionObserver, IntersectionObserverEntry, IntersectionObserverInit};
 
-use crate::playback::Player;
-use crate::slides::clicker::{is_silent_deck, take_clicker};
+use crate::slides::clicker::take_clicker;
+use crate::store::Store;
+use player::Input;
 
 /// The page counts as visible if this fraction of its width and height is on screen. If the page is
 /// taller than the window, the window's height is used instead.
@@ -21,14 +22,14 @@ const MIN_VISIBLE_FRACTION: f64 = 0.1;
 const THRESHOLDS: [f64; 8] = [0.0, 0.005, 0.01, 0.02, 0.04, 0.06, 0.08, 0.1];
 
 /// Reports the page's visibility to the player, now and after every change.
-pub fn watch(player: Rc<Player>) {
+pub fn watch(store: Store) {
     let on_screen = Rc::new(Cell::new(true));
     let report = {
-        let (player, on_screen) = (Rc::clone(&player), Rc::clone(&on_screen));
-        Rc::new(move || player.set_visible(on_screen.get() && !document().hidden()))
+        let on_screen = Rc::clone(&on_screen);
+        Rc::new(move || store.input(Input::Visible(on_screen.get() && !document().hidden())))
     };
     report();
-    watch_screen(player, on_screen, Rc::clone(&report));
+    watch_screen(store, on_screen, Rc::clone(&report));
     let changed = Closure::<dyn FnMut()>::new(move || report());
     let added =
         document().add_event_listener_with_callback("visibilitychange", changed.as_ref().unchecked_ref());
@@ -36,13 +37,12 @@ pub fn watch(player: Rc<Player>) {
     changed.forget();
 }
 
-fn watch_screen(player: Rc<Player>, on_screen: Rc<Cell<bool>>, report: Rc<impl Fn() + 'static>) {
+fn watch_screen(store: Store, on_screen: Rc<Cell<bool>>, report: Rc<impl Fn() + 'static>) {
     let on_intersection = Closure::<dyn FnMut(js_sys::Array)>::new(move |entries: js_sys::Array| {
         let Some(newest) = entries.iter().last() else { return };
         on_screen.set(is_on_screen(&newest.unchecked_into()));
-        let store = player.store();
         let is_slide = store.settings.with_value(|settings| settings.slides) == Some(true);
-        if on_screen.get() && is_slide && (is_silent_deck(store) || is_painted()) {
+        if on_screen.get() && is_slide && (store.settings.read_value().is_in_silent_deck() || is_painted()) {
             take_clicker(store);
         }
         report();

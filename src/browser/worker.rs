@@ -10,72 +10,42 @@ use js_sys::Uint8Array;
 use wasm_bindgen::prelude::*;
 use web_sys::{MessageEvent, MessagePort};
 
-use super::page_config::set_attribute;
 use super::start_script;
-use model::wire::{Abilities, FromWorker, ToWorker, pack, unpack};
+use model::wire::{FromWorker, ToWorker, pack, unpack};
 
-type OnResponse = Box<dyn FnOnce(FromWorker)>;
+pub type OnReply = Box<dyn FnOnce(FromWorker)>;
 
-/// Requests may be sent before the worker's `Hello`: the port queues them.
 pub struct WorkerClient {
     port: MessagePort,
-    pending: RefCell<VecDeque<OnResponse>>,
-    engine: Cell<u32>,
-    abilities: Cell<Abilities>,
-    /// Whether the worker's `Hello` has arrived.
-    is_ready: Cell<bool>,
+    on_hello: Cell<Option<OnReply>>,
+    pending: RefCell<VecDeque<OnReply>>,
 }
 
 impl WorkerClient {
-    pub fn open(port: MessagePort) -> Rc<WorkerClient> {
+    /// The worker's first message is its `Hello`. Requests may be sent before that, because the port queues them.
+    pub fn open(port: MessagePort, on_hello: impl FnOnce(FromWorker) + 'static) -> Rc<WorkerClient> {
         let client = Rc::new(WorkerClient {
             port,
+            on_hello: Cell::new(Some(Box::new(on_hello))),
             pending: RefCell::default(),
-            engine: Cell::default(),
-            abilities: Cell::default(),
-            is_ready: Cell::default(),
         });
-        let listening = Rc::clone(&client);
-        let on_message = Closure::<dyn FnMut(MessageEvent)>::new(move |event: MessageEvent| {
-            listening.on_message(&event.data())
-        });
-        client.port.set_onmessage(Some(on_message.as_ref().unchecked_ref()));
-        on_message.forget();
+        client.listen();
         client
     }
 
-    pub fn send(&self, request: &ToWorker, on_response: impl FnOnce(FromWorker) + 'static) {
-        self.pending.borrow_mut().push_back(Box::new(on_response));
+    fn listen(self: &Rc<Self>) {
+        let client = Rc::clone(self);
+        let on_message = Closure::<dyn FnMut(MessageEvent)>::new(move |event: MessageEvent| {
+            client.on_message(&event.data())
+        });
+        self.port.set_onmessage(Some(on_message.as_ref().unchecked_ref()));
+        on_message.forget();
+    }
+
+    pub fn send(&self, request: &ToWorker, on_reply: impl FnOnce(FromWorker) + 'static) {
+        self.pending.borrow_mut().push_back(Box::new(on_reply));
         let bytes = Uint8Array::from(pack(request).as_slice());
         self.port.post_message(&bytes).expect("bytes can be posted");
-    }
-
-    /// Whether every request has been answered.
-    pub fn is_idle(&self) -> bool {
-        self.pending.borrow().is_empty()
-    }
-
-    /// The version of the simulation; 0 before the worker's `Hello`.
-    pub fn engine(&self) -> u32 {
-        self.engine.get()
-    }
-
-    /// The actions that the run allows; none before the worker's `Hello`.
-    pub fn abilities(&self) -> Abilities {
-        self.abilities.get()
-    }
-
-    pub fn is_ready(&self) -> bool {
-        self.is_ready.get()
-    }
-
-    /// Applies a `Hello`. The page also calls this with a precomputed one while the worker is still
-    /// loading.
-    pub fn apply_hello(&self, hello: &FromWorker) {
-        if let FromWorker::Hello { engine, can: abilities } = hello {
-            self.engine.set(*engine);
-            self.abilities.set(*abilities);
-        }
     }
 
     fn on_message(&self, data: &JsValue) {
@@ -87,19 +57,12 @@ impl WorkerClient {
         }
         // Page and worker come from the same build, so an unreadable answer is a bug.
         let bytes = data.dyn_ref::<Uint8Array>().unwrap_or_else(|| panic!("not an answer"));
-        match unpack(&bytes.to_vec()).unwrap_or_else(|error| panic!("not an answer: {error}")) {
-            hello @ FromWorker::Hello { .. } => {
-                self.is_ready.set(true);
-                set_attribute("data-waits", None);
-                self.apply_hello(&hello);
-            }
-            answer => self.on_worker_response(answer),
-        }
-    }
-
-    fn on_worker_response(&self, answer: FromWorker) {
-        let on_response = self.pending.borrow_mut().pop_front().expect("the worker only answers");
-        on_response(answer);
+        let reply = unpack(&bytes.to_vec()).unwrap_or_else(|error| panic!("not an answer: {error}"));
+        let on_reply = match reply {
+            FromWorker::Hello { .. } => self.on_hello.take(),
+            _ => self.pending.borrow_mut().pop_front(),
+        };
+        on_reply.expect("the worker only answers")(reply);
     }
 }
 

@@ -7,6 +7,7 @@ use crate::store::Store;
 use crate::widgets::frame_memo;
 use model::ids::ClientId;
 use model::shop::Item;
+use player::Action;
 use player::host::url_params::{SPEEDS, speed};
 use scene::text::labels;
 
@@ -87,7 +88,6 @@ pub fn Speed(store: Store) -> impl IntoView {
         store.speed.get().map_or_else(|| AUTO_SPEED.to_string(), |speed| speed.to_string())
     });
     // `AUTO_SPEED` is not a number, so it parses as `None`.
-    let choose =
-        Callback::new(move |text: String| store.dispatch(crate::store::UiAction::SetSpeed(speed(&text))));
+    let choose = Callback::new(move |text: String| store.dispatch(Action::SetSpeed(speed(&text))));
     view! { <Choice store key="choice.speed" options value choose/> }
 }

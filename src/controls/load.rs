@@ -4,10 +4,11 @@
 use leptos::prelude::*;
 
 use super::dropdowns::Choice;
-use crate::store::{Store, UiAction};
+use crate::store::Store;
 use crate::widgets::{BigButton, frame_memo};
 use model::command::Command;
 use model::words::plain;
+use player::Action;
 use scene::panels::load_chart::{BURST, LIMITS, STEPS_MAX, limit_of, step_of, users_at};
 use scene::text::labels;
 
@@ -26,7 +27,7 @@ pub fn LoadControls(store: Store) -> impl IntoView {
                 id="button-load-burst".to_string()
                 icon="burst"
                 name=store.text("button.load-burst")
-                press=Callback::new(move |()| store.dispatch(UiAction::Command(Command::Burst { count: BURST })))
+                press=Callback::new(move |()| store.dispatch(Action::Command(Command::Burst { count: BURST })))
             />
         </div>
     }
@@ -43,7 +44,7 @@ fn Users(store: Store) -> impl IntoView {
     };
     let choose = move |step: String| {
         if let Ok(step) = step.parse() {
-            store.dispatch(UiAction::Command(Command::Users { count: users_at(step) }));
+            store.dispatch(Action::Command(Command::Users { count: users_at(step) }));
         }
     };
     view! {
@@ -69,7 +70,7 @@ fn WebServers(store: Store) -> impl IntoView {
     let value = Signal::derive(move || count.get().unwrap_or(0).to_string());
     let choose = Callback::new(move |number: String| {
         if let Ok(count) = number.parse() {
-            store.dispatch(UiAction::Command(Command::WebServers { count }));
+            store.dispatch(Action::Command(Command::WebServers { count }));
         }
     });
     view! { <Choice store key="choice.web-servers" options value choose/> }
@@ -88,7 +89,7 @@ fn QueueLimit(store: Store) -> impl IntoView {
     let value = Signal::derive(move || limit.get().unwrap_or(0).to_string());
     let choose = Callback::new(move |number: String| {
         if let Ok(value) = number.parse() {
-            store.dispatch(UiAction::Command(Command::Option { name: "queue-limit".to_string(), value }));
+            store.dispatch(Action::Command(Command::Option { name: "queue-limit".to_string(), value }));
         }
     });
     view! { <Choice store key="choice.queue-limit" options value choose/> }

@@ -5,11 +5,12 @@ use leptos::prelude::*;
 
 use super::AddServer;
 use super::dropdowns::Choice;
+use crate::store::Store;
 use crate::store::types::ShareTab;
-use crate::store::{Store, UiAction};
 use crate::widgets::frame_memo;
 use model::ids::SERVERS_MAX;
 use model::words::plain;
+use player::Action;
 use scene::rulebook::note::PAPER;
 use scene::text::labels::args;
 
@@ -23,7 +24,7 @@ pub fn Setup(store: Store) -> impl IntoView {
     let options: Vec<_> = (1..=SERVERS_MAX).map(option).collect();
     let choose = Callback::new(move |count: String| {
         if let Ok(servers) = count.parse() {
-            store.dispatch(UiAction::SetUp { servers, is_paper: None });
+            store.dispatch(Action::SetUp { servers, is_paper: None });
         }
     });
     view! {
@@ -34,7 +35,7 @@ pub fn Setup(store: Store) -> impl IntoView {
                 <input
                     type="checkbox"
                     prop:checked=is_paper
-                    on:change:target=move |event| store.dispatch(UiAction::SetUp { servers: servers(), is_paper: Some(event.target().checked()) })
+                    on:change:target=move |event| store.dispatch(Action::SetUp { servers: servers(), is_paper: Some(event.target().checked()) })
                 />
                 <span>{store.text("variant.paper")}</span>
             </label>
@@ -45,7 +46,7 @@ pub fn Setup(store: Store) -> impl IntoView {
 #[component]
 pub fn MakeSlide(store: Store) -> impl IntoView {
     view! {
-        <button type="button" class="big make-slide" aria-haspopup="dialog" on:click=move |_| store.dispatch(UiAction::Share(ShareTab::Slide))>
+        <button type="button" class="big make-slide" aria-haspopup="dialog" on:click=move |_| crate::share::open_dialog(store, ShareTab::Slide)>
             {store.text("make-slide.name")}
         </button>
     }

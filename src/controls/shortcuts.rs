@@ -8,13 +8,12 @@ use leptos::web_sys::{Element, KeyboardEvent};
 use wasm_bindgen::JsCast;
 
 use super::buttons;
-use crate::browser::page_config::capabilities;
 use crate::browser::toggle_full_screen;
-use crate::playback::step_slide;
-use crate::store::{Store, UiAction};
+use crate::store::Store;
 use crate::widgets::focus::focus_server;
 use model::frame::Frame;
 use model::time::Time;
+use player::Action;
 use player::host::url_params::SPEEDS;
 use scene::cluster::focus_target;
 use scene::playback::keys::normalize_key;
@@ -42,7 +41,7 @@ pub fn on_key(store: Store, event: &KeyboardEvent) {
 /// window. An embedded page leaves such keys to its host, and the keys that jump through the page keep doing
 /// so.
 pub fn listen_without_focus(store: Store, stage: NodeRef<Div>) {
-    if capabilities().is_embedded || step_slide::presses(store).is_some() {
+    if store.is_embedded() || store.presses().is_some() {
         return;
     }
     let listener = window_event_listener(leptos::ev::keydown, move |event| {
@@ -76,39 +75,39 @@ pub fn is_needed_by_target(event: &KeyboardEvent) -> bool {
 
 type Shortcut = Option<Box<dyn Fn()>>;
 
-fn dispatching(store: Store, action: UiAction) -> Shortcut {
+fn dispatching(store: Store, action: Action) -> Shortcut {
     Some(Box::new(move || store.dispatch(action.clone())))
 }
 
 fn command_shortcut(store: Store, key: &str, shift: bool) -> Shortcut {
     match (key, shift) {
-        ("z", false) => dispatching(store, UiAction::Undo),
-        ("z" | "Z", true) => dispatching(store, UiAction::Redo),
+        ("z", false) => dispatching(store, Action::Undo),
+        ("z" | "Z", true) => dispatching(store, Action::Redo),
         _ => None,
     }
 }
 
 fn shift_shortcut(store: Store, key: &str) -> Shortcut {
     match key {
-        "ArrowRight" => dispatching(store, UiAction::NextKeyEvent),
-        "ArrowLeft" => dispatching(store, UiAction::PreviousKeyEvent),
+        "ArrowRight" => dispatching(store, Action::NextKeyEvent),
+        "ArrowLeft" => dispatching(store, Action::PreviousKeyEvent),
         _ => None,
     }
 }
 
 fn plain_shortcut(store: Store, key: &str) -> Shortcut {
-    let action = move |action: UiAction| dispatching(store, action);
+    let action = move |action: Action| dispatching(store, action);
     match key {
         " " => action(play_pause_action(store)),
-        "ArrowRight" | "ArrowLeft" if step_slide::presses(store).is_some() => None,
-        "ArrowRight" => action(UiAction::Step),
-        "ArrowLeft" => action(UiAction::Back),
-        "PageDown" if takes_page_keys(store) => action(UiAction::Step),
-        "PageUp" if takes_page_keys(store) => action(UiAction::Back),
-        "Home" => action(UiAction::Seek(Time::ZERO)),
+        "ArrowRight" | "ArrowLeft" if store.presses().is_some() => None,
+        "ArrowRight" => action(Action::Step),
+        "ArrowLeft" => action(Action::Back),
+        "PageDown" if takes_page_keys(store) => action(Action::Step),
+        "PageUp" if takes_page_keys(store) => action(Action::Back),
+        "Home" => action(Action::Seek(Time::ZERO)),
         "End" => Some(Box::new(move || go_to_end(store))),
-        "+" | "=" => action(UiAction::SetSpeed(Some(next_speed(store.speed.get_untracked(), true)))),
-        "-" => action(UiAction::SetSpeed(Some(next_speed(store.speed.get_untracked(), false)))),
+        "+" | "=" => action(Action::SetSpeed(Some(next_speed(store.speed.get_untracked(), true)))),
+        "-" => action(Action::SetSpeed(Some(next_speed(store.speed.get_untracked(), false)))),
         letter if letter.len() == 1 && letter.chars().all(|c| c.is_ascii_alphabetic()) => {
             store.letter_shortcuts.get_untracked().then(|| letter_shortcut(store, letter)).flatten()
         }
@@ -125,13 +124,13 @@ fn plain_shortcut(store: Store, key: &str) -> Shortcut {
 
 /// Whether PageDown and PageUp are shortcuts for stepping. On a slide they belong to the presenter's clicker.
 fn takes_page_keys(store: Store) -> bool {
-    !step_slide::is_any_slide(store) && untrack(|| store.shows_raft())
+    !store.is_any_slide() && untrack(|| store.shows_raft())
 }
 
 /// Seeks to the furthest time that has been simulated.
 pub fn go_to_end(store: Store) {
     if let Some(end) = store.frame.with_untracked(|frame| frame.as_ref().map(|frame| frame.end)) {
-        store.dispatch(UiAction::Seek(end));
+        store.dispatch(Action::Seek(end));
     }
 }
 
@@ -152,8 +151,8 @@ fn has_cluster(store: Store) -> bool {
     store.frame.with_untracked(|frame| frame.as_ref().is_none_or(Frame::has_cluster))
 }
 
-pub fn play_pause_action(store: Store) -> UiAction {
-    if store.playing.get_untracked() { UiAction::Pause } else { UiAction::Play }
+pub fn play_pause_action(store: Store) -> Action {
+    if store.playing.get_untracked() { Action::Pause } else { Action::Play }
 }
 
 /// The next faster or slower preset speed, or the current speed if there is none. Automatic speed counts

@@ -3,11 +3,12 @@
 use leptos::html::Dialog;
 use leptos::prelude::*;
 
-use crate::store::{Store, UiAction};
+use crate::store::Store;
 use crate::widgets::{BigButton, frame_memo};
 use model::command::Command;
 use model::ids::ServerId;
 use model::words::plain;
+use player::Action;
 use scene::cluster::partition;
 use scene::text::labels::args;
 
@@ -27,7 +28,7 @@ pub fn SplitNetwork(store: Store) -> impl IntoView {
     };
     let close = move || dialog.get().into_iter().for_each(|dialog| dialog.close());
     let apply = move |command| {
-        store.dispatch(UiAction::Command(command));
+        store.dispatch(Action::Command(command));
         close();
     };
     // There is always an empty group to move a server to, unless each server has its own.
@@ -40,7 +41,7 @@ pub fn SplitNetwork(store: Store) -> impl IntoView {
         apply(Command::Partition { groups, customers: None });
     };
     let is_split = frame_memo(store, |frame| partition::groups(frame).len() > 1);
-    let heal = move |()| store.dispatch(UiAction::Command(Command::HealAll));
+    let heal = move |()| store.dispatch(Action::Command(Command::HealAll));
     let row = move |group: usize| view! { <Group store members group/> };
     view! {
         <button type="button" class="big" aria-haspopup="dialog" on:click=open>{store.text("setup.split")}</button>

@@ -6,33 +6,15 @@ use wasm_bindgen_futures::spawn_local;
 
 use crate::browser::fresh_saboteur_seed;
 use crate::browser::history::go_back;
-use crate::browser::page_config::{attribute, language_root};
+use crate::browser::page_config::attribute;
 use crate::browser::site;
 use crate::share::share_or_copy;
+use crate::store::Store;
 use crate::store::hunt::HuntState;
-use crate::store::types::ChangedWord;
-use crate::store::{Store, UiAction};
 use crate::widgets::{BigButton, Icon};
 use model::wire::HuntStatus;
+use player::{Action, ChangedWord};
 use scene::rulebook::home_rule::{self, WRONG_CHOICES, WrongChoice};
-
-impl ChangedWord {
-    /// The wrong word preset by a shared page, such as `/one-of-five/`.
-    pub fn from_page() -> Option<ChangedWord> {
-        let id = attribute("data-word")?;
-        let word = WRONG_CHOICES.iter().find(|word| word.id == id)?;
-        Some(ChangedWord { word, is_from_link: true })
-    }
-
-    /// The text key of the headline, which depends on whether a promise has been broken yet.
-    pub fn key(&self, has_violation: bool) -> String {
-        match (self.is_from_link, has_violation) {
-            (true, _) => format!("{}.friend", self.word.id),
-            (false, true) => format!("{}.you", self.word.id),
-            (false, false) => "home.changed".to_string(),
-        }
-    }
-}
 
 /// The next word in the cycle. `None` stands for the correct word.
 fn next_word(word: Option<ChangedWord>) -> Option<&'static WrongChoice> {
@@ -45,7 +27,7 @@ pub fn EditableRule(store: Store) -> impl IntoView {
     let hunt_state = store.hunt_client.with_value(|client| client.state);
     Effect::new(move |_| {
         if let HuntState::Ended(HuntStatus { counterexample: Some(counterexample), .. }) = hunt_state.get() {
-            store.dispatch(UiAction::PlayCounterexample(counterexample));
+            store.dispatch(Action::PlayCounterexample(counterexample));
         }
     });
     window_event_listener_untyped("popstate", move |_| {
@@ -54,7 +36,7 @@ pub fn EditableRule(store: Store) -> impl IntoView {
         if store.counterexample.with_untracked(Option::is_some)
             && matches!(window().location().hash().unwrap_or_default().as_str(), "" | "#button-crash-leader")
         {
-            store.dispatch(UiAction::ChangeWord(None));
+            store.dispatch(Action::ChangeWord(None));
         }
     });
     // In the story, the rule follows a crash and a retry, and does not interrupt their episodes. The URL may have
@@ -79,7 +61,7 @@ fn Sentence(store: Store) -> impl IntoView {
     // Keep a Korean particle on the same line as the word that it follows.
     let (ending, after) = after.split_at(after.find(' ').unwrap_or(after.len()));
     let [before, ending, after] = [before, ending, after].map(str::to_string);
-    let press = move |_| store.dispatch(UiAction::ChangeWord(next_word(store.changed_word.get_untracked())));
+    let press = move |_| store.dispatch(Action::ChangeWord(next_word(store.changed_word.get_untracked())));
     let word = move || word_text(store, store.changed_word.get());
     view! {
         <div class="rule">
@@ -110,8 +92,8 @@ fn word_text(store: Store, word: Option<ChangedWord>) -> String {
 pub fn ComparisonWord(store: Store, is_wrong: bool) -> impl IntoView {
     let word = Signal::derive(move || store.changed_word.get().filter(|_| is_wrong));
     let press = move |_| match next_word(store.changed_word.get_untracked()).filter(|_| is_wrong) {
-        Some(next_word) => store.dispatch(UiAction::ChangeWord(Some(next_word))),
-        None => go_back(|| store.dispatch(UiAction::ChangeWord(None))),
+        Some(next_word) => store.dispatch(Action::ChangeWord(Some(next_word))),
+        None => go_back(|| store.dispatch(Action::ChangeWord(None))),
     };
     view! {
         <button
@@ -134,7 +116,9 @@ pub fn ShareButtons(store: Store) -> impl IntoView {
             spawn_local(share_or_copy(store, text, link, None));
         }
     });
-    let rulebook = format!("{}rulebook/", language_root());
+    // The root page is above the language's folder, and the page of a wrong word is below it.
+    let up = if store.player.read_value().visit().data.wrong_word.is_some() { "../" } else { "" };
+    let rulebook = attribute("data-choose").map_or_else(|| up.to_string(), |lang| lang + "/") + "rulebook/";
     let case = format!("{rulebook}?saboteur={}", fresh_saboteur_seed());
     view! {
         <BigButton id="tell-friend".to_string() icon="share" name=store.text("home.tell") press/>

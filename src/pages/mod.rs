@@ -2,7 +2,11 @@
 
 pub mod editor;
 pub mod home_rule;
+mod language_switch;
 pub mod lesson;
+mod mounting;
 pub mod recording;
 pub mod rulebook;
 pub mod sandbox;
+
+pub use mounting::mount_page;

@@ -11,13 +11,14 @@ use crate::stage::lane_diagram::Timeline;
 use crate::stage::playback::Playback;
 use crate::stage::view_switch::{ViewSwitch, mark_raft_view};
 use crate::stage::{Picture, layout, ratio, scene_of};
-use crate::store::{Store, UiAction};
+use crate::store::Store;
 use crate::widgets::aspect_ratio;
 use crate::widgets::frame_memo;
 use model::frame::recording::{Finding, LeaderChange, LocalizedText, Recorded as Facts};
 use model::frame::{Promise, Verdict};
 use model::words::plain;
 use player::host::url_params::StageView;
+use player::{Action, Source};
 use scene::text::labels::args;
 
 #[component]
@@ -132,7 +133,7 @@ fn LeaderChanges(store: Store) -> impl IntoView {
     let changes =
         Memo::new(move |_| facts.with(|facts| facts.as_ref().map(|facts| facts.leader_changes.clone())));
     let change = move |change: LeaderChange| {
-        let seek = move |_| store.dispatch(UiAction::Seek(change.at));
+        let seek = move |_| store.dispatch(Action::Seek(change.at));
         let sentences = std::iter::once(&change.message).chain(&change.outage);
         let text = sentences.map(|text| localize(store, text)).collect::<Vec<_>>().join(" ");
         view! { <li><button type="button" on:click=seek>{text}</button></li> }
@@ -161,7 +162,7 @@ fn RunPicker(store: Store) -> impl IntoView {
     move || {
         let runs = runs.get().filter(|runs| runs.len() > 1)?;
         let choose = move |run: String| {
-            run.parse().into_iter().for_each(|run| store.dispatch(UiAction::ShowRecordedRun(run)))
+            run.parse().into_iter().for_each(|run| store.dispatch(Action::Open(Source::Recorded(run))))
         };
         Some(view! {
             <select
@@ -205,7 +206,7 @@ fn Verdicts(store: Store) -> impl IntoView {
         match promise.broken_at {
         Some(at) => view! {
             <li class=move || if is_contradiction() { "unclear" } else { "broken" }>
-                <button type="button" on:click=move |_| store.dispatch(UiAction::Seek(at))>{name(&promise)}</button>
+                <button type="button" on:click=move |_| store.dispatch(Action::Seek(at))>{name(&promise)}</button>
             </li>
         }
         .into_any(),

@@ -7,11 +7,12 @@ use leptos::web_sys::{Element, KeyboardEvent};
 use wasm_bindgen::JsCast;
 
 use crate::controls::Setup;
-use crate::store::{Store, UiAction};
+use crate::store::Store;
 use crate::widgets::focus::focus;
 use crate::widgets::{Icon, frame_memo};
 use model::frame::Frame;
 use model::words::{Words, plain};
+use player::Action;
 use scene::sandbox::conditions::{Choice, Conditions, Segment, Word};
 use scene::sandbox::latency::{self, Bar, Latency};
 use scene::text::labels::args;
@@ -206,8 +207,8 @@ fn Choices(store: Store, word: Word) -> impl IntoView {
         };
         store.condition_targets.update(|before| *before = chosen_servers.or(std::mem::take(before)));
         store.shows_latency.update(|shows| *shows |= !commands.is_empty());
-        store.dispatch(UiAction::Commands(commands));
-        store.dispatch(UiAction::Play);
+        store.dispatch(Action::Commands(commands));
+        store.dispatch(Action::Play);
     };
     let of =
         move |nth: usize| move || choices.with(|choices| choices.get(nth).map(|choice| choice.label.clone()));

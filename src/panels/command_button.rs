@@ -2,7 +2,8 @@
 
 use leptos::prelude::*;
 
-use crate::store::{Store, UiAction};
+use crate::store::Store;
+use player::Action;
 use scene::panels::server_menu::MenuAction;
 
 /// A button for an action. An unavailable action stays focusable, and explains why it is unavailable
@@ -18,8 +19,8 @@ pub fn CommandButton(
     let reason = disabled_reason.map(|key| store.text(&key));
     let why = reason.clone();
     let press = move |_| match &why {
-        None => store.dispatch(UiAction::Command(command.clone())),
-        Some(why) => store.notice.set(Some(why.clone())),
+        None => store.dispatch(Action::Command(command.clone())),
+        Some(why) => store.notify(why.clone()),
     };
     view! {
         <button type="button" aria-disabled=reason.is_some().then_some("true") title=reason on:click=press>

@@ -4,10 +4,11 @@
 
 use leptos::prelude::*;
 
-use crate::store::{Store, UiAction};
+use crate::store::Store;
 use crate::widgets::frame_memo;
 use model::ids::ServerId;
 use model::words::plain;
+use player::Action;
 use scene::graphics::shape;
 use scene::panels::disk::{DiskView, Row, actions, disk_view};
 use scene::panels::inspector::InspectTarget;
@@ -33,7 +34,7 @@ pub fn request_selected_disk(store: Store) {
         let server_ids = server_ids.get().unwrap_or_default();
         let wanted = wanted.get().filter(|id| server_ids.contains(id));
         if sent.get().flatten() != wanted {
-            store.dispatch(UiAction::ShowDisk(wanted));
+            store.dispatch(Action::ShowDisk(wanted));
         }
     });
 }

@@ -5,10 +5,11 @@ use leptos::prelude::*;
 use leptos::web_sys::{Element, KeyboardEvent};
 use wasm_bindgen::JsCast;
 
-use crate::store::{Store, UiAction};
+use crate::store::Store;
 use crate::widgets::focus::focus;
 use crate::widgets::frame_memo;
 use model::frame::{Frame, Line};
+use player::Action;
 use scene::text::labels;
 
 /// The list shows only the newest lines.
@@ -75,7 +76,7 @@ fn Event(store: Store, line: Line) -> impl IntoView {
     let text = store.fill(&line.text, &line.args);
     view! {
         <li class=class>
-            <button type="button" tabindex="-1" on:click=move |_| store.dispatch(UiAction::GoToEvent(line.event_number))>
+            <button type="button" tabindex="-1" on:click=move |_| store.dispatch(Action::GoToEvent(line.event_number))>
                 <time>{time}</time>
                 " "
                 <span>{text}</span>

@@ -5,11 +5,12 @@
 use leptos::prelude::*;
 use leptos::web_sys::{KeyboardEvent, ScrollIntoViewOptions, ScrollLogicalPosition};
 
-use crate::store::{Store, UiAction};
+use crate::store::Store;
 use crate::widgets::Icon;
 use crate::widgets::focus::{focus_server, focus_without_scroll};
 use model::frame::{Frame, Line};
 use model::ids::ServerId;
+use player::Action;
 use scene::panels::inspector::{InspectTarget, Inspection, inspect};
 use scene::panels::server_menu::MenuAction;
 use scene::text::labels;
@@ -186,7 +187,7 @@ fn RecentEvent(store: Store, line: Line) -> impl IntoView {
     let text = store.fill(&line.text, &line.args);
     view! {
         <li>
-            <button type="button" on:click=move |_| store.dispatch(UiAction::GoToEvent(line.event_number))>
+            <button type="button" on:click=move |_| store.dispatch(Action::GoToEvent(line.event_number))>
                 <time>{time}</time>" "<span>{text}</span>
             </button>
         </li>

@@ -10,10 +10,11 @@ use leptos::prelude::*;
 use leptos::web_sys::KeyboardEvent;
 
 use super::commit_rule::CommitRule;
-use crate::store::{Store, UiAction};
+use crate::store::Store;
 use crate::widgets::frame_memo;
 use model::frame::{Entry, Frame, LOG_COLUMNS, Progress, Server};
 use model::ids::ServerId;
+use player::Action;
 use scene::cluster::{leader, paint};
 use scene::graphics::icons;
 use scene::panels::inspector::InspectTarget;
@@ -91,7 +92,7 @@ fn Pager(
     // Paging forward to the newest entries makes the window follow them again.
     let go = move |to: Option<u64>| {
         if to.is_some() {
-            store.dispatch(UiAction::ScrollLogs(to.filter(|to| *to < newest.get_untracked())));
+            store.dispatch(Action::ScrollLogs(to.filter(|to| *to < newest.get_untracked())));
         }
     };
     view! {
@@ -146,7 +147,7 @@ fn follow_selection(store: Store, first: Signal<u64>) {
             _ if index >= newest => None,
             _ => Some(index.saturating_sub(COLUMNS / 2).clamp(1, newest)),
         };
-        store.dispatch(UiAction::ScrollLogs(to));
+        store.dispatch(Action::ScrollLogs(to));
     });
 }
 

@@ -4,12 +4,13 @@
 
 use leptos::prelude::*;
 
-use crate::store::{Store, UiAction};
+use crate::store::Store;
 use crate::widgets::frame_memo;
 use crate::widgets::shapes::ShapeGroup;
 use model::command::Command;
 use model::frame::Host;
 use model::ids::ServerId;
+use player::Action;
 use scene::graphics::chart;
 use scene::panels::load_chart;
 use scene::story_view::machines;
@@ -87,7 +88,7 @@ fn MachineRow(
     let press = move |_| {
         let command =
             if up.get_untracked() { Command::Crash { server: id } } else { Command::Restart { server: id } };
-        store.dispatch(UiAction::Command(command));
+        store.dispatch(Action::Command(command));
     };
     let cells =
         COLUMNS.map(|(_, select)| view! { <td prop:textContent=Memo::new(move |_| of(select))></td> });

@@ -17,7 +17,6 @@ pub mod servers;
 
 use leptos::prelude::*;
 
-use crate::browser::page_config::capabilities;
 use crate::store::Store;
 use crate::store::types::Panel;
 use crate::widgets::frame_memo;
@@ -28,6 +27,7 @@ use logs::Logs;
 use machine_load::Machines;
 use model::frame::Frame;
 use model::lesson::{LessonFocus, LessonId};
+use player::host::url_params::Page;
 use promises::Promises;
 use reply_cache::ReplyCache;
 use request_timeline::RequestTimeline;
@@ -104,7 +104,7 @@ pub fn Panels(store: Store) -> impl IntoView {
     view! {
         <div class="inside">
             <h2>{store.text("table.inside")}</h2>
-            {capabilities().is_guided.then(|| view! { <p class="quiet">{store.text("home.real")}</p> })}
+            {store.is_full(Page::Home).then(|| view! { <p class="quiet">{store.text("home.real")}</p> })}
             <div class="tabs" role="group" aria-label=store.text("table.inside")>
                 <For each=move || all.get() key=|panel| *panel as u8 children=tab/>
             </div>

@@ -12,7 +12,7 @@ use crate::browser::site::{self, Embedding};
 use crate::store::Store;
 use crate::store::types::SharedRun;
 use player::host::embed_code::{EmbedCode, EmbedTarget, SIZE, SIZE_BELOW_HEADING};
-use player::host::url_params::{StageView, Theme};
+use player::host::url_params::{Page, StageView, Theme};
 
 const SIZES: [(u32, u32); 4] = [SIZE, SIZE_BELOW_HEADING, (480, 270), (1280, 720)];
 
@@ -34,7 +34,7 @@ pub fn Embed(store: Store, shared: SharedRun) -> impl IntoView {
     let embed_code = move || {
         let share = share.get_value().filter(|_| at_moment.get());
         EmbedCode {
-            parameters: [if share.is_some() { Vec::new() } else { kept_parameters() }, view.get_value()]
+            parameters: [if share.is_some() { Vec::new() } else { kept_parameters(store) }, view.get_value()]
                 .concat(),
             share,
             theme: Some(theme.get()).filter(|theme| *theme != Theme::Auto).map(Theme::name),
@@ -118,12 +118,12 @@ pub fn Embed(store: Store, shared: SharedRun) -> impl IntoView {
     }
 }
 
-fn kept_parameters() -> Vec<(String, String)> {
+fn kept_parameters(store: Store) -> Vec<(String, String)> {
     let search = window().location().search().unwrap_or_default();
     let pairs = search.trim_start_matches('?').split('&').filter_map(|pair| pair.split_once('='));
     let embed_code = pairs.filter(|(name, _)| KEPT_PARAMETERS.contains(name));
     // An embedded sandbox would otherwise begin as an empty cluster.
-    let purchase = (attribute("data-page").as_deref() == Some("sandbox")).then_some(("purchase", "1"));
+    let purchase = (store.page() == Page::Sandbox).then_some(("purchase", "1"));
     embed_code.chain(purchase).map(|(name, value)| (name.to_string(), value.to_string())).collect()
 }
 

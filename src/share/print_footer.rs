@@ -7,10 +7,11 @@ use leptos::prelude::*;
 use super::local_link_note;
 use crate::browser::site;
 use crate::later::{Part, later};
+use crate::store::Store;
 use crate::store::types::SharedRun;
-use crate::store::{Store, UiAction};
 use crate::widgets::frame_memo;
 use crate::widgets::shapes::StaticPicture;
+use model::wire::{FromWorker, ToWorker};
 use scene::graphics::qr;
 use scene::text::labels;
 
@@ -25,16 +26,19 @@ pub fn PrintFooter(store: Store) -> impl IntoView {
         if let Some(Some(pending)) = pending {
             pending.clear();
         }
-        // Read the memo instead of only tracking it: a memo that is never read notifies only of its
-        // first change.
-        let _ = position.get();
+        let asked = position.get();
         if store.print_run.with_untracked(Option::is_some) {
             store.print_run.set(None);
         }
         if store.playing.get() {
             return None;
         }
-        let prepare = move || store.dispatch(UiAction::PreparePrint);
+        let show = move |reply: FromWorker| {
+            if position.get_untracked() == asked && !store.playing.get_untracked() {
+                store.print_run.set(Some(reply.into()));
+            }
+        };
+        let prepare = move || store.ask(ToWorker::Share, show);
         set_timeout_with_handle(prepare, std::time::Duration::from_millis(PREPARE_DELAY_MS)).ok()
     });
     view! { <aside class="on-paper" aria-hidden="true" translate="no">{move || later(store, Part::Print(store.print_run.get()))}</aside> }

@@ -1,39 +1,39 @@
 //! A presenter's clicker on a slide that has the keyboard itself: a page of a saved lecture, or a plain iframe.
 //! With `host=deck`, the deck has the keyboard, and none of this applies.
 
-use std::rc::Rc;
-
 use leptos::prelude::*;
 use leptos::web_sys::KeyboardEvent;
 
-use super::{deck, question};
+use super::deck;
 use crate::browser::page_config::is_framed;
 use crate::controls::shortcuts::is_needed_by_target;
-use crate::playback::{Player, step_slide};
 use crate::store::Store;
-use crate::store::types::QuestionStep;
+use player::{Action, QuestionStep};
 
 fn is_needed(store: Store) -> bool {
-    let is_slide = step_slide::presses(store).is_some() || store.slide_step.with_untracked(Option::is_some);
-    is_slide && !store.settings.with_value(|settings| settings.deck_counts)
+    store.player.read_value().press().is_some() && !store.settings.with_value(|settings| settings.deck_counts)
 }
 
-pub fn listen(player: &Rc<Player>) {
-    let (store, player) = (player.store(), Rc::clone(player));
+pub fn listen(store: Store) {
     window_event_listener(leptos::ev::keydown, move |event| {
-        let Some(is_forward) = direction(store, &event).filter(|_| is_needed(store)) else { return };
         // At the end of a slide in a frame, `host` forwards the key to the deck.
-        if player.press(is_forward) || question::navigate(store, is_forward) || deck::turn(store, is_forward)
-        {
+        if direction(store, &event).is_some_and(|is_forward| is_needed(store) && click(store, is_forward)) {
             event.prevent_default();
         }
     });
 }
 
+/// Shows the next or the previous press, or else turns the slide. Returns false if there is neither.
+pub fn click(store: Store, is_forward: bool) -> bool {
+    let press = store.player.read_value().adjacent_press(is_forward);
+    press.inspect(|press| store.dispatch(Action::ShowPress(*press))).is_some()
+        || deck::turn(store, is_forward)
+}
+
 /// Whether Left and Right belong to the clicker, where no shortcut has taken them.
 fn takes_arrows(store: Store) -> bool {
     let is_asking = |step| step == QuestionStep::Question || store.is_in_deck.get_value();
-    step_slide::presses(store).is_some() || store.slide_step.get_untracked().is_some_and(is_asking)
+    store.presses().is_some() || store.slide_step.get_untracked().is_some_and(is_asking)
 }
 
 /// Maps a key to forward (`true`) or back (`false`).
@@ -51,19 +51,16 @@ pub fn direction(store: Store, event: &KeyboardEvent) -> Option<bool> {
     }
 }
 
-/// Whether the host is a deck that never reports the current slide, such as Slidev or Marp. Our snippets
-/// for those decks include `autoplay`, unlike the one for reveal.js.
-pub fn is_silent_deck(store: Store) -> bool {
-    store.settings.with_value(|settings| settings.slides == Some(true) && settings.autoplay)
-}
-
 /// Whether this iframe must keep the focus to receive the clicker's keys. A deck that reports its slides
 /// also accepts forwarded keys, so the iframe can keep the focus throughout. Other decks must get it
 /// back at the last step of a question.
 pub fn must_keep_focus(store: Store) -> bool {
-    let is_last = |step| question::steps().last() == Some(&step);
+    let is_last = |step| super::question::shown(store).last_step() == step;
     is_needed(store)
-        && store.slide_step.get_untracked().is_none_or(|step| !is_silent_deck(store) || !is_last(step))
+        && store
+            .slide_step
+            .get_untracked()
+            .is_none_or(|step| !store.settings.read_value().is_in_silent_deck() || !is_last(step))
 }
 
 /// Takes the focus if the clicker is needed here. Does nothing in a speaker view, where the deck is

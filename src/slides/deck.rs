@@ -4,16 +4,13 @@ use leptos::prelude::*;
 use leptos::web_sys::Url;
 
 use crate::browser::page_config::attribute;
-use crate::playback::step_slide;
 use crate::store::Store;
 use scene::slide::presses::Presses;
 use scene::slide::{DeckSlide, Slide};
 
 /// The next or the previous slide, with its position in the deck.
 pub fn adjacent_slide(store: Store, is_forward: bool) -> Option<(usize, DeckSlide)> {
-    let here = match step_slide::presses(store)
-        .and(store.settings.with_value(|settings| settings.presses.clone()))
-    {
+    let here = match store.presses() {
         Some(presses) => DeckSlide::Run(Slide {
             presses,
             panels: store.settings.with_value(|settings| settings.panels),
@@ -26,13 +23,8 @@ pub fn adjacent_slide(store: Store, is_forward: bool) -> Option<(usize, DeckSlid
     let given = current_url()?.search_params().get("position").and_then(|nth| nth.parse::<usize>().ok());
     let position =
         given.filter(|nth| deck.get(*nth) == Some(&here)).or(deck.iter().position(|it| *it == here))?;
-    adjacent(deck, position, is_forward)
-}
-
-/// The item after or before a position, with its own position.
-pub fn adjacent<T: Clone>(all: &[T], position: usize, is_forward: bool) -> Option<(usize, T)> {
     let there = position.checked_add_signed(if is_forward { 1 } else { -1 })?;
-    Some((there, all.get(there)?.clone()))
+    Some((there, deck.get(there)?.clone()))
 }
 
 /// Opens the next slide at its beginning, or the previous one at its end. Returns false if there is none.
@@ -51,7 +43,7 @@ fn url_of(store: Store, slide: &DeckSlide, is_forward: bool) -> Option<Url> {
         DeckSlide::Run(_) => "sandbox",
     })?;
     let parameters = url.search_params();
-    if step_slide::presses(store).is_some() {
+    if store.presses().is_some() {
         ["view", "step", "pictures", "panels", "s"]
             .into_iter()
             .chain(Presses::PARAMETERS)

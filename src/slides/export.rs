@@ -1,7 +1,5 @@
 //! Draws a picture of each press of a slide, and saves such pictures for PowerPoint or as a zip file.
 
-use std::rc::Rc;
-
 use futures_channel::oneshot;
 use js_sys::{Array, Function, Uint8Array};
 use leptos::prelude::*;
@@ -11,14 +9,14 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, MessagePort};
 
 use crate::browser::page_config::{attribute, set_attribute};
-use crate::browser::worker::WorkerClient;
+use crate::browser::worker::{OnReply, WorkerClient};
 use crate::browser::{files, image_export, site};
 use crate::later;
-use crate::playback::simulation_client::SimulationClient;
-use crate::playback::{Player, step_slide};
+use crate::store::Store;
 use model::frame::Frame;
-use model::wire::{Start, ToWorker};
+use model::wire::{FromWorker, Start, ToWorker};
 use model::words::Words;
+use player::{Action, press_request};
 use scene::export::{pptx, zip};
 use scene::raft_view;
 use scene::slide::Slide;
@@ -78,19 +76,20 @@ pub enum Task {
     },
     DeckFiles(Vec<String>),
     /// These two take the slide that the page shows.
-    DrawShown(Rc<Player>),
-    Zip(Rc<Player>),
+    DrawShown(Store),
+    Zip(Store),
 }
 
 pub async fn run(task: Task) -> Result<JsValue, JsValue> {
     let pictures = match task {
         Task::Draw { port, words, slide, theme } => {
-            let simulation = SimulationClient::new(WorkerClient::open(port));
+            let worker = WorkerClient::open(port, drop);
+            let send = |request, on_reply| worker.send(&request, on_reply);
             let Slide { share, presses, panels } = Slide::parse(&slide).ok_or("the slide cannot be read")?;
-            let (sender, opened) = oneshot::channel();
-            simulation.open(&ToWorker::Open { share }, |result| drop(sender.send(result.ok())));
-            let opened = opened.await.ok().flatten().ok_or("the slide's run cannot be opened")?;
-            let frames = frames(&simulation, &opened.start, &presses).await;
+            let Ok(FromWorker::Opened { start, .. }) = reply(&send, ToWorker::Open { share }).await else {
+                return Err("the slide's run cannot be opened".into());
+            };
+            let frames = frames(&send, &start, &presses).await;
             draw(
                 &frames,
                 &presses,
@@ -99,13 +98,9 @@ pub async fn run(task: Task) -> Result<JsValue, JsValue> {
                 &Words::new(serde_wasm_bindgen::from_value(words)?),
             )?
         }
-        Task::DrawShown(player) => {
+        Task::DrawShown(store) => {
             // A host gets only the keys of the contract.
-            draw_shown(&player)
-                .await?
-                .into_iter()
-                .map(|picture| Picture { heading: None, ..picture })
-                .collect()
+            draw_shown(store).await?.into_iter().map(|picture| Picture { heading: None, ..picture }).collect()
         }
         Task::PowerPoint { pictures, name, on_progress } => {
             let advance = || drop(on_progress.call0(&JsValue::NULL));
@@ -122,9 +117,9 @@ pub async fn run(task: Task) -> Result<JsValue, JsValue> {
             download("deck-files.zip", &zip::pack(&files))?;
             Vec::new()
         }
-        Task::Zip(player) => {
+        Task::Zip(store) => {
             let mut files = Vec::new();
-            for (press, picture) in draw_shown(&player).await?.iter().enumerate() {
+            for (press, picture) in draw_shown(store).await?.iter().enumerate() {
                 files.push((format!("step-{press:03}.png"), png(picture).await?));
             }
             download("raft-steps.zip", &zip::pack(&files))?;
@@ -134,25 +129,42 @@ pub async fn run(task: Task) -> Result<JsValue, JsValue> {
     Ok(serde_wasm_bindgen::to_value(&pictures)?)
 }
 
-async fn draw_shown(player: &Rc<Player>) -> Result<Vec<Picture>, JsValue> {
-    let store = player.store();
-    let presses = step_slide::presses(store).ok_or("the page is no slide with presses")?;
-    player.pause();
-    let frames = frames(&player.simulation, &player.slide_run(), &presses).await;
-    player.jump_to_press(store.press.get_untracked(), |_| ());
+async fn draw_shown(store: Store) -> Result<Vec<Picture>, JsValue> {
+    let presses = store.presses().ok_or("the page is no slide with presses")?;
+    let send = |request, on_reply| store.ask(request, on_reply);
+    store.dispatch(Action::Pause);
+    // Once this is answered, every earlier action has had its effect on the run and on the press.
+    reply(&send, ToWorker::Share).await.map_err(|_| "the simulation has ended")?;
+    let run = store.player.read_value().opening().clone();
+    let frames = frames(&send, &run, &presses);
+    store.dispatch(Action::ShowPress(store.press.get_untracked()));
     let panels = store.settings.with_value(|settings| settings.panels);
-    draw(&frames, &presses, panels, attribute("data-theme").as_deref(), &store.words.read_value())
+    draw(&frames.await, &presses, panels, attribute("data-theme").as_deref(), &store.words.read_value())
 }
 
-async fn frames(simulation: &SimulationClient, run: &Start, presses: &Presses) -> Vec<Frame> {
-    let mut frames = Vec::new();
-    for press in 0..=presses.count {
-        let (sender, frame) = oneshot::channel();
-        simulation
-            .send(&step_slide::request(run.clone(), presses, press), |done| drop(sender.send(done.frame)));
-        frames.extend(frame.await);
+fn reply(send: &dyn Fn(ToWorker, OnReply), request: ToWorker) -> oneshot::Receiver<FromWorker> {
+    let (sender, receiver) = oneshot::channel();
+    send(request, Box::new(|reply| drop(sender.send(reply))));
+    receiver
+}
+
+/// Sends all requests at once, so that no action comes between them.
+fn frames(
+    send: &dyn Fn(ToWorker, OnReply),
+    run: &Start,
+    presses: &Presses,
+) -> impl Future<Output = Vec<Frame>> + use<> {
+    let replies: Vec<_> =
+        (0..=presses.count).map(|press| reply(send, press_request(run, presses, press))).collect();
+    async {
+        let mut frames = Vec::new();
+        for reply in replies {
+            if let Ok(FromWorker::Done(done)) = reply.await {
+                frames.push(done.frame);
+            }
+        }
+        frames
     }
-    frames
 }
 
 /// `frames` has the first picture, and then one for each press.

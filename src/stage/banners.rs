@@ -3,12 +3,11 @@
 
 use leptos::prelude::*;
 
-use crate::browser::page_config::capabilities;
 use crate::store::Store;
-use crate::store::types::QuestionStep;
 use crate::widgets::frame_memo;
 use model::frame::{Frame, Verdict};
 use model::words::{plain, word};
+use player::QuestionStep;
 use scene::rulebook::note::{named_note, unnamed_note};
 use scene::text::concepts::Concept;
 use scene::text::labels;
@@ -48,7 +47,7 @@ fn names_rule(store: Store, frame: &Frame) -> bool {
     let is_from_address = store.settings.with_value(|settings| !settings.rules.is_empty());
     // A rule that is still wrong after the fix is a different one.
     let is_fixed = game.switch.is_some_and(|rule| !rule.is_non_default() && frame.rules.has(rule));
-    let has_ended_on_slide = capabilities().is_embedded && game.ending.is_some();
+    let has_ended_on_slide = store.is_embedded() && game.ending.is_some();
     store.slide_step.get() != Some(QuestionStep::Question)
         && (is_from_address || is_fixed || has_ended_on_slide)
 }

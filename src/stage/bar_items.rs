@@ -2,9 +2,10 @@
 
 use leptos::prelude::*;
 
-use crate::store::{Store, UiAction};
+use crate::store::Store;
 use crate::widgets::{Icon, frame_memo};
 use model::frame::Frame;
+use player::Action;
 use scene::text::labels;
 
 /// Shows the simulated time. While paused it is exact to the millisecond, because lessons discuss events
@@ -27,7 +28,7 @@ pub fn IconButton(
     #[prop(into)]
     key: Signal<&'static str>,
     #[prop(into)] icon: Signal<&'static str>,
-    action: fn(Store) -> UiAction,
+    action: fn(Store) -> Action,
     /// Decides whether the button is enabled. If omitted, it always is.
     #[prop(optional)]
     possible: Option<fn(&Frame) -> bool>,
@@ -52,5 +53,5 @@ pub fn IconButton(
 /// Opens the chain of a counterexample.
 #[component]
 pub fn WhyButton(store: Store) -> impl IntoView {
-    view! { <button type="button" class="why" on:click=move |_| store.dispatch(UiAction::ShowCause)>{store.text("chain.why")}</button> }
+    view! { <button type="button" class="why" on:click=move |_| store.dispatch(Action::ShowCause)>{store.text("chain.why")}</button> }
 }

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use leptos::prelude::*;
 
 use super::raft_view::rule_line::sentences;
-use crate::store::{Store, UiAction};
+use crate::store::Store;
 use crate::widgets::concept::VerdictTag;
 use crate::widgets::shapes::StaticPicture;
 use crate::widgets::{Icon, aspect_ratio};
@@ -14,6 +14,7 @@ use model::chain::Chain;
 use model::frame::Frame;
 use model::rules::Rule;
 use model::words::plain;
+use player::Action;
 use player::host::url_params::StageView;
 use scene::chain::{self, Receipt};
 use scene::cluster::customer::face;
@@ -23,14 +24,14 @@ use scene::text::labels::args;
 
 #[component]
 pub fn ChainView(store: Store) -> impl IntoView {
-    let shown = Memo::new(move |_| store.stop.get().map(|(chain, _)| chain));
+    let shown = Memo::new(move |_| store.stop().map(|(chain, _)| chain));
     move || shown.get().map(|chain| view! { <Stops store chain/> })
 }
 
 #[component]
 fn Stops(store: Store, chain: Arc<Chain>) -> impl IntoView {
     let (promise, last) = (chain.promise, chain.stops.len() - 1);
-    let nth = Memo::new(move |_| store.stop.with(|stop| stop.as_ref().map_or(0, |(_, nth)| last.min(*nth))));
+    let nth = Memo::new(move |_| store.stop().map_or(0, |(_, nth)| last.min(nth)));
     let chain = StoredValue::new(chain);
     let heading = move || chain::heading(&chain.read_value(), nth.get(), &store.words.read_value());
     // A phone has room for only one of the pictures.
@@ -38,11 +39,11 @@ fn Stops(store: Store, chain: Arc<Chain>) -> impl IntoView {
     let is_last = move || nth.get() == last;
     let next = move |_| {
         let nth = if is_last() { 0 } else { nth.get() + 1 };
-        store.dispatch(UiAction::GoToStop(chain.get_value(), nth));
+        store.dispatch(Action::GoToStop(chain.get_value(), nth));
     };
     let play = move |_| {
-        store.dispatch(UiAction::ShowView(StageView::Ring));
-        store.dispatch(UiAction::PlayFromStart);
+        store.dispatch(Action::ShowView(StageView::Ring));
+        store.dispatch(Action::PlayFromStart);
     };
     view! {
         <div class="chain" class:shows-correct=shows_correct>
@@ -145,14 +146,14 @@ fn receipt_view(
 pub fn StopButtons(store: Store, chain: Arc<Chain>) -> impl IntoView {
     let button = |nth: usize| {
         let (label, chain) = (chain::label(&chain, nth, &store.words.read_value()), Arc::clone(&chain));
-        let is_current = move || store.stop.with(|stop| stop.as_ref().is_some_and(|(_, at)| *at == nth));
+        let is_current = move || store.stop().is_some_and(|(_, at)| at == nth);
         view! {
             <li>
                 <button
                     type="button"
                     aria-label=label.clone()
                     aria-current=move || is_current().then_some("step")
-                    on:click=move |_| store.dispatch(UiAction::GoToStop(Arc::clone(&chain), nth))
+                    on:click=move |_| store.dispatch(Action::GoToStop(Arc::clone(&chain), nth))
                 >
                     <span>{label.clone()}</span>
                 </button>

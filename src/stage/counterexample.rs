@@ -4,12 +4,12 @@
 use leptos::prelude::*;
 
 use super::bar_items::WhyButton;
-use crate::browser::page_config::capabilities;
-use crate::store::{Store, UiAction};
+use crate::store::Store;
 use crate::widgets::concept::VerdictTag;
 use crate::widgets::frame_memo;
 use model::promise::PromiseId;
 use model::time::Time;
+use player::Action;
 use scene::playback::counterexample::is_violation_shown;
 use scene::text::commands;
 use scene::text::promises::worst;
@@ -28,7 +28,7 @@ fn pause_after_violation(store: Store, now: Memo<Option<Time>>) {
     Effect::new(move |before: Option<bool>| {
         let is_over = is_over.get();
         if is_over && before == Some(false) {
-            store.dispatch(UiAction::Pause);
+            store.dispatch(Action::Pause);
         }
         is_over
     });
@@ -66,7 +66,7 @@ pub fn Outcome(store: Store) -> impl IntoView {
     };
     view! {
         <div class="outcome">
-            <div class="outcome-heading" role="status"><h1 id=capabilities().has_live_heading.then_some("heading") prop:textContent=headline></h1>{verdict}{why}</div>
+            <div class="outcome-heading" role="status"><h1 id=store.has_live_heading().then_some("heading") prop:textContent=headline></h1>{verdict}{why}</div>
             <ol class="commands">{move || steps().into_iter().map(step).collect_view()}</ol>
         </div>
     }

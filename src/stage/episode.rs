@@ -4,11 +4,12 @@
 use leptos::prelude::*;
 
 use super::raft_view::rule_line::reason;
-use crate::browser::page_config::capabilities;
-use crate::store::{Store, UiAction};
+use crate::store::Store;
 use crate::widgets::concept::source_link;
 use crate::widgets::frame_memo;
 use model::frame::Stride;
+use player::Action;
+use player::host::url_params::Page;
 use scene::text::episode::{EpisodeView, LineView};
 use scene::text::headline::headline;
 
@@ -20,12 +21,12 @@ fn shown(store: Store) -> Memo<EpisodeView> {
         let is_prompted = frame.game.as_ref().is_some_and(|game| game.waits || game.ending.is_some());
         Some(match store.shows_raft() {
             true => episode.with_step(frame, Stride::Raft, &words),
-            false if store.playing.get() || is_prompted || capabilities().is_home => episode,
+            false if store.playing.get() || is_prompted || store.page() == Page::Home => episode,
             false => episode.with_step(frame, Stride::Story, &words),
         })
     });
     Memo::new(move |_| {
-        let held = store.chosen_line.get().map(|chosen| chosen.episode);
+        let held = store.chosen_line().map(|chosen| chosen.episode);
         held.or_else(|| current.get().flatten()).unwrap_or_default()
     })
 }
@@ -36,7 +37,8 @@ pub fn Question(store: Store) -> impl IntoView {
     let episode = shown(store);
     let question =
         Memo::new(move |_| episode.with(|it| it.question.clone()).filter(|_| store.shows_episode()));
-    let own = move || store.text(if capabilities().has_what_if { "what-if.heading" } else { "home.heading" });
+    let own =
+        move || store.text(if store.is_full(Page::Sandbox) { "what-if.heading" } else { "home.heading" });
     view! {
         <p class="slogan" prop:textContent=move || question.get().map(|_| own()).unwrap_or_default()></p>
         <h1 id="heading" prop:textContent=move || question.get().unwrap_or_else(own)></h1>
@@ -46,7 +48,7 @@ pub fn Question(store: Store) -> impl IntoView {
 #[component]
 pub fn Episode(store: Store) -> impl IntoView {
     let episode = shown(store);
-    let chosen = Memo::new(move |_| store.chosen_line.with(|it| it.as_ref().map(|it| it.event_number)));
+    let chosen = Memo::new(move |_| store.chosen_line().map(|it| it.event_number));
     let line = move |LineView { event_number, parts, reasons, source }| {
         let reasons = (!reasons.is_empty() || source.is_some()).then(|| {
             let reasons = reasons.into_iter().map(|it| reason(store, it)).collect_view();
@@ -58,7 +60,7 @@ pub fn Episode(store: Store) -> impl IntoView {
                 <button
                     type="button"
                     aria-current=move || (chosen.get() == Some(event_number)).then_some("step")
-                    on:click=move |_| store.dispatch(UiAction::ChooseLine(event_number))
+                    on:click=move |_| store.dispatch(Action::ChooseLine(event_number))
                 >
                     {parts.into_iter().map(part).collect_view()}
                 </button>
@@ -69,7 +71,7 @@ pub fn Episode(store: Store) -> impl IntoView {
     let takeaway = Memo::new(move |_| episode.with(|it| it.takeaway.clone()));
     let hint = Memo::new(move |_| match store.changed_word.with(Option::is_some) {
         true => store.text("home.searching"),
-        false if capabilities().has_what_if => store.text("what-if.press"),
+        false if store.is_full(Page::Sandbox) => store.text("what-if.press"),
         false => episode.with(|it| it.hint.clone()),
     });
     // Screen readers announce only what is added. In a lesson, the heading is the status.
@@ -82,7 +84,7 @@ pub fn Episode(store: Store) -> impl IntoView {
             <ol><For each=move || episode.with(|it| it.lines.clone()) key=Clone::clone children=line/></ol>
             <p class="takeaway" prop:textContent=move || takeaway.get()></p>
             <p class="hint" prop:textContent=move || hint.get()></p>
-            <div class="now" aria-live=capabilities().is_home.then_some("off") prop:textContent=now></div>
+            <div class="now" aria-live=(store.page() == Page::Home).then_some("off") prop:textContent=now></div>
         </div>
     }
 }

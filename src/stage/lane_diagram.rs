@@ -10,13 +10,14 @@ use leptos::web_sys::{Element, KeyboardEvent, MouseEvent};
 use wasm_bindgen::JsCast;
 
 use crate::browser::{files, image_export};
-use crate::store::{Store, UiAction};
+use crate::store::Store;
 use crate::widgets::frame_memo;
 use crate::widgets::shapes::ShapeGroup;
 use model::frame::Line;
 use model::time::Time;
 use model::timeline::History;
 use model::words::{Words, plain};
+use player::Action;
 use scene::graphics::shape::Shape;
 use scene::text::labels::{self, args};
 use scene::timeline::text_formats;
@@ -108,7 +109,7 @@ pub fn Timeline(
     let pick = move |event: MouseEvent| {
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         let step = target.and_then(|target| target.closest("[data-step]").ok().flatten());
-        store.dispatch(UiAction::Pause);
+        store.dispatch(Action::Pause);
         selected.set(step.and_then(|step| step.get_attribute("data-step")?.parse().ok()));
     };
     let on_key = move |event| on_key(&event, picture, selected, scroller, now.get_untracked());
@@ -256,7 +257,7 @@ fn ExportButtons(store: Store) -> impl IntoView {
         });
         let is_too_long = text.as_ref().is_some_and(|text| text.chars().count() > text_formats::MERMAID_MAX);
         if is_too_long && name == MERMAID {
-            store.notice.set(Some(store.text("history.mermaid-long")));
+            store.notify(store.text("history.mermaid-long"));
         }
         let saved = text.and_then(|text| files::text_blob(&text, "text/plain").ok());
         if let Some(blob) = saved {
@@ -272,7 +273,7 @@ fn ExportButtons(store: Store) -> impl IntoView {
             let saved = poster.and_then(|(svg, _)| files::text_blob(&svg, "image/svg+xml").ok());
             saved.into_iter().for_each(|blob| drop(files::download("run.svg", &blob)));
         }
-        true => store.dispatch(UiAction::Share(Default::default())),
+        true => crate::share::open_dialog(store, Default::default()),
     };
     view! {
         <p class="take">
@@ -333,7 +334,7 @@ fn EventDetails(
         {move || heard.get().map(|heard| view! { <p><b prop:textContent=heard></b></p> })}
         {move || line.get().map(|line| view! {
             <p class="quiet">{store.text("history.legend")}</p>
-            <button type="button" on:click=move |_| store.dispatch(UiAction::GoToEvent(line.event_number))>{store.text("history.go")}</button>
+            <button type="button" on:click=move |_| store.dispatch(Action::GoToEvent(line.event_number))>{store.text("history.go")}</button>
             {lists()}
         })}
     }

@@ -4,8 +4,9 @@
 use leptos::prelude::*;
 
 use super::server_menu::clamp_to_window;
-use crate::store::{Store, UiAction};
+use crate::store::Store;
 use crate::widgets::focus::focus_without_scroll;
+use player::Action;
 use scene::graphics::geometry::Point;
 use scene::panels::message_card::{MessageCard as Contents, message_card};
 use scene::panels::server_menu::MenuAction;
@@ -33,7 +34,7 @@ pub fn MessageCard(
     let button = move |action: MenuAction| {
         let name = store.text(action.key);
         let press = move |_| {
-            store.dispatch(UiAction::Command(action.command.clone()));
+            store.dispatch(Action::Command(action.command.clone()));
             close.run(());
         };
         view! { <button type="button" on:click=press>{name}</button> }

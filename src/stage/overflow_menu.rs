@@ -6,16 +6,17 @@ use leptos::web_sys::KeyboardEvent;
 
 use super::bar_items::{Clock, IconButton};
 use super::view_switch::ViewSwitch;
-use crate::browser::page_config::{attribute, capabilities, set_attribute};
+use crate::browser::page_config::{attribute, set_attribute};
 use crate::browser::toggle_full_screen;
 use crate::controls::dropdowns::{Customer, ItemChoice, Speed};
 use crate::controls::{AddServer, MakeSlide};
 use crate::later::{Part, later};
-use crate::store::{Store, UiAction};
+use crate::store::Store;
 use crate::widgets::focus::focus;
 use crate::widgets::shapes::StaticPicture;
 use crate::widgets::{Icon, on_press_outside};
-use player::host::url_params::{StageView, Theme};
+use player::Action;
+use player::host::url_params::{Page, StageView, Theme};
 use scene::cluster::symbol_key::{self, SAMPLE_SIZE};
 use scene::graphics::shape::Shape;
 
@@ -60,7 +61,7 @@ pub fn Opened(store: Store) -> impl IntoView {
     on_press_outside(move |_| store.overflow_open.set(false));
     // The Raft view and the sandbox have their step buttons in the playback bar.
     let is_raft = attribute("data-raft").is_some();
-    let is_sandbox = capabilities().has_what_if;
+    let is_sandbox = store.is_full(Page::Sandbox);
     let theme = attribute("data-theme").unwrap_or_else(|| "auto".to_string());
     let options = Theme::ALL.map(Theme::name).map(|name| {
         let chosen = name == theme;
@@ -88,16 +89,16 @@ pub fn Opened(store: Store) -> impl IntoView {
         <div class="popup">
             <div class="steps">
                 {(!is_raft && !is_sandbox).then(|| view! {
-                    <IconButton store key="button.back" icon="back" action=|_| UiAction::Back/>
-                    <IconButton store key="button.step" icon="step" action=|_| UiAction::Step/>
+                    <IconButton store key="button.back" icon="back" action=|_| Action::Back/>
+                    <IconButton store key="button.step" icon="step" action=|_| Action::Step/>
                 })}
                 {store.abilities().act.then(|| view! {
-                    <IconButton store key="button.undo" icon="undo" action=|_| UiAction::Undo possible=|frame| frame.can_undo/>
-                    <IconButton store key="button.redo" icon="redo" action=|_| UiAction::Redo possible=|frame| frame.can_redo/>
-                    <IconButton store key="button.start-over" icon="start-over" action=|_| UiAction::StartOver/>
+                    <IconButton store key="button.undo" icon="undo" action=|_| Action::Undo possible=|frame| frame.can_undo/>
+                    <IconButton store key="button.redo" icon="redo" action=|_| Action::Redo possible=|frame| frame.can_redo/>
+                    <IconButton store key="button.start-over" icon="start-over" action=|_| Action::StartOver/>
                 })}
                 <FullScreen store/>
-                {(store.shows_episode() && capabilities().is_home).then(|| view! { <Clock store/> })}
+                {(store.shows_episode() && store.page() == Page::Home).then(|| view! { <Clock store/> })}
             </div>
             // Where the switch beside the picture has no room for it.
             {store.abilities().act.then(|| view! { <ViewSwitch store views=&[StageView::Timeline]/> })}

@@ -7,8 +7,8 @@ use leptos::web_sys::{Element, MouseEvent, PointerEvent};
 use wasm_bindgen::JsCast;
 
 use crate::browser::page_config::attribute;
-use crate::playback::step_slide;
-use crate::store::{Store, UiAction};
+use crate::store::Store;
+use player::Action;
 use scene::cluster::layout::Layout;
 use scene::graphics::geometry::Point;
 use scene::panels::server_menu;
@@ -42,7 +42,7 @@ pub fn begin_drag(store: Store, drawn: RwSignal<DragLine>, event: &PointerEvent)
         element.closest(".server, .client, .packet, .hand").is_ok_and(|found| found.is_some())
     });
     // On a slide, a finger or a pen means to turn the page.
-    let is_slide = step_slide::is_any_slide(store) || attribute("data-present").is_some();
+    let is_slide = store.is_any_slide() || attribute("data-present").is_some();
     let is_swipe = is_slide && event.pointer_type() != "mouse";
     if event.button() == 0 && !on_something && !is_swipe {
         drawn.set(pointer_position(event).map(|at| (at, at)));
@@ -71,7 +71,7 @@ pub fn end_drag(store: Store, layout: Memo<Layout>, drawn: RwSignal<DragLine>, e
         (is_line, is_line.then(|| server_menu::wall(layout, &servers, from, to)).flatten())
     });
     if let Some(command) = wall {
-        store.dispatch(UiAction::Command(command));
+        store.dispatch(Action::Command(command));
     }
     is_line
 }

@@ -13,12 +13,13 @@ use super::partition::{self, PartitionLine};
 use super::selection::{self, Selection, SelectionPopup};
 use super::server::Servers;
 use crate::panels::inspector;
-use crate::store::{Store, UiAction};
+use crate::store::Store;
 use crate::widgets::frame_memo;
 use crate::widgets::shapes::ShapeGroup;
 use model::frame::Frame;
 use model::ids::ServerId;
 use model::words::Words;
+use player::Action;
 use scene::cluster::layout::Layout;
 use scene::cluster::{Scene, customer, motion, paint};
 use scene::graphics::geometry::Point;
@@ -79,7 +80,7 @@ pub fn Picture(
         match (found, pressed(&event, "data-index")) {
             _ if has_drawn.get_value() => {}
             (Some(found), _) => {
-                store.dispatch(UiAction::Pause);
+                store.dispatch(Action::Pause);
                 selection.set(Some(found));
             }
             (None, Some(index)) if inspector::is_available() => {
@@ -139,7 +140,7 @@ pub fn MessageList(store: Store, selection: Option<RwSignal<Option<Selection>>>)
         let Some(selection) = selection else { return view! { <li class="unseen">{name}</li> }.into_any() };
         let open = move |_| {
             let opened = Selection::new(store, InspectTarget::Message(id), Point::new(0.3, 0.5));
-            store.dispatch(UiAction::Pause);
+            store.dispatch(Action::Pause);
             selection.set(Some(opened));
         };
         let tab_index = move || if store.playing.get() { "-1" } else { "0" };

@@ -7,12 +7,13 @@ use wasm_bindgen::JsCast;
 
 use super::partition::pointer_position;
 use super::server_menu::clamp_to_window;
-use crate::browser::page_config::capabilities;
 use crate::later::{Part, later};
 use crate::panels::inspector;
-use crate::store::{Store, UiAction};
+use crate::store::Store;
 use crate::widgets::focus::focus_stage_if_lost;
 use crate::widgets::on_press_outside;
+use player::Action;
+use player::host::url_params::Page;
 use scene::cluster::layout::Layout;
 use scene::graphics::geometry::Point;
 use scene::panels::inspector::{InspectTarget, inspect};
@@ -67,7 +68,7 @@ pub fn hit_test(
 
 /// Whether to offer links and the inspector. They would distract outside the sandbox and recordings.
 fn has_details(store: Store) -> bool {
-    capabilities().has_all_actions || !store.abilities().act
+    store.page() == Page::Sandbox || !store.abilities().act
 }
 
 fn link_at(target: &Element) -> Option<InspectTarget> {
@@ -87,7 +88,7 @@ fn Opened(store: Store, selection: RwSignal<Option<Selection>>, current: Selecti
         if selection.get_untracked() == Some(current) {
             selection.set(None);
             if current.was_playing {
-                store.dispatch(UiAction::Play);
+                store.dispatch(Action::Play);
             }
             leptos::task::spawn_local(async {
                 leptos::task::tick().await;
@@ -134,7 +135,7 @@ pub fn LinkPopup(store: Store, selection: RwSignal<Option<Selection>>, close: Ca
     let button = |item: MenuAction| {
         let name = store.words.with_value(|words| item.label(words));
         let press = move |_| {
-            store.dispatch(UiAction::Command(item.command.clone()));
+            store.dispatch(Action::Command(item.command.clone()));
             close.run(());
         };
         view! { <button type="button" role="menuitem" on:click=press>{name}</button> }

@@ -5,8 +5,7 @@ use leptos::prelude::*;
 use leptos::web_sys::{KeyboardEvent, PointerEvent};
 use wasm_bindgen::JsCast;
 
-use crate::browser::page_config::capabilities;
-use crate::store::{Store, UiAction};
+use crate::store::Store;
 use crate::widgets::focus::{focus_server, server_element_id};
 use crate::widgets::frame_memo;
 use crate::widgets::shapes::ShapeGroup;
@@ -14,6 +13,8 @@ use model::command::Command;
 use model::frame::Role;
 use model::ids::ServerId;
 use model::words::Words;
+use player::Action;
+use player::host::url_params::Page;
 use scene::cluster::Scene;
 use scene::cluster::focus_target::{self, Target, neighbour};
 use scene::graphics::shape;
@@ -82,12 +83,10 @@ fn Server(
         target.with(|target| matches!(target, Some(Target::Server(server)) if server.role == Role::Down))
     };
     let press = move |is_touch: bool| match (untrack(game), menu) {
-        (Some(answer), _) => {
-            answer.into_iter().for_each(|(_, name)| store.dispatch(UiAction::MakeMove(name)))
-        }
+        (Some(answer), _) => answer.into_iter().for_each(|(_, name)| store.dispatch(Action::MakeMove(name))),
         // On the home page, a touch skips the menu and crashes or restarts the server directly.
-        (None, Some(_)) if is_touch && capabilities().is_guided => {
-            store.dispatch(UiAction::Command(match untrack(is_down) {
+        (None, Some(_)) if is_touch && store.is_full(Page::Home) => {
+            store.dispatch(Action::Command(match untrack(is_down) {
                 true => Command::Restart { server: id },
                 false => Command::Crash { server: id },
             }))

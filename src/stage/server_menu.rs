@@ -6,13 +6,14 @@ use leptos::prelude::*;
 use leptos::web_sys::{Element, HtmlElement, KeyboardEvent};
 use wasm_bindgen::{JsCast, JsValue};
 
-use crate::browser::page_config::capabilities;
 use crate::later::{Part, later};
 use crate::panels::inspector;
-use crate::store::{Store, UiAction};
+use crate::store::Store;
 use crate::widgets::focus::{focus, focus_server, focus_without_scroll};
 use crate::widgets::on_press_outside;
 use model::ids::{Endpoint, ServerId};
+use player::Action;
+use player::host::url_params::Page;
 use scene::cluster::layout::Layout;
 use scene::panels::inspector::InspectTarget;
 use scene::panels::server_menu::{MenuAction, clock_and_stock, direct_requests, items, membership};
@@ -68,7 +69,7 @@ pub fn Opened(
             let frame = frame.as_ref()?;
             Some([membership(frame, id), clock_and_stock(frame, id, store.client.get())].concat())
         });
-        let of_sandbox = of_sandbox.filter(|_| capabilities().has_all_actions).unwrap_or_default();
+        let of_sandbox = of_sandbox.filter(|_| store.page() == Page::Sandbox).unwrap_or_default();
         let all = of_server.map(|items| [items, of_sandbox, of_customer].concat()).unwrap_or_default();
         all.into_iter().filter(|item| item.disabled_reason.is_none()).collect::<Vec<_>>()
     });
@@ -137,7 +138,7 @@ fn MenuItem(
     let disabled = move || item.with(Option::is_none).then_some("true");
     let choose = move |_| {
         let Some(item) = item.get_untracked() else { return };
-        store.dispatch(UiAction::Command(item.command));
+        store.dispatch(Action::Command(item.command));
         on_chosen.run(());
     };
     view! {

@@ -3,8 +3,9 @@
 use leptos::prelude::*;
 
 use crate::browser::page_config::set_attribute;
-use crate::store::{Store, UiAction};
+use crate::store::Store;
 use crate::widgets::frame_memo;
+use player::Action;
 use player::host::url_params::StageView;
 
 /// Keeps the attribute `data-raft` of `<html>` up to date. The style sheets lay out the whole page
@@ -28,7 +29,7 @@ pub fn ViewSwitch(
                 class=format!("to-{}", view.name())
                 hidden=move || *view == StageView::Timeline && !has_several.get()
                 aria-pressed=move || (store.view.get() == *view).to_string()
-                on:click=move |_| store.dispatch(UiAction::ShowView(*view))
+                on:click=move |_| store.dispatch(Action::ShowView(*view))
             >
                 {store.text(&format!("history.{}", view.name()))}
             </button>

@@ -143,7 +143,9 @@ impl HuntClient {
                 None => {
                     let port = spawn_worker().await;
                     // An earlier request may have opened a connection while this one was waiting.
-                    Rc::clone(client.worker.borrow_mut().get_or_insert_with(|| WorkerClient::open(port)))
+                    Rc::clone(
+                        client.worker.borrow_mut().get_or_insert_with(|| WorkerClient::open(port, drop)),
+                    )
                 }
             };
             client.send(&worker, &request, request_id);

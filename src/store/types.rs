@@ -1,32 +1,6 @@
 //! Types that the store holds on behalf of views. Defining them here keeps the store from importing views.
 
-use model::time::Time;
-use scene::rulebook::home_rule::WrongChoice;
-use scene::text::episode::EpisodeView;
-
-/// A line of an episode whose moment is shown again.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ChosenLine {
-    pub event_number: u64,
-    /// The episode as it was when the line was chosen, and the time at which "Play" goes on.
-    pub episode: EpisodeView,
-    pub resumes_at: Time,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum QuestionStep {
-    Question,
-    Game,
-    Answer,
-    Fix,
-}
-
-/// A wrong word in the rule.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct ChangedWord {
-    pub word: &'static WrongChoice,
-    pub is_from_link: bool,
-}
+use model::wire::FromWorker;
 
 /// A run as the worker exports it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,6 +13,15 @@ pub struct SharedRun {
     pub script: String,
     /// Whether another engine saved the run that was opened.
     pub has_other_engine: bool,
+}
+
+impl From<FromWorker> for SharedRun {
+    fn from(reply: FromWorker) -> SharedRun {
+        let FromWorker::Shared { share, file, script, has_other_engine } = reply else {
+            panic!("Share is answered by Shared")
+        };
+        SharedRun { share, file, script, has_other_engine }
+    }
 }
 
 /// The tabs of the share dialog.

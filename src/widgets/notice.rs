@@ -1,11 +1,16 @@
 //! Shows the message in `Store::notice`, such as the reason why an action was refused, until the user
 //! dismisses it. Screen readers announce it without interrupting.
 
+use std::time::Duration;
+
 use leptos::prelude::*;
 
 use super::Icon;
-use crate::later::reload_button;
 use crate::store::Store;
+use player::NoticeKind;
+
+/// How long a replaced run can be brought back. The offer covers other buttons meanwhile.
+const UNDO_OFFER: Duration = Duration::from_secs(10);
 
 /// The live region always exists, so that screen readers announce new text in it.
 #[component]
@@ -23,18 +28,29 @@ pub fn Notice(store: Store) -> impl IntoView {
         }
     };
     let offer = move || {
-        let (notice, key, action) = store.offer.get()?;
-        let open = move |_| {
-            store.notice.set(None);
-            store.dispatch(action.clone());
+        let notice = store.notice.get()?;
+        let (key, action) = match notice.kind.clone() {
+            NoticeKind::Plain | NoticeKind::MissingPart { is_gone: false } => return None,
+            NoticeKind::MissingPart { is_gone: true } => ("card.reload", None),
+            NoticeKind::TooLong(action) => ("share.open-anyway", Some(action)),
+            NoticeKind::Replaced(action) => {
+                set_timeout(move || drop(store.notice.write().take_if(|shown| *shown == notice)), UNDO_OFFER);
+                ("setup.undo", Some(action))
+            }
         };
-        (store.notice.get() == Some(notice))
-            .then(|| view! { <button type="button" class="link" on:click=open>{store.text(key)}</button> })
+        let class = action.is_some().then_some("link");
+        let press = move |_| match action.clone() {
+            Some(action) => {
+                store.notice.set(None);
+                store.dispatch(action);
+            }
+            None => _ = window().location().reload(),
+        };
+        Some(view! { <button type="button" class=class on:click=press>{store.text(key)}</button> })
     };
     view! {
         <div class="notice" class:shown=move || store.notice.with(Option::is_some)>
-            <p aria-live="polite" prop:textContent=store.notice></p>
-            {reload_button(store)}
+            <p aria-live="polite" prop:textContent=move || store.notice.get().map(|notice| notice.text)></p>
             {offer}
             {move || store.notice.with(Option::is_some).then(close)}
         </div>

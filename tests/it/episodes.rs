@@ -15,6 +15,7 @@ use model::rules::Rule;
 use model::shop::Item;
 use model::time::Time;
 use model::wire::{FromWorker, Start, ToWorker};
+use player::Action;
 use scene::cluster::partition::suggested_groups;
 use scene::text::episode::{EpisodeView, LineView};
 use search::{Rng, parallel_for_each};
@@ -51,7 +52,7 @@ fn watch(screen: &mut Screen) -> Vec<String> {
 }
 
 fn after(screen: &mut Screen, command: Command) -> Vec<String> {
-    assert!(screen.press(ToWorker::Press(vec![command])));
+    assert!(screen.press(Action::Command(command)));
     watch(screen)
 }
 
@@ -78,7 +79,7 @@ fn the_arrival_leads_to_a_crash_a_retry_and_the_rule() {
         ]
     );
     assert_eq!(screen.frame.clients[0].account.money, 100_000, "he has not been told");
-    screen.press(ToWorker::Seek { at: Time::from_ms(6_000) });
+    screen.press(Action::Seek(Time::from_ms(6_000)));
     assert_eq!(after(&mut screen, Command::CrashLeader), [&TAKEOVER[..], &["retry"]].concat());
     assert_eq!(
         after(&mut screen, RETRY),

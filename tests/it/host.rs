@@ -166,19 +166,21 @@ fn promise(name: PromiseId, verdict: Verdict, broken_at: Option<Time>) -> Promis
     Promise { name, verdict, broken_at, not_checked }
 }
 
-const FACTS: PageStatus = PageStatus {
-    version: "0.1.0",
-    engine: 1,
-    lang: "en",
-    lesson: Some("heartbeat"),
-    playing: true,
-    speed: Some(0.5),
-    hash: "0123456789abcdef",
-};
+fn facts() -> PageStatus {
+    PageStatus {
+        version: "0.1.0",
+        engine: 1,
+        lang: "en".into(),
+        lesson: Some("heartbeat"),
+        playing: true,
+        speed: Some(0.5),
+        hash: "0123456789abcdef".into(),
+    }
+}
 
 #[test]
 fn the_state_has_the_promised_form() {
-    let state = State::new(Some("mine".into()), FACTS, &frame(), &words("en"));
+    let state = State::new(Some("mine".into()), facts(), &frame(), &words("en"));
     let json = serde_json::to_string_pretty(&state).expect("plain values");
     assert_eq!(
         json,
@@ -189,7 +191,7 @@ fn the_state_has_the_promised_form() {
 
 #[test]
 fn absent_values_are_null() {
-    let facts = PageStatus { lesson: None, ..FACTS };
+    let facts = PageStatus { lesson: None, ..facts() };
     let state = serde_json::to_value(State::new(None, facts, &frame(), &words("en"))).expect("plain values");
     assert!(state["ref"].is_null() && state["lesson"].is_null());
     assert!(state.get("ref").is_some() && state.get("lesson").is_some());
@@ -197,7 +199,7 @@ fn absent_values_are_null() {
 
 #[test]
 fn the_text_of_an_entry_is_in_the_language_of_the_page() {
-    let facts = PageStatus { lang: "ko", ..FACTS };
+    let facts = PageStatus { lang: "ko".into(), ..facts() };
     let state = serde_json::to_value(State::new(None, facts, &frame(), &words("ko"))).expect("plain values");
     let texts: Vec<&str> =
         (0..3).filter_map(|nth| state["servers"][0]["log"][nth]["text"].as_str()).collect();

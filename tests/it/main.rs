@@ -24,6 +24,8 @@ mod network;
 mod pacing;
 mod partition_recovery;
 mod pictures;
+mod playing;
+mod playing_at_random;
 mod quorums;
 mod recordings;
 mod recovery;

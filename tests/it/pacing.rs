@@ -2,19 +2,19 @@
 //! heartbeat is on the screen. `--nocapture` prints the measurements.
 
 use driver::Driver;
-use driver::counterexample;
 use model::command::Command;
 use model::frame::{MainButton, MessageKind, Stride};
 use model::ids::ServerId;
 use model::lesson::LessonId;
 use model::shop::Item;
 use model::time::Time;
-use model::wire::{FromWorker, HuntStatus, Start, ToWorker};
+use model::wire::{FromWorker, Start, ToWorker};
+use player::Action;
 use scene::text::episode::{EpisodeView, LineView};
 use search::parallel_for_each;
 use tests::{CHEOLSU, rule, words};
 
-use crate::screen::{Screen, View};
+use crate::screen::{Screen, View, find};
 
 /// The home page has a latency of over 100 ms, and the sandbox of 1 ms.
 fn shops() -> [Start; 2] {
@@ -37,7 +37,7 @@ fn the_story_follows_a_purchase_a_failover_and_a_retry() {
     for start in shops() {
         let mut screen = Screen::open(start, View::Story);
         let mut after = |command, seconds| {
-            assert!(screen.press(ToWorker::Do(command)));
+            assert!(screen.press(Action::Command(command)));
             screen.watch_for(&words, seconds)
         };
         let buy = Command::Buy { client: CHEOLSU, item: Item::LegendarySword, count: None, server: None };
@@ -58,7 +58,7 @@ fn the_story_follows_a_purchase_a_failover_and_a_retry() {
 fn the_raft_view_shows_each_decision_of_a_failover_and_each_broadcast_once() {
     for start in shops() {
         let mut screen = Screen::open(start, View::Raft);
-        screen.press(ToWorker::Do(Command::CrashLeader));
+        screen.press(Action::Command(Command::CrashLeader));
         let seen = screen.watch_for(&words("en"), 24);
         let decisions =
             ["pre-vote", "would vote", "starts an election", "grants", "leads", "accepts", "commits entry"];
@@ -91,9 +91,9 @@ fn a_long_burst_of_events_ends_slow_motion() {
     let options = vec![("customers".to_string(), 20)];
     let rules = vec!["queue:one-at-a-time".parse().unwrap()];
     let mut screen = Screen::open(Start { seed: 7, options, rules, ..Start::default() }, View::Raft);
-    screen.press(ToWorker::Do(Command::TimeOut { server: ServerId::new(0) }));
-    screen.press(ToWorker::Seek { at: Time::from_ms(2_000) });
-    screen.press(ToWorker::Do(Command::Burst { count: 20 }));
+    screen.press(Action::Command(Command::TimeOut { server: ServerId::new(0) }));
+    screen.press(Action::Seek(Time::from_ms(2_000)));
+    screen.press(Action::Command(Command::Burst { count: 20 }));
     screen.watch_for(&words("en"), 30);
     assert!(screen.frame.at > Time::from_ms(10_000), "{}", screen.frame.at);
 }
@@ -116,24 +116,22 @@ fn play_by_main_button(lesson: LessonId) -> Vec<String> {
     for _ in 0..60 {
         let game = screen.frame.game.clone().expect("a game");
         endings.extend(game.ending.as_ref().map(|ending| format!("{ending}: {}", lines(&screen))));
-        let is_resumed = matches!(game.main_button, Some(MainButton::Resume(_)))
-            || game.main_button == Some(MainButton::Move("go".into()));
         screen.press(match game.main_button {
-            Some(MainButton::Move(name)) => ToWorker::Choose { name },
-            Some(MainButton::Resume(_)) | None => ToWorker::State,
-            Some(ref button) if let Some(start) = button.start() => ToWorker::Load(start.clone()),
+            Some(MainButton::Move(name)) => Action::MakeMove(name),
+            Some(MainButton::Resume(_)) => Action::Play,
+            None => Action::Autoplay,
+            Some(ref button) if let Some(start) = button.start() => {
+                Action::LoadChapter(Box::new(start.clone()))
+            }
             Some(_) => break,
         });
-        let game = screen.frame.game.as_ref().expect("a game");
-        let mut plays = is_resumed || !game.waits && game.ending.is_none();
         let (began, mut newest) = (screen.now_ms, (lines(&screen), screen.now_ms));
-        while plays {
+        while screen.player.is_playing() {
             if screen.tick() && lines(&screen) != newest.0 {
                 newest = (lines(&screen), screen.now_ms);
             }
             assert!(screen.now_ms - newest.1 <= SILENCE_MS_MAX, "{lesson} falls silent after: {}", newest.0);
             assert!(screen.now_ms - began <= limit, "{lesson} keeps the user waiting: {}", newest.0);
-            plays = screen.frame.game.as_ref().is_some_and(|game| !game.pauses);
         }
         println!("{lesson}: {:.1} s, {}", (screen.now_ms - began) / 1_000.0, newest.0);
     }
@@ -195,11 +193,9 @@ fn a_counterexample_reaches_its_violation_soon() {
         "quorum:all",
         "bug:fixed-election-timeout",
     ] {
-        let mut hunt = counterexample::hunt(&Start { seed: 1, rules: vec![rule(name)], ..Start::default() });
-        let status = std::iter::repeat_with(|| hunt.advance()).find(HuntStatus::is_over);
-        let found = status.and_then(|status| status.counterexample).expect("the hunt is over");
-        let mut screen = Screen::open(found.start, View::Story);
-        (screen.viewer.goal, screen.viewer.compares) = (Some(found.at), true);
+        let found = find(&Start { seed: 1, rules: vec![rule(name)], ..Start::default() });
+        let mut screen = Screen::at("rulebook");
+        screen.press(Action::PlayCounterexample(found.clone()));
         screen.watch(&words("en"), |screen| screen.frame.at >= found.at);
         println!("{name}: [{:.0} s]", screen.now_ms / 1_000.0);
         assert!((2_000.0..45_000.0).contains(&screen.now_ms), "{name}: {}", screen.now_ms);
@@ -210,6 +206,7 @@ fn a_counterexample_reaches_its_violation_soon() {
 fn a_lesson_without_a_cluster_keeps_its_own_speed() {
     let start = Start { lesson: Some(LessonId::SingleServer), seed: LessonId::SEED, ..Start::default() };
     let mut screen = Screen::open(start, View::Story);
+    screen.press(Action::Play);
     let began = screen.frame.at;
     screen.watch_for(&words("en"), 1);
     assert!((14_500..=15_300).contains(&screen.frame.at.since(began).ms()), "{}", screen.frame.at);
@@ -227,9 +224,9 @@ fn stepping_stops_wherever_a_game_pauses() {
         seen.dedup();
         seen
     };
-    let played = buttons(|screen| _ = screen.tick());
+    let played = buttons(|screen| _ = screen.press(Action::Play) && screen.tick());
     assert!(played.len() > 1, "{played:?}");
-    assert_eq!(buttons(|screen| _ = screen.press(ToWorker::Step(Stride::Story))), played);
+    assert_eq!(buttons(|screen| _ = screen.press(Action::Step)), played);
 }
 
 #[test]

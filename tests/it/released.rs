@@ -207,9 +207,12 @@ fn released_files_open_with_their_servers_and_code() {
     }
 }
 
-fn parameters(url: &str) -> Vec<(String, String)> {
+pub fn parameters(url: &str) -> Vec<(String, String)> {
     let query = url.split(['?', '#']).nth(1).expect("a query");
-    let pairs = query.split('&').map(|pair| pair.split_once('=').expect("a name and a value"));
+    let pairs = query
+        .split('&')
+        .filter(|pair| !pair.is_empty())
+        .map(|pair| pair.split_once('=').expect("a name and a value"));
     pairs
         .map(|(name, value)| (name.to_string(), percent_decode_str(value).decode_utf8_lossy().into_owned()))
         .collect()

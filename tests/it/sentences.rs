@@ -9,7 +9,8 @@ use model::frame::{Answer, EntryKind, Frame, Role, Server};
 use model::ids::ServerId;
 use model::rules::Rule;
 use model::shop::Item;
-use model::wire::{Start, ToWorker};
+use model::wire::Start;
+use player::Action;
 use search::{Rng, parallel_for_each};
 use tests::{CHEOLSU, sample_size, words};
 
@@ -112,7 +113,7 @@ pub fn matches<'a>(pattern: &str, sentence: &'a str) -> Option<Vec<&'a str>> {
 }
 
 pub fn click(rng: &mut Rng, frame: &Frame) -> Command {
-    let mut any = || ServerId::new(rng.below(5) as u8);
+    let mut any = || ServerId::new(rng.below(frame.servers.len() as u64) as u8);
     let (server, other) = (any(), any());
     let down = frame.servers.iter().find(|one| one.role == Role::Down).map_or(server, |one| one.id);
     let pair = BTreeSet::from([server, other]);
@@ -171,7 +172,7 @@ fn no_sentence_is_false_after_random_clicks() {
         };
         for _ in 0..6 {
             let command = click(&mut rng, &screen.frame);
-            if screen.press(ToWorker::Press(vec![command.clone()])) {
+            if screen.press(Action::Command(command.clone())) {
                 let step = screen.frame.step.as_ref().map(|step| step.line.at);
                 assert_eq!(step, Some(screen.frame.at), "seed {seed}: the words do not follow {command:?}");
             }

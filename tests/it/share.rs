@@ -12,7 +12,7 @@ use model::lesson::LessonId;
 use model::rules::{Rule, Rules};
 use model::shop::Item;
 use model::time::Time;
-use model::wire::{FromWorker, Part, Start, ToWorker};
+use model::wire::{FromWorker, OpenError, Part, Start, ToWorker};
 use simulation::share::{self, SharedRun, TIME_MAX, Unreadable};
 use simulation::sim::ENGINE;
 use tests::{CHEOLSU, World, rule, sample_size};
@@ -147,7 +147,7 @@ fn a_file_beyond_twelve_hours_opens_only_on_request() {
     let saved = |ms| share::save(&shared(Start { at: Time::from_ms(ms), ..Start::default() }));
     let (mut driver, text) = (Driver::new(), saved(43_200_001));
     let refusal = driver.receive(ToWorker::OpenFile { text: text.clone() });
-    assert_eq!(refusal, FromWorker::Unreadable { reason: "endless".to_string() });
+    assert_eq!(refusal, FromWorker::Unreadable(OpenError::Endless));
     let opened = driver.receive(ToWorker::OpenLongFile { text });
     assert!(matches!(opened, FromWorker::Opened { done, .. } if done.frame.at == Time::from_ms(43_200_001)));
     assert_eq!(share::open(&(saved(0) + &" ".repeat(1_000_000))), Err(Unreadable::TooLarge));
@@ -170,10 +170,7 @@ fn a_time_beyond_the_limits_is_refused_before_it_is_simulated() {
     let start = Start { options: vec![("election-ms".to_string(), 10)], at: TIME_MAX, ..Start::default() };
     let mut driver = Driver::new();
     let share = share::encode(&shared(start.clone())).expect("a link");
-    assert_eq!(
-        driver.receive(ToWorker::Open { share }),
-        FromWorker::Unreadable { reason: "endless".to_string() }
-    );
+    assert_eq!(driver.receive(ToWorker::Open { share }), FromWorker::Unreadable(OpenError::Endless));
     let mut outcome = |request| match driver.receive(request) {
         FromWorker::Done(done) => (done.refused, done.frame.at),
         other => panic!("{other:?}"),
@@ -343,7 +340,7 @@ fn an_unreadable_link_leaves_the_current_run_alone() {
         panic!("answered by Done")
     };
     let refused = driver.receive(ToWorker::Open { share: "v4AAAA".into() });
-    assert_eq!(refused, FromWorker::Unreadable { reason: "damaged".into() });
+    assert_eq!(refused, FromWorker::Unreadable(OpenError::Damaged));
     let FromWorker::Done(after) = driver.receive(ToWorker::State) else { panic!("answered by Done") };
     assert_eq!(after.hash, before.hash);
 }

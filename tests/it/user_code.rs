@@ -14,8 +14,6 @@ use simulation::share::{self, SharedRun};
 use simulation::sim::ENGINE;
 use tests::{World, sample_size};
 
-const RIGHT: &str = include_str!("../../crates/dsl/tests/right.txt");
-
 fn user_code(text: &str) -> Rules {
     Rule::read_from("written", text).unwrap().into()
 }

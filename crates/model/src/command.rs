@@ -7,7 +7,7 @@
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
-use crate::fields::{Field, FieldValue, Fields};
+use crate::fields::{Field, FieldError, FieldValue, Fields};
 use crate::ids::{ClientId, ServerId};
 use crate::rules::Rule;
 use crate::shop::Item;
@@ -48,14 +48,14 @@ macro_rules! commands {
             ///
             /// # Errors
             /// A message for the author of the script or host page.
-            pub fn read(action: &str, fields: &Fields) -> Result<Command, String> {
+            pub fn read(action: &str, fields: &Fields) -> Result<Command, FieldError> {
                 match action {
                     $($name => {
                         Ok(Command::$variant
                             $({ $($field: fields.get(stringify!($field))?,)* })?
                             $((<$has_fields>::read(fields)?))?)
                     })*
-                    _ => Err(format!("there is no `{action}`, only `{}`", Command::NAMES.join("`, `"))),
+                    _ => Err(format!("there is no `{action}`, only `{}`", Command::NAMES.join("`, `")).into()),
                 }
             }
 

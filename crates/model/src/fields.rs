@@ -24,14 +24,33 @@ pub enum FieldValue {
 #[derive(Clone, Debug, Default)]
 pub struct Fields(pub BTreeMap<String, FieldValue>);
 
+/// Why fields cannot be read, with a message for the author of the script or host page.
+#[derive(Debug, PartialEq, Eq)]
+pub enum FieldError {
+    /// No server or client has this name.
+    UnknownName(String),
+    Invalid(String),
+}
+
+impl From<String> for FieldError {
+    fn from(message: String) -> FieldError {
+        FieldError::Invalid(message)
+    }
+}
+
+impl From<FieldError> for String {
+    fn from((FieldError::UnknownName(message) | FieldError::Invalid(message)): FieldError) -> String {
+        message
+    }
+}
+
 impl Fields {
     /// Reads a field as the type `T`.
-    ///
-    /// # Errors
-    /// A message for the author of the script or host page.
-    pub fn get<T: Field>(&self, name: &str) -> Result<T, String> {
+    pub fn get<T: Field>(&self, name: &str) -> Result<T, FieldError> {
         match self.0.get(name) {
-            None | Some(FieldValue::Other) => T::absent().ok_or_else(|| format!("`{name}` is missing")),
+            None | Some(FieldValue::Other) => {
+                T::absent().ok_or_else(|| format!("`{name}` is missing").into())
+            }
             Some(value) => T::read(value),
         }
     }
@@ -39,7 +58,7 @@ impl Fields {
 
 /// A type that can be converted to and from a field value.
 pub trait Field: Sized {
-    fn read(value: &FieldValue) -> Result<Self, String>;
+    fn read(value: &FieldValue) -> Result<Self, FieldError>;
 
     fn write(&self) -> Option<FieldValue>;
 
@@ -50,7 +69,7 @@ pub trait Field: Sized {
 }
 
 impl<T: Field> Field for Option<T> {
-    fn read(value: &FieldValue) -> Result<Option<T>, String> {
+    fn read(value: &FieldValue) -> Result<Option<T>, FieldError> {
         T::read(value).map(Some)
     }
 
@@ -64,10 +83,10 @@ impl<T: Field> Field for Option<T> {
 }
 
 impl<T: Field> Field for Vec<T> {
-    fn read(value: &FieldValue) -> Result<Vec<T>, String> {
+    fn read(value: &FieldValue) -> Result<Vec<T>, FieldError> {
         match value {
             FieldValue::List(values) => values.iter().map(T::read).collect(),
-            other => Err(format!("{other} is no list")),
+            other => Err(format!("{other} is no list").into()),
         }
     }
 
@@ -77,10 +96,10 @@ impl<T: Field> Field for Vec<T> {
 }
 
 impl Field for bool {
-    fn read(value: &FieldValue) -> Result<bool, String> {
+    fn read(value: &FieldValue) -> Result<bool, FieldError> {
         match value {
             FieldValue::Flag(flag) => Ok(*flag),
-            other => Err(format!("{other} is neither true nor false")),
+            other => Err(format!("{other} is neither true nor false").into()),
         }
     }
 
@@ -94,11 +113,11 @@ impl Field for bool {
 }
 
 impl Field for f64 {
-    fn read(value: &FieldValue) -> Result<f64, String> {
+    fn read(value: &FieldValue) -> Result<f64, FieldError> {
         match value {
             FieldValue::Number(number) => Ok(*number as f64),
             FieldValue::Fraction(number) => Ok(*number),
-            other => Err(format!("{other} is no number")),
+            other => Err(format!("{other} is no number").into()),
         }
     }
 
@@ -110,9 +129,9 @@ impl Field for f64 {
 macro_rules! whole_numbers {
     ($($type:ty),*) => {$(
         impl Field for $type {
-            fn read(value: &FieldValue) -> Result<$type, String> {
+            fn read(value: &FieldValue) -> Result<$type, FieldError> {
                 let number = if let FieldValue::Number(number) = value { (*number).try_into().ok() } else { None };
-                number.ok_or_else(|| format!("{value} is no whole number from 0 to {}", <$type>::MAX))
+                number.ok_or_else(|| format!("{value} is no whole number from 0 to {}", <$type>::MAX).into())
             }
 
             fn write(&self) -> Option<FieldValue> {
@@ -126,12 +145,12 @@ whole_numbers!(u8, u32, u64);
 
 /// Implements `Field` for types that are represented by their name, using `FromStr` and `Display`.
 macro_rules! texts {
-    ($($type:ty),*) => {$(
+    ($($type:ty => $error:ident),*) => {$(
         impl Field for $type {
-            fn read(value: &FieldValue) -> Result<$type, String> {
+            fn read(value: &FieldValue) -> Result<$type, FieldError> {
                 match value {
-                    FieldValue::Text(text) => Ok(text.parse::<$type>()?),
-                    other => Err(format!("{other} is no text")),
+                    FieldValue::Text(text) => text.parse().map_err(FieldError::$error),
+                    other => Err(format!("{other} is no text").into()),
                 }
             }
 
@@ -142,13 +161,13 @@ macro_rules! texts {
     )*};
 }
 
-texts!(ServerId, ClientId, Item);
+texts!(ServerId => UnknownName, ClientId => UnknownName, Item => Invalid);
 
 impl Field for String {
-    fn read(value: &FieldValue) -> Result<String, String> {
+    fn read(value: &FieldValue) -> Result<String, FieldError> {
         match value {
             FieldValue::Text(text) => Ok(text.clone()),
-            other => Err(format!("{other} is no text")),
+            other => Err(format!("{other} is no text").into()),
         }
     }
 

@@ -1,3 +1,176 @@
-//! The interface to host pages.
+//! The page's player. It opens runs, plays them, and carries out what the user and a host page ask for.
+//!
+//! Like a server, it is a state machine without I/O: [`Player::handle`] takes an [`Input`] and returns [`Effect`]s.
+//! The page (`src/runtime.rs`) performs them and draws, and tests connect them to a `Driver`.
+//!
+//! It handles one [`Action`] at a time. An action becomes a few tasks, and each task waits for the worker's reply to
+//! the one before. So the order of the actions decides what is shown, however slow the worker is.
 
+mod action;
+mod clock;
+mod counterexample;
 pub mod host;
+mod mode;
+mod notice;
+mod opening;
+mod page;
+mod question;
+mod slide;
+mod task;
+mod worker;
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+use model::frame::{Frame, Line, SliderTrack};
+use model::time::Time;
+use model::timeline::History;
+use model::wire::{FromWorker, Start, ToWorker};
+use model::words::Words;
+
+pub use action::Action;
+use clock::Clock;
+use host::commands::{Answer, HostState};
+use host::url_params::StageView;
+pub use mode::{ChangedWord, ChosenLine, Hold, Mode};
+pub use notice::{Notice, NoticeKind};
+pub use opening::{Source, TextFile};
+pub use page::{ClassQuestion, PageData, Session, Visit};
+pub use question::{Question, QuestionStep};
+pub use slide::press_request;
+use task::Task;
+use worker::WorkerState;
+
+#[derive(Debug)]
+pub enum Input {
+    /// Opens the page's run. It comes first.
+    Start,
+    Action(Action),
+    /// The worker answers each request once, in order.
+    Worker(Box<FromWorker>),
+    /// Answers [`Effect::Solve`] with a script, or with the reason why there is none.
+    Solved(Result<String, String>),
+    /// An animation frame, at this real time in milliseconds. Needed while [`Player::is_animating`].
+    Tick(f64),
+    Visible(bool),
+}
+
+#[derive(Debug)]
+pub enum Effect {
+    Send(ToWorker),
+    /// Asks the solver for a history that leads to these logs.
+    Solve(String),
+    /// Starts the hunt for a counterexample, or with `None` abandons it.
+    Hunt(Option<Start>),
+    Save(Session),
+    /// The first run is open, so the page can show its stage.
+    Ready,
+    /// Another run has replaced the previous one.
+    Opened,
+    Frame(Box<Frame>),
+    /// Only the time of the frame has changed.
+    Time(Time),
+    /// Moves the messages and the timers to this time.
+    Draw(Time),
+    Marks(SliderTrack),
+    Timeline(Option<History>),
+    Notice(Option<Notice>),
+    /// Lets the browser's Back button leave the counterexample.
+    AddHistoryEntry,
+    /// Answers the oldest [`Action::Ask`].
+    Reply(Box<FromWorker>),
+    /// These two go to the host page.
+    Events(Vec<Line>),
+    Answer(Answer),
+}
+
+pub struct Player {
+    visit: Visit,
+    words: Arc<Words>,
+    /// Where the run came from, and the run as it was when it opened.
+    source: Source,
+    opening: Start,
+    mode: Mode,
+    hold: Option<Hold>,
+    view: StageView,
+    /// The newest frame. It is empty until the first run is open.
+    frame: Frame,
+    clock: Clock,
+    worker: WorkerState,
+    host: HostState,
+    /// What remains of the current action, and the actions that wait for it.
+    tasks: VecDeque<Task>,
+    actions: VecDeque<Action>,
+    /// How many of the tasks the current task or reply has added.
+    added_tasks: usize,
+    effects: Vec<Effect>,
+}
+
+impl Player {
+    pub fn new(visit: Visit, words: Arc<Words>) -> Player {
+        let visit = visit.checked(&words);
+        Player {
+            source: visit.source(),
+            opening: visit.start(),
+            mode: visit.mode(),
+            hold: None,
+            view: visit.settings.view,
+            frame: Frame::default(),
+            clock: Clock::new(visit.settings.speed),
+            worker: WorkerState::default(),
+            host: HostState::default(),
+            tasks: VecDeque::new(),
+            actions: VecDeque::new(),
+            added_tasks: 0,
+            effects: Vec::new(),
+            visit,
+            words,
+        }
+    }
+
+    pub fn handle(&mut self, input: Input) -> Vec<Effect> {
+        let was_animating = self.is_animating();
+        self.added_tasks = 0;
+        match input {
+            Input::Start => self.open_page(),
+            Input::Action(action) => self.accept(action),
+            Input::Worker(reply) => self.receive(*reply),
+            Input::Solved(history) => self.open_history(history),
+            Input::Tick(now_ms) => self.tick(now_ms),
+            Input::Visible(is_visible) => self.clock.is_visible = is_visible,
+        }
+        self.work();
+        if was_animating && !self.is_animating() {
+            self.come_to_rest();
+        }
+        std::mem::take(&mut self.effects)
+    }
+
+    pub fn visit(&self) -> &Visit {
+        &self.visit
+    }
+
+    pub fn source(&self) -> &Source {
+        &self.source
+    }
+
+    pub fn opening(&self) -> &Start {
+        &self.opening
+    }
+
+    pub fn mode(&self) -> &Mode {
+        &self.mode
+    }
+
+    pub fn hold(&self) -> Option<&Hold> {
+        self.hold.as_ref()
+    }
+
+    pub fn view(&self) -> StageView {
+        self.view
+    }
+
+    fn emit(&mut self, effect: Effect) {
+        self.effects.push(effect);
+    }
+}

@@ -4,6 +4,7 @@ use driver::lesson::Lesson;
 use model::lesson::LessonId;
 use model::promise::PromiseId;
 use model::rules::{self, Commit, CommitIndexRule, Dedupe, LogCheck, LogRule, Quorum, Rule, TermRule, Votes};
+use player::host::url_params::Page;
 use scene::rulebook::home_rule::{WRONG_CHOICES, WrongChoice};
 
 /// The pages that every language has.
@@ -62,15 +63,15 @@ impl PageKind {
         first.into_iter().chain(lessons).chain(others).chain(texts)
     }
 
-    /// The value of `data-page`, which only pages with a simulation have.
-    pub(crate) fn data_page(self) -> Option<&'static str> {
+    /// The page as the app knows it. `None` if it has no stage.
+    pub(crate) fn in_app(self) -> Option<Page> {
         match self {
-            PageKind::Home | PageKind::WrongRule(_) => Some("home"),
-            PageKind::Sandbox => Some("sandbox"),
-            PageKind::Rulebook => Some("rulebook"),
-            PageKind::Lesson(_) => Some("lesson"),
-            PageKind::YourRaft => Some("recording"),
-            PageKind::Editor => Some("write"),
+            PageKind::Home | PageKind::WrongRule(_) => Some(Page::Home),
+            PageKind::Sandbox => Some(Page::Sandbox),
+            PageKind::Rulebook => Some(Page::Rulebook),
+            PageKind::Lesson(id) => Some(Page::Lesson(id)),
+            PageKind::YourRaft => Some(Page::Recording),
+            PageKind::Editor => Some(Page::Write),
             _ => None,
         }
     }
@@ -97,7 +98,7 @@ impl PageKind {
     }
 
     pub(crate) fn has_simulation(self) -> bool {
-        self.data_page().is_some()
+        self.in_app().is_some()
     }
 
     /// The path relative to the language's folder.

@@ -47,9 +47,10 @@ pub fn first_responses(kind: PageKind) -> Option<PrecomputedReplies> {
         return None;
     }
     let (mut run, start) = (Driver::new(), start(kind));
-    let hello = run.hello();
-    match run.receive(ToWorker::Load(start.clone())) {
-        FromWorker::Done(done) => Some(PrecomputedReplies { start, hello, done }),
+    match (run.hello(), run.receive(ToWorker::Load(start.clone()))) {
+        (FromWorker::Hello { can, .. }, FromWorker::Done(done)) => {
+            Some(PrecomputedReplies { start, abilities: can, done })
+        }
         _ => None,
     }
 }

@@ -8,8 +8,10 @@ use super::EditorState;
 use crate::browser::site;
 use crate::browser::{files, image_export};
 use crate::share::{copy_with_notice, share_or_copy};
+use crate::store::types::SharedRun;
 use crate::widgets::BigButton;
 use crate::widgets::shapes::ShapeGroup;
+use model::wire::ToWorker;
 use model::words::plain;
 use scene::cluster::layout::{Form, Layout};
 use scene::editor::share_card;
@@ -53,7 +55,7 @@ fn save(editor: EditorState) {
         .and_then(|blob| files::download("my-raft.txt", &blob));
     if saved.is_ok() && editor.is_homework() {
         let counts = args([("passed", plain(editor.passed_count())), ("of", plain(editor.tasks().len()))]);
-        editor.store.notice.set(Some(editor.store.fill("write.saved", &counts)));
+        editor.store.notify(editor.store.fill("write.saved", &counts));
     }
 }
 
@@ -81,12 +83,13 @@ pub fn ShareAndSubmitButtons(editor: EditorState) -> impl IntoView {
         });
     });
     let copy = move |_| {
-        editor.share(move |shared| {
+        store.ask(ToWorker::Share, move |reply| {
+            let shared = SharedRun::from(reply);
             let Some(link) = shared.link() else {
                 save(editor);
                 let why =
                     if shared.share.is_some() { "write.no-link-on-disk" } else { "write.too-long-for-link" };
-                return store.notice.set(Some(store.text(why)));
+                return store.notify(store.text(why));
             };
             spawn_local(copy_with_notice(store, link));
         })

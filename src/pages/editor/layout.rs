@@ -6,7 +6,6 @@ use leptos::prelude::*;
 
 use super::task_bar::{SidePanel, TaskBar};
 use super::{Buttons, CodePanel, Completion, EditorState, Heading, Outcome, RunCrowd, Snippets};
-use crate::browser::page_config::capabilities;
 use crate::controls::shortcuts;
 use crate::later;
 use crate::share::ShareDialog;
@@ -17,6 +16,7 @@ use crate::widgets::aspect_ratio;
 use crate::widgets::frame_memo;
 use crate::widgets::notice::Notice;
 use model::words::plain;
+use player::Action;
 use player::host::url_params::StageView;
 use scene::editor::evaluation_overlay::evaluation_shapes;
 use scene::text::labels::args;
@@ -35,7 +35,7 @@ pub fn EditorLayout(editor: EditorState) -> impl IntoView {
     // A search and its result replace the run, and the next task needs the code again.
     Effect::new(move |_| {
         if is_hidden.get() {
-            store.view.set(StageView::Ring);
+            store.dispatch(Action::ShowView(StageView::Ring));
             open.set(None);
         }
     });
@@ -61,7 +61,7 @@ pub fn EditorLayout(editor: EditorState) -> impl IntoView {
                 }}
             </Show>
             <Show when=move || !store.shows_raft()>
-                {capabilities().is_embedded.then(|| view! { <div class="headline"><Heading editor/></div> })}
+                {store.is_embedded().then(|| view! { <div class="headline"><Heading editor/></div> })}
                 <Show when=move || !is_hidden.get()><Snippets editor/></Show>
             </Show>
             <Buttons editor/>

@@ -20,17 +20,12 @@ mod task_hunt;
 mod text;
 mod undo;
 
-use std::rc::Rc;
-
 use leptos::prelude::*;
 
+use super::mounting::announce_ready;
 use crate::browser::files::on_file_drop;
-use crate::browser::page_config::capabilities;
-use crate::browser::visibility;
-use crate::browser::{mount, reload_on_run_fragment};
-use crate::playback::Player;
+use crate::browser::mount;
 use crate::store::Store;
-use crate::{announce_ready, keep_run_on_language_switch};
 use layout::EditorLayout;
 
 pub use buttons::Buttons;
@@ -39,25 +34,21 @@ pub use completion::Completion;
 pub use heading::Heading;
 pub use run_crowd::RunCrowd;
 pub use snippets::Snippets;
-pub use state::{EditorState, Outcome, initial_start};
+pub use state::{EditorState, Outcome, first_code};
 pub use storage::{saved_body, solved_line};
 
 /// Mounts the editor and installs its listeners. Called once the first frame is available.
-pub fn show(store: Store, player: Rc<Player>) {
-    let editor = EditorState::new(store, Rc::clone(&player));
-    if !capabilities().is_embedded {
+pub fn show(store: Store) {
+    let editor = EditorState::new(store);
+    if !store.is_embedded() {
         mount("lesson", move || view! { <Heading editor/> });
     }
     mount("stage", move || view! { <EditorLayout editor/> });
     editor.install_effects();
     on_file_drop(move |file| editor.import_file(file));
-    visibility::watch(Rc::clone(&player));
-    reload_on_run_fragment();
-    keep_run_on_language_switch(store, &player);
     leptos::task::spawn_local(async move {
         leptos::task::tick().await;
-        player.draw();
-        announce_ready(store, player);
+        announce_ready(store);
         editor.begin();
     });
 }

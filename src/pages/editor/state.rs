@@ -5,7 +5,6 @@
 //! Each edit is saved and sent to the simulation. A hunt then either finds a counterexample, against
 //! which further edits are tested, or finds none, which passes the task.
 
-use std::rc::Rc;
 use std::time::Duration;
 
 use leptos::html::{Div, Textarea};
@@ -18,19 +17,16 @@ use super::progress::{Bodies, Progress};
 use super::storage::{self, StoredItem};
 use super::task_hunt::TaskHunt;
 use super::undo::UndoHistory;
-use crate::browser::files::TextFile;
-use crate::browser::page_config::{Settings, capabilities};
-use crate::browser::shared_run;
-use crate::playback::{Findings, Player};
 use crate::store::Store;
 use crate::store::hunt::HuntState;
-use crate::store::types::SharedRun;
 use crate::widgets::frame_memo;
 use model::decisions::Decision;
 use model::frame::Evaluation;
 use model::rules::Rule;
 use model::time::Time;
-use model::wire::{CodeError, Counterexample, HuntStatus, Start, Violation};
+use model::wire::{CodeError, Counterexample, FromWorker, HuntStatus, Start, ToWorker, Violation};
+use player::host::url_params::Settings;
+use player::{Action, Source, TextFile};
 use scene::editor::tasks::{TASKS, Task, bodies, source_file};
 use scene::text::promises::worst;
 
@@ -55,10 +51,15 @@ pub enum Outcome {
     AllPassed,
 }
 
+/// The findings about code that compiles.
+struct Findings {
+    violation: Option<Violation>,
+    lint: Option<CodeError>,
+}
+
 #[derive(Clone, Copy)]
 pub struct EditorState {
     pub store: Store,
-    player: StoredValue<Rc<Player>, LocalStorage>,
     pub task: RwSignal<&'static Task>,
     /// The body of the function that is being edited.
     pub body: RwSignal<String>,
@@ -86,19 +87,21 @@ pub struct EditorState {
 }
 
 impl EditorState {
-    pub fn new(store: Store, player: Rc<Player>) -> EditorState {
-        // If the link was unreadable, the page has fallen back to the user's own code, which must not be
-        // treated as imported.
-        let rules = player.start().rules;
-        let own = store.settings.with_value(|settings| initial_start(settings, 0).rules);
-        let imported =
-            if shared_run().is_some() && rules != own { bodies_in_rules(&rules) } else { Bodies::new() };
+    pub fn new(store: Store) -> EditorState {
+        let imported = store.player.with_value(|player| {
+            // A link to the user's own code imports nothing.
+            let (visit, rules) = (player.visit(), &player.opening().rules);
+            if visit.link.is_some() && rules != visit.code.as_slice() {
+                bodies_in_rules(rules)
+            } else {
+                Bodies::new()
+            }
+        });
         let task = imported.keys().next().map(|decision| Task::of(*decision));
         let task = task.unwrap_or_else(|| store.settings.with_value(first_task));
         let progress = Progress::new(imported);
         EditorState {
             store,
-            player: StoredValue::new_local(player),
             task: RwSignal::new(task),
             body: RwSignal::new(progress.body_of(task)),
             running_body: RwSignal::default(),
@@ -126,7 +129,7 @@ impl EditorState {
         self.pause_at_violation();
         self.watch_for_violations();
         if self.progress.is_imported.get_untracked() {
-            self.store.notice.set(Some(self.store.text("write.opened")));
+            self.store.notify(self.store.text("write.opened"));
         }
         window_event_listener_untyped("hashchange", move |_| {
             let is_shown = |task: &Task| {
@@ -141,7 +144,7 @@ impl EditorState {
     /// Starts running the code. A user who has passed every task sees the completion card, unless the
     /// URL names a task or the page is embedded.
     pub fn begin(&self) {
-        let is_done = !capabilities().is_embedded && task_in_url().is_none() && self.next_task().is_none();
+        let is_done = !self.store.is_embedded() && task_in_url().is_none() && self.next_task().is_none();
         if is_done { self.finish() } else { self.recompile() }
     }
 
@@ -151,13 +154,12 @@ impl EditorState {
         let Some(decision) = imported.keys().next().copied() else {
             return self
                 .store
-                .notice
-                .set(Some(format!("{name}: {}", self.store.text("written.no-function").replace('`', ""))));
+                .notify(format!("{name}: {}", self.store.text("written.no-function").replace('`', "")));
         };
         // A counterexample to the replaced code would be opened with the imported code.
         self.background_hunt.cancel();
         self.progress.import(imported);
-        self.store.notice.set(Some(self.store.text("write.opened")));
+        self.store.notify(self.store.text("write.opened"));
         self.open_task(Task::of(decision), None);
     }
 
@@ -179,9 +181,7 @@ impl EditorState {
         Memo::new(move |_| {
             let (now, newest) = newest.get()?;
             let evaluation = match editor.outcome.get() {
-                Outcome::Violated(violation)
-                    if now >= violation.at || editor.store.stop.with(Option::is_some) =>
-                {
+                Outcome::Violated(violation) if now >= violation.at || editor.store.stop().is_some() => {
                     violation.evaluation.or(newest)
                 }
                 _ => newest,
@@ -207,7 +207,7 @@ impl EditorState {
         self.invalidate_pending();
         let decision = self.task.get_untracked().decision;
         if !self.progress.set_body(decision, &body) {
-            self.store.notice.set(Some(self.store.text("write.storage-full")));
+            self.store.notify(self.store.text("write.storage-full"));
         }
         self.code_error.set(None);
         self.lint.set(None);
@@ -273,17 +273,11 @@ impl EditorState {
     /// Compiles the code and has the servers run it, in the counterexample if there is one and otherwise
     /// in the current run.
     pub fn recompile(&self) {
-        let (editor, revision) = (*self, self.invalidate_pending());
-        let (player, before) = (self.player.get_value(), self.hunt.counterexample.get_untracked());
-        let handle = Rc::clone(&player);
-        player.run_user_code(self.code(), before, move |result| {
-            if editor.revision.get_value() != revision {
-                return;
-            }
+        self.run_code(self.code(), self.hunt.counterexample.get_untracked(), |editor, result| {
             let Findings { violation, lint } = match result {
                 Ok(findings) => findings,
                 Err(code_error) => {
-                    handle.pause();
+                    editor.store.dispatch(Action::Pause);
                     return editor.code_error.set(Some(code_error));
                 }
             };
@@ -292,11 +286,11 @@ impl EditorState {
             let is_fixed = editor.hunt.is_edited_since_failure(&body);
             editor.code_error.set(None);
             editor.running_body.set(body);
-            match violation.as_ref().map(|violation| violation.chain.clone()) {
-                Some(Some(chain)) => handle.go_to_stop(chain.into(), 0),
-                Some(None) => handle.pause(),
-                None => handle.play(),
-            }
+            editor.store.dispatch(match violation.as_ref().map(|violation| violation.chain.clone()) {
+                Some(Some(chain)) => Action::GoToStop(chain.into(), 0),
+                Some(None) => Action::Pause,
+                None => Action::Play,
+            });
             editor.outcome.set(match violation {
                 Some(violation) => Outcome::Violated(violation),
                 None if is_fixed => Outcome::Fixed,
@@ -312,11 +306,9 @@ impl EditorState {
 
     /// Starts a hunt for a counterexample, provided that the code compiles.
     pub fn start_hunt(&self) {
-        let (editor, revision, code) = (*self, self.invalidate_pending(), self.code());
-        let player = self.player.get_value();
-        player.pause();
-        player.run_user_code(code.clone(), None, move |result| match result {
-            _ if editor.revision.get_value() != revision => {}
+        let code = self.code();
+        self.store.dispatch(Action::Pause);
+        self.run_code(code.clone(), None, move |editor, result| match result {
             Err(code_error) => editor.code_error.set(Some(code_error)),
             Ok(_) => {
                 editor.outcome.set(Outcome::Searching);
@@ -364,7 +356,7 @@ impl EditorState {
                 && before.flatten() < Some(at)
                 && now >= Some(at)
             {
-                editor.player.with_value(Player::pause);
+                editor.store.dispatch(Action::Pause);
             }
             now
         });
@@ -387,7 +379,6 @@ impl EditorState {
     /// Switches to a task. Pass a counterexample to reopen a task that had passed but failed in the
     /// background hunt.
     pub fn open_task(&self, task: &'static Task, counterexample: Option<Counterexample>) {
-        let (editor, revision) = (*self, self.invalidate_pending());
         self.task.set(task);
         self.body.set(self.progress.body_of(task));
         self.code_error.set(None);
@@ -400,51 +391,60 @@ impl EditorState {
         if let Some(counterexample) = counterexample {
             return self.load_counterexample(counterexample);
         }
-        let player = self.player.get_value();
-        let start = Start { rules: vec![Rule::written(&self.code())], ..Start::home(player.start().seed) };
-        player.load_from(start, move |_| {
-            if editor.revision.get_value() == revision {
-                editor.recompile();
+        self.open_run(&self.code());
+        self.recompile();
+    }
+
+    fn open_run(&self, code: &str) {
+        let seed = self.store.player.read_value().opening().seed;
+        self.store.dispatch(Action::Open(Source::Prepared(Start {
+            rules: vec![Rule::written(code)],
+            ..Start::home(seed)
+        })));
+    }
+
+    /// Makes the servers run this code, in the counterexample or else in the current run. The result is dropped if the
+    /// code or the task has changed meanwhile.
+    fn run_code(
+        &self,
+        code: String,
+        counterexample: Option<Counterexample>,
+        on_result: impl FnOnce(EditorState, Result<Findings, CodeError>) + 'static,
+    ) {
+        let (editor, revision) = (*self, self.invalidate_pending());
+        self.store.ask(ToWorker::RunUserCode { code, counterexample }, move |reply| match reply {
+            _ if editor.revision.get_value() != revision => {}
+            FromWorker::UserCodeApplied { violation, lint, .. } => {
+                on_result(editor, Ok(Findings { violation, lint }))
             }
+            FromWorker::CodeError(code_error) => on_result(editor, Err(code_error)),
+            _ => panic!("RunUserCode is answered by UserCodeApplied or CodeError"),
         });
     }
 
     /// Runs all functions together, starts a background hunt on them, and shows the completion card.
     pub fn finish(&self) {
-        let (editor, revision, code) = (*self, self.invalidate_pending(), self.program());
-        let player = self.player.get_value();
-        let start = Start { rules: vec![Rule::written(&code)], ..Start::home(player.start().seed) };
-        let handle = Rc::clone(&player);
+        let code = self.program();
         set_url_fragment("");
-        player.load_from(start, move |_| {
-            let playing = Rc::clone(&handle);
-            handle.run_user_code(code.clone(), None, move |result| match result {
-                _ if editor.revision.get_value() != revision => {}
-                Err(code_error) => editor.open_task(task_at(&code, code_error.range.0 as usize), None),
-                Ok(_) => {
-                    editor.background_hunt.begin(&code, None, 0);
-                    editor.outcome.set(Outcome::AllPassed);
-                    playing.play();
-                }
-            });
+        self.open_run(&code);
+        self.run_code(code.clone(), None, move |editor, result| match result {
+            Err(code_error) => editor.open_task(task_at(&code, code_error.range.0 as usize), None),
+            Ok(_) => {
+                editor.background_hunt.begin(&code, None, 0);
+                editor.outcome.set(Outcome::AllPassed);
+                editor.store.dispatch(Action::Play);
+            }
         });
     }
 
     /// Replays a counterexample for the combined functions, and opens the task whose function caused the
     /// violation.
     pub fn open_failing_task(&self, counterexample: Counterexample) {
-        let (editor, revision, run) = (*self, self.invalidate_pending(), counterexample.clone());
-        self.player.get_value().run_user_code(self.program(), Some(counterexample), move |result| {
-            let evaluation = result.ok().and_then(|findings| findings.violation?.evaluation);
-            if let Some(evaluation) = evaluation.filter(|_| editor.revision.get_value() == revision) {
-                editor.open_task(Task::of(evaluation.decision), Some(run));
+        self.run_code(self.program(), Some(counterexample.clone()), |editor, result| {
+            if let Some(evaluation) = result.ok().and_then(|findings| findings.violation?.evaluation) {
+                editor.open_task(Task::of(evaluation.decision), Some(counterexample));
             }
         });
-    }
-
-    /// Exports the current run, which includes the code.
-    pub fn share(&self, then: impl FnOnce(SharedRun) + 'static) {
-        self.player.with_value(|player| player.share(then));
     }
 
     pub fn tasks(&self) -> Vec<&'static Task> {
@@ -524,9 +524,9 @@ fn task_at(code: &str, at: usize) -> &'static Task {
     TASKS.iter().filter(|task| begins(task).is_some()).max_by_key(begins).unwrap_or(&TASKS[0])
 }
 
-/// The run with which the page opens.
-pub fn initial_start(settings: &Settings, seed: u32) -> Start {
+/// The code with which the page opens.
+pub fn first_code(settings: &Settings) -> Rule {
     let task = first_task(settings);
     let body = storage::read(StoredItem::Body, task.decision).unwrap_or_else(|| task.starter_code());
-    Start { rules: vec![Rule::written(&task.function(&body))], ..Start::home(seed) }
+    Rule::written(&task.function(&body))
 }

@@ -40,7 +40,7 @@ fn EndingDot(store: Store, ending: Ending) -> impl IntoView {
             };
             store.fill(&format!("hint.{}", <&str>::from(hint)), &args([("name", plain(name))]))
         });
-        store.notice.set(Some(text));
+        store.notify(text);
     };
     move || {
         match is_found.get() {

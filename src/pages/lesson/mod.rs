@@ -11,11 +11,12 @@ mod slider;
 use leptos::prelude::*;
 
 use crate::browser::mount;
-use crate::store::{Store, UiAction};
+use crate::store::Store;
 use crate::widgets::frame_memo;
 pub use buttons::Moves;
 use endings::Endings;
 use model::lesson::LessonId;
+use player::Action;
 pub use progress::{show_own_code, show_progress};
 
 /// Starts to save the endings that the user finds, and shows them in the article below the stage.
@@ -49,6 +50,6 @@ pub fn LessonTitle(store: Store) -> impl IntoView {
 fn BackToGame(store: Store) -> impl IntoView {
     store.settings.with_value(|settings| settings.lesson).map(|lesson| {
         let name = format!("← {}", store.text(&format!("{lesson}.link")));
-        view! { <p class="kicker"><button type="button" on:click=move |_| store.dispatch(UiAction::PlayAgain)>{name}</button></p> }
+        view! { <p class="kicker"><button type="button" on:click=move |_| store.dispatch(Action::PlayAgain)>{name}</button></p> }
     })
 }

@@ -8,10 +8,10 @@ use wasm_bindgen::JsCast;
 
 use crate::pages::editor::solved_line;
 use crate::store::Store;
-use crate::store::types::QuestionStep;
 use crate::widgets::frame_memo;
 use model::decisions::Decision;
 use model::lesson::LessonId;
+use player::QuestionStep;
 
 /// Saves each ending that the user reaches in `localStorage`, and keeps `Store::found` up to date.
 pub fn track_endings(store: Store) {

@@ -4,8 +4,8 @@
 use leptos::prelude::*;
 
 use super::saboteur_quiz::Game;
+use crate::store::Store;
 use crate::store::hunt::{HuntBudget, HuntState};
-use crate::store::{Store, UiAction};
 use crate::widgets::BigButton;
 use crate::widgets::concept::VerdictTag;
 use crate::widgets::shapes::StaticPicture;
@@ -13,8 +13,9 @@ use model::ids::ClientId;
 use model::lesson::LessonId;
 use model::promise::PromiseId;
 use model::rules::Rule;
-use model::wire::{Counterexample, HuntStatus};
+use model::wire::{Counterexample, HuntStatus, ToWorker};
 use model::words::plain;
+use player::Action;
 use scene::cluster::customer::{Mood, face};
 use scene::rulebook::note::{mistakes, variant_name};
 use scene::rulebook::{RulebookState, SLOTS, named_bugs};
@@ -41,8 +42,8 @@ pub fn HuntPanel(store: Store, book: RwSignal<RulebookState>, game: RwSignal<Opt
             HuntState::Ended(status) if has_ended != Some(true) => {
                 if let Some(counterexample) = status.counterexample {
                     store.dispatch(match store.settings.with_value(|settings| settings.opens_at_cause) {
-                        true => UiAction::ExplainCounterexample(counterexample),
-                        false => UiAction::PlayCounterexample(counterexample),
+                        true => Action::ExplainCounterexample(counterexample),
+                        false => Action::PlayCounterexample(counterexample),
                     });
                 }
                 true
@@ -179,7 +180,7 @@ fn Found(
     let is_wrong = variant.is_none();
     let (explained, play) = (counterexample.clone(), counterexample.clone());
     let shared = counterexample.clone();
-    let share = move |()| store.dispatch(UiAction::ShareCounterexample(shared.clone()));
+    let share = move |()| crate::share::show_dialog(store, ToWorker::ShareCounterexample(shared.clone()));
     let found = if counterexample.is_prepared { "search.prepared" } else { "search.found" };
     let found = store.fill(found, &args([("runs", plain(grouped(runs.into())))]));
     let restore =
@@ -192,9 +193,9 @@ fn Found(
         <p>{why}</p>
         <div class="two-buttons">
             <BigButton id="show-cause".to_string() icon="on" name=store.text("chain.show")
-                press=Callback::new(move |()| store.dispatch(UiAction::ExplainCounterexample(explained.clone())))/>
+                press=Callback::new(move |()| store.dispatch(Action::ExplainCounterexample(explained.clone())))/>
             <BigButton id="play-counterexample".to_string() icon="play" name=store.text("search.play")
-                press=Callback::new(move |()| store.dispatch(UiAction::PlayCounterexample(play.clone())))/>
+                press=Callback::new(move |()| store.dispatch(Action::PlayCounterexample(play.clone())))/>
             <BigButton id="share-counterexample".to_string() icon="share" name=store.text("search.share") press=Callback::new(share)/>
         </div>
         {is_wrong.then(|| view! { <button type="button" class="link" on:click=restore>{store.text("search.restore")}</button> })}

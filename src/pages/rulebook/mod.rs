@@ -11,10 +11,9 @@ use wasm_bindgen::JsCast;
 
 use super::editor::saved_body;
 use crate::browser::history::go_back;
-use crate::browser::page_config::show_run;
 use crate::share::ShareDialog;
 use crate::stage::counterexample::Outcome;
-use crate::store::{Store, UiAction};
+use crate::store::Store;
 use crate::widgets::concept::ConceptLabel;
 use crate::widgets::notice::Notice;
 use hunt_panel::HuntPanel;
@@ -22,6 +21,7 @@ use model::decisions::Decision;
 use model::rules::Rule;
 use model::wire::Start;
 use model::words::plain;
+use player::Action;
 use saboteur_quiz::{Game, Saboteur};
 use scene::rulebook::note::PAPER;
 use scene::rulebook::{
@@ -131,10 +131,7 @@ fn Properties(store: Store) -> impl IntoView {
 /// The header above the comparison: a back button, and the effect of the changed words.
 #[component]
 fn RunHeader(store: Store, book: RwSignal<RulebookState>) -> impl IntoView {
-    let show_rules = move || {
-        store.dispatch(UiAction::Pause);
-        show_run(false);
-    };
+    let show_rules = move || store.dispatch(Action::ShowRules);
     window_event_listener_untyped("popstate", move |_| show_rules());
     let back = move |_| {
         go_back(|| {

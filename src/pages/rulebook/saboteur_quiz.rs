@@ -8,11 +8,12 @@ use super::hunt_panel::CounterexampleSteps;
 use crate::browser::fresh_saboteur_seed;
 use crate::browser::site;
 use crate::share::share_or_copy;
+use crate::store::Store;
 use crate::store::hunt::{HuntBudget, HuntState};
-use crate::store::{Store, UiAction};
 use crate::widgets::BigButton;
 use model::wire::{Counterexample, HuntStatus, Start};
 use model::words::plain;
+use player::Action;
 use player::host::embed_code::with_parameters;
 use scene::rulebook::saboteur::{ROUNDS, Suspect, quiz_answer, suspects};
 use scene::rulebook::{Change, wrong_sentences};
@@ -88,7 +89,7 @@ pub fn Saboteur(store: Store, game: RwSignal<Option<Game>>) -> impl IntoView {
                     let play = play.clone();
                     view! {
                         <BigButton id="play-counterexample".to_string() icon="play" name=store.text("search.play")
-                            press=Callback::new(move |()| store.dispatch(UiAction::PlayCounterexample(play.clone())))/>
+                            press=Callback::new(move |()| store.dispatch(Action::PlayCounterexample(play.clone())))/>
                         <BigButton id="next-round".to_string() icon="step" name=store.text("saboteur.next") press=next/>
                     }
                 })}

@@ -6,10 +6,11 @@ mod export;
 use leptos::html;
 use leptos::prelude::*;
 
-use crate::playback::step_slide::stride_of_new_slide;
+use crate::store::Store;
 use crate::store::types::SharedRun;
-use crate::store::{Store, UiAction};
 use export::Export;
+use model::frame::Stride;
+use model::wire::{FromWorker, ToWorker};
 use scene::panels::slide_draft::{Draft, Shown};
 use scene::slide::panels::Panels;
 
@@ -22,7 +23,13 @@ pub fn SlideTab(
 ) -> impl IntoView {
     if draft.read_value().is_none() {
         store.slide_steps.set(None);
-        store.dispatch(UiAction::ListSlideSteps(shared.file));
+        // A counterexample is listed whole, however far it has played.
+        match store.counterexample.get_untracked() {
+            Some(found) => store.ask(ToWorker::ShareCounterexample(found), move |reply| {
+                list_steps(store, SharedRun::from(reply).file)
+            }),
+            None => list_steps(store, shared.file),
+        }
     }
     let refusal = if shared.share.is_some() { "make-slide.no-steps" } else { "share.too-much" };
     let panels = store.settings.with_value(|settings| settings.panels);
@@ -37,6 +44,19 @@ pub fn SlideTab(
         })
     };
     view! { <div class="slide-tab">{content}</div> }
+}
+
+fn list_steps(store: Store, file: String) {
+    let opened_at = store.player.read_value().opening().at;
+    store.ask(ToWorker::SlideSteps { file, opened_at, stride: stride_of_new_slide(store) }, move |reply| {
+        let FromWorker::SlideSteps(steps) = reply else { panic!("SlideSteps is answered by SlideSteps") };
+        store.slide_steps.set(Some(steps.into()));
+    });
+}
+
+/// A history that is shown a term at a time stays so.
+fn stride_of_new_slide(store: Store) -> Stride {
+    if store.player.read_value().stride() == Stride::Term { Stride::Term } else { Stride::Raft }
 }
 
 #[component]

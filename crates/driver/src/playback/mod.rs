@@ -112,7 +112,7 @@ impl Driver {
         };
         Driver {
             has_other_engine: false,
-            start: Start { commands: Vec::new(), at: Time::ZERO, ..start.clone() },
+            start: start.without_commands(),
             story_clock: setup.story_clock,
             commands,
             run,
@@ -251,7 +251,7 @@ impl Driver {
         let shared = match read {
             Ok(shared) => shared,
             Err(Unreadable::Mistake(error)) => return FromWorker::CodeError(code_error(error)),
-            Err(reason) => return FromWorker::Unreadable { reason: reason.name().to_string() },
+            Err(reason) => return FromWorker::Unreadable(reason.for_page()),
         };
         *self = Driver { has_other_engine: shared.engine != ENGINE, ..Driver::of(&shared.start) };
         self.seek(shared.start.at);
@@ -265,7 +265,7 @@ impl Driver {
         history: Option<script::Result<String>>,
     ) -> FromWorker {
         let script = match (script::logs(&text), history) {
-            (Some(logs), None) => return FromWorker::NeedsHistory { logs, text, has_limits },
+            (Some(logs), None) => return FromWorker::NeedsHistory { logs },
             (_, Some(history)) => Script::read_solving(&text, &|_| history.clone()),
             (None, None) => Script::read(&text),
         };

@@ -3,7 +3,7 @@
 
 use super::url_params::{SPEEDS, Theme};
 use model::command::{Command, Refusal};
-use model::fields::{FieldValue, Fields};
+use model::fields::{FieldError, FieldValue, Fields};
 use model::lesson::LessonId;
 use model::time::{AT_MS_MAX, Time};
 
@@ -103,7 +103,7 @@ pub fn parse(message: &Fields) -> Result<Request, Rejection> {
     request(message).map_err(rejection)
 }
 
-fn request(message: &Fields) -> Result<Request, String> {
+fn request(message: &Fields) -> Result<Request, FieldError> {
     let text = |name| message.get::<String>(name);
     Ok(match text("cmd")?.as_str() {
         "play" => Request::Play,
@@ -117,32 +117,34 @@ fn request(message: &Fields) -> Result<Request, String> {
                 at: Time::from_ms(ms.into()),
                 force: message.get::<Option<bool>>("force")?.unwrap_or(false),
             },
-            _ => return Err(format!("a run has at most {AT_MS_MAX} ms")),
+            _ => return Err(format!("a run has at most {AT_MS_MAX} ms").into()),
         },
         "speed" => match message.get::<f64>("value")? {
             value if SPEEDS.contains(&value) => Request::Speed { value },
-            _ => return Err(format!("the speeds are {SPEEDS:?}")),
+            _ => return Err(format!("the speeds are {SPEEDS:?}").into()),
         },
         "theme" => match Theme::of(&text("value")?) {
             Some(value) => Request::Theme { value },
-            None => return Err(format!("the themes are {:?}", Theme::ALL.map(Theme::name))),
+            None => return Err(format!("the themes are {:?}", Theme::ALL.map(Theme::name)).into()),
         },
         "load" => match (message.get::<Option<String>>("lesson")?, message.get("share")?) {
-            (None, None) => return Err("load what? a lesson or a share".to_string()),
+            (None, None) => return Err("load what? a lesson or a share".to_string().into()),
             (lesson, share) => Request::Load { lesson: lesson.map(|name| name.parse()).transpose()?, share },
         },
         "press" => Request::Press(message.get("press")?),
         "pictures" => Request::Pictures,
         "act" => Request::Act(Command::read(&text("action")?, message)?),
-        other => return Err(format!("there is no command {other:?}")),
+        other => return Err(format!("there is no command {other:?}").into()),
     })
 }
 
 /// Converts a parse error into a rejection. Unknown servers and clients get a separate error code.
-fn rejection(error: String) -> Rejection {
-    let no_such = error.starts_with("no server is named") || error.starts_with("no client is named");
-    let code = if no_such { Refusal::NoSuchServer } else { Refusal::BadMessage };
-    Rejection { code, text: error.chars().take(200).collect() }
+fn rejection(error: FieldError) -> Rejection {
+    let (code, text) = match error {
+        FieldError::UnknownName(text) => (Refusal::NoSuchServer, text),
+        FieldError::Invalid(text) => (Refusal::BadMessage, text),
+    };
+    Rejection { code, text: text.chars().take(200).collect() }
 }
 
 pub fn bad(text: String) -> Rejection {

@@ -3,6 +3,7 @@
 //!
 //! Nothing here uses browser APIs, so the contract can be tested natively.
 
+pub mod commands;
 pub mod embed_code;
 pub mod incoming;
 pub mod outgoing;

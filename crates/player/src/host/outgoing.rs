@@ -96,13 +96,13 @@ impl Error {
 }
 
 /// The parts of the `state` message that do not come from the frame.
-#[derive(Clone, Copy, Debug)]
-pub struct PageStatus<'a> {
+#[derive(Debug)]
+pub struct PageStatus {
     pub version: &'static str,
     /// The version of the simulation.
     pub engine: u32,
     /// `ko` or `en`.
-    pub lang: &'a str,
+    pub lang: String,
     /// None on the home page and in the sandbox.
     pub lesson: Option<&'static str>,
     /// The simulation is playing, or will start as soon as the page is visible.
@@ -110,7 +110,7 @@ pub struct PageStatus<'a> {
     /// In simulated seconds per second.
     pub speed: Option<f64>,
     /// The state hash, 16 hexadecimal digits.
-    pub hash: &'a str,
+    pub hash: String,
 }
 
 /// The reply to an accepted command.
@@ -243,14 +243,14 @@ impl State {
             r#ref: reference,
             version: status.version,
             engine: status.engine,
-            lang: status.lang.to_string(),
+            lang: status.lang,
             lesson: status.lesson,
             // Round up, so that a `seek` to this time includes the latest event.
             at: frame.at.round_up_to_ms().ms(),
             end: frame.end.round_up_to_ms().ms(),
             playing: status.playing,
             speed: status.speed,
-            hash: status.hash.to_string(),
+            hash: status.hash,
             rules: frame.rules.in_force().map(|rule| (rule.pattern(), rule.value())).collect(),
             wrong: frame.rules.non_default().iter().map(Rule::to_string).collect(),
             servers: frame.servers.iter().map(|server| Server::new(server, words)).collect(),

@@ -2,6 +2,7 @@
 //! with. Unknown parameters are ignored. An invalid value falls back to the default and produces a
 //! warning for the console.
 
+use crate::QuestionStep;
 use model::decisions::Decision;
 use model::frame::Stride;
 use model::ids::SERVERS_MAX;
@@ -12,6 +13,7 @@ use model::wire::Start;
 use scene::slide::panels::Panels;
 use scene::slide::presses::Presses;
 use scene::slide::{DeckSlide, parse_name, parse_stride};
+use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
 /// The available playback speeds, in simulated seconds per second.
@@ -52,6 +54,9 @@ pub struct Settings {
     pub lang: String,
     /// None on the home page and in the sandbox.
     pub lesson: Option<LessonId>,
+    /// Only the stage is shown, for example in a slide.
+    pub is_embedded: bool,
+    pub ask: Option<Ask>,
     /// Play as soon as the page is visible.
     pub autoplay: bool,
     /// One of [`SPEEDS`]. `None` selects the speed automatically, slowing down for important events.
@@ -104,13 +109,42 @@ pub struct Settings {
     pub id: Option<String>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+impl Settings {
+    /// Whether the host is a deck that never reports the current slide, such as Slidev or Marp. Our snippets
+    /// for those decks include `autoplay`, unlike the one for reveal.js.
+    pub fn is_in_silent_deck(&self) -> bool {
+        self.slides == Some(true) && self.autoplay
+    }
+}
+
+/// The parameters of a question slide.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Ask {
+    /// `None` asks the lesson's question.
+    pub text: Option<String>,
+    pub answers: Vec<String>,
+    /// One of the answers, counted from 1.
+    pub right: Option<usize>,
+    pub step: QuestionStep,
+}
+
+/// The pages that have a stage.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case", const_into_str)]
 pub enum Page {
     Home,
     Sandbox,
     Rulebook,
     Write,
     Lesson(LessonId),
+    Recording,
+}
+
+impl Page {
+    /// The value of `data-page`, by which the style sheets and the loader know the page.
+    pub const fn name(self) -> &'static str {
+        self.into_str()
+    }
 }
 
 /// The inputs, other than the URL parameters, that the defaults depend on.
@@ -142,6 +176,13 @@ pub fn contains_shared_run(url: &str) -> bool {
     normalized.split(['?', '&', '#']).skip(1).any(|part| part.starts_with("s="))
 }
 
+/// The parameter with the shared run, from a URL's query or fragment. The worker opens the first run that it finds, so
+/// it must not get the others: `deck` lists runs, and a lecturer's text can look like one.
+pub fn shared_run(part: &str) -> Option<String> {
+    let is_kept = |piece: &&str| !piece.contains('=') || contains_shared_run(&format!("&{piece}"));
+    contains_shared_run(part).then(|| part.split('&').filter(is_kept).collect::<Vec<_>>().join("&"))
+}
+
 struct Reader<'a> {
     query: &'a [(String, String)],
     warnings: Vec<String>,
@@ -165,8 +206,28 @@ impl Reader<'_> {
         presses.or(self.one("steps", Presses::parse_count).map(|count| Presses::new(count, Stride::Line)))
     }
 
+    fn ask(&mut self) -> Option<Ask> {
+        let answers = self.values("answers").next().unwrap_or_default().split('|');
+        let answers: Vec<String> =
+            answers.filter(|it| !it.trim().is_empty()).take(ANSWERS_MAX).map(String::from).collect();
+        let right =
+            self.one("right", |value| value.parse().ok().filter(|right| (1..=answers.len()).contains(right)));
+        let step = self.one("step", |value| match value {
+            "last" => Some(QuestionStep::Question),
+            _ => QuestionStep::ALL.into_iter().find(|step| step.into_str() == value),
+        });
+        let text = self.values("ask").next().filter(|text| !["", "0"].contains(text))?;
+        Some(Ask {
+            text: (text != "1").then(|| text.trim().into()),
+            answers,
+            right,
+            step: step.unwrap_or(QuestionStep::Question),
+        })
+    }
+
     fn settings(&mut self, context: &PageContext) -> Settings {
-        let asks = self.values("ask").next().is_some_and(|ask| !["", "0"].contains(&ask));
+        let ask = self.ask();
+        let asks = ask.is_some();
         let embed = self.switch("embed", false) || asks;
         // The start script applies these parameters. They are read here only to warn about invalid
         // values.
@@ -177,12 +238,7 @@ impl Reader<'_> {
         let autosize = self.one("autosize", flag);
         self.switch("faces", true);
         self.switch("ctl", false);
-        let opens_at_last_step = self.one("step", |value| {
-            ["question", "game", "answer", "fix", "last"].contains(&value).then_some(value == "last")
-        });
-        let answers = self.values("answers").next().unwrap_or_default().split('|');
-        let answers = answers.filter(|answer| !answer.trim().is_empty()).count().min(ANSWERS_MAX);
-        self.one("right", |value| value.parse().ok().filter(|right| (1..=answers).contains(right)));
+        let opens_at_last_step = self.values("step").next() == Some("last");
         let reduced_motion = self.reduced_motion(context.prefers_reduced_motion);
         let logs = self.values("logs").next().filter(|_| context.page == Page::Sandbox).map(str::to_string);
         let waits = embed || context.framed || context.shared || logs.is_some() || reduced_motion;
@@ -212,9 +268,11 @@ impl Reader<'_> {
             || self.values("option").any(|value| option(value).is_some());
         Settings {
             lang: context.lang.clone(),
+            is_embedded: embed,
+            ask,
             lesson: match context.page {
                 Page::Lesson(lesson) => Some(lesson),
-                Page::Home | Page::Sandbox | Page::Rulebook | Page::Write => None,
+                Page::Home | Page::Sandbox | Page::Rulebook | Page::Write | Page::Recording => None,
             },
             autoplay: self.switch("autoplay", plays_at_once),
             speed: self.one("speed", speed),
@@ -229,7 +287,7 @@ impl Reader<'_> {
             view: view.unwrap_or_default(),
             panels: self.one("panels", Panels::parse).unwrap_or(Panels::ALL),
             presses,
-            opens_at_last_step: opens_at_last_step.unwrap_or(false),
+            opens_at_last_step,
             saves_pictures: self.switch("pictures", false),
             at: at.unwrap_or(match context.page {
                 Page::Home => Start::HOME_AT,
@@ -487,6 +545,7 @@ mod tests {
         for part in ["", "#stage", "?servers=3", "?utms=1", "https://s=1.example.org/en/"] {
             assert!(!contains_shared_run(part), "{part}");
         }
+        assert_eq!(shared_run("?ask=v4CD&deck=1.v4EF&s=v4AB&title=v4GH").as_deref(), Some("s=v4AB"));
     }
 
     #[test]

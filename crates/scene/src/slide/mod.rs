@@ -88,6 +88,30 @@ pub fn parse_stride(value: &str) -> Option<Stride> {
 mod tests {
     use super::*;
 
+    /// A new field does not compile until it is set here.
+    #[test]
+    fn every_list_of_parameters_is_complete() {
+        let (topic, title, point) = (Some("a".into()), "b".into(), "c".into());
+        let presses = Presses { count: 3, stride: Stride::Raft, stops: vec![2], topic, title, point };
+        let names = [Presses::new(1, Stride::Line).parameters(), presses.parameters()].concat();
+        assert_eq!(Vec::from_iter(names.iter().map(|(name, _)| *name)), Presses::PARAMETERS);
+        let lists = [
+            (include_str!("../../../../www/embed.js"), "const PARAMETERS =", "...PARAMETERS"),
+            (include_str!("../../../../www/lecture.js"), "const values = Object.entries(", ")"),
+        ];
+        for (script, start, end) in lists {
+            let list = script.split_once(start).and_then(|(_, rest)| rest.split(end).next()).expect(start);
+            for name in Presses::PARAMETERS.into_iter().chain(["panels"]) {
+                assert!(
+                    list.split(|it: char| !it.is_alphabetic()).any(|word| word == name),
+                    "`{start}` lacks {name}"
+                );
+            }
+        }
+        let slide = Slide { share: "v4AB".into(), presses, panels: Panels::ALL };
+        assert_eq!(Slide::parse(&slide.to_string()), Some(slide));
+    }
+
     #[test]
     fn a_lecturers_words_may_contain_the_separators() {
         let (title, point) = ("§5.4, ~1 <b>".to_string(), "끝.".to_string());

@@ -77,6 +77,19 @@ impl ClassQuestion {
         });
         class_questions.collect()
     }
+
+    pub fn for_app(&self, words: &Words) -> player::ClassQuestion {
+        let slide = Slide { class_question: self, words };
+        let right = (1..)
+            .zip(slide.ordered_answers())
+            .find_map(|(number, (text, is_right))| is_right.then_some((number, text)));
+        player::ClassQuestion {
+            text: slide.text("aloud"),
+            right: right.expect("one answer is right"),
+            answer: self.answer.clone(),
+            fix: self.fix.clone(),
+        }
+    }
 }
 
 /// The question section of a page with a simulation. If the page has no question of its own, the section

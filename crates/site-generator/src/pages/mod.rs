@@ -32,6 +32,7 @@ use model::decisions::Decision;
 use model::lesson::LessonId;
 use model::wire::pack;
 use model::words::Words;
+use player::PageData;
 use scene::rulebook::{CONCEPTS, RulebookState, SENTENCES};
 use scene::text::headline::sentences;
 
@@ -150,19 +151,25 @@ impl Site<'_> {
             ("data-build", self.template.build.clone()),
         ];
         attributes.extend(self.url.map(|url| ("data-site", url.to_string())));
-        attributes.extend(route.kind.data_page().map(|page| ("data-page", page.to_string())));
+        let Some(data) = self.page_data(route) else { return attributes };
+        // The style sheets and the loader need these before the app has started.
+        attributes.push(("data-page", data.page.name().to_string()));
         attributes.extend(route.kind.lesson().map(|lesson| ("data-lesson", lesson.name().to_string())));
-        let first = stills::first_responses(route.kind);
-        attributes.extend(first.map(|first| ("data-first", STANDARD.encode(pack(&first)))));
-        attributes.extend(self.asked(route.kind).map(|question| ("data-answer", question.answer.clone())));
+        attributes.extend(data.first.is_some().then(|| ("data-first", String::new())));
+        attributes.extend(data.wrong_word.is_some().then(|| ("data-view", "run".to_string())));
+        attributes.push((PageData::ATTRIBUTE, STANDARD.encode(pack(&data))));
         attributes
-            .extend(self.asked(route.kind).and_then(|question| Some(("data-fix", question.fix.clone()?))));
-        if let Some(counterexample) = self.counterexample(route.kind) {
-            attributes.push(("data-view", "run".to_string()));
-            attributes.push(("data-word", counterexample.word.id.to_string()));
-            attributes.push(("data-counterexample", STANDARD.encode(pack(&counterexample.counterexample))));
-        }
-        attributes
+    }
+
+    fn page_data(&self, Route { lang, kind }: Route) -> Option<PageData> {
+        Some(PageData {
+            page: kind.in_app()?,
+            first: stills::first_responses(kind),
+            question: self.asked(kind).map(|question| question.for_app(&self.language(lang).words)),
+            wrong_word: self
+                .counterexample(kind)
+                .map(|it| (it.word.id.to_string(), it.counterexample.clone())),
+        })
     }
 
     fn asked(&self, kind: PageKind) -> Option<&ClassQuestion> {
@@ -236,7 +243,7 @@ impl Site<'_> {
                         @if kind == PageKind::Rulebook { (rules(words)) }
                     }
                     section #stage { (still) }
-                    @if kind.data_page() == Some("home") { (navigation.first_lesson()) }
+                    @if matches!(kind, PageKind::Home | PageKind::WrongRule(_)) { (navigation.first_lesson()) }
                 }
                 @match kind {
                     PageKind::Home | PageKind::WrongRule(_) => {

@@ -1,0 +1,305 @@
+//! What the user and the host can ask for, and the tasks that each action becomes.
+
+use std::sync::Arc;
+
+use model::chain::Chain;
+use model::command::Command;
+use model::frame::Stride;
+use model::ids::ServerId;
+use model::time::Time;
+use model::wire::{Counterexample, Part, Start, ToWorker};
+use scene::rulebook::home_rule::WrongChoice;
+use scene::rulebook::note::PAPER;
+use scene::text::episode::EpisodeView;
+
+use crate::host::incoming::{Request, SlideSignal};
+use crate::host::url_params::StageView;
+use crate::task::Task;
+use crate::worker::Purpose;
+use crate::{ChosenLine, Effect, Hold, Mode, Notice, NoticeKind, Player, Source};
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum Action {
+    /// Pauses, and replaces the run.
+    Open(Source),
+    StartOver,
+    /// Starts the sandbox anew with this many servers. `is_paper` switches the extensions to Raft off or on.
+    SetUp {
+        servers: u8,
+        is_paper: Option<bool>,
+    },
+    Command(Command),
+    /// Runs several commands as a single undo step.
+    Commands(Vec<Command>),
+
+    Play,
+    /// Plays, unless the run waits for the user or the host has taken control of playback.
+    Autoplay,
+    /// Plays the run again, with its commands.
+    PlayFromStart,
+    Pause,
+    /// In simulated seconds per real second. `None` selects automatic speed.
+    SetSpeed(Option<f64>),
+    Seek(Time),
+    /// Plays up to the next step. This and the following moves pause.
+    Step,
+    Back,
+    NextKeyEvent,
+    PreviousKeyEvent,
+    Undo,
+    Redo,
+    /// Goes to the position right after this line of the event list.
+    GoToEvent(u64),
+    /// Goes to the moment of the episode's line with this event number.
+    ChooseLine(u64),
+    /// Shows a press of a slide or a step of a question, counted from 0.
+    ShowPress(u16),
+
+    ShowView(StageView),
+    /// Sets the first log index to show. `None` follows the newest entries.
+    ScrollLogs(Option<u64>),
+    /// Selects the server whose disk contents frames should include, if any.
+    ShowDisk(Option<ServerId>),
+
+    /// Makes the named move in the lesson's game.
+    MakeMove(String),
+    /// Skips ahead until this many commands of an incident have run, and plays.
+    SkipToCommand(usize),
+    /// Restarts the lesson's game with a new seed.
+    PlayAgain,
+    /// Restarts the lesson's game with its switchable rule toggled.
+    SwitchRule,
+    LoadChapter(Box<Start>),
+    Challenge,
+
+    /// Puts a wrong word into the home page's rule and hunts for a counterexample. `None` restores the
+    /// correct word and the user's own run.
+    ChangeWord(Option<&'static WrongChoice>),
+    /// Plays a counterexample beside the same run under the correct rules.
+    PlayCounterexample(Counterexample),
+    /// Opens a counterexample at its wrong decision.
+    ExplainCounterexample(Counterexample),
+    /// Opens the chain of the current run at its wrong decision.
+    ShowCause,
+    GoToStop(Arc<Chain>, usize),
+    /// Leaves the run for the rulebook's rules.
+    ShowRules,
+
+    /// Passes a request to the worker when its turn comes. Answered by [`Effect::Reply`].
+    Ask(ToWorker),
+    /// A command of the host, with its `ref`. Answered by [`Effect::Answer`].
+    Host(Option<String>, Request),
+    Signal(SlideSignal),
+}
+
+impl Player {
+    pub(crate) fn accept(&mut self, action: Action) {
+        match action {
+            // These leave the run where it is, so they need not wait.
+            Action::SetSpeed(_) | Action::ShowView(_) => return self.begin(action),
+            // A dragged slider moves faster than a long run can be replayed.
+            Action::Seek(_) => drop(self.actions.pop_back_if(|last| matches!(last, Action::Seek(_)))),
+            // Somebody who sees no effect yet presses again.
+            Action::Command(_) | Action::MakeMove(_) | Action::SkipToCommand(_) if !self.worker.is_loaded => {
+                if self.worker.early.contains(&action) {
+                    return;
+                }
+                self.worker.early.push(action.clone());
+            }
+            _ => {}
+        }
+        self.actions.push_back(action);
+    }
+
+    pub(crate) fn begin(&mut self, action: Action) {
+        match action {
+            Action::Open(source) => {
+                self.pause();
+                self.open(source);
+            }
+            Action::StartOver => self.start_over(),
+            Action::SetUp { servers, is_paper } => self.set_up(servers, is_paper),
+            Action::Command(command) => self.press_button(vec![command]),
+            Action::Commands(commands) => self.press_button(commands),
+
+            Action::Play => self.play(),
+            Action::Autoplay if self.host.controls_playback => {}
+            Action::Autoplay => self.play_unless_waiting(),
+            Action::PlayFromStart => {
+                self.play_from(self.counterexample().map_or(Time::ZERO, |found| found.start.at))
+            }
+            Action::Pause => self.pause(),
+            Action::SetSpeed(speed) => self.clock.speed = speed,
+            Action::Seek(at) => self.send_move(ToWorker::Seek { at }),
+            Action::Step => self.step(true),
+            Action::Back => self.step(false),
+            Action::NextKeyEvent => self.pause_and_move(ToWorker::NextKey),
+            Action::PreviousKeyEvent => self.pause_and_move(ToWorker::PreviousKey),
+            Action::Undo => self.pause_and_move(ToWorker::Undo),
+            Action::Redo => self.pause_and_move(ToWorker::Redo),
+            Action::GoToEvent(event_number) => self.pause_and_move(ToWorker::SeekLine { event_number }),
+            Action::ChooseLine(event_number) => self.choose_line(event_number),
+            Action::ShowPress(press) => self.show_press(press),
+
+            Action::ShowView(view) => self.show_view(view),
+            Action::ScrollLogs(first) => self.send(ToWorker::Columns { first }, Purpose::Look),
+            Action::ShowDisk(of) => self.send(ToWorker::Disk { of }, Purpose::Look),
+
+            Action::MakeMove(name) => {
+                self.emit(Effect::Notice(None));
+                // The move "go" only resumes playback.
+                self.then(if name == "go" { Task::Do(Action::Play) } else { Task::PlayUnlessWaiting });
+                self.send_move(ToWorker::Choose { name });
+            }
+            Action::SkipToCommand(count) => self.skip_to_command(count),
+            Action::PlayAgain => {
+                let start = self.lesson_start();
+                let part = if start.part == Part::SecondGame { start.part } else { Part::Game };
+                self.restart_lesson(Start { part, seed: start.seed.wrapping_add(1), ..start });
+            }
+            Action::SwitchRule => self.switch_rule(),
+            Action::LoadChapter(chapter) => self.restart_lesson(*chapter),
+            Action::Challenge => {
+                let start =
+                    Start { part: Part::Challenge, chapter: 0, rules: Vec::new(), ..self.lesson_start() };
+                self.restart_lesson(Start { seed: start.seed.wrapping_add(1), ..start });
+            }
+
+            Action::ChangeWord(Some(word)) => self.change_word(word),
+            Action::ChangeWord(None) => self.restore_word(),
+            Action::PlayCounterexample(found) => self.enter_counterexample(found, Action::Play),
+            Action::ExplainCounterexample(found) => self.enter_counterexample(found, Action::ShowCause),
+            Action::ShowCause => self.show_cause(),
+            Action::GoToStop(chain, nth) => self.go_to_stop(chain, nth),
+            Action::ShowRules => {
+                self.pause();
+                self.mode = Mode::Rules;
+            }
+
+            Action::Ask(request) => {
+                let moves = !matches!(request, ToWorker::Share);
+                self.send(request, Purpose::Page { moves });
+            }
+            Action::Host(reference, request) => self.obey(reference, request),
+            Action::Signal(signal) => self.follow_deck(signal),
+        }
+    }
+
+    pub(crate) fn pause_and_move(&mut self, request: ToWorker) {
+        self.pause();
+        self.send_move(request);
+    }
+
+    fn step(&mut self, is_forward: bool) {
+        self.pause();
+        match &self.hold {
+            Some(Hold::Stop(chain, nth)) => {
+                self.go_to_stop(Arc::clone(chain), if is_forward { nth + 1 } else { nth.saturating_sub(1) });
+            }
+            Some(Hold::Press(_)) if let Some(press) = self.beside(self.press(), is_forward) => {
+                self.show_press(press)
+            }
+            _ if is_forward => {
+                self.then(Task::Glide(1));
+                self.then_move(ToWorker::Step(self.stride()));
+            }
+            Some(Hold::Press(_)) => {}
+            _ => self.send_move(ToWorker::Back(self.stride())),
+        }
+    }
+
+    fn choose_line(&mut self, event_number: u64) {
+        let current = match &self.hold {
+            Some(Hold::Line(chosen)) => Some((chosen.episode.clone(), chosen.resumes_at)),
+            _ => EpisodeView::of(&self.frame, &self.words).map(|episode| (episode, self.now())),
+        };
+        let Some((episode, resumes_at)) = current else { return };
+        self.pause_and_move(ToWorker::SeekLine { event_number });
+        self.then(Task::Hold(Hold::Line(ChosenLine { event_number, episode, resumes_at })));
+    }
+
+    fn press_button(&mut self, commands: Vec<Command>) {
+        // A run that the user has not paused starts to play, so that the command has a visible effect.
+        let is_untouched = self.visit.opens_paused() && self.now() == self.clock.opened_at;
+        let is_held = matches!(self.hold, Some(Hold::Press(_) | Hold::Line(_)));
+        self.send_move(ToWorker::Press(commands));
+        self.then(Task::FollowCommand { plays: is_untouched || is_held || self.frame.game.is_some() });
+    }
+
+    pub(crate) fn follow_command(&mut self, plays: bool) {
+        let why = self.worker.refused.map(|refusal| Notice::plain(self.words.text(&refusal.key())));
+        match why {
+            None if self.visit.settings.reduced_motion && self.view_stride() == Stride::Episode => {
+                self.send_move(ToWorker::FinishEpisode);
+            }
+            None if plays => self.play(),
+            _ => {}
+        }
+        self.emit(Effect::Notice(why));
+    }
+
+    fn show_view(&mut self, view: StageView) {
+        let showed_raft = self.shows_raft();
+        self.view = view;
+        // The Story view has paused with a frame that lacks the steps which only the Raft view shows.
+        let is_at_rest = !self.is_animating() && !self.worker.is_moving();
+        if is_at_rest && self.frame.outlook.is_some() && !showed_raft && self.shows_raft() {
+            self.advance(self.now());
+        }
+        match self.wants_timeline() {
+            true => self.send(ToWorker::History, Purpose::Look),
+            false => self.drop_timeline(),
+        }
+    }
+
+    fn set_up(&mut self, servers: u8, is_paper: Option<bool>) {
+        let mut start = self.opening.clone().with_servers(servers);
+        if let Some(is_paper) = is_paper {
+            start.rules.retain(|rule| PAPER.iter().all(|paper| paper.pattern() != rule.pattern()));
+            start.rules.extend(PAPER.into_iter().filter(|_| is_paper));
+        }
+        self.send(ToWorker::Share, Purpose::SetUp(start));
+    }
+
+    pub(crate) fn replace_with_undo(&mut self, start: Start, before: String) {
+        self.open(Source::Prepared(start));
+        let kind = NoticeKind::Replaced(Action::Open(Source::Restored(before)));
+        self.then(Task::Notify(Notice { text: self.words.text("setup.restarted").into(), kind }));
+    }
+
+    fn skip_to_command(&mut self, count: usize) {
+        // A link or an action may have cut the incident's commands off, so the search has a limit.
+        let is_ahead = self.frame.game.as_ref().is_some_and(|game| game.commands < count);
+        if !is_ahead || self.now() > Time::from_ms(600_000) {
+            return self.play();
+        }
+        self.send_move(ToWorker::NextKey);
+        self.then_do(Action::SkipToCommand(count));
+    }
+
+    /// Toggles only the game's rule, and keeps any others that the URL has set.
+    fn switch_rule(&mut self) {
+        let Some(switch) = self.frame.game.as_ref().and_then(|game| game.switch) else { return };
+        let mut start = self.lesson_start();
+        match start.rules.iter().position(|rule| *rule == switch) {
+            Some(index) => drop(start.rules.remove(index)),
+            None => start.rules.push(switch),
+        }
+        self.restart_lesson(start);
+    }
+
+    /// A run from a file may have no lesson, and then the page's applies.
+    fn lesson_start(&self) -> Start {
+        match self.opening.lesson {
+            Some(_) => self.opening.without_commands(),
+            None => Start { lesson: self.visit.settings.lesson, seed: self.opening.seed, ..Start::default() },
+        }
+    }
+
+    fn restart_lesson(&mut self, start: Start) {
+        self.then_do(Action::Open(Source::Prepared(start)));
+        if !self.visit.settings.reduced_motion {
+            self.then(Task::PlayUnlessWaiting);
+        }
+    }
+}

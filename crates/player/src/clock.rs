@@ -1,0 +1,214 @@
+//! Playback. It turns real time into simulated time, and asks the worker to advance that far. While the run is paused
+//! or the page is hidden, it needs no ticks and sends no requests.
+
+use model::frame::Stride;
+use model::time::Time;
+use model::wire::ToWorker;
+use scene::playback::pacer::{Pace, Pacer, Viewer, step_duration_ms};
+use scene::text::slide::Caption;
+
+use crate::host::url_params::Page;
+use crate::worker::Purpose;
+use crate::{Action, Effect, Hold, Mode, Player, QuestionStep};
+
+// These durations are real time, in milliseconds.
+
+/// How often the clock on the screen is updated while nothing but the time changes.
+const TIME_SHOWN_MS: f64 = 100.0;
+/// How often the slider's marks are refreshed while the run plays.
+const REFRESH_MS: f64 = 500.0;
+/// How long a whole term takes on a slide.
+const TERM_MS: f64 = 3_500.0;
+
+/// A stretch of the run that plays in a fixed real time, while the run counts as paused.
+struct Glide {
+    from: Time,
+    to: Time,
+    duration_ms: f64,
+    /// The real time of its first tick.
+    started_ms: Option<f64>,
+}
+
+#[derive(Default)]
+pub struct Clock {
+    pub speed: Option<f64>,
+    pub is_visible: bool,
+    /// The time at which the run opened or was restored.
+    pub opened_at: Time,
+    is_playing: bool,
+    /// How far the worker has come, and the playback time, which runs slightly ahead of it.
+    reached: Time,
+    wanted: Time,
+    pacer: Pacer,
+    glide: Option<Glide>,
+    /// The real times of the latest tick, [`Effect::Time`] and refresh.
+    now_ms: f64,
+    time_shown_ms: f64,
+    refreshed_ms: f64,
+}
+
+impl Clock {
+    pub fn new(speed: Option<f64>) -> Clock {
+        Clock { speed, is_visible: true, ..Clock::default() }
+    }
+
+    /// If the worker `has_stopped` elsewhere than playback wanted, playback goes on from there.
+    pub fn reach(&mut self, at: Time, has_stopped: bool) {
+        self.reached = at;
+        if has_stopped {
+            self.wanted = at;
+        }
+    }
+}
+
+impl Player {
+    /// The latest simulated time that the worker has reported.
+    pub fn now(&self) -> Time {
+        self.clock.reached
+    }
+
+    /// It stays true while the page is hidden.
+    pub fn is_playing(&self) -> bool {
+        self.clock.is_playing
+    }
+
+    pub fn is_animating(&self) -> bool {
+        (self.clock.is_playing || self.clock.glide.is_some()) && self.clock.is_visible
+    }
+
+    pub fn speed(&self) -> Option<f64> {
+        self.clock.speed
+    }
+
+    pub fn pace(&self) -> Pace {
+        self.clock.pacer.pace()
+    }
+
+    pub(crate) fn play(&mut self) {
+        match &self.hold {
+            _ if matches!(self.mode, Mode::Question(QuestionStep::Question)) => {}
+            Some(Hold::Line(chosen)) => self.play_from(chosen.resumes_at),
+            _ => (self.hold, self.clock.is_playing) = (None, true),
+        }
+    }
+
+    pub(crate) fn play_from(&mut self, at: Time) {
+        self.send_move(ToWorker::Seek { at });
+        self.then_do(Action::Play);
+    }
+
+    /// Plays, unless a game waits for a move or has ended, or a slide waits for the clicker.
+    pub(crate) fn play_unless_waiting(&mut self) {
+        let game_waits = self.frame.game.as_ref().is_some_and(|game| game.waits || game.ending.is_some());
+        if !game_waits && !matches!(self.mode, Mode::Slide { .. }) {
+            self.play();
+        }
+    }
+
+    pub(crate) fn pause(&mut self) {
+        (self.clock.is_playing, self.clock.glide) = (false, None);
+    }
+
+    pub(crate) fn come_to_rest(&mut self) {
+        (self.clock.pacer, self.clock.wanted) = (Pacer::default(), self.now());
+        self.show_time();
+        self.refresh();
+    }
+
+    pub(crate) fn tick(&mut self, now_ms: f64) {
+        if !self.is_animating() {
+            return;
+        }
+        let (viewer, clock) = (self.viewer(), &mut self.clock);
+        clock.now_ms = now_ms;
+        clock.wanted = match &mut clock.glide {
+            Some(Glide { from, to, duration_ms, started_ms }) => {
+                let progress = ((now_ms - *started_ms.get_or_insert(now_ms)) / *duration_ms).min(1.0);
+                Time::from_us(from.us() + (progress * to.since(*from).us() as f64) as i64)
+            }
+            None => clock.pacer.tick(now_ms, &self.frame, [clock.wanted, clock.reached], viewer),
+        };
+        let wanted = clock.wanted;
+        clock.glide.take_if(|glide| wanted >= glide.to);
+        self.emit(Effect::Draw(wanted.min(self.now())));
+        let is_idle = self.worker.pending.is_empty() && self.worker.solving.is_none();
+        if is_idle && self.is_animating() && wanted > self.now() {
+            self.advance(wanted);
+            // Building the timeline replays the whole run, so a longer run gets it less often.
+            let cost_ms = if self.wants_timeline() { self.now().ms() as f64 / 100.0 } else { 0.0 };
+            if now_ms - self.clock.refreshed_ms >= REFRESH_MS.max(cost_ms) {
+                self.clock.refreshed_ms = now_ms;
+                self.refresh();
+            }
+        }
+    }
+
+    pub(crate) fn advance(&mut self, to: Time) {
+        let request = match self.clock.glide {
+            Some(_) => ToWorker::AdvanceToStep { to, stride: self.stride(), stops_at_heartbeats: false },
+            None => self.clock.pacer.request(to, &self.frame, self.viewer()),
+        };
+        self.send(request, Purpose::Advance { to });
+    }
+
+    fn viewer(&self) -> Viewer {
+        let is_story = self.view_stride() == Stride::Story;
+        // A lesson in a frame shows the newest line of its episode.
+        let follows_episode = is_story && (self.frame.game.is_some() || self.shows_episode());
+        Viewer {
+            stride: if follows_episode { Stride::Episode } else { self.view_stride() },
+            speed: self.clock.speed,
+            goal: self.counterexample().map(|found| found.at),
+            compares: is_story && self.frame.comparison.is_some(),
+        }
+    }
+
+    /// Nothing has happened up to `at`.
+    pub(crate) fn pass_time(&mut self, at: Time, wanted: Time) {
+        self.clock.reached = at;
+        // Unlike a simulation, a recording has an end.
+        if at < wanted && self.page() == Page::Recording {
+            self.pause();
+        }
+        if !self.is_animating() || self.clock.now_ms - self.clock.time_shown_ms >= TIME_SHOWN_MS {
+            self.show_time();
+        }
+    }
+
+    fn show_time(&mut self) {
+        (self.clock.time_shown_ms, self.frame.at) = (self.clock.now_ms, self.now());
+        self.emit(Effect::Time(self.now()));
+    }
+
+    pub(crate) fn ask_for_glide(&mut self, steps: u16) {
+        if !self.visit.settings.reduced_motion && self.page() != Page::Recording {
+            self.send(ToWorker::StepTime(self.stride(), steps), Purpose::Glide);
+        }
+    }
+
+    /// Plays until just before `step`, because later events can have the same time.
+    pub(crate) fn glide_towards(&mut self, step: Option<Time>) {
+        let Some(step) = step else { return };
+        let is_term = self.stride() == Stride::Term;
+        // A slide keeps its words, because those of the steps that it skips would pass too quickly to be read.
+        match &mut self.hold {
+            Some(Hold::Press(caption)) if is_term => {
+                *caption = Caption::plain(self.words.text("raft.next-term").into(), String::new())
+            }
+            Some(Hold::Press(caption)) => caption.is_step = false,
+            _ => self.hold = None,
+        }
+        let (from, to) = (self.now(), Time::from_us(step.us() - 1));
+        let duration_ms = if is_term { TERM_MS } else { step_duration_ms(&self.frame, step) };
+        self.clock.glide = (to > from).then_some(Glide { from, to, duration_ms, started_ms: None });
+    }
+
+    /// Ends a glide early if nobody sees it, or if somebody waits. The print footer can wait for its link.
+    pub(crate) fn keeps_gliding(&mut self) -> bool {
+        if !self.clock.is_visible || self.actions.iter().any(|it| !matches!(it, Action::Ask(ToWorker::Share)))
+        {
+            self.clock.glide = None;
+        }
+        self.clock.glide.is_some()
+    }
+}

@@ -1,0 +1,134 @@
+//! What the page is showing, and what follows from that.
+
+use std::sync::Arc;
+
+use model::chain::Chain;
+use model::frame::Stride;
+use model::time::Time;
+use model::wire::Counterexample;
+use scene::rulebook::home_rule::WrongChoice;
+use scene::text::episode::EpisodeView;
+use scene::text::slide::Caption;
+
+use crate::host::url_params::{Page, StageView};
+use crate::{Player, QuestionStep, Source};
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum Mode {
+    /// The run plays and takes any action.
+    Free,
+    /// The rulebook shows its rules instead of the run.
+    Rules,
+    /// The home page's rule has a wrong word. Its counterexample replaces the user's run once the hunt has found it.
+    WrongWord {
+        changed: ChangedWord,
+        /// The user's run as a saved file.
+        own_run: Option<String>,
+    },
+    /// `press` is the one that was shown last.
+    Slide {
+        press: u16,
+    },
+    Question(QuestionStep),
+}
+
+/// A moment at which the run is paused, and which has words of its own. It ends when anything else moves the run.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Hold {
+    Line(ChosenLine),
+    /// A counterexample's chain, and the position in it.
+    Stop(Arc<Chain>, usize),
+    Press(Caption),
+}
+
+/// A line of an episode whose moment is shown again.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ChosenLine {
+    pub event_number: u64,
+    /// The episode as it was when the line was chosen, and the time at which "Play" goes on.
+    pub episode: EpisodeView,
+    pub resumes_at: Time,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct ChangedWord {
+    pub word: &'static WrongChoice,
+    pub is_from_link: bool,
+}
+
+impl ChangedWord {
+    /// The text key of the headline, which depends on whether a promise has been broken yet.
+    pub fn key(&self, has_violation: bool) -> String {
+        match (self.is_from_link, has_violation) {
+            (true, _) => format!("{}.friend", self.word.id),
+            (false, true) => format!("{}.you", self.word.id),
+            (false, false) => "home.changed".to_string(),
+        }
+    }
+}
+
+impl Player {
+    /// The mode in which a new run from this source is shown.
+    pub(crate) fn mode_for(&self, source: &Source) -> Mode {
+        match (&self.mode, source) {
+            (Mode::Slide { .. }, _) => Mode::Slide { press: 0 },
+            // The right answer belongs to the question's own run.
+            (Mode::Question(step), _) if step.is_replay() && *source != self.source_of(*step) => {
+                Mode::Question(QuestionStep::Game)
+            }
+            (Mode::Question(_), _)
+            | (Mode::Rules, Source::Prepared(_))
+            | (Mode::WrongWord { .. }, Source::Counterexample(_)) => self.mode.clone(),
+            (Mode::Free | Mode::Rules | Mode::WrongWord { .. }, _) => Mode::Free,
+        }
+    }
+
+    /// The page whose layout and buttons fit the run.
+    pub fn page(&self) -> Page {
+        match (self.visit.data.page, self.opening.lesson) {
+            (Page::Home | Page::Sandbox | Page::Lesson(_), Some(lesson)) => Page::Lesson(lesson),
+            (Page::Lesson(_), None) => Page::Home,
+            (page, _) => page,
+        }
+    }
+
+    pub fn counterexample(&self) -> Option<&Counterexample> {
+        match &self.source {
+            Source::Counterexample(found) if !matches!(self.mode, Mode::Rules) => Some(found),
+            _ => None,
+        }
+    }
+
+    /// The Raft view needs a cluster.
+    pub fn shows_raft(&self) -> bool {
+        self.view == StageView::Raft && !self.frame.servers.is_empty()
+    }
+
+    /// Whether the page lists the lines of the episode, instead of a single headline.
+    pub fn shows_episode(&self) -> bool {
+        let is_stepped = matches!(self.mode, Mode::Slide { .. }) || matches!(self.hold, Some(Hold::Stop(..)));
+        let has_room = match self.page() {
+            Page::Home => !self.shows_raft(),
+            _ if self.visit.settings.is_embedded => false,
+            Page::Lesson(_) => !self.shows_raft(),
+            Page::Sandbox => !self.shows_raft() || !is_stepped,
+            Page::Rulebook | Page::Write | Page::Recording => false,
+        };
+        let is_alone = self.frame.comparison.is_none() && !matches!(self.mode, Mode::Question(_));
+        has_room && is_alone && self.frame.episode.is_some()
+    }
+
+    /// The steps at which "Step forward" and the clicker stop.
+    pub fn stride(&self) -> Stride {
+        self.visit.settings.presses.as_ref().map_or_else(|| self.view_stride(), |presses| presses.stride)
+    }
+
+    /// The steps that the view tells.
+    pub(crate) fn view_stride(&self) -> Stride {
+        match self.shows_raft() {
+            true => Stride::Raft,
+            false if self.shows_episode() && self.page() == Page::Home => Stride::Episode,
+            false => Stride::Story,
+        }
+    }
+}

@@ -1,0 +1,322 @@
+//! The one way to open a run, and the one way to start over.
+
+use model::time::Time;
+use model::wire::{Counterexample, FrameReply, FromWorker, OpenError, Start, ToWorker};
+use model::words::plain;
+use scene::editor::annotations::error_message;
+use scene::text::labels::args;
+
+use crate::host::incoming::bad;
+use crate::host::url_params::Page;
+use crate::task::Task;
+use crate::worker::Purpose;
+use crate::{Action, Effect, Mode, Notice, NoticeKind, Player};
+
+/// Where a run comes from.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Source {
+    /// A page's opening, a lesson's chapter or a set-up.
+    Prepared(Start),
+    /// A share string from the URL or the host.
+    Link(String),
+    /// A saved run or a script.
+    File {
+        file: TextFile,
+        has_limits: bool,
+    },
+    /// Logs, for which the solver finds a history.
+    Logs(String),
+    /// A run that the player itself has saved as a file.
+    Restored(String),
+    Counterexample(Counterexample),
+    /// A run of a recording, counted from 0.
+    Recorded(u32),
+}
+
+/// A file that the user has selected or dropped.
+#[derive(Clone, Debug, PartialEq)]
+pub struct TextFile {
+    pub name: String,
+    /// `None` if the file cannot be read or is too large for a saved run.
+    pub text: Option<String>,
+}
+
+impl Player {
+    /// Opens the page's own run, and then goes to where an unloaded frame was.
+    pub(crate) fn open_page(&mut self) {
+        let settings = &self.visit.settings;
+        let (is_last, presses_once) =
+            (settings.opens_at_last_step, settings.autoplay && settings.logs.is_some());
+        match self.mode {
+            Mode::Question(step) => self.show_step(step),
+            _ => self.then(Task::Open(self.visit.source())),
+        }
+        let is_slide = matches!(self.mode, Mode::Slide { .. });
+        match self.visit.session.take() {
+            Some(session) => {
+                self.clock.speed = session.speed;
+                self.then(Task::JumpToPress(session.press));
+                if !session.is_at_press {
+                    self.then(Task::Open(Source::Restored(session.run)));
+                }
+            }
+            None if is_last => self.then(Task::JumpToPress(u16::MAX)),
+            None if is_slide && presses_once => self.actions.push_back(Action::ShowPress(1)),
+            None => {}
+        }
+        self.then(Task::Ready);
+        self.then(Task::Refresh);
+    }
+
+    /// Asks the worker for the run. Nothing changes until it has opened.
+    pub(crate) fn open(&mut self, source: Source) {
+        let first = self.visit.data.first.take();
+        let request = match source.clone() {
+            Source::Prepared(start) => match first.filter(|first| has_same_first_frame(&first.start, &start))
+            {
+                Some(first) => {
+                    self.worker.abilities = first.abilities;
+                    self.send(ToWorker::Load(start.clone()), Purpose::Precomputed);
+                    return self.adopt(source, start, first.done);
+                }
+                None => ToWorker::LoadWithinLimits(start),
+            },
+            Source::Link(share) => ToWorker::Open { share },
+            Source::File { file, has_limits } => match file.text {
+                Some(text) if has_limits => ToWorker::OpenFile { text },
+                Some(text) => {
+                    self.notify(Notice::plain(self.words.text("share.opening")));
+                    ToWorker::OpenLongFile { text }
+                }
+                None => return self.finish_opening(source, FromWorker::Unreadable(OpenError::TooLarge)),
+            },
+            Source::Logs(logs) => return self.solve(source, logs),
+            Source::Restored(text) => ToWorker::OpenLongFile { text },
+            Source::Counterexample(found) => ToWorker::Load(found.start),
+            Source::Recorded(run) => {
+                // A new timeline opens at that run's most important event.
+                self.drop_timeline();
+                ToWorker::Recorded { run }
+            }
+        };
+        self.send(request, Purpose::Open(source));
+    }
+
+    fn solve(&mut self, source: Source, logs: String) {
+        self.worker.solving = Some(source);
+        self.emit(Effect::Solve(logs));
+    }
+
+    pub(crate) fn open_history(&mut self, history: Result<String, String>) {
+        let source = self.worker.solving.take().expect("the solver only answers");
+        let request = match (&source, history) {
+            (Source::File { file, has_limits }, history) => ToWorker::OpenWithHistory {
+                text: file.text.clone().unwrap_or_default(),
+                has_limits: *has_limits,
+                history,
+            },
+            (_, Ok(text)) => ToWorker::OpenFile { text },
+            (_, Err(why)) => return self.refuse(source, why, false),
+        };
+        self.send(request, Purpose::Open(source));
+    }
+
+    pub(crate) fn finish_opening(&mut self, source: Source, reply: FromWorker) {
+        let words = &self.words;
+        let is_too_long = matches!(reply, FromWorker::Unreadable(OpenError::Endless));
+        let why = match reply {
+            FromWorker::Done(done) => {
+                let (run, is_cut) = (source.start().unwrap_or(&self.opening).clone(), done.refused.is_some());
+                if is_cut {
+                    let kind = NoticeKind::TooLong(Action::Seek(run.at));
+                    self.then(Task::Notify(Notice { text: words.text("share.endless").into(), kind }));
+                }
+                return self.adopt(
+                    source,
+                    Start { at: done.frame.at, ..run },
+                    FrameReply { refused: None, ..done },
+                );
+            }
+            FromWorker::Opened { start, failed_expectations: failed, done } => {
+                if let Some(first) = failed.first() {
+                    let count =
+                        words.fill("share.expectations-failed", &args([("count", plain(failed.len()))]));
+                    self.then(Task::Notify(Notice::plain(format!("{count} {first}"))));
+                }
+                return self.adopt(source, start, done);
+            }
+            FromWorker::NeedsHistory { logs } => return self.solve(source, logs),
+            FromWorker::Unreadable(error) => match (error, &source) {
+                (OpenError::Endless | OpenError::TooLarge, _) | (_, Source::Link(_)) => {
+                    words.text(&format!("share.{}", error.into_str())).into()
+                }
+                _ => words.text("share.no-file").into(),
+            },
+            FromWorker::FileError(why) => format!("{} {why}", words.text("share.script-error")),
+            FromWorker::CodeError(error) => {
+                let message = error_message(&error, words).concat();
+                format!("{} {}:{}: {message}", words.text("share.code-error"), error.line, error.column)
+            }
+            _ => panic!("the reply does not fit its request"),
+        };
+        self.refuse(source, why, is_too_long);
+    }
+
+    /// Says why a run cannot be opened. The current run stays, unless this was the page's own.
+    fn refuse(&mut self, source: Source, why: String, is_too_long: bool) {
+        if self.host.is_loading {
+            return self.answer(Err(bad(why)));
+        }
+        let text = match &source {
+            Source::File { file, .. } => format!("{}: {why}", file.name),
+            Source::Restored(_) => why,
+            _ => {
+                self.open(Source::Prepared(self.visit.start()));
+                format!("{why} {}", self.words.text("share.fresh-run"))
+            }
+        };
+        let open_anyway = |file| NoticeKind::TooLong(Action::Open(Source::File { file, has_limits: false }));
+        let kind = match source {
+            Source::File { file, .. } if is_too_long => open_anyway(file),
+            Source::Link(share) if is_too_long => {
+                open_anyway(TextFile { name: self.words.text("share.link").into(), text: Some(share) })
+            }
+            _ => NoticeKind::Plain,
+        };
+        self.then(Task::Notify(Notice { text, kind }));
+    }
+
+    /// Shows the run that the worker has opened.
+    fn adopt(&mut self, source: Source, run: Start, done: FrameReply) {
+        // The host hears only of what happens from now on.
+        (self.frame.event_count, self.clock.opened_at) = (done.frame.event_count, done.frame.at);
+        self.emit(Effect::Opened);
+        self.show_move(done);
+        // A restored run may only be another moment of the one that is open.
+        let is_slide = matches!(self.mode, Mode::Slide { .. });
+        if !matches!(source, Source::Restored(_)) || !is_slide && !has_same_set_up(&run, &self.opening) {
+            self.enter(self.mode_for(&source));
+            (self.source, self.opening) = (source, run);
+            self.go_to_first_picture();
+        } else if self.is_compared() && self.opening.commands.starts_with(&run.commands) {
+            // A saved run lacks the commands that lead on to the violation.
+            self.then_move(ToWorker::Load(Start { at: run.at, ..self.opening.clone() }));
+        }
+        if self.is_compared() && !is_slide {
+            self.then_move(ToWorker::CompareRight);
+        }
+    }
+
+    fn go_to_first_picture(&mut self) {
+        let (still, settings) = (self.visit.still.take(), &self.visit.settings);
+        if matches!(self.mode, Mode::Slide { .. }) {
+            // The clicker steps through a history from its beginning.
+            if matches!(self.source, Source::Logs(_)) {
+                self.opening.at = Time::ZERO;
+            }
+            self.then(Task::JumpToPress(0));
+        } else if self.source.start() == Some(&Start::lost_receipt()) {
+            // A frame opens at its first picture, as the contract says.
+            match still {
+                _ if settings.reduced_motion && !settings.is_embedded => {
+                    self.then_move(ToWorker::FinishEpisode)
+                }
+                Some(at) => self.then_move(ToWorker::Seek { at }),
+                None => {}
+            }
+        }
+    }
+
+    /// Whether the run stands beside the same run under the correct rules.
+    fn is_compared(&self) -> bool {
+        match self.source {
+            Source::Counterexample(_) => true,
+            Source::Prepared(_) => false,
+            Source::Link(_) => self.page() == Page::Rulebook,
+            _ => self.page() == Page::Rulebook && !self.frame.rules.non_default().is_empty(),
+        }
+    }
+
+    /// "Start over", and the host's `reset`. The contract gives the host the same run without its actions, while a user
+    /// gets what is most useful.
+    pub(crate) fn start_over(&mut self) {
+        let is_user = self.host.reference.is_none();
+        let mut start = match (&self.mode, &self.source) {
+            (Mode::Slide { .. }, _) if is_user => return self.open(self.visit.source()),
+            (Mode::Slide { .. }, _) => return self.jump_to_press(0),
+            (&Mode::Question(step), source)
+                if source.start().is_none() && *source == self.source_of(step) =>
+            {
+                return self.show_step(step);
+            }
+            // These are nothing without their commands.
+            _ if is_user && (self.is_compared() || self.page() == Page::Write) => {
+                return self.play_from(Time::ZERO);
+            }
+            (_, Source::Counterexample(_) | Source::Recorded(_)) => return self.open(self.source.clone()),
+            (_, Source::Prepared(_)) => self.opening.clone(),
+            _ => {
+                self.prepared_opening().filter(|_| is_user).unwrap_or_else(|| self.opening.without_commands())
+            }
+        };
+        let settings = &self.visit.settings;
+        let has_any_seed = self.page() == Page::Home && !settings.is_embedded && settings.seed.is_none();
+        if is_user && has_any_seed && start != Start::lost_receipt() {
+            start.seed = start.seed.wrapping_add(self.visit.random_seed | 1);
+        }
+        self.open(Source::Prepared(start));
+    }
+
+    /// The request for the link with which the page opens in the other language. `None` if its URL says enough.
+    pub fn share_for_other_language(&self) -> Option<ToWorker> {
+        match (&self.mode, self.counterexample()) {
+            // The current moment would become the slide's first picture.
+            (Mode::Slide { .. } | Mode::Question(_) | Mode::Rules, _) => None,
+            _ if self.page() == Page::Write => None,
+            (_, Some(found)) => {
+                let start = Start { at: self.now(), ..found.start.clone() };
+                Some(ToWorker::ShareCounterexample(Counterexample { start, ..found.clone() }))
+            }
+            _ => Some(ToWorker::Share),
+        }
+    }
+
+    /// The prepared run with which a shared one begins. Share strings do not tell its commands from the user's.
+    fn prepared_opening(&self) -> Option<Start> {
+        let run = &self.opening;
+        let known = [
+            Start { seed: run.seed, ..self.visit.start() },
+            Start::lost_receipt(),
+            Start::what_if(run.seed),
+            Start::home(run.seed),
+        ];
+        let set_up = run.servers.map(|servers| run.clone().with_servers(servers));
+        let set_up =
+            set_up.filter(|it| self.page() == Page::Sandbox && run.commands.starts_with(&it.commands));
+        // A run that was shared early has only the first of the commands.
+        let agrees =
+            |start: &Start| start.commands.iter().zip(&run.commands).all(|(one, other)| one == other);
+        known.into_iter().chain(set_up).find(|start| has_same_set_up(start, run) && agrees(start))
+    }
+}
+
+impl Source {
+    /// The run, if the worker need not read it first.
+    fn start(&self) -> Option<&Start> {
+        match self {
+            Source::Prepared(start) | Source::Counterexample(Counterexample { start, .. }) => Some(start),
+            _ => None,
+        }
+    }
+}
+
+/// Whether two runs differ at most in their commands and their time.
+fn has_same_set_up(one: &Start, other: &Start) -> bool {
+    one.without_commands() == other.without_commands()
+}
+
+/// In the sandbox's running shop, only the election timers depend on the seed, and they are corrected as soon as the
+/// simulation has loaded.
+fn has_same_first_frame(one: &Start, other: &Start) -> bool {
+    one == other || *one == Start::what_if(one.seed) && *other == Start::what_if(other.seed)
+}

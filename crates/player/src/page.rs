@@ -1,0 +1,138 @@
+//! What the player knows about its page before it starts, and the run and the mode that follow from it.
+
+use model::lesson::LessonId;
+use model::rules::Rule;
+use model::time::Time;
+use model::wire::{Counterexample, PrecomputedReplies, Start};
+use model::words::Words;
+use scene::rulebook::home_rule::WRONG_CHOICES;
+use serde::{Deserialize, Serialize};
+
+use crate::host::url_params::{Page, Settings, StageView};
+use crate::{ChangedWord, Mode, Source};
+
+/// What the build hands to the app.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct PageData {
+    pub page: Page,
+    pub first: Option<PrecomputedReplies>,
+    pub question: Option<ClassQuestion>,
+    /// On a page such as `/one-of-five/`: the `id` of its wrong word, and the counterexample.
+    pub wrong_word: Option<(String, Counterexample)>,
+}
+
+impl PageData {
+    /// The attribute of `<html>` that holds it, as Base64 in the worker's wire format.
+    pub const ATTRIBUTE: &str = "data-app";
+}
+
+/// A lesson's question for a class.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct ClassQuestion {
+    pub text: String,
+    /// The right answer, with its number from 1.
+    pub right: (usize, String),
+    /// The share strings of the run that answers it, and of the same run under the correct rule.
+    pub answer: String,
+    pub fix: Option<String>,
+}
+
+/// What a frame with an `id` keeps while it is unloaded. Releases up to 1.2.0 stored only `run` and `speed`.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Session {
+    /// The run and its time, as a saved file.
+    pub run: String,
+    pub speed: Option<f64>,
+    /// The visit's `random_seed`.
+    pub seed: Option<u32>,
+    pub press: u16,
+    pub is_at_press: bool,
+}
+
+/// Everything that the page has read from the build, the URL and the browser.
+#[derive(Clone, Debug)]
+pub struct Visit {
+    pub data: PageData,
+    pub settings: Settings,
+    /// The part of the URL that holds a shared run.
+    pub link: Option<String>,
+    pub session: Option<Session>,
+    /// For a page that has a new run on each visit.
+    pub random_seed: u32,
+    /// How far the home page's stills have come while the app was loading.
+    pub still: Option<Time>,
+    /// The code with which the editor opens.
+    pub code: Option<Rule>,
+}
+
+impl Visit {
+    /// Drops the settings that do not apply.
+    pub(crate) fn checked(mut self, words: &Words) -> Visit {
+        if self.question().is_some() {
+            (self.settings.presses, self.session) = (None, None);
+        }
+        self.settings.presses.take_if(|_| self.settings.view != StageView::Raft);
+        if let Some(presses) = &mut self.settings.presses {
+            // It may come from a later release.
+            presses.topic.take_if(|topic| words.get(&format!("topic.{topic}.title")).is_none());
+        }
+        self.random_seed = self.session.as_ref().and_then(|session| session.seed).unwrap_or(self.random_seed);
+        self
+    }
+
+    /// The page's own run.
+    pub fn source(&self) -> Source {
+        match (&self.link, &self.settings.logs, &self.data.wrong_word) {
+            (Some(link), ..) => Source::Link(link.clone()),
+            (_, Some(logs), _) => Source::Logs(logs.clone()),
+            (.., Some((_, found))) => Source::Counterexample(found.clone()),
+            _ => Source::Prepared(self.start()),
+        }
+    }
+
+    /// The run that the page prepares. Lessons and the home page start the same way for everyone.
+    pub(crate) fn start(&self) -> Start {
+        let settings = &self.settings;
+        let seed = settings.seed.unwrap_or(match self.data.page {
+            Page::Lesson(_) => LessonId::SEED,
+            Page::Home if !settings.is_embedded => Start::HOME_SEED,
+            _ => self.random_seed,
+        });
+        let start = match self.data.page {
+            Page::Home if settings.loses_receipt => return Start::lost_receipt(),
+            Page::Home => Start::home(seed),
+            Page::Write => return Start { rules: Vec::from_iter(self.code), ..Start::home(seed) },
+            _ if settings.has_purchase => Start { options: settings.options.clone(), ..Start::home(seed) },
+            _ if settings.running_shop => return Start::what_if(seed),
+            _ => Start { options: settings.options.clone(), ..Start::default() },
+        };
+        Start {
+            lesson: settings.lesson,
+            seed,
+            servers: settings.servers,
+            rules: settings.rules.clone(),
+            at: settings.at,
+            ..start
+        }
+    }
+
+    pub(crate) fn mode(&self) -> Mode {
+        let word =
+            self.data.wrong_word.as_ref().and_then(|(id, _)| WRONG_CHOICES.iter().find(|word| word.id == id));
+        match (self.question(), word) {
+            (Some(question), _) => Mode::Question(question.first_step),
+            _ if self.settings.presses.is_some() => Mode::Slide { press: 0 },
+            (_, Some(word)) => {
+                Mode::WrongWord { changed: ChangedWord { word, is_from_link: true }, own_run: None }
+            }
+            _ if self.data.page == Page::Rulebook => Mode::Rules,
+            _ => Mode::Free,
+        }
+    }
+
+    pub(crate) fn opens_paused(&self) -> bool {
+        let Settings { is_embedded, reduced_motion, logs, .. } = &self.settings;
+        *is_embedded || *reduced_motion || logs.is_some() || self.link.is_some()
+    }
+}

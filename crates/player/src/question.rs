@@ -1,0 +1,122 @@
+//! Question slides for lectures (`?ask=1`). A lesson is shown in three steps: a question for the audience, the game,
+//! and a prepared run that reveals the answer. The boss level has a fourth step, the same run under the correct rule.
+
+use model::time::Time;
+use model::wire::ToWorker;
+use strum::IntoStaticStr;
+
+use crate::host::url_params::Page;
+use crate::task::Task;
+use crate::{Action, Mode, Player, Source, Visit};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case", const_into_str)]
+pub enum QuestionStep {
+    Question,
+    Game,
+    Answer,
+    Fix,
+}
+
+impl QuestionStep {
+    pub const ALL: [QuestionStep; 4] =
+        [QuestionStep::Question, QuestionStep::Game, QuestionStep::Answer, QuestionStep::Fix];
+
+    /// Whether this step plays a prepared run, in which the class has nothing to decide.
+    pub const fn is_replay(self) -> bool {
+        matches!(self, QuestionStep::Answer | QuestionStep::Fix)
+    }
+}
+
+/// The lesson's question, with whatever the lecturer has replaced in the URL. `www/start.js` shows it.
+#[derive(Clone, Debug)]
+pub struct Question {
+    pub text: String,
+    /// The right answer, with its number from 1.
+    pub right: Option<(usize, String)>,
+    /// The share strings of the prepared runs. A lecturer's own run takes their place.
+    pub answer: Option<String>,
+    pub fix: Option<String>,
+    pub first_step: QuestionStep,
+}
+
+impl Question {
+    pub fn last_step(&self) -> QuestionStep {
+        match (&self.fix, self.answer.is_some() || self.right.is_some()) {
+            (Some(_), _) => QuestionStep::Fix,
+            (None, true) => QuestionStep::Answer,
+            (None, false) => QuestionStep::Game,
+        }
+    }
+
+    pub(crate) fn step(&self, press: u16) -> QuestionStep {
+        QuestionStep::ALL[usize::from(press).min(self.last_step() as usize)]
+    }
+}
+
+impl Visit {
+    /// `None` if the page is no question slide.
+    pub fn question(&self) -> Option<Question> {
+        let can_ask = matches!(self.data.page, Page::Home | Page::Sandbox | Page::Lesson(_))
+            && self.data.wrong_word.is_none();
+        let (ask, of_lesson) = (self.settings.ask.as_ref().filter(|_| can_ask)?, self.data.question.as_ref());
+        let runs = of_lesson.filter(|_| self.link.is_none());
+        let fix = runs.and_then(|it| it.fix.clone());
+        Some(Question {
+            text: ask.text.as_ref().or(of_lesson.map(|it| &it.text))?.clone(),
+            right: match ask.text.is_some() || !ask.answers.is_empty() {
+                true => ask.right.map(|number| (number, ask.answers[number - 1].clone())),
+                false => of_lesson.map(|it| it.right.clone()),
+            },
+            first_step: if ask.step == QuestionStep::Fix && fix.is_none() {
+                QuestionStep::Answer
+            } else {
+                ask.step
+            },
+            answer: runs.map(|it| it.answer.clone()),
+            fix,
+        })
+    }
+
+    /// The answer is also open behind the question, so that a printout shows its end.
+    fn prepared_run(&self, step: QuestionStep) -> Option<String> {
+        match step {
+            QuestionStep::Question | QuestionStep::Answer => self.question()?.answer,
+            QuestionStep::Game => None,
+            QuestionStep::Fix => self.question()?.fix,
+        }
+    }
+}
+
+impl Player {
+    pub(crate) fn source_of(&self, step: QuestionStep) -> Source {
+        self.visit.prepared_run(step).map_or_else(|| self.visit.source(), Source::Link)
+    }
+
+    pub(crate) fn show_step(&mut self, step: QuestionStep) {
+        let before = std::mem::replace(&mut self.mode, Mode::Question(step));
+        let (source, is_prepared) = (self.source_of(step), self.visit.prepared_run(step).is_some());
+        self.pause();
+        // A lecturer's own answer appears below the run as the class has left it.
+        if !is_prepared
+            && matches!((before, step), (Mode::Question(QuestionStep::Game), QuestionStep::Answer))
+        {
+            return;
+        }
+        let play = if matches!(source, Source::Prepared(_)) {
+            Task::PlayUnlessWaiting
+        } else {
+            Task::Do(Action::Play)
+        };
+        self.then(Task::Open(source));
+        if is_prepared && step.is_replay() {
+            // The host gets the end of the answer. To print it, `embed.js` asks for reduced motion.
+            self.then(Task::Answer);
+            if self.visit.settings.deck_counts && self.visit.settings.reduced_motion {
+                return;
+            }
+            self.then_move(ToWorker::Seek { at: Time::ZERO });
+        }
+        self.then(play);
+    }
+}

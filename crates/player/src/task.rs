@@ -1,0 +1,79 @@
+//! The steps of which actions are made, and the loop that takes them in order.
+
+use model::wire::ToWorker;
+
+use crate::{Action, Effect, Hold, Notice, Player, Source};
+
+pub enum Task {
+    Do(Action),
+    Open(Source),
+    /// A request that moves the run.
+    Move(ToWorker),
+    /// Plays visibly until just before the last of this many steps. A `Move` must then go to that step.
+    Glide(u16),
+    JumpToPress(u16),
+    Hold(Hold),
+    /// Holds the slide's press, with the words for the current frame.
+    HoldPress,
+    PlayUnlessWaiting,
+    /// Says why a command was refused, or else shows its effect.
+    FollowCommand {
+        plays: bool,
+    },
+    Notify(Notice),
+    /// Answers the host's command, if there is one.
+    Answer,
+    Ready,
+    /// Updates the slider's marks, the timeline and the saved session.
+    Refresh,
+}
+
+impl Player {
+    /// Takes tasks, and then actions, until one has to wait.
+    pub(crate) fn work(&mut self) {
+        while !self.worker.is_moving() && !self.keeps_gliding() {
+            let Some(task) = self.tasks.pop_front().or_else(|| self.next_action()) else { return };
+            self.added_tasks = 0;
+            self.run(task);
+        }
+    }
+
+    fn next_action(&mut self) -> Option<Task> {
+        let action = self.actions.pop_front()?;
+        self.worker.refused = None;
+        self.tasks.push_back(Task::Refresh);
+        Some(Task::Do(action))
+    }
+
+    /// Adds a task after those that the current task or reply has added, and before all others.
+    pub(crate) fn then(&mut self, task: Task) {
+        self.tasks.insert(self.added_tasks, task);
+        self.added_tasks += 1;
+    }
+
+    pub(crate) fn then_do(&mut self, action: Action) {
+        self.then(Task::Do(action));
+    }
+
+    pub(crate) fn then_move(&mut self, request: ToWorker) {
+        self.then(Task::Move(request));
+    }
+
+    fn run(&mut self, task: Task) {
+        match task {
+            Task::Do(action) => self.begin(action),
+            Task::Open(source) => self.open(source),
+            Task::Move(request) => self.send_move(request),
+            Task::Glide(steps) => self.ask_for_glide(steps),
+            Task::JumpToPress(press) => self.jump_to_press(press),
+            Task::Hold(hold) => self.hold = Some(hold),
+            Task::HoldPress => self.hold = self.caption().map(Hold::Press),
+            Task::PlayUnlessWaiting => self.play_unless_waiting(),
+            Task::FollowCommand { plays } => self.follow_command(plays),
+            Task::Notify(notice) => self.notify(notice),
+            Task::Answer => self.ask_for_answer(),
+            Task::Ready => self.emit(Effect::Ready),
+            Task::Refresh => self.refresh(),
+        }
+    }
+}

@@ -1,0 +1,182 @@
+//! The requests to the worker, and what the player does with each reply.
+
+use std::collections::VecDeque;
+
+use model::command::Refusal;
+use model::frame::Frame;
+use model::time::Time;
+use model::wire::{Abilities, FrameReply, FromWorker, Start, ToWorker};
+
+use crate::host::url_params::{Page, StageView};
+use crate::{Action, Effect, Hold, Notice, Player, Session, Source};
+
+/// Why a request was sent.
+pub enum Purpose {
+    Open(Source),
+    Move,
+    Advance {
+        to: Time,
+    },
+    Glide,
+    Chain,
+    /// Saves the run before this one replaces it, to offer it back.
+    SetUp(Start),
+    /// Saves the user's own run before a counterexample replaces it.
+    KeepOwnRun,
+    Answer,
+    /// A request of the page, which gets the reply.
+    Page {
+        moves: bool,
+    },
+    /// Changes only what the frames show, or reads something about the run.
+    Look,
+    /// The page has had the reply from the build.
+    Precomputed,
+}
+
+#[derive(Default)]
+pub struct WorkerState {
+    /// The requests that have no reply yet, oldest first.
+    pub pending: VecDeque<Purpose>,
+    /// The run whose history the solver is looking for.
+    pub solving: Option<Source>,
+    /// Why the current action's latest move was refused.
+    pub refused: Option<Refusal>,
+    pub engine: u32,
+    pub abilities: Abilities,
+    pub is_loaded: bool,
+    /// The commands and moves that wait for the worker to load.
+    pub early: Vec<Action>,
+    /// Whether the run has changed since the marks were requested.
+    pub has_news: bool,
+    pub has_timeline: bool,
+}
+
+impl WorkerState {
+    /// Whether the next task must wait for a reply.
+    pub fn is_moving(&self) -> bool {
+        let can_wait = |it: &Purpose| {
+            matches!(it, Purpose::Look | Purpose::Precomputed | Purpose::Page { moves: false })
+        };
+        self.solving.is_some() || !self.pending.iter().all(can_wait)
+    }
+}
+
+impl Player {
+    pub fn abilities(&self) -> Abilities {
+        self.worker.abilities
+    }
+
+    /// Whether a press has had no effect yet, because the worker is still loading.
+    pub fn waits_for_worker(&self) -> bool {
+        !self.worker.is_loaded && !self.worker.early.is_empty()
+    }
+
+    pub(crate) fn send(&mut self, request: ToWorker, purpose: Purpose) {
+        self.worker.pending.push_back(purpose);
+        self.emit(Effect::Send(request));
+    }
+
+    pub(crate) fn send_move(&mut self, request: ToWorker) {
+        self.send(request, Purpose::Move);
+    }
+
+    pub(crate) fn receive(&mut self, reply: FromWorker) {
+        if let FromWorker::Hello { engine, can } = reply {
+            (self.worker.engine, self.worker.abilities, self.worker.is_loaded) = (engine, can, true);
+            return;
+        }
+        match (self.worker.pending.pop_front().expect("the worker only answers"), reply) {
+            (Purpose::Open(source), reply) => self.finish_opening(source, reply),
+            (Purpose::Move, FromWorker::Done(done)) => self.show_move(done),
+            (Purpose::Advance { to }, FromWorker::Frame(frame)) => {
+                // A game that waits for the user ends a step early, but a slide still goes to its press.
+                if frame.game.as_ref().is_some_and(|game| game.pauses) {
+                    self.pause();
+                    if self.hold.is_none() {
+                        self.tasks.clear();
+                    }
+                }
+                self.clock.reach(frame.at, frame.at < to);
+                self.show(frame);
+            }
+            (Purpose::Advance { to }, FromWorker::Unchanged { at }) => self.pass_time(at, to),
+            (Purpose::Glide, FromWorker::StepTime(at)) => self.glide_towards(at),
+            (Purpose::Chain, FromWorker::Chain(chain)) => self.show_chain(chain),
+            (Purpose::SetUp(start), FromWorker::Shared { file, .. }) => self.replace_with_undo(start, file),
+            (Purpose::KeepOwnRun, FromWorker::Shared { file, .. }) => self.keep_own_run(file),
+            (Purpose::Answer, FromWorker::Done(done)) => self.answer(Ok(done)),
+            (Purpose::Page { .. }, reply) => {
+                if let FromWorker::UserCodeApplied { done, .. } = &reply {
+                    self.show_move(done.clone());
+                }
+                self.emit(Effect::Reply(Box::new(reply)));
+            }
+            (Purpose::Look, FromWorker::Done(done)) => self.show(done.frame),
+            (Purpose::Look, FromWorker::Marks(marks)) => self.emit(Effect::Marks(marks)),
+            (Purpose::Look, FromWorker::Shared { file, .. }) => self.save(file),
+            (Purpose::Look, FromWorker::History(history)) if self.wants_timeline() => {
+                if !std::mem::replace(&mut self.worker.has_timeline, true) && history.is_cut {
+                    self.notify(Notice::plain(self.words.text("history.cut")));
+                }
+                self.emit(Effect::Timeline(Some(history)));
+            }
+            (Purpose::Look, FromWorker::History(_)) | (Purpose::Precomputed, _) => {}
+            _ => panic!("the reply does not fit its request"),
+        }
+    }
+
+    pub(crate) fn show_move(&mut self, done: FrameReply) {
+        self.worker.refused = done.refused;
+        if done.refused.is_none() {
+            self.hold = None;
+        }
+        self.worker.has_news = true;
+        self.clock.reach(done.frame.at, true);
+        self.show(done.frame);
+    }
+
+    fn show(&mut self, frame: Frame) {
+        // After a rewind, the frame repeats lines that the host has had.
+        let known = frame.lines.partition_point(|line| line.event_number <= self.frame.event_count);
+        if known < frame.lines.len() {
+            self.emit(Effect::Events(frame.lines[known..].to_vec()));
+        }
+        self.worker.has_news |= frame.event_count != self.frame.event_count;
+        self.emit(Effect::Frame(Box::new(frame.clone())));
+        self.frame = frame;
+    }
+
+    /// A recording shows its timeline below either picture.
+    pub(crate) fn wants_timeline(&self) -> bool {
+        self.view == StageView::Timeline || self.page() == Page::Recording
+    }
+
+    pub(crate) fn drop_timeline(&mut self) {
+        self.worker.has_timeline = false;
+        self.emit(Effect::Timeline(None));
+    }
+
+    pub(crate) fn refresh(&mut self) {
+        if std::mem::take(&mut self.worker.has_news) {
+            if self.wants_timeline() {
+                self.send(ToWorker::History, Purpose::Look);
+            }
+            self.send(ToWorker::Marks, Purpose::Look);
+        }
+        // A deck may unload the frame without notice.
+        if self.visit.settings.id.is_some() {
+            self.send(ToWorker::Share, Purpose::Look);
+        }
+    }
+
+    fn save(&mut self, run: String) {
+        self.emit(Effect::Save(Session {
+            run,
+            speed: self.clock.speed,
+            seed: Some(self.visit.random_seed),
+            press: self.press().unwrap_or(0),
+            is_at_press: matches!(self.hold, Some(Hold::Press(_))),
+        }));
+    }
+}

@@ -1,0 +1,142 @@
+//! Mounts the views into the static page and installs the event listeners, once the first run is open.
+
+use leptos::prelude::*;
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::HtmlElement;
+
+use super::{home_rule, language_switch, lesson};
+use crate::browser::page_config::{attribute, is_framed, set_attribute};
+use crate::browser::{files, mount, reload_on_run_fragment, visibility};
+use crate::later::{self, Own, Part, later, own};
+use crate::slides::{clicker, export, question};
+use crate::stage::episode::Question;
+use crate::stage::headline::Headline;
+use crate::stage::{PageViews, Stage};
+use crate::store::Store;
+use crate::store::types::ShareTab;
+use crate::widgets::{presenter_pointer, tap_guard};
+use crate::{runtime, share};
+use player::host::url_params::Page;
+use player::{Action, Player, Source};
+
+const PAGE_VIEWS: PageViews = PageViews {
+    lesson_progress: |store| view! { <lesson::LessonTitle store/> }.into_any(),
+    lesson_moves: |store| view! { <lesson::Moves store/> }.into_any(),
+    editable_rule: |store| view! { <home_rule::EditableRule store/> }.into_any(),
+    word_button: |store, is_wrong| view! { <home_rule::ComparisonWord store is_wrong/> }.into_any(),
+    share_buttons: |store| view! { <home_rule::ShareButtons store/> }.into_any(),
+};
+
+pub fn mount_page(store: Store) {
+    tap_guard::track_presses();
+    visibility::watch(store);
+    reload_on_run_fragment();
+    language_switch::listen(store);
+    match store.page() {
+        Page::Write => {
+            return spawn_local(
+                async move { later::write_page(store).await.expect("`launch.js` has loaded it") },
+            );
+        }
+        Page::Recording => {
+            mount("lesson", || ());
+            mount("stage", move || own(store, Own::Recording));
+            // The letter shortcuts send commands, which a recording does not accept.
+            store.letter_shortcuts.set(false);
+        }
+        page => {
+            if page == Page::Rulebook {
+                let start = store.player.read_value().opening().clone();
+                mount("lesson", move || own(store, Own::Rulebook(start)));
+            } else if store.has_live_heading() || page == Page::Home {
+                mount("lesson", move || view! { <Heading store/> });
+            }
+            mount("stage", move || view! { <Stage store views=PAGE_VIEWS/> });
+            files::on_file_drop(move |file| {
+                store.dispatch(Action::Open(Source::File { file, has_limits: true }))
+            });
+        }
+    }
+    lesson::track_endings(store);
+    lesson::show_progress();
+    lesson::show_own_code();
+    // The Back button may restore this page from the browser's cache, with stale progress counts.
+    window_event_listener_untyped("pageshow", |_| lesson::show_progress());
+    listen_to_challenge_button(store);
+    question::install_listeners(store);
+    clicker::listen(store);
+    presenter_pointer::install();
+    leptos::task::spawn_local(async move {
+        leptos::task::tick().await;
+        announce_ready(store);
+        visibility::when_near("panels", move || mount("panels", move || later::inside(store)));
+        follow_url(store).await;
+    });
+}
+
+/// Does what the URL asks for beyond opening a run.
+async fn follow_url(store: Store) {
+    let settings = store.settings.get_value();
+    if settings.opens_at_cause && store.player.read_value().visit().link.is_some() {
+        store.dispatch(Action::ShowCause);
+    }
+    if settings.makes_slide {
+        share::open_dialog(store, ShareTab::Slide);
+    }
+    if settings.saves_pictures && settings.presses.is_some() {
+        store.notify(store.text("slide.pictures-drawing"));
+        let is_saved = later::export(export::Task::Zip(store)).await.is_ok();
+        store.notify(store.text(if is_saved { "slide.pictures-saved" } else { "share.not-saved" }));
+    }
+}
+
+/// The page heading: the outcome while a counterexample is shown, the question of an episode, or else
+/// the live headline.
+#[component]
+fn Heading(store: Store) -> impl IntoView {
+    move || match store.counterexample.with(Option::is_some) {
+        true => later(store, Part::Outcome).into_any(),
+        false if store.lesson.get().is_none() || !store.has_live_heading() => {
+            view! { <Question store/> }.into_any()
+        }
+        false => view! { <Headline store progress=PAGE_VIEWS.lesson_progress is_heading=true/> }.into_any(),
+    }
+}
+
+/// Wires up the button in the static text below a lesson that starts the challenge.
+fn listen_to_challenge_button(store: Store) {
+    let Some(button) = document().get_element_by_id("take-challenge") else { return };
+    let clicked = Closure::<dyn FnMut()>::new(move || {
+        store.dispatch(Action::Challenge);
+        window().scroll_to_with_x_and_y(0.0, 0.0);
+    });
+    let added = button.add_event_listener_with_callback("click", clicked.as_ref().unchecked_ref());
+    added.expect("elements have listeners");
+    clicked.forget();
+}
+
+/// Applies `autoplay`, and then connects to the host page. In this order, a message that the host has already sent
+/// overrides `autoplay`.
+pub fn announce_ready(store: Store) {
+    runtime::draw(store, store.player.with_value(Player::now));
+    set_attribute("data-ready", Some(""));
+    if let Some(performance) = window().performance() {
+        // Only measurements use this mark, so a failure does not matter.
+        let _ = performance.mark("playground-ready");
+    }
+    // A recording opens at its most important event, and a deck may still signal when the slide is shown.
+    let waits = !store.abilities().act || is_framed() && store.settings.read_value().is_in_silent_deck();
+    if store.settings.read_value().autoplay && !waits || attribute("data-pressed").is_some() {
+        store.dispatch(Action::Autoplay);
+    }
+    if is_framed() {
+        spawn_local(async move { later::connect_to_host(store).await.expect("`launch.js` has loaded it") });
+    }
+    // Replay the presses that the start script recorded before the app was ready.
+    for id in attribute("data-early").unwrap_or_default().split(' ') {
+        if let Some(button) = document().get_element_by_id(id) {
+            button.unchecked_into::<HtmlElement>().click();
+        }
+    }
+}

@@ -1,0 +1,199 @@
+//! Connects the player to the browser. It passes inputs to the player, copies the player's state into the store, and
+//! performs the effects.
+
+use std::cell::{Cell, RefCell};
+use std::collections::VecDeque;
+use std::rc::Rc;
+use std::sync::Arc;
+
+use leptos::prelude::*;
+use leptos::task::tick;
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::MessagePort;
+
+use crate::browser::history::push_run_entry;
+use crate::browser::page_config::set_attribute;
+use crate::browser::worker::{OnReply, WorkerClient};
+use crate::browser::{session_state, solver};
+use crate::store::Store;
+use crate::store::hunt::HuntBudget;
+use model::frame::Frame;
+use model::ids::ClientId;
+use model::time::Time;
+use player::host::url_params::Page;
+use player::{Effect, Input, Mode, NoticeKind, Player};
+
+/// The page keeps only the newest lines of the event list.
+const LINES_MAX: usize = 1_000;
+
+pub struct Runtime {
+    store: Store,
+    worker: Rc<WorkerClient>,
+    /// An effect can cause another input, whose effects must come after these.
+    effects: RefCell<VecDeque<Effect>>,
+    /// The receivers of the replies to [`Store::ask`].
+    pub askers: RefCell<VecDeque<OnReply>>,
+    /// Gets the effects for the host page, once that part of the app has loaded.
+    pub to_host: Cell<fn(Store, Effect)>,
+    on_tick: Closure<dyn FnMut(f64)>,
+    is_tick_requested: Cell<bool>,
+}
+
+impl Runtime {
+    pub fn new(store: Store, port: MessagePort) -> Runtime {
+        Runtime {
+            store,
+            worker: WorkerClient::open(port, move |hello| store.input(Input::Worker(Box::new(hello)))),
+            effects: RefCell::default(),
+            askers: RefCell::default(),
+            to_host: Cell::new(|_, _| ()),
+            on_tick: Closure::new(move |now_ms| store.input(Input::Tick(now_ms))),
+            is_tick_requested: Cell::default(),
+        }
+    }
+
+    pub fn handle(&self, input: Input) {
+        let player = self.store.player;
+        if matches!(input, Input::Tick(_)) {
+            self.is_tick_requested.set(false);
+        }
+        self.effects.borrow_mut().extend(player.write_value().handle(input));
+        publish(self.store, &player.read_value());
+        if player.read_value().is_animating() && !self.is_tick_requested.replace(true) {
+            let _ = window().request_animation_frame(self.on_tick.as_ref().unchecked_ref());
+        }
+        std::iter::from_fn(|| self.effects.borrow_mut().pop_front()).for_each(|effect| self.perform(effect));
+    }
+
+    fn perform(&self, effect: Effect) {
+        let store = self.store;
+        match effect {
+            Effect::Send(request) => {
+                self.worker.send(&request, move |reply| store.input(Input::Worker(Box::new(reply))))
+            }
+            Effect::Solve(logs) => {
+                spawn_local(async move { store.input(Input::Solved(solver::history(logs).await)) })
+            }
+            Effect::Hunt(Some(start)) => store.hunt_client.get_value().begin(start, HuntBudget::default()),
+            Effect::Hunt(None) => store.hunt_client.get_value().reset(),
+            Effect::Save(session) => session_state::write(&store.settings.read_value(), &session),
+            Effect::Ready => crate::pages::mount_page(store),
+            Effect::Opened => forget_run(store),
+            Effect::Frame(frame) => show_frame(store, *frame),
+            Effect::Time(at) => show_time(store, at),
+            Effect::Draw(at) => draw(store, at),
+            Effect::Marks(marks) => _ = set(store.marks, marks),
+            Effect::Timeline(history) => store.history.set(history.map(Arc::new)),
+            Effect::Notice(notice) => store.notice.set(notice),
+            Effect::AddHistoryEntry => push_run_entry(),
+            Effect::Reply(reply) => {
+                let asker = self.askers.borrow_mut().pop_front();
+                asker.expect("the player only answers")(*reply);
+            }
+            Effect::Events(_) | Effect::Answer(_) => self.to_host.get()(store, effect),
+        }
+    }
+}
+
+/// Each value has its own signal, so that a view is updated only by what it shows. The style sheets follow the
+/// attributes.
+fn publish(store: Store, player: &Player) {
+    let (mode, hold) = (player.mode(), player.hold());
+    set(store.playing, player.is_playing());
+    set(store.speed, player.speed());
+    set(store.pace, player.pace());
+    set(store.view, player.view());
+    set(store.shows_raft, player.shows_raft());
+    set(store.shows_episode, player.shows_episode());
+    set(store.lesson, player.opening().lesson);
+    set(store.press, player.press().unwrap_or(0));
+    set(store.counterexample, player.counterexample().cloned());
+    set(store.changed_word, if let Mode::WrongWord { changed, .. } = mode { Some(*changed) } else { None });
+    set(store.hold, hold.cloned());
+    if set(store.page, player.page()) {
+        set_attribute("data-page", Some(player.page().name()));
+    }
+    let step = if let Mode::Question(step) = mode { Some(*step) } else { None };
+    if set(store.slide_step, step) {
+        set_attribute("data-step", step.map(|step| step.into_str()));
+    }
+    if set(store.waits_for_worker, player.waits_for_worker()) {
+        set_attribute("data-waits", player.waits_for_worker().then_some(""));
+    }
+    let replaces_rule =
+        player.counterexample().is_some() || player.page() == Page::Rulebook && !matches!(mode, Mode::Rules);
+    if set(store.run_replaces_rules, replaces_rule) {
+        set_attribute("data-view", replaces_rule.then_some("run"));
+        window().scroll_to_with_x_and_y(0.0, 0.0);
+    }
+}
+
+/// Returns whether the value has changed.
+fn set<T: PartialEq + Send + Sync + 'static>(signal: RwSignal<T>, value: T) -> bool {
+    let has_changed = *signal.read_untracked() != value;
+    if has_changed {
+        signal.set(value);
+    }
+    has_changed
+}
+
+/// Closes whatever was about the previous run. The editor's notices are about the code.
+fn forget_run(store: Store) {
+    store.selected.set(None);
+    store.shared.set(None);
+    if store.page.get_untracked() != Page::Write {
+        store.notice.write().take_if(|notice| !matches!(notice.kind, NoticeKind::MissingPart { .. }));
+    }
+}
+
+fn show_frame(store: Store, mut frame: Frame) {
+    let other = frame.comparison.take().map(|other| *other);
+    if other.is_some() || store.comparison.with_untracked(Option::is_some) {
+        store.comparison.set(other);
+    }
+    if frame.lines_reset || !frame.lines.is_empty() {
+        let mut lines = store.lines.write();
+        if frame.lines_reset {
+            lines.clear();
+        }
+        lines.extend(frame.lines.iter().cloned());
+        let surplus = lines.len().saturating_sub(LINES_MAX);
+        lines.drain(..surplus);
+    }
+    if frame.lines_reset && !frame.clients.iter().any(|client| client.id == store.client.get_untracked()) {
+        store.client.set(ClientId::of_customer(1));
+    }
+    store.frame.set(Some(frame));
+    store.redraw.notify();
+    draw_if_paused(store);
+}
+
+fn show_time(store: Store, at: Time) {
+    let is_behind = store.frame.read_untracked().as_ref().is_some_and(|frame| frame.at < at);
+    if is_behind && let Some(frame) = store.frame.write().as_mut() {
+        (frame.at, frame.end) = (at, frame.end.max(at));
+    }
+    draw_if_paused(store);
+}
+
+/// Without ticks, the moving parts are drawn once, after the stage has rendered the frame.
+fn draw_if_paused(store: Store) {
+    if !store.player.read_value().is_animating() && store.animator.read_value().is_some() {
+        store.redraw.notify();
+        spawn_local(async move {
+            tick().await;
+            draw(store, store.player.with_value(Player::now));
+        });
+    }
+}
+
+/// Moves the messages and timers of both pictures to their positions at this time.
+pub fn draw(store: Store, at: Time) {
+    let is_compared = store.comparison.with_untracked(Option::is_some);
+    let other = store.comparison_animator.get_value().filter(|_| is_compared);
+    for stage in [store.animator.get_value(), other].into_iter().flatten() {
+        // The callback of a picture that has just been replaced is gone.
+        stage.try_run(at);
+    }
+}

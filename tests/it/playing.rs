@@ -1,0 +1,208 @@
+//! Opens runs, starts over and steps through slides, with the page's player.
+
+use model::command::{Command, Refusal};
+use model::lesson::LessonId;
+use model::time::Time;
+use model::wire::{FromWorker, Start, ToWorker};
+use player::host::incoming::{Request, SlideSignal};
+use player::host::url_params::Page;
+use player::{Action, Hold, Input, Mode, NoticeKind, QuestionStep, Session, Source, TextFile, Visit};
+use scene::rulebook::home_rule::WRONG_CHOICES;
+use scene::rulebook::note::PAPER;
+
+use crate::screen::{ONE_OF_FIVE, Screen, visit};
+
+/// The slide "An election", as release 1.2.0 hands it out.
+pub const ELECTION: &str = "sandbox?embed=1&id=one&view=raft&presses=6&topic=election&stops=1-2-3-4-5&s=v4EQAABAACCHByZS12b3RlA29mZgxjaGVjay1xdW9ydW0Db2ZmAwljdXN0b21lcnMBB3N5bmMtbXMoC3BhdGllbmNlLW1z4NQDBgAFANwFEHsAAAD7DQoCAgAEAwECAwAAEHsBAADKBAsAAACwytYDIYY";
+
+/// A crash of the leader, saved by engine 13.
+pub const OLD_LINK: &str = "v4DQAABwAAAALwLiIAAoC23AUJDg";
+
+pub const SCRIPT: &str = "world seed=7 servers=3\ntime-out server=A\npass ms=2000";
+
+const CRASH: Action = Action::Command(Command::CrashLeader);
+
+pub fn drop_file(text: &str) -> Action {
+    Action::Open(Source::File {
+        file: TextFile { name: "run.txt".into(), text: Some(text.into()) },
+        has_limits: true,
+    })
+}
+
+pub fn host(request: Request) -> Action {
+    Action::Host(None, request)
+}
+
+pub fn load(share: &str) -> Action {
+    host(Request::Load { lesson: None, share: Some(share.into()) })
+}
+
+pub fn reloaded(url: &str, before: &Screen) -> Screen {
+    Screen::new(Visit { session: before.session.clone(), random_seed: 2, ..visit(url) })
+}
+
+fn after(url: &str, actions: impl IntoIterator<Item = Action>) -> Screen {
+    let mut screen = Screen::at(url);
+    actions.into_iter().for_each(|action| _ = screen.press(action));
+    screen
+}
+
+fn caption(screen: &Screen) -> &str {
+    if let Some(Hold::Press(caption)) = screen.player.hold() { &caption.line.decision } else { "" }
+}
+
+fn in_other_language(url: &str, mut screen: Screen) -> Screen {
+    match screen.player.share_for_other_language().map(|request| screen.driver.receive(request)) {
+        Some(FromWorker::Shared { share: Some(share), .. }) => Screen::at(&format!("{url}&s={share}")),
+        _ => Screen::at(url),
+    }
+}
+
+#[test]
+fn a_reloaded_slide_keeps_its_presses_also_with_a_session_of_an_earlier_release() {
+    let mut before = after(ELECTION, [Action::ShowPress(4)]);
+    assert_eq!(caption(&reloaded(ELECTION, &before)), caption(&before));
+    let stored = serde_json::json!({ "run": before.session.take().unwrap().run, "speed": 2 });
+    before.session = serde_json::from_value::<Session>(stored).ok();
+    let mut screen = reloaded(ELECTION, &before);
+    assert_eq!((screen.frame.at, screen.player.speed()), (before.frame.at, Some(2.0)));
+    screen.press(Action::ShowPress(2));
+    assert_eq!(caption(&screen), "E refuses to vote for B.");
+}
+
+#[test]
+fn a_frame_is_restored_only_if_it_has_an_id_and_then_starts_over_as_before() {
+    let seek = Action::Seek(Time::from_ms(5_000));
+    assert_eq!(after("sandbox?embed=1&purchase=1", [seek.clone()]).session, None);
+    for url in ["sandbox?embed=1&purchase=1&id=a", "home?embed=1&id=a", "one-of-five?embed=1&id=a"] {
+        let mut before = after(url, [seek.clone()]);
+        let mut screen = reloaded(url, &before);
+        assert_eq!(
+            (screen.hash(), screen.frame.comparison.is_some()),
+            (before.hash(), before.frame.comparison.is_some()),
+            "{url}"
+        );
+        screen.press(host(Request::Reset));
+        assert_eq!(screen.hash(), Screen::at(url).hash(), "{url}");
+    }
+}
+
+#[test]
+fn a_file_ends_a_counterexample_and_its_hunt() {
+    let screen = after("one-of-five", [Action::ChangeWord(Some(&WRONG_CHOICES[1])), drop_file(SCRIPT)]);
+    assert_eq!(
+        (screen.player.mode(), screen.player.counterexample(), screen.is_hunting),
+        (&Mode::Free, None, false)
+    );
+}
+
+#[test]
+fn the_correct_word_brings_back_the_users_own_run() {
+    let mut screen = after("home", [CRASH]);
+    let own = screen.hash();
+    for word in &WRONG_CHOICES {
+        screen.press(Action::ChangeWord(Some(word)));
+        screen.press(Action::PlayCounterexample(ONE_OF_FIVE.clone()));
+        assert!(screen.frame.comparison.is_some());
+    }
+    screen.press(Action::ChangeWord(None));
+    assert_eq!((screen.hash(), screen.player.mode()), (own, &Mode::Free));
+}
+
+#[test]
+fn the_other_language_starts_over_with_the_same_run() {
+    let set_up = Action::SetUp { servers: 3, is_paper: Some(true) };
+    for (url, first) in [
+        ("sandbox?", Action::Pause),
+        ("sandbox?", set_up),
+        ("home?", Action::Pause),
+        ("home?seed=7", Action::Pause),
+        (ELECTION, Action::Pause),
+    ] {
+        let mut screen = in_other_language(url, after(url, [first.clone(), Action::Step, CRASH]));
+        screen.press(Action::StartOver);
+        assert_eq!(screen.hash(), after(url, [first]).hash(), "{url}");
+    }
+}
+
+#[test]
+fn reset_leads_to_the_first_picture_of_a_slide_but_drops_the_actions_of_a_link() {
+    let screen = after(ELECTION, [host(Request::Press(3)), host(Request::Reset)]);
+    assert_eq!((caption(&screen), screen.player.adjacent_press(true)), ("An election", Some(1)));
+    let screen = after("home?embed=1", [load(OLD_LINK), host(Request::Reset)]);
+    assert_eq!((screen.frame.at, screen.driver.commands()), (Time::ZERO, &[][..]));
+}
+
+#[test]
+fn a_link_opens_alike_from_the_url_and_from_the_host() {
+    let lesson = host(Request::Load { lesson: Some(LessonId::Boss), share: None });
+    for mut screen in
+        [Screen::at(&format!("sandbox?s={OLD_LINK}")), after("sandbox", [lesson, load(OLD_LINK)])]
+    {
+        assert_eq!((screen.player.page(), screen.frame.at), (Page::Sandbox, Time::from_ms(6_000)));
+        assert!(matches!(
+            screen.driver.receive(ToWorker::Share),
+            FromWorker::Shared { has_other_engine: true, .. }
+        ));
+    }
+}
+
+#[test]
+fn another_run_gets_neither_the_words_of_a_slide_nor_the_answer_of_a_question() {
+    let slide = after(ELECTION, [Action::ShowPress(3), load(OLD_LINK)]);
+    assert!(slide.player.press() == Some(0) && caption(&slide).starts_with("A "), "it tells of the crash");
+    let question = after("heartbeat?ask=1&step=answer", [load(OLD_LINK)]);
+    assert_eq!(question.player.mode(), &Mode::Question(QuestionStep::Game));
+}
+
+#[test]
+fn a_broken_link_gives_a_fresh_run_from_the_url_and_changes_nothing_from_the_host() {
+    let mut screen = Screen::at("sandbox?s=v4AAAA");
+    assert_eq!(screen.hash(), Screen::at("sandbox").hash());
+    assert!(screen.notice.is_some_and(|notice| notice.text.starts_with("Part of this link is missing")));
+    let screen = after("sandbox", [CRASH, Action::Play, load("v4AAAA")]);
+    assert!(screen.answers[0].result.as_ref().is_err_and(|it| it.code == Refusal::BadMessage));
+    assert!(screen.player.is_playing() && screen.frame.can_undo && screen.notice.is_none());
+}
+
+#[test]
+fn a_link_or_an_opening_time_beyond_the_limits_is_offered_instead() {
+    for query in ["seed=7&option=election-ms:10&at=3600000", "s=v4DwAABwAAAQtlbGVjdGlvbi1tcwoAgJCd6Rqe6Q"] {
+        let screen = Screen::at(&format!("sandbox?{query}"));
+        assert!(screen.frame.at < Time::from_ms(1_000), "{query}");
+        assert!(matches!(screen.notice.unwrap().kind, NoticeKind::TooLong(_)), "{query}");
+    }
+}
+
+#[test]
+fn a_new_set_up_offers_the_old_run_back() {
+    let mut screen = after("sandbox", [CRASH]);
+    let before = screen.hash();
+    screen.press(Action::SetUp { servers: 3, is_paper: Some(true) });
+    assert_eq!((screen.frame.servers.len(), screen.frame.rules.non_default()), (3, PAPER.to_vec()));
+    let NoticeKind::Replaced(undo) = screen.notice.clone().unwrap().kind else { panic!("there is no offer") };
+    screen.press(undo);
+    assert_eq!(screen.hash(), before);
+}
+
+#[test]
+fn a_deck_that_speaks_decides_when_a_frame_begins() {
+    let url = "home?embed=1&host=slides&autoplay=1";
+    assert!(!after(url, [Action::Signal(SlideSignal::Stop), Action::Autoplay]).player.is_playing());
+    let late = after(
+        url,
+        [Action::Autoplay, Action::Seek(Time::from_ms(4_000)), Action::Signal(SlideSignal::Start)],
+    );
+    assert_eq!((late.frame.at, late.player.is_playing()), (Start::HOME_AT, true));
+}
+
+#[test]
+fn a_quick_clicker_loses_no_press() {
+    let (mut screen, mut clicks) = (Screen::at(ELECTION), 0);
+    while let Some(press) = screen.player.adjacent_press(true) {
+        screen.input(Input::Action(Action::ShowPress(press)));
+        clicks += 1;
+    }
+    screen.settle();
+    assert_eq!((clicks, caption(&screen)), (6, "A majority elects the leader."));
+}

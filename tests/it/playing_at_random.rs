@@ -1,0 +1,154 @@
+//! Uses each kind of page at random: as a user and as a host, with reloads, and with a worker that answers late.
+
+use model::lesson::LessonId;
+use model::time::Time;
+use player::host::incoming::{Request, SlideSignal};
+use player::host::url_params::StageView;
+use player::{Action, Input, Mode};
+use scene::rulebook::home_rule::WRONG_CHOICES;
+use search::{Rng, parallel_for_each};
+use tests::sample_size;
+
+use crate::playing::{ELECTION, OLD_LINK, SCRIPT, drop_file, host, load, reloaded};
+use crate::screen::{ONE_OF_FIVE, Screen};
+use crate::sentences::click;
+
+const SLIDES: [&str; 3] = [
+    ELECTION,
+    "sandbox?embed=1&id=a&view=raft&steps=6",
+    "sandbox?embed=1&id=a&view=raft&presses=2&stride=term&logs=1%202%0A1%202%0A1",
+];
+
+const OTHERS: [&str; 8] = [
+    "home",
+    "home?embed=1&id=a&motion=reduce",
+    "one-of-five",
+    "sandbox",
+    "sandbox?embed=1&id=a&purchase=1",
+    "rulebook",
+    "heartbeat?embed=1&id=a",
+    "heartbeat?ask=1",
+];
+
+/// An action that leaves a slide its own run.
+fn any_move(rng: &mut Rng, screen: &Screen) -> Action {
+    let (at, press) = (Time::from_ms(rng.below(9_000) as i64), rng.below(8) as u16);
+    let command = click(rng, &screen.frame);
+    let requests = [
+        Request::Play,
+        Request::Pause,
+        Request::Step,
+        Request::Back,
+        Request::Reset,
+        Request::State,
+        Request::Seek { at, force: false },
+        Request::Press(press.into()),
+        Request::Act(command.clone()),
+    ];
+    let mut all = vec![
+        Action::Play,
+        Action::Pause,
+        Action::Step,
+        Action::Back,
+        Action::Undo,
+        Action::NextKeyEvent,
+        Action::StartOver,
+        Action::Seek(at),
+        Action::Command(command),
+        Action::ShowPress(screen.player.adjacent_press(true).unwrap_or(press)),
+        Action::ChooseLine(screen.frame.event_count / 2),
+        Action::ShowView(rng.pick(&StageView::ALL)),
+        Action::Signal(rng.pick(&[SlideSignal::Start, SlideSignal::Stop])),
+        load("v4AAAA"),
+        drop_file("nonsense"),
+    ];
+    all.extend(requests.map(host));
+    all.swap_remove(rng.below(all.len() as u64) as usize)
+}
+
+fn any_opening(rng: &mut Rng) -> Action {
+    match rng.below(3) {
+        0 => drop_file(SCRIPT),
+        1 => load(OLD_LINK),
+        _ => host(Request::Load { lesson: Some(LessonId::MajorityQuorum), share: None }),
+    }
+}
+
+fn any_action(rng: &mut Rng, screen: &Screen) -> Action {
+    match (rng.below(12), screen.player.mode()) {
+        (0, _) => any_opening(rng),
+        (1, _) => Action::SetUp { servers: 3, is_paper: None },
+        (2, Mode::Free) => Action::ChangeWord(Some(&WRONG_CHOICES[0])),
+        (2, Mode::WrongWord { .. }) => Action::ChangeWord(None),
+        (3, Mode::WrongWord { .. } | Mode::Rules) => Action::PlayCounterexample(ONE_OF_FIVE.clone()),
+        (4, Mode::WrongWord { .. } | Mode::Rules) => Action::ExplainCounterexample(ONE_OF_FIVE.clone()),
+        _ => any_move(rng, screen),
+    }
+}
+
+/// Ends with `last`, while earlier actions may still be waiting. Checks that the host gets each answer, in order.
+fn use_page(url: &str, rng: &mut Rng, choose: fn(&mut Rng, &Screen) -> Action, last: Action) -> Screen {
+    let (mut screen, mut asked) = (Screen::at(url), 0);
+    for _ in 0..80 {
+        match rng.below(40) {
+            0 if screen.session.is_some() => (screen, asked) = (reloaded(url, &screen), 0),
+            0..3 => screen.input(Input::Visible(rng.below(3) > 0)),
+            3..11 => {
+                let mut action = choose(rng, &screen);
+                if let Action::Host(reference, _) = &mut action {
+                    *reference = Some(asked.to_string());
+                    asked += 1;
+                }
+                screen.input(Input::Action(action));
+            }
+            11..20 => {
+                screen.now_ms += 100.0;
+                screen.input(Input::Tick(screen.now_ms));
+            }
+            _ => _ = screen.reply(),
+        }
+    }
+    screen.press(last);
+    let answered = screen.answers.iter().filter_map(|answer| answer.reference.as_ref()?.parse().ok());
+    assert_eq!(answered.collect::<Vec<u32>>(), Vec::from_iter(0..asked), "{url}");
+    screen
+}
+
+/// Everything on the screen that belongs to the run.
+fn shown(screen: &mut Screen) -> String {
+    let (hash, Screen { player, frame, is_hunting, .. }) = (screen.hash(), screen);
+    let mode = match player.mode() {
+        // A page keeps asking, and the rulebook keeps its rules in front of a prepared run.
+        Mode::Question(step) if !step.is_replay() => &Mode::Free,
+        Mode::Rules => &Mode::Free,
+        mode => mode,
+    };
+    let run =
+        (hash, frame.at, frame.event_count, frame.comparison.is_some(), player.source(), player.opening());
+    format!("{run:?} {:?}", (mode, player.hold(), player.page(), player.is_playing(), is_hunting))
+}
+
+#[test]
+fn a_press_always_shows_the_same() {
+    parallel_for_each(0..sample_size(300, 5_000), |seed| {
+        let (url, mut rng) = (SLIDES[seed as usize % SLIDES.len()], Rng::new(seed, 104));
+        let (press, mut fresh) = (rng.below(7) as u16, Screen::at(url));
+        fresh.press(Action::ShowPress(press));
+        let mut used = use_page(url, &mut rng, any_move, host(Request::Press(press.into())));
+        assert_eq!(shown(&mut used), shown(&mut fresh), "seed {seed}");
+    });
+}
+
+#[test]
+fn opening_a_run_leaves_nothing_of_the_previous_one() {
+    let urls = [&SLIDES[..], &OTHERS].concat();
+    parallel_for_each(0..sample_size(550, 5_000), |seed| {
+        let (url, mut rng) = (urls[seed as usize % urls.len()], Rng::new(seed, 104));
+        let (opening, mut fresh) = (any_opening(&mut rng), Screen::at(url));
+        fresh.press(opening.clone());
+        let mut used = use_page(url, &mut rng, any_action, opening);
+        assert_eq!(shown(&mut used), shown(&mut fresh), "seed {seed}");
+        [&mut used, &mut fresh].into_iter().for_each(|screen| _ = screen.press(host(Request::Reset)));
+        assert_eq!(shown(&mut used), shown(&mut fresh), "seed {seed}, after a reset");
+    });
+}
