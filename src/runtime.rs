@@ -142,6 +142,8 @@ fn set<T: PartialEq + Send + Sync + 'static>(signal: RwSignal<T>, value: T) -> b
 fn forget_run(store: Store) {
     store.selected.set(None);
     store.shared.set(None);
+    store.open_condition.set(None);
+    store.condition_targets.set(Default::default());
     if store.page.get_untracked() != Page::Write {
         store.notice.write().take_if(|notice| !matches!(notice.kind, NoticeKind::MissingPart { .. }));
     }

@@ -16,7 +16,7 @@ use crate::store::Store;
 use model::frame::Frame;
 use model::wire::{FromWorker, Start, ToWorker};
 use model::words::Words;
-use player::{Action, press_request};
+use player::{Action, Player, press_request};
 use scene::export::{pptx, zip};
 use scene::raft_view;
 use scene::slide::Slide;
@@ -133,11 +133,11 @@ async fn draw_shown(store: Store) -> Result<Vec<Picture>, JsValue> {
     let presses = store.presses().ok_or("the page is no slide with presses")?;
     let send = |request, on_reply| store.ask(request, on_reply);
     store.dispatch(Action::Pause);
-    // Once this is answered, every earlier action has had its effect on the run and on the press.
+    // Once this is answered, every earlier action has had its effect on the run.
     reply(&send, ToWorker::Share).await.map_err(|_| "the simulation has ended")?;
     let run = store.player.read_value().opening().clone();
     let frames = frames(&send, &run, &presses);
-    store.dispatch(Action::ShowPress(store.press.get_untracked()));
+    store.dispatch(Action::ShowPress(store.player.with_value(Player::coming_press).unwrap_or(0)));
     let panels = store.settings.with_value(|settings| settings.panels);
     draw(&frames.await, &presses, panels, attribute("data-theme").as_deref(), &store.words.read_value())
 }

@@ -71,6 +71,23 @@ fn a_reloaded_slide_keeps_its_presses_also_with_a_session_of_an_earlier_release(
 }
 
 #[test]
+fn a_reloaded_slide_keeps_the_run_that_its_host_has_loaded() {
+    let mut before = after(ELECTION, [load(OLD_LINK), Action::ShowPress(2)]);
+    assert_eq!(reloaded(ELECTION, &before).hash(), before.hash());
+}
+
+#[test]
+fn a_pause_shows_at_once_and_autoplay_lets_a_press_play_to_its_end() {
+    let mut screen = after("home", [Action::Play]);
+    [Input::Tick(0.0), Input::Action(Action::Pause)].into_iter().for_each(|input| screen.input(input));
+    assert!(!screen.player.is_playing());
+    let mut slide = Screen::at(ELECTION);
+    slide.input(Input::Action(Action::ShowPress(1)));
+    slide.press(Action::Autoplay);
+    assert!(slide.now_ms > 300.0);
+}
+
+#[test]
 fn a_frame_is_restored_only_if_it_has_an_id_and_then_starts_over_as_before() {
     let seek = Action::Seek(Time::from_ms(5_000));
     assert_eq!(after("sandbox?embed=1&purchase=1", [seek.clone()]).session, None);

@@ -97,6 +97,8 @@ impl Player {
         match action {
             // These leave the run where it is, so they need not wait.
             Action::SetSpeed(_) | Action::ShowView(_) => return self.begin(action),
+            // The page shows a pause at once. It also waits its turn, because an earlier action may start playback.
+            Action::Pause => self.pause(),
             // A dragged slider moves faster than a long run can be replayed.
             Action::Seek(_) => drop(self.actions.pop_back_if(|last| matches!(last, Action::Seek(_)))),
             // Somebody who sees no effect yet presses again.

@@ -7,6 +7,7 @@ use model::wire::ToWorker;
 use scene::playback::pacer::{Pace, Pacer, Viewer, step_duration_ms};
 use scene::text::slide::Caption;
 
+use crate::host::incoming::SlideSignal;
 use crate::host::url_params::Page;
 use crate::worker::Purpose;
 use crate::{Action, Effect, Hold, Mode, Player, QuestionStep};
@@ -203,10 +204,12 @@ impl Player {
         self.clock.glide = (to > from).then_some(Glide { from, to, duration_ms, started_ms: None });
     }
 
-    /// Ends a glide early if nobody sees it, or if somebody waits. The print footer can wait for its link.
+    /// Ends a glide early if nobody sees it, or if the user or the host waits for an action.
     pub(crate) fn keeps_gliding(&mut self) -> bool {
-        if !self.clock.is_visible || self.actions.iter().any(|it| !matches!(it, Action::Ask(ToWorker::Share)))
-        {
+        let can_wait = |it: &Action| {
+            matches!(it, Action::Ask(ToWorker::Share) | Action::Autoplay | Action::Signal(SlideSignal::Start))
+        };
+        if !self.clock.is_visible || !self.actions.iter().all(can_wait) {
             self.clock.glide = None;
         }
         self.clock.glide.is_some()

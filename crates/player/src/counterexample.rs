@@ -31,6 +31,7 @@ impl Player {
         if self.counterexample().is_none() {
             return self.enter(Mode::Free);
         }
+        self.emit(Effect::Hunt(None));
         if matches!(self.hold, Some(Hold::Stop(..))) {
             self.then_do(Action::ShowView(StageView::Ring));
         }

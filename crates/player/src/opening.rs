@@ -10,7 +10,7 @@ use crate::host::incoming::bad;
 use crate::host::url_params::Page;
 use crate::task::Task;
 use crate::worker::Purpose;
-use crate::{Action, Effect, Mode, Notice, NoticeKind, Player};
+use crate::{Action, Effect, Mode, Notice, NoticeKind, Player, Session};
 
 /// Where a run comes from.
 #[derive(Clone, Debug, PartialEq)]
@@ -42,13 +42,16 @@ pub struct TextFile {
 }
 
 impl Player {
-    /// Opens the page's own run, and then goes to where an unloaded frame was.
+    /// Opens the page's own run, and then goes to where an unloaded iframe was.
     pub(crate) fn open_page(&mut self) {
         let settings = &self.visit.settings;
         let (is_last, presses_once) =
             (settings.opens_at_last_step, settings.autoplay && settings.logs.is_some());
         match self.mode {
             Mode::Question(step) => self.show_step(step),
+            _ if let Some(Session { link: Some(link), .. }) = &self.visit.session => {
+                self.then(Task::Open(Source::Link(link.clone())))
+            }
             _ => self.then(Task::Open(self.visit.source())),
         }
         let is_slide = matches!(self.mode, Mode::Slide { .. });
@@ -68,7 +71,7 @@ impl Player {
         self.then(Task::Refresh);
     }
 
-    /// Asks the worker for the run. Nothing changes until it has opened.
+    /// Asks the worker for the run. The source and the mode change only once it has opened.
     pub(crate) fn open(&mut self, source: Source) {
         let first = self.visit.data.first.take();
         let request = match source.clone() {
@@ -216,7 +219,7 @@ impl Player {
             }
             self.then(Task::JumpToPress(0));
         } else if self.source.start() == Some(&Start::lost_receipt()) {
-            // A frame opens at its first picture, as the contract says.
+            // An embedded page opens at its first picture, as the contract says.
             match still {
                 _ if settings.reduced_motion && !settings.is_embedded => {
                     self.then_move(ToWorker::FinishEpisode)
@@ -244,11 +247,10 @@ impl Player {
         let mut start = match (&self.mode, &self.source) {
             (Mode::Slide { .. }, _) if is_user => return self.open(self.visit.source()),
             (Mode::Slide { .. }, _) => return self.jump_to_press(0),
-            (&Mode::Question(step), source)
-                if source.start().is_none() && *source == self.source_of(step) =>
-            {
-                return self.show_step(step);
+            (Mode::Question(_), source) if source.start().is_none() && *source == self.visit.source() => {
+                return self.open(source.clone());
             }
+            (&Mode::Question(step), _) if is_user && step.is_replay() => return self.show_step(step),
             // These are nothing without their commands.
             _ if is_user && (self.is_compared() || self.page() == Page::Write) => {
                 return self.play_from(Time::ZERO);

@@ -37,7 +37,7 @@ pub struct ClassQuestion {
     pub fix: Option<String>,
 }
 
-/// What a frame with an `id` keeps while it is unloaded. Releases up to 1.2.0 stored only `run` and `speed`.
+/// What an iframe with an `id` keeps while it is unloaded. Releases up to 1.2.0 stored only `run` and `speed`.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Session {
@@ -46,6 +46,8 @@ pub struct Session {
     pub speed: Option<f64>,
     /// The visit's `random_seed`.
     pub seed: Option<u32>,
+    /// The link from which the run came, which the host may have loaded.
+    pub link: Option<String>,
     pub press: u16,
     pub is_at_press: bool,
 }

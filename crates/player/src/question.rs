@@ -79,7 +79,7 @@ impl Visit {
     }
 
     /// The answer is also open behind the question, so that a printout shows its end.
-    fn prepared_run(&self, step: QuestionStep) -> Option<String> {
+    fn answer_link(&self, step: QuestionStep) -> Option<String> {
         match step {
             QuestionStep::Question | QuestionStep::Answer => self.question()?.answer,
             QuestionStep::Game => None,
@@ -90,12 +90,12 @@ impl Visit {
 
 impl Player {
     pub(crate) fn source_of(&self, step: QuestionStep) -> Source {
-        self.visit.prepared_run(step).map_or_else(|| self.visit.source(), Source::Link)
+        self.visit.answer_link(step).map_or_else(|| self.visit.source(), Source::Link)
     }
 
     pub(crate) fn show_step(&mut self, step: QuestionStep) {
         let before = std::mem::replace(&mut self.mode, Mode::Question(step));
-        let (source, is_prepared) = (self.source_of(step), self.visit.prepared_run(step).is_some());
+        let (source, is_prepared) = (self.source_of(step), self.visit.answer_link(step).is_some());
         self.pause();
         // A lecturer's own answer appears below the run as the class has left it.
         if !is_prepared

@@ -5,6 +5,7 @@ use model::wire::{Start, ToWorker};
 use scene::slide::presses::Presses;
 use scene::text::slide::Caption;
 
+use crate::host::incoming::Request;
 use crate::task::Task;
 use crate::{Action, Hold, Mode, Player};
 
@@ -23,13 +24,19 @@ impl Player {
         }
     }
 
-    /// Where the clicker leads, after the presses that are still waiting. `None` at either end.
-    pub fn adjacent_press(&self, is_forward: bool) -> Option<u16> {
+    /// The same, once the presses that are still waiting have been shown.
+    pub fn coming_press(&self) -> Option<u16> {
         let waiting = self.actions.iter().rev().find_map(|action| match action {
             Action::ShowPress(press) => Some(*press),
+            Action::Host(_, Request::Press(press)) => (*press).try_into().ok(),
             _ => None,
         });
-        self.beside(waiting.or(self.press()), is_forward)
+        waiting.or(self.press())
+    }
+
+    /// Where the clicker leads. `None` at either end.
+    pub fn adjacent_press(&self, is_forward: bool) -> Option<u16> {
+        self.beside(self.coming_press(), is_forward)
     }
 
     pub(crate) fn beside(&self, press: Option<u16>, is_forward: bool) -> Option<u16> {

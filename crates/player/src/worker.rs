@@ -28,7 +28,7 @@ pub enum Purpose {
     Page {
         moves: bool,
     },
-    /// Changes only what the frames show, or reads something about the run.
+    /// Changes only what the frames show, or reads the marks, the timeline or the run to save.
     Look,
     /// The page has had the reply from the build.
     Precomputed,
@@ -55,10 +55,10 @@ pub struct WorkerState {
 impl WorkerState {
     /// Whether the next task must wait for a reply.
     pub fn is_moving(&self) -> bool {
-        let can_wait = |it: &Purpose| {
+        let is_in_background = |it: &Purpose| {
             matches!(it, Purpose::Look | Purpose::Precomputed | Purpose::Page { moves: false })
         };
-        self.solving.is_some() || !self.pending.iter().all(can_wait)
+        self.solving.is_some() || !self.pending.iter().all(is_in_background)
     }
 }
 
@@ -164,7 +164,7 @@ impl Player {
             }
             self.send(ToWorker::Marks, Purpose::Look);
         }
-        // A deck may unload the frame without notice.
+        // A deck may unload the iframe without notice.
         if self.visit.settings.id.is_some() {
             self.send(ToWorker::Share, Purpose::Look);
         }
@@ -175,6 +175,10 @@ impl Player {
             run,
             speed: self.clock.speed,
             seed: Some(self.visit.random_seed),
+            link: match &self.source {
+                Source::Link(link) => Some(link.clone()),
+                _ => None,
+            },
             press: self.press().unwrap_or(0),
             is_at_press: matches!(self.hold, Some(Hold::Press(_))),
         }));
