@@ -1,7 +1,7 @@
 //! Tests that the headline reports what happens to a purchase and to the cluster. `sentences.rs` checks its
 //! words.
 
-use driver::narration::story::Story;
+use driver::narration::ledger::Ledger;
 use model::command::Command;
 use model::frame::{HeadlineKind, Stuck};
 use model::ids::{ClientId, RequestNumber, ServerId};
@@ -126,7 +126,7 @@ fn an_unknown_outcome_is_not_reported_as_no_answer() {
         let (client, number, answer) = (CHEOLSU, RequestNumber(1), Answer::Unknown);
         let details = vec![Detail::Learned { client, number, trade, answer, from }];
         let cause = Cause::SyncReported { server: ServerId::new(0) };
-        Story::default().see(&sim, &TraceEvent { number: 1, at: Time::ZERO, cause, details })
+        Ledger::default().see(&sim, &TraceEvent { number: 1, at: Time::ZERO, cause, details })
     };
     assert_eq!(headline_after_answer(None), Some(HeadlineKind::NoAnswer { client: CHEOLSU }));
     assert_eq!(headline_after_answer(Some(ServerId::new(0))), None);
@@ -200,7 +200,7 @@ fn a_sale_that_only_the_leader_had_is_lost_with_it() {
 /// Replays a random run and checks each headline against the servers' state.
 fn check(plan: &Plan, end: Time) {
     let mut sim: Sim = plan.sim();
-    let mut story = Story::default();
+    let mut ledger = Ledger::default();
     let mut answered: Vec<(ClientId, RequestNumber)> = Vec::new();
     let mut commands = plan.commands.iter().peekable();
     while sim.now() < end {
@@ -218,7 +218,7 @@ fn check(plan: &Plan, end: Time) {
                 answered.push((*client, *number));
             }
         }
-        match story.see(&sim, &event) {
+        match ledger.see(&sim, &event) {
             Some(HeadlineKind::Sold { have, .. }) => {
                 let committed = |node: &Node| node.has_committed_in_own_term();
                 assert!(have > 0 && sim.leaders().any(|(_, node)| committed(node)), "at {}", event.at);

@@ -6,8 +6,8 @@ use crate::lesson::{Goal, Lesson, Setup};
 use crate::narration;
 use crate::narration::episode::Episodes;
 use crate::narration::latency::LatencyTracker;
+use crate::narration::ledger::Ledger;
 use crate::narration::steps::{Report, Steps};
-use crate::narration::story::Story;
 use crate::narration::{ChangeTracker, Focus, Logs, Status, TimelineRecorder, TraceWriter};
 use model::command::Timed;
 use model::frame::{Evaluation, Frame, Line, Mark, Stride};
@@ -25,7 +25,7 @@ pub(crate) const COMMANDS_MAX: usize = 2_000;
 pub(crate) struct Run {
     pub(crate) sim: Sim,
     pub(crate) promises: Promises,
-    pub(crate) story: Story,
+    pub(crate) ledger: Ledger,
     pub(crate) latency: LatencyTracker,
     pub(crate) changes: ChangeTracker,
     pub(crate) steps: Steps,
@@ -70,10 +70,10 @@ impl Run {
         let mut rules = setup.rules;
         rules.extend(start.rules.iter().copied());
         let (mut promises, mut changes) = <(Promises, ChangeTracker)>::default();
-        let mut story = Story::new(start.lesson.is_some());
+        let mut ledger = Ledger::new(start.lesson.is_some());
         let sim = setup.world(options, rules, start.seed, |sim, event| {
             promises.see(sim, event);
-            story.see(sim, event);
+            ledger.see(sim, event);
             changes.see(sim, event);
         });
         let status = Status::of(&sim, &promises);
@@ -84,7 +84,7 @@ impl Run {
             episodes: Episodes::of(start, &sim),
             sim,
             promises,
-            story,
+            ledger,
             latency: LatencyTracker::default(),
             changes,
             commands_done: 0,
@@ -137,17 +137,17 @@ impl Run {
     pub(crate) fn frame(&self, stride: Stride, focus: Focus) -> Frame {
         Frame {
             headline: self.steps.headline(),
-            episode: self.episodes.as_ref().map(|episodes| episodes.episode(&self.sim, &self.story)),
+            episode: self.episodes.as_ref().map(|episodes| episodes.episode(&self.sim, &self.ledger)),
             step: self.steps.step(stride),
             evaluation: self.evaluation(),
-            ..narration::frame(&self.sim, &self.promises, &self.story, &self.changes, focus)
+            ..narration::frame(&self.sim, &self.promises, &self.ledger, &self.changes, focus)
         }
     }
 
     /// Passes an event to every observer and returns its line and marks.
     pub(crate) fn see(&mut self, event: &TraceEvent) -> EventOutput {
         self.promises.see(&self.sim, event);
-        let headline = self.story.see(&self.sim, event);
+        let headline = self.ledger.see(&self.sim, event);
         self.latency.see(&self.sim, event);
         if let Some(goal) = &mut self.goal {
             goal.observe(&self.sim, event);
@@ -159,7 +159,7 @@ impl Run {
         let report = line.map(|line| Report::new(event, line, decided, changes));
         let line = self.steps.see(&self.sim, event, headline, report);
         if let Some(episodes) = &mut self.episodes {
-            episodes.see(&self.sim, &self.story, event, self.steps.told(event.number), line.as_ref());
+            episodes.see(&self.sim, &self.ledger, event, self.steps.told(event.number), line.as_ref());
         }
         if let Some(writer) = &mut self.writer {
             writer.see(&self.sim, event);

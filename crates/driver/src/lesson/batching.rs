@@ -104,7 +104,7 @@ fn ending(now: &Situation) -> Option<&'static str> {
     }
     let is_lost = now.sim.clients().iter().any(|client| {
         client.requests.iter().any(|request| {
-            let is_committed = now.story.timeline(client.id, request.number).committed_at.is_some();
+            let is_committed = now.ledger.timeline(client.id, request.number).committed_at.is_some();
             is_accepted(request) && is_stranded(now, request) && !is_committed
         })
     });

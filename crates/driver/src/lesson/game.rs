@@ -2,7 +2,7 @@
 //! Each lesson declares a `Game`, and the driver plays it. An ending is detected from the simulation's
 //! state, regardless of which moves led there.
 
-use crate::narration::story::{Story, newest_shop};
+use crate::narration::ledger::{Ledger, newest_shop};
 use model::command::{Command, Timed};
 use model::frame::Hint;
 use model::ids::{ClientId, ServerId};
@@ -154,7 +154,7 @@ pub struct Situation<'a> {
     /// The commands so far, including those of the opening.
     pub done: &'a [Timed],
     pub promises: &'a Promises,
-    pub story: &'a Story,
+    pub ledger: &'a Ledger,
 }
 
 impl Situation<'_> {

@@ -162,7 +162,7 @@ fn ending(now: &Situation) -> Option<&'static str> {
     }
     now.settled_leader().filter(|leader| *leader != A)?;
     let has_sword = now.account(CHEOLSU)?.count(Item::LegendarySword) > 0;
-    Some(match now.story.confirmed(CHEOLSU) {
+    Some(match now.ledger.confirmed(CHEOLSU) {
         _ if bought == 1 && !has_sword => "too-early",
         Some(3..) => "safe",
         _ => "lucky",

@@ -198,7 +198,7 @@ fn stock_shown(now: &Situation) -> Option<i64> {
 
 /// The two operations of the run, shortly after the later one has ended.
 fn result(now: &Situation) -> Option<OperationPair> {
-    let pair = now.story.last_operations(now.sim)?;
+    let pair = now.ledger.last_operations(now.sim)?;
     pair.operations.iter().all(|one| now.sim.now() >= one.ends + Span::from_ms(50)).then_some(pair)
 }
 

@@ -19,9 +19,9 @@ use simulation::sim::{
 use super::changes::ChangeTracker;
 use super::disk::disk;
 use super::entries::{entry, kind_and_goods, shop_answer};
+use super::ledger::Ledger;
 use super::machines;
 use super::rpc::rpc_fields;
-use super::story::Story;
 use model::frame::{
     Account, Answer, Client, ClientAccount, DETAILED_CLIENTS_MAX, Entry, Frame, LOG_COLUMNS, Link,
     PACKETS_MAX, Packet, Progress, Promise, REQUESTS_MAX, Request, RequestTimeline, Role, SavedAnswer,
@@ -39,7 +39,13 @@ pub struct Focus {
 
 /// Builds the parts of a frame that come from the simulation. The driver adds the rest, such as the
 /// event list, the current step and the game state.
-pub fn frame(sim: &Sim, promises: &Promises, story: &Story, tracker: &ChangeTracker, focus: Focus) -> Frame {
+pub fn frame(
+    sim: &Sim,
+    promises: &Promises,
+    ledger: &Ledger,
+    tracker: &ChangeTracker,
+    focus: Focus,
+) -> Frame {
     let flights = sim.network().flights();
     let older = flights.len().saturating_sub(PACKETS_MAX);
     let crowded = sim.clients().len() > DETAILED_CLIENTS_MAX;
@@ -51,7 +57,7 @@ pub fn frame(sim: &Sim, promises: &Promises, story: &Story, tracker: &ChangeTrac
         first_column: focus.columns,
         hosts: machines::machine_views(sim),
         load: machines::load(sim),
-        packets: flights.skip(older).map(|(id, flight)| packet(sim, story, id, flight)).collect(),
+        packets: flights.skip(older).map(|(id, flight)| packet(sim, ledger, id, flight)).collect(),
         links: sim
             .network()
             .faulty_links()
@@ -61,8 +67,8 @@ pub fn frame(sim: &Sim, promises: &Promises, story: &Story, tracker: &ChangeTrac
             .clients()
             .iter()
             .map(|client| Client {
-                account: displayed_account(sim, promises, story, client.id),
-                ..self::client(client, story, crowded)
+                account: displayed_account(sim, promises, ledger, client.id),
+                ..self::client(client, ledger, crowded)
             })
             .collect(),
         accounts: sim
@@ -78,7 +84,7 @@ pub fn frame(sim: &Sim, promises: &Promises, story: &Story, tracker: &ChangeTrac
             .collect(),
         promises: verdicts(sim, promises),
         rules: *sim.rules(),
-        score: story.score(),
+        score: ledger.score(),
         crash_leader_refusal: sim.leader().is_none().then_some(Refusal::NoLeader),
         ..Frame::default()
     }
@@ -203,7 +209,7 @@ fn entries_from(entries: &[LogEntry], first: Option<u64>) -> Vec<Entry> {
     there.take_while(|entry| entry.id.index.0 < first + LOG_COLUMNS as u64).map(entry).collect()
 }
 
-fn packet(sim: &Sim, story: &Story, id: MessageId, flight: &Flight) -> Packet {
+fn packet(sim: &Sim, ledger: &Ledger, id: MessageId, flight: &Flight) -> Packet {
     let (term, entries) = match &flight.content {
         Content::Message(Message { term, body: Body::AppendEntries { entries, .. } }) => {
             (Some(term.0), entries.len() as u32)
@@ -238,7 +244,7 @@ fn packet(sim: &Sim, story: &Story, id: MessageId, flight: &Flight) -> Packet {
             (
                 Content::Reply { ask: Ask::Request(number), reply: Reply::Outcome(_) },
                 Endpoint::Client(client),
-            ) => story.is_repeated(client, *number),
+            ) => ledger.is_repeated(client, *number),
             _ => false,
         },
         rpc: rpc_fields(&flight.content),
@@ -266,11 +272,11 @@ fn reply_answer(reply: &Reply) -> Option<Answer> {
     }
 }
 
-fn displayed_account(sim: &Sim, promises: &Promises, story: &Story, client: ClientId) -> ClientAccount {
+fn displayed_account(sim: &Sim, promises: &Promises, ledger: &Ledger, client: ClientId) -> ClientAccount {
     let client_account =
-        story.client_accounts().get(&client).cloned().unwrap_or_else(|| initial_account(sim, client));
+        ledger.client_accounts().get(&client).cloned().unwrap_or_else(|| initial_account(sim, client));
     let is_cheated =
-        promises.broken_at(PromiseId::DoneIsKept).is_some() && story.has_unapplied_acknowledgment(client);
+        promises.broken_at(PromiseId::DoneIsKept).is_some() && ledger.has_unapplied_acknowledgment(client);
     ClientAccount { has_violation: client_account.has_violation || is_cheated, ..client_account }
 }
 
@@ -284,7 +290,7 @@ pub fn client_account(account: &ShopAccount, is_harmed: bool) -> ClientAccount {
     ClientAccount { money: account.money, items: account.counts(), has_violation: is_harmed }
 }
 
-fn client(client: &SimClient, story: &Story, crowded: bool) -> Client {
+fn client(client: &SimClient, ledger: &Ledger, crowded: bool) -> Client {
     let limit = if crowded { TIMELINES_MAX } else { REQUESTS_MAX };
     let newest = client.requests.iter().rev().take(limit);
     Client {
@@ -294,7 +300,7 @@ fn client(client: &SimClient, story: &Story, crowded: bool) -> Client {
         requests: newest
             .enumerate()
             .map(|(nth, sent)| match nth {
-                0..TIMELINES_MAX => request(sent, story.timeline(client.id, sent.number)),
+                0..TIMELINES_MAX => request(sent, ledger.timeline(client.id, sent.number)),
                 _ => request(sent, RequestTimeline::default()),
             })
             .collect(),

@@ -11,12 +11,12 @@ mod event_list;
 mod explanation;
 mod frame;
 pub mod latency;
+pub mod ledger;
 mod machines;
 pub mod marks;
 mod operations;
 mod rpc;
 pub mod steps;
-pub mod story;
 mod timeline;
 mod trace_writer;
 

@@ -16,8 +16,8 @@ impl Driver {
     }
 
     pub(super) fn situation(&self) -> Situation<'_> {
-        let Run { sim, promises, story, commands_done, .. } = &self.run;
-        Situation { sim, done: &self.commands[..*commands_done], promises, story }
+        let Run { sim, promises, ledger, commands_done, .. } = &self.run;
+        Situation { sim, done: &self.commands[..*commands_done], promises, ledger }
     }
 
     pub(super) fn possible_moves(&self) -> impl Iterator<Item = &'static Move> {

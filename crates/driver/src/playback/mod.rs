@@ -370,7 +370,7 @@ impl Driver {
         self.last_sent_event = now;
         self.lines_reset = false;
         let what_if = self.what_if();
-        let Run { sim, story, goal, .. } = &self.run;
+        let Run { sim, ledger, goal, .. } = &self.run;
         let mut frame = Frame {
             end: self.end,
             story_clock: self.story_clock,
@@ -386,7 +386,7 @@ impl Driver {
             ..self.run.frame(self.stride, self.focus)
         };
         if frame.focuses_on(LessonFocus::Operations) {
-            frame.operations = self.ending().and_then(|_| story.last_operations(sim));
+            frame.operations = self.ending().and_then(|_| ledger.last_operations(sim));
         } else if let Some(customer) = frame.clients.first_mut() {
             customer.account.has_violation |= self.has_ended_badly();
         }

@@ -9,7 +9,7 @@ mod episode;
 mod evaluation;
 mod event_kind;
 mod explanation;
-mod headline;
+mod fact;
 mod machines;
 mod main_button;
 mod marks;
@@ -43,7 +43,7 @@ pub use episode::{Chip, EPISODE_LINES_MAX, Episode, EpisodeLine, Fact, Question,
 pub use evaluation::{Evaluation, ExprValue};
 pub use event_kind::EventKind;
 pub use explanation::{Document, Explanation, Ground, Pin, Section};
-pub use headline::HeadlineKind;
+pub use fact::HeadlineKind;
 pub use machines::{Host, HostKind, Load, Point, Service};
 pub use main_button::MainButton;
 pub use marks::{Branch, MARKS_MAX, Mark, MarkKind, SliderTrack};

@@ -5,8 +5,8 @@
 //! An episode depends only on the events so far, so seeking, undo and a shared link show the same one as
 //! playing did.
 
-mod facts;
-mod lesson;
+mod kinds;
+mod lines;
 mod takeaway;
 
 use model::command::Command;
@@ -20,8 +20,8 @@ use model::wire::Start;
 use raft::shop::Trade;
 use simulation::sim::{Cause, Detail, Sim, TraceEvent};
 
-use super::story::Story;
-use lesson::Subject;
+use super::ledger::Ledger;
+use kinds::Subject;
 
 const CHEOLSU: ClientId = ClientId::of_customer(1);
 
@@ -55,9 +55,9 @@ impl Episodes {
         Some(Episodes { subject, leaders, ..Episodes::default() })
     }
 
-    pub fn episode(&self, sim: &Sim, story: &Story) -> Episode {
+    pub fn episode(&self, sim: &Sim, ledger: &Ledger) -> Episode {
         let suggestion =
-            self.episode.takeaway.and_then(|takeaway| takeaway::suggestion(sim, story, takeaway));
+            self.episode.takeaway.and_then(|takeaway| takeaway::suggestion(sim, ledger, takeaway));
         Episode { suggestion, ..self.episode.clone() }
     }
 
@@ -78,13 +78,13 @@ impl Episodes {
     pub fn see(
         &mut self,
         sim: &Sim,
-        story: &Story,
+        ledger: &Ledger,
         event: &TraceEvent,
         told: Option<&HeadlineKind>,
         line: Option<&Line>,
     ) {
         match (&self.subject, line) {
-            (None, _) => self.see_in_free_play(sim, story, event, told, line),
+            (None, _) => self.see_in_free_play(sim, ledger, event, told, line),
             (Some(_), Some(line)) => self.see_in_lesson(sim, event, told, line),
             (Some(_), None) => (),
         }
@@ -95,7 +95,7 @@ impl Episodes {
     fn see_in_free_play(
         &mut self,
         sim: &Sim,
-        story: &Story,
+        ledger: &Ledger,
         event: &TraceEvent,
         told: Option<&HeadlineKind>,
         line: Option<&Line>,
@@ -106,7 +106,7 @@ impl Episodes {
             let is_setup = matches!(command, Command::Option { .. }) || event.at == Time::ZERO;
             if question == Question::Other && is_setup && event.at == self.pressed_at {
                 self.is_stale = true;
-                return self.update_takeaway(sim, story, event);
+                return self.update_takeaway(sim, ledger, event);
             }
             // A new condition of the sandbox comes with a purchase that shows its effect.
             let is_one_press = self.episode.question == Question::Other && event.at == self.pressed_at;
@@ -125,7 +125,7 @@ impl Episodes {
             self.add(sim, event, fact);
         }
         self.is_stale |= self.since == event.number || !event.details.is_empty();
-        self.update_takeaway(sim, story, event);
+        self.update_takeaway(sim, ledger, event);
     }
 
     fn question(&self, sim: &Sim, command: &Command, told: Option<&HeadlineKind>) -> Question {
@@ -158,10 +158,10 @@ impl Episodes {
     fn add(&mut self, sim: &Sim, event: &TraceEvent, fact: Fact) {
         let Episode { lines, has_named_cache, .. } = &mut self.episode;
         *has_named_cache |= matches!(fact, Fact::FindsInCache { .. });
-        lines.retain(|line| !facts::replaces(&fact, &line.fact));
+        lines.retain(|line| !lines::replaces(&fact, &line.fact));
         if lines.len() == EPISODE_LINES_MAX {
             // The first line is the press, which stays.
-            let least = (1..lines.len()).min_by_key(|nth| facts::importance(&lines[*nth].fact));
+            let least = (1..lines.len()).min_by_key(|nth| lines::importance(&lines[*nth].fact));
             lines.remove(least.expect("an episode has several lines"));
         }
         lines.push(line_of(sim, event, fact));
@@ -169,12 +169,12 @@ impl Episodes {
     }
 
     /// A new takeaway waits for an instant after the newest line, so that the two are not read at once.
-    fn update_takeaway(&mut self, sim: &Sim, story: &Story, event: &TraceEvent) {
+    fn update_takeaway(&mut self, sim: &Sim, ledger: &Ledger, event: &TraceEvent) {
         let is_early = !self.is_settled() && self.episode.lines.last().is_none_or(|line| line.at == event.at);
         if !self.is_stale || is_early {
             return;
         }
-        let takeaway = self.takeaway(sim, story);
+        let takeaway = self.takeaway(sim, ledger);
         if std::mem::replace(&mut self.episode.takeaway, takeaway) != takeaway {
             self.since = event.number;
         }

@@ -8,12 +8,12 @@ use simulation::promise::has_request;
 use simulation::sim::{Answer, Request, Sim};
 
 use super::{CHEOLSU, Episodes};
+use crate::narration::ledger::Ledger;
 use crate::narration::steps::state;
-use crate::narration::story::Story;
 
 impl Episodes {
     /// `None` while the question is open.
-    pub(super) fn takeaway(&self, sim: &Sim, story: &Story) -> Option<Takeaway> {
+    pub(super) fn takeaway(&self, sim: &Sim, ledger: &Ledger) -> Option<Takeaway> {
         let state = state::describe(sim)?;
         let leader = match state {
             _ if self.harm.is_some() && newest_request(sim).is_none_or(|it| it.waiting.is_none()) => {
@@ -28,8 +28,8 @@ impl Episodes {
         };
         let progress = |node: &Node| (node.log().last(), node.commit_index());
         match self.episode.question {
-            Question::Arrival | Question::Order | Question::Retry => self.of_order(sim, story),
-            Question::Takeover => Some(of_new_leader(sim, story, leader?)),
+            Question::Arrival | Question::Order | Question::Retry => self.of_order(sim, ledger),
+            Question::Takeover => Some(of_new_leader(sim, ledger, leader?)),
             Question::FollowerCrash => {
                 let members = leader?.members();
                 let running = members.iter().filter(|id| sim.is_up(*id)).count() as u8;
@@ -58,9 +58,9 @@ impl Episodes {
         }
     }
 
-    fn of_order(&self, sim: &Sim, story: &Story) -> Option<Takeaway> {
+    fn of_order(&self, sim: &Sim, ledger: &Ledger) -> Option<Takeaway> {
         let request = newest_request(sim).filter(|request| request.waiting.is_none())?;
-        let order = story.order((CHEOLSU, request.number));
+        let order = ledger.order((CHEOLSU, request.number));
         match request.answer? {
             _ if order.is_some_and(|order| order.is_paid_twice) => Some(Takeaway::PaidTwice),
             _ if order.is_some_and(|order| order.is_lost) => Some(Takeaway::SaleLost),
@@ -86,10 +86,10 @@ fn is_starting(leader: &Node) -> bool {
     uncommitted.iter().any(|entry| entry.payload == Payload::Empty && entry.id.term == leader.term())
 }
 
-fn of_new_leader(sim: &Sim, story: &Story, leader: &Node) -> Takeaway {
+fn of_new_leader(sim: &Sim, ledger: &Ledger, leader: &Node) -> Takeaway {
     let Some(request) = newest_request(sim) else { return Takeaway::NewLeader };
     let id = (CHEOLSU, request.number);
-    let is_sold = story.order(id).is_some_and(|order| order.sale.is_some());
+    let is_sold = ledger.order(id).is_some_and(|order| order.sale.is_some());
     match has_request(sim, leader.config().id, id) {
         true if is_sold => Takeaway::SaleSurvived,
         false if request.answer == Some(Answer::Unknown) => Takeaway::OrderMissed,
@@ -102,8 +102,8 @@ pub(super) fn newest_request(sim: &Sim) -> Option<&Request> {
 }
 
 /// Leads through a crash and a retry, in either order, and then to the rule.
-pub(super) fn suggestion(sim: &Sim, story: &Story, takeaway: Takeaway) -> Option<Suggestion> {
-    let score = story.score();
+pub(super) fn suggestion(sim: &Sim, ledger: &Ledger, takeaway: Takeaway) -> Option<Suggestion> {
+    let score = ledger.score();
     let needs_retry =
         |request: &Request| score.requests_repeated == 0 || request.answer == Some(Answer::Unknown);
     match takeaway {

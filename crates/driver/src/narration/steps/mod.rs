@@ -107,7 +107,7 @@ impl Steps {
         if stride == Stride::Story { self.headline_since } else { self.step_since }
     }
 
-    /// Call this after every event, with the headline that [`super::story::Story`] has for it. Returns the
+    /// Call this after every event, with the headline that [`super::ledger::Ledger`] has for it. Returns the
     /// event's line with its stride.
     pub fn see(
         &mut self,

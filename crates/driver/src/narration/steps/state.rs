@@ -4,7 +4,7 @@ use model::frame::{HeadlineKind, MessageKind};
 use model::ids::{ClientId, Endpoint, Index, ServerId};
 use raft::{Entry, Node, Reply, Role};
 
-use crate::narration::story::purchase_of;
+use crate::narration::ledger::purchase_of;
 use simulation::sim::{self, Content, Sim};
 
 /// The most telling fact about the cluster. `None` if there is no cluster.

@@ -24,7 +24,7 @@ use simulation::sim::{self, Answer, Cause, Detail, Flight, Sim, TraceEvent};
 
 /// Observes every event and tracks the state needed for headlines and the score.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Story {
+pub struct Ledger {
     orders: Orders,
     operations: OperationTracker,
     /// Each account as displayed to its customer.
@@ -39,9 +39,9 @@ pub struct Story {
     is_lesson: bool,
 }
 
-impl Story {
-    pub fn new(is_lesson: bool) -> Story {
-        Story { is_lesson, ..Story::default() }
+impl Ledger {
+    pub fn new(is_lesson: bool) -> Ledger {
+        Ledger { is_lesson, ..Ledger::default() }
     }
 
     /// Each account as displayed to its customer. A customer appears only after the first update from

@@ -9,7 +9,7 @@ use model::wire::Part;
 use raft::{ChangeRefusal, Note, VoteRefusal};
 use simulation::sim::{Answer, Cause, Detail, Sim, TraceEvent};
 
-use super::{Episodes, facts, line_of};
+use super::{Episodes, line_of, lines};
 use crate::lesson::{Lesson, resolve};
 use crate::narration::event_list::has_note;
 
@@ -118,7 +118,7 @@ impl Episodes {
         }
         let replaced = match fact {
             Fact::CrashTogether { .. } => lines.len().checked_sub(1),
-            _ => lines.iter().position(|old| facts::replaces(&fact, &old.fact)),
+            _ => lines.iter().position(|old| lines::replaces(&fact, &old.fact)),
         };
         let least = || (0..lines.len()).rev().max_by_key(|nth| subject.rank(subject.shown[*nth]));
         if let Some(nth) = replaced.or_else(|| least().filter(|_| lines.len() == EPISODE_LINES_MAX)) {
@@ -143,7 +143,7 @@ impl Episodes {
             (EventKind::Leads, Some(HeadlineKind::SaleLost { .. })) => {
                 Some(Fact::WinsWithoutSale { leader: line.server? })
             }
-            (EventKind::Leads, _) => facts::win(sim, event),
+            (EventKind::Leads, _) => lines::win(sim, event),
             (EventKind::Campaigns, _) => self.campaign(sim, event, line.server?),
             (EventKind::StartsPreVote, _) => Some(Fact::PreVote { server: line.server? }),
             (EventKind::StepsDown, _) => self.stepping_down(sim, line),
@@ -154,7 +154,7 @@ impl Episodes {
                 as_event().filter(|_| !has_note(&event.details, is_late))
             }
             (EventKind::Appends, Some(&HeadlineKind::Copying { leader })) => {
-                facts::copies(sim, leader).filter(|fact| matches!(fact, Fact::CannotCopy { .. }))
+                lines::copies(sim, leader).filter(|fact| matches!(fact, Fact::CannotCopy { .. }))
             }
             (
                 EventKind::Commits | EventKind::DeclareFinal,
@@ -172,7 +172,7 @@ impl Episodes {
             (EventKind::RemoveServer, _) => postponed_change(event).or_else(as_event),
             (EventKind::Drop, _) => Some(Fact::LosesReply),
             _ if let Cause::Command(Command::Partition { groups, .. }) = &event.cause => {
-                facts::cut_off(groups).or_else(as_event)
+                lines::cut_off(groups).or_else(as_event)
             }
             _ => as_event(),
         }
