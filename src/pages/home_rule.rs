@@ -12,6 +12,7 @@ use crate::share::share_or_copy;
 use crate::store::Store;
 use crate::store::hunt::HuntState;
 use crate::widgets::{BigButton, Icon};
+use model::lesson::LessonId;
 use model::wire::HuntStatus;
 use player::{Action, ChangedWord};
 use scene::rulebook::home_rule::{self, WRONG_CHOICES, WrongChoice};
@@ -118,11 +119,13 @@ pub fn ShareButtons(store: Store) -> impl IntoView {
     });
     // The root page is above the language's folder, and the page of a wrong word is below it.
     let up = if store.player.read_value().visit().data.wrong_word.is_some() { "../" } else { "" };
-    let rulebook = attribute("data-choose").map_or_else(|| up.to_string(), |lang| lang + "/") + "rulebook/";
+    let root = attribute("data-choose").map_or_else(|| up.to_string(), |lang| lang + "/");
+    let rulebook = format!("{root}rulebook/");
     let case = format!("{rulebook}?saboteur={}", fresh_saboteur_seed());
     view! {
         <BigButton id="tell-friend".to_string() icon="share" name=store.text("home.tell") press/>
         <div class="next-links">
+            <a href=format!("{root}{}/", LessonId::ALL[0])>{store.text("home.first-lesson")}</a>
             <a href=rulebook>{store.text("home.another")}</a>
             <a href=case>{store.text("saboteur.name")}</a>
         </div>

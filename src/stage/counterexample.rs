@@ -4,6 +4,7 @@
 use leptos::prelude::*;
 
 use super::bar_items::WhyButton;
+use super::episode::{Lines, shown};
 use crate::store::Store;
 use crate::widgets::concept::VerdictTag;
 use crate::widgets::frame_memo;
@@ -11,7 +12,6 @@ use model::promise::PromiseId;
 use model::time::Time;
 use player::Action;
 use scene::playback::counterexample::is_violation_shown;
-use scene::text::commands;
 use scene::text::promises::worst;
 
 /// Pauses playback once the violation has been shown. The user can resume it.
@@ -34,7 +34,7 @@ fn pause_after_violation(store: Store, now: Memo<Option<Time>>) {
     });
 }
 
-/// The effect of the wrong rule, and the steps that led to it.
+/// The effect of the wrong rule, and the episode of the run that has it.
 #[component]
 pub fn Outcome(store: Store) -> impl IntoView {
     let now = frame_memo(store, |frame| frame.at);
@@ -54,20 +54,10 @@ pub fn Outcome(store: Store) -> impl IntoView {
         (None, Some(promise)) => store.text(&format!("violation.{promise}")),
         (None, None) => store.text("comparison.before"),
     };
-    let steps = move || {
-        let counterexample = store.counterexample.get();
-        let commands =
-            counterexample.map(|counterexample| counterexample.steps().to_vec()).unwrap_or_default();
-        store.words.with_value(|words| commands::told(&commands, words))
-    };
-    let step = move |(at, text): (Time, String)| {
-        let is_done = move || now.get().is_some_and(|now| now >= at);
-        view! { <li class:done=is_done prop:textContent=text></li> }
-    };
     view! {
         <div class="outcome">
             <div class="outcome-heading" role="status"><h1 id=store.has_live_heading().then_some("heading") prop:textContent=headline></h1>{verdict}{why}</div>
-            <ol class="commands">{move || steps().into_iter().map(step).collect_view()}</ol>
+            <Lines store episode=shown(store)/>
         </div>
     }
 }

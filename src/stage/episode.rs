@@ -8,27 +8,38 @@ use crate::store::Store;
 use crate::widgets::concept::source_link;
 use crate::widgets::frame_memo;
 use model::frame::Stride;
-use player::Action;
 use player::host::url_params::Page;
+use player::{Action, ChosenLine};
 use scene::text::episode::{EpisodeView, LineView};
 use scene::text::headline::headline;
 
 /// While a line is chosen, the run is back at its moment, but the whole episode stays.
-fn shown(store: Store) -> Memo<EpisodeView> {
+pub fn shown(store: Store) -> Memo<EpisodeView> {
     let current = frame_memo(store, move |frame| {
         let words = store.words.read_value();
+        if let Some(ChosenLine { episode, .. }) = store.chosen_line() {
+            return Some(if store.shows_raft() {
+                episode.with_reasons(frame, &words)
+            } else {
+                EpisodeView { reasons: Vec::new(), source: None, ..episode }
+            });
+        }
         let episode = EpisodeView::of(frame, &words)?;
         let is_prompted = frame.game.as_ref().is_some_and(|game| game.waits || game.ending.is_some());
         Some(match store.shows_raft() {
             true => episode.with_step(frame, Stride::Raft, &words),
-            false if store.playing.get() || is_prompted || store.page() == Page::Home => episode,
+            false
+                if store.playing.get()
+                    || is_prompted
+                    || store.page() == Page::Home
+                    || store.run_replaces_rules.get() =>
+            {
+                episode
+            }
             false => episode.with_step(frame, Stride::Story, &words),
         })
     });
-    Memo::new(move |_| {
-        let held = store.chosen_line().map(|chosen| chosen.episode);
-        held.or_else(|| current.get().flatten()).unwrap_or_default()
-    })
+    Memo::new(move |_| current.get().flatten().unwrap_or_default())
 }
 
 /// The page's own heading makes room for a question.
@@ -45,33 +56,54 @@ pub fn Question(store: Store) -> impl IntoView {
     }
 }
 
+/// A list that is too long for its place scrolls to its newest line.
 #[component]
-pub fn Episode(store: Store) -> impl IntoView {
-    let episode = shown(store);
+pub fn Lines(store: Store, episode: Memo<EpisodeView>) -> impl IntoView {
     let chosen = Memo::new(move |_| store.chosen_line().map(|it| it.event_number));
-    let line = move |LineView { event_number, parts, reasons, source }| {
-        let reasons = (!reasons.is_empty() || source.is_some()).then(|| {
-            let reasons = reasons.into_iter().map(|it| reason(store, it)).collect_view();
-            view! { <div class="reasons">{reasons}{source.map(source_link)}</div> }
-        });
+    let line = move |LineView { event_number, parts }| {
         let part = |(text, class): (String, Option<String>)| view! { <span class=class>{text}</span> };
         view! {
             <li>
                 <button
                     type="button"
                     aria-current=move || (chosen.get() == Some(event_number)).then_some("step")
-                    on:click=move |_| store.dispatch(Action::ChooseLine(event_number))
+                    on:click=move |_| store.dispatch(Action::ChooseLine(event_number, Box::new(episode.get_untracked())))
                 >
                     {parts.into_iter().map(part).collect_view()}
                 </button>
-                {reasons}
             </li>
         }
+    };
+    let list = NodeRef::<leptos::html::Ol>::new();
+    Effect::new(move |_| {
+        // A lesson's ending takes room from the list.
+        store.playing.track();
+        if episode.with(|it| it.lines.len() > 1)
+            && chosen.get().is_none()
+            && let Some(list) = list.get()
+        {
+            request_animation_frame(move || list.set_scroll_top(list.scroll_height()));
+        }
+    });
+    view! { <ol class="lines" node_ref=list><For each=move || episode.with(|it| it.lines.clone()) key=Clone::clone children=line/></ol> }
+}
+
+#[component]
+pub fn Episode(store: Store) -> impl IntoView {
+    let episode = shown(store);
+    // They stand below the list, so that no line moves when another is chosen.
+    let reasons = move || {
+        let (reasons, source) = episode.with(|it| (it.reasons.clone(), it.source.clone()));
+        (!reasons.is_empty() || source.is_some()).then(|| {
+            let reasons = reasons.into_iter().map(|it| reason(store, it)).collect_view();
+            view! { <div class="reasons">{reasons}{source.map(source_link)}</div> }
+        })
     };
     let takeaway = Memo::new(move |_| episode.with(|it| it.takeaway.clone()));
     let hint = Memo::new(move |_| match store.changed_word.with(Option::is_some) {
         true => store.text("home.searching"),
         false if store.is_full(Page::Sandbox) => store.text("what-if.press"),
+        false if store.lesson.get().is_some() => String::new(),
         false => episode.with(|it| it.hint.clone()),
     });
     // Screen readers announce only what is added. In a lesson, the heading is the status.
@@ -81,7 +113,8 @@ pub fn Episode(store: Store) -> impl IntoView {
     let now = move || now.get().flatten().map(|sentences| sentences.join(" "));
     view! {
         <div class="episode" role=role aria-atomic="false" data-suggests=move || episode.with(|it| it.suggests)>
-            <ol><For each=move || episode.with(|it| it.lines.clone()) key=Clone::clone children=line/></ol>
+            <Lines store episode/>
+            {reasons}
             <p class="takeaway" prop:textContent=move || takeaway.get()></p>
             <p class="hint" prop:textContent=move || hint.get()></p>
             <div class="now" aria-live=(store.page() == Page::Home).then_some("off") prop:textContent=now></div>

@@ -6,7 +6,7 @@ use std::sync::Mutex;
 
 use model::command::{Command, Timed};
 use model::frame::{
-    Answer, DiskSpeed, EPISODE_LINES_MAX, EventKind, Frame, Question, Request, Role, Server, Stride,
+    Answer, ChangeKind, DiskSpeed, EntryKind, EventKind, Frame, Question, Request, Role, Server, Stride,
 };
 use model::ids::{Endpoint, ServerId};
 use model::lesson::LessonId;
@@ -14,9 +14,10 @@ use model::promise::PromiseId;
 use model::rules::Rule;
 use model::shop::Item;
 use model::time::Time;
-use model::wire::{FromWorker, Start, ToWorker};
+use model::wire::{FromWorker, Part, Start, ToWorker};
 use player::Action;
 use scene::cluster::partition::suggested_groups;
+use scene::rulebook::note::PAPER;
 use scene::text::episode::{EpisodeView, LineView};
 use search::{Rng, parallel_for_each};
 use tests::{CHEOLSU, World, rule, sample_size, words};
@@ -186,6 +187,16 @@ fn reach(frame: &Frame) -> usize {
     leaders(frame).filter(|leader| !leader.paused).map(of).max().unwrap_or(0)
 }
 
+/// The running members that the newest leader reaches, itself included.
+fn heard_by(frame: &Frame) -> Option<usize> {
+    let leader = newest_leader(frame)?;
+    Some(
+        running(frame)
+            .filter(|one| one.has_vote && (one.id == leader.id || leader.sends_to.contains(&one.id)))
+            .count(),
+    )
+}
+
 fn needed(frame: &Frame) -> usize {
     frame.quorum.as_ref().map_or(0, |quorum| quorum.copies.max(quorum.votes).into())
 }
@@ -219,7 +230,7 @@ const LINES: &[(&str, Claim)] = &[
             && frame.rules.are_correct()
             && leaders(frame).any(|leader| purchases(leader).any(|index| has_copies(leader, index)))
     }),
-    ("The leader counts _ of _, and commits.", |frame, _| {
+    ("_ commits with _ of _ copies.", |frame, _| {
         leaders(frame).any(|leader| purchases(leader).any(|index| index <= leader.commit_index))
     }),
     ("But Cheolsu’s receipt gets lost.", |frame, _| {
@@ -230,7 +241,7 @@ const LINES: &[(&str, Claim)] = &[
         let id = server(frame, is[0]).id;
         frame.answers.iter().any(|saved| saved.server == id && saved.number as usize == number(is[1]))
     }),
-    ("The shop charges him again.", |frame, _| is_broken(frame, PromiseId::AtMostOnce)),
+    ("The shop charges Cheolsu again.", |frame, _| is_broken(frame, PromiseId::AtMostOnce)),
     ("_ crashes.", |frame, is| server(frame, is[0]).role == Role::Down),
     ("_ and _ are cut off.", |frame, is| {
         let side: Vec<ServerId> = is.iter().map(|letter| server(frame, letter).id).collect();
@@ -241,9 +252,27 @@ const LINES: &[(&str, Claim)] = &[
         server(frame, is[0]).role != Role::Leader && server(frame, is[0]).term as usize == number(is[1])
     }),
     ("_ hears no majority and steps down.", |frame, is| server(frame, is[0]).role == Role::Follower),
+    ("_ refuses _: already voted.", |frame, is| {
+        server(frame, is[0]).voted_for.is_some_and(|it| it != server(frame, is[1]).id)
+    }),
+    ("_ gets entry _ from the leader.", |frame, is| server(frame, is[0]).last_index >= number(is[1]) as u64),
+    ("_ deletes entry _, which", |frame, is| {
+        let is_it = |change: &ChangeKind| matches!(change, ChangeKind::Truncated { removed } if removed[0].index == number(is[1]) as u64);
+        frame.changes(server(frame, is[0]).id).any(is_it)
+    }),
+    ("_ shows Cheolsu _ swords in stock.", |frame, is| {
+        frame.clients[0].last_stock.as_ref().is_some_and(|it| {
+            (it.server, it.items[&Item::LegendarySword]) == (server(frame, is[0]).id, number(is[1]) as i64)
+        })
+    }),
+    ("_ adds _.", |frame, is| {
+        server(frame, is[0]).log.last().is_some_and(|it| it.kind == EntryKind::Members)
+    }),
     ("_ restarts", |frame, is| server(frame, is[0]).role != Role::Down),
     ("_’s timer runs out. Could", |frame, is| server(frame, is[0]).role == Role::PreCandidate),
-    ("_’s timer runs out. It asks", |frame, is| is_candidate(frame, is[0])),
+    ("_’s timer runs out. It asks", |frame, is| {
+        is_candidate(frame, is[0]) && !server(frame, is[0]).votes.is_empty()
+    }),
     ("_ asks for votes.", |frame, is| is_candidate(frame, is[0])),
     ("Nobody won. Now _ asks", |frame, is| {
         is_candidate(frame, is[0]) && leaders(frame).all(|leader| leader.term + 1 < server(frame, is[0]).term)
@@ -273,8 +302,7 @@ const TAKEAWAYS: &[(&str, Claim)] = &[
     }),
     ("New leader. It never got", |frame, _| newest_leader(frame).is_some_and(|it| !has_order(frame, it))),
     ("Yes. _ of _ servers are enough.", |frame, is| {
-        let up = frame.servers.iter().filter(|one| one.role != Role::Down).count();
-        up == number(is[0]) && reach(frame) > 0
+        heard_by(frame) == Some(number(is[0])) && number(is[0]) >= needed(frame)
     }),
     ("Yes. It has the leader’s log.", |frame, _| {
         let has_log = |leader: &Server| running(frame).filter(|one| one.log == leader.log).count();
@@ -284,28 +312,165 @@ const TAKEAWAYS: &[(&str, Claim)] = &[
         newest_leader(frame).is_some_and(|leader| has_log(leader) > 1 || is_alone(leader))
     }),
     ("The side with _ of _ servers.", |frame, is| {
-        let is_near =
-            |leader: &Server, one: &Server| one.id == leader.id || leader.sends_to.contains(&one.id);
-        let side = |leader| {
-            frame.servers.iter().filter(|one| one.role != Role::Down && is_near(leader, one)).count()
-        };
-        newest_leader(frame).map(side) == Some(number(is[0]))
+        heard_by(frame) == Some(number(is[0]))
             && (2 * number(is[0]) > number(is[1]) || !frame.rules.are_correct())
     }),
     ("Yes. The running servers agree.", |frame, _| {
         newest_leader(frame).is_some_and(|leader| running(frame).all(|one| one.log == leader.log))
     }),
-    ("The shop is open.", |frame, _| reach(frame) >= needed(frame) || !frame.rules.are_correct()),
+    ("Yes. It still reaches _ of _.", |frame, is| heard_by(frame) == Some(number(is[0]))),
+    ("Yes. It leads term _.", |frame, is| {
+        newest_leader(frame).is_some_and(|it| it.term == number(is[0]) as u64)
+    }),
+    ("No. _ leads term _.", |frame, is| {
+        is_newest_leader(frame, is[0]) && server(frame, is[0]).term == number(is[1]) as u64
+    }),
+    ("No. Only _ of _ are up to date.", |frame, is| {
+        let is_like = |leader: &Server, one: &Server| {
+            one.role != Role::Down
+                && (one.last_index, one.last_term, one.commit_index)
+                    == (leader.last_index, leader.last_term, leader.commit_index)
+        };
+        leaders(frame)
+            .any(|leader| frame.servers.iter().filter(|one| is_like(leader, one)).count() == number(is[0]))
+    }),
+    ("Nobody: _ of _ is no majority.", |frame, is| {
+        running(frame).filter(|it| it.has_vote).count() == number(is[0]) && 2 * number(is[0]) <= number(is[1])
+    }),
     ("Too few servers are up", |frame, _| running(frame).count() < needed(frame)),
     ("Too few servers are connected.", |frame, _| !frame.links.is_empty() && reach(frame) < needed(frame)),
     ("One order was paid twice.", |frame, _| is_broken(frame, PromiseId::AtMostOnce)),
     ("A confirmed sale is lost.", |frame, _| is_broken(frame, PromiseId::DoneIsKept)),
 ];
 
+/// How each question may be answered. A stuck cluster and a violation answer any of them.
+const ANSWERS: &[(&str, &[&str])] = &[
+    ("Will he get another sword?", &["He gets", "He cannot tell", "The shop says"]),
+    ("Will Cheolsu pay twice?", &["No. He", "He cannot tell", "The shop says"]),
+    ("Does _’s request", &["Yes. The shop", "No reply", "The shop says"]),
+    ("Does _ see", &["Yes. No server", "No. There is a newer", "No reply"]),
+    ("Will _ notice?", &["Not before"]),
+    ("How many", &["_ of _ have"]),
+    ("Who takes over?", &["New leader.", "Nobody:"]),
+    ("Does the shop stay open?", &["Yes. _ of _ servers"]),
+    ("Can _ catch up?", &["Yes. It has", "No. Only"]),
+    ("Which side", &["The side"]),
+    ("Do the _ ", &["Yes. The running", "No. Only"]),
+    ("_ _ take over?", &["Yes. It leads", "No. _ leads"]),
+    ("Does _ stay leader?", &["Yes. It still", "No. _ leads"]),
+    ("Who is in", &["_, _", "_ and _", "_."]),
+];
+
+fn answers_its_question(episode: &EpisodeView) -> bool {
+    let Some(question) = episode.question.as_ref().filter(|_| !episode.takeaway.is_empty()) else {
+        return true;
+    };
+    let own = ANSWERS
+        .iter()
+        .filter(|(pattern, _)| matches(pattern, question).is_some())
+        .flat_map(|(_, answers)| *answers);
+    own.chain(&["Too few", "Nobody can win", "One order", "A confirmed sale"])
+        .any(|pattern| matches(pattern, &episode.takeaway).is_some())
+}
+
+/// The actions of the server menu, the message card and the sandbox's conditions, apart from those of `click`.
+fn other_actions(frame: &Frame, server: ServerId, other: ServerId) -> Vec<Command> {
+    let (client, item, message) =
+        (CHEOLSU, Item::LegendarySword, frame.packets.last().map_or(0, |packet| packet.id));
+    vec![
+        Command::View { client, server: Some(server) },
+        Command::ViewStock { client, server: Some(server) },
+        Command::Buy { client, item, count: None, server: Some(server) },
+        Command::Sell { client, item, count: None, server: None },
+        Command::RetryAsNew { client },
+        Command::TimeOut { server },
+        Command::TransferLeadership { server },
+        Command::AddServer,
+        Command::RemoveServer { server },
+        Command::ReplaceServer { server },
+        Command::ClockRate { server, percent: 200 },
+        Command::SlowDisk { server, ms: None },
+        Command::SpeedUpDisk { server },
+        Command::Tear { server, index: None },
+        Command::Damage { server, index: None },
+        Command::Cut { from: server, to: other, both: true },
+        Command::Heal { from: server, to: other, both: true },
+        Command::Hold { from: server, to: other },
+        Command::Release { from: server, to: other },
+        Command::Drop { message },
+        Command::Delay { message, ms: None },
+        Command::Duplicate { message },
+    ]
+}
+
+fn told(world: &mut World, command: Command) -> Vec<String> {
+    world.act(command);
+    texts(EpisodeView::of(&world.ask(ToWorker::FinishEpisode).frame, &words("en")).unwrap())
+}
+
+#[test]
+fn every_action_of_the_sandbox_gets_an_answer() {
+    for (rules, server) in [vec![], PAPER.to_vec()]
+        .into_iter()
+        .flat_map(|rules| [1, 2].map(|nth| (rules.clone(), ServerId::new(nth))))
+    {
+        let open = || {
+            let mut world = World::start(Start { rules: rules.clone(), ..Start::what_if(1) });
+            while world.frame().packets.is_empty() {
+                world.advance(world.frame().at.ms() + 20);
+            }
+            world
+        };
+        for command in other_actions(&open().frame(), server, ServerId::new(0))
+            .into_iter()
+            .filter(|it| open().try_act(it.clone()).is_ok())
+        {
+            let told = told(&mut open(), command);
+            assert!(told.len() > 3 && !told[told.len() - 2].is_empty(), "{rules:?}: {told:?}");
+        }
+    }
+}
+
+#[test]
+fn under_the_papers_rules_a_split_explains_both_crowns_the_retry_and_the_deleted_entry() {
+    let mut world = World::start(Start { rules: PAPER.to_vec(), ..Start::what_if(1) });
+    let split = Command::Partition { groups: suggested_groups(&world.frame()), customers: None };
+    let buy = Command::Buy { client: CHEOLSU, item: Item::LegendarySword, count: None, server: None };
+    for (command, expected) in [
+        (split, "C has not heard of the new term"),
+        (buy, "Cheolsu retries order #2"),
+        (Command::HealAll, " entry 4"),
+    ] {
+        let told = told(&mut world, command).join(" ");
+        assert!(told.contains(expected), "{told}");
+    }
+}
+
+#[test]
+fn ten_quick_retries_find_the_reply_once() {
+    let mut world = World::start(Start { at: Time::from_ms(6_000), ..Start::lost_receipt() });
+    (0..10).for_each(|_| world.act(RETRY));
+    world.advance(9_000);
+    assert_eq!(world.frame().episode.unwrap().lines.len(), 2);
+}
+
+#[test]
+fn an_hour_of_elections_leaves_a_bounded_list() {
+    let options = vec![("loss-percent".to_string(), 50)];
+    let frame = World::start(Start {
+        options,
+        rules: PAPER.to_vec(),
+        at: Time::from_ms(3_600_000),
+        ..Start::home(1)
+    })
+    .frame();
+    assert!(frame.servers[0].term > 100 && (30..40).contains(&frame.episode.unwrap().lines.len()));
+}
+
 /// Presses eight times, often in mid-episode, and passes each frame after an event to `look`. Most presses are
 /// buttons of the home page or the sandbox.
-pub fn press_at_random(start: Start, seed: u32, mut look: impl FnMut(&Frame)) {
-    let (mut world, mut rng) = (World::start(start), Rng::new(seed, 89));
+pub fn press_at_random(mut world: World, seed: u32, mut look: impl FnMut(&Frame)) {
+    let mut rng = Rng::new(seed, 89);
     look(&world.frame());
     for _ in 0..8 {
         let longest = rng.pick(&[3, 12, 80]);
@@ -322,6 +487,11 @@ pub fn press_at_random(start: Start, seed: u32, mut look: impl FnMut(&Frame)) {
             0 if frame.crash_leader_refusal.is_some() => Command::Crash { server: first_up },
             0 => Command::CrashLeader,
             1 => RETRY,
+            3 if seed.is_multiple_of(3) || seed.is_multiple_of(5) => {
+                let [server, other] = [(); 2].map(|()| ServerId::new(rng.below(5) as u8));
+                let mut all = other_actions(&frame, server, other);
+                all.swap_remove(rng.below(all.len() as u64) as usize)
+            }
             _ => click(&mut rng, &frame),
         };
         look(&world.ask(ToWorker::Press(vec![command])).frame);
@@ -351,9 +521,22 @@ fn every_line_is_true_of_its_moment_and_every_takeaway_of_the_present() {
             start.commands.extend(commands.map(|command| Timed { at: Start::PURCHASED_AT, command }));
             start.at = Time::from_ms(5_000);
         }
-        press_at_random(start, seed, |frame| {
+        // Lessons 4 to 10 have a challenge with a cluster.
+        if seed % 10 == 5 {
+            start = Start {
+                lesson: Some(LessonId::ALL[3 + seed as usize / 10 % 7]),
+                part: Part::Challenge,
+                seed,
+                ..Start::default()
+            };
+        }
+        let mut world = World::start(start);
+        if seed % 10 == 9 {
+            world.ask(ToWorker::CompareRight);
+        }
+        press_at_random(world, seed, |frame| {
             let [episode, korean] = languages.each_ref().map(|words| EpisodeView::of(frame, words).unwrap());
-            assert!((1..=EPISODE_LINES_MAX).contains(&episode.lines.len()), "seed {seed}: {episode:?}");
+            assert!(answers_its_question(&episode), "seed {seed}: {:?}", texts(episode));
             assert!(!texts(korean).concat().contains(|it: char| it == '{' || it.is_control()), "seed {seed}");
             let newest = episode.lines.last().filter(|line| line.event_number == frame.event_count);
             for (claims, text) in

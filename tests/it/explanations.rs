@@ -8,8 +8,8 @@ use driver::Driver;
 use driver::script::Script;
 use model::command::Command;
 use model::frame::{
-    ChangeKind, EntryId, EventKind, Explanation, Frame, HeadlineKind, MessageKind, Pin, REQUESTS_MAX, Role,
-    Server, Stride,
+    ChangeKind, EntryId, EventKind, Explanation, Fact, Frame, MessageKind, Pin, REQUESTS_MAX, Role, Server,
+    Stride,
 };
 use model::ids::ServerId;
 use model::rules::{Reads, Rule, Rules};
@@ -103,7 +103,7 @@ fn every_decision_of_random_runs_is_explained_with_the_servers_values() {
             None if frame
                 .headline
                 .as_ref()
-                .is_some_and(|(kind, _)| kind.is_violation() || *kind == HeadlineKind::SplitVote) =>
+                .is_some_and(|(kind, _)| kind.is_violation() || *kind == Fact::SplitVote) =>
             {
                 Vec::new()
             }

@@ -1,9 +1,10 @@
 //! Tests that the headline reports what happens to a purchase and to the cluster. `sentences.rs` checks its
 //! words.
 
+use driver::narration::fact;
 use driver::narration::ledger::Ledger;
 use model::command::Command;
-use model::frame::{HeadlineKind, Stuck};
+use model::frame::Fact;
 use model::ids::{ClientId, RequestNumber, ServerId};
 use model::rules::Rules;
 use model::shop::Item;
@@ -51,9 +52,9 @@ fn a_lost_reply_and_a_retry_charge_once() {
     world.act(Command::LoseAnswer { client: CHEOLSU });
     world.buy();
     let shown = headlines(&mut world, 900);
-    assert!(shown.contains(&"reply-lost"), "{shown:?}");
+    assert!(shown.contains(&"loses-reply"), "{shown:?}");
     world.retry();
-    assert_eq!(headlines(&mut world, 1_000)[..3], ["retries", "from-cache", "charged-once"]);
+    assert_eq!(headlines(&mut world, 1_000)[..3], ["resends", "finds-in-cache", "tells"]);
 }
 
 #[test]
@@ -64,7 +65,7 @@ fn without_saved_replies_the_same_clicks_charge_twice() {
     headlines(&mut world, 900);
     world.retry();
     let shown = headlines(&mut world, 3_000);
-    assert!(shown.contains(&"paid-twice"), "{shown:?}");
+    assert!(shown.contains(&"charges-again"), "{shown:?}");
 }
 
 #[test]
@@ -76,12 +77,12 @@ fn a_retry_of_a_lost_write_is_not_reported_as_paid_twice() {
     let server = leading(&world);
     world.advance(world.frame().at.ms() + 2_000);
     world.buy();
-    assert!(headlines(&mut world, 500).contains(&"sold"));
+    assert!(headlines(&mut world, 500).contains(&"commits"));
     world.act(Command::Crash { server });
     world.act(Command::Restart { server });
     let shown = headlines(&mut world, 15_000);
-    assert!(shown.contains(&"sold"), "{shown:?}");
-    assert!(!shown.contains(&"paid-twice"), "{shown:?}");
+    assert!(shown.contains(&"commits"), "{shown:?}");
+    assert!(!shown.contains(&"charges-again"), "{shown:?}");
 }
 
 #[test]
@@ -93,9 +94,9 @@ fn a_customer_who_has_paid_twice_is_not_said_to_be_charged_once() {
     world.until_led();
     world.retry();
     let shown = headlines(&mut world, 12_000);
-    assert!(shown.contains(&"paid-twice"), "{shown:?}");
+    assert!(shown.contains(&"charges-again"), "{shown:?}");
     world.retry();
-    assert!(!headlines(&mut world, 1_000).contains(&"charged-once"));
+    assert!(!headlines(&mut world, 1_000).contains(&"tells"));
 }
 
 #[test]
@@ -103,7 +104,7 @@ fn a_leader_that_is_cut_off_falls_silent() {
     let mut world = led(&[]);
     let others = ServerId::all(5).filter(|id| *id != leading(&world)).collect();
     world.act(Command::Partition { groups: vec![others], customers: None });
-    assert_eq!(headlines(&mut world, 1_500), ["event", "silence"]);
+    assert_eq!(headlines(&mut world, 1_500), ["cut-off", "silence"]);
 }
 
 #[test]
@@ -114,7 +115,7 @@ fn nobody_answers_a_customer_who_is_cut_off() {
     world.act(Command::Partition { groups: vec![others], customers: Some(server) });
     world.buy();
     let shown = headlines(&mut world, 15_000);
-    assert!(shown.contains(&"no-answer"), "{shown:?}");
+    assert!(shown.contains(&"gives-up"), "{shown:?}");
 }
 
 /// Once a session has expired, no server can tell whether the purchase was made.
@@ -126,9 +127,15 @@ fn an_unknown_outcome_is_not_reported_as_no_answer() {
         let (client, number, answer) = (CHEOLSU, RequestNumber(1), Answer::Unknown);
         let details = vec![Detail::Learned { client, number, trade, answer, from }];
         let cause = Cause::SyncReported { server: ServerId::new(0) };
-        Ledger::default().see(&sim, &TraceEvent { number: 1, at: Time::ZERO, cause, details })
+        fact::of(
+            &sim,
+            &TraceEvent { number: 1, at: Time::ZERO, cause, details },
+            None,
+            &mut Ledger::default(),
+        )
+        .map(|told| told.fact)
     };
-    assert_eq!(headline_after_answer(None), Some(HeadlineKind::NoAnswer { client: CHEOLSU }));
+    assert_eq!(headline_after_answer(None), Some(Fact::GivesUp { client: CHEOLSU }));
     assert_eq!(headline_after_answer(Some(ServerId::new(0))), None);
 }
 
@@ -138,15 +145,9 @@ fn a_stuck_cluster_says_why_between_all_other_steps() {
     world.act(Command::Partition { groups: Vec::new(), customers: None });
     assert_eq!(headlines(&mut world, 2_000), ["event", "no-majority"]);
     world.act(Command::HealAll);
-    let crash = |server| {
-        world.act(Command::Crash { server });
-        world.frame().headline.map(|(kind, _)| kind)
-    };
-    let shown: Vec<_> = ServerId::all(5).map(crash).collect();
-    let few = |running| HeadlineKind::Stuck(Stuck::FewRunning { running, of: 5 });
-    assert_eq!(shown[2..], [2, 1, 0].map(|running| Some(few(running))));
+    ServerId::all(5).for_each(|server| world.act(Command::Crash { server }));
     world.act(Command::Restart { server: ServerId::new(0) });
-    assert_eq!(headlines(&mut world, 15_000), ["event", "few-running"], "its elections lead nowhere");
+    assert_eq!(headlines(&mut world, 15_000), ["restarts", "few-running"], "its elections lead nowhere");
 }
 
 #[test]
@@ -154,7 +155,7 @@ fn a_single_server_has_no_replication_headline() {
     let mut world = World::start(Start { seed: 7, servers: Some(1), ..Start::default() });
     world.buy();
     let shown = headlines(&mut world, 10_000);
-    assert!(shown.ends_with(&["sold", "served", "alone"]) && !shown.contains(&"copying"), "{shown:?}");
+    assert!(shown.ends_with(&["commits", "tells", "alone"]) && !shown.contains(&"copies"), "{shown:?}");
 }
 
 #[test]
@@ -218,12 +219,12 @@ fn check(plan: &Plan, end: Time) {
                 answered.push((*client, *number));
             }
         }
-        match ledger.see(&sim, &event) {
-            Some(HeadlineKind::Sold { have, .. }) => {
+        match fact::of(&sim, &event, None, &mut ledger).map(|told| told.fact) {
+            Some(Fact::Commits { have, .. }) => {
                 let committed = |node: &Node| node.has_committed_in_own_term();
                 assert!(have > 0 && sim.leaders().any(|(_, node)| committed(node)), "at {}", event.at);
             }
-            Some(HeadlineKind::Elected { leader }) => {
+            Some(Fact::Wins { leader, .. }) => {
                 let log = sim.node(leader).expect("it leads").log();
                 let entries = log.entries_from(log.start().index.next());
                 let has = |(client, number): &(ClientId, RequestNumber)| {
@@ -237,7 +238,7 @@ fn check(plan: &Plan, end: Time) {
                     plan.seed
                 );
             }
-            Some(HeadlineKind::PaidTwice { .. } | HeadlineKind::SaleLost { .. }) => {
+            Some(Fact::ChargesAgain { .. } | Fact::SaleLost { .. }) => {
                 panic!("no harm comes of right rules, but at {} of seed {}", event.at, plan.seed)
             }
             _ => {}

@@ -43,13 +43,12 @@ fn the_story_follows_a_purchase_a_failover_and_a_retry() {
         let buy = Command::Buy { client: CHEOLSU, item: Item::LegendarySword, count: None, server: None };
         assert_told(
             &after(buy, 13),
-            &["sends request 2", "logs the purchase", "3 of 5", "sword", "heartbeats"],
+            &["new order, #2", "copies the order", "3 of 5", "Bought!", "heartbeats"],
         );
-        let election =
-            ["has crashed", "who would vote", "starts an election", "is the leader now", "heartbeats"];
+        let election = ["crashes", "Could it win?", "asks for votes", "leads term", "heartbeats"];
         assert_told(&after(Command::CrashLeader, 16), &election);
         let retry =
-            ["retries request 2", "never reaches", "retries", "reply cache", "not charged", "heartbeats"];
+            ["order #2 again", "never reaches", "retries", "reply cache", "not charged", "heartbeats"];
         assert_told(&after(Command::Retry { client: CHEOLSU }, 24), &retry);
     }
 }
@@ -62,7 +61,7 @@ fn the_raft_view_shows_each_decision_of_a_failover_and_each_broadcast_once() {
         let seen = screen.watch_for(&words("en"), 24);
         let decisions =
             ["pre-vote", "would vote", "starts an election", "grants", "leads", "accepts", "commits entry"];
-        assert_told(&seen, &[&["has crashed"], &decisions[..], &["heartbeats"]].concat());
+        assert_told(&seen, &[&["crashes"], &decisions[..], &["heartbeats"]].concat());
         assert_eq!(seen.iter().filter(|(sentence, _)| sentence.contains("accepts")).count(), 1);
     }
 }
@@ -160,13 +159,14 @@ const SUBJECTS: &[(LessonId, &str, &str)] = &[
     (LessonId::WriteAheadLog, "all-or-nothing", "A applies the purchase from its log."),
     (LessonId::LeaderAndFollowers, "ask-a", "on to leader A."),
     (LessonId::Heartbeat, "two-winners", "votes a second time"),
-    (LessonId::Heartbeat, "split", "it has already voted."),
+    (LessonId::Heartbeat, "split", "already voted."),
     (LessonId::GenerationClock, "stepped-down", "A hears of term 2 and steps down."),
     (LessonId::MajorityQuorum, "too-early", "lacks the confirmed sale."),
     (LessonId::MajorityQuorum, "safe", "whose log is behind."),
     (LessonId::HighWaterMark, "too-far", "A commits with 2 of 5 copies."),
     (LessonId::UpdateQueue, "one-line", "in its queue."),
-    (LessonId::IdempotentReceiver, "twice", "The shop charges him again."),
+    (LessonId::IdempotentReceiver, "twice", "The shop charges Cheolsu again."),
+    (LessonId::IdempotentReceiver, "twice", "order #1"),
     (LessonId::IdempotentReceiver, "receipt", "in its reply cache"),
     (LessonId::Boss, "overwritten", "votes for E, whose log is newer."),
     (LessonId::NewMachines, "closed", "A, B and C crash."),
@@ -197,7 +197,8 @@ fn a_counterexample_reaches_its_violation_soon() {
         let mut screen = Screen::at("rulebook");
         screen.press(Action::PlayCounterexample(found.clone()));
         screen.watch(&words("en"), |screen| screen.frame.at >= found.at);
-        println!("{name}: [{:.0} s]", screen.now_ms / 1_000.0);
+        let lines: Vec<String> = screen.episode(&words("en")).lines.iter().map(LineView::text).collect();
+        println!("{name}: [{:.0} s] {lines:?}", screen.now_ms / 1_000.0);
         assert!((2_000.0..45_000.0).contains(&screen.now_ms), "{name}: {}", screen.now_ms);
     }
 }

@@ -322,7 +322,7 @@ fn the_notes_of_episodes_are_legible() {
     let findings = Findings::default();
     parallel_for_each(0..sample_size(30, 300), |seed| {
         let form = [Form::Home, Form::HomePhone][seed as usize % 2];
-        press_at_random(Start::lost_receipt(), seed, |frame| {
+        press_at_random(World::start(Start::lost_receipt()), seed, |frame| {
             if frame.event_count.is_multiple_of(3) {
                 let words = &LANGUAGES[seed as usize / 2 % 2];
                 findings.check_on(frame, Screen::Story(form, 1.3), words, &format!("seed {seed}"));

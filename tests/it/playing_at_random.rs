@@ -56,7 +56,7 @@ fn any_move(rng: &mut Rng, screen: &Screen) -> Action {
         Action::Seek(at),
         Action::Command(command),
         Action::ShowPress(screen.player.adjacent_press(true).unwrap_or(press)),
-        Action::ChooseLine(screen.frame.event_count / 2),
+        Action::ChooseLine(screen.frame.event_count / 2, Box::default()),
         Action::ShowView(rng.pick(&StageView::ALL)),
         Action::Signal(rng.pick(&[SlideSignal::Start, SlideSignal::Stop])),
         load("v4AAAA"),

@@ -20,16 +20,17 @@ use crate::screen::{Screen, View};
 pub type Claim = fn(&Frame, &[&str]) -> bool;
 
 const CLAIMS: &[(&str, Claim)] = &[
-    ("_ knows that _ of _ saved it. It is committed.", |frame, is| {
-        let (leader, have) = (server(frame, is[0]), number(is[1]));
-        let is_it = |index| {
+    ("With _ of _ copies it is safe", |frame, is| {
+        let have = number(is[0]);
+        let is_it = |leader: &Server, index| {
             let known = leader.progress.iter().filter(|known| known.matched >= index).count();
             let copies = frame.servers.iter().filter(|one| one.durable_index >= index).count();
             known + usize::from(leader.durable_index >= index) == have && copies >= have
         };
-        purchases(leader).any(|index| index <= leader.commit_index && is_it(index))
+        leaders(frame)
+            .any(|leader| purchases(leader).any(|index| index <= leader.commit_index && is_it(leader, index)))
     }),
-    ("_ logs the purchase and sends it to the others.", |frame, is| {
+    ("Leader _ copies the order", |frame, is| {
         let leader = server(frame, is[0]);
         leader.role == Role::Leader && purchases(leader).any(|index| index > leader.commit_index)
     }),
@@ -39,15 +40,15 @@ const CLAIMS: &[(&str, Claim)] = &[
         let committed = leaders(frame).map(|leader| leader.commit_index).min().unwrap_or_default();
         frame.servers.iter().filter(|one| one.durable_index >= committed).count() >= number(is[0])
     }),
-    ("Cheolsu has his sword.", |frame, _| {
+    ("_ tells Cheolsu: “Bought!”", |frame, _| {
         frame.clients[0].requests.iter().any(|request| request.answer == Some(Answer::Done))
     }),
     ("Cheolsu is still waiting", |frame, _| frame.clients[0].requests.iter().any(|request| request.waiting)),
-    ("_ finds request _ in its reply cache.", |frame, is| {
+    ("_ finds #_ in its reply cache", |frame, is| {
         let id = server(frame, is[0]).id;
         frame.answers.iter().any(|saved| saved.server == id && saved.number == number(is[1]) as u64)
     }),
-    ("_ is the leader now.", |frame, is| is_newest_leader(frame, is[0])),
+    ("_ gets _ of _ votes and leads", |frame, is| is_newest_leader(frame, is[0])),
     ("_ sends heartbeats", |frame, is| is_newest_leader(frame, is[0]) && !server(frame, is[0]).paused),
     ("_ leads term _.", |frame, is| {
         let leader = server(frame, is[0]);
@@ -58,8 +59,9 @@ const CLAIMS: &[(&str, Claim)] = &[
         old.role == Role::Leader && !old.paused && leaders(frame).any(|new| new.term > old.term)
     }),
     ("There is no leader.", |frame, _| leaders(frame).count() == 0),
-    ("No heartbeats. _ asks", |frame, is| server(frame, is[0]).role == Role::PreCandidate),
+    ("_’s timer runs out. Could", |frame, is| server(frame, is[0]).role == Role::PreCandidate),
     ("_ starts an election", |frame, is| server(frame, is[0]).role == Role::Candidate),
+    ("_ asks for votes", |frame, is| server(frame, is[0]).role == Role::Candidate),
     ("_ grants its vote to _.", |frame, is| server(frame, is[0]).voted_for == Some(server(frame, is[1]).id)),
     ("The vote is split", |frame, _| {
         let newest = running(frame).map(|one| one.term).max();
@@ -68,10 +70,10 @@ const CLAIMS: &[(&str, Claim)] = &[
         let is_counted = |voter: &Server| candidates.iter().any(|one| one.votes.contains(&voter.id));
         candidates.len() > 1 && running(frame).all(is_counted)
     }),
-    ("_ has crashed.", |frame, is| server(frame, is[0]).role == Role::Down),
-    ("_ has restarted.", |frame, is| server(frame, is[0]).role != Role::Down),
+    ("_ crashes.", |frame, is| server(frame, is[0]).role == Role::Down),
+    ("_ restarts", |frame, is| server(frame, is[0]).role != Role::Down),
     ("Only _ of _ servers", |frame, is| running(frame).count() == number(is[0])),
-    ("The network is partitioned: _", |_, is| is[0].chars().filter(char::is_ascii_uppercase).count() == 5),
+    ("The network splits: _", |_, is| is[0].chars().filter(char::is_ascii_uppercase).count() == 5),
 ];
 
 pub fn number(word: &str) -> usize {

@@ -29,7 +29,7 @@ pub(crate) struct Run {
     pub(crate) latency: LatencyTracker,
     pub(crate) changes: ChangeTracker,
     pub(crate) steps: Steps,
-    /// Absent in a lesson's free play, and where there is no cluster.
+    /// Absent where there is no cluster.
     pub(crate) episodes: Option<Episodes>,
     /// How many of the run's commands have been executed.
     pub(crate) commands_done: usize,
@@ -73,7 +73,7 @@ impl Run {
         let mut ledger = Ledger::new(start.lesson.is_some());
         let sim = setup.world(options, rules, start.seed, |sim, event| {
             promises.see(sim, event);
-            ledger.see(sim, event);
+            narration::fact::of(sim, event, None, &mut ledger);
             changes.see(sim, event);
         });
         let status = Status::of(&sim, &promises);
@@ -147,19 +147,20 @@ impl Run {
     /// Passes an event to every observer and returns its line and marks.
     pub(crate) fn see(&mut self, event: &TraceEvent) -> EventOutput {
         self.promises.see(&self.sim, event);
-        let headline = self.ledger.see(&self.sim, event);
         self.latency.see(&self.sim, event);
         if let Some(goal) = &mut self.goal {
             goal.observe(&self.sim, event);
         }
         let before = std::mem::replace(&mut self.status, Status::of(&self.sim, &self.promises));
         let line = narration::line(&self.sim, event);
+        let told = narration::fact::of(&self.sim, event, line.as_ref(), &mut self.ledger);
+        let headline = told.as_ref().filter(|told| told.is_step).map(|told| told.fact.clone());
         let decided = line.as_ref().and_then(|_| narration::decision(&self.sim, event, &self.changes));
         let changes = self.changes.see(&self.sim, event);
         let report = line.map(|line| Report::new(event, line, decided, changes));
         let line = self.steps.see(&self.sim, event, headline, report);
         if let Some(episodes) = &mut self.episodes {
-            episodes.see(&self.sim, &self.ledger, event, self.steps.told(event.number), line.as_ref());
+            episodes.see(&self.sim, &self.ledger, event, told.map(|told| told.fact), line.as_ref());
         }
         if let Some(writer) = &mut self.writer {
             writer.see(&self.sim, event);

@@ -50,8 +50,8 @@ pub enum Action {
     Redo,
     /// Goes to the position right after this line of the event list.
     GoToEvent(u64),
-    /// Goes to the moment of the episode's line with this event number.
-    ChooseLine(u64),
+    /// Goes to the moment of the line with this event number, and keeps its episode on the screen.
+    ChooseLine(u64, Box<EpisodeView>),
     /// Shows a press of a slide or a step of a question, counted from 0.
     ShowPress(u16),
 
@@ -140,7 +140,7 @@ impl Player {
             Action::Undo => self.pause_and_move(ToWorker::Undo),
             Action::Redo => self.pause_and_move(ToWorker::Redo),
             Action::GoToEvent(event_number) => self.pause_and_move(ToWorker::SeekLine { event_number }),
-            Action::ChooseLine(event_number) => self.choose_line(event_number),
+            Action::ChooseLine(event_number, episode) => self.choose_line(event_number, *episode),
             Action::ShowPress(press) => self.show_press(press),
 
             Action::ShowView(view) => self.show_view(view),
@@ -210,12 +210,9 @@ impl Player {
         }
     }
 
-    fn choose_line(&mut self, event_number: u64) {
-        let current = match &self.hold {
-            Some(Hold::Line(chosen)) => Some((chosen.episode.clone(), chosen.resumes_at)),
-            _ => EpisodeView::of(&self.frame, &self.words).map(|episode| (episode, self.now())),
-        };
-        let Some((episode, resumes_at)) = current else { return };
+    fn choose_line(&mut self, event_number: u64, episode: EpisodeView) {
+        let resumes_at =
+            if let Some(Hold::Line(chosen)) = &self.hold { chosen.resumes_at } else { self.now() };
         self.pause_and_move(ToWorker::SeekLine { event_number });
         self.then(Task::Hold(Hold::Line(ChosenLine { event_number, episode, resumes_at })));
     }

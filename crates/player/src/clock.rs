@@ -155,12 +155,12 @@ impl Player {
     fn viewer(&self) -> Viewer {
         let is_story = self.view_stride() == Stride::Story;
         // A lesson in a frame shows the newest line of its episode.
-        let follows_episode = is_story && (self.frame.game.is_some() || self.shows_episode());
+        let follows_episode = is_story
+            && (self.frame.game.is_some() || self.frame.comparison.is_some() || self.shows_episode());
         Viewer {
             stride: if follows_episode { Stride::Episode } else { self.view_stride() },
             speed: self.clock.speed,
             goal: self.counterexample().map(|found| found.at),
-            compares: is_story && self.frame.comparison.is_some(),
         }
     }
 

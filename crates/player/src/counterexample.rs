@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use model::chain::Chain;
 use model::wire::{Counterexample, Start, ToWorker};
+use scene::playback::counterexample::with_customer;
 use scene::rulebook::home_rule::WrongChoice;
 
 use crate::host::url_params::StageView;
@@ -57,7 +58,7 @@ impl Player {
             self.send(ToWorker::Share, Purpose::KeepOwnRun);
         }
         self.emit(Effect::AddHistoryEntry);
-        self.then_do(Action::Open(Source::Counterexample(found)));
+        self.then_do(Action::Open(Source::Counterexample(with_customer(found))));
         self.then_do(then);
     }
 

@@ -95,7 +95,7 @@ fn episode(frame: &Frame, words: &Words) -> Markup {
     let view = EpisodeView::of(frame, words).unwrap_or_default();
     html! {
         div.episode role="status" aria-atomic="false" data-suggests=(view.suggests) {
-            ol {
+            ol.lines {
                 @for line in &view.lines {
                     li { div { @for (text, class) in &line.parts { span class=[class] { (text) } } } }
                 }

@@ -1,28 +1,35 @@
-//! Finds the headline of each event, and keeps the score and the account that each customer sees.
+//! Keeps track of each purchase, the score and the account that each customer sees.
 //!
 //! Like the promise checkers, it observes the cluster from outside. It reports a sale when the leader
 //! commits it, not when some number of servers has it on disk. It reports that nothing was lost only
 //! after checking every acknowledged purchase.
 
 use model::command::Command;
-use model::frame::{
-    ClientAccount, DETAILED_CLIENTS_MAX, HeadlineKind, MessageKind, OperationPair, RequestTimeline, Score,
-    Stuck,
-};
-use model::ids::{ClientId, Endpoint, Index, RequestNumber, ServerId, Term};
+use model::frame::{ClientAccount, DETAILED_CLIENTS_MAX, OperationPair, RequestTimeline, Score};
+use model::ids::{ClientId, RequestNumber, ServerId, Term};
 use model::rules::Writes;
-use model::shop::Item;
 use model::sorted::{SortedMap, SortedSet};
 
 use super::operations::OperationTracker;
 use super::steps::state;
-use raft::shop::{Goods, Outcome, Shop, Trade};
+use raft::shop::{Goods, Shop, Trade};
 use raft::{Entry, Note, Payload};
 use simulation::order_tracker::{self, Order, OrderId, Orders, Sale};
 use simulation::promise::{has_entry_or_request, has_request, retains_entry};
-use simulation::sim::{self, Answer, Cause, Detail, Flight, Sim, TraceEvent};
+use simulation::sim::{Answer, Cause, Detail, Sim, TraceEvent};
 
-/// Observes every event and tracks the state needed for headlines and the score.
+/// What applying or acknowledging a purchase means for the customer's money.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Charge {
+    First,
+    Second,
+    /// A retry was answered from the reply cache.
+    Cached,
+    /// The leader no longer has the purchase.
+    Lost,
+}
+
+/// [`super::fact::of`] passes every event to it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Ledger {
     orders: Orders,
@@ -33,8 +40,9 @@ pub struct Ledger {
     harmed: SortedSet<ClientId>,
     leaders_crashed: u32,
     requests_repeated: u32,
-    /// The leader before the current event.
-    leader: Option<ServerId>,
+    /// The servers that led before the current event, and the newest of them.
+    pub(super) leaders: Vec<ServerId>,
+    pub(super) leader: Option<ServerId>,
     is_split: bool,
     is_lesson: bool,
 }
@@ -93,7 +101,7 @@ impl Ledger {
         self.orders.get_mut(&order)?.sale.as_mut()
     }
 
-    fn newest_sale(&self, client: ClientId) -> Option<&Order> {
+    pub(super) fn newest_sale(&self, client: ClientId) -> Option<&Order> {
         self.orders_of(client).rfind(|order| order.sale.is_some())
     }
 
@@ -107,34 +115,28 @@ impl Ledger {
         self.orders_of(client).any(|order| order.is_acknowledged && order.sale.is_none())
     }
 
-    /// Call this after every event, like [`simulation::promise::Promises::see`]. Returns the event's
-    /// headline, if it has one.
-    pub fn see(&mut self, sim: &Sim, event: &TraceEvent) -> Option<HeadlineKind> {
+    pub(super) fn begin(&mut self, event: &TraceEvent) {
         order_tracker::record_times(&mut self.orders, event);
         self.operations.see(event);
-        if sim.machines().is_some() {
-            self.refresh_accounts(sim, event, false);
-            return None;
-        }
-        let mut headlines = Vec::from_iter(self.headline_for_cause(sim, &event.cause));
-        for detail in &event.details {
-            headlines.extend(self.headline_for_detail(sim, &event.cause, detail));
-        }
+        self.requests_repeated += u32::from(matches!(event.cause, Cause::Command(Command::Retry { .. })));
+    }
+
+    pub(super) fn end(&mut self, sim: &Sim, event: &TraceEvent, has_violation: bool) {
         self.leader = sim.leader();
-        let was_split = std::mem::replace(&mut self.is_split, self.leader.is_none() && state::is_split(sim));
-        headlines.extend((self.is_split && !was_split).then_some(HeadlineKind::SplitVote));
-        headlines.retain(|kind| is_worth_telling(sim, kind) && state::is_true(sim, kind));
-        for kind in &headlines {
-            if let HeadlineKind::PaidTwice { client } | HeadlineKind::SaleLost { client } = kind
-                && let Some(displayed) = self.client_accounts.get_mut(client)
-            {
+        self.leaders.clear();
+        self.leaders.extend(sim.leaders().map(|(id, _)| id));
+        for client in self.harmed.iter() {
+            if let Some(displayed) = self.client_accounts.get_mut(client) {
                 displayed.has_violation = true;
             }
         }
-        let violation = headlines.iter().position(HeadlineKind::is_violation);
-        self.refresh_accounts(sim, event, violation.is_some());
-        // Later details are the consequences of earlier ones.
-        violation.map(|nth| headlines.swap_remove(nth)).or_else(|| headlines.pop())
+        self.refresh_accounts(sim, event, has_violation);
+    }
+
+    /// Whether the current event has split the vote.
+    pub(super) fn finds_split_vote(&mut self, sim: &Sim) -> bool {
+        !std::mem::replace(&mut self.is_split, sim.leader().is_none() && state::is_split(sim))
+            && self.is_split
     }
 
     /// Refreshes the displayed accounts after a reply, an applied entry or a lost purchase. A client
@@ -163,64 +165,15 @@ impl Ledger {
         }
     }
 
-    fn headline_for_cause(&mut self, sim: &Sim, cause: &Cause) -> Option<HeadlineKind> {
-        match cause {
-            Cause::Lost { message, .. } => match (message.from, message.to) {
-                (Endpoint::Client(client), Endpoint::Server(server)) => {
-                    Some(HeadlineKind::RequestLost { client, server })
-                }
-                (_, Endpoint::Client(client)) if message.kind == MessageKind::Answer => {
-                    let is_unacknowledged = !self.newest_sale(client)?.is_acknowledged;
-                    is_unacknowledged.then_some(HeadlineKind::ReplyLost { client })
-                }
-                _ => None,
-            },
-            Cause::Command(Command::Retry { .. }) => {
-                self.requests_repeated += 1;
-                None
-            }
-            Cause::Command(Command::CrashLeader) => Some(self.on_crash(sim, self.leader?)),
-            Cause::Command(Command::Crash { server }) => Some(self.on_crash(sim, *server)),
-            Cause::Command(Command::Restart { server }) => {
-                sim.node(*server).map(|_| HeadlineKind::Back { server: *server })
-            }
-            _ => None,
-        }
-    }
-
-    fn on_crash(&mut self, sim: &Sim, server: ServerId) -> HeadlineKind {
+    /// Returns whether the server was the leader.
+    pub(super) fn count_crash(&mut self, server: ServerId) -> bool {
         let has_led = self.leader == Some(server);
         self.leaders_crashed += u32::from(has_led);
-        match sim::stuck(sim) {
-            Some(why @ Stuck::FewRunning { .. }) => HeadlineKind::Stuck(why),
-            None if has_led => HeadlineKind::LeaderCrashed { server },
-            _ => HeadlineKind::Crashed { server },
-        }
-    }
-
-    fn headline_for_detail(&mut self, sim: &Sim, cause: &Cause, detail: &Detail) -> Option<HeadlineKind> {
-        match *detail {
-            Detail::Noted { server, ref note } => self.headline_for_note(sim, server, note),
-            Detail::Asked { client, number: RequestNumber(number), server, .. } => match cause {
-                Cause::Command(Command::Burst { .. }) => None,
-                Cause::Command(Command::Buy { .. } | Command::Sell { .. } | Command::RetryAsNew { .. }) => {
-                    Some(HeadlineKind::Sends { client, number, server })
-                }
-                _ => Some(HeadlineKind::Retries { client, number, server }),
-            },
-            Detail::Learned { client, answer: Answer::Unknown, from: None, .. } => {
-                Some(HeadlineKind::NoAnswer { client })
-            }
-            Detail::Learned { client, number, trade, answer: Answer::Outcome(Outcome::Done), .. } => {
-                let Trade::Buy(goods) = trade else { return None };
-                self.on_acknowledged(sim, (client, number), goods)
-            }
-            _ => None,
-        }
+        has_led
     }
 
     /// Handles a client receiving the acknowledgment of a purchase.
-    fn on_acknowledged(&mut self, sim: &Sim, id: OrderId, goods: Goods) -> Option<HeadlineKind> {
+    pub(super) fn acknowledge(&mut self, sim: &Sim, id: OrderId, goods: Goods) -> Option<Charge> {
         let (client, _) = id;
         let was_acknowledged =
             std::mem::replace(&mut self.orders.entry(id).or_default().is_acknowledged, true);
@@ -232,14 +185,9 @@ impl Ledger {
         let order = self.orders.get_mut(&id)?;
         order.is_lost |= is_lost;
         self.harmed.extend(is_lost.then_some(client));
-        let is_cheolsus_sword = client == ClientId::of_customer(1) && goods.item == Item::LegendarySword;
-        let headlines = [
-            (is_lost, HeadlineKind::SaleLost { client }),
-            (order.is_paid_twice, HeadlineKind::PaidTwice { client }),
-            (is_repeated, HeadlineKind::ChargedOnce { client }),
-            (is_cheolsus_sword, HeadlineKind::Served { client }),
-        ];
-        headlines.into_iter().find_map(|(applies, headline)| applies.then_some(headline))
+        let charges =
+            [(is_lost, Charge::Lost), (order.is_paid_twice, Charge::Second), (is_repeated, Charge::Cached)];
+        charges.into_iter().find_map(|(applies, charge)| applies.then_some(charge))
     }
 
     /// Updates the displayed account from the reply alone, for when no leader has an authoritative
@@ -251,61 +199,33 @@ impl Ledger {
         *displayed.items.entry(goods.item).or_default() += i64::from(goods.count);
     }
 
-    fn headline_for_note(&mut self, sim: &Sim, server: ServerId, note: &Note) -> Option<HeadlineKind> {
-        match note {
-            Note::Appends { first, last } if sim.leaders().any(|(leader, _)| leader == server) => {
-                let log = sim.node(server)?.log();
-                let mut new = (first.0..=last.0).filter_map(|index| log.get(Index(index)));
-                new.any(|entry| purchase_of(entry).is_some())
-                    .then_some(HeadlineKind::Copying { leader: server })
+    pub(super) fn see_note(&mut self, sim: &Sim, note: &Note) {
+        match *note {
+            Note::AnswersFromCache { client, number } if let Some(sale) = self.sale_mut((client, number)) => {
+                sale.is_repeated = true
             }
-            Note::Applies { entry, outcome: Some(Outcome::Done), duplicate } => {
-                self.on_applied(sim, server, entry, *duplicate)
-            }
-            Note::AnswersFromCache { client, number } => {
-                if let Some(sale) = self.sale_mut((*client, *number)) {
-                    sale.is_repeated = true;
-                }
-                Some(HeadlineKind::FromCache { server, client: *client, number: number.0 })
-            }
-            Note::Redirects { client, leader } => Some(match *leader {
-                Some(leader) => HeadlineKind::Redirected { client: *client, server, leader },
-                None => HeadlineKind::TurnedAway { client: *client, server },
-            }),
-            Note::OverwritesInPlace { client, number, step: 1 } => {
-                if let Some(sale) = self.sale_mut((*client, *number)) {
-                    sale.is_charged = true;
-                }
-                None
+            Note::OverwritesInPlace { client, number, step: 1 }
+                if let Some(sale) = self.sale_mut((client, number)) =>
+            {
+                sale.is_charged = true
             }
             Note::Recovers { .. } if sim.keeps_only_accounts() => {
                 for order in self.orders.values_mut() {
                     order.sale.take_if(|sale| !sale.is_charged);
                 }
-                None
             }
-            Note::Campaigns { .. } => Some(HeadlineKind::Campaign { server }),
-            Note::StartsPreVote => Some(HeadlineKind::PreVote { server }),
-            // Late votes can elect a server when there is, or was, a newer leader.
-            Note::Leads { term, .. } if sim.leader() != Some(server) || self.has_sales_after(*term) => {
-                Some(HeadlineKind::OldLeader { server })
-            }
-            Note::Leads { .. } => Some(match self.record_losses(sim, server) {
-                Some(client) => HeadlineKind::SaleLost { client },
-                None => HeadlineKind::Elected { leader: server },
-            }),
-            _ => None,
+            _ => {}
         }
     }
 
     /// Handles a server applying a purchase. The leader is usually the first to do so.
-    fn on_applied(
+    pub(super) fn apply(
         &mut self,
         sim: &Sim,
         server: ServerId,
         entry: &Entry,
         duplicate: bool,
-    ) -> Option<HeadlineKind> {
+    ) -> Option<Charge> {
         let order = purchase_of(entry)?;
         let node = sim.node(server)?;
         // If this server lacks the recorded entry, the earlier sale was lost and this counts as a new
@@ -319,31 +239,25 @@ impl Ledger {
                 is_repeated: false,
                 is_charged: false,
             });
-            return state::sale(sim, server, entry.id.index);
+            return Some(Charge::First);
         };
         known.is_repeated |= duplicate;
         let is_second = !duplicate && known.entry != entry.id;
-        let (client, RequestNumber(number)) = order;
         let is_paid_twice = &mut self.orders.entry(order).or_default().is_paid_twice;
         if is_second && !std::mem::replace(is_paid_twice, true) {
             self.harmed.insert(order.0);
-            return Some(HeadlineKind::PaidTwice { client });
+            return Some(Charge::Second);
         }
-        // Followers also find the second copy in their caches, but they answer nobody.
-        (duplicate && sim.leader() == Some(server)).then_some(HeadlineKind::FromCache {
-            server,
-            client,
-            number,
-        })
+        duplicate.then_some(Charge::Cached)
     }
 
-    fn has_sales_after(&self, term: Term) -> bool {
+    pub(super) fn has_sales_after(&self, term: Term) -> bool {
         let mut sales = self.orders.values().filter_map(|order| order.sale.as_ref());
         sales.any(|sale| sale.term > term)
     }
 
     /// Marks the acknowledged purchases that a new leader lacks as lost. Returns one affected client.
-    fn record_losses(&mut self, sim: &Sim, leader: ServerId) -> Option<ClientId> {
+    pub(super) fn record_losses(&mut self, sim: &Sim, leader: ServerId) -> Option<ClientId> {
         let acknowledged = self.orders.iter().filter(|(_, order)| order.is_acknowledged).map(|(id, _)| *id);
         let lost: Vec<OrderId> = acknowledged.filter(|id| self.is_lost(sim, leader, *id)).collect();
         for id in &lost {
@@ -390,25 +304,5 @@ pub(super) fn purchase_of(entry: &Entry) -> Option<OrderId> {
     match entry.payload {
         Payload::Request { client, number, trade: Trade::Buy(_), .. } => Some((client, number)),
         _ => None,
-    }
-}
-
-/// A single server holds no real elections, and those of a stuck cluster lead nowhere. A pre-vote does not
-/// interrupt one that is under way.
-fn is_worth_telling(sim: &Sim, kind: &HeadlineKind) -> bool {
-    use HeadlineKind::{Back, Campaign, Copying, Elected, PreVote, SplitVote};
-    let has_peers = sim.options().servers > 1;
-    let is_pre_vote_of_another = |server, flight: &Flight| match flight.content.kind() {
-        MessageKind::PreVote => flight.from != Endpoint::Server(server),
-        MessageKind::PreVoteAnswer => flight.to != Endpoint::Server(server),
-        _ => false,
-    };
-    match *kind {
-        PreVote { server } if sim.network().flights().any(|(_, one)| is_pre_vote_of_another(server, one)) => {
-            false
-        }
-        PreVote { .. } | Campaign { .. } | SplitVote | Back { .. } => has_peers && sim::stuck(sim).is_none(),
-        Copying { .. } | Elected { .. } => has_peers,
-        _ => true,
     }
 }

@@ -9,6 +9,7 @@ pub mod episode;
 pub mod evaluation;
 mod event_list;
 mod explanation;
+pub mod fact;
 mod frame;
 pub mod latency;
 pub mod ledger;

@@ -221,6 +221,11 @@ impl Driver {
             ToWorker::Disk { of } => self.focus.disk_of = of,
             ToWorker::CompareRight => {
                 self.comparison = Some(Box::new(self.with_rules(Rules::default().in_force().collect())));
+                // Tell the run again, as a single episode.
+                let now = self.run.sim.now();
+                self.checkpoints.clear();
+                self.rewind(|_| false);
+                self.seek(now);
             }
             // Only a recording has several runs.
             ToWorker::State | ToWorker::Recorded { .. } => (),

@@ -8,6 +8,7 @@ use model::time::{Span, Time};
 
 use super::Driver;
 use crate::limits;
+use crate::narration::episode::Episodes;
 use crate::observed_run::{EventOutput, Run};
 
 /// Simulated time between two checkpoints.
@@ -108,7 +109,13 @@ impl Driver {
     /// Clones the latest checkpoint that satisfies `predicate`, or creates a fresh run if there is none.
     pub(super) fn checkpoint(&self, predicate: impl Fn(&Run) -> bool) -> Run {
         let checkpoint = self.checkpoints.iter().rev().find(|run| predicate(run)).cloned();
-        checkpoint.unwrap_or_else(|| Run::new(&Setup::of(&self.start), &self.start))
+        checkpoint.unwrap_or_else(|| {
+            let mut run = Run::new(&Setup::of(&self.start), &self.start);
+            if self.comparison.is_some() {
+                run.episodes = run.episodes.map(Episodes::of_counterexample);
+            }
+            run
+        })
     }
 
     /// Advances to the next line that satisfies `predicate`, but by no more than `limit`.

@@ -4,11 +4,9 @@
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
-use super::{Answer, Line, Role, Stuck};
+use super::{EventKind, Fact, Role, Stuck};
 use crate::ids::{ClientId, ServerId};
 use crate::time::Time;
-
-pub const EPISODE_LINES_MAX: usize = 4;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Episode {
@@ -35,15 +33,27 @@ pub enum Question {
     /// The start of the run and Cheolsu's first order, which nobody has pressed a button for.
     #[default]
     Arrival,
+    /// A lesson or a counterexample has its own heading.
+    Given,
+    /// These two are about Cheolsu's sword, and the next about any other trade.
     Order,
     Retry,
+    Request(ClientId),
+    Read(ClientId),
+    /// The reply to a later request will be lost.
+    Notices(ClientId),
+    Crowd,
     /// A crash or a restart after which there is no leader.
     Takeover,
     FollowerCrash,
     Return(ServerId),
     Split,
     Heal,
-    Other,
+    Campaign(ServerId),
+    Transfer(ServerId),
+    LeaderStays(ServerId),
+    Members,
+    Replication,
 }
 
 /// A line is true of its own moment, which is right after this event.
@@ -51,6 +61,8 @@ pub enum Question {
 pub struct EpisodeLine {
     pub event_number: u64,
     pub at: Time,
+    /// The kind under which its question or lesson lists it.
+    pub kind: EventKind,
     pub fact: Fact,
     /// Every server as it was then.
     pub chips: Vec<Chip>,
@@ -62,113 +74,6 @@ pub struct Chip {
     pub server: ServerId,
     pub role: Role,
     pub term: u64,
-}
-
-/// The customer of a fact is Cheolsu, unless it names one.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
-#[strum(serialize_all = "kebab-case")]
-pub enum Fact {
-    Orders {
-        number: u64,
-    },
-    Resends {
-        number: u64,
-    },
-    /// His request has missed a server that is down, and is on its way to the leader.
-    Detour {
-        down: ServerId,
-        leader: ServerId,
-    },
-    Copies {
-        leader: ServerId,
-        reaches_all: bool,
-    },
-    /// The leader has appended an order, and reaches no majority.
-    CannotCopy {
-        leader: ServerId,
-    },
-    /// Like [`Fact::Commits`], for lessons, in which the order may be anybody's and several servers may lead.
-    CommitsWith {
-        leader: ServerId,
-        have: u8,
-        of: u8,
-    },
-    Tells {
-        server: ServerId,
-        client: ClientId,
-        answer: Answer,
-    },
-    /// This many customers of a crowd have their reply.
-    Served {
-        count: u32,
-        of: u32,
-    },
-    /// Under a wrong rule, a committed order is not safe.
-    Commits {
-        have: u8,
-        of: u8,
-        is_safe: bool,
-    },
-    LosesReply,
-    FindsInCache {
-        server: ServerId,
-        number: u64,
-    },
-    ChargesAgain,
-    Crashes {
-        server: ServerId,
-        has_led: bool,
-    },
-    CrashTogether {
-        servers: Vec<ServerId>,
-    },
-    Restarts {
-        server: ServerId,
-    },
-    /// The smaller of two groups.
-    CutOff {
-        servers: Vec<ServerId>,
-    },
-    /// A leader has heard of this newer term.
-    Deposed {
-        server: ServerId,
-        term: u64,
-    },
-    VotesTwice {
-        server: ServerId,
-        candidate: ServerId,
-    },
-    /// The candidate's last entry has a later term than the voter's.
-    VotesForNewer {
-        server: ServerId,
-        candidate: ServerId,
-    },
-    PreVote {
-        server: ServerId,
-    },
-    /// `by_timer` is false after a pre-vote, and when a leader hands over.
-    Campaigns {
-        candidates: Vec<ServerId>,
-        term: u64,
-        by_timer: bool,
-        is_again: bool,
-    },
-    Wins {
-        leader: ServerId,
-        votes: u8,
-        of: u8,
-        term: u64,
-    },
-    /// It has not committed an entry of its own term, so it may not change the members yet.
-    PostponesChange {
-        leader: ServerId,
-    },
-    /// The new leader lacks a purchase that was confirmed.
-    WinsWithoutSale {
-        leader: ServerId,
-    },
-    /// Any other step, as its line of the event list.
-    Event(Box<Line>),
 }
 
 /// A takeaway is true of the present state.
@@ -192,13 +97,42 @@ pub enum Takeaway {
         of: u8,
     },
     CaughtUp,
-    /// The leader's side of a partition has this many members.
+    /// The leader's side of a partition has this many members. `rival` still leads on another side.
     SideCarriesOn {
+        rival: Option<ServerId>,
         side: u8,
         of: u8,
     },
     Agree,
-    Open,
+    /// Only this many members have the leader's log, and it reaches no others.
+    SomeAgree {
+        count: u8,
+        of: u8,
+    },
+    /// The question's server has won, or has stayed in office.
+    Won {
+        term: u64,
+    },
+    Stays {
+        heard: u8,
+        of: u8,
+    },
+    OtherLeads {
+        leader: ServerId,
+        term: u64,
+    },
+    /// The frame says who they are.
+    Members,
+    /// Any other request or read has been answered, or has not.
+    Done,
+    Unanswered,
+    Current,
+    Outdated,
+    NotYet,
+    Served {
+        count: u32,
+        of: u32,
+    },
     Stuck(Stuck),
     PaidTwice,
     SaleLost,

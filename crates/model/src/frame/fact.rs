@@ -1,149 +1,111 @@
-//! The sentences of the Story view. The simulation picks one, and the page puts it into words.
+//! What the narrator can say. A headline is one fact, and an episode is a list of them. The driver finds the facts, and
+//! `scene` puts them into words.
 
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
-use super::{Line, Stuck};
+use super::{Answer, Line, Stuck};
 use crate::ids::{ClientId, ServerId};
+use crate::shop::Item;
 
-/// A headline and its arguments. The variant names become text keys.
+/// Variant names become text keys. Where a fact has `servers`, an episode adds each further one that does the same.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
-#[serde(rename_all = "kebab-case")]
 #[strum(serialize_all = "kebab-case")]
-pub enum HeadlineKind {
-    /// A client sends a request for the first time.
-    Sends {
-        client: ClientId,
-        number: u64,
-        server: ServerId,
-    },
-    Retries {
-        client: ClientId,
-        number: u64,
-        server: ServerId,
-    },
-    RequestLost {
-        client: ClientId,
-        server: ServerId,
-    },
-    Redirected {
-        client: ClientId,
-        server: ServerId,
-        leader: ServerId,
-    },
-    /// A server that knows of no leader has refused a request.
-    TurnedAway {
-        client: ClientId,
-        server: ServerId,
-    },
+#[rustfmt::skip]
+pub enum Fact {
+    /// `is_directed` if the user has chosen the server.
+    Orders { client: ClientId, number: u64, item: Item, server: ServerId, is_directed: bool },
+    /// The user makes a client send its request again.
+    Resends { client: ClientId, number: u64 },
+    /// A client does that by itself.
+    Retries { client: ClientId, number: u64, server: ServerId },
+    RequestLost { client: ClientId, server: ServerId },
+    Redirects { client: ClientId, server: ServerId, leader: Option<ServerId> },
+    /// A request has missed a server that is down, and is on its way to the leader.
+    Detour { down: ServerId, leader: ServerId },
     /// The leader has appended a purchase, and not committed it yet.
-    Copying {
-        leader: ServerId,
-    },
-    /// The leader has committed the purchase at `index`, and counts `have` copies on `of` servers. Under a
-    /// wrong rule, fewer than that may be on disk, and `is_saved` is then false.
-    Sold {
-        leader: ServerId,
-        index: u64,
-        have: u8,
-        of: u8,
-        is_saved: bool,
-    },
-    /// A reply is on its way.
-    Replying {
-        client: ClientId,
-    },
-    /// Cheolsu has learned that he got a sword.
-    Served {
-        client: ClientId,
-    },
-    /// The reply to a completed purchase was lost.
-    ReplyLost {
-        client: ClientId,
-    },
-    /// A client has had no reply yet.
-    Waiting {
-        client: ClientId,
-    },
-    /// A client has given up waiting, and does not know whether the purchase was made.
-    NoAnswer {
-        client: ClientId,
-    },
-    /// The leader has found a request in its reply cache.
-    FromCache {
-        server: ServerId,
-        client: ClientId,
-        number: u64,
-    },
-    /// A client retried a completed purchase and got the cached reply.
-    ChargedOnce {
-        client: ClientId,
-    },
-    /// A server other than the leader has crashed.
-    Crashed {
-        server: ServerId,
-    },
-    LeaderCrashed {
-        server: ServerId,
-    },
-    /// The leader is paused, or cannot reach a majority.
-    Silence {
-        leader: ServerId,
-    },
-    NoLeader,
-    PreVote {
-        server: ServerId,
-    },
-    /// A server asks for votes.
-    Campaign {
-        server: ServerId,
-    },
+    Copies { leader: ServerId, reach: Reach },
+    /// The leader has committed the purchase at `index`, and counts `have` copies on `of` servers. Under a wrong rule,
+    /// that is not safe, and fewer may be saved on disk.
+    Commits { leader: ServerId, index: u64, have: u8, of: u8, is_saved: bool, is_safe: bool },
+    /// A client gets the reply to a purchase. It `is_cached` if a retry has found it in a reply cache.
+    Tells { server: ServerId, client: ClientId, number: u64, answer: Answer, is_cached: bool },
+    /// This many customers of a crowd have their reply.
+    Served { count: u32, of: u32 },
+    LosesReply { client: ClientId },
+    GivesUp { client: ClientId },
+    FindsInCache { server: ServerId, client: ClientId, number: u64 },
+    ChargesAgain { client: ClientId },
+    /// The leader lacks a purchase that was confirmed. `winner` is that leader, if it has just been elected.
+    SaleLost { client: ClientId, winner: Option<ServerId> },
+
+    Crashes { servers: Vec<ServerId>, has_led: bool },
+    Restarts { server: ServerId },
+    /// The smaller of two groups.
+    CutOff { servers: Vec<ServerId> },
+    /// Followers get entries that are committed already.
+    CatchesUp { servers: Vec<ServerId>, first: u64, last: u64 },
+    /// Followers remove entries that conflict with the leader's. One that `has_led` steps down in the same event.
+    Deletes { servers: Vec<ServerId>, first: u64, last: u64, has_led: bool },
+
+    PreVote { server: ServerId },
+    /// `rivals` are the other candidates of the term. `by_timer` is false after a pre-vote, and when a leader hands
+    /// over.
+    Campaigns { server: ServerId, rivals: Vec<ServerId>, term: u64, by_timer: bool, is_again: bool },
+    Refuses { servers: Vec<ServerId>, candidate: ServerId, why: Objection },
+    VotesTwice { server: ServerId, candidate: ServerId },
+    /// The candidate's last entry has a later term than the voter's.
+    VotesForNewer { server: ServerId, candidate: ServerId },
     /// All votes of a term are counted, and none of its candidates has won.
     SplitVote,
-    /// A server was elected. Its log has every purchase that was confirmed to a client.
-    Elected {
-        leader: ServerId,
-    },
-    /// The leader has nothing to do but send heartbeats.
-    Heartbeats {
-        leader: ServerId,
-    },
-    /// The only server has nothing to do.
-    Alone {
-        leader: ServerId,
-    },
-    /// The cluster cannot make progress.
-    Stuck(Stuck),
-    /// A crashed server has restarted.
-    Back {
-        server: ServerId,
-    },
+    Wins { leader: ServerId, votes: u8, of: u8, term: u64 },
     /// A server still acts as leader although a newer leader was elected.
-    OldLeader {
-        server: ServerId,
-    },
-    /// A client was charged twice for one request.
-    PaidTwice {
-        client: ClientId,
-    },
-    /// A purchase was confirmed to a client, but the current leader does not have it.
-    SaleLost {
-        client: ClientId,
-    },
-    /// Any other step, in the words of the event list.
+    OldLeader { server: ServerId },
+    /// A leader has heard of this newer term.
+    Deposed { server: ServerId, term: u64 },
+    /// It has not committed an entry of its own term, so it may not change the members yet.
+    PostponesChange { leader: ServerId },
+
+    /// Any other event, as its line of the event list.
     Event(Box<Line>),
+
+    // These describe only the state between steps.
+    Replying { client: ClientId },
+    Waiting { client: ClientId },
+    /// The leader is paused, or cannot reach a majority.
+    Silence { leader: ServerId },
+    NoLeader,
+    Heartbeats { leader: ServerId },
+    /// The only server has nothing to do.
+    Alone { leader: ServerId },
+    Stuck(Stuck),
 }
 
-impl HeadlineKind {
-    /// The last segment of its text key.
+/// How many servers a leader can send an entry to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Reach {
+    All,
+    Enough,
+    TooFew,
+}
+
+/// Why a server refuses its vote.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Objection {
+    HasVoted,
+    LogBehind,
+    HasLeader,
+}
+
+impl Fact {
     pub fn name(&self) -> &'static str {
         match self {
-            HeadlineKind::Stuck(why) => why.into(),
-            kind => kind.into(),
+            Fact::Stuck(why) => why.into(),
+            fact => fact.into(),
         }
     }
 
     pub fn is_violation(&self) -> bool {
-        matches!(self, HeadlineKind::PaidTwice { .. } | HeadlineKind::SaleLost { .. })
+        matches!(self, Fact::ChargesAgain { .. } | Fact::SaleLost { .. })
     }
 }

@@ -39,11 +39,11 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 pub use disk::{Disk, DiskSpeed, InPlace, Record, RecordState};
-pub use episode::{Chip, EPISODE_LINES_MAX, Episode, EpisodeLine, Fact, Question, Suggestion, Takeaway};
+pub use episode::{Chip, Episode, EpisodeLine, Question, Suggestion, Takeaway};
 pub use evaluation::{Evaluation, ExprValue};
 pub use event_kind::EventKind;
 pub use explanation::{Document, Explanation, Ground, Pin, Section};
-pub use fact::HeadlineKind;
+pub use fact::{Fact, Objection, Reach};
 pub use machines::{Host, HostKind, Load, Point, Service};
 pub use main_button::MainButton;
 pub use marks::{Branch, MARKS_MAX, Mark, MarkKind, SliderTrack};
@@ -107,8 +107,8 @@ pub struct Frame {
     /// The fictional time of day, if the lesson shows one.
     pub story_clock: Option<StoryClock>,
     /// The Story view's current step, or between steps the state, with the time of its latest step.
-    pub headline: Option<(HeadlineKind, Time)>,
-    /// Absent in lessons and recordings.
+    pub headline: Option<(Fact, Time)>,
+    /// Absent without a cluster, and in recordings.
     pub episode: Option<Episode>,
     pub score: Score,
     /// The new lines of the event list, oldest first.

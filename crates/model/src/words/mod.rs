@@ -167,13 +167,15 @@ pub fn word(key: impl Into<String>) -> Arg {
     Arg::Word(key.into())
 }
 
-/// The names of the arguments that a template uses. They must be the same in every language.
+/// The names of the arguments that a template shows. They must be the same in every language.
 pub fn placeholders(template: &str) -> BTreeSet<String> {
     template
         .split('{')
         .skip(1)
         .filter_map(|part| part.split_once('}'))
-        .map(|(name, _)| name.split([':', '|']).next().unwrap_or(name).to_string())
+        // Not every language has plural forms.
+        .filter(|(name, _)| !name.contains('|'))
+        .map(|(name, _)| name.split(':').next().unwrap_or(name).to_string())
         .collect()
 }
 
@@ -302,7 +304,10 @@ mod tests {
 
     #[test]
     fn placeholders_are_sorted_and_have_no_particle() {
-        assert_eq!(placeholders("{b:을} {a} {b}"), BTreeSet::from(["a".to_string(), "b".to_string()]));
+        assert_eq!(
+            placeholders("{b:을} {a} {b} {n|one=is|other=are}"),
+            BTreeSet::from(["a".to_string(), "b".to_string()])
+        );
     }
 
     #[test]

@@ -187,7 +187,7 @@ pub(crate) fn with_cache_hit() -> Frame {
         answer: Answer::Done,
         index: Some(number + 1),
     };
-    let headline = Some((frame::HeadlineKind::FromCache { server: id(0), client, number: 2 }, at));
+    let headline = Some((frame::Fact::FindsInCache { server: id(0), client, number: 2 }, at));
     let answers = [(0, 2), (0, 3), (1, 1), (1, 2)].map(saved).to_vec();
     Frame { packets: Vec::new(), answers, headline, ..frame() }
 }

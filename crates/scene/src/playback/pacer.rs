@@ -49,8 +49,6 @@ pub struct Viewer {
     pub speed: Option<f64>,
     /// The time that the run is being played to reach, such as the violation of a counterexample.
     pub goal: Option<Time>,
-    /// Two runs stand side by side, under a list of their actions instead of a sentence.
-    pub compares: bool,
 }
 
 #[derive(Debug, Default)]
@@ -123,15 +121,14 @@ impl Pacer {
         self.count_time(outlook, is_rest, elapsed_ms);
 
         let patience = ((PATIENCE_MS - self.busy_ms) / 1_000.0).clamp(-8.0, 0.0).exp2();
-        let is_lesson =
-            viewer.stride == Stride::Episode && frame.game.as_ref().is_some_and(|game| game.ending.is_none());
+        // A counterexample has the rhythm of a lesson.
+        let is_lesson = viewer.stride == Stride::Episode
+            && (frame.comparison.is_some() || frame.game.as_ref().is_some_and(|game| game.ending.is_none()));
         let line_ms = if outlook.is_repeat { REPEAT_MS } else { LESSON_LINE_MS };
-        let reading_ms = match (viewer.compares, self.is_action) {
-            (true, true) => DETAIL_MS,
-            (true, false) => 0.0,
+        let reading_ms = match viewer.stride {
             _ if is_lesson => 0.8 * line_ms,
-            (false, false) if viewer.stride == Stride::Raft => DETAIL_MS,
-            (false, _) => LINE_MS,
+            Stride::Raft if !self.is_action => DETAIL_MS,
+            _ => LINE_MS,
         };
         let unread_ms = reading_ms * patience - self.shown_ms;
         // Heartbeats come once a second, however often real servers send them.
@@ -215,7 +212,7 @@ mod tests {
     #[test]
     fn a_chosen_speed_is_obeyed_and_does_not_catch_up_after_gaps() {
         let (mut pacer, frame) = (Pacer::default(), frame());
-        let viewer = Viewer { stride: Stride::Story, speed: Some(2.0), goal: None, compares: false };
+        let viewer = Viewer { stride: Stride::Story, speed: Some(2.0), goal: None };
         let mut advance = |now_ms| pacer.tick(now_ms, &frame, [Time::ZERO; 2], viewer).ms();
         assert_eq!(advance(1_000.0), 0, "the first animation frame starts the count");
         assert_eq!(advance(1_016.0), 32);

@@ -1,6 +1,6 @@
 //! Draws the clients with the state of their newest request, and computes the paths of their messages.
 
-use model::frame::{Answer, Client, EntryKind, HeadlineKind, Request};
+use model::frame::{Answer, Client, EntryKind, Fact, Request};
 use model::ids::{ClientId, Endpoint};
 
 use super::canvas::Canvas;
@@ -87,7 +87,7 @@ fn portrait(canvas: &Canvas, client: &Client, at: Point) -> Vec<Shape> {
 }
 
 fn status(canvas: &Canvas, client: &Client, request: &Request) -> String {
-    let is_charged_once = matches!(canvas.frame.headline, Some((HeadlineKind::ChargedOnce { client: id }, _)) if id == client.id);
+    let is_charged_once = matches!(canvas.frame.headline, Some((Fact::Tells { client: id, is_cached: true, .. }, _)) if id == client.id);
     match request.answer.filter(|answer| !request.waiting && *answer != Answer::Accepted) {
         Some(_) if is_charged_once => canvas.text("charged-once"),
         Some(answer) => {

@@ -1,7 +1,7 @@
 //! Chooses the size of the type and the panels that fit into the space on the screen.
 
 use crate::slide::panels::Panels;
-use model::frame::{ChangeKind, Frame, HeadlineKind, Pin, Role};
+use model::frame::{ChangeKind, Fact, Frame, Pin, Role};
 
 use crate::graphics::geometry::Point;
 use crate::graphics::label::FONT;
@@ -90,10 +90,9 @@ fn shows_election(frame: &Frame) -> bool {
 
 /// Whether a client's request is the subject. An election or a faulty link matters more.
 fn shows_client(frame: &Frame) -> bool {
-    use HeadlineKind::{ChargedOnce, Served};
     let is_served = frame.clients.iter().flat_map(|client| &client.requests).any(|request| request.waiting)
         || frame.packets.iter().any(|packet| packet.term.is_none())
-        || matches!(frame.headline, Some((Served { .. } | ChargedOnce { .. }, _)));
+        || matches!(frame.headline, Some((Fact::Tells { .. }, _)));
     is_served && frame.links.is_empty() && !shows_election(frame)
         || pins(frame).any(|pin| matches!(pin, Pin::CacheRow { .. }))
 }

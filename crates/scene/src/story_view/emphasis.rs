@@ -60,7 +60,7 @@ fn involved(episode: &Episode, frame: &Frame, notes: &[Note]) -> Option<Vec<Serv
         }
         Fact::Orders { .. } | Fact::Resends { .. } => Some(vec![frame.clients.first()?.believed_leader]),
         Fact::Detour { down, leader } => Some(vec![down, leader]),
-        Fact::LosesReply => Some(vec![leader(frame)?.id]),
+        Fact::LosesReply { .. } => Some(vec![leader(frame)?.id]),
         Fact::Commits { .. } => notes.iter().find_map(Note::counted),
         _ => None,
     }

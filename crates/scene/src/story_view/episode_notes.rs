@@ -65,7 +65,7 @@ pub(super) fn notes(episode: &Episode, frame: &Frame, layout: &Layout, strips: &
     }
     let hand = layout.at(Endpoint::Client(ClientId::of_customer(1)));
     notes.extend(hand.and_then(|at| match *episode.newest_fact()? {
-        Fact::LosesReply if frame.packets.iter().all(|packet| packet.term.is_some()) => {
+        Fact::LosesReply { .. } if frame.packets.iter().all(|packet| packet.term.is_some()) => {
             Some(Note::LostReceipt { at, is_small: layout.is_narrow() })
         }
         Fact::FindsInCache { number, .. } if episode.takeaway == Some(Takeaway::SavedReceipt) => {

@@ -1,6 +1,6 @@
 //! The strip outside each server: a receipt for its reply cache, and the newest purchases in its log.
 
-use model::frame::{Episode, Fact, Frame, HeadlineKind, Server};
+use model::frame::{Episode, Fact, Frame, Server};
 use model::ids::{ClientId, Endpoint, ServerId};
 use model::words::Words;
 
@@ -52,9 +52,7 @@ pub struct CacheHit {
 /// The cache hit that the headline tells of.
 pub fn cache_hit(frame: &Frame) -> Option<CacheHit> {
     match frame.headline {
-        Some((HeadlineKind::FromCache { server, client, number }, _)) => {
-            Some(CacheHit { server, client, number })
-        }
+        Some((Fact::FindsInCache { server, client, number }, _)) => Some(CacheHit { server, client, number }),
         _ => None,
     }
 }
@@ -63,7 +61,7 @@ pub fn cache_hit(frame: &Frame) -> Option<CacheHit> {
 pub(super) fn strips(frame: &Frame, layout: &Layout) -> Vec<Strip> {
     let episode = frame.episode.as_ref().filter(|_| layout.form.is_home());
     let hit = match episode.map(Episode::newest_fact) {
-        Some(Some(&Fact::FindsInCache { server, number })) => Some((server, number)),
+        Some(Some(&Fact::FindsInCache { server, number, .. })) => Some((server, number)),
         Some(_) => None,
         None => cache_hit(frame).map(|hit| (hit.server, hit.number)),
     };

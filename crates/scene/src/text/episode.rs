@@ -1,14 +1,13 @@
 //! Puts an episode into words. The page and the static HTML both draw an [`EpisodeView`].
 
 use model::frame::{
-    Answer, Chip, EPISODE_LINES_MAX, Episode, EpisodeLine, Fact, Frame, Line, Question, Stride, Suggestion,
-    Takeaway,
+    Answer, Chip, Episode, EpisodeLine, Fact, Frame, Question, Stride, Stuck, Suggestion, Takeaway,
 };
 use model::ids::ServerId;
-use model::words::{Arg, Args, Words, plain, word};
+use model::words::{Args, Words, plain, word};
 
 use super::explanation::{Reason, Source, reason, source};
-use super::headline::headline;
+use super::fact::{list, with_letters, wording};
 use super::labels::args;
 use crate::graphics::shape::term_class;
 
@@ -20,6 +19,9 @@ pub struct EpisodeView {
     /// `None` at the arrival, which has the page's own heading.
     pub question: Option<String>,
     pub lines: Vec<LineView>,
+    /// Why the server of the current step has decided so. Only the Raft view has these two.
+    pub reasons: Vec<Reason>,
+    pub source: Option<Source>,
     /// These three are empty until the question is settled.
     pub takeaway: String,
     pub hint: String,
@@ -32,9 +34,6 @@ pub struct LineView {
     pub event_number: u64,
     /// Pieces of text. A server's letter comes with the CSS classes of its chip.
     pub parts: Vec<(String, Option<String>)>,
-    /// Only the current step of the Raft view has these two.
-    pub reasons: Vec<Reason>,
-    pub source: Option<Source>,
 }
 
 impl LineView {
@@ -46,167 +45,125 @@ impl LineView {
 impl EpisodeView {
     pub fn of(frame: &Frame, words: &Words) -> Option<EpisodeView> {
         let episode = frame.episode.as_ref()?;
-        let answer = frame.clients.first().and_then(|cheolsu| cheolsu.requests.first()?.answer);
+        let asked = frame.clients.iter().find(|client| episode.question == Question::Request(client.id));
+        let answer = asked.or(frame.clients.first()).and_then(|client| client.requests.first()?.answer);
         let hint = episode.suggestion.map(|suggestion| hint(episode, suggestion, answer));
         Some(EpisodeView {
             question: question(episode.question, words),
             lines: episode.lines.iter().map(|line| line_view(line, words)).collect(),
-            takeaway: episode.takeaway.map(|it| takeaway(it, answer, words)).unwrap_or_default(),
+            takeaway: episode
+                .takeaway
+                .map(|it| takeaway(it, episode.question, frame, answer, words))
+                .unwrap_or_default(),
             hint: hint
                 .map(|name| words.text(&format!("episode.hint.{name}")).to_string())
                 .unwrap_or_default(),
             suggests: episode.suggestion.map_or("", Into::into),
+            ..EpisodeView::default()
         })
     }
 
     /// Makes the current step the last line, if this stride stops there.
     pub fn with_step(mut self, frame: &Frame, stride: Stride, words: &Words) -> EpisodeView {
         let Some(step) = frame.step.as_ref().filter(|step| step.line.stride <= stride) else { return self };
-        let (event_number, explanation) =
-            (step.line.event_number, step.explanation.as_ref().filter(|_| stride == Stride::Raft));
-        // A decision has its own words, which go with its reasons.
-        self.lines.pop_if(|last| last.event_number == event_number && explanation.is_some());
+        let event_number = step.line.event_number;
         if self.lines.last().is_none_or(|last| last.event_number < event_number) {
+            let [text, _] = match (&step.explanation, &frame.headline) {
+                (Some(it), _) if stride == Stride::Raft => {
+                    [words.fill(&it.decision, &with_letters(&it.args, marked)), String::new()]
+                }
+                (_, Some((fact, _))) if step.line.stride <= Stride::Story => wording(fact, marked, words),
+                _ => wording(&Fact::Event(Box::new(step.line.clone())), marked, words),
+            };
             let chips: Vec<Chip> =
                 frame.servers.iter().map(|it| Chip { server: it.id, role: it.role, term: it.term }).collect();
-            let template = explanation
-                .map_or_else(|| of_event(&step.line, words), |it| (it.decision.clone(), it.args.clone()));
-            let told =
-                headline(frame, words).filter(|_| explanation.is_none() && step.line.stride <= Stride::Story);
-            if self.lines.len() == EPISODE_LINES_MAX {
-                self.lines.remove(1);
-            }
-            self.lines.push(LineView {
-                event_number,
-                parts: told
-                    .map_or_else(|| parts(template, &chips, words), |[sentence, _]| vec![(sentence, None)]),
-                ..LineView::default()
-            });
+            self.lines.push(LineView { event_number, parts: parts(&text, &chips) });
         }
-        let last = self.lines.last_mut().filter(|last| last.event_number == event_number);
-        if let Some((last, explanation)) = last.zip(explanation) {
-            let grounds = explanation.grounds.iter().chain(&step.past_grounds);
-            last.reasons = grounds.map(|ground| reason(ground, &explanation.args, words)).collect();
-            last.source = explanation.section.as_ref().map(|section| source(section, words));
-        }
-        self
+        let is_last = self.lines.last().is_some_and(|last| last.event_number == event_number);
+        if stride == Stride::Raft && is_last { self.with_reasons(frame, words) } else { self }
+    }
+
+    /// Takes the reasons of the frame's step.
+    pub fn with_reasons(self, frame: &Frame, words: &Words) -> EpisodeView {
+        let explained = frame.step.as_ref().zip(frame.explanation());
+        let reasons = explained.into_iter().flat_map(|(step, it)| {
+            it.grounds.iter().chain(&step.past_grounds).map(|ground| reason(ground, &it.args, words))
+        });
+        let source = frame.explanation().and_then(|it| Some(source(it.section.as_ref()?, words)));
+        EpisodeView { reasons: reasons.collect(), source, ..self }
     }
 }
 
 fn question(question: Question, words: &Words) -> Option<String> {
     let values = match question {
-        Question::Arrival => return None,
-        Question::Return(server) => args([("server", plain(server))]),
+        Question::Arrival | Question::Given => return None,
+        Question::Request(client) | Question::Read(client) | Question::Notices(client) => {
+            args([("name", plain(words.name(&client.owner().name())))])
+        }
+        Question::Return(server)
+        | Question::Campaign(server)
+        | Question::Transfer(server)
+        | Question::LeaderStays(server) => args([("server", plain(server))]),
         _ => Args::new(),
     };
     Some(words.fill(&format!("episode.question.{}", <&str>::from(question)), &values))
 }
 
 fn line_view(line: &EpisodeLine, words: &Words) -> LineView {
-    let parts = parts(template(&line.fact, words), &line.chips, words);
-    LineView { event_number: line.event_number, parts, ..LineView::default() }
+    let parts = parts(&wording(&line.fact, marked, words)[0], &line.chips);
+    LineView { event_number: line.event_number, parts }
 }
 
-fn parts((key, mut values): (String, Args), chips: &[Chip], words: &Words) -> Vec<(String, Option<String>)> {
+fn parts(text: &str, chips: &[Chip]) -> Vec<(String, Option<String>)> {
     let chip_of = |text: &str| chips.iter().find(|chip| chip.server.to_string() == text);
-    for value in values.values_mut() {
-        if let Arg::Plain(text) = value
-            && chip_of(text).is_some()
-        {
-            *text = marked(&text);
-        }
-    }
-    let mut text = words.fill(&key, &values);
-    // The lines of the event list have no full stop.
-    if key.starts_with("event.") {
-        text = words.fill("headline.event", &args([("line", plain(text))]));
-    }
     let class = |chip: &Chip| format!("server-chip {} {}", chip.role.name(), term_class(chip.term));
     let parts = text.split(CHIP_MARK).filter(|part| !part.is_empty());
     parts.map(|part| (part.to_string(), chip_of(part).map(class))).collect()
 }
 
-fn marked(letter: impl std::fmt::Display) -> String {
+fn marked(letter: ServerId) -> String {
     format!("{CHIP_MARK}{letter}{CHIP_MARK}")
 }
 
-/// The events that episodes often tell have shorter words than in the event list.
-fn of_event(line: &Line, words: &Words) -> (String, Args) {
-    let short = format!("episode.{}", line.text);
-    (if words.get(&short).is_some() { short } else { line.text.clone() }, line.args.clone())
-}
-
-/// The text key of a fact, and its arguments.
-fn template(fact: &Fact, words: &Words) -> (String, Args) {
-    let letter = |server: ServerId| ("server", plain(server));
-    let name = match *fact {
-        Fact::Orders { number: 2.. } => "orders-another",
-        Fact::Copies { reaches_all: false, .. } => "copies-to-some",
-        Fact::Commits { is_safe: false, .. } => "commits-unsafely",
-        Fact::Crashes { has_led: true, .. } => "leader-crashes",
-        Fact::Campaigns { ref candidates, .. } if candidates.len() > 2 => "many-campaign",
-        Fact::Campaigns { ref candidates, .. } if candidates.len() == 2 => "two-campaign",
-        Fact::Campaigns { is_again: true, .. } => "campaigns-again",
-        Fact::Campaigns { by_timer: true, .. } => "times-out",
-        Fact::CutOff { ref servers } if servers.len() == 1 => "one-cut-off",
-        _ => fact.into(),
+/// `answer` is the one to the newest request of the question's client.
+fn takeaway(
+    takeaway: Takeaway,
+    question: Question,
+    frame: &Frame,
+    answer: Option<Answer>,
+    words: &Words,
+) -> String {
+    let name = match takeaway {
+        Takeaway::Stuck(Stuck::FewRunning { running, of })
+            if question == Question::Takeover && 2 * running <= of =>
+        {
+            "nobody"
+        }
+        Takeaway::Stuck(why) => why.into(),
+        Takeaway::SideCarriesOn { rival: Some(_), .. } => "two-leaders",
+        _ => takeaway.into(),
     };
-    let values = match *fact {
-        Fact::Event(ref line) => return of_event(line, words),
-        Fact::Orders { number } | Fact::Resends { number } => args([("number", plain(number))]),
-        Fact::Detour { down, leader } => args([letter(down), ("leader", plain(leader))]),
-        Fact::Commits { have, of, .. } => args([("have", plain(have)), ("of", plain(of))]),
-        Fact::FindsInCache { server, number } => args([letter(server), ("number", plain(number))]),
-        Fact::CommitsWith { leader, have, of } => {
-            args([letter(leader), ("have", plain(have)), ("of", plain(of))])
+    let values = match takeaway {
+        Takeaway::SideCarriesOn { side, of, rival: Some(rival) } => {
+            args([("count", plain(side)), ("of", plain(of)), ("server", plain(rival))])
         }
-        Fact::Tells { server, client, answer } => {
-            let name = plain(words.name(&client.owner().name()));
-            args([letter(server), ("name", name), ("answer", word(format!("say.answer-{}", answer.name())))])
+        Takeaway::Stuck(Stuck::FewRunning { running: count, of })
+        | Takeaway::StaysOpen { running: count, of }
+        | Takeaway::SideCarriesOn { side: count, of, .. }
+        | Takeaway::SomeAgree { count, of }
+        | Takeaway::Stays { heard: count, of } => args([("count", plain(count)), ("of", plain(of))]),
+        Takeaway::Served { count, of } => args([("count", plain(count)), ("of", plain(of))]),
+        Takeaway::Won { term } => args([("term", plain(term))]),
+        Takeaway::OtherLeads { leader, term } => args([("server", plain(leader)), ("term", plain(term))]),
+        Takeaway::Members => {
+            let members: Vec<ServerId> =
+                frame.servers.iter().filter(|it| it.has_vote).map(|it| it.id).collect();
+            args([("servers", list(&members, |id| id.to_string(), words))])
         }
-        Fact::Served { count, of } => args([("count", plain(count)), ("of", plain(of))]),
-        Fact::Deposed { server, term } => args([letter(server), ("term", plain(term))]),
-        Fact::VotesTwice { server, candidate } | Fact::VotesForNewer { server, candidate } => {
-            args([letter(server), ("candidate", plain(candidate))])
+        Takeaway::Refused if let Some(answer) = answer => {
+            args([("answer", word(format!("say.answer-{}", answer.name())))])
         }
-        Fact::CrashTogether { ref servers } | Fact::CutOff { ref servers } => {
-            let (last, others) = servers.split_last().expect("a group has a server");
-            let others = others.iter().map(marked).collect::<Vec<_>>().join(", ");
-            args([("others", plain(others)), letter(*last)])
-        }
-        Fact::CannotCopy { leader: server }
-        | Fact::PostponesChange { leader: server }
-        | Fact::WinsWithoutSale { leader: server }
-        | Fact::Copies { leader: server, .. }
-        | Fact::Crashes { server, .. }
-        | Fact::Restarts { server }
-        | Fact::PreVote { server } => args([letter(server)]),
-        Fact::Campaigns { ref candidates, .. } => {
-            let named = ["server", "other"].into_iter().zip(candidates.iter().map(plain));
-            named
-                .chain([("count", plain(candidates.len()))])
-                .map(|(name, it)| (name.to_string(), it))
-                .collect()
-        }
-        Fact::Wins { leader, votes, of, term } => {
-            args([letter(leader), ("votes", plain(votes)), ("of", plain(of)), ("term", plain(term))])
-        }
-        Fact::LosesReply | Fact::ChargesAgain => Args::new(),
-    };
-    (format!("episode.line.{name}"), values)
-}
-
-/// `answer` is the one to Cheolsu's newest request.
-fn takeaway(takeaway: Takeaway, answer: Option<Answer>, words: &Words) -> String {
-    let (name, values): (&str, Args) = match (takeaway, answer) {
-        (Takeaway::Stuck(why), _) => (why.into(), Args::new()),
-        (Takeaway::StaysOpen { running, of } | Takeaway::SideCarriesOn { side: running, of }, _) => {
-            (takeaway.into(), args([("running", plain(running)), ("of", plain(of))]))
-        }
-        (Takeaway::Refused, Some(answer)) => {
-            (takeaway.into(), args([("answer", word(format!("say.answer-{}", answer.name())))]))
-        }
-        _ => (takeaway.into(), Args::new()),
+        _ => Args::new(),
     };
     words.fill(&format!("episode.takeaway.{name}"), &values)
 }

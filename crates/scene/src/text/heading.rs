@@ -23,6 +23,8 @@ pub struct Context {
     /// The queue length that the user has bet on in lesson 1.
     pub bet: Option<u32>,
     pub shows_raft: bool,
+    /// The lines of the episode stand below the heading.
+    pub shows_episode: bool,
     /// The user steps by hand, or has paused.
     pub is_paused: bool,
     /// The page keeps its opening text until the first step from this time on.
@@ -89,6 +91,14 @@ fn of_game(frame: &Frame, context: &Context, words: &Words) -> Option<[String; 2
 }
 
 fn of_step(frame: &Frame, context: &Context, words: &Words) -> Option<[String; 2]> {
+    if context.shows_episode && frame.game.is_none() {
+        let episode = EpisodeView::of(frame, words)?;
+        let newest = episode.lines.last()?.text();
+        return Some([
+            episode.question?,
+            if episode.takeaway.is_empty() { newest } else { episode.takeaway },
+        ]);
+    }
     let has_begun = frame.headline.as_ref().is_some_and(|(_, at)| Some(*at) >= context.opened_at);
     let decision = context.shows_raft.then(|| rule_line(frame, words)).flatten();
     decision.map(|line| alone(line.decision)).or_else(|| headline(frame, words).filter(|_| has_begun))

@@ -4,6 +4,7 @@ pub mod commands;
 pub mod concepts;
 pub mod episode;
 pub mod explanation;
+pub mod fact;
 pub mod heading;
 pub mod headline;
 pub mod labels;

@@ -1,11 +1,11 @@
 //! The words of a slide at each press.
 
 use crate::slide::presses::Presses;
-use model::frame::{Frame, HeadlineKind, Stride};
+use model::frame::{Frame, Stride};
 use model::words::{Words, plain};
 
 use super::explanation::{Reason, RuleLine, rule_line};
-use super::headline::{headline, of_line};
+use super::headline::headline;
 use super::labels::args;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -22,17 +22,10 @@ impl Caption {
 
     /// The frame's step, or else its state.
     pub fn of_frame(frame: &Frame, words: &Words) -> Caption {
-        let mut line = rule_line(frame, words).unwrap_or_else(|| {
+        let line = rule_line(frame, words).unwrap_or_else(|| {
             let [sentence, detail] = headline(frame, words).unwrap_or_default();
             RuleLine::plain(sentence, detail)
         });
-        // The event list's words are notes, and an episode has whole sentences for the usual ones.
-        if let (Some((HeadlineKind::Event(event), _)), None) = (&frame.headline, frame.explanation())
-            && line.decision == of_line(event, words)[0]
-            && words.get(&format!("episode.{}", event.text)).is_some()
-        {
-            line.decision = words.fill(&format!("episode.{}", event.text), &event.args);
-        }
         Caption { line, is_step: true }
     }
 

@@ -10,6 +10,7 @@ use model::frame::Frame;
 use model::wire::{Counterexample, FromWorker, ToWorker};
 use model::words::Words;
 use scene::cluster::layout::Form;
+use scene::playback::counterexample::with_customer;
 use scene::rulebook::home_rule::{self, WRONG_CHOICES, WrongChoice};
 use scene::text::commands;
 
@@ -33,6 +34,7 @@ impl HomeCounterexample {
             // The rule on the home page speaks of five servers.
             counterexample
                 .filter(|counterexample| counterexample.changed_options.is_empty())
+                .map(with_customer)
                 .map(|counterexample| HomeCounterexample { word, counterexample })
                 .with_context(|| {
                     format!("the seed of {} gives no counterexample with the default options", word.id)
@@ -49,13 +51,13 @@ impl HomeCounterexample {
         driver
     }
 
-    /// The heading and the counterexample's steps, as the app renders them.
+    /// The heading, and the counterexample's actions for a visitor who cannot play it.
     pub fn heading_and_steps(&self, words: &Words) -> Markup {
         let steps = commands::told(self.counterexample.steps(), words);
         html! {
             div.outcome {
                 h1 #heading { (words.text(&format!("{}.friend", self.word.id))) }
-                ol.commands { @for (_, step) in steps { li { (step) } } }
+                noscript { ol { @for (_, step) in steps { li { (step) } } } }
                 (noscript_note(words))
             }
         }

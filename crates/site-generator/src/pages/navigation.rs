@@ -76,7 +76,7 @@ impl Navigation<'_> {
     pub fn first_lesson(&self) -> Markup {
         html! {
             a.first-lesson href=(self.url(PageKind::Lesson(LessonId::ALL[0]))) {
-                (self.text("navigation.first-lesson")) (icon("M4 12H19M13 6L19 12L13 18"))
+                (self.text("home.first-lesson")) (icon("M4 12H19M13 6L19 12L13 18"))
             }
         }
     }

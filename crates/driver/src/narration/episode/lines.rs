@@ -1,171 +1,193 @@
-//! Chooses the steps that get a line in an episode, and which line gives way when there are too many.
+//! Adds facts to an episode. No line is dropped, but a repetition joins the line that has said it before.
 
-use model::command::Command;
-use model::frame::{EventKind, Fact, HeadlineKind, Line, MessageKind, Question, Takeaway};
-use model::ids::{Endpoint, Index, ServerId};
-use raft::Note;
-use simulation::sim::{Cause, Detail, Sim, TraceEvent};
+use model::frame::{Chip, DETAILED_CLIENTS_MAX, EpisodeLine, EventKind, Fact, Role};
+use model::ids::{ClientId, Index, ServerId};
+use model::time::Span;
+use simulation::sim::{Answer, Cause, Sim, TraceEvent};
 
-use super::takeaway::newest_request;
-use super::{CHEOLSU, Episodes};
-use crate::narration::steps::state::{candidates, reaches_majority};
+use super::Episodes;
+use crate::narration::frame::role;
+use crate::narration::steps::routine::concerns_one_customer;
+
+/// In a lesson, lines that are closer than this appear together.
+const SAME_MOMENT: Span = Span::from_ms(20);
+
+/// From this many lines on, each kind has one more, which shows its newest fact.
+const LONG_LIST: usize = 30;
+
+/// The kind under which questions and lessons list a fact. It is usually that of the event's line.
+pub fn kind_of(fact: &Fact, of_line: EventKind) -> EventKind {
+    match fact {
+        Fact::Copies { .. } => EventKind::Appends,
+        Fact::Commits { .. } | Fact::ChargesAgain { .. } => EventKind::Commits,
+        Fact::LosesReply { .. } => EventKind::Drop,
+        Fact::FindsInCache { .. } => EventKind::AnswersFromCache,
+        Fact::CatchesUp { .. } => EventKind::CatchesUp,
+        Fact::Deletes { .. } => EventKind::Truncates,
+        Fact::Campaigns { .. } | Fact::SplitVote => EventKind::Campaigns,
+        Fact::Detour { .. } => EventKind::Redirects,
+        _ => of_line,
+    }
+}
 
 impl Episodes {
-    pub(super) fn fact(
-        &mut self,
-        sim: &Sim,
-        event: &TraceEvent,
-        told: &HeadlineKind,
-        line: &Line,
-    ) -> Option<Fact> {
-        let as_event = || Fact::Event(Box::new(line.clone()));
-        match *told {
-            HeadlineKind::PaidTwice { .. } => self.harm = Some(Takeaway::PaidTwice),
-            HeadlineKind::SaleLost { .. } => self.harm = Some(Takeaway::SaleLost),
-            _ => (),
-        }
-        match &event.cause {
-            Cause::Command(command) => return Some(self.press(command, told, line).unwrap_or_else(as_event)),
-            Cause::Lost { message, .. } if message.kind == MessageKind::Answer => {
-                return (message.to == Endpoint::Client(CHEOLSU)).then_some(Fact::LosesReply);
-            }
-            _ => (),
-        }
-        match *told {
-            _ if line.server == sim.leader()
-                && let Some(win) = win(sim, event) =>
+    /// Fits a fact to the lines before it. `None` if it adds nothing to them.
+    pub(super) fn in_context(&mut self, sim: &Sim, mut fact: Fact) -> Option<Fact> {
+        match fact {
+            Fact::Tells { .. } if sim.clients().len() > DETAILED_CLIENTS_MAX => return served(sim),
+            _ if self.is_crowd && concerns_one_customer(&fact) => return None,
+            // Cheolsu's way round a server that is down takes one line.
+            Fact::RequestLost { client, server }
+                if client == ClientId::of_customer(1)
+                    && !sim.is_up(server)
+                    && self.lists(EventKind::Redirects) =>
             {
-                Some(win)
-            }
-            HeadlineKind::RequestLost { client: CHEOLSU, server } if !sim.is_up(server) => {
                 self.missed.get_or_insert(server);
-                None
             }
-            HeadlineKind::Redirected { client: CHEOLSU, leader, .. }
-            | HeadlineKind::Retries { client: CHEOLSU, server: leader, .. }
-                if sim.leader() == Some(leader) && !self.has(|fact| matches!(fact, Fact::Detour { .. })) =>
+            Fact::Redirects { leader: Some(leader), .. } | Fact::Retries { server: leader, .. }
+                if let Some(down) = self.missed.filter(|it| !sim.is_up(*it)) =>
             {
-                Some(Fact::Detour { down: self.missed.take()?, leader })
+                return (sim.leader() == Some(leader)).then_some(Fact::Detour { down, leader });
             }
-            HeadlineKind::Copying { leader } => copies(sim, leader),
-            // The line says "it", which is Cheolsu's newest order.
-            HeadlineKind::Sold { leader, index, have, of, is_saved } => {
-                let sold = sim.node(leader)?.log().get(Index(index))?.payload.request()?;
-                let is_safe = is_saved && sim.rules().are_correct();
-                (sold == (CHEOLSU, newest_request(sim)?.number)).then_some(Fact::Commits {
-                    have,
-                    of,
-                    is_safe,
-                })
+            Fact::Redirects { leader: None, .. } => return None,
+            // The line says "it", which is its customer's newest order.
+            Fact::Commits { leader, index, .. } => {
+                let (client, number) = sim.node(leader)?.log().get(Index(index))?.payload.request()?;
+                super::takeaway::newest_request(sim, client).filter(|newest| newest.number == number)?;
             }
-            HeadlineKind::FromCache { client: CHEOLSU, server, number } => {
-                Some(Fact::FindsInCache { server, number })
+            Fact::PreVote { .. } if self.has(is_election) => return None,
+            // A candidate asks for votes only once its own is on disk.
+            Fact::Campaigns { server, by_timer, .. } if sim.node(server)?.votes().is_empty() => {
+                self.by_timer = by_timer;
+                return None;
             }
-            // The headline comes again when the reply arrives.
-            HeadlineKind::PaidTwice { client: CHEOLSU } if line.kind != EventKind::Learns => {
-                Some(Fact::ChargesAgain)
+            Fact::Campaigns { term, ref mut is_again, ref mut by_timer, .. } => {
+                *by_timer |= self.by_timer;
+                let previous =
+                    self.episode.lines.iter().map(|line| &line.fact).rfind(|fact| is_election(fact));
+                *is_again = sim.leader().is_none()
+                    && matches!(previous, Some(&Fact::Campaigns { term: before, is_again, .. }) if before < term || is_again);
             }
-            HeadlineKind::PreVote { server } if !self.has(is_election) => Some(Fact::PreVote { server }),
-            HeadlineKind::Campaign { server } => self.campaign(sim, event, server),
-            HeadlineKind::Event(_) if line.kind == EventKind::MakesWay => Some(as_event()),
-            _ => None,
+            _ => {}
         }
+        Some(fact)
     }
 
-    /// The first line of an episode, unless the event list has the best words for it.
-    fn press(&self, command: &Command, told: &HeadlineKind, line: &Line) -> Option<Fact> {
-        match (command, told) {
-            _ if self.episode.question == Question::Other => None,
-            (_, &HeadlineKind::Sends { number, .. }) => Some(Fact::Orders { number }),
-            (_, &HeadlineKind::Retries { number, .. }) => Some(Fact::Resends { number }),
-            (Command::Crash { .. } | Command::CrashLeader, _) => {
-                let has_led =
-                    *command == Command::CrashLeader || matches!(told, HeadlineKind::LeaderCrashed { .. });
-                Some(Fact::Crashes { server: line.server?, has_led })
-            }
-            (&Command::Restart { server }, _) if line.kind != EventKind::RefusesToStart => {
-                Some(Fact::Restarts { server })
-            }
-            (Command::Partition { groups, .. }, _) => cut_off(groups),
-            _ => None,
+    pub(super) fn add(&mut self, sim: &Sim, event: &TraceEvent, mut fact: Fact, kind: EventKind) {
+        use EventKind::*;
+        let is_action = matches!(event.cause, Cause::Command(_));
+        let is_told_once = matches!(
+            kind,
+            KnowsRequest
+                | LearnsCommitIndex
+                | OverwritesInPlace
+                | SendsAgain
+                | TriesAgain
+                | AsksViewAgain
+                | Votes
+        ) && !matches!(fact, Fact::Retries { server, .. } if sim.leader() == Some(server));
+        let lines = &mut self.episode.lines;
+        let is_known = |old: &EpisodeLine| {
+            is_told_once && old.kind == kind || old.at >= self.pressed_at && says_the_same(&old.fact, &fact)
+        };
+        if !is_action && lines.iter().any(is_known) {
+            return;
         }
-    }
-
-    /// A candidate that gives up is no news, unlike a leader.
-    pub(super) fn stepping_down(&self, sim: &Sim, line: &Line) -> Option<Fact> {
-        let server =
-            line.server.filter(|it| line.kind == EventKind::StepsDown && self.leaders.contains(it))?;
-        Some(match line.text.ends_with("newer-generation") {
-            true => Fact::Deposed { server, term: sim.node(server)?.term().0 },
-            false => Fact::Event(Box::new(line.clone())),
-        })
-    }
-
-    pub(super) fn campaign(&self, sim: &Sim, event: &TraceEvent, server: ServerId) -> Option<Fact> {
-        let candidates: Vec<ServerId> = candidates(sim).map(|(id, _)| id).collect();
-        let term = sim.node(server).filter(|_| candidates.contains(&server))?.term().0;
-        let previous = self.episode.lines.iter().map(|line| &line.fact).rfind(|fact| is_election(fact));
-        let is_again = sim.leader().is_none()
-            && matches!(previous, Some(&Fact::Campaigns { term: before, is_again, .. }) if before < term || is_again);
-        let by_timer = matches!(event.cause, Cause::TimerFired { .. });
-        Some(Fact::Campaigns { candidates, term, by_timer, is_again })
+        let is_soon = lines.last().is_some_and(|last| event.at.since(last.at) <= SAME_MOMENT);
+        let joined = lines.iter().rposition(|old| (old.at >= self.pressed_at) && join(&mut fact, &old.fact));
+        if joined.is_some_and(|nth| lines[nth].fact == fact) {
+            return;
+        }
+        // One more name in a line needs no time to be read.
+        let is_addition = joined.is_some()
+            && !matches!(fact, Fact::PreVote { .. } | Fact::Campaigns { .. } | Fact::Served { .. });
+        if !(is_addition || is_soon && self.subject.is_some()) {
+            self.since = event.number;
+        }
+        if let Some(nth) = joined.or_else(|| (LONG_LIST..lines.len()).find(|nth| lines[*nth].kind == kind)) {
+            lines.remove(nth);
+        }
+        let chip = |(server, _)| match sim.node(server) {
+            Some(node) => Chip { server, role: role(node.role()), term: node.term().0 },
+            None => Chip { server, role: Role::Down, term: 0 },
+        };
+        self.episode.has_named_cache |= matches!(fact, Fact::FindsInCache { .. });
+        lines.push(EpisodeLine {
+            event_number: event.number,
+            at: event.at,
+            kind,
+            fact,
+            chips: sim.servers().map(chip).collect(),
+        });
     }
 
     pub(super) fn has(&self, is_match: impl Fn(&Fact) -> bool) -> bool {
         self.episode.lines.iter().any(|line| is_match(&line.fact))
     }
+
+    /// Whether a lesson's run has so far had the same lines as another.
+    pub fn repeats(&self, before: &Episodes) -> bool {
+        let (now, before) = (&self.episode.lines, &before.episode.lines);
+        self.subject.is_some()
+            && (1..=before.len()).contains(&now.len())
+            && now.iter().zip(before).all(|(one, other)| says_the_same(&one.fact, &other.fact))
+    }
 }
 
-pub(super) fn copies(sim: &Sim, leader: ServerId) -> Option<Fact> {
-    let reaches =
-        |id: ServerId| sim.is_up(id) && sim.network().is_open(Endpoint::Server(leader), Endpoint::Server(id));
-    Some(match reaches_majority(sim, leader, sim.node(leader)?) {
-        true => {
-            Fact::Copies { leader, reaches_all: sim.servers().all(|(id, _)| id == leader || reaches(id)) }
+fn says_the_same(one: &Fact, other: &Fact) -> bool {
+    match (one, other) {
+        (Fact::Event(one), Fact::Event(other)) => (one.kind, &one.args) == (other.kind, &other.args),
+        _ => one == other,
+    }
+}
+
+/// Makes `new` say what `old` says too. Returns false if they need a line each.
+fn join(new: &mut Fact, old: &Fact) -> bool {
+    let add = |servers: &mut Vec<ServerId>, others: &[ServerId]| {
+        servers.extend(others);
+        servers.sort();
+        servers.dedup();
+    };
+    match (new, old) {
+        (Fact::Crashes { servers, .. }, Fact::Crashes { servers: others, .. }) => add(servers, others),
+        (
+            Fact::Refuses { servers, candidate, why },
+            Fact::Refuses { servers: others, candidate: same, why: reason },
+        ) if (*candidate, *why) == (*same, *reason) => add(servers, others),
+        (
+            Fact::CatchesUp { servers, first, last },
+            Fact::CatchesUp { servers: others, first: from, last: to },
+        )
+        | (
+            Fact::Deletes { servers, first, last, has_led: false },
+            Fact::Deletes { servers: others, first: from, last: to, has_led: false },
+        ) if (*first, *last) == (*from, *to) => add(servers, others),
+        (
+            Fact::CatchesUp { servers, first, .. },
+            Fact::CatchesUp { servers: others, first: from, last: to },
+        ) if servers == others && *first == to + 1 => *first = *from,
+        // The rivals of one term share a line, and so do all further rounds of an election.
+        (
+            Fact::Campaigns { term, is_again, .. },
+            Fact::Campaigns { term: before, is_again: was_again, .. },
+        ) => return term == before || *is_again && *was_again,
+        (Fact::PreVote { server } | Fact::Campaigns { server, by_timer: true, .. }, Fact::Event(line)) => {
+            return line.kind == EventKind::TimeOut && line.server == Some(*server);
         }
-        false => Fact::CannotCopy { leader },
-    })
-}
-
-pub(super) fn cut_off(groups: &[Vec<ServerId>]) -> Option<Fact> {
-    let [one, other] = groups else { return None };
-    let smaller = if other.len() < one.len() { other } else { one };
-    (!smaller.is_empty()).then(|| Fact::CutOff { servers: smaller.clone() })
-}
-
-pub(super) fn win(sim: &Sim, event: &TraceEvent) -> Option<Fact> {
-    event.details.iter().find_map(|detail| match *detail {
-        Detail::Noted { server, note: Note::Leads { term, votes } } => {
-            Some(Fact::Wins { leader: server, votes, of: sim.node(server)?.members().count(), term: term.0 })
-        }
-        _ => None,
-    })
+        (Fact::Served { .. }, Fact::Served { .. }) => {}
+        _ => return false,
+    }
+    true
 }
 
 fn is_election(fact: &Fact) -> bool {
     matches!(fact, Fact::PreVote { .. } | Fact::Campaigns { .. } | Fact::Wins { .. })
 }
 
-/// The rivals of one term share a line, and so do all further rounds of an election.
-pub(super) fn replaces(new: &Fact, old: &Fact) -> bool {
-    match (new, old) {
-        (
-            Fact::Campaigns { term, is_again, .. },
-            Fact::Campaigns { term: before, is_again: was_again, .. },
-        ) => term == before || *is_again && *was_again,
-        (Fact::Event(new), Fact::Event(old)) => new.kind == EventKind::Cut && old.kind == EventKind::Heal,
-        (Fact::Served { .. }, Fact::Served { .. }) => true,
-        _ => false,
-    }
-}
-
-/// Of the lines with the lowest importance, the oldest goes first.
-pub(super) fn importance(fact: &Fact) -> u8 {
-    match fact {
-        Fact::Campaigns { .. } | Fact::Copies { .. } | Fact::CannotCopy { .. } => 1,
-        Fact::Wins { .. } | Fact::LosesReply | Fact::Deposed { .. } => 2,
-        Fact::Event(line) if line.kind == EventKind::StepsDown => 2,
-        Fact::Commits { .. } | Fact::FindsInCache { .. } | Fact::ChargesAgain => 3,
-        _ => 0,
-    }
+/// A crowd is counted in quarters.
+fn served(sim: &Sim) -> Option<Fact> {
+    let answers = sim.clients().iter().filter_map(|client| client.requests.last()?.answer);
+    let (count, of) =
+        (answers.filter(|answer| matches!(answer, Answer::Outcome(_))).count(), sim.clients().len());
+    count.is_multiple_of(of.div_ceil(4)).then_some(Fact::Served { count: count as u32, of: of as u32 })
 }

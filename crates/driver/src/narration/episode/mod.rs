@@ -1,27 +1,25 @@
-//! Tells what has followed the last press as an [`Episode`]. The press chooses the question, `facts` turns
-//! steps into lines, and `takeaway` decides whether the question is settled. A lesson's run is one episode,
-//! and the module `lesson` chooses its lines.
+//! Tells what has followed the last press as an [`Episode`]. The press chooses the `question`, which lists the `kinds`
+//! of fact that get `lines`, and `takeaway` decides whether it is settled. A lesson's run is one episode, and so is a
+//! counterexample.
 //!
 //! An episode depends only on the events so far, so seeking, undo and a shared link show the same one as
 //! playing did.
 
 mod kinds;
 mod lines;
+mod question;
 mod takeaway;
 
 use model::command::Command;
-use model::frame::{
-    Chip, EPISODE_LINES_MAX, Episode, EpisodeLine, Fact, HeadlineKind, Line, Question, Role, Takeaway,
-};
+use model::frame::{DETAILED_CLIENTS_MAX, Episode, EventKind, Fact, Line, Question, Reach, Takeaway};
 use model::ids::{ClientId, ServerId};
-use model::shop::Item;
 use model::time::Time;
 use model::wire::Start;
-use raft::shop::Trade;
+use raft::ReadResult;
 use simulation::sim::{Cause, Detail, Sim, TraceEvent};
 
 use super::ledger::Ledger;
-use kinds::Subject;
+use crate::lesson::{Lesson, resolve};
 
 const CHEOLSU: ClientId = ClientId::of_customer(1);
 
@@ -39,26 +37,52 @@ pub struct Episodes {
     harm: Option<Takeaway>,
     /// Whether something has happened that the takeaway does not reflect yet.
     is_stale: bool,
-    /// The servers that led before the current event.
-    leaders: Vec<ServerId>,
+    /// Whether the newest candidate's own timer has made it one.
+    by_timer: bool,
+    /// The value that was read since the press.
+    read: Option<ReadResult>,
+    /// Whether so many customers have ordered at once that single orders are not told.
+    is_crowd: bool,
     subject: Option<Subject>,
 }
 
+/// What a run that is a single episode tells.
+#[derive(Clone, Copy, Debug)]
+struct Subject {
+    kinds: &'static [EventKind],
+    tells_actions: bool,
+    /// The end of the opening, which has no lines.
+    opens: Time,
+}
+
 impl Episodes {
-    /// `sim` is the simulation at time zero.
+    /// `sim` is the simulation at time zero. `None` without a cluster.
     pub fn of(start: &Start, sim: &Sim) -> Option<Episodes> {
-        let subject = match start.lesson {
-            Some(lesson) => Some(Subject::of(lesson, start.part, sim)?),
-            None => None,
-        };
-        let leaders = sim.leaders().map(|(id, _)| id).collect();
-        Some(Episodes { subject, leaders, ..Episodes::default() })
+        sim.servers().next()?;
+        let subject = start.lesson.and_then(|lesson| {
+            let opens = resolve(sim.clone(), (Lesson::of(lesson).game_of(start.part)?.opening)()).opens;
+            Some(Subject { kinds: kinds::of_lesson(lesson, start.part), tells_actions: false, opens })
+        });
+        Some(Episodes { subject, ..Episodes::default() })
+    }
+
+    /// A counterexample's first command elects A, which needs no line.
+    pub fn of_counterexample(self) -> Episodes {
+        Episodes {
+            subject: Some(Subject {
+                kinds: kinds::OF_COUNTEREXAMPLE,
+                tells_actions: true,
+                opens: Time::from_us(1),
+            }),
+            ..self
+        }
     }
 
     pub fn episode(&self, sim: &Sim, ledger: &Ledger) -> Episode {
         let suggestion =
             self.episode.takeaway.and_then(|takeaway| takeaway::suggestion(sim, ledger, takeaway));
-        Episode { suggestion, ..self.episode.clone() }
+        let question = self.subject.map_or(self.episode.question, |_| Question::Given);
+        Episode { question, suggestion, ..self.episode.clone() }
     }
 
     pub fn since(&self) -> u64 {
@@ -74,98 +98,82 @@ impl Episodes {
         self.episode.lines.iter().any(|line| line.event_number == event_number)
     }
 
-    /// Call this after every event, with its line, and with its headline if it is a step of the Story view.
+    /// Call this after every event, with its fact and its line of the event list.
     pub fn see(
         &mut self,
         sim: &Sim,
         ledger: &Ledger,
         event: &TraceEvent,
-        told: Option<&HeadlineKind>,
+        fact: Option<Fact>,
         line: Option<&Line>,
     ) {
-        match (&self.subject, line) {
-            (None, _) => self.see_in_free_play(sim, ledger, event, told, line),
-            (Some(_), Some(line)) => self.see_in_lesson(sim, event, told, line),
-            (Some(_), None) => (),
-        }
-        self.leaders.clear();
-        self.leaders.extend(sim.leaders().map(|(id, _)| id));
-    }
-
-    fn see_in_free_play(
-        &mut self,
-        sim: &Sim,
-        ledger: &Ledger,
-        event: &TraceEvent,
-        told: Option<&HeadlineKind>,
-        line: Option<&Line>,
-    ) {
-        if let Cause::Command(command) = &event.cause {
-            let question = self.question(sim, command, told);
-            // A press may come with a setting, and a run with the commands that start it.
-            let is_setup = matches!(command, Command::Option { .. }) || event.at == Time::ZERO;
-            if question == Question::Other && is_setup && event.at == self.pressed_at {
-                self.is_stale = true;
-                return self.update_takeaway(sim, ledger, event);
-            }
-            // A new condition of the sandbox comes with a purchase that shows its effect.
-            let is_one_press = self.episode.question == Question::Other && event.at == self.pressed_at;
-            let Episode { has_named_cache, mut lines, .. } = std::mem::take(&mut self.episode);
-            lines.retain(|_| is_one_press && question == Question::Order);
-            let episode = Episode { question, lines, has_named_cache, ..Episode::default() };
-            *self = Episodes { episode, pressed_at: event.at, since: event.number, ..Episodes::default() };
-        }
-        self.has_reply |= event
-            .details
-            .iter()
-            .any(|detail| matches!(detail, Detail::Learned { client: CHEOLSU, from: Some(_), .. }));
-        let fact = line
-            .and_then(|line| self.stepping_down(sim, line).or_else(|| self.fact(sim, event, told?, line)));
-        if let Some(fact) = fact {
-            self.add(sim, event, fact);
-        }
-        self.is_stale |= self.since == event.number || !event.details.is_empty();
-        self.update_takeaway(sim, ledger, event);
-    }
-
-    fn question(&self, sim: &Sim, command: &Command, told: Option<&HeadlineKind>) -> Question {
-        let newest = sim.clients().first().and_then(|cheolsu| cheolsu.requests.last());
-        let is_purchase = newest.is_some_and(|request| matches!(request.trade, Trade::Buy(_)));
-        let is_first = newest.is_some_and(|request| request.number.0 == 1);
-        match *command {
-            Command::Buy { client: CHEOLSU, item: Item::LegendarySword, count: None | Some(1), .. } => {
-                if is_first {
-                    Question::Arrival
-                } else {
-                    Question::Order
+        let is_press = matches!(&event.cause, Cause::Command(command) if self.press(sim, command, event));
+        for detail in &event.details {
+            match detail {
+                Detail::Learned { client: CHEOLSU, from: Some(_), .. } => self.has_reply = true,
+                Detail::Saw { client, view, .. } if self.episode.question == Question::Read(*client) => {
+                    self.read = Some(view.clone())
                 }
+                _ => {}
             }
-            Command::Retry { client: CHEOLSU } if is_purchase => Question::Retry,
-            Command::CrashLeader => Question::Takeover,
-            Command::Crash { .. } | Command::Restart { .. }
-                if sim.leader().is_none() || matches!(told, Some(HeadlineKind::LeaderCrashed { .. })) =>
-            {
-                Question::Takeover
+        }
+        if let Some((fact, line)) = fact.zip(line)
+            && self.subject.is_none_or(|subject| event.at >= subject.opens)
+            && let Some(fact) = if is_press { Some(fact) } else { self.in_context(sim, fact) }
+        {
+            match fact {
+                Fact::ChargesAgain { .. } => self.harm = Some(Takeaway::PaidTwice),
+                Fact::SaleLost { .. } => self.harm = Some(Takeaway::SaleLost),
+                _ => {}
             }
-            Command::Crash { .. } => Question::FollowerCrash,
-            Command::Restart { server } if sim.node(server).is_some() => Question::Return(server),
-            Command::Partition { ref groups, .. } if groups.len() > 1 => Question::Split,
-            Command::HealAll => Question::Heal,
-            _ => Question::Other,
+            let kind = lines::kind_of(&fact, line.kind);
+            // In a whole run, copying is news only if it must fail.
+            let is_listed = match fact {
+                Fact::Copies { reach, .. } if self.subject.is_some() && reach != Reach::TooFew => false,
+                _ => self.lists(kind),
+            };
+            if is_press || is_listed {
+                self.add(sim, event, fact, kind);
+            }
+        }
+        if self.subject.is_none() {
+            self.is_stale |= line.is_some() || !event.details.is_empty();
+            self.update_takeaway(sim, ledger, event);
         }
     }
 
-    fn add(&mut self, sim: &Sim, event: &TraceEvent, fact: Fact) {
-        let Episode { lines, has_named_cache, .. } = &mut self.episode;
-        *has_named_cache |= matches!(fact, Fact::FindsInCache { .. });
-        lines.retain(|line| !lines::replaces(&fact, &line.fact));
-        if lines.len() == EPISODE_LINES_MAX {
-            // The first line is the press, which stays.
-            let least = (1..lines.len()).min_by_key(|nth| lines::importance(&lines[*nth].fact));
-            lines.remove(least.expect("an episode has several lines"));
+    fn lists(&self, kind: EventKind) -> bool {
+        match self.subject {
+            Some(subject) => subject.kinds.contains(&kind),
+            None => {
+                kinds::ALWAYS.contains(&kind) || kinds::of_question(self.episode.question).contains(&kind)
+            }
         }
-        lines.push(line_of(sim, event, fact));
-        self.since = event.number;
+    }
+
+    /// Starts the episode of a command, unless the run is a single one. Returns whether the command needs a line.
+    fn press(&mut self, sim: &Sim, command: &Command, event: &TraceEvent) -> bool {
+        let is_same_instant = std::mem::replace(&mut self.pressed_at, event.at) == event.at;
+        let is_crowd = matches!(command, Command::Burst { .. }) && sim.clients().len() > DETAILED_CLIENTS_MAX;
+        if let Some(subject) = self.subject {
+            self.is_crowd |= is_crowd;
+            return subject.tells_actions;
+        }
+        // A press may come with a setting, and a run with the election that starts it.
+        let is_first_election = matches!(command, Command::TimeOut { .. }) && event.at == Time::ZERO;
+        if is_same_instant && matches!(command, Command::Option { .. }) || is_first_election {
+            return false;
+        }
+        // A new condition of the sandbox comes with a purchase that shows its effect.
+        let question = question::of(sim, command, event);
+        let Episode { has_named_cache, mut lines, question: before, .. } = std::mem::take(&mut self.episode);
+        lines.retain(|_| {
+            is_same_instant && matches!((before, question), (Question::LeaderStays(_), Question::Order))
+        });
+        let episode = Episode { question, lines, has_named_cache, ..Episode::default() };
+        *self =
+            Episodes { episode, is_crowd, pressed_at: event.at, since: event.number, ..Episodes::default() };
+        true
     }
 
     /// A new takeaway waits for an instant after the newest line, so that the two are not read at once.
@@ -180,12 +188,4 @@ impl Episodes {
         }
         self.is_stale = false;
     }
-}
-
-fn line_of(sim: &Sim, event: &TraceEvent, fact: Fact) -> EpisodeLine {
-    let chip = |(server, _)| match sim.node(server) {
-        Some(node) => Chip { server, role: super::frame::role(node.role()), term: node.term().0 },
-        None => Chip { server, role: Role::Down, term: 0 },
-    };
-    EpisodeLine { event_number: event.number, at: event.at, fact, chips: sim.servers().map(chip).collect() }
 }

@@ -1,11 +1,12 @@
 //! Answers an episode's question from the present state, and suggests the next press.
 
-use model::frame::{Fact, HeadlineKind, Question, Stuck, Suggestion, Takeaway};
-use model::ids::{Endpoint, ServerId};
+use model::frame::{EventKind, Fact, MessageKind, Question, Stuck, Suggestion, Takeaway};
+use model::ids::{ClientId, Endpoint, ServerId};
+use model::shop::{Owner, ReadTarget};
 use raft::shop::Outcome;
-use raft::{Node, Payload};
+use raft::{Node, Payload, Role};
 use simulation::promise::has_request;
-use simulation::sim::{Answer, Request, Sim};
+use simulation::sim::{Answer, Flight, Request, Sim};
 
 use super::{CHEOLSU, Episodes};
 use crate::narration::ledger::Ledger;
@@ -15,51 +16,111 @@ impl Episodes {
     /// `None` while the question is open.
     pub(super) fn takeaway(&self, sim: &Sim, ledger: &Ledger) -> Option<Takeaway> {
         let state = state::describe(sim)?;
+        let question = self.episode.question;
         let leader = match state {
-            _ if self.harm.is_some() && newest_request(sim).is_none_or(|it| it.waiting.is_none()) => {
+            _ if self.harm.is_some()
+                && newest_request(sim, CHEOLSU).is_none_or(|it| it.waiting.is_none()) =>
+            {
                 return self.harm;
             }
-            HeadlineKind::Stuck(why) => return Some(Takeaway::Stuck(why)),
-            // Nobody waits for a reply, and no purchase is being copied.
-            HeadlineKind::Heartbeats { leader } | HeadlineKind::Alone { leader } => {
-                sim.node(leader).filter(|node| !is_starting(node))
+            Fact::Stuck(why) if !matches!(question, Question::Read(_) | Question::Notices(_)) => {
+                return Some(Takeaway::Stuck(why));
+            }
+            // Nobody waits for a reply, and no purchase is being copied. Under the paper's rules, an old leader never steps
+            // down.
+            Fact::Heartbeats { .. } | Fact::Alone { .. } | Fact::OldLeader { .. } => {
+                let can_lead = |node: &&Node| {
+                    !is_starting(node) && state::reached(sim, node).count() >= node.copies_needed().into()
+                };
+                sim.node(sim.leader()?).filter(can_lead)
             }
             _ => None,
         };
-        let progress = |node: &Node| (node.log().last(), node.commit_index());
-        match self.episode.question {
+        match question {
             Question::Arrival | Question::Order | Question::Retry => self.of_order(sim, ledger),
-            Question::Takeover => Some(of_new_leader(sim, ledger, leader?)),
-            Question::FollowerCrash => {
-                let members = leader?.members();
-                let running = members.iter().filter(|id| sim.is_up(*id)).count() as u8;
-                Some(Takeaway::StaysOpen { running, of: members.count() })
-            }
-            Question::Return(server) => {
-                (progress(sim.node(server)?) == progress(leader?)).then_some(Takeaway::CaughtUp)
-            }
-            Question::Split => {
-                // Under the paper's rules, the old leader never steps down.
-                let has_rival = matches!(state, HeadlineKind::OldLeader { .. });
-                let leader = leader.or_else(|| sim.node(sim.leader().filter(|_| has_rival)?))?;
-                let (own, members) = (Endpoint::Server(leader.config().id), leader.members());
-                let is_near =
-                    |id: &ServerId| sim.is_up(*id) && sim.network().is_open(own, Endpoint::Server(*id));
-                Some(Takeaway::SideCarriesOn {
-                    side: members.iter().filter(is_near).count() as u8,
-                    of: members.count(),
+            Question::Request(client) => {
+                Some(match newest_request(sim, client).filter(|it| it.waiting.is_none())?.answer? {
+                    Answer::Unknown | Answer::Accepted => Takeaway::Unanswered,
+                    Answer::Outcome(Outcome::Done) => Takeaway::Done,
+                    _ => Takeaway::Refused,
                 })
             }
-            Question::Heal => {
-                let (leader, mut nodes) = (leader?, sim.nodes());
-                nodes.all(|(_, node)| progress(node) == progress(leader)).then_some(Takeaway::Agree)
+            Question::Read(client) => self.of_read(sim, client),
+            Question::Given => None,
+            Question::Notices(_) => Some(Takeaway::NotYet),
+            Question::Crowd => {
+                let requests = || sim.clients().iter().filter_map(|client| client.requests.last());
+                let count =
+                    requests().filter(|it| matches!(it.answer, Some(Answer::Outcome(_)))).count() as u32;
+                requests()
+                    .all(|it| it.waiting.is_none())
+                    .then(|| Takeaway::Served { count, of: requests().count() as u32 })
             }
-            Question::Other => leader.map(|_| Takeaway::Open),
+            Question::Takeover => Some(of_new_leader(sim, ledger, leader?)),
+            Question::FollowerCrash => {
+                Some(Takeaway::StaysOpen { running: reach(sim, leader?), of: leader?.members().count() })
+            }
+            Question::Split => {
+                let rival = if let Fact::OldLeader { server } = state { Some(server) } else { None };
+                Some(Takeaway::SideCarriesOn {
+                    rival,
+                    side: reach(sim, leader?),
+                    of: leader?.members().count(),
+                })
+            }
+            Question::Return(server) if progress(sim.node(server)?) == progress(leader?) => {
+                Some(Takeaway::CaughtUp)
+            }
+            Question::Return(_) | Question::Heal | Question::Replication => agreement(sim, leader?),
+            Question::LeaderStays(server) | Question::Campaign(server) | Question::Transfer(server) => {
+                self.of_office(sim, server, leader?)
+            }
+            Question::Members => {
+                (sim.pending_changes().is_empty() && !leader?.is_changing()).then_some(Takeaway::Members)
+            }
         }
     }
 
+    /// Whether `server` is the leader, once nothing that was asked about is under way.
+    fn of_office(&self, sim: &Sim, server: ServerId, leader: &Node) -> Option<Takeaway> {
+        use MessageKind::{PreVote, PreVoteAnswer, Vote, VoteAnswer};
+        let (id, term) = (leader.config().id, leader.term().0);
+        let is_own_vote = |it: &Flight| {
+            matches!(it.content.kind(), PreVote | PreVoteAnswer | Vote | VoteAnswer)
+                && [it.from, it.to].contains(&Endpoint::Server(server))
+        };
+        let is_heard = |node: &Node| node.config().id == server && matches!(node.role(), Role::Candidate(_));
+        let is_open = match self.episode.question {
+            Question::LeaderStays(_) if id == server => {
+                return Some(Takeaway::Stays { heard: reach(sim, leader), of: leader.members().count() });
+            }
+            _ if id == server => return Some(Takeaway::Won { term }),
+            Question::Campaign(_) => {
+                state::reached(sim, leader).any(is_heard)
+                    || !self.is_settled() && sim.network().flights().any(|(_, it)| is_own_vote(it))
+            }
+            Question::Transfer(_) => !self
+                .episode
+                .lines
+                .iter()
+                .any(|it| matches!(it.kind, EventKind::AbortsTransfer | EventKind::Leads)),
+            _ => false,
+        };
+        (!is_open).then_some(Takeaway::OtherLeads { leader: id, term })
+    }
+
+    fn of_read(&self, sim: &Sim, id: ClientId) -> Option<Takeaway> {
+        sim.clients().iter().find(|it| it.id == id)?.reading.filter(|it| it.waiting.is_none())?;
+        let Some(read) = &self.read else { return Some(Takeaway::Unanswered) };
+        let (_, newest) = sim.nodes().max_by_key(|(_, node)| node.last_applied())?;
+        let owner = if read.target == ReadTarget::Stock { Owner::Shop } else { id.owner() };
+        let is_outdated = newest.last_applied() > read.as_of
+            && newest.shop().accounts().get(&owner).is_some_and(|it| *it != read.account);
+        Some(if is_outdated { Takeaway::Outdated } else { Takeaway::Current })
+    }
+
     fn of_order(&self, sim: &Sim, ledger: &Ledger) -> Option<Takeaway> {
-        let request = newest_request(sim).filter(|request| request.waiting.is_none())?;
+        let request = newest_request(sim, CHEOLSU).filter(|request| request.waiting.is_none())?;
         let order = ledger.order((CHEOLSU, request.number));
         match request.answer? {
             _ if order.is_some_and(|order| order.is_paid_twice) => Some(Takeaway::PaidTwice),
@@ -80,6 +141,24 @@ impl Episodes {
     }
 }
 
+fn reach(sim: &Sim, leader: &Node) -> u8 {
+    state::reached(sim, leader).count() as u8
+}
+
+fn progress(node: &Node) -> impl PartialEq {
+    (node.log().last(), node.commit_index())
+}
+
+/// `None` while a server that the leader reaches is still behind.
+fn agreement(sim: &Sim, leader: &Node) -> Option<Takeaway> {
+    let agrees = |node: &Node| progress(node) == progress(leader);
+    let count = sim.nodes().filter(|(_, node)| agrees(node)).count();
+    state::reached(sim, leader).all(agrees).then(|| match sim.nodes().count() {
+        of if of == count => Takeaway::Agree,
+        of => Takeaway::SomeAgree { count: count as u8, of: of as u8 },
+    })
+}
+
 /// Whether a leader has yet to commit its no-op, and with it the entries that it has inherited.
 fn is_starting(leader: &Node) -> bool {
     let uncommitted = leader.log().entries_from(leader.commit_index().next());
@@ -87,7 +166,7 @@ fn is_starting(leader: &Node) -> bool {
 }
 
 fn of_new_leader(sim: &Sim, ledger: &Ledger, leader: &Node) -> Takeaway {
-    let Some(request) = newest_request(sim) else { return Takeaway::NewLeader };
+    let Some(request) = newest_request(sim, CHEOLSU) else { return Takeaway::NewLeader };
     let id = (CHEOLSU, request.number);
     let is_sold = ledger.order(id).is_some_and(|order| order.sale.is_some());
     match has_request(sim, leader.config().id, id) {
@@ -97,8 +176,8 @@ fn of_new_leader(sim: &Sim, ledger: &Ledger, leader: &Node) -> Takeaway {
     }
 }
 
-pub(super) fn newest_request(sim: &Sim) -> Option<&Request> {
-    sim.clients().first()?.requests.last()
+pub(super) fn newest_request(sim: &Sim, client: ClientId) -> Option<&Request> {
+    sim.clients().iter().find(|it| it.id == client)?.requests.last()
 }
 
 /// Leads through a crash and a retry, in either order, and then to the rule.
@@ -112,7 +191,7 @@ pub(super) fn suggestion(sim: &Sim, ledger: &Ledger, takeaway: Takeaway) -> Opti
         }
         Takeaway::Stuck(_) | Takeaway::PaidTwice | Takeaway::SaleLost => None,
         _ if score.leaders_crashed == 0 => sim.leader().map(|_| Suggestion::Crash),
-        _ if newest_request(sim).is_some_and(needs_retry) => Some(Suggestion::Retry),
+        _ if newest_request(sim, CHEOLSU).is_some_and(needs_retry) => Some(Suggestion::Retry),
         _ => sim.rules().are_correct().then_some(Suggestion::Rule),
     }
 }

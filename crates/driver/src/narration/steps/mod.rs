@@ -4,11 +4,11 @@
 //! soon as a step's headline would be false, the headline describes the state. Nothing here counts time: how
 //! long a sentence is shown is up to the page's pacer.
 
-mod routine;
+pub mod routine;
 pub mod state;
 
 use model::command::Command;
-use model::frame::{Arrival, Change, DETAILED_CLIENTS_MAX, EventKind, HeadlineKind, Line, Step, Stride};
+use model::frame::{Arrival, Change, EventKind, Fact, Line, Step, Stride};
 use model::ids::Endpoint;
 use model::time::Time;
 use raft::TimerKind;
@@ -60,7 +60,7 @@ pub struct Steps {
     step: Option<Report>,
     /// The latest line, which may be routine.
     line: Option<Report>,
-    headline: Option<HeadlineKind>,
+    headline: Option<Fact>,
     /// Whether the headline tells a step, and not the state.
     is_told: bool,
     /// The time of the latest step of the Story view.
@@ -93,13 +93,8 @@ impl Steps {
     }
 
     /// The headline, and the time of the Story view's latest step. Before the first, that time is negative.
-    pub fn headline(&self) -> Option<(HeadlineKind, Time)> {
+    pub fn headline(&self) -> Option<(Fact, Time)> {
         Some((self.headline.clone()?, self.told_at.unwrap_or(Time::from_us(-1))))
-    }
-
-    /// The headline of this event, if it is the latest one and a step of the Story view.
-    pub fn told(&self, event_number: u64) -> Option<&HeadlineKind> {
-        self.headline.as_ref().filter(|_| self.is_told && self.headline_since == event_number)
     }
 
     /// The number of the event that brought the sentence of this stride.
@@ -107,16 +102,16 @@ impl Steps {
         if stride == Stride::Story { self.headline_since } else { self.step_since }
     }
 
-    /// Call this after every event, with the headline that [`super::ledger::Ledger`] has for it. Returns the
+    /// Call this after every event, with its fact if the Story view stops there. Returns the
     /// event's line with its stride.
     pub fn see(
         &mut self,
         sim: &Sim,
         event: &TraceEvent,
-        headline: Option<HeadlineKind>,
+        headline: Option<Fact>,
         mut report: Option<Report>,
     ) -> Option<Line> {
-        let is_violation = headline.as_ref().is_some_and(HeadlineKind::is_violation);
+        let is_violation = headline.as_ref().is_some_and(Fact::is_violation);
         let counts = self.note_action(event) || is_violation;
         let told =
             report.as_mut().filter(|_| counts).and_then(|report| self.see_line(sim, event, headline, report));
@@ -152,18 +147,11 @@ impl Steps {
         &mut self,
         sim: &Sim,
         event: &TraceEvent,
-        headline: Option<HeadlineKind>,
+        told: Option<Fact>,
         report: &mut Report,
-    ) -> Option<HeadlineKind> {
-        let is_command = matches!(event.cause, Cause::Command(_));
-        let told = headline.or_else(|| {
-            let is_told = is_command || routine::concerns_story(sim, event, &report.line);
-            is_told.then(|| HeadlineKind::Event(Box::new(report.line.clone())))
-        });
-        let is_crowd = sim.clients().len() > DETAILED_CLIENTS_MAX;
-        let told = told.filter(|told| is_command || !is_crowd || !routine::concerns_one_customer(told));
+    ) -> Option<Fact> {
         // These say more than the decision in which they showed.
-        if told.as_ref().is_some_and(|told| told.is_violation() || *told == HeadlineKind::SplitVote) {
+        if told.as_ref().is_some_and(|told| told.is_violation() || *told == Fact::SplitVote) {
             report.decided = None;
         }
         let first = self.broadcasts.first_receiver(sim, event, &report.line);

@@ -1,12 +1,13 @@
 //! Tells steps from the routine lines of the event list.
 
-use model::frame::{EventKind, HeadlineKind, Line};
+use model::frame::{EventKind, Fact, Line, MessageKind};
+use model::ids::Endpoint;
 use raft::{Note, Role, StepDown, VoteRefusal};
 
 use super::Report;
 use crate::narration::event_list::has_note;
 use crate::narration::explanation::withholds_commit;
-use simulation::sim::{Answer, Cause, Detail, Sim, TraceEvent};
+use simulation::sim::{self, Answer, Cause, Detail, Flight, Sim, TraceEvent};
 
 /// How many broadcasts may overlap.
 const BROADCASTS_MAX: usize = 8;
@@ -46,7 +47,7 @@ fn is_late_vote(sim: &Sim, note: &Note) -> bool {
     }
 }
 
-/// Whether the Story view tells a line that has no headline of its own.
+/// Whether the Story view tells a line that is about neither a purchase nor an election.
 pub fn concerns_story(sim: &Sim, event: &TraceEvent, line: &Line) -> bool {
     use EventKind::{
         AsksViewAgain, Commits, ConfirmsLead, KnowsRequest, Leads, Learns, Lost, MissesEntry, QueueFull,
@@ -69,13 +70,34 @@ pub fn concerns_story(sim: &Sim, event: &TraceEvent, line: &Line) -> bool {
     }
 }
 
-/// Whether a headline would drown in a crowd of customers.
-pub fn concerns_one_customer(headline: &HeadlineKind) -> bool {
-    use HeadlineKind::{Campaign, Elected, Event, OldLeader, PreVote, SplitVote};
-    match headline {
-        PreVote { .. } | Campaign { .. } | SplitVote | Elected { .. } | OldLeader { .. } => false,
+/// A single server holds no real elections, and those of a stuck cluster lead nowhere. A pre-vote does not
+/// interrupt one that is under way.
+pub fn is_worth_telling(sim: &Sim, fact: &Fact) -> bool {
+    use Fact::{Campaigns, Copies, PreVote, SplitVote, Wins};
+    let has_peers = sim.options().servers > 1;
+    let is_pre_vote_of_another = |server, flight: &Flight| match flight.content.kind() {
+        MessageKind::PreVote => flight.from != Endpoint::Server(server),
+        MessageKind::PreVoteAnswer => flight.to != Endpoint::Server(server),
+        _ => false,
+    };
+    match *fact {
+        PreVote { server } if sim.network().flights().any(|(_, one)| is_pre_vote_of_another(server, one)) => {
+            false
+        }
+        PreVote { .. } | Campaigns { .. } | SplitVote => has_peers && sim::stuck(sim).is_none(),
+        Copies { .. } | Wins { .. } => has_peers,
+        _ => true,
+    }
+}
+
+/// Whether a fact would drown in a crowd of customers.
+pub fn concerns_one_customer(fact: &Fact) -> bool {
+    use Fact::*;
+    match fact {
+        Retries { .. } | RequestLost { .. } | Redirects { .. } | Copies { .. } | Commits { .. } => true,
+        Tells { .. } | LosesReply { .. } | GivesUp { .. } | FindsInCache { .. } => true,
         Event(line) => line.client.is_some(),
-        other => !other.is_violation(),
+        _ => false,
     }
 }
 

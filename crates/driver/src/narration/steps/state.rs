@@ -1,6 +1,6 @@
-//! Describes the state of the cluster in a headline, and checks whether an earlier headline is still true.
+//! Describes the state of the cluster in a fact, and checks whether an earlier fact is still true.
 
-use model::frame::{HeadlineKind, MessageKind};
+use model::frame::{Fact, MessageKind, Reach, Stuck};
 use model::ids::{ClientId, Endpoint, Index, ServerId};
 use raft::{Entry, Node, Reply, Role};
 
@@ -8,58 +8,88 @@ use crate::narration::ledger::purchase_of;
 use simulation::sim::{self, Content, Sim};
 
 /// The most telling fact about the cluster. `None` if there is no cluster.
-pub fn describe(sim: &Sim) -> Option<HeadlineKind> {
+pub fn describe(sim: &Sim) -> Option<Fact> {
     sim.servers().next()?;
-    if let Some(why) = sim::stuck(sim) {
-        return Some(HeadlineKind::Stuck(why));
+    // A new member that has not heard of its membership is missing from the count of running servers.
+    let is_miscounted = |why: &Stuck| {
+        matches!(why, Stuck::FewRunning { .. })
+            && sim.nodes().any(|(id, node)| sim.members().contains(id) != node.members().contains(id))
+    };
+    if let Some(why) = sim::stuck(sim).filter(|why| !is_miscounted(why)) {
+        return Some(Fact::Stuck(why));
     }
     let Some((leader, node)) = sim.leader().and_then(|id| Some((id, sim.node(id)?))) else {
-        return Some(election(sim).unwrap_or(HeadlineKind::NoLeader));
+        return Some(election(sim).unwrap_or(Fact::NoLeader));
     };
     if let Some((server, _)) = sim.leaders().find(|(server, _)| is_old_leader(sim, *server)) {
-        return Some(HeadlineKind::OldLeader { server });
+        return Some(Fact::OldLeader { server });
     }
     if node.is_making_way() || !reaches_majority(sim, leader, node) {
-        return Some(election(sim).unwrap_or(HeadlineKind::Silence { leader }));
+        return Some(election(sim).unwrap_or(Fact::Silence { leader }));
     }
     let waiting = sim.clients().iter().find(|client| client.requests.iter().any(|one| one.waiting.is_some()));
     Some(match waiting {
-        _ if is_copying(node) => HeadlineKind::Copying { leader },
-        Some(client) if is_answered(sim, client.id) => HeadlineKind::Replying { client: client.id },
-        Some(client) => HeadlineKind::Waiting { client: client.id },
-        None if node.members().count() == 1 => HeadlineKind::Alone { leader },
-        None => HeadlineKind::Heartbeats { leader },
+        _ if is_copying(node) => copies(sim, node),
+        Some(client) if is_answered(sim, client.id) => Fact::Replying { client: client.id },
+        Some(client) => Fact::Waiting { client: client.id },
+        None if node.members().count() == 1 => Fact::Alone { leader },
+        None => Fact::Heartbeats { leader },
     })
 }
 
-/// Whether the headline of a step still fits the state.
-pub fn is_true(sim: &Sim, headline: &HeadlineKind) -> bool {
+/// Whether the fact of a step still fits the state.
+pub fn is_true(sim: &Sim, fact: &Fact) -> bool {
     let role = |server| sim.node(server).map(Node::role);
     let leads = |server| matches!(role(server), Some(Role::Leader(_)));
-    match *headline {
-        HeadlineKind::Sold { leader, index, .. } => {
-            sale(sim, leader, Index(index)).as_ref() == Some(headline)
+    match *fact {
+        Fact::Commits { leader, index, .. } => sale(sim, leader, Index(index)).as_ref() == Some(fact),
+        Fact::Copies { leader, .. } => leads(leader) && sim.node(leader).is_some_and(is_copying),
+        Fact::PreVote { server } => matches!(role(server), Some(Role::PreCandidate(_))),
+        Fact::Campaigns { ref server, ref rivals, .. } => {
+            rivals.iter().chain([server]).all(|id| matches!(role(*id), Some(Role::Candidate(_))))
         }
-        HeadlineKind::Copying { leader } => leads(leader) && sim.node(leader).is_some_and(is_copying),
-        HeadlineKind::PreVote { server } => matches!(role(server), Some(Role::PreCandidate(_))),
-        HeadlineKind::Campaign { server } => matches!(role(server), Some(Role::Candidate(_))),
-        HeadlineKind::SplitVote => is_split(sim),
-        HeadlineKind::Elected { leader } => sim.leader() == Some(leader),
-        HeadlineKind::OldLeader { server } => is_old_leader(sim, server),
-        HeadlineKind::Stuck(why) => sim::stuck(sim) == Some(why),
+        Fact::SplitVote => is_split(sim),
+        Fact::Wins { leader, .. } => sim.leader() == Some(leader),
+        Fact::OldLeader { server } => is_old_leader(sim, server),
         _ => true,
     }
 }
 
-/// The headline for a purchase, if `leader` has committed it. A leader that has committed nothing of its own
+/// The fact for a purchase, if `leader` has committed it. A leader that has committed nothing of its own
 /// term does not know how many servers have it.
-pub fn sale(sim: &Sim, leader: ServerId, index: Index) -> Option<HeadlineKind> {
+pub fn sale(sim: &Sim, leader: ServerId, index: Index) -> Option<Fact> {
     let (_, node) = sim.leaders().find(|(id, _)| *id == leader)?;
     let (have, of) = (node.holders(index).max(1), node.members().count());
     let on_disk = sim.servers().filter(|(_, server)| server.disk.stored().synced >= index).count();
     let is_saved = on_disk >= usize::from(have);
     let is_committed = node.commit_index() >= index && node.has_committed_in_own_term();
-    is_committed.then_some(HeadlineKind::Sold { leader, index: index.0, have, of, is_saved })
+    let is_safe = is_saved && sim.rules().are_correct() && of > 1 && 2 * have > of;
+    is_committed.then_some(Fact::Commits { is_safe, leader, index: index.0, have, of, is_saved })
+}
+
+pub fn copies(sim: &Sim, leader: &Node) -> Fact {
+    let reach = match reached(sim, leader).count() as u8 {
+        count if count < leader.copies_needed() => Reach::TooFew,
+        count if usize::from(count) < sim.servers().count() => Reach::Enough,
+        _ => Reach::All,
+    };
+    Fact::Copies { leader: leader.config().id, reach }
+}
+
+/// The members that are running and get this server's messages, itself included.
+pub fn reached<'a>(sim: &'a Sim, node: &'a Node) -> impl Iterator<Item = &'a Node> {
+    let own = node.config().id;
+    let is_open = move |id| id == own || sim.network().is_open(Endpoint::Server(own), Endpoint::Server(id));
+    sim.nodes()
+        .filter(move |(id, _)| node.members().contains(*id) && !sim.server(*id).paused && is_open(*id))
+        .map(|(_, node)| node)
+}
+
+pub fn campaign(sim: &Sim, server: ServerId, by_timer: bool) -> Option<Fact> {
+    let term = sim.node(server)?.term();
+    let rivals =
+        candidates(sim).filter(|(id, node)| *id != server && node.term() == term).map(|(id, _)| id).collect();
+    Some(Fact::Campaigns { server, rivals, term: term.0, by_timer, is_again: false })
 }
 
 fn is_old_leader(sim: &Sim, server: ServerId) -> bool {
@@ -79,20 +109,20 @@ fn is_copying(leader: &Node) -> bool {
     leader.members().count() > 1 && uncommitted.iter().any(is_own_purchase)
 }
 
-pub fn reaches_majority(sim: &Sim, leader: ServerId, node: &Node) -> bool {
+fn reaches_majority(sim: &Sim, leader: ServerId, node: &Node) -> bool {
     let is_reached = |member: &ServerId| {
         *member == leader || sim.network().is_open(Endpoint::Server(leader), Endpoint::Server(*member))
     };
     !sim.server(leader).paused && node.members().is_quorum(node.members().iter().filter(is_reached))
 }
 
-fn election(sim: &Sim) -> Option<HeadlineKind> {
+fn election(sim: &Sim) -> Option<Fact> {
     let (server, _) = candidates(sim).next()?;
-    Some(if is_split(sim) { HeadlineKind::SplitVote } else { HeadlineKind::Campaign { server } })
+    if is_split(sim) { Some(Fact::SplitVote) } else { campaign(sim, server, false) }
 }
 
 /// The candidates of the newest term.
-pub fn candidates(sim: &Sim) -> impl Iterator<Item = (ServerId, &Node)> {
+fn candidates(sim: &Sim) -> impl Iterator<Item = (ServerId, &Node)> {
     let newest = sim.nodes().map(|(_, node)| node.term()).max();
     sim.nodes().filter(move |(id, node)| {
         matches!(node.role(), Role::Candidate(_)) && Some(node.term()) == newest && !sim.server(*id).paused

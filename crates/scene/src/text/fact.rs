@@ -1,0 +1,170 @@
+//! Puts a fact into words, for a headline or for a line of an episode.
+
+use model::frame::{Fact, Objection, Reach, Stuck};
+use model::ids::{ClientId, ServerId};
+use model::shop::Item;
+use model::words::{Arg, Args, Words, plain, word};
+
+use super::labels::args;
+
+/// The sentence and its explanation, which may be empty. `letter` writes a server's name.
+pub fn wording(fact: &Fact, letter: fn(ServerId) -> String, words: &Words) -> [String; 2] {
+    let filled = |key: String, values: &Args| words.get(&key).map(|_| words.fill(&key, values));
+    if let Fact::Event(line) = fact {
+        // Frequent events have shorter words than in the event list, whose lines lack a full stop.
+        let values = with_letters(&line.args, letter);
+        let listed = || words.fill("fact.listed", &args([("line", plain(words.fill(&line.text, &values)))]));
+        let detail = filled(format!("event-detail.{}", line.kind), &values);
+        return [
+            filled(format!("fact.{}", line.text), &values).unwrap_or_else(listed),
+            detail.unwrap_or_default(),
+        ];
+    }
+    let (name, values) = (text_name(fact), values(fact, letter, words));
+    let detail =
+        [name, fact.name()].into_iter().find_map(|name| filled(format!("fact-detail.{name}"), &values));
+    [words.fill(&format!("fact.{name}"), &values), detail.unwrap_or_default()]
+}
+
+/// Writes the servers among the arguments with `letter`.
+pub(super) fn with_letters(values: &Args, letter: fn(ServerId) -> String) -> Args {
+    let mut values = values.clone();
+    for value in values.values_mut() {
+        if let Arg::Plain(text) = value
+            && let Some(id) = text.parse().ok().filter(|id: &ServerId| id.is_in_a_cluster())
+        {
+            *text = letter(id);
+        }
+    }
+    values
+}
+
+/// Such as "A, B and C".
+pub(super) fn list(servers: &[ServerId], letter: fn(ServerId) -> String, words: &Words) -> Arg {
+    let mut letters: Vec<String> = servers.iter().copied().map(letter).collect();
+    let last = plain(letters.pop().unwrap_or_default());
+    if letters.is_empty() {
+        last
+    } else {
+        plain(words.fill("fact.list", &args([("others", plain(letters.join(", "))), ("last", last)])))
+    }
+}
+
+fn text_name(fact: &Fact) -> &'static str {
+    match *fact {
+        Fact::Orders { is_directed: true, .. } | Fact::Orders { item: Item::MagicShield, .. } => "asks-for",
+        Fact::Orders { number: 2.., .. } => "orders-another",
+        Fact::Redirects { leader: None, .. } => "turns-away",
+        Fact::Copies { reach: Reach::Enough, .. } => "copies-to-some",
+        Fact::Copies { reach: Reach::TooFew, .. } => "cannot-copy",
+        Fact::Commits { is_saved: false, .. } => "commits-unsaved",
+        Fact::Commits { is_safe: true, .. } => "commits-safely",
+        Fact::Tells { is_cached: true, .. } => "charged-once",
+        Fact::SaleLost { winner: Some(_), .. } => "wins-without-sale",
+        Fact::Crashes { ref servers, has_led: true } if servers.len() == 1 => "leader-crashes",
+        Fact::Deletes { has_led: true, .. } => "steps-down-and-deletes",
+        Fact::Campaigns { ref rivals, .. } if rivals.len() > 1 => "many-campaign",
+        Fact::Campaigns { ref rivals, .. } if rivals.len() == 1 => "two-campaign",
+        Fact::Campaigns { is_again: true, .. } => "campaigns-again",
+        Fact::Campaigns { by_timer: true, .. } => "times-out",
+        Fact::Refuses { why: Objection::HasVoted, .. } => "has-voted",
+        Fact::Refuses { why: Objection::LogBehind, .. } => "refuses-old-log",
+        Fact::Refuses { why: Objection::HasLeader, .. } => "has-leader",
+        Fact::Stuck(Stuck::FewRunning { running: 0, .. }) => "none-running",
+        Fact::Stuck(Stuck::LogBehind { only: None }) => "logs-behind",
+        _ => fact.name(),
+    }
+}
+
+fn values(fact: &Fact, letter: fn(ServerId) -> String, words: &Words) -> Args {
+    let name = |client: ClientId| ("name", plain(words.name(&client.owner().name())));
+    let (at, other) = (|id| ("server", plain(letter(id))), |id| ("other", plain(letter(id))));
+    let (all, count) = (
+        |ids: &[ServerId]| ("servers", list(ids, letter, words)),
+        |ids: &[ServerId]| ("count", plain(ids.len())),
+    );
+    let share = |have: u32, of: u32| [("have", plain(have)), ("of", plain(of))];
+    match *fact {
+        Fact::Orders { client, number, item, server, .. } => args([
+            name(client),
+            at(server),
+            ("number", plain(number)),
+            ("item", word(format!("item.{}", item.name()))),
+        ]),
+        Fact::Resends { client, number } => args([name(client), ("number", plain(number))]),
+        Fact::Retries { client, number, server } | Fact::FindsInCache { client, number, server } => {
+            args([name(client), at(server), ("number", plain(number))])
+        }
+        Fact::RequestLost { client, server }
+        | Fact::Redirects { client, server, leader: None }
+        | Fact::SaleLost { client, winner: Some(server) } => args([name(client), at(server)]),
+        Fact::Redirects { client, server, leader: Some(leader) } => {
+            args([name(client), at(server), other(leader)])
+        }
+        Fact::Tells { server, client, answer, .. } => {
+            args([at(server), name(client), ("answer", word(format!("say.answer-{}", answer.name())))])
+        }
+        Fact::LosesReply { client }
+        | Fact::GivesUp { client }
+        | Fact::ChargesAgain { client }
+        | Fact::SaleLost { client, .. }
+        | Fact::Replying { client }
+        | Fact::Waiting { client } => args([name(client)]),
+        Fact::Commits { leader, have, of, .. } => {
+            args([at(leader), ("have", plain(have)), ("of", plain(of))])
+        }
+        Fact::Wins { leader, votes, of, term } => {
+            args([at(leader), ("have", plain(votes)), ("of", plain(of)), ("term", plain(term))])
+        }
+        Fact::Served { count, of } => args(share(count, of)),
+        Fact::Stuck(Stuck::FewRunning { running, of }) => args(share(running.into(), of.into())),
+        Fact::Stuck(Stuck::NoMajority { together }) => args([("count", plain(together))]),
+        Fact::Crashes { ref servers, .. } | Fact::CutOff { ref servers } => {
+            args([all(servers), count(servers)])
+        }
+        Fact::Refuses { ref servers, candidate, .. } => {
+            args([all(servers), count(servers), other(candidate)])
+        }
+        Fact::CatchesUp { ref servers, first, last } | Fact::Deletes { ref servers, first, last, .. } => {
+            let key = if first == last { "fact.entry" } else { "fact.entries" };
+            let entries = words.fill(key, &args([("first", plain(first)), ("last", plain(last))]));
+            args([all(servers), count(servers), ("entries", plain(entries))])
+        }
+        Fact::Campaigns { server, ref rivals, .. } => {
+            let candidates = [&rivals[..], &[server]].concat();
+            args([all(&candidates), count(&candidates)])
+        }
+        Fact::Detour { down: server, leader: second }
+        | Fact::VotesTwice { server, candidate: second }
+        | Fact::VotesForNewer { server, candidate: second } => args([at(server), other(second)]),
+        Fact::Deposed { server, term } => args([at(server), ("term", plain(term))]),
+        Fact::Copies { leader, .. }
+        | Fact::PostponesChange { leader }
+        | Fact::Silence { leader }
+        | Fact::Heartbeats { leader }
+        | Fact::Alone { leader } => args([at(leader)]),
+        Fact::Restarts { server }
+        | Fact::PreVote { server }
+        | Fact::OldLeader { server }
+        | Fact::Stuck(Stuck::LogBehind { only: Some(server) }) => args([at(server)]),
+        Fact::NoLeader | Fact::SplitVote | Fact::Stuck(_) | Fact::Event(_) => Args::new(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::cluster::tests::words;
+
+    #[test]
+    fn a_sentence_agrees_with_its_servers_and_entries() {
+        let sentence = |count, last, lang| {
+            let fact =
+                Fact::Deletes { servers: ServerId::all(count).collect(), first: 4, last, has_led: false };
+            wording(&fact, |id| id.to_string(), &words(lang))[0].clone()
+        };
+        assert_eq!(sentence(1, 4, "en"), "A deletes entry 4, which the leader lacks.");
+        assert_eq!(sentence(3, 6, "en"), "A, B and C delete entries 4 to 6, which the leader lacks.");
+        assert_eq!(sentence(3, 6, "ko"), "A, B, C가 리더에게 없는 4~6번 엔트리를 지웁니다.");
+    }
+}
