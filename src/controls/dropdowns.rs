@@ -40,15 +40,12 @@ pub fn Choice(
 /// Selects the customer that the buttons act for.
 #[component]
 pub fn Customer(store: Store) -> impl IntoView {
-    let names = frame_memo(store, move |frame| {
-        let name = |name: &str| store.words.with_value(|words| words.name(name));
-        frame.clients.iter().map(|client| (client.id.to_string(), name(&client.name))).collect::<Vec<_>>()
+    // Yeonghui appears as soon as she acts.
+    let count = frame_memo(store, |frame| frame.clients.len() as u8);
+    let option = move |id: ClientId| (id.to_string(), store.words.read_value().name(&id.owner().name()));
+    let options = Signal::derive(move || {
+        (1..=count.get().unwrap_or(0).max(2)).map(ClientId::of_customer).map(option).collect()
     });
-    let first = move || {
-        let id = ClientId::of_customer(1);
-        vec![(id.to_string(), store.words.with_value(|words| words.name(&id.owner().name())))]
-    };
-    let options = Signal::derive(move || names.get().unwrap_or_else(first));
     let value = Signal::derive(move || store.client.get().to_string());
     let choose = Callback::new(move |name: String| {
         if let Ok(id) = name.parse() {

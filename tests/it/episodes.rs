@@ -16,6 +16,7 @@ use model::shop::Item;
 use model::time::Time;
 use model::wire::{FromWorker, Part, Start, ToWorker};
 use player::Action;
+use player::host::incoming;
 use scene::cluster::partition::suggested_groups;
 use scene::rulebook::note::PAPER;
 use scene::text::episode::{EpisodeView, LineView};
@@ -105,12 +106,19 @@ fn a_retry_can_come_first() {
 }
 
 #[test]
-fn a_crash_before_the_copies_are_sent_loses_the_order() {
+fn a_press_finishes_the_arrival_first_but_a_host_acts_at_once() {
+    let mut screen = Screen::at("home?embed=1");
+    assert_eq!(after(&mut screen, Command::CrashLeader)[4..], [TAKEOVER[4], "retry"]);
     let mut screen = Screen::open(Start::lost_receipt(), View::Episode);
-    assert_eq!(
-        after(&mut screen, Command::CrashLeader)[4..],
-        ["New leader. It never got the order.", "retry"]
-    );
+    screen.press(Action::Host(None, incoming::Request::Act(Command::CrashLeader)));
+    assert_eq!(watch(&mut screen)[4..], ["New leader. It never got the order.", "retry"]);
+}
+
+#[test]
+fn without_buttons_the_first_purchase_completes() {
+    let mut screen = Screen::at("home?embed=1&controls=none");
+    screen.press(Action::Seek(Start::PURCHASED_AT));
+    assert_eq!(request(&screen.frame).answer, Some(Answer::Done));
 }
 
 #[test]
@@ -416,9 +424,8 @@ fn every_action_of_the_sandbox_gets_an_answer() {
     {
         let open = || {
             let mut world = World::start(Start { rules: rules.clone(), ..Start::what_if(1) });
-            while world.frame().packets.is_empty() {
-                world.advance(world.frame().at.ms() + 20);
-            }
+            world.ask(ToWorker::Step(Stride::Raft));
+            assert!(!world.frame().packets.is_empty(), "heartbeats are under way");
             world
         };
         for command in other_actions(&open().frame(), server, ServerId::new(0))

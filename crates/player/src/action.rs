@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use model::chain::Chain;
 use model::command::Command;
-use model::frame::Stride;
+use model::frame::{Question, Stride};
 use model::ids::ServerId;
 use model::time::Time;
 use model::wire::{Counterexample, Part, Start, ToWorker};
@@ -221,7 +221,16 @@ impl Player {
         // A run that the user has not paused starts to play, so that the command has a visible effect.
         let is_untouched = self.visit.opens_paused() && self.now() == self.clock.opened_at;
         let is_held = matches!(self.hold, Some(Hold::Press(_) | Hold::Line(_)));
-        self.send_move(ToWorker::Press(commands));
+        // Both buttons of the home page's story need its lost receipt.
+        let is_arrival = self.frame.episode.as_ref().is_some_and(|it| it.question == Question::Arrival);
+        if is_arrival
+            && self.opening.without_commands() == Start::lost_receipt().without_commands()
+            && matches!(commands[..], [Command::CrashLeader | Command::Retry { .. }])
+            && self.press().is_none()
+        {
+            self.then_move(ToWorker::FinishEpisode);
+        }
+        self.then_move(ToWorker::Press(commands));
         self.then(Task::FollowCommand { plays: is_untouched || is_held || self.frame.game.is_some() });
     }
 

@@ -264,6 +264,8 @@ impl Reader<'_> {
         let (view, presses) = (self.one("view", StageView::of), self.presses());
         let has_own_run = [at.is_some(), seed.is_some(), view.is_some(), presses.is_some()].contains(&true)
             || !rules.is_empty()
+// Without buttons, nobody could answer the question with which the story ends.
+|| self.values("controls").next() == Some("none")
             || self.values("servers").any(|value| self::servers(value).is_some())
             || self.values("option").any(|value| option(value).is_some());
         Settings {
