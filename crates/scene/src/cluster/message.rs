@@ -35,6 +35,9 @@ pub fn symbol(packet: &Packet, heading: Option<f64>, look: Look) -> Vec<Shape> {
         ]
     };
     let (mut shapes, tail) = match packet.kind {
+        // In the Raft view, heartbeats are messages to inspect, and not only a sign of life.
+        MessageKind::Heartbeat if look == Look::Numbers => (vec![circle("pulse", 10.0)], "M-34 0 L0 -8 V8 Z"),
+        MessageKind::HeartbeatAnswer if look == Look::Numbers => (vec![circle("pulse", 7.0)], ""),
         MessageKind::Heartbeat => (vec![circle("pulse", 6.0)], "M-26 0 L0 -5 V5 Z"),
         MessageKind::HeartbeatAnswer => (vec![circle("pulse", 3.0)], ""),
         MessageKind::Request | MessageKind::Answer | MessageKind::Redirect => (of_client(packet, look), ""),

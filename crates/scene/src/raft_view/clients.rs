@@ -34,7 +34,7 @@ pub fn draw(canvas: &Canvas) -> Vec<Shape> {
     let mut shapes: Vec<Shape> =
         seated(canvas).map(|(client, at)| group("", portrait(canvas, client, at))).collect();
     let others = frame.clients.len() - layout.seats.len();
-    if others > 0 && !layout.is_upright {
+    if others > 0 && !layout.is_client_below {
         let Point { x, y } = other_clients(canvas);
         shapes.push(Label::new(canvas.fill("more-clients", others), x, y).stress(false).shape());
     }
@@ -69,7 +69,7 @@ fn other_clients(canvas: &Canvas) -> Point {
 }
 
 fn portrait(canvas: &Canvas, client: &Client, at: Point) -> Vec<Shape> {
-    let (anchor, first) = match canvas.layout.is_upright {
+    let (anchor, first) = match canvas.layout.is_client_below {
         true => (Anchor::End, Point::new(at.x - 34.0, at.y - LINE / 2.0)),
         false => (Anchor::Middle, Point::new(at.x, at.y + 43.0)),
     };
@@ -145,7 +145,7 @@ pub fn path(canvas: &Canvas, from: Endpoint, to: Endpoint) -> Option<Vec<Point>>
     let seat = seated(canvas).find(|(it, _)| it.id == client).map(|(_, at)| at);
     let (end, y) = (layout.rows.right() + MARGIN, canvas.row_y(server));
     let mut path = match seat {
-        _ if !layout.is_upright => {
+        _ if !layout.is_client_below => {
             let seat = seat.unwrap_or_else(|| other_clients(canvas));
             vec![Point::new(layout.clients_left() - MARGIN, seat.y + lane), Point::new(end, y + lane)]
         }

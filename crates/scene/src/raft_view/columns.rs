@@ -119,6 +119,7 @@ fn ranges(single: &BTreeSet<u64>, newest: u64) -> Vec<RangeInclusive<u64>> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::slide::panels::Panels;
 
     fn folded(newest: u64, important: &[u64]) -> String {
         let name = |range: &RangeInclusive<u64>| match range.start() == range.end() {
@@ -126,6 +127,19 @@ mod tests {
             false => format!("{}-{}", range.start(), range.end()),
         };
         fold(newest, important, 8).iter().map(name).collect::<Vec<_>>().join(" ")
+    }
+
+    #[test]
+    fn a_small_laptop_has_room_for_ten_entries_beside_the_ring_and_the_caches() {
+        let viewport = super::super::Viewport {
+            width: 820.0,
+            height: 480.0,
+            is_slide: false,
+            panels: Panels::ALL,
+            has_card: false,
+        };
+        let layout = RaftLayout::new(&crate::cluster::tests::frame(), viewport);
+        assert!(layout.panels == Panels::ALL && layout.columns.1 >= 10.0 * STEPS.0, "{:?}", layout.columns);
     }
 
     #[test]

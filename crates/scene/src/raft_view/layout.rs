@@ -21,9 +21,16 @@ const CLIENT_WIDTH: f64 = 104.0;
 const SEAT_HEIGHT: f64 = 108.0;
 const FOOTER_HEIGHT: f64 = majority::HEIGHT + 6.0;
 const CARD_WIDTH: f64 = 262.0;
-/// On a phone, the card lies below the picture, and the client below the rows.
+/// On a phone, the card lies below the picture.
 const UPRIGHT_CARD_HEIGHT: f64 = 186.0;
-const UPRIGHT_CLIENT_HEIGHT: f64 = 80.0;
+/// A client below the rows takes this height, and the path of its messages this width.
+const CLIENT_BELOW: Point = Point::new(46.0, 80.0);
+
+/// Room for ten entries, and for the arcs after them.
+const LOGS_WIDTH: f64 = 342.0;
+const GUTTER: f64 = 34.0;
+const RING_WIDTHS: (f64, f64) = (330.0, 460.0);
+const RING_GAP: f64 = 10.0;
 
 /// From this distance between rows on, a note fits under each of them.
 const PITCH_WITH_NOTES: f64 = 54.0;
@@ -40,7 +47,8 @@ pub struct RaftLayout {
     pub panels: Panels,
     /// The place of a selected server's card.
     pub card: Rect,
-    pub(super) is_upright: bool,
+    /// Whether one client sits below the rows, instead of several beside them.
+    pub(super) is_client_below: bool,
     /// The area of the rows, from the small servers to the reply caches, without the headings.
     pub(super) rows: Rect,
     pub(super) pitch: f64,
@@ -76,12 +84,25 @@ impl RaftLayout {
             && size.y > height_for_descriptions(count);
         let heading = if describes_entries { 2.0 * LINE + 12.0 } else { LINE + 9.0 };
         let footer = if is_upright && panels.ring { 0.0 } else { FOOTER_HEIGHT };
-        let around_rows =
-            heading + footer + if is_upright && panels.caches { UPRIGHT_CLIENT_HEIGHT } else { 0.0 };
+        // The logs come first: the client moves below them if that gives them their width.
+        let for_rows = BADGE_WIDTH + LOGS_WIDTH + GUTTER + cache_width(frame.clients.len());
+        let is_crowded = panels == Panels::ALL
+            && !viewport.is_slide
+            && size.x < RING_WIDTHS.0 + RING_GAP + for_rows + width_beside_rows(panels, viewport);
+        let has_height = size.y >= heading + footer + CLIENT_BELOW.y + LINE + PITCHES.0 * count;
+        let is_client_below = panels.caches && (is_upright || is_crowded && has_height);
+        let beside = if is_client_below { CLIENT_BELOW.x } else { width_beside_rows(panels, viewport) };
+        let around_rows = heading + footer + if is_client_below { CLIENT_BELOW.y } else { 0.0 };
         // If even the lowest rows do not fit, the whole picture has to shrink.
         size.y = size.y.max(if panels.has_rows() { around_rows + LINE + PITCHES.0 * count } else { 0.0 });
         let whole = Rect { left: 0.0, top: 0.0, width: size.x - card_width, height: size.y };
-        let (ring_area, area) = divide(whole, panels, is_upright, around_rows + LINE, count);
+        let others = match panels == Panels::ALL {
+            true if viewport.is_slide => 0.6 * whole.width,
+            true => RING_GAP + for_rows + beside,
+            false => 380.0,
+        };
+        let (ring_area, area) =
+            divide(whole, panels, is_upright, Point::new(others, around_rows + LINE), count);
 
         let room = area.height - around_rows;
         let (pitch, gap, spare) = match room / count {
@@ -89,12 +110,11 @@ impl RaftLayout {
             _ => ((room - LINE) / count, 5.0, LINE),
         };
         let (tile_height, height) = ((pitch - gap).floor(), pitch * count + spare);
-        let beside = width_beside_rows(panels, viewport);
         let top = area.top + heading + if is_upright { 0.0 } else { (room - height) / 2.0 };
         let rows = Rect { left: area.left, top, width: area.width - beside, height };
         let cache_width = if panels.caches { cache_width(frame.clients.len()) } else { 0.0 };
         let gutter_end = rows.right() - cache_width;
-        let gutter = if panels.ring || panels.caches || is_upright { 34.0 } else { 130.0 };
+        let gutter = if panels.ring || panels.caches || is_upright { GUTTER } else { 130.0 };
 
         let ring = panels.ring.then(|| fit_ring(frame.servers.len(), ring_area));
         let in_row = |nth: usize| {
@@ -112,7 +132,7 @@ impl RaftLayout {
             ),
             panels,
             card: card(size, is_upright),
-            is_upright,
+            is_client_below,
             rows,
             pitch,
             tile_height,
@@ -122,7 +142,7 @@ impl RaftLayout {
             labels_tiles: viewport.is_slide && frame.recorded.is_none(),
             cache_width,
             seats: if panels.caches {
-                seats(area, rows, is_upright, frame.clients.len())
+                seats(area, rows, is_client_below, frame.clients.len())
             } else {
                 Vec::new()
             },
@@ -158,7 +178,6 @@ fn height_for_descriptions(servers: f64) -> f64 {
 fn width_beside_rows(panels: Panels, viewport: Viewport) -> f64 {
     match panels {
         Panels { caches: false, .. } => 0.0,
-        _ if viewport.is_upright() => 46.0,
         Panels { ring: true, logs: true, .. } => CLIENT_WIDTH + if viewport.is_slide { 52.0 } else { 76.0 },
         _ => CLIENT_WIDTH + 150.0,
     }
@@ -194,8 +213,9 @@ pub(super) fn badge_scale(tile_height: f64) -> f64 {
     (50.0 * tile_height.min(34.0) / SERVER_HALF_SIZE).floor() / 100.0
 }
 
-/// The areas of the ring and of everything else.
-fn divide(whole: Rect, panels: Panels, is_upright: bool, around_rows: f64, count: f64) -> (Rect, Rect) {
+/// The areas of the ring and of everything else, which wants this width, and this height apart from the rows.
+fn divide(whole: Rect, panels: Panels, is_upright: bool, wanted: Point, count: f64) -> (Rect, Rect) {
+    let Point { x: others, y: around_rows } = wanted;
     match (panels.ring && panels.has_rows(), is_upright) {
         (false, _) => (whole, whole),
         (true, true) => {
@@ -204,17 +224,22 @@ fn divide(whole: Rect, panels: Panels, is_upright: bool, around_rows: f64, count
             (Rect { height: top, ..whole }, Rect { top, height: whole.height - top, ..whole })
         }
         (true, false) => {
-            let others = if panels.caches && panels.logs { 0.6 * whole.width } else { 380.0 };
-            let width = (1.08 * whole.height).min(whole.width - others).clamp(330.0, 460.0);
-            (Rect { width, ..whole }, Rect { left: width + 10.0, width: whole.width - width - 10.0, ..whole })
+            let width = (1.08 * whole.height).min(whole.width - others).clamp(RING_WIDTHS.0, RING_WIDTHS.1);
+            (
+                Rect { width, ..whole },
+                Rect { left: width + RING_GAP, width: whole.width - width - RING_GAP, ..whole },
+            )
         }
     }
 }
 
-/// One seat below the rows of a phone, or a column of them at the right edge.
-fn seats(area: Rect, rows: Rect, is_upright: bool, clients: usize) -> Vec<Point> {
-    if is_upright {
-        return vec![Point::new(CLIENT_WIDTH + 44.0, area.bottom() - 40.0)];
+/// One seat below the rows, or a column of them at the right edge.
+fn seats(area: Rect, rows: Rect, is_below: bool, clients: usize) -> Vec<Point> {
+    if is_below {
+        return vec![Point::new(
+            area.left + CLIENT_WIDTH + 44.0,
+            area.bottom().min(rows.bottom() + FOOTER_HEIGHT + CLIENT_BELOW.y) - 40.0,
+        )];
     }
     let count = clients.min(((area.height - 2.0 * LINE) / SEAT_HEIGHT) as usize).max(1);
     let middle = if count == 1 { rows.center().y + 12.0 } else { area.center().y + LINE / 2.0 };
