@@ -11,6 +11,7 @@ use wasm_bindgen::JsCast;
 
 use crate::browser::{files, image_export};
 use crate::store::Store;
+use crate::widgets::aspect_ratio;
 use crate::widgets::frame_memo;
 use crate::widgets::shapes::ShapeGroup;
 use model::frame::Line;
@@ -35,7 +36,7 @@ pub fn Timeline(
     /// Whether time runs downwards rather than to the right.
     is_upright: Signal<bool>,
 ) -> impl IntoView {
-    let selected = RwSignal::new(None);
+    let selected = RwSignal::new(None::<usize>);
     // Clear the selection when the history gets shorter, which means that the run was replaced.
     Effect::new(move |before: Option<usize>| {
         let count = store.history.with(|history| history.as_ref().map_or(0, |history| history.steps.len()));
@@ -44,30 +45,45 @@ pub fn Timeline(
         }
         count
     });
-    let picture = Memo::new(move |_| {
-        let history = store.history.get()?;
-        Some(store.words.with_value(|words| Diagram::new(history, is_upright.get(), selected.get(), words)))
-    });
-    let length = Memo::new(move |_| picture.with(|it| it.as_ref().map_or(0.0, |it| it.axis.length)));
-    let breadth = Memo::new(move |_| picture.with(|it| it.as_ref().map_or(0.0, Diagram::breadth)));
     let scroller =
         Scroller { element: NodeRef::new(), visible_range: RwSignal::new(0.0..1_200.0), is_upright };
+    let size = aspect_ratio::size(scroller.element);
+    // The lanes stay where they are when the details of an event take some of their room.
+    let room = Memo::new(move |before: Option<&Option<f64>>| {
+        let room = size.get().map(|(width, height)| if is_upright.get() { width } else { height });
+        before.copied().filter(|_| selected.get().is_some()).unwrap_or(room)
+    });
+    let picture =
+        Memo::new(move |_| {
+            let history = store.history.get()?;
+            Some(store.words.with_value(|words| {
+                Diagram::new(history, is_upright.get(), room.get(), selected.get(), words)
+            }))
+        });
+    let length = Memo::new(move |_| picture.with(|it| it.as_ref().map_or(0.0, |it| it.axis.length)));
+    let breadth = Memo::new(move |_| picture.with(|it| it.as_ref().map_or(0.0, Diagram::breadth)));
     let resized = window_event_listener(leptos::ev::resize, move |_| scroller.measure());
     on_cleanup(move || resized.remove());
     let now = frame_memo(store, |frame| frame.at);
-    // Show the violation at first, if there is one, and the current time while playing.
+    // Open at the violation or else at the episode's start, and follow the run until the episode is over.
     Effect::new(move |before: Option<()>| {
-        let now = now.get();
-        if before.is_none() || store.playing.get_untracked() {
-            let position = picture.with_untracked(|picture| {
-                let picture = picture.as_ref()?;
-                let violation_at = picture.broken_at().filter(|_| before.is_none());
-                Some(picture.axis.at(violation_at.or(now)?))
+        let (now, is_first) = (now.get(), before.is_none());
+        let episode = store.frame.with_untracked(|frame| {
+            let episode = frame.as_ref()?.episode.as_ref().filter(|_| store.shows_episode.get_untracked())?;
+            Some((episode.lines.first()?.at, episode.takeaway.is_some()))
+        });
+        if is_first || store.playing.get_untracked() && episode.is_none_or(|(_, is_over)| !is_over) {
+            let (start, position) = picture.with_untracked(|picture| {
+                let Some(picture) = picture else { return (None, None) };
+                let start = episode.filter(|_| is_first).map(|(at, _)| picture.axis.at(at));
+                let shown = picture.broken_at().filter(|_| is_first).or(now.filter(|_| start.is_none()));
+                (start, shown.map(|at| picture.axis.at(at)))
             });
             request_animation_frame(move || {
                 // The timeline may have been unmounted before this callback runs.
                 if scroller.element.try_get_untracked().flatten().is_some() {
                     scroller.measure();
+                    start.into_iter().for_each(|start| scroller.scroll_to(start - HEADER_LENGTH - 40.0));
                     position.into_iter().for_each(|position| scroller.reveal(position));
                 }
             });
@@ -79,7 +95,7 @@ pub fn Timeline(
         let (length, Range { start, end }) = (length.get(), scroller.visible_range.get());
         let last = (end.min(length) / CHUNK_LENGTH) as usize;
         // Include the previous chunk, because its messages can extend into this one.
-        let parts = ((start / CHUNK_LENGTH) as usize).saturating_sub(1)..last + 1;
+        let parts = ((start.min(length) / CHUNK_LENGTH) as usize).saturating_sub(1)..last + 1;
         let stretch = CHUNK_LENGTH * parts.start as f64..(CHUNK_LENGTH * parts.end as f64).min(length);
         (parts, stretch)
     });

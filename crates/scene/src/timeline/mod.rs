@@ -35,12 +35,14 @@ pub const HEADER_WIDTH: f64 = HEADER_LENGTH - 12.0;
 
 /// The distance between two lanes.
 const LANE: f64 = 42.0;
-const NARROW_LANE: f64 = 46.0;
 
-/// Lanes move closer to fit into the room that a laptop or a phone has for them, but no closer than `LANE_MIN`.
+/// Lanes move closer to fit into their room, within these limits. An exported diagram has `ROOM`.
 const ROOM: f64 = 410.0;
-const NARROW_ROOM: f64 = 360.0;
+const LANE_MAX: f64 = 90.0;
 const LANE_MIN: f64 = 32.0;
+
+/// A label can touch only this many of those before it and after it.
+const NEARBY: usize = 24;
 
 /// The laid-out timeline. Construction scans the whole run once, so that drawing a part of it is cheap.
 #[derive(Clone, Debug, PartialEq)]
@@ -54,6 +56,7 @@ pub struct Diagram {
     /// For each step, whether it is a possible cause or effect of the selected step. Unrelated steps are
     /// dimmed.
     is_related: Vec<bool>,
+    lane_width: f64,
     bands: Vec<Band>,
     /// Labels for the most important steps, each with its step index.
     labels: Vec<(usize, String)>,
@@ -69,14 +72,24 @@ struct Band {
 }
 
 impl Diagram {
-    pub fn new(timeline: Arc<History>, is_vertical: bool, selected: Option<usize>, words: &Words) -> Diagram {
+    /// The lanes spread over `breadth`, if the room across them is known.
+    pub fn new(
+        timeline: Arc<History>,
+        is_vertical: bool,
+        breadth: Option<f64>,
+        selected: Option<usize>,
+        words: &Words,
+    ) -> Diagram {
         let is_related = (0..timeline.steps.len()).map(|step| match selected {
             Some(selected) => {
                 timeline.could_influence(step, selected) || timeline.could_influence(selected, step)
             }
             None => timeline.proof.is_empty() || timeline.proof.contains(&step),
         });
+        let (widest, room) =
+            breadth.map_or((LANE, ROOM), |breadth| (LANE_MAX, breadth - margin(is_vertical)));
         let mut diagram = Diagram {
+            lane_width: (room / timeline.lanes.len() as f64).floor().clamp(LANE_MIN, widest),
             axis: TimeAxis::new(&timeline),
             is_related: is_related.collect(),
             bands: Vec::new(),
@@ -87,18 +100,15 @@ impl Diagram {
         };
         diagram.bands = (0..diagram.timeline.lanes.len()).flat_map(|lane| diagram.bands_of(lane)).collect();
         diagram.labels = diagram.readable_labels(words);
+        if breadth.is_some() && !diagram.shows_only_proof() {
+            diagram.name_messages(words);
+        }
         diagram
     }
 
     /// The width of all lanes together.
     pub fn breadth(&self) -> f64 {
-        // The horizontal layout needs room below the lanes for the violation's label.
-        self.lane_width() * self.timeline.lanes.len() as f64 + if self.is_vertical { 12.0 } else { 34.0 }
-    }
-
-    fn lane_width(&self) -> f64 {
-        let (widest, room) = if self.is_vertical { (NARROW_LANE, NARROW_ROOM) } else { (LANE, ROOM) };
-        (room / self.timeline.lanes.len() as f64).floor().clamp(LANE_MIN, widest)
+        self.lane_width * self.timeline.lanes.len() as f64 + margin(self.is_vertical)
     }
 
     /// Splits a lane into bands. A band is related to the selected step if it is in that step's causal
@@ -139,21 +149,54 @@ impl Diagram {
                 false => label(line, words),
             });
             let Some(content) = content else { continue };
-            // If time runs downwards, a label reaches across other lanes, so all lanes share one row.
-            let (row, along, half) = match self.is_vertical {
-                true => (0, self.axis.at(step.at), 6.0),
-                false => (
-                    step.lane,
-                    self.label_center(step.at, &content),
-                    text_width(&content, LABEL_SIZE, true) / 2.0,
-                ),
-            };
-            if along - half >= free[row] {
-                free[row] = along + half + 6.0;
+            let (row, span) = self.label_span(index, &content);
+            if span.start >= free[row] {
+                free[row] = span.end;
                 labels.push((index, content));
             }
         }
         labels
+    }
+
+    /// Names the arrows that leave a step without a label, wherever the labels leave room.
+    fn name_messages(&mut self, words: &Words) {
+        let timeline = Arc::clone(&self.timeline);
+        for message in timeline.messages.iter().filter(|message| is_drawn(&timeline, message)) {
+            let is_refusal = timeline.steps[message.from].line.as_ref().is_some_and(|line| {
+                matches!(
+                    line.kind,
+                    EventKind::RefusesVote | EventKind::RefusesAppend | EventKind::RejectsOldTerm
+                )
+            });
+            let Some(name) =
+                words.get(&format!("kind.{}{}", message.kind.name(), if is_refusal { "-no" } else { "" }))
+            else {
+                continue;
+            };
+            let (row, span) = self.label_span(message.from, name);
+            let nth = self.labels.partition_point(|(step, _)| *step < message.from);
+            let mut nearby = self.labels[nth.saturating_sub(NEARBY)..]
+                .iter()
+                .take(2 * NEARBY)
+                .map(|(step, content)| self.label_span(*step, content));
+            if !nearby.any(|(other, taken)| other == row && taken.start < span.end && span.start < taken.end)
+            {
+                self.labels.insert(nth, (message.from, name.to_string()));
+            }
+        }
+    }
+
+    /// The row of a step's label, and the part of the time axis that it takes. If time runs downwards, a label reaches
+    /// across other lanes, so all lanes share one row.
+    fn label_span(&self, step: usize, content: &str) -> (usize, Range<f64>) {
+        let step = &self.timeline.steps[step];
+        let (row, along, half) = match self.is_vertical {
+            true => (0, self.axis.at(step.at), 6.0),
+            false => {
+                (step.lane, self.label_center(step.at, content), text_width(content, LABEL_SIZE, true) / 2.0)
+            }
+        };
+        (row, along - half..along + half + 6.0)
     }
 
     /// The position of a horizontal label on the time axis. It keeps clear of the lane headers and of the
@@ -396,7 +439,7 @@ impl Diagram {
             }
             true => (Point::new(at.x + 12.0, at.y + 4.0), "label beside"),
             false => (
-                Point::new(self.label_center(step.at, content), at.y + 3.0 - self.lane_width() / 2.0),
+                Point::new(self.label_center(step.at, content), at.y + 3.0 - self.lane_width.min(LANE) / 2.0),
                 "label",
             ),
         };
@@ -422,7 +465,7 @@ impl Diagram {
                     shapes.push(Label::new(id, 0.0, 16.5).size(24.0).bold().shape());
                     vec![
                         group("sized", shapes)
-                            .with("transform", format!("scale({:.2})", self.lane_width().min(LANE) / 70.0)),
+                            .with("transform", format!("scale({:.2})", self.lane_width.min(LANE) / 70.0)),
                     ]
                 }
             };
@@ -441,7 +484,7 @@ impl Diagram {
 
     /// The position of a lane, perpendicular to the time axis.
     fn across(&self, lane: usize) -> f64 {
-        self.lane_width() * (lane as f64 + 0.5) + if self.is_vertical { 6.0 } else { 14.0 }
+        self.lane_width * (lane as f64 + 0.5) + if self.is_vertical { 6.0 } else { 14.0 }
     }
 
     fn oriented_point(&self, along: f64, across: f64) -> Point {
@@ -455,6 +498,11 @@ impl Diagram {
     fn position_of(&self, step: &LaneStep) -> Point {
         self.place(step.at, step.lane)
     }
+}
+
+/// The horizontal layout needs room below the lanes for the violation's label.
+fn margin(is_vertical: bool) -> f64 {
+    if is_vertical { 12.0 } else { 34.0 }
 }
 
 /// Draws text over a halo, so that it stays readable where lines cross it. CSS can do this with one
