@@ -102,6 +102,9 @@ impl Visit {
             _ => self.random_seed,
         });
         let start = match self.data.page {
+            Page::Home if settings.loses_receipt && settings.lacks_buttons => {
+                return Start::retried_receipt();
+            }
             Page::Home if settings.loses_receipt => return Start::lost_receipt(),
             Page::Home => Start::home(seed),
             Page::Write => return Start { rules: Vec::from_iter(self.code), ..Start::home(seed) },

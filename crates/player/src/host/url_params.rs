@@ -99,6 +99,8 @@ pub struct Settings {
     pub running_shop: bool,
     /// The home page opens with [`Start::lost_receipt`] instead of [`Start::home`].
     pub loses_receipt: bool,
+    /// `controls=none`.
+    pub lacks_buttons: bool,
     /// The sandbox opens with a leader and one purchase, instead of an empty cluster.
     pub has_purchase: bool,
     /// The slides of a lecture.
@@ -232,7 +234,8 @@ impl Reader<'_> {
         // The start script applies these parameters. They are read here only to warn about invalid
         // values.
         self.one("theme", Theme::of);
-        self.one("controls", |value| ["full", "min", "none"].contains(&value).then_some(()));
+        let lacks_buttons =
+            self.one("controls", |value| ["full", "min", "none"].contains(&value).then_some(value == "none"));
         self.switch("present", false);
         self.switch("links", true);
         let autosize = self.one("autosize", flag);
@@ -264,8 +267,6 @@ impl Reader<'_> {
         let (view, presses) = (self.one("view", StageView::of), self.presses());
         let has_own_run = [at.is_some(), seed.is_some(), view.is_some(), presses.is_some()].contains(&true)
             || !rules.is_empty()
-// Without buttons, nobody could answer the question with which the story ends.
-|| self.values("controls").next() == Some("none")
             || self.values("servers").any(|value| self::servers(value).is_some())
             || self.values("option").any(|value| option(value).is_some());
         Settings {
@@ -301,6 +302,7 @@ impl Reader<'_> {
             rules,
             options,
             running_shop: context.page == Page::Sandbox && !relies_on_defaults,
+            lacks_buttons: lacks_buttons == Some(true),
             loses_receipt: context.page == Page::Home && !has_own_run && !asks && !context.shared,
             has_purchase,
             deck: self.list("deck", DeckSlide::parse),
