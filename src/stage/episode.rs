@@ -85,7 +85,7 @@ pub fn Lines(store: Store, episode: Memo<EpisodeView>) -> impl IntoView {
             request_animation_frame(move || list.set_scroll_top(list.scroll_height()));
         }
     });
-    view! { <ol class="lines" node_ref=list><For each=move || episode.with(|it| it.lines.clone()) key=Clone::clone children=line/></ol> }
+    view! { <ol class="story-lines" node_ref=list><For each=move || episode.with(|it| it.lines.clone()) key=Clone::clone children=line/></ol> }
 }
 
 #[component]

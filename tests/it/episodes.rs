@@ -424,8 +424,11 @@ fn every_action_of_the_sandbox_gets_an_answer() {
     {
         let open = || {
             let mut world = World::start(Start { rules: rules.clone(), ..Start::what_if(1) });
-            world.ask(ToWorker::Step(Stride::Raft));
-            assert!(!world.frame().packets.is_empty(), "heartbeats are under way");
+            // The message card needs a message.
+            if server == ServerId::new(1) {
+                world.act(RETRY);
+                assert!(!world.frame().packets.is_empty());
+            }
             world
         };
         for command in other_actions(&open().frame(), server, ServerId::new(0))

@@ -77,7 +77,7 @@ fn a_retry_of_a_lost_write_is_not_reported_as_paid_twice() {
     let server = leading(&world);
     world.advance(world.frame().at.ms() + 2_000);
     world.buy();
-    assert!(headlines(&mut world, 500).contains(&"commits"));
+    assert!(headlines(&mut world, 500).contains(&"event"), "the payment is saved");
     world.act(Command::Crash { server });
     world.act(Command::Restart { server });
     let shown = headlines(&mut world, 15_000);
@@ -155,7 +155,7 @@ fn a_single_server_has_no_replication_headline() {
     let mut world = World::start(Start { seed: 7, servers: Some(1), ..Start::default() });
     world.buy();
     let shown = headlines(&mut world, 10_000);
-    assert!(shown.ends_with(&["commits", "tells", "alone"]) && !shown.contains(&"copies"), "{shown:?}");
+    assert!(shown.ends_with(&["event", "tells", "alone"]) && !shown.contains(&"copies"), "{shown:?}");
 }
 
 #[test]

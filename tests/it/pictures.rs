@@ -13,7 +13,7 @@ use scene::graphics::label::{FONT, text_width};
 use scene::graphics::shape::{Content, Shape};
 use scene::raft_view::{self, Focus, RaftLayout, Viewport};
 use scene::slide::panels::Panels;
-use scene::story_view;
+use scene::story_view::{self, episode_notes::Note};
 use scene::text::explanation::{pins, rule_line};
 use search::parallel_for_each;
 use tests::{World, sample_size, words};
@@ -192,9 +192,14 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
             false => (0..=30).any(|step| is_on(text, shape, along(&shape.path, f64::from(step) / 30.0))),
         };
         // In the Story view, a message that finds no way round a server passes behind it.
-        // On a phone, the home page has room for its notes only inside the ring.
+        // A note that has no room beside its server stands inside the ring, where every message passes.
         let is_in_front = text.is("letter") && matches!(screen, Screen::Story(..))
-            || text.is("note-of-episode") && matches!(screen, Screen::Story(Form::HomePhone, _));
+            || text.is("note-of-episode")
+                && (matches!(screen, Screen::Story(Form::HomePhone, _))
+                    || scene
+                        .notes
+                        .iter()
+                        .any(|it| matches!(it, Note::Count { pointer, .. } if !pointer.is_empty())));
         faults.extend(scene.packets.iter().filter(|_| !is_in_front).find(crosses).map(|shape| {
             format!(
                 "a message {} crosses `{content}`",

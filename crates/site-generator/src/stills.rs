@@ -59,7 +59,7 @@ pub fn first_responses(kind: PageKind) -> Option<PrecomputedReplies> {
 pub fn still(kind: PageKind, words: &Words) -> Result<Markup> {
     let forms = match kind {
         PageKind::Home => return arrival(words),
-        PageKind::Sandbox => [Form::Home, Form::HomePhone],
+        PageKind::Sandbox | PageKind::Lesson(_) => [Form::Home, Form::HomePhone],
         _ => [Form::Wide, Form::Narrow],
     };
     let frame = first_frame(start(kind))?;
@@ -95,7 +95,7 @@ fn episode(frame: &Frame, words: &Words) -> Markup {
     let view = EpisodeView::of(frame, words).unwrap_or_default();
     html! {
         div.episode role="status" aria-atomic="false" data-suggests=(view.suggests) {
-            ol.lines {
+            ol.story-lines {
                 @for line in &view.lines {
                     li { div { @for (text, class) in &line.parts { span class=[class] { (text) } } } }
                 }

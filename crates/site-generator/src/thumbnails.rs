@@ -16,6 +16,7 @@ use model::words::Words;
 use scene::cluster::bubble::bubble;
 use scene::cluster::customer::face;
 use scene::cluster::layout::{self, Form, Layout};
+use scene::cluster::majority::Majority;
 use scene::cluster::paint;
 use scene::export::svg;
 use scene::graphics::geometry::Point;
@@ -280,7 +281,7 @@ fn draw_figure(frame: &Frame, (subject, x, y, scale): &Figure) -> Option<Shape> 
             let waits = frame.clients.first()?.requests.first()?.waiting;
             ("packet".to_string(), if waits { bubble("?", 0.0) } else { Vec::new() })
         }
-        Copies => ("copies".to_string(), vec![scene.majority?.0.sockets(WIDTH.into()).0]),
+        Copies => ("copies".to_string(), vec![Majority::of_story(frame)?.sockets(WIDTH.into()).0]),
         Log => ("log".to_string(), log(frame)),
     };
     let placement = format!("{} scale({scale})", translate(Point::new(*x, *y)));

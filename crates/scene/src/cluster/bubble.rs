@@ -14,6 +14,10 @@ impl Speech {
         match self {
             Speech::Slogan(key) => words.text(key).to_string(),
             Speech::Balance(won) => grouped(*won),
+            Speech::Stock(0) => words.text("say.answer-sold-out").to_string(),
+            Speech::Stock(swords) => {
+                words.fill("say.answer-stock", &args([("count", plain(grouped(*swords)))]))
+            }
             Speech::Message(packet) => bubble_text(packet, words),
         }
     }
@@ -24,10 +28,9 @@ fn bubble_text(packet: &Packet, words: &Words) -> String {
         _ if let Some(ReadFields::StockRequest { .. }) = packet.rpc.read => {
             words.text("say.view-stock").to_string()
         }
-        _ if let Some(ReadFields::StockReply { swords, .. }) = packet.rpc.read => match swords {
-            0 => words.text("say.answer-sold-out").to_string(),
-            _ => words.fill("say.answer-stock", &args([("count", plain(grouped(swords)))])),
-        },
+        _ if let Some(ReadFields::StockReply { swords, .. }) = packet.rpc.read => {
+            Speech::Stock(swords).text(words)
+        }
         (MessageKind::Request, Some(item), Some(number)) => {
             let item = word(format!("item-short.{}", item.name()));
             words.fill("say.request", &args([("item", item), ("number", plain(number))]))
@@ -58,9 +61,11 @@ pub fn side_bubble(text: &str, side: f64) -> Vec<Shape> {
     bubble_with(path_shape("bubble", "M8 -9 L-14 2 L8 9 Z").with("transform", transform), text)
 }
 
-/// Draws a speech bubble centred on the origin, below its speaker.
-pub fn bubble_below(text: &str) -> Vec<Shape> {
-    bubble_with(path_shape("bubble", "M-16 -14 L-12 -28 L2 -16 Z"), text)
+/// Draws a tight bubble without a tail around the origin. Also returns its size.
+pub fn tag(text: &str) -> (Vec<Shape>, Point) {
+    let size = Point::new(text_width(text, FONT, true) + 12.0, 24.0);
+    let said = Shape::new("text").class("said").with("y", 6).with_text(text);
+    (vec![rectangle("bubble", Rect::around(Point::default(), size.x, size.y), 9.0), said], size)
 }
 
 fn bubble_with(point: Shape, text: &str) -> Vec<Shape> {

@@ -149,15 +149,20 @@ fn in_a_corner(client: &ClientShape, scale: f64, words: &Words) -> Vec<Shape> {
     let mut shapes = vec![face(client.id, client.mood, scale)];
     shapes.extend(has_name.then(|| line("name", 6.0, below, name(client, words))));
     shapes.push(line("money", 6.0 * scale, if has_name { below + 23.0 } else { below }, balance));
-    let owned = client.account.items.iter().find(|(_, count)| **count > 0);
-    let mut inventory = vec![match owned {
-        Some((owned, _)) => draw_item(*owned, item, size),
-        None => rounded_square("empty", item, 0.42 * size, 0.25 * size),
-    }];
-    let total: i64 = client.account.items.values().sum();
-    inventory.extend(
-        (total > 1).then(|| line("count", item.x + 0.3 * size, item.y + size / 2.0, format!("×{total}"))),
-    );
+    // A second kind of item stands above the first.
+    let owned = client.account.items.iter().filter(|(_, count)| **count > 0);
+    let drawn = |(nth, (kind, count)): (usize, (&Item, &i64))| {
+        let at = Point::new(item.x, item.y - 1.1 * size * nth as f64);
+        let count =
+            (*count > 1).then(|| line("count", at.x + 0.3 * size, at.y + size / 2.0, format!("×{count}")));
+        std::iter::once(draw_item(*kind, at, size)).chain(count)
+    };
+    let mut inventory: Vec<Shape> = owned.enumerate().flat_map(drawn).collect();
+    if has_only_a_receipt(client) {
+        inventory.push(receipt(Point::new(item.x - 0.4 * size, item.y - size), 0.0, words));
+    } else if inventory.is_empty() {
+        inventory.push(rounded_square("empty", item, 0.42 * size, 0.25 * size));
+    }
     shapes.push(group("inventory", inventory));
     shapes
 }

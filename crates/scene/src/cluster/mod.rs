@@ -40,10 +40,9 @@ use crate::story_view::strip::Strip;
 pub use account_view::ViewShape;
 use customer::ClientShape;
 pub use floor::{Floor, floors};
-use majority::Majority;
 pub use network::{LinkKind, LinkShape, PacketShape, links, packet_shape};
 pub use queries::{is_cut, is_down, is_free_play, is_held, leader, newest, servers_with_accounts};
-pub use server::{Face, Gaze, ServerShape, server_shape};
+pub use server::{Face, Gaze, ServerShape, is_refused, server_shape};
 pub use speech::Speech;
 
 /// The view model of one frame.
@@ -56,8 +55,6 @@ pub struct Scene {
     /// One per region. Empty unless the cluster has at least two servers.
     pub floors: Vec<Floor>,
     pub center: Option<Center>,
-    /// The votes or copies that are being counted, and their corner.
-    pub majority: Option<(Majority, Rect)>,
     /// The committed purchases per second of a crowd, and their corner.
     pub throughput: Option<(u64, Rect)>,
     /// In alphabetical order.

@@ -4,8 +4,7 @@
 use model::frame::{Entry, Role, Server};
 use model::words::Words;
 
-use super::bubble::{bubble, bubble_below, bubble_half_width, side_bubble};
-use super::message::{CHECK, receipt};
+use super::bubble::{bubble, bubble_half_width, side_bubble, tag};
 use super::{
     Face, Gaze, LinkKind, LinkShape, Scene, ServerShape, Speech, clock_badges, customer, floor, motion,
 };
@@ -48,14 +47,6 @@ pub fn server(server: &ServerShape, words: &Words) -> Vec<Shape> {
         shapes.push(rounded_square("island", Point::default(), 56.0, 40.0));
     }
     shapes.extend(if server.disk_hangs { Some(hourglass()) } else { pile(server) });
-    if server.has_cached_reply {
-        let corner =
-            if server.role == Role::Leader { Point::new(-46.0, 38.0) } else { Point::new(-36.0, 28.0) };
-        shapes.push(
-            group("receipt-kept", vec![receipt(Some(path_shape("mark", CHECK)), false)])
-                .with("transform", translate(corner)),
-        );
-    }
     // Enlarge the badges of a small server, so that they stay legible.
     let larger = (1.0 / server.scale).max(1.0);
     let at_corner = |corner| format!("{} scale({larger:.2})", translate(corner));
@@ -75,22 +66,23 @@ pub fn server(server: &ServerShape, words: &Words) -> Vec<Shape> {
         ];
         shapes.push(group("waiting-line", badge).with("transform", at_corner(Point::new(44.0, -36.0))));
     }
-    if let Some(speech) = &server.speech {
+    if let Some(balance @ Speech::Balance(_)) = &server.speech {
+        let (tag, size) = tag(&balance.text(words));
+        let Point { x, y } = server.inward;
+        let crown = if server.role == Role::Leader && y < 0.0 { 22.0 } else { 0.0 };
+        let at = Point::new(x * (40.0 + larger * size.x / 2.0), y * (42.0 + crown + larger * size.y / 2.0));
+        shapes.push(group("speech", tag).with("transform", at_corner(at)));
+    } else if let Some(speech) = &server.speech {
         let text = speech.text(words);
-        let class = if matches!(speech, Speech::Message(_)) { "saying" } else { "speech" };
         let (half, side) = (larger * bubble_half_width(&text), server.room_beside.signum());
         // A server at the top has no room above it.
         let is_beside = server.room_beside.abs() >= (2.0 * half + 16.0) * server.scale
             || server.at.y < 100.0 * server.scale;
         let (position, bubble) = match is_beside {
             true => (Point::new(side * (62.0 + half), -2.0), side_bubble(&text, side)),
-            // Above, it would cover the balance of the server at the top.
-            false if matches!(speech, Speech::Balance(_)) => {
-                (Point::new(0.0, 50.0 + 22.0 * larger), bubble_below(&text))
-            }
             false => (Point::new(0.0, -34.0 - 36.0 * larger), bubble(&text, 0.0)),
         };
-        shapes.push(group(class, bubble).with("transform", at_corner(position)));
+        shapes.push(group("saying", bubble).with("transform", at_corner(position)));
     }
     vec![group("sized", shapes).with("transform", format!("scale({})", server.scale))]
 }
@@ -170,28 +162,21 @@ pub fn floors(scene: &Scene, words: &Words) -> Vec<Shape> {
 
 /// The term in the centre of the ring, the counts, and the names of parts.
 pub fn counts(scene: &Scene, words: &Words) -> Vec<Shape> {
-    let majority = scene.majority.iter().map(|(majority, corner)| majority.in_corner(*corner, words));
     let throughput = scene.throughput.iter().flat_map(|(per_second, corner)| {
         let Point { x, y } = corner.center();
         let unit = Label::new(words.text("update-queue.game.chart-per-second"), x, y + 20.0);
         [Label::new(per_second, x, y - 10.0).size(40.0).bold().shape(), unit.shape()]
     });
     let notes = scene.notes.iter().map(|note| note.paint(words));
-    scene
-        .center
-        .iter()
-        .map(|shape| center::paint(shape, words))
-        .chain(majority)
-        .chain(throughput)
-        .chain(notes)
-        .collect()
+    scene.center.iter().map(|shape| center::paint(shape, words)).chain(throughput).chain(notes).collect()
 }
 
 /// Draws what lies on the floor: the strips and the arrows of requests, or a lesson's wires between machines,
 /// its logs, a lone server's disk, the queue of customers, the chart of a crowd and the timeline of two
 /// operations.
 pub fn props(scene: &Scene, words: &Words) -> Vec<Shape> {
-    let strips = strip::paint(&scene.strips, words).into_iter().chain(scene.arrows.iter().map(Arrow::shape));
+    let strips =
+        scene.strips.iter().map(|it| strip::paint(it, words)).chain(scene.arrows.iter().map(Arrow::shape));
     let disk = scene.single_disk.iter().map(|single_disk| single_disk::paint(single_disk, words));
     let chart = scene.crowd_chart.iter().map(|chart| crowd::paint(chart, words));
     let operations = scene.operations.iter().map(|timeline| operation_timeline::paint(timeline, words));

@@ -6,23 +6,16 @@ use model::ids::Endpoint::{self, Client, Server};
 use super::layout::{Lane, Layout};
 use super::queries::is_down;
 use crate::graphics::arrow::{Arrow, ArrowKind};
-use crate::story_view::strip::cache_hit;
 
 pub fn arrows(frame: &Frame, layout: &Layout) -> Vec<Arrow> {
     if layout.ring.is_none() || layout.form.is_comparison() || layout.has_crowd() {
         return Vec::new();
     }
     let request = frame.packets.iter().rfind(|packet| packet.kind == MessageKind::Request);
-    let ways = match (request, cache_hit(frame)) {
-        (Some(request), _) => vec![(ArrowKind::Dotted, request.from, request.to)],
-        (None, Some(hit)) => vec![
-            (ArrowKind::Solid, Client(hit.client), Server(hit.server)),
-            (ArrowKind::Dotted, Server(hit.server), Client(hit.client)),
-        ],
-        (None, None) => Vec::from_iter(miss(frame).map(|(from, to)| (ArrowKind::Missed, from, to))),
-    };
+    let request = request.map(|request| (ArrowKind::Dotted, request.from, request.to));
+    let way = request.or_else(|| miss(frame).map(|(from, to)| (ArrowKind::Missed, from, to)));
     let arrow = |(kind, from, to)| Some(Arrow { kind, path: layout.path(from, to, Lane::Outer)? });
-    ways.into_iter().filter_map(arrow).collect()
+    Vec::from_iter(way.and_then(arrow))
 }
 
 /// A client that is waiting for a server that is down, and that server.
@@ -41,16 +34,11 @@ pub fn miss(frame: &Frame) -> Option<(Endpoint, Endpoint)> {
 mod tests {
     use super::*;
     use crate::cluster::layout::Form;
-    use crate::cluster::tests::{frame, with_cache_hit};
+    use crate::cluster::tests::frame;
     use model::frame::Role;
 
     fn kinds(frame: &Frame) -> Vec<ArrowKind> {
         arrows(frame, &Layout::of(frame, Form::Wide)).iter().map(|arrow| arrow.kind).collect()
-    }
-
-    #[test]
-    fn a_cache_hit_has_an_arrow_in_each_direction() {
-        assert_eq!(kinds(&with_cache_hit()), [ArrowKind::Solid, ArrowKind::Dotted]);
     }
 
     #[test]

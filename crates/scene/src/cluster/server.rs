@@ -3,13 +3,12 @@
 use model::clock::ClockRate;
 use model::frame::{self, Answer, DiskSpeed, Frame, Role, Timer};
 use model::ids::{Endpoint, ServerId};
-use model::lesson::LessonFocus;
 use model::rules::TermRule;
 use model::time::Span;
 
 use super::layout::Layout;
 use super::queries::{all_accept_writes, is_free_play, is_isolated};
-use super::speech::{Speech, announces_heartbeat, disputed_balance, message_of};
+use super::speech::{Speech, disputed_balance, message_of};
 use crate::graphics::geometry::Point;
 use crate::graphics::ring::REACH;
 use crate::graphics::tile::Tile;
@@ -38,6 +37,8 @@ pub struct ServerShape {
     pub is_dimmed: bool,
     /// The free width outside the ring beside the server. It is negative if that is to the left.
     pub room_beside: f64,
+    /// The side that faces the middle of the picture, as a unit vector along one axis.
+    pub inward: Point,
     pub speech: Option<Speech>,
     /// True if the server is cut off from all others in both directions.
     pub is_isolated: bool,
@@ -45,8 +46,6 @@ pub struct ServerShape {
     /// The number of requests in a leader's update queue.
     pub queue: u32,
     pub orders: Option<Orders>,
-    /// True if the server has a cached reply. Only set in the lesson that shows the reply cache.
-    pub has_cached_reply: bool,
     /// The number of messages and timers that wait because the process is paused.
     pub inbox: u32,
     /// The newest purchases in the log, newest first. Empty if the picture shows the log itself.
@@ -126,28 +125,23 @@ pub fn server_shape(frame: &Frame, server: &frame::Server, layout: &Layout) -> O
         is_selected: false,
         is_dimmed: false,
         room_beside: match at.x < layout.middle.x - 1.0 {
-            _ if layout.ring.is_none() || !layout.strips.is_empty() => 0.0,
+            _ if layout.ring.is_none() => 0.0,
             true => (layout.area.left + reach - at.x).min(0.0),
             false => layout.width - at.x - reach,
+        },
+        inward: match at.direction_to(layout.middle) {
+            Point { x, y } if x.abs() > y.abs() => Point::new(x.signum(), 0.0),
+            Point { y, .. } => Point::new(0.0, y.signum()),
         },
         speech: match (server.role, message_of(frame, Endpoint::Server(server.id), layout)) {
             (Role::Down | Role::Unknown, _) => None,
             (_, Some(message)) => Some(message),
-            // A phone has no room for a slogan outside the ring, and strips take its place.
-            (Role::PreCandidate | Role::Candidate, _) if layout.is_narrow() || !layout.strips.is_empty() => {
-                None
-            }
-            (Role::PreCandidate, _) => Some(Speech::Slogan("say.anyone")),
-            (Role::Candidate, _) => Some(Speech::Slogan("say.vote")),
-            (Role::Leader, _) if announces_heartbeat(frame, server) => Some(Speech::Slogan("say.heartbeat")),
             _ => disputed_balance(frame, server, layout.form.is_comparison()).map(Speech::Balance),
         },
         is_isolated: is_isolated(frame, server.id),
         timer: server.timer.clone().filter(|_| server.role != Role::Down),
         queue: server.queue,
         orders: uncommitted_requests::orders(frame, server),
-        has_cached_reply: frame.focuses_on(LessonFocus::Answers)
-            && frame.answers.iter().any(|saved| saved.server == server.id),
         inbox: server.inbox,
         pile: purchases
             .take(if layout.log_area.is_some() || !layout.strips.is_empty() { 0 } else { PILE_MAX })
@@ -156,14 +150,14 @@ pub fn server_shape(frame: &Frame, server: &frame::Server, layout: &Layout) -> O
         committed: server.commit_index,
         disk_hangs: server.disk_speed == DiskSpeed::Hangs,
         clock_rate: server.clock_rate,
-        has_room_below: !is_free_play(frame),
+        has_room_below: !is_free_play(frame) && (layout.strips.is_empty() || !layout.is_narrow()),
         lease_left: server.lease_left.map(|left| Span::from_ms(left.ms().div_ceil(100) * 100)),
     })
 }
 
 /// True if the server's reply cache shows that this entry's request was refused. If the server has not
 /// applied the entry yet, the caches of all servers are checked.
-fn is_refused(frame: &Frame, server: &frame::Server, entry: &frame::Entry) -> bool {
+pub fn is_refused(frame: &Frame, server: &frame::Server, entry: &frame::Entry) -> bool {
     frame.answers.iter().any(|saved| {
         let counts = saved.server == server.id || server.applied < entry.index;
         let is_same_client = counts && Some(saved.client) == entry.client;

@@ -2,6 +2,7 @@
 
 use super::layout::Form;
 use super::layout::Layout;
+use super::majority::Majority;
 use super::message::Look;
 use super::*;
 use crate::graphics::shape::{self, term_colour};
@@ -187,9 +188,17 @@ pub(crate) fn with_cache_hit() -> Frame {
         answer: Answer::Done,
         index: Some(number + 1),
     };
-    let headline = Some((frame::Fact::FindsInCache { server: id(0), client, number: 2 }, at));
+    let fact = frame::Fact::FindsInCache { server: id(0), client, number: 2 };
+    let lines = vec![frame::EpisodeLine {
+        event_number: 1,
+        at,
+        kind: frame::EventKind::AnswersFromCache,
+        fact,
+        chips: Vec::new(),
+    }];
+    let episode = Some(frame::Episode { lines, has_named_cache: true, ..Default::default() });
     let answers = [(0, 2), (0, 3), (1, 1), (1, 2)].map(saved).to_vec();
-    Frame { packets: Vec::new(), answers, headline, ..frame() }
+    Frame { packets: Vec::new(), answers, episode, ..frame() }
 }
 
 /// The same frame during a lesson's game.
@@ -314,12 +323,17 @@ fn shape_of(kind: MessageKind, from: Endpoint, to: u8, sent_ms: i64, due_ms: i64
     packet_shape(&packet, &Layout::of(&frame, Form::Wide), Look::Items).unwrap()
 }
 
+fn without_strips(frame: &Frame) -> Scene {
+    let mut layout = Layout::of(frame, Form::Wide);
+    layout.strips.clear();
+    draw(frame, &layout)
+}
+
 #[test]
-fn a_lesson_shows_the_newest_purchases_instead_of_the_logs() {
+fn a_server_without_room_for_a_strip_has_a_pile_of_purchases() {
     let free_play = draw(&frame(), &Layout::of(&frame(), Form::Wide));
     assert!(free_play.strips.len() == 5 && free_play.servers.iter().all(|server| server.pile.is_empty()));
-    let frame = in_lesson();
-    let scene = draw(&frame, &Layout::of(&frame, Form::Wide));
+    let scene = without_strips(&in_lesson());
     assert_eq!(scene.servers.iter().map(|server| server.pile.len()).collect::<Vec<_>>(), [3, 3, 3, 3, 2]);
     assert!(!scene.servers[1].pile[0].is_unsynced && scene.servers[2].pile[0].is_unsynced, "C still writes");
 }
@@ -412,8 +426,7 @@ fn account(server: u8, money: i64) -> Account {
 
 #[test]
 fn client_messages_in_flight_show_as_speech_bubbles() {
-    let frame = in_lesson();
-    let scene = draw(&frame, &Layout::of(&frame, Form::Wide));
+    let scene = without_strips(&in_lesson());
     let bubbles = [&scene.clients[0].speech, &scene.servers[1].speech, &scene.servers[0].speech];
     let texts = bubbles.map(|speech| speech.as_ref().map(|speech| speech.text(&words("en"))));
     assert_eq!(texts, ["Sword, please. #2", "Not the leader.", "Bought!"].map(|text| Some(text.to_string())));

@@ -29,7 +29,7 @@ const CLIENT_BELOW: Point = Point::new(46.0, 80.0);
 /// Room for ten entries, and for the arcs after them.
 const LOGS_WIDTH: f64 = 342.0;
 const GUTTER: f64 = 34.0;
-const RING_WIDTHS: (f64, f64) = (330.0, 460.0);
+const RING_WIDTHS: (f64, f64) = (320.0, 460.0);
 const RING_GAP: f64 = 10.0;
 
 /// From this distance between rows on, a note fits under each of them.

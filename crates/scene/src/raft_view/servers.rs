@@ -54,7 +54,6 @@ fn on_ring(canvas: &Canvas, server: &Server) -> Option<ServerShape> {
         speech: None,
         shown_term: None,
         orders: None,
-        has_cached_reply: false,
         pile: Vec::new(),
         has_room_below: false,
         ..shape

@@ -1,8 +1,9 @@
-//! The names and counts in the home page's picture. Each part is named once, at the part itself, and a count
+//! The names and counts in the picture. Each part is named once, at the part itself, and a count
 //! stands beside the server that counts. All have fixed places.
 
 use model::frame::{Episode, Fact, Frame, Question, Role, Takeaway};
 use model::ids::{ClientId, Endpoint, ServerId};
+use model::lesson::LessonId;
 use model::words::Words;
 
 use super::Strip;
@@ -46,29 +47,51 @@ pub enum Note {
 }
 
 pub(super) fn notes(episode: &Episode, frame: &Frame, layout: &Layout, strips: &[Strip]) -> Vec<Note> {
+    if layout.form.is_comparison() {
+        return Vec::new();
+    }
     let mut counts = Majority::of_votes(frame);
     counts.retain(|votes| frame.servers.iter().all(|it| it.role == Role::Down || it.term <= votes.term));
-    // A phone has one place for a count.
-    if layout.is_narrow() || counts.is_empty() {
+    // There is one place inside the ring, and a low picture has no room for the counts of two neighbours.
+    let beside = |id: ServerId| layout.spot_beside(layout.at(Endpoint::Server(id))?);
+    let collides = |one: &Majority, other: &Majority| {
+        beside(one.server).zip(beside(other.server)).is_none_or(|(a, b)| one != other && a.overlaps(&b))
+    };
+    if counts.is_empty() || counts.iter().any(|one| counts.iter().any(|other| collides(one, other))) {
         counts = Vec::from_iter(Majority::of_story(frame));
     }
     let count = |majority: Majority| {
-        let (spot, pointer) = spot(layout, majority.server)?;
-        Some(Note::Count { pointer: if layout.is_narrow() { pointer } else { Vec::new() }, majority, spot })
+        // A ring of more than five has no room inside.
+        let (spot, pointer) = spot(layout, majority.server)
+            .filter(|_| frame.servers.len() <= 5 || beside(majority.server).is_some())?;
+        Some(Note::Count {
+            pointer: if beside(majority.server).is_none() { pointer } else { Vec::new() },
+            majority,
+            spot,
+        })
     };
     let mut notes: Vec<Note> = counts.into_iter().filter_map(count).collect();
+    // The names have their places only around five servers and one customer.
+    if !layout.form.is_home() {
+        return notes;
+    }
+    let is_lesson = frame.game.as_ref().is_some_and(|game| game.lesson == LessonId::Heartbeat);
+    if notes.is_empty() && (is_lesson || episode.question == Question::Arrival && episode.takeaway.is_some())
+    {
+        notes.extend(heartbeats_and_timer(frame, layout).into_iter().flatten());
+    }
     if episode.question == Question::Arrival {
         notes.extend(strips.first().and_then(Strip::first_tile).map(Note::Log));
-        if episode.takeaway.is_some() && notes.iter().all(|note| !note.has_spot()) {
-            notes.extend(heartbeats_and_timer(frame, layout).into_iter().flatten());
-        }
     }
     let hand = layout.at(Endpoint::Client(ClientId::of_customer(1)));
     notes.extend(hand.and_then(|at| match *episode.newest_fact()? {
         Fact::LosesReply { .. } if frame.packets.iter().all(|packet| packet.term.is_some()) => {
             Some(Note::LostReceipt { at, is_small: layout.is_narrow() })
         }
-        Fact::FindsInCache { number, .. } if episode.takeaway == Some(Takeaway::SavedReceipt) => {
+        Fact::FindsInCache { number, .. }
+            if episode.takeaway == Some(Takeaway::SavedReceipt)
+                || frame.game.as_ref().is_some_and(|game| game.ending.is_some()) =>
+        {
             Some(Note::SavedReceipt { at: Point::new(at.x - 18.0, at.y), number })
         }
         _ => None,
@@ -97,9 +120,8 @@ fn spot(layout: &Layout, server: ServerId) -> Option<(Rect, Vec<Point>)> {
 }
 
 impl Note {
-    /// Whether it takes the place beside a server.
-    pub(super) fn has_spot(&self) -> bool {
-        matches!(self, Note::Count { .. } | Note::Timer { .. })
+    pub(super) fn covers(&self, point: Point) -> bool {
+        matches!(self, Note::Count { spot, .. } | Note::Timer { spot, .. } if spot.distance(point) == 0.0)
     }
 
     /// The servers whose copies this note counts.

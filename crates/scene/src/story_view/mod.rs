@@ -13,10 +13,9 @@ pub mod single_disk;
 pub mod strip;
 pub mod uncommitted_requests;
 
-use model::frame::Frame;
+use model::frame::{Episode, Frame};
 
 use crate::cluster::layout::Layout;
-use crate::cluster::majority::Majority;
 use crate::cluster::message::Look;
 use crate::cluster::{
     PacketShape, Scene, ServerShape, Speech, customer, floors, links, packet_shape, request_arrows,
@@ -49,7 +48,7 @@ pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
     servers.iter_mut().filter(|_| layout.log_area.is_some()).for_each(|server| server.speech = None);
     // Conflicting balances take the place of the counts, because they matter more.
     let is_disputed = servers.iter().any(|server| matches!(server.speech, Some(Speech::Balance(_))));
-    let corner = layout.corners().filter(|_| !is_disputed && !layout.form.is_comparison());
+    let corner = layout.ring.filter(|_| !layout.form.is_comparison()).map(|ring| ring.corners());
     // On a wide screen, the switch between the views stands in the right corner.
     let below_switch = |corner: Rect| {
         if layout.is_narrow() {
@@ -67,7 +66,6 @@ pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
         height: layout.height,
         floors: floors(frame, layout),
         center: center::center(frame, layout, &packets).filter(|_| !is_disputed),
-        majority: corner.and_then(|[left, _]| Some((Majority::of_story(frame)?, left))),
         throughput: corner
             .and_then(|[_, right]| Some((Throughput::of(frame)?.per_second(), below_switch(right)))),
         servers,
@@ -90,8 +88,8 @@ pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
         overlay: Vec::new(),
         notes: Vec::new(),
     };
-    if let Some(episode) = frame.episode.as_ref().filter(|_| layout.form.is_home()) {
-        emphasis::follow(&mut scene, episode, frame, layout);
+    if layout.ring.is_some() && !is_disputed {
+        emphasis::follow(&mut scene, frame.episode.as_ref().unwrap_or(&Episode::default()), frame, layout);
     }
     scene
 }

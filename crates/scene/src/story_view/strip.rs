@@ -1,38 +1,38 @@
 //! The strip outside each server: a receipt for its reply cache, and the newest purchases in its log.
 
-use model::frame::{Episode, Fact, Frame, Server};
-use model::ids::{ClientId, Endpoint, ServerId};
+use model::frame::{Entry, Episode, Fact, Frame, Server};
+use model::ids::{Endpoint, ServerId};
+use model::lesson::LessonFocus;
 use model::words::Words;
 
+use crate::cluster::is_refused;
 use crate::cluster::layout::{Layout, STRIP_STEP};
 use crate::cluster::message::{receipt, request_number};
 use crate::cluster::queries::leader;
 use crate::graphics::geometry::{Point, Rect};
-use crate::graphics::label::{Anchor, Label};
+use crate::graphics::label::Label;
 use crate::graphics::shape::{Shape, group, rounded_square};
 use crate::graphics::tile::Tile;
 
 const TILE_SIZE: f64 = 27.0;
 
-/// The scale of a receipt at the home page's cache hit. It then takes two columns.
+/// The scale of a receipt at a cache hit. It then takes two columns.
 const HIT_SCALE: f64 = 1.95;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Strip {
     /// The middle of the oldest purchase.
     log_at: Point,
-    /// The middle of the receipt. `None` until the home page has named the reply cache.
+    /// The middle of the receipt. `None` until the story has named the reply cache.
     cache_at: Option<Point>,
-    /// The home page names the parts elsewhere, and enlarges a hit.
-    is_on_home: bool,
     /// The messages of the ring's top server pass below its strip.
     is_at_top: bool,
     /// The number of the newest request in the reply cache.
     pub receipt: Option<u64>,
     /// True if the server has just answered from its reply cache.
     pub is_hit: bool,
-    /// Oldest first. `None` stands for a purchase that the leader has and this server lacks.
-    pub purchases: Vec<Option<Tile>>,
+    /// Oldest first. `None` stands for a purchase that the leader has and this server lacks. The flag marks a violation.
+    pub purchases: Vec<Option<(Tile, bool)>>,
 }
 
 impl Strip {
@@ -41,48 +41,34 @@ impl Strip {
     }
 }
 
-/// A request that a leader has recently answered from its reply cache.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct CacheHit {
-    pub server: ServerId,
-    pub client: ClientId,
-    pub number: u64,
-}
-
-/// The cache hit that the headline tells of.
-pub fn cache_hit(frame: &Frame) -> Option<CacheHit> {
-    match frame.headline {
-        Some((Fact::FindsInCache { server, client, number }, _)) => Some(CacheHit { server, client, number }),
-        _ => None,
-    }
-}
-
 /// The strip of each server. Empty unless the layout has room for them.
 pub(super) fn strips(frame: &Frame, layout: &Layout) -> Vec<Strip> {
-    let episode = frame.episode.as_ref().filter(|_| layout.form.is_home());
-    let hit = match episode.map(Episode::newest_fact) {
-        Some(Some(&Fact::FindsInCache { server, number, .. })) => Some((server, number)),
-        Some(_) => None,
-        None => cache_hit(frame).map(|hit| (hit.server, hit.number)),
+    let hit = match frame.episode.as_ref().and_then(Episode::newest_fact) {
+        Some(&Fact::FindsInCache { server, number, .. }) => Some((server, number)),
+        _ => None,
     };
+    let shows_caches =
+        frame.focuses_on(LessonFocus::Answers) || frame.episode.as_ref().is_some_and(|it| it.has_named_cache);
     let strip = |(server, (_, area)): (&Server, &(ServerId, Rect))| {
         let hit = hit.filter(|(id, _)| *id == server.id).map(|(_, number)| number);
         let cached = frame.answers.iter().filter(|saved| saved.server == server.id);
         let newest = cached.max_by_key(|saved| (saved.index, saved.number));
-        let own =
-            server.log.iter().filter(|entry| entry.item.is_some()).map(|entry| Some(Tile::of(server, entry)));
+        let sold =
+            server.log.iter().filter(|entry| entry.item.is_some() && !is_refused(frame, server, entry));
+        let own = sold.map(|entry| Some((Tile::of(server, entry), is_contradicted(frame, server, entry))));
         let leaders = leader(frame).into_iter().flat_map(|leader| &leader.log);
-        let missing = leaders.filter(|entry| entry.item.is_some() && entry.index > server.last_index);
-        let mut purchases: Vec<Option<Tile>> = own.chain(missing.map(|_| None)).collect();
-        let cache_columns = if episode.is_some() && hit.is_some() { 2 } else { 1 };
+        let missing = leaders.filter(|entry| {
+            entry.item.is_some() && entry.index > server.last_index && !is_refused(frame, server, entry)
+        });
+        let mut purchases: Vec<_> = own.chain(missing.map(|_| None)).collect();
+        let cache_columns = if hit.is_some() { 2 } else { usize::from(shows_caches) };
         let columns = (area.width / STRIP_STEP).round() as usize - cache_columns;
         purchases.drain(..purchases.len().saturating_sub(columns));
         let [cache, log] = [cache_columns, purchases.len().max(1)].map(|count| STRIP_STEP * count as f64);
-        // A strip grows away from its server. On the home page, the log is always next to the server.
+        // A strip grows away from its server. The log is always next to the server.
         let (cache_left, log_left) = match area.right() < layout.middle.x {
             true => (area.right() - log - cache, area.right() - log),
-            false if episode.is_some() => (area.left + log, area.left),
-            false => (area.left, area.left + cache),
+            false => (area.left + log, area.left),
         };
         let y = area.center().y;
         // An enlarged receipt keeps clear of a server above it.
@@ -91,8 +77,7 @@ pub(super) fn strips(frame: &Frame, layout: &Layout) -> Vec<Strip> {
             Point::new(cache_left + cache / 2.0, y + if is_below { (cache - STRIP_STEP) / 2.5 } else { 0.0 });
         Strip {
             log_at: Point::new(log_left + STRIP_STEP / 2.0, y),
-            cache_at: episode.is_none_or(|episode| episode.has_named_cache).then_some(cache_at),
-            is_on_home: episode.is_some(),
+            cache_at: shows_caches.then_some(cache_at),
             is_at_top: layout.strips.iter().all(|(_, other)| other.top >= area.top),
             receipt: hit.or(newest.map(|saved| saved.number)),
             is_hit: hit.is_some(),
@@ -102,27 +87,18 @@ pub(super) fn strips(frame: &Frame, layout: &Layout) -> Vec<Strip> {
     frame.servers.iter().zip(&layout.strips).map(strip).collect()
 }
 
-/// Draws the strips, and names the parts of the first.
-pub fn paint(strips: &[Strip], words: &Words) -> Vec<Shape> {
-    let names =
-        strips.iter().take(1).filter(|strip| !strip.is_on_home).flat_map(|Strip { log_at, .. }| {
-            let (x, y) = (log_at.x - STRIP_STEP / 2.0, log_at.y - STRIP_STEP / 2.0 - 9.0);
-            [
-                Label::new(words.text("strip.reply-cache"), x - 2.0, y).anchor(Anchor::End),
-                Label::new(words.text("strip.log"), x + 8.0, y).anchor(Anchor::Start),
-            ]
-        });
-    strips
-        .iter()
-        .map(|strip| paint_one(strip, words))
-        .chain(names.map(|name| name.stress(false).shape()))
-        .collect()
+/// Whether this server has committed an entry in whose place another one has committed something else.
+fn is_contradicted(frame: &Frame, server: &Server, entry: &Entry) -> bool {
+    let differs = |other: &Server| {
+        entry.index <= other.commit_index && other.entry(entry.index).is_some_and(|it| it != entry)
+    };
+    entry.index <= server.commit_index && frame.servers.iter().any(differs)
 }
 
-fn paint_one(strip: &Strip, words: &Words) -> Shape {
+pub fn paint(strip: &Strip, words: &Words) -> Shape {
     let cache = strip.cache_at.map(|at| {
         let cache = receipt(strip.receipt.and_then(request_number), strip.is_hit);
-        if strip.is_on_home && strip.is_hit {
+        if strip.is_hit {
             // The name is wider than the receipt, so it reaches towards the log.
             let x = (strip.log_at.x - at.x) / 3.0;
             let y = (15.0 * HIT_SCALE + 11.0) * if strip.is_at_top { -1.0 } else { 1.0 };
@@ -134,7 +110,11 @@ fn paint_one(strip: &Strip, words: &Words) -> Shape {
     });
     let column = |nth: usize| Point::new(strip.log_at.x + STRIP_STEP * nth as f64, strip.log_at.y);
     let purchases = strip.purchases.iter().enumerate().map(|(nth, tile)| match tile {
-        Some(tile) => tile.square(TILE_SIZE).at(column(nth)),
+        Some((tile, is_marked)) => {
+            let mark = is_marked
+                .then(|| rounded_square("contradicted", Point::default(), TILE_SIZE / 2.0 + 2.0, 8.0));
+            group("", std::iter::once(tile.square(TILE_SIZE)).chain(mark).collect()).at(column(nth))
+        }
         None => rounded_square("empty-slot", column(nth), TILE_SIZE / 2.0, 7.0),
     });
     group("strip", cache.into_iter().chain(purchases).collect())
@@ -157,7 +137,7 @@ mod tests {
             strips[nth]
                 .purchases
                 .iter()
-                .map(|tile| tile.map(|it| (it.is_committed, it.is_unsynced)))
+                .map(|tile| tile.map(|(it, _)| (it.is_committed, it.is_unsynced)))
                 .collect()
         };
         assert_eq!(states(2), [Some((true, false)), Some((false, false)), Some((false, true))]);

@@ -56,7 +56,7 @@ pub fn premise_frame(lesson: LessonId, run: &mut Driver, end: Time) -> Result<Fr
 pub fn picture(frame: &Frame, words: &Words) -> Shape {
     // The sockets could give the answer away, and messages would distract.
     let scene =
-        Scene { majority: None, packets: Vec::new(), ..draw(frame, &Layout::of(frame, Form::Narrow)) };
+        Scene { notes: Vec::new(), packets: Vec::new(), ..draw(frame, &Layout::of(frame, Form::Narrow)) };
     let (width, height) = (scene.width + 2.0 * MARGIN, scene.height + 2.0 * MARGIN);
     Shape::new("svg")
         .with("viewBox", format!("-{MARGIN} -{MARGIN} {width} {height}"))

@@ -66,13 +66,12 @@ impl Episodes {
         Some(Episodes { subject, ..Episodes::default() })
     }
 
-    /// A counterexample's first command elects A, which needs no line.
     pub fn of_counterexample(self) -> Episodes {
         Episodes {
             subject: Some(Subject {
                 kinds: kinds::OF_COUNTEREXAMPLE,
                 tells_actions: true,
-                opens: Time::from_us(1),
+                opens: Time::ZERO,
             }),
             ..self
         }
@@ -155,12 +154,12 @@ impl Episodes {
     fn press(&mut self, sim: &Sim, command: &Command, event: &TraceEvent) -> bool {
         let is_same_instant = std::mem::replace(&mut self.pressed_at, event.at) == event.at;
         let is_crowd = matches!(command, Command::Burst { .. }) && sim.clients().len() > DETAILED_CLIENTS_MAX;
+        let is_first_election = matches!(command, Command::TimeOut { .. }) && event.at == Time::ZERO;
         if let Some(subject) = self.subject {
             self.is_crowd |= is_crowd;
-            return subject.tells_actions;
+            return subject.tells_actions && !is_first_election;
         }
         // A press may come with a setting, and a run with the election that starts it.
-        let is_first_election = matches!(command, Command::TimeOut { .. }) && event.at == Time::ZERO;
         if is_same_instant && matches!(command, Command::Option { .. }) || is_first_election {
             return false;
         }

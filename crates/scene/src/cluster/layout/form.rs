@@ -45,7 +45,7 @@ pub(super) fn customer_rows_height(form: Form, clients: usize) -> f64 {
         (Form::Narrow, 1) => 92.0,
         (Form::Narrow, few @ ..=DETAILED_CLIENTS_MAX) => 12.0 + 78.0 * few.div_ceil(2) as f64,
         (Form::Narrow, many) => 24.0 + 52.0 * many.div_ceil(CROWD_ROW) as f64,
-        (Form::Stacked, few) => RUN_LABEL_HEIGHT + 92.0 * few.min(2) as f64,
+        (Form::Stacked, _) => RUN_LABEL_HEIGHT + 92.0,
         _ => 0.0,
     }
 }

@@ -19,7 +19,6 @@ use model::lesson::LessonFocus;
 
 use super::coasts;
 use super::queries::is_charted;
-use super::queries::is_free_play;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::FONT;
 use crate::graphics::ring::{REACH, Ring};
@@ -61,6 +60,8 @@ pub struct Layout {
     pub strips: Vec<(ServerId, Rect)>,
     /// The space for the chart of a crowd's purchases, if there is one.
     pub(crate) crowd_chart: Option<Rect>,
+    /// The places of the counts in the Raft view.
+    corners: Option<[Rect; 2]>,
     pub(crate) area: Rect,
     /// How the route between two endpoints keeps clear of other servers. The lower endpoint comes first.
     detours: Vec<((Endpoint, Endpoint), Detour)>,
@@ -143,8 +144,17 @@ impl Layout {
     ) -> Layout {
         let empty = Layout::without_servers(&Space::new(Form::Wide, 0, None), &[]);
         let middle = ring.map_or(empty.middle, |ring| ring.middle);
-        let layout =
-            Layout { width: size.x, height: size.y, middle, ring, scale, servers, door: None, ..empty };
+        let layout = Layout {
+            width: size.x,
+            height: size.y,
+            middle,
+            ring,
+            scale,
+            servers,
+            door: None,
+            corners: ring.map(|ring| ring.corners()),
+            ..empty
+        };
         if ring.is_some() { layout.with_routes() } else { layout }
     }
 
@@ -229,6 +239,7 @@ impl Layout {
             log_area: None,
             strips: Vec::new(),
             crowd_chart: None,
+            corners: None,
             area: space.area(),
             detours: Vec::new(),
         }
@@ -246,7 +257,10 @@ impl Layout {
         let far = far_servers(frame);
         let machines: Vec<ServerId> = frame.hosts.iter().map(|host| host.id).collect();
         let servers: Vec<ServerId> = frame.servers.iter().map(|server| server.id).collect();
-        let is_usual = servers.len() == 5 && far.is_empty() && clients.len() == 1 && is_free_play(frame);
+        let has_corner_free = [LessonFocus::StageLogs, LessonFocus::UpdateQueue]
+            .into_iter()
+            .all(|focus| !frame.focuses_on(focus));
+        let is_usual = servers.len() == 5 && far.is_empty() && clients.len() == 1 && has_corner_free;
         let form = match form {
             Form::Home if !is_usual => Form::Wide,
             Form::HomePhone if !is_usual => Form::Narrow,
@@ -265,13 +279,11 @@ impl Layout {
                 Layout { servers: vec![(servers[0], space.area().at(0.14, 0.5))], ..cluster(0.0) }
                     .with_routes()
             }
-            None if is_free_play(frame) && !form.is_comparison() => {
+            // A recording does not reveal what its entries hold.
+            None if frame.recorded.is_none() => {
                 // A phone has room for strips only beside the lower servers, and puts the others below.
-                let margin = match form {
-                    Form::Narrow | Form::HomePhone => 54.0,
-                    Form::Home => strips::strip_width(form) + 4.0,
-                    _ => strips::strip_width(form),
-                };
+                let margin =
+                    if matches!(form, Form::Home | Form::Wide) { strips::STRIP_WIDTH + 4.0 } else { 54.0 };
                 let with_strips =
                     Some(cluster(margin)).filter(|it| it.ring.is_some()).and_then(Layout::with_strips);
                 with_strips.unwrap_or_else(|| cluster(0.0)).with_term().with_routes()

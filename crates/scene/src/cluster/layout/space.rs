@@ -34,7 +34,7 @@ impl Space {
             Form::Wide if clients == 0 => (690.0, 400.0, 8.0, 1.0),
             Form::Wide => (960.0, 400.0, 262.0, 1.0),
             Form::Narrow | Form::Stacked => (400.0, 320.0, 6.0, 0.78),
-            Form::SideBySide => (592.0, 376.0, 236.0, 0.86),
+            Form::SideBySide => (592.0, 376.0, 190.0, 0.86),
         };
         // The labels of the home page have fixed places, so its picture is only scaled.
         let height = ratio.filter(|_| !form.is_home()).map_or(usual, |ratio| {
@@ -55,12 +55,12 @@ impl Space {
         Rect { left: self.left, top, width: self.width - self.left - right, height: self.height - 2.0 * top }
     }
 
-    /// The ring, which leaves `margin` free on either side. A comparison is framed, and counts nothing.
+    /// The ring, which leaves `margin` free on either side. A comparison is framed.
     pub(super) fn ring(&self, servers: usize, margin: f64) -> Ring {
         let (area, is_framed) = (self.area(), self.form.is_comparison());
         // The piles of the lowest servers and the customers' speech bubbles need the bottom.
         let room = if is_framed { area } else { Rect { top: 0.0, height: self.height - 12.0, ..area } };
-        Ring::fit(servers, room, margin, (SERVER_SCALE_MIN, self.scale), !is_framed && !self.form.is_home())
+        Ring::fit(servers, room, margin, (SERVER_SCALE_MIN, self.scale), false)
     }
 }
 

@@ -1,34 +1,44 @@
-//! Reserves the places for counts: two corners or, on the home page, a spot beside each server.
+//! Reserves a spot for the count of each server: beside it or, where there is no room, inside the ring.
 
-use super::{Form, Layout};
+use super::Layout;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::ring::REACH;
 
 const SPOT: Point = Point::new(156.0, 58.0);
 
 impl Layout {
-    /// The two corners beside the first server.
-    pub fn corners(&self) -> Option<[Rect; 2]> {
-        self.ring.filter(|_| !self.form.is_home()).map(|ring| ring.corners())
+    /// The spot of the server at this position.
+    pub fn spot(&self, at: Point) -> Rect {
+        let inside = Point::new(self.middle.x, self.middle.y + 0.12 * (at.y - self.middle.y));
+        self.spot_beside(at).unwrap_or(Rect::around(inside, SPOT.x, SPOT.y))
     }
 
-    /// The spot of the server at this position. A phone has room only inside the ring.
-    pub fn spot(&self, at: Point) -> Rect {
-        let (aside, down) = (at.x - self.middle.x, at.y - self.middle.y);
-        let center = match aside.abs() < 1.0 {
-            _ if self.is_narrow() => Point::new(self.middle.x, self.middle.y + 0.12 * down),
-            true => Point::new(self.width - SPOT.x / 2.0 - 10.0, at.y - 6.0),
-            false => {
-                let x = (at.x + 128.0 * aside.signum()).clamp(SPOT.x / 2.0, self.width - SPOT.x / 2.0);
-                Point::new(x, at.y - down.signum() * (REACH * self.scale + SPOT.y / 2.0) + 6.0)
-            }
+    pub fn spot_beside(&self, at: Point) -> Option<Rect> {
+        self.ring.filter(|_| !self.is_narrow())?;
+        let (aside, down, reach) = (at.x - self.middle.x, at.y - self.middle.y, REACH * self.scale);
+        let (side, rise) =
+            (if aside < -1.0 { -1.0 } else { 1.0 }, -down.signum() * (reach + SPOT.y / 2.0) + 6.0);
+        let spot = |(x, y): (f64, f64)| {
+            let x = (at.x + side * x).clamp(self.area.left + SPOT.x / 2.0, self.width - SPOT.x / 2.0);
+            Rect::around(Point::new(x, (at.y + y).max(SPOT.y / 2.0)), SPOT.x, SPOT.y)
         };
-        Rect::around(center, SPOT.x, SPOT.y)
+        let servers = self.servers.iter().map(|(_, at)| Rect::around(*at, 2.0 * reach, 2.0 * reach));
+        let taken = servers.chain(self.strips.iter().map(|(_, strip)| *strip));
+        let is_free = |spot: &Rect| {
+            spot.bottom() <= self.height && taken.clone().all(|it| !it.overlaps(&spot.grown(-7.0)))
+        };
+        // Towards the middle of the picture's height, or else beyond the strip.
+        let places = [(128.0, rise), (reach + 186.0, -6.0), (128.0, -rise)];
+        places.into_iter().skip(usize::from(aside.abs() < 1.0)).map(spot).find(is_free)
     }
 
     /// The places that messages keep clear of.
     pub(super) fn count_places(&self) -> impl Iterator<Item = Rect> {
-        let spots = self.servers.iter().filter(|_| self.form == Form::Home).map(|(_, at)| self.spot(*at));
-        self.corners().into_iter().flatten().chain(spots)
+        let spots = self
+            .servers
+            .iter()
+            .filter(|_| self.corners.is_none())
+            .filter_map(|(_, at)| self.spot_beside(*at));
+        self.corners.into_iter().flatten().chain(spots)
     }
 }

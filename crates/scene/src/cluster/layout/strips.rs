@@ -10,30 +10,23 @@ use crate::graphics::ring::REACH;
 /// The width of a receipt or a tile with its margin, and the height of a strip.
 pub const STRIP_STEP: f64 = 31.0;
 
-/// The first strip stands further out, because its labels are wider than it.
-const LABEL_MARGIN: f64 = 64.0;
-
-/// The width of a receipt and of as many tiles as the form has room for.
-pub(super) fn strip_width(form: Form) -> f64 {
-    STRIP_STEP * if form == Form::Narrow || form.is_home() { 3.0 } else { 4.0 }
-}
+/// The width of a receipt and two tiles.
+pub(super) const STRIP_WIDTH: f64 = 3.0 * STRIP_STEP;
 
 impl Layout {
     pub(super) fn with_strips(self) -> Option<Layout> {
-        let (reach, width) = (REACH * self.scale, strip_width(self.form));
-        let place = |(nth, (id, at)): (usize, &(ServerId, Point))| {
+        let (reach, width) = (REACH * self.scale, STRIP_WIDTH);
+        let place = |(id, at): &(ServerId, Point)| {
             let side = if at.x < self.middle.x - 1.0 { -1.0 } else { 1.0 };
-            let margin = if nth == 0 && !self.form.is_home() { LABEL_MARGIN } else { 4.0 };
-            let beside = at.x + side * (reach + margin + width / 2.0);
-            let x = beside.clamp(width / 2.0, self.width - width / 2.0);
+            let beside = at.x + side * (reach + 4.0 + width / 2.0);
+            let x = beside.clamp((self.area.left - 8.0).max(0.0) + width / 2.0, self.width - width / 2.0);
             let below = if (x - beside).abs() < 1.0 { 0.0 } else { reach + STRIP_STEP / 2.0 + 2.0 };
             (*id, Rect::around(Point::new(x, at.y + below), width, STRIP_STEP))
         };
-        let strips: Vec<(ServerId, Rect)> = self.servers.iter().enumerate().map(place).collect();
+        let strips: Vec<(ServerId, Rect)> = self.servers.iter().map(place).collect();
         let servers = self.servers.iter().map(|(_, at)| Rect::around(*at, 2.0 * reach, 2.0 * reach));
-        let taken: Vec<Rect> = servers.chain(self.corners().map(|[left, _]| left)).collect();
         let is_free = |(nth, (_, strip)): (usize, &(ServerId, Rect))| {
-            let mut others = taken.iter().chain(strips[..nth].iter().map(|(_, other)| other));
+            let mut others = servers.clone().chain(strips[..nth].iter().map(|(_, other)| *other));
             strip.bottom() <= self.height_above_customers() && others.all(|other| !other.overlaps(strip))
         };
         // The messages of several customers would have to cross the strips of a phone.
