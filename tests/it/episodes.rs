@@ -74,8 +74,8 @@ fn the_arrival_leads_to_a_crash_a_retry_and_the_rule() {
         [
             "Cheolsu orders a sword from the shop.",
             "Leader A copies the order to every log.",
-            "With 3 of 5 copies it is safe: committed.",
-            "But Cheolsu’s receipt gets lost.",
+            "3 of 5 servers have it: committed.",
+            "The reply to Cheolsu is lost.",
             "He cannot tell if he paid.",
             "crash",
         ]
@@ -88,9 +88,9 @@ fn the_arrival_leads_to_a_crash_a_retry_and_the_rule() {
         [
             "Will Cheolsu pay twice?",
             "Cheolsu sends order #1 again.",
-            "A is down, so he ends up at C.",
+            "A is down, so the order goes to C.",
             "C finds #1 in its reply cache: no charge.",
-            "No. He gets the saved receipt.",
+            "No. He gets the saved reply.",
             "rule",
         ]
     );
@@ -100,7 +100,7 @@ fn the_arrival_leads_to_a_crash_a_retry_and_the_rule() {
 #[test]
 fn a_retry_can_come_first() {
     let mut screen = Screen::open(Start { at: Time::from_ms(6_000), ..Start::lost_receipt() }, View::Episode);
-    let cached = ["A finds #1 in its reply cache: no charge.", "No. He gets the saved receipt.", "crash"];
+    let cached = ["A finds #1 in its reply cache: no charge.", "No. He gets the saved reply.", "crash"];
     assert_eq!(after(&mut screen, RETRY)[2..], cached);
     assert_eq!(after(&mut screen, Command::CrashLeader)[4..], [TAKEOVER[4], "rule"]);
 }
@@ -215,7 +215,7 @@ const LINES: &[(&str, Claim)] = &[
     ("Cheolsu sends order #_ again.", |frame, is| {
         request(frame).waiting && request(frame).number as usize == number(is[0])
     }),
-    ("_ is down, so he ends up at _.", |frame, is| {
+    ("_ is down, so the order goes to _.", |frame, is| {
         server(frame, is[0]).role == Role::Down && is_newest_leader(frame, is[1])
     }),
     ("Leader _ copies the order to every log.", |frame, is| {
@@ -228,7 +228,7 @@ const LINES: &[(&str, Claim)] = &[
         let leader = server(frame, is[0]);
         leader.role == Role::Leader && purchases(leader).any(|index| index > leader.commit_index)
     }),
-    ("With _ of _ copies it is safe", |frame, is| {
+    ("_ of _ servers have it: committed", |frame, is| {
         let has_copies = |leader: &Server, index| {
             let is_copy =
                 |one: &&Server| one.durable_index >= index && one.entry(index) == leader.entry(index);
@@ -241,7 +241,7 @@ const LINES: &[(&str, Claim)] = &[
     ("_ commits with _ of _ copies.", |frame, _| {
         leaders(frame).any(|leader| purchases(leader).any(|index| index <= leader.commit_index))
     }),
-    ("But Cheolsu’s receipt gets lost.", |frame, _| {
+    ("The reply to Cheolsu is lost.", |frame, _| {
         let arrival = frame.step.as_ref().and_then(|step| step.arrival);
         arrival.is_some_and(|it| it.is_lost && it.to == Endpoint::Client(CHEOLSU))
     }),
@@ -259,12 +259,12 @@ const LINES: &[(&str, Claim)] = &[
     ("_ hears of term _ and steps down.", |frame, is| {
         server(frame, is[0]).role != Role::Leader && server(frame, is[0]).term as usize == number(is[1])
     }),
-    ("_ hears no majority and steps down.", |frame, is| server(frame, is[0]).role == Role::Follower),
+    ("_ loses its majority and steps down.", |frame, is| server(frame, is[0]).role == Role::Follower),
     ("_ refuses _: already voted.", |frame, is| {
         server(frame, is[0]).voted_for.is_some_and(|it| it != server(frame, is[1]).id)
     }),
     ("_ gets entry _ from the leader.", |frame, is| server(frame, is[0]).last_index >= number(is[1]) as u64),
-    ("_ deletes entry _, which", |frame, is| {
+    ("_ deletes conflicting entry _.", |frame, is| {
         let is_it = |change: &ChangeKind| matches!(change, ChangeKind::Truncated { removed } if removed[0].index == number(is[1]) as u64);
         frame.changes(server(frame, is[0]).id).any(is_it)
     }),
@@ -303,7 +303,7 @@ const TAKEAWAYS: &[(&str, Claim)] = &[
         !request(frame).waiting && request(frame).answer == Some(Answer::Unknown)
     }),
     ("He gets his sword.", has_paid_once),
-    ("No. He gets the saved receipt.", has_paid_once),
+    ("No. He gets the saved reply.", has_paid_once),
     ("No. He pays only once.", has_paid_once),
     ("New leader. The sale survived.", |frame, _| {
         newest_leader(frame).is_some_and(|it| has_order(frame, it))
@@ -345,7 +345,7 @@ const TAKEAWAYS: &[(&str, Claim)] = &[
     ("Nobody: _ of _ is no majority.", |frame, is| {
         running(frame).filter(|it| it.has_vote).count() == number(is[0]) && 2 * number(is[0]) <= number(is[1])
     }),
-    ("Too few servers are up", |frame, _| running(frame).count() < needed(frame)),
+    ("Too few servers are running", |frame, _| running(frame).count() < needed(frame)),
     ("Too few servers are connected.", |frame, _| !frame.links.is_empty() && reach(frame) < needed(frame)),
     ("One order was paid twice.", |frame, _| is_broken(frame, PromiseId::AtMostOnce)),
     ("A confirmed sale is lost.", |frame, _| is_broken(frame, PromiseId::DoneIsKept)),

@@ -172,7 +172,7 @@ const SUBJECTS: &[(LessonId, &str, &str)] = &[
     (LessonId::NewMachines, "closed", "A, B and C crash."),
     (LessonId::StaleReads, "confirmed", "A first asks whether it still leads."),
     (LessonId::Cloudflare2020, "happened", "A hears of term 2 and steps down."),
-    (LessonId::GitHub2018, "cured", "A hears no majority"),
+    (LessonId::GitHub2018, "cured", "A loses its majority"),
     (LessonId::Zeebe5356, "happened", "votes a second time"),
     (LessonId::KafkaKip101, "happened", "B deletes entries without a conflict."),
     (LessonId::Etcd35, "happened", "A saves the payment, but not the sword."),

@@ -20,7 +20,7 @@ use crate::screen::{Screen, View};
 pub type Claim = fn(&Frame, &[&str]) -> bool;
 
 const CLAIMS: &[(&str, Claim)] = &[
-    ("With _ of _ copies it is safe", |frame, is| {
+    ("_ of _ servers have it: committed", |frame, is| {
         let have = number(is[0]);
         let is_it = |leader: &Server, index| {
             let known = leader.progress.iter().filter(|known| known.matched >= index).count();

@@ -283,8 +283,8 @@ fn leaders_that_a_file_only_mentions_are_told() {
             "A = db-1:27017, B = db-2:27017",
             "10:00:10: A is the leader.",
             "10:05:00: A steps down. A’s log shows no leader for 2 s.",
-            "By 10:05:02: B takes over from A. The log doesn’t say why.",
-            "10:09:00: A takes over from B. The log doesn’t say why.",
+            "By 10:05:02: B takes over from A. No cause was recognized.",
+            "10:09:00: A takes over from B. No cause was recognized.",
         ]
     );
     assert_eq!(
@@ -412,7 +412,7 @@ fn lines_and_files_that_are_left_out_are_reported() {
         Recording::open(&files).unwrap().file_remarks().iter().map(english).collect::<Vec<_>>().join("\n");
     for expected in [
         "Skipped 1 line from another program.",
-        "Skipped 1 unrelated line.",
+        "Skipped 1 other line.",
         "Found nothing usable in 2 files",
     ] {
         assert!(remarks.contains(expected), "{remarks}");
@@ -483,7 +483,7 @@ fn a_deposed_kafka_leader_has_led_even_if_its_win_is_in_an_older_file() {
     let unattached = kafka("00:00", 2, "Unattached(epoch=5)", "Leader(epoch=4)")
         + &kafka("00:00", 2, FOLLOWS_1, "Unattached(epoch=5)");
     for log in [directly, unattached] {
-        assert_eq!(story_of(&[&log])[1..], ["By 10:00:00: A takes over from B. The log doesn’t say why."]);
+        assert_eq!(story_of(&[&log])[1..], ["By 10:00:00: A takes over from B. No cause was recognized."]);
     }
 }
 

@@ -163,8 +163,8 @@ mod tests {
                 Fact::Deletes { servers: ServerId::all(count).collect(), first: 4, last, has_led: false };
             wording(&fact, |id| id.to_string(), &words(lang))[0].clone()
         };
-        assert_eq!(sentence(1, 4, "en"), "A deletes entry 4, which the leader lacks.");
-        assert_eq!(sentence(3, 6, "en"), "A, B and C delete entries 4 to 6, which the leader lacks.");
-        assert_eq!(sentence(3, 6, "ko"), "A, B, C가 리더에게 없는 4~6번 엔트리를 지웁니다.");
+        assert_eq!(sentence(1, 4, "en"), "A deletes conflicting entry 4.");
+        assert_eq!(sentence(3, 6, "en"), "A, B and C delete conflicting entries 4 to 6.");
+        assert_eq!(sentence(3, 6, "ko"), "A, B, C가 충돌하는 4~6번 엔트리를 지웁니다.");
     }
 }
