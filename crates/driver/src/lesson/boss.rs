@@ -100,8 +100,7 @@ pub const LESSON: Lesson = Lesson {
     },
     second_game: None,
     challenge: None,
-    decisions: &["may_commit"],
-    code: &["raft/high_water_mark.rs", "raft/election.rs"],
+    code: &["raft/decisions/mod.rs", "raft/high_water_mark.rs", "raft/election.rs"],
     example_url: "https://raft.github.io/raft.pdf",
     sources: &[(
         "A model of Raft that believed the bare number",

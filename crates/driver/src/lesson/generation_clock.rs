@@ -76,8 +76,7 @@ pub const LESSON: Lesson = Lesson {
             ]
         },
     }),
-    decisions: &["on_message"],
-    code: &["raft/generation_clock.rs"],
+    code: &["raft/decisions/mod.rs", "raft/generation_clock.rs"],
     example_url: "https://raft.github.io/raft.pdf",
     sources: &[
         (

@@ -84,8 +84,7 @@ pub const LESSON: Lesson = Lesson {
             ]
         },
     }),
-    decisions: &["election_timeout", "grants_vote"],
-    code: &["raft/heartbeat.rs", "raft/election.rs", "raft/candidate.rs"],
+    code: &["raft/decisions/mod.rs", "raft/heartbeat.rs", "raft/election.rs", "raft/candidate.rs"],
     example_url: "https://blog.cloudflare.com/a-byzantine-failure-in-the-real-world/",
     sources: &[
         (

@@ -71,8 +71,7 @@ pub const LESSON: Lesson = Lesson {
             ]
         },
     }),
-    decisions: &["may_commit", "follower_commit"],
-    code: &["raft/high_water_mark.rs", "raft/majority_quorum.rs"],
+    code: &["raft/decisions/mod.rs", "raft/high_water_mark.rs", "raft/majority_quorum.rs"],
     example_url: "https://kafka.apache.org/documentation/#replication",
     sources: &[
         (

@@ -115,8 +115,7 @@ pub const LESSON: Lesson = Lesson {
             ]
         },
     }),
-    decisions: &["already_done"],
-    code: &["raft/idempotent_receiver.rs"],
+    code: &["raft/decisions/mod.rs", "raft/idempotent_receiver.rs"],
     example_url: "https://docs.stripe.com/api/idempotent_requests",
     sources: &[
         (

@@ -55,7 +55,6 @@ const fn incident(
         game,
         second_game: None,
         challenge: None,
-        decisions: &[],
         code: &[],
         example_url: "",
         sources,

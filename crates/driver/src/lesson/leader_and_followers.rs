@@ -71,8 +71,7 @@ pub const LESSON: Lesson = Lesson {
             ]
         },
     }),
-    decisions: &["may_buy", "fits"],
-    code: &["raft/writes.rs", "raft/reads.rs"],
+    code: &["raft/decisions/mod.rs", "raft/writes.rs", "raft/reads.rs"],
     example_url: "https://kafka.apache.org/documentation/#replication",
     sources: &[
         (

@@ -100,8 +100,7 @@ pub const LESSON: Lesson = Lesson {
             ]
         },
     }),
-    decisions: &["is_majority", "committed"],
-    code: &["raft/majority_quorum.rs", "raft/high_water_mark.rs"],
+    code: &["raft/decisions/mod.rs", "raft/majority_quorum.rs", "raft/high_water_mark.rs"],
     example_url: "https://etcd.io/docs/v3.5/faq/",
     sources: &[
         (

@@ -72,7 +72,6 @@ pub const LESSON: Lesson = Lesson {
     },
     second_game: None,
     challenge: None,
-    decisions: &[],
     code: &["raft/members.rs", "sim/operator.rs"],
     example_url: "https://etcd.io/docs/v3.5/faq/",
     sources: &[],

@@ -52,8 +52,6 @@ pub struct Lesson {
     pub second_game: Option<Game>,
     /// `None` for the boss level, the levels after it and the incidents.
     pub challenge: Option<Challenge>,
-    /// The decision functions that the lesson covers, by their names in [`raft::decisions`].
-    pub decisions: &'static [&'static str],
     /// The source files that implement the pattern. `raft/…` is in the `raft` crate; the others are in
     /// this one.
     pub code: &'static [&'static str],

@@ -71,7 +71,6 @@ pub const LESSON: Lesson = Lesson {
         goal: || Goal::new(HighestLoadChallenge::observe, HighestLoadChallenge::tasks),
         solution: || vec![LessonStep::Do(Command::Users { count: USERS_WANTED }), LessonStep::Later(10_100)],
     }),
-    decisions: &[],
     code: &["load/machine.rs", "load/route.rs"],
     example_url: "https://sre.google/sre-book/handling-overload/",
     sources: &[

@@ -91,7 +91,6 @@ pub const LESSON: Lesson = Lesson {
         speed_percent: None,
     }),
     challenge: None,
-    decisions: &[],
     code: &["raft/reads.rs", "raft/lease.rs"],
     example_url: "https://etcd.io/docs/v3.5/learning/api_guarantees/",
     sources: &[

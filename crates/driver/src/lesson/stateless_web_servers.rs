@@ -71,7 +71,6 @@ pub const LESSON: Lesson = Lesson {
             ]
         },
     }),
-    decisions: &[],
     code: &["load/route.rs", "load/lifecycle.rs"],
     example_url: "https://12factor.net/processes",
     sources: &[(

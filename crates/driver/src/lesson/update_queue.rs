@@ -66,8 +66,7 @@ pub const LESSON: Lesson = Lesson {
                 .concat()
         },
     }),
-    decisions: &["on_request"],
-    code: &["raft/update_queue.rs"],
+    code: &["raft/decisions/mod.rs", "raft/update_queue.rs"],
     example_url: "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/",
     sources: &[
         (

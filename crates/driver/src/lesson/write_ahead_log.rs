@@ -74,8 +74,7 @@ pub const LESSON: Lesson = Lesson {
             stages.into_iter().fold(buy, |steps, then| [steps, pull.to_vec(), then].concat())
         },
     }),
-    decisions: &["confirmed"],
-    code: &["raft/write_ahead_log.rs", "raft/in_place.rs"],
+    code: &["raft/decisions/mod.rs", "raft/write_ahead_log.rs", "raft/in_place.rs"],
     example_url: "https://www.postgresql.org/docs/current/wal-intro.html",
     sources: &[
         (

@@ -410,11 +410,9 @@ fn lines_and_files_that_are_left_out_are_reported() {
     let files = [file(CONSUL_LOSES_MAJORITY), file(take(ETCD_SPLIT_VOTE, 1) + "hello\n"), file(b"\x7fELF\0")];
     let remarks =
         Recording::open(&files).unwrap().file_remarks().iter().map(english).collect::<Vec<_>>().join("\n");
-    for expected in [
-        "Skipped 1 line from another program.",
-        "Skipped 1 other line.",
-        "Found nothing usable in 2 files",
-    ] {
+    for expected in
+        ["Skipped 1 line from another program.", "Skipped 1 other line.", "Found nothing usable in 2 files"]
+    {
         assert!(remarks.contains(expected), "{remarks}");
     }
 }

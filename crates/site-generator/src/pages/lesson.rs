@@ -11,12 +11,9 @@ use model::words::Words;
 use scene::editor::tasks::Task;
 use scene::lesson_prompt::prompt;
 
-use super::progress_card;
+use super::{principles, progress_card, sketch};
 
 const HINTS: usize = 3;
-
-/// The source of the decision functions, from which lessons quote.
-const DECISIONS: &str = include_str!("../../../raft/src/decisions/mod.rs");
 
 pub struct LessonArticle<'a> {
     pub words: &'a Words,
@@ -44,9 +41,14 @@ impl LessonArticle<'_> {
                 // A common misconception, struck out so that it is not mistaken for a fact.
                 p.myth { strong { (self.common_text("myth")) } " " s { (self.text("myth")) } }
                 (self.section("problem", html! { p { (self.text("why")) } }))
-                (self.section("solution", html! { p { (self.text("how")) } (self.raft_view_links()?) }))
+                (self.section("solution", html! {
+                    p { (self.text("how")) }
+                    (sketch::figure(self.lesson.id, self.words).unwrap_or_default())
+                    (self.raft_view_links()?)
+                }))
                 (self.section("terms", self.terms()))
             }
+            @if self.lesson.id == LessonId::IdempotentReceiver { (principles::section(self.words)) }
             @if self.lesson.id == LessonId::Boss { (progress_card::card(self.words)?) }
             section #next-lesson { p { (self.text("next")) } (self.next_link(LessonId::ALL)) }
             (self.extras())
@@ -135,10 +137,8 @@ impl LessonArticle<'_> {
 
     fn code(&self) -> Markup {
         html! {
-            // With `tabindex`, long lines can be scrolled by keyboard.
-            @for name in self.lesson.decisions { pre translate="no" tabindex="0" { (decision_source(name)) } }
             ul {
-                @for path in source_files(self.lesson) {
+                @for path in self.lesson.code {
                     li { a href={ (self.root) (source_path(path)) } { (path) } }
                 }
             }
@@ -165,20 +165,6 @@ impl LessonArticle<'_> {
     }
 }
 
-/// The source files that a lesson links to. If the lesson has decision functions, their file comes
-/// first.
-pub fn source_files(lesson: &Lesson) -> impl Iterator<Item = &'static str> {
-    let answers = (!lesson.decisions.is_empty()).then_some("raft/decisions/mod.rs");
-    answers.into_iter().chain(lesson.code.iter().copied())
-}
-
-/// The source of a decision function's correct implementation, including its doc comment.
-fn decision_source(decision: &str) -> &'static str {
-    let declaration = format!("\npub fn {decision}(");
-    let found = DECISIONS.split("\n\n").find(|item| item.contains(&declaration));
-    found.expect("lessons name only questions that exist").trim()
-}
-
 fn link_item(url: &str, text: &str) -> Markup {
     html! { li { a href=(url) rel="external" { (text) } } }
 }
@@ -187,22 +173,4 @@ fn link_item(url: &str, text: &str) -> Markup {
 /// downloading it.
 pub fn source_path(path: &str) -> String {
     format!("source/{path}.txt")
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn lessons_show_all_decisions_of_a_server() {
-        let mut shown: Vec<&str> = Lesson::ALL.iter().flat_map(|lesson| lesson.decisions).copied().collect();
-        shown.sort_unstable();
-        shown.dedup();
-        assert_eq!(shown.len(), DECISIONS.matches("\npub fn ").count());
-        let text = decision_source("is_majority");
-        assert!(
-            text.starts_with("/// Decides whether") && text.ends_with("count > servers / 2\n}"),
-            "{text}"
-        );
-    }
 }

@@ -20,6 +20,7 @@ mod preview_image;
 mod principles;
 mod progress_card;
 mod question_picture;
+mod sketch;
 mod text_pages;
 mod your_raft;
 
