@@ -24,7 +24,9 @@ function look() {
       const range = document.createRange();
       range.selectNodeContents(one);
       const isText = one.matches('h1, p, li, output, .kicker > *');
-      const { left, top, right, bottom } = (isText ? range : one).getBoundingClientRect();
+      const box = (isText ? range : one).getBoundingClientRect();
+      const shown = one.closest('.story-lines')?.getBoundingClientRect() ?? box;
+      const [{ left, right }, top, bottom] = [box, Math.max(box.top, shown.top), Math.min(box.bottom, shown.bottom)];
       return { group, name: `${group} ${one.id || one.textContent.trim().slice(0, 20)}`, left, top, right, bottom };
     });
   }).filter(place => place.right - place.left > 2 && place.bottom - place.top > 2);

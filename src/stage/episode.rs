@@ -75,7 +75,11 @@ pub fn Lines(store: Store, episode: Memo<EpisodeView>) -> impl IntoView {
         }
     };
     let list = NodeRef::<leptos::html::Ol>::new();
+    let resized = Trigger::new();
+    let listener = window_event_listener(leptos::ev::resize, move |_| resized.notify());
+    on_cleanup(move || listener.remove());
     Effect::new(move |_| {
+        resized.track();
         // A lesson's ending takes room from the list.
         store.playing.track();
         if episode.with(|it| it.lines.len() > 1)

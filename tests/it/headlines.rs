@@ -81,7 +81,7 @@ fn a_retry_of_a_lost_write_is_not_reported_as_paid_twice() {
     world.act(Command::Crash { server });
     world.act(Command::Restart { server });
     let shown = headlines(&mut world, 15_000);
-    assert!(shown.contains(&"commits"), "{shown:?}");
+    assert!(shown.contains(&"tells"), "{shown:?}");
     assert!(!shown.contains(&"charges-again"), "{shown:?}");
 }
 

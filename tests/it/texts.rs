@@ -158,6 +158,7 @@ fn lesson_texts_are_complete_and_short() {
                 part.strip_prefix("game.second.").or(part.strip_prefix("game.")).unwrap_or_default();
             let starts = ["ask-", "switch", "rule", "opening-more", "chart-"];
             starts.iter().any(|start| in_game.starts_with(start))
+                || part.starts_with("sketch.")
                 || part.starts_with("term-") && part != "term-1"
                 // Allow the variants of a task that explain a failed attempt.
                 || needed.iter().any(|key| key.contains(".task-") && part.starts_with(&format!("{key}-")))

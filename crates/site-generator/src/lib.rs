@@ -203,7 +203,7 @@ fn checked_url(url: &str) -> Result<&str> {
 
 /// Copies the source files that lessons link to into the site.
 fn write_sources(folder: &Path) -> Result<()> {
-    for path in Lesson::ALL.iter().flat_map(|lesson| lesson.code) {
+    for path in Lesson::ALL.iter().flat_map(|lesson| lesson.code).copied() {
         let (package, file) = match path.strip_prefix("raft/") {
             // This file keeps its published URL.
             Some("in_place.rs") => ("raft", "wrong_rules/in_place.rs"),

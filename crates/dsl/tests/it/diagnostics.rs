@@ -81,9 +81,24 @@ const BODIES: &[(&str, &str, &str, &str)] = &[
     ("is_majority", "count > 1 @", "Unexpected `@`.", NONE),
     ("is_majority", "\nif count > 1:\nreturn true", "Expected an indented line", NONE),
     // Constructs of other languages
-    ("grants_vote", "me.voted_for is None", "There is no null value. Nobody is 0", "me.voted_for == 0"),
-    ("grants_vote", "me.voted_for !== null", "There is no null value. Nobody is 0", "me.voted_for != 0"),
-    ("grants_vote", "me.voted_for.is_none()", "There is no null value. Nobody is 0", NONE),
+    (
+        "grants_vote",
+        "me.voted_for is None",
+        "There is no null value. It is 0 if the server has not voted",
+        "me.voted_for == 0",
+    ),
+    (
+        "grants_vote",
+        "me.voted_for !== null",
+        "There is no null value. It is 0 if the server has not voted",
+        "me.voted_for != 0",
+    ),
+    (
+        "grants_vote",
+        "me.voted_for.is_none()",
+        "There is no null value. It is 0 if the server has not voted",
+        NONE,
+    ),
     ("grants_vote", "me.last_term == nil", "There is no null value.", NONE),
     ("fits", "me.term_there == nil", "There is no null value. If there is no entry", "me.term_there == -1"),
     ("grants_vote", "me.voted_for in [0, candidate.id]", "There are no list literals.", NONE),
@@ -131,7 +146,11 @@ const SOURCES: &[(&str, &str, &str)] = &[
 const LINTS: &[(&str, &str, i64)] = &[
     ("fn is_majority(a, b) { a > b // 2\n}", "`//` begins", 0),
     ("fn confirmed(log) { let two = 2; 8 //two + 1 # half\n}", "`//` begins", 8),
-    ("fn grants_vote(c, me) { me.voted_for != -1 }", "`voted_for` is never -1. Nobody is 0.", 1),
+    (
+        "fn grants_vote(c, me) { me.voted_for != -1 }",
+        "`voted_for` is never -1. It is 0 if the server has not voted.",
+        1,
+    ),
     ("fn grants_vote(c, me) { me.voted_for < 0 }", "`voted_for` is never -1.", 0),
     ("fn confirmed(log) { let a = 1; if true { let a = 2; } a }", "This `a` is never used", 1),
     ("fn confirmed(log) { var a = 1; if (false) var a = 2; a }", "This `a` is never used", 0),

@@ -40,8 +40,8 @@ fn a_mistake_names_its_line_and_the_remedy() {
     for (text, expected) in [
         (
             "1 1\n\n1 x\n1",
-            "Line 3: “x” is not a term. Write one number per entry, as in “S1: 1 1 2”, \
-             “-” for an empty log or “?” for an unknown one.",
+            "Line 3: “x” is not a term. Write one server per line and one number per entry, as in “S1: 1 1 2”. \
+             Use “-” for an empty log or “?” for an unknown one.",
         ),
         ("1 / 1122 / 1", "Line 2: A term can be at most 99. Separate the entries with spaces or commas."),
         (

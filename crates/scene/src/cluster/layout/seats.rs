@@ -81,7 +81,7 @@ pub(super) fn seat(space: &Space, nth: usize, of: usize) -> Seat {
         Form::Stacked => {
             let (top, step) = (bottom + RUN_LABEL_HEIGHT, 90.0 / of as f64);
             let seat = seat(CustomerStyle::Small, 10.0, top + 0.1 * step + step * row, (0.0, 0.0));
-            Seat { scale: f64::min(1.12, step / 60.0), anchor: Point::new(200.0, bottom), ..seat }
+            Seat { scale: f64::min(1.12, step / 73.0), anchor: Point::new(200.0, bottom), ..seat }
         }
         Form::SideBySide => {
             let (row, column) = column(CROWD_COLUMN);

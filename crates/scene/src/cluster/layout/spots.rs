@@ -13,6 +13,11 @@ impl Layout {
         self.spot_beside(at).unwrap_or(Rect::around(inside, SPOT.x, SPOT.y))
     }
 
+    pub fn has_room_inside(&self) -> bool {
+        self.form.is_home()
+            || self.ring.is_some_and(|ring| ring.radius - REACH * self.scale >= SPOT.x / 2.0 + 6.0)
+    }
+
     pub fn spot_beside(&self, at: Point) -> Option<Rect> {
         self.ring.filter(|_| !self.is_narrow())?;
         let (aside, down, reach) = (at.x - self.middle.x, at.y - self.middle.y, REACH * self.scale);
