@@ -39,7 +39,7 @@ for (const [hand, lang] of [['mouse', 'en'], ['touch', 'ko'], ['keyboard', 'en']
 // The endings that the main button must pass, in order. tests/it/games.rs checks the same for every lesson.
 const MAIN_PATHS = {
   'write-ahead-log': ['half', 'all-or-nothing'],
-  'high-water-mark': ['too-far', 'announced'],
+  'high-water-mark': ['shown', 'told'],
   heartbeat: ['elected', 'two-winners', 'split', 'second-round'],
   'single-server': ['fine', 'slow', 'fire'],
   'stateless-web-servers': ['still-a-line', 'web-server', 'database'],
@@ -70,6 +70,11 @@ for (const [lesson, expected] of sampleFirst(Object.entries(MAIN_PATHS))) {
     }
     expect([...endings]).toEqual(expected);
     await expect(name).not.toBeEmpty();
+    if (lesson === 'write-ahead-log') {
+      await page.getByRole('button', { name: 'Compare with the failure' }).click();
+      await expect(page.getByRole('dialog').getByRole('img')).toHaveText([/no sword/, /90,000/]);
+      await page.keyboard.press('Escape');
+    }
     await main.click();
     await expect(page.locator('#why h2')).toBeInViewport();
     await expect(page.locator('#next-lesson .main')).toHaveCount(1);

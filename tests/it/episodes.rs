@@ -363,7 +363,7 @@ const ANSWERS: &[(&str, &[&str])] = &[
     ("Does the shop stay open?", &["Yes. _ of _ servers"]),
     ("Can _ catch up?", &["Yes. It has", "No. Only"]),
     ("Which side", &["The side"]),
-    ("Do the _ ", &["Yes. The running", "No. Only"]),
+    ("Do the _ ", &["Yes. The running", "Yes. An entry", "No. Only"]),
     ("_ _ take over?", &["Yes. It leads", "No. _ leads"]),
     ("Does _ stay leader?", &["Yes. It still", "No. _ leads"]),
     ("Who is in", &["_, _", "_ and _", "_."]),

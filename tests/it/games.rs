@@ -118,9 +118,7 @@ fn the_main_button_leads_back_from_another_ending() {
     let button =
         |lesson, walkthrough| play(lesson, walkthrough, LessonId::SEED).game.expect("a game").main_button;
     assert_eq!(button(LessonId::WriteAheadLog, "3500 pull"), Some(MainButton::Again));
-    // No chapter of this lesson has its wrong rule switched on.
-    let back = button(LessonId::HighWaterMark, "switch final-4");
-    assert!(matches!(&back, Some(MainButton::Switch(start)) if start.rules.is_empty()), "{back:?}");
+    assert_eq!(button(LessonId::HighWaterMark, "final-5"), Some(MainButton::Again));
 }
 
 /// Otherwise the page would consider the game stuck, and offer to leave it just before the ending.
@@ -160,7 +158,7 @@ fn a_missing_ending_has_a_hint_that_fits_the_rule_in_force() {
     let press = |name: &str| Hint::Move(name.to_string());
     assert_eq!(hints(LessonId::WriteAheadLog, false), [Earlier, Between, Later, Switch]);
     assert_eq!(hints(LessonId::WriteAheadLog, true), [Switch, Switch, Switch, press("pull")]);
-    assert_eq!(hints(LessonId::HighWaterMark, false), [Right, Left, Between, Switch]);
+    assert_eq!(hints(LessonId::HighWaterMark, false), [Right, Left, Between, Switch, Switch, press("ask-b")]);
     assert_eq!(hints(LessonId::MajorityQuorum, false), [Earlier, Between, Later, Wait]);
     assert_eq!(
         hints(LessonId::Heartbeat, false),
@@ -359,4 +357,14 @@ fn a_machine_that_was_crashed_by_hand_does_not_end_the_game() {
         go(&mut world, "3000");
         assert_eq!(ending(&world.frame()), None, "{lesson}");
     }
+}
+
+#[test]
+fn one_heartbeat_moves_the_followers_of_lesson_8_to_different_indexes() {
+    let frame = play(LessonId::HighWaterMark, "ask-b", LessonId::SEED);
+    let applied = |server: &Server| {
+        server.log.iter().filter(|it| it.item.is_some() && it.index <= server.applied).count()
+    };
+    assert_eq!(frame.servers.iter().map(applied).collect::<Vec<_>>(), [4, 4, 4, 3, 2]);
+    assert_eq!(frame.clients[0].last_view.as_ref().map(|view| view.money), Some(90_000));
 }

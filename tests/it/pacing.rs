@@ -163,7 +163,7 @@ const SUBJECTS: &[(LessonId, &str, &str)] = &[
     (LessonId::GenerationClock, "stepped-down", "A hears of term 2 and steps down."),
     (LessonId::MajorityQuorum, "too-early", "lacks the confirmed sale."),
     (LessonId::MajorityQuorum, "safe", "whose log is behind."),
-    (LessonId::HighWaterMark, "too-far", "A commits with 2 of 5 copies."),
+    (LessonId::HighWaterMark, "shown", "B shows Cheolsu ₩80,000."),
     (LessonId::UpdateQueue, "one-line", "in its queue."),
     (LessonId::IdempotentReceiver, "twice", "The shop charges Cheolsu again."),
     (LessonId::IdempotentReceiver, "twice", "order #1"),

@@ -3,7 +3,9 @@
 use std::collections::BTreeMap;
 use std::sync::{LazyLock, Mutex};
 
+use driver::Driver;
 use model::frame::{ChangeKind, Frame, Pin};
+use model::lesson::LessonId;
 use model::wire::Start;
 use model::words::Words;
 use scene::cluster::layout::{Form, Layout};
@@ -346,6 +348,32 @@ fn every_cluster_size_fits() {
         for (turn, ms) in (0..9_000).step_by(sample_size(60, 10)).enumerate() {
             world.advance(ms);
             findings.check(&world.frame(), turn, "seed 3");
+        }
+    }
+    findings.assert_none();
+}
+
+#[test]
+fn the_endings_of_lessons_4_to_10_keep_their_evidence_drawn() {
+    let expected = [
+        ["Sword at B: sold", "Sword at A: can’t pay"],
+        ["B, C, D voted twice", "B, C, E: one vote each"],
+        ["the old term 1", "A saw newer term 2"],
+        ["Nobody is in both", "C is in both"],
+        ["B showed purchase 5", "Heartbeat: “4 committed”"],
+        ["Checked in parallel", "Checked in turn"],
+        ["B sold it again", "4 had saved the reply"],
+    ];
+    let (findings, phone) = (Findings::default(), Screen::Story(Form::HomePhone, 1.0));
+    for (lesson, expected) in LessonId::ALL[3..].iter().zip(expected) {
+        let runs =
+            Driver::play_chapters(*lesson, LessonId::SEED).into_iter().map(|run| World::of(run).frame());
+        // Lesson 5 begins with an ordinary election.
+        for (frame, expected) in runs.skip(usize::from(*lesson == LessonId::Heartbeat)).zip(expected) {
+            let texts: Vec<String> =
+                look(&frame, phone, &LANGUAGES[0]).1.into_iter().map(|it| it.content).collect();
+            assert!(texts.iter().any(|it| it == expected), "{lesson}: {texts:?}");
+            LANGUAGES.iter().for_each(|words| findings.check_on(&frame, phone, words, lesson.name()));
         }
     }
     findings.assert_none();

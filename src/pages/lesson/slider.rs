@@ -9,13 +9,11 @@ use model::words::plain;
 use scene::story_view::logs::servers_with_purchases;
 use scene::text::labels::args;
 
-/// `suggested` is the move that the main button offers, such as `final-4`. The slider starts at its value.
 #[component]
-pub fn MoveSlider(store: Store, slider: Slider, suggested: Option<String>) -> impl IntoView {
-    let Slider { name, values } = slider;
+pub fn MoveSlider(store: Store, slider: Slider) -> impl IntoView {
+    let values = slider.values;
     let label = untrack(|| game_text(store, "slider"));
-    let suggested = values.iter().find(|value| suggested == Some(format!("{name}-{value}")));
-    store.slider_value.set(*suggested.unwrap_or(&values[0]));
+    store.slider_value.set(values[values.len() / 2]);
     let last = values.len() - 1;
     let values = StoredValue::new(values);
     let nth = move || {

@@ -14,7 +14,7 @@ pub struct Chapter {
     /// The main button offers the first cue that is due. If none is, it offers the first possible move that
     /// pauses time.
     pub cues: &'static [Cue],
-    /// The endings that complete the chapter.
+    /// The endings that complete the chapter. Without any, the main button leads on at once.
     pub endings: &'static [&'static str],
 }
 

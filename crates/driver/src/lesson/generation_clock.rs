@@ -144,6 +144,11 @@ fn ending(now: &Situation) -> Option<&'static str> {
     // Two successful requests: one sword in the opening, then two more.
     let has_three = now.bought(CHEOLSU) == Some(2);
     match now.sim.rules().term {
+        TermRule::Checked
+            if has_asked(now, A) && now.sim.node(A)?.log().last().term == now.sim.node(B)?.term() =>
+        {
+            Some("stepped-down")
+        }
         _ if !has_three => None,
         TermRule::Ignored if now.is_broken(PromiseId::SameOrder) => Some("two-truths"),
         TermRule::Ignored => has_asked(now, B).then_some("lucky"),

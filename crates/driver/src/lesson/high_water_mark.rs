@@ -1,6 +1,5 @@
-//! Lesson 8: high-water mark. Five purchases have reached different numbers of servers, and the user
-//! chooses how many of them to declare committed. Then two servers fail, which shows whether the choice
-//! was safe.
+//! Lesson 8: high-water mark. Five purchases have reached different numbers of servers, and Cheolsu asks the
+//! follower that has all five. Off the main path, the user chooses how many to declare committed, and two servers fail.
 
 use model::command::Command;
 use model::frame::ChallengeTask;
@@ -15,9 +14,9 @@ use raft::Note;
 use raft::shop::Outcome;
 use simulation::sim::{Answer, Detail, Options, Sim, TraceEvent};
 
-use super::game::{breaks, good_ending};
+use super::game::{bad_ending, breaks, good_ending};
 use super::goal::task;
-use super::helpers::{A, C, CHEOLSU, D, E, YEONGHUI, buy, client_got_reply, heartbeat_fired, rack_fails};
+use super::helpers::{A, B, C, CHEOLSU, D, E, YEONGHUI, buy, client_got_reply, heartbeat_fired, rack_fails};
 use super::{
     Challenge, Chapter, Cue, Game, Goal, Lesson, LessonStep, Move, Question, Setup, Situation, led_by_a,
 };
@@ -35,25 +34,28 @@ pub const LESSON: Lesson = Lesson {
         },
         opening,
         switch: Some(Rule::CommitIndexRule(CommitIndexRule::ApplyOnAppend)),
-        moves: &[Move {
-            name: "final",
-            slider_values: &[2, 3, 4, 5],
-            is_possible: |now| !has_declared(now),
-            steps: declare,
-            ..Move::BUTTON
-        }],
+        moves: &[
+            Move {
+                name: "final",
+                slider_values: &[2, 3, 4, 5],
+                is_possible: is_undecided,
+                steps: declare,
+                ..Move::BUTTON
+            },
+            Move { name: "ask-b", is_possible: is_undecided, steps: ask_b, ..Move::BUTTON },
+        ],
         endings: &[
             breaks(PromiseId::DoneIsKept, "too-far", "final-5"),
             good_ending("stingy", "final-3"),
             good_ending("announced", "final-4"),
             breaks(PromiseId::SameOrder, "impatient", "switch final-4"),
+            bad_ending("shown", "switch ask-b"),
+            good_ending("told", "ask-b"),
         ],
         chapters: &[
-            Chapter::failure(&["too-far"], &[Cue::press("final-5", |_| true)]),
-            Chapter {
-                is_switched: false,
-                ..Chapter::fix(&["announced"], &[Cue::press("final-4", |_| true)])
-            },
+            Chapter { name: "opening", ..Chapter::failure(&[], &[]) },
+            Chapter { is_switched: true, ..Chapter::failure(&["shown", "impatient"], ASK_B) },
+            Chapter { is_switched: false, ..Chapter::fix(&["told", "announced"], ASK_B) },
         ],
         ending,
         speed_percent: None,
@@ -85,6 +87,10 @@ pub const LESSON: Lesson = Lesson {
         ("Howard, Malkhi, Spiegelman: Flexible Paxos", "https://arxiv.org/abs/1608.06696"),
     ],
 };
+
+const MAJORITY: Command = Command::Rule(Rule::Quorum(Quorum::Majority));
+const READ_AT_B: Command = Command::View { client: CHEOLSU, server: Some(B) };
+const ASK_B: &[Cue] = &[Cue::press("ask-b", |_| true)];
 
 /// Makes five purchases. As far as A knows, B has all five, C has four, D three and E two.
 fn opening() -> Vec<LessonStep> {
@@ -124,6 +130,23 @@ fn has_declared(now: &Situation) -> bool {
     now.did(|command| matches!(command, Command::DeclareFinal { .. }))
 }
 
+fn is_undecided(now: &Situation) -> bool {
+    !has_declared(now) && !now.did(|command| *command == MAJORITY)
+}
+
+/// A commits what a majority has. The links heal just before a heartbeat, and Cheolsu reads from B. If B has shown too
+/// much, A then fails, and the others elect a leader without B.
+fn ask_b(sim: &Sim, _: u32) -> Vec<LessonStep> {
+    use LessonStep::{After, Do, Later};
+    let mut steps = vec![Do(MAJORITY), After(heartbeat_fired), Later(990), Do(Command::HealAll)];
+    steps.extend([After(heartbeat_fired), Later(1), Do(READ_AT_B)]);
+    if sim.rules().commit_index == CommitIndexRule::ApplyOnAppend {
+        let split = Command::Partition { groups: vec![vec![A, B], vec![C, D, E]], customers: None };
+        steps.extend([Later(124), Do(split), Do(Command::Crash { server: A })]);
+    }
+    steps
+}
+
 /// Raises A's high-water mark to this purchase. The links heal just before A's second heartbeat, which
 /// announces the mark. Then A and B fail before they can send anything else.
 fn declare(sim: &Sim, purchase: u32) -> Vec<LessonStep> {
@@ -142,6 +165,20 @@ fn declare(sim: &Sim, purchase: u32) -> Vec<LessonStep> {
 /// Determines the ending once another server leads. It depends on which purchases were confirmed to the
 /// customers, and on whether they survived.
 fn ending(now: &Situation) -> Option<&'static str> {
+    if !has_declared(now) && !is_undecided(now) {
+        return match now.sim.rules().commit_index {
+            CommitIndexRule::ApplyOnAppend => {
+                now.sim.leader().filter(|id| ![A, B].contains(id)).map(|_| "shown")
+            }
+            _ => now
+                .sim
+                .clients()
+                .first()?
+                .reading
+                .filter(|it| it.waiting.is_none() && now.did(|it| *it == Command::HealAll))
+                .map(|_| "told"),
+        };
+    }
     if !has_declared(now) || now.is_up(A) {
         return None;
     }

@@ -12,6 +12,7 @@ use model::shop::Item;
 use model::sorted::SortedSet;
 use model::time::Span;
 use raft::Note;
+use simulation::promise::has_request;
 use simulation::sim::{Answer, Detail, Options, Sim, TraceEvent};
 
 use super::game::{breaks, good_ending};
@@ -159,8 +160,9 @@ fn ending(now: &Situation) -> Option<&'static str> {
         let has_given_up = now.answers(CHEOLSU)?.contains(&Some(Answer::Unknown));
         return has_given_up.then_some("forever");
     }
-    now.settled_leader().filter(|leader| *leader != A)?;
-    let has_sword = now.account(CHEOLSU)?.count(Item::LegendarySword) > 0;
+    // The game rests at the election, before the winner has copied its log to its voters.
+    let leader = now.sim.leader().filter(|leader| *leader != A)?;
+    let has_sword = has_request(now.sim, leader, (CHEOLSU, RequestNumber(1)));
     Some(match now.ledger.confirmed(CHEOLSU) {
         _ if bought == 1 && !has_sword => "too-early",
         Some(3..) => "safe",

@@ -180,7 +180,7 @@ fn of_line(sim: &Sim, event: &TraceEvent, line: &Line, ledger: &Ledger) -> Optio
         let (servers, has_led) = (vec![server], ledger.leaders.contains(&server));
         match (line.kind, note) {
             (_, &Note::Truncates { from, to, is_conflict: true, .. }) => {
-                Some(Fact::Deletes { servers, first: from.index.0, last: to.0, has_led })
+                Some(Fact::Deletes { servers, first: from.index.0, last: to.0, term: from.term.0, has_led })
             }
             (EventKind::Leads, &Note::Leads { term, votes }) => win(sim, server, term.0, votes),
             (_, Note::StepsDown { why: StepDown::NewerTerm }) if has_led => {

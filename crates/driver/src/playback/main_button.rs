@@ -33,7 +33,10 @@ impl Driver {
     pub(super) fn main_button(&self) -> Option<MainButton> {
         let (game, ending, chapter) = (self.game()?, self.ending(), self.chapter());
         if let Some((index, chapter)) = chapter
-            && ending.is_some_and(|ending| chapter.endings.contains(&ending))
+            && ending.map_or_else(
+                || chapter.endings.is_empty() && self.offered_moves().next().is_some(),
+                |it| chapter.endings.contains(&it),
+            )
         {
             return Some(self.button_to_chapter(game, index + 1));
         }

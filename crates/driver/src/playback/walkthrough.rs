@@ -49,7 +49,7 @@ impl Driver {
             driver.receive(ToWorker::Load(start));
             while driver.press_main_button() {}
             next = driver.main_button().and_then(|button| button.start().cloned());
-            runs.push(driver);
+            runs.extend((next.is_none() || driver.ending().is_some()).then_some(driver));
         }
         runs
     }

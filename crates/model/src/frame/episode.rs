@@ -19,6 +19,8 @@ pub struct Episode {
     pub suggestion: Option<Suggestion>,
     /// Whether this episode or an earlier one has told of a reply cache.
     pub has_named_cache: bool,
+    /// The candidate and the voter of each vote that a server has counted in its latest campaign.
+    pub votes: Vec<(ServerId, ServerId)>,
 }
 
 impl Episode {

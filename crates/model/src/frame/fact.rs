@@ -45,8 +45,8 @@ pub enum Fact {
     CutOff { servers: Vec<ServerId> },
     /// Followers get entries that are committed already.
     CatchesUp { servers: Vec<ServerId>, first: u64, last: u64 },
-    /// Followers remove entries that conflict with the leader's. One that `has_led` steps down in the same event.
-    Deletes { servers: Vec<ServerId>, first: u64, last: u64, has_led: bool },
+    /// Followers remove conflicting entries, the first of which has this `term`. One that `has_led` steps down in the same event.
+    Deletes { servers: Vec<ServerId>, first: u64, last: u64, term: u64, has_led: bool },
 
     PreVote { server: ServerId },
     /// `rivals` are the other candidates of the term. `by_timer` is false after a pre-vote, and when a leader hands

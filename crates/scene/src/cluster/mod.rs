@@ -54,6 +54,8 @@ pub struct Scene {
     pub height: f64,
     /// One per region. Empty unless the cluster has at least two servers.
     pub floors: Vec<Floor>,
+    /// The sets of servers that the evidence of an ending marks on the floor.
+    pub bands: Vec<Shape>,
     pub center: Option<Center>,
     /// The committed purchases per second of a crowd, and their corner.
     pub throughput: Option<(u64, Rect)>,

@@ -157,7 +157,7 @@ pub fn timer_ring() -> Shape {
 }
 
 pub fn floors(scene: &Scene, words: &Words) -> Vec<Shape> {
-    scene.floors.iter().flat_map(|shape| floor::paint(shape, words)).collect()
+    scene.floors.iter().flat_map(|shape| floor::paint(shape, words)).chain(scene.bands.clone()).collect()
 }
 
 /// The term in the centre of the ring, the counts, and the names of parts.

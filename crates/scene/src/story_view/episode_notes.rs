@@ -7,6 +7,7 @@ use model::lesson::LessonId;
 use model::words::Words;
 
 use super::Strip;
+use super::evidence::{self, Caption};
 use crate::cluster::layout::{Lane, Layout};
 use crate::cluster::leader;
 use crate::cluster::majority::{self, Majority, Subject};
@@ -23,6 +24,11 @@ pub enum Note {
         majority: Majority,
         spot: Rect,
         pointer: Vec<Point>,
+    },
+    Captions {
+        at: Point,
+        size: f64,
+        captions: Vec<Caption>,
     },
     /// "log", above this point.
     Log(Point),
@@ -61,9 +67,8 @@ pub(super) fn notes(episode: &Episode, frame: &Frame, layout: &Layout, strips: &
         counts = Vec::from_iter(Majority::of_story(frame));
     }
     let count = |majority: Majority| {
-        // A ring of more than five has no room inside.
         let (spot, pointer) = spot(layout, majority.server)
-            .filter(|_| frame.servers.len() <= 5 || beside(majority.server).is_some())?;
+            .filter(|_| layout.has_room_inside() || beside(majority.server).is_some())?;
         Some(Note::Count {
             pointer: if beside(majority.server).is_none() { pointer } else { Vec::new() },
             majority,
@@ -146,6 +151,7 @@ impl Note {
                 let sockets = sockets.at(Point::new(x, spot.bottom() - majority::HEIGHT / 2.0));
                 vec![pointer(points), caption.bold().shape(), sockets]
             }
+            Note::Captions { at, size, ref captions } => vec![evidence::paint(captions, at, size, words)],
             Note::Log(at) => vec![name("strip.log", at.x, at.y - 26.0)],
             Note::Heartbeats { ref path, at } => {
                 let middle = along(path, 0.5);

@@ -4,6 +4,7 @@
 use model::frame::{EntryKind, Frame, Server};
 use model::ids::ClientId;
 
+use super::strip::Mark;
 use crate::cluster::Scene;
 use crate::cluster::customer::{Mood, head};
 use crate::cluster::layout::Layout;
@@ -28,6 +29,7 @@ pub struct StageLog {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct StageLogEntry {
     pub tile: Tile,
+    pub mark: Option<Mark>,
     /// The buyer, if there are several customers.
     pub owner: Option<ClientId>,
 }
@@ -43,6 +45,7 @@ pub fn stage_logs(frame: &Frame, layout: &Layout) -> Vec<StageLog> {
         let entries = server.log.iter().filter(|entry| entry.index >= first).take(COLUMNS);
         let converted = entries.map(|entry| StageLogEntry {
             tile: Tile::of(server, entry),
+            mark: entry.item.and(Mark::of(frame, server, entry)),
             owner: entry.client.filter(|_| frame.clients.len() > 1),
         });
         let entries: Vec<StageLogEntry> = converted.collect();
@@ -69,6 +72,7 @@ fn stage_log(stage_log: &StageLog, shows_terms: bool) -> Shape {
     let half = 0.38 * stage_log.step;
     let entry = |(nth, entry): (usize, &StageLogEntry)| {
         let mut shapes = vec![entry.tile.square(2.0 * half)];
+        shapes.extend(entry.mark.map(|mark| mark.shape(2.0 * half)));
         let term = entry.tile.term.unwrap_or(0);
         if shows_terms {
             let number = text("number", 5.0, term.to_string());
@@ -88,7 +92,7 @@ fn stage_log(stage_log: &StageLog, shows_terms: bool) -> Shape {
     let (from, to) = (-0.5 * stage_log.step, stage_log.step * (stage_log.committed as f64 - 0.5));
     let below = units(half + 5.0);
     if stage_log.committed > 0 {
-        shapes.push(path_shape("final", &format!("M{} {below} H{}", units(from), units(to))));
+        shapes.push(path_shape("final", &format!("M{} {below} H{} V-{below}", units(from), units(to))));
     }
     group("shelf", shapes).with("transform", translate(stage_log.at))
 }

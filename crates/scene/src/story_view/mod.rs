@@ -5,6 +5,7 @@ pub mod center;
 pub mod crowd;
 mod emphasis;
 pub mod episode_notes;
+pub mod evidence;
 pub mod logs;
 pub mod machines;
 pub mod operation_timeline;
@@ -28,6 +29,10 @@ use operation_timeline::OperationTimeline;
 use single_disk::SingleDisk;
 pub use strip::Strip;
 
+fn has_ended(frame: &Frame) -> bool {
+    frame.game.as_ref().is_some_and(|game| game.ending.is_some())
+}
+
 /// Builds the scene for a frame.
 pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
     let clients = frame.clients.iter().filter_map(|client| customer::shape(frame, client, layout)).collect();
@@ -48,6 +53,12 @@ pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
     servers.iter_mut().filter(|_| layout.log_area.is_some()).for_each(|server| server.speech = None);
     // Conflicting balances take the place of the counts, because they matter more.
     let is_disputed = servers.iter().any(|server| matches!(server.speech, Some(Speech::Balance(_))));
+    // A small ring has room for each balance only once.
+    for nth in (1..servers.len()).rev().filter(|_| is_disputed && !layout.has_room_inside()) {
+        if servers[..nth].iter().any(|it| it.speech == servers[nth].speech) {
+            servers[nth].speech = None;
+        }
+    }
     let corner = layout.ring.filter(|_| !layout.form.is_comparison()).map(|ring| ring.corners());
     // On a wide screen, the switch between the views stands in the right corner.
     let below_switch = |corner: Rect| {
@@ -87,9 +98,13 @@ pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
         names: Vec::new(),
         overlay: Vec::new(),
         notes: Vec::new(),
+        bands: Vec::new(),
     };
     if layout.ring.is_some() && !is_disputed {
         emphasis::follow(&mut scene, frame.episode.as_ref().unwrap_or(&Episode::default()), frame, layout);
+    }
+    if has_ended(frame) {
+        evidence::add(&mut scene, frame, layout);
     }
     scene
 }

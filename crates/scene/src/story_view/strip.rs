@@ -1,6 +1,6 @@
 //! The strip outside each server: a receipt for its reply cache, and the newest purchases in its log.
 
-use model::frame::{Entry, Episode, Fact, Frame, Server};
+use model::frame::{Entry, Episode, Fact, Frame, Role, Server};
 use model::ids::{Endpoint, ServerId};
 use model::lesson::LessonFocus;
 use model::words::Words;
@@ -11,7 +11,7 @@ use crate::cluster::message::{receipt, request_number};
 use crate::cluster::queries::leader;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::Label;
-use crate::graphics::shape::{Shape, group, rounded_square};
+use crate::graphics::shape::{Shape, group, path_shape, rounded_square};
 use crate::graphics::tile::Tile;
 
 const TILE_SIZE: f64 = 27.0;
@@ -31,8 +31,37 @@ pub struct Strip {
     pub receipt: Option<u64>,
     /// True if the server has just answered from its reply cache.
     pub is_hit: bool,
-    /// Oldest first. `None` stands for a purchase that the leader has and this server lacks. The flag marks a violation.
-    pub purchases: Vec<Option<(Tile, bool)>>,
+    /// Oldest first. `None` stands for a purchase that the leader has and this server lacks.
+    pub purchases: Vec<Option<(Tile, Option<Mark>)>>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Mark {
+    /// The server has committed this entry, but another one has committed something else in its place, or leads without it.
+    Contradicted,
+    Deleted,
+}
+
+impl Mark {
+    pub(super) fn of(frame: &Frame, server: &Server, entry: &Entry) -> Option<Mark> {
+        let differs = |other: &Server| {
+            let counts =
+                entry.index <= other.commit_index || other.role == Role::Leader && other.term > server.term;
+            counts && other.entry(entry.index).is_some_and(|it| it != entry)
+        };
+        (entry.index <= server.commit_index && frame.servers.iter().any(differs))
+            .then_some(Mark::Contradicted)
+    }
+
+    /// For a tile of this size around the origin.
+    pub(super) fn shape(self, size: f64) -> Shape {
+        match self {
+            Mark::Contradicted => {
+                rounded_square("contradicted", Point::default(), size / 2.0 + 2.0, 0.3 * size)
+            }
+            Mark::Deleted => path_shape("struck", "M-11 -11 L11 11 M11 -11 L-11 11"),
+        }
+    }
 }
 
 impl Strip {
@@ -55,12 +84,19 @@ pub(super) fn strips(frame: &Frame, layout: &Layout) -> Vec<Strip> {
         let newest = cached.max_by_key(|saved| (saved.index, saved.number));
         let sold =
             server.log.iter().filter(|entry| entry.item.is_some() && !is_refused(frame, server, entry));
-        let own = sold.map(|entry| Some((Tile::of(server, entry), is_contradicted(frame, server, entry))));
+        let own = sold.map(|entry| Some((Tile::of(server, entry), Mark::of(frame, server, entry))));
         let leaders = leader(frame).into_iter().flat_map(|leader| &leader.log);
         let missing = leaders.filter(|entry| {
             entry.item.is_some() && entry.index > server.last_index && !is_refused(frame, server, entry)
         });
-        let mut purchases: Vec<_> = own.chain(missing.map(|_| None)).collect();
+        let mut purchases: Vec<_> = own.collect();
+        match deleted_term(frame, server.id) {
+            Some(term) => purchases.push(Some((
+                Tile { term: Some(term), item: None, is_committed: false, is_unsynced: false },
+                Some(Mark::Deleted),
+            ))),
+            None => purchases.extend(missing.map(|_| None)),
+        }
         let cache_columns = if hit.is_some() { 2 } else { usize::from(shows_caches) };
         let columns = (area.width / STRIP_STEP).round() as usize - cache_columns;
         purchases.drain(..purchases.len().saturating_sub(columns));
@@ -87,12 +123,13 @@ pub(super) fn strips(frame: &Frame, layout: &Layout) -> Vec<Strip> {
     frame.servers.iter().zip(&layout.strips).map(strip).collect()
 }
 
-/// Whether this server has committed an entry in whose place another one has committed something else.
-fn is_contradicted(frame: &Frame, server: &Server, entry: &Entry) -> bool {
-    let differs = |other: &Server| {
-        entry.index <= other.commit_index && other.entry(entry.index).is_some_and(|it| it != entry)
-    };
-    entry.index <= server.commit_index && frame.servers.iter().any(differs)
+/// The term of what a server has deleted. It stays drawn while it is the newest line, and at an ending.
+fn deleted_term(frame: &Frame, server: ServerId) -> Option<u64> {
+    let lines = frame.episode.as_ref()?.lines.iter().rev();
+    lines.take(if super::has_ended(frame) { usize::MAX } else { 1 }).find_map(|line| match &line.fact {
+        Fact::Deletes { servers, term, .. } if servers.contains(&server) => Some(*term),
+        _ => None,
+    })
 }
 
 pub fn paint(strip: &Strip, words: &Words) -> Shape {
@@ -110,9 +147,8 @@ pub fn paint(strip: &Strip, words: &Words) -> Shape {
     });
     let column = |nth: usize| Point::new(strip.log_at.x + STRIP_STEP * nth as f64, strip.log_at.y);
     let purchases = strip.purchases.iter().enumerate().map(|(nth, tile)| match tile {
-        Some((tile, is_marked)) => {
-            let mark = is_marked
-                .then(|| rounded_square("contradicted", Point::default(), TILE_SIZE / 2.0 + 2.0, 8.0));
+        Some((tile, mark)) => {
+            let mark = mark.map(|mark| mark.shape(TILE_SIZE));
             group("", std::iter::once(tile.square(TILE_SIZE)).chain(mark).collect()).at(column(nth))
         }
         None => rounded_square("empty-slot", column(nth), TILE_SIZE / 2.0, 7.0),

@@ -1,7 +1,7 @@
 //! Puts an episode into words. The page and the static HTML both draw an [`EpisodeView`].
 
 use model::frame::{
-    Answer, Chip, Episode, EpisodeLine, Fact, Frame, Question, Stride, Stuck, Suggestion, Takeaway,
+    Answer, Chip, Episode, EpisodeLine, EventKind, Fact, Frame, Question, Stride, Stuck, Suggestion, Takeaway,
 };
 use model::ids::ServerId;
 use model::words::{Args, Words, plain, word};
@@ -67,6 +67,10 @@ impl EpisodeView {
     pub fn with_step(mut self, frame: &Frame, stride: Stride, words: &Words) -> EpisodeView {
         let Some(step) = frame.step.as_ref().filter(|step| step.line.stride <= stride) else { return self };
         let event_number = step.line.event_number;
+        // A decision has its own words, which go with its reasons.
+        self.lines.pop_if(|last| {
+            last.event_number == event_number && stride == Stride::Raft && step.explanation.is_some()
+        });
         if self.lines.last().is_none_or(|last| last.event_number < event_number) {
             let [text, _] = match (&step.explanation, &frame.headline) {
                 (Some(it), _) if stride == Stride::Raft => {
@@ -141,6 +145,11 @@ fn takeaway(
         }
         Takeaway::Stuck(why) => why.into(),
         Takeaway::SideCarriesOn { rival: Some(_), .. } => "two-leaders",
+        Takeaway::Agree
+            if frame.episode.iter().flat_map(|it| &it.lines).any(|it| it.kind == EventKind::Duplicate) =>
+        {
+            "stored-once"
+        }
         _ => takeaway.into(),
     };
     let values = match takeaway {

@@ -159,8 +159,13 @@ mod tests {
     #[test]
     fn a_sentence_agrees_with_its_servers_and_entries() {
         let sentence = |count, last, lang| {
-            let fact =
-                Fact::Deletes { servers: ServerId::all(count).collect(), first: 4, last, has_led: false };
+            let fact = Fact::Deletes {
+                servers: ServerId::all(count).collect(),
+                first: 4,
+                last,
+                term: 1,
+                has_led: false,
+            };
             wording(&fact, |id| id.to_string(), &words(lang))[0].clone()
         };
         assert_eq!(sentence(1, 4, "en"), "A deletes conflicting entry 4.");

@@ -39,7 +39,7 @@ pub fn of_lesson(lesson: LessonId, part: Part) -> &'static [EventKind] {
         LessonId::Heartbeat => &[Leads, Votes, RefusesVote, Campaigns, Crash],
         LessonId::GenerationClock => &[StepsDown, Learns, HealAll, Appends, Truncates],
         LessonId::MajorityQuorum => &[Leads, RefusesVote, Commits, Crash, GivesUp, Learns],
-        LessonId::HighWaterMark => &[Leads, Commits, LearnsCommitIndex, Crash],
+        LessonId::HighWaterMark => &[Leads, Commits, LearnsCommitIndex, Crash, Sees],
         LessonId::UpdateQueue if part == Part::SecondGame => &[Learns, Burst, Crash, Leads],
         LessonId::UpdateQueue => &[Learns, DecidesBeforeWriting, Queues, Buy],
         LessonId::IdempotentReceiver => &[AnswersFromCache, Commits, Leads, Crash, Drop, Retry, TriesAgain],

@@ -62,7 +62,8 @@ impl Episodes {
                 return None;
             }
             Fact::Campaigns { term, ref mut is_again, ref mut by_timer, .. } => {
-                *by_timer |= self.by_timer;
+                // A lesson leaves out the pre-vote that the timer has started.
+                *by_timer |= self.by_timer || self.subject.is_some();
                 let previous =
                     self.episode.lines.iter().map(|line| &line.fact).rfind(|fact| is_election(fact));
                 *is_again = sim.leader().is_none()
@@ -159,8 +160,8 @@ fn join(new: &mut Fact, old: &Fact) -> bool {
             Fact::CatchesUp { servers: others, first: from, last: to },
         )
         | (
-            Fact::Deletes { servers, first, last, has_led: false },
-            Fact::Deletes { servers: others, first: from, last: to, has_led: false },
+            Fact::Deletes { servers, first, last, has_led: false, .. },
+            Fact::Deletes { servers: others, first: from, last: to, has_led: false, .. },
         ) if (*first, *last) == (*from, *to) => add(servers, others),
         (
             Fact::CatchesUp { servers, first, .. },

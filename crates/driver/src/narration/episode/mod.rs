@@ -15,7 +15,7 @@ use model::frame::{DETAILED_CLIENTS_MAX, Episode, EventKind, Fact, Line, Questio
 use model::ids::{ClientId, ServerId};
 use model::time::Time;
 use model::wire::Start;
-use raft::ReadResult;
+use raft::{Note, ReadResult};
 use simulation::sim::{Cause, Detail, Sim, TraceEvent};
 
 use super::ledger::Ledger;
@@ -109,6 +109,12 @@ impl Episodes {
         let is_press = matches!(&event.cause, Cause::Command(command) if self.press(sim, command, event));
         for detail in &event.details {
             match detail {
+                Detail::Noted { server, note: Note::Campaigns { .. } } => {
+                    self.episode.votes.retain(|vote| vote.0 != *server)
+                }
+                &Detail::Noted { server, note: Note::CountsVote { from, is_pre_vote: false, .. } } => {
+                    self.episode.votes.push((server, from))
+                }
                 Detail::Learned { client: CHEOLSU, from: Some(_), .. } => self.has_reply = true,
                 Detail::Saw { client, view, .. } if self.episode.question == Question::Read(*client) => {
                     self.read = Some(view.clone())

@@ -1,0 +1,225 @@
+//! Finds what has decided a run. Each function looks for one kind of evidence in the frame and the episode.
+
+use model::frame::{Answer, Episode, EventKind, Fact, Frame, Objection, Role, Server};
+use model::ids::{Endpoint, ServerId};
+use model::rules::{Dedupe, Queue};
+use model::words::{Arg, plain, word};
+
+use super::{Caption, Evidence, SETS};
+use crate::cluster::leader;
+use crate::text::labels::args;
+
+const ALARM: &str = "alarm";
+
+pub(super) fn of(frame: &Frame, episode: &Episode, has_logs: bool) -> Option<Evidence> {
+    let leader = leader(frame)?;
+    if has_logs {
+        return followers_read(frame, leader);
+    }
+    [two_winners, overlap, election, retry, terms, orders]
+        .into_iter()
+        .find_map(|find| find(frame, episode, leader))
+}
+
+fn caption<const N: usize>(
+    name: &'static str,
+    class: &'static str,
+    values: [(&'static str, Arg); N],
+) -> Caption {
+    Caption { name, values: args(values), class }
+}
+
+fn named(server: ServerId) -> (&'static str, Arg) {
+    ("server", plain(server))
+}
+
+fn count(number: usize) -> (&'static str, Arg) {
+    ("count", plain(number))
+}
+
+fn listed(servers: &[ServerId]) -> (&'static str, Arg) {
+    ("servers", plain(servers.iter().map(ServerId::to_string).collect::<Vec<_>>().join(", ")))
+}
+
+fn servers(frame: &Frame, is_so: impl Fn(&Server) -> bool) -> Vec<ServerId> {
+    frame.servers.iter().filter(|it| is_so(it)).map(|it| it.id).collect()
+}
+
+fn voters(frame: &Frame, episode: &Episode, leader: &Server) -> Vec<ServerId> {
+    servers(frame, |it| episode.votes.contains(&(leader.id, it.id)))
+}
+
+fn facts(episode: &Episode) -> impl DoubleEndedIterator<Item = &Fact> {
+    episode.lines.iter().map(|line| &line.fact)
+}
+
+fn rival<'a>(frame: &'a Frame, leader: &Server) -> Option<&'a Server> {
+    frame.servers.iter().find(|it| it.role == Role::Leader && it.id != leader.id)
+}
+
+fn two_winners(frame: &Frame, episode: &Episode, leader: &Server) -> Option<Evidence> {
+    let winners = [rival(frame, leader).filter(|it| it.term == leader.term)?, leader];
+    let sets = winners.map(|it| voters(frame, episode, it)).to_vec();
+    let both = servers(frame, |it| sets.iter().all(|set| set.contains(&it.id)));
+    let mut captions = Vec::from(
+        [0, 1].map(|nth| caption("votes-for", SETS[nth], [named(winners[nth].id), listed(&sets[nth])])),
+    );
+    captions.extend((!both.is_empty()).then(|| caption("voted-twice", ALARM, [listed(&both)])));
+    Some(Evidence { sets, captions, ..Evidence::default() })
+}
+
+/// The copies of the newest purchase and the voters, until the winner begins to copy its log.
+fn overlap(frame: &Frame, episode: &Episode, leader: &Server) -> Option<Evidence> {
+    episode.lines.last().filter(|it| it.kind == EventKind::Leads)?;
+    frame.servers.iter().all(|it| it.id == leader.id || it.last_term < leader.term).then_some(())?;
+    let sale = frame
+        .servers
+        .iter()
+        .flat_map(|it| &it.log)
+        .filter(|it| it.item.is_some() && it.term < leader.term)
+        .max_by_key(|it| it.index)?;
+    let sets = vec![servers(frame, |it| it.log.contains(sale)), voters(frame, episode, leader)];
+    let both = servers(frame, |it| sets.iter().all(|set| set.contains(&it.id)));
+    let mut captions = vec![
+        caption("copies", SETS[0], [count(sets[0].len())]),
+        caption("voters", SETS[1], [count(sets[1].len())]),
+        if both.is_empty() {
+            caption("in-neither", ALARM, [])
+        } else {
+            caption("in-both", "", [listed(&both), count(both.len())])
+        },
+    ];
+    let refused = servers(frame, |server| {
+        facts(episode).any(|it| matches!(it, Fact::Refuses { servers, candidate, why: Objection::LogBehind } if *candidate == server.id && *servers == both))
+    });
+    captions.extend((!refused.is_empty()).then(|| caption("refused", "", [listed(&refused)])));
+    Some(Evidence { sets, captions, ..Evidence::default() })
+}
+
+fn election(frame: &Frame, episode: &Episode, leader: &Server) -> Option<Evidence> {
+    let has_timed_out = facts(episode)
+        .any(|it| matches!(*it, Fact::Campaigns { server, by_timer: true, .. } if server == leader.id));
+    episode.newest_fact().filter(|it| has_timed_out && matches!(it, Fact::Wins { .. }))?;
+    let voters = voters(frame, episode, leader);
+    let silent = servers(frame, |it| it.role == Role::Down);
+    let captions = [
+        (!silent.is_empty()).then(|| caption("no-heartbeat", "faint", [listed(&silent)])),
+        Some(caption("timed-out", "", [named(leader.id)])),
+        Some(caption("one-vote-each", SETS[0], [listed(&voters)])),
+    ];
+    Some(Evidence {
+        sets: vec![voters],
+        captions: captions.into_iter().flatten().collect(),
+        ..Evidence::default()
+    })
+}
+
+fn retry(frame: &Frame, episode: &Episode, leader: &Server) -> Option<Evidence> {
+    let (&Fact::ChargesAgain { client } | &Fact::FindsInCache { client, .. }) = episode.newest_fact()? else {
+        return None;
+    };
+    let number = frame.clients.iter().find(|it| it.id == client)?.requests.first()?.number;
+    let mut evidence =
+        Evidence { captions: vec![caption("again", "", [("number", plain(number))])], ..Evidence::default() };
+    if episode.newest_fact()?.is_violation() {
+        evidence.arrows.push((Endpoint::Client(client), Endpoint::Server(leader.id)));
+        let why =
+            if frame.rules.dedupe == Dedupe::LeaderMemory { "reply-not-shared" } else { "not-recognized" };
+        evidence.captions.extend([caption(why, "", []), caption("sold-again", ALARM, [named(leader.id)])]);
+    } else {
+        let saved = frame.answers.iter().filter(|it| (it.client, it.number) == (client, number));
+        evidence.captions.push(caption("saved-replies", "", [count(saved.count())]));
+    }
+    Some(evidence)
+}
+
+/// A leader that has stepped down, or followers that obey the older of two leaders.
+fn terms(frame: &Frame, episode: &Episode, leader: &Server) -> Option<Evidence> {
+    let (from, to, captions) = match rival(frame, leader) {
+        Some(old) => {
+            let misled = facts(episode).rev().find_map(|it| match it {
+                Fact::Deletes { servers, term, .. } if *term > old.term => Some(servers),
+                _ => None,
+            })?;
+            let captions = vec![
+                caption("obey", ALARM, [listed(misled), count(misled.len())]),
+                caption("old-term", ALARM, [("term", plain(old.term))]),
+            ];
+            (old.id, *misled.last()?, captions)
+        }
+        None => {
+            let (server, term) = facts(episode).rev().find_map(|it| match *it {
+                Fact::Deposed { server, term } if term == leader.term => Some((server, term)),
+                _ => None,
+            })?;
+            (
+                leader.id,
+                server,
+                vec![
+                    caption("sees-term", "", [named(server), ("term", plain(term))]),
+                    caption("steps-down", "", []),
+                ],
+            )
+        }
+    };
+    Some(Evidence {
+        arrows: vec![(Endpoint::Server(from), Endpoint::Server(to))],
+        captions,
+        shows_terms: true,
+        ..Evidence::default()
+    })
+}
+
+/// Two orders of one customer, who has decided them, and how.
+fn orders(frame: &Frame, episode: &Episode, _: &Server) -> Option<Evidence> {
+    let [customer] = frame.clients.as_slice() else { return None };
+    let mut evidence = Evidence::default();
+    let mut deciders = Vec::new();
+    for fact in facts(episode) {
+        let Fact::Tells { server, number, answer: answer @ (Answer::Done | Answer::NotEnoughMoney), .. } =
+            *fact
+        else {
+            continue;
+        };
+        let item = word(format!(
+            "item-short.{}",
+            customer.requests.iter().find(|it| it.number == number)?.item.name()
+        ));
+        let class = if customer.account.money < 0 && !deciders.is_empty() { ALARM } else { "" };
+        let name = if answer == Answer::Done { "sold" } else { "no-money" };
+        evidence.captions.push(caption(name, class, [named(server), ("item", item)]));
+        deciders.push(server);
+    }
+    let [first, second] = deciders[..] else { return None };
+    let how = match frame.rules.queue {
+        _ if first != second => "each-decides",
+        Queue::ManyWriters if customer.account.money < 0 => "checked-at-once",
+        _ if episode.lines.iter().any(|it| it.kind == EventKind::Redirects) => "leader-decides",
+        _ => "checked-in-turn",
+    };
+    if facts(episode).any(|it| matches!(it, Fact::Orders { is_directed: true, .. })) {
+        evidence.sets.push(deciders);
+    }
+    evidence.captions.insert(0, caption(how, "faint", []));
+    Some(evidence)
+}
+
+/// What a follower has shown of its newest purchase, while the last log is short enough to leave room for that.
+fn followers_read(frame: &Frame, leader: &Server) -> Option<Evidence> {
+    let view = frame.clients.first()?.last_view.as_ref()?;
+    let purchases =
+        |server: &Server, upto| server.log.iter().filter(|it| it.item.is_some() && it.index <= upto).count();
+    frame.servers.last().filter(|it| purchases(it, it.last_index) <= 2)?;
+    let follower = frame.servers.iter().find(|it| it.id == view.server)?;
+    let newest = follower.log.iter().rfind(|it| it.item.is_some())?;
+    let which = [named(follower.id), count(purchases(follower, newest.index))];
+    let captions = match view.as_of >= newest.index {
+        true if leader.log.contains(newest) => return None,
+        true => vec![caption("showed", ALARM, which), caption("leader-lacks", "", [named(leader.id)])],
+        false => vec![
+            caption("announces", "", [count(purchases(leader, leader.commit_index))]),
+            caption("holds-back", "", which),
+        ],
+    };
+    Some(Evidence { captions, ..Evidence::default() })
+}

@@ -1,0 +1,63 @@
+//! After a lesson's fix, shows the last picture of its failure beside the present one.
+
+use leptos::prelude::*;
+
+use crate::browser::page_config::matches_media;
+use crate::store::Store;
+use crate::widgets::frame_memo;
+use crate::widgets::shapes::ShapeGroup;
+use model::frame::Frame;
+use scene::cluster::layout::{Form, Layout};
+use scene::cluster::paint;
+
+#[component]
+pub fn EndingsPair(store: Store) -> impl IntoView {
+    let ending = frame_memo(store, |frame| {
+        let game = frame.game.as_ref().filter(|game| game.ending.is_some() && frame.has_cluster())?;
+        let leads_on = game.main_button.as_ref()?.start().is_some();
+        Some((game.part, leads_on && game.chapter.as_deref() == Some("failure"), game.is_complete()))
+    });
+    let (failure, pair) = (StoredValue::new(None), RwSignal::new(None));
+    Effect::new(move |_| {
+        let (ending, frame) = (ending.get().flatten(), store.frame.get_untracked());
+        if let Some((part, true, _)) = ending {
+            failure.set_value(Some(part).zip(frame.clone()));
+        }
+        let before = failure.get_value().filter(|(part, _)| ending == Some((*part, false, true)));
+        pair.set(before.map(|(_, before)| before).zip(frame));
+    });
+    let (dialog, is_open) = (NodeRef::<leptos::html::Dialog>::new(), RwSignal::new(false));
+    let open = move |_| is_open.set(dialog.get().is_some_and(|it| it.show_modal().is_ok()));
+    let figures = move || {
+        pair.get()
+            .filter(|_| is_open.get())
+            .map(|(before, after)| [figure(store, &before), figure(store, &after)])
+    };
+    view! {
+        <Show when=move || pair.with(Option::is_some)>
+            <button type="button" id="compare-endings" aria-haspopup="dialog" on:click=open>{store.text("game.compare")}</button>
+            <dialog class="endings-pair" aria-labelledby="compare-endings" node_ref=dialog on:close=move |_: leptos::web_sys::Event| is_open.set(false)>
+                <form method="dialog"><button class="press" aria-label=store.text("game.close")>"✕"</button></form>
+                {figures}
+            </dialog>
+        </Show>
+    }
+}
+
+fn figure(store: Store, frame: &Frame) -> AnyView {
+    let words = store.words.read_value();
+    let layout = Some(Layout::of(frame, Form::Home))
+        .filter(|it| it.form.is_home() && matches_media(super::WIDE))
+        .unwrap_or_else(|| Layout::of(frame, Form::HomePhone));
+    let shapes = paint::picture(&scene::story_view::draw(frame, &layout), &words);
+    let [title, explanation] = scene::lesson_prompt::prompt(frame, &words).unwrap_or_default();
+    view! {
+        <figure>
+            <figcaption>{title}</figcaption>
+            <svg class="cluster" role="img" aria-label=explanation viewBox=format!("0 0 {} {}", layout.width, layout.height)>
+                <ShapeGroup class="" shapes=Signal::stored(shapes)/>
+            </svg>
+        </figure>
+    }
+    .into_any()
+}
