@@ -36,7 +36,7 @@ const CLAIMS: &[(&str, Claim)] = &[
     }),
     ("_ commits entry _.", |frame, is| server(frame, is[0]).commit_index >= number(is[1]) as u64),
     ("_ accepts entry _.", |frame, is| server(frame, is[0]).last_index >= number(is[1]) as u64),
-    ("_ of _ have it on disk", |frame, is| {
+    ("_ of _ have confirmed it", |frame, is| {
         let committed = leaders(frame).map(|leader| leader.commit_index).min().unwrap_or_default();
         frame.servers.iter().filter(|one| one.durable_index >= committed).count() >= number(is[0])
     }),

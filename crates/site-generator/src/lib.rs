@@ -25,7 +25,7 @@ use model::words::toml_loader;
 use pages::Site;
 use pages::class_questions::ClassQuestion;
 use pages::home_counterexample::HomeCounterexample;
-use pages::{lesson, prepared_slides};
+use pages::{article, lesson, prepared_slides};
 use routes::Route;
 use template::{Page, Template};
 
@@ -43,7 +43,8 @@ const IN_ROOT: [&str; 5] = ["_headers", "favicon.svg", "preview.png", "embed.d.t
 const REQUIRED_CSS_FEATURES: &str = "selector(&) and selector(:has(a)) and (grid-template-rows: subgrid)";
 
 /// Scripts of `www/` that only our own pages load.
-const SCRIPTS: [&str; 8] = [
+const SCRIPTS: [&str; 9] = [
+    "article.js",
     "launch.js",
     "boot.js",
     "exercises.js",
@@ -106,6 +107,7 @@ pub fn write_site(folder: &Path, wasm_files: Files, settings: &Settings) -> Resu
     app.extend(languages.iter().map(words::language_file).collect::<Result<Files>>()?);
     app.extend(languages.iter().map(words::solver_file).collect::<Result<Files>>()?);
     app.extend(languages.iter().map(prepared_slides::first_pictures).collect::<Result<Files>>()?);
+    app.extend(languages.iter().map(article::figures::file).collect::<Result<Files>>()?);
     app.insert("style.css".to_string(), styles(&www.join("css"))?.into_bytes());
     let html = [folder, Path::new(ROOT)].iter().find_map(|folder| read_text(&folder.join("index.html")).ok());
     let html = html.context("there is no index.html")?;

@@ -27,6 +27,8 @@ pub enum PageKind {
     Homework,
     /// "Could these logs occur?"
     Exercises,
+    /// "How Raft works".
+    Article,
     Glossary,
     /// "How do we know?": the checks that the simulation has passed.
     Evidence,
@@ -53,6 +55,7 @@ impl PageKind {
             PageKind::Sandbox,
         ];
         let texts = [
+            PageKind::Article,
             PageKind::Lecturers,
             PageKind::Homework,
             PageKind::Exercises,
@@ -90,6 +93,7 @@ impl PageKind {
             PageKind::Lecturers => "lecturers",
             PageKind::Homework => "homework",
             PageKind::Exercises => "exercises",
+            PageKind::Article => "how-raft-works",
             PageKind::Glossary => "glossary",
             PageKind::Evidence => "evidence",
             PageKind::YourRaft => "your-raft",

@@ -17,7 +17,8 @@ pub type Result<T> = std::result::Result<T, String>;
 const DEFAULT: &str = "en";
 
 /// The files that do not belong to a lesson.
-const FILES: [&str; 18] = [
+const FILES: [&str; 19] = [
+    "article.toml",
     "slides.toml",
     "episodes.toml",
     "raft-view.toml",
@@ -48,7 +49,9 @@ fn is_needed_at_runtime(file: &str, key: &str) -> bool {
     match file {
         "page.toml" | "events.toml" | "rulebook.toml" | "written.toml" => true,
         "raft-view.toml" | "explanations.toml" | "episodes.toml" | "slides.toml" => true,
-        "bugs.toml" | "evidence.toml" | "path.toml" | "your-raft.toml" | "write.toml" => false,
+        "article.toml" | "bugs.toml" | "evidence.toml" | "path.toml" | "your-raft.toml" | "write.toml" => {
+            false
+        }
         "invariants.toml" => true,
         "glossary.toml" => key.starts_with("concept."),
         "site.toml" => SHARED.iter().any(|start| key.starts_with(start)),

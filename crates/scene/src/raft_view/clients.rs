@@ -2,6 +2,7 @@
 
 use model::frame::{Answer, Client, EntryKind, Fact, Request};
 use model::ids::{ClientId, Endpoint};
+use model::shop::Item;
 
 use super::canvas::Canvas;
 use crate::cluster::customer::{self, Mood};
@@ -48,10 +49,10 @@ fn as_client(endpoint: Endpoint) -> Option<ClientId> {
     }
 }
 
-/// The client whose message the step explains.
+/// The client that the step is about.
 fn of_step(canvas: &Canvas) -> Option<ClientId> {
-    let arrival = canvas.frame.step.as_ref()?.arrival?;
-    as_client(arrival.from).or(as_client(arrival.to))
+    let step = canvas.frame.step.as_ref()?;
+    step.arrival.and_then(|it| as_client(it.from).or(as_client(it.to))).or(step.line.client)
 }
 
 /// The first clients with their seats. The client of the step takes the last seat if it has none.
@@ -78,6 +79,9 @@ fn portrait(canvas: &Canvas, client: &Client, at: Point) -> Vec<Shape> {
         let texts = [status(canvas, client, request), format!("#{}", request.number)];
         Some(Label::fitting(texts, Point::new(first.x, first.y + LINE), TEXT_WIDTH)?.stress(false))
     });
+    let stock =
+        client.last_stock.as_ref().map(|view| canvas.fill("in-stock", view.items[&Item::LegendarySword]));
+    let status = status.or_else(|| Label::fitting(stock, Point::new(first.x, first.y + LINE), TEXT_WIDTH));
     let corner = Point::new(at.x - 52.0 * FACE_SCALE, at.y - 56.0 * FACE_SCALE);
     let face =
         group("", vec![customer::face(client.id, Mood::of(canvas.frame, client), FACE_SCALE)]).at(corner);

@@ -99,12 +99,11 @@ fn content_name(canvas: &Canvas, entry: &Entry, before: Option<&Entry>) -> Optio
 
 /// Takes the place of that word in a narrow tile. An entry that opens a session shows its client.
 fn content_icon(entry: &Entry, at: Point, size: f64) -> Option<Shape> {
-    let sign = match entry.kind {
-        EntryKind::Open => return Some(clients::head(entry.client?, at, size)),
-        EntryKind::Members => "±",
-        _ => "–",
-    };
-    Some(Label::new(sign.to_string(), at.x, at.y).class("content").shape())
+    match entry.kind {
+        EntryKind::Open => Some(clients::head(entry.client?, at, size)),
+        EntryKind::Members => Some(Label::new("±", at.x, at.y).class("content").shape()),
+        _ => None,
+    }
 }
 
 fn row(canvas: &Canvas, server: &Server) -> Shape {

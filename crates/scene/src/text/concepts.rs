@@ -38,6 +38,7 @@ macro_rules! concepts {
 
 concepts! {
     Consensus "consensus" in Paper "§2",
+    Paxos "paxos" in Paper "§3",
     StateMachine "state-machine" in Paper "§2",
     Leader "leader" in Paper "§5.1",
     Follower "follower" in Paper "§5.1",

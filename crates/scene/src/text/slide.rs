@@ -43,10 +43,11 @@ impl Caption {
             _ => None,
         };
         let mut caption = ends.unwrap_or_else(|| Caption::of_frame(frame, words));
-        // A remark says why a step matters to the topic. Links without stops have other presses.
+        // A remark says why a step matters to the topic, so it is the headline. Links without stops have other presses.
         if let Some(remark) = prepared(&format!("press-{press}")).filter(|_| !presses.stops.is_empty()) {
             caption.line.reasons.truncate(1);
-            caption.line.reasons.push(Reason { parts: vec![(remark, true)], is_skipped: false });
+            let event = std::mem::replace(&mut caption.line.decision, remark);
+            caption.line.reasons.insert(0, Reason { parts: vec![(event, true)], is_skipped: false });
         }
         if presses.stride == Stride::Term && caption.is_step && press > 0 {
             let position = args([("nth", plain(press)), ("count", plain(presses.count))]);

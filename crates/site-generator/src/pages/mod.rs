@@ -2,6 +2,7 @@
 //! and the 404 page. `write_site` calls `Site` and writes the results. The content of specific pages
 //! comes from the other modules.
 
+pub mod article;
 pub mod class_questions;
 mod exercises;
 mod gallery;
@@ -211,6 +212,7 @@ impl Site<'_> {
         let class_questions = self.class_questions;
         let main = match kind {
             PageKind::YourRaft => your_raft::main(words)?,
+            PageKind::Article => article::main(language.lang, words)?,
             PageKind::Exercises => exercises::main(words),
             _ if kind.has_simulation() => self.main_with_stage(&navigation)?,
             _ => TextPage { words, lang: language.lang, root, site: self.url, class_questions }.main(kind)?,
@@ -276,6 +278,7 @@ impl Site<'_> {
         let names: &[&str] = match kind {
             PageKind::Lecturers => &["lecturers.js", "lecture.js", "lecture-export.js"],
             PageKind::Homework => &["lecturers.js", "grading.js"],
+            PageKind::Article => &["article.js"],
             PageKind::Exercises => &["exercises.js"],
             PageKind::YourRaft => &["your-raft.js"],
             _ => &[],

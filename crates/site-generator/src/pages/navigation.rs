@@ -15,6 +15,7 @@ const TASKS: [(&str, &[Link]); 5] = [
     (
         "learn",
         &[
+            (PageKind::Article, None),
             (PageKind::Home, Some("patterns")),
             (PageKind::Lecturers, Some("animation")),
             (PageKind::Glossary, None),
@@ -72,11 +73,14 @@ impl Navigation<'_> {
         }
     }
 
-    /// The link "Start lesson 1" on the home page's first screen.
+    /// The link "Start lesson 1" on the home page's first screen, and the one that takes its place after the story.
     pub fn first_lesson(&self) -> Markup {
         html! {
             a.first-lesson href=(self.url(PageKind::Lesson(LessonId::ALL[0]))) {
                 (self.text("home.first-lesson")) (icon("M4 12H19M13 6L19 12L13 18"))
+            }
+            a.first-lesson.to-article href=(self.url(PageKind::Article)) {
+                (self.text("how-raft-works.link")) (icon("M4 12H19M13 6L19 12L13 18"))
             }
         }
     }

@@ -29,17 +29,17 @@ const SCRIPTS: [(&str, &str, EventKind); 14] = [
     ("election", include_str!("../../slides/election.txt"), EventKind::RefusesVote),
     ("split-vote", include_str!("../../slides/split-vote.txt"), EventKind::RefusesVote),
     ("heartbeats", include_str!("../../slides/heartbeats.txt"), EventKind::Leads),
-    ("replication", include_str!("../../slides/replication.txt"), EventKind::Commits),
+    ("majority-commit", include_str!("../../slides/majority-commit.txt"), EventKind::Commits),
     ("log-repair", include_str!("../../slides/log-repair.txt"), EventKind::Truncates),
     ("leader-completeness", include_str!("../../slides/leader-completeness.txt"), EventKind::RefusesVote),
-    ("figure-8-d", include_str!("../../slides/figure-8-d.txt"), EventKind::Truncates),
-    ("figure-8-e", include_str!("../../slides/figure-8-e.txt"), EventKind::Commits),
+    ("old-term-entry", include_str!("../../slides/old-term-entry.txt"), EventKind::Truncates),
+    ("own-term-entry", include_str!("../../slides/own-term-entry.txt"), EventKind::Commits),
     ("add-server", include_str!("../../slides/add-server.txt"), EventKind::Commits),
     ("two-at-once", include_str!("../../slides/two-at-once.txt"), EventKind::Leads),
     ("snapshot", include_str!("../../slides/snapshot.txt"), EventKind::SendsSnapshot),
     ("reply-cache", include_str!("../../slides/reply-cache.txt"), EventKind::AnswersFromCache),
-    ("expired-session", include_str!("../../slides/expired-session.txt"), EventKind::RefusesExpired),
-    ("linearizable-read", include_str!("../../slides/linearizable-read.txt"), EventKind::ConfirmsLead),
+    ("forgotten-reply", include_str!("../../slides/forgotten-reply.txt"), EventKind::RefusesExpired),
+    ("confirmed-read", include_str!("../../slides/confirmed-read.txt"), EventKind::ConfirmsLead),
 ];
 
 /// The comment in a script at which the slide opens. The slide ends where the script ends.
@@ -66,21 +66,24 @@ pub(super) fn slide_run(script: &str) -> Result<(Start, Time)> {
     Ok((Start { at: run(prelude)?.at, ..whole }, end))
 }
 
-struct Prepared {
-    slide: Slide,
+pub(super) struct Prepared {
+    pub name: &'static str,
+    /// The press that stands for the whole slide.
+    pub key_press: usize,
+    pub slide: Slide,
     /// The first picture, and the one after each press before the point.
-    frames: Vec<Frame>,
+    pub frames: Vec<Frame>,
 }
 
 impl Prepared {
     /// The runs are the same in every language, so each script is played only once.
-    fn all() -> Result<&'static [Prepared]> {
+    pub fn all() -> Result<&'static [Prepared]> {
         static ALL: LazyLock<Result<Vec<Prepared>>> =
-            LazyLock::new(|| SCRIPTS.iter().map(|(name, script, _)| Prepared::play(name, script)).collect());
+            LazyLock::new(|| SCRIPTS.into_iter().map(Prepared::play).collect());
         ALL.as_deref().map_err(|why| anyhow!("{why:#}"))
     }
 
-    fn play(name: &str, script: &str) -> Result<Prepared> {
+    fn play((name, script, key_step): (&'static str, &str, EventKind)) -> Result<Prepared> {
         let (start, end) = slide_run(script).with_context(|| format!("the slide {name}"))?;
         let comments = |prefix| script.lines().filter_map(move |line| line.strip_prefix(prefix));
         let mut pictures =
@@ -105,7 +108,9 @@ impl Prepared {
                 .find_map(Panels::parse)
                 .with_context(|| format!("{name} lacks `{PANELS}`"))?,
         };
-        Ok(Prepared { slide, frames })
+        let key_press = frames.iter().rposition(|frame| is_step(frame, &key_step.to_string()));
+        let key_press = key_press.with_context(|| format!("the slide {name} has no step `{key_step}`"))?;
+        Ok(Prepared { name, key_press, slide, frames })
     }
 
     fn picture(&self, press: usize, words: &Words) -> String {
@@ -113,17 +118,16 @@ impl Prepared {
         raft_view::still(&self.frames[press], &caption, self.slide.panels, words)
     }
 
-    fn card(&self, name: &str, key_step: EventKind, words: &Words) -> Result<Markup> {
+    fn card(&self, words: &Words) -> Result<Markup> {
+        let name = self.name;
         let text = |key: &str| words.text(&format!("step-by-step.{name}.{key}"));
         let url = EmbedCode::of_slide("../sandbox/".to_string(), String::new(), &self.slide)
             .url(EmbedTarget::Address);
-        let shown = self.frames.iter().rposition(|frame| is_step(frame, &key_step.to_string()));
-        let shown = shown.with_context(|| format!("the slide {name} has no step `{key_step}`"))?;
         let count = self.slide.presses.count;
         Ok(html! {
             li id=(card_id(name)) data-minutes=(SLIDE_MINUTES) data-presses=(count) {
                 h2 { a href=(url) { (words.text(&format!("topic.{name}.title"))) } }
-                a.key-step href=(url) tabindex="-1" aria-hidden="true" { (PreEscaped(self.picture(shown, words))) }
+                a.key-step href=(url) tabindex="-1" aria-hidden="true" { (PreEscaped(self.picture(self.key_press, words))) }
                 p.about {
                     (words.fill("step-by-step.steps", &args([("count", plain(count))]))) " · " (text("section"))
                     span { (text("about")) }
@@ -140,11 +144,15 @@ fn is_step(frame: &Frame, wanted: &str) -> bool {
         || line.server.is_some_and(|server| wanted == format!("{} {server}", line.kind))
 }
 
-/// Two cards keep the anchors of released topics, whose words belong to other runs.
+/// These cards keep the anchors of released topics, whose words belong to other runs.
 fn card_id(name: &str) -> &str {
     match name {
-        "figure-8-d" => "figure-8",
+        "old-term-entry" => "figure-8",
         "reply-cache" => "retry",
+        "majority-commit" => "replication",
+        "own-term-entry" => "figure-8-e",
+        "forgotten-reply" => "expired-session",
+        "confirmed-read" => "linearizable-read",
         name => name,
     }
 }
@@ -158,7 +166,7 @@ pub fn slide_list(words: &Words) -> Result<Markup> {
     Ok(html! {
         p { (words.text("step-by-step.goal")) }
         ul.shelf.steps {
-            @for (prepared, (name, _, key_step)) in Prepared::all()?.iter().zip(SCRIPTS) { (prepared.card(name, key_step, words)?) }
+            @for prepared in Prepared::all()? { (prepared.card(words)?) }
         }
     })
 }
@@ -179,8 +187,7 @@ mod tests {
     use model::words::toml_loader;
 
     fn prepared(name: &str) -> Prepared {
-        let (name, script, _) = SCRIPTS.into_iter().find(|(known, ..)| *known == name).unwrap();
-        Prepared::play(name, script).unwrap()
+        Prepared::play(SCRIPTS.into_iter().find(|(known, ..)| *known == name).unwrap()).unwrap()
     }
 
     fn frames(name: &str) -> Vec<Frame> {
@@ -203,6 +210,37 @@ mod tests {
         }
     }
 
+    #[test]
+    fn a_slide_goes_differently_without_its_rule() {
+        for (name, rule) in [
+            ("election", "log-check:off"),
+            ("split-vote", "votes:many"),
+            ("heartbeats", "generation:ignored"),
+            ("majority-commit", "quorum:all"),
+            ("leader-completeness", "log-check:off"),
+            ("old-term-entry", "commit:index-only"),
+            ("own-term-entry", "log-check:off"),
+            ("two-at-once", "members:one-by-one"),
+            ("reply-cache", "dedupe:leader-memory"),
+            ("forgotten-reply", "bug:expired-session-reopens"),
+            ("confirmed-read", "reads:unconfirmed"),
+        ] {
+            let (start, _) = slide_run(SCRIPTS.into_iter().find(|it| it.0 == name).unwrap().1).unwrap();
+            let mut changed = start.clone();
+            changed.rules.push(rule.parse().unwrap());
+            let state = |start: &Start, at: Time| {
+                let frame =
+                    slide::pictures(&Start { at: at.round_up_to_ms(), ..start.clone() }, Stride::Raft)
+                        .next()
+                        .unwrap();
+                let servers =
+                    frame.servers.iter().map(|it| (it.role, it.voted_for, it.commit_index, terms(it)));
+                (servers.collect::<Vec<_>>(), frame.clients.last().unwrap().last_stock.clone())
+            };
+            assert!(frames(name).iter().any(|it| state(&start, it.at) != state(&changed, it.at)), "{name}");
+        }
+    }
+
     /// Pasted decks have their own run and stops, but take their remarks from the site.
     #[test]
     fn a_released_topic_keeps_its_run_and_its_stops() {
@@ -220,7 +258,7 @@ mod tests {
 
     fn sentences(name: &str) -> Vec<String> {
         let words = toml_loader::load(&toml_loader::folder()).unwrap().remove(0).words;
-        let Prepared { slide, frames } = prepared(name);
+        let Prepared { slide, frames, .. } = prepared(name);
         let line = |(press, frame)| Caption::of_press(&slide.presses, press, frame, &words).line;
         (0..).zip(&frames).map(|it| line(it).plain_lines().join(" | ")).collect()
     }
@@ -232,17 +270,17 @@ mod tests {
             assert!(sentences.windows(2).all(|pair| pair[0] != pair[1]), "{name}: {sentences:#?}");
             assert!(sentences.iter().all(|sentence| sentence.contains('|')), "{name}: {sentences:#?}");
         }
-        for (name, key) in [("split-vote", "The vote is split"), ("figure-8-e", "A does not commit entry 2")]
+        for (name, key) in
+            [("split-vote", "The vote is split"), ("old-term-entry", "A does not commit entry 2")]
         {
-            assert!(sentences(name).iter().any(|sentence| sentence.starts_with(key)), "{name}");
+            assert!(sentences(name).iter().any(|sentence| sentence.contains(key)), "{name}");
         }
     }
 
     #[test]
     fn the_picture_of_the_election_has_at_most_45_texts_besides_the_contents_of_entries() {
         let words = toml_loader::load(&toml_loader::folder()).unwrap().remove(0).words;
-        let Prepared { frames, slide: Slide { panels, .. } } =
-            Prepared::play("election", SCRIPTS[0].1).unwrap();
+        let Prepared { frames, slide: Slide { panels, .. }, .. } = prepared("election");
         let viewport =
             raft_view::Viewport { width: 1_216.0, height: 490.0, is_slide: true, panels, has_card: false };
         let focus = raft_view::Focus { is_explained: true, ..Default::default() };
@@ -286,14 +324,16 @@ mod tests {
             let frames = frames(name);
             let logs =
                 frames.iter().map(|frame| frame.servers.iter().map(digits).collect::<Vec<_>>().join(" "));
-            let named = logs.zip(sentences(name)).filter(|(_, sentence)| sentence.contains("| ("));
+            let named = logs.zip(sentences(name)).filter(|(_, sentence)| sentence.starts_with('('));
             named.map(|(logs, _)| logs).collect::<Vec<_>>()
         };
-        let [a, b, c] = ["12 12 1 1 1", "12 12 1 1 13", "124 12 12 1 13"];
+        let [a, b, c] = ["12 12 1 1 1", "12 12 1 1 13", "124 124 12 1 13"];
         // The paper leaves out the no-op of E's last term.
-        assert_eq!(named("figure-8-d"), [a, b, c, "13 13 13 13 135"]);
-        assert_eq!(named("figure-8-e"), [a, b, c, "124 124 124 1 13"]);
-        assert!(frames("figure-8-d").iter().flat_map(|frame| &frame.servers).all(|it| it.commit_index < 2));
+        assert_eq!(named("old-term-entry"), [a, b, c, "13 13 13 13 135"]);
+        assert_eq!(named("own-term-entry"), ["124 124 124 1 13"]);
+        assert!(
+            frames("old-term-entry").iter().flat_map(|frame| &frame.servers).all(|it| it.commit_index < 2)
+        );
     }
 
     #[test]
@@ -302,6 +342,6 @@ mod tests {
             |frame: &Frame| frame.answers.iter().filter(|it| it.client == frame.clients[0].id).count();
         let saved = |name| frames(name).iter().map(of_cheolsu).collect::<Vec<_>>();
         assert_eq!(saved("reply-cache")[..5], [0, 0, 1, 1, 2]);
-        assert_eq!(saved("expired-session")[4..], [3, 2, 1, 0, 0]);
+        assert_eq!(saved("forgotten-reply")[3..], [3, 2, 1, 0, 0]);
     }
 }

@@ -65,6 +65,14 @@ pub(super) fn add(scene: &mut Scene, frame: &Frame, layout: &Layout) -> Option<(
         captions: evidence.captions,
     });
     (scene.center, scene.packets) = (None, Vec::new());
+    // A customer who still waits for a reply knows the account from a read.
+    for (shape, client) in scene.clients.iter_mut().zip(&frame.clients) {
+        if let Some(view) = &client.last_view
+            && shape.view.take_if(|it| !it.is_stale).is_some()
+        {
+            (shape.account.money, shape.account.items) = (view.money, view.items.clone());
+        }
+    }
     for server in &mut scene.servers {
         (server.timer, server.is_dimmed) = (None, false);
         let is_rival = evidence.shows_terms && server.role == Role::Leader;

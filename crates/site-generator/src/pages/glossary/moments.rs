@@ -21,9 +21,9 @@ use crate::stills;
 
 const ELECTION: &str = include_str!("../../../slides/election.txt");
 const SPLIT_VOTE: &str = include_str!("../../../slides/split-vote.txt");
-const REPLICATION: &str = include_str!("../../../slides/replication.txt");
+const REPLICATION: &str = include_str!("../../../slides/majority-commit.txt");
 const LOG_REPAIR: &str = include_str!("../../../slides/log-repair.txt");
-const FIGURE_8: &str = include_str!("../../../slides/figure-8-e.txt");
+const FIGURE_8: &str = include_str!("../../../slides/own-term-entry.txt");
 const RETRY: &str = include_str!("../../../slides/reply-cache.txt");
 const SNAPSHOT: &str = include_str!("../../../slides/snapshot.txt");
 const BATCH: &str = include_str!("../../../moments/batch.txt");
@@ -77,7 +77,7 @@ fn moment(concept: Concept) -> (&'static str, Shows) {
     use EventKind as E;
     use Shows::{Event, Message, State, Violation};
     match concept {
-        C::Consensus | C::Committed | C::Quorum => (REPLICATION, Event(E::Commits)),
+        C::Consensus | C::Paxos | C::Committed | C::Quorum => (REPLICATION, Event(E::Commits)),
         C::StateMachine | C::ReplicaConsistency | C::HighWaterMark => {
             (REPLICATION, Event(E::LearnsCommitIndex))
         }
