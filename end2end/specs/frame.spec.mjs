@@ -171,7 +171,7 @@ test('embed.js makes the same frame as one by hand, and passes messages', { tag:
 
 test('the element passes on every parameter of the contract', { tag: '@core' }, async ({ page }) => {
   const contract = readFileSync(new URL('../../docs/contract/urls.md', import.meta.url), 'utf8');
-  const table = contract.split('| parameter |')[1].split('\n\n')[0];
+  const table = contract.split('## Parameters')[1];
   const names = [...table.matchAll(/^\| `([\w-]+)` \|/gm)].map(([, name]) => name);
   expect(names).toContain('task');
   // `lang` becomes part of the path.
