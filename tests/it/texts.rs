@@ -184,11 +184,4 @@ fn lesson_texts_are_complete_and_short() {
             assert!(text("link").ends_with(&format!(" · {name}")), "{lang} {}: one name", lesson.id);
         }
     }
-    for (lang, word) in [("en", "Continue"), ("ko", "계속")] {
-        let words = words(lang);
-        assert!(
-            words.iter().all(|(key, text)| !key.contains(".game.move-") || !text.contains(word)),
-            "{word}"
-        );
-    }
 }

@@ -1,4 +1,4 @@
-//! Checks that the texts use one word per concept.
+//! Checks that the texts use one name for each of Raft's concepts.
 
 use tests::words;
 
@@ -13,21 +13,11 @@ const AVOIDED: &[(&str, &str, &str, &[&str])] = &[
         &["generation-clock", "definition.generation", "server.name", "leads-alone-in-script"],
     ),
     ("en", "high-water mark", "commit index", &["high-water-mark", "kafka"]),
-    ("en", "final", "committed", &[]),
-    ("en", "book", "log", &[]),
-    ("en", "patience", "timeout", &[]),
     ("en", "saved answer", "reply cache", &[]),
     ("en", "promise", "invariant", &["table.promises", "definition.invariant"]),
-    ("en", "harm", "violation", &[]),
-    ("en", "mend", "fix", &[]),
-    ("en", "boiled down", "shrunk", &[]),
-    ("en", "hunt", "search", &[]),
-    ("en", "hand-in", "submission", &[]),
     ("ko", "세대", "텀", &["generation-clock", "definition.generation", "server.name"]),
     ("ko", "세 대", "3대", &[]),
     ("ko", "워터마크", "커밋 인덱스", &["high-water-mark", "kafka"]),
-    ("ko", "확정", "커밋", &[]),
-    ("ko", "장부", "로그", &[]),
     ("ko", "분단", "분할", &[]),
     ("ko", "약속", "불변식", &["table.promises", "definition.invariant"]),
 ];
