@@ -4,10 +4,12 @@
 use std::fs;
 
 use driver::Driver;
-use model::frame::{EventKind, Frame, Line};
+use driver::lesson::Lesson;
+use model::frame::{EventKind, Frame, Line, Stride};
+use model::lesson::LessonId;
 use model::rules::Rule;
 use model::stable_hash::stable_hash;
-use model::time::Time;
+use model::time::{Span, Time};
 use model::timeline::{History, LaneStep};
 use model::wire::{FromWorker, Start, ToWorker};
 use model::words::Arg;
@@ -113,6 +115,28 @@ fn released_slides_keep_every_press() {
         });
         changed.extend(missing_digest(&format!("presses {url}"), stable_hash(&shown.collect::<Vec<_>>())));
         changed.extend(changed_events(url, &mut world));
+    }
+    assert_unchanged(&changed);
+}
+
+#[test]
+fn a_slide_of_a_lesson_keeps_its_steps() {
+    let mut changed = Vec::new();
+    for lesson in LessonId::ALL.iter().chain(LessonId::INCIDENTS).copied().map(Lesson::of) {
+        let games =
+            lesson.second_game.iter().chain([&lesson.game]).filter(|game| game.speed_percent.is_none());
+        for walkthrough in games.flat_map(|game| game.endings).filter_map(|ending| ending.walkthrough) {
+            let mut world = World::of(Driver::play(lesson.id, walkthrough, LessonId::SEED));
+            let end = world.commands().last().expect("an opening").at + Span::from_ms(20_000);
+            let mut steps = Vec::new();
+            for stride in [Stride::Story, Stride::Raft] {
+                world.ask(ToWorker::Seek { at: Time::ZERO });
+                let next = |_| Some(world.ask(ToWorker::Step(stride)).frame).filter(|frame| frame.at < end);
+                steps.extend((0..200).map_while(next).map(|frame| frame.event_count));
+            }
+            changed
+                .extend(missing_digest(&format!("steps {} {walkthrough}", lesson.id), stable_hash(&steps)));
+        }
     }
     assert_unchanged(&changed);
 }

@@ -155,6 +155,9 @@ pub struct Situation<'a> {
     pub done: &'a [Timed],
     pub promises: &'a Promises,
     pub ledger: &'a Ledger,
+    /// Whether a game may end at its deciding event, before the cluster has settled. Not while a slide counts its
+    /// steps: an ending is one of them, and saved slides keep theirs.
+    pub may_end_early: bool,
 }
 
 impl Situation<'_> {
@@ -201,6 +204,11 @@ impl Situation<'_> {
     pub fn settled_leader(&self) -> Option<ServerId> {
         let leader = self.sim.leader()?;
         self.sim.node(leader)?.has_committed_in_own_term().then_some(leader)
+    }
+
+    /// The winner of an election, once that may end the game.
+    pub fn winner(&self) -> Option<ServerId> {
+        if self.may_end_early { self.sim.leader() } else { self.settled_leader() }
     }
 
     pub fn is_up(&self, server: ServerId) -> bool {

@@ -143,12 +143,10 @@ fn has_asked(now: &Situation, server: ServerId) -> bool {
 fn ending(now: &Situation) -> Option<&'static str> {
     // Two successful requests: one sword in the opening, then two more.
     let has_three = now.bought(CHEOLSU) == Some(2);
+    let follows_b =
+        now.sim.node(A).zip(now.sim.node(B)).is_some_and(|(a, b)| a.log().last().term == b.term());
     match now.sim.rules().term {
-        TermRule::Checked
-            if has_asked(now, A) && now.sim.node(A)?.log().last().term == now.sim.node(B)?.term() =>
-        {
-            Some("stepped-down")
-        }
+        TermRule::Checked if now.may_end_early && has_asked(now, A) && follows_b => Some("stepped-down"),
         _ if !has_three => None,
         TermRule::Ignored if now.is_broken(PromiseId::SameOrder) => Some("two-truths"),
         TermRule::Ignored => has_asked(now, B).then_some("lucky"),

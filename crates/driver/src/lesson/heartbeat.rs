@@ -156,7 +156,7 @@ fn ending(now: &Situation) -> Option<&'static str> {
         Command::Bet { server } => Some(server),
         _ => None,
     });
-    match (now.sim.leader(), bet) {
+    match (now.winner(), bet) {
         (Some(leader), Some(bet)) => Some(if bet == leader { "guessed" } else { "missed" }),
         (Some(_), None) => Some(if campaigned_together(now) { "second-round" } else { "elected" }),
         (None, _) => (has_bet(now) && is_split(now.sim)).then_some("split"),

@@ -166,18 +166,7 @@ fn declare(sim: &Sim, purchase: u32) -> Vec<LessonStep> {
 /// customers, and on whether they survived.
 fn ending(now: &Situation) -> Option<&'static str> {
     if !has_declared(now) && !is_undecided(now) {
-        return match now.sim.rules().commit_index {
-            CommitIndexRule::ApplyOnAppend => {
-                now.sim.leader().filter(|id| ![A, B].contains(id)).map(|_| "shown")
-            }
-            _ => now
-                .sim
-                .clients()
-                .first()?
-                .reading
-                .filter(|it| it.waiting.is_none() && now.did(|it| *it == Command::HealAll))
-                .map(|_| "told"),
-        };
+        return ending_of_read(now);
     }
     if !has_declared(now) || now.is_up(A) {
         return None;
@@ -196,6 +185,16 @@ fn ending(now: &Situation) -> Option<&'static str> {
         true => return now.answers(CHEOLSU).filter(|_| all_know(now.sim, 4)).map(|_| "announced"),
         false => "stingy",
     })
+}
+
+fn ending_of_read(now: &Situation) -> Option<&'static str> {
+    let mut since_heal = now.done.iter().skip_while(|timed| timed.command != Command::HealAll);
+    since_heal.find(|timed| timed.command == READ_AT_B)?;
+    now.sim.clients().first()?.reading.filter(|read| read.waiting.is_none() && now.is_up(B))?;
+    match now.sim.rules().commit_index {
+        CommitIndexRule::ApplyOnAppend => now.sim.leader().filter(|id| ![A, B].contains(id)).map(|_| "shown"),
+        _ => Some("told"),
+    }
 }
 
 /// Whether all running servers know that the nth purchase is committed.

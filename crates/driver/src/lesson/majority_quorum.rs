@@ -161,7 +161,7 @@ fn ending(now: &Situation) -> Option<&'static str> {
         return has_given_up.then_some("forever");
     }
     // The game rests at the election, before the winner has copied its log to its voters.
-    let leader = now.sim.leader().filter(|leader| *leader != A)?;
+    let leader = now.winner().filter(|leader| *leader != A)?;
     let has_sword = has_request(now.sim, leader, (CHEOLSU, RequestNumber(1)));
     Some(match now.ledger.confirmed(CHEOLSU) {
         _ if bought == 1 && !has_sword => "too-early",

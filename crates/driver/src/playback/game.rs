@@ -17,7 +17,13 @@ impl Driver {
 
     pub(super) fn situation(&self) -> Situation<'_> {
         let Run { sim, promises, ledger, commands_done, .. } = &self.run;
-        Situation { sim, done: &self.commands[..*commands_done], promises, ledger }
+        Situation {
+            sim,
+            done: &self.commands[..*commands_done],
+            promises,
+            ledger,
+            may_end_early: !self.counts_steps,
+        }
     }
 
     pub(super) fn possible_moves(&self) -> impl Iterator<Item = &'static Move> {

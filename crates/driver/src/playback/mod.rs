@@ -76,6 +76,8 @@ pub struct Driver {
     focus: Focus,
     /// The stride of the latest request that has moved the run.
     stride: Stride,
+    /// Whether the driver is looking for the next step of a slide.
+    counts_steps: bool,
     /// The event count at which the search for a step of this stride was given up.
     dead_end: Option<(u64, Stride)>,
     /// Known only while the run plays on undisturbed.
@@ -127,6 +129,7 @@ impl Driver {
             hunt: None,
             focus: Focus::default(),
             stride: Stride::Raft,
+            counts_steps: false,
             dead_end: None,
             outlook: None,
             episodes_before: None,
