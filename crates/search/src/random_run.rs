@@ -179,7 +179,8 @@ fn serve_customer(world: &mut World) -> Option<String> {
 }
 
 /// Checks repeatedly whether the servers have converged, until every client must have given up. A single
-/// check is not enough, because each retry makes the servers differ briefly.
+/// check is not enough, because each retry makes the servers differ briefly. Nor is one per election timeout: without
+/// pre-vote and check-quorum, a removed server deposes the leader about that often (Raft paper, section 6).
 fn settle(world: &mut World, election: u64) -> Option<String> {
     let retry_window = world.sim.options().client_timeout.ms() * u64::from(world.sim.options().tries);
     let end = world.sim.now() + Span::from_ms(retry_window + election * 10);
@@ -188,7 +189,7 @@ fn settle(world: &mut World, election: u64) -> Option<String> {
         if stuck.is_none() || world.sim.now() >= end {
             return stuck;
         }
-        let next = world.sim.now() + Span::from_ms(election);
+        let next = world.sim.now() + Span::from_ms(election.div_ceil(10));
         world.advance_before(next);
     }
 }
@@ -242,6 +243,12 @@ mod tests {
     fn a_cluster_that_has_lost_its_majority_for_good_is_not_blamed() {
         let result = run(281_516, crate::EVENTS, Rules { pre_vote: PreVote::Off, ..Rules::default() });
         assert_eq!((result.stuck, result.is_liveness_unchecked), (None, true));
+    }
+
+    #[test]
+    fn servers_converge_between_the_campaigns_of_a_removed_one() {
+        let result = run(199_338, crate::EVENTS, crate::correct_rules(7));
+        assert_eq!((result.stuck, result.is_liveness_unchecked), (None, false));
     }
 
     #[test]
