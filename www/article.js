@@ -1,9 +1,7 @@
 // Steps through the figures of "How Raft works". Without it, a figure is its key picture and the list of its steps.
-(async () => {
+addEventListener('DOMContentLoaded', () => {
   'use strict';
-  const { playground, readJson } = /** @type {{playground?: {parsed: Promise<void>}, readJson: (name: string) => Promise<Record<string, string[]>>}} */ (
-    /** @type {unknown} */ (window));
-  await playground?.parsed;
+  const { readJson } = /** @type {{readJson: (name: string) => Promise<Record<string, string[]>>}} */ (/** @type {unknown} */ (window));
   const file = document.querySelector('main')?.dataset.figures;
   if (!file) return;
   const figures = [...document.querySelectorAll('figure')].filter(figure => figure.dataset.topic);
@@ -41,4 +39,4 @@
     figure.classList.add('stepped');
     show();
   }
-})();
+});

@@ -340,7 +340,7 @@ fn stepping_stops_at_a_snapshot_that_follows_a_heartbeat() {
                   buy client=Cheolsu item=magic-shield\npass ms=5000\nrestart server=E\n";
     let mut world = open(script);
     step_to(&mut world, "E restarts as a follower.");
-    step_to(&mut world, "A sends E a snapshot. E needs the entries from index 2 on.");
+    step_to(&mut world, "A sends E a snapshot (InstallSnapshot). E needs the entries from index 2 on.");
 }
 
 #[test]

@@ -7,7 +7,7 @@ use super::canvas::Canvas;
 use super::{clients, messages};
 use crate::cluster::motion::{self, Moment};
 use crate::cluster::paint::SERVER_HALF_SIZE;
-use crate::cluster::{PacketShape, message, request_arrows};
+use crate::cluster::{PacketShape, message, partition, request_arrows};
 use crate::graphics::arrow::{Arrow, ArrowKind};
 use crate::graphics::geometry::{Point, Rect, along};
 use crate::graphics::label::{Anchor, FONT, LINE, Label, text_width};
@@ -80,6 +80,8 @@ fn named_message(step: &Step) -> Option<Arrival> {
         "hands-over" => (MessageKind::TimeoutNow, false),
         "redirects" | "turns-away" => (MessageKind::Redirect, false),
         "refuses-request" if arrival.kind == MessageKind::Request => (MessageKind::Answer, false),
+        // The confirmation that the read has waited for.
+        "answers-read" if arrival.kind.is_heartbeat() => return Some(arrival),
         "campaigns" | "leads" | "commits-entry" | "commits-entries" | "adds-member" | "answers-read" => {
             return None;
         }
@@ -128,9 +130,14 @@ fn inside_ring(canvas: &Canvas, name: &str, path: &[Point], tokens: &[Point]) ->
     let side = ahead.perpendicular();
     let sign = (side.x * (ring.middle.x - middle.x) + side.y * (ring.middle.y - middle.y)).signum();
     let body = 2.0 * SERVER_HALF_SIZE * ring.scale;
+    let walls = partition::wall(canvas.frame, stage).into_iter().flat_map(|wall| wall.routes);
+    let wall: Vec<Point> =
+        walls.flat_map(|route| (0..=32).map(move |nth| route.at(f64::from(nth) / 32.0))).collect();
     let is_free = |at: Point| {
         let mut servers = (0..canvas.frame.servers.len()).map(|nth| Rect::around(ring.seat(nth), body, body));
-        at.distance(ring.middle) <= ring.radius && servers.all(|server| server.distance(at) > 0.6 * FONT)
+        at.distance(ring.middle) <= ring.radius
+            && servers.all(|server| server.distance(at) > 0.6 * FONT)
+            && wall.iter().all(|point| point.distance(at) > 0.6 * FONT)
     };
     DISTANCES
         .into_iter()

@@ -1,7 +1,7 @@
 //! Gives the messages in flight their paths. A message between servers crosses the ring. If it carries
 //! entries, or if there is no ring, a dot travels on an arc beside the logs.
 
-use model::frame::{MessageKind, Packet};
+use model::frame::{EventKind, MessageKind, Packet};
 use model::ids::{Endpoint, ServerId};
 
 use super::canvas::Canvas;
@@ -28,7 +28,7 @@ pub fn packets(canvas: &Canvas) -> Vec<PacketShape> {
         let is_drawn = if layout.panels.ring {
             layout.panels.logs && last_carried(packet).is_some()
         } else {
-            !packet.kind.is_heartbeat()
+            !is_routine(canvas, packet)
         };
         let path = is_drawn.then(|| arc(canvas, from, to))??;
         Some(PacketShape { packet: packet.clone(), path, symbol: vec![circle("pulse", DOT_RADIUS)] })
@@ -42,6 +42,13 @@ pub fn packets(canvas: &Canvas) -> Vec<PacketShape> {
     let of_servers =
         of_servers.into_iter().flat_map(|packet| on_ring(packet).into_iter().chain(on_arc(packet)));
     of_servers.chain(of_clients.into_iter().filter_map(of_client).take(CLIENT_MESSAGES_MAX)).collect()
+}
+
+/// Heartbeats are routine, unless the step is that a read waits for them.
+fn is_routine(canvas: &Canvas, packet: &Packet) -> bool {
+    let confirming = canvas.frame.step.as_ref().filter(|step| step.line.kind == EventKind::ConfirmsLead);
+    packet.kind.is_heartbeat()
+        && confirming.and_then(|step| step.line.server).map(Endpoint::Server) != Some(packet.from)
 }
 
 /// The index of the last entry that a message carries.
@@ -71,11 +78,11 @@ pub fn arc(canvas: &Canvas, from: ServerId, to: ServerId) -> Option<Vec<Point>> 
 }
 
 /// The dotted paths of the messages.
-pub fn trails(packets: &[PacketShape]) -> Vec<Shape> {
+pub fn trails(canvas: &Canvas, packets: &[PacketShape]) -> Vec<Shape> {
     let trail = |shape: &PacketShape| {
         let colour = shape.packet.term.map_or("gen-none".to_string(), term_class);
         path_shape(&format!("trail {colour}"), &line(&shape.path))
     };
-    let drawn = packets.iter().filter(|shape| !shape.packet.kind.is_heartbeat());
+    let drawn = packets.iter().filter(|shape| !is_routine(canvas, &shape.packet));
     if drawn.clone().count() > TRAILS_MAX { Vec::new() } else { drawn.map(trail).collect() }
 }

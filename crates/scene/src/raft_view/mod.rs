@@ -37,7 +37,7 @@ pub fn draw(frame: &Frame, layout: &RaftLayout, focus: Focus, words: &Words) -> 
     let servers = servers::shapes(canvas);
     let overlay = vec![
         group("", logs::highlights(canvas)),
-        group("paths", [messages::trails(&packets), arrows].concat()),
+        group("paths", [messages::trails(canvas, &packets), arrows].concat()),
         group("logs", logs::draw(canvas)),
         group("notes", notes::draw(canvas)),
         group("caches", reply_caches::draw(canvas)),
