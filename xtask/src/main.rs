@@ -28,7 +28,7 @@ cargo xtask <command>
   test                  Run the main checks: the format, the lints of the libraries, the native tests
                         except the slowest, and the main browser tests. These use a development build,
                         which replaces dist/.
-  test --full           Run every lint and every test, as CI does.
+  test --full           Run every lint and every test.
   test --release        The same as --full with the release build, as before the site is published.
   test --all            The same as --release, with half an hour of random runs, every lesson with
                         every input device and language, Safari's engine on Debian, and Firefox,
