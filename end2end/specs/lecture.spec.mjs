@@ -68,7 +68,7 @@ test('a lecture of questions is one file, and the clicker leads through it and b
 test('an answer plays to its last ending before it says who was right', async ({ page }) => {
   await page.goto('en/single-server/?ask=1&step=answer&speed=10');
   const says = page.locator('.say');
-  await expect(says).toHaveText(/from 50,000 to 95,000 customers/);
+  await expect(says).toHaveText(/from 50,000 to 95,000/);
   await expect(page.locator('.dock .right')).toBeVisible();
   await expect(says).toHaveText(/^At 95,000 customers, \d+ are waiting/);
 });

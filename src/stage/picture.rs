@@ -105,11 +105,11 @@ pub fn Picture(
             <ShapeGroup class="floors" shapes=layer(paint::floors)/>
             <ShapeGroup class="props" shapes=layer(paint::props)/>
             <ShapeGroup class="links" shapes=layer(paint::links)/>
-            <ShapeGroup class="counts" shapes=layer(paint::counts)/>
             // Screen readers get the same facts from the servers' names and from the tables.
             <g aria-hidden="true"><ShapeGroup class="state" shapes=layer(|scene, _| scene.overlay.clone())/></g>
-            // A message that finds no way round a server passes behind it.
+            // A message that finds no way round a server or a count passes behind it.
             <g class="moving" aria-hidden="true" node_ref=moving></g>
+            <ShapeGroup class="counts" shapes=layer(paint::counts)/>
             <Servers store scene menu selected/>
             <ShapeGroup class="mark-of-card" shapes=opened/>
             {overlay.map(|shapes| view! { <ShapeGroup class="overlay" shapes/> })}

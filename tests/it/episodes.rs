@@ -326,7 +326,7 @@ const TAKEAWAYS: &[(&str, Claim)] = &[
     ("Yes. The running servers agree.", |frame, _| {
         newest_leader(frame).is_some_and(|leader| running(frame).all(|one| one.log == leader.log))
     }),
-    ("Yes. It still reaches _ of _.", |frame, is| heard_by(frame) == Some(number(is[0]))),
+    ("So far. It still reaches _ of _.", |frame, is| heard_by(frame) == Some(number(is[0]))),
     ("Yes. It leads term _.", |frame, is| {
         newest_leader(frame).is_some_and(|it| it.term == number(is[0]) as u64)
     }),
@@ -365,7 +365,7 @@ const ANSWERS: &[(&str, &[&str])] = &[
     ("Which side", &["The side"]),
     ("Do the _ ", &["Yes. The running", "Yes. An entry", "No. Only"]),
     ("_ _ take over?", &["Yes. It leads", "No. _ leads"]),
-    ("Does _ stay leader?", &["Yes. It still", "No. _ leads"]),
+    ("Does _ stay leader?", &["So far. It still", "No. _ leads"]),
     ("Who is in", &["_, _", "_ and _", "_."]),
 ];
 

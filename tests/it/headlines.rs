@@ -4,7 +4,7 @@
 use driver::narration::fact;
 use driver::narration::ledger::Ledger;
 use model::command::Command;
-use model::frame::Fact;
+use model::frame::{Fact, Stuck};
 use model::ids::{ClientId, RequestNumber, ServerId};
 use model::rules::Rules;
 use model::shop::Item;
@@ -145,7 +145,13 @@ fn a_stuck_cluster_says_why_between_all_other_steps() {
     world.act(Command::Partition { groups: Vec::new(), customers: None });
     assert_eq!(headlines(&mut world, 2_000), ["event", "no-majority"]);
     world.act(Command::HealAll);
-    ServerId::all(5).for_each(|server| world.act(Command::Crash { server }));
+    let crash = |server| {
+        world.act(Command::Crash { server });
+        world.frame().headline.map(|(fact, _)| fact)
+    };
+    let shown: Vec<_> = ServerId::all(5).map(crash).collect();
+    let few = |running| Fact::Stuck(Stuck::FewRunning { running, of: 5 });
+    assert_eq!(shown[2..], [2, 1, 0].map(|running| Some(few(running))));
     world.act(Command::Restart { server: ServerId::new(0) });
     assert_eq!(headlines(&mut world, 15_000), ["restarts", "few-running"], "its elections lead nowhere");
 }

@@ -156,7 +156,7 @@ fn every_lesson_and_incident_tells_its_subject_without_keeping_the_user_waiting(
 /// An ending, and a line that must still stand when it is reached.
 const SUBJECTS: &[(LessonId, &str, &str)] = &[
     (LessonId::WriteAheadLog, "half", "A saves the payment first."),
-    (LessonId::WriteAheadLog, "all-or-nothing", "A applies the purchase from its log."),
+    (LessonId::WriteAheadLog, "all-or-nothing", "A applies the order from its log."),
     (LessonId::LeaderAndFollowers, "ask-a", "on to leader A."),
     (LessonId::Heartbeat, "two-winners", "votes a second time"),
     (LessonId::Heartbeat, "split", "already voted."),
@@ -175,7 +175,7 @@ const SUBJECTS: &[(LessonId, &str, &str)] = &[
     (LessonId::GitHub2018, "cured", "A loses its majority"),
     (LessonId::Zeebe5356, "happened", "votes a second time"),
     (LessonId::KafkaKip101, "happened", "B deletes entries without a conflict."),
-    (LessonId::Etcd35, "happened", "A saves the payment, but not the sword."),
+    (LessonId::Etcd35, "happened", "A saves the payment, but not the item."),
     (LessonId::MongoDbW1, "happened", "A commits with 1 of 5 copies."),
     (LessonId::RobustIrc2022, "cured", "A cannot write, and steps down."),
     (LessonId::NuRaft185, "cured", "B finds the damage"),

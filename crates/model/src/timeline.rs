@@ -61,6 +61,7 @@ pub struct Message {
     /// The step that it caused; absent if it was lost or is still in flight.
     pub caused: Option<usize>,
     pub is_lost: bool,
+    pub is_refusal: bool,
 }
 
 impl History {

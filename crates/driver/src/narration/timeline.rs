@@ -105,9 +105,18 @@ impl TimelineRecorder {
         for (id, flight) in new.into_iter().rev() {
             let (Some(from), Some(to)) = (self.lane(flight.from), self.lane(flight.to)) else { continue };
             let from = copied.map_or_else(|| self.latest(from), |copied| self.history.messages[copied].from);
-            let (kind, ends) = (flight.content.kind(), flight.due);
+            let (kind, ends, is_refusal) =
+                (flight.content.kind(), flight.due, flight.content.granted() == Some(false));
             self.in_flight.insert(id, self.history.messages.len());
-            self.history.messages.push(Message { kind, from, to, ends, caused: None, is_lost: false });
+            self.history.messages.push(Message {
+                kind,
+                from,
+                to,
+                ends,
+                caused: None,
+                is_lost: false,
+                is_refusal,
+            });
         }
     }
 

@@ -81,24 +81,9 @@ const BODIES: &[(&str, &str, &str, &str)] = &[
     ("is_majority", "count > 1 @", "Unexpected `@`.", NONE),
     ("is_majority", "\nif count > 1:\nreturn true", "Expected an indented line", NONE),
     // Constructs of other languages
-    (
-        "grants_vote",
-        "me.voted_for is None",
-        "There is no null value. It is 0 if the server has not voted",
-        "me.voted_for == 0",
-    ),
-    (
-        "grants_vote",
-        "me.voted_for !== null",
-        "There is no null value. It is 0 if the server has not voted",
-        "me.voted_for != 0",
-    ),
-    (
-        "grants_vote",
-        "me.voted_for.is_none()",
-        "There is no null value. It is 0 if the server has not voted",
-        NONE,
-    ),
+    ("grants_vote", "me.voted_for is None", "There is no null value. `voted_for` is 0", "me.voted_for == 0"),
+    ("grants_vote", "me.voted_for !== null", "There is no null value. `voted_for` is 0", "me.voted_for != 0"),
+    ("grants_vote", "me.voted_for.is_none()", "There is no null value. `voted_for` is 0", NONE),
     ("grants_vote", "me.last_term == nil", "There is no null value.", NONE),
     ("fits", "me.term_there == nil", "There is no null value. If there is no entry", "me.term_there == -1"),
     ("grants_vote", "me.voted_for in [0, candidate.id]", "There are no list literals.", NONE),

@@ -89,9 +89,17 @@ impl Recorder<'_> {
                 if let Some(to) = self.lane(message.to).filter(|to| *to != lane) {
                     let ends = at + self.run.median_delay.unwrap_or(Span::ZERO);
                     self.messages.insert(nth, self.history.messages.len());
-                    let kind = message.kind;
+                    let (kind, is_refusal) = (message.kind, message.is_refused);
                     let is_lost = self.run.is_lost(nth);
-                    self.history.messages.push(Message { kind, from, to, ends, caused: None, is_lost });
+                    self.history.messages.push(Message {
+                        kind,
+                        from,
+                        to,
+                        ends,
+                        caused: None,
+                        is_lost,
+                        is_refusal,
+                    });
                 }
             }
             (Kind::Receives, _) => self.receive(nth, lane),

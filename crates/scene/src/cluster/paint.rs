@@ -225,9 +225,9 @@ pub fn picture(scene: &Scene, words: &Words) -> Vec<Shape> {
         group("props", props(scene, words)),
         group("machines", machines::paint(scene)),
         group("links", links(scene, words)),
-        group("counts", counts(scene, words)),
         group("state", scene.overlay.clone()),
         motion::still(scene, words),
+        group("counts", counts(scene, words)),
         group("servers", servers.collect()),
         group("clients", customer::customers(scene, words)),
     ]

@@ -437,7 +437,7 @@ fn client_messages_in_flight_show_as_speech_bubbles() {
 fn servers_that_disagree_on_a_balance_say_so() {
     let mut frame = frame();
     let balances = |frame: &Frame| {
-        let scene = draw(frame, &Layout::of(frame, Form::Narrow));
+        let scene = draw(frame, &Layout::of(frame, Form::Wide));
         scene.servers.iter().map(|server| server.speech.clone()).collect::<Vec<_>>()
     };
     frame.accounts = vec![account(0, 90_000), account(1, 100_000), account(2, 100_000)];

@@ -162,15 +162,11 @@ impl Diagram {
     fn name_messages(&mut self, words: &Words) {
         let timeline = Arc::clone(&self.timeline);
         for message in timeline.messages.iter().filter(|message| is_drawn(&timeline, message)) {
-            let is_refusal = timeline.steps[message.from].line.as_ref().is_some_and(|line| {
-                matches!(
-                    line.kind,
-                    EventKind::RefusesVote | EventKind::RefusesAppend | EventKind::RejectsOldTerm
-                )
-            });
-            let Some(name) =
-                words.get(&format!("kind.{}{}", message.kind.name(), if is_refusal { "-no" } else { "" }))
-            else {
+            let Some(name) = words.get(&format!(
+                "kind.{}{}",
+                message.kind.name(),
+                if message.is_refusal { "-no" } else { "" }
+            )) else {
                 continue;
             };
             let (row, span) = self.label_span(message.from, name);

@@ -53,7 +53,7 @@ on read_balance:
 every second, if is_leader:
   send(followers, heartbeat)
 
-on heartbeat:
+on heartbeat or vote:
   timer = random(3 s, 6 s) #
 
 on timeout:
@@ -61,6 +61,7 @@ on timeout:
   if ask_for_votes() >= 3: lead() #
 
 on vote_request(candidate):
+  if its_term > term: join_term() #
 !  if voted_for_other: return no #
   if its_log_is_behind: return no
   save_vote(candidate); return yes",
@@ -84,6 +85,7 @@ on order: #
   send(followers, entry)
 
 on stored(server, entry): #
+  if entry.is_committed: return
   copies[entry].add(server)
 !  if count(copies[entry]) < 3:
 !    return #
@@ -91,7 +93,7 @@ on stored(server, entry): #
   reply(shop.apply(entry))",
         LessonId::HighWaterMark => "
 on stored(server, index): #
-  match[server] = index
+  match[server].raise_to(index)
   n = highest_on_majority(match)
   if log[n].term == term:
     commit = max(commit, n)

@@ -1,11 +1,11 @@
 //! Adds facts to an episode. No line is dropped, but a repetition joins the line that has said it before.
 
-use model::frame::{Chip, DETAILED_CLIENTS_MAX, EpisodeLine, EventKind, Fact, Role};
-use model::ids::{ClientId, Index, ServerId};
+use model::frame::{Chip, DETAILED_CLIENTS_MAX, EpisodeLine, EventKind, Fact, Question, Role};
+use model::ids::{Index, ServerId};
 use model::time::Span;
 use simulation::sim::{Answer, Cause, Sim, TraceEvent};
 
-use super::Episodes;
+use super::{CHEOLSU, Episodes};
 use crate::narration::frame::role;
 use crate::narration::steps::routine::concerns_one_customer;
 
@@ -38,9 +38,7 @@ impl Episodes {
             _ if self.is_crowd && concerns_one_customer(&fact) => return None,
             // Cheolsu's way round a server that is down takes one line.
             Fact::RequestLost { client, server }
-                if client == ClientId::of_customer(1)
-                    && !sim.is_up(server)
-                    && self.lists(EventKind::Redirects) =>
+                if client == CHEOLSU && !sim.is_up(server) && self.lists(EventKind::Redirects) =>
             {
                 self.missed.get_or_insert(server);
             }
@@ -50,10 +48,17 @@ impl Episodes {
                 return (sim.leader() == Some(leader)).then_some(Fact::Detour { down, leader });
             }
             Fact::Redirects { leader: None, .. } => return None,
-            // The line says "it", which is its customer's newest order.
+            // The line says "it", which is the newest order of the customer in question.
             Fact::Commits { leader, index, .. } => {
                 let (client, number) = sim.node(leader)?.log().get(Index(index))?.payload.request()?;
                 super::takeaway::newest_request(sim, client).filter(|newest| newest.number == number)?;
+                let asker = match self.episode.question {
+                    _ if self.subject.is_some() => client,
+                    Question::Arrival | Question::Order | Question::Retry => CHEOLSU,
+                    Question::Request(asker) => asker,
+                    _ => client,
+                };
+                return (asker == client).then_some(fact);
             }
             Fact::PreVote { .. } if self.has(is_election) => return None,
             // A candidate asks for votes only once its own is on disk.
@@ -95,7 +100,10 @@ impl Episodes {
             return;
         }
         let is_soon = lines.last().is_some_and(|last| event.at.since(last.at) <= SAME_MOMENT);
-        let joined = lines.iter().rposition(|old| (old.at >= self.pressed_at) && join(&mut fact, &old.fact));
+        // Nothing joins a line from before the press, or from before the newest leader.
+        let first = lines.iter().rposition(|old| matches!(old.fact, Fact::Wins { .. })).unwrap_or(0);
+        let joined = (first..lines.len())
+            .rfind(|nth| lines[*nth].at >= self.pressed_at && join(&mut fact, &lines[*nth].fact));
         if joined.is_some_and(|nth| lines[nth].fact == fact) {
             return;
         }

@@ -2,6 +2,7 @@
 
 use model::frame::{EventKind, Fact, MessageKind, Question, Stuck, Suggestion, Takeaway};
 use model::ids::{ClientId, Endpoint, ServerId};
+use model::rules::CheckQuorum;
 use model::shop::{Owner, ReadTarget};
 use raft::shop::Outcome;
 use raft::{Node, Payload, Role};
@@ -92,7 +93,8 @@ impl Episodes {
         let is_heard = |node: &Node| node.config().id == server && matches!(node.role(), Role::Candidate(_));
         let is_open = match self.episode.question {
             Question::LeaderStays(_) if id == server => {
-                return Some(Takeaway::Stays { heard: reach(sim, leader), of: leader.members().count() });
+                let stays = Takeaway::Stays { heard: reach(sim, leader), of: leader.members().count() };
+                return (!will_miss_quorum(sim, leader)).then_some(stays);
             }
             _ if id == server => return Some(Takeaway::Won { term }),
             Question::Campaign(_) => {
@@ -143,6 +145,13 @@ impl Episodes {
 
 fn reach(sim: &Sim, leader: &Node) -> u8 {
     state::reached(sim, leader).count() as u8
+}
+
+/// Whether too few answers get back to the leader for its next quorum check.
+fn will_miss_quorum(sim: &Sim, leader: &Node) -> bool {
+    let answers = |node: &&Node| state::reached(sim, node).any(|it| it.config().id == leader.config().id);
+    sim.rules().check_quorum == CheckQuorum::On
+        && state::reached(sim, leader).filter(answers).count() < leader.copies_needed().into()
 }
 
 fn progress(node: &Node) -> impl PartialEq {

@@ -120,7 +120,7 @@ impl Steps {
             self.step_since = event.number;
         }
         self.line.take_if(|_| is_quiet);
-        if let Some(told) = told {
+        if let Some(told) = told.map(|told| state::or_consequence(sim, told)) {
             (self.headline, self.is_told, self.told_at) = (Some(told), true, Some(event.at));
             self.headline_since = event.number;
         } else {

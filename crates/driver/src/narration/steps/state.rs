@@ -37,6 +37,12 @@ pub fn describe(sim: &Sim) -> Option<Fact> {
     })
 }
 
+/// That too few servers run says more than which of them has crashed.
+pub fn or_consequence(sim: &Sim, fact: Fact) -> Fact {
+    let state = matches!(fact, Fact::Crashes { .. }).then(|| describe(sim)).flatten();
+    state.filter(|it| matches!(it, Fact::Stuck(Stuck::FewRunning { of: 2.., .. }))).unwrap_or(fact)
+}
+
 /// Whether the fact of a step still fits the state.
 pub fn is_true(sim: &Sim, fact: &Fact) -> bool {
     let role = |server| sim.node(server).map(Node::role);
@@ -51,6 +57,7 @@ pub fn is_true(sim: &Sim, fact: &Fact) -> bool {
         Fact::SplitVote => is_split(sim),
         Fact::Wins { leader, .. } => sim.leader() == Some(leader),
         Fact::OldLeader { server } => is_old_leader(sim, server),
+        Fact::Stuck(why) => sim::stuck(sim) == Some(why),
         _ => true,
     }
 }

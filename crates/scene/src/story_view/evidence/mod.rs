@@ -93,7 +93,7 @@ fn band(scene: &Scene, set: &[ServerId], nth: usize) -> Shape {
         .map(|(one, next)| line(&[one.at, if set.contains(&next.id) { next.at } else { one.at }]))
         .collect();
     let width = [124.0, 102.0][nth] * scene.servers[0].scale;
-    path_shape(&format!("band {}", SETS[nth]), &path).with("stroke-width", units(width))
+    path_shape(&format!("server-set {}", SETS[nth]), &path).with("stroke-width", units(width))
 }
 
 pub(super) fn paint(captions: &[Caption], at: Point, size: f64, words: &Words) -> Shape {
