@@ -362,7 +362,7 @@ fn the_endings_of_lessons_4_to_10_keep_their_evidence_drawn() {
         ["Nobody is in both", "C is in both"],
         ["B showed purchase 5", "Heartbeat: “4 committed”"],
         ["Checked in parallel", "Checked in turn"],
-        ["B sold it again", "4 had saved the reply"],
+        ["B sold it again", "4 servers kept the reply"],
     ];
     let (findings, phone) = (Findings::default(), Screen::Story(Form::HomePhone, 1.0));
     for (lesson, expected) in LessonId::ALL[3..].iter().zip(expected) {
