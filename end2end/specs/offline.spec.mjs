@@ -77,6 +77,14 @@ for (const [source, sandbox] of sampleFirst([['the downloaded file', downloadedS
   });
 }
 
+test('the code of 1.3.0 works with the newest files', async ({ page }) => {
+  const files = Object.fromEntries(['embed.js', 'playground.html'].map(name => [name, readFileSync(ours(`../../dist/${name}`))]));
+  const folder = writeDeck(readFileSync(ours('../../tests/released/1.3.0/offline-slide.html'), 'utf8'), files);
+  await page.goto(pathToFileURL(join(folder, 'index.html')).href);
+  await page.waitForFunction(() => window.Reveal?.isReady());
+  await follow(page, 'PageDown', [0, 1, 2, 3, 4, 5, 'After']);
+});
+
 test('a slide whose files are missing shows its title and names them', { tag: '@core' }, async ({ page, allowed }) => {
   allowed.push(/^console: .*ERR_FILE_NOT_FOUND/);
   await page.goto('en/lecturers/');
