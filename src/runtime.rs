@@ -167,14 +167,17 @@ fn show_frame(store: Store, mut frame: Frame) {
         store.client.set(ClientId::of_customer(1));
     }
     store.frame.set(Some(frame));
-    store.redraw.notify();
     draw_if_paused(store);
 }
 
 fn show_time(store: Store, at: Time) {
-    let is_behind = store.frame.read_untracked().as_ref().is_some_and(|frame| frame.at < at);
-    if is_behind && let Some(frame) = store.frame.write().as_mut() {
+    if let Some(frame) = store.frame.write_untracked().as_mut().filter(|frame| frame.at < at) {
         (frame.at, frame.end) = (at, frame.end.max(at));
+    }
+    if store.player.read_value().is_animating() {
+        store.tick.notify()
+    } else {
+        store.frame.notify()
     }
     draw_if_paused(store);
 }
@@ -182,7 +185,6 @@ fn show_time(store: Store, at: Time) {
 /// Without ticks, the moving parts are drawn once, after the stage has rendered the frame.
 fn draw_if_paused(store: Store) {
     if !store.player.read_value().is_animating() && store.animator.read_value().is_some() {
-        store.redraw.notify();
         spawn_local(async move {
             tick().await;
             draw(store, store.player.with_value(Player::now));

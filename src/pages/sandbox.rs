@@ -9,7 +9,7 @@ use wasm_bindgen::JsCast;
 use crate::controls::Setup;
 use crate::store::Store;
 use crate::widgets::focus::focus;
-use crate::widgets::{Icon, frame_memo};
+use crate::widgets::{Icon, clock_memo};
 use model::frame::Frame;
 use model::words::{Words, plain};
 use player::Action;
@@ -23,7 +23,7 @@ fn localized_memo<T: Clone + PartialEq + Send + Sync + 'static>(
     localize: fn(&Frame, &Words) -> Option<T>,
 ) -> Memo<Option<T>> {
     let localized_memo =
-        frame_memo(store, move |frame| store.words.with_value(|words| localize(frame, words)));
+        clock_memo(store, move |frame| store.words.with_value(|words| localize(frame, words)));
     Memo::new(move |_| localized_memo.get().flatten())
 }
 

@@ -26,6 +26,7 @@ const LAST_SHOWN: usize = 4;
 pub fn Inspector(store: Store) -> impl IntoView {
     let found = Memo::new(move |_| {
         let selected = store.selected.get()?;
+        store.tick.track();
         store.frame.with(|frame| {
             let frame = frame.as_ref()?;
             Some(store.words.with_value(|words| inspect(frame, selected, words)))

@@ -4,7 +4,7 @@
 use leptos::prelude::*;
 
 use crate::store::Store;
-use crate::widgets::frame_memo;
+use crate::widgets::clock_memo;
 use model::ids::ClientId;
 use model::words::plain;
 use scene::panels::request_timeline::{Row, rows};
@@ -29,7 +29,7 @@ fn Table(
     /// The text key of the table's caption.
     caption: &'static str,
 ) -> impl IntoView {
-    let rows = frame_memo(store, rows);
+    let rows = clock_memo(store, rows);
     let keys = Memo::new(move |_| {
         let rows = rows.get().unwrap_or_default();
         rows.iter().map(|row| (row.client, row.number)).collect::<Vec<_>>()

@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 
 use crate::store::Store;
-use crate::widgets::{Icon, frame_memo};
+use crate::widgets::{Icon, clock_memo};
 use model::frame::Frame;
 use player::Action;
 use scene::text::labels;
@@ -12,7 +12,7 @@ use scene::text::labels;
 /// that are less than 100 ms apart.
 #[component]
 pub fn Clock(store: Store) -> impl IntoView {
-    let now = frame_memo(store, |frame| frame.at);
+    let now = clock_memo(store, |frame| frame.at);
     let clock = move || {
         let format_time = if store.playing.get() { labels::time_short } else { labels::time };
         store.words.with_value(|words| format_time(now.get().unwrap_or_default(), words))
@@ -34,7 +34,7 @@ pub fn IconButton(
     possible: Option<fn(&Frame) -> bool>,
 ) -> impl IntoView {
     let name = move || store.text(key.get());
-    let possible = possible.map(|select| frame_memo(store, select));
+    let possible = possible.map(|select| clock_memo(store, select));
     let is_possible = move || possible.is_none_or(|possible| possible.get() == Some(true));
     view! {
         <button

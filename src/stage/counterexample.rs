@@ -6,8 +6,8 @@ use leptos::prelude::*;
 use super::bar_items::WhyButton;
 use super::episode::{Lines, shown};
 use crate::store::Store;
+use crate::widgets::clock_memo;
 use crate::widgets::concept::VerdictTag;
-use crate::widgets::frame_memo;
 use model::promise::PromiseId;
 use model::time::Time;
 use player::Action;
@@ -37,9 +37,9 @@ fn pause_after_violation(store: Store, now: Memo<Option<Time>>) {
 /// The effect of the wrong rule, and the episode of the run that has it.
 #[component]
 pub fn Outcome(store: Store) -> impl IntoView {
-    let now = frame_memo(store, |frame| frame.at);
+    let now = clock_memo(store, |frame| frame.at);
     pause_after_violation(store, now);
-    let broken = frame_memo(store, move |frame| {
+    let broken = clock_memo(store, move |frame| {
         // A delay is measured against a second run, so the frame has no verdict on it.
         let delay = store.counterexample.with(|found| {
             let found = found.as_ref().filter(|found| found.promise == PromiseId::WaitsLonger)?;

@@ -12,7 +12,7 @@ use wasm_bindgen::JsCast;
 use crate::browser::{files, image_export};
 use crate::store::Store;
 use crate::widgets::aspect_ratio;
-use crate::widgets::frame_memo;
+use crate::widgets::clock_memo;
 use crate::widgets::shapes::ShapeGroup;
 use model::frame::Line;
 use model::time::Time;
@@ -64,7 +64,7 @@ pub fn Timeline(
     let breadth = Memo::new(move |_| picture.with(|it| it.as_ref().map_or(0.0, Diagram::breadth)));
     let resized = window_event_listener(leptos::ev::resize, move |_| scroller.measure());
     on_cleanup(move || resized.remove());
-    let now = frame_memo(store, |frame| frame.at);
+    let now = clock_memo(store, |frame| frame.at);
     // Open at the violation or else at the episode's start, and follow the run until the episode is over.
     Effect::new(move |before: Option<()>| {
         let (now, is_first) = (now.get(), before.is_none());

@@ -19,7 +19,7 @@ use super::task_hunt::TaskHunt;
 use super::undo::UndoHistory;
 use crate::store::Store;
 use crate::store::hunt::HuntState;
-use crate::widgets::frame_memo;
+use crate::widgets::clock_memo;
 use model::decisions::Decision;
 use model::frame::Evaluation;
 use model::rules::Rule;
@@ -177,7 +177,7 @@ impl EditorState {
     /// The evaluation to show: the one that caused the violation, or else the newest. `None` until the
     /// servers have run the latest code.
     pub fn evaluation(&self) -> Memo<Option<Evaluation>> {
-        let (editor, newest) = (*self, frame_memo(self.store, |frame| (frame.at, frame.evaluation.clone())));
+        let (editor, newest) = (*self, clock_memo(self.store, |frame| (frame.at, frame.evaluation.clone())));
         Memo::new(move |_| {
             let (now, newest) = newest.get()?;
             let evaluation = match editor.outcome.get() {
@@ -349,7 +349,7 @@ impl EditorState {
 
     /// Pauses a replayed counterexample when it reaches the violation.
     fn pause_at_violation(&self) {
-        let (editor, now) = (*self, frame_memo(self.store, |frame| frame.at));
+        let (editor, now) = (*self, clock_memo(self.store, |frame| frame.at));
         Effect::new(move |before: Option<Option<Time>>| {
             let now = now.get();
             if let Outcome::Violated(Violation { at, .. }) = editor.outcome.get_untracked()
@@ -365,7 +365,7 @@ impl EditorState {
     /// Reports a violation that occurs during ordinary playback, outside a hunt.
     fn watch_for_violations(&self) {
         let (editor, worst) =
-            (*self, frame_memo(self.store, |frame| Some((worst(&frame.promises)?.name, frame.at))));
+            (*self, clock_memo(self.store, |frame| Some((worst(&frame.promises)?.name, frame.at))));
         Effect::new(move |_| {
             let Some((promise, now)) = worst.get().flatten() else { return };
             if matches!(editor.outcome.get_untracked(), Outcome::Running | Outcome::Fixed) {
