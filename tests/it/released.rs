@@ -129,11 +129,17 @@ fn a_slide_of_a_lesson_keeps_its_steps() {
         for walkthrough in games.flat_map(|game| game.endings).filter_map(|ending| ending.walkthrough) {
             let mut world = World::of(Driver::play(lesson.id, walkthrough, LessonId::SEED));
             let end = world.commands().last().expect("an opening").at + Span::from_ms(20_000);
+            let share = world.share();
+            let start = Start { at: Time::ZERO, ..world.open(share) };
             let mut steps = Vec::new();
             for stride in [Stride::Story, Stride::Raft] {
-                world.ask(ToWorker::Seek { at: Time::ZERO });
+                world.ask(ToWorker::LoadStep { start: start.clone(), stride, steps: 0 });
                 let next = |_| Some(world.ask(ToWorker::Step(stride)).frame).filter(|frame| frame.at < end);
-                steps.extend((0..200).map_while(next).map(|frame| frame.event_count));
+                steps.extend(
+                    (0..200)
+                        .map_while(next)
+                        .map(|frame| (frame.event_count, frame.game.and_then(|game| game.ending))),
+                );
             }
             changed
                 .extend(missing_digest(&format!("steps {} {walkthrough}", lesson.id), stable_hash(&steps)));

@@ -21,9 +21,10 @@ const VIOLATION_AHEAD: Span = Span::from_ms(30_000);
 /// The picture at `start.at`, and then the one after each press, until a press would find no step.
 pub fn pictures(start: &Start, stride: Stride) -> impl Iterator<Item = Frame> + use<> {
     let mut driver = Driver::new();
-    let mut show = move |request| frame_after(&mut driver, request);
-    std::iter::successors(show(ToWorker::Load(start.clone())), move |before: &Frame| {
-        let frame = show(ToWorker::Step(stride))?;
+    let first = frame_after(&mut driver, ToWorker::Load(start.clone()));
+    driver.is_slide = true;
+    std::iter::successors(first, move |before: &Frame| {
+        let frame = frame_after(&mut driver, ToWorker::Step(stride))?;
         let is_step = frame.step.as_ref().is_some_and(|step| step.line.event_number > before.event_count);
         // A lesson also stops at its questions.
         (is_step || frame.at < before.at + STEP_MAX).then_some(frame)

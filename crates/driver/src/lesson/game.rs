@@ -155,8 +155,8 @@ pub struct Situation<'a> {
     pub done: &'a [Timed],
     pub promises: &'a Promises,
     pub ledger: &'a Ledger,
-    /// Whether a game may end at its deciding event, before the cluster has settled. Not while a slide counts its
-    /// steps: an ending is one of them, and saved slides keep theirs.
+    /// Whether a game may end at its deciding event, before the cluster has settled. Not on a slide:
+    /// an ending is one of its steps, and saved slides keep theirs.
     pub may_end_early: bool,
 }
 

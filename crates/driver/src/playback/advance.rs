@@ -94,16 +94,9 @@ impl Driver {
         pauses
     }
 
-    /// Goes to the next step, or to where a game pauses if that comes first.
+    /// Goes to the next step, or to where a game pauses if that comes first. A costly search that has found
+    /// nothing is not continued, and a distant action is reached only within the limits of a run.
     pub(super) fn next_step(&mut self, stride: Stride) {
-        self.counts_steps = stride != Stride::Episode;
-        self.find_step(stride);
-        self.counts_steps = false;
-    }
-
-    /// A costly search that has found nothing is not continued, and a distant action is reached only within the limits
-    /// of a run.
-    fn find_step(&mut self, stride: Stride) {
         if stride == Stride::Line {
             return self.next_line(STEP_MAX, |_| true);
         }

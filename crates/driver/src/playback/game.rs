@@ -22,7 +22,7 @@ impl Driver {
             done: &self.commands[..*commands_done],
             promises,
             ledger,
-            may_end_early: !self.counts_steps,
+            may_end_early: !self.is_slide,
         }
     }
 

@@ -76,8 +76,8 @@ pub struct Driver {
     focus: Focus,
     /// The stride of the latest request that has moved the run.
     stride: Stride,
-    /// Whether the driver is looking for the next step of a slide.
-    counts_steps: bool,
+    /// Whether the run is shown press by press.
+    pub(crate) is_slide: bool,
     /// The event count at which the search for a step of this stride was given up.
     dead_end: Option<(u64, Stride)>,
     /// Known only while the run plays on undisturbed.
@@ -129,7 +129,7 @@ impl Driver {
             hunt: None,
             focus: Focus::default(),
             stride: Stride::Raft,
-            counts_steps: false,
+            is_slide: false,
             dead_end: None,
             outlook: None,
             episodes_before: None,
@@ -207,7 +207,12 @@ impl Driver {
             ToWorker::Press(commands) => refused = self.press(commands).err(),
             ToWorker::Choose { name } => refused = self.make_move(&name).err(),
             ToWorker::LoadStep { start, stride, steps } => {
-                *self = Driver { stride, has_other_engine: self.has_other_engine, ..Driver::of(&start) };
+                *self = Driver {
+                    stride,
+                    is_slide: true,
+                    has_other_engine: self.has_other_engine,
+                    ..Driver::of(&start)
+                };
                 self.seek(start.at);
                 (0..steps).for_each(|_| self.next_step(stride));
             }
