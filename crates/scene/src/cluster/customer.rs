@@ -159,7 +159,7 @@ fn in_a_corner(client: &ClientShape, scale: f64, words: &Words) -> Vec<Shape> {
     };
     let mut inventory: Vec<Shape> = owned.enumerate().flat_map(drawn).collect();
     if has_only_a_receipt(client) {
-        inventory.push(receipt(Point::new(item.x - 0.4 * size, item.y - size), 0.0, words));
+        inventory.push(receipt(Point::new(item.x - 0.4 * size, item.y - size), 34.0, words));
     } else if inventory.is_empty() {
         inventory.push(rounded_square("empty", item, 0.42 * size, 0.25 * size));
     }
