@@ -9,7 +9,7 @@ use crate::browser::site;
 use crate::later::{Part, later};
 use crate::store::Store;
 use crate::store::types::SharedRun;
-use crate::widgets::frame_memo;
+use crate::widgets::clock_memo;
 use crate::widgets::shapes::StaticPicture;
 use model::wire::{FromWorker, ToWorker};
 use scene::graphics::qr;
@@ -21,7 +21,7 @@ const PREPARE_DELAY_MS: u64 = 250;
 
 #[component]
 pub fn PrintFooter(store: Store) -> impl IntoView {
-    let position = frame_memo(store, |frame| (frame.event_count, frame.at));
+    let position = clock_memo(store, |frame| (frame.event_count, frame.at));
     Effect::new(move |pending: Option<Option<TimeoutHandle>>| {
         if let Some(Some(pending)) = pending {
             pending.clear();
