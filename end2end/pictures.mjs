@@ -48,7 +48,7 @@ async function film() {
   await press(page, 'Crash leader');
   await filmUntil('.takeaway:has-text("New leader")', 2_500);
   await press(page, 'Retry request');
-  await filmUntil('.takeaway:has-text("receipt")', 3_500);
+  await filmUntil('.takeaway:has-text("saved reply")', 3_500);
   const small = await Promise.all(frames.map(frame => sharp(frame).resize({ width: WIDTH }).png().toBuffer()));
   await sharp(small, { join: { animated: true } })
     .webp({ delay: frames.map(() => FRAME_MS), loop: 0, quality: 70, effort: 4 })
