@@ -84,7 +84,8 @@ fn describe(canvas: &Canvas, entry: &Entry, y: f64) -> Vec<Shape> {
         }
         _ => content_name(canvas, entry, reference_entry(canvas.frame, entry.index - 1)),
     };
-    Vec::from_iter(name.and_then(|name| label(name, x, room)).map(Label::shape))
+    let face = || Some(clients::head(entry.client?, Point::new(x, y), 18.0));
+    Vec::from_iter(name.and_then(|name| label(name, x, room)).map(Label::shape).or_else(face))
 }
 
 /// The word for an entry that holds no trade. Only the first of a term's empty entries is its no-op.
