@@ -48,9 +48,10 @@ test('the keyboard steps through a figure without wasm, and opens its run', { ta
   await expect(new Playground(page).servers('down')).toHaveCount(1);
 });
 
-test('the single file has the pictures, and paper gets every step', async ({ page }) => {
+test('the single file has the pictures, and paper gets every step', async ({ page, browserName }) => {
   await page.goto('playground.html?page=ko/how-raft-works/');
   await expect(page.locator('.step-picture svg').first()).toBeVisible();
+  test.skip(browserName === 'firefox', 'Playwright cannot emulate paper in Firefox');
   await page.emulateMedia({ media: 'print' });
   await expect(page.locator('.key-picture svg').first()).toBeVisible();
   await expect(page.locator('[data-topic] li span').last()).toBeVisible();
