@@ -10,6 +10,9 @@ use crate::controls::shortcuts::is_needed_by_target;
 use crate::store::Store;
 use player::{Action, QuestionStep};
 
+/// For how many animation frames a slide asks for the focus. Firefox grants it in the second.
+const FOCUS_FRAMES: u8 = 10;
+
 fn is_needed(store: Store) -> bool {
     store.player.read_value().press().is_some() && !store.settings.with_value(|settings| settings.deck_counts)
 }
@@ -67,7 +70,15 @@ pub fn must_keep_focus(store: Store) -> bool {
 /// itself in an iframe.
 pub fn take_clicker(store: Store) {
     if is_framed() && window().parent() == window().top() && must_keep_focus(store) {
-        let _ = window().focus();
+        focus_within(FOCUS_FRAMES);
+    }
+}
+
+/// A deck announces a slide before it fades in, and Firefox gives no focus to an iframe that is still hidden.
+fn focus_within(frames: u8) {
+    let _ = window().focus();
+    if frames > 0 && !document().has_focus().unwrap_or_default() {
+        request_animation_frame(move || focus_within(frames - 1));
     }
 }
 
