@@ -63,6 +63,8 @@ pub enum Action {
 
     /// Makes the named move in the lesson's game.
     MakeMove(String),
+    /// Jumps to where the game that is playing pauses next.
+    SkipToStop,
     /// Skips ahead until this many commands of an incident have run, and plays.
     SkipToCommand(usize),
     /// Restarts the lesson's game with a new seed.
@@ -153,6 +155,9 @@ impl Player {
                 self.then(if name == "go" { Task::Do(Action::Play) } else { Task::PlayUnlessWaiting });
                 self.send_move(ToWorker::Choose { name });
             }
+            // The game may have paused by itself since the press, and that stop must not be missed.
+            Action::SkipToStop if !self.is_playing() => {}
+            Action::SkipToStop => self.pause_and_move(ToWorker::NextStop),
             Action::SkipToCommand(count) => self.skip_to_command(count),
             Action::PlayAgain => {
                 let start = self.lesson_start();

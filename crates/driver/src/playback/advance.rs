@@ -1,17 +1,21 @@
 //! Plays the run forward for the page. It stops where a game needs the user, and tells the page's pacer how
 //! long the sentence on the screen will last.
 
-use model::frame::{Outlook, Stride};
+use model::frame::{Fact, Outlook, Stride};
 use model::time::{Span, Time};
 use model::wire::{FromWorker, ToWorker};
 
 use super::{Driver, KEY_MAX, STEP_MAX};
 use crate::limits;
 use crate::narration::episode::Episodes;
+use crate::observed_run::Run;
 
 /// How far the driver looks for the end of a sentence: this many heartbeat intervals, and this many events.
 const HEARTBEATS_AHEAD: u64 = 40;
 const EVENTS_AHEAD: usize = 400;
+
+/// While the words ask the user to watch heartbeats or timers, this many heartbeat intervals are not idle time.
+const HEARTBEATS_WATCHED: u64 = 3;
 
 /// Whether a game waits for a move, the ending that it has reached, and the cue that is due.
 type PauseState = (bool, Option<&'static str>, Option<&'static str>);
@@ -83,15 +87,30 @@ impl Driver {
             let mut new = driver.run.sim.network().flights().rev().take_while(|(id, _)| Some(*id) > newest);
             new.any(|(_, flight)| stops_at_heartbeats || !flight.content.kind().is_heartbeat())
         };
-        // Commands of the same instant are one action.
-        let acts_now = |driver: &Driver| {
-            driver.commands.get(driver.run.commands_done).is_some_and(|next| next.at <= driver.run.sim.now())
-        };
-        let pauses = self.play_to(to, |driver| (is_over(driver) || has_sent(driver)) && !acts_now(driver));
+        let stops =
+            |driver: &Driver| if is_over(driver) { !driver.sentence_goes_on() } else { has_sent(driver) };
+        let pauses = self.play_to(to, stops);
         if pauses || is_over(self) || self.run.sim.now() > outlook.until {
             self.outlook = Some(self.look_ahead());
         }
         pauses
+    }
+
+    /// Whether the next event is part of the sentence that has just begun. An episode's line takes in all that happens at
+    /// its instant, up to another line. Any other sentence takes in the further commands of its instant.
+    fn sentence_goes_on(&self) -> bool {
+        if self.stride == Stride::Episode {
+            return self.instant_goes_on_without_line();
+        }
+        self.commands.get(self.run.commands_done).is_some_and(|next| next.at <= self.run.sim.now())
+    }
+
+    /// Whether this instant has another event, and the episode gets no further line with it.
+    pub(super) fn instant_goes_on_without_line(&self) -> bool {
+        let line_count = |run: &Run| run.episodes.as_ref().map_or(0, Episodes::line_count);
+        let mut ahead = self.run.clone();
+        ahead.next(&self.commands, self.run.sim.now()).is_some()
+            && line_count(&ahead) <= line_count(&self.run)
     }
 
     /// Goes to the next step, or to where a game pauses if that comes first. A costly search that has found
@@ -139,6 +158,12 @@ impl Driver {
         }
     }
 
+    /// Goes to where the game pauses next. One that never does is overdue by then, and offers another try.
+    pub(super) fn next_stop(&mut self) {
+        let last_command = self.commands.last().map_or(Time::ZERO, |timed| timed.at);
+        self.play_to(self.run.sim.now().max(last_command) + KEY_MAX, |_| false);
+    }
+
     pub(super) fn finish_episode(&mut self) {
         let is_over = |driver: &Driver| driver.run.episodes.as_ref().is_none_or(Episodes::is_settled);
         if !is_over(self) {
@@ -150,32 +175,45 @@ impl Driver {
     fn look_ahead(&mut self) -> Outlook {
         let (now, before) = (self.run.clone(), self.pause_state());
         let (sentence, heartbeat) = (now.sentence(self.stride), now.sim.options().heartbeat);
-        let limit = now.sim.now() + Span::from_us(HEARTBEATS_AHEAD * heartbeat.us());
+        let after_heartbeats = |count: u64| now.sim.now() + Span::from_us(count * heartbeat.us());
+        let limit = after_heartbeats(HEARTBEATS_AHEAD);
+        let watched_until = self.asks_to_watch().then(|| after_heartbeats(HEARTBEATS_WATCHED));
         let mut has_end = false;
+        let mut cause_sent = None;
         for _ in 0..EVENTS_AHEAD {
+            let flights = self.run.sim.network().flights().map(|(id, flight)| (id, flight.sent));
+            let flights: Vec<_> = flights.collect();
             if self.run.next(&self.commands, limit).is_none() {
                 self.run.sim.advance_to(limit);
                 break;
             }
             has_end = self.run.sentence(self.stride) != sentence || self.has_paused_since(before);
             if has_end {
+                let is_gone = |id| self.run.sim.network().flights().all(|(flying, _)| flying != id);
+                cause_sent = flights.into_iter().find(|(id, _)| is_gone(*id)).map(|(_, sent)| sent);
                 break;
             }
         }
         let until = std::mem::replace(&mut self.run, now).sim.now();
         let plays_alone =
             self.game().is_some() && self.ending().is_none() && self.offered_moves().next().is_none();
-        let is_prepared = plays_alone || self.run.commands_done < self.commands.len();
-        let told = self.run.episodes.as_ref().zip(self.episodes_before.as_ref());
         Outlook {
             sentence,
             actions: self.run.commands_done,
             until,
             has_end,
-            is_prepared,
-            is_repeat: told.is_some_and(|(now, before)| now.repeats(before)),
+            is_prepared: plays_alone || self.run.commands_done < self.commands.len(),
+            watched_until,
+            cause_sent,
             heartbeat_us: heartbeat.us(),
         }
+    }
+
+    /// Whether a lesson's prompt stays on the screen while the run plays, or the headline is about heartbeats.
+    fn asks_to_watch(&self) -> bool {
+        let tells_heartbeats = matches!(self.run.steps.headline(), Some((Fact::Heartbeats { .. }, _)));
+        let shows_headline = self.stride != Stride::Episode && self.run.steps.step(self.stride).is_none();
+        self.cue().is_some() || tells_heartbeats && shows_headline
     }
 
     fn pause_state(&self) -> PauseState {

@@ -3,8 +3,8 @@
 
 use crate::lesson::{Game, Lesson, Move, Resolved, Situation, resolve};
 use model::command::Refusal;
-use model::frame::{self, Slider};
-use model::time::Time;
+use model::frame::{self, Slider, Stride};
+use model::time::{Span, Time};
 use model::wire::Start;
 
 use super::Driver;
@@ -104,8 +104,20 @@ impl Driver {
         self.commands.truncate(self.run.commands_done);
         self.commands.extend(commands);
         self.fork(self.run.clone(), self.run.sim.event_count(), Vec::new());
-        self.run_to(first);
+        self.run_to_first_line(first);
         Ok(())
+    }
+
+    /// Advances to `at`, but leaves a second line of that instant for playback, which shows the lines in turn.
+    fn run_to_first_line(&mut self, at: Time) {
+        self.run_to(at - Span::from_us(1));
+        let before = self.run.sentence(Stride::Episode);
+        while self.run.sentence(Stride::Episode) == before || self.instant_goes_on_without_line() {
+            if self.next(at).is_none() {
+                break;
+            }
+        }
+        self.end = self.end.max(at);
     }
 }
 

@@ -34,7 +34,6 @@ use search::{Hunt, Plan, Shrunk};
 use simulation::share::{self, SharedRun, Unreadable};
 use simulation::sim::ENGINE;
 
-use crate::narration::episode::Episodes;
 use latency_causes::LatencyCauses;
 use undo::Version;
 use user_code::code_error;
@@ -82,8 +81,6 @@ pub struct Driver {
     dead_end: Option<(u64, Stride)>,
     /// Known only while the run plays on undisturbed.
     outlook: Option<Outlook>,
-    /// Those of the same lesson's previous run.
-    episodes_before: Option<Episodes>,
     latency_causes: Option<LatencyCauses>,
     /// The number of the last event sent to the page.
     last_sent_event: u64,
@@ -132,7 +129,6 @@ impl Driver {
             is_slide: false,
             dead_end: None,
             outlook: None,
-            episodes_before: None,
             latency_causes: None,
             last_sent_event: 0,
             lines_reset: true,
@@ -194,11 +190,11 @@ impl Driver {
             }
             ToWorker::ContinueHunt => return self.continue_hunt(),
             ToWorker::Load(start) => {
-                self.restart(&start);
+                *self = Driver::of(&start);
                 self.seek(start.at.max(self.opens_at));
             }
             ToWorker::LoadWithinLimits(start) => {
-                self.restart(&start);
+                *self = Driver::of(&start);
                 refused = self.seek_within_limits(start.at).err();
                 self.run_to(self.opens_at);
             }
@@ -219,6 +215,7 @@ impl Driver {
             ToWorker::Step(stride) => self.next_step(stride),
             ToWorker::Back(stride) => self.previous_step(stride),
             ToWorker::FinishEpisode => self.finish_episode(),
+            ToWorker::NextStop => self.next_stop(),
             ToWorker::Seek { at } => self.seek(at),
             ToWorker::SeekLine { event_number: happened } => self.seek_line(happened),
             ToWorker::NextKey => self.next_line(KEY_MAX, |line| line.key),
@@ -239,11 +236,6 @@ impl Driver {
             ToWorker::State | ToWorker::Recorded { .. } => (),
         }
         FromWorker::Done(self.done(refused))
-    }
-
-    fn restart(&mut self, start: &Start) {
-        let before = self.run.episodes.take().filter(|_| start.lesson == self.start.lesson);
-        *self = Driver { episodes_before: before, ..Driver::of(start) };
     }
 
     /// Exports the run up to the playback position as a link, a file and a script.

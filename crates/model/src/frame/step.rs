@@ -61,8 +61,10 @@ pub struct Outlook {
     pub has_end: bool,
     /// The run leads somewhere without the user: it has further commands, or is a game that offers no move.
     pub is_prepared: bool,
-    /// A lesson's run has so far had the same lines as the run before it.
-    pub is_repeat: bool,
+    /// Present if the words ask the user to watch the heartbeats or the timers. Until this time, that is no waiting.
+    pub watched_until: Option<Time>,
+    /// If the arrival or the loss of a message ends the sentence, the time at which that message is sent.
+    pub cause_sent: Option<Time>,
     /// The time between two heartbeats, in microseconds.
     pub heartbeat_us: u64,
 }

@@ -3,4 +3,5 @@
 pub mod counterexample;
 pub mod keys;
 pub mod pacer;
+mod repetitions;
 pub mod slider;

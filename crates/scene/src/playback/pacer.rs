@@ -1,33 +1,45 @@
 //! Turns screen time into simulated time. The player passes in the browser's time, so this module needs no
 //! clock.
 //!
-//! Each sentence stays long enough to be read, and each message flies long enough to be seen. Once the
-//! sentence has been read, the pacer hurries to the next one. If steps keep coming, it gives up on showing
-//! each of them. A lesson's lines keep a fixed rhythm, whatever happens between them.
+//! # The model
+//!
+//! A *speed* is simulated time divided by screen time. One sentence is current at any moment, and the driver's
+//! [`Outlook`] says when it ends. In every animation frame, the run plays at the lowest of three speeds:
+//!
+//! - The *reading* speed reaches the next sentence just when this one has been read.
+//! - The *flight* speed keeps the quickest message on the screen long enough to be seen.
+//! - The *cruising* speed shows one heartbeat a second. Once the sentence has been read and only routine messages
+//!   fly, the pacer *hurries* instead, so that any wait takes the same short time.
+//!
+//! A repetition gets no reading time and no flight time: see [`super::repetitions`]. The same rules apply on every
+//! page. A speed that the user has chosen replaces them all.
 
 use model::frame::{Frame, Outlook, Packet, Role, Stride};
 use model::ids::Endpoint;
 use model::time::{Span, Time};
 use model::wire::ToWorker;
 
-// All durations in this module are screen time, in milliseconds.
+use super::repetitions::Repetitions;
 
-/// The time from one line of a story to the next, and that from one detail to the next.
+// These durations are screen time, in milliseconds.
+
+/// A line has about eight words, and people read about four a second.
 const LINE_MS: f64 = 2_000.0;
-const DETAIL_MS: f64 = 1_000.0;
-/// After a line of an episode, the run takes this long to pick up speed, so that its moment can be seen.
+/// The Raft view tells several times as many steps, and its reader pauses to study one.
+const DECISION_MS: f64 = 1_000.0;
+/// After a new line, the picture takes this long to pick up speed, so that the eye can get back to it.
 const MOMENT_MS: f64 = 700.0;
-/// The time from one line of a lesson to the next, and the same while the run repeats the previous one.
-const LESSON_LINE_MS: f64 = 1_800.0;
-const REPEAT_MS: f64 = 900.0;
+/// The eye needs half a second to find a moving symbol and follow it. The rest is a margin for slow animation frames.
 const MESSAGE_MS: f64 = 600.0;
-const HEARTBEAT_MS: f64 = 400.0;
-/// How long a wait takes after its sentence has been read.
+/// A routine message is only a sign of life. It must be noticed, but need not be followed.
+const ROUTINE_MS: f64 = 400.0;
+/// A hurried wait is still long enough to see the timers run down.
 const WAIT_MS: f64 = 1_200.0;
-/// After this long without an action or a rest, the durations above halve with each second.
-const PATIENCE_MS: f64 = 16_000.0;
+/// A presenter waits for each step, so playing up to it takes a time within these limits.
+const STEP_MS_MIN: f64 = 400.0;
+const STEP_MS_MAX: f64 = 900.0;
 
-/// The most that one animation frame accounts for.
+/// The most that one animation frame accounts for, so that a stutter cannot swallow a message.
 const FRAME_MS_MAX: f64 = 100.0;
 /// After a gap this long, the page was probably hidden. The run continues as if no time had passed.
 const HIDDEN_MS: f64 = 500.0;
@@ -55,16 +67,28 @@ pub struct Viewer {
 pub struct Pacer {
     last_ms: Option<f64>,
     pace: Pace,
-    /// The outlook of the previous animation frame.
-    outlook: Option<Outlook>,
-    /// For how long the sentence has been shown.
-    shown_ms: f64,
-    /// Whether it came with an action.
-    is_action: bool,
-    /// The time since the last action or rest.
-    busy_ms: f64,
-    /// The speed at which the current wait is skipped.
+    /// `None` until the first outlook since playback has started.
+    sentence: Option<Sentence>,
+    repetitions: Repetitions,
+    /// The speed at which the current wait is hurried through.
     hurry: Option<f64>,
+}
+
+/// The current sentence.
+#[derive(Clone, Copy, Debug)]
+struct Sentence {
+    outlook: Outlook,
+    shown_ms: f64,
+    /// Whether it tells an action, or was on the screen when playback started.
+    is_action: bool,
+    is_repetition: bool,
+}
+
+/// The flight speeds of the messages on the screen. Each is `None` if there is no such message.
+#[derive(Clone, Copy, Debug)]
+struct Flights {
+    news: Option<f64>,
+    routine: Option<f64>,
 }
 
 impl Pacer {
@@ -82,7 +106,10 @@ impl Pacer {
                 // Recordings are slowed down by a constant factor, and keep their relative timing.
                 (speed / f64::from(frame.recorded.as_ref().map_or(1, |recorded| recorded.slowdown)), None)
             }
-            (None, Some(outlook)) => self.follow(outlook, frame, now, viewer, elapsed_ms),
+            (None, Some(outlook)) => {
+                let sentence = self.follow_sentence(outlook, frame, viewer.stride, elapsed_ms);
+                (self.speed(sentence, frame, now, viewer), limit(sentence, viewer.stride, reached))
+            }
             // Any later time makes the player ask the worker, which answers with an outlook.
             (None, None) => return reached + Span::from_us(1),
         };
@@ -104,75 +131,151 @@ impl Pacer {
         self.pace
     }
 
-    /// The speed, and the time that playback must not pass while the sentence is being read.
-    fn follow(
+    /// Notices a new sentence, and counts for how long the current one has been shown.
+    fn follow_sentence(
         &mut self,
         outlook: Outlook,
         frame: &Frame,
-        now: Time,
-        viewer: Viewer,
+        stride: Stride,
         elapsed_ms: f64,
-    ) -> (f64, Option<Time>) {
-        let goal = viewer.goal.filter(|goal| *goal > now);
-        let is_prepared = outlook.is_prepared || goal.is_some();
-        let left_us = goal.map_or(outlook.until, |goal| goal.min(outlook.until)).us() - now.us();
-        let (left_ms, messages) = (left_us.max(0) as f64 / 1_000.0, speed_for(frame, false));
-        let is_rest = !is_prepared && messages.is_none() && left_us >= outlook.heartbeat_us as i64;
-        self.count_time(outlook, is_rest, elapsed_ms);
-
-        let patience = ((PATIENCE_MS - self.busy_ms) / 1_000.0).clamp(-8.0, 0.0).exp2();
-        // A counterexample has the rhythm of a lesson.
-        let is_lesson = viewer.stride == Stride::Episode
-            && (frame.comparison.is_some() || frame.game.as_ref().is_some_and(|game| game.ending.is_none()));
-        let line_ms = if outlook.is_repeat { REPEAT_MS } else { LESSON_LINE_MS };
-        let reading_ms = match viewer.stride {
-            _ if is_lesson => 0.8 * line_ms,
-            Stride::Raft if !self.is_action => DETAIL_MS,
-            _ => LINE_MS,
-        };
-        let unread_ms = reading_ms * patience - self.shown_ms;
-        // Heartbeats come once a second, however often real servers send them.
-        let usual = (outlook.heartbeat_us as f64 / 1e6).min(1.0);
-        if unread_ms <= 0.0 && messages.is_none() && (is_prepared || outlook.has_end) {
-            self.hurry = self.hurry.or(Some(left_ms / (WAIT_MS * patience)).filter(|hurry| *hurry > usual));
+    ) -> Sentence {
+        let before = self.sentence.map(|sentence| sentence.outlook);
+        let has_acted = before.is_none_or(|before| before.actions != outlook.actions);
+        let is_rewound = before.is_some_and(|before| outlook.sentence < before.sentence);
+        if has_acted || is_rewound {
+            self.repetitions.forget();
         }
-        let limits = [
-            messages.map(|speed| speed / patience),
-            speed_for(frame, true).filter(|_| self.hurry.is_none()).map(|speed| speed / patience),
-            (unread_ms > 0.0).then(|| left_ms / unread_ms),
-        ];
-        let speed = limits.into_iter().flatten().fold(self.hurry.unwrap_or(usual / patience), f64::min);
-        self.pace = match (messages, self.hurry) {
-            (None, Some(_)) => Pace::Fast,
-            (None, None) if usual >= 1.0 && !outlook.has_end => Pace::Normal,
-            _ => Pace::Slow,
+        if before != Some(outlook) {
+            self.hurry = None;
+        }
+        let sentence = match self.sentence {
+            Some(same) if same.outlook.sentence == outlook.sentence => {
+                Sentence { outlook, shown_ms: same.shown_ms + elapsed_ms, ..same }
+            }
+            // The user has read a game's prompt before pressing its button.
+            None if frame.game.as_ref().is_some_and(|game| game.waits) => {
+                Sentence { outlook, shown_ms: LINE_MS, is_action: true, is_repetition: false }
+            }
+            _ => {
+                // An episode merges its repetitions, so each of its lines is news.
+                let is_repetition =
+                    stride != Stride::Episode && self.repetitions.see_sentence(frame, outlook.sentence);
+                Sentence { outlook, shown_ms: 0.0, is_action: has_acted, is_repetition }
+            }
         };
-        let lingers = viewer.stride == Stride::Episode && !self.is_action && outlook.has_end;
-        let moment = if lingers { (self.shown_ms / MOMENT_MS).min(1.0).powi(2) } else { 1.0 };
-        let speed = speed * moment;
-        let needed = needed_speed(left_ms, line_ms - self.shown_ms, outlook);
-        let speed =
-            if is_lesson && (is_prepared || outlook.has_end) { speed.max(needed * moment) } else { speed };
-        self.pace = if is_lesson && speed > 1.0 { Pace::Fast } else { self.pace };
-        (speed, (unread_ms > 0.0).then(|| outlook.until - Span::from_us(1)))
+        self.sentence = Some(sentence);
+        sentence
     }
 
-    fn count_time(&mut self, outlook: Outlook, is_rest: bool, elapsed_ms: f64) {
-        let before = self.outlook.replace(outlook);
-        let has_acted = before.is_none_or(|before| before.actions != outlook.actions);
-        let is_new = has_acted || before.is_some_and(|before| before.sentence != outlook.sentence);
-        self.is_action = has_acted || self.is_action && !is_new;
-        self.shown_ms = if is_new { 0.0 } else { self.shown_ms + elapsed_ms };
-        self.busy_ms = if has_acted || is_rest { 0.0 } else { self.busy_ms + elapsed_ms };
-        self.hurry.take_if(|_| before != Some(outlook));
+    /// The lowest of the three speeds of the model.
+    fn speed(&mut self, sentence: Sentence, frame: &Frame, now: Time, viewer: Viewer) -> f64 {
+        let outlook = sentence.outlook;
+        let goal = viewer.goal.filter(|goal| *goal > now);
+        let end = goal.map_or(outlook.until, |goal| goal.min(outlook.until));
+        let left_ms = (end.us() - now.us()).max(0) as f64 / 1_000.0;
+        let is_prepared = outlook.is_prepared || goal.is_some();
+
+        let reading = reading_speed(sentence, viewer.stride, left_ms);
+        let flights = self.flight_speeds(sentence, frame);
+        let is_watched = outlook.watched_until.is_some_and(|until| now < until);
+        let is_idle = reading.is_none() && flights.news.is_none() && !is_watched;
+        if is_idle && self.hurry.is_none() && (is_prepared || outlook.has_end) {
+            self.hurry = hurrying_speed(left_ms, outlook);
+        }
+        // After a quiet heartbeat interval, whatever happens next is news again.
+        if !is_prepared && flights.news.is_none() && left_ms * 1_000.0 >= outlook.heartbeat_us as f64 {
+            self.repetitions.forget();
+        }
+        self.pace = match (flights.news, self.hurry) {
+            (None, Some(_)) => Pace::Fast,
+            (None, None) if cruising_speed(outlook) >= 1.0 && !outlook.has_end => Pace::Normal,
+            _ => Pace::Slow,
+        };
+
+        let (highest, routine) = match self.hurry {
+            Some(hurry) => (hurry, None),
+            None => (cruising_speed(outlook), flights.routine),
+        };
+        let lowest = [reading, flights.news, routine].into_iter().flatten().fold(highest, f64::min);
+        lowest * picking_up(sentence, viewer.stride)
+    }
+
+    /// The message that brings the next sentence is news even if it is a heartbeat or a repetition.
+    fn flight_speeds(&mut self, sentence: Sentence, frame: &Frame) -> Flights {
+        let (mut news, mut routine) = (Vec::new(), Vec::new());
+        for packet in flying(frame) {
+            let is_cause = sentence.outlook.cause_sent == Some(packet.sent) && !sentence.is_repetition;
+            if is_cause || !is_routine(packet, frame) && !self.repetitions.see_message(packet) {
+                news.push(packet);
+            } else if is_routine(packet, frame) {
+                routine.push(packet);
+            }
+        }
+        let routine_ms = if sentence.outlook.watched_until.is_some() { MESSAGE_MS } else { ROUTINE_MS };
+        Flights { news: flight_speed(news, MESSAGE_MS), routine: flight_speed(routine, routine_ms) }
     }
 }
 
-/// The speed that covers `left_ms` of the run in `time_ms`. It is highest at first, so that the messages which
-/// lead to the next line can be seen.
-fn needed_speed(left_ms: f64, time_ms: f64, outlook: Outlook) -> f64 {
-    let haste = (4_000.0 * left_ms / outlook.heartbeat_us as f64).clamp(1.0, 4.0);
-    haste * left_ms / time_ms.max(FRAME_MS_MAX)
+/// How much longer the sentence needs to be read.
+fn unread_ms(sentence: Sentence, stride: Stride) -> f64 {
+    let reading_ms = match stride {
+        _ if sentence.is_repetition => 0.0,
+        Stride::Raft if !sentence.is_action => DECISION_MS,
+        _ => LINE_MS,
+    };
+    reading_ms - sentence.shown_ms
+}
+
+/// The speed at which `left_ms` of the run last until the sentence has been read. `None` once it has.
+fn reading_speed(sentence: Sentence, stride: Stride, left_ms: f64) -> Option<f64> {
+    let unread_ms = unread_ms(sentence, stride);
+    (unread_ms > 0.0).then(|| left_ms / unread_ms)
+}
+
+/// The speed at which the quickest of these messages takes `flight_ms`.
+fn flight_speed<'a>(packets: impl IntoIterator<Item = &'a Packet>, flight_ms: f64) -> Option<f64> {
+    let shortest_us = packets.into_iter().map(|packet| packet.due.since(packet.sent).us()).min()?;
+    Some(shortest_us as f64 / 1_000.0 / flight_ms)
+}
+
+/// Real time, or slower if the servers send more than one heartbeat a second.
+fn cruising_speed(outlook: Outlook) -> f64 {
+    (outlook.heartbeat_us as f64 / 1e6).min(1.0)
+}
+
+/// The speed at which a wait of `left_ms` takes [`WAIT_MS`]. `None` if the wait is too short to need one.
+fn hurrying_speed(left_ms: f64, outlook: Outlook) -> Option<f64> {
+    let speed = left_ms / WAIT_MS;
+    (speed > cruising_speed(outlook)).then_some(speed)
+}
+
+/// The share of its speed that the run has regained since a new line of an episode. It grows with the square of the
+/// time, which looks like a start from rest.
+fn picking_up(sentence: Sentence, stride: Stride) -> f64 {
+    if stride == Stride::Episode && !sentence.is_action && sentence.outlook.has_end {
+        (sentence.shown_ms / MOMENT_MS).min(1.0).powi(2)
+    } else {
+        1.0
+    }
+}
+
+/// The time that the next animation frame must not pass: the departure of the message that brings the next sentence,
+/// or the end of a sentence that is still being read.
+fn limit(sentence: Sentence, stride: Stride, reached: Time) -> Option<Time> {
+    let departure = sentence.outlook.cause_sent.filter(|sent| *sent > reached);
+    let end = (unread_ms(sentence, stride) > 0.0).then(|| sentence.outlook.until - Span::from_us(1));
+    departure.into_iter().chain(end).min()
+}
+
+fn flying(frame: &Frame) -> impl Iterator<Item = &Packet> {
+    frame.packets.iter().filter(|packet| !packet.held && packet.due > frame.at)
+}
+
+/// Whether servers send such messages all the time: heartbeats, and anything to a peer that they cannot reach.
+fn is_routine(packet: &Packet, frame: &Frame) -> bool {
+    let (Endpoint::Server(_), Endpoint::Server(to)) = (packet.from, packet.to) else { return false };
+    let is_down = frame.servers.iter().any(|server| server.id == to && server.role == Role::Down);
+    packet.kind.is_heartbeat() || packet.cut || is_down
 }
 
 /// The user's speed, or that of a run that has no steps to follow.
@@ -185,23 +288,9 @@ fn constant_speed(frame: &Frame, viewer: Viewer) -> Option<f64> {
 /// How long "Step forward" takes to reach the next step at `to`.
 pub fn step_duration_ms(frame: &Frame, to: Time) -> f64 {
     let gap_ms = to.since(frame.at).us() as f64 / 1_000.0;
-    speed_for(frame, false).map_or(MESSAGE_MS, |speed| (gap_ms / speed).clamp(HEARTBEAT_MS, 900.0))
-}
-
-/// The speed at which the quickest heartbeat in flight, or the quickest other message, can be seen. Servers
-/// keep sending entries to a peer that they cannot reach, so those get no more time than a heartbeat.
-fn speed_for(frame: &Frame, are_heartbeats: bool) -> Option<f64> {
-    let is_down = |id| frame.servers.iter().any(|server| server.id == id && server.role == Role::Down);
-    let is_routine = |packet: &Packet| match (packet.from, packet.to) {
-        (Endpoint::Server(_), Endpoint::Server(to)) => {
-            packet.kind.is_heartbeat() || packet.cut || is_down(to)
-        }
-        _ => false,
-    };
-    let flying = frame.packets.iter().filter(|packet| !packet.held && packet.due > frame.at);
-    let flights = flying.filter(|packet| is_routine(packet) == are_heartbeats);
-    let shortest_us = flights.map(|packet| packet.due.since(packet.sent).us()).min()?;
-    Some(shortest_us as f64 / 1_000.0 / if are_heartbeats { HEARTBEAT_MS } else { MESSAGE_MS })
+    let news = flying(frame).filter(|packet| !is_routine(packet, frame));
+    flight_speed(news, MESSAGE_MS)
+        .map_or(MESSAGE_MS, |speed| (gap_ms / speed).clamp(STEP_MS_MIN, STEP_MS_MAX))
 }
 
 #[cfg(test)]

@@ -2,18 +2,26 @@
 
 use model::frame::{Chip, DETAILED_CLIENTS_MAX, EpisodeLine, EventKind, Fact, Question, Role};
 use model::ids::{Index, ServerId};
-use model::time::Span;
 use simulation::sim::{Answer, Cause, Sim, TraceEvent};
 
+use super::takeaway::newest_request;
 use super::{CHEOLSU, Episodes};
 use crate::narration::frame::role;
 use crate::narration::steps::routine::concerns_one_customer;
 
-/// In a lesson, lines that are closer than this appear together.
-const SAME_MOMENT: Span = Span::from_ms(20);
-
 /// From this many lines on, each kind has one more, which shows its newest fact.
 const LONG_LIST: usize = 30;
+
+/// One line of these kinds makes the point, whichever server or customer a later one names.
+const TOLD_ONCE: &[EventKind] = &[
+    EventKind::KnowsRequest,
+    EventKind::LearnsCommitIndex,
+    EventKind::OverwritesInPlace,
+    EventKind::SendsAgain,
+    EventKind::TriesAgain,
+    EventKind::AsksViewAgain,
+    EventKind::Votes,
+];
 
 /// The kind under which questions and lessons list a fact. It is usually that of the event's line.
 pub fn kind_of(fact: &Fact, of_line: EventKind) -> EventKind {
@@ -32,115 +40,138 @@ pub fn kind_of(fact: &Fact, of_line: EventKind) -> EventKind {
 
 impl Episodes {
     /// Fits a fact to the lines before it. `None` if it adds nothing to them.
-    pub(super) fn in_context(&mut self, sim: &Sim, mut fact: Fact) -> Option<Fact> {
+    pub(super) fn in_context(&mut self, sim: &Sim, fact: Fact) -> Option<Fact> {
         match fact {
-            Fact::Tells { .. } if sim.clients().len() > DETAILED_CLIENTS_MAX => return served(sim),
-            _ if self.is_crowd && concerns_one_customer(&fact) => return None,
-            // Cheolsu's way round a server that is down takes one line.
+            Fact::Tells { .. } if sim.clients().len() > DETAILED_CLIENTS_MAX => served(sim),
+            _ if self.is_crowd && concerns_one_customer(&fact) => None,
+            Fact::RequestLost { .. } | Fact::Redirects { .. } | Fact::Retries { .. } => {
+                self.as_detour(sim, fact)
+            }
+            Fact::Commits { leader, index, .. } => {
+                self.is_about_entry(sim, leader, Index(index)).then_some(fact)
+            }
+            Fact::PreVote { .. } if self.has(is_election) => None,
+            Fact::Campaigns { .. } => self.as_round(sim, fact),
+            _ => Some(fact),
+        }
+    }
+
+    /// Cheolsu's way round a server that is down takes one line.
+    fn as_detour(&mut self, sim: &Sim, fact: Fact) -> Option<Fact> {
+        match fact {
             Fact::RequestLost { client, server }
                 if client == CHEOLSU && !sim.is_up(server) && self.lists(EventKind::Redirects) =>
             {
                 self.missed.get_or_insert(server);
+                Some(fact)
             }
             Fact::Redirects { leader: Some(leader), .. } | Fact::Retries { server: leader, .. }
                 if let Some(down) = self.missed.filter(|it| !sim.is_up(*it)) =>
             {
-                return (sim.leader() == Some(leader)).then_some(Fact::Detour { down, leader });
+                (sim.leader() == Some(leader)).then_some(Fact::Detour { down, leader })
             }
-            Fact::Redirects { leader: None, .. } => return None,
-            // The line says "it", which is the newest order of the customer in question.
-            Fact::Commits { leader, index, .. } => {
-                let (client, number) = sim.node(leader)?.log().get(Index(index))?.payload.request()?;
-                super::takeaway::newest_request(sim, client).filter(|newest| newest.number == number)?;
-                let asker = match self.episode.question {
-                    _ if self.subject.is_some() => client,
-                    Question::Arrival | Question::Order | Question::Retry => CHEOLSU,
-                    Question::Request(asker) => asker,
-                    _ => client,
-                };
-                return (asker == client).then_some(fact);
-            }
-            Fact::PreVote { .. } if self.has(is_election) => return None,
-            // A candidate asks for votes only once its own is on disk.
-            Fact::Campaigns { server, by_timer, .. } if sim.node(server)?.votes().is_empty() => {
-                self.by_timer = by_timer;
-                return None;
-            }
-            Fact::Campaigns { term, ref mut is_again, ref mut by_timer, .. } => {
-                // A lesson leaves out the pre-vote that the timer has started.
-                *by_timer |= self.by_timer || self.subject.is_some();
-                let previous =
-                    self.episode.lines.iter().map(|line| &line.fact).rfind(|fact| is_election(fact));
-                *is_again = sim.leader().is_none()
-                    && matches!(previous, Some(&Fact::Campaigns { term: before, is_again, .. }) if before < term || is_again);
-            }
-            _ => {}
+            Fact::Redirects { leader: None, .. } => None,
+            _ => Some(fact),
         }
-        Some(fact)
     }
 
-    pub(super) fn add(&mut self, sim: &Sim, event: &TraceEvent, mut fact: Fact, kind: EventKind) {
-        use EventKind::*;
-        let is_action = matches!(event.cause, Cause::Command(_));
-        let is_told_once = matches!(
-            kind,
-            KnowsRequest
-                | LearnsCommitIndex
-                | OverwritesInPlace
-                | SendsAgain
-                | TriesAgain
-                | AsksViewAgain
-                | Votes
-        ) && !matches!(fact, Fact::Retries { server, .. } if sim.leader() == Some(server));
-        let lines = &mut self.episode.lines;
-        let is_known = |old: &EpisodeLine| {
-            is_told_once && old.kind == kind || old.at >= self.pressed_at && says_the_same(&old.fact, &fact)
+    /// The line of a commit says "it", so the entry must be the newest order of the customer in question.
+    fn is_about_entry(&self, sim: &Sim, leader: ServerId, index: Index) -> bool {
+        let entry = sim.node(leader).and_then(|node| node.log().get(index));
+        let Some((client, number)) = entry.and_then(|entry| entry.payload.request()) else { return false };
+        let asker = match self.episode.question {
+            _ if self.subject.is_some() => client,
+            Question::Arrival | Question::Order | Question::Retry => CHEOLSU,
+            Question::Request(asker) => asker,
+            _ => client,
         };
-        if !is_action && lines.iter().any(is_known) {
+        asker == client && newest_request(sim, client).is_some_and(|newest| newest.number == number)
+    }
+
+    /// Adds to a campaign what has started it, and whether an earlier round has failed.
+    fn as_round(&mut self, sim: &Sim, fact: Fact) -> Option<Fact> {
+        let Fact::Campaigns { server, rivals, term, by_timer, .. } = fact else { return Some(fact) };
+        // A candidate asks for votes only once its own is on disk.
+        if sim.node(server)?.votes().is_empty() {
+            self.by_timer = by_timer;
+            return None;
+        }
+        // A lesson leaves out the pre-vote that the timer has started.
+        let by_timer = by_timer || self.by_timer || self.subject.is_some();
+        let previous = self.episode.lines.iter().map(|line| &line.fact).rfind(|fact| is_election(fact));
+        let has_failed = match previous {
+            Some(&Fact::Campaigns { term: before, is_again, .. }) => before < term || is_again,
+            _ => false,
+        };
+        Some(Fact::Campaigns {
+            server,
+            rivals,
+            term,
+            by_timer,
+            is_again: has_failed && sim.leader().is_none(),
+        })
+    }
+
+    /// Makes a fact the newest line, unless the list has it.
+    pub(super) fn add(&mut self, sim: &Sim, event: &TraceEvent, mut fact: Fact, kind: EventKind) {
+        let is_action = matches!(event.cause, Cause::Command(_));
+        if !is_action && self.has_told(sim, &fact, kind) {
             return;
         }
-        let is_soon = lines.last().is_some_and(|last| event.at.since(last.at) <= SAME_MOMENT);
-        // Nothing joins a line from before the press, or from before the newest leader.
-        let first = lines.iter().rposition(|old| matches!(old.fact, Fact::Wins { .. })).unwrap_or(0);
-        let joined = (first..lines.len())
-            .rfind(|nth| lines[*nth].at >= self.pressed_at && join(&mut fact, &lines[*nth].fact));
-        if joined.is_some_and(|nth| lines[nth].fact == fact) {
+        let joined = self.join_earlier_line(&mut fact);
+        if joined.is_some_and(|nth| self.episode.lines[nth].fact == fact) {
             return;
         }
-        // One more name in a line needs no time to be read.
-        let is_addition = joined.is_some()
-            && !matches!(fact, Fact::PreVote { .. } | Fact::Campaigns { .. } | Fact::Served { .. });
-        if !(is_addition || is_soon && self.subject.is_some()) {
+        if joined.is_none() || changes_its_words(&fact) {
             self.since = event.number;
         }
-        if let Some(nth) = joined.or_else(|| (LONG_LIST..lines.len()).find(|nth| lines[*nth].kind == kind)) {
-            lines.remove(nth);
+        if let Some(nth) = joined.or_else(|| self.surplus_line(kind)) {
+            self.episode.lines.remove(nth);
         }
-        let chip = |(server, _)| match sim.node(server) {
-            Some(node) => Chip { server, role: role(node.role()), term: node.term().0 },
-            None => Chip { server, role: Role::Down, term: 0 },
-        };
         self.episode.has_named_cache |= matches!(fact, Fact::FindsInCache { .. });
-        lines.push(EpisodeLine {
-            event_number: event.number,
-            at: event.at,
-            kind,
-            fact,
-            chips: sim.servers().map(chip).collect(),
-        });
+        let line = EpisodeLine { event_number: event.number, at: event.at, kind, fact, chips: chips(sim) };
+        self.episode.lines.push(line);
+    }
+
+    /// Whether a line since the press says the same, or the list has its one line of this kind.
+    fn has_told(&self, sim: &Sim, fact: &Fact, kind: EventKind) -> bool {
+        let reaches_leader = matches!(*fact, Fact::Retries { server, .. } if sim.leader() == Some(server));
+        let is_told_once = TOLD_ONCE.contains(&kind) && !reaches_leader;
+        self.episode.lines.iter().any(|old| {
+            is_told_once && old.kind == kind || old.at >= self.pressed_at && says_the_same(&old.fact, fact)
+        })
+    }
+
+    /// Makes `fact` say what an earlier line says too, and returns the position of that line. Nothing joins a line from
+    /// before the press, or from before the newest leader.
+    fn join_earlier_line(&self, fact: &mut Fact) -> Option<usize> {
+        let lines = &self.episode.lines;
+        let first = lines.iter().rposition(|old| matches!(old.fact, Fact::Wins { .. })).unwrap_or(0);
+        (first..lines.len()).rfind(|nth| lines[*nth].at >= self.pressed_at && join(fact, &lines[*nth].fact))
+    }
+
+    /// The line of a long list that makes room for a newer one of its kind.
+    fn surplus_line(&self, kind: EventKind) -> Option<usize> {
+        let lines = &self.episode.lines;
+        (LONG_LIST..lines.len()).find(|nth| lines[*nth].kind == kind)
     }
 
     pub(super) fn has(&self, is_match: impl Fn(&Fact) -> bool) -> bool {
         self.episode.lines.iter().any(|line| is_match(&line.fact))
     }
+}
 
-    /// Whether a lesson's run has so far had the same lines as another.
-    pub fn repeats(&self, before: &Episodes) -> bool {
-        let (now, before) = (&self.episode.lines, &before.episode.lines);
-        self.subject.is_some()
-            && (1..=before.len()).contains(&now.len())
-            && now.iter().zip(before).all(|(one, other)| says_the_same(&one.fact, &other.fact))
-    }
+/// Whether a joined line must be read again. One more name in a line needs no time of its own.
+fn changes_its_words(joined: &Fact) -> bool {
+    matches!(joined, Fact::PreVote { .. } | Fact::Campaigns { .. } | Fact::Served { .. })
+}
+
+fn chips(sim: &Sim) -> Vec<Chip> {
+    let chip = |(server, _)| match sim.node(server) {
+        Some(node) => Chip { server, role: role(node.role()), term: node.term().0 },
+        None => Chip { server, role: Role::Down, term: 0 },
+    };
+    sim.servers().map(chip).collect()
 }
 
 fn says_the_same(one: &Fact, other: &Fact) -> bool {

@@ -88,6 +88,10 @@ impl Episodes {
         self.since
     }
 
+    pub fn line_count(&self) -> usize {
+        self.episode.lines.len()
+    }
+
     pub fn is_settled(&self) -> bool {
         self.episode.takeaway.is_some()
     }
