@@ -93,6 +93,8 @@ fn standalone(live: &Element) -> Option<String> {
     let copy: Element = live.clone_node_with_deep(true).ok()?.unchecked_into();
     copy_lane_labels(live, &copy);
     for_each_match(&copy, OMITTED, |element| element.remove());
+    // An export shows the whole timeline, so no edge cuts its captions.
+    for_each_match(&copy, ".label.cut", |element| _ = element.class_list().remove_1("cut"));
     // Pictures in the static page have a `display` attribute that hides them unless a style sheet
     // overrides it.
     copy.remove_attribute("display").ok()?;

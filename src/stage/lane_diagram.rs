@@ -22,7 +22,7 @@ use player::Action;
 use scene::graphics::shape::Shape;
 use scene::text::labels::{self, args};
 use scene::timeline::text_formats;
-use scene::timeline::{Diagram, HEADER_LENGTH, HEADER_WIDTH};
+use scene::timeline::{Diagram, HEADER_HEIGHT, HEADER_LENGTH, HEADER_WIDTH};
 
 /// The timeline is rendered in chunks of this length, and only the chunks near the viewport are drawn.
 const CHUNK_LENGTH: f64 = 600.0;
@@ -110,15 +110,16 @@ pub fn Timeline(
         view! { <ShapeGroup class="part" shapes=drawn(picture, move |picture| picture.draw_range(&span))/> }
     };
     let lanes = drawn(picture, move |picture| store.words.with_value(|words| picture.lanes(words)));
-    let labels =
-        drawn(picture, move |it| it.draw_labels(&covered.get().1, scroller.visible_range.get().start));
+    let labels = drawn(picture, move |it| {
+        it.draw_captions(&covered.get().1, &scroller.visible_range.get(), &store.words.read_value())
+    });
     let heads = drawn(picture, move |picture| store.words.with_value(|words| picture.lane_headers(words)));
     // Lengths along the time axis: heights on a phone, widths elsewhere.
     let pixels =
         move |is_height: bool, length: f64| (is_upright.get() == is_height).then(|| format!("{length}px"));
     let size = move |is_height: bool| pixels(is_height, length.get());
     let heads_box = move || match is_upright.get() {
-        true => format!("0 0 {} 52", breadth.get()),
+        true => format!("0 0 {} {HEADER_HEIGHT}", breadth.get()),
         false => format!("0 0 {} {}", HEADER_WIDTH, breadth.get()),
     };
     let line_of_now = move || picture.with(|picture| Some(picture.as_ref()?.now(now.get()?)));

@@ -8,6 +8,8 @@ use model::ids::{Endpoint, ServerId};
 use model::time::Time;
 use model::timeline::History;
 use model::wire::{Start, ToWorker};
+use scene::graphics::shape::{Content, Shape};
+use scene::timeline::Diagram;
 use scene::timeline::text_formats;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -142,4 +144,35 @@ fn messages_of_the_fast_sandbox_network_have_a_visible_length() {
     let lengths = drawn.map(|message| axis.at(message.ends) - axis.at(history.steps[message.from].at));
     let shortest = lengths.reduce(f64::min).expect("an election and a purchase");
     assert!(shortest >= 20.0, "{shortest}");
+}
+
+/// The text and the class of each caption of a purchase's timeline, if this much of the time axis is visible.
+fn captions_of_a_purchase(is_vertical: bool, visible: f64) -> Vec<(String, String)> {
+    let mut world = World::start(Start::lost_receipt());
+    world.advance(3_000);
+    let words = words("en");
+    let diagram = Diagram::new(world.history().into(), is_vertical, Some(400.0), None, &words);
+    let shapes = diagram.draw_captions(&(0.0..diagram.axis.length), &(0.0..visible), &words);
+    let caption = |shape: Shape| {
+        let (_, class) = shape.attributes.into_iter().find(|(name, _)| *name == "class")?;
+        let Content::Text(text) = shape.content else { return None };
+        (!class.contains("halo")).then_some((text, class))
+    };
+    shapes.into_iter().filter_map(caption).collect()
+}
+
+#[test]
+fn a_fan_of_replies_is_named_once_and_a_caption_at_the_edge_is_hidden() {
+    for is_vertical in [false, true] {
+        let whole = captions_of_a_purchase(is_vertical, f64::INFINITY);
+        // The followers acknowledge the leader's no-op, and then the purchase.
+        let acknowledgements = whole.iter().filter(|(text, _)| text == "acknowledgement").count();
+        assert!((1..=2).contains(&acknowledgements), "{whole:?}");
+        assert!(whole.iter().all(|(_, class)| !class.contains("cut")), "{whole:?}");
+        let part = captions_of_a_purchase(is_vertical, 400.0);
+        assert!(
+            !part[0].1.contains("cut") && part.iter().any(|(_, class)| class.contains("cut")),
+            "{part:?}"
+        );
+    }
 }

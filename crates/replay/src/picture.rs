@@ -10,7 +10,7 @@ pub fn svg(picture: &Diagram, words: &Words) -> String {
     let shapes = [
         picture.lanes(words),
         picture.draw_range(&whole),
-        picture.draw_labels(&whole, 0.0),
+        picture.draw_captions(&whole, &whole, words),
         picture.lane_headers(words),
     ]
     .concat();

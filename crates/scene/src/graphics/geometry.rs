@@ -89,6 +89,15 @@ impl Rect {
             && other.top < self.top + self.height
     }
 
+    /// Whether the straight line between two points passes through: their bounding box overlaps this rectangle, and its
+    /// corners lie on both sides of the line.
+    pub fn is_crossed(&self, from: Point, to: Point) -> bool {
+        let bounds = Rect::around(from.middle(to), (to.x - from.x).abs(), (to.y - from.y).abs());
+        let is_left = |at: Point| (to.x - from.x) * (at.y - from.y) < (to.y - from.y) * (at.x - from.x);
+        let sides = [(0.0, 0.0), (1.0, 0.0), (0.0, 1.0), (1.0, 1.0)].map(|(x, y)| is_left(self.at(x, y)));
+        self.overlaps(&bounds) && sides.contains(&true) && sides.contains(&false)
+    }
+
     /// The point at these fractions of the width and the height.
     pub fn at(&self, x: f64, y: f64) -> Point {
         Point::new(self.left + x * self.width, self.top + y * self.height)

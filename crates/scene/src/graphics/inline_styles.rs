@@ -12,7 +12,7 @@ const TOKENS: &str = include_str!("../../../../www/css/tokens.css");
 /// A copy of the relevant rules of `stage.css`, `history.css` and `exercises.css`, as pairs of classes and
 /// declarations. The first class must be on the shape itself, and the others may be on an ancestor. Later
 /// rules override earlier ones.
-const STYLE_RULES: [(&str, &str); 65] = [
+const STYLE_RULES: [(&str, &str); 64] = [
     ("cluster", "fill: var(--ink); font-family: var(--font); text-anchor: middle"),
     ("band", "fill: none; stroke: var(--gen); stroke-width: 6"),
     ("band customer", "stroke: var(--ink); stroke-width: 4"),
@@ -20,7 +20,6 @@ const STYLE_RULES: [(&str, &str); 65] = [
     ("band unknown", "stroke: var(--line); stroke-width: 2"),
     ("ground", "fill: var(--page)"),
     ("edge", "fill: none; stroke: var(--quiet); stroke-width: 1.5"),
-    ("time", "font-size: 16px; font-weight: 700"),
     ("way", "fill: none; stroke: var(--ink); stroke-width: 2"),
     ("way violation", "stroke: var(--harm); stroke-width: 3"),
     ("says", "fill: var(--harm); font-size: 16px; font-weight: 800"),

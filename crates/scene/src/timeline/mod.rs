@@ -3,6 +3,7 @@
 //! folds. The page shows it interactively, and `replay` exports it as SVG.
 
 mod axis;
+mod captions;
 pub mod text_formats;
 
 use model::frame::{EventKind, Line, Role};
@@ -17,7 +18,7 @@ use crate::cluster::Gaze;
 use crate::cluster::customer::{Mood, face};
 use crate::cluster::paint::{SERVER_HALF_SIZE, eyes};
 use crate::graphics::geometry::Point;
-use crate::graphics::label::{Label, text_width};
+use crate::graphics::label::{FONT, Label, text_width};
 use crate::graphics::shape::{
     Shape, circle, group, line, path_shape, rounded_square, term_class, text, translate, units,
 };
@@ -26,9 +27,8 @@ use crate::text::labels;
 use crate::text::promises::worst;
 use axis::FOLD;
 pub use axis::{HEADER_LENGTH, TimeAxis, is_drawn};
-
-/// The type size of a label, as in `history.css`.
-const LABEL_SIZE: f64 = 16.0;
+use captions::Caption;
+pub use captions::HEADER_HEIGHT;
 
 /// The part of the time axis that the lane headers cover.
 pub const HEADER_WIDTH: f64 = HEADER_LENGTH - 12.0;
@@ -40,9 +40,6 @@ const LANE: f64 = 42.0;
 const ROOM: f64 = 410.0;
 const LANE_MAX: f64 = 90.0;
 const LANE_MIN: f64 = 32.0;
-
-/// A label can touch only this many of those before it and after it.
-const NEARBY: usize = 24;
 
 /// The laid-out timeline. Construction scans the whole run once, so that drawing a part of it is cheap.
 #[derive(Clone, Debug, PartialEq)]
@@ -58,8 +55,8 @@ pub struct Diagram {
     is_related: Vec<bool>,
     lane_width: f64,
     bands: Vec<Band>,
-    /// Labels for the most important steps, each with its step index.
-    labels: Vec<(usize, String)>,
+    /// In the order of their steps.
+    captions: Vec<Caption>,
 }
 
 /// A segment of a lane in which the role, the term and the dimming do not change.
@@ -93,16 +90,13 @@ impl Diagram {
             axis: TimeAxis::new(&timeline),
             is_related: is_related.collect(),
             bands: Vec::new(),
-            labels: Vec::new(),
+            captions: Vec::new(),
             is_vertical,
             selected,
             timeline,
         };
         diagram.bands = (0..diagram.timeline.lanes.len()).flat_map(|lane| diagram.bands_of(lane)).collect();
-        diagram.labels = diagram.readable_labels(words);
-        if breadth.is_some() && !diagram.shows_only_proof() {
-            diagram.name_messages(words);
-        }
+        diagram.add_captions(breadth.is_some() && !diagram.shows_only_proof(), words);
         diagram
     }
 
@@ -139,73 +133,17 @@ impl Diagram {
         self.selected.is_none() && !self.timeline.proof.is_empty()
     }
 
-    /// The step labels, except those that would overlap an earlier label.
-    fn readable_labels(&self, words: &Words) -> Vec<(usize, String)> {
-        let mut free = vec![f64::MIN; self.timeline.lanes.len()];
-        let mut labels = Vec::new();
-        for (index, step) in self.timeline.steps.iter().enumerate() {
-            let content = step.line.as_ref().and_then(|line| match self.shows_only_proof() {
-                true => self.is_related[index].then(|| words.fill(&line.text, &line.args)),
-                false => label(line, words),
-            });
-            let Some(content) = content else { continue };
-            let (row, span) = self.label_span(index, &content);
-            if span.start >= free[row] {
-                free[row] = span.end;
-                labels.push((index, content));
-            }
-        }
-        labels
-    }
-
-    /// Names the arrows that leave a step without a label, wherever the labels leave room.
-    fn name_messages(&mut self, words: &Words) {
-        let timeline = Arc::clone(&self.timeline);
-        for message in timeline.messages.iter().filter(|message| is_drawn(&timeline, message)) {
-            let Some(name) = words.get(&format!(
-                "kind.{}{}",
-                message.kind.name(),
-                if message.is_refusal { "-no" } else { "" }
-            )) else {
-                continue;
-            };
-            let (row, span) = self.label_span(message.from, name);
-            let nth = self.labels.partition_point(|(step, _)| *step < message.from);
-            let mut nearby = self.labels[nth.saturating_sub(NEARBY)..]
-                .iter()
-                .take(2 * NEARBY)
-                .map(|(step, content)| self.label_span(*step, content));
-            if !nearby.any(|(other, taken)| other == row && taken.start < span.end && span.start < taken.end)
-            {
-                self.labels.insert(nth, (message.from, name.to_string()));
-            }
-        }
-    }
-
-    /// The row of a step's label, and the part of the time axis that it takes. If time runs downwards, a label reaches
-    /// across other lanes, so all lanes share one row.
-    fn label_span(&self, step: usize, content: &str) -> (usize, Range<f64>) {
-        let step = &self.timeline.steps[step];
-        let (row, along, half) = match self.is_vertical {
-            true => (0, self.axis.at(step.at), 6.0),
-            false => {
-                (step.lane, self.label_center(step.at, content), text_width(content, LABEL_SIZE, true) / 2.0)
-            }
-        };
-        (row, along - half..along + half + 6.0)
-    }
-
     /// The position of a horizontal label on the time axis. It keeps clear of the lane headers and of the
     /// end of the diagram.
     fn label_center(&self, time: Time, content: &str) -> f64 {
-        let half = text_width(content, LABEL_SIZE, true) / 2.0;
+        let half = text_width(content, FONT, true) / 2.0;
         self.axis.at(time).min(self.axis.length - half).max(HEADER_LENGTH + half)
     }
 
     /// Draws the background: the lanes, the folds and the violation marker.
     pub fn lanes(&self, words: &Words) -> Vec<Shape> {
         let bands = self.bands.iter().map(|band| self.band(band));
-        let folds = self.axis.folds().map(|(at, idle_time)| self.fold(at, idle_time, words));
+        let folds = self.axis.folds().map(|(at, _)| self.fold(at));
         bands.chain(folds).chain(self.violation_marker(words)).collect()
     }
 
@@ -237,18 +175,6 @@ impl Diagram {
         let mut shapes: Vec<Shape> = messages.map(|message| self.message(message)).collect();
         shapes.extend(steps.map(|(index, step)| self.step(index, step)));
         shapes
-    }
-
-    /// Draws the labels within this range, except one that the lane headers would cut when the diagram is
-    /// scrolled by this much.
-    pub fn draw_labels(&self, span: &Range<f64>, scrolled: f64) -> Vec<Shape> {
-        let is_whole = |(step, content): &&(usize, String)| {
-            let at = self.timeline.steps[*step].at;
-            let from_edge = self.label_center(at, content) - scrolled - HEADER_WIDTH;
-            span.contains(&self.axis.at(at))
-                && (self.is_vertical || from_edge.abs() >= text_width(content, LABEL_SIZE, true) / 2.0)
-        };
-        self.labels.iter().filter(is_whole).flat_map(|(step, content)| self.label(*step, content)).collect()
     }
 
     /// True if the message leads from a step of the violation's proof to the lane of a later step of
@@ -344,8 +270,8 @@ impl Diagram {
         path_shape(&class, &line(&[band.time.start, band.time.end].map(|at| self.place(at, band.lane))))
     }
 
-    /// Draws a fold: the duration of the idle period between two jagged edges.
-    fn fold(&self, at: f64, idle_time: Time, words: &Words) -> Shape {
+    /// Draws the two jagged edges of a fold.
+    fn fold(&self, at: f64) -> Shape {
         let half = FOLD / 2.0 - 16.0;
         let edge = |along: f64| -> Vec<Point> {
             let teeth = 0..=(self.breadth() / 14.0) as usize;
@@ -356,15 +282,10 @@ impl Diagram {
         };
         let (begins, ends) = (edge(at - half), edge(at + half));
         let around: Vec<Point> = begins.iter().chain(ends.iter().rev()).copied().collect();
-        // The labels of steps lie between the lanes, so the duration goes on a lane.
-        let middle = translate(self.oriented_point(at, self.across(self.timeline.lanes.len() / 2)));
-        let duration = if idle_time < Time::from_ms(100) { labels::time } else { labels::time_short };
-        let content = text("time", 5.0, duration(idle_time, words));
         let shapes = vec![
             path_shape("ground", &line(&around)),
             path_shape("edge", &line(&begins)),
             path_shape("edge", &line(&ends)),
-            content.with("transform", middle),
         ];
         group("fold", shapes)
     }
@@ -424,23 +345,6 @@ impl Diagram {
         }
         let class = if self.is_related[index] { "step" } else { "step dim" };
         group(class, shapes).with("transform", translate(self.position_of(step))).with("data-step", index)
-    }
-
-    fn label(&self, index: usize, content: &str) -> [Shape; 2] {
-        let step = &self.timeline.steps[index];
-        let at = self.position_of(step);
-        let (at, class) = match self.is_vertical {
-            true if at.x > self.breadth() / 2.0 => {
-                (Point::new(at.x - 12.0, at.y + 4.0), "label beside before")
-            }
-            true => (Point::new(at.x + 12.0, at.y + 4.0), "label beside"),
-            false => (
-                Point::new(self.label_center(step.at, content), at.y + 3.0 - self.lane_width.min(LANE) / 2.0),
-                "label",
-            ),
-        };
-        let dim = if self.is_related[index] { "" } else { " dim" };
-        text_with_halo(&format!("{class}{dim}"), 0.0, content, &translate(at))
     }
 
     /// Draws the lane headers, with the same faces as on the stage.
@@ -506,10 +410,4 @@ fn margin(is_vertical: bool) -> f64 {
 fn text_with_halo(class: &str, y: f64, content: &str, transform: &str) -> [Shape; 2] {
     let classes = [format!("{class} halo"), class.to_string()];
     classes.map(|class| text(&class, y, content).with("transform", transform))
-}
-
-/// The short label of an event. Only important kinds of events have one.
-fn label(line: &Line, words: &Words) -> Option<String> {
-    let key = format!("history.label.{}", line.kind);
-    words.get(&key).map(|_| words.fill(&key, &line.args))
 }
