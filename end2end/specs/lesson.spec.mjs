@@ -55,7 +55,7 @@ const MAIN_PATHS = {
 for (const [lesson, expected] of sampleFirst(Object.entries(MAIN_PATHS))) {
   test(`${lesson}: the main button leads through failure, fix, name and explanation`, { tag: '@core' }, async ({ page }) => {
     await Playground.open(page, `en/${lesson}/`, { speed: 10 });
-    const [main, name] = [page.locator('.moves .main:not([aria-disabled])'), page.locator('.named')];
+    const [main, name] = [page.locator('.moves .main:not([aria-disabled], #skip)'), page.locator('.named')];
     const endings = new Set();
     for (;;) {
       const button = await main.elementHandle();
@@ -135,22 +135,26 @@ test('a bet on the line is answered, and the next try has its own', async ({ pag
 });
 
 for (const [width, height] of sampleFirst([[390, 664], [1280, 680]])) {
-  test(`somebody who taps on does not miss the result (${width})`, async ({ page }) => {
+  test(`somebody who taps on neither skips a chapter nor misses its result (${width})`, async ({ page }) => {
     await page.setViewportSize({ width, height });
-    await Playground.open(page, 'en/stateless-web-servers/', {});
-    const { x, y } = await page.locator('#move-start').boundingBox();
-    const name = 'Four web servers, and still a queue.';
+    await Playground.open(page, 'en/leader-and-followers/', {});
+    const { x, y } = await page.locator('#move-at-once').boundingBox();
+    const name = 'Cheolsu spent the same money twice.';
     // Timers fire in order, so on any machine a tap from inside the page comes before the page accepts taps again.
-    await page.evaluate(async ({ x, y, name }) => {
+    const seen = await page.evaluate(async ({ x, y, name }) => {
+      const lines = new Set();
       const tap = () => {
+        lines.add(document.querySelectorAll('.episode li').length);
         const target = document.elementFromPoint(x + 80, y + 20);
-        const next = new Promise(resolve => setTimeout(resolve, 400));
+        const next = new Promise(resolve => setTimeout(resolve, 300));
         for (const type of ['pointerdown', 'click']) target.dispatchEvent(new PointerEvent(type, { bubbles: true, detail: 1 }));
         return next;
       };
       while (!document.querySelector('#lesson').textContent.includes(name)) await tap();
       for (let taps = 0; taps < 5; taps++) await tap();
+      return [...lines];
     }, { x, y, name });
+    expect(seen, 'the lines appear one after another').toEqual([0, 1, 2, 3, 4]);
     await expect(page.getByRole('heading', { name })).toBeVisible();
   });
 }
@@ -167,9 +171,23 @@ test('a lesson leads to its challenge', async ({ page }) => {
   await expect(page.locator('#lesson')).toContainText('Solved in 2 moves');
 });
 
-test('after a move, the lines pile up and the focus goes to the next main button', async ({ page }) => {
-  await Playground.open(page, 'en/leader-and-followers/');
-  await page.locator('#move-at-once').press('Enter');
+test('while a chapter plays, the main button keeps its place and the focus, and skips', { tag: '@core' }, async ({ page }) => {
+  // At this speed, the chapter would outlast the test.
+  await Playground.open(page, 'en/generation-clock/', { speed: 0.01 });
+  const main = await page.locator('#move-ask-a').elementHandle();
+  const { x, y } = await main.boundingBox();
+  await main.focus();
+  // The second click of a double press comes as soon as the button has changed.
+  await main.evaluate(async button => {
+    button.click();
+    while (button.id !== 'skip') await new Promise(resolve => setTimeout(resolve));
+    button.click();
+  });
+  const skip = page.getByRole('button', { name: 'Skip ahead' });
+  await expect(skip).toBeEnabled();
+  await expect(skip).toBeFocused();
+  expect(await skip.boundingBox()).toMatchObject({ x, y });
+  await page.keyboard.press('Enter');
   await expect(page.locator('#switch.main')).toBeFocused();
   await expect(page.locator('.episode li')).toHaveCount(4);
 });

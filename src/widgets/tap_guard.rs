@@ -1,4 +1,4 @@
-//! Ignores taps on a button that has just appeared. When one button replaces another, a second tap meant
+//! Ignores taps on a button that has just appeared or changed. When one button replaces another, a second tap meant
 //! for the old one would otherwise trigger an action that the user has not read yet. `BigButton` and the link
 //! to the next lesson use this guard.
 
@@ -11,6 +11,9 @@ use leptos::web_sys::MouseEvent;
 
 /// A new button is enabled once this many milliseconds have passed without a press.
 const GUARD_MS: f64 = 1_000.0;
+
+/// A tap within this many milliseconds of a change was aimed at the previous button, because nobody reacts faster.
+const REACTION_MS: f64 = 400.0;
 
 thread_local! {
     /// The time of the last `pointerdown` event anywhere on the page.
@@ -42,6 +45,11 @@ impl TapGuard {
         }
         on_cleanup(move || guard.cancel_timer());
         guard
+    }
+
+    /// Call this when the button has become another one.
+    pub fn renew(&self) {
+        self.disable_for((GUARD_MS - (now() - LAST_PRESS_MS.get())).max(REACTION_MS));
     }
 
     fn cancel_timer(&self) {
