@@ -2,6 +2,7 @@
 //! lesson has its own heading. `stills.rs` in the site generator writes the same elements.
 
 use leptos::prelude::*;
+use leptos::web_sys::Element;
 
 use super::raft_view::rule_line::reason;
 use crate::store::Store;
@@ -56,11 +57,15 @@ pub fn Question(store: Store) -> impl IntoView {
     }
 }
 
-/// A list that is too long for its place scrolls to its newest line.
+/// A list that is too long for its place scrolls to its current line.
 #[component]
 pub fn Lines(store: Store, episode: Memo<EpisodeView>) -> impl IntoView {
     let chosen = Memo::new(move |_| store.chosen_line().map(|it| it.event_number));
     let line = move |LineView { event_number, parts }| {
+        let is_current = move || {
+            let newest = || episode.with(|it| it.lines.last().map(|line| line.event_number));
+            chosen.get().or_else(newest) == Some(event_number)
+        };
         let part = |(text, class): (String, Option<String>)| view! { <span class=class>{text}</span> };
         view! {
             <li>
@@ -71,6 +76,7 @@ pub fn Lines(store: Store, episode: Memo<EpisodeView>) -> impl IntoView {
                 >
                     {parts.into_iter().map(part).collect_view()}
                 </button>
+                {move || is_current().then(|| reasons(store, &episode.read())).flatten()}
             </li>
         }
     };
@@ -82,27 +88,41 @@ pub fn Lines(store: Store, episode: Memo<EpisodeView>) -> impl IntoView {
         resized.track();
         // A lesson's ending takes room from the list.
         store.playing.track();
-        if episode.with(|it| it.lines.len() > 1)
-            && chosen.get().is_none()
+        if episode.with(|it| !it.lines.is_empty())
             && let Some(list) = list.get()
         {
-            request_animation_frame(move || list.set_scroll_top(list.scroll_height()));
+            let is_chosen = chosen.get().is_some();
+            request_animation_frame(move || reveal_current_line(&list, is_chosen));
         }
     });
     view! { <ol class="story-lines" node_ref=list><For each=move || episode.with(|it| it.lines.clone()) key=Clone::clone children=line/></ol> }
 }
 
+/// Why the server of the current step has decided so. Only the Raft view has reasons.
+fn reasons(store: Store, episode: &EpisodeView) -> Option<impl IntoView + use<>> {
+    let (reasons, source) = (episode.reasons.clone(), episode.source.clone());
+    (!reasons.is_empty() || source.is_some()).then(|| {
+        let reasons = reasons.into_iter().map(|it| reason(store, it)).collect_view();
+        view! { <div class="reasons">{reasons}{source.map(source_link)}</div> }
+    })
+}
+
+/// Scrolls the list, but not the page, until the current line and its reasons are in view.
+fn reveal_current_line(list: &Element, is_chosen: bool) {
+    let current = if is_chosen { "li:has([aria-current])" } else { "li:last-child" };
+    let Ok(Some(line)) = list.query_selector(current) else { return };
+    let (view, line) = (list.get_bounding_client_rect(), line.get_bounding_client_rect());
+    // If they do not fit together, the line matters more than the end of its reasons.
+    let distance = (line.bottom() - view.bottom()).max(0.0).min(line.top() - view.top());
+    list.set_scroll_top(list.scroll_top() + distance.ceil() as i32);
+}
+
 #[component]
 pub fn Episode(store: Store) -> impl IntoView {
     let episode = shown(store);
-    // They stand below the list, so that no line moves when another is chosen.
-    let reasons = move || {
-        let (reasons, source) = episode.with(|it| (it.reasons.clone(), it.source.clone()));
-        (!reasons.is_empty() || source.is_some()).then(|| {
-            let reasons = reasons.into_iter().map(|it| reason(store, it)).collect_view();
-            view! { <div class="reasons">{reasons}{source.map(source_link)}</div> }
-        })
-    };
+    // In a challenge, the heading is the goal, so the question stands above its lines.
+    let question =
+        move || store.lesson.get().and_then(|_| episode.with(|it| it.question.clone())).unwrap_or_default();
     let takeaway = Memo::new(move |_| episode.with(|it| it.takeaway.clone()));
     let hint = Memo::new(move |_| match store.changed_word.with(Option::is_some) {
         true => store.text("home.searching"),
@@ -117,8 +137,8 @@ pub fn Episode(store: Store) -> impl IntoView {
     let now = move || now.get().flatten().map(|sentences| sentences.join(" "));
     view! {
         <div class="episode" role=role aria-atomic="false" data-suggests=move || episode.with(|it| it.suggests)>
+            <p class="question" prop:textContent=question></p>
             <Lines store episode/>
-            {reasons}
             <p class="takeaway" prop:textContent=move || takeaway.get()></p>
             <p class="hint" prop:textContent=move || hint.get()></p>
             <div class="now" aria-live=(store.page() == Page::Home).then_some("off") prop:textContent=now></div>

@@ -7,9 +7,11 @@ use model::frame::Frame;
 use model::ids::ClientId;
 use model::lesson::LessonId;
 use model::shop::Item;
-use model::wire::{Part, Start};
+use model::time::Time;
+use model::wire::{Part, Start, ToWorker};
+use scene::text::heading::{Context, heading};
 
-use tests::{CHEOLSU, World, rule};
+use tests::{CHEOLSU, World, rule, words};
 
 /// Plays an attempt at a challenge and returns the last frame.
 fn attempt(lesson: LessonId, challenge: &Challenge, steps: Vec<LessonStep>) -> Frame {
@@ -88,6 +90,27 @@ fn a_failed_attempt_says_why() {
         let challenge = Lesson::of(lesson).challenge.as_ref().expect("it has one");
         let tasks = attempt(lesson, challenge, steps).tasks;
         assert!(tasks.iter().any(|task| task.name == why), "{lesson}: {tasks:?}");
+    }
+}
+
+#[test]
+fn the_election_challenge_is_solved_by_its_hints_at_any_moment_and_keeps_its_heading() {
+    let (lesson, words) = (Some(LessonId::Heartbeat), words("en"));
+    let context = Context { lesson, shows_episode: true, ..Context::default() };
+    for (seed, wait_ms) in (0..30).map(|seed| (seed, i64::from(seed) * 67)) {
+        let at = Time::from_ms(wait_ms * 3);
+        let mut world = World::start(Start { lesson, part: Part::Challenge, seed, at, ..Start::default() });
+        world.act(Command::CrashLeader);
+        world.advance(at.ms() + wait_ms);
+        let frame = world.ask(ToWorker::Choose { name: "together".into() }).frame;
+        assert_eq!(heading(&frame, &context, &words)[0], words.text("heartbeat.game.task"));
+        world.advance(frame.at.ms() + 20_000);
+        let [solved, learned] = heading(&world.frame(), &context, &words);
+        assert_eq!(
+            [&solved, &learned],
+            ["Solved in 2 moves!", words.text("heartbeat.game.learned")],
+            "seed {seed}"
+        );
     }
 }
 

@@ -6,7 +6,8 @@ use std::sync::Mutex;
 
 use model::command::{Command, Timed};
 use model::frame::{
-    Answer, ChangeKind, DiskSpeed, EntryKind, EventKind, Frame, Question, Request, Role, Server, Stride,
+    Answer, ChangeKind, DiskSpeed, Entry, EntryKind, EventKind, Frame, MainButton, Question, Request, Role,
+    Server, Stride,
 };
 use model::ids::{Endpoint, ServerId};
 use model::lesson::LessonId;
@@ -17,9 +18,11 @@ use model::time::Time;
 use model::wire::{FromWorker, Part, Start, ToWorker};
 use player::Action;
 use player::host::incoming;
+use scene::cluster::majority::Majority;
 use scene::cluster::partition::suggested_groups;
 use scene::rulebook::note::PAPER;
 use scene::text::episode::{EpisodeView, LineView};
+use scene::text::headline::headline;
 use search::{Rng, parallel_for_each};
 use tests::{CHEOLSU, World, rule, sample_size, words};
 
@@ -183,9 +186,9 @@ fn has_paid_once(frame: &Frame, _: &[&str]) -> bool {
     !waiting && answer == Some(Answer::Done) && (swords <= number as i64 || frame.score.paid_twice > 0)
 }
 
-/// The most servers with a working disk that one leader reaches.
+/// The most members with a working disk that one leader reaches.
 fn reach(frame: &Frame) -> usize {
-    let works = |one: &&Server| one.disk_speed != DiskSpeed::Hangs;
+    let works = |one: &&Server| one.has_vote && one.disk_speed != DiskSpeed::Hangs;
     let of = |leader: &Server| {
         running(frame)
             .filter(works)
@@ -263,9 +266,17 @@ const LINES: &[(&str, Claim)] = &[
     ("_ refuses _: already voted.", |frame, is| {
         server(frame, is[0]).voted_for.is_some_and(|it| it != server(frame, is[1]).id)
     }),
-    ("_ gets entry _ from the leader.", |frame, is| server(frame, is[0]).last_index >= number(is[1]) as u64),
-    ("_ deletes conflicting entry _.", |frame, is| {
-        let is_it = |change: &ChangeKind| matches!(change, ChangeKind::Truncated { removed } if removed[0].index == number(is[1]) as u64);
+    ("_ refuses _: it just heard from _.", |frame, is| {
+        server(frame, is[0]).leader == Some(server(frame, is[2]).id)
+    }),
+    ("_ refuses _: term _ is over.", |frame, is| server(frame, is[0]).term as usize > number(is[2])),
+    ("_ catches up with the leader’s log.", |frame, is| {
+        frame.changes(server(frame, is[0]).id).any(|change| matches!(change, ChangeKind::Appended { .. }))
+    }),
+    ("_ deletes Cheolsu’s sword.", |frame, is| {
+        let is_sword =
+            |entry: &Entry| (entry.client, entry.item) == (Some(CHEOLSU), Some(Item::LegendarySword));
+        let is_it = |change: &ChangeKind| matches!(change, ChangeKind::Truncated { removed } if removed.iter().any(is_sword));
         frame.changes(server(frame, is[0]).id).any(is_it)
     }),
     ("_ shows Cheolsu _ swords in stock.", |frame, is| {
@@ -345,7 +356,10 @@ const TAKEAWAYS: &[(&str, Claim)] = &[
     ("Nobody: _ of _ is no majority.", |frame, is| {
         running(frame).filter(|it| it.has_vote).count() == number(is[0]) && 2 * number(is[0]) <= number(is[1])
     }),
-    ("Too few servers are running", |frame, _| running(frame).count() < needed(frame)),
+    ("Nobody. All servers are down.", |frame, _| running(frame).count() == 0),
+    ("Too few servers are running", |frame, _| {
+        running(frame).filter(|it| it.has_vote).count() < needed(frame)
+    }),
     ("Too few servers are connected.", |frame, _| !frame.links.is_empty() && reach(frame) < needed(frame)),
     ("One order was paid twice.", |frame, _| is_broken(frame, PromiseId::AtMostOnce)),
     ("A confirmed sale is lost.", |frame, _| is_broken(frame, PromiseId::DoneIsKept)),
@@ -359,11 +373,11 @@ const ANSWERS: &[(&str, &[&str])] = &[
     ("Does _ see", &["Yes. No server", "No. There is a newer", "No reply"]),
     ("Will _ notice?", &["Not before"]),
     ("How many", &["_ of _ have"]),
-    ("Who takes over?", &["New leader.", "Nobody:"]),
+    ("Who takes over?", &["New leader.", "Nobody:", "Nobody."]),
     ("Does the shop stay open?", &["Yes. _ of _ servers"]),
     ("Can _ catch up?", &["Yes. It has", "No. Only"]),
     ("Which side", &["The side"]),
-    ("Do the _ ", &["Yes. The running", "Yes. An entry", "No. Only"]),
+    ("Do the _ ", &["Yes. The running", "Yes. Each log", "No. Only"]),
     ("_ _ take over?", &["Yes. It leads", "No. _ leads"]),
     ("Does _ stay leader?", &["So far. It still", "No. _ leads"]),
     ("Who is in", &["_, _", "_ and _", "_."]),
@@ -387,6 +401,7 @@ fn other_actions(frame: &Frame, server: ServerId, other: ServerId) -> Vec<Comman
         (CHEOLSU, Item::LegendarySword, frame.packets.last().map_or(0, |packet| packet.id));
     vec![
         Command::View { client, server: Some(server) },
+        Command::View { client, server: None },
         Command::ViewStock { client, server: Some(server) },
         Command::Buy { client, item, count: None, server: Some(server) },
         Command::Sell { client, item, count: None, server: None },
@@ -449,11 +464,80 @@ fn under_the_papers_rules_a_split_explains_both_crowns_the_retry_and_the_deleted
     for (command, expected) in [
         (split, "C has not heard of the new term"),
         (buy, "Cheolsu retries order #2"),
-        (Command::HealAll, " entry 4"),
+        (Command::HealAll, "Cheolsu’s sword"),
     ] {
         let told = told(&mut world, command).join(" ");
         assert!(told.contains(expected), "{told}");
     }
+}
+
+#[test]
+fn stopping_every_server_gets_an_answer_although_no_event_follows() {
+    let mut world = World::start(Start { at: Time::from_ms(6_000), ..Start::lost_receipt() });
+    for server in ServerId::all(5) {
+        world.act(Command::Crash { server });
+    }
+    let told = texts(EpisodeView::of(&world.frame(), &words("en")).unwrap());
+    assert_eq!(told[2..], ["Nobody. All servers are down.", "bring-back"]);
+
+    let mut world = World::start(Start { lesson: Some(LessonId::Heartbeat), ..Start::default() });
+    for server in ServerId::all(5) {
+        world.act(Command::Crash { server });
+    }
+    let frame = world.frame();
+    assert_eq!(scene::lesson_prompt::prompt(&frame, &words("en")).unwrap()[0], "All servers are down.");
+    assert_eq!(frame.game.unwrap().main_button, Some(MainButton::Again));
+}
+
+#[test]
+fn a_timer_that_starts_no_election_gets_a_line_that_says_why() {
+    let [a, b] = [0, 1].map(ServerId::new);
+    let cut_off = Command::Partition {
+        groups: vec![vec![b], ServerId::all(5).filter(|id| *id != b).collect()],
+        customers: None,
+    };
+    let cases = [
+        (None, a, "A leads, so it has no election timer."),
+        (None, b, "refuse B: they just heard from A."),
+        (Some(Command::Crash { server: a }), b, "refuse B: they just heard from A."),
+        (Some(Command::PauseServer { server: b }), b, "B is paused, so its timer must wait."),
+        (Some(cut_off), b, "B times out, but reaches no majority."),
+        (Some(Command::AddServer), ServerId::new(5), "F is not a member, so it cannot run."),
+    ];
+    // A challenge has an episode for each press, and a game has one for its whole run.
+    for part in [Part::Challenge, Part::Game] {
+        for (before, server, expected) in cases.clone() {
+            let lesson = Some(LessonId::LeaderAndFollowers);
+            let mut world = World::start(Start { lesson, part, at: Time::from_ms(600), ..Start::default() });
+            before.into_iter().for_each(|command| world.act(command));
+            world.act(Command::TimeOut { server });
+            world.advance(1_200);
+            let told = texts(EpisodeView::of(&world.frame(), &words("en")).unwrap());
+            assert!(told.iter().any(|line| line.contains(expected)), "{part:?}, {expected}: {told:?}");
+        }
+    }
+}
+
+#[test]
+fn the_count_of_copies_rests_where_its_line_does() {
+    let mut world = World::start(Start::lost_receipt());
+    let mut counts = BTreeSet::new();
+    while world.frame().at < Time::from_ms(4_000) {
+        let frame = world.ask(ToWorker::Step(Stride::Line)).frame;
+        if frame.episode.as_ref().is_some_and(|it| it.lines.len() >= 3) {
+            counts.extend(Majority::of_story(&frame).map(|count| count.members));
+        }
+    }
+    assert_eq!(counts.iter().map(Vec::len).collect::<Vec<_>>(), [3]);
+}
+
+/// Whether a sentence names a position in a log, which the Story view does not show.
+pub fn names_index(sentence: &str) -> bool {
+    let words: Vec<String> = sentence.to_lowercase().split(' ').map(str::to_string).collect();
+    words.windows(2).any(|pair| {
+        ["entry", "entries", "index", "record"].contains(&pair[0].as_str())
+            && pair[1].starts_with(|it: char| it.is_ascii_digit())
+    })
 }
 
 #[test]
@@ -513,6 +597,7 @@ pub fn press_at_random(mut world: World, seed: u32, mut look: impl FnMut(&Frame)
 fn every_line_is_true_of_its_moment_and_every_takeaway_of_the_present() {
     let (languages, wrong) = (["en", "ko"].map(words), Rule::all_wrong().collect::<Vec<_>>());
     let (seen, false_ones) = (Mutex::new(BTreeSet::new()), Mutex::new(BTreeMap::new()));
+    let indexed = Mutex::new(BTreeSet::new());
     parallel_for_each(0..sample_size(400, 5_000), |seed| {
         let mut start =
             if seed % 4 == 0 { Start::home(seed) } else { Start { seed, ..Start::lost_receipt() } };
@@ -548,6 +633,15 @@ fn every_line_is_true_of_its_moment_and_every_takeaway_of_the_present() {
             let [episode, korean] = languages.each_ref().map(|words| EpisodeView::of(frame, words).unwrap());
             assert!(answers_its_question(&episode), "seed {seed}: {:?}", texts(episode));
             assert!(!texts(korean).concat().contains(|it: char| it == '{' || it.is_control()), "seed {seed}");
+            let stepped = episode.clone().with_step(frame, Stride::Story, &languages[0]);
+            let sentences =
+                texts(stepped).into_iter().chain(headline(frame, &languages[0]).into_iter().flatten());
+            for sentence in sentences.filter(|sentence| names_index(sentence)) {
+                indexed
+                    .lock()
+                    .unwrap()
+                    .insert(sentence.replace(|it: char| it.is_numeric() || it.is_uppercase(), ""));
+            }
             let newest = episode.lines.last().filter(|line| line.event_number == frame.event_count);
             for (claims, text) in
                 [(LINES, newest.map(LineView::text)), (TAKEAWAYS, Some(episode.takeaway.clone()))]
@@ -570,6 +664,7 @@ fn every_line_is_true_of_its_moment_and_every_takeaway_of_the_present() {
     });
     let (seen, false_ones) = (seen.into_inner().unwrap(), false_ones.into_inner().unwrap());
     assert!(false_ones.is_empty(), "{false_ones:#?}");
+    assert_eq!(indexed.into_inner().unwrap(), BTreeSet::new(), "these name an index");
     let patterns = LINES.iter().chain(TAKEAWAYS).map(|(pattern, _)| *pattern);
     assert_eq!(patterns.filter(|it| !seen.contains(it)).collect::<Vec<_>>(), [""; 0], "these never occurred");
 }

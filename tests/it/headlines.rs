@@ -131,6 +131,7 @@ fn an_unknown_outcome_is_not_reported_as_no_answer() {
             &sim,
             &TraceEvent { number: 1, at: Time::ZERO, cause, details },
             None,
+            &Default::default(),
             &mut Ledger::default(),
         )
         .map(|told| told.fact)
@@ -225,7 +226,7 @@ fn check(plan: &Plan, end: Time) {
                 answered.push((*client, *number));
             }
         }
-        match fact::of(&sim, &event, None, &mut ledger).map(|told| told.fact) {
+        match fact::of(&sim, &event, None, &Default::default(), &mut ledger).map(|told| told.fact) {
             Some(Fact::Commits { have, .. }) => {
                 let committed = |node: &Node| node.has_committed_in_own_term();
                 assert!(have > 0 && sim.leaders().any(|(_, node)| committed(node)), "at {}", event.at);

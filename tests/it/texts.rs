@@ -146,7 +146,7 @@ fn lesson_texts_are_complete_and_short() {
             let tasks = World::start(start).frame().tasks;
             assert!(tasks.len() > 1, "{}", lesson.id);
             needed.extend(tasks.iter().map(|task| format!("game.task-{}", task.name)));
-            needed.insert("game.task".to_string());
+            needed.extend(["game.task", "game.learned"].map(str::to_string));
         }
         for (table, game) in games() {
             needed.extend(needed_by(game).into_iter().map(|name| format!("{table}.{name}")));

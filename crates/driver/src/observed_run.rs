@@ -73,7 +73,7 @@ impl Run {
         let mut ledger = Ledger::new(start.lesson.is_some());
         let sim = setup.world(options, rules, start.seed, |sim, event| {
             promises.see(sim, event);
-            narration::fact::of(sim, event, None, &mut ledger);
+            narration::fact::of(sim, event, None, &changes, &mut ledger);
             changes.see(sim, event);
         });
         let status = Status::of(&sim, &promises);
@@ -153,7 +153,7 @@ impl Run {
         }
         let before = std::mem::replace(&mut self.status, Status::of(&self.sim, &self.promises));
         let line = narration::line(&self.sim, event);
-        let told = narration::fact::of(&self.sim, event, line.as_ref(), &mut self.ledger);
+        let told = narration::fact::of(&self.sim, event, line.as_ref(), &self.changes, &mut self.ledger);
         let headline = told.as_ref().filter(|told| told.is_step).map(|told| told.fact.clone());
         let decided = line.as_ref().and_then(|_| narration::decision(&self.sim, event, &self.changes));
         let changes = self.changes.see(&self.sim, event);

@@ -46,7 +46,7 @@ impl Node {
     }
 
     /// The number of votes needed to win an election, assuming that all members are alive.
-    pub(super) fn votes_needed(&self) -> u8 {
+    pub fn votes_needed(&self) -> u8 {
         let servers = self.members.count();
         votes_needed(servers, servers, &self.config.rules)
     }

@@ -8,6 +8,7 @@ use model::words::{Args, Words, plain};
 use crate::cluster::leader;
 use crate::story_view::crowd;
 use crate::story_view::shopfront::people;
+use crate::text::headline::headline;
 use crate::text::labels::{args, grouped};
 
 /// The card's sentence and its explanation. `None` while the game plays without offering a move.
@@ -16,6 +17,10 @@ pub fn prompt(frame: &Frame, words: &Words) -> Option<[String; 2]> {
     let text = |part: String| words.fill(&game.text_key(&part), &args);
     if let Some(ending) = &game.ending {
         return Some([text(format!("ending-{ending}")), text(format!("ending-{ending}-more"))]);
+    }
+    // Without an ending, the game offers another try only when all servers are down.
+    if game.main_button == Some(MainButton::Again) {
+        return headline(frame, words);
     }
     let optional_text = |part: &str| {
         let key = game.text_key(part);
@@ -31,15 +36,22 @@ pub fn prompt(frame: &Frame, words: &Words) -> Option<[String; 2]> {
             return Some([question, optional_text(&format!("{key}-more")).unwrap_or_default()]);
         }
     }
+    // The opening describes the run before anything has happened, and under the rule with which the game starts.
+    if has_begun(frame) && main.is_none() {
+        return None;
+    }
     Some([text("opening".to_string()), optional_text("opening-more").unwrap_or_default()])
 }
 
 /// The question that stands above a lesson's lines while it plays. An incident begins with its opening.
 pub fn question(frame: &Frame, words: &Words) -> Option<String> {
     let game = frame.game.as_ref()?;
-    let has_begun = frame.episode.as_ref().is_none_or(|episode| !episode.lines.is_empty());
-    let is_opening = !has_begun && LessonId::INCIDENTS.contains(&game.lesson);
+    let is_opening = !has_begun(frame) && LessonId::INCIDENTS.contains(&game.lesson);
     Some(words.fill(&game.text_key(if is_opening { "opening" } else { "question" }), &values(frame, words)))
+}
+
+fn has_begun(frame: &Frame) -> bool {
+    frame.episode.as_ref().is_some_and(|episode| !episode.lines.is_empty())
 }
 
 fn values(frame: &Frame, words: &Words) -> Args {

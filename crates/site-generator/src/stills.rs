@@ -13,7 +13,7 @@ use model::words::Words;
 use scene::cluster::layout::{Form, Layout};
 use scene::export::svg;
 use scene::rulebook::note::{RuleNote, unnamed_note};
-use scene::story_view::draw;
+use scene::story_view::{draw, draw_at_rest};
 use scene::text::episode::EpisodeView;
 
 use crate::routes::PageKind;
@@ -130,6 +130,8 @@ pub fn frame(run: &mut Driver, request: ToWorker) -> Result<Frame> {
 }
 
 pub fn picture(frame: &Frame, form: Form, words: &Words) -> Markup {
+    // A game opens at rest. Any other run plays on from its still.
+    let draw = if frame.game.is_some() { draw_at_rest } else { draw };
     PreEscaped(svg::svg(&draw(frame, &Layout::of(frame, form)), words))
 }
 

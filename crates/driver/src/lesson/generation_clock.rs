@@ -63,6 +63,7 @@ pub const LESSON: Lesson = Lesson {
     challenge: Some(Challenge {
         setup: two_leaders,
         goal: || Goal::new(TwoLeadersChallenge::observe, TwoLeadersChallenge::tasks),
+        moves: &[],
         solution: || {
             vec![
                 cut_off_a(),

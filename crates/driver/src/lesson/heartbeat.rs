@@ -73,6 +73,7 @@ pub const LESSON: Lesson = Lesson {
     challenge: Some(Challenge {
         setup,
         goal: || Goal::new(SplitVoteChallenge::observe, SplitVoteChallenge::tasks),
+        moves: &[Move { name: "together", is_live: true, steps: all_together, ..Move::BUTTON }],
         solution: || {
             vec![
                 LessonStep::Do(Command::CrashLeader),
@@ -143,6 +144,21 @@ fn together(_: &Sim, _: u32) -> Vec<LessonStep> {
             (sim.rules().votes != Votes::Many).then_some(Command::TimeOut { server: D })
         }),
     ]
+}
+
+/// Makes all running followers campaign at once, so that each has only its own vote. Without a leader, they first wait
+/// until all have missed its heartbeats. Any earlier, they would refuse each other's pre-votes.
+fn all_together(sim: &Sim, _: u32) -> Vec<LessonStep> {
+    fn all_miss_the_leader(sim: &Sim) -> bool {
+        sim.nodes().all(|(_, node)| !node.leader_is_alive())
+    }
+    let mut steps = Vec::new();
+    if sim.leader().is_none() && !all_miss_the_leader(sim) {
+        steps.push(LessonStep::After(|sim, _| all_miss_the_leader(sim) || sim.leader().is_some()));
+    }
+    let followers = sim.nodes().filter(|(id, _)| sim.leader() != Some(*id));
+    steps.extend(followers.map(|(server, _)| LessonStep::Do(Command::TimeOut { server })));
+    steps
 }
 
 fn ending(now: &Situation) -> Option<&'static str> {

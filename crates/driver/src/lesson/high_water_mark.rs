@@ -64,6 +64,7 @@ pub const LESSON: Lesson = Lesson {
     challenge: Some(Challenge {
         setup: || led_by_a(Options { customers: 1, ..Options::default() }),
         goal: || Goal::new(UnannouncedCommitChallenge::observe, UnannouncedCommitChallenge::tasks),
+        moves: &[],
         solution: || {
             vec![
                 LessonStep::Do(buy(Item::LegendarySword, None)),

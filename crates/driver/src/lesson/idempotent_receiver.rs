@@ -85,6 +85,7 @@ pub const LESSON: Lesson = Lesson {
     challenge: Some(Challenge {
         setup: one_customer,
         goal: || Goal::new(ExactlyOnceChallenge::observe, ExactlyOnceChallenge::tasks),
+        moves: &[],
         solution: || {
             let buy = || LessonStep::Do(buy(Item::LegendarySword, None));
             let restart = || {

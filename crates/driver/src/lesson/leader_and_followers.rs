@@ -58,6 +58,7 @@ pub const LESSON: Lesson = Lesson {
             Setup { delays: vec![late], ..poor_cheolsu() }
         },
         goal: || Goal::new(StaleReadChallenge::observe, StaleReadChallenge::tasks),
+        moves: &[],
         solution: || {
             let look = || LessonStep::Do(Command::View { client: CHEOLSU, server: Some(E) });
             let buy = LessonStep::Do(buy(Item::LegendarySword, None));

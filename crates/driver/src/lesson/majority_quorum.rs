@@ -88,6 +88,7 @@ pub const LESSON: Lesson = Lesson {
     challenge: Some(Challenge {
         setup: || led_by_a(Options { customers: 1, ..Options::default() }),
         goal: || Goal::new(LateCommitChallenge::observe, LateCommitChallenge::tasks),
+        moves: &[],
         solution: || {
             vec![
                 LessonStep::Do(Command::Crash { server: C }),

@@ -77,6 +77,8 @@ pub struct Challenge {
     pub setup: fn() -> Setup,
     /// Creates the tracker that detects when the task is solved.
     pub goal: fn() -> Goal,
+    /// Buttons beside those of free play, for an action that needs exact timing.
+    pub moves: &'static [Move],
     /// The shortest known solution.
     pub solution: fn() -> Vec<LessonStep>,
 }
@@ -84,11 +86,17 @@ pub struct Challenge {
 impl Challenge {
     /// The number of actions in the reference solution.
     pub fn par(&self) -> u32 {
-        (self.solution)()
-            .iter()
-            .filter(|step| matches!(step, LessonStep::Do(_) | LessonStep::Choose(_)))
-            .count() as u32
+        let mut steps = (self.solution)();
+        steps.dedup_by(|one, other| {
+            matches!((one, other), (LessonStep::Do(one), LessonStep::Do(other)) if are_one_action(one, other))
+        });
+        steps.iter().filter(|step| matches!(step, LessonStep::Do(_) | LessonStep::Choose(_))).count() as u32
     }
+}
+
+/// Whether two commands of the same instant count as one action in a challenge, because one button issues them.
+pub(crate) fn are_one_action(one: &Command, other: &Command) -> bool {
+    matches!((one, other), (Command::TimeOut { .. }, Command::TimeOut { .. }))
 }
 
 impl Lesson {

@@ -69,6 +69,7 @@ pub const LESSON: Lesson = Lesson {
     challenge: Some(Challenge {
         setup: || machines(0, 1_000),
         goal: || Goal::new(HighestLoadChallenge::observe, HighestLoadChallenge::tasks),
+        moves: &[],
         solution: || vec![LessonStep::Do(Command::Users { count: USERS_WANTED }), LessonStep::Later(10_100)],
     }),
     code: &["load/machine.rs", "load/route.rs"],

@@ -61,6 +61,7 @@ pub const LESSON: Lesson = Lesson {
     challenge: Some(Challenge {
         setup: || machines(5, 100_000),
         goal: || Goal::new(FewestWebServersChallenge::observe, FewestWebServersChallenge::tasks),
+        moves: &[],
         solution: || {
             vec![
                 LessonStep::Do(Command::Users { count: 400_000 }),

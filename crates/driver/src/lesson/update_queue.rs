@@ -61,6 +61,7 @@ pub const LESSON: Lesson = Lesson {
     challenge: Some(Challenge {
         setup: || shop_with(BUYERS),
         goal: || Goal::new(ServeAllChallenge::observe, ServeAllChallenge::tasks),
+        moves: &[],
         solution: || {
             vec![[LessonStep::Do(Command::Burst { count: BUYERS.into() }), LessonStep::Later(450)]; 4]
                 .concat()

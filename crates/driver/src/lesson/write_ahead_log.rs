@@ -56,6 +56,7 @@ pub const LESSON: Lesson = Lesson {
     challenge: Some(Challenge {
         setup: || slow_disk(100),
         goal: || Goal::new(observe, tasks),
+        moves: &[],
         solution: || {
             let pull = [
                 LessonStep::Do(Command::Crash { server: A }),

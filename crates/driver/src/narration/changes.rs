@@ -1,7 +1,7 @@
 //! Remembers what the state of a server does not show: what it was like before the current event, and the
 //! entry at which it saved each reply. From that it tells what each event has changed.
 
-use model::frame::{Change, ChangeKind, LOG_COLUMNS, REQUESTS_MAX};
+use model::frame::{self, Change, ChangeKind, LOG_COLUMNS, REQUESTS_MAX};
 use model::ids::{ClientId, Index, RequestNumber, SERVERS_MAX, ServerId, Term};
 use model::sorted::{SortedMap, SortedSet};
 use raft::{Entry, Node, Note};
@@ -30,6 +30,10 @@ pub(super) struct Remembered {
 }
 
 impl Remembered {
+    pub(super) fn entries_from(&self, index: Index) -> Vec<frame::Entry> {
+        self.tail.iter().filter(|old| old.id.index >= index).map(entry).collect()
+    }
+
     fn update(&mut self, node: &Node) {
         self.is_pre_candidate = matches!(node.role(), raft::Role::PreCandidate(_));
         (self.term, self.commit_index, self.applied) =
@@ -88,8 +92,7 @@ impl ChangeTracker {
         Some(match *note {
             Note::Appends { first, last } => ChangeKind::Appended { first: first.0, last: last.0 },
             Note::Truncates { from, .. } => {
-                let removed = before.tail.iter().filter(|old| old.id.index >= from.index);
-                ChangeKind::Truncated { removed: removed.map(entry).collect() }
+                ChangeKind::Truncated { removed: before.entries_from(from.index) }
             }
             Note::CommitIndexRises { .. } => ChangeKind::Committed,
             Note::AnswersFromCache { client, number } => ChangeKind::CacheHit { client, number: number.0 },

@@ -8,8 +8,10 @@ use model::frame::{DETAILED_CLIENTS_MAX, EventKind, Fact, Line, MessageKind, Obj
 use model::ids::{Endpoint, Index, RequestNumber, ServerId};
 use raft::shop::{Goods, Outcome, Trade};
 use raft::{ChangeRefusal, Note, StepDown, VoteRefusal};
+use simulation::order_tracker::OrderId;
 use simulation::sim::{Answer, Cause, Detail, Sim, TraceEvent};
 
+use super::ChangeTracker;
 use super::ledger::{Charge, Ledger, purchase_of};
 use super::steps::{routine, state};
 
@@ -20,8 +22,15 @@ pub struct Told {
     pub is_step: bool,
 }
 
-/// Call this after every event, with its line of the event list. It also updates the ledger.
-pub fn of(sim: &Sim, event: &TraceEvent, line: Option<&Line>, ledger: &mut Ledger) -> Option<Told> {
+/// Call this after every event, with its line of the event list. It also updates the ledger. `changes` must
+/// not have seen the event yet.
+pub fn of(
+    sim: &Sim,
+    event: &TraceEvent,
+    line: Option<&Line>,
+    changes: &ChangeTracker,
+    ledger: &mut Ledger,
+) -> Option<Told> {
     ledger.begin(event);
     let is_command = matches!(event.cause, Cause::Command(_));
     let is_crowd = sim.clients().len() > DETAILED_CLIENTS_MAX && !is_command;
@@ -39,7 +48,7 @@ pub fn of(sim: &Sim, event: &TraceEvent, line: Option<&Line>, ledger: &mut Ledge
                 || routine::concerns_story(sim, event, line) && !(is_crowd && line.client.is_some());
             let as_event =
                 || (is_step || !is_routine(sim, line, ledger)).then(|| Fact::Event(Box::new(line.clone())));
-            Some(Told { fact: of_line(sim, event, line, ledger).or_else(as_event)?, is_step })
+            Some(Told { fact: of_line(sim, event, line, changes, ledger).or_else(as_event)?, is_step })
         }),
     };
     ledger.end(sim, event, told.as_ref().is_some_and(|told| told.fact.is_violation()));
@@ -106,7 +115,7 @@ fn of_detail(sim: &Sim, cause: &Cause, detail: &Detail, ledger: &mut Ledger) -> 
                 .then(|| ledger.acknowledge(sim, (client, number), goods))
                 .flatten()
             {
-                Some(Charge::Lost) => Some(Fact::SaleLost { client, winner: None }),
+                Some(Charge::Lost) => lost_sale(sim, (client, number), None),
                 Some(Charge::Second) => Some(Fact::ChargesAgain { client }),
                 charge => Some(Fact::Tells {
                     server: from?,
@@ -149,11 +158,17 @@ fn of_note(sim: &Sim, cause: &Cause, server: ServerId, note: &Note, ledger: &mut
             Some(Fact::OldLeader { server })
         }
         Note::Leads { term, votes } => match ledger.record_losses(sim, server) {
-            Some(client) => Some(Fact::SaleLost { client, winner: Some(server) }),
+            Some(order) => lost_sale(sim, order, Some(server)),
             None => win(sim, server, term.0, votes),
         },
         _ => None,
     }
+}
+
+fn lost_sale(sim: &Sim, (client, number): OrderId, winner: Option<ServerId>) -> Option<Fact> {
+    let requests = &sim.clients().iter().find(|it| it.id == client)?.requests;
+    let (Trade::Buy(goods) | Trade::Sell(goods)) = requests.iter().rfind(|it| it.number == number)?.trade;
+    Some(Fact::SaleLost { client, goods: (goods.item, goods.count), winner })
 }
 
 fn win(sim: &Sim, leader: ServerId, term: u64, votes: u8) -> Option<Fact> {
@@ -161,9 +176,18 @@ fn win(sim: &Sim, leader: ServerId, term: u64, votes: u8) -> Option<Fact> {
 }
 
 /// A fact that says more than the event's line, or that several servers can share.
-fn of_line(sim: &Sim, event: &TraceEvent, line: &Line, ledger: &Ledger) -> Option<Fact> {
+fn of_line(
+    sim: &Sim,
+    event: &TraceEvent,
+    line: &Line,
+    changes: &ChangeTracker,
+    ledger: &Ledger,
+) -> Option<Fact> {
     if let Cause::Command(Command::Partition { groups, .. }) = &event.cause {
         return cut_off(sim, groups);
+    }
+    if let Cause::Command(Command::TimeOut { server }) = event.cause {
+        return state::obstacle(sim, server).map(|why| Fact::CannotCampaign { server, why });
     }
     if let Some(lost) = super::steps::arrival(event).filter(|it| it.is_lost && it.kind == MessageKind::Answer)
         && let Endpoint::Client(client) = lost.to
@@ -179,8 +203,13 @@ fn of_line(sim: &Sim, event: &TraceEvent, line: &Line, ledger: &Ledger) -> Optio
         let Detail::Noted { server, ref note } = *detail else { return None };
         let (servers, has_led) = (vec![server], ledger.leaders.contains(&server));
         match (line.kind, note) {
-            (_, &Note::Truncates { from, to, is_conflict: true, .. }) => {
-                Some(Fact::Deletes { servers, first: from.index.0, last: to.0, term: from.term.0, has_led })
+            (_, &Note::Truncates { from, is_conflict: true, .. }) => {
+                let mut trades = changes.remembered(server).entries_from(from.index);
+                trades.retain(|entry| entry.item.is_some());
+                Some(Fact::Deletes { servers, term: from.term.0, trades, has_led })
+            }
+            (_, &Note::RejectsOldTerm { from, theirs, .. }) => {
+                Some(Fact::RefusesOldTerm { servers, sender: from, term: theirs.0 })
             }
             (EventKind::Leads, &Note::Leads { term, votes }) => win(sim, server, term.0, votes),
             (_, Note::StepsDown { why: StepDown::NewerTerm }) if has_led => {
@@ -191,9 +220,9 @@ fn of_line(sim: &Sim, event: &TraceEvent, line: &Line, ledger: &Ledger) -> Optio
             {
                 state::campaign(sim, server, false).filter(|fact| routine::is_worth_telling(sim, fact))
             }
-            (EventKind::Appends, &Note::Appends { first, last }) => {
+            (EventKind::Appends, &Note::Appends { first, .. }) => {
                 let is_late = first <= sim.node(server)?.commit_index() && !has_led;
-                is_late.then_some(Fact::CatchesUp { servers, first: first.0, last: last.0 })
+                is_late.then_some(Fact::CatchesUp { servers })
             }
             (EventKind::Votes, &Note::Votes { candidate, earlier, mine, theirs, .. }) => {
                 match earlier.is_some_and(|earlier| earlier != candidate) {
@@ -205,7 +234,10 @@ fn of_line(sim: &Sim, event: &TraceEvent, line: &Line, ledger: &Ledger) -> Optio
                 let why = match why {
                     VoteRefusal::VotedFor(_) => Objection::HasVoted,
                     VoteRefusal::LogBehind { .. } => Objection::LogBehind,
-                    VoteRefusal::LeaderAlive | VoteRefusal::Lease => Objection::HasLeader,
+                    VoteRefusal::LeaderAlive | VoteRefusal::Lease => match sim.node(server)?.leader() {
+                        Some(leader) if leader == server => Objection::Leads,
+                        leader => Objection::HasLeader(leader),
+                    },
                     VoteRefusal::OldTerm => return None,
                 };
                 Some(Fact::Refuses { servers, candidate, why })

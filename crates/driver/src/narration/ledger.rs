@@ -256,15 +256,15 @@ impl Ledger {
         sales.any(|sale| sale.term > term)
     }
 
-    /// Marks the acknowledged purchases that a new leader lacks as lost. Returns one affected client.
-    pub(super) fn record_losses(&mut self, sim: &Sim, leader: ServerId) -> Option<ClientId> {
+    /// Marks the acknowledged purchases that a new leader lacks as lost. Returns one of them.
+    pub(super) fn record_losses(&mut self, sim: &Sim, leader: ServerId) -> Option<OrderId> {
         let acknowledged = self.orders.iter().filter(|(_, order)| order.is_acknowledged).map(|(id, _)| *id);
         let lost: Vec<OrderId> = acknowledged.filter(|id| self.is_lost(sim, leader, *id)).collect();
         for id in &lost {
             self.orders.entry(*id).or_default().is_lost = true;
             self.harmed.insert(id.0);
         }
-        lost.first().map(|(client, _)| *client)
+        lost.first().copied()
     }
 
     /// Whether a leader lacks a purchase that an earlier leader applied or acknowledged.

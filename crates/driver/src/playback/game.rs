@@ -5,7 +5,7 @@ use crate::lesson::{Game, Lesson, Move, Resolved, Situation, resolve};
 use model::command::Refusal;
 use model::frame::{self, Slider, Stride};
 use model::time::{Span, Time};
-use model::wire::Start;
+use model::wire::{Part, Start};
 
 use super::Driver;
 use crate::observed_run::Run;
@@ -32,6 +32,13 @@ impl Driver {
         let game = self.game().filter(|_| now.sim.now() >= self.opens_at);
         let moves = game.map(|game| game.moves).unwrap_or_default();
         moves.iter().filter(move |chosen| (chosen.is_possible)(&now))
+    }
+
+    pub(super) fn challenge_moves(&self) -> &'static [Move] {
+        match self.start.lesson.and_then(|lesson| Lesson::of(lesson).challenge.as_ref()) {
+            Some(challenge) if self.start.part == Part::Challenge => challenge.moves,
+            _ => &[],
+        }
     }
 
     /// The possible moves that the page shows. An ending withdraws most of them.
@@ -93,7 +100,7 @@ impl Driver {
     /// Makes the named move. Its commands replace all later commands of the run, and a single undo
     /// reverts all of them.
     pub(super) fn make_move(&mut self, name: &str) -> Result<(), Refusal> {
-        let chosen = self.possible_moves().find_map(|chosen| {
+        let chosen = self.possible_moves().chain(self.challenge_moves()).find_map(|chosen| {
             let choice = chosen.choices().into_iter().find(|(known, _)| known == name);
             choice.map(|(_, position)| (chosen.steps, position))
         });

@@ -40,6 +40,9 @@ impl Driver {
         {
             return Some(self.button_to_chapter(game, index + 1));
         }
+        if ending.is_none() && self.has_stopped() {
+            return Some(MainButton::Again);
+        }
         if let Some(cue) = self.cue() {
             let name = cue.name.to_string();
             return Some(if cue.is_move { MainButton::Move(name) } else { MainButton::Resume(name) });
@@ -51,6 +54,14 @@ impl Driver {
             Some(_) => MainButton::Again,
             None => self.button_to_chapter(game, self.start.chapter.into()),
         })
+    }
+
+    /// Whether every server of the cluster is down, and no command will restart one.
+    fn has_stopped(&self) -> bool {
+        let sim = &self.run.sim;
+        sim.machines().is_none()
+            && sim.nodes().next().is_none()
+            && self.run.commands_done == self.commands.len()
     }
 
     /// The button that loads a chapter with the same seed, or that leads on if the game has no more chapters.

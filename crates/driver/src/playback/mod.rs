@@ -15,7 +15,7 @@ mod user_code;
 mod walkthrough;
 
 use crate::counterexample;
-use crate::lesson::{Lesson, Setup};
+use crate::lesson::{Lesson, Setup, are_one_action};
 use crate::narration::{Focus, TimelineRecorder, TraceWriter};
 use crate::observed_run::{COMMANDS_MAX, Run};
 use crate::script::{self, Script, Unplayable};
@@ -385,6 +385,7 @@ impl Driver {
             game: self.game_frame(),
             goal: self.goal(),
             tasks: goal.as_ref().map(|goal| goal.tasks(sim)).unwrap_or_default(),
+            challenge_moves: self.challenge_moves().iter().map(|it| it.name.to_string()).collect(),
             can_undo: !self.undo.is_empty(),
             can_redo: !self.redo.is_empty(),
             what_if,
@@ -403,9 +404,10 @@ impl Driver {
     fn goal(&self) -> Option<GoalDone> {
         let at = self.run.goal.as_ref()?.done_at()?;
         let done = &self.commands[..self.run.commands_done];
-        let actions = done.iter().filter(|timed| timed.at <= at).count() as u32;
+        let mut actions: Vec<&Timed> = done.iter().filter(|timed| timed.at <= at).collect();
+        actions.dedup_by(|one, other| one.at == other.at && are_one_action(&one.command, &other.command));
         let par = Lesson::of(self.start.lesson?).challenge.as_ref()?.par();
-        Some(GoalDone { at, actions, par })
+        Some(GoalDone { at, actions: actions.len() as u32, par })
     }
 
     /// The comparison run's frame at the current time. It has no lines, because the page shows only one

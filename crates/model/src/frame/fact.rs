@@ -4,7 +4,7 @@
 use serde::{Deserialize, Serialize};
 use strum::IntoStaticStr;
 
-use super::{Answer, Line, Stuck};
+use super::{Answer, Entry, Line, Stuck};
 use crate::ids::{ClientId, ServerId};
 use crate::shop::Item;
 
@@ -25,9 +25,9 @@ pub enum Fact {
     Detour { down: ServerId, leader: ServerId },
     /// The leader has appended a purchase, and not committed it yet.
     Copies { leader: ServerId, reach: Reach },
-    /// The leader has committed the purchase at `index`, and counts `have` copies on `of` servers. Under a wrong rule,
-    /// that is not safe, and fewer may be saved on disk.
-    Commits { leader: ServerId, index: u64, have: u8, of: u8, is_saved: bool, is_safe: bool },
+    /// The leader has committed the purchase at `index`, and counts `have` copies on `of` servers: those of the
+    /// `holders`. Under a wrong rule, that is not safe, and fewer may be saved on disk.
+    Commits { leader: ServerId, index: u64, have: u8, of: u8, holders: Vec<ServerId>, is_saved: bool, is_safe: bool },
     /// A client gets the reply to a purchase. It `is_cached` if a retry has found it in a reply cache.
     Tells { server: ServerId, client: ClientId, number: u64, answer: Answer, is_cached: bool },
     /// This many customers of a crowd have their reply.
@@ -37,17 +37,22 @@ pub enum Fact {
     FindsInCache { server: ServerId, client: ClientId, number: u64 },
     ChargesAgain { client: ClientId },
     /// The leader lacks a purchase that was confirmed. `winner` is that leader, if it has just been elected.
-    SaleLost { client: ClientId, winner: Option<ServerId> },
+    SaleLost { client: ClientId, goods: (Item, u32), winner: Option<ServerId> },
 
     Crashes { servers: Vec<ServerId>, has_led: bool },
     Restarts { server: ServerId },
     /// The smaller of two groups.
     CutOff { servers: Vec<ServerId> },
     /// Followers get entries that are committed already.
-    CatchesUp { servers: Vec<ServerId>, first: u64, last: u64 },
-    /// Followers remove conflicting entries, the first of which has this `term`. One that `has_led` steps down in the same event.
-    Deletes { servers: Vec<ServerId>, first: u64, last: u64, term: u64, has_led: bool },
+    CatchesUp { servers: Vec<ServerId> },
+    /// Followers remove conflicting entries, the first of which has this `term`. `trades` are those among them that the
+    /// Story view shows. A server that `has_led` steps down in the same event.
+    Deletes { servers: Vec<ServerId>, term: u64, trades: Vec<Entry>, has_led: bool },
 
+    /// The user makes a timer fire that cannot start an election.
+    CannotCampaign { server: ServerId, why: Obstacle },
+    /// The user makes several timers fire at the same instant.
+    TimeOutTogether { servers: Vec<ServerId> },
     PreVote { server: ServerId },
     /// `rivals` are the other candidates of the term. `by_timer` is false after a pre-vote, and when a leader hands
     /// over.
@@ -61,6 +66,8 @@ pub enum Fact {
     Wins { leader: ServerId, votes: u8, of: u8, term: u64 },
     /// A server still acts as leader although a newer leader was elected.
     OldLeader { server: ServerId },
+    /// They refuse a message from a leader of this older term.
+    RefusesOldTerm { servers: Vec<ServerId>, sender: ServerId, term: u64 },
     /// A leader has heard of this newer term.
     Deposed { server: ServerId, term: u64 },
     /// It has not committed an entry of its own term, so it may not change the members yet.
@@ -94,7 +101,19 @@ pub enum Reach {
 pub enum Objection {
     HasVoted,
     LogBehind,
-    HasLeader,
+    /// It has heard from a leader within the election timeout. After a restart, it only presumes so.
+    HasLeader(Option<ServerId>),
+    Leads,
+}
+
+/// Why a server's election timer starts no election.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Obstacle {
+    Leads,
+    Paused,
+    NoMember,
+    /// Too few servers could answer its pre-vote.
+    NoMajority,
 }
 
 impl Fact {

@@ -43,7 +43,7 @@ pub use episode::{Chip, Episode, EpisodeLine, Question, Suggestion, Takeaway};
 pub use evaluation::{Evaluation, ExprValue};
 pub use event_kind::EventKind;
 pub use explanation::{Document, Explanation, Ground, Pin, Section};
-pub use fact::{Fact, Objection, Reach};
+pub use fact::{Fact, Objection, Obstacle, Reach};
 pub use machines::{Host, HostKind, Load, Point, Service};
 pub use main_button::MainButton;
 pub use marks::{Branch, MARKS_MAX, Mark, MarkKind, SliderTrack};
@@ -127,6 +127,8 @@ pub struct Frame {
     pub goal: Option<GoalDone>,
     /// The tasks of the challenge; empty outside a challenge, and once it is solved.
     pub tasks: Vec<ChallengeTask>,
+    /// The names of the challenge's own buttons. They work like the moves of a game.
+    pub challenge_moves: Vec<String>,
     /// While two rules are compared: the frame for the same time and commands under the other rule.
     pub comparison: Option<Box<Frame>>,
     /// Present only in a recording.

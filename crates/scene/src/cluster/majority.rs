@@ -4,7 +4,7 @@
 use std::cmp::Reverse;
 use std::fmt::Display;
 
-use model::frame::{ChangeKind, Frame, Role, Server};
+use model::frame::{ChangeKind, Fact, Frame, Role, Server};
 use model::ids::ServerId;
 use model::lesson::{LessonFocus, LessonId};
 use model::sort::SortFew;
@@ -134,7 +134,10 @@ impl Majority {
         let copies = || {
             let leader = leader.filter(|_| !frame.focuses_on(LessonFocus::UpdateQueue))?;
             let index = leader.log.iter().rfind(|entry| entry.item.is_some())?.index;
-            let copies = Majority::of_copies(frame, leader, index)?;
+            let copies = match deciding_copies(frame, leader.id, index) {
+                Some(holders) => Majority::new(frame, leader, Subject::Copies(index), holders)?,
+                None => Majority::of_copies(frame, leader, index)?,
+            };
             let has_committed = frame.changes(leader.id).any(|change| *change == ChangeKind::Committed);
             let is_subject = frame.game.as_ref().is_some_and(|game| game.lesson == LessonId::MajorityQuorum);
             // A new leader does not yet know of the copies of an entry that was committed before.
@@ -195,6 +198,17 @@ impl Majority {
         let (sockets, width) = self.sockets(end - line.left);
         (group("", vec![sockets.at(Point::new(end - width / 2.0, y)), caption.shape()]), end - width)
     }
+}
+
+/// The copies with which a line of the episode says that this entry was committed. The count rests there, so that it
+/// agrees with the line.
+fn deciding_copies(frame: &Frame, server: ServerId, entry: u64) -> Option<Vec<ServerId>> {
+    frame.episode.as_ref()?.lines.iter().rev().find_map(|line| match &line.fact {
+        Fact::Commits { leader, index, holders, .. } if (*leader, *index) == (server, entry) => {
+            Some(holders.clone())
+        }
+        _ => None,
+    })
 }
 
 /// See [`Majority::sockets`]. A `pending` server takes the first socket, which stays pale.

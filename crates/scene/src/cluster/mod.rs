@@ -16,6 +16,7 @@ pub mod motion;
 mod network;
 pub mod paint;
 pub mod partition;
+pub mod piles;
 pub(crate) mod queries;
 pub mod request_arrows;
 mod server;

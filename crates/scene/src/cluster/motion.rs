@@ -88,7 +88,11 @@ pub fn still(scene: &Scene, words: &Words) -> Shape {
 }
 
 pub fn position(shape: &PacketShape, moment: Moment) -> Point {
-    along(&shape.path, fraction(&shape.packet, moment))
+    let fraction = fraction(&shape.packet, moment);
+    match shape.shift {
+        Some(shift) if !moment.reduced_motion => along(&shape.path, shift.apply(fraction)),
+        _ => along(&shape.path, fraction),
+    }
 }
 
 /// The id of the message closest to a point, if it is within `reach`.
@@ -120,7 +124,7 @@ fn time_left(timer: &Timer, Moment { now, reduced_motion }: Moment) -> f64 {
 }
 
 /// The fraction of the time between `from` and `to` that has passed, from 0 to 1.
-fn passed(from: Time, to: Time, now: Time) -> f64 {
+pub(super) fn passed(from: Time, to: Time, now: Time) -> f64 {
     let whole = to.since(from).us();
     if whole == 0 {
         return 1.0;

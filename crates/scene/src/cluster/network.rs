@@ -7,6 +7,7 @@ use model::ids::{Endpoint, ServerId};
 use super::layout::{Lane, Layout};
 use super::message::{self, Look};
 use super::partition;
+use super::piles::Shift;
 use super::queries::{is_cut, is_down, is_isolated};
 use crate::graphics::geometry::{Point, Route};
 use crate::graphics::shape::Shape;
@@ -38,13 +39,14 @@ pub struct PacketShape {
     pub path: Vec<Point>,
     /// Centred on the origin.
     pub symbol: Vec<Shape>,
+    pub shift: Option<Shift>,
 }
 
 /// Adds the route to a message. `None` if the layout does not contain both of its endpoints.
 pub fn packet_shape(packet: &frame::Packet, layout: &Layout, look: Look) -> Option<PacketShape> {
     let path = layout.path(packet.from, packet.to, lane_of(packet.kind))?;
     let symbol = message::symbol(packet, Some(path.first()?.heading_to(*path.last()?)), look);
-    Some(PacketShape { packet: packet.clone(), path, symbol })
+    Some(PacketShape { packet: packet.clone(), path, symbol, shift: None })
 }
 
 fn lane_of(kind: MessageKind) -> Lane {

@@ -16,7 +16,8 @@ pub const SAMPLE_SIZE: u32 = 32;
 /// The text key and the sample of each symbol.
 pub fn items() -> Vec<(String, Shape)> {
     let entry = |is_committed, is_unsynced| {
-        Tile { term: Some(1), item: Some(Item::LegendarySword), is_committed, is_unsynced }.square(27.0)
+        Tile { term: Some(1), item: Some(Item::LegendarySword), is_committed, is_unsynced, ..Tile::default() }
+            .square(27.0)
     };
     let crown = path_shape("crown", CROWN);
     let timer =

@@ -163,6 +163,7 @@ pub(crate) fn frame() -> Frame {
         lines_reset: true,
         step: None,
         outlook: None,
+        challenge_moves: Vec::new(),
         first_column: None,
         game: None,
         operations: None,

@@ -14,6 +14,8 @@ pub struct Tile {
     pub term: Option<u64>,
     /// `None` if the entry is no trade.
     pub item: Option<Item>,
+    /// The trade is for more than one of the item.
+    pub is_several: bool,
     pub is_committed: bool,
     pub is_unsynced: bool,
 }
@@ -24,6 +26,7 @@ impl Tile {
         Tile {
             term: Some(entry.term),
             item: entry.item,
+            is_several: entry.count > Some(1),
             is_committed: entry.index <= server.commit_index,
             is_unsynced: entry.index > server.durable_index,
         }
@@ -31,11 +34,15 @@ impl Tile {
 
     /// A square around the origin that shows the item.
     pub fn square(self, side: f64) -> Shape {
-        let icon = match self.item {
-            Some(item) => draw_item(item, Point::default(), 0.7 * side),
-            None => path_shape("mark", "M-5 -3 H5 M-5 3 H2"),
+        let icons = match self.item {
+            Some(item) if self.is_several => Vec::from(
+                [-0.15, 0.15]
+                    .map(|aside| draw_item(item, Point::new(aside * side, aside * side), 0.56 * side)),
+            ),
+            Some(item) => vec![draw_item(item, Point::default(), 0.7 * side)],
+            None => vec![path_shape("mark", "M-5 -3 H5 M-5 3 H2")],
         };
-        self.with_content(side, side, vec![icon])
+        self.with_content(side, side, icons)
     }
 
     /// A rectangle around the origin.

@@ -35,6 +35,8 @@ const MESSAGE_MS: f64 = 600.0;
 const ROUTINE_MS: f64 = 400.0;
 /// A hurried wait is still long enough to see the timers run down.
 const WAIT_MS: f64 = 1_200.0;
+/// Without a running timer, a wait shows nothing.
+const STILL_WAIT_MS: f64 = 400.0;
 /// A presenter waits for each step, so playing up to it takes a time within these limits.
 const STEP_MS_MIN: f64 = 400.0;
 const STEP_MS_MAX: f64 = 900.0;
@@ -180,7 +182,7 @@ impl Pacer {
         let is_watched = outlook.watched_until.is_some_and(|until| now < until);
         let is_idle = reading.is_none() && flights.news.is_none() && !is_watched;
         if is_idle && self.hurry.is_none() && (is_prepared || outlook.has_end) {
-            self.hurry = hurrying_speed(left_ms, outlook);
+            self.hurry = hurrying_speed(left_ms, outlook, frame);
         }
         // After a quiet heartbeat interval, whatever happens next is news again.
         if !is_prepared && flights.news.is_none() && left_ms * 1_000.0 >= outlook.heartbeat_us as f64 {
@@ -243,9 +245,10 @@ fn cruising_speed(outlook: Outlook) -> f64 {
     (outlook.heartbeat_us as f64 / 1e6).min(1.0)
 }
 
-/// The speed at which a wait of `left_ms` takes [`WAIT_MS`]. `None` if the wait is too short to need one.
-fn hurrying_speed(left_ms: f64, outlook: Outlook) -> Option<f64> {
-    let speed = left_ms / WAIT_MS;
+/// The speed at which a wait of `left_ms` takes its fixed time. `None` if the wait is too short to need one.
+fn hurrying_speed(left_ms: f64, outlook: Outlook, frame: &Frame) -> Option<f64> {
+    let has_timers = frame.servers.iter().any(|server| server.timer.is_some());
+    let speed = left_ms / if has_timers { WAIT_MS } else { STILL_WAIT_MS };
     (speed > cruising_speed(outlook)).then_some(speed)
 }
 

@@ -178,7 +178,7 @@ fn entry(canvas: &Canvas, server: &Server, column: &RangeInclusive<u64>) -> Shap
     let held = held.or_else(|| name.and(content_icon(labelled?, icon_at, icon_size)));
     let label = Label::new(text, if held.is_some() { inset - width / 2.0 } else { 0.0 }, 0.0);
     let content = std::iter::once(label.size(size).bold().shape()).chain(held);
-    Tile { term, item, is_committed, is_unsynced }
+    Tile { term, item, is_committed, is_unsynced, ..Tile::default() }
         .with_content(width, height, content.collect())
         .with("data-index", last)
 }

@@ -31,11 +31,21 @@ pub fn packets(canvas: &Canvas) -> Vec<PacketShape> {
             !is_routine(canvas, packet)
         };
         let path = is_drawn.then(|| arc(canvas, from, to))??;
-        Some(PacketShape { packet: packet.clone(), path, symbol: vec![circle("pulse", DOT_RADIUS)] })
+        Some(PacketShape {
+            packet: packet.clone(),
+            shift: None,
+            path,
+            symbol: vec![circle("pulse", DOT_RADIUS)],
+        })
     };
     let of_client = |packet: &Packet| {
         let path = clients::path(canvas, packet.from, packet.to)?;
-        Some(PacketShape { packet: packet.clone(), path, symbol: symbol(packet, None, Look::Numbers) })
+        Some(PacketShape {
+            packet: packet.clone(),
+            shift: None,
+            path,
+            symbol: symbol(packet, None, Look::Numbers),
+        })
     };
     let (of_servers, of_clients): (Vec<&Packet>, Vec<&Packet>) =
         packets.partition(|packet| packet.term.is_some());

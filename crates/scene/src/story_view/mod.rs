@@ -19,7 +19,7 @@ use model::frame::{Episode, Frame};
 use crate::cluster::layout::Layout;
 use crate::cluster::message::Look;
 use crate::cluster::{
-    PacketShape, Scene, ServerShape, Speech, customer, floors, links, packet_shape, request_arrows,
+    PacketShape, Scene, ServerShape, Speech, customer, floors, links, packet_shape, piles, request_arrows,
     server_shape,
 };
 use crate::graphics::geometry::Rect;
@@ -31,6 +31,13 @@ pub use strip::Strip;
 
 fn has_ended(frame: &Frame) -> bool {
     frame.game.as_ref().is_some_and(|game| game.ending.is_some())
+}
+
+/// Builds the scene for a frame at which the run rests.
+pub fn draw_at_rest(frame: &Frame, layout: &Layout) -> Scene {
+    let mut scene = draw(frame, layout);
+    piles::pull_apart(&mut scene);
+    scene
 }
 
 /// Builds the scene for a frame.

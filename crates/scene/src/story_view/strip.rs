@@ -90,11 +90,8 @@ pub(super) fn strips(frame: &Frame, layout: &Layout) -> Vec<Strip> {
             entry.item.is_some() && entry.index > server.last_index && !is_refused(frame, server, entry)
         });
         let mut purchases: Vec<_> = own.collect();
-        match deleted_term(frame, server.id) {
-            Some(term) => purchases.push(Some((
-                Tile { term: Some(term), item: None, is_committed: false, is_unsynced: false },
-                Some(Mark::Deleted),
-            ))),
+        match deleted(frame, server.id) {
+            Some(tile) => purchases.push(Some((tile, Some(Mark::Deleted)))),
             None => purchases.extend(missing.map(|_| None)),
         }
         let cache_columns = if hit.is_some() { 2 } else { usize::from(shows_caches) };
@@ -123,11 +120,21 @@ pub(super) fn strips(frame: &Frame, layout: &Layout) -> Vec<Strip> {
     frame.servers.iter().zip(&layout.strips).map(strip).collect()
 }
 
-/// The term of what a server has deleted. It stays drawn while it is the newest line, and at an ending.
-fn deleted_term(frame: &Frame, server: ServerId) -> Option<u64> {
+/// The last purchase that a server has deleted. It stays drawn while it is the newest line, and at an ending.
+fn deleted(frame: &Frame, server: ServerId) -> Option<Tile> {
     let lines = frame.episode.as_ref()?.lines.iter().rev();
     lines.take(if super::has_ended(frame) { usize::MAX } else { 1 }).find_map(|line| match &line.fact {
-        Fact::Deletes { servers, term, .. } if servers.contains(&server) => Some(*term),
+        Fact::Deletes { servers, term, trades, .. } if servers.contains(&server) => {
+            Some(match trades.last() {
+                Some(trade) => Tile {
+                    term: Some(trade.term),
+                    item: trade.item,
+                    is_several: trade.count > Some(1),
+                    ..Tile::default()
+                },
+                None => Tile { term: Some(*term), ..Tile::default() },
+            })
+        }
         _ => None,
     })
 }

@@ -49,7 +49,7 @@ pub fn orders(frame: &Frame, server: &Server) -> Option<Orders> {
             term,
             item: Some(request.item),
             is_committed: is_committed && !is_refused,
-            is_unsynced: false,
+            ..Tile::default()
         };
         let is_shown = request.timeline.accepted_at.is_some() && (is_single || !is_committed);
         is_shown.then_some(Order { tile, number: is_single.then_some(request.number), is_refused })

@@ -138,6 +138,9 @@ fn takeaway(
     words: &Words,
 ) -> String {
     let name = match takeaway {
+        Takeaway::Stuck(Stuck::FewRunning { running: 0, .. }) if question == Question::Takeover => {
+            "nobody-left"
+        }
         Takeaway::Stuck(Stuck::FewRunning { running, of })
             if question == Question::Takeover && 2 * running <= of =>
         {

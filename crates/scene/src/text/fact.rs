@@ -1,6 +1,6 @@
 //! Puts a fact into words, for a headline or for a line of an episode.
 
-use model::frame::{Fact, Objection, Reach, Stuck};
+use model::frame::{Entry, EntryKind, Fact, Objection, Obstacle, Reach, Stuck};
 use model::ids::{ClientId, ServerId};
 use model::shop::Item;
 use model::words::{Arg, Args, Words, plain, word};
@@ -69,7 +69,13 @@ fn text_name(fact: &Fact) -> &'static str {
         Fact::Campaigns { by_timer: true, .. } => "times-out",
         Fact::Refuses { why: Objection::HasVoted, .. } => "has-voted",
         Fact::Refuses { why: Objection::LogBehind, .. } => "refuses-old-log",
-        Fact::Refuses { why: Objection::HasLeader, .. } => "has-leader",
+        Fact::Refuses { why: Objection::HasLeader(Some(_)), .. } => "has-leader",
+        Fact::Refuses { why: Objection::HasLeader(None), .. } => "presumes-leader",
+        Fact::Refuses { why: Objection::Leads, .. } => "refuses-as-leader",
+        Fact::CannotCampaign { why: Obstacle::Leads, .. } => "leads-already",
+        Fact::CannotCampaign { why: Obstacle::Paused, .. } => "times-out-paused",
+        Fact::CannotCampaign { why: Obstacle::NoMember, .. } => "times-out-outside",
+        Fact::CannotCampaign { why: Obstacle::NoMajority, .. } => "times-out-alone",
         Fact::Stuck(Stuck::FewRunning { running: 0, .. }) => "none-running",
         Fact::Stuck(Stuck::LogBehind { only: None }) => "logs-behind",
         _ => fact.name(),
@@ -95,9 +101,12 @@ fn values(fact: &Fact, letter: fn(ServerId) -> String, words: &Words) -> Args {
         Fact::Retries { client, number, server } | Fact::FindsInCache { client, number, server } => {
             args([name(client), at(server), ("number", plain(number))])
         }
-        Fact::RequestLost { client, server }
-        | Fact::Redirects { client, server, leader: None }
-        | Fact::SaleLost { client, winner: Some(server) } => args([name(client), at(server)]),
+        Fact::RequestLost { client, server } | Fact::Redirects { client, server, leader: None } => {
+            args([name(client), at(server)])
+        }
+        Fact::SaleLost { client, goods, winner: Some(server) } => {
+            args([at(server), ("purchase", plain(purchase(client, goods, words)))])
+        }
         Fact::Redirects { client, server, leader: Some(leader) } => {
             args([name(client), at(server), other(leader)])
         }
@@ -119,16 +128,21 @@ fn values(fact: &Fact, letter: fn(ServerId) -> String, words: &Words) -> Args {
         Fact::Served { count, of } => args(share(count, of)),
         Fact::Stuck(Stuck::FewRunning { running, of }) => args(share(running.into(), of.into())),
         Fact::Stuck(Stuck::NoMajority { together }) => args([("count", plain(together))]),
-        Fact::Crashes { ref servers, .. } | Fact::CutOff { ref servers } => {
-            args([all(servers), count(servers)])
+        Fact::Crashes { ref servers, .. }
+        | Fact::CutOff { ref servers }
+        | Fact::CatchesUp { ref servers }
+        | Fact::TimeOutTogether { ref servers } => args([all(servers), count(servers)]),
+        Fact::Refuses { ref servers, candidate, why: Objection::HasLeader(Some(leader)) } => {
+            args([all(servers), count(servers), other(candidate), at(leader)])
+        }
+        Fact::RefusesOldTerm { ref servers, sender, term } => {
+            args([all(servers), count(servers), other(sender), ("term", plain(term))])
         }
         Fact::Refuses { ref servers, candidate, .. } => {
             args([all(servers), count(servers), other(candidate)])
         }
-        Fact::CatchesUp { ref servers, first, last } | Fact::Deletes { ref servers, first, last, .. } => {
-            let key = if first == last { "fact.entry" } else { "fact.entries" };
-            let entries = words.fill(key, &args([("first", plain(first)), ("last", plain(last))]));
-            args([all(servers), count(servers), ("entries", plain(entries))])
+        Fact::Deletes { ref servers, ref trades, .. } => {
+            args([all(servers), count(servers), ("entries", plain(deleted(trades, words)))])
         }
         Fact::Campaigns { server, ref rivals, .. } => {
             let candidates = [&rivals[..], &[server]].concat();
@@ -145,10 +159,31 @@ fn values(fact: &Fact, letter: fn(ServerId) -> String, words: &Words) -> Args {
         | Fact::Alone { leader } => args([at(leader)]),
         Fact::Restarts { server }
         | Fact::PreVote { server }
+        | Fact::CannotCampaign { server, .. }
         | Fact::OldLeader { server }
         | Fact::Stuck(Stuck::LogBehind { only: Some(server) }) => args([at(server)]),
         Fact::NoLeader | Fact::SplitVote | Fact::Stuck(_) | Fact::Event(_) => Args::new(),
     }
+}
+
+/// Names deleted entries as the Story view shows them, without their indexes.
+fn deleted(trades: &[Entry], words: &Words) -> String {
+    match trades {
+        [] => words.text("fact.conflicting").to_string(),
+        [
+            Entry {
+                kind: EntryKind::Buy, client: Some(client), item: Some(item), count: Some(count), ..
+            },
+        ] => purchase(*client, (*item, *count), words),
+        _ => words.fill("fact.trades", &args([("count", plain(trades.len()))])),
+    }
+}
+
+/// Such as "Cheolsu’s sword".
+fn purchase(client: ClientId, (item, count): (Item, u32), words: &Words) -> String {
+    let values = args([("name", plain(words.name(&client.owner().name()))), ("count", plain(count))]);
+    let amount = if count == 1 { "one" } else { "several" };
+    words.fill(&format!("fact.{amount}-{}", item.name()), &values)
 }
 
 #[cfg(test)]
@@ -157,19 +192,24 @@ mod tests {
     use crate::cluster::tests::words;
 
     #[test]
-    fn a_sentence_agrees_with_its_servers_and_entries() {
-        let sentence = |count, last, lang| {
-            let fact = Fact::Deletes {
-                servers: ServerId::all(count).collect(),
-                first: 4,
-                last,
-                term: 1,
-                has_led: false,
-            };
+    fn a_deletion_names_the_purchases_and_agrees_with_its_servers() {
+        let swords = |count| Entry {
+            index: 4,
+            term: 1,
+            kind: EntryKind::Buy,
+            client: Some(ClientId::of_customer(1)),
+            number: Some(1),
+            item: Some(Item::LegendarySword),
+            count: Some(count),
+        };
+        let sentence = |servers, trades, lang| {
+            let fact =
+                Fact::Deletes { servers: ServerId::all(servers).collect(), term: 1, trades, has_led: false };
             wording(&fact, |id| id.to_string(), &words(lang))[0].clone()
         };
-        assert_eq!(sentence(1, 4, "en"), "A deletes conflicting entry 4.");
-        assert_eq!(sentence(3, 6, "en"), "A, B and C delete conflicting entries 4 to 6.");
-        assert_eq!(sentence(3, 6, "ko"), "A, B, C가 충돌하는 4~6번 엔트리를 지웁니다.");
+        assert_eq!(sentence(1, vec![swords(1)], "en"), "A deletes Cheolsu’s sword.");
+        assert_eq!(sentence(3, vec![swords(2)], "en"), "A, B and C delete Cheolsu’s 2 swords.");
+        assert_eq!(sentence(1, vec![swords(1), swords(1)], "en"), "A deletes 2 orders.");
+        assert_eq!(sentence(3, vec![swords(2)], "ko"), "A, B, C가 철수의 검 2자루를 지웁니다.");
     }
 }

@@ -43,7 +43,7 @@ pub enum Replay {
 /// The sentence and its explanation.
 pub fn heading(frame: &Frame, context: &Context, words: &Words) -> [String; 2] {
     let [sentence, explained] = of_game(frame, context, words)
-        .or_else(|| frame.goal.map(|goal| alone(lesson_prompt::solved(goal, words))))
+        .or_else(|| of_challenge(frame, context, words))
         .or_else(|| of_step(frame, context, words))
         .unwrap_or_else(|| opening(frame, context, words));
     let [of_bet, below] = context.bet.map(|bet| bet_headline(bet, frame, words)).unwrap_or_default();
@@ -88,6 +88,21 @@ fn of_game(frame: &Frame, context: &Context, words: &Words) -> Option<[String; 2
         }
         _ => prompt(),
     }
+}
+
+/// A challenge keeps its goal as the heading, and ends with what it teaches. The Raft view tells each step instead of
+/// the goal.
+fn of_challenge(frame: &Frame, context: &Context, words: &Words) -> Option<[String; 2]> {
+    let text = |part: &str| Some(words.text(&format!("{}.game.{part}", context.lesson?)).to_string());
+    if let Some(goal) = frame.goal {
+        return Some([lesson_prompt::solved(goal, words), text("learned")?]);
+    }
+    if frame.tasks.is_empty() || context.shows_raft {
+        return None;
+    }
+    let newest = of_step(frame, context, words)
+        .map(|[sentence, below]| if context.shows_episode { below } else { sentence });
+    Some([text("task")?, newest.unwrap_or_else(|| words.text("game.press-server").to_string())])
 }
 
 fn of_step(frame: &Frame, context: &Context, words: &Words) -> Option<[String; 2]> {

@@ -1,6 +1,6 @@
 //! Adds facts to an episode. No line is dropped, but a repetition joins the line that has said it before.
 
-use model::frame::{Chip, DETAILED_CLIENTS_MAX, EpisodeLine, EventKind, Fact, Question, Role};
+use model::frame::{Chip, DETAILED_CLIENTS_MAX, EpisodeLine, EventKind, Fact, Obstacle, Question, Role};
 use model::ids::{Index, ServerId};
 use simulation::sim::{Answer, Cause, Sim, TraceEvent};
 
@@ -33,12 +33,25 @@ pub fn kind_of(fact: &Fact, of_line: EventKind) -> EventKind {
         Fact::CatchesUp { .. } => EventKind::CatchesUp,
         Fact::Deletes { .. } => EventKind::Truncates,
         Fact::Campaigns { .. } | Fact::SplitVote => EventKind::Campaigns,
+        Fact::RefusesOldTerm { .. } => EventKind::RejectsOldTerm,
         Fact::Detour { .. } => EventKind::Redirects,
         _ => of_line,
     }
 }
 
 impl Episodes {
+    /// The fact of a command, together with the others of its press.
+    pub(super) fn as_press(&self, fact: Fact) -> Fact {
+        match fact {
+            Fact::Event(line)
+                if line.kind == EventKind::TimeOut && self.timed_out.len() > 1 && self.subject.is_none() =>
+            {
+                Fact::TimeOutTogether { servers: self.timed_out.clone() }
+            }
+            fact => fact,
+        }
+    }
+
     /// Fits a fact to the lines before it. `None` if it adds nothing to them.
     pub(super) fn in_context(&mut self, sim: &Sim, fact: Fact) -> Option<Fact> {
         match fact {
@@ -50,7 +63,17 @@ impl Episodes {
             Fact::Commits { leader, index, .. } => {
                 self.is_about_entry(sim, leader, Index(index)).then_some(fact)
             }
-            Fact::PreVote { .. } if self.has(is_election) => None,
+            Fact::PreVote { .. }
+                if self.has(|it| is_election(it) || matches!(it, Fact::TimeOutTogether { .. })) =>
+            {
+                None
+            }
+            Fact::PreVote { server }
+                if self.episode.newest_fact()
+                    == Some(&Fact::CannotCampaign { server, why: Obstacle::NoMajority }) =>
+            {
+                None
+            }
             Fact::Campaigns { .. } => self.as_round(sim, fact),
             _ => Some(fact),
         }
@@ -194,18 +217,15 @@ fn join(new: &mut Fact, old: &Fact) -> bool {
             Fact::Refuses { servers, candidate, why },
             Fact::Refuses { servers: others, candidate: same, why: reason },
         ) if (*candidate, *why) == (*same, *reason) => add(servers, others),
+        (Fact::CatchesUp { servers }, Fact::CatchesUp { servers: others }) => add(servers, others),
         (
-            Fact::CatchesUp { servers, first, last },
-            Fact::CatchesUp { servers: others, first: from, last: to },
-        )
-        | (
-            Fact::Deletes { servers, first, last, has_led: false, .. },
-            Fact::Deletes { servers: others, first: from, last: to, has_led: false, .. },
-        ) if (*first, *last) == (*from, *to) => add(servers, others),
+            Fact::Deletes { servers, trades, has_led: false, .. },
+            Fact::Deletes { servers: others, trades: same, has_led: false, .. },
+        ) if trades == same => add(servers, others),
         (
-            Fact::CatchesUp { servers, first, .. },
-            Fact::CatchesUp { servers: others, first: from, last: to },
-        ) if servers == others && *first == to + 1 => *first = *from,
+            Fact::RefusesOldTerm { servers, sender, term },
+            Fact::RefusesOldTerm { servers: others, sender: same, term: same_term },
+        ) if (*sender, *term) == (*same, *same_term) => add(servers, others),
         // The rivals of one term share a line, and so do all further rounds of an election.
         (
             Fact::Campaigns { term, is_again, .. },

@@ -39,6 +39,8 @@ pub struct Episodes {
     is_stale: bool,
     /// Whether the newest candidate's own timer has made it one.
     by_timer: bool,
+    /// The servers whose timers the user has made fire, until the next election starts.
+    timed_out: Vec<ServerId>,
     /// The value that was read since the press.
     read: Option<ReadResult>,
     /// Whether so many customers have ordered at once that single orders are not told.
@@ -111,10 +113,16 @@ impl Episodes {
         line: Option<&Line>,
     ) {
         let is_press = matches!(&event.cause, Cause::Command(command) if self.press(sim, command, event));
+        if let Cause::Command(Command::TimeOut { server }) = event.cause
+            && !self.timed_out.contains(&server)
+        {
+            self.timed_out.push(server);
+        }
         for detail in &event.details {
             match detail {
                 Detail::Noted { server, note: Note::Campaigns { .. } } => {
-                    self.episode.votes.retain(|vote| vote.0 != *server)
+                    self.episode.votes.retain(|vote| vote.0 != *server);
+                    self.timed_out.clear();
                 }
                 &Detail::Noted { server, note: Note::CountsVote { from, is_pre_vote: false, .. } } => {
                     self.episode.votes.push((server, from))
@@ -128,7 +136,7 @@ impl Episodes {
         }
         if let Some((fact, line)) = fact.zip(line)
             && self.subject.is_none_or(|subject| event.at >= subject.opens)
-            && let Some(fact) = if is_press { Some(fact) } else { self.in_context(sim, fact) }
+            && let Some(fact) = if is_press { Some(self.as_press(fact)) } else { self.in_context(sim, fact) }
         {
             match fact {
                 Fact::ChargesAgain { .. } => self.harm = Some(Takeaway::PaidTwice),
@@ -139,6 +147,9 @@ impl Episodes {
             // In a whole run, copying is news only if it must fail.
             let is_listed = match fact {
                 Fact::Copies { reach, .. } if self.subject.is_some() && reach != Reach::TooFew => false,
+                // Any list says why a timer that was made to fire starts no election.
+                Fact::CannotCampaign { .. } => true,
+                Fact::Refuses { candidate, .. } if self.timed_out.first() == Some(&candidate) => true,
                 _ => self.lists(kind),
             };
             if is_press || is_listed {
@@ -173,22 +184,36 @@ impl Episodes {
         if is_same_instant && matches!(command, Command::Option { .. }) || is_first_election {
             return false;
         }
-        // A new condition of the sandbox comes with a purchase that shows its effect.
-        let question = question::of(sim, command, event);
+        let mut question = question::of(sim, command, event);
+        // Timers that are made to fire together are one press.
+        let mut timed_out = Vec::new();
+        if is_same_instant && matches!(command, Command::TimeOut { .. }) && !self.timed_out.is_empty() {
+            question = sim.leader().map_or(Question::Takeover, Question::LeaderStays);
+            timed_out = std::mem::take(&mut self.timed_out);
+        }
         let Episode { has_named_cache, mut lines, question: before, .. } = std::mem::take(&mut self.episode);
+        // A new condition of the sandbox comes with a purchase that shows its effect.
         lines.retain(|_| {
             is_same_instant && matches!((before, question), (Question::LeaderStays(_), Question::Order))
         });
         let episode = Episode { question, lines, has_named_cache, ..Episode::default() };
-        *self =
-            Episodes { episode, is_crowd, pressed_at: event.at, since: event.number, ..Episodes::default() };
+        *self = Episodes {
+            episode,
+            is_crowd,
+            timed_out,
+            pressed_at: event.at,
+            since: event.number,
+            ..Episodes::default()
+        };
         true
     }
 
-    /// A new takeaway waits for an instant after the newest line, so that the two are not read at once.
+    /// A new takeaway waits for an instant after the newest line, so that the two are not read at once. Once no
+    /// server runs, that instant may never come.
     fn update_takeaway(&mut self, sim: &Sim, ledger: &Ledger, event: &TraceEvent) {
         let is_early = !self.is_settled() && self.episode.lines.last().is_none_or(|line| line.at == event.at);
-        if !self.is_stale || is_early {
+        let is_silent = sim.nodes().all(|(id, _)| sim.server(id).paused);
+        if !self.is_stale || is_early && !is_silent {
             return;
         }
         let takeaway = self.takeaway(sim, ledger);

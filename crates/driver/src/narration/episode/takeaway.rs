@@ -149,9 +149,8 @@ fn reach(sim: &Sim, leader: &Node) -> u8 {
 
 /// Whether too few answers get back to the leader for its next quorum check.
 fn will_miss_quorum(sim: &Sim, leader: &Node) -> bool {
-    let answers = |node: &&Node| state::reached(sim, node).any(|it| it.config().id == leader.config().id);
     sim.rules().check_quorum == CheckQuorum::On
-        && state::reached(sim, leader).filter(answers).count() < leader.copies_needed().into()
+        && state::heard(sim, leader).count() < leader.copies_needed().into()
 }
 
 fn progress(node: &Node) -> impl PartialEq {

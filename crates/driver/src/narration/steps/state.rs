@@ -1,7 +1,8 @@
 //! Describes the state of the cluster in a fact, and checks whether an earlier fact is still true.
 
-use model::frame::{Fact, MessageKind, Reach, Stuck};
+use model::frame::{Fact, MessageKind, Obstacle, Reach, Stuck};
 use model::ids::{ClientId, Endpoint, Index, ServerId};
+use model::rules::PreVote;
 use raft::{Entry, Node, Reply, Role};
 
 use crate::narration::ledger::purchase_of;
@@ -71,7 +72,8 @@ pub fn sale(sim: &Sim, leader: ServerId, index: Index) -> Option<Fact> {
     let is_saved = on_disk >= usize::from(have);
     let is_committed = node.commit_index() >= index && node.has_committed_in_own_term();
     let is_safe = is_saved && sim.rules().are_correct() && of > 1 && 2 * have > of;
-    is_committed.then_some(Fact::Commits { is_safe, leader, index: index.0, have, of, is_saved })
+    let holders = node.servers_with(index).iter().collect();
+    is_committed.then_some(Fact::Commits { is_safe, leader, index: index.0, have, of, holders, is_saved })
 }
 
 pub fn copies(sim: &Sim, leader: &Node) -> Fact {
@@ -90,6 +92,27 @@ pub fn reached<'a>(sim: &'a Sim, node: &'a Node) -> impl Iterator<Item = &'a Nod
     sim.nodes()
         .filter(move |(id, _)| node.members().contains(*id) && !sim.server(*id).paused && is_open(*id))
         .map(|(_, node)| node)
+}
+
+/// The members that get this server's messages and can answer them, itself included.
+pub fn heard<'a>(sim: &'a Sim, node: &'a Node) -> impl Iterator<Item = &'a Node> {
+    reached(sim, node).filter(|other| reached(sim, other).any(|it| it.config().id == node.config().id))
+}
+
+/// Why this server would start no election if its timer fired now. Its peers may still refuse the pre-vote.
+pub fn obstacle(sim: &Sim, server: ServerId) -> Option<Obstacle> {
+    let node = sim.node(server)?;
+    if matches!(node.role(), Role::Leader(_)) {
+        Some(Obstacle::Leads)
+    } else if sim.server(server).paused {
+        Some(Obstacle::Paused)
+    } else if !node.may_campaign() {
+        Some(Obstacle::NoMember)
+    } else if sim.rules().pre_vote == PreVote::On && heard(sim, node).count() < node.votes_needed().into() {
+        Some(Obstacle::NoMajority)
+    } else {
+        None
+    }
 }
 
 pub fn campaign(sim: &Sim, server: ServerId, by_timer: bool) -> Option<Fact> {

@@ -1,0 +1,70 @@
+//! Pulls apart the messages that would lie on each other while a run rests, as those of a broadcast do when they have
+//! just been sent. Only the picture changes: a shifted message still arrives on time.
+
+use super::motion::{self, Moment};
+use super::{PacketShape, Scene, message};
+
+/// Where a message stands if it is alone on its route. Just short of halfway, it passes one that comes the other way.
+const ALONE: f64 = 0.42;
+
+/// Several messages on one route stand evenly between these fractions of it.
+const FIRST: f64 = 0.95;
+const LAST: f64 = 0.25;
+
+/// A message that has covered the fraction `from` of its route is drawn at the fraction `to`.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Shift {
+    from: f64,
+    to: f64,
+}
+
+impl Shift {
+    /// Where the message is drawn when it has covered this fraction. The shift fades until the message arrives.
+    pub(super) fn apply(self, fraction: f64) -> f64 {
+        if fraction < self.from {
+            return fraction;
+        }
+        let left = if self.from < 1.0 { (1.0 - fraction) / (1.0 - self.from) } else { 1.0 };
+        1.0 - left * (1.0 - self.to)
+    }
+}
+
+/// Shifts every message that touches another, and with it the others on its route.
+pub fn pull_apart(scene: &mut Scene) {
+    let moment = Moment { now: scene.at, reduced_motion: false };
+    let movable: Vec<&PacketShape> = scene.packets.iter().filter(|shape| is_movable(shape)).collect();
+    let is_piled = |shape: &PacketShape| {
+        let at = motion::position(shape, moment);
+        let others = movable.iter().filter(|other| other.packet.id != shape.packet.id);
+        others
+            .map(|other| motion::position(other, moment))
+            .any(|other| at.distance(other) < 2.0 * message::RADIUS)
+    };
+    let shift = |shape: &PacketShape| {
+        let on_route: Vec<&&PacketShape> = movable.iter().filter(|other| other.path == shape.path).collect();
+        let nth = on_route.iter().position(|other| other.packet.id == shape.packet.id)?;
+        let to = match on_route.len() {
+            1 => ALONE,
+            count => FIRST - (FIRST - LAST) * nth as f64 / (count - 1) as f64,
+        };
+        let from = motion::passed(shape.packet.sent, shape.packet.due, scene.at);
+        on_route.iter().any(|other| is_piled(other)).then_some(Shift { from, to })
+    };
+    let shifts: Vec<Option<Shift>> = scene.packets.iter().map(shift).collect();
+    for (shape, shift) in scene.packets.iter_mut().zip(shifts) {
+        shape.shift = shift;
+    }
+}
+
+/// Lets each message fly on from where the previous scene has drawn it.
+pub fn keep_shifts(scene: &mut Scene, previous: &Scene) {
+    for shape in &mut scene.packets {
+        shape.shift =
+            previous.packets.iter().find(|old| old.packet == shape.packet).and_then(|old| old.shift);
+    }
+}
+
+/// A heartbeat is too small to hide anything. A held or lost message belongs at its gate or wall.
+fn is_movable(shape: &PacketShape) -> bool {
+    !shape.packet.kind.is_heartbeat() && !shape.packet.held && !shape.packet.cut
+}
