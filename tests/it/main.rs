@@ -43,4 +43,5 @@ mod timeline;
 mod user_code;
 mod vendor_logs;
 mod vocabulary;
+mod watching;
 mod zip_export;

@@ -3,18 +3,16 @@
 
 use driver::Driver;
 use model::command::Command;
-use model::frame::{MainButton, MessageKind, Stride};
+use model::frame::{MessageKind, Stride};
 use model::ids::ServerId;
 use model::lesson::LessonId;
 use model::shop::Item;
 use model::time::Time;
 use model::wire::{FromWorker, Start, ToWorker};
 use player::Action;
-use scene::text::episode::{EpisodeView, LineView};
-use search::parallel_for_each;
-use tests::{CHEOLSU, rule, words};
+use tests::{CHEOLSU, words};
 
-use crate::screen::{Screen, View, find};
+use crate::screen::{Screen, View};
 
 /// The home page has a latency of over 100 ms, and the sandbox of 1 ms.
 fn shops() -> [Start; 2] {
@@ -74,133 +72,30 @@ fn each_heartbeat_can_be_seen() {
         let mut screen = Screen::open(start, view);
         screen.watch_for(&words("en"), 6);
         let mut frames = std::collections::BTreeMap::<u64, u32>::new();
-        for _ in 0..600 {
+        for _ in 0..900 {
             screen.tick();
             let heartbeats = screen.frame.packets.iter().filter(|one| one.kind == MessageKind::Heartbeat);
             heartbeats.for_each(|heartbeat| *frames.entry(heartbeat.id).or_default() += 1);
         }
         // The first and the last round may be cut off.
         let whole: Vec<u32> = frames.values().skip(4).rev().skip(4).copied().collect();
-        assert!(whole.len() >= 12 && whole.iter().all(|frames| (22..50).contains(frames)), "{whole:?}");
+        assert!(whole.len() >= 12 && whole.iter().all(|frames| (30..76).contains(frames)), "{whole:?}");
     }
 }
 
 #[test]
-fn a_long_burst_of_events_ends_slow_motion() {
+fn a_step_that_has_been_seen_twice_is_hurried() {
     let options = vec![("customers".to_string(), 20)];
     let rules = vec!["queue:one-at-a-time".parse().unwrap()];
     let mut screen = Screen::open(Start { seed: 7, options, rules, ..Start::default() }, View::Raft);
     screen.press(Action::Command(Command::TimeOut { server: ServerId::new(0) }));
     screen.press(Action::Seek(Time::from_ms(2_000)));
     screen.press(Action::Command(Command::Burst { count: 20 }));
-    screen.watch_for(&words("en"), 30);
-    assert!(screen.frame.at > Time::from_ms(10_000), "{}", screen.frame.at);
-}
-
-/// The longest that the screen may go without a new line or a button, and the longest waits between two presses.
-const SILENCE_MS_MAX: f64 = 5_000.0;
-const LESSON_WAIT_MS_MAX: f64 = 12_000.0;
-const INCIDENT_WAIT_MS_MAX: f64 = 20_000.0;
-
-/// Presses only the main button. Returns the lines that stand at each ending.
-fn play_by_main_button(lesson: LessonId) -> Vec<String> {
-    let start = Start { lesson: Some(lesson), seed: LessonId::SEED, ..Start::default() };
-    let (words, mut screen, mut endings) = (words("en"), Screen::open(start, View::Episode), Vec::new());
-    screen.frame_ms = 1_000.0 / 30.0;
-    let lines = |screen: &Screen| {
-        let episode = EpisodeView::of(&screen.frame, &words).unwrap_or_default();
-        episode.lines.iter().map(LineView::text).collect::<Vec<_>>().join(" ")
-    };
-    let limit = if LessonId::INCIDENTS.contains(&lesson) { INCIDENT_WAIT_MS_MAX } else { LESSON_WAIT_MS_MAX };
-    for _ in 0..60 {
-        let game = screen.frame.game.clone().expect("a game");
-        endings.extend(game.ending.as_ref().map(|ending| format!("{ending}: {}", lines(&screen))));
-        screen.press(match game.main_button {
-            Some(MainButton::Move(name)) => Action::MakeMove(name),
-            Some(MainButton::Resume(_)) => Action::Play,
-            None => Action::Autoplay,
-            Some(ref button) if let Some(start) = button.start() => {
-                Action::LoadChapter(Box::new(start.clone()))
-            }
-            Some(_) => break,
-        });
-        let (began, mut newest) = (screen.now_ms, (lines(&screen), screen.now_ms));
-        while screen.player.is_playing() {
-            if screen.tick() && lines(&screen) != newest.0 {
-                newest = (lines(&screen), screen.now_ms);
-            }
-            assert!(screen.now_ms - newest.1 <= SILENCE_MS_MAX, "{lesson} falls silent after: {}", newest.0);
-            assert!(screen.now_ms - began <= limit, "{lesson} keeps the user waiting: {}", newest.0);
-        }
-        println!("{lesson}: {:.1} s, {}", (screen.now_ms - began) / 1_000.0, newest.0);
-    }
-    assert!(screen.frame.game.as_ref().is_some_and(|game| game.is_complete()), "{lesson}");
-    endings
-}
-
-#[test]
-fn every_lesson_and_incident_tells_its_subject_without_keeping_the_user_waiting() {
-    let lessons = [LessonId::ALL, LessonId::INCIDENTS].concat();
-    parallel_for_each(0..lessons.len() as u32, |nth| {
-        let lesson = lessons[nth as usize];
-        let endings = play_by_main_button(lesson);
-        for (_, ending, line) in SUBJECTS.iter().filter(|(of, ..)| *of == lesson) {
-            assert!(
-                endings.iter().any(|it| it.starts_with(ending) && it.contains(line)),
-                "{lesson}: {endings:#?}"
-            );
-        }
-    });
-}
-
-/// An ending, and a line that must still stand when it is reached.
-const SUBJECTS: &[(LessonId, &str, &str)] = &[
-    (LessonId::WriteAheadLog, "half", "A saves the payment first."),
-    (LessonId::WriteAheadLog, "all-or-nothing", "A applies the order from its log."),
-    (LessonId::LeaderAndFollowers, "ask-a", "on to leader A."),
-    (LessonId::Heartbeat, "two-winners", "votes a second time"),
-    (LessonId::Heartbeat, "split", "already voted."),
-    (LessonId::GenerationClock, "stepped-down", "A hears of term 2 and steps down."),
-    (LessonId::MajorityQuorum, "too-early", "lacks the confirmed sale."),
-    (LessonId::MajorityQuorum, "safe", "whose log is behind."),
-    (LessonId::HighWaterMark, "shown", "B shows Cheolsu ₩80,000."),
-    (LessonId::UpdateQueue, "one-line", "in its queue."),
-    (LessonId::IdempotentReceiver, "twice", "The shop charges Cheolsu again."),
-    (LessonId::IdempotentReceiver, "twice", "order #1"),
-    (LessonId::IdempotentReceiver, "receipt", "in its reply cache"),
-    (LessonId::Boss, "overwritten", "votes for E, whose log is newer."),
-    (LessonId::NewMachines, "closed", "A, B and C crash."),
-    (LessonId::StaleReads, "confirmed", "A first asks whether it still leads."),
-    (LessonId::Cloudflare2020, "happened", "A hears of term 2 and steps down."),
-    (LessonId::GitHub2018, "cured", "A loses its majority"),
-    (LessonId::Zeebe5356, "happened", "votes a second time"),
-    (LessonId::KafkaKip101, "happened", "B deletes entries without a conflict."),
-    (LessonId::Etcd35, "happened", "A saves the payment, but not the item."),
-    (LessonId::MongoDbW1, "happened", "A commits with 1 of 5 copies."),
-    (LessonId::RobustIrc2022, "cured", "A cannot write, and steps down."),
-    (LessonId::NuRaft185, "cured", "B finds the damage"),
-    (LessonId::Raft2015, "cured", "B must first commit an entry of its own."),
-];
-
-#[test]
-fn a_counterexample_reaches_its_violation_soon() {
-    for name in [
-        "quorum:one",
-        "dedupe:off",
-        "votes:many",
-        "log-check:length-only",
-        "commit:index-only",
-        "quorum:all",
-        "bug:fixed-election-timeout",
-    ] {
-        let found = find(&Start { seed: 1, rules: vec![rule(name)], ..Start::default() });
-        let mut screen = Screen::at("rulebook");
-        screen.press(Action::PlayCounterexample(found.clone()));
-        screen.watch(&words("en"), |screen| screen.frame.at >= found.at);
-        let lines: Vec<String> = screen.episode(&words("en")).lines.iter().map(LineView::text).collect();
-        println!("{name}: [{:.0} s] {lines:?}", screen.now_ms / 1_000.0);
-        assert!((2_000.0..45_000.0).contains(&screen.now_ms), "{name}: {}", screen.now_ms);
-    }
+    let seen = screen.watch_for(&words("en"), 10);
+    let queued: Vec<u32> = seen.iter().filter(|(it, _)| it.contains("queues")).map(|(_, ms)| *ms).collect();
+    let (read, hurried) = queued.split_at(2);
+    assert!(read.iter().all(|ms| *ms >= 950), "{seen:#?}");
+    assert!(hurried.len() > 15 && hurried.iter().sum::<u32>() < 1_500, "{seen:#?}");
 }
 
 #[test]
