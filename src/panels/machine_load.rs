@@ -13,8 +13,8 @@ use model::ids::ServerId;
 use player::Action;
 use scene::graphics::chart;
 use scene::panels::load_chart;
-use scene::story_view::machines;
 use scene::text::labels::{self, grouped};
+use scene::text::machines;
 
 /// The text key of the heading, and the cell's text for a machine.
 type Column = (&'static str, fn(Store, &Host) -> String);

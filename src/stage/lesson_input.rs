@@ -12,12 +12,12 @@ use model::frame::Slider;
 use model::words::plain;
 use scene::cluster::layout::Layout;
 use scene::graphics::shape::units;
-use scene::story_view::shopfront::{self, QUEUE_POSITIONS};
+use scene::story_view::shop::bet::{self, QUEUE_POSITIONS};
 use scene::text::labels::args;
 
 #[component]
 pub fn LessonInput(store: Store, layout: Memo<Layout>) -> impl IntoView {
-    let has_queue = frame_memo(store, shopfront::has_bets);
+    let has_queue = frame_memo(store, bet::has_bets);
     let slider = frame_memo(store, |frame| frame.game.as_ref()?.slider.clone());
     view! {
         <Show when=move || has_queue.get() == Some(true)><Bet store layout/></Show>
@@ -25,18 +25,18 @@ pub fn LessonInput(store: Store, layout: Memo<Layout>) -> impl IntoView {
     }
 }
 
-/// The empty spots in a queue. A tap places a flag where the user expects the queue to end.
+/// The empty spots in a queue. A tap marks where the user expects the queue to end.
 #[component]
 fn Bet(store: Store, layout: Memo<Layout>) -> impl IntoView {
     // Clear the bet when its queue goes away.
     on_cleanup(move || store.bet.set(None));
-    let is_open = frame_memo(store, shopfront::takes_bets);
+    let is_open = frame_memo(store, bet::takes_bets);
     let shapes = Signal::derive(move || {
         let bet = store.bet.get();
         let draw = |layout: &Layout| {
             store.frame.with(|frame| {
                 let frame = frame.as_ref()?;
-                Some(store.words.with_value(|words| shopfront::bet_shapes(frame, layout, bet, words)))
+                Some(store.words.with_value(|words| bet::bet_shapes(frame, layout, bet, words)))
             })
         };
         layout.with(draw).unwrap_or_default()
@@ -44,10 +44,7 @@ fn Bet(store: Store, layout: Memo<Layout>) -> impl IntoView {
     let touch = move |event: MouseEvent| {
         let Some(fraction) = pointer_position(&event) else { return };
         layout.with_untracked(|layout| {
-            store.bet.set(shopfront::nearest_position(
-                layout,
-                shopfront::bet_area(layout).at(fraction.x, fraction.y),
-            ));
+            store.bet.set(bet::nearest_position(layout, bet::bet_area(layout).at(fraction.x, fraction.y)));
         });
     };
     let on_key = move |event: KeyboardEvent| {
@@ -72,10 +69,10 @@ fn Bet(store: Store, layout: Memo<Layout>) -> impl IntoView {
         <Show when=move || is_open.get() == Some(true)>
             <rect
                 class="hand canvas"
-                x=move || layout.with(|layout| units(shopfront::bet_area(layout).left))
-                y=move || layout.with(|layout| units(shopfront::bet_area(layout).top))
-                width=move || layout.with(|layout| units(shopfront::bet_area(layout).width))
-                height=move || layout.with(|layout| units(shopfront::bet_area(layout).height))
+                x=move || layout.with(|layout| units(bet::bet_area(layout).left))
+                y=move || layout.with(|layout| units(bet::bet_area(layout).top))
+                width=move || layout.with(|layout| units(bet::bet_area(layout).width))
+                height=move || layout.with(|layout| units(bet::bet_area(layout).height))
                 role="slider"
                 tabindex="0"
                 aria-label=store.text("bet.ask")

@@ -48,6 +48,7 @@ fn frame() -> Frame {
 
 fn host() -> Host {
     Host {
+        crash: None,
         id: ServerId::web(1),
         kind: HostKind::Web,
         up: true,
@@ -131,6 +132,7 @@ fn packet() -> Packet {
 
 fn client() -> Client {
     let request = |number, waiting, answer| Request {
+        balance_seen: None,
         number,
         kind: EntryKind::Buy,
         item: Item::LegendarySword,

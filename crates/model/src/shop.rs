@@ -45,7 +45,7 @@ impl FromStr for Item {
 }
 
 /// The price of each item in won. The shop buys items back at the same price.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Prices {
     pub sword: i64,
     pub shield: i64,

@@ -6,8 +6,8 @@ use model::lesson::LessonId;
 use model::words::{Args, Words, plain};
 
 use crate::cluster::leader;
-use crate::story_view::crowd;
-use crate::story_view::shopfront::people;
+use crate::story_view::shop::single_server::people;
+use crate::story_view::shop::throughput;
 use crate::text::headline::headline;
 use crate::text::labels::{args, grouped};
 
@@ -63,7 +63,7 @@ fn values(frame: &Frame, words: &Words) -> Args {
         ("buyers", plain(grouped(buyers.into()))),
         ("line", plain(queue_length)),
     ]);
-    args.extend(crowd::text_args(frame, words));
+    args.extend(throughput::text_args(frame, words));
     args
 }
 

@@ -8,9 +8,10 @@ use std::collections::BTreeMap;
 
 use model::frame::RequestTimeline;
 use model::ids::{ClientId, EntryId, RequestNumber, Term};
-use raft::Note;
+use raft::shop::{Outcome, Trade};
+use raft::{Note, Payload};
 
-use crate::sim::{Answer, Detail, TraceEvent};
+use crate::sim::{Answer, Detail, Sim, TraceEvent};
 
 /// Identifies a request by its client and request number.
 pub type OrderId = (ClientId, RequestNumber);
@@ -20,6 +21,8 @@ pub type Orders = BTreeMap<OrderId, Order>;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Order {
     pub timeline: RequestTimeline,
+    /// The customer's balance that the first decision on this request was based on.
+    pub balance_seen: Option<i64>,
     /// Set once a server has applied the request as a successful purchase.
     pub sale: Option<Sale>,
     /// Whether the client was told that the purchase succeeded.
@@ -64,6 +67,33 @@ pub fn record_times(orders: &mut Orders, event: &TraceEvent) {
             }
             _ => (),
         }
+    }
+}
+
+/// Records the balance that each request of this event was decided on.
+pub fn record_balances(orders: &mut Orders, sim: &Sim, event: &TraceEvent) {
+    // Only the balance after the event is known, so the event's trades are undone, the last one first.
+    let mut undone: Vec<(ClientId, i64)> = Vec::new();
+    for detail in event.details.iter().rev() {
+        let Detail::Noted { server, note } = detail else { continue };
+        let id @ (client, _) = match *note {
+            Note::DecidesBeforeWriting { client, number, .. } => (client, number),
+            Note::Applies { entry, outcome: Some(outcome), duplicate: false }
+                if let Payload::Request { client, number, trade, .. } = entry.payload =>
+            {
+                let (Trade::Buy(goods) | Trade::Sell(goods)) = trade;
+                let price = sim.options().prices.of(goods.item) * i64::from(goods.count);
+                let paid = if matches!(trade, Trade::Buy(_)) { price } else { -price };
+                undone.extend((outcome == Outcome::Done).then_some((client, paid)));
+                (client, number)
+            }
+            _ => continue,
+        };
+        let Some(account) = sim.shop(*server).and_then(|shop| shop.accounts().get(&client.owner())) else {
+            continue;
+        };
+        let paid: i64 = undone.iter().filter(|(payer, _)| *payer == client).map(|(_, paid)| paid).sum();
+        orders.entry(id).or_default().balance_seen.get_or_insert(account.money + paid);
     }
 }
 

@@ -8,23 +8,21 @@ use anyhow::{Result, anyhow, bail};
 use driver::Driver;
 use maud::{Markup, PreEscaped};
 use model::frame::{Entry, Frame, Role};
-use model::ids::ServerId;
 use model::lesson::LessonId;
 use model::time::{Span, Time};
 use model::wire::{FromWorker, Start, ToWorker};
 use model::words::Words;
 use scene::cluster::bubble::bubble;
 use scene::cluster::customer::face;
-use scene::cluster::layout::{self, Form, Layout};
+use scene::cluster::layout::{Form, Layout};
 use scene::cluster::majority::Majority;
-use scene::cluster::paint;
+use scene::cluster::{Scene, paint};
 use scene::export::svg;
 use scene::graphics::geometry::Point;
-use scene::graphics::shape::{Shape, circle, group, path_shape, translate};
+use scene::graphics::shape::{Content, Shape, group, path_shape, translate};
 use scene::graphics::tile::Tile;
 use scene::story_view::draw;
 use scene::story_view::logs::servers_with_purchases;
-use scene::story_view::machines::{MachineShape, class, machine};
 
 const WIDTH: u32 = 210;
 const HEIGHT: u32 = 126;
@@ -42,14 +40,10 @@ type Figure = (Subject, f64, f64, f64);
 #[derive(Clone, Copy)]
 enum Subject {
     Server(u8),
-    /// A machine of lessons 1 and 2.
-    Machine(ServerId),
-    /// The queue in front of a machine, with at most this many heads.
-    Queue(ServerId, u32),
+    /// The lesson's own picture without its words, from this far left and top, and as much of it as fits.
+    Picture(f64, f64),
     Cheolsu,
     Yeonghui,
-    /// Cheolsu's pending orders.
-    Orders,
     /// A question mark while Cheolsu waits for a reply.
     Question,
     /// The number of copies of the newest purchase, and the quorum.
@@ -58,41 +52,26 @@ enum Subject {
     Log,
 }
 
-use Subject::{Cheolsu, Copies, Log, Machine, Orders, Question, Queue, Server, Yeonghui};
-
-const WEB: [ServerId; 3] = [ServerId::web(1), ServerId::web(2), ServerId::web(3)];
+use Subject::{Cheolsu, Copies, Log, Picture, Question, Server, Yeonghui};
 
 /// The script of each thumbnail, in lesson order.
 const SCRIPTS: [&[Shot]; LessonId::ALL.len()] = [
     &[Shot {
         moves: &["more", "more", "more", "more", "few", "million"],
-        until: |frame| frame.hosts[0].queue > 1_000,
-        figures: &[
-            (Queue(ServerId::SINGLE, 5), 14.0, 72.0, 1.0),
-            (Machine(ServerId::SINGLE), 156.0, 64.0, 1.0),
-        ],
+        until: |frame| frame.hosts[0].queue > 90_000,
+        figures: &[(Picture(136.0, 40.0), 0.0, 14.0, 0.375)],
     }],
     &[Shot {
-        moves: &["add", "add"],
-        until: |frame| frame.hosts.last().is_some_and(|host| host.queue > 100),
-        figures: &[
-            (Machine(WEB[0]), 28.0, 22.0, 0.48),
-            (Machine(WEB[1]), 28.0, 62.0, 0.48),
-            (Machine(WEB[2]), 28.0, 102.0, 0.48),
-            (Queue(ServerId::DATABASE, 3), 68.0, 64.0, 1.0),
-            (Machine(ServerId::DATABASE), 164.0, 62.0, 0.98),
-        ],
+        moves: &["add", "add", "add"],
+        until: |frame| frame.hosts.last().is_some_and(|host| host.queue > 5_000),
+        figures: &[(Picture(130.0, 58.0), 0.0, 0.0, 0.372)],
     }],
-    // The crash comes when the payment is on disk but the sword is not.
-    &[
-        Shot { moves: &[], until: |frame| frame.at >= Time::from_ms(1_500), figures: &[] },
-        Shot {
-            moves: &["pull"],
-            until: |frame| frame.servers[0].role == Role::Down,
-            figures: &[(Server(0), 52.0, 66.0, 0.95)],
-        },
-        Shot { moves: &[], until: has_ended, figures: &[(Cheolsu, 108.0, 18.0, 0.92)] },
-    ],
+    // The payment is on disk, but the sword is not.
+    &[Shot {
+        moves: &[],
+        until: |frame| frame.at >= Time::from_ms(1_310),
+        figures: &[(Picture(146.0, 46.0), 8.0, 0.0, 0.355)],
+    }],
     &[Shot {
         moves: &["at-once"],
         until: has_ended,
@@ -122,11 +101,7 @@ const SCRIPTS: [&[Shot]; LessonId::ALL.len()] = [
         figures: &[(Server(0), 105.0, 52.0, 0.68), (Copies, 105.0, 104.0, 1.0)],
     }],
     &[Shot { moves: &[], until: |_| true, figures: &[(Log, 25.0, 62.0, 1.25)] }],
-    &[Shot {
-        moves: &["twice"],
-        until: |frame| frame.clients[0].requests.len() == 2,
-        figures: &[(Cheolsu, 6.0, 18.0, 0.8), (Orders, 106.0, 60.0, 1.1), (Server(0), 172.0, 64.0, 0.6)],
-    }],
+    &[Shot { moves: &["twice"], until: has_ended, figures: &[(Picture(110.0, 74.0), 0.0, 0.0, 0.43)] }],
     &[Shot {
         moves: &["catch"],
         until: |_| true,
@@ -232,50 +207,23 @@ fn draw_figure(frame: &Frame, (subject, x, y, scale): &Figure) -> Option<Shape> 
     let clients: Vec<_> = frame.clients.iter().map(|client| client.id).collect();
     // Always use the ring layout for a cluster, because the layout with logs omits the servers' piles of
     // purchases.
-    let layout = match frame.hosts.is_empty() {
-        true => Layout::new(Form::Narrow, frame.servers.len() as u8, &clients),
-        false => Layout::of(frame, Form::Narrow),
-    };
-    let scene = draw(frame, &layout);
+    let scene = draw(frame, &Layout::new(Form::Narrow, frame.servers.len() as u8, &clients));
     let (class, shapes) = match subject {
         Server(nth) => {
             let mut server = scene.servers.get(usize::from(*nth))?.clone();
             (server.scale, server.speech, server.is_isolated, server.shown_term) = (1.0, None, false, None);
-            server.orders = None;
             (paint::server_class(&server), paint::server(&server, &words))
         }
-        Machine(id) => {
-            let mut host = frame.hosts.iter().find(|host| host.id == *id)?.clone();
-            let css_class = class(&host);
-            host.queue = 0;
-            let placement = layout::MachinePlacement {
-                id: *id,
-                at: Point::default(),
-                scale: 1.0,
-                queue_direction: Point::new(-1.0, 0.0),
-            };
-            (css_class.to_string(), machine(&MachineShape { host, placement }))
-        }
-        Queue(id, most) => {
-            let waiting = frame.hosts.iter().find(|host| host.id == *id)?.queue.min(*most);
-            let head = |nth: u32| {
-                let at = Point::new(21.0 * f64::from(nth), if nth.is_multiple_of(2) { 0.0 } else { 6.0 });
-                let hair = path_shape("hair", "M-10.5 0 a10.5 10.5 0 0 1 21 0 q-10.5 -7 -21 0Z");
-                group("head", vec![circle("skin", 10.0), hair]).with("transform", translate(at))
-            };
-            ("line".to_string(), (0..waiting).map(head).collect())
+        Picture(left, top) => {
+            let mut scene = draw(frame, &Layout::of(frame, Form::Wide));
+            scene.servers.truncate(1);
+            let scene = Scene { clients: Vec::new(), packets: Vec::new(), links: Vec::new(), ..scene };
+            let shapes = paint::picture(&scene, &words).into_iter().filter_map(without_words).collect();
+            ("cropped".to_string(), vec![group("", shapes).at(Point::new(-left, -top))])
         }
         Cheolsu | Yeonghui => {
             let client = scene.clients.get(usize::from(matches!(subject, Yeonghui)))?;
             ("client".to_string(), vec![face(client.id, client.mood, 1.0)])
-        }
-        Orders => {
-            let orders = frame.clients.first()?.requests.iter().filter(|request| request.waiting).enumerate();
-            let order = |(nth, request): (usize, &model::frame::Request)| {
-                let at = Point::new(14.0 * nth as f64, 22.0 * nth as f64 - 11.0);
-                Tile { item: Some(request.item), ..Tile::default() }.square(30.0).at(at)
-            };
-            ("orders".to_string(), orders.map(order).collect())
         }
         Question => {
             let waits = frame.clients.first()?.requests.first()?.waiting;
@@ -286,6 +234,18 @@ fn draw_figure(frame: &Frame, (subject, x, y, scale): &Figure) -> Option<Shape> 
     };
     let placement = format!("{} scale({scale})", translate(Point::new(*x, *y)));
     Some(group(&class, shapes).with("transform", placement))
+}
+
+/// Leaves out the texts, and what cannot be understood without them or without the followers.
+fn without_words(mut shape: Shape) -> Option<Shape> {
+    let is = |class: &str| shape.attributes.iter().any(|(name, value)| *name == "class" && value == class);
+    if shape.tag == "text" || ["waits", "key", "trail"].into_iter().any(is) {
+        return None;
+    }
+    if let Content::Shapes(shapes) = shape.content {
+        shape.content = Content::Shapes(shapes.into_iter().filter_map(without_words).collect());
+    }
+    Some(shape)
 }
 
 /// Draws the purchases in the leader's log, with a line after the last committed one.

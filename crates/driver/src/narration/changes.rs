@@ -6,6 +6,7 @@ use model::ids::{ClientId, Index, RequestNumber, SERVERS_MAX, ServerId, Term};
 use model::sorted::{SortedMap, SortedSet};
 use raft::{Entry, Node, Note};
 
+use super::crashes::Crashes;
 use super::entries::entry;
 use simulation::sim::{Detail, Sim, TraceEvent};
 
@@ -14,6 +15,7 @@ use simulation::sim::{Detail, Sim, TraceEvent};
 pub struct ChangeTracker {
     servers: [Remembered; SERVERS_MAX as usize],
     saved_at: SortedMap<(ServerId, ClientId), SortedMap<RequestNumber, Index>>,
+    pub(super) crashes: Crashes,
 }
 
 /// A server's state after the last event that the tracker has seen.
@@ -62,6 +64,7 @@ impl ChangeTracker {
 
     /// Call this after every event. Returns what the event has changed.
     pub fn see(&mut self, sim: &Sim, event: &TraceEvent) -> Vec<Change> {
+        self.crashes.see(event);
         let mut changes = Vec::new();
         let notes = event.details.iter().filter_map(|detail| match detail {
             Detail::Noted { server, note } if server.is_in_a_cluster() => Some((*server, note)),

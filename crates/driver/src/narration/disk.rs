@@ -9,7 +9,7 @@ use simulation::sim;
 use super::entries::entry;
 use model::frame::{Disk, InPlace, LOG_COLUMNS, Record, RecordState};
 
-pub(super) fn disk(disk: &sim::Disk) -> Disk {
+pub(super) fn disk(disk: &sim::Disk, was_recovered: bool) -> Disk {
     let (stored, written) = (disk.stored(), disk.written());
     let earlier = written.records.len().saturating_sub(LOG_COLUMNS);
     let record = |record: &Stored| Record { entry: entry(&record.entry), state: state(stored, record) };
@@ -25,6 +25,7 @@ pub(super) fn disk(disk: &sim::Disk) -> Disk {
         records: written.records[earlier..].iter().map(record).collect(),
         earlier: earlier as u64,
         accounts: written.in_place.iter().map(account).collect(),
+        was_recovered,
     }
 }
 

@@ -31,7 +31,7 @@ pub fn of(
     changes: &ChangeTracker,
     ledger: &mut Ledger,
 ) -> Option<Told> {
-    ledger.begin(event);
+    ledger.begin(sim, event);
     let is_command = matches!(event.cause, Cause::Command(_));
     let is_crowd = sim.clients().len() > DETAILED_CLIENTS_MAX && !is_command;
     let told = match sim.machines().is_none().then(|| main_fact(sim, event, ledger)).flatten() {

@@ -10,6 +10,7 @@ use raft::shop::{Account as ShopAccount, Outcome, Shop};
 use raft::{
     Body, Effect, Entry as LogEntry, Event, Message, Node, Outbox, ReadResult, Reply, Role as NodeRole,
 };
+use simulation::order_tracker::Order;
 use simulation::promise::{Promises, Verdict as PromiseVerdict};
 use simulation::sim::{
     Answer as ClientAnswer, Client as SimClient, Content, Flight, Loss, MessageId, Request as SimRequest,
@@ -24,8 +25,8 @@ use super::machines;
 use super::rpc::rpc_fields;
 use model::frame::{
     Account, Answer, Client, ClientAccount, DETAILED_CLIENTS_MAX, Entry, Frame, LOG_COLUMNS, Link,
-    PACKETS_MAX, Packet, Progress, Promise, REQUESTS_MAX, Request, RequestTimeline, Role, SavedAnswer,
-    Server, TIMELINES_MAX, Timer, Verdict, View,
+    PACKETS_MAX, Packet, Progress, Promise, REQUESTS_MAX, Request, Role, SavedAnswer, Server, TIMELINES_MAX,
+    Timer, Verdict, View,
 };
 
 /// The optional details that the page has asked to see.
@@ -52,10 +53,10 @@ pub fn frame(
     Frame {
         at: sim.now(),
         event_count: sim.event_count(),
-        servers: sim.servers().map(|(id, server)| self::server(sim, id, server, focus)).collect(),
+        servers: sim.servers().map(|(id, server)| self::server(sim, id, server, tracker, focus)).collect(),
         quorum: quorum(sim),
         first_column: focus.columns,
-        hosts: machines::machine_views(sim),
+        hosts: machines::machine_views(sim, &tracker.crashes),
         load: machines::load(sim),
         packets: flights.skip(older).map(|(id, flight)| packet(sim, ledger, id, flight)).collect(),
         links: sim
@@ -84,19 +85,20 @@ pub fn frame(
             .collect(),
         promises: verdicts(sim, promises),
         rules: *sim.rules(),
+        prices: sim.options().prices,
         score: ledger.score(),
         crash_leader_refusal: sim.leader().is_none().then_some(Refusal::NoLeader),
         ..Frame::default()
     }
 }
 
-fn server(sim: &Sim, id: ServerId, server: &SimServer, focus: Focus) -> Server {
+fn server(sim: &Sim, id: ServerId, server: &SimServer, tracker: &ChangeTracker, focus: Focus) -> Server {
     let shown = match &server.node {
         Some(node) => running_server(sim, id, server, node, focus.columns),
         None => crashed_server(sim, id, server, focus.columns),
     };
     let is_shown = focus.disk_of == Some(id) || sim.options().servers == 1;
-    Server { disk: is_shown.then(|| disk(&server.disk)), ..shown }
+    Server { disk: is_shown.then(|| disk(&server.disk, tracker.crashes.was_recovered(id))), ..shown }
 }
 
 fn running_server(sim: &Sim, id: ServerId, server: &SimServer, node: &Node, columns: Option<u64>) -> Server {
@@ -299,9 +301,8 @@ fn client(client: &SimClient, ledger: &Ledger, crowded: bool) -> Client {
         believed_leader: client.presumed_leader,
         requests: newest
             .enumerate()
-            .map(|(nth, sent)| match nth {
-                0..TIMELINES_MAX => request(sent, ledger.timeline(client.id, sent.number)),
-                _ => request(sent, RequestTimeline::default()),
+            .map(|(nth, sent)| {
+                request(sent, ledger.order((client.id, sent.number)).filter(|_| nth < TIMELINES_MAX))
             })
             .collect(),
         last_view: client.last_view.as_ref().map(|(server, shown)| view(*server, shown)),
@@ -318,7 +319,7 @@ fn view(server: ServerId, shown: &ReadResult) -> View {
     View { server, as_of: shown.as_of.0, money: account.money, items: account.counts() }
 }
 
-fn request(request: &SimRequest, timeline: RequestTimeline) -> Request {
+fn request(request: &SimRequest, order: Option<&Order>) -> Request {
     let (kind, goods) = kind_and_goods(request.trade);
     Request {
         number: request.number.0,
@@ -328,7 +329,8 @@ fn request(request: &SimRequest, timeline: RequestTimeline) -> Request {
         waiting: request.waiting.is_some(),
         tries: request.tries,
         answer: request.answer.map(answer),
-        timeline,
+        timeline: order.map(|order| order.timeline).unwrap_or_default(),
+        balance_seen: order.and_then(|order| order.balance_seen),
     }
 }
 

@@ -115,8 +115,9 @@ impl Ledger {
         self.orders_of(client).any(|order| order.is_acknowledged && order.sale.is_none())
     }
 
-    pub(super) fn begin(&mut self, event: &TraceEvent) {
+    pub(super) fn begin(&mut self, sim: &Sim, event: &TraceEvent) {
         order_tracker::record_times(&mut self.orders, event);
+        order_tracker::record_balances(&mut self.orders, sim, event);
         self.operations.see(event);
         self.requests_repeated += u32::from(matches!(event.cause, Cause::Command(Command::Retry { .. })));
     }

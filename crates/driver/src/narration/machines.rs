@@ -7,15 +7,16 @@ use raft::shop::Shop;
 use simulation::load::{Kind, Ledger, MEMORY_KB, Machine, Machines, Reading, THINK_TIME};
 use simulation::sim::Sim;
 
+use super::crashes::Crashes;
 use super::entries::shop_answer;
 use model::frame::{Host, HostKind, Load, REQUESTS_MAX, SavedAnswer, Service};
 
 /// All machines, web servers before the database.
-pub fn machine_views(sim: &Sim) -> Vec<Host> {
+pub(super) fn machine_views(sim: &Sim, crashes: &Crashes) -> Vec<Host> {
     let Some(machines) = sim.machines() else { return Vec::new() };
     let (database, others): (Vec<&Machine>, Vec<&Machine>) =
         machines.iter().partition(|host| host.kind == Kind::Database);
-    others.into_iter().chain(database).map(|host| self::host(sim, machines, host)).collect()
+    others.into_iter().chain(database).map(|host| self::host(sim, machines, host, crashes)).collect()
 }
 
 /// The ledgers of the running machines that keep one.
@@ -75,7 +76,7 @@ pub fn service(machines: &Machines) -> Option<Service> {
     Some(Service { think_time_us: THINK_TIME.us(), service_time_us: work.slowest().us() })
 }
 
-fn host(sim: &Sim, machines: &Machines, host: &Machine) -> Host {
+fn host(sim: &Sim, machines: &Machines, host: &Machine, crashes: &Crashes) -> Host {
     let reading = machines.reading_at(host, sim.now());
     let work = host.kind.work();
     let percent = |percent: u64| if host.up { percent.min(100) as u8 } else { 0 };
@@ -102,6 +103,7 @@ fn host(sim: &Sim, machines: &Machines, host: &Machine) -> Host {
         answered: reading.answered,
         p50_us,
         p99_us,
+        crash: crashes.latest(host.id).filter(|_| !host.up),
     }
 }
 

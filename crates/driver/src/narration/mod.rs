@@ -3,6 +3,7 @@
 //! changes the simulation.
 
 mod changes;
+mod crashes;
 mod disk;
 mod entries;
 pub mod episode;

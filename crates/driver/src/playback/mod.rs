@@ -382,6 +382,7 @@ impl Driver {
             lines,
             lines_reset: reset,
             outlook: self.outlook,
+            lesson: self.start.lesson,
             game: self.game_frame(),
             goal: self.goal(),
             tasks: goal.as_ref().map(|goal| goal.tasks(sim)).unwrap_or_default(),

@@ -29,6 +29,8 @@ pub struct Disk {
     pub earlier: u64,
     /// The accounts that are overwritten in place (`log=in-place`); empty until the first purchase.
     pub accounts: Vec<InPlace>,
+    /// The server has restarted from this disk, and has not begun another request since.
+    pub was_recovered: bool,
 }
 
 /// How long a sync of a server's disk takes.

@@ -29,6 +29,16 @@ pub struct Host {
     /// The median latency in microseconds; absent when nothing was answered.
     pub p50_us: Option<u64>,
     pub p99_us: Option<u64>,
+    /// Present while the machine is down.
+    pub crash: Option<Crash>,
+}
+
+/// What the crash of a machine has cost.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Crash {
+    /// The waiting requests that no other machine has taken over.
+    pub lost: u32,
+    pub is_out_of_memory: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]

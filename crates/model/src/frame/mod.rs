@@ -30,7 +30,7 @@ use crate::ids::{ClientId, Endpoint, ServerId};
 use crate::lesson::{LessonFocus, LessonId};
 use crate::promise::{NotChecked, PromiseId};
 use crate::rules::{Rule, Rules};
-use crate::shop::{Item, ReadTarget};
+use crate::shop::{Item, Prices, ReadTarget};
 use crate::time::{Span, StoryClock, Time};
 use crate::wire::Part;
 use crate::words::Args;
@@ -44,7 +44,7 @@ pub use evaluation::{Evaluation, ExprValue};
 pub use event_kind::EventKind;
 pub use explanation::{Document, Explanation, Ground, Pin, Section};
 pub use fact::{Fact, Objection, Obstacle, Reach};
-pub use machines::{Host, HostKind, Load, Point, Service};
+pub use machines::{Crash, Host, HostKind, Load, Point, Service};
 pub use main_button::MainButton;
 pub use marks::{Branch, MARKS_MAX, Mark, MarkKind, SliderTrack};
 pub use message_kind::MessageKind;
@@ -104,6 +104,7 @@ pub struct Frame {
     pub answers: Vec<SavedAnswer>,
     pub promises: Vec<Promise>,
     pub rules: Rules,
+    pub prices: Prices,
     /// The fictional time of day, if the lesson shows one.
     pub story_clock: Option<StoryClock>,
     /// The Story view's current step, or between steps the state, with the time of its latest step.
@@ -119,6 +120,8 @@ pub struct Frame {
     pub step: Option<Step>,
     /// Present while playback is paced by the steps.
     pub outlook: Option<Outlook>,
+    /// Present in every part of a lesson.
+    pub lesson: Option<LessonId>,
     /// Present only during a lesson's game.
     pub game: Option<Game>,
     /// Present at the ending of a game that focuses on [`LessonFocus::Operations`].
@@ -533,6 +536,8 @@ pub struct Request {
     pub answer: Option<Answer>,
     /// Empty for all but the newest [`TIMELINES_MAX`] requests.
     pub timeline: RequestTimeline,
+    /// The customer's balance in won, as the server saw it when it decided this request.
+    pub balance_seen: Option<i64>,
 }
 
 /// The time at which a request first reached each processing step.

@@ -8,12 +8,14 @@ use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::{FONT, text_width};
 use crate::graphics::shape::{Shape, path_shape, rectangle, units};
 use crate::text::labels::{args, grouped};
+use crate::text::machines::duration;
 
 impl Speech {
     pub fn text(&self, words: &Words) -> String {
         match self {
             Speech::Slogan(key) => words.text(key).to_string(),
             Speech::Balance(won) => grouped(*won),
+            Speech::Wait(us) => words.fill("say.it-takes", &args([("time", plain(duration(*us, words)))])),
             Speech::Stock(0) => words.text("say.answer-sold-out").to_string(),
             Speech::Stock(swords) => {
                 words.fill("say.answer-stock", &args([("count", plain(grouped(*swords)))]))

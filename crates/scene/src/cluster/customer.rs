@@ -11,11 +11,11 @@ use super::Scene;
 use super::account_view::{ViewShape, view_shape};
 use super::bubble::{bubble, bubble_half_width, side_bubble};
 use super::layout::{CustomerStyle, Layout, Seat};
+use super::queries::is_closed;
 use super::speech::{Speech, message_of};
 use crate::graphics::geometry::Point;
 use crate::graphics::items::draw_item;
 use crate::graphics::shape::{Shape, circle, group, path_shape, rounded_square, text, translate, units};
-use crate::story_view::shopfront::Wait;
 use crate::text::labels;
 use crate::text::promises::worst;
 
@@ -32,8 +32,10 @@ pub struct ClientShape {
     /// The result of the customer's last read, if any.
     pub view: Option<ViewShape>,
     pub speech: Option<Speech>,
-    /// Set in the lessons with load, where it is shown in place of the balance.
-    pub wait: Option<Wait>,
+    /// False in the first lesson, which is not about money.
+    pub shows_balance: bool,
+    /// True if the balance may be outdated, because the newest request has had no reply.
+    pub is_unsure: bool,
     /// True if the current line of an episode is not about the customer.
     pub is_dimmed: bool,
 }
@@ -51,8 +53,7 @@ pub enum Mood {
 
 impl Mood {
     pub(crate) fn of(frame: &Frame, client: &Client) -> Mood {
-        // The last machine is the database, or the only server.
-        let is_closed = frame.hosts.last().is_some_and(|host| !host.up)
+        let is_closed = is_closed(frame)
             || worst(&frame.promises).is_some_and(|promise| promise.name == PromiseId::ServesAgain);
         let is_slow = frame.load.as_ref().is_some_and(|load| load.p50_us > Some(ACCEPTABLE_WAIT_US));
         // The customer may be waiting for any request, not only the newest.
@@ -85,7 +86,8 @@ pub fn shape(frame: &Frame, client: &Client, layout: &Layout) -> Option<ClientSh
         name: client.name.clone(),
         mood: Mood::of(frame, client),
         account: if frame.load.is_some() { newest_order(client) } else { client.account.clone() },
-        wait: Wait::of(frame),
+        shows_balance: true,
+        is_unsure: client.requests.first().is_some_and(|request| request.answer == Some(Answer::Unknown)),
         is_dimmed: false,
         requests: client.requests.clone(),
         loses_next_answer: client.loses_next_answer,
@@ -113,7 +115,6 @@ fn customer(client: &ClientShape, words: &Words) -> Shape {
         CustomerStyle::Row => ("large row", in_a_row(client, words)),
         CustomerStyle::Small => ("small", small(client, words)),
         CustomerStyle::Crowd => ("one-of-many", one_of_many(client, words)),
-        CustomerStyle::Head => ("one-of-many", vec![group("face", head(client.id, client.mood))]),
     };
     shapes.extend(client.speech.as_ref().map(|speech| speech_bubble(speech, &client.seat, words)));
     let transform = format!("{} scale({})", translate(client.seat.corner), client.seat.scale);
@@ -131,7 +132,7 @@ fn large(client: &ClientShape, words: &Words) -> Vec<Shape> {
     let (x, y) = (0.0, 120.0);
     let transform = translate(Point::new(x, y));
     let texts = vec![
-        line("name", 0.0, 18.0, name(client, words)),
+        line("name", 0.0, 18.0, words.name(&client.name)),
         money(client, 54.0, words),
         inventory(client, Point::new(0.0, 66.0), 34.0, words),
         note(client, 122.0, words),
@@ -144,11 +145,11 @@ fn in_a_corner(client: &ClientShape, scale: f64, words: &Words) -> Vec<Shape> {
     let has_name = client.seat.style == CustomerStyle::Corner;
     let (below, size) = (112.0 * scale + 19.0, 42.0 * scale);
     let item = Point::new(104.0 * scale + 0.55 * size, 112.0 * scale - size / 2.0);
-    let is_unsure = client.requests.first().is_some_and(|request| request.answer == Some(Answer::Unknown));
-    let balance = labels::money(client.account.money, words) + if is_unsure { "?" } else { "" };
+    let balance = labels::money(client.account.money, words) + if client.is_unsure { "?" } else { "" };
     let mut shapes = vec![face(client.id, client.mood, scale)];
-    shapes.extend(has_name.then(|| line("name", 6.0, below, name(client, words))));
-    shapes.push(line("money", 6.0 * scale, if has_name { below + 23.0 } else { below }, balance));
+    shapes.extend(has_name.then(|| line("name", 6.0, below, words.name(&client.name))));
+    let y = if has_name { below + 23.0 } else { below };
+    shapes.extend(client.shows_balance.then(|| line("money", 6.0 * scale, y, balance)));
     // A second kind of item stands above the first.
     let owned = client.account.items.iter().filter(|(_, count)| **count > 0);
     let drawn = |(nth, (kind, count)): (usize, (&Item, &i64))| {
@@ -178,7 +179,7 @@ fn in_a_row(client: &ClientShape, words: &Words) -> Vec<Shape> {
     let width = if has_only_a_receipt(client) { receipt_width } else { 1.1 * size * item_count };
     let left = END_OF_ROW - width - if item_count < DRAWN_MAX as f64 { 0.0 } else { 30.0 };
     let texts = vec![
-        line("name", 0.0, 22.0, name(client, words)),
+        line("name", 0.0, 22.0, words.name(&client.name)),
         money(client, 54.0, words),
         note(client, 75.0, words),
     ];
@@ -192,7 +193,7 @@ fn in_a_row(client: &ClientShape, words: &Words) -> Vec<Shape> {
 fn small(client: &ClientShape, words: &Words) -> Vec<Shape> {
     let transform = translate(Point::new(60.0, 0.0));
     let texts = vec![
-        line("name", 0.0, 14.0, name(client, words)),
+        line("name", 0.0, 14.0, words.name(&client.name)),
         money(client, 34.0, words),
         inventory(client, Point::new(0.0, 39.0), 20.0, words),
         note(client, 74.0, words),
@@ -218,7 +219,7 @@ const fn beside_face(style: CustomerStyle) -> Point {
         CustomerStyle::SmallCorner => Point::new(60.0, 15.0),
         CustomerStyle::Row => Point::new(168.0, -2.0),
         CustomerStyle::Tall => Point::new(112.0, 10.0),
-        CustomerStyle::Small | CustomerStyle::Crowd | CustomerStyle::Head => Point::new(58.0, -28.0),
+        CustomerStyle::Small | CustomerStyle::Crowd => Point::new(58.0, -28.0),
     }
 }
 
@@ -226,25 +227,12 @@ fn line(class: &str, x: f64, y: f64, content: impl Into<String>) -> Shape {
     text(class, y, content).with("x", units(x))
 }
 
-fn name(client: &ClientShape, words: &Words) -> String {
-    client
-        .wait
-        .map_or_else(|| words.name(&client.name), |wait| wait.label_parts(&client.name, words)[0].clone())
-}
-
-/// The balance or the waiting time, with the number larger than its unit.
+/// The balance, with the number larger than its unit.
 fn money(client: &ClientShape, y: f64, words: &Words) -> Shape {
-    let money = || {
-        let text = labels::money(client.account.money, words);
-        let (amount, unit) = text.split_at(text.trim_end_matches(|last: char| !last.is_ascii_digit()).len());
-        [amount.to_string(), unit.trim_start().to_string()]
-    };
-    let [amount, unit] = client.wait.map_or_else(money, |wait| {
-        let [_, number, unit] = wait.label_parts(&client.name, words);
-        [number, unit]
-    });
+    let text = labels::money(client.account.money, words);
+    let (amount, unit) = text.split_at(text.trim_end_matches(|last: char| !last.is_ascii_digit()).len());
     let amount = Shape::new("tspan").with_text(amount);
-    let unit = Shape::new("tspan").class("unit").with("dx", 6).with_text(unit);
+    let unit = Shape::new("tspan").class("unit").with("dx", 6).with_text(unit.trim_start());
     Shape::new("text").class("money").with("y", units(y)).with_children(vec![amount, unit])
 }
 

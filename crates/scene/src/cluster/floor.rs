@@ -36,7 +36,7 @@ enum Outline {
 pub fn floors(frame: &Frame, layout: &Layout) -> Vec<Floor> {
     let can_decide = frame.quorum.as_ref().is_some_and(|quorum| quorum.stuck.is_none());
     let term = leader(frame).filter(|_| can_decide).map(|leader| leader.term);
-    if frame.servers.len() < 2 {
+    if frame.servers.len() < 2 || layout.shop.is_some() {
         return Vec::new();
     }
     if let Some(ring) = layout.ring {

@@ -9,7 +9,8 @@ use super::paint;
 use super::{Scene, ServerShape};
 use crate::graphics::geometry::Point;
 use crate::graphics::shape::Shape;
-use crate::story_view::machines::{self, MachineShape};
+use crate::story_view::shop::machines::MachineShape;
+use crate::text::machines;
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Target {
@@ -42,7 +43,7 @@ impl Target {
     pub fn at(&self) -> Point {
         match self {
             Target::Server(server) => server.at,
-            Target::Machine(machine) => machine.placement.at,
+            Target::Machine(machine) => machine.at,
         }
     }
 
@@ -50,7 +51,7 @@ impl Target {
     pub fn class(&self) -> String {
         match self {
             Target::Server(server) => paint::server_class(server),
-            Target::Machine(machine) => machines::class(&machine.host).to_string(),
+            Target::Machine(machine) => machine.class(),
         }
     }
 
@@ -66,7 +67,7 @@ impl Target {
     pub fn shapes(&self, words: &Words) -> Vec<Shape> {
         match self {
             Target::Server(server) => paint::server(server, words),
-            Target::Machine(machine) => machines::machine(machine),
+            Target::Machine(machine) => machine.shapes(words),
         }
     }
 }

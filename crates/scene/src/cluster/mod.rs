@@ -23,20 +23,16 @@ mod server;
 mod speech;
 pub mod symbol_key;
 
-use model::frame::Load;
 use model::time::Time;
 
 use crate::graphics::arrow::Arrow;
-use crate::graphics::geometry::Rect;
 use crate::graphics::shape::Shape;
 use crate::story_view::center::Center;
-use crate::story_view::crowd::CrowdChart;
 use crate::story_view::episode_notes::Note;
 use crate::story_view::logs::StageLog;
-use crate::story_view::machines::MachineShape;
 use crate::story_view::operation_timeline::OperationTimeline;
-use crate::story_view::shopfront::Shopfront;
-use crate::story_view::single_disk::SingleDisk;
+use crate::story_view::shop::Shop;
+use crate::story_view::shop::machines::MachineShape;
 use crate::story_view::strip::Strip;
 pub use account_view::ViewShape;
 use customer::ClientShape;
@@ -58,8 +54,6 @@ pub struct Scene {
     /// The sets of servers that the evidence of an ending marks on the floor.
     pub bands: Vec<Shape>,
     pub center: Option<Center>,
-    /// The committed purchases per second of a crowd, and their corner.
-    pub throughput: Option<(u64, Rect)>,
     /// In alphabetical order.
     pub servers: Vec<ServerShape>,
     /// The reply cache and the log beside each server. Empty unless the layout has room for them.
@@ -67,18 +61,15 @@ pub struct Scene {
     pub arrows: Vec<Arrow>,
     /// The names and counts that go with the current line of an episode.
     pub notes: Vec<Note>,
-    /// The machines of lessons 1 and 2, and their load.
+    /// The machines of lessons 1 and 2.
     pub machines: Vec<MachineShape>,
-    pub load: Option<Load>,
-    pub shopfront: Option<Shopfront>,
+    /// What lies around the servers or machines in lessons 1, 2, 3 and 9.
+    pub shop: Option<Shop>,
     /// The logs beside the servers. Empty unless the layout shows them.
     pub logs: Vec<StageLog>,
-    /// The disk of a lone server.
-    pub single_disk: Option<SingleDisk>,
     /// If present, the scene has no servers.
     pub operations: Option<OperationTimeline>,
     pub clients: Vec<ClientShape>,
-    pub crowd_chart: Option<CrowdChart>,
     pub links: Vec<LinkShape>,
     pub packets: Vec<PacketShape>,
     /// The names of the messages that the current step explains.

@@ -14,12 +14,14 @@ use crate::graphics::label::{FONT, Label};
 use crate::graphics::shape::{
     Shape, circle, group, path, path_shape, rectangle, rounded_square, term_class, text, translate, units,
 };
-use crate::story_view::{
-    center, crowd, logs, machines, operation_timeline, shopfront, single_disk, strip, uncommitted_requests,
-};
+use crate::story_view::shop::machines;
+use crate::story_view::{center, logs, operation_timeline, strip};
 
 /// Half the side length of a server.
 pub const SERVER_HALF_SIZE: f64 = 34.0;
+
+/// From this scale on, a server or machine gets thinner lines, so that they match those around it.
+pub const LARGE_SCALE: f64 = 1.5;
 
 const PILE_HALF_SIZE: f64 = 15.0;
 
@@ -33,7 +35,8 @@ pub fn server_class(server: &ServerShape) -> String {
     let colour = if server.is_lone { "gen-1 lone".to_string() } else { term_class(server.term) };
     let selected = if server.is_selected { " selected" } else { "" };
     let dimmed = if server.is_dimmed { " dimmed" } else { "" };
-    format!("server {} {colour}{paused}{newcomer}{selected}{dimmed}", server.role.name())
+    let large = if server.scale >= LARGE_SCALE { " large" } else { "" };
+    format!("server {} {colour}{paused}{newcomer}{selected}{dimmed}{large}", server.role.name())
 }
 
 /// The contents of a server's group, with its centre at the origin.
@@ -50,15 +53,13 @@ pub fn server(server: &ServerShape, words: &Words) -> Vec<Shape> {
     // Enlarge the badges of a small server, so that they stay legible.
     let larger = (1.0 / server.scale).max(1.0);
     let at_corner = |corner| format!("{} scale({larger:.2})", translate(corner));
-    let orders = server.orders.as_ref().map(uncommitted_requests::paint);
-    shapes.extend(orders.map(|orders| group("", orders).with("transform", at_corner(Point::default()))));
     let pile_left = (!server.pile.is_empty()).then(|| pile_center(server).x - PILE_HALF_SIZE);
     shapes.extend(clock_badges::paint(server, larger, pile_left, words));
     if let Some(term) = server.shown_term {
         let badge = vec![circle("badge", 12.0), text("number", 5.0, term.to_string())];
         shapes.push(group("generation", badge).with("transform", at_corner(Point::new(-36.0, -34.0))));
     }
-    let waiting = if server.orders.is_none() { server.queue + server.inbox } else { 0 };
+    let waiting = server.queue + server.inbox;
     if waiting > 0 && server.face != Face::Plain {
         let badge = vec![
             rounded_square("badge", Point::default(), 13.0, 6.0),
@@ -162,26 +163,18 @@ pub fn floors(scene: &Scene, words: &Words) -> Vec<Shape> {
 
 /// The term in the centre of the ring, the counts, and the names of parts.
 pub fn counts(scene: &Scene, words: &Words) -> Vec<Shape> {
-    let throughput = scene.throughput.iter().flat_map(|(per_second, corner)| {
-        let Point { x, y } = corner.center();
-        let unit = Label::new(words.text("update-queue.game.chart-per-second"), x, y + 20.0);
-        [Label::new(per_second, x, y - 10.0).size(40.0).bold().shape(), unit.shape()]
-    });
     let notes = scene.notes.iter().map(|note| note.paint(words));
-    scene.center.iter().map(|shape| center::paint(shape, words)).chain(throughput).chain(notes).collect()
+    scene.center.iter().map(|shape| center::paint(shape, words)).chain(notes).collect()
 }
 
-/// Draws what lies on the floor: the strips and the arrows of requests, or a lesson's wires between machines,
-/// its logs, a lone server's disk, the queue of customers, the chart of a crowd and the timeline of two
-/// operations.
+/// Draws what lies on the floor: the strips and the arrows of requests, or a lesson's logs, its own picture or the
+/// timeline of two operations.
 pub fn props(scene: &Scene, words: &Words) -> Vec<Shape> {
     let strips =
         scene.strips.iter().map(|it| strip::paint(it, words)).chain(scene.arrows.iter().map(Arrow::shape));
-    let disk = scene.single_disk.iter().map(|single_disk| single_disk::paint(single_disk, words));
-    let chart = scene.crowd_chart.iter().map(|chart| crowd::paint(chart, words));
+    let shop = scene.shop.iter().map(|shop| shop.paint(words));
     let operations = scene.operations.iter().map(|timeline| operation_timeline::paint(timeline, words));
-    let shop = shopfront::paint(scene, words).into_iter().chain(chart).chain(operations);
-    strips.chain(machines::wires(scene)).chain(logs::paint(scene)).chain(disk).chain(shop).collect()
+    strips.chain(logs::paint(scene)).chain(shop).chain(operations).collect()
 }
 
 /// All links, with their walls and gates.
@@ -223,7 +216,7 @@ pub fn picture(scene: &Scene, words: &Words) -> Vec<Shape> {
     vec![
         group("floors", floors(scene, words)),
         group("props", props(scene, words)),
-        group("machines", machines::paint(scene)),
+        group("machines", machines::paint(scene, words)),
         group("links", links(scene, words)),
         group("state", scene.overlay.clone()),
         motion::still(scene, words),

@@ -51,6 +51,10 @@ pub fn suggested_groups(frame: &Frame) -> Vec<Vec<ServerId>> {
 }
 
 pub fn wall(frame: &Frame, layout: &Layout) -> Option<Wall> {
+    // A single wall divides a ring, but not the servers of a lesson's own picture.
+    if layout.shop.is_some() {
+        return None;
+    }
     spokes(frame, layout).or_else(|| chord(frame, layout))
 }
 

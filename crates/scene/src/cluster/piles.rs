@@ -7,6 +7,9 @@ use super::{PacketShape, Scene, message};
 /// Where a message stands if it is alone on its route. Just short of halfway, it passes one that comes the other way.
 const ALONE: f64 = 0.42;
 
+/// The same where routes fan out from one large server, and are far enough apart only near their ends.
+const ALONE_IN_FAN: f64 = 0.72;
+
 /// Several messages on one route stand evenly between these fractions of it.
 const FIRST: f64 = 0.95;
 const LAST: f64 = 0.25;
@@ -33,6 +36,7 @@ impl Shift {
 pub fn pull_apart(scene: &mut Scene) {
     let moment = Moment { now: scene.at, reduced_motion: false };
     let movable: Vec<&PacketShape> = scene.packets.iter().filter(|shape| is_movable(shape)).collect();
+    let is_fan = scene.shop.is_some();
     let is_piled = |shape: &PacketShape| {
         let at = motion::position(shape, moment);
         let others = movable.iter().filter(|other| other.packet.id != shape.packet.id);
@@ -44,11 +48,13 @@ pub fn pull_apart(scene: &mut Scene) {
         let on_route: Vec<&&PacketShape> = movable.iter().filter(|other| other.path == shape.path).collect();
         let nth = on_route.iter().position(|other| other.packet.id == shape.packet.id)?;
         let to = match on_route.len() {
+            1 if is_fan => ALONE_IN_FAN,
             1 => ALONE,
             count => FIRST - (FIRST - LAST) * nth as f64 / (count - 1) as f64,
         };
         let from = motion::passed(shape.packet.sent, shape.packet.due, scene.at);
-        on_route.iter().any(|other| is_piled(other)).then_some(Shift { from, to })
+        (is_fan && shape.packet.term.is_some() || on_route.iter().any(|other| is_piled(other)))
+            .then_some(Shift { from, to })
     };
     let shifts: Vec<Option<Shift>> = scene.packets.iter().map(shift).collect();
     for (shape, shift) in scene.packets.iter_mut().zip(shifts) {

@@ -1,9 +1,8 @@
 //! Queries about the cluster in a frame: which server leads, which are down, and which links are cut.
 //! They need no layout, so the panels use them too.
 
-use model::frame::{self, DETAILED_CLIENTS_MAX, Frame, HostKind, Role};
+use model::frame::{self, Frame, HostKind, Role};
 use model::ids::{Endpoint, ServerId};
-use model::lesson::LessonFocus;
 use model::rules::{WebState, Writes};
 
 /// True under the wrong rule `writes=any-server`. Every server then accepts writes, so none is drawn as
@@ -74,7 +73,9 @@ pub fn is_held(frame: &Frame, from: ServerId, to: ServerId) -> bool {
     frame.links.iter().any(|link| link.held && link.from == from && link.to == to)
 }
 
-/// Whether the frame's customers are drawn as the chart of `crowd`.
-pub fn is_charted(frame: &Frame) -> bool {
-    frame.focuses_on(LessonFocus::UpdateQueue) && frame.clients.len() > DETAILED_CLIENTS_MAX
+/// True if no purchase can succeed in lessons 1 and 2, because the machines that it needs are down.
+pub fn is_closed(frame: &Frame) -> bool {
+    let is_up = |kind| frame.hosts.iter().any(|host| host.kind == kind && host.up);
+    let has_data = frame.rules.web_state == WebState::InWebServers || is_up(HostKind::Database);
+    !frame.hosts.is_empty() && !is_up(HostKind::Server) && !(is_up(HostKind::Web) && has_data)
 }

@@ -12,7 +12,6 @@ use super::speech::{Speech, disputed_balance, message_of};
 use crate::graphics::geometry::Point;
 use crate::graphics::ring::REACH;
 use crate::graphics::tile::Tile;
-use crate::story_view::uncommitted_requests::{self, Orders};
 
 /// A server shows its newest purchases as a pile of at most this many.
 const PILE_MAX: usize = 3;
@@ -45,7 +44,6 @@ pub struct ServerShape {
     pub timer: Option<Timer>,
     /// The number of requests in a leader's update queue.
     pub queue: u32,
-    pub orders: Option<Orders>,
     /// The number of messages and timers that wait because the process is paused.
     pub inbox: u32,
     /// The newest purchases in the log, newest first. Empty if the picture shows the log itself.
@@ -103,13 +101,15 @@ pub fn server_shape(frame: &Frame, server: &frame::Server, layout: &Layout) -> O
     let counts = frame.rules.term != TermRule::Ignored;
     let sold = server.log.iter().rev().filter(|entry| !is_refused(frame, server, entry));
     let purchases = sold.filter(|entry| entry.item.is_some()).map(|entry| Tile::of(server, entry));
-    let is_lone = frame.servers.len() == 1 && !is_free_play(frame);
+    let is_lone = frame.servers.len() == 1 && (layout.shop.is_some() || !is_free_play(frame));
     let purchases = purchases.map(|tile| if is_lone { Tile { term: Some(1), ..tile } } else { tile });
-    let (at, reach) = (layout.at(Endpoint::Server(server.id))?, REACH * layout.scale);
+    let (at, scale) = (layout.at(Endpoint::Server(server.id))?, layout.scale_of(server.id));
+    let reach = REACH * scale;
+    let shows_log = layout.log_area.is_some() || layout.shop.is_some() || !layout.strips.is_empty();
     Some(ServerShape {
         id: server.id,
         at,
-        scale: layout.scale,
+        scale,
         role: if all_accept_writes(frame) && server.role == Role::Leader {
             Role::Follower
         } else {
@@ -141,11 +141,8 @@ pub fn server_shape(frame: &Frame, server: &frame::Server, layout: &Layout) -> O
         is_isolated: is_isolated(frame, server.id),
         timer: server.timer.clone().filter(|_| server.role != Role::Down),
         queue: server.queue,
-        orders: uncommitted_requests::orders(frame, server),
         inbox: server.inbox,
-        pile: purchases
-            .take(if layout.log_area.is_some() || !layout.strips.is_empty() { 0 } else { PILE_MAX })
-            .collect(),
+        pile: purchases.take(if shows_log { 0 } else { PILE_MAX }).collect(),
         entries_total: server.last_index,
         committed: server.commit_index,
         disk_hangs: server.disk_speed == DiskSpeed::Hangs,

@@ -9,10 +9,12 @@ use super::layout::Layout;
 /// The content of a server's or a customer's speech bubble.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Speech {
-    /// What Cheolsu says at the end of an episode. Holds the key of the text.
+    /// What Cheolsu says about how things have turned out. Holds the key of the text.
     Slogan(&'static str),
     /// The customer's balance in won, as it was read, or if another server has a different one.
     Balance(i64),
+    /// How long a purchase takes, in microseconds.
+    Wait(u64),
     /// The swords in stock that Cheolsu has read.
     Stock(i64),
     /// A message between a customer and a server, while it is in flight.
@@ -27,6 +29,7 @@ pub(super) fn message_of(frame: &Frame, speaker: Endpoint, layout: &Layout) -> O
         && !layout.is_narrow()
         && !layout.form.is_comparison()
         && layout.log_area.is_none()
+        && layout.shop.is_none()
         && layout.strips.is_empty();
     let has_bubble = |packet: &frame::Packet| {
         matches!(packet.kind, MessageKind::Request | MessageKind::Answer | MessageKind::Redirect)

@@ -117,6 +117,7 @@ fn request(number: u64, answer: Option<Answer>) -> Request {
         tries: 1,
         answer,
         timeline: RequestTimeline::default(),
+        balance_seen: None,
     }
 }
 
@@ -126,6 +127,8 @@ pub(crate) fn frame() -> Frame {
     let server_at = |index| Endpoint::Server(id(index));
     let cheolsu = Endpoint::Client(ClientId::of_customer(1));
     Frame {
+        lesson: None,
+        prices: Default::default(),
         at: Time::from_ms(2_150),
         end: Time::from_ms(2_150),
         event_count: 40,
@@ -240,6 +243,7 @@ fn host(id: ServerId, kind: HostKind) -> Host {
         answered: 0,
         p50_us: None,
         p99_us: None,
+        crash: None,
     }
 }
 

@@ -13,6 +13,8 @@ pub const LINE: f64 = 19.0;
 /// The distance from the middle of a line to its baseline, relative to the type size.
 const BASELINE: f64 = 0.36;
 
+const REMARK_GAP: f64 = 8.0;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Anchor {
     Start,
@@ -29,12 +31,14 @@ pub struct Label {
     anchor: Anchor,
     is_bold: bool,
     class: &'static str,
+    /// A grey text that follows on the same line.
+    remark: Option<String>,
 }
 
 impl Label {
     pub fn new(text: impl ToString, x: f64, y: f64) -> Label {
         let (text, at) = (text.to_string(), Point::new(x, y));
-        Label { text, at, size: FONT, anchor: Anchor::Middle, is_bold: false, class: "" }
+        Label { text, at, size: FONT, anchor: Anchor::Middle, is_bold: false, class: "", remark: None }
     }
 
     /// The first of these texts that is at most `width` wide in bold type.
@@ -59,13 +63,18 @@ impl Label {
         Label { class, ..self }
     }
 
+    pub fn remark(self, remark: impl ToString) -> Label {
+        Label { remark: Some(remark.to_string()), ..self }
+    }
+
     /// Bold if `is_important`, and grey otherwise.
     pub fn stress(self, is_important: bool) -> Label {
         if is_important { self.bold() } else { self.class("faint") }
     }
 
     pub fn width(&self) -> f64 {
-        text_width(&self.text, self.size, self.is_bold)
+        let remark = self.remark.as_ref().map_or(0.0, |it| REMARK_GAP + text_width(it, self.size, false));
+        text_width(&self.text, self.size, self.is_bold) + remark
     }
 
     pub fn rect(&self) -> Rect {
@@ -86,12 +95,14 @@ impl Label {
         };
         let classes = [anchor, if self.is_bold { "bold" } else { "" }, self.class];
         let classes: Vec<&str> = classes.into_iter().filter(|class| !class.is_empty()).collect();
-        Shape::new("text")
+        let line = Shape::new("text")
             .class(classes.join(" "))
             .with("x", units(self.at.x))
             .with("y", units(self.at.y + BASELINE * self.size))
-            .with("font-size", units(self.size))
-            .with_text(self.text)
+            .with("font-size", units(self.size));
+        let Some(remark) = self.remark else { return line.with_text(self.text) };
+        let remark = Shape::new("tspan").class("remark").with("dx", REMARK_GAP).with_text(remark);
+        line.with_children(vec![Shape::new("tspan").with_text(self.text), remark])
     }
 }
 

@@ -176,6 +176,7 @@ mod tests {
 
     fn disk(records: Vec<Record>) -> Disk {
         Disk {
+            was_recovered: false,
             has_identity: true,
             term: 1,
             voted_for: None,

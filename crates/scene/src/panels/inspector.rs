@@ -11,8 +11,8 @@ use model::words::{Words, plain, word};
 
 use super::server_menu::{self, MenuAction};
 use crate::cluster::{is_cut, is_held, servers_with_accounts};
-use crate::story_view::machines;
 use crate::text::labels::{self, args};
+use crate::text::machines;
 
 /// The selected element.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

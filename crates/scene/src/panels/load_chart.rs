@@ -8,8 +8,8 @@ use model::frame::{Load, Point, Service};
 use model::words::{Words, plain};
 
 use crate::graphics::chart::{Axis, Chart, Scale, Series, SeriesStyle};
-use crate::story_view::machines::duration;
 use crate::text::labels::{args, grouped};
+use crate::text::machines::duration;
 
 /// The queue limits that the user can choose. The last one is never reached, because the machine runs
 /// out of memory first.

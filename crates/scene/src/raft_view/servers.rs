@@ -53,7 +53,6 @@ fn on_ring(canvas: &Canvas, server: &Server) -> Option<ServerShape> {
         face,
         speech: None,
         shown_term: None,
-        orders: None,
         pile: Vec::new(),
         has_room_below: false,
         ..shape

@@ -2,17 +2,13 @@
 //! [`Scene`]. The modules here build the parts that only this view has; the rest is in [`crate::cluster`].
 
 pub mod center;
-pub mod crowd;
 mod emphasis;
 pub mod episode_notes;
 pub mod evidence;
 pub mod logs;
-pub mod machines;
 pub mod operation_timeline;
-pub mod shopfront;
-pub mod single_disk;
+pub mod shop;
 pub mod strip;
-pub mod uncommitted_requests;
 
 use model::frame::{Episode, Frame};
 
@@ -22,11 +18,9 @@ use crate::cluster::{
     PacketShape, Scene, ServerShape, Speech, customer, floors, links, packet_shape, piles, request_arrows,
     server_shape,
 };
-use crate::graphics::geometry::Rect;
 pub use center::Center;
-use crowd::Throughput;
 use operation_timeline::OperationTimeline;
-use single_disk::SingleDisk;
+use shop::Subject;
 pub use strip::Strip;
 
 fn has_ended(frame: &Frame) -> bool {
@@ -66,16 +60,7 @@ pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
             servers[nth].speech = None;
         }
     }
-    let corner = layout.ring.filter(|_| !layout.form.is_comparison()).map(|ring| ring.corners());
-    // On a wide screen, the switch between the views stands in the right corner.
-    let below_switch = |corner: Rect| {
-        if layout.is_narrow() {
-            corner
-        } else {
-            Rect { left: corner.left + 36.0, top: corner.top + 48.0, ..corner }
-        }
-    };
-    let look = if layout.crowd_chart.is_some() { Look::Batches } else { Look::Items };
+    let look = if matches!(layout.shop, Some(Subject::Rounds { .. })) { Look::Batches } else { Look::Items };
     let packets: Vec<PacketShape> =
         frame.packets.iter().filter_map(|packet| packet_shape(packet, layout, look)).collect();
     let mut scene = Scene {
@@ -84,22 +69,14 @@ pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
         height: layout.height,
         floors: floors(frame, layout),
         center: center::center(frame, layout, &packets).filter(|_| !is_disputed),
-        throughput: corner
-            .and_then(|[_, right]| Some((Throughput::of(frame)?.per_second(), below_switch(right)))),
         servers,
         strips: strip::strips(frame, layout),
         arrows: request_arrows::arrows(frame, layout),
-        machines: machines::machines(frame, layout),
-        load: frame.load.clone(),
-        shopfront: shopfront::shopfront(frame, layout),
+        machines: Vec::new(),
+        shop: None,
         logs: logs::stage_logs(frame, layout),
-        single_disk: single_disk::records(frame).map(|records| {
-            let (at, width) = layout.disk();
-            SingleDisk { at, width, records }
-        }),
         operations: None,
         clients,
-        crowd_chart: crowd::chart(frame, layout),
         links: links(frame, layout),
         packets,
         names: Vec::new(),
@@ -107,6 +84,9 @@ pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
         notes: Vec::new(),
         bands: Vec::new(),
     };
+    if let Some(subject) = layout.shop {
+        shop::add(&mut scene, subject, frame, layout);
+    }
     if layout.ring.is_some() && !is_disputed {
         emphasis::follow(&mut scene, frame.episode.as_ref().unwrap_or(&Episode::default()), frame, layout);
     }

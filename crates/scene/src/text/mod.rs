@@ -8,5 +8,6 @@ pub mod fact;
 pub mod heading;
 pub mod headline;
 pub mod labels;
+pub mod machines;
 pub mod promises;
 pub mod slide;

@@ -55,7 +55,7 @@ impl Episodes {
     /// Fits a fact to the lines before it. `None` if it adds nothing to them.
     pub(super) fn in_context(&mut self, sim: &Sim, fact: Fact) -> Option<Fact> {
         match fact {
-            Fact::Tells { .. } if sim.clients().len() > DETAILED_CLIENTS_MAX => served(sim),
+            Fact::Tells { .. } if sim.clients().len() > DETAILED_CLIENTS_MAX => Some(served(sim)),
             _ if self.is_crowd && concerns_one_customer(&fact) => None,
             Fact::RequestLost { .. } | Fact::Redirects { .. } | Fact::Retries { .. } => {
                 self.as_detour(sim, fact)
@@ -244,10 +244,8 @@ fn is_election(fact: &Fact) -> bool {
     matches!(fact, Fact::PreVote { .. } | Fact::Campaigns { .. } | Fact::Wins { .. })
 }
 
-/// A crowd is counted in quarters.
-fn served(sim: &Sim) -> Option<Fact> {
+fn served(sim: &Sim) -> Fact {
     let answers = sim.clients().iter().filter_map(|client| client.requests.last()?.answer);
-    let (count, of) =
-        (answers.filter(|answer| matches!(answer, Answer::Outcome(_))).count(), sim.clients().len());
-    count.is_multiple_of(of.div_ceil(4)).then_some(Fact::Served { count: count as u32, of: of as u32 })
+    let count = answers.filter(|answer| matches!(answer, Answer::Outcome(_))).count();
+    Fact::Served { count: count as u32, of: sim.clients().len() as u32 }
 }

@@ -4,11 +4,10 @@
 //!
 //! Lengths are in view box units. One unit is about one CSS pixel on an ordinary screen.
 
-mod crowd;
 mod form;
 mod routes;
 mod seats;
-pub mod shop;
+mod shop;
 mod space;
 mod spots;
 mod strips;
@@ -18,18 +17,16 @@ use model::ids::{ClientId, Endpoint, ServerId};
 use model::lesson::LessonFocus;
 
 use super::coasts;
-use super::queries::is_charted;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::FONT;
 use crate::graphics::ring::{REACH, Ring};
-use crate::story_view::single_disk::records;
+use crate::story_view::shop::Subject;
 use form::customer_rows_height;
 pub use form::{Form, RUN_LABEL_HEIGHT};
 use routes::Detour;
 pub use routes::Lane;
 use seats::seat;
 pub use seats::{CustomerStyle, Seat};
-use shop::ShopView;
 use space::{Space, separate_regions};
 pub use strips::STRIP_STEP;
 
@@ -51,31 +48,21 @@ pub struct Layout {
     /// The midpoint and width of the gap between two regions.
     pub gap: Option<(Point, f64)>,
     servers: Vec<(ServerId, Point)>,
-    machines: Vec<MachinePlacement>,
+    /// Present if a lesson's own picture takes the place of the ring.
+    pub shop: Option<Subject>,
+    /// The scale factors of the servers and machines of such a picture.
+    scales: Vec<(ServerId, f64)>,
     clients: Vec<(ClientId, Seat)>,
     /// Where the messages of customers enter a picture that does not show them.
     door: Option<Point>,
     pub log_area: Option<LogArea>,
     /// The place of each server's reply cache and newest purchases. Empty if there is no room for them.
     pub strips: Vec<(ServerId, Rect)>,
-    /// The space for the chart of a crowd's purchases, if there is one.
-    pub(crate) crowd_chart: Option<Rect>,
     /// The places of the counts in the Raft view.
     corners: Option<[Rect; 2]>,
     pub(crate) area: Rect,
     /// How the route between two endpoints keeps clear of other servers. The lower endpoint comes first.
     detours: Vec<((Endpoint, Endpoint), Detour)>,
-}
-
-/// The position of a machine in lessons 1 and 2.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct MachinePlacement {
-    pub id: ServerId,
-    pub at: Point,
-    /// The scale factor, where 1 is the default size of a server.
-    pub scale: f64,
-    /// The direction in which the machine's queue of customers extends.
-    pub queue_direction: Point,
 }
 
 /// The positions of the logs, when they are shown beside the servers.
@@ -197,22 +184,6 @@ impl Layout {
         layout
     }
 
-    /// Arranges the machines of lessons 1 and 2, which have no cluster, and their customers.
-    fn of_machines(space: &Space, view: ShopView, ids: &[ServerId], clients: &[ClientId]) -> Layout {
-        let layout = Layout::without_servers(space, clients);
-        Layout { machines: shop::place_machines(view, layout.area, layout.is_portrait(), ids), ..layout }
-    }
-
-    /// True if the customers are below the servers, as on a phone.
-    pub fn is_portrait(&self) -> bool {
-        matches!(self.form, Form::Narrow | Form::Stacked)
-    }
-
-    /// The upper left corner and the width of the disk beside a lone server.
-    pub fn disk(&self) -> (Point, f64) {
-        (self.area.at(0.31, 0.34), 0.67 * self.area.width)
-    }
-
     /// The height of the picture without the customers below.
     pub fn height_above_customers(&self) -> f64 {
         self.area.height + 2.0 * self.area.top
@@ -230,7 +201,8 @@ impl Layout {
             scale: 1.0,
             gap: None,
             servers: Vec::new(),
-            machines: Vec::new(),
+            shop: None,
+            scales: Vec::new(),
             clients: seats.collect(),
             door: clients.is_empty().then(|| match space.form {
                 Form::Narrow => Point::new(0.5 * space.width, 0.94 * space.height),
@@ -238,7 +210,6 @@ impl Layout {
             }),
             log_area: None,
             strips: Vec::new(),
-            crowd_chart: None,
             corners: None,
             area: space.area(),
             detours: Vec::new(),
@@ -254,13 +225,18 @@ impl Layout {
     /// Like `of`, but only with the given customers, and fitted to a space whose width is `ratio` times
     /// its height.
     pub fn fitting(frame: &Frame, clients: &[ClientId], form: Form, ratio: Option<f64>) -> Layout {
+        match Subject::of(frame).filter(|subject| subject.can_be_compared() || !form.is_comparison()) {
+            Some(subject) => Layout::of_shop(frame, subject, clients, form),
+            None => Layout::without_shop(frame, clients, form, ratio),
+        }
+    }
+
+    /// Like `fitting`, but with the ordinary picture of a cluster even where a lesson has its own.
+    pub fn without_shop(frame: &Frame, clients: &[ClientId], form: Form, ratio: Option<f64>) -> Layout {
         let far = far_servers(frame);
-        let machines: Vec<ServerId> = frame.hosts.iter().map(|host| host.id).collect();
         let servers: Vec<ServerId> = frame.servers.iter().map(|server| server.id).collect();
-        let has_corner_free = [LessonFocus::StageLogs, LessonFocus::UpdateQueue]
-            .into_iter()
-            .all(|focus| !frame.focuses_on(focus));
-        let is_usual = servers.len() == 5 && far.is_empty() && clients.len() == 1 && has_corner_free;
+        let has_logs = frame.focuses_on(LessonFocus::StageLogs);
+        let is_usual = servers.len() == 5 && far.is_empty() && clients.len() == 1 && !has_logs;
         let form = match form {
             Form::Home if !is_usual => Form::Wide,
             Form::HomePhone if !is_usual => Form::Narrow,
@@ -268,32 +244,20 @@ impl Layout {
         };
         let space = Space::new(form, clients.len(), ratio);
         let cluster = |margin| Layout::of_cluster(&space, &servers, far, clients, margin);
-        match ShopView::of(frame) {
-            Some(view) => Layout::of_machines(&space, view, &machines, clients),
-            None if frame.focuses_on(LessonFocus::StageLogs) => Layout::with_logs(&space, &servers, clients),
-            None if coasts::west(frame).is_some() => {
-                Layout::of_coasts(&space, &servers, clients).with_routes()
-            }
-            None if is_charted(frame) => cluster(0.0).with_crowd_chart(&space).with_routes(),
-            None if records(frame).is_some() => {
-                Layout { servers: vec![(servers[0], space.area().at(0.14, 0.5))], ..cluster(0.0) }
-                    .with_routes()
-            }
-            // A recording does not reveal what its entries hold.
-            None if frame.recorded.is_none() => {
-                // A phone has room for strips only beside the lower servers, and puts the others below.
-                let margin =
-                    if matches!(form, Form::Home | Form::Wide) { strips::STRIP_WIDTH + 4.0 } else { 54.0 };
-                let with_strips =
-                    Some(cluster(margin)).filter(|it| it.ring.is_some()).and_then(Layout::with_strips);
-                with_strips.unwrap_or_else(|| cluster(0.0)).with_term().with_routes()
-            }
-            None => cluster(0.0).with_routes(),
+        if has_logs {
+            return Layout::with_logs(&space, &servers, clients);
         }
-    }
-
-    pub fn machine(&self, id: ServerId) -> Option<MachinePlacement> {
-        self.machines.iter().find(|machine| machine.id == id).copied()
+        if coasts::west(frame).is_some() {
+            return Layout::of_coasts(&space, &servers, clients).with_routes();
+        }
+        // A recording does not reveal what its entries hold.
+        if frame.recorded.is_some() {
+            return cluster(0.0).with_routes();
+        }
+        // A phone has room for strips only beside the lower servers, and puts the others below.
+        let margin = if matches!(form, Form::Home | Form::Wide) { strips::STRIP_WIDTH + 4.0 } else { 54.0 };
+        let with_strips = Some(cluster(margin)).filter(|it| it.ring.is_some()).and_then(Layout::with_strips);
+        with_strips.unwrap_or_else(|| cluster(0.0)).with_term().with_routes()
     }
 
     /// True if the ring is too small to hold sentences.
@@ -309,10 +273,7 @@ impl Layout {
     /// The position of an endpoint. `None` if it is not part of this layout.
     pub fn at(&self, endpoint: Endpoint) -> Option<Point> {
         match endpoint {
-            Endpoint::Server(id) if id.is_in_a_cluster() => {
-                self.servers.iter().find(|(server, _)| *server == id).map(|(_, at)| *at)
-            }
-            Endpoint::Server(id) => self.machine(id).map(|machine| machine.at),
+            Endpoint::Server(id) => self.servers.iter().find(|(server, _)| *server == id).map(|(_, at)| *at),
             Endpoint::Client(id) => self.seat(id).map(|seat| seat.anchor).or(self.door),
         }
     }

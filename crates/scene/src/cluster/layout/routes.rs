@@ -132,8 +132,7 @@ impl Layout {
 
     fn radius(&self, endpoint: Endpoint) -> f64 {
         match endpoint {
-            Endpoint::Server(id) if id.is_in_a_cluster() => REACH * self.scale,
-            Endpoint::Server(id) => self.machine(id).map_or(0.0, |machine| REACH * machine.scale),
+            Endpoint::Server(id) => REACH * self.scale_of(id),
             Endpoint::Client(_) => 0.0,
         }
     }

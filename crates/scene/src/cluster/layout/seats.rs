@@ -21,8 +21,6 @@ pub enum CustomerStyle {
     Small,
     /// Only a number and status symbols, for crowds.
     Crowd,
-    /// Only the head, below the chart of a crowd's purchases.
-    Head,
 }
 
 /// The position of a customer.

@@ -44,6 +44,11 @@ impl Space {
         Space { form, width, height, left, scale: scale * (height / usual).clamp(0.75, 1.1) }
     }
 
+    /// For a picture that places its servers by itself.
+    pub(super) fn of_size(form: Form, size: Point) -> Space {
+        Space { form, width: size.x, height: size.y, left: 0.0, scale: 1.0 }
+    }
+
     /// The area not taken by the customers.
     pub(super) fn area(&self) -> Rect {
         let (top, right) = match self.form {

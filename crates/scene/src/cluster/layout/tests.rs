@@ -65,7 +65,7 @@ fn customers_stand_inside_the_picture_and_apart() {
             CustomerStyle::Corner | CustomerStyle::SmallCorner => (120.0, 140.0),
             CustomerStyle::Tall => (180.0, 240.0),
             CustomerStyle::Small => (180.0, 72.0),
-            CustomerStyle::Crowd | CustomerStyle::Head => (20.0, 44.0),
+            CustomerStyle::Crowd => (20.0, 44.0),
         };
         for (nth, (_, seat)) in layout.clients.iter().enumerate() {
             let (width, height) = size(seat);

@@ -2,7 +2,7 @@
 
 use model::frame::{Answer, Episode, EventKind, Fact, Frame, Objection, Role, Server};
 use model::ids::{Endpoint, ServerId};
-use model::rules::{Dedupe, Queue};
+use model::rules::Dedupe;
 use model::words::{Arg, plain, word};
 
 use super::{Caption, Evidence, SETS};
@@ -191,12 +191,7 @@ fn orders(frame: &Frame, episode: &Episode, _: &Server) -> Option<Evidence> {
         deciders.push(server);
     }
     let [first, second] = deciders[..] else { return None };
-    let how = match frame.rules.queue {
-        _ if first != second => "each-decides",
-        Queue::ManyWriters if customer.account.money < 0 => "checked-at-once",
-        _ if episode.lines.iter().any(|it| it.kind == EventKind::Redirects) => "leader-decides",
-        _ => "checked-in-turn",
-    };
+    let how = if first == second { "leader-decides" } else { "each-decides" };
     if facts(episode).any(|it| matches!(it, Fact::Orders { is_directed: true, .. })) {
         evidence.sets.push(deciders);
     }

@@ -1,0 +1,373 @@
+//! The picture of lesson 2: a lane before each web server, and a funnel from all of them to the database. Red marks
+//! the bottleneck.
+
+use model::frame::{Frame, Host, HostKind};
+use model::ids::{Endpoint, ServerId};
+use model::rules::WebState;
+use model::words::Words;
+
+use super::lane::{self, Lane, Look};
+use super::machines::MachineShape;
+use super::parts::{SMALL_FONT, alarm, below, counted, label, text};
+use super::{Arrangement, reroute};
+use crate::cluster::layout::Layout;
+use crate::cluster::paint::SERVER_HALF_SIZE;
+use crate::cluster::queries::is_closed;
+use crate::cluster::{Scene, Speech};
+use crate::graphics::geometry::Point;
+use crate::graphics::label::{Anchor, FONT, Label};
+use crate::graphics::shape::{Shape, group, line, path_shape, rounded_square};
+use crate::text::labels::grouped;
+
+/// The orders in a pile. A queue shows from half a pile on.
+const PILE: u32 = 2_000;
+
+/// The rows that the game fills. More web servers get narrower rows.
+const ROWS: usize = 4;
+
+/// The places in a web server's lane. A narrow lane also holds the count, so it has fewer.
+const LANE_PLACES: usize = 5;
+const NARROW_LANE_PLACES: usize = 2;
+
+/// The places of the funnel stand in this many columns, of one, two, three and four.
+const FUNNEL_COLUMNS: u8 = 4;
+
+#[derive(Debug, PartialEq)]
+struct Plan {
+    size: Point,
+    /// The left end of the lanes, and the middle of the web servers.
+    entrance: f64,
+    column: f64,
+    /// The top of the first web server, and the bottom of the last.
+    top: f64,
+    bottom: f64,
+    web_scale: f64,
+    lane_width: f64,
+    tile: f64,
+    database: Point,
+    database_scale: f64,
+    /// The funnel's place next to the database.
+    head: Point,
+    web_title: Point,
+    database_title: Point,
+    database_count: Point,
+    database_anchor: Anchor,
+    key: Point,
+    font: f64,
+}
+
+const WIDE: Plan = Plan {
+    size: Point::new(690.0, 400.0),
+    entrance: 160.0,
+    column: 358.0,
+    top: 64.0,
+    bottom: 390.0,
+    web_scale: 1.0,
+    lane_width: 44.0,
+    tile: 30.0,
+    database: Point::new(622.0, 227.0),
+    database_scale: 1.79,
+    head: Point::new(534.0, 227.0),
+    web_title: Point::new(358.0, 20.0),
+    database_title: Point::new(622.0, 106.0),
+    database_count: Point::new(622.0, 328.0),
+    database_anchor: Anchor::Middle,
+    key: Point::new(500.0, 385.0),
+    font: FONT,
+};
+
+const PHONE: Plan = Plan {
+    size: Point::new(400.0, 378.0),
+    entrance: 17.0,
+    column: 166.0,
+    top: 92.0,
+    bottom: 329.0,
+    web_scale: 0.71,
+    lane_width: 32.0,
+    tile: 22.0,
+    database: Point::new(354.0, 210.5),
+    database_scale: 1.21,
+    head: Point::new(295.0, 210.5),
+    web_title: Point::new(182.0, 54.0),
+    database_title: Point::new(398.0, 112.0),
+    database_count: Point::new(398.0, 290.0),
+    database_anchor: Anchor::End,
+    key: Point::new(256.0, 334.0),
+    font: SMALL_FONT,
+};
+
+fn plan(is_wide: bool) -> &'static Plan {
+    if is_wide { &WIDE } else { &PHONE }
+}
+
+impl Plan {
+    /// The scale of each of this many web servers.
+    fn scale(&self, servers: usize) -> f64 {
+        let pitch = (self.bottom - self.top) / servers.max(ROWS) as f64;
+        self.web_scale.min((100.0 * 0.9 * pitch / (2.0 * SERVER_HALF_SIZE)).round() / 100.0)
+    }
+
+    /// The middle of the `nth` of this many web servers.
+    fn row(&self, nth: usize, servers: usize) -> Point {
+        let half = SERVER_HALF_SIZE * self.scale(servers);
+        let along = nth as f64 / (servers.max(ROWS) - 1) as f64;
+        Point::new(self.column, self.top + half + along * (self.bottom - self.top - 2.0 * half))
+    }
+
+    fn lane(&self, nth: usize, servers: usize) -> Lane {
+        let (at, half) = (self.row(nth, servers), SERVER_HALF_SIZE * self.scale(servers));
+        let width = self.lane_width.min(1.9 * half);
+        let tile = self.tile.min(0.8 * width);
+        let places = if servers > ROWS { NARROW_LANE_PLACES } else { LANE_PLACES };
+        Lane::straight(self.entrance, Point::new(at.x - half - 0.9 * tile, at.y), places, width, tile)
+    }
+
+    /// The first is next to the database.
+    fn funnel_places(&self) -> Vec<Point> {
+        let (across, down) = (1.17 * self.tile, 1.27 * self.tile);
+        let column = |nth: u8| {
+            let (x, top) = (self.head.x - across * f64::from(nth), self.head.y - down * f64::from(nth) / 2.0);
+            (0..=nth).map(move |row| Point::new(x, top + down * f64::from(row)))
+        };
+        (0..FUNNEL_COLUMNS).flat_map(column).collect()
+    }
+
+    /// A smooth curve from this height beside the web servers to that height at the database.
+    fn curve(&self, from: f64, to: f64) -> Vec<Point> {
+        let (left, right) =
+            (self.column + 20.0 * self.web_scale, self.database.x - 24.0 * self.database_scale);
+        let point = |along: f64| {
+            Point::new(
+                left + along * (right - left),
+                from + (to - from) * along * along * (3.0 - 2.0 * along),
+            )
+        };
+        (0..=24).map(|step| point(f64::from(step) / 24.0)).collect()
+    }
+
+    fn funnel(&self) -> Shape {
+        let (inset, mouth) = (12.0 * self.web_scale, 14.0 * self.database_scale);
+        let (top, bottom) = (self.top + inset, self.bottom - inset);
+        let mut outline = vec![Point::new(self.column, top)];
+        outline.extend(self.curve(top, self.database.y - mouth));
+        outline.extend(self.curve(bottom, self.database.y + mouth).into_iter().rev());
+        outline.push(Point::new(self.column, bottom));
+        path_shape("lane-ground", &line(&outline))
+    }
+}
+
+pub(super) fn arrangement(frame: &Frame, is_wide: bool) -> Arrangement {
+    let (plan, webs) = (plan(is_wide), frame.hosts.len().saturating_sub(1));
+    let place = |(nth, host): (usize, &Host)| match host.kind {
+        HostKind::Web => (host.id, plan.row(nth, webs), plan.scale(webs)),
+        _ => (host.id, plan.database, plan.database_scale),
+    };
+    Arrangement { size: plan.size, servers: frame.hosts.iter().enumerate().map(place).collect() }
+}
+
+/// The orders that wait at a machine, or that were lost with it.
+fn orders(host: &Host) -> u32 {
+    host.crash.map_or(host.queue, |crash| crash.lost)
+}
+
+fn has_queue(host: &Host) -> bool {
+    lane::piles(host.queue, PILE) > 0
+}
+
+/// Rounds to two digits, because the rest of a measured rate is chance.
+fn rounded(rate: u32) -> u32 {
+    let unit = 10_u32.pow(rate.checked_ilog10().unwrap_or(0).saturating_sub(1));
+    (rate + unit / 2) / unit * unit
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct WebServers {
+    plan: &'static Plan,
+    webs: Vec<Host>,
+    database: Host,
+    orders_per_second: u32,
+    sales_per_second: u32,
+    /// False under the wrong rule that keeps the accounts in the web servers.
+    is_stateless: bool,
+    /// The game shows where further web servers will stand.
+    shows_free_rows: bool,
+}
+
+impl WebServers {
+    pub fn add(scene: &mut Scene, frame: &Frame, layout: &Layout, is_wide: bool) -> Option<WebServers> {
+        let (plan, load, (database, webs)) = (plan(is_wide), frame.load.as_ref()?, frame.hosts.split_last()?);
+        let named = named_machine(frame);
+        let machine = |host: &Host| {
+            Some(MachineShape {
+                host: host.clone(),
+                at: layout.at(Endpoint::Server(host.id))?,
+                scale: layout.scale_of(host.id),
+                level: host.cpu.max(host.disk),
+                is_named: named == Some(host.id),
+            })
+        };
+        scene.machines = frame.hosts.iter().filter_map(machine).collect();
+        let cheolsu = scene.clients.first_mut()?;
+        cheolsu.speech = is_closed(frame).then_some(Speech::Slogan("say.closed"));
+        let hand = Point::new(plan.entrance, cheolsu.seat.anchor.y);
+        for (nth, web) in webs.iter().enumerate() {
+            let lane = plan.lane(nth, webs.len());
+            reroute(scene, web.id, |packet| match packet.to {
+                Endpoint::Server(_) => vec![hand, lane.entrance(), lane.places[0]],
+                Endpoint::Client(_) => vec![lane.places[0], lane.entrance(), hand],
+            });
+        }
+        Some(WebServers {
+            plan,
+            webs: webs.to_vec(),
+            database: database.clone(),
+            orders_per_second: rounded(load.arrived),
+            // The measured rate takes two seconds to fall.
+            sales_per_second: if is_closed(frame) { 0 } else { rounded(load.answered) },
+            is_stateless: frame.rules.web_state == WebState::None,
+            shows_free_rows: frame.game.is_some(),
+        })
+    }
+
+    pub fn paint(&self, words: &Words) -> Vec<Shape> {
+        let lanes = self.webs.iter().enumerate().map(|(nth, web)| self.lane(nth, web, words));
+        let free = (self.webs.len()..ROWS).filter(|_| self.shows_free_rows).map(|nth| self.free_row(nth));
+        let hosts = || self.webs.iter().chain([&self.database]);
+        let look = if hosts().any(has_queue) { Look::Pile } else { Look::Lost };
+        let has_piles = hosts().any(|host| lane::piles(orders(host), PILE) > 0);
+        let key = has_piles.then(|| lane::key(look, PILE, self.plan.key, words));
+        vec![
+            self.funnel(words),
+            group("lanes", lanes.collect()),
+            group("", free.collect()),
+            group("", self.titles(words).into_iter().chain(self.rates(words)).map(Label::shape).collect()),
+            group("jammed", key.into_iter().collect()),
+        ]
+    }
+
+    fn funnel(&self, words: &Words) -> Shape {
+        let (plan, database) = (self.plan, &self.database);
+        let mut places = plan.funnel_places();
+        places.truncate(lane::piles(orders(database), PILE));
+        let flow = |(nth, web): (usize, &Host)| {
+            let mut way = plan.curve(plan.row(nth, self.webs.len()).y, plan.database.y);
+            let is_blocked = |at: &Point| places.iter().any(|tile| tile.distance(*at) < 0.8 * plan.tile);
+            way.truncate(way.iter().position(is_blocked).unwrap_or(way.len()));
+            lane::dots(&way, if self.is_stateless { web.users } else { 0 })
+        };
+        let look = if database.up { Look::Pile } else { Look::Lost };
+        let tiles = places.iter().map(|at| lane::tile(look, plan.tile).at(*at));
+        let line = |text: &str, nth| {
+            label(text, below(plan.database_count, nth))
+                .size(plan.font)
+                .anchor(plan.database_anchor)
+                .class("alarm")
+        };
+        let (class, labels) = match orders(database) {
+            0 if !database.up => ("unlit", Vec::new()),
+            lost if !database.up => ("unlit", vec![line(&counted("lost", lost, words), 0.0).bold()]),
+            waiting if has_queue(database) => {
+                let count = line(&counted("waiting", waiting, words), 0.0).bold();
+                ("jammed", vec![count, line(text("bottleneck", words), 1.0)])
+            }
+            _ => ("", Vec::new()),
+        };
+        let flows = group("", self.webs.iter().enumerate().map(flow).collect());
+        let labels = group("", labels.into_iter().map(Label::shape).collect());
+        group(class, vec![plan.funnel(), flows, group("tiles", tiles.collect()), labels])
+    }
+
+    fn lane(&self, nth: usize, web: &Host, words: &Words) -> Shape {
+        let (plan, lane) = (self.plan, self.plan.lane(nth, self.webs.len()));
+        let (tiles, is_narrow) = (lane::piles(orders(web), PILE), self.webs.len() > ROWS);
+        let is_bottleneck = has_queue(web) && !has_queue(&self.database);
+        let head = lane.places[0];
+        let mut labels = Vec::new();
+        if tiles > 0 {
+            let count = match is_narrow {
+                true => {
+                    Label::new(grouped(orders(web).into()), plan.entrance - 6.0, head.y).anchor(Anchor::Start)
+                }
+                false => {
+                    let count = counted(if web.up { "waiting" } else { "lost" }, orders(web), words);
+                    Label::new(count, head.x + lane.tile / 2.0, head.y + lane.width / 2.0 + 12.0)
+                        .anchor(Anchor::End)
+                }
+            };
+            labels.push(if is_bottleneck || !web.up { alarm(count) } else { count.stress(false) });
+        }
+        // A second line has room only above a free row.
+        if is_bottleneck && nth + 1 == self.webs.len() && nth + 1 < ROWS {
+            let at = Point::new(head.x + lane.tile / 2.0, head.y + lane.width / 2.0 + 12.0);
+            labels.push(label(text("bottleneck", words), below(at, 1.0)).anchor(Anchor::End).class("alarm"));
+        }
+        let shapes = vec![
+            lane.floor(),
+            lane::dots(lane.way_to_end_of(tiles), if is_narrow && tiles > 0 { 0 } else { web.users }),
+            group(
+                "tiles",
+                if web.up { lane.advancing(Look::Pile, tiles) } else { lane.standing(Look::Lost, tiles) },
+            ),
+            group("", labels.into_iter().map(|label| label.size(plan.font).shape()).collect()),
+        ];
+        let class = match web.up {
+            false => "unlit",
+            true if is_bottleneck => "jammed",
+            true => "",
+        };
+        group(class, shapes)
+    }
+
+    fn free_row(&self, nth: usize) -> Shape {
+        let half = SERVER_HALF_SIZE * self.plan.web_scale;
+        let shapes = vec![
+            rounded_square("place", Point::default(), half, 0.64 * half),
+            path_shape("hint-mark", "M-9 0 H9 M0 -9 V9"),
+        ];
+        group("", shapes).at(self.plan.row(nth, ROWS))
+    }
+
+    fn titles(&self, words: &Words) -> [Label; 4] {
+        let (plan, count) = (self.plan, self.webs.len() as u32);
+        let (webs, database) =
+            if self.is_stateless { ("no-data", "all-data") } else { ("own-data", "unused") };
+        let of_database = |name, nth| {
+            label(text(name, words), below(plan.database_title, nth)).anchor(plan.database_anchor)
+        };
+        [
+            label(counted("web-servers", count, words), plan.web_title).bold(),
+            label(counted(webs, count, words), below(plan.web_title, 1.0)).size(plan.font).stress(false),
+            of_database("database", 0.0).bold(),
+            of_database(database, 1.0).size(plan.font).stress(false),
+        ]
+    }
+
+    /// What comes in and what gets through: large on a wide screen, and in a line at the bottom of a phone.
+    fn rates(&self, words: &Words) -> Vec<Label> {
+        let number = |rate: u32, x, y| Label::new(grouped(rate.into()), x, y).bold();
+        let sales = |x, y| match self.sales_per_second {
+            0 => alarm(number(0, x, y)),
+            rate => number(rate, x, y),
+        };
+        let [orders_unit, sales_unit] = ["orders-unit", "sales-unit"].map(|name| text(name, words));
+        if self.plan == &PHONE {
+            return vec![
+                number(self.orders_per_second, 4.0, 364.0).anchor(Anchor::Start).remark(orders_unit),
+                sales(398.0, 364.0).anchor(Anchor::End).remark(sales_unit),
+            ];
+        }
+        vec![
+            number(self.orders_per_second, 12.0, 205.0).size(34.0).anchor(Anchor::Start),
+            Label::new(orders_unit, 12.0, 233.0).anchor(Anchor::Start).stress(false),
+            sales(622.0, 28.0).size(34.0),
+            Label::new(sales_unit, 622.0, 56.0).stress(false),
+        ]
+    }
+}
+
+/// The machine that the game's main button acts on.
+fn named_machine(frame: &Frame) -> Option<ServerId> {
+    let game = frame.game.as_ref()?;
+    let main = game.main_button.as_ref()?.name()?;
+    game.touch.iter().find(|(_, name)| name == main).map(|(id, _)| *id)
+}
