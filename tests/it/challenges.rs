@@ -3,7 +3,7 @@
 
 use driver::lesson::{Challenge, Lesson, LessonStep, Resolved, resolve};
 use model::command::Command;
-use model::frame::Frame;
+use model::frame::{EventKind, Frame, Stride};
 use model::ids::ClientId;
 use model::lesson::LessonId;
 use model::shop::Item;
@@ -111,6 +111,43 @@ fn the_election_challenge_is_solved_by_its_hints_at_any_moment_and_keeps_its_hea
             ["Solved in 2 moves!", words.text("heartbeat.game.learned")],
             "seed {seed}"
         );
+    }
+}
+
+/// Steps, as the → key does, until the step's line is of this kind.
+fn step_to(world: &mut World, kind: EventKind) {
+    let is_there = |_: &u8| {
+        let frame = world.ask(ToWorker::Step(Stride::Story)).frame;
+        frame.step.is_some_and(|step| step.line.kind == kind)
+    };
+    assert!((0..20).find(is_there).is_some(), "no step stops at {kind:?}");
+}
+
+#[test]
+fn the_crash_challenges_are_solved_by_the_steps_that_their_hints_name() {
+    use EventKind::{Commits, Complete, Learns};
+    let challenges = [
+        (LessonId::WriteAheadLog, vec![None, Some(Complete), Some(Learns)]),
+        (LessonId::HighWaterMark, vec![Some(Commits)]),
+        (LessonId::IdempotentReceiver, vec![None, Some(Commits), Some(Learns)]),
+    ];
+    for (lesson, moments) in challenges {
+        let (part, seed) = (Part::Challenge, LessonId::SEED);
+        let mut world = World::start(Start { lesson: Some(lesson), part, seed, ..Start::default() });
+        let play_on = |world: &mut World| world.advance(world.frame().at.ms() + 12_000);
+        for moment in moments {
+            assert_eq!(world.frame().goal, None, "{lesson}");
+            if lesson == LessonId::IdempotentReceiver && moment == Some(Commits) {
+                world.act(Command::LoseAnswer { client: CHEOLSU });
+            }
+            let server = world.until_led();
+            world.buy();
+            moment.into_iter().for_each(|kind| step_to(&mut world, kind));
+            world.act(Command::CrashLeader);
+            world.act(Command::Restart { server });
+            play_on(&mut world);
+        }
+        assert!(world.frame().goal.is_some(), "{lesson}: {:?}", world.frame().tasks);
     }
 }
 

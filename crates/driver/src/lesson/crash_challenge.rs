@@ -14,8 +14,8 @@ use super::goal::task;
 /// How far a request has progressed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Stage {
-    /// The request is in the leader's log, but not committed.
-    Appended,
+    /// The request is on its way or in the leader's log, but not committed.
+    Sent,
     /// A server has applied the request, but the client has no reply yet. On a single server, this stage
     /// begins as soon as the entry is on disk, even before the server learns that.
     Committed,
@@ -24,18 +24,16 @@ pub enum Stage {
 }
 
 impl Stage {
-    const ALL: [Stage; 3] = [Stage::Appended, Stage::Committed, Stage::Answered];
+    const ALL: [Stage; 3] = [Stage::Sent, Stage::Committed, Stage::Answered];
 }
 
 #[derive(Clone, Default)]
 pub struct CrashChallenge {
     stages: SortedMap<OrderId, Stage>,
-    /// The last request that a leader has appended.
-    newest: Option<OrderId>,
     /// The leader before the current event. After its crash, the simulation no longer reports it as
     /// leader.
     leader: Option<ServerId>,
-    /// The newest request and its stage at each leader crash.
+    /// Each customer's newest request and its stage at each leader crash.
     crashed_at: SortedSet<(Stage, OrderId)>,
     /// The log indexes at which each request was applied. There should be only one.
     applied: SortedMap<OrderId, SortedSet<Index>>,
@@ -47,22 +45,15 @@ impl CrashChallenge {
         for detail in &event.details {
             match detail {
                 Detail::Crashed { server } if self.leader == Some(*server) => {
-                    let newest = self.newest.and_then(|id| Some((*self.stages.get(&id)?, id)));
-                    self.crashed_at.extend(newest);
+                    let newest =
+                        sim.clients().iter().filter_map(|it| Some((it.id, it.requests.last()?.number)));
+                    let stage = |id| self.stages.get(&id).copied().unwrap_or(Stage::Sent);
+                    let moments: Vec<_> = newest.map(|id| (stage(id), id)).collect();
+                    self.crashed_at.extend(moments);
                 }
                 Detail::Durable { entry, .. } if is_alone => self.advance_to(entry, Stage::Committed),
                 Detail::Learned { client, number, answer: Answer::Outcome(_), .. } => {
                     self.stages.insert((*client, *number), Stage::Answered);
-                }
-                Detail::Noted { server, note: Note::Appends { first, .. } }
-                    if sim.leader() == Some(*server) =>
-                {
-                    for entry in
-                        sim.node(*server).into_iter().flat_map(|node| node.log().entries_from(*first))
-                    {
-                        self.advance_to(entry, Stage::Appended);
-                        self.newest = entry.payload.request().or(self.newest);
-                    }
                 }
                 Detail::Noted {
                     note: Note::Applies { entry, outcome: Some(_), duplicate: false }, ..

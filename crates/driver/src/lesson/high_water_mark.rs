@@ -209,8 +209,7 @@ fn all_know(sim: &Sim, nth: usize) -> bool {
 struct UnannouncedCommitChallenge {
     leader: Option<ServerId>,
     applied: SortedMap<(ClientId, RequestNumber), EntryId>,
-    answered: SortedSet<EntryId>,
-    /// Confirmed entries whose leader crashed before any other server learned of the commit.
+    /// Committed entries whose leader crashed before any other server learned of the commit.
     orphans: SortedSet<EntryId>,
     newest: Option<(ClientId, RequestNumber)>,
     /// The task that explains why the last leader crash left no orphan.
@@ -219,32 +218,31 @@ struct UnannouncedCommitChallenge {
 
 impl UnannouncedCommitChallenge {
     fn observe(&mut self, sim: &Sim, event: &TraceEvent) -> bool {
-        let mut survives = false;
         for detail in &event.details {
             match detail {
                 Detail::Noted { note: Note::Queues { client, number, .. }, .. } => {
                     self.newest = Some((*client, *number));
                 }
                 Detail::Noted { note: Note::Applies { entry, .. }, .. } => {
-                    survives |= self.orphans.contains(&entry.id);
                     self.applied.extend(entry.payload.request().map(|request| (request, entry.id)));
-                }
-                Detail::Learned { client, number, answer: Answer::Outcome(Outcome::Done), .. } => {
-                    self.answered.extend(self.applied.get(&(*client, *number)).copied());
                 }
                 Detail::Crashed { server } if self.leader == Some(*server) => {
                     let is_known =
                         |id: &EntryId| sim.nodes().any(|(_, node)| node.commit_index() >= id.index);
-                    self.orphans.extend(self.answered.iter().filter(|id| !is_known(id)).copied());
-                    let sold = self.newest.and_then(|newest| self.applied.get(&newest));
-                    let is_answered = sold.is_some_and(|id| self.answered.contains(id));
-                    self.missed = Some(if is_answered { "orphan-late" } else { "orphan-early" });
+                    self.orphans.extend(self.applied.values().filter(|id| !is_known(id)).copied());
+                    let is_sold = self.newest.is_some_and(|newest| self.applied.contains_key(&newest));
+                    self.missed = Some(if is_sold { "orphan-late" } else { "orphan-early" });
                 }
                 _ => (),
             }
         }
         self.leader = sim.leader();
-        survives
+        // A follower may still hear of the commit from a message in flight, but only a new leader settles it.
+        self.leader.and_then(|leader| sim.node(leader)).is_some_and(|leader| {
+            self.orphans
+                .iter()
+                .any(|id| id.index <= leader.last_applied() && leader.log().id_at(id.index) == Some(*id))
+        })
     }
 
     fn tasks(&self, _: &Sim) -> Vec<ChallengeTask> {

@@ -178,7 +178,7 @@ impl ExactlyOnceChallenge {
 
     fn tasks(&self, _: &Sim) -> Vec<ChallengeTask> {
         vec![
-            task("before-final", self.crashes.survived(Stage::Appended)),
+            task("before-final", self.crashes.survived(Stage::Sent)),
             task("after-final", self.crashes.survived(Stage::Committed)),
             task("after-bought", self.crashes.survived(Stage::Answered)),
             task("receipt", self.cache_hit),

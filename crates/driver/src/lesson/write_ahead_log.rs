@@ -164,7 +164,7 @@ fn observe(crashes: &mut CrashChallenge, sim: &Sim, event: &TraceEvent) -> bool 
 
 fn tasks(crashes: &CrashChallenge, _: &Sim) -> Vec<ChallengeTask> {
     vec![
-        task("before-saving", crashes.survived(Stage::Appended)),
+        task("before-saving", crashes.survived(Stage::Sent)),
         task("after-saving", crashes.survived(Stage::Committed)),
         task("after-bought", crashes.survived(Stage::Answered)),
         crashes.sold_once_task(),

@@ -406,7 +406,11 @@ impl Driver {
         let at = self.run.goal.as_ref()?.done_at()?;
         let done = &self.commands[..self.run.commands_done];
         let mut actions: Vec<&Timed> = done.iter().filter(|timed| timed.at <= at).collect();
-        actions.dedup_by(|one, other| one.at == other.at && are_one_action(&one.command, &other.command));
+        actions.dedup_by(|one, other| match (&one.command, &other.command) {
+            // A slider sends a command for each of its notches.
+            (Command::Users { .. }, Command::Users { .. }) => true,
+            (command, before) => one.at == other.at && are_one_action(command, before),
+        });
         let par = Lesson::of(self.start.lesson?).challenge.as_ref()?.par();
         Some(GoalDone { at, actions: actions.len() as u32, par })
     }

@@ -176,7 +176,9 @@ fn is_starting(leader: &Node) -> bool {
 fn of_new_leader(sim: &Sim, ledger: &Ledger, leader: &Node) -> Takeaway {
     let Some(request) = newest_request(sim, CHEOLSU) else { return Takeaway::NewLeader };
     let id = (CHEOLSU, request.number);
-    let is_sold = ledger.order(id).is_some_and(|order| order.sale.is_some());
+    // A sale that the new leader has made of a retry is no survivor.
+    let sale = ledger.order(id).and_then(|order| order.sale.as_ref());
+    let is_sold = sale.is_some_and(|sale| sale.entry.term < leader.term());
     match has_request(sim, leader.config().id, id) {
         true if is_sold => Takeaway::SaleSurvived,
         false if request.answer == Some(Answer::Unknown) => Takeaway::OrderMissed,

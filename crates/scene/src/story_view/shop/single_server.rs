@@ -274,7 +274,9 @@ impl SingleServer {
             bar(if is_filling { Tone::Jammed } else { Tone::Now }, used),
             if is_filling { alarm(memory) } else { memory.stress(false) }.shape(),
         ];
-        let line = |(nth, line)| label(line, below(plan.title, f64::from(nth))).size(plan.font).stress(false).shape();
+        let line = |(nth, line)| {
+            label(line, below(plan.title, f64::from(nth))).size(plan.font).stress(false).shape()
+        };
         shapes.extend((1..).zip(capacity.lines()).map(line));
         shapes
     }
