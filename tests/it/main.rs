@@ -35,6 +35,7 @@ mod screen;
 mod scripts;
 mod sentences;
 mod share;
+mod shop_pictures;
 mod shrink;
 mod text_keys;
 mod texts;

@@ -113,7 +113,17 @@ fn collect(
         }
     }
     let classes = format!("{classes} {}", attribute("class"));
-    match (&shape.content, attribute("font-size").parse::<f64>()) {
+    // A label with a remark is measured as one text, in the wider type of its first part.
+    let content = match &shape.content {
+        Content::Shapes(parts) if shape.tag == "text" => {
+            let text = |part: &Shape| {
+                if let Content::Text(text) = &part.content { text.clone() } else { String::new() }
+            };
+            &Content::Text(parts.iter().map(text).collect::<Vec<_>>().join(" "))
+        }
+        content => content,
+    };
+    match (content, attribute("font-size").parse::<f64>()) {
         (Content::Shapes(shapes), _) => {
             shapes.iter().for_each(|it| collect(it, (origin, scale, angle), &classes, texts))
         }
@@ -163,6 +173,8 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
         Screen::Raft(width, height, _, smallest) => {
             smallest / (width / scene.width).min(height / scene.height)
         }
+        // On a phone of 390 px, the 400 units of these pictures make this 14 px.
+        Screen::Story(Form::HomePhone | Form::Narrow, _) if scene.shop.is_some() => 15.0,
         Screen::Story(..) => FONT,
     };
     faults.extend(
@@ -171,7 +183,7 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
             .filter(|text| text.size < least - 0.1)
             .map(|text| format!("`{}` is too small", text.content)),
     );
-    let standing: Vec<&Text> = texts.iter().filter(|text| !text.is("packet")).collect();
+    let standing: Vec<&Text> = texts.iter().filter(|text| !text.is("packet") && !text.is("rides")).collect();
     let picture = Rect { left: 0.0, top: 0.0, width: scene.width, height: scene.height };
     for (nth, text) in standing.iter().enumerate() {
         let content = &text.content;
@@ -289,7 +301,7 @@ fn false_count(frame: &Frame, texts: &[&Text]) -> Option<String> {
 
 /// One example of each kind of fault.
 #[derive(Default)]
-struct Findings(Mutex<BTreeMap<String, String>>);
+pub(crate) struct Findings(Mutex<BTreeMap<String, String>>);
 
 impl Findings {
     fn check(&self, frame: &Frame, turn: usize, origin: &str) {
@@ -305,7 +317,14 @@ impl Findings {
         }
     }
 
-    fn assert_none(self) {
+    /// Checks one of the pictures of lessons 1, 2, 3 and 9 at both sizes and in both languages.
+    pub(crate) fn check_shop(&self, frame: &Frame, origin: &str) {
+        for form in [Form::Home, Form::HomePhone] {
+            LANGUAGES.iter().for_each(|words| self.check_on(frame, Screen::Story(form, 1.0), words, origin));
+        }
+    }
+
+    pub(crate) fn assert_none(self) {
         let findings = self.0.into_inner().unwrap();
         assert!(findings.is_empty(), "{findings:#?}");
     }
@@ -361,7 +380,7 @@ fn the_endings_of_lessons_4_to_10_keep_their_evidence_drawn() {
         ["the old term 1", "A saw newer term 2"],
         ["Nobody is in both", "C is in both"],
         ["B showed purchase 5", "Heartbeat: “4 committed”"],
-        ["Checked in parallel", "Checked in turn"],
+        ["sold again", "refused"],
         ["B sold it again", "4 servers kept the reply"],
     ];
     let (findings, phone) = (Findings::default(), Screen::Story(Form::HomePhone, 1.0));

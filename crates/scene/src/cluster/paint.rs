@@ -21,7 +21,7 @@ use crate::story_view::{center, logs, operation_timeline, strip};
 pub const SERVER_HALF_SIZE: f64 = 34.0;
 
 /// From this scale on, a server or machine gets thinner lines, so that they match those around it.
-pub const LARGE_SCALE: f64 = 1.5;
+pub const LARGE_SCALE: f64 = 1.2;
 
 const PILE_HALF_SIZE: f64 = 15.0;
 

@@ -8,7 +8,7 @@ use super::{PacketShape, Scene, message};
 const ALONE: f64 = 0.42;
 
 /// The same where routes fan out from one large server, and are far enough apart only near their ends.
-const ALONE_IN_FAN: f64 = 0.72;
+const ALONE_IN_FAN: f64 = 0.85;
 
 /// Several messages on one route stand evenly between these fractions of it.
 const FIRST: f64 = 0.95;

@@ -1,0 +1,265 @@
+//! Reads the pictures of lessons 1, 2, 3 and 9 as a viewer would, and compares what they say with their runs.
+
+use driver::Driver;
+use driver::lesson::Lesson;
+use model::command::Command;
+use model::frame::{Frame, HostKind, Role};
+use model::ids::ServerId;
+use model::lesson::LessonId;
+use model::time::Time;
+use model::wire::{Part, Start, ToWorker};
+use scene::cluster::layout::{Form, Layout};
+use scene::cluster::paint;
+use scene::graphics::shape::{Content, Shape, group};
+use scene::story_view::draw_at_rest;
+use scene::text::labels::grouped;
+use tests::{World, words};
+
+use crate::pictures::Findings;
+
+/// The English picture of a frame.
+struct Picture(Shape);
+
+impl Picture {
+    fn of(frame: &Frame) -> Picture {
+        Picture(group("", paint::picture(&draw_at_rest(frame, &Layout::of(frame, Form::Home)), &words("en"))))
+    }
+
+    /// The parts that have all of these classes.
+    fn parts(&self, classes: &str) -> Vec<Picture> {
+        let own = self.0.attributes.iter().find(|(name, _)| *name == "class").map_or("", |(_, own)| own);
+        if classes.split(' ').all(|class| own.split(' ').any(|it| it == class)) {
+            return vec![Picture(self.0.clone())];
+        }
+        self.children().flat_map(|child| child.parts(classes)).collect()
+    }
+
+    fn children(&self) -> impl Iterator<Item = Picture> {
+        let shapes = if let Content::Shapes(shapes) = &self.0.content { shapes.as_slice() } else { &[] };
+        shapes.iter().cloned().map(Picture)
+    }
+
+    fn texts(&self) -> Vec<String> {
+        let inner = || self.children().flat_map(|child| child.texts()).collect::<Vec<_>>();
+        match &self.0.content {
+            Content::Text(text) => vec![text.clone()],
+            Content::Shapes(_) if self.0.tag == "text" => vec![inner().join(" ")],
+            Content::Shapes(_) => inner(),
+        }
+    }
+
+    /// The texts of the first part with these classes.
+    fn texts_of(&self, classes: &str) -> Vec<String> {
+        self.parts(classes).first().map(Picture::texts).unwrap_or_default()
+    }
+
+    /// The number of tiles in each queue, without the one that is about to join it.
+    fn tiles(&self) -> Vec<usize> {
+        let count = |queue: Picture| {
+            queue.parts("tile").len() - queue.parts("joins").iter().flat_map(Picture::children).count()
+        };
+        self.parts("tiles").into_iter().map(count).collect()
+    }
+
+    #[track_caller]
+    fn assert_says(&self, expected: &[&str]) {
+        let texts = self.texts();
+        for text in expected {
+            assert!(texts.iter().any(|it| it == text), "`{text}` is not among {texts:?}");
+        }
+    }
+}
+
+fn play(lesson: LessonId, walkthrough: &str) -> World {
+    World::of(Driver::play(lesson, walkthrough, LessonId::SEED))
+}
+
+fn challenge(lesson: LessonId) -> World {
+    World::start(Start {
+        lesson: Some(lesson),
+        part: Part::Challenge,
+        seed: LessonId::SEED,
+        ..Start::default()
+    })
+}
+
+fn wait(world: &mut World, ms: i64) -> Frame {
+    world.advance(world.frame().at.ms() + ms);
+    world.frame()
+}
+
+#[test]
+fn a_nearly_full_server_shows_its_mean_queue_and_every_measured_wait() {
+    let frame = play(LessonId::SingleServer, "more more more more few").frame();
+    let (picture, load) = (Picture::of(&frame), frame.load.as_ref().expect("a load"));
+    let now = load.point.as_ref().expect("a measurement");
+    let queue = (f64::from(now.answered) * now.mean_us as f64 / 1e6).round() as usize;
+    assert_eq!(picture.tiles(), [queue]);
+    picture.assert_says(&["950 orders a second", "CPU 95%", &format!("queue {queue} on average")]);
+    let columns = picture.parts("column");
+    assert_eq!(columns.len(), 6);
+    for (column, point) in columns.iter().zip(load.points.iter().chain([now])) {
+        let [wait, users] = &column.texts()[..] else { panic!("{:?}", column.texts()) };
+        let ms: f64 = wait.trim_end_matches(" ms").parse().expect("a number");
+        assert!((ms / (point.mean_us as f64 / 1e3) - 1.0).abs() < 0.1, "{wait} for {point:?}");
+        assert_eq!(*users, grouped(point.users.into()));
+    }
+}
+
+#[test]
+fn a_million_customers_fill_the_lane_and_the_memory_until_all_orders_are_lost() {
+    let mut world = challenge(LessonId::SingleServer);
+    world.act(Command::Users { count: 1_000_000 });
+    let frame = wait(&mut world, 10_000);
+    let (picture, host) = (Picture::of(&frame), &frame.hosts[0]);
+    let [waiting, memory] =
+        [format!("{} waiting", grouped(host.queue.into())), format!("memory {}%", host.memory)];
+    picture.assert_says(&[
+        "10,000 orders a second",
+        "CPU 100%",
+        "= 10,000 orders",
+        "1 million",
+        &waiting,
+        &memory,
+    ]);
+    assert_eq!(picture.tiles(), [9]);
+
+    // 16 GB, less 5 KB for each customer, hold 220,000 orders of 50 KB.
+    let picture = Picture::of(&wait(&mut world, 20_000));
+    picture.assert_says(&["220,001 orders lost", "memory full", "No reply!"]);
+    assert_eq!(picture.tiles(), [22]);
+}
+
+#[test]
+fn the_bottleneck_moves_from_the_web_server_to_the_database() {
+    let lesson = LessonId::StatelessWebServers;
+    let waiting = |frame: &Frame, nth: usize| format!("{} waiting", grouped(frame.hosts[nth].queue.into()));
+    let frame =
+        World::start(Start { lesson: Some(lesson), seed: LessonId::SEED, ..Start::default() }).frame();
+    assert_eq!(Picture::of(&frame).texts_of("jammed"), [waiting(&frame, 0), "bottleneck".into()]);
+
+    let frame = play(lesson, "add add add").frame();
+    let picture = Picture::of(&frame);
+    assert_eq!(picture.texts_of("jammed"), [waiting(&frame, 4), "bottleneck".into()]);
+    picture.assert_says(&["4,000", "3,000"]);
+    assert_eq!(picture.parts("machine named").iter().flat_map(Picture::texts).collect::<Vec<_>>(), ["1"]);
+
+    let queue = i64::from(frame.hosts[4].queue);
+    let frame = play(lesson, "add add add crash-database").frame();
+    let lost = i64::from(frame.hosts[4].crash.expect("a crash").lost);
+    assert!((lost - queue).abs() < 10, "{lost} of {queue}");
+    Picture::of(&frame).assert_says(&[&format!("{} lost", grouped(lost)), "0", "Closed?"]);
+}
+
+#[test]
+fn eight_web_servers_each_show_their_own_queue() {
+    let mut world = challenge(LessonId::StatelessWebServers);
+    world.act(Command::WebServers { count: 8 });
+    world.act(Command::Users { count: 1_000_000 });
+    world.act(Command::Burst { count: 100_000 });
+    let frame = wait(&mut world, 3_000);
+    let picture = Picture::of(&frame);
+    let webs = frame.hosts.iter().filter(|host| host.kind == HostKind::Web);
+    assert_eq!(picture.texts_of("lanes"), webs.map(|web| grouped(web.queue.into())).collect::<Vec<_>>());
+    let orders = grouped((frame.load.as_ref().expect("a load").arrived + 50) as i64 / 100 * 100);
+    picture.assert_says(&["8", &orders, &format!("{} waiting", grouped(frame.hosts[8].queue.into()))]);
+    assert_eq!(picture.tiles(), [10, 2, 2, 2, 2, 2, 2, 2, 2]);
+}
+
+#[test]
+fn a_crash_wipes_the_memory_and_the_restart_reads_the_disk() {
+    let values = |picture: &Picture, part| {
+        let texts = picture.texts_of(part);
+        (texts.iter().find(|text| text.contains('₩')).cloned(), picture.parts(part)[0].parts("goods").len())
+    };
+    let won = |amount: &str, swords: usize| (Some(amount.to_string()), swords);
+    let lesson = LessonId::WriteAheadLog;
+
+    let mut world = play(lesson, "1600 pull");
+    let picture = Picture::of(&world.frame());
+    assert_eq!(
+        [values(&picture, "memory"), values(&picture, "disk")],
+        [won("₩90,000", 0), won("₩90,000", 0)]
+    );
+    picture.assert_says(&["read back", "Where is my sword?"]);
+    let picture = Picture::of(&world.ask(ToWorker::Seek { at: Time::from_ms(1_310) }).frame);
+    assert_eq!(
+        [values(&picture, "memory"), values(&picture, "disk")],
+        [won("₩90,000", 1), won("₩90,000", 0)]
+    );
+    picture.assert_says(&["write 1: saved", "write 2: next"]);
+    let picture = Picture::of(&world.until(|frame| frame.servers[0].role == Role::Down));
+    assert_eq!([values(&picture, "memory"), values(&picture, "disk")], [(None, 0), won("₩90,000", 0)]);
+
+    let picture = Picture::of(&play(lesson, "switch 1400 pull").frame());
+    assert_eq!(
+        [values(&picture, "memory"), values(&picture, "disk")],
+        [won("₩90,000", 1), won("−₩10,000", 1)]
+    );
+    picture.assert_says(&["replay both"]);
+}
+
+#[test]
+fn each_order_shows_the_balance_that_it_was_checked_against() {
+    let orders = |walkthrough| {
+        let picture = Picture::of(&play(LessonId::UpdateQueue, walkthrough).frame());
+        picture.parts("order").iter().map(|order| order.texts().join(", ")).collect::<Vec<_>>()
+    };
+    assert_eq!(orders("twice"), ["#1, saw ₩10,000, sold", "#2, saw ₩10,000, sold again"]);
+    assert_eq!(orders("switch twice"), ["#1, saw ₩10,000, sold", "#2, saw ₩0, refused"]);
+    assert_eq!(orders("buy 600 buy"), ["#1, saw ₩10,000, sold", "#2, saw ₩0, refused"]);
+}
+
+#[test]
+fn a_crowd_takes_twenty_rounds_or_two() {
+    let endings = [
+        ("second crowd", 20, ["20 rounds", "4.0 s"]),
+        ("second switch crowd", 2, ["2 rounds", "0.3 s"]),
+        ("second switch crowd crash", 1, ["1 round", "19 orders lost"]),
+    ];
+    for (walkthrough, boxes, texts) in endings {
+        let picture = Picture::of(&play(LessonId::UpdateQueue, walkthrough).frame());
+        picture.assert_says(&texts);
+        assert_eq!(
+            (picture.parts("round").len(), picture.parts("glides").len()),
+            (boxes, 20),
+            "{walkthrough}"
+        );
+    }
+}
+
+#[test]
+fn every_moment_of_every_ending_and_challenge_is_legible() {
+    let findings = Findings::default();
+    let lessons = [
+        LessonId::SingleServer,
+        LessonId::StatelessWebServers,
+        LessonId::WriteAheadLog,
+        LessonId::UpdateQueue,
+    ];
+    for lesson in lessons.map(Lesson::of) {
+        for ending in [&lesson.game].into_iter().chain(&lesson.second_game).flat_map(|game| game.endings) {
+            let mut world = play(lesson.id, ending.walkthrough.expect("a walkthrough"));
+            let end = world.frame().at.ms();
+            for ms in (0..=end).step_by((end / 25) as usize).chain([end]) {
+                let at = Time::from_ms(ms);
+                findings.check_shop(&world.ask(ToWorker::Seek { at }).frame, ending.name);
+            }
+        }
+    }
+    let mut world = challenge(LessonId::SingleServer);
+    for count in [1, 999_999, 30, 100_000, 99_000, 1_000_000, 316_000, 5] {
+        world.act(Command::Users { count });
+        findings.check_shop(&wait(&mut world, 3_000), "challenge 1");
+    }
+    let mut world = challenge(LessonId::StatelessWebServers);
+    world.act(Command::Users { count: 1_000_000 });
+    for count in 1..=8 {
+        world.act(Command::WebServers { count });
+        world.act(Command::Burst { count: 20_000 });
+        findings.check_shop(&wait(&mut world, 500), "challenge 2");
+    }
+    world.act(Command::Crash { server: ServerId::DATABASE });
+    findings.check_shop(&wait(&mut world, 500), "challenge 2");
+    findings.assert_none();
+}
