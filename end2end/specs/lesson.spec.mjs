@@ -131,7 +131,21 @@ test('a bet on the line is answered, and the next try has its own', async ({ pag
   await expect(page.locator('#lesson')).toContainText(/You guessed 2, and \d+ are waiting\./);
   await page.locator('#move-million').click();
   await page.locator('#again').click();
-  await expect(page.locator('.flag')).toHaveCount(0);
+  await expect(page.locator('.place.chosen')).toHaveCount(0);
+});
+
+test('the orders in a lane move for a few seconds at rest, and not at all with reduced motion', async ({ page }) => {
+  const moving = () => page.evaluate(() => document.querySelector('.picture').getAnimations({ subtree: true }).length);
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await Playground.open(page, 'en/stateless-web-servers/');
+  await page.locator('#move-start').click();
+  await page.locator('#move-add.main').waitFor();
+  expect(await moving()).toBeGreaterThan(0);
+  await expect.poll(moving).toBe(0);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await Playground.open(page, 'en/stateless-web-servers/');
+  await page.locator('.picture .flow').first().waitFor({ state: 'attached' });
+  expect(await moving()).toBe(0);
 });
 
 for (const [width, height] of sampleFirst([[390, 664], [1280, 680]])) {

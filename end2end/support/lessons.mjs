@@ -1,8 +1,8 @@
 // How to play each lesson, by its buttons, its slider and its servers.
 import { expect } from '@playwright/test';
 
-/** The curve has so many dots. */
-const measured = count => ({ see: `.dot >> nth=${count - 1}` });
+/** So many columns have a wait. */
+const measured = count => ({ see: `.column:has-text("ms") >> nth=${count - 1}` });
 
 /** One server after the other. */
 const joins = servers => [...servers].flatMap(server => ['join', { see: `#server-${server}` }]);

@@ -194,7 +194,7 @@ fn a_crash_wipes_the_memory_and_the_restart_reads_the_disk() {
     let picture = Picture::of(&play(lesson, "switch 1400 pull").frame());
     assert_eq!(
         [values(&picture, "memory"), values(&picture, "disk")],
-        [won("₩90,000", 1), won("−₩10,000", 1)]
+        [won("₩90,000", 1), won("− ₩10,000", 1)]
     );
     picture.assert_says(&["replay both"]);
 }

@@ -156,7 +156,7 @@ fn lesson_texts_are_complete_and_short() {
         let optional = |part: &str| {
             let in_game =
                 part.strip_prefix("game.second.").or(part.strip_prefix("game.")).unwrap_or_default();
-            let starts = ["ask-", "switch", "rule", "opening-more", "chart-"];
+            let starts = ["ask-", "switch", "rule", "opening-more"];
             starts.iter().any(|start| in_game.starts_with(start))
                 || part.starts_with("sketch.")
                 || part.starts_with("term-") && part != "term-1"

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use driver::lesson::Lesson;
-use model::frame::{Frame, MainButton, MessageKind, Packet};
+use model::frame::{Fact, Frame, MainButton, MessageKind, Packet};
 use model::lesson::LessonId;
 use model::time::Time;
 use model::wire::Start;
@@ -108,7 +108,10 @@ impl Viewing {
     }
 
     fn follow_messages(&mut self, before: &Frame, frame: &Frame, frame_ms: f64) {
-        let has_new_line = lines(before) != lines(frame);
+        // After two rounds of a crowd's purchases, the rest are repetitions, and their line only counts on.
+        let newest = frame.episode.as_ref().and_then(|episode| episode.newest_fact());
+        let has_new_line =
+            lines(before) != lines(frame) && !matches!(newest, Some(Fact::Served { count: 3.., .. }));
         let is_about_heartbeats =
             lesson_prompt::prompt(before, &WORDS).is_some_and(|[heading, _]| heading.contains("heartbeat"));
         // Of the messages that arrive at the instant of a new line, one has caused it.

@@ -14,7 +14,7 @@
 //! A repetition gets no reading time and no flight time: see [`super::repetitions`]. The same rules apply on every
 //! page. A speed that the user has chosen replaces them all.
 
-use model::frame::{Frame, Outlook, Packet, Role, Stride};
+use model::frame::{Episode, Fact, Frame, Outlook, Packet, Role, Stride};
 use model::ids::Endpoint;
 use model::time::{Span, Time};
 use model::wire::ToWorker;
@@ -159,9 +159,9 @@ impl Pacer {
                 Sentence { outlook, shown_ms: LINE_MS, is_action: true, is_repetition: false }
             }
             _ => {
-                // An episode merges its repetitions, so each of its lines is news.
-                let is_repetition =
-                    stride != Stride::Episode && self.repetitions.see_sentence(frame, outlook.sentence);
+                // An episode merges its repetitions, so each of its lines is news, except one that only counts on.
+                let may_repeat = stride != Stride::Episode || counts_customers(frame);
+                let is_repetition = may_repeat && self.repetitions.see_sentence(frame, outlook.sentence);
                 Sentence { outlook, shown_ms: 0.0, is_action: has_acted, is_repetition }
             }
         };
@@ -218,6 +218,10 @@ impl Pacer {
     }
 }
 
+fn counts_customers(frame: &Frame) -> bool {
+    matches!(frame.episode.as_ref().and_then(Episode::newest_fact), Some(Fact::Served { .. }))
+}
+
 /// How much longer the sentence needs to be read.
 fn unread_ms(sentence: Sentence, stride: Stride) -> f64 {
     let reading_ms = match stride {
@@ -255,7 +259,8 @@ fn hurrying_speed(left_ms: f64, outlook: Outlook, frame: &Frame) -> Option<f64> 
 /// The share of its speed that the run has regained since a new line of an episode. It grows with the square of the
 /// time, which looks like a start from rest.
 fn picking_up(sentence: Sentence, stride: Stride) -> f64 {
-    if stride == Stride::Episode && !sentence.is_action && sentence.outlook.has_end {
+    if stride == Stride::Episode && !sentence.is_action && !sentence.is_repetition && sentence.outlook.has_end
+    {
         (sentence.shown_ms / MOMENT_MS).min(1.0).powi(2)
     } else {
         1.0

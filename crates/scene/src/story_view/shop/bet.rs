@@ -9,7 +9,7 @@ use super::parts::label;
 use super::single_server::{Queue, people, plan};
 use crate::cluster::layout::{Form, Layout};
 use crate::graphics::geometry::{Point, Rect};
-use crate::graphics::label::Anchor;
+use crate::graphics::label::{Anchor, Label};
 use crate::graphics::shape::{Shape, group, rounded_square};
 use crate::text::labels::args;
 
@@ -67,9 +67,12 @@ pub fn bet_shapes(frame: &Frame, layout: &Layout, bet: Option<u32>, words: &Word
         let number = has_number.then(|| label(position, *at).stress(is_chosen).shape());
         Some(group("", [rounded_square(class, *at, half, 0.48 * half)].into_iter().chain(number).collect()))
     };
-    let name =
-        label(words.text("bet.mine"), plan(layout.form == Form::Home).key).anchor(Anchor::Start).bold();
-    (1..).zip(&lane.places).filter_map(place).chain(bet.map(|bet| name.remark(bet).shape())).collect()
+    let name = |key| label(words.text(key), plan(layout.form == Form::Home).key).anchor(Anchor::Start).bold();
+    let name = match bet {
+        Some(bet) => Some(name("bet.mine").remark(bet)),
+        None => takes_bets(frame).then(|| name("bet.tap")),
+    };
+    (1..).zip(&lane.places).filter_map(place).chain(name.map(Label::shape)).collect()
 }
 
 /// A bet wins if it is off by at most this many positions.

@@ -3,6 +3,7 @@
 
 use model::frame::{Answer, Client, Entry, Frame, Request, Server};
 use model::ids::{ClientId, Endpoint, ServerId};
+use model::rules;
 use model::time::{Span, Time};
 use model::words::Words;
 
@@ -29,6 +30,8 @@ struct Plan {
     leader: Point,
     /// The scale of the server before it grows as the leader.
     scale: f64,
+    /// The left end of the label above the lane.
+    title: Point,
     /// The right end of the queue's label.
     queue: Point,
     /// The first slot of the log, and the distances to the next column and row.
@@ -49,6 +52,7 @@ const WIDE: Plan = Plan {
     },
     leader: Point::new(494.0, 150.0),
     scale: 1.34,
+    title: Point::new(150.0, 10.0),
     queue: Point::new(428.0, 190.0),
     slot: Point::new(37.0, 270.0),
     step: Point::new(50.0, 48.0),
@@ -67,6 +71,7 @@ const PHONE: Plan = Plan {
     },
     leader: Point::new(340.0, 180.0),
     scale: 1.0,
+    title: Point::new(84.0, 82.0),
     queue: Point::new(290.0, 215.0),
     slot: Point::new(23.0, 272.0),
     step: Point::new(39.4, 38.0),
@@ -182,6 +187,8 @@ enum Queue {
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Rounds {
     plan: &'static Plan,
+    customers: usize,
+    is_batched: bool,
     queue: Queue,
     /// The look of a waiting order.
     waiting: Tile,
@@ -226,7 +233,15 @@ impl Rounds {
             }
         });
         let waiting = Tile { term: Some(holder.term), item, ..Tile::default() };
-        Some(Rounds { plan, queue, waiting, log, period: arrivals.min().zip(end) })
+        Some(Rounds {
+            plan,
+            customers: frame.clients.len(),
+            is_batched: frame.rules.queue == rules::Queue::Batched,
+            queue,
+            waiting,
+            log,
+            period: arrivals.min().zip(end),
+        })
     }
 
     fn rounds(&self) -> impl Iterator<Item = &[Logged]> {
@@ -244,12 +259,23 @@ impl Rounds {
         let class = if matches!(self.queue, Queue::Lost(_)) { "unlit" } else { "" };
         vec![
             group(class, vec![plan.lane.lane().floor()]),
+            self.crowd_label(words).shape(),
             self.queue_label(words).shape(),
             title.shape(),
             group("rounds", self.boxes()),
             group("orders", self.tiles()),
             group("", self.time_bar(words)),
         ]
+    }
+
+    fn crowd_label(&self, words: &Words) -> Label {
+        let crowd = label(counted("customers", self.customers as u32, words), self.plan.title);
+        let crowd = crowd.size(self.plan.font).anchor(Anchor::Start).bold();
+        // On a phone, the leader's messages pass where the remark would stand.
+        match self.plan == &WIDE {
+            true => crowd.remark(text(if self.is_batched { "in-batches" } else { "one-at-a-time" }, words)),
+            false => crowd,
+        }
     }
 
     fn queue_label(&self, words: &Words) -> Label {

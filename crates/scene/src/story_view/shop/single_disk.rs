@@ -342,12 +342,13 @@ impl SingleDisk {
             _ => "log-entry",
         };
         let [money, items] = plan.cells.map(|cell| plan.on_disk(cell).at(0.5, 0.66));
-        let (gains_money, amount) = (logged.change.money > 0, labels::money(logged.change.money, words));
+        let (gains_money, amount) =
+            (logged.change.money > 0, labels::money(logged.change.money.abs(), words));
         let figure = |text: &str, at| label(text, at).size(plan.figures).bold().shape();
         let mut shapes = vec![
             rectangle("paper", row, 14.0),
             label(text(caption, words), row.at(0.5, 0.23)).size(plan.font).shape(),
-            figure(&if gains_money { format!("+{amount}") } else { amount }, money),
+            figure(&format!("{} {amount}", if gains_money { "+" } else { "−" }), money),
             figure(if gains_money { "−" } else { "+" }, Point::new(items.x - 1.3 * plan.figures, items.y)),
         ];
         shapes.extend(self.items(
@@ -416,9 +417,12 @@ impl SingleDisk {
     fn upwards(&self, name: &str, is_done: bool, values: &Values, words: &Words) -> Vec<Shape> {
         let ways = [0, 1].map(|nth| self.plan.way(nth)).map(|[memory, disk]| [disk, memory]);
         let kind = if is_done { ArrowKind::Solid } else { ArrowKind::Dotted };
-        let name = Label::new(text(name, words), ways[0][0].middle(ways[1][0]).x, self.plan.gap());
+        let at = Point::new(ways[0][0].middle(ways[1][0]).x, self.plan.gap());
         let mut shapes = Vec::from(ways.map(|way| Arrow { kind, path: way.to_vec() }.shape()));
-        shapes.push(name.size(self.plan.font).stress(is_done).shape());
+        shapes.extend([
+            label(text("after-crash", words), below(at, -0.45)).size(self.plan.font).class("alarm").shape(),
+            label(text(name, words), below(at, 0.5)).size(self.plan.font).stress(is_done).shape(),
+        ]);
         // Without a sword on disk, there is none to carry up.
         let carried = if values.items.is_empty() { 0..1 } else { 0..2 };
         let riders = carried.filter(|_| is_done).map(|nth| rider("up", ways[nth], nth, values));
