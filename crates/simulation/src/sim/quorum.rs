@@ -116,8 +116,12 @@ fn neighborhoods(sim: &Sim) -> Vec<Neighborhood<'_>> {
 }
 
 fn running(sim: &Sim) -> impl Iterator<Item = (ServerId, &Node)> {
-    // A server that is still joining has no vote yet.
-    sim.nodes().filter(|(id, node)| !sim.server(*id).paused && node.members().contains(*id))
+    // A server that is still joining has no vote yet. Once the leader has added it, its copies count, even before it
+    // hears of that.
+    let leader = sim.leader().and_then(|id| sim.node(id));
+    let is_member =
+        move |id, node: &Node| leader.into_iter().chain([node]).any(|it| it.members().contains(id));
+    sim.nodes().filter(move |(id, node)| !sim.server(*id).paused && is_member(*id, node))
 }
 
 fn commit(leader: ServerId, node: &Node) -> Option<CommitQuorum> {
