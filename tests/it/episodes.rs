@@ -372,7 +372,7 @@ const ANSWERS: &[(&str, &[&str])] = &[
     ("Does _’s request", &["Yes. The shop", "No reply", "The shop says"]),
     ("Does _ see", &["Yes. No server", "No. There is a newer", "No reply"]),
     ("Will _ notice?", &["Not before"]),
-    ("How many", &["_ of _ have"]),
+    ("How many", &["Nobody is waiting now."]),
     ("Who takes over?", &["New leader.", "Nobody:", "Nobody."]),
     ("Does the shop stay open?", &["Yes. _ of _ servers"]),
     ("Can _ catch up?", &["Yes. It has", "No. Only"]),

@@ -236,7 +236,7 @@ fn the_eye_can_follow_every_lesson_and_incident_to_its_subject() {
 const SUBJECTS: &[(LessonId, &str, &str)] = &[
     (LessonId::WriteAheadLog, "half", "A saves the payment first."),
     (LessonId::WriteAheadLog, "all-or-nothing", "A applies the order from its log."),
-    (LessonId::LeaderAndFollowers, "ask-a", "on to leader A."),
+    (LessonId::LeaderAndFollowers, "ask-a", "on to its leader A."),
     (LessonId::Heartbeat, "two-winners", "votes a second time"),
     (LessonId::Heartbeat, "split", "already voted."),
     (LessonId::GenerationClock, "stepped-down", "A hears of term 2 and steps down."),

@@ -77,5 +77,6 @@ pub fn is_held(frame: &Frame, from: ServerId, to: ServerId) -> bool {
 pub fn is_closed(frame: &Frame) -> bool {
     let is_up = |kind| frame.hosts.iter().any(|host| host.kind == kind && host.up);
     let has_data = frame.rules.web_state == WebState::InWebServers || is_up(HostKind::Database);
-    !frame.hosts.is_empty() && !is_up(HostKind::Server) && !(is_up(HostKind::Web) && has_data)
+    let can_sell = is_up(HostKind::Server) || is_up(HostKind::Web) && has_data;
+    !frame.hosts.is_empty() && !can_sell
 }

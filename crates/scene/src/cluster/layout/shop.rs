@@ -1,7 +1,7 @@
 //! Arranges the servers, the machines and Cheolsu for the lessons that have a picture of their own.
 
 use model::frame::Frame;
-use model::ids::{ClientId, ServerId};
+use model::ids::{ClientId, Endpoint, ServerId};
 
 use super::space::Space;
 use super::{Form, Layout, Seat};
@@ -28,7 +28,7 @@ impl Layout {
                 (corner.x, anchor.x) = (corner.x + BESIDE_RUN_LABEL, anchor.x + BESIDE_RUN_LABEL);
             }
         }
-        Layout {
+        let mut layout = Layout {
             form: if form.is_comparison() { form } else { seating },
             shop: Some(subject),
             servers: servers.iter().map(|&(id, at, _)| (id, at)).collect(),
@@ -36,7 +36,12 @@ impl Layout {
             door: Some(Point::default()),
             ..layout
         }
-        .with_routes()
+        .with_routes();
+        // The large server's messages follow its straight wires.
+        if let Subject::Workers { server } | Subject::Rounds { server } = subject {
+            layout.detours.retain(|((one, other), _)| ![*one, *other].contains(&Endpoint::Server(server)));
+        }
+        layout
     }
 
     /// The scale factor of a server or machine, where 1 is the default size.
