@@ -27,7 +27,10 @@ pub fn shows_premise(lesson: LessonId, frame: &Frame) -> bool {
     let is_cut = frame.links.iter().any(|link| link.cut);
     let copies = servers_with_purchases(frame, 1);
     match lesson {
-        LessonId::SingleServer => frame.load.as_ref().is_some_and(|load| load.users == 50_000),
+        LessonId::SingleServer => {
+            let measured = frame.load.as_ref().and_then(|load| load.point.as_ref());
+            measured.is_some_and(|point| point.users == 50_000 && point.ms >= 9_000)
+        }
         LessonId::Heartbeat => count(Role::Down) > 0,
         LessonId::GenerationClock => count(Role::Leader) == 2,
         LessonId::MajorityQuorum => copies > 0,

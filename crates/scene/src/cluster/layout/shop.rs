@@ -4,7 +4,7 @@ use model::frame::Frame;
 use model::ids::{ClientId, Endpoint, ServerId};
 
 use super::space::Space;
-use super::{Form, Layout, Seat};
+use super::{Form, Layout, RUN_LABEL_HEIGHT, Seat};
 use crate::graphics::geometry::Point;
 use crate::story_view::shop::{Arrangement, Subject};
 
@@ -21,6 +21,8 @@ impl Layout {
             _ if is_wide => Form::Home,
             _ => Form::HomePhone,
         };
+        // The names of two stacked runs reach up from the customers' row.
+        let size = if form == Form::Stacked { Point::new(size.x, size.y + RUN_LABEL_HEIGHT) } else { size };
         let cheolsu = &clients[..clients.len().min(1)];
         let mut layout = Layout::without_servers(&Space::of_size(seating, size), cheolsu);
         if form == Form::SideBySide {
