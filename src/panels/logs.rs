@@ -15,8 +15,9 @@ use crate::widgets::frame_memo;
 use model::frame::{Entry, Frame, LOG_COLUMNS, Progress, Server};
 use model::ids::ServerId;
 use player::Action;
-use scene::cluster::{leader, paint};
+use scene::cluster::leader;
 use scene::graphics::icons;
+use scene::paint;
 use scene::panels::inspector::InspectTarget;
 use scene::text::labels;
 

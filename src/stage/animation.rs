@@ -7,7 +7,7 @@ use leptos::svg;
 use crate::store::Store;
 use crate::widgets::shapes::repaint;
 use model::time::Time;
-use scene::cluster::Scene;
+use scene::Scene;
 use scene::cluster::motion::{self, Moment, Pose};
 use scene::graphics::shape::Shape;
 

@@ -8,7 +8,7 @@ use crate::widgets::frame_memo;
 use crate::widgets::shapes::ShapeGroup;
 use model::frame::Frame;
 use scene::cluster::layout::{Form, Layout};
-use scene::cluster::paint;
+use scene::paint;
 
 #[component]
 pub fn EndingsPair(store: Store) -> impl IntoView {

@@ -21,11 +21,12 @@ use model::ids::ServerId;
 use model::words::Words;
 use player::Action;
 use scene::cluster::layout::Layout;
-use scene::cluster::{Scene, customer, motion, paint};
+use scene::cluster::{customer, motion};
 use scene::graphics::geometry::Point;
 use scene::graphics::shape::{Shape, circle};
 use scene::panels::inspector::InspectTarget;
 use scene::text::labels;
+use scene::{Scene, paint};
 
 #[component]
 pub fn Picture(

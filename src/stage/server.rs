@@ -15,7 +15,7 @@ use model::ids::ServerId;
 use model::words::Words;
 use player::Action;
 use player::host::url_params::Page;
-use scene::cluster::Scene;
+use scene::Scene;
 use scene::cluster::focus_target::{self, Target, neighbour};
 use scene::graphics::shape;
 

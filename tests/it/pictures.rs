@@ -9,7 +9,7 @@ use model::lesson::LessonId;
 use model::wire::Start;
 use model::words::Words;
 use scene::cluster::layout::{Form, Layout};
-use scene::cluster::{self, PacketShape, Scene, message, paint};
+use scene::cluster::{self, PacketShape, message};
 use scene::graphics::geometry::{Point, Rect, along};
 use scene::graphics::label::{FONT, text_width};
 use scene::graphics::shape::{Content, Shape};
@@ -17,6 +17,7 @@ use scene::raft_view::{self, Focus, RaftLayout, Viewport};
 use scene::slide::panels::Panels;
 use scene::story_view::{self, episode_notes::Note};
 use scene::text::explanation::{pins, rule_line};
+use scene::{Scene, paint};
 use search::parallel_for_each;
 use tests::{World, sample_size, words};
 

@@ -17,6 +17,7 @@ pub mod exercise;
 pub mod export;
 pub mod graphics;
 pub mod lesson_prompt;
+pub mod paint;
 pub mod panels;
 pub mod playback;
 pub mod raft_view;
@@ -26,3 +27,6 @@ pub mod slide;
 pub mod story_view;
 pub mod text;
 pub mod timeline;
+mod view_model;
+
+pub use view_model::Scene;

@@ -16,13 +16,13 @@ use scene::cluster::bubble::bubble;
 use scene::cluster::customer::face;
 use scene::cluster::layout::{Form, Layout};
 use scene::cluster::majority::Majority;
-use scene::cluster::{Scene, paint};
 use scene::export::svg;
 use scene::graphics::geometry::Point;
 use scene::graphics::shape::{Content, Shape, group, path_shape, translate};
 use scene::graphics::tile::Tile;
 use scene::story_view::draw;
 use scene::story_view::logs::servers_with_purchases;
+use scene::{Scene, paint};
 
 const WIDTH: u32 = 210;
 const HEIGHT: u32 = 126;

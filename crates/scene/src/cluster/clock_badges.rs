@@ -19,7 +19,7 @@ const EYES_Y: f64 = -9.0;
 
 /// The badges hang below the server if there is room, and then move left as far as needed to end before
 /// `right_limit`. Otherwise they take the place of its eyes. `scale` enlarges them on a small server.
-pub(super) fn paint(server: &ServerShape, scale: f64, right_limit: Option<f64>, words: &Words) -> Vec<Shape> {
+pub(crate) fn paint(server: &ServerShape, scale: f64, right_limit: Option<f64>, words: &Words) -> Vec<Shape> {
     let clock = (server.clock_rate != ClockRate::EXACT).then(|| clock(server.clock_rate));
     let lease = server.lease_left.map(|left| {
         let left = plain(time_short(Time::ZERO + left, words));

@@ -7,12 +7,12 @@ use model::promise::PromiseId;
 use model::shop::{Item, Owner};
 use model::words::Words;
 
-use super::Scene;
 use super::account_view::{ViewShape, view_shape};
 use super::bubble::{bubble, bubble_half_width, side_bubble};
 use super::layout::{CustomerStyle, Layout, Seat};
 use super::queries::is_closed;
 use super::speech::{Speech, message_of};
+use crate::Scene;
 use crate::graphics::geometry::Point;
 use crate::graphics::items::draw_item;
 use crate::graphics::shape::{Shape, circle, group, path_shape, rounded_square, text, translate, units};

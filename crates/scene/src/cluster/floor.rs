@@ -55,7 +55,7 @@ pub fn floors(frame: &Frame, layout: &Layout) -> Vec<Floor> {
     [false, true].into_iter().filter_map(floor).collect()
 }
 
-pub(super) fn paint(floor: &Floor, words: &Words) -> impl Iterator<Item = Shape> + use<> {
+pub(crate) fn paint(floor: &Floor, words: &Words) -> impl Iterator<Item = Shape> + use<> {
     let class = format!("floor {}", floor.term.map_or("dark".to_string(), term_class));
     let ground = match &floor.outline {
         Outline::Disc { middle, radius } => circle(&class, *radius).at(*middle),

@@ -5,10 +5,11 @@ use model::frame::Frame;
 use model::ids::ServerId;
 use model::words::Words;
 
-use super::paint;
-use super::{Scene, ServerShape};
+use super::ServerShape;
+use crate::Scene;
 use crate::graphics::geometry::Point;
 use crate::graphics::shape::Shape;
+use crate::paint;
 use crate::story_view::shop::machines::MachineShape;
 use crate::text::machines;
 

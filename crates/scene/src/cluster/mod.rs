@@ -1,12 +1,12 @@
 //! The parts of the picture that the Story view and the Raft view share: servers, customers, messages and
-//! their motion. Each view assembles them into a [`Scene`], which `paint.rs` turns into shapes.
+//! their motion. Each view assembles them into a [`Scene`](crate::Scene), which `paint.rs` turns into shapes.
 
 mod account_view;
 pub mod bubble;
-mod clock_badges;
+pub(crate) mod clock_badges;
 pub(crate) mod coasts;
 pub mod customer;
-mod floor;
+pub(crate) mod floor;
 pub mod focus_target;
 pub mod labels;
 pub mod layout;
@@ -14,7 +14,6 @@ pub mod majority;
 pub mod message;
 pub mod motion;
 mod network;
-pub mod paint;
 pub mod partition;
 pub mod piles;
 pub(crate) mod queries;
@@ -23,60 +22,12 @@ mod server;
 mod speech;
 pub mod symbol_key;
 
-use model::time::Time;
-
-use crate::graphics::arrow::Arrow;
-use crate::graphics::shape::Shape;
-use crate::story_view::center::Center;
-use crate::story_view::episode_notes::Note;
-use crate::story_view::logs::StageLog;
-use crate::story_view::operation_timeline::OperationTimeline;
-use crate::story_view::shop::Shop;
-use crate::story_view::shop::machines::MachineShape;
-use crate::story_view::strip::Strip;
 pub use account_view::ViewShape;
-use customer::ClientShape;
 pub use floor::{Floor, floors};
 pub use network::{LinkKind, LinkShape, PacketShape, links, packet_shape};
 pub use queries::{is_cut, is_down, is_free_play, is_held, leader, newest, servers_with_accounts};
 pub use server::{Face, Gaze, ServerShape, is_refused, server_shape};
 pub use speech::Speech;
-
-/// The view model of one frame.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Scene {
-    pub at: Time,
-    /// The size of the view box.
-    pub width: f64,
-    pub height: f64,
-    /// One per region. Empty unless the cluster has at least two servers.
-    pub floors: Vec<Floor>,
-    /// The sets of servers that the evidence of an ending marks on the floor.
-    pub bands: Vec<Shape>,
-    pub center: Option<Center>,
-    /// In alphabetical order.
-    pub servers: Vec<ServerShape>,
-    /// The reply cache and the log beside each server. Empty unless the layout has room for them.
-    pub strips: Vec<Strip>,
-    pub arrows: Vec<Arrow>,
-    /// The names and counts that go with the current line of an episode.
-    pub notes: Vec<Note>,
-    /// The machines of lessons 1 and 2.
-    pub machines: Vec<MachineShape>,
-    /// What lies around the servers or machines in lessons 1, 2, 3 and 9.
-    pub shop: Option<Shop>,
-    /// The logs beside the servers. Empty unless the layout shows them.
-    pub logs: Vec<StageLog>,
-    /// If present, the scene has no servers.
-    pub operations: Option<OperationTimeline>,
-    pub clients: Vec<ClientShape>,
-    pub links: Vec<LinkShape>,
-    pub packets: Vec<PacketShape>,
-    /// The names of the messages that the current step explains.
-    pub names: Vec<Shape>,
-    /// Everything else that a view draws beneath the servers.
-    pub overlay: Vec<Shape>,
-}
 
 #[cfg(test)]
 pub(crate) mod tests;

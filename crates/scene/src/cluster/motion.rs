@@ -5,10 +5,11 @@ use model::frame::{Packet, Timer};
 use model::time::Time;
 use model::words::{Args, Words};
 
-use super::{PacketShape, Scene, paint};
+use super::PacketShape;
 use crate::graphics::geometry::{Point, along};
 use crate::graphics::shape::{Shape, group, term_class, translate, units};
 use crate::text::labels;
+use crate::{Scene, paint};
 
 /// Lost messages stop at the wall, at this fraction of their route.
 pub const WALL: f64 = 0.74;

@@ -2,7 +2,8 @@
 //! just been sent. Only the picture changes: a shifted message still arrives on time.
 
 use super::motion::{self, Moment};
-use super::{PacketShape, Scene, message};
+use super::{PacketShape, message};
+use crate::Scene;
 
 /// Where a message stands if it is alone on its route. Just short of halfway, it passes one that comes the other way.
 const ALONE: f64 = 0.42;

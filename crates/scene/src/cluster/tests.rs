@@ -5,6 +5,7 @@ use super::layout::Layout;
 use super::majority::Majority;
 use super::message::Look;
 use super::*;
+use crate::Scene;
 use crate::graphics::shape::{self, term_colour};
 use crate::story_view::draw;
 use model::frame::{
@@ -15,6 +16,7 @@ use model::ids::{ClientId, Endpoint, ServerId};
 use model::promise::PromiseId;
 use model::rules::WebState;
 use model::shop::Item;
+use model::time::Time;
 use model::words::Words;
 
 fn id(index: u8) -> ServerId {

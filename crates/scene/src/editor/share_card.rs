@@ -5,9 +5,9 @@
 use model::words::Words;
 
 use crate::cluster::ServerShape;
-use crate::cluster::paint;
 use crate::graphics::geometry::Point;
 use crate::graphics::shape::{Shape, group, text, translate, units};
+use crate::paint;
 
 pub const WIDTH: f64 = 640.0;
 pub const HEIGHT: f64 = 420.0;

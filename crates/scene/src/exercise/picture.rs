@@ -6,11 +6,11 @@ use solver::sentences::Sentences;
 use solver::{Flaw, Log, Picture, Round, Server, Term};
 
 use crate::cluster::majority;
-use crate::cluster::paint::CROWN;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::{Anchor, FONT, Label, text_width};
 use crate::graphics::shape::{Shape, group, path_shape, rectangle};
 use crate::graphics::tile::Tile;
+use crate::paint::CROWN;
 
 /// The height of the headings, and the distance between two rows. `exercises.css` aligns the input with them.
 pub const HEAD: f64 = 26.0;

@@ -6,11 +6,11 @@ use std::fmt::Write;
 use model::escape::Escaped;
 use model::words::Words;
 
-use crate::cluster::Scene;
-use crate::cluster::paint;
+use crate::Scene;
 use crate::graphics::geometry::Point;
 use crate::graphics::inline_styles::inline;
 use crate::graphics::shape::{Content, Shape, group, units};
+use crate::paint;
 
 /// The picture as an inline `<svg>` element. It needs the rules of `stage.css`. All text is
 /// escaped.

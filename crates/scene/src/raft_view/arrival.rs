@@ -6,12 +6,12 @@ use model::ids::Endpoint;
 use super::canvas::Canvas;
 use super::{clients, messages};
 use crate::cluster::motion::{self, Moment};
-use crate::cluster::paint::SERVER_HALF_SIZE;
 use crate::cluster::{PacketShape, message, partition, request_arrows};
 use crate::graphics::arrow::{Arrow, ArrowKind};
 use crate::graphics::geometry::{Point, Rect, along};
 use crate::graphics::label::{Anchor, FONT, LINE, Label, text_width};
 use crate::graphics::shape::{Shape, group, translate, units};
+use crate::paint::SERVER_HALF_SIZE;
 use crate::panels::message_card::rpc_name;
 
 /// The distances of a name from its arrow on the ring, towards the centre. It takes the first that is free.

@@ -7,10 +7,10 @@ use model::frame::Frame;
 use super::viewport::Viewport;
 use crate::cluster::layout::Layout;
 use crate::cluster::majority;
-use crate::cluster::paint::SERVER_HALF_SIZE;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::LINE;
 use crate::graphics::ring::Ring;
+use crate::paint::SERVER_HALF_SIZE;
 
 /// The scales at which a server has room for its letter with a number, with "term 2", and with "term 12".
 const SERVER_SCALES: [f64; 3] = [0.62, 0.82, 0.96];

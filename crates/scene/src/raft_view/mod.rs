@@ -22,7 +22,8 @@ mod viewport;
 use model::frame::Frame;
 use model::words::Words;
 
-use crate::cluster::{Scene, floors, links};
+use crate::Scene;
+use crate::cluster::{floors, links};
 use crate::graphics::shape::group;
 use canvas::Canvas;
 pub use canvas::Focus;

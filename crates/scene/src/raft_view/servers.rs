@@ -5,11 +5,11 @@ use model::frame::{Pin, Role, Server};
 
 use super::canvas::Canvas;
 use super::layout::badge_scale;
-use crate::cluster::paint::{self, SERVER_HALF_SIZE};
 use crate::cluster::{Face, ServerShape, server_shape};
 use crate::graphics::geometry::Point;
 use crate::graphics::label::{FONT, text_width};
 use crate::graphics::shape::{Shape, group, rounded_square};
+use crate::paint::{self, SERVER_HALF_SIZE};
 
 /// The servers that can be pressed. Without the ring, they stand in front of their rows.
 pub fn shapes(canvas: &Canvas) -> Vec<ServerShape> {

@@ -5,10 +5,10 @@ use model::frame::Frame;
 use model::words::Words;
 
 use super::{Focus, RaftLayout, Viewport, draw};
-use crate::cluster::paint;
 use crate::export::svg;
 use crate::graphics::label::{Anchor, Label, text_width, wrap};
 use crate::graphics::shape::{Shape, group, units};
+use crate::paint;
 use crate::rulebook::note::named_note;
 use crate::text::explanation::{Reason, RuleLine};
 use crate::text::slide::Caption;

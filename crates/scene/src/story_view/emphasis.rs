@@ -6,8 +6,9 @@ use model::ids::{Endpoint, ServerId};
 
 use super::Center;
 use super::episode_notes::{self, Note};
+use crate::Scene;
 use crate::cluster::layout::{Lane, Layout};
-use crate::cluster::{Scene, Speech, leader};
+use crate::cluster::{Speech, leader};
 use crate::graphics::arrow::{Arrow, ArrowKind};
 use crate::graphics::shape::group;
 

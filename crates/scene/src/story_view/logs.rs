@@ -5,7 +5,7 @@ use model::frame::{EntryKind, Frame, Server};
 use model::ids::ClientId;
 
 use super::strip::Mark;
-use crate::cluster::Scene;
+use crate::Scene;
 use crate::cluster::customer::{Mood, head};
 use crate::cluster::layout::Layout;
 use crate::graphics::geometry::Point;

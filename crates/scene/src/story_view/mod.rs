@@ -12,10 +12,11 @@ pub mod strip;
 
 use model::frame::{Episode, Frame};
 
+use crate::Scene;
 use crate::cluster::layout::Layout;
 use crate::cluster::message::Look;
 use crate::cluster::{
-    PacketShape, Scene, ServerShape, Speech, customer, floors, links, packet_shape, piles, request_arrows,
+    PacketShape, ServerShape, Speech, customer, floors, links, packet_shape, piles, request_arrows,
     server_shape,
 };
 pub use center::Center;

@@ -16,13 +16,13 @@ use std::sync::Arc;
 
 use crate::cluster::Gaze;
 use crate::cluster::customer::{Mood, face};
-use crate::cluster::paint::{SERVER_HALF_SIZE, eyes};
 use crate::graphics::geometry::Point;
 use crate::graphics::label::{FONT, Label, text_width};
 use crate::graphics::shape::{
     Shape, circle, group, line, path_shape, rounded_square, term_class, text, translate, units,
 };
 use crate::graphics::tile::Tile;
+use crate::paint::{SERVER_HALF_SIZE, eyes};
 use crate::text::labels;
 use crate::text::promises::worst;
 use axis::FOLD;

@@ -11,12 +11,12 @@ use model::words::Words;
 use resvg::{tiny_skia, usvg};
 use scene::cluster::customer::{Mood, face};
 use scene::cluster::layout::{Form, Layout};
-use scene::cluster::paint;
 use scene::export::svg;
 use scene::graphics::geometry::Point;
 use scene::graphics::inline_styles::{inline, light};
 use scene::graphics::items::draw_item;
 use scene::graphics::shape::{Shape, group, rounded_square, translate};
+use scene::paint;
 use scene::playback::counterexample::is_violation_shown;
 use scene::story_view::draw;
 

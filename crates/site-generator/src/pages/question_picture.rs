@@ -9,10 +9,10 @@ use model::time::{Span, Time};
 use model::wire::{Start, ToWorker};
 use model::words::Words;
 use scene::cluster::layout::{Form, Layout};
-use scene::cluster::{Scene, paint};
 use scene::graphics::shape::{Shape, group};
 use scene::story_view::draw;
 use scene::story_view::logs::servers_with_purchases;
+use scene::{Scene, paint};
 
 use crate::stills;
 

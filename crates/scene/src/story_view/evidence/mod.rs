@@ -9,7 +9,7 @@ use model::time::Span;
 use model::words::{Args, Words};
 
 use super::episode_notes::Note;
-use crate::cluster::Scene;
+use crate::Scene;
 use crate::cluster::layout::{Lane, Layout};
 use crate::graphics::arrow::{Arrow, ArrowKind};
 use crate::graphics::geometry::Point;

@@ -17,8 +17,9 @@ use model::ids::{Endpoint, ServerId};
 use model::lesson::LessonId;
 use model::words::Words;
 
+use crate::Scene;
 use crate::cluster::layout::{Form, Layout};
-use crate::cluster::{Scene, leader};
+use crate::cluster::leader;
 use crate::graphics::geometry::Point;
 use crate::graphics::shape::{Shape, group, line, path_shape};
 use rounds::Rounds;

@@ -10,13 +10,14 @@ use super::lane::{self, Lane, Look};
 use super::machines::MachineShape;
 use super::parts::{SMALL_FONT, alarm, below, counted, label, text};
 use super::{Arrangement, reroute};
+use crate::Scene;
+use crate::cluster::Speech;
 use crate::cluster::layout::Layout;
-use crate::cluster::paint::SERVER_HALF_SIZE;
 use crate::cluster::queries::is_closed;
-use crate::cluster::{Scene, Speech};
 use crate::graphics::geometry::Point;
 use crate::graphics::label::{Anchor, FONT, Label};
 use crate::graphics::shape::{Shape, group, line, path_shape, rounded_square};
+use crate::paint::SERVER_HALF_SIZE;
 use crate::text::labels::grouped;
 
 /// The orders in a pile. A queue shows from half a pile on.

@@ -9,7 +9,7 @@ use model::words::{Words, plain};
 use super::lane::{self, Look};
 use super::parts::{below, label, text};
 use super::reroute;
-use crate::cluster::Scene;
+use crate::Scene;
 use crate::graphics::arrow::{Arrow, ArrowKind};
 use crate::graphics::geometry::Point;
 use crate::graphics::label::{Anchor, Label};

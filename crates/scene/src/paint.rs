@@ -4,9 +4,10 @@
 use model::frame::{Entry, Role, Server};
 use model::words::Words;
 
-use super::bubble::{bubble, bubble_half_width, side_bubble, tag};
-use super::{
-    Face, Gaze, LinkKind, LinkShape, Scene, ServerShape, Speech, clock_badges, customer, floor, motion,
+use crate::Scene;
+use crate::cluster::bubble::{bubble, bubble_half_width, side_bubble, tag};
+use crate::cluster::{
+    Face, Gaze, LinkKind, LinkShape, ServerShape, Speech, clock_badges, customer, floor, motion,
 };
 use crate::graphics::arrow::Arrow;
 use crate::graphics::geometry::{Point, Route};
