@@ -75,7 +75,7 @@ fn the_arrival_leads_to_a_crash_a_retry_and_the_rule() {
     assert_eq!(
         watch(&mut screen),
         [
-            "Cheolsu orders a sword from the shop.",
+            "Cheolsu sends order #1 for a sword.",
             "Leader A copies the order to every log.",
             "3 of 5 servers have it: committed.",
             "The reply to Cheolsu is lost.",
@@ -213,7 +213,7 @@ fn needed(frame: &Frame) -> usize {
 }
 
 const LINES: &[(&str, Claim)] = &[
-    ("Cheolsu orders a sword", |frame, _| request(frame).waiting && request(frame).number == 1),
+    ("Cheolsu sends order #1 for a sword", |frame, _| request(frame).waiting && request(frame).number == 1),
     ("Cheolsu sends a new order, #_.", |frame, is| request(frame).number as usize == number(is[0])),
     ("Cheolsu sends order #_ again.", |frame, is| {
         request(frame).waiting && request(frame).number as usize == number(is[0])

@@ -169,6 +169,7 @@ fn look(frame: &Frame, screen: Screen, words: &Words) -> (Scene, Vec<Text>) {
 
 fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
     let (scene, texts) = look(frame, screen, words);
+    let middle = scene.servers.first().map_or(0.0, |top| top.at.x);
     let mut faults = Vec::new();
     let least = match screen {
         Screen::Raft(width, height, _, smallest) => {
@@ -207,14 +208,13 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
             false => (0..=30).any(|step| is_on(text, shape, along(&shape.path, f64::from(step) / 30.0))),
         };
         // In the Story view, a message that finds no way round a server passes behind it.
-        // A note that has no room beside its server stands inside the ring, where every message passes.
+        // A count of copies, or one that has no room beside its server, stands inside the ring, where every message passes.
         let is_in_front = text.is("letter") && matches!(screen, Screen::Story(..))
             || text.is("note-of-episode")
                 && (matches!(screen, Screen::Story(Form::HomePhone, _))
-                    || scene
-                        .notes
-                        .iter()
-                        .any(|it| matches!(it, Note::Count { pointer, .. } if !pointer.is_empty())));
+                    || scene.notes.iter().any(
+                        |it| matches!(it, Note::Count { spot, .. } if (spot.center().x - middle).abs() < 1.0),
+                    ));
         faults.extend(scene.packets.iter().filter(|_| !is_in_front).find(crosses).map(|shape| {
             format!(
                 "a message {} crosses `{content}`",

@@ -17,8 +17,6 @@ pub struct Episode {
     pub takeaway: Option<Takeaway>,
     /// Present only with a takeaway.
     pub suggestion: Option<Suggestion>,
-    /// Whether this episode or an earlier one has told of a reply cache.
-    pub has_named_cache: bool,
     /// The candidate and the voter of each vote that a server has counted in its latest campaign.
     pub votes: Vec<(ServerId, ServerId)>,
 }

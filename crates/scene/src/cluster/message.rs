@@ -4,12 +4,16 @@
 use model::frame::{Answer, MessageKind, Packet};
 
 use crate::graphics::geometry::Point;
+use crate::graphics::items::draw_item;
 use crate::graphics::label::Label;
 use crate::graphics::shape::{Shape, circle, group, path_shape, units};
 use crate::graphics::tile::Tile;
 
 /// Half the size of a message.
 pub const RADIUS: f64 = 13.0;
+
+/// An order shows its item beside its number.
+const ORDER_WIDTH: f64 = 54.0;
 
 pub const CHECK: &str = "M-5 0 L-1.5 4 L5 -4";
 pub const CROSS: &str = "M-4.5 -4.5 L4.5 4.5 M4.5 -4.5 L-4.5 4.5";
@@ -18,6 +22,7 @@ const QUESTION_MARK: &str = "M-3.5 -3 C-3.5 -8 3.5 -8 3.5 -3.5 C3.5 -1 0 -1 0 2 
 /// The details that a view shows on its messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Look {
+    /// Items and request numbers.
     Items,
     /// Items, and the number of entries in an append.
     Batches,
@@ -77,11 +82,18 @@ fn entries(packet: &Packet, look: Look) -> Vec<Shape> {
 }
 
 fn of_client(packet: &Packet, look: Look) -> Vec<Shape> {
-    let number = packet.number.filter(|_| look == Look::Numbers);
+    // The orders of a crowd come from different customers, so their numbers would say nothing.
+    let number = packet.number.filter(|_| look != Look::Batches);
     let is_refusal = packet.kind == MessageKind::Redirect
         || !matches!(packet.answer, None | Some(Answer::Done | Answer::Accepted));
     let request = Tile { item: packet.item, ..Tile::default() };
     vec![match (packet.kind, number) {
+        (MessageKind::Request, Some(number)) if let (Look::Items, Some(item)) = (look, packet.item) => {
+            let number =
+                request_number(number).map(|number| group("", vec![number]).at(Point::new(11.0, 0.0)));
+            let content = std::iter::once(draw_item(item, Point::new(-13.0, 0.0), 19.0)).chain(number);
+            request.with_content(ORDER_WIDTH, 2.0 * RADIUS, content.collect())
+        }
         (MessageKind::Request, Some(number)) => {
             request.with_content(30.0, 2.0 * RADIUS, Vec::from_iter(request_number(number)))
         }

@@ -202,7 +202,7 @@ pub(crate) fn with_cache_hit() -> Frame {
         fact,
         chips: Vec::new(),
     }];
-    let episode = Some(frame::Episode { lines, has_named_cache: true, ..Default::default() });
+    let episode = Some(frame::Episode { lines, ..Default::default() });
     let answers = [(0, 2), (0, 3), (1, 1), (1, 2)].map(saved).to_vec();
     Frame { packets: Vec::new(), answers, episode, ..frame() }
 }

@@ -1,5 +1,5 @@
 //! The names and counts in the picture. Each part is named once, at the part itself, and a count
-//! stands beside the server that counts. All have fixed places.
+//! of votes stands beside its candidate. All have fixed places.
 
 use model::frame::{Episode, Fact, Frame, Question, Role, Takeaway};
 use model::ids::{ClientId, Endpoint, ServerId};
@@ -13,7 +13,7 @@ use crate::cluster::leader;
 use crate::cluster::majority::{self, Majority, Subject};
 use crate::cluster::message::{receipt, request_number};
 use crate::graphics::geometry::{Point, Rect, along};
-use crate::graphics::label::{LINE, Label};
+use crate::graphics::label::{Anchor, LINE, Label};
 use crate::graphics::ring::REACH;
 use crate::graphics::shape::{Shape, group, line, path_shape, translate};
 
@@ -32,10 +32,18 @@ pub enum Note {
     },
     /// "log", above this point.
     Log(Point),
+    /// "reply cache", beside this receipt or, on a phone, above it.
+    Cache {
+        at: Point,
+        is_small: bool,
+        /// The reply has just been saved.
+        is_new: bool,
+    },
     /// The way of one follower's heartbeats, and the place of their name.
     Heartbeats {
         path: Vec<Point>,
         at: Point,
+        is_small: bool,
     },
     Timer {
         spot: Rect,
@@ -43,6 +51,7 @@ pub enum Note {
     },
     LostReceipt {
         at: Point,
+        number: u64,
         is_small: bool,
     },
     /// The receipt from a reply cache, in Cheolsu's hands.
@@ -67,6 +76,14 @@ pub(super) fn notes(episode: &Episode, frame: &Frame, layout: &Layout, strips: &
         counts = Vec::from_iter(Majority::of_story(frame));
     }
     let count = |majority: Majority| {
+        // The place beside a leader belongs to its reply cache, so copies are counted inside the ring.
+        if matches!(majority.subject, Subject::Copies(_)) && layout.has_room_inside() {
+            return Some(Note::Count {
+                majority,
+                spot: layout.spot_inside(layout.middle),
+                pointer: Vec::new(),
+            });
+        }
         let (spot, pointer) = spot(layout, majority.server)
             .filter(|_| layout.has_room_inside() || beside(majority.server).is_some())?;
         Some(Note::Count {
@@ -86,12 +103,18 @@ pub(super) fn notes(episode: &Episode, frame: &Frame, layout: &Layout, strips: &
         notes.extend(heartbeats_and_timer(frame, layout).into_iter().flatten());
     }
     if episode.question == Question::Arrival {
-        notes.extend(strips.first().and_then(Strip::first_tile).map(Note::Log));
+        let (is_small, is_new) =
+            (layout.is_narrow(), matches!(episode.newest_fact(), Some(Fact::Commits { .. })));
+        let cache = strips.first().and_then(Strip::receipt_at).map(|at| Note::Cache { at, is_small, is_new });
+        // A phone has room for one name there.
+        let log = strips.first().and_then(Strip::first_tile).filter(|_| !is_small || cache.is_none());
+        notes.extend(log.map(Note::Log).into_iter().chain(cache));
     }
     let hand = layout.at(Endpoint::Client(ClientId::of_customer(1)));
     notes.extend(hand.and_then(|at| match *episode.newest_fact()? {
         Fact::LosesReply { .. } if frame.packets.iter().all(|packet| packet.term.is_some()) => {
-            Some(Note::LostReceipt { at, is_small: layout.is_narrow() })
+            let number = frame.clients.first()?.requests.first()?.number;
+            Some(Note::LostReceipt { at, number, is_small: layout.is_narrow() })
         }
         Fact::FindsInCache { number, .. }
             if episode.takeaway == Some(Takeaway::SavedReceipt)
@@ -110,9 +133,15 @@ fn heartbeats_and_timer(frame: &Frame, layout: &Layout) -> Option<[Note; 2]> {
     leader(frame).filter(|leader| leader.id == first.id && third.timer.is_some())?;
     let path = layout.path(Endpoint::Server(first.id), Endpoint::Server(second.id), Lane::Inner)?;
     let middle = along(&path, 0.5);
-    let at = Point::new(middle.x + 92.0, middle.y - 50.0);
+    // The name stands between the leader's strip and the follower.
+    let is_small = layout.is_narrow();
+    let at = if is_small {
+        Point::new(middle.x + 100.0, middle.y - 12.0)
+    } else {
+        Point::new(middle.x + 116.0, middle.y - 26.0)
+    };
     let (spot, pointer) = spot(layout, third.id)?;
-    Some([Note::Heartbeats { path, at }, Note::Timer { spot, pointer }])
+    Some([Note::Heartbeats { path, at, is_small }, Note::Timer { spot, pointer }])
 }
 
 /// The place beside a server, and a short line that points from there to the server.
@@ -153,27 +182,46 @@ impl Note {
             }
             Note::Captions { at, size, ref captions } => vec![evidence::paint(captions, at, size, words)],
             Note::Log(at) => vec![name("strip.log", at.x, at.y - 26.0)],
-            Note::Heartbeats { ref path, at } => {
+            Note::Cache { at, is_small, is_new } => {
+                let line = |key, y| {
+                    let x = if is_small { at.x - 16.0 } else { at.x + 21.0 };
+                    Label::new(words.text(key), x, y).anchor(Anchor::Start)
+                };
+                let name = |y| line("strip.reply-cache", y).bold().shape();
+                match (is_small, is_new) {
+                    (true, _) => vec![name(at.y - 26.0)],
+                    (false, false) => vec![name(at.y)],
+                    (false, true) => {
+                        vec![
+                            name(at.y - LINE / 2.0),
+                            line("part.cache-more", at.y + LINE / 2.0).stress(false).shape(),
+                        ]
+                    }
+                }
+            }
+            Note::Heartbeats { ref path, at, is_small } => {
                 let middle = along(path, 0.5);
-                vec![
+                let mut shapes = vec![
                     path_shape("trail", &line(path)),
                     pointer(&[
-                        Point::new(at.x - 50.0, at.y + LINE / 2.0),
+                        Point::new(at.x - 50.0, at.y + if is_small { 2.0 } else { LINE / 2.0 }),
                         Point::new(middle.x + 8.0, middle.y - 6.0),
                     ]),
                     name("part.heartbeat", at.x, at.y),
-                    remark("part.heartbeat-more", at.x, at.y),
-                ]
+                ];
+                shapes.extend((!is_small).then(|| remark("part.heartbeat-more", at.x, at.y)));
+                shapes
             }
             Note::Timer { spot, pointer: ref points } => {
                 let Point { x, y } = spot.at(0.5, 0.4);
                 vec![pointer(points), name("part.timer", x, y), remark("part.timer-more", x, y)]
             }
-            Note::LostReceipt { at, is_small } => {
-                let (key, scale) = if is_small { ("part.lost", 0.9) } else { ("part.receipt-lost", 1.3) };
-                let writing = path_shape("mark", "M-7 -6 H7 M-7 0 H2");
-                let shapes =
-                    vec![receipt(Some(writing), false), path_shape("struck", "M4 2 L18 16 M18 2 L4 16")];
+            Note::LostReceipt { at, number, is_small } => {
+                let (key, scale) = if is_small { ("part.lost", 1.0) } else { ("part.receipt-lost", 1.3) };
+                let shapes = vec![
+                    receipt(request_number(number), false),
+                    path_shape("struck", "M8 6 L20 18 M20 6 L8 18"),
+                ];
                 let transform = format!("{} scale({scale}) rotate(-12)", translate(at));
                 let label =
                     Label::new(words.text(key), at.x, at.y + 18.0 * scale + 11.0).bold().class("alarm");

@@ -2,7 +2,6 @@
 
 use model::frame::{Entry, Episode, Fact, Frame, Role, Server};
 use model::ids::{Endpoint, ServerId};
-use model::lesson::LessonFocus;
 use model::words::Words;
 
 use crate::cluster::is_refused;
@@ -23,8 +22,10 @@ const HIT_SCALE: f64 = 1.95;
 pub struct Strip {
     /// The middle of the oldest purchase.
     log_at: Point,
-    /// The middle of the receipt. `None` until the story has named the reply cache.
-    cache_at: Option<Point>,
+    /// The middle of the receipt.
+    cache_at: Point,
+    /// Only a leader answers from its cache, so the others' receipts are grey.
+    is_leader: bool,
     /// The messages of the ring's top server pass below its strip.
     is_at_top: bool,
     /// The number of the newest request in the reply cache.
@@ -68,6 +69,10 @@ impl Strip {
     pub(super) fn first_tile(&self) -> Option<Point> {
         self.purchases.first().map(|_| self.log_at)
     }
+
+    pub(super) fn receipt_at(&self) -> Option<Point> {
+        self.receipt.map(|_| self.cache_at)
+    }
 }
 
 /// The strip of each server. Empty unless the layout has room for them.
@@ -76,8 +81,6 @@ pub(super) fn strips(frame: &Frame, layout: &Layout) -> Vec<Strip> {
         Some(&Fact::FindsInCache { server, number, .. }) => Some((server, number)),
         _ => None,
     };
-    let shows_caches =
-        frame.focuses_on(LessonFocus::Answers) || frame.episode.as_ref().is_some_and(|it| it.has_named_cache);
     let strip = |(server, (_, area)): (&Server, &(ServerId, Rect))| {
         let hit = hit.filter(|(id, _)| *id == server.id).map(|(_, number)| number);
         let cached = frame.answers.iter().filter(|saved| saved.server == server.id);
@@ -94,7 +97,7 @@ pub(super) fn strips(frame: &Frame, layout: &Layout) -> Vec<Strip> {
             Some(tile) => purchases.push(Some((tile, Some(Mark::Deleted)))),
             None => purchases.extend(missing.map(|_| None)),
         }
-        let cache_columns = if hit.is_some() { 2 } else { usize::from(shows_caches) };
+        let cache_columns = if hit.is_some() { 2 } else { usize::from(newest.is_some()) };
         let columns = (area.width / STRIP_STEP).round() as usize - cache_columns;
         purchases.drain(..purchases.len().saturating_sub(columns));
         let [cache, log] = [cache_columns, purchases.len().max(1)].map(|count| STRIP_STEP * count as f64);
@@ -110,7 +113,8 @@ pub(super) fn strips(frame: &Frame, layout: &Layout) -> Vec<Strip> {
             Point::new(cache_left + cache / 2.0, y + if is_below { (cache - STRIP_STEP) / 2.5 } else { 0.0 });
         Strip {
             log_at: Point::new(log_left + STRIP_STEP / 2.0, y),
-            cache_at: shows_caches.then_some(cache_at),
+            cache_at,
+            is_leader: server.role == Role::Leader,
             is_at_top: layout.strips.iter().all(|(_, other)| other.top >= area.top),
             receipt: hit.or(newest.map(|saved| saved.number)),
             is_hit: hit.is_some(),
@@ -140,8 +144,8 @@ fn deleted(frame: &Frame, server: ServerId) -> Option<Tile> {
 }
 
 pub fn paint(strip: &Strip, words: &Words) -> Shape {
-    let cache = strip.cache_at.map(|at| {
-        let cache = receipt(strip.receipt.and_then(request_number), strip.is_hit);
+    let cache = strip.receipt.map(|number| {
+        let (at, cache) = (strip.cache_at, receipt(request_number(number), strip.is_hit));
         if strip.is_hit {
             // The name is wider than the receipt, so it reaches towards the log.
             let x = (strip.log_at.x - at.x) / 3.0;
@@ -150,7 +154,10 @@ pub fn paint(strip: &Strip, words: &Words) -> Shape {
             let enlarged = group("enlarged", vec![cache]).with("transform", format!("scale({HIT_SCALE})"));
             return group("", vec![enlarged, name.shape()]).at(at);
         }
-        group(if strip.receipt.is_some() { "" } else { "none" }, vec![cache]).at(at)
+        // The style sheet slides a new receipt out from under the log.
+        let side = if at.x < strip.log_at.x { "leftwards" } else { "rightwards" };
+        let quiet = if strip.is_leader { "" } else { " of-follower" };
+        group("", vec![group(&format!("saved {side}{quiet}"), vec![cache])]).at(at)
     });
     let column = |nth: usize| Point::new(strip.log_at.x + STRIP_STEP * nth as f64, strip.log_at.y);
     let purchases = strip.purchases.iter().enumerate().map(|(nth, tile)| match tile {
@@ -160,7 +167,7 @@ pub fn paint(strip: &Strip, words: &Words) -> Shape {
         }
         None => rounded_square("empty-slot", column(nth), TILE_SIZE / 2.0, 7.0),
     });
-    group("strip", cache.into_iter().chain(purchases).collect())
+    group("strip", vec![group("", cache.into_iter().collect()), group("", purchases.collect())])
 }
 
 #[cfg(test)]

@@ -151,7 +151,6 @@ impl Episodes {
         if let Some(nth) = joined.or_else(|| self.surplus_line(kind)) {
             self.episode.lines.remove(nth);
         }
-        self.episode.has_named_cache |= matches!(fact, Fact::FindsInCache { .. });
         let line = EpisodeLine { event_number: event.number, at: event.at, kind, fact, chips: chips(sim) };
         self.episode.lines.push(line);
     }

@@ -191,12 +191,12 @@ impl Episodes {
             question = sim.leader().map_or(Question::Takeover, Question::LeaderStays);
             timed_out = std::mem::take(&mut self.timed_out);
         }
-        let Episode { has_named_cache, mut lines, question: before, .. } = std::mem::take(&mut self.episode);
+        let Episode { mut lines, question: before, .. } = std::mem::take(&mut self.episode);
         // A new condition of the sandbox comes with a purchase that shows its effect.
         lines.retain(|_| {
             is_same_instant && matches!((before, question), (Question::LeaderStays(_), Question::Order))
         });
-        let episode = Episode { question, lines, has_named_cache, ..Episode::default() };
+        let episode = Episode { question, lines, ..Episode::default() };
         *self = Episodes {
             episode,
             is_crowd,

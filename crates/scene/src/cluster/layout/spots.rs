@@ -9,8 +9,12 @@ const SPOT: Point = Point::new(156.0, 58.0);
 impl Layout {
     /// The spot of the server at this position.
     pub fn spot(&self, at: Point) -> Rect {
-        let inside = Point::new(self.middle.x, self.middle.y + 0.12 * (at.y - self.middle.y));
-        self.spot_beside(at).unwrap_or(Rect::around(inside, SPOT.x, SPOT.y))
+        self.spot_beside(at).unwrap_or(self.spot_inside(at))
+    }
+
+    /// The spot inside the ring, which leans towards this position.
+    pub fn spot_inside(&self, at: Point) -> Rect {
+        Rect::around(Point::new(self.middle.x, self.middle.y + 0.12 * (at.y - self.middle.y)), SPOT.x, SPOT.y)
     }
 
     pub fn has_room_inside(&self) -> bool {
