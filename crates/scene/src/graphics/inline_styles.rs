@@ -12,7 +12,7 @@ const TOKENS: &str = include_str!("../../../../www/css/tokens.css");
 /// A copy of the relevant rules of `stage.css`, `history.css` and `exercises.css`, as pairs of classes and
 /// declarations. The first class must be on the shape itself, and the others may be on an ancestor. Later
 /// rules override earlier ones.
-const STYLE_RULES: [(&str, &str); 64] = [
+const STYLE_RULES: [(&str, &str); 65] = [
     ("cluster", "fill: var(--ink); font-family: var(--font); text-anchor: middle"),
     ("band", "fill: none; stroke: var(--gen); stroke-width: 6"),
     ("band customer", "stroke: var(--ink); stroke-width: 4"),
@@ -30,6 +30,7 @@ const STYLE_RULES: [(&str, &str); 64] = [
     ("crown", "fill: var(--gold); stroke: var(--hair); stroke-width: 2; stroke-linejoin: round"),
     ("paper", "fill: var(--gen); fill-opacity: 0.2; stroke: var(--gen); stroke-width: 2"),
     ("paper committed", "fill: var(--gen); fill-opacity: 1"),
+    ("seal", "fill: none; stroke: var(--on-gen); stroke-width: 1.8; stroke-linecap: round"),
     ("goods", "stroke-linecap: round; stroke-linejoin: round"),
     ("blade", "fill: var(--steel); stroke: var(--ink); stroke-width: 2.2"),
     ("blade tile", "fill: none"),
@@ -137,6 +138,10 @@ fn resolve_variable(value: &str, classes: &str) -> String {
         return value.to_string();
     };
     let term = classes.split(' ').find(|class| class.starts_with("gen-")).unwrap_or("gen-0");
+    if token == "--on-gen" {
+        // As in `stage.css`, two of the terms' colours are dark.
+        return light(if ["gen-1", "gen-7"].contains(&term) { "--on-dark" } else { "--on-light" });
+    }
     light(&if token == "--gen" { format!("--{term}") } else { token.to_string() })
 }
 

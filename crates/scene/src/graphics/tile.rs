@@ -1,12 +1,12 @@
-//! Draws a log entry. Its colour gives the term. It is pale until it is known to be committed, and dashed
-//! while it is not on disk.
+//! Draws a log entry. Its colour gives the term. It is pale until it is known to be committed, and then solid with
+//! a tick. It is dashed while it is not on disk.
 
 use model::frame::{Entry, Server};
 use model::shop::Item;
 
 use super::geometry::{Point, Rect};
 use super::items::draw_item;
-use super::shape::{Shape, group, path_shape, rectangle, term_class};
+use super::shape::{Shape, group, path_shape, rectangle, term_class, units};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Tile {
@@ -49,9 +49,18 @@ impl Tile {
     pub fn with_content(self, width: f64, height: f64, mut content: Vec<Shape>) -> Shape {
         let paper = Rect::around(Point::default(), width, height);
         content.insert(0, rectangle("paper", paper, 0.24 * width.min(height)));
+        content.extend(self.is_committed.then(|| seal(paper)));
         let colour = term_class(self.term.unwrap_or(0));
         let committed = if self.is_committed { " committed" } else { "" };
         let unsynced = if self.is_unsynced { " unsynced" } else { "" };
         group(&format!("tile {colour}{committed}{unsynced}"), content)
     }
+}
+
+/// The tick in the lower right corner of a committed entry, for those who cannot tell pale from solid.
+fn seal(paper: Rect) -> Shape {
+    let size = (0.075 * paper.width.min(paper.height)).clamp(1.9, 3.4);
+    let [x, y] = [paper.right() - 4.4 * size, paper.bottom() - 2.2 * size].map(units);
+    let [short, long] = [size, 2.0 * size].map(units);
+    path_shape("seal", &format!("M{x} {y} l{short} {short} l{long} -{long}"))
 }
