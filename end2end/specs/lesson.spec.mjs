@@ -124,7 +124,9 @@ test('a bet on the line is answered, and the next try has its own', async ({ pag
     await expect(page.locator('#lesson')).toContainText(`One server has ${buyers} customers.`);
     await more.click();
   }
-  await line.click({ position: { x: 20, y: 20 } });
+  // The first place is next to the server, in the lower right corner.
+  const { width, height } = await line.boundingBox();
+  await line.click({ position: { x: width - 20, y: height - 20 } });
   await expect(line).toHaveAttribute('aria-valuetext', 'Position 1 of 24');
   await line.press('ArrowRight');
   for (const press of ['more', 'more', 'few']) await page.locator(`#move-${press}`).click();
@@ -137,7 +139,7 @@ test('a bet on the line is answered, and the next try has its own', async ({ pag
 test('the orders in a lane move for a few seconds at rest, and not at all with reduced motion', async ({ page }) => {
   const moving = () => page.evaluate(() => document.querySelector('.picture').getAnimations({ subtree: true }).length);
   await page.emulateMedia({ reducedMotion: 'no-preference' });
-  await Playground.open(page, 'en/stateless-web-servers/');
+  await Playground.open(page, 'en/stateless-web-servers/', {});
   await page.locator('#move-start').click();
   await page.locator('#move-add.main').waitFor();
   expect(await moving()).toBeGreaterThan(0);

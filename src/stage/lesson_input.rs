@@ -11,8 +11,11 @@ use crate::widgets::shapes::ShapeGroup;
 use model::frame::Slider;
 use model::words::plain;
 use scene::cluster::layout::Layout;
+use scene::graphics::geometry::Rect;
 use scene::graphics::shape::units;
+use scene::story_view::shop::Subject;
 use scene::story_view::shop::bet::{self, QUEUE_POSITIONS};
+use scene::story_view::shop::rows::{Chooser, servers_with_purchases};
 use scene::text::labels::args;
 
 #[component]
@@ -21,7 +24,7 @@ pub fn LessonInput(store: Store, layout: Memo<Layout>) -> impl IntoView {
     let slider = frame_memo(store, |frame| frame.game.as_ref()?.slider.clone());
     view! {
         <Show when=move || has_queue.get() == Some(true)><Bet store layout/></Show>
-        {move || slider.get().flatten().map(|slider| view! { <LineSlider store layout slider/> })}
+        {move || slider.get().flatten().filter(|_| layout.read().shop == Some(Subject::Rows)).map(|slider| view! { <LineSlider store layout slider/> })}
     }
 }
 
@@ -92,41 +95,35 @@ fn Bet(store: Store, layout: Memo<Layout>) -> impl IntoView {
 
 #[component]
 fn LineSlider(store: Store, layout: Memo<Layout>, slider: Slider) -> impl IntoView {
-    // The left edge of the first entry, the distance between two, and the height of the picture.
-    let geometry = Memo::new(move |_| {
-        layout.with(|layout| {
-            let log_area = layout.log_area.as_ref()?;
-            let first = log_area.positions.first()?;
-            Some((first.x - log_area.step / 2.0, log_area.step, layout.height_above_customers()))
-        })
+    let chooser = frame_memo(store, move |frame| layout.with(|layout| Chooser::of(frame, layout)));
+    let shapes = Signal::derive(move || {
+        let purchases = store.slider_value.get();
+        let copies =
+            store.frame.with(|frame| Some(servers_with_purchases(frame.as_ref()?, purchases as usize)));
+        let draw = |(chooser, copies): (Chooser, usize)| {
+            chooser.shapes(purchases, copies, &store.words.read_value())
+        };
+        chooser.get().zip(copies).map(draw).unwrap_or_default()
     });
-    let numbers = StoredValue::new(slider.values);
+    let values = StoredValue::new(slider.values);
     let drag = move |event: PointerEvent| {
-        if let Some(fraction) = pointer_position(&event).filter(|_| is_pressed(&event)) {
-            let number = (fraction.x * 5.0).round() as u32;
-            let nearest =
-                numbers.with_value(|all| all.iter().copied().min_by_key(|one| one.abs_diff(number)));
-            store.slider_value.set(nearest.unwrap_or(number));
-        }
+        let pointer = pointer_position(&event).filter(|_| is_pressed(&event));
+        let Some((fraction, chooser)) = pointer.zip(chooser.get_untracked()) else { return };
+        let value = chooser.value_at(chooser.area().at(fraction.x, fraction.y).x);
+        let nearest = values.with_value(|all| all.iter().copied().min_by_key(|one| one.abs_diff(value)));
+        store.slider_value.set(nearest.unwrap_or(value));
     };
-    move || {
-        geometry.get().map(|(left, step, bottom)| {
-            let x = move || units(left + step * f64::from(store.slider_value.get()));
-            view! {
-                <g class="hand">
-                    <line class="upright" x1=x x2=x y1="6" y2=units(bottom - 8.0)></line>
-                    <circle class="handle" r="11" cx=x cy=units(bottom / 2.0)></circle>
-                    <rect
-                        class="canvas sideways"
-                        x=units(left)
-                        y="0"
-                        width=units(5.0 * step)
-                        height=units(bottom)
-                        on:pointerdown=drag
-                        on:pointermove=drag
-                    ></rect>
-                </g>
-            }
-        })
+    let measure = move |of: fn(Rect) -> f64| move || chooser.get().map(|chooser| units(of(chooser.area())));
+    view! {
+        <ShapeGroup class="chooser" shapes/>
+        <rect
+            class="hand canvas sideways"
+            x=measure(|area| area.left)
+            y=measure(|area| area.top)
+            width=measure(|area| area.width)
+            height=measure(|area| area.height)
+            on:pointerdown=drag
+            on:pointermove=drag
+        ></rect>
     }
 }

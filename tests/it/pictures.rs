@@ -222,6 +222,14 @@ fn faults(frame: &Frame, screen: Screen, words: &Words) -> Vec<String> {
             )
         }));
     }
+    for (server, strip) in frame.servers.iter().zip(&scene.strips) {
+        let saved: Vec<u64> =
+            frame.answers.iter().filter(|it| it.server == server.id).map(|it| it.number).collect();
+        let is_true = strip.receipt.map_or(saved.is_empty(), |number| saved.contains(&number));
+        faults.extend(
+            (!is_true).then(|| format!("{} has a receipt {:?} for {saved:?}", server.id, strip.receipt)),
+        );
+    }
     if matches!(screen, Screen::Raft(..)) {
         faults.extend(too_wide_heading(&standing));
         faults.extend(false_tiles(frame, &standing));
@@ -380,7 +388,7 @@ fn the_endings_of_lessons_4_to_10_keep_their_evidence_drawn() {
         ["B, C, D voted twice", "B, C, E voted once"],
         ["the old term 1", "A saw newer term 2"],
         ["Nobody is in both", "C is in both"],
-        ["B showed purchase 5", "Heartbeat: “4 committed”"],
+        ["B: never committed", "held"],
         ["sold again", "refused"],
         ["B sold it again", "4 servers kept the reply"],
     ];

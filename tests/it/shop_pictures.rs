@@ -1,4 +1,4 @@
-//! Reads the pictures of lessons 1, 2, 3 and 9 as a viewer would, and compares what they say with their runs.
+//! Reads the pictures of lessons 1, 2, 3, 8 and 9 and the boss as a viewer would, and compares what they say with their runs.
 
 use driver::Driver;
 use driver::lesson::Lesson;
@@ -6,7 +6,7 @@ use model::command::Command;
 use model::frame::{Frame, HostKind, Role};
 use model::ids::ServerId;
 use model::lesson::LessonId;
-use model::time::Time;
+use model::time::{Span, Time};
 use model::wire::{Part, Start, ToWorker};
 use scene::cluster::layout::{Form, Layout};
 use scene::graphics::shape::{Content, Shape, group};
@@ -229,13 +229,41 @@ fn a_crowd_takes_twenty_rounds_or_two() {
 }
 
 #[test]
+fn each_mark_moves_when_the_heartbeat_with_its_number_arrives() {
+    let mut world = play(LessonId::HighWaterMark, "ask-b");
+    let ticks = |frame: &Frame| {
+        Picture::of(frame).parts("row").iter().map(|row| row.parts("seal").len()).collect::<Vec<_>>()
+    };
+    assert_eq!(ticks(&world.frame()), [4, 4, 4, 3, 2]);
+    Picture::of(&world.frame()).assert_says(&["high-water mark", "held back", "B said ₩90,000"]);
+
+    let at = world.frame().episode.expect("an episode").lines[1].at - Span::from_ms(1);
+    let frame = world.ask(ToWorker::Seek { at }).frame;
+    assert_eq!(ticks(&frame)[..2], [4, 2]);
+    let picture = Picture::of(&frame);
+    assert!(picture.parts("packet heartbeat").iter().any(|it| it.texts().contains(&"4".to_string())));
+    picture.assert_says(&["committed", "“up to 4”"]);
+}
+
+#[test]
+fn an_overwritten_purchase_lies_at_the_end_of_its_row() {
+    let frame = World::of(Driver::play_chapters(LessonId::Boss, LessonId::SEED).remove(0)).frame();
+    let rows = Picture::of(&frame).parts("row");
+    assert_eq!(rows[2].texts(), ["term 3", "term 5", "term 1"]);
+    let deleted = |row: &Picture| row.parts("deleted").iter().flat_map(|it| it.parts("goods")).count();
+    assert_eq!(rows.iter().map(deleted).collect::<Vec<_>>(), [0, 0, 1, 0, 0]);
+}
+
+#[test]
 fn every_moment_of_every_ending_and_challenge_is_legible() {
     let findings = Findings::default();
     let lessons = [
         LessonId::SingleServer,
         LessonId::StatelessWebServers,
         LessonId::WriteAheadLog,
+        LessonId::HighWaterMark,
         LessonId::UpdateQueue,
+        LessonId::Boss,
     ];
     for lesson in lessons.map(Lesson::of) {
         for ending in [&lesson.game].into_iter().chain(&lesson.second_game).flat_map(|game| game.endings) {

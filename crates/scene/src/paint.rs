@@ -16,7 +16,7 @@ use crate::graphics::shape::{
     Shape, circle, group, path, path_shape, rectangle, rounded_square, term_class, text, translate, units,
 };
 use crate::story_view::shop::machines;
-use crate::story_view::{center, logs, operation_timeline, strip};
+use crate::story_view::{center, operation_timeline, strip};
 
 /// Half the side length of a server.
 pub const SERVER_HALF_SIZE: f64 = 34.0;
@@ -168,14 +168,14 @@ pub fn counts(scene: &Scene, words: &Words) -> Vec<Shape> {
     scene.center.iter().map(|shape| center::paint(shape, words)).chain(notes).collect()
 }
 
-/// Draws what lies on the floor: the strips and the arrows of requests, or a lesson's logs, its own picture or the
+/// Draws what lies on the floor: the strips and the arrows of requests, or a lesson's own picture or the
 /// timeline of two operations.
 pub fn props(scene: &Scene, words: &Words) -> Vec<Shape> {
     let strips =
         scene.strips.iter().map(|it| strip::paint(it, words)).chain(scene.arrows.iter().map(Arrow::shape));
     let shop = scene.shop.iter().map(|shop| shop.paint(words));
     let operations = scene.operations.iter().map(|timeline| operation_timeline::paint(timeline, words));
-    strips.chain(logs::paint(scene)).chain(shop).chain(operations).collect()
+    strips.chain(shop).chain(operations).collect()
 }
 
 /// All links, with their walls and gates.

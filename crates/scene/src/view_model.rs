@@ -8,7 +8,6 @@ use crate::graphics::arrow::Arrow;
 use crate::graphics::shape::Shape;
 use crate::story_view::center::Center;
 use crate::story_view::episode_notes::Note;
-use crate::story_view::logs::StageLog;
 use crate::story_view::operation_timeline::OperationTimeline;
 use crate::story_view::shop::Shop;
 use crate::story_view::shop::machines::MachineShape;
@@ -35,10 +34,8 @@ pub struct Scene {
     pub notes: Vec<Note>,
     /// The machines of lessons 1 and 2.
     pub machines: Vec<MachineShape>,
-    /// What lies around the servers or machines in lessons 1, 2, 3 and 9.
+    /// What lies around the servers or machines in a lesson with a picture of its own.
     pub shop: Option<Shop>,
-    /// The logs beside the servers. Empty unless the layout shows them.
-    pub logs: Vec<StageLog>,
     /// If present, the scene has no servers.
     pub operations: Option<OperationTimeline>,
     pub clients: Vec<ClientShape>,

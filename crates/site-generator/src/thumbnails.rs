@@ -21,7 +21,7 @@ use scene::graphics::geometry::Point;
 use scene::graphics::shape::{Content, Shape, group, path_shape, translate};
 use scene::graphics::tile::Tile;
 use scene::story_view::draw;
-use scene::story_view::logs::servers_with_purchases;
+use scene::story_view::shop::rows::servers_with_purchases;
 use scene::{Scene, paint};
 
 const WIDTH: u32 = 210;
@@ -205,8 +205,7 @@ impl Run {
 fn draw_figure(frame: &Frame, (subject, x, y, scale): &Figure) -> Option<Shape> {
     let words = Words::default();
     let clients: Vec<_> = frame.clients.iter().map(|client| client.id).collect();
-    // Always use the ring layout for a cluster, because the layout with logs omits the servers' piles of
-    // purchases.
+    // The plain ring gives the servers their piles of purchases.
     let scene = draw(frame, &Layout::new(Form::Narrow, frame.servers.len() as u8, &clients));
     let (class, shapes) = match subject {
         Server(nth) => {
@@ -256,7 +255,7 @@ fn log(frame: &Frame) -> Vec<Shape> {
         Tile::of(leader, entry).square(28.0).at(Point::new(32.0 * nth as f64, 0.0))
     };
     let committed = sold.clone().filter(|entry| entry.index <= leader.commit_index).count();
-    let line = path_shape("upright", "M0 -32 V32")
+    let line = path_shape("water-mark", "M0 -32 V32")
         .with("transform", translate(Point::new(32.0 * committed as f64 - 16.0, 0.0)));
     sold.enumerate().map(entry).chain([line]).collect()
 }

@@ -7,7 +7,7 @@ use super::Speech;
 use crate::graphics::geometry::{Point, Rect};
 use crate::graphics::label::{FONT, text_width};
 use crate::graphics::shape::{Shape, path_shape, rectangle, units};
-use crate::text::labels::{args, grouped};
+use crate::text::labels::{args, grouped, money};
 use crate::text::machines::duration;
 
 impl Speech {
@@ -15,6 +15,10 @@ impl Speech {
         match self {
             Speech::Slogan(key) => words.text(key).to_string(),
             Speech::Balance(won) => grouped(*won),
+            Speech::Read { server, won } => words.fill(
+                "client.sees-old",
+                &args([("server", plain(server)), ("money", plain(money(*won, words)))]),
+            ),
             Speech::Wait(us) => words.fill("say.it-takes", &args([("time", plain(duration(*us, words)))])),
             Speech::Stock(0) => words.text("say.answer-sold-out").to_string(),
             Speech::Stock(swords) => {

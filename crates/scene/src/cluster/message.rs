@@ -13,7 +13,7 @@ use crate::graphics::tile::Tile;
 pub const RADIUS: f64 = 13.0;
 
 /// An order shows its item beside its number.
-const ORDER_WIDTH: f64 = 54.0;
+pub const ORDER_WIDTH: f64 = 54.0;
 
 pub const CHECK: &str = "M-5 0 L-1.5 4 L5 -4";
 pub const CROSS: &str = "M-4.5 -4.5 L4.5 4.5 M4.5 -4.5 L-4.5 4.5";

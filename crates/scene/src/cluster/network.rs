@@ -44,7 +44,15 @@ pub struct PacketShape {
 
 /// Adds the route to a message. `None` if the layout does not contain both of its endpoints.
 pub fn packet_shape(packet: &frame::Packet, layout: &Layout, look: Look) -> Option<PacketShape> {
-    let path = layout.path(packet.from, packet.to, lane_of(packet.kind))?;
+    let mut path = layout.path(packet.from, packet.to, lane_of(packet.kind))?;
+    // An order is wider than other messages, so it stops short, before its number disappears behind the server.
+    if packet.kind == MessageKind::Request
+        && look == Look::Items
+        && let [.., before, end] = &mut path[..]
+    {
+        let overhang = message::ORDER_WIDTH / 2.0 - 6.0;
+        *end = end.plus(end.direction_to(*before), overhang.min(end.distance(*before)));
+    }
     let symbol = message::symbol(packet, Some(path.first()?.heading_to(*path.last()?)), look);
     Some(PacketShape { packet: packet.clone(), path, symbol, shift: None })
 }
@@ -55,10 +63,6 @@ fn lane_of(kind: MessageKind) -> Lane {
 
 /// The links to draw. Cut and held links come last, so that their walls and gates are drawn on top.
 pub fn links(frame: &Frame, layout: &Layout) -> Vec<LinkShape> {
-    // The layout with logs has no room for walls.
-    if layout.log_area.is_some() {
-        return Vec::new();
-    }
     // An isolated server gets one outline instead of a wall on each link, and a crashed server needs no
     // walls.
     let needs_wall = |id| !is_isolated(frame, id) && !is_down(frame, id);

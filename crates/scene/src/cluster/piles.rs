@@ -37,7 +37,7 @@ impl Shift {
 pub fn pull_apart(scene: &mut Scene) {
     let moment = Moment { now: scene.at, reduced_motion: false };
     let movable: Vec<&PacketShape> = scene.packets.iter().filter(|shape| is_movable(shape)).collect();
-    let is_fan = scene.shop.is_some();
+    let is_fan = scene.shop.as_ref().is_some_and(|shop| shop.is_fan());
     let is_piled = |shape: &PacketShape| {
         let at = motion::position(shape, moment);
         let others = movable.iter().filter(|other| other.packet.id != shape.packet.id);

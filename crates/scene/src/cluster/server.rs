@@ -105,7 +105,7 @@ pub fn server_shape(frame: &Frame, server: &frame::Server, layout: &Layout) -> O
     let purchases = purchases.map(|tile| if is_lone { Tile { term: Some(1), ..tile } } else { tile });
     let (at, scale) = (layout.at(Endpoint::Server(server.id))?, layout.scale_of(server.id));
     let reach = REACH * scale;
-    let shows_log = layout.log_area.is_some() || layout.shop.is_some() || !layout.strips.is_empty();
+    let shows_log = layout.shop.is_some() || !layout.strips.is_empty();
     Some(ServerShape {
         id: server.id,
         at,

@@ -13,6 +13,8 @@ pub enum Speech {
     Slogan(&'static str),
     /// The customer's balance in won, as it was read, or if another server has a different one.
     Balance(i64),
+    /// The balance that Cheolsu has read at a server.
+    Read { server: ServerId, won: i64 },
     /// How long a purchase takes, in microseconds.
     Wait(u64),
     /// The swords in stock that Cheolsu has read.
@@ -28,7 +30,6 @@ pub(super) fn message_of(frame: &Frame, speaker: Endpoint, layout: &Layout) -> O
     let has_room = !layout.has_crowd()
         && !layout.is_narrow()
         && !layout.form.is_comparison()
-        && layout.log_area.is_none()
         && layout.shop.is_none()
         && layout.strips.is_empty();
     let has_bubble = |packet: &frame::Packet| {

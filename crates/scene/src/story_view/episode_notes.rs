@@ -136,9 +136,9 @@ fn heartbeats_and_timer(frame: &Frame, layout: &Layout) -> Option<[Note; 2]> {
     // The name stands between the leader's strip and the follower.
     let is_small = layout.is_narrow();
     let at = if is_small {
-        Point::new(middle.x + 100.0, middle.y - 12.0)
+        Point::new(middle.x + 100.0, middle.y - 18.0)
     } else {
-        Point::new(middle.x + 116.0, middle.y - 26.0)
+        Point::new(middle.x + 116.0, middle.y - 37.0)
     };
     let (spot, pointer) = spot(layout, third.id)?;
     Some([Note::Heartbeats { path, at, is_small }, Note::Timer { spot, pointer }])

@@ -5,7 +5,6 @@ pub mod center;
 mod emphasis;
 pub mod episode_notes;
 pub mod evidence;
-pub mod logs;
 pub mod operation_timeline;
 pub mod shop;
 pub mod strip;
@@ -51,8 +50,6 @@ pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
     }
     let mut servers: Vec<ServerShape> =
         frame.servers.iter().filter_map(|server| server_shape(frame, server, layout)).collect();
-    // In a column of servers, a bubble would cover the neighbour.
-    servers.iter_mut().filter(|_| layout.log_area.is_some()).for_each(|server| server.speech = None);
     // Conflicting balances take the place of the counts, because they matter more.
     let is_disputed = servers.iter().any(|server| matches!(server.speech, Some(Speech::Balance(_))));
     // A small ring has room for each balance only once.
@@ -75,7 +72,6 @@ pub fn draw(frame: &Frame, layout: &Layout) -> Scene {
         arrows: request_arrows::arrows(frame, layout),
         machines: Vec::new(),
         shop: None,
-        logs: logs::stage_logs(frame, layout),
         operations: None,
         clients,
         links: links(frame, layout),

@@ -34,6 +34,9 @@ pub struct Strip {
     pub is_hit: bool,
     /// Oldest first. `None` stands for a purchase that the leader has and this server lacks.
     pub purchases: Vec<Option<(Tile, Option<Mark>)>>,
+    /// Present if there are too many purchases to draw. The first tile then stands for all older ones too, and says
+    /// how many it is.
+    older: Option<String>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -99,7 +102,11 @@ pub(super) fn strips(frame: &Frame, layout: &Layout) -> Vec<Strip> {
         }
         let cache_columns = if hit.is_some() { 2 } else { usize::from(newest.is_some()) };
         let columns = (area.width / STRIP_STEP).round() as usize - cache_columns;
-        purchases.drain(..purchases.len().saturating_sub(columns));
+        let hidden = purchases.drain(..purchases.len().saturating_sub(columns)).count();
+        // A frame has only the end of a long log.
+        let is_whole = server.log.first().is_none_or(|entry| entry.index == 1);
+        let older = (hidden > 0)
+            .then(|| if is_whole && hidden < 9 { format!("×{}", hidden + 1) } else { "…".into() });
         let [cache, log] = [cache_columns, purchases.len().max(1)].map(|count| STRIP_STEP * count as f64);
         // A strip grows away from its server. The log is always next to the server.
         let (cache_left, log_left) = match area.right() < layout.middle.x {
@@ -119,6 +126,7 @@ pub(super) fn strips(frame: &Frame, layout: &Layout) -> Vec<Strip> {
             receipt: hit.or(newest.map(|saved| saved.number)),
             is_hit: hit.is_some(),
             purchases,
+            older,
         }
     };
     frame.servers.iter().zip(&layout.strips).map(strip).collect()
@@ -161,6 +169,9 @@ pub fn paint(strip: &Strip, words: &Words) -> Shape {
     });
     let column = |nth: usize| Point::new(strip.log_at.x + STRIP_STEP * nth as f64, strip.log_at.y);
     let purchases = strip.purchases.iter().enumerate().map(|(nth, tile)| match tile {
+        Some((tile, None)) if let (0, Some(count)) = (nth, &strip.older) => tile
+            .with_content(TILE_SIZE, TILE_SIZE, vec![Label::new(count, 0.0, -1.0).bold().shape()])
+            .at(column(0)),
         Some((tile, mark)) => {
             let mark = mark.map(|mark| mark.shape(TILE_SIZE));
             group("", std::iter::once(tile.square(TILE_SIZE)).chain(mark).collect()).at(column(nth))

@@ -11,7 +11,7 @@ use model::words::Words;
 use scene::cluster::layout::{Form, Layout};
 use scene::graphics::shape::{Shape, group};
 use scene::story_view::draw;
-use scene::story_view::logs::servers_with_purchases;
+use scene::story_view::shop::rows::servers_with_purchases;
 use scene::{Scene, paint};
 
 use crate::stills;

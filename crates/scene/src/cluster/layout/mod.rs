@@ -14,7 +14,6 @@ mod strips;
 
 use model::frame::{DETAILED_CLIENTS_MAX, Frame, Region};
 use model::ids::{ClientId, Endpoint, ServerId};
-use model::lesson::LessonFocus;
 
 use super::coasts;
 use crate::graphics::geometry::{Point, Rect};
@@ -55,7 +54,6 @@ pub struct Layout {
     clients: Vec<(ClientId, Seat)>,
     /// Where the messages of customers enter a picture that does not show them.
     door: Option<Point>,
-    pub log_area: Option<LogArea>,
     /// The place of each server's reply cache and newest purchases. Empty if there is no room for them.
     pub strips: Vec<(ServerId, Rect)>,
     /// The places of the counts in the Raft view.
@@ -63,15 +61,6 @@ pub struct Layout {
     pub(crate) area: Rect,
     /// How the route between two endpoints keeps clear of other servers. The lower endpoint comes first.
     detours: Vec<((Endpoint, Endpoint), Detour)>,
-}
-
-/// The positions of the logs, when they are shown beside the servers.
-#[derive(Clone, Debug, PartialEq)]
-pub struct LogArea {
-    /// The centre of the first entry of each log.
-    pub positions: Vec<Point>,
-    /// The distance between two entries.
-    pub step: f64,
 }
 
 impl Layout {
@@ -155,35 +144,6 @@ impl Layout {
         self
     }
 
-    /// Arranges a cluster so that there is room for the log beside each server.
-    fn with_logs(space: &Space, ids: &[ServerId], clients: &[ClientId]) -> Layout {
-        let (area, servers) = (space.area(), ids.len() as u8);
-        let height = area.height / f64::from(servers);
-        let row = |index: u8| area.top + height * (f64::from(index) + 0.5);
-        let (column, first) = (area.left + 0.08 * area.width, area.left + 0.24 * area.width);
-        let mut layout = Layout {
-            scale: (0.0077 * height).min(0.68),
-            servers: ids
-                .iter()
-                .copied()
-                .zip((0..servers).map(|index| Point::new(column, row(index))))
-                .collect(),
-            log_area: Some(LogArea {
-                positions: (0..servers).map(|index| Point::new(first, row(index))).collect(),
-                step: (0.135 * area.width).min(1.1 * height),
-            }),
-            ..Layout::without_servers(space, clients)
-        };
-        // Bend routes to the left, so that they pass the servers in between without crossing the logs.
-        let pairs = (0..servers).flat_map(|a| (a + 1..servers).map(move |b| (a, b)));
-        let bend = |(a, b): (u8, u8)| {
-            let ends = [a, b].map(|index| Endpoint::Server(ids[usize::from(index)]));
-            ((ends[0], ends[1]), Detour { bend: 0.13 * area.width * f64::from(b - a).sqrt(), approach: None })
-        };
-        layout.detours = pairs.map(bend).collect();
-        layout
-    }
-
     /// The height of the picture without the customers below.
     pub fn height_above_customers(&self) -> f64 {
         self.area.height + 2.0 * self.area.top
@@ -208,7 +168,6 @@ impl Layout {
                 Form::Narrow => Point::new(0.5 * space.width, 0.94 * space.height),
                 _ => Point::new(space.width, 0.12 * space.height),
             }),
-            log_area: None,
             strips: Vec::new(),
             corners: None,
             area: space.area(),
@@ -235,8 +194,7 @@ impl Layout {
     pub fn without_shop(frame: &Frame, clients: &[ClientId], form: Form, ratio: Option<f64>) -> Layout {
         let far = far_servers(frame);
         let servers: Vec<ServerId> = frame.servers.iter().map(|server| server.id).collect();
-        let has_logs = frame.focuses_on(LessonFocus::StageLogs);
-        let is_usual = servers.len() == 5 && far.is_empty() && clients.len() == 1 && !has_logs;
+        let is_usual = servers.len() == 5 && far.is_empty() && clients.len() == 1;
         let form = match form {
             Form::Home if !is_usual => Form::Wide,
             Form::HomePhone if !is_usual => Form::Narrow,
@@ -244,9 +202,6 @@ impl Layout {
         };
         let space = Space::new(form, clients.len(), ratio);
         let cluster = |margin| Layout::of_cluster(&space, &servers, far, clients, margin);
-        if has_logs {
-            return Layout::with_logs(&space, &servers, clients);
-        }
         if coasts::west(frame).is_some() {
             return Layout::of_coasts(&space, &servers, clients).with_routes();
         }

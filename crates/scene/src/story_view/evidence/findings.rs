@@ -11,11 +11,8 @@ use crate::text::labels::args;
 
 const ALARM: &str = "alarm";
 
-pub(super) fn of(frame: &Frame, episode: &Episode, has_logs: bool) -> Option<Evidence> {
+pub(super) fn of(frame: &Frame, episode: &Episode) -> Option<Evidence> {
     let leader = leader(frame)?;
-    if has_logs {
-        return followers_read(frame, leader);
-    }
     [two_winners, overlap, election, retry, terms, orders]
         .into_iter()
         .find_map(|find| find(frame, episode, leader))
@@ -197,24 +194,4 @@ fn orders(frame: &Frame, episode: &Episode, _: &Server) -> Option<Evidence> {
     }
     evidence.captions.insert(0, caption(how, "faint", []));
     Some(evidence)
-}
-
-/// What a follower has shown of its newest purchase, while the last log is short enough to leave room for that.
-fn followers_read(frame: &Frame, leader: &Server) -> Option<Evidence> {
-    let view = frame.clients.first()?.last_view.as_ref()?;
-    let purchases =
-        |server: &Server, upto| server.log.iter().filter(|it| it.item.is_some() && it.index <= upto).count();
-    frame.servers.last().filter(|it| purchases(it, it.last_index) <= 2)?;
-    let follower = frame.servers.iter().find(|it| it.id == view.server)?;
-    let newest = follower.log.iter().rfind(|it| it.item.is_some())?;
-    let which = [named(follower.id), count(purchases(follower, newest.index))];
-    let captions = match view.as_of >= newest.index {
-        true if leader.log.contains(newest) => return None,
-        true => vec![caption("showed", ALARM, which), caption("leader-lacks", "", [named(leader.id)])],
-        false => vec![
-            caption("announces", "", [count(purchases(leader, leader.commit_index))]),
-            caption("holds-back", "", which),
-        ],
-    };
-    Some(Evidence { captions, ..Evidence::default() })
 }

@@ -41,18 +41,11 @@ pub struct Caption {
 pub(super) fn add(scene: &mut Scene, frame: &Frame, layout: &Layout) -> Option<()> {
     let episode = frame.episode.as_ref()?;
     episode.lines.last().filter(|newest| frame.at.since(newest.at) <= LASTS)?;
-    let evidence = findings::of(frame, episode, layout.log_area.is_some())?;
-    let at = match &layout.log_area {
-        // The shortest log leaves the end of its row free.
-        Some(logs) => logs.positions.last()?.plus(Point::new(logs.step, 0.0), 3.7),
-        None => {
-            // Keep clear of a crown below the middle.
-            let is_crown_low =
-                scene.servers.iter().any(|it| it.role == Role::Leader && it.at.y > layout.middle.y);
-            let lift = if is_crown_low { 6.0 * evidence.captions.len() as f64 } else { 0.0 };
-            Point::new(layout.middle.x, layout.middle.y + 0.19 * layout.ring?.radius - lift)
-        }
-    };
+    let (evidence, ring) = (findings::of(frame, episode)?, layout.ring?);
+    // Keep clear of a crown below the middle.
+    let is_crown_low = scene.servers.iter().any(|it| it.role == Role::Leader && it.at.y > layout.middle.y);
+    let lift = if is_crown_low { 6.0 * evidence.captions.len() as f64 } else { 0.0 };
+    let at = Point::new(layout.middle.x, layout.middle.y + 0.19 * ring.radius - lift);
     let arrow =
         |&(from, to): &_| Some(Arrow { kind: ArrowKind::Solid, path: layout.path(from, to, Lane::Outer)? });
     scene.arrows.extend(evidence.arrows.iter().filter_map(arrow));

@@ -1,4 +1,4 @@
-//! The pictures of lessons 1, 2, 3 and 9, which look inside the shop instead of at a ring of servers. Each has fixed
+//! The pictures of lessons 1, 2, 3, 8 and 9 and the boss, which look inside the shop instead of at a ring of servers. Each has fixed
 //! places, once for wide screens and once for phones. Orders travel and wait in a [`lane`].
 
 pub mod bet;
@@ -6,6 +6,8 @@ pub mod lane;
 pub mod machines;
 mod parts;
 mod rounds;
+mod row_notes;
+pub mod rows;
 mod single_disk;
 pub mod single_server;
 pub mod throughput;
@@ -14,7 +16,7 @@ mod workers;
 
 use model::frame::{DETAILED_CLIENTS_MAX, Frame};
 use model::ids::{Endpoint, ServerId};
-use model::lesson::LessonId;
+use model::lesson::{LessonFocus, LessonId};
 use model::words::Words;
 
 use crate::Scene;
@@ -23,6 +25,7 @@ use crate::cluster::leader;
 use crate::graphics::geometry::Point;
 use crate::graphics::shape::{Shape, group, line, path_shape};
 use rounds::Rounds;
+use rows::Rows;
 use single_disk::SingleDisk;
 use single_server::SingleServer;
 use web_servers::WebServers;
@@ -35,6 +38,8 @@ pub enum Subject {
     WebServers,
     /// The memory and the disk of a cluster's only server.
     SingleDisk,
+    /// The log of each server.
+    Rows,
     /// How this server decides two orders of one customer.
     Workers {
         server: ServerId,
@@ -57,6 +62,9 @@ impl Subject {
         if let Some(load) = &frame.load {
             return Some(if load.web_servers == 0 { Subject::SingleServer } else { Subject::WebServers });
         }
+        if frame.focuses_on(LessonFocus::StageLogs) && frame.servers.len() == 5 {
+            return Some(Subject::Rows);
+        }
         let is_queue_lesson = frame.lesson == Some(LessonId::UpdateQueue) && frame.servers.len() == 5;
         match (frame.servers.as_slice(), frame.clients.len()) {
             ([server], 1) if server.disk.is_some() => Some(Subject::SingleDisk),
@@ -70,7 +78,7 @@ impl Subject {
 
     /// Whether the picture has room for the name of a compared run.
     pub(crate) fn can_be_compared(self) -> bool {
-        !matches!(self, Subject::Workers { .. } | Subject::Rounds { .. })
+        !matches!(self, Subject::Rows | Subject::Workers { .. } | Subject::Rounds { .. })
     }
 
     pub(crate) fn arrangement(self, frame: &Frame, is_wide: bool) -> Arrangement {
@@ -78,6 +86,7 @@ impl Subject {
             Subject::SingleServer => single_server::arrangement(is_wide),
             Subject::WebServers => web_servers::arrangement(frame, is_wide),
             Subject::SingleDisk => single_disk::arrangement(frame, is_wide),
+            Subject::Rows => rows::arrangement(frame, is_wide),
             Subject::Workers { server } => {
                 with_followers(frame, server, workers::leader_place(is_wide), is_wide)
             }
@@ -116,17 +125,24 @@ enum Picture {
     SingleServer(SingleServer),
     WebServers(WebServers),
     SingleDisk(SingleDisk),
+    Rows(Rows),
     Workers(Workers),
     Rounds(Rounds),
 }
 
 impl Shop {
+    /// Whether the routes of the messages fan out from one large server.
+    pub(crate) fn is_fan(&self) -> bool {
+        !self.wires.is_empty()
+    }
+
     pub fn paint(&self, words: &Words) -> Shape {
         let wires = self.wires.iter().map(|ends| path_shape("trail", &line(ends)));
         let shapes = match &self.picture {
             Picture::SingleServer(picture) => picture.paint(words),
             Picture::WebServers(picture) => picture.paint(words),
             Picture::SingleDisk(picture) => picture.paint(words),
+            Picture::Rows(picture) => picture.paint(words),
             Picture::Workers(picture) => picture.paint(words),
             Picture::Rounds(picture) => picture.paint(words),
         };
@@ -141,6 +157,7 @@ pub(super) fn add(scene: &mut Scene, subject: Subject, frame: &Frame, layout: &L
         Subject::SingleServer => Picture::SingleServer(SingleServer::add(scene, frame, is_wide)?),
         Subject::WebServers => Picture::WebServers(WebServers::add(scene, frame, layout, is_wide)?),
         Subject::SingleDisk => Picture::SingleDisk(SingleDisk::add(scene, frame, is_wide)?),
+        Subject::Rows => Picture::Rows(Rows::add(scene, frame, is_wide)?),
         Subject::Workers { server } => Picture::Workers(Workers::add(scene, frame, server, is_wide)?),
         Subject::Rounds { server } => Picture::Rounds(Rounds::add(scene, frame, server, is_wide)?),
     };

@@ -1,0 +1,144 @@
+//! The few words at the ends of the rows of logs. They point to what decides the run, and are derived from the frame, so
+//! that they are also true off the main path.
+
+use model::frame::Frame;
+use model::words::{Words, plain};
+
+use super::parts::{SMALL_FONT, below, label};
+use super::rows::{Grid, Row};
+use crate::cluster::leader;
+use crate::graphics::geometry::Point;
+use crate::graphics::label::{Anchor, Label, wrap};
+use crate::graphics::shape::Shape;
+use crate::text::labels::args;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct RowNote {
+    row: usize,
+    kind: Kind,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Kind {
+    /// The row ends with the purchase that the lesson asks about.
+    CheolsusSword,
+    /// The server has applied a purchase that the leader lacks.
+    NeverCommitted,
+    /// The leader has something else where another server has that sword.
+    NoSword,
+    /// The server that Cheolsu has asked has a purchase that it may not show yet.
+    HeldBack,
+    Leads {
+        term: u64,
+    },
+    Overwritten,
+}
+
+/// The most important comes first. Each row has at most one.
+pub(super) fn of(frame: &Frame, rows: &[Row], grid: &Grid) -> Vec<RowNote> {
+    let leader =
+        leader(frame).and_then(|it| Some((rows.iter().position(|row| row.server == it.id)?, it.term)));
+    let mut found = vec![(rows.iter().position(|row| row.deleted.is_some()), Kind::Overwritten)];
+    if grid.shows_terms {
+        found.extend(leader.map(|(row, term)| (Some(row), Kind::Leads { term })));
+    } else {
+        let has_purchase =
+            |row: &Row, column: usize| row.entries.get(column).is_some_and(|(tile, _)| tile.item.is_some());
+        let lacks_purchase = |leader: &usize| {
+            let is_missing = |column| {
+                !has_purchase(&rows[*leader], column) && rows.iter().any(|row| has_purchase(row, column))
+            };
+            (0..rows[*leader].entries.len()).any(is_missing)
+        };
+        let asked = frame.clients.first().and_then(|client| Some(client.last_view.as_ref()?.server));
+        let holds_back = |row: &Row| Some(row.server) == asked && has_purchase(row, row.committed);
+        let is_choosing = frame.game.as_ref().is_some_and(|game| game.slider.is_some());
+        let longest = rows.iter().map(Row::length).max();
+        found.extend([
+            (
+                rows.iter().rposition(|row| row.entries.iter().any(|(_, mark)| mark.is_some())),
+                Kind::NeverCommitted,
+            ),
+            (leader.map(|(row, _)| row).filter(lacks_purchase), Kind::NoSword),
+            (rows.iter().position(holds_back), Kind::HeldBack),
+            (rows.iter().rposition(|row| is_choosing && Some(row.length()) == longest), Kind::CheolsusSword),
+        ]);
+    }
+    let mut notes: Vec<RowNote> = Vec::new();
+    for (row, kind) in found {
+        let row = row.filter(|row| notes.iter().all(|note| note.row != *row));
+        notes.extend(row.map(|row| RowNote { row, kind }));
+    }
+    notes
+}
+
+impl Kind {
+    fn text(self, words: &Words) -> String {
+        let (name, term) = match self {
+            Kind::CheolsusSword => ("cheolsus-sword", 0),
+            Kind::NeverCommitted => ("never-committed", 0),
+            Kind::NoSword => ("no-sword", 0),
+            Kind::HeldBack => ("held-back", 0),
+            Kind::Leads { term } => ("leads", term),
+            Kind::Overwritten => ("overwritten", 0),
+        };
+        words.fill(&format!("shop.{name}"), &args([("term", plain(term))]))
+    }
+
+    fn style(self, label: Label) -> Label {
+        match self {
+            Kind::NeverCommitted | Kind::Overwritten => label.bold().class("alarm"),
+            Kind::CheolsusSword | Kind::HeldBack => label.bold(),
+            Kind::NoSword | Kind::Leads { .. } => label.stress(false),
+        }
+    }
+}
+
+/// A note stands at the end of its row. The first one that has no room there stands below the row's last column.
+pub(super) fn paint(notes: &[RowNote], rows: &[Row], grid: &Grid, words: &Words) -> Vec<Shape> {
+    let (mut shapes, mut is_corner_taken) = (Vec::new(), false);
+    for note in notes {
+        let text = note.kind.text(words);
+        match beside(*note, &text, rows, grid) {
+            Some(lines) => shapes.extend(lines),
+            None if !std::mem::replace(&mut is_corner_taken, true) => {
+                shapes.extend(beneath(*note, &text, rows, grid).into_iter().flatten());
+            }
+            None => {}
+        }
+    }
+    shapes
+}
+
+fn beside(note: RowNote, text: &str, rows: &[Row], grid: &Grid) -> Option<Vec<Shape>> {
+    let (plan, left) = (grid.plan, grid.edge(rows[note.row].length()) + 10.0);
+    let font = plan.font - 1.0;
+    let lines = wrap(text, (plan.size.x - left) / font);
+    let top = below(Point::new(left, plan.y(note.row)), (1.0 - lines.len() as f64) / 2.0);
+    let line =
+        |(nth, line)| note.kind.style(label(line, below(top, nth as f64)).size(font).anchor(Anchor::Start));
+    let labels: Vec<Label> = lines.iter().enumerate().map(line).collect();
+    let fits = labels.len() <= 2 && labels.iter().all(|label| label.rect().right() <= plan.size.x);
+    fits.then(|| labels.into_iter().map(Label::shape).collect())
+}
+
+/// Right below the row's last column. If the next row is in the way, the note moves on down, and names its server.
+fn beneath(note: RowNote, text: &str, rows: &[Row], grid: &Grid) -> Option<Vec<Shape>> {
+    let (plan, column) = (grid.plan, rows[note.row].length() - 1);
+    let place = |row: usize| {
+        let lines = match row == note.row + 1 {
+            true => wrap(text, grid.width / SMALL_FONT),
+            false => vec![format!("{}: {text}", rows[note.row].server)],
+        };
+        let styled = |text: &String, at| note.kind.style(label(text, at).size(SMALL_FONT));
+        let half = lines.iter().map(|line| styled(line, Point::default()).width() / 2.0).fold(0.0, f64::max);
+        let x = (grid.cell(row, column).x)
+            .max(grid.edge(rows[row].length()) + 4.0 + half)
+            .min(plan.size.x - half);
+        let top = below(Point::new(x, plan.y(row)), (1.0 - lines.len() as f64) / 2.0);
+        let line = |(nth, line)| styled(line, below(top, nth as f64)).shape();
+        (x - half > grid.edge(rows[row].length()) && lines.len() <= 2)
+            .then(|| lines.iter().enumerate().map(line).collect())
+    };
+    (note.row + 1..rows.len()).find_map(place)
+}

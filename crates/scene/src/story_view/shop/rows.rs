@@ -1,0 +1,435 @@
+//! The picture of lesson 8 and the boss: each server's log as a row, from the first purchase on. A band runs up to the
+//! server's commit index and ends in a bar. Lesson 8 numbers the purchases, and the boss spells out the terms.
+
+use model::frame::{Entry, EntryKind, Fact, Frame, MessageKind, Packet, Role, Server};
+use model::ids::{Endpoint, ServerId};
+use model::lesson::LessonId;
+use model::rules::CommitIndexRule;
+use model::words::{Words, plain};
+
+use super::Arrangement;
+use super::lane::moving;
+use super::parts::{counted, label, text};
+use super::row_notes::{self, RowNote};
+use crate::Scene;
+use crate::cluster::layout::{Form, Layout};
+use crate::cluster::{Face, Speech};
+use crate::graphics::geometry::{Point, Rect};
+use crate::graphics::items::draw_item;
+use crate::graphics::label::{Anchor, FONT, Label};
+use crate::graphics::shape::{Shape, circle, group, line, path_shape, rectangle};
+use crate::graphics::tile::Tile;
+use crate::story_view::strip::Mark;
+use crate::text::labels::args;
+
+/// More entries would be too narrow to read.
+const COLUMNS_MAX: usize = 8;
+
+#[derive(Debug, PartialEq)]
+pub(super) struct Plan {
+    pub size: Point,
+    /// The horizontal positions of the messages' lane and of the servers.
+    lane: f64,
+    servers: f64,
+    scale: f64,
+    /// The upper left corner of the first row's first column.
+    corner: Point,
+    pub row_height: f64,
+    /// The width of a column of purchases and of terms, unless there are too many columns.
+    column_widths: [f64; 2],
+    pub font: f64,
+    /// Where Cheolsu's messages start.
+    hand: Point,
+}
+
+const WIDE: Plan = Plan {
+    size: Point::new(730.0, 456.0),
+    lane: 168.0,
+    servers: 226.0,
+    scale: 0.71,
+    corner: Point::new(270.0, 92.0),
+    row_height: 66.0,
+    column_widths: [70.0, 150.0],
+    font: 18.0,
+    hand: Point::new(168.0, 76.0),
+};
+
+const PHONE: Plan = Plan {
+    size: Point::new(400.0, 358.0),
+    lane: 15.0,
+    servers: 50.0,
+    scale: 0.45,
+    corner: Point::new(74.0, 130.0),
+    row_height: 41.0,
+    column_widths: [62.0, 106.0],
+    font: FONT,
+    hand: Point::new(15.0, 104.0),
+};
+
+fn plan(is_wide: bool) -> &'static Plan {
+    if is_wide { &WIDE } else { &PHONE }
+}
+
+impl Plan {
+    /// The middle of a row.
+    pub fn y(&self, row: usize) -> f64 {
+        self.corner.y + self.row_height * (row as f64 + 0.5)
+    }
+
+    /// Where a message enters or leaves the lane.
+    fn stop(&self, endpoint: Endpoint) -> Vec<Point> {
+        let Endpoint::Server(id) = endpoint else { return vec![self.hand] };
+        let y = self.y(id.index().into());
+        vec![Point::new(self.servers - 42.0 * self.scale, y), Point::new(self.lane, y)]
+    }
+}
+
+pub(super) fn arrangement(frame: &Frame, is_wide: bool) -> Arrangement {
+    let plan = plan(is_wide);
+    let place =
+        |(row, server): (usize, &Server)| (server.id, Point::new(plan.servers, plan.y(row)), plan.scale);
+    Arrangement { size: plan.size, servers: frame.servers.iter().enumerate().map(place).collect() }
+}
+
+/// The number of servers whose log has at least `count` purchases.
+pub fn servers_with_purchases(frame: &Frame, count: usize) -> usize {
+    let has = |server: &&Server| server.log.iter().filter(|entry| entry.item.is_some()).count() >= count;
+    frame.servers.iter().filter(has).count()
+}
+
+/// The purchases that the episode has seen deleted, with their servers. The newest comes first.
+fn deletions(frame: &Frame) -> impl Iterator<Item = (&[ServerId], &Entry)> {
+    let lines = frame.episode.iter().flat_map(|episode| episode.lines.iter().rev());
+    lines.filter_map(|line| match &line.fact {
+        Fact::Deletes { servers, trades, .. } => Some((servers.as_slice(), trades.last()?)),
+        _ => None,
+    })
+}
+
+/// The columns that all rows share.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) struct Grid {
+    pub plan: &'static Plan,
+    /// The log index of the first column.
+    first: u64,
+    count: usize,
+    pub width: f64,
+    pub shows_terms: bool,
+}
+
+impl Grid {
+    fn of(frame: &Frame, plan: &'static Plan) -> Grid {
+        let entries =
+            frame.servers.iter().flat_map(|server| &server.log).chain(deletions(frame).map(|it| it.1));
+        let first = entries.filter(|entry| entry.kind == EntryKind::Buy).map(|entry| entry.index).min();
+        let last = frame.servers.iter().map(|server| server.last_index).max().unwrap_or(0);
+        let first = first.unwrap_or(last);
+        let count = ((last + 1).saturating_sub(first) as usize).clamp(1, COLUMNS_MAX);
+        let shows_terms = frame.lesson == Some(LessonId::Boss);
+        let room = (plan.size.x - plan.corner.x - 6.0) / count as f64;
+        Grid {
+            plan,
+            first,
+            count,
+            width: plan.column_widths[usize::from(shows_terms)].min(room),
+            shows_terms,
+        }
+    }
+
+    /// The right edge of this many columns.
+    pub fn edge(&self, columns: usize) -> f64 {
+        self.plan.corner.x + self.width * columns as f64
+    }
+
+    pub fn cell(&self, row: usize, column: usize) -> Point {
+        Point::new(self.edge(column) + self.width / 2.0, self.plan.y(row))
+    }
+
+    /// The number of columns up to this log index.
+    fn columns_up_to(&self, index: u64) -> usize {
+        (index + 1).saturating_sub(self.first) as usize
+    }
+
+    fn tile_size(&self) -> Point {
+        let height = 0.8 * self.plan.row_height;
+        Point::new(
+            if self.shows_terms { self.width - 12.0 } else { (0.74 * self.width).min(1.4 * height) },
+            height,
+        )
+    }
+
+    fn tile(&self, tile: Tile, words: &Words) -> Shape {
+        let (size, term) = (self.tile_size(), tile.term.unwrap_or(0));
+        if !self.shows_terms {
+            let item = tile.item.map(|item| draw_item(item, Point::default(), 0.72 * size.x.min(size.y)));
+            return tile.with_content(size.x, size.y, item.into_iter().collect());
+        }
+        let icon = tile.item.map_or(0.0, |_| f64::min(0.62 * size.y, size.x - 14.0));
+        let name = |text: String| Label::new(text, 0.0, 0.0).size(self.plan.font).bold();
+        let spelled = name(words.fill("shop.term", &args([("term", plain(term))])));
+        let name = if spelled.width() + icon + 10.0 <= size.x { spelled } else { name(term.to_string()) };
+        let item = tile.item.map(|item| draw_item(item, Point::new(-name.width() / 2.0 - 1.0, 0.0), icon));
+        let name = group("", vec![name.shape()]).at(Point::new(icon / 2.0, 0.0));
+        tile.with_content(size.x, size.y, item.into_iter().chain([name]).collect())
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Row {
+    pub server: ServerId,
+    pub entries: Vec<(Tile, Option<Mark>)>,
+    /// How many of these entries the server treats as committed.
+    pub committed: usize,
+    is_down: bool,
+    /// A purchase that the server has deleted, and the column that it had. It lies at the end of the row.
+    pub deleted: Option<(Tile, usize)>,
+}
+
+impl Row {
+    fn of(frame: &Frame, server: &Server, grid: &Grid) -> Row {
+        let entries = server.log.iter().filter(|entry| entry.index >= grid.first).take(COLUMNS_MAX);
+        let entry = |entry: &Entry| (Tile::of(server, entry), entry.item.and(Mark::of(frame, server, entry)));
+        let entries: Vec<_> = entries.map(entry).collect();
+        let deleted = deletions(frame).find(|(servers, _)| servers.contains(&server.id)).map(|(_, entry)| {
+            let tile = Tile { term: Some(entry.term), item: entry.item, ..Tile::default() };
+            (tile, grid.columns_up_to(entry.index) - 1)
+        });
+        // Once the row has the purchase again, or reaches the edge, the deleted one has no place.
+        let has_room = grid.edge(entries.len() + 1) <= grid.plan.size.x;
+        let is_back =
+            |(tile, column): &(Tile, usize)| entries.iter().skip(*column).any(|(it, _)| it.item == tile.item);
+        Row {
+            server: server.id,
+            committed: grid.columns_up_to(server.commit_index).min(entries.len()),
+            is_down: server.role == Role::Down,
+            deleted: deleted.filter(|deleted| has_room && !is_back(deleted)),
+            entries,
+        }
+    }
+
+    /// The number of columns that the row takes.
+    pub fn length(&self) -> usize {
+        self.entries.len().max(1) + usize::from(self.deleted.is_some())
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Rows {
+    grid: Grid,
+    rows: Vec<Row>,
+    /// The name of the text on the first row's bar.
+    flag: &'static str,
+    notes: Vec<RowNote>,
+    /// The purchase that a heartbeat in flight announces to a server that does not know of its commit.
+    announced: Option<usize>,
+}
+
+impl Rows {
+    pub fn add(scene: &mut Scene, frame: &Frame, is_wide: bool) -> Option<Rows> {
+        let (plan, game) = (plan(is_wide), frame.game.as_ref()?);
+        let grid = Grid::of(frame, plan);
+        let rows: Vec<Row> = frame.servers.iter().map(|server| Row::of(frame, server, &grid)).collect();
+        for server in &mut scene.servers {
+            (server.timer, server.shown_term, server.speech, server.is_isolated) = (None, None, None, false);
+            if !is_wide {
+                server.face = Face::Plain;
+            }
+        }
+        scene.links.clear();
+        let cheolsu = scene.clients.first_mut()?;
+        cheolsu.speech =
+            cheolsu.view.as_ref().map(|view| Speech::Read { server: view.server, won: view.money });
+        // While he waits for a reply, he knows his account from that read.
+        if let Some(view) = &frame.clients.first()?.last_view
+            && cheolsu.view.as_ref().is_some_and(|view| !view.is_stale)
+        {
+            (cheolsu.account.money, cheolsu.account.items) = (view.money, view.items.clone());
+        }
+
+        let is_drawn =
+            |endpoint| matches!(endpoint, Endpoint::Server(_)) || endpoint == Endpoint::Client(cheolsu.id);
+        scene.packets.retain(|shape| is_drawn(shape.packet.from) && is_drawn(shape.packet.to));
+        let carried = |packet: &Packet| {
+            let index = packet.rpc.leader_commit.filter(|_| packet.kind == MessageKind::Heartbeat)?;
+            Some(grid.columns_up_to(index)).filter(|purchases| *purchases > 0 && !grid.shows_terms)
+        };
+        for shape in &mut scene.packets {
+            let arrival = plan.stop(shape.packet.to).into_iter().rev();
+            shape.path = plan.stop(shape.packet.from).into_iter().chain(arrival).collect();
+            // A tail would point across the lane's bends.
+            shape.symbol.retain(|part| !part.attributes.contains(&("class", "tail".to_string())));
+            if let Some(purchases) = carried(&shape.packet) {
+                shape.symbol[0] = numbered_heartbeat(purchases, plan.font);
+            }
+        }
+        let announced = frame.packets.iter().find_map(|packet| {
+            let row = rows.iter().find(|row| packet.to == Endpoint::Server(row.server) && !row.is_down)?;
+            carried(packet)
+                .filter(|purchases| row.committed < row.entries.len().min(*purchases) && !packet.cut)
+        });
+        let flag = match frame.rules.commit_index {
+            CommitIndexRule::ApplyOnAppend => "applied",
+            _ if !grid.shows_terms && game.is_complete() => "high-water-mark",
+            _ => "committed",
+        };
+        let announced = announced.filter(|_| game.ending.is_none());
+        Some(Rows { notes: row_notes::of(frame, &rows, &grid), grid, rows, flag, announced })
+    }
+
+    pub fn paint(&self, words: &Words) -> Vec<Shape> {
+        let rows = || self.rows.iter().enumerate();
+        let shapes = vec![
+            self.lane(),
+            group("", rows().map(|(nth, row)| self.band(nth, row)).collect()),
+            group("", rows().map(|(nth, row)| self.row(nth, row, words)).collect()),
+            group("", rows().map(|(nth, row)| self.bar(nth, row, words)).collect()),
+            group("columns", self.column_numbers()),
+            group("", row_notes::paint(&self.notes, &self.rows, &self.grid, words)),
+            group(
+                "",
+                self.announced.map(|purchases| self.heartbeat_name(purchases, words)).unwrap_or_default(),
+            ),
+        ];
+        vec![group("rows", shapes)]
+    }
+
+    fn lane(&self) -> Shape {
+        let stops: Vec<_> =
+            self.rows.iter().map(|row| self.grid.plan.stop(Endpoint::Server(row.server))).collect();
+        let along: Vec<Point> = stops.iter().map(|stop| stop[1]).collect();
+        path_shape("trail", &stops.iter().chain([&along]).map(|points| line(points)).collect::<String>())
+    }
+
+    fn band(&self, nth: usize, row: &Row) -> Shape {
+        let (plan, width) = (self.grid.plan, self.grid.width * row.committed as f64);
+        let top = plan.y(nth) - plan.row_height / 2.0;
+        rectangle("water", Rect { left: plan.corner.x, top, width, height: plan.row_height + 0.5 }, 0.0)
+    }
+
+    /// The bar keeps its element while the row has none, so that it can glide in from the left.
+    fn bar(&self, nth: usize, row: &Row, words: &Words) -> Shape {
+        let (plan, mut shapes) = (self.grid.plan, Vec::new());
+        let half = plan.row_height / 2.0;
+        if row.committed > 0 {
+            let above = if nth == 0 { self.flag_height() } else { half };
+            shapes.push(path_shape("water-mark", &line(&[Point::new(0.0, -above), Point::new(0.0, half)])));
+        }
+        if row.committed > 0 && nth == 0 {
+            let name = Label::new(text(self.flag, words), -8.0, -self.flag_height()).anchor(Anchor::End);
+            let name = name.size(plan.font).bold().class("on-ink");
+            let cloth =
+                Rect { left: -name.width() - 16.0, width: name.width() + 18.0, ..name.rect().grown(5.0) };
+            shapes.extend([rectangle("bubble", cloth, 6.0), name.shape()]);
+        }
+        group("glides", shapes).at(Point::new(self.grid.edge(row.committed), plan.y(nth)))
+    }
+
+    /// The distance from the middle of the first row to that of the flag, which stands above the columns' numbers.
+    fn flag_height(&self) -> f64 {
+        let plan = self.grid.plan;
+        plan.row_height / 2.0 + plan.font * if self.grid.shows_terms { 1.0 } else { 2.2 }
+    }
+
+    fn row(&self, nth: usize, row: &Row, words: &Words) -> Shape {
+        let (grid, size) = (&self.grid, self.grid.tile_size());
+        let outline = Rect::around(Point::default(), size.x, size.y);
+        let entry = |(column, (tile, mark)): (usize, &(Tile, Option<Mark>))| {
+            let mark = mark.map(|_| rectangle("contradicted", outline.grown(2.5), 0.3 * size.y));
+            group("", std::iter::once(grid.tile(*tile, words)).chain(mark).collect())
+                .at(grid.cell(nth, column))
+        };
+        let mut tiles: Vec<Shape> = row.entries.iter().enumerate().map(entry).collect();
+        tiles.extend(
+            row.entries
+                .is_empty()
+                .then(|| rectangle("empty-slot", outline, 0.24 * size.y).at(grid.cell(nth, 0))),
+        );
+        let deleted = row.deleted.map(|(tile, column)| {
+            let cross = path_shape("struck", "M-7 -7 L7 7 M7 -7 L-7 7").at(outline.at(0.92, 0.08));
+            let tile = group("deleted", vec![grid.tile(tile, words), cross]).with("transform", "rotate(6)");
+            let end = row.length() - 1;
+            let way = grid.width * end.saturating_sub(column) as f64;
+            group("", vec![moving("leaves", way, vec![tile])]).at(grid.cell(nth, end))
+        });
+        let class = if row.is_down { "row down" } else { "row" };
+        group(class, vec![group("", tiles), group("", deleted.into_iter().collect())])
+    }
+
+    fn column_numbers(&self) -> Vec<Shape> {
+        let has_purchase = |column: &usize| {
+            self.rows.iter().any(|row| row.entries.get(*column).is_some_and(|(tile, _)| tile.item.is_some()))
+        };
+        let plan = self.grid.plan;
+        let number = |column: usize| {
+            let at = Point::new(self.grid.cell(0, column).x, plan.corner.y - 0.65 * plan.font);
+            label(column + 1, at).size(plan.font).stress(false).shape()
+        };
+        (0..self.grid.count).filter(|_| !self.grid.shows_terms).take_while(has_purchase).map(number).collect()
+    }
+
+    /// Beside the lane or, on a phone, at the end of the last row.
+    fn heartbeat_name(&self, purchases: usize, words: &Words) -> Vec<Shape> {
+        let (plan, last) = (self.grid.plan, self.rows.len() - 1);
+        let name = |at| label(words.text("part.heartbeat"), at).size(plan.font).bold();
+        if plan == &WIDE {
+            let [above, below] =
+                [-11.0, 11.0].map(|y| Point::new(plan.lane - 24.0, plan.y(last - 1) - 20.0 + y));
+            let said = label(counted("up-to", purchases as u32, words), below).size(plan.font).stress(false);
+            return vec![name(above).anchor(Anchor::End).shape(), said.anchor(Anchor::End).shape()];
+        }
+        let at = Point::new(self.grid.edge(self.rows[last].length()) + 40.0, plan.y(last));
+        let name = name(Point::new(at.x + 18.0, at.y)).anchor(Anchor::Start);
+        let sample = group("gen-1", vec![numbered_heartbeat(purchases, plan.font)]).at(at);
+        if name.rect().right() <= plan.size.x { vec![sample, name.shape()] } else { Vec::new() }
+    }
+}
+
+fn numbered_heartbeat(purchases: usize, font: f64) -> Shape {
+    let number = Label::new(purchases, 0.0, 0.0).size(font).bold().class("on-gen");
+    group("", vec![circle("pulse", 0.74 * font), number.shape()])
+}
+
+/// The line that the user drags across the rows, to choose how many purchases are committed.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Chooser {
+    grid: Grid,
+    rows: usize,
+}
+
+impl Chooser {
+    pub fn of(frame: &Frame, layout: &Layout) -> Chooser {
+        Chooser { grid: Grid::of(frame, plan(layout.form == Form::Home)), rows: frame.servers.len() }
+    }
+
+    /// The area in which the line can be dragged.
+    pub fn area(&self) -> Rect {
+        let Plan { size, corner, .. } = *self.grid.plan;
+        Rect { left: corner.x, top: corner.y, width: size.x - corner.x, height: size.y - corner.y }
+    }
+
+    /// The number of purchases to the left of a line at this position.
+    pub fn value_at(&self, x: f64) -> u32 {
+        ((x - self.grid.plan.corner.x) / self.grid.width).round() as u32
+    }
+
+    /// The line after this many purchases, and a handle that says how many servers have the last of them.
+    pub fn shapes(&self, purchases: u32, copies: usize, words: &Words) -> Vec<Shape> {
+        let (plan, x) = (self.grid.plan, self.grid.edge(purchases as usize));
+        let y = (plan.y(self.rows - 1) + plan.row_height / 2.0 + plan.size.y) / 2.0;
+        let name = Label::new(counted("copies", copies as u32, words), 0.0, 0.0).bold().class("on-gold");
+        let (half, height) = (name.width() / 2.0 + 26.0, 1.5 * plan.font);
+        let arrow = |side: f64| {
+            let (tip, back) = (side * (half - 10.0), side * (half - 15.0));
+            path_shape(
+                "chooser-arrow",
+                &line(&[Point::new(back, -5.0), Point::new(tip, 0.0), Point::new(back, 5.0)]),
+            )
+        };
+        let handle =
+            rectangle("chooser-handle", Rect::around(Point::default(), 2.0 * half, height), height / 2.0);
+        vec![
+            path_shape("trail", &line(&[Point::new(x, plan.corner.y), Point::new(x, y)])),
+            group("", vec![handle, name.shape(), arrow(-1.0), arrow(1.0)]).at(Point::new(x - half + 16.0, y)),
+        ]
+    }
+}
