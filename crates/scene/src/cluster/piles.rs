@@ -1,9 +1,12 @@
 //! Pulls apart the messages that would lie on each other while a run rests, as those of a broadcast do when they have
 //! just been sent. Only the picture changes: a shifted message still arrives on time.
 
+use model::ids::Endpoint;
+
 use super::motion::{self, Moment};
 use super::{PacketShape, message};
 use crate::Scene;
+use crate::graphics::ring::REACH;
 
 /// Where a message stands if it is alone on its route. Just short of halfway, it passes one that comes the other way.
 const ALONE: f64 = 0.42;
@@ -33,7 +36,7 @@ impl Shift {
     }
 }
 
-/// Shifts every message that touches another, and with it the others on its route.
+/// Shifts every message that touches another or its sender, and with it the others on its route.
 pub fn pull_apart(scene: &mut Scene) {
     let moment = Moment { now: scene.at, reduced_motion: false };
     let movable: Vec<&PacketShape> = scene.packets.iter().filter(|shape| is_movable(shape)).collect();
@@ -45,6 +48,11 @@ pub fn pull_apart(scene: &mut Scene) {
             .map(|other| motion::position(other, moment))
             .any(|other| at.distance(other) < 2.0 * message::RADIUS)
     };
+    let is_behind_sender = |shape: &PacketShape| {
+        let sender = scene.servers.iter().find(|server| shape.packet.from == Endpoint::Server(server.id));
+        let at = motion::position(shape, moment);
+        sender.is_some_and(|it| it.at.distance(at) < REACH * it.scale + message::RADIUS)
+    };
     let shift = |shape: &PacketShape| {
         let on_route: Vec<&&PacketShape> = movable.iter().filter(|other| other.path == shape.path).collect();
         let nth = on_route.iter().position(|other| other.packet.id == shape.packet.id)?;
@@ -54,8 +62,10 @@ pub fn pull_apart(scene: &mut Scene) {
             count => FIRST - (FIRST - LAST) * nth as f64 / (count - 1) as f64,
         };
         let from = motion::passed(shape.packet.sent, shape.packet.due, scene.at);
-        (is_fan && shape.packet.term.is_some() || on_route.iter().any(|other| is_piled(other)))
-            .then_some(Shift { from, to })
+        (is_fan && shape.packet.term.is_some()
+            || is_behind_sender(shape) && from < ALONE
+            || on_route.iter().any(|other| is_piled(other)))
+        .then_some(Shift { from, to })
     };
     let shifts: Vec<Option<Shift>> = scene.packets.iter().map(shift).collect();
     for (shape, shift) in scene.packets.iter_mut().zip(shifts) {

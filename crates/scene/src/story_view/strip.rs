@@ -2,6 +2,7 @@
 
 use model::frame::{Entry, Episode, Fact, Frame, Role, Server};
 use model::ids::{Endpoint, ServerId};
+use model::rules::Dedupe;
 use model::words::Words;
 
 use crate::cluster::is_refused;
@@ -26,6 +27,8 @@ pub struct Strip {
     cache_at: Point,
     /// Only a leader answers from its cache, so the others' receipts are grey.
     is_leader: bool,
+    /// True under the wrong rule that keeps replies in the leader's memory only.
+    is_fleeting: bool,
     /// The messages of the ring's top server pass below its strip.
     is_at_top: bool,
     /// The number of the newest request in the reply cache.
@@ -122,6 +125,7 @@ pub(super) fn strips(frame: &Frame, layout: &Layout) -> Vec<Strip> {
             log_at: Point::new(log_left + STRIP_STEP / 2.0, y),
             cache_at,
             is_leader: server.role == Role::Leader,
+            is_fleeting: frame.rules.dedupe == Dedupe::LeaderMemory,
             is_at_top: layout.strips.iter().all(|(_, other)| other.top >= area.top),
             receipt: hit.or(newest.map(|saved| saved.number)),
             is_hit: hit.is_some(),
@@ -165,7 +169,8 @@ pub fn paint(strip: &Strip, words: &Words) -> Shape {
         // The style sheet slides a new receipt out from under the log.
         let side = if at.x < strip.log_at.x { "leftwards" } else { "rightwards" };
         let quiet = if strip.is_leader { "" } else { " of-follower" };
-        group("", vec![group(&format!("saved {side}{quiet}"), vec![cache])]).at(at)
+        let fleeting = if strip.is_fleeting { " fleeting" } else { "" };
+        group("", vec![group(&format!("saved {side}{quiet}{fleeting}"), vec![cache])]).at(at)
     });
     let column = |nth: usize| Point::new(strip.log_at.x + STRIP_STEP * nth as f64, strip.log_at.y);
     let purchases = strip.purchases.iter().enumerate().map(|(nth, tile)| match tile {

@@ -4,7 +4,7 @@
 use model::frame::Frame;
 use model::words::{Words, plain};
 
-use super::parts::{SMALL_FONT, below, label};
+use super::parts::{below, label};
 use super::rows::{Grid, Row};
 use crate::cluster::leader;
 use crate::graphics::geometry::Point;
@@ -85,6 +85,11 @@ impl Kind {
         words.fill(&format!("shop.{name}"), &args([("term", plain(term))]))
     }
 
+    /// Whether the picture can do without it.
+    fn is_aside(self) -> bool {
+        matches!(self, Kind::NoSword | Kind::Leads { .. })
+    }
+
     fn style(self, label: Label) -> Label {
         match self {
             Kind::NeverCommitted | Kind::Overwritten => label.bold().class("alarm"),
@@ -94,14 +99,14 @@ impl Kind {
     }
 }
 
-/// A note stands at the end of its row. The first one that has no room there stands below the row's last column.
+/// A note stands at the end of its row. The first important one that has no room there stands below the row's last column.
 pub(super) fn paint(notes: &[RowNote], rows: &[Row], grid: &Grid, words: &Words) -> Vec<Shape> {
     let (mut shapes, mut is_corner_taken) = (Vec::new(), false);
     for note in notes {
         let text = note.kind.text(words);
         match beside(*note, &text, rows, grid) {
             Some(lines) => shapes.extend(lines),
-            None if !std::mem::replace(&mut is_corner_taken, true) => {
+            None if !note.kind.is_aside() && !std::mem::replace(&mut is_corner_taken, true) => {
                 shapes.extend(beneath(*note, &text, rows, grid).into_iter().flatten());
             }
             None => {}
@@ -125,12 +130,13 @@ fn beside(note: RowNote, text: &str, rows: &[Row], grid: &Grid) -> Option<Vec<Sh
 /// Right below the row's last column. If the next row is in the way, the note moves on down, and names its server.
 fn beneath(note: RowNote, text: &str, rows: &[Row], grid: &Grid) -> Option<Vec<Shape>> {
     let (plan, column) = (grid.plan, rows[note.row].length() - 1);
+    let font = plan.font - 1.0;
     let place = |row: usize| {
         let lines = match row == note.row + 1 {
-            true => wrap(text, grid.width / SMALL_FONT),
+            true => wrap(text, grid.width / font),
             false => vec![format!("{}: {text}", rows[note.row].server)],
         };
-        let styled = |text: &String, at| note.kind.style(label(text, at).size(SMALL_FONT));
+        let styled = |text: &String, at| note.kind.style(label(text, at).size(font));
         let half = lines.iter().map(|line| styled(line, Point::default()).width() / 2.0).fold(0.0, f64::max);
         let x = (grid.cell(row, column).x)
             .max(grid.edge(rows[row].length()) + 4.0 + half)
