@@ -91,6 +91,10 @@ fn patch_element(element: &Element, old: &Shape, new: &Shape) {
     match (&old.content, &new.content) {
         (old, new) if old == new => {}
         (Content::Shapes(old), Content::Shapes(new)) => patch_children(element, old, new),
+        // Replacing the text node would make the browser match every `:has()` rule of the page again.
+        (Content::Text(_), Content::Text(text)) if let Some(node) = element.first_child() => {
+            node.set_node_value(Some(text))
+        }
         (_, Content::Text(text)) => Node::set_text_content(element, Some(text)),
         (Content::Text(_), Content::Shapes(new)) => {
             Node::set_text_content(element, None);
