@@ -43,6 +43,9 @@ const STEP_MS_MAX: f64 = 900.0;
 
 /// The most that one animation frame accounts for, so that a stutter cannot swallow a message.
 const FRAME_MS_MAX: f64 = 100.0;
+/// The games under load show figures instead of messages. Nobody can read those in every animation frame, and a slow
+/// phone needs the time for the moving dots.
+const LOAD_TICK_MS: f64 = 75.0;
 /// After a gap this long, the page was probably hidden. The run continues as if no time had passed.
 const HIDDEN_MS: f64 = 500.0;
 
@@ -98,6 +101,10 @@ impl Pacer {
     /// and `reached` is how far the worker has come. A slow worker slows playback instead of building up a
     /// backlog.
     pub fn tick(&mut self, now_ms: f64, frame: &Frame, [shown, reached]: [Time; 2], viewer: Viewer) -> Time {
+        let is_load_game = frame.load.is_some() && frame.game.is_some();
+        if is_load_game && self.last_ms.is_some_and(|last_ms| now_ms - last_ms < LOAD_TICK_MS) {
+            return shown.max(reached);
+        }
         let gap_ms = self.last_ms.replace(now_ms).map_or(0.0, |last_ms| now_ms - last_ms);
         let elapsed_ms = if gap_ms > HIDDEN_MS { 0.0 } else { gap_ms.clamp(0.0, FRAME_MS_MAX) };
         // A recording skips idle periods, so the worker may be ahead.
